@@ -9,9 +9,11 @@ query() {
 
 history=$(history_option query TRUE)
 name_unsafe_tables query "table_schema NOT IN ($SYSTEM_DATABASES)"
+name_rounded_columns query "table_schema NOT IN ($SYSTEM_DATABASES)"
 {
+  # With LOCK TABLES in the dump, a client could not fill a table whose default uses a sequence.
   mariadb-dump --user=root --host="$PRIMARY_HOST" "${TLS_OPTIONS[@]}" --default-character-set=utf8mb4 --max-allowed-packet=1G \
-    --max-statement-time=0 --all-databases --routines --events --hex-blob --single-transaction "$history"
+    --max-statement-time=0 --all-databases --routines --events --hex-blob --single-transaction --skip-add-locks "$history"
   # restore.sh changes no rights in a dump with this line.
   echo '-- cdk8s-stateful backup'
 } | gzip > "$BACKUP_FILE"

@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2034,SC2154
-# How MariaDB stores accounts and roles, for the scripts that it shares with MySQL. mysql/grant-tables.sh describes each name.
+# How MariaDB stores accounts and roles and loads a dump, for the scripts that it shares with MySQL. mysql/grant-tables.sh describes each name.
 # A role is an account whose host is empty. Privileges of PUBLIC do not count as an account's own privileges, and are never changed.
 
 ROLE_EDGES="(SELECT role AS from_user, '' AS from_host, user AS to_user, host AS to_host FROM mysql.roles_mapping) AS edges"
@@ -33,15 +33,70 @@ set_password_sql() {
 
 # shellcheck disable=SC2016
 OUTLINE_COMMANDS=(-e 's/^-- cdk8s-stateful backup$/is own/p' -e 's/^CREATE TABLE (IF NOT EXISTS )?`global_priv` .*/has global_priv/p'
-  -e 's,^(CREATE |/\*![0-9]+ (CREATE\*/ /\*![0-9]+ )?)DEFINER=(`[^`]*`)[ *].*,role \3,p')
+  -e 's,^(CREATE |/\*![0-9]+ (CREATE\*/ /\*![0-9]+ )?)DEFINER=(`[^`]*`)[ *].*,role \3,p'
+  -e "s/^(INSERT INTO \`plugin\` VALUES )?\('(ARCHIVE|BLACKHOLE|FEDERATED)','(ha_[a-z]+\.so)'\)[,;]\$/engine \2 SONAME '\3'/p")
 
 is_own_backup() {
   [ -n "$(copied is)" ]
 }
 
+prepare_load() {
+  install_engines
+  create_sequences
+}
+
+# A backup lists the engines of INSTALL SONAME in mysql.plugin, which the server reads only at its next start. If an engine is not
+# available, name_changed_engines_sql reports its tables.
+install_engines() {
+  local engine
+  is_own_backup || return 0
+  facts engine | while read -r engine; do accepts "INSTALL PLUGIN IF NOT EXISTS $engine" || true; done
+}
+
+# Hand-written SQL is not adapted, so this is true only for the output of mariadb-dump.
+has_sequences() {
+  [[ -n $(facts mark) && $layout = *$'\nCREATE SEQUENCE '* ]]
+}
+
+# The default of a column may use a sequence of a database that comes later in the dump. The dump replaces each sequence when it gets there.
+create_sequences() {
+  has_sequences || return 0
+  { echo "SET sql_mode = '', innodb_strict_mode = OFF;" && sed -E '/^(CREATE TABLE|\)) /d' <<< "$layout"; } |
+    unlogged_client --binary-mode ${APP_DATABASE:+"--database=$APP_DATABASE"}
+}
+
+skipped_lines() {
+  skip_foreign_accounts
+  adapt_sequences
+  adapt_federated_tables
+}
+
+# A table cannot be filled under LOCK TABLES if its default uses a sequence, which the dump does not lock.
+# shellcheck disable=SC2016
+adapt_sequences() {
+  has_sequences || return 0
+  echo "$OUTSIDE_CODE"'{/^LOCK TABLES `.*` WRITE;$/d; s/^CREATE SEQUENCE `/CREATE OR REPLACE SEQUENCE `/}'
+}
+
+# Creating a FEDERATED table connects to its remote server. If that fails, and always in a trial restore, an empty MERGE table takes its
+# place. That table keeps the definition and the views that use it, and refuses writes.
+adapt_federated_tables() {
+  local attempt='DELIMITER ;;\nBEGIN NOT ATOMIC DECLARE EXIT HANDLER FOR SQLEXCEPTION BEGIN END; & END;;\nDELIMITER ;\n'
+  [[ $layout = *$'\n) ENGINE=FEDERATED '* ]] || return 0
+  [ -z "${IS_TRIAL:-}" ] || attempt=
+  cat <<END
+$OUTSIDE_CODE{/^CREATE TABLE \`.*\` \(\$/{
+  :next_line
+  N
+  /\n\)[^\n]*\$/!b next_line
+  s/^CREATE TABLE (.*\n\) ENGINE=)FEDERATED( [^\n]*;)\$/${attempt}CREATE TABLE IF NOT EXISTS \1MRG_MyISAM\2/
+}}
+END
+}
+
 # Skips the database mysql in a dump from MySQL or from MariaDB before 10.4, whose grant tables would leave this server without accounts.
 # shellcheck disable=SC2016
-skipped_lines() {
+skip_foreign_accounts() {
   [ -n "$(facts replaces)" ] && [[ $(facts has) != *global_priv* ]] || return 0
   echo "The database mysql of this dump is not restored, because its accounts have a format that this server cannot read." >&2
   echo '/^USE `mysql`;$/,/^(CREATE DATABASE|USE) /{/^(CREATE DATABASE|USE) /!d}'

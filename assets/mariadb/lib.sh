@@ -26,9 +26,20 @@ check_writable() {
   [[ $is_read_only =~ ^(0|OFF)$ ]] || fail "The server is read-only, or has not set up its accounts: see the error in its log."
 }
 
+# password_hash PASSWORD: prints the same as the SQL function PASSWORD(), which is the SHA-1 of the password's SHA-1. The script computes
+# it because the server's logs, even the audit log, would show the argument of that function.
+password_hash() {
+  local escaped_bytes hash
+  [ -n "$1" ] || return 0
+  escaped_bytes=$(printf %s "$1" | sha1sum | sed -E 's/ .*//; s/../\\x&/g')
+  hash=$(printf %b "$escaped_bytes" | sha1sum)
+  hash=${hash%% *}
+  echo "*${hash^^}"
+}
+
 # login_json PASSWORD: prints an SQL expression for the JSON with which mysql.global_priv stores this password.
 login_json() {
-  echo "JSON_OBJECT('plugin', 'mysql_native_password', 'authentication_string', PASSWORD($(quote "$1")))"
+  echo "JSON_OBJECT('plugin', 'mysql_native_password', 'authentication_string', '$(password_hash "$1")')"
 }
 
 # account_sql USER HOST_AS_SQL PASSWORD [SECOND_PASSWORD]: creates the account if it is missing, and sets its password.
@@ -38,7 +49,6 @@ account_sql() {
   local others=NULL
   [ -z "${4:-}" ] || others="JSON_ARRAY(JSON_OBJECT(), $(login_json "$4"))"
   cat <<END
-SET old_passwords = 0;
 INSERT IGNORE INTO mysql.global_priv (user, host, priv) VALUES ('$1', $2, '{"access":0}');
 UPDATE mysql.global_priv SET priv = JSON_MERGE_PATCH(priv, $(login_json "$3"),
   JSON_OBJECT('auth_or', $others, 'password_lifetime', 0, 'password_last_changed', UNIX_TIMESTAMP())) WHERE user = '$1' AND host = $2;

@@ -20,7 +20,7 @@ install_tables() {
 
 until recovery may_create "$VOLUME/restore.sql"; do sleep 3; done
 check_restore_source
-echo "Setting up an empty volume."
+announce_setup "Setting up an empty volume."
 install_tables "$@"
 start_private_server "$(root_sql && application_sql)" "$@" "--datadir=$SCRATCH"
 mariadb-tzinfo-to-sql /usr/share/zoneinfo 2> /dev/null | client mysql

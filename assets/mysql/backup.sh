@@ -3,8 +3,13 @@
 set -euo pipefail
 . /scripts/lib.sh
 
+query() {
+  client --host="$PRIMARY_HOST" "${TLS_OPTIONS[@]}" --raw <<< "$SESSION SET max_execution_time = 0; $1"
+}
+
+name_rounded_columns query "table_schema NOT IN ($SYSTEM_DATABASES)"
 {
   mysqldump --user=root --host="$PRIMARY_HOST" "${TLS_OPTIONS[@]}" --max-allowed-packet=1G --init-command='SET SESSION max_execution_time = 0' \
     --all-databases --ignore-table=mysql.cdk8s_origin --routines --events --hex-blob --single-transaction --set-gtid-purged=OFF
-  client --host="$PRIMARY_HOST" "${TLS_OPTIONS[@]}" --raw <<< "$SESSION $(read_only_databases_query TRUE)"
+  query "$(read_only_databases_query TRUE)"
 } | gzip > "$BACKUP_FILE"

@@ -43,6 +43,11 @@ is_own_backup() {
   [ "$(facts has | sort -u)" = members ] && [ -n "$(facts replaces)" ]
 }
 
+# Creates what must exist before the first statement of the dump. MySQL needs nothing.
+prepare_load() {
+  :
+}
+
 # Prints the sed commands that delete or change lines of the dump. For MySQL, the commands adapt dumps from older servers. Such dumps omit
 # the collation utf8mb4_general_ci, which used to be the default, and set the SQL mode NO_AUTO_CREATE_USER, which MySQL 8 refuses.
 skipped_lines() {

@@ -9,6 +9,8 @@ set -euo pipefail
 export LC_ALL=C
 
 file=$1
+# A sed address for the lines that are not part of a routine, a trigger or an event, whose code can look like any statement of a dump.
+OUTSIDE_CODE='/^DELIMITER ;;$/,/^DELIMITER ;$/!'
 
 unpacked() {
   gzip -dcf < "$file"
@@ -18,10 +20,14 @@ unlogged_client() {
   client --init-command='SET sql_log_bin = OFF' "$@"
 }
 
-# Prints the outline of the dump: one line "KIND VALUE" for each fact that the other steps need.
+# Prints the outline of the dump: one line "KIND VALUE" for each fact that the other steps need. The kind "layout" has the lines that show
+# which tables and sequences each database has.
 read_outline() {
   # shellcheck disable=SC2016
-  unpacked | sed -nE -e 's/^-- (MySQL|MariaDB) dump .*/mark begins/p' -e 's/^-- Dump completed.*/mark ends/p' \
+  local of_layout='^(/\*!40101 SET NAMES |CREATE DATABASE /\*!32312 |USE `|CREATE (TABLE|SEQUENCE) `|\) ENGINE=)'
+  # shellcheck disable=SC2016
+  unpacked | sed -nE -e "$OUTSIDE_CODE{\\,$of_layout,{h;s/^/layout /p;g}}" \
+    -e 's/^-- (MySQL|MariaDB) dump .*/mark begins/p' -e 's/^-- Dump completed.*/mark ends/p' \
     -e 's/^CREATE USER .*/creates users/p' -e 's/^USE `mysql`;$/replaces accounts/p' \
     -e 's,^/\*!50013 DEFINER=(`[^`]*`@`[^`]*`) SQL SECURITY .*,definer \1,p' \
     -e 's/^-- cdk8s-stateful (account|right) /\1 /p' "${OUTLINE_COMMANDS[@]}"
@@ -59,6 +65,32 @@ to_all_hosts() {
   [ -z "$former_host" ] || printf %s "s,([\`']${APP_USER}[\`']@[\`'])${former_host//./\\.}([\`']),\1%\2,g"
 }
 
+# Prints SQL that warns about each table whose engine is not that of the dump. The server silently replaces an engine that it lacks.
+name_changed_engines_sql() {
+  local line table=
+  [ -n "$(facts mark)" ] || return 0
+  echo "$SESSION ${APP_DATABASE:+USE \`$APP_DATABASE\`;}"
+  while IFS= read -r line; do
+    if [[ $line = 'USE '* ]]; then
+      printf '%s\n' "$line"
+    elif [[ $line =~ ^CREATE\ TABLE\ \`(.*)\`\ \($ ]]; then
+      table=${BASH_REMATCH[1]//\`\`/\`}
+    elif [[ $line =~ ^\)\ ENGINE=([A-Za-z_]+) ]]; then
+      [[ -z $table || ${BASH_REMATCH[1]} = InnoDB ]] || changed_engine_query "$table" "${BASH_REMATCH[1]}"
+      table=
+    fi
+  done <<< "$layout"
+}
+
+# changed_engine_query TABLE ENGINE
+changed_engine_query() {
+  local reason='this server lacks that engine, or its settings do not allow it'
+  [ "$2" != FEDERATED ] || reason='that engine is missing, or has not connected to the remote server. The table is empty until you create it again'
+  echo "SELECT CONCAT('Warning: the table ', table_schema, '.', table_name, ' has the engine ', engine, ' instead of $2, because $reason.')
+    FROM information_schema.tables
+    WHERE table_schema = DATABASE() AND table_schema <> 'mysql' AND table_name = $(quote "$1") AND UPPER(engine) <> UPPER('$2');"
+}
+
 # load COMMAND...: loads the dump, and then runs the SQL that the command prints. Both use one session, because the dump's accounts can lock
 # out the next session.
 load() {
@@ -67,6 +99,7 @@ load() {
     lend_privileges_sql
     adapted
     echo
+    name_changed_engines_sql
     take_back_privileges_sql
     end_of_load_sql "$@"
   } | unlogged_client --binary-mode --comments --raw --max-allowed-packet=1G ${APP_DATABASE:+"--database=$APP_DATABASE"}
@@ -101,7 +134,11 @@ load_other_dump() {
 }
 
 outline=$(read_outline)
+# The layout is kept apart, because it can be long, and bash is slow at removing patterns from long texts.
+layout=$(facts layout)
+outline=$(sed '/^layout /d' <<< "$outline")
 check_ending
+prepare_load
 former_host=$(former_application_host "$(copied account)")
 [ -n "$(facts creates)" ] || create_stand_ins "$(facts definer | sed -E "$(to_all_hosts)" | sort -u)"
 if is_own_backup; then

@@ -7,7 +7,7 @@ set -euo pipefail
 . /scripts/rights.sh
 
 start_empty_server() {
-  echo "Setting up an empty disk."
+  announce_setup "Setting up an empty disk."
   # The user's default time zone is overridden, because the time zone tables are not loaded yet.
   local options=("$@" "--datadir=$SCRATCH" --default-time-zone=SYSTEM)
   # The options get the prefix --loose, because initialization loads no plugins and would refuse their options. The temporary server below

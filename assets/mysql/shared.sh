@@ -89,6 +89,18 @@ run_built_sql() {
   printf '%s\n' "SET @statement = CONCAT($1);" 'PREPARE built FROM @statement;' 'EXECUTE built;'
 }
 
+# name_rounded_columns QUERY_COMMAND CONDITION: warns about FLOAT columns, which the server sends to the dump program with only six digits.
+# A column with a fixed number of decimals keeps them.
+name_rounded_columns() {
+  local columns
+  columns=$("$1" "SELECT CONCAT(table_schema, '.', table_name, '.', column_name) FROM information_schema.columns
+    WHERE data_type = 'float' AND numeric_scale IS NULL AND $2
+      AND (table_schema, table_name) NOT IN (SELECT table_schema, table_name FROM information_schema.tables WHERE table_type = 'VIEW')
+    ORDER BY 1") || return
+  [ -z "$columns" ] || echo "Warning: the dump rounds these FLOAT columns to six significant digits. To keep their exact values, change them to DOUBLE:" \
+    "${columns//$'\n'/, }." >&2
+}
+
 check_server() {
   kill -0 "$server" 2> /dev/null || fail "The temporary server has stopped, for the reason above."
 }
@@ -136,6 +148,11 @@ use_complete_directory() {
 # Fails if the data of restoreFrom is expected but missing, so that the server does not start empty instead.
 check_restore_source() {
   [ -e "$VOLUME/restore.sql" ] || [ ! -e "$VOLUME/restore.pending" ] || fail "$(cat "$VOLUME/restore.pending")"
+}
+
+# announce_setup MESSAGE: logs the message, except in a rollback, where the volume is not empty.
+announce_setup() {
+  if [ -n "${LOAD_INTO:-}" ]; then echo "Creating a second data directory for the rollback."; else echo "$1"; fi
 }
 
 load_backup() {

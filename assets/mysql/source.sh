@@ -119,6 +119,7 @@ name_what_is_left_out() {
     has_everywhere SELECT || has_everywhere "$ROUTINE_PRIVILEGE" || has_in "$database" EXECUTE ||
       echo "Not copied: any routines of $database that this user cannot see. It lacks $ROUTINE_PRIVILEGE." >&2
   done
+  name_rounded_columns query "table_schema IN ($(listed))"
   name_differences
   name_settings
   echo "Not copied: plugins, loadable functions, and anything that was added to the databases mysql and sys." >&2

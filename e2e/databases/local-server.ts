@@ -19,7 +19,8 @@ export const secret = (name: string) => ({ credentials: Credentials.fromSecretNa
 
 export function execute(command: readonly string[], env: NodeJS.ProcessEnv, input = ''): Promise<Outcome> {
   return new Promise((resolve) => {
-    const child = execFile(command[0], command.slice(1), { env, timeout: 300_000 }, (error, stdout, stderr) =>
+    const options = { env, timeout: 300_000, maxBuffer: 256 * 1024 * 1024 };
+    const child = execFile(command[0], command.slice(1), options, (error, stdout, stderr) =>
       resolve({ ok: !error, output: `${stdout}${stderr}`.trim() }),
     );
     child.stdin!.on('error', () => undefined).end(input);

@@ -1,5 +1,6 @@
 import { Flavor, MARIADB, MYSQL } from './flavor';
 import { Source, judge } from './judge';
+import { LOAD_CASES } from './loads';
 import { MYSQL_5_SOURCE, SOURCES } from './sources';
 import { judgeWriters } from './writers';
 
@@ -12,7 +13,7 @@ function casesOf(flavor: Flavor, sources: readonly Source[]): Case[] {
   ];
 }
 
-const CASES = [...casesOf(MYSQL, [...SOURCES, MYSQL_5_SOURCE]), ...casesOf(MARIADB, SOURCES)];
+const CASES = [...casesOf(MYSQL, [...SOURCES, MYSQL_5_SOURCE]), ...casesOf(MARIADB, SOURCES), ...LOAD_CASES];
 
 /** The cases whose titles contain this text. Each starts its own servers. */
 export function copyCases(text = ''): Record<string, () => Promise<void>> {

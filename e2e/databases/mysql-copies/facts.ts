@@ -33,6 +33,7 @@ const CATALOG = `
 
 const TABLES = `SELECT table_schema, table_name FROM information_schema.tables
   WHERE table_type <> 'VIEW' AND table_schema NOT IN ${SYSTEM_DATABASES}`;
+const END_OF_TABLE = 'the end of a table';
 const ACCOUNTS = `SELECT user, host FROM mysql.user WHERE user NOT RLIKE '${OWN_ACCOUNTS}'`;
 
 async function rowsOf(server: PlainServer, query: string): Promise<string[][]> {
@@ -51,14 +52,27 @@ function normalized(definition: string): string {
   return definition.replace(/ (CHARACTER SET |COLLATE[ =])\w+|(?<=int)\(\d+\)/g, '');
 }
 
+/** The definition and the sorted rows of each table. One client reads them all, because a schema can have hundreds. */
+async function factsOfTables(server: PlainServer): Promise<[string, string][]> {
+  const tables = await rowsOf(server, TABLES);
+  const queries = tables.map(([database, table]) => {
+    const name = `\`${database}\`.\`${table}\``;
+    return `SHOW CREATE TABLE ${name}; SELECT * FROM ${name}; SELECT '${END_OF_TABLE}';`;
+  });
+  const answers = (await server.asRoot(queries.join('\n'))).split(END_OF_TABLE);
+  return tables.flatMap(([database, table], i): [string, string][] => {
+    const [definition, ...rows] = answers[i].trim().split('\n');
+    return [
+      [`table ${database}.${table}`, normalized(definition)],
+      [`rows of ${database}.${table}`, rows.sort().join('\n')],
+    ];
+  });
+}
+
 export async function readFacts(server: PlainServer, { users, statements }: Attempts): Promise<Facts> {
   const facts = new Map<string, string>();
   for (const [key, ...columns] of await rowsOf(server, CATALOG)) facts.set(key, columns.join(' '));
-  for (const [database, table] of await rowsOf(server, TABLES)) {
-    const name = `\`${database}\`.\`${table}\``;
-    facts.set(`table ${database}.${table}`, normalized(await server.asRoot(`SHOW CREATE TABLE ${name}`)));
-    facts.set(`rows of ${database}.${table}`, await server.asRoot(`SELECT * FROM ${name} ORDER BY 1`));
-  }
+  for (const [key, value] of await factsOfTables(server)) facts.set(key, value);
   for (const [user, host] of await rowsOf(server, ACCOUNTS)) {
     const grants = await server.asRoot(`SHOW GRANTS FOR '${user}'${host ? `@'${host}'` : ''}`);
     // MariaDB shows the hash of the password here. The logins below test the passwords.

@@ -15,7 +15,7 @@ export const HOST = '127.0.0.1';
 const START_SECONDS = 600;
 
 /** The folders of a pod that the scripts and the arguments name. */
-const POD_FOLDERS = /\/(scripts|databases|tmp|var\/lib\/mysql|var\/run\/mysqld|usr\/share\/zoneinfo)(?![\w.-])/g;
+const POD_FOLDERS = /\/(scripts|databases|notes|tmp|var\/lib\/mysql|var\/run\/mysqld|usr\/share\/zoneinfo)(?![\w.-])/g;
 
 /** Every Secret is named after its user, and the source has the same passwords unless a case says otherwise. */
 export function passwordOf(user: string): string {
@@ -32,12 +32,12 @@ export abstract class PlainServer<B extends Build = Build> {
   private process?: RunningProcess;
 
   public constructor(
-    private readonly run: Run,
+    protected readonly run: Run,
     public readonly build: B,
     public readonly port: number,
   ) {
     this.folder = run.folder.file(this.name);
-    for (const folder of ['var/lib/mysql', 'var/run/mysqld', 'tmp']) {
+    for (const folder of ['var/lib/mysql', 'var/run/mysqld', 'notes', 'tmp']) {
       mkdirSync(join(this.folder, folder), { recursive: true });
     }
     const socket = join(this.folder, 'var/run/mysqld/mysqld.sock');
@@ -58,6 +58,12 @@ export abstract class PlainServer<B extends Build = Build> {
 
   public async asRoot(statements: string): Promise<string> {
     return succeeded(await this.as('root', statements));
+  }
+
+  /** Runs the statements as root, and goes on after errors. Returns all that the client has printed. */
+  public async tryEach(statements: string): Promise<string> {
+    const variables = { ...this.variables, MYSQL_PWD: ADMIN_PASSWORD };
+    return (await execute([...this.client('root'), '--force'], variables, statements)).output;
   }
 
   /** Keeps a session of this user open until the returned process is stopped. */
@@ -163,6 +169,30 @@ export class NewServer extends PlainServer<Flavor> {
   public async runContainer(script: string, variables: Record<string, string> = {}): Promise<string> {
     const { command, args = [], env } = this.containerOf(script);
     return succeeded(await execute([this.moved(command[0]), ...args], { ...this.environment(env), ...variables }));
+  }
+
+  /** Runs a script in the server's container, as `kubectl exec` does. */
+  public async exec(
+    script: string,
+    args: readonly string[],
+    input = '',
+    variables: Record<string, string> = {},
+  ): Promise<string> {
+    const environment = { ...this.environment(this.containerOf('start.sh').env), ...variables };
+    return succeeded(await execute([this.moved(`/scripts/${script}`), ...args], environment, input));
+  }
+
+  /** Runs the container of a trial restore on `restoreFile`, and returns its log. */
+  public async tryRestore(): Promise<string> {
+    const { command, args, env } = this.containerOf('verify.sh');
+    writeFileSync(join(this.folder, 'notes/name'), 'the backup');
+    const [program, ...words] = [...command, ...args].map((word) => this.moved(word));
+    const variables = { ...this.environment(env), BACKUP_FILE: this.restoreFile };
+    const trial = this.run.processes.start(`trial-${this.port}`, program, words, { env: variables, graceSeconds: 0 });
+    await trial.ended;
+    // The server would end with the container.
+    trial.signal('SIGKILL');
+    return trial.log;
   }
 
   /** Runs a command of source.sh, as the container that copies does. */
