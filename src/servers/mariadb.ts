@@ -7,8 +7,11 @@ import type { ServerDefinition } from './private/definition';
 import { dataMountOf } from './private/facts';
 import { SHARED_SCRIPTS, addMySqlServer, refusedSettings, spellings } from './private/mysql-parts';
 import { ServerSet } from './private/server-set';
+import { warning } from './private/warning';
 import { SqlServerProps } from './sql-server-props';
 import { StatefulServer } from './stateful-server';
+import { IMAGE_MISMATCH } from '../rules/rule';
+import { parseImage } from '../software/image';
 import { mariadb } from '../software/mariadb';
 import { manualPage } from '../text/manual';
 import { Corrections } from '../workload/corrections';
@@ -81,7 +84,7 @@ export class MariaDb extends StatefulServer {
     // No release has rendered this class with less than V2, so there are no older pods to preserve.
     const corrections = props.corrections === Corrections.V1 ? Corrections.V2 : (props.corrections ?? Corrections.V2);
     this._set = new ServerSet(this, { ...props, corrections, replicas: 1 }, DEFINITION);
-    this._set.report(...replicaProblems(props));
+    this._set.report(...replicaProblems(props), ...ubiWarnings(props, this._set.image));
     this.databases = addMySqlServer(this._set, props, { longestUser: 80 });
   }
 
@@ -106,4 +109,15 @@ function* replicaProblems({ replicas = 1 }: MariaDbProps): Iterable<DeclarationP
     message: `MariaDb runs exactly one pod and does not replicate, but replicas is ${replicas}`,
     fix: `leave it out; for a primary with replicas, start from ${REPLICATION_EXAMPLE}`,
   };
+}
+
+/** @see 11.8-ubi/docker.cnf of MariaDB/mariadb-docker, which moves the socket out of the folder that the exporter shares */
+function* ubiWarnings(props: MariaDbProps, image: string): Iterable<DeclarationProblem> {
+  const { tag } = parseImage(image);
+  if (!props.metrics || !/-ubi\d*$/.test(tag)) return;
+  yield warning(IMAGE_MISMATCH, {
+    field: props.image !== undefined && parseImage(props.image).tag !== '' ? 'image' : 'version',
+    message: `the image with the tag ${tag} has its socket in /run/mariadb, where the exporter cannot reach it, so there would be no metrics of the database`,
+    fix: `use the tag ${tag.replace(/-ubi\d*$/, '')}, or remove metrics`,
+  });
 }

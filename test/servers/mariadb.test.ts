@@ -75,6 +75,16 @@ test('a newer release line only gets a warning', () => {
   expect(warningsOf('MariaDb', { version: '12.3.2' })).toEqual([expect.stringContaining('but not with 12.3')]);
 });
 
+test.each<[Partial<MariaDbProps>, string]>([
+  [{ version: '11.8.8-ubi9' }, 'version: the image with the tag 11.8.8-ubi9 has its socket in /run/mariadb'],
+  [{ version: '11.8', image: 'mariadb:11.8-ubi' }, 'image: the image with the tag 11.8-ubi has its socket'],
+])('UBI image %# gets a warning only together with metrics', (props, message) => {
+  expect(warningsOf('MariaDb', { ...props, metrics: Metrics.podMonitor() })).toEqual([
+    expect.stringContaining(message),
+  ]);
+  expect(warningsOf('MariaDb', props)).toEqual([]);
+});
+
 test.each(['datadir', 'aria_log_dir_path', 'skip-networking', 'init_file', 'skip_ssl', 'read_only', 'wsrep_on'])(
   'the setting %s is refused',
   (name) => {
