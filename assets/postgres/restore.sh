@@ -8,12 +8,15 @@ set -euo pipefail
 export LC_ALL=C
 
 file=$1
-# This file holds the lines of the dump that show what kind of dump it is and which roles it needs.
+# This file holds the lines of the dump that show what kind of dump it is and which roles it needs. It also has the definitions of
+# the views, with the word "view" before each line.
 OUTLINE=$PGHOST/outline
 # For an archive, this file holds the SQL for the owner, settings and privileges of the database. For other dumps it is empty.
 PROPERTIES=$PGHOST/properties
 # Matches an identifier, such as the name of a role, as pg_dump writes it.
 NAME='("([^"]|"")+"|[a-z_][a-z0-9_]*)'
+# Matches text that ends with a semicolon outside of quotes.
+UP_TO_SEMICOLON="([^'\"]|'[^']*'|\"[^\"]*\")*;\$"
 # Matches a CREATE DATABASE statement, even one that without_creation() has turned into a comment.
 CREATION="^(-- )?CREATE DATABASE $NAME WITH "
 # TRY and END_TRY enclose a DO block that can catch the error of a statement. The dollar quotes are random, so that no
@@ -51,7 +54,8 @@ write_outline() {
   if is_archive; then unpacked | archive_properties | without_creation > "$PROPERTIES"; else : > "$PROPERTIES"; fi
   statements | sed -nE -e '1s/.*/first line\n&/p' -e '/^COPY .* FROM stdin;$/,/^\\\.$/d' -e 's/^(CREATE POLICY .*) (USING|WITH CHECK) \(.*/\1/' \
     -e '/^(-- PostgreSQL database |\\connect |CREATE (ROLE|USER|POLICY|SCHEMA) |ALTER .* OWNER TO |ALTER DEFAULT |GRANT |REVOKE |SET SESSION AUTH)/p' \
-    -e "/^(-- $LEFT_OUT|(-- )?CREATE DATABASE |SET client_encoding |REFRESH MATERIALIZED VIEW |CREATE INDEX .* USING ivfflat )/p" > "$OUTLINE"
+    -e "/^(-- $LEFT_OUT|(-- )?CREATE DATABASE |SET client_encoding |REFRESH MATERIALIZED VIEW |CREATE INDEX .* USING ivfflat )/p" \
+    -e '/^CREATE VIEW /,/;$/s/^/view /p' > "$OUTLINE"
 }
 
 has() {
@@ -186,12 +190,11 @@ adapt() {
 # Copies a dump from standard input to standard output, and applies adapt() to the statements before the first object or database.
 adapt_beginning() {
   local line statement
-  local complete="^([^'\"]|'[^']*'|\"[^\"]*\")*;\$"
   local of_beginning='^(SET|SELECT pg_catalog\.[a-z_]+\(.*|DROP|ALTER|GRANT|REVOKE|CREATE ROLE|CREATE DATABASE postgres|COMMENT ON|SECURITY LABEL|CREATE OR REPLACE VIEW) '
   while IFS= read -r line; do
     if [[ "$line " =~ $of_beginning ]]; then
       statement=$line
-      while ! [[ $statement =~ $complete ]] && IFS= read -r line; do statement+=$'\n'$line; done
+      while ! [[ $statement =~ ^$UP_TO_SEMICOLON ]] && IFS= read -r line; do statement+=$'\n'$line; done
       adapt "$statement"
     else
       printf '%s\n' "$line"
@@ -207,7 +210,14 @@ quoted() {
   printf '%s' "\$n${quotes#?}$1\$n${quotes#?}"
 }
 
-# The next three functions print the replacement of a sed command in tolerate(), where & is the statement.
+# CREATE OR REPLACE VIEW can make a view select from itself. Every query on that view fails, and so does the statement that pg_dump writes.
+has_recursive_view() {
+  awk '/^view CREATE VIEW / { name = $4; next }
+    /^view / { gsub(/[(),;]/, " "); for (i = 2; i <= NF; i++) if ($i == name) found = 1 }
+    END { exit !found }' "$OUTLINE"
+}
+
+# The next four functions print the replacement of a sed command in tolerate(), where & is the statement.
 
 # An object that only a superuser can own stays with postgres if its owner is no longer a superuser. \1 is the kind of the object, \2 is its
 # name, and \4 is the owner.
@@ -222,6 +232,13 @@ owner_or_postgres() {
 refreshed_or_empty() {
   echo "$TRY SET LOCAL row_security = on; & EXCEPTION WHEN OTHERS OR query_canceled OR assert_failure THEN" \
     "RAISE WARNING 'In %, the materialized view % is empty until you refresh it: %', current_database(), $(quoted '\1'), SQLERRM; $END_TRY"
+}
+
+# A view without columns takes the place of the view \1, so that the statements for its owner and its privileges work.
+created_or_blank() {
+  printf '%s ' "$TRY & EXCEPTION WHEN undefined_table OR undefined_column THEN CREATE VIEW \\1 AS SELECT WHERE false;" \
+    "RAISE WARNING 'In %, the view % is empty and has no columns, because it selects from itself or from such a view: %'," \
+    "current_database(), $(quoted '\1'), SQLERRM; $END_TRY"
 }
 
 # pgvector refuses to build the ivfflat index \1 with too little maintenance_work_mem. The source may have built it with a higher value in one
@@ -239,12 +256,17 @@ built_with_enough_memory() {
 # heading that pg_dump writes for it.
 tolerate() {
   local for_superusers='(EVENT TRIGGER|FOREIGN DATA WRAPPER|SUBSCRIPTION)' heading='^-- Name: .*; Type:'
-  local rest_of_statement="([^']|'[^']*')*;\$"
-  has "^(ALTER $for_superusers |REFRESH |CREATE INDEX )" || exec cat
-  sed -E -e '/^COPY .* FROM stdin;$/,/^\\\.$/b' \
+  local for_views=()
+  if has_recursive_view; then
+    for_views=(-e "/$heading VIEW; /,/^CREATE /{/^CREATE VIEW /{" -e :next_line -e "/^$UP_TO_SEMICOLON/!{N;b next_line" -e '}'
+      -e "s/^CREATE VIEW ($NAME\.$NAME) .*/$(created_or_blank)/" -e '}}')
+  elif ! has "^(ALTER $for_superusers |REFRESH |CREATE INDEX )"; then
+    exec cat
+  fi
+  sed -E -e '/^COPY .* FROM stdin;$/,/^\\\.$/b' "${for_views[@]}" \
     -e "/$heading $for_superusers; /,/ OWNER TO /s/^ALTER $for_superusers $NAME OWNER TO $NAME;\$/$(owner_or_postgres)/" \
     -e "/$heading MATERIALIZED VIEW DATA; /,/^REFRESH /s/^REFRESH MATERIALIZED VIEW ($NAME\.$NAME);\$/$(refreshed_or_empty)/" \
-    -e "/$heading INDEX; /,/^CREATE /s/^CREATE INDEX $NAME ON $NAME\.$NAME USING ivfflat $rest_of_statement/$(built_with_enough_memory)/"
+    -e "/$heading INDEX; /,/^CREATE /s/^CREATE INDEX $NAME ON $NAME\.$NAME USING ivfflat $UP_TO_SEMICOLON/$(built_with_enough_memory)/"
 }
 
 # is_true QUERY: the query may use :'user'.

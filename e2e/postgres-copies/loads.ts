@@ -57,6 +57,19 @@ export const LOAD_CASES: Cases = {
     }
   },
 
+  'a backup loads although a view selects from itself, and the other views stay as they are': async (fixture) => {
+    const server = await NewServer.start(fixture, {});
+    await server.sql(
+      'postgres',
+      `CREATE VIEW healthy AS SELECT E'first;\\nsecond' AS lines;
+       CREATE VIEW loop AS SELECT 1 AS n; CREATE VIEW dependent AS TABLE loop; GRANT SELECT ON loop TO PUBLIC;
+       CREATE OR REPLACE VIEW loop AS SELECT n FROM loop WHERE n > 0`,
+    );
+    const restored = await NewServer.start(fixture, {}, await server.backUp());
+    strictEqual(await restored.sql('postgres', 'TABLE healthy'), 'first;\nsecond');
+    match(restored.log, /the view public.loop is empty and has no columns[^]*the view public.dependent is empty/);
+  },
+
   'a trial reaches no foreign server, and a real restore works with and without that server': async (fixture) => {
     const live = await NewServer.start(fixture, { settings: { log_connections: 'on' } });
     await live.sql('postgres', foreignViews(live));
