@@ -314,7 +314,10 @@ data:
 
     PGDATABASE=postgres sql "${connection[@]}" --command="
       SELECT format('The backup leaves out the database %s, which allows no connections.', datname)
-      FROM pg_catalog.pg_database WHERE NOT datallowconn AND datname <> 'template0'"
+      FROM pg_catalog.pg_database WHERE NOT datallowconn AND datname <> 'template0'" --command="
+      SELECT format('The backup leaves out these settings of ALTER SYSTEM: %s. To keep them if the volume is lost, add them to the settings prop.',
+        string_agg(DISTINCT name, ', '))
+      FROM pg_catalog.pg_file_settings WHERE sourcefile LIKE '%/postgresql.auto.conf' HAVING count(name) > 0"
     {
       pg_dumpall "${connection[@]}"
       dump_properties_of_postgres
@@ -597,15 +600,16 @@ data:
     }
 
     # Prints maintenance_work_mem in kilobytes for building indexes during a restore. The value is raised to 256 MB, but limited to a quarter of
-    # the container's memory that shared_buffers leaves free.
+    # the container's memory that shared_buffers leaves free. The user's own value is lowered only if it is more than half of that memory.
     index_memory() {
-      local wanted limit spare
-      wanted=$(configured maintenance_work_mem)
-      wanted=$((wanted > 256 * 1024 ? wanted : 256 * 1024))
+      local own wanted limit free
+      own=$(configured maintenance_work_mem)
+      wanted=$((own > 256 * 1024 ? own : 256 * 1024))
       limit=$(cat /sys/fs/cgroup/memory.max 2> /dev/null || cat /sys/fs/cgroup/memory/memory.limit_in_bytes 2> /dev/null) || true
       if [[ $limit =~ ^[0-9]+$ ]]; then
-        spare=$(((limit / 1024 - $(configured shared_buffers) * 8) / 4))
-        wanted=$((spare < wanted ? spare : wanted))
+        free=$((limit / 1024 - $(configured shared_buffers) * 8))
+        if ((wanted > free / 4)); then wanted=$((free / 4)); fi
+        if ((wanted < own && own <= free / 2)); then wanted=$own; fi
       fi
       echo $((wanted > 4096 ? wanted : 4096))
     }
@@ -664,7 +668,11 @@ data:
     create() {
       local arguments for_loading=() no_limits=(--statement_timeout=0)
       [ -e "$BACKUP" ] || [ ! -e "$VOLUME/restore.pending" ] || fail "$(cat "$VOLUME/restore.pending")"
-      echo "No member has data. Creating the database."
+      if [ -n "${LOAD_INTO:-}" ]; then
+        echo "Creating a second data folder for the rollback."
+      else
+        echo "No member has data. Creating the database."
+      fi
       read -ra arguments <<< "${POSTGRES_INITDB_ARGS:-}"
       init_folder --pgdata="$NEW" --data-checksums --no-sync "${arguments[@]}"
       # Timeouts that the user has set for clients would cancel a long restore.
@@ -922,6 +930,11 @@ data:
     # This file exists on a standby that has writes which its primary lacks.
     OTHER_HISTORY=$VOLUME/other-history
 
+    # The arguments of env for a server process. In a trial restore, the server looks for a connection service that does not exist. That makes
+    # every connection of libpq fail before it is opened, such as those of dblink and postgres_fdw.
+    SERVER_ENVIRONMENT=(-u POSTGRES_PASSWORD -u APP_PASSWORD)
+    [ -z "${IS_TRIAL:-}" ] || SERVER_ENVIRONMENT+=(PGSERVICE='a trial restore connects to no other server' PGSERVICEFILE=/dev/null PGSYSCONFDIR=/dev/null)
+
     # In the Debian image, /usr/bin/psql is a Perl wrapper that takes 40 ms of CPU time for each probe. The program itself is in this folder.
     [ -z "${PG_MAJOR:-}" ] || PATH=/usr/lib/postgresql/$PG_MAJOR/bin:$PATH
 
@@ -1033,8 +1046,7 @@ data:
 
     # start_private_server FOLDER SETTING...
     start_private_server() {
-      env -u POSTGRES_PASSWORD -u APP_PASSWORD \
-        postgres -D "$@" --listen_addresses= "--unix_socket_directories=$PRIVATE" --synchronous_standby_names= &
+      env "${SERVER_ENVIRONMENT[@]}" postgres -D "$@" --listen_addresses= "--unix_socket_directories=$PRIVATE" --synchronous_standby_names= &
       server=$!
       until pg_isready --quiet --host="$PRIVATE"; do
         check_server
@@ -1245,12 +1257,15 @@ data:
     export LC_ALL=C
 
     file=$1
-    # This file holds the lines of the dump that show what kind of dump it is and which roles it needs.
+    # This file holds the lines of the dump that show what kind of dump it is and which roles it needs. It also has the definitions of
+    # the views, with the word "view" before each line.
     OUTLINE=$PGHOST/outline
     # For an archive, this file holds the SQL for the owner, settings and privileges of the database. For other dumps it is empty.
     PROPERTIES=$PGHOST/properties
     # Matches an identifier, such as the name of a role, as pg_dump writes it.
     NAME='("([^"]|"")+"|[a-z_][a-z0-9_]*)'
+    # Matches text that ends with a semicolon outside of quotes.
+    UP_TO_SEMICOLON="([^'\"]|'[^']*'|\"[^\"]*\")*;\$"
     # Matches a CREATE DATABASE statement, even one that without_creation() has turned into a comment.
     CREATION="^(-- )?CREATE DATABASE $NAME WITH "
     # TRY and END_TRY enclose a DO block that can catch the error of a statement. The dollar quotes are random, so that no
@@ -1288,7 +1303,8 @@ data:
       if is_archive; then unpacked | archive_properties | without_creation > "$PROPERTIES"; else : > "$PROPERTIES"; fi
       statements | sed -nE -e '1s/.*/first line\n&/p' -e '/^COPY .* FROM stdin;$/,/^\\\.$/d' -e 's/^(CREATE POLICY .*) (USING|WITH CHECK) \(.*/\1/' \
         -e '/^(-- PostgreSQL database |\\connect |CREATE (ROLE|USER|POLICY|SCHEMA) |ALTER .* OWNER TO |ALTER DEFAULT |GRANT |REVOKE |SET SESSION AUTH)/p' \
-        -e "/^(-- $LEFT_OUT|(-- )?CREATE DATABASE |SET client_encoding |REFRESH MATERIALIZED VIEW )/p" > "$OUTLINE"
+        -e "/^(-- $LEFT_OUT|(-- )?CREATE DATABASE |SET client_encoding |REFRESH MATERIALIZED VIEW |CREATE INDEX .* USING ivfflat )/p" \
+        -e '/^CREATE VIEW /,/;$/s/^/view /p' > "$OUTLINE"
     }
 
     has() {
@@ -1423,12 +1439,11 @@ data:
     # Copies a dump from standard input to standard output, and applies adapt() to the statements before the first object or database.
     adapt_beginning() {
       local line statement
-      local complete="^([^'\"]|'[^']*'|\"[^\"]*\")*;\$"
       local of_beginning='^(SET|SELECT pg_catalog\.[a-z_]+\(.*|DROP|ALTER|GRANT|REVOKE|CREATE ROLE|CREATE DATABASE postgres|COMMENT ON|SECURITY LABEL|CREATE OR REPLACE VIEW) '
       while IFS= read -r line; do
         if [[ "$line " =~ $of_beginning ]]; then
           statement=$line
-          while ! [[ $statement =~ $complete ]] && IFS= read -r line; do statement+=$'\n'$line; done
+          while ! [[ $statement =~ ^$UP_TO_SEMICOLON ]] && IFS= read -r line; do statement+=$'\n'$line; done
           adapt "$statement"
         else
           printf '%s\n' "$line"
@@ -1444,20 +1459,63 @@ data:
       printf '%s' "\$n${quotes#?}$1\$n${quotes#?}"
     }
 
-    # Turns the errors of two kinds of statement into warnings. Both can fail for a healthy source, and neither contains data:
-    # - OWNER TO for an object that only a superuser can own, if the owner is no longer a superuser.
-    # - REFRESH MATERIALIZED VIEW, if the view's owner has lost a privilege that the view needs.
-    # A statement is recognized only below the heading that pg_dump writes for it.
+    # CREATE OR REPLACE VIEW can make a view select from itself. Every query on that view fails, and so does the statement that pg_dump writes.
+    has_recursive_view() {
+      awk '/^view CREATE VIEW / { name = $4; next }
+        /^view / { gsub(/[(),;]/, " "); for (i = 2; i <= NF; i++) if ($i == name) found = 1 }
+        END { exit !found }' "$OUTLINE"
+    }
+
+    # The next four functions print the replacement of a sed command in tolerate(), where & is the statement.
+
+    # An object that only a superuser can own stays with postgres if its owner is no longer a superuser. \1 is the kind of the object, \2 is its
+    # name, and \4 is the owner.
+    owner_or_postgres() {
+      printf '%s ' "$TRY & EXCEPTION WHEN insufficient_privilege THEN" \
+        "RAISE WARNING 'In %, the % % moves from % to postgres, because its owner must be a superuser.'," \
+        "current_database(), lower('\1'), $(quoted '\2'), $(quoted '\4'); $END_TRY"
+    }
+
+    # A dump has only the query of a materialized view \1, which may fail on today's rows, lack a privilege, or need another server. OTHERS does
+    # not include the two other conditions.
+    refreshed_or_empty() {
+      echo "$TRY SET LOCAL row_security = on; & EXCEPTION WHEN OTHERS OR query_canceled OR assert_failure THEN" \
+        "RAISE WARNING 'In %, the materialized view % is empty until you refresh it: %', current_database(), $(quoted '\1'), SQLERRM; $END_TRY"
+    }
+
+    # A view without columns takes the place of the view \1, so that the statements for its owner and its privileges work.
+    created_or_blank() {
+      printf '%s ' "$TRY & EXCEPTION WHEN undefined_table OR undefined_column THEN CREATE VIEW \\1 AS SELECT WHERE false;" \
+        "RAISE WARNING 'In %, the view % is empty and has no columns, because it selects from itself or from such a view: %'," \
+        "current_database(), $(quoted '\1'), SQLERRM; $END_TRY"
+    }
+
+    # pgvector refuses to build the ivfflat index \1 with too little maintenance_work_mem. The source may have built it with a higher value in one
+    # session, or when the table was smaller. The value rises in small steps, because the build then uses all of it for sorting.
+    built_with_enough_memory() {
+      local kilobytes="(SELECT setting::int FROM pg_settings WHERE name = 'maintenance_work_mem')" terabyte=$((1024 ** 3))
+      echo "$TRY LOOP BEGIN & EXIT; EXCEPTION WHEN program_limit_exceeded THEN" \
+        "IF $kilobytes > $terabyte THEN RAISE; END IF;" \
+        "RAISE WARNING 'In %, the index % needs more memory (%), so the load tries again with more. If the container runs out of memory, raise its limit.'," \
+        "current_database(), $(quoted '\1'), SQLERRM;" \
+        "PERFORM set_config('maintenance_work_mem', ($kilobytes * 1.25)::int::text, true); END; END LOOP; $END_TRY"
+    }
+
+    # Handles the errors of statements that can fail for a healthy source, and that contain no data. A statement is recognized only below the
+    # heading that pg_dump writes for it.
     tolerate() {
       local for_superusers='(EVENT TRIGGER|FOREIGN DATA WRAPPER|SUBSCRIPTION)' heading='^-- Name: .*; Type:'
-      local keep_owner="EXCEPTION WHEN insufficient_privilege THEN RAISE WARNING 'In %, the % % moves from % to postgres, because its owner must be a superuser.',"
-      keep_owner+=" current_database(), lower('\1'), $(quoted '\2'), $(quoted '\4');"
-      local stay_empty="EXCEPTION WHEN syntax_error_or_access_rule_violation OR object_not_in_prerequisite_state THEN"
-      stay_empty+=" RAISE WARNING 'In %, the materialized view % is empty until you refresh it: %', current_database(), $(quoted '\1'), SQLERRM;"
-      has "^(ALTER $for_superusers |REFRESH )" || exec cat
-      sed -E -e '/^COPY .* FROM stdin;$/,/^\\\.$/b' \
-        -e "/$heading $for_superusers; /,/ OWNER TO /s/^ALTER $for_superusers $NAME OWNER TO $NAME;\$/$TRY & $keep_owner $END_TRY/" \
-        -e "/$heading MATERIALIZED VIEW DATA; /,/^REFRESH /s/^REFRESH MATERIALIZED VIEW ($NAME\.$NAME);\$/$TRY SET LOCAL row_security = on; & $stay_empty $END_TRY/"
+      local for_views=()
+      if has_recursive_view; then
+        for_views=(-e "/$heading VIEW; /,/^CREATE /{/^CREATE VIEW /{" -e :next_line -e "/^$UP_TO_SEMICOLON/!{N;b next_line" -e '}'
+          -e "s/^CREATE VIEW ($NAME\.$NAME) .*/$(created_or_blank)/" -e '}}')
+      elif ! has "^(ALTER $for_superusers |REFRESH |CREATE INDEX )"; then
+        exec cat
+      fi
+      sed -E -e '/^COPY .* FROM stdin;$/,/^\\\.$/b' "${for_views[@]}" \
+        -e "/$heading $for_superusers; /,/ OWNER TO /s/^ALTER $for_superusers $NAME OWNER TO $NAME;\$/$(owner_or_postgres)/" \
+        -e "/$heading MATERIALIZED VIEW DATA; /,/^REFRESH /s/^REFRESH MATERIALIZED VIEW ($NAME\.$NAME);\$/$(refreshed_or_empty)/" \
+        -e "/$heading INDEX; /,/^CREATE /s/^CREATE INDEX $NAME ON $NAME\.$NAME USING ivfflat $UP_TO_SEMICOLON/$(built_with_enough_memory)/"
     }
 
     # is_true QUERY: the query may use :'user'.
@@ -1710,7 +1768,7 @@ data:
       export PGPASSWORD
     fi
 
-    env -u POSTGRES_PASSWORD -u APP_PASSWORD postgres "${settings[@]}" &
+    env "${SERVER_ENVIRONMENT[@]}" postgres "${settings[@]}" &
     server=$!
     # With TERM, Postgres would wait for its clients to leave.
     trap 'kill -INT "$server"' INT TERM
