@@ -10,6 +10,9 @@ const FOUNDERS = /initial_(master|cluster_manager)_nodes|cluster_master_hosts/i;
 const ROLES = /node[._](roles|master|type)|\broles:|single-node/i;
 /** Matches a list of node roles in which no role stores data on disk. */
 const DISKLESS = /^(?![^]*(?<![a-z_])(master|cluster_manager|data|voting))/;
+/** Matches a setting that gives a node a role in which it stores shards or the state of the cluster. */
+const STORING_ROLE =
+  /node[._](roles|type)\W+((ingest|ml|remote_cluster_client|transform|search)\W+)*(master|cluster_manager|data|voting)|node[._](master|data)\W+true/i;
 const CONFIG = '/usr/share/elasticsearch/config';
 const NETWORK_HOST = {
   ...dotted('network.host'),
@@ -260,7 +263,7 @@ function upgrades(): Upgrades {
         source: 'elastic/elasticsearch pull requests 56865 and 95814; elastic/helm-charts issue 99',
       },
     ],
-    copiedElsewhere: [{ unless: /single-node/ }],
+    copiedElsewhere: [{ matches: /node[._](roles|type)|node[._]master\W+false/i, unless: STORING_ROLE }],
     stored: [
       CLUSTER_NAME,
       DATA_ROLE,

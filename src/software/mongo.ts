@@ -212,7 +212,7 @@ function upgrades(): Upgrades {
       },
     ],
     disposable: [{ matches: /REPLICA_SET_MODE=arbiter/ }],
-    copiedElsewhere: [{ matches: /replSet|REPLICA_SET/ }],
+    copiedElsewhere: [{ matches: /REPLICA_SET_MODE=(secondary|hidden)/ }],
     layout: { bitnami: '/bitnami/mongodb/data/db' },
     dropsRoot: true,
     stored: [

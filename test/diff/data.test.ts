@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import { type Short, rendering } from './short-set';
+import { type Short, renderingOfAnyImage as rendering } from './short-set';
 import { ManifestAssertions, ManifestDiff } from '../../src';
 import { readConfig } from '../../src/check/engine/config';
 import { needsManualSteps } from '../../src/diff/engine/change';

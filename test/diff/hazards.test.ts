@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import { type Short, rendering } from './short-set';
+import { type Short, rendering, renderingOfAnyImage } from './short-set';
 import { ManifestDiff } from '../../src';
 import { readConfig } from '../../src/check/engine/config';
 import { needsManualSteps } from '../../src/diff/engine/change';
@@ -17,7 +17,8 @@ const idsOf = (old: object[], next: object[], settings?: string) =>
 function table(ruleId: string, rows: Array<[what: string, isHazard: boolean, old: Short, next: Short]>): void {
   for (const [what, isHazard, old, next] of rows) {
     test(`${what} is ${isHazard ? 'a' : 'no'} hazard`, () => {
-      expect(idsOf(rendering(old), rendering({ ...old, ...next }))).toEqual(isHazard ? [ruleId] : []);
+      const [before, after] = [old, { ...old, ...next }].map(renderingOfAnyImage);
+      expect(idsOf(before, after)).toEqual(isHazard ? [ruleId] : []);
     });
   }
 }
@@ -136,7 +137,22 @@ describe('a restart with the data in an emptyDir', () => {
       RESTART,
     ],
     ['a restart of one ZooKeeper', true, ephemeral('zookeeper:3.9.1', '/data'), RESTART],
-    ['a rolling restart of three', false, ephemeral('zookeeper:3.9.1', '/data', { replicas: 3 }), RESTART],
+    ['a rolling restart of all three', true, ephemeral('zookeeper:3.9.1', '/data', { replicas: 3 }), RESTART],
+    [
+      'a restart of one of three, while a partition holds the others',
+      false,
+      ephemeral('zookeeper:3.9.1', '/data', {
+        replicas: 3,
+        spec: { volumeClaimTemplates: [], updateStrategy: { rollingUpdate: { partition: 2 } } },
+      }),
+      RESTART,
+    ],
+    [
+      'a restart of a replica set with one member',
+      true,
+      ephemeral('mongo:7.0.1', '/data/db', { args: ['--replSet', 'rs'] }),
+      RESTART,
+    ],
   ]);
 
   test.each(['example.org/db:1.0.0', 'redis:7.4.1'])('is to be reviewed for %s, which may be a cache', (image) => {
@@ -147,6 +163,53 @@ describe('a restart with the data in an emptyDir', () => {
       { minor: 37 },
     );
     expect(notJudged.map(({ field }) => field)).toEqual(['container server, mount /data']);
+  });
+});
+
+describe('a restart with the data on no volume', () => {
+  const diskless = (image: string, more: Short = {}): Short => ({
+    image,
+    replicas: 1,
+    pod: { volumes: [] },
+    spec: { volumeClaimTemplates: [] },
+    ...more,
+    container: { volumeMounts: [], ...more.container },
+  });
+  const withClaimAt = (mountPath: string, env = {}): Short => ({
+    image: 'postgres:17.1',
+    replicas: 1,
+    env,
+    pod: { volumes: [] },
+    container: { volumeMounts: [{ name: 'data', mountPath }] },
+  });
+  const search = (roles: string) =>
+    diskless('opensearchproject/opensearch:2.11.0', { replicas: 3, env: { 'node.roles': roles } });
+  const ignoring = (ruleId: string): Short => ({
+    metadata: { annotations: { 'cdk8s-stateful.dev/ignore': `${ruleId}: a test` } },
+  });
+  const kafka = (command: string, containerPort: number) =>
+    diskless('apache/kafka:3.9.0', { container: { command: [command], ports: [{ containerPort }] } });
+
+  test.each<[string, boolean, Short]>([
+    ['Postgres', true, diskless('postgres:17.1')],
+    ['three members of etcd', true, diskless('quay.io/coreos/etcd:v3.5.9', { replicas: 3, args: ['--data-dir=/d'] })],
+    ['the masters of OpenSearch', true, search('master')],
+    ['its data nodes', true, search('ingest,data')],
+    ['its nodes that only forward requests', false, search('ingest')],
+    ['a Redis that saves its data', true, diskless('redis:7.4.1', { args: ['--appendonly', 'yes'] })],
+    ['a Redis that may be a cache', false, diskless('redis:7.4.1')],
+    ['Memcached', false, diskless('memcached:1.6.30')],
+    ['a router of MongoDB', false, diskless('mongo:7.0.1', { container: { command: ['mongos'] } })],
+    ['a Kafka broker that a script starts', true, kafka('/scripts/setup.sh', 9092)],
+    ['Kafka Connect', false, kafka('/opt/kafka/bin/connect-distributed.sh', 8083)],
+    ['a server that acknowledges its loss', false, diskless('postgres:17.1', ignoring('data-path-ephemeral'))],
+    ['one that acknowledges having no storage', false, diskless('postgres:17.1', ignoring('stateful-without-storage'))],
+    ['a server whose PVC is mounted at another path', true, withClaimAt('/pg')],
+    ['one whose PVC is hidden by the volume of its image', true, withClaimAt('/var/lib/postgresql')],
+    ['one whose setting points to its PVC', false, withClaimAt('/pg', { PGDATA: '/pg/data' })],
+  ])('of %s is a hazard: %s', (_, isHazard, old) => {
+    const next = { ...old, pod: { ...old.pod, terminationGracePeriodSeconds: 60 } };
+    expect(idsOf(rendering(old), rendering(next))).toEqual(isHazard ? ['diff-data-ephemeral'] : []);
   });
 });
 

@@ -77,3 +77,13 @@ export function rendering({
     ]),
   );
 }
+
+/**
+ * Like `rendering`, for tests that name many images. Its PVC is at /data whatever the image is, so the StatefulSet
+ * acknowledges that the server's directory may be elsewhere. Otherwise each restart would be a hazard of its own.
+ */
+export function renderingOfAnyImage(short: Short): any[] {
+  const [set, ...others] = rendering(short);
+  const annotations = { 'cdk8s-stateful.dev/ignore': 'data-off-claim: a test', ...set.metadata.annotations };
+  return [{ ...set, metadata: { ...set.metadata, annotations } }, ...others];
+}

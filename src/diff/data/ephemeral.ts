@@ -4,20 +4,32 @@ import { dataDirectoriesOf } from './place';
 import { isHelper, runningContainers, serversAmong } from './servers';
 import { EMPTY_DIR, type Mount, keepsData, mountOf, mounts } from './volumes';
 import { acknowledged } from '../../model/objects/acknowledged';
-import type { SetView } from '../../model/objects/set-view';
+import { type DataPlace, dataPlaces, seemsToStay } from '../../model/objects/data-place';
+import { isWithin, mountHolding, mountsOf, normalPath } from '../../model/objects/mounts';
+import type { ContainerView, SetView } from '../../model/objects/set-view';
+import { list } from '../../model/values/json';
 import { NO_SERVER_PROGRAM, TOOL_PROGRAM } from '../../software/helpers';
 
 const RULE = 'diff-data-ephemeral';
 /** The rule of `check` that users acknowledge when they mean their data to be disposable. */
 const DISPOSABLE_BY_INTENT = 'data-path-ephemeral';
+/** The rules of `check` that report a data directory without a volume. Acknowledging one of them says the same. */
+const WITHOUT_VOLUME_BY_INTENT = ['stateful-without-storage', 'data-off-claim'];
 /** Names and paths of volumes that hold the data of unknown software. */
 const DATA_VOLUME = /(^|[-_/.])(data|datadir|storage|db)$/i;
 
-/** Reports the data that is lost when a StatefulSet's pods restart, such as data in an emptyDir. */
+/** A data directory that is deleted with its pod. */
+interface LostDirectory {
+  /** The mount path, or the directory itself if it has no mount. Hazard ids are made from it. */
+  readonly at: string;
+  /** Undefined if the pod has no volume for the directory. */
+  readonly mount?: Mount;
+}
+
+/** Reports the data that is lost when a StatefulSet's pods restart, because it is in an emptyDir or on no volume. */
 export function judgeRestart(old: SetView, next: SetView): DataOutcome {
   const outcome = new DataOutcome();
-  const hasEphemeralVolume = old.volumes.some((volume) => volume.emptyDir || volume.ephemeral);
-  if ((!hasEphemeralVolume && keepsData(old)) || acknowledged(next.object, DISPOSABLE_BY_INTENT)) return outcome;
+  if (!mayLoseData(old) || acknowledged(next.object, DISPOSABLE_BY_INTENT)) return outcome;
   const containers = runningContainers(old, next).filter((container) => !isHelper(container));
   for (const container of serversAmong(containers)) {
     if (container.release !== undefined) judgeServer(container, next, outcome);
@@ -27,32 +39,73 @@ export function judgeRestart(old: SetView, next: SetView): DataOutcome {
   return outcome;
 }
 
+/** A cheap test that spares most StatefulSets the reading of all their settings. */
+function mayLoseData(set: SetView): boolean {
+  if (!keepsData(set) || set.volumes.some((volume) => volume.emptyDir || volume.ephemeral)) return true;
+  return set.containers.some((holder) => directoriesBesideVolumes(set, holder).length > 0);
+}
+
 function judgeServer(container: ComparedContainer, next: SetView, outcome: DataOutcome): void {
   const { software, upgrades, isOfClass } = container.release!;
-  const runsTool = [NO_SERVER_PROGRAM, TOOL_PROGRAM].some((program) => program.test(container.commandLine));
   const keepsNothing = upgrades.disposable?.some((sign) => container.meets(sign));
   // A server class has no PVC only if it was declared without storage.
-  if (keepsNothing || isOfClass || (runsTool && container.holder !== container.set.containers[0])) return;
+  if (keepsNothing || isOfClass || (runsTool(container) && container.holder !== container.set.containers[0])) return;
 
-  for (const directory of dataDirectoriesOf(container)) {
-    const mount = mountOf(container, directory);
-    if (mount === undefined && !keepsData(container.set)) {
-      const message = `${directory} is not on a volume, so the restart deletes what ${software.title} has written there`;
-      outcome.review(`container ${container.name}, volumeMounts`, message);
-    }
-    if (mount === undefined || !isEphemeral(mount, container.set) || hasClaimBelow(container, directory)) continue;
-    const loss = `the restart deletes the data of ${software.title}, because ${mount.at} is ${mount.volume === EMPTY_DIR ? EMPTY_DIR : 'an ephemeral volume'}`;
-    if (mayHaveCopies(container)) {
+  const isMeant = WITHOUT_VOLUME_BY_INTENT.some((ruleId) => acknowledged(next.object, ruleId));
+  for (const lost of lostDirectoriesOf(container)) {
+    const { at, mount } = lost;
+    if (mount === undefined && (isMeant || NO_SERVER_PROGRAM.test(container.commandLine))) continue;
+    const reason = `because ${at} is ${describeVolume(lost)}`;
+    const isUncertain = mount === undefined && (!isCertainlyServer(container) || mayNameOtherStore(container));
+    if (isUncertain || mayHaveCopies(container, next)) {
+      // A pod with a persistent volume may leave a cache beside it on purpose.
+      if (mount === undefined && keepsData(container.set)) continue;
       outcome.review(
-        fieldOf(container, mount),
-        `${loss}; make sure that the data is only a cache, or that each pod recovers it before the next pod stops`,
+        mount === undefined ? `container ${container.name}, volumeMounts` : fieldOf(container, mount),
+        `each pod that restarts starts empty, ${reason}; make sure that what ${software.title} writes there is only a cache, or also exists elsewhere`,
       );
-    } else {
-      const remedy = `back it up first and move it to a PVC, or acknowledge ${DISPOSABLE_BY_INTENT} if losing it is acceptable`;
-      const identity = { what: mount.at, values: [] };
-      outcome.hazard(RULE, next.podPath(), `${loss} and holds the only copy; ${remedy}`, identity);
+      continue;
     }
+    const loss = hasReplicas(container)
+      ? `${reason} in every pod, and the rollout replaces them all without knowing whether a new pod has copied the data`
+      : `${reason} and holds the only copy`;
+    const remedy = `back it up first and move it to a PVC, or acknowledge ${DISPOSABLE_BY_INTENT} if losing it is acceptable`;
+    const message = `the restart deletes the data of ${software.title}, ${loss}; ${remedy}`;
+    outcome.hazard(RULE, next.podPath(), message, { what: at, values: [] });
   }
+}
+
+/** The data directories on ephemeral volumes, or else the first one that is on no volume. */
+function lostDirectoriesOf(container: ComparedContainer): LostDirectory[] {
+  const { set, holder } = container;
+  const directories = dataDirectoriesOf(container).filter((directory) => !hasClaimBelow(container, directory));
+  const onEphemeralVolumes = directories
+    .flatMap((directory) => mountOf(container, directory) ?? [])
+    .filter((mount) => isEphemeral(mount, set));
+  if (onEphemeralVolumes.length > 0) return onEphemeralVolumes.map((mount) => ({ at: mount.at, mount }));
+  // If the pod has a persistent volume, a setting that cannot be read here may well put the data on it.
+  const withoutVolume = keepsData(set)
+    ? directoriesBesideVolumes(set, holder)
+    : directories.filter((directory) => mountOf(container, directory) === undefined);
+  return withoutVolume.slice(0, 1).map((at) => ({ at }));
+}
+
+/** The data directories that miss all volumes of the pod, and that no setting seems to move. */
+function directoriesBesideVolumes(set: SetView, holder: ContainerView): string[] {
+  const missesVolumes = ({ directory, volume }: DataPlace): boolean => {
+    if (mountsOf(holder).some(({ at = '' }) => isWithin(at, directory) && !/\.\w+$/.test(at))) return false;
+    const above = mountHolding(holder, directory);
+    // A volume that the image declares hides that part of a volume that is mounted higher up.
+    return above === undefined || (volume !== undefined && !isWithin(above.at!, volume));
+  };
+  return dataPlaces(set, holder)
+    .filter((place) => missesVolumes(place) && seemsToStay(set, holder, place))
+    .map(({ directory }) => normalPath(directory));
+}
+
+function describeVolume({ mount }: LostDirectory): string {
+  if (mount === undefined) return 'on no volume of the pod';
+  return mount.volume === EMPTY_DIR ? EMPTY_DIR : 'an ephemeral volume';
 }
 
 function judgeUnknownSoftware(container: ComparedContainer, outcome: DataOutcome): void {
@@ -66,11 +119,35 @@ function judgeUnknownSoftware(container: ComparedContainer, outcome: DataOutcome
   }
 }
 
-function mayHaveCopies(container: ComparedContainer): boolean {
-  const { software, upgrades } = container.release!;
-  if (upgrades.copiedElsewhere?.some((sign) => container.meets(sign))) return true;
-  if (container.set.replicas <= 1 || software.decides === 'nobody') return false;
-  return software.decides !== 'primary' || /repl|slave|standby|primary|sentinel|cluster/i.test(container.text);
+function runsTool({ commandLine }: ComparedContainer): boolean {
+  return NO_SERVER_PROGRAM.test(commandLine) || TOOL_PROGRAM.test(commandLine);
+}
+
+/** The image of a server also has its clients and tools, which need no volume. */
+function isCertainlyServer(container: ComparedContainer): boolean {
+  if (container.start.by !== 'unknown') return true;
+  const { words } = container.release!.software;
+  return list(container.holder.container.ports).some((port) => words.test(String(port?.containerPort)));
+}
+
+/** Whether a copy of the data may be somewhere that this rollout does not reach. */
+function mayHaveCopies(container: ComparedContainer, next: SetView): boolean {
+  const { copiedElsewhere } = container.release!.upgrades;
+  if (copiedElsewhere?.some((sign) => container.meets(sign))) return true;
+  const keepsSomePods = next.spec.updateStrategy?.rollingUpdate?.partition > 0;
+  return hasReplicas(container) && (keepsSomePods || mayNameOtherStore(container));
+}
+
+/** Whether the server can be told to keep its data elsewhere, by a ConfigMap that is not among the manifests. */
+function mayNameOtherStore({ release, unread }: ComparedContainer): boolean {
+  return release!.upgrades.copiedElsewhere !== undefined && unread.some((source) => source.startsWith('ConfigMap '));
+}
+
+/** Whether the pods copy their data from each other. */
+function hasReplicas(container: ComparedContainer): boolean {
+  const { decides } = container.release!.software;
+  if (container.set.replicas <= 1 || decides === 'nobody') return false;
+  return decides !== 'primary' || /repl|slave|standby|primary|sentinel|cluster/i.test(container.text);
 }
 
 function isEphemeral({ name, volume }: Mount, { volumes }: SetView): boolean {

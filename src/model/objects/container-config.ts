@@ -123,7 +123,7 @@ export class ContainerConfig {
   }
 
   /** How the container starts the server of its image. */
-  protected get start(): Start {
+  get start(): Start {
     const software = startupOf(text(this.holder.container.image) ?? '')?.software;
     const programs = [...(software?.programs ?? []), ...(software?.startup?.programs ?? [])];
     return (this.read.start ??= startOf(this.holder, this.commands, programs));

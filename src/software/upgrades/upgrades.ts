@@ -183,7 +183,7 @@ export interface Upgrades {
   readonly destructive?: readonly DestructiveSetting[];
   /** Configurations in which the data directory holds nothing worth keeping, as for a cache. */
   readonly disposable?: readonly Configured[];
-  /** Configurations in which the data may also exist elsewhere, even with a single pod. */
+  /** Configurations in which the data may also exist outside the pods of the StatefulSet. */
   readonly copiedElsewhere?: readonly Configured[];
   /** How the server handles added and removed members. The first matching entry applies. */
   readonly membership?: readonly Membership[];
