@@ -99,6 +99,51 @@ describe('what a server class brings itself takes one line and needs no review',
   });
 });
 
+describe('an added bucket', () => {
+  const ON_PVC = { schedule: Cron.daily(), storage: Size.gibibytes(5), verify: Cron.weekly() };
+  const { bucket } = backup().backup;
+
+  test.each<[string, Partial<PostgresProps>, Partial<PostgresProps>]>([
+    ['had no backups', { backup: undefined }, {}],
+    ['keeps its PVC for backups', { backup: ON_PVC }, { backup: { ...ON_PVC, bucket } }],
+    ['keeps more backups from now on', { backup: ON_PVC }, { backup: { ...ON_PVC, bucket, keep: 30 } }],
+    ['gives up that PVC', { backup: ON_PVC }, {}],
+    ['has no corrections', { backup: ON_PVC, corrections: undefined }, { corrections: undefined }],
+  ])('is one entry for a server that %s', (_, old, next) => {
+    expect(compared(postgres(old), postgres(next)).fields).toEqual(['backup.bucket']);
+  });
+
+  test('is shown with its endpoint', () => {
+    const own = Bucket.s3({
+      name: 'a',
+      endpoint: 'https://s3.example',
+      credentials: BucketCredentials.fromSecretName('s3'),
+    });
+    expect(
+      compared(postgres({ backup: undefined }), postgres({ backup: { ...backup().backup, bucket: own } })).lines[0],
+    ).toBe('  review  backup.bucket: none → "a at https://s3.example"');
+  });
+
+  const withFetch = (edit: (container: any) => unknown) =>
+    edited('StatefulSet', 'db', ({ spec }) => edit(spec.template.spec.containers.at(-1)));
+  test.each<[string, () => any[], string]>([
+    ['a lower keep', () => postgres(backup(2)), 'CronJob db-backup, container prune, command'],
+    [
+      'a foreign image',
+      () => withFetch((container) => (container.image = 'example.org/a:1')),
+      'container fetch-backup',
+    ],
+    ['another command', () => withFetch((container) => (container.command = ['rm'])), 'container fetch-backup'],
+    [
+      'a volume of the node',
+      () => withBackupPod(({ volumes }) => volumes.push({ name: 'node', hostPath: { path: '/' } })),
+      'CronJob db-backup, volumes',
+    ],
+  ])('does not hide %s', (_, next, field) => {
+    expect(compared(postgres({ backup: ON_PVC }), next()).fields).toContain(field);
+  });
+});
+
 test.each<[string, () => any[], string]>([
   ['another text of a script', () => withLine('db-scripts', 'start.sh'), 'ConfigMap db-scripts, key start.sh'],
   [

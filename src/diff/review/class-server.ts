@@ -1,10 +1,12 @@
 import { podSpecIn } from './users';
+import { backupsName } from '../../model/identity/backups';
 import { APP_COMPONENT, APP_PART_OF, CLASS_ANNOTATION } from '../../model/identity/labels';
 import { push } from '../../model/objects/selector-index';
 import type { SetView } from '../../model/objects/set-view';
 import { list, map } from '../../model/values/json';
 import type { Json } from '../../rules/rule';
 import type { ShippedScripts } from '../engine/comparison';
+import type { ChangePlace } from '../engine/edit';
 import { nameOf } from '../engine/object-names';
 import type { Pair } from '../engine/pairs';
 import type { Renderings } from '../engine/renderings';
@@ -20,10 +22,20 @@ export interface MountedScript {
   readonly key: string;
 }
 
+/** A container of a CronJob that has the settings of a bucket. */
+export interface BucketUse {
+  /** The location of the variable with the bucket's name and prefix. */
+  readonly place: ChangePlace;
+  /** The values of the container's variables, or their sources, by name. */
+  readonly variables: ReadonlyMap<string, Json>;
+}
+
 /** A server that one of our server classes created, and that is in both the old and the new manifests. */
 export class ClassServer {
   readonly old: SetView;
   readonly next: SetView;
+  /** Where the backup pod names its bucket, if the server had none before. */
+  readonly addedBucket?: BucketUse;
 
   /** @param helpers the workloads of its helper pods, such as the CronJob of its backups */
   constructor(
@@ -33,6 +45,11 @@ export class ClassServer {
     private readonly renderings: Renderings,
   ) {
     [this.old, this.next] = [renderings.before.viewOf(set.old), renderings.after.viewOf(set.next)];
+    const backups = helpers.find(
+      ({ next }) => next?.kind === 'CronJob' && nameOf(next) === backupsName(this.next.name),
+    );
+    if (backups !== undefined && !(backups.old && bucketUseIn(backups.old)))
+      this.addedBucket = bucketUseIn(backups.next);
   }
 
   configMap(name: string): Pair {
@@ -88,6 +105,20 @@ export class ClassServer {
  */
 function keepsItsName(item: Json): boolean {
   return typeof item?.key === 'string' && item.mode === undefined && [item.key, MEMBERS].includes(item.path);
+}
+
+function bucketUseIn(cronJob: Json): BucketUse | undefined {
+  for (const group of ['initContainers', 'containers']) {
+    for (const [i, container] of list(podSpecIn(cronJob)[group]).entries()) {
+      const env = list(container?.env).map(map);
+      const index = env.findIndex(({ name }) => name === 'BUCKET');
+      if (index < 0) continue;
+      const path = ['spec', 'jobTemplate', 'spec', 'template', 'spec', group, i, 'env', index, 'value'];
+      const variables = new Map(env.map(({ name, value, valueFrom }) => [name, valueFrom ?? value ?? '']));
+      return { place: { object: cronJob, path }, variables };
+    }
+  }
+  return undefined;
 }
 
 export function containersIn(pod: Json): Json[] {

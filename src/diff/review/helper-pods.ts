@@ -19,6 +19,10 @@ const RISKS = {
 /** Environment variables that can change which programs a script runs. */
 const CHANGES_PROGRAMS = /^(PATH|ENV|BASH_\w+|SHELLOPTS|LD_\w+)$/;
 const OF_BUCKET = /^(BUCKET$|RCLONE_)/;
+/** Variables that tell a step which file to work on, and where. They come and go with a bucket. */
+const OF_STEP = ['BACKUP_FILE', 'RECOVERY'];
+/** The ConfigMap that Kubernetes puts into every namespace. The scripts tell clusters apart by it. */
+const CLUSTER_CERTIFICATE = 'kube-root-ca.crt';
 /** The fields of a container that only runs a script. */
 const PLAIN_FIELDS = [
   'name',
@@ -75,19 +79,22 @@ class HelperComparison implements HelperReview {
         else this.compareContainers(old, map(container), [group, i]);
       });
     }
-    for (const [name, old] of before) this.review(`container ${name}`, ['containers'], old, undefined, RISKS.removed);
+    for (const [name, old] of before) {
+      if (this.isReplacedByBucket(old)) this.hasOwnChanges = true;
+      else this.review(`container ${name}`, ['containers'], old, undefined, RISKS.removed);
+    }
     if (this.oldPod !== undefined) this.comparePods();
   }
 
   private compareAdded(container: Json, path: FieldPath): void {
     // Only a new pod may add arguments. In an existing pod, a new container could be a `prune` that keeps fewer
     // backups.
-    const fields = this.oldPod === undefined ? [...PLAIN_FIELDS, 'args'] : PLAIN_FIELDS;
-    const isPlain = Object.keys(container).every((field) => fields.includes(field));
+    const isPlain = isPlainContainer(container, this.oldPod === undefined ? ['args'] : []);
     const oldWords = new Set(containersIn(this.oldPod ?? {}).flatMap(({ command }) => list(command)));
     const hasNewNumber =
       this.oldPod && list(container.command).some((word) => /^\d+$/.test(word) && !oldWords.has(word));
-    if (!isPlain || hasNewNumber || !this.runsShippedScript(container) || !this.isKnownImage(container.image)) {
+    const mayKeepFewer = hasNewNumber && !(this.server.addedBucket && this.keepsAsMany(container.command));
+    if (!isPlain || mayKeepFewer || !this.runsShippedScript(container) || !this.isKnownImage(container.image)) {
       return this.review(`container ${container.name}`, path, undefined, container, RISKS.foreign);
     }
     this.hasOwnChanges = true;
@@ -105,7 +112,7 @@ class HelperComparison implements HelperReview {
         this.compareVariables(old, next, path);
       } else if (key === 'args' && this.setsUpDatabases(next)) {
         continue;
-      } else if (isOwn && (hasKnownImage || gainsScratch || keepChange > 0)) {
+      } else if (isOwn && (hasKnownImage || gainsScratch || keepChange > 0 || this.comesWithBucket(key, to))) {
         this.hasOwnChanges = true;
       } else {
         const risk = keepChange < 0 ? RISKS.keep : isOwn ? RISKS.other : RISKS.foreign;
@@ -123,7 +130,8 @@ class HelperComparison implements HelperReview {
       if (this.live && to?.fieldRef?.fieldPath && to.fieldRef.fieldPath === from?.fieldRef?.fieldPath) continue;
       const isOfAddedOrRemovedUser = name.startsWith('PASSWORD_OF_') && (from === undefined || to === undefined);
       if (isOfAddedOrRemovedUser && this.setsUpDatabases(next)) continue;
-      if (from === undefined && this.runsShippedScript(next) && this.mayBeAdded(name, to)) {
+      const isOwn = this.isVariableOfAddedBucket(name, from, to) || (from === undefined && this.mayBeAdded(name, to));
+      if (isOwn && this.runsShippedScript(next)) {
         this.hasOwnChanges = true;
       } else {
         const risk = OF_BUCKET.test(name) ? RISKS.bucket : RISKS.other;
@@ -132,8 +140,51 @@ class HelperComparison implements HelperReview {
     }
   }
 
+  /** Whether the new command or mounts of a step, or the new volumes of the pod, are those that an added bucket needs. */
+  private comesWithBucket(field: string, value: Json): boolean {
+    if (this.server.addedBucket === undefined) return false;
+    if (field === 'command') return this.keepsAsMany(value);
+    const knownPods = [this.oldPod, this.server.next.pod];
+    if (field === 'volumeMounts') {
+      const known = knownPods.flatMap(containersIn).flatMap(({ volumeMounts }) => list(volumeMounts));
+      return list(value).every((mount) => !isInImage(mount?.mountPath) || known.some((each) => isSame(each, mount)));
+    }
+    const known = [...knownPods.flatMap(({ volumes }) => list(volumes)), ...this.comparedVolumes()[0]];
+    const isOfBucket = ({ name: _, ...source }: Json): boolean =>
+      source.emptyDir !== undefined ||
+      source.configMap?.name === CLUSTER_CERTIFICATE ||
+      known.some((each) => isSame({ ...each, name: '' }, { ...source, name: '' }));
+    return field === 'volumes' && list(value).map(map).every(isOfBucket);
+  }
+
+  /** Whether a command is no `prune` step, or keeps at least as many backups as the old pod did. */
+  private keepsAsMany(command: Json): boolean {
+    const keepOf = (words: Json): number[] => (list(words)[1] === 'prune' ? [Number(words.at(-1))] : []);
+    const old = containersIn(this.oldPod).flatMap((container) => keepOf(container.command));
+    return keepOf(command).every((keep) => old.every((oldKeep) => keep >= oldKeep));
+  }
+
+  private isVariableOfAddedBucket(name: string, from: Json, to: Json): boolean {
+    const variables = this.server.addedBucket?.variables;
+    if (variables === undefined || changesPrograms(name)) return false;
+    return OF_STEP.includes(name)
+      ? from === undefined || to === undefined
+      : from === undefined && isSame(variables.get(name), to);
+  }
+
+  /** Whether a removed step ran one of our scripts on the PVC of the backups, which an added bucket replaces. */
+  private isReplacedByBucket(container: Json): boolean {
+    const hasClaim = (pod: Json): boolean => list(pod.volumes).some((volume) => volume?.persistentVolumeClaim);
+    const losesClaim = hasClaim(this.oldPod) && !hasClaim(this.pod);
+    return (
+      this.server.addedBucket !== undefined &&
+      losesClaim &&
+      this.server.scriptRunBy(container, this.oldPod) !== undefined
+    );
+  }
+
   private mayBeAdded(name: string, value: Json): boolean {
-    if (CHANGES_PROGRAMS.test(name)) return false;
+    if (changesPrograms(name)) return false;
     const knownValues = this.known
       .flatMap(({ env }) => list(env))
       .filter((variable) => variable?.name === name)
@@ -150,7 +201,7 @@ class HelperComparison implements HelperReview {
       const isAsMembers = isSame(to, this.server.next.pod[key]);
       const gainsScratch = key === 'volumes' && this.onlyGainsScratch(from, to);
       const isPreference = key === 'affinity' && [from, to].every(onlyPrefers);
-      if (isAsMembers || gainsScratch || isPreference) this.hasOwnChanges = true;
+      if (isAsMembers || gainsScratch || isPreference || this.comesWithBucket(key, to)) this.hasOwnChanges = true;
       else this.review(key, [key], from, to, RISKS.other);
     }
   }
@@ -187,9 +238,7 @@ class HelperComparison implements HelperReview {
   private isKnownImage(image: unknown): boolean {
     const ofMembers = containersIn(this.server.next.pod).map((container) => container.image);
     const ofPod = containersIn(this.oldPod ?? {}).map((container) => container.image);
-    const isPinned = (pinned: string): boolean =>
-      repositoryOf(pinned) === repositoryOf(String(image)) && String(image).endsWith(pinned.slice(pinned.indexOf(':')));
-    return [...ofMembers, ...ofPod].includes(image) || [BUSYBOX, RCLONE].some(isPinned);
+    return [...ofMembers, ...ofPod].includes(image) || isPinnedHelperImage(image);
   }
 
   private review(field: string, path: FieldPath, from: Json, to: Json, risk: string, variable?: string): void {
@@ -206,6 +255,22 @@ class HelperComparison implements HelperReview {
       values: { from, to, variable, place: { object: next, path: [...podPath, 'template', 'spec', ...path] } },
     });
   }
+}
+
+export function isPlainContainer(container: Json, moreFields: readonly string[] = []): boolean {
+  return Object.keys(container).every((field) => PLAIN_FIELDS.includes(field) || moreFields.includes(field));
+}
+
+export function changesPrograms(variable: unknown): boolean {
+  return CHANGES_PROGRAMS.test(String(variable));
+}
+
+/** Whether an image is one that this release chooses for helper containers. */
+export function isPinnedHelperImage(image: unknown): boolean {
+  return [BUSYBOX, RCLONE].some(
+    (pinned) =>
+      repositoryOf(pinned) === repositoryOf(String(image)) && String(image).endsWith(pinned.slice(pinned.indexOf(':'))),
+  );
 }
 
 /** By how much the last argument of a `prune` step grows, which is `backup.keep`. It is 0 if anything else differs. */

@@ -1,3 +1,4 @@
+import { addedFetchContainer, notesOfServer, reviewAddedBucket } from './added-bucket';
 import { type ClassServer, SCRIPT_FOLDERS, classServersIn, containersIn } from './class-server';
 import type { Concern } from './concern';
 import { isNamedIn } from './file-uses';
@@ -37,8 +38,13 @@ const OF_RESTORE = /^(RESTORE_(ADDRESS|SOURCE)|ATTEMPT|SOURCE_(FILE|SERVER|NAMES
  */
 export function reportOwnParts(renderings: Renderings, results: Results): void {
   for (const server of classServersIn(renderings)) {
-    const parts = [...changedScripts(server), ...removedRestoreSettings(server), ...removedFetchContainer(server)];
-    const concerns = reviewDatabaseScripts(server, parts);
+    const parts = [
+      ...changedScripts(server),
+      ...removedRestoreSettings(server),
+      ...removedFetchContainer(server),
+      ...addedFetchContainer(server),
+    ];
+    const concerns = [...reviewAddedBucket(server), ...reviewDatabaseScripts(server, parts)];
     const { old: oldScripts, next: scripts } = server.scriptsIn('databases');
     if (oldScripts && scripts && isSame(oldScripts.metadata, scripts.metadata)) results.markReported(scripts);
     for (const helper of server.helpers) {
@@ -161,7 +167,8 @@ function removedFetchContainer(server: ClassServer): UnassignedPart[] {
     const isOwn = list(fetch.container.volumeMounts).some((mount) => mount?.name === volume?.name);
     return isOwn && !keptVolumes.has(volume.name) ? [{ object: set.old, path: old.podPath('volumes', i) }] : [];
   });
-  const places = [{ object: set.old, path: fetch.path }, ...volumes];
+  const notes = notesOfServer(old, fetch).map((path) => ({ object: set.old, path }));
+  const places = [{ object: set.old, path: fetch.path }, ...volumes, ...notes];
   return [{ kind: 'container', name: FETCH_CONTAINER, change: 'removed', places }];
 }
 
