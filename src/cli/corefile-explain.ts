@@ -7,7 +7,15 @@ import { bundledCoreDns } from '../dns/advice/bundled-coredns';
 import { explain, WaitExplanation } from '../dns/advice/explain';
 import { textRefusals, versionRefusals } from '../dns/advice/input-refusals';
 import { readings } from '../dns/advice/known-version';
-import { bundleNotes, domainNotes, foreignNotes, nodeCacheNotes, probeNotes, templateNotes } from '../dns/advice/notes';
+import {
+  bundleNotes,
+  domainNotes,
+  foreignNotes,
+  nodeCacheNotes,
+  platformNotes,
+  probeNotes,
+  templateNotes,
+} from '../dns/advice/notes';
 import { NODE_LOCAL_PLATFORM, Platform } from '../dns/advice/platform';
 import { liveSentences } from '../dns/advice/reload';
 import { kubernetesMinor, versionText } from '../dns/advice/version';
@@ -85,7 +93,7 @@ function read(input: CorefileInput, options: ExplainOptions): Explained {
         ...probeNotes(platform, file),
         ...bundleNotes({ coreDnsVersion, kubernetesVersion, platform }, file),
         platform.because,
-        ...platform.notes,
+        ...platformNotes({ platform, nodeLocal, withoutNodeLocal: options.nodeLocalDns === false }),
       ]
     : [];
   return {

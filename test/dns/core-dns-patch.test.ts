@@ -50,6 +50,7 @@ test('covers the workloads of all charts, later ones included, with one merged t
           'argocd.argoproj.io/sync-options': 'ServerSideApply=true,Prune=false,Delete=false',
           'kustomize.toolkit.fluxcd.io/prune': 'disabled',
           'kustomize.toolkit.fluxcd.io/ssa': 'merge',
+          'helm.sh/resource-policy': 'keep',
         },
       },
       data: { Corefile: disabled('db.prod.svc.cluster.local peers.test.svc.cluster.local') },

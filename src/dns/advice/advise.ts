@@ -9,6 +9,7 @@ import {
   domainNotes,
   foreignNotes,
   nodeCacheNotes,
+  platformNotes,
   probeNotes,
   restoredNotes,
   templateNotes,
@@ -122,7 +123,7 @@ export function advise(situation: Situation): Advice {
     costs: [
       ...own.costs,
       ...front.costs,
-      ...(changes ? situation.platform.notes : []),
+      ...(changes ? platformNotes(situation) : []),
       ...(kind === 'edit' ? [OWNER] : []),
     ],
     notes: notes(asked, after),

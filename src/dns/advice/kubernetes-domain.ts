@@ -128,11 +128,22 @@ export function answerRefusals(file: Corefile, services: readonly ServiceName[])
       code: 'no-kubernetes',
       where: `Corefile line ${block.keys[0].token.line}`,
       message: `the server block ${block.keys[0].text} has no kubernetes plugin that answers for ${name}`,
-      fix: looksLikeNodeCache(file)
-        ? 'this is the Corefile of a NodeLocal DNSCache: provide the Corefile of CoreDNS, and pass this one as the NodeLocal DNSCache in front of it; or choose the platform node-local-dns'
-        : "provide the Corefile from the ConfigMap of the cluster's CoreDNS",
+      fix: fixWithoutKubernetes(file, block),
     },
   ];
+}
+
+function fixWithoutKubernetes(file: Corefile, block: ServerBlock): string {
+  const servesCluster = file.blocks.some((each) => directives(each, 'kubernetes').length > 0);
+  if (servesCluster && directives(block, 'forward').length > 0) {
+    return (
+      'this server block forwards the name to another DNS server, such as that of another cluster: ' +
+      'patch the Corefile of the cluster that runs the Service, and shorten any cache in this server block by hand'
+    );
+  }
+  return !servesCluster && looksLikeNodeCache(file)
+    ? 'this is the Corefile of a NodeLocal DNSCache: provide the Corefile of CoreDNS, and pass this one as the NodeLocal DNSCache in front of it; or choose the platform node-local-dns'
+    : "provide the Corefile from the ConfigMap of the cluster's CoreDNS";
 }
 
 /** Rejects a Corefile that does not forward the Services' names to CoreDNS, as NodeLocal DNSCache would. */

@@ -101,6 +101,16 @@ export function probeNotes(platform: Platform, file: Corefile | undefined): stri
   return probeProblems(platform, file).map(({ message, fix }) => `${message}; ${fix}`);
 }
 
+/** The caveats of a platform. What they say about its node cache depends on what the user has said about that. */
+export function platformNotes({
+  platform: { notes, ownNodeCache },
+  nodeLocal,
+  withoutNodeLocal,
+}: Pick<Situation, 'platform' | 'nodeLocal' | 'withoutNodeLocal'>): readonly string[] {
+  if (ownNodeCache === undefined || withoutNodeLocal) return notes;
+  return [...notes, nodeLocal ? ownNodeCache.given : ownNodeCache.unknown];
+}
+
 /** States that the platform's default NodeLocal DNSCache was assumed, if the user did not specify it. */
 export function nodeCacheNotes({
   platform: { nodeCache, title },

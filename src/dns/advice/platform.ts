@@ -61,6 +61,8 @@ export interface Platform {
   readonly because: string;
   /** Caveats of the platform that are shown to the user. */
   readonly notes: readonly string[];
+  /** Caveats of the NodeLocal DNSCache that the platform can install, for when its Corefile is not given and for when it is. */
+  readonly ownNodeCache?: { readonly unknown: string; readonly given: string };
   /** The documents, issues or source files that these facts come from. */
   readonly source: string;
 }

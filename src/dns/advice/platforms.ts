@@ -115,9 +115,12 @@ const values: Platform[] = [
     },
     because:
       'RKE2 installs CoreDNS with its Helm chart, which cannot change a single plugin, so the whole servers list is written',
-    notes: [
-      "RKE2's own NodeLocal DNSCache (nodelocal.enabled) caches negative answers for another 5 s; its Corefile cannot be set here",
-    ],
+    ownNodeCache: {
+      unknown:
+        "RKE2's own NodeLocal DNSCache (nodelocal.enabled) caches negative answers for another 5 s; the values of its chart cannot change that",
+      given:
+        "if this NodeLocal DNSCache is RKE2's own (nodelocal.enabled), its ConfigMap belongs to the chart, so a later run of the chart can undo a change to it: compare it again after each upgrade and after each change of the values",
+    },
     source: 'rancher/rke2-charts packages/rke2-coredns; rancher/charts#2825',
   },
   {

@@ -6,6 +6,7 @@ import { disableLines } from '../../model/corefile/cache-options';
 import { CacheRequest } from '../../model/corefile/cache-patch';
 import { Corefile, Option } from '../../model/corefile/cst';
 import { Token } from '../../model/corefile/lexer';
+import { DEFAULT_CAPACITY, SHORTEST_TTL } from '../../model/corefile/own-cache-lines';
 import { directives } from '../../model/corefile/server-block';
 
 /** A change to the cache plugin: either disable it for some zones, or shorten the TTL of negative answers. */
@@ -16,10 +17,6 @@ export interface Remedy {
   readonly costs: readonly string[];
 }
 
-/** CoreDNS's default capacity, which must be written in order to set a TTL. */
-const CAPACITY = 9984;
-/** CoreDNS rejects a TTL of 0. */
-export const SHORTEST = 1;
 /** The last kubeadm minor version that cannot migrate `disable`. It bundles corefile-migration v1.0.24. */
 const MIGRATES_WITHOUT_DISABLE = 32;
 /** Options of the cache plugin that no CoreDNS before 1.9.4 has. */
@@ -32,7 +29,7 @@ const DISABLE_COST =
   'a repeated negative answer costs 15 to 30 microseconds more CPU, measured with CoreDNS 1.15.0';
 const DISABLE_COST_OF_NODE_CACHE =
   'every lookup of these names, AAAA included, is forwarded from NodeLocal DNSCache to CoreDNS';
-const DENIAL_COST = `denial ${CAPACITY} ${SHORTEST} applies to every name of the server block: negative answers for external names are also cached for only ${SHORTEST} s, so more queries go upstream`;
+const DENIAL_COST = `denial ${DEFAULT_CAPACITY} ${SHORTEST_TTL} applies to every name of the server block: negative answers for external names are also cached for only ${SHORTEST_TTL} s, so more queries go upstream`;
 const UPGRADE_COST =
   `kubeadm up to 1.${MIGRATES_WITHOUT_DISABLE} does not support disable: an upgrade that changes the CoreDNS version fails its preflight checks ` +
   '(CoreDNSUnsupportedPlugins); before such an upgrade, fetch the Corefile, render again with --about-to-upgrade (aboutToUpgrade), which removes disable, and apply the result; ' +
@@ -81,7 +78,7 @@ function disable(situation: Situation, zones: readonly string[], reason: string)
 
 /** A request to limit the TTL of all negative answers in the server blocks that serve the zones. */
 export function shortened(zones: readonly string[], ttl: number): CacheRequest {
-  return { zones, disable: [], denial: { capacity: CAPACITY, ttl } };
+  return { zones, disable: [], denial: { capacity: DEFAULT_CAPACITY, ttl } };
 }
 
 /** The flag and the option for the version of CoreDNS. */
@@ -114,8 +111,8 @@ function forUnknownVersion(zones: readonly string[], situation: Situation): Reme
 function shorten(zones: readonly string[], reason: string): Remedy {
   return {
     disables: false,
-    request: shortened(zones, SHORTEST),
-    reason: `${reason}: negative answers are cached for ${SHORTEST} s, the shortest time that every CoreDNS version accepts`,
+    request: shortened(zones, SHORTEST_TTL),
+    reason: `${reason}: negative answers are cached for ${SHORTEST_TTL} s, the shortest time that every CoreDNS version accepts`,
     costs: [DENIAL_COST, 'positive answers stay cached, so clients still use the old address of a restarted member'],
   };
 }

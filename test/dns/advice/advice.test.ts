@@ -235,6 +235,28 @@ describe('advise', () => {
     ]);
   });
 
+  test('a Corefile that forwards a namespace to another cluster is not taken for that of a node cache', () => {
+    const remote = 'svc.cluster.local:53 {\n forward . 10.1.0.1 {\n force_tcp\n }\n}\n';
+    const { refusals } = adviceFor('kubeadm', {
+      kubernetesVersion: '1.31',
+      current: text(kubeadm('cache 30') + remote),
+    });
+    expect(refusals.map(({ fix }) => fix)).toEqual([
+      'this server block forwards the name to another DNS server, such as that of another cluster: ' +
+        'patch the Corefile of the cluster that runs the Service, and shorten any cache in this server block by hand',
+    ]);
+  });
+
+  test("RKE2's own node cache is said to add a delay only if nothing is known about it", () => {
+    const aboutIt = (given: object) =>
+      adviceFor('rke2', { coreDnsVersion: '1.12.0', ...given }).costs.filter((cost) =>
+        cost.includes('nodelocal.enabled'),
+      );
+    expect(aboutIt({})).toEqual([expect.stringContaining('for another 5 s')]);
+    expect(aboutIt({ nodeLocal: text(NODE_LOCAL) })).toEqual([expect.stringContaining('belongs to the chart')]);
+    expect(aboutIt({ withoutNodeLocal: true })).toEqual([]);
+  });
+
   test('a text of a platform that restores it is reported under the name of another', () => {
     const notes = (id: string, own: string) =>
       adviceFor(id, { coreDnsVersion: '1.11.1', current: text(DEFAULTS[own]!) }).notes;

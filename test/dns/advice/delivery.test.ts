@@ -177,6 +177,7 @@ describe('config map', () => {
           'argocd.argoproj.io/sync-options': 'ServerSideApply=true,Prune=false,Delete=false',
           'kustomize.toolkit.fluxcd.io/prune': 'disabled',
           'kustomize.toolkit.fluxcd.io/ssa': 'merge',
+          'helm.sh/resource-policy': 'keep',
         },
       },
       data: { 'Corefile': 'new {\n}\n', 'example.db': 'zone\n', 'Corefile-backup': 'older\n' },
@@ -252,11 +253,12 @@ describe('eks', () => {
 });
 
 describe('gitops', () => {
-  test('neither Argo CD nor Flux deletes or overwrites the object', () => {
+  test('neither Argo CD, Flux nor Helm deletes or overwrites the object', () => {
     expect(kept()).toEqual({
       'argocd.argoproj.io/sync-options': 'ServerSideApply=true,Prune=false,Delete=false',
       'kustomize.toolkit.fluxcd.io/prune': 'disabled',
       'kustomize.toolkit.fluxcd.io/ssa': 'merge',
+      'helm.sh/resource-policy': 'keep',
     });
   });
 

@@ -1,6 +1,7 @@
 import { CURED, isCured, nothing, DeliveryPlan } from './plan';
 import { Question } from '../question';
-import { remedy, SHORTEST } from '../remedy';
+import { SHORTEST_TTL } from '../../../model/corefile/own-cache-lines';
+import { remedy } from '../remedy';
 
 /** Plans a shorter TTL for negative answers, set through OpenShift's DNS operator. */
 export function operatorField(question: Question): DeliveryPlan {
@@ -8,10 +9,10 @@ export function operatorField(question: Question): DeliveryPlan {
   if (isCured(file, question, { ...remedy(situation, zones, file), disables: false })) return nothing(CURED);
   return {
     kind: 'operator-field',
-    negativeTtl: SHORTEST,
+    negativeTtl: SHORTEST_TTL,
     reasons: [situation.platform.because],
     costs: [
-      `this applies to every name: negative answers for external names are also cached for only ${SHORTEST} s, so more queries go upstream`,
+      `this applies to every name: negative answers for external names are also cached for only ${SHORTEST_TTL} s, so more queries go upstream`,
       'positive answers stay cached, so clients still use the old address of a restarted member; the operator has no setting for individual names',
     ],
     refusals: [],

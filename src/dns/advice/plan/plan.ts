@@ -4,7 +4,8 @@ import { Advice, AdviceRefusal } from '../advice';
 import { wait } from '../chain';
 import { positiveWait } from '../explain';
 import { Question } from '../question';
-import { Remedy, SHORTEST } from '../remedy';
+import { SHORTEST_TTL } from '../../../model/corefile/own-cache-lines';
+import { Remedy } from '../remedy';
 import { memberName } from '../service-name';
 
 /** The planned change to CoreDNS for one delivery method. */
@@ -38,7 +39,7 @@ export function unreadReasons({ between, inside }: Unread): string[] {
 /** Whether the Corefile is certain to have the effect of the remedy already, so that it needs no change. */
 export function isCured(file: Corefile | undefined, { services, situation }: Question, { disables }: Remedy): boolean {
   if (!file || file.errors.length > 0) return false;
-  const longest = disables ? 0 : SHORTEST;
+  const longest = disables ? 0 : SHORTEST_TTL;
   return services.every((service) => {
     const name = memberName(service);
     const negative = wait(file, undefined, name, 'denial');
