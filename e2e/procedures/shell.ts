@@ -11,11 +11,12 @@ const LIMIT = 180_000;
 /** The terminal of somebody who copies commands: kubectl is there, and knows the control plane and no other. */
 export class Shell {
   private readonly env: NodeJS.ProcessEnv;
+  private functions = '';
 
   /** @param folder name of the folder that it is in */
   public constructor(
     plane: ControlPlane,
-    private readonly folder: string,
+    public readonly folder: string,
   ) {
     mkdirSync(folder, { recursive: true });
     const config = `${folder}/kubeconfig`;
@@ -27,6 +28,11 @@ export class Shell {
       KUBECACHEDIR: plane.folder.file('kubectl-cache'),
       HOME: folder,
     };
+  }
+
+  /** Defines a shell function for all later lines. */
+  public define(name: string, body: string): void {
+    this.functions += `${name}() { ${body}; }\n`;
   }
 
   /** @throws if the line fails */
@@ -44,7 +50,7 @@ export class Shell {
     return new Promise((resolve, reject) => {
       execFile(
         'bash',
-        ['-c', line],
+        ['-c', this.functions + line],
         { cwd: this.folder, env: this.env, timeout: LIMIT, maxBuffer: 1 << 24 },
         (error, stdout, stderr) => {
           if (error && typeof error.code !== 'number') {

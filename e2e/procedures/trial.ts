@@ -2,7 +2,7 @@ import { writeFileSync } from 'fs';
 import { stringify } from 'yaml';
 import { Case } from './cases';
 import { Shell } from './shell';
-import { CHANGE_REPORTS, compareTexts, Texts } from '../../src/diff/engine';
+import { CHANGE_REPORTS, compareTexts, DEFAULT_SETTINGS, Texts } from '../../src/diff/engine';
 import { compare } from '../../src/diff/engine/compare';
 import type { Precondition, Procedure, Step } from '../../src/diff/procedures/procedure';
 import { TRACKING } from '../../src/model/values/argo-cd-tracking';
@@ -21,6 +21,8 @@ export interface Delivery {
    * @default - what the procedure says
    */
   readonly tracking?: string;
+  /** The tool that `diff` is told of. */
+  readonly appliedBy?: 'helm';
   install(objects: readonly KubernetesObject[]): Promise<void>;
   pause?(): Promise<void>;
   merge?(objects: readonly KubernetesObject[]): Promise<void>;
@@ -99,7 +101,14 @@ export class Trial {
       return texts;
     });
     const minor = this.what.judgedFor ?? this.minor;
-    const report = { ...compareTexts(before, after, minor), minor, isChosen: true, colours: false };
+    const settings = { ...DEFAULT_SETTINGS, appliedBy: this.delivery.appliedBy };
+    const report = {
+      ...compareTexts(before, after, minor, settings),
+      minor,
+      isChosen: true,
+      colours: false,
+      showsSteps: true,
+    };
     const [procedure, ...others] = report.procedures;
     const lines = new Set(
       CHANGE_REPORTS.text(report)

@@ -32,7 +32,8 @@ export function addDiff(program: Command, out: (text: string) => void, ended: (e
       '--kubernetes-version <version>',
       `Kubernetes version of your cluster; ${COVERED_VERSIONS} (default: the one in the settings, or the newest known version)`,
     )
-    .option('--all', 'also list the harmless changes, show the line of every change, and shorten no list')
+    .option('--all', 'also list the harmless changes, show the line of every change, and shorten no list or line')
+    .option('--steps', 'print the manual steps for changes that cannot simply be applied; the JSON always has them')
     .option('--fail-on-review', 'also exit with 1 if a change is listed for review')
     .option(
       '--applied-by <tool>',

@@ -29,6 +29,7 @@ export interface DiffArguments {
   readonly failOnReview?: boolean;
   readonly all?: boolean;
   readonly hideValues?: boolean;
+  readonly steps?: boolean;
 }
 
 /** Runs `diff`, writes the report and returns the exit code. */
@@ -57,6 +58,7 @@ export async function runDiff(args: DiffArguments, out: (text: string) => void):
       minor,
       isChosen,
       showsAll: args.all,
+      showsSteps: args.steps,
       ...screenOf(process.stdout, process.env),
     }),
   );

@@ -84,8 +84,9 @@ export class ManifestAssertions {
 
 function fail(changes: readonly ManifestChange[], what: string): void {
   if (changes.length === 0) return;
-  const lines = changes.flatMap(({ effect, ruleId, kind, namespace, name, path, message, acceptAnnotation }) => [
+  const lines = changes.flatMap(({ effect, ruleId, kind, namespace, name, path, message, fix, acceptAnnotation }) => [
     `  ${effect} ${ruleId}: ${[kind, namespace ? `${namespace}/${name}` : name, path].filter(Boolean).join(' ')}: ${message}`,
+    ...(fix ? [`    ${fix}`] : []),
     ...(acceptAnnotation ? [`    to accept it, add the annotation ${acceptAnnotation}`] : []),
   ]);
   throw new Error(

@@ -37,7 +37,15 @@ export interface ManifestChange {
   /** What the change does. For a rejected change, this is the error message of the API server. */
   readonly message: string;
   /**
+   * The simplest way around a change that the API server rejects.
+   *
+   * @default - the change is not rejected, or the message says what to do
+   */
+  readonly fix?: string;
+  /**
    * The manual steps that make the change without losing data, as commands in order. Empty if there are no known steps.
+   *
+   * If other hazards must be settled first, the list begins with a shell comment that names them.
    */
   readonly procedure: string[];
   /**

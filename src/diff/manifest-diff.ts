@@ -130,9 +130,10 @@ export class ManifestDiff {
       forecasts: [...forecasts],
       notices: [...notices],
       ...(notJudged.length > 0 && {
-        notJudged: notJudged.map(
-          ({ namespace, name, field, message }) => `${namespace && `${namespace}/`}${name}: ${field}: ${message}`,
-        ),
+        notJudged: notJudged.map(({ namespace, name, field, message, ...risks }) => {
+          const sentences = [message, ...changes().hintsOn(risks)];
+          return `${namespace && `${namespace}/`}${name}: ${field}: ${sentences.join('; ')}`;
+        }),
       }),
     };
   }

@@ -4,7 +4,7 @@ import { type Short, rendering } from './short-set';
 import { Texts } from '../../src/check/engine/texts';
 import { compareTexts } from '../../src/diff/engine/compare-texts';
 import { hunksOf } from '../../src/diff/engine/line-differences';
-import { hintsOnScript, newlyCalledPrograms } from '../../src/diff/reports/called-programs';
+import { hintsOn, newlyCalledPrograms, risksOfScript } from '../../src/diff/reports/called-programs';
 import { changedScriptLines, changedSettingLines } from '../../src/diff/reports/changed-lines';
 import { markdownChanges } from '../../src/diff/reports/markdown';
 import type { ChangesReport } from '../../src/diff/reports/report';
@@ -204,7 +204,7 @@ describe('the hint on a changed script', () => {
     ['#!/bin/sh\ntrue', '#!/usr/bin/env bash\ntrue', 'it now calls bash, which the image may not have'],
     ['app \\\n  --dir /data', 'app \\\n  --fast \\\n  --dir /data', undefined],
   ])('from %j to %j is %j', (from, to, hint) => {
-    expect(hintsOnScript(from, to).at(0)?.split(':')[0]).toBe(hint);
+    expect(hintsOn(risksOfScript(from, to)).at(0)?.split(':')[0]).toBe(hint);
   });
 
   test.each([

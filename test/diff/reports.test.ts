@@ -101,7 +101,9 @@ You can also put the part after the slash under acceptedHazards in .cdk8s-statef
   });
 
   test('a procedure is folded below the changes that need it, in a block that can be copied', () => {
-    const text = markdownChanges(compared({ 'replicas: 3': 'replicas: 3\n  podManagementPolicy: Parallel' }));
+    const text = markdownChanges(
+      compared({ 'replicas: 3': 'replicas: 3\n  podManagementPolicy: Parallel' }, { showsSteps: true }),
+    );
     expect(text).toMatch(
       /\n\n<details><summary>StatefulSet prod\/db: manual steps<\/summary>\n\n```sh\n# before: [^]+\nkubectl apply -f new\.yaml\n[^]+\n```\n\n<\/details>\n\n$/,
     );
@@ -109,7 +111,11 @@ You can also put the part after the slash under acceptedHazards in .cdk8s-statef
 
   test('procedures take no room from the refusals of other sets, and those that do not fit are counted', () => {
     const names = Array.from({ length: 60 }, (_, i) => `s${i}`);
-    const report = compared({ 'replicas: 3': 'replicas: 3\n  podManagementPolicy: Parallel' }, {}, names);
+    const report = compared(
+      { 'replicas: 3': 'replicas: 3\n  podManagementPolicy: Parallel' },
+      { showsSteps: true },
+      names,
+    );
     const text = markdownChanges({
       ...report,
       entries: () => report.entries().map((entry, i) => ({ ...entry, message: `refusal ${i}` })),
@@ -148,7 +154,7 @@ describe('parts', () => {
   });
 
   test('sets with the same rejected change are reported once, and each has its own manual steps', () => {
-    const text = textChanges(compared({ 'serviceName: db': 'serviceName: other' }, {}, ['db', 'es']));
+    const text = textChanges(compared({ 'serviceName: db': 'serviceName: other' }, { showsSteps: true }, ['db', 'es']));
     expect(text.match(/^ {2}rejected .*|.*the same changes.*|.*manual steps:$/gm)).toEqual([
       '  the same changes apply to prod/es',
       expect.stringContaining('  rejected  spec.serviceName: "db" → "other" (new.yaml:'),
@@ -261,7 +267,7 @@ You can also put the part after the slash under acceptedHazards in .cdk8s-statef
     const text = textChanges(
       compared(
         { 'replicas: 3': 'replicas: 3\n  podManagementPolicy: Parallel\n  revisionHistoryLimit: 3' },
-        { minor: 28 },
+        { minor: 28, showsSteps: true },
       ),
     );
     expect(text.match(/manual steps:\n/g)).toHaveLength(1);

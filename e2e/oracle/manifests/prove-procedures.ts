@@ -4,6 +4,7 @@ import { Version } from './versions';
 import { ApiClient } from '../../control-plane/api-client';
 import { KubernetesObject } from '../../control-plane/resource-paths';
 import { casesOn, CLASS } from '../../procedures/cases';
+import { helmDelivery } from '../../procedures/helm-delivery';
 import { Trial } from '../../procedures/trial';
 import { Volumes } from '../../procedures/volumes';
 import { atATime } from '../at-a-time';
@@ -13,11 +14,11 @@ import { Part } from '../tally';
 const IN_FLIGHT = 4;
 
 /** Runs what `diff` prints, from old sets that run to the new ones and back, each line as it stands there. */
-export async function proveProcedures(version: Version): Promise<Part> {
+export async function proveProcedures(version: Version, tool: 'kubectl' | 'Helm'): Promise<Part> {
   const cluster = await Cluster.start(version);
   const failures: string[] = [];
   const cases = casesOn(version);
-  const progress = new Progress(`procedures on Kubernetes ${version}`, cases.length);
+  const progress = new Progress(`procedures with ${tool} on Kubernetes ${version}`, cases.length);
   let volumes: Volumes | undefined;
   try {
     await surroundings(cluster.plane.client);
@@ -25,9 +26,11 @@ export async function proveProcedures(version: Version): Promise<Part> {
     await atATime(
       cases,
       async (each) => {
-        const trial = new Trial(cluster.plane, each, (shell) => ({
-          install: () => shell.succeed('kubectl apply -f old.yaml'),
-        }));
+        const trial = new Trial(cluster.plane, each, (shell) =>
+          tool === 'Helm'
+            ? helmDelivery(shell, each.name)
+            : { install: () => shell.succeed('kubectl apply -f old.yaml') },
+        );
         await trial.run().catch((error: Error) => failures.push(`${each.name}: ${error.message}`));
         progress.step();
       },
@@ -38,7 +41,7 @@ export async function proveProcedures(version: Version): Promise<Part> {
     await cluster.stop();
   }
   return {
-    name: `procedures, Kubernetes ${version}`,
+    name: `procedures with ${tool}, Kubernetes ${version}`,
     passed: cases.length - failures.length,
     failed: failures.length,
     detail: 'run from old to new and back',

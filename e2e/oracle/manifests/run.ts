@@ -234,7 +234,9 @@ function snapshotParts({ kubernetes: versions }: Options): Promise<Part[]> {
 async function procedureParts({ kubernetes: versions }: Options): Promise<Part[]> {
   const parts: Part[] = [];
   for (const version of versions) {
-    parts.push(await attempt(`procedures, Kubernetes ${version}`, () => proveProcedures(version)));
+    for (const tool of ['kubectl', 'Helm'] as const) {
+      parts.push(await attempt(`procedures with ${tool}, Kubernetes ${version}`, () => proveProcedures(version, tool)));
+    }
   }
   return parts;
 }

@@ -20,6 +20,8 @@ export interface Change {
   readonly from: Json;
   readonly to: Json;
   readonly message: string;
+  /** The simplest way around a change that the API server rejects. */
+  readonly fix?: string;
   /** The commands that carry out the change, in order; empty if there is no tested procedure. */
   readonly procedure: readonly string[];
   /** A link to the section of the manual that has the steps for this change. The message includes it too. */
@@ -65,10 +67,16 @@ export interface NotJudged {
   readonly field: string;
   /** What could go wrong. */
   readonly message: string;
+  /** The programs that a changed script or command now calls, and that the image may not have. */
+  readonly newPrograms?: readonly string[];
+  /** Set if a command of a changed script now ends early, because a line no longer continues the previous one. */
+  readonly endsCommandEarly?: true;
+  /** The commands, probes and hooks that run a changed script. */
+  readonly runBy?: readonly string[];
 }
 
 /** A changed field with its effect, without the object that it belongs to. */
-export interface FieldChange extends Pick<Change, 'ruleId' | 'severity' | 'effect' | 'message' | 'page'> {
+export interface FieldChange extends Pick<Change, 'ruleId' | 'severity' | 'effect' | 'message' | 'fix' | 'page'> {
   readonly path: FieldPath;
   /** Where the field was in the old object. */
   readonly before: FieldPath;
@@ -84,7 +92,7 @@ export interface FieldChange extends Pick<Change, 'ruleId' | 'severity' | 'effec
   readonly finding?: { readonly ruleId: string; readonly message: string };
 }
 
-export type Classification = Pick<FieldChange, 'ruleId' | 'severity' | 'effect' | 'message' | 'page'>;
+export type Classification = Pick<FieldChange, 'ruleId' | 'severity' | 'effect' | 'message' | 'fix' | 'page'>;
 
 export const none = (ruleId: string, message: string, severity: Severity = 'info'): Classification => ({
   ruleId,
@@ -110,11 +118,12 @@ export const hazard = (ruleId: string, message: string, severity: Severity = 'er
   effect: 'hazard',
   message,
 });
-export const rejected = (ruleId: string, message: string): Classification => ({
+export const rejected = (ruleId: string, message: string, fix?: string): Classification => ({
   ruleId,
   severity: 'error',
   effect: 'rejected',
   message,
+  ...(fix && { fix }),
 });
 
 /** A change that concerns an object as a whole, and none of its fields. */

@@ -11,6 +11,7 @@ import { Secrets } from '../../model/secrets';
 import type { Json } from '../../rules/rule';
 import { entriesOf } from '../reports/entries';
 import { Rows } from '../reports/rows';
+import { withScriptFields } from '../reports/script-fields';
 import { changeWithoutSecrets, remarksWithoutSecrets } from '../reports/without-secrets';
 import { withoutValues } from '../reports/without-values';
 import { reviewKustomizations } from '../review/kustomize';
@@ -84,7 +85,9 @@ function compareRenderings(
     return { ...changeWithoutSecrets(change, place, secrets), ...location };
   };
   const ofKustomize = reviewKustomizations(before.sources ?? [], after.sources ?? [], after.loaded);
-  const { forecasts, sets, notices, notJudged, procedures } = comparison;
+  const { forecasts, sets, notices, procedures } = comparison;
+  const rows = new Rows(secrets, locations);
+  const notJudged = withScriptFields(comparison, rows);
   return {
     forecasts,
     sets,
@@ -93,7 +96,7 @@ function compareRenderings(
     changes: comparison.changes.map(placed),
     entries: () => {
       const reviews = [...comparison.reviews, ...ofKustomize.map(asReview)];
-      return entriesOf({ ...comparison, reviews }, new Rows(secrets, locations), secrets);
+      return entriesOf({ ...comparison, reviews }, rows, secrets);
     },
   };
 }

@@ -9,7 +9,8 @@ import { restartingTogether } from '../data/members';
 import { reportAdded } from '../objects/added';
 import { reportRemovedCustomResources } from '../objects/custom-resources';
 import { reportRemovedDependencies, reportRemovedVolumes } from '../objects/needed-objects';
-import { reportRemoved, reportRemovedNamespaces } from '../objects/removed';
+import { reportRemoved, reportRemovedNamespaces, reportRenamedClaim } from '../objects/removed';
+import { renamedClaims } from '../objects/renamed-claims';
 import { reportServerBackups } from '../objects/server-backups';
 import { reportSqlServers } from '../objects/sql-servers';
 import { reportUnchanged, reportUpdated } from '../objects/updated';
@@ -24,11 +25,15 @@ export function compare(before: readonly Json[], after: readonly Json[], options
   const renderings = new Renderings(before, after, options);
   const results = new Results(renderings);
   const unfetchedKinds = unfetchedKindsOf(renderings);
+  const claimSuccessors = renamedClaims(renderings);
+  const replacingClaims = new Set(claimSuccessors.values());
 
   reportOwnParts(renderings, results);
   reportDuplicates(renderings, results);
   for (const { old, next } of renderings.paired.pairs) {
-    if (old === undefined) reportAdded(next, unfetchedKinds, renderings, results);
+    if (replacingClaims.has(next)) continue;
+    if (claimSuccessors.has(old)) reportRenamedClaim(old, claimSuccessors.get(old), renderings, results);
+    else if (old === undefined) reportAdded(next, unfetchedKinds, renderings, results);
     else if (next === undefined) reportRemoved(old, renderings, results);
     else if (isSame(old, next)) reportUnchanged(old, next, renderings, results);
     else reportUpdated(old, next, renderings, results);

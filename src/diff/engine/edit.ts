@@ -21,4 +21,4 @@ export interface Edit {
 }
 
 /** The lines of a `secret` file are never shown. */
-export type FileKind = 'script' | 'settings' | 'secret';
+export type FileKind = 'script' | 'settings' | 'corefile' | 'secret';

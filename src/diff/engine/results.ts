@@ -5,6 +5,7 @@ import type { ChangeDetails, Comparison, Forecast, OwnPart, Review } from './com
 import type { ChangePlace } from './edit';
 import { NewErrors } from './new-errors';
 import { nameOf } from './object-names';
+import { ProcedureList } from './procedure-list';
 import { namespaceOf } from '../../model/objects/object-set';
 import type { SetView } from '../../model/objects/set-view';
 import type { Json } from '../../rules/rule';
@@ -18,10 +19,12 @@ import { podSpecIn } from '../review/users';
 /** Collects what the steps of a comparison find. */
 export class Results {
   readonly forecasts: Forecast[] = [];
-  readonly procedures: Procedure[] = [];
   readonly newErrors: NewErrors;
   /** How many pods of each restarting StatefulSet are down at the same time. */
   readonly podsDownAtOnce = new Map<SetView, number>();
+  private readonly procedures = new ProcedureList();
+  /** The procedures that move the volumes of renamed StatefulSets, by the old StatefulSet. */
+  private readonly volumeMoves = new Map<Json, Procedure>();
   private readonly changes: Change[] = [];
   private readonly notJudged: NotJudged[] = [];
   private readonly reviews: Review[] = [];
@@ -47,8 +50,9 @@ export class Results {
 
   /** @param procedure the object's manual steps, which are attached to the change only if it needs them */
   add(object: Json, fieldChange: FieldChange, procedure?: Procedure): void {
-    const { ruleId, severity, effect, page, path, from = null, to = null } = fieldChange;
+    const { ruleId, severity, effect, page, fix, path, from = null, to = null } = fieldChange;
     const needsSteps = procedure !== undefined && needsManualSteps(fieldChange) && procedure.ruleIds.includes(ruleId);
+    const commands = needsSteps ? procedure.steps.map(({ command }) => command) : [];
     const change: Change = {
       ruleId,
       severity,
@@ -60,11 +64,15 @@ export class Results {
       from,
       to,
       message: page === undefined ? fieldChange.message : `${fieldChange.message}; the steps are in ${page}`,
-      procedure: needsSteps ? procedure.steps.map(({ command }) => command) : [],
+      ...(fix && { fix }),
+      procedure: commands,
       ...(page && { page }),
       ...(effect === 'hazard' && this.acceptances.of(object, fieldChange, this.renderings.after.has(object))),
     };
     this.changes.push(change);
+    if (needsSteps) this.procedures.handles(procedure, change, commands);
+    const move = ruleId === 'diff-claim-removed' && this.volumeMoves.get(this.renderings.before.of(object));
+    if (move) this.procedures.handles(move, change);
     this.places.set(change, { object, path });
     this.details.set(change, this.detailsOf({ object, path }, fieldChange));
     if (ruleId === 'diff-kind-changed') this.reported.add(object);
@@ -73,6 +81,12 @@ export class Results {
       // A diff-template hazard is only about the restart, so the changed field still needs its review.
       if (ruleId !== 'diff-template') this.coveredIn(object).add(change.path);
     }
+  }
+
+  /** @param renamedSet the old StatefulSet, if the procedure moves the volumes of its PVCs to a new one */
+  addProcedure(procedure: Procedure, renamedSet?: Json): void {
+    this.procedures.add(procedure);
+    if (renamedSet !== undefined) this.volumeMoves.set(renamedSet, procedure);
   }
 
   addAll(object: Json, fieldChanges: readonly FieldChange[]): void {
@@ -132,7 +146,7 @@ export class Results {
       notJudged: this.notJudged,
       reviews: this.reviews,
       ownParts: this.ownParts,
-      procedures: this.procedures,
+      procedures: this.procedures.complete(this.changes),
     };
   }
 

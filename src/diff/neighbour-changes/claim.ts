@@ -1,4 +1,5 @@
 import type { NeighbourChange } from './neighbour-change';
+import type { AppliedBy } from '../../check/engine/applied-by';
 import { APP_COMPONENT, GROWN_LABEL, NEVER_PRUNED, RESTORE_RECEIPT_COMPONENT } from '../../model/identity/labels';
 import { map } from '../../model/values/json';
 import type { Json } from '../../rules/rule';
@@ -20,24 +21,44 @@ export function isGrown(object: Json): boolean {
   return object.kind === 'PersistentVolumeClaim' && GROWN_LABEL in map(object.metadata?.labels);
 }
 
+/** Whether a PVC only records that a restore has finished. */
+export function isRestoreReceipt(claim: Json): boolean {
+  return map(claim.metadata?.labels)[APP_COMPONENT] === RESTORE_RECEIPT_COMPONENT;
+}
+
 /**
  * The effect of removing a PVC from the manifests.
  *
  * @see kubectl v0.28.15 pkg/cmd/apply/prune.go L118: only what has the annotation of an apply is pruned
  */
-export function claimRemoved(claim: Json): Classification {
-  if (map(claim.metadata?.labels)[APP_COMPONENT] === RESTORE_RECEIPT_COMPONENT) {
+export function claimRemoved(claim: Json, appliedBy: AppliedBy | undefined): Classification {
+  if (isRestoreReceipt(claim)) {
     return inPlace(
       'diff-removed',
       'this PVC is removed from the manifests; it only recorded that a restore finished, and holds no data',
     );
   }
+  return hazard('diff-claim-removed', `the PVC is removed from the manifests: ${fateOfRemoved(claim, appliedBy)}`);
+}
+
+/** The effect of giving a PVC another name or namespace. It has the id of a removal, which users may have accepted. */
+export function claimRenamed(old: Json, what: 'name' | 'namespace', appliedBy: AppliedBy | undefined): Classification {
+  return hazard(
+    'diff-claim-removed',
+    `to keep the data, set metadata.${what} to ${JSON.stringify(old.metadata[what])}, also for the pods that mount the PVC; ` +
+      `otherwise the new PVC starts empty, and the old one leaves the manifests: ${fateOfRemoved(old, appliedBy)}`,
+  );
+}
+
+function fateOfRemoved(claim: Json, appliedBy: AppliedBy | undefined): string {
   const annotations = map(claim.metadata?.annotations);
+  if (appliedBy === 'helm' && annotations['helm.sh/resource-policy'] === 'keep') {
+    return 'Helm keeps it with its data, but no longer manages it';
+  }
   const isKept = Object.entries(NEVER_PRUNED).every(([key, value]) => annotations[key] === value);
-  const outcome = isKept
+  return isKept
     ? `Argo CD, Flux and Helm keep it, but kubectl apply --prune deletes it with its data unless you first remove its annotation ${LAST_APPLIED}`
     : 'pruning deletes it, and also its data unless the volume is retained';
-  return hazard('diff-claim-removed', `the PVC is removed from the manifests: ${outcome}`);
 }
 
 /** The effect of each changed field of a PVC. */
@@ -68,6 +89,7 @@ function judge({ path, from, to }: Difference): Classification {
     return rejected(
       'diff-claim',
       `${REFUSED}: spec: Forbidden: spec is immutable after creation except resources.requests…`,
+      'keep the old value, or copy the data to a second PVC with another name',
     );
   }
   return Number(amountOf(to)) >= Number(amountOf(from))
@@ -75,5 +97,6 @@ function judge({ path, from, to }: Difference): Classification {
     : rejected(
         'diff-claim-size',
         `${REFUSED}: spec.resources.requests.storage: Forbidden: field can not be less than …`,
+        'keep the old size, or copy the data to a smaller PVC with another name',
       );
 }

@@ -1,4 +1,4 @@
 export { changesOfBudget } from './budget';
-export { changesOfClaim, claimRemoved, isGrown } from './claim';
+export { changesOfClaim, claimRemoved, claimRenamed, isGrown, isRestoreReceipt } from './claim';
 export type { NeighbourChange } from './neighbour-change';
 export { changesOfService } from './service';

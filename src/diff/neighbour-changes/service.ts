@@ -99,5 +99,9 @@ function judgeSelector({ old, next, sets }: NeighbourChange): Classification {
 }
 
 function refusal(ruleId: string, messageOfServer: string): Classification {
-  return rejected(ruleId, `the API server rejects the Service: ${messageOfServer}`);
+  return rejected(
+    ruleId,
+    `the API server rejects the Service: ${messageOfServer}`,
+    'keep the old value, or add a second Service with another name',
+  );
 }

@@ -7,7 +7,7 @@ import { filledIn } from '../engine/filled-in';
 import { nameOf } from '../engine/object-names';
 import type { Renderings } from '../engine/renderings';
 import type { Results } from '../engine/results';
-import { claimRemoved } from '../neighbour-changes';
+import { claimRemoved, claimRenamed } from '../neighbour-changes';
 import { setRemoved } from '../set-changes';
 
 const OTHER_KIND: Readonly<Record<string, string>> = { StatefulSet: 'Deployment', Deployment: 'StatefulSet' };
@@ -18,6 +18,18 @@ export function reportRemoved(old: Json, renderings: Renderings, results: Result
   const verdict =
     replacement === undefined ? judgeRemoval(old, renderings) : judgeOtherKind(old, replacement, renderings, results);
   if (verdict !== undefined) results.add(old, ofWholeObject(verdict));
+}
+
+/** Reports a removed PVC together with the empty PVC that replaces it. */
+export function reportRenamedClaim(old: Json, next: Json, { settings }: Renderings, results: Results): void {
+  const what = nameOf(old) === nameOf(next) ? 'namespace' : 'name';
+  const path = ['metadata', what];
+  results.add(old, {
+    ...claimRenamed(old, what, settings.appliedBy),
+    ...{ path, before: path, from: old.metadata[what], to: next.metadata[what] },
+    // This is the identity of a removal, so that the hazard has the same id whether or not a successor is recognized.
+    identity: { what: '', values: [undefined, undefined] },
+  });
 }
 
 /** Reports the removed Namespaces that contain a StatefulSet or a PVC. */
@@ -67,7 +79,7 @@ function judgeRemoval(old: Json, renderings: Renderings): Classification | undef
     case 'StatefulSet':
       return setRemoved(nameOf(old), filledIn(old));
     case 'PersistentVolumeClaim':
-      return claimRemoved(old);
+      return claimRemoved(old, renderings.settings.appliedBy);
     case 'Service':
       return judgeRemovedService(old, renderings);
     default:
@@ -76,13 +88,14 @@ function judgeRemoval(old: Json, renderings: Renderings): Classification | undef
 }
 
 /** An object that is in the cluster and not in the manifests may never have been part of them. */
-function judgeLiveObject(old: Json, { before }: Renderings): Classification | undefined {
+function judgeLiveObject(old: Json, { before, settings }: Renderings): Classification | undefined {
   // The StatefulSet controller creates these PVCs, so they are in no manifest.
   if (old.kind === 'PersistentVolumeClaim' && before.of(old) !== undefined) return undefined;
-  return none(
-    'diff-not-rendered',
-    'exists in the cluster but not in the new manifests: kubectl apply leaves it there, but pruning may delete it',
-  );
+  const outcome =
+    settings.appliedBy === 'helm'
+      ? 'Helm deletes it if it belongs to the release'
+      : 'kubectl apply leaves it there, but pruning may delete it';
+  return none('diff-not-rendered', `exists in the cluster but not in the new manifests: ${outcome}`);
 }
 
 function judgeRemovedService(service: Json, renderings: Renderings): Classification {

@@ -37,7 +37,7 @@ export function reportRenamed(
 
   const needsProcedure = allowsProcedure && results.newErrors.of(next).length === 0;
   const procedure = needsProcedure ? procedureToMoveVolumes(old, next, renderings) : undefined;
-  if (procedure !== undefined) results.procedures.push(procedure);
+  if (procedure !== undefined) results.addProcedure(procedure, old);
   results.add(next, { path, before: path, from, to, ...verdict }, procedure);
 }
 

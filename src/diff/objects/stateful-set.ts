@@ -60,6 +60,7 @@ export function transitionOf(update: Omit<Update, 'hasDroppedFields'>, rendering
     oldClaimSize: (claim) => renderings.before.claimSize(old, claim),
     newClaimSize: (claim) => renderings.after.claimSize(next, claim),
     minor: renderings.minor,
+    appliedBy: renderings.settings.appliedBy,
   };
 }
 

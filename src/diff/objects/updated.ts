@@ -54,7 +54,7 @@ function reportFields(update: Update, allowsProcedure: boolean, renderings: Rend
   const needsProcedure =
     allowsProcedure && results.newErrors.of(next).length === 0 && fieldChanges.some(needsManualSteps);
   const procedure = needsProcedure ? procedureOf(transitionOf(update, renderings), fieldChanges) : undefined;
-  if (procedure !== undefined) results.procedures.push(procedure);
+  if (procedure !== undefined) results.addProcedure(procedure);
 
   for (const fieldChange of fieldChanges) {
     if (!isDerivedDefault(fieldChange, update)) results.add(next, withWrittenValues(fieldChange, update), procedure);

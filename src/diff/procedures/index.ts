@@ -4,7 +4,7 @@ import { recreated } from './recreated';
 import { renamed } from './renamed';
 import { scaledDown } from './scaled-down';
 import { staged } from './staged';
-import type { Transition } from './transition';
+import { HAS_HELM_UPGRADE, type Transition } from './transition';
 import { namespaceOf } from '../../model/objects/object-set';
 import type { FieldChange } from '../engine/change';
 import { isQuorum } from '../set-changes';
@@ -21,7 +21,7 @@ const NAME = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?$/;
  * @param fieldChanges what an apply would do
  */
 export function procedureOf(transition: Transition, fieldChanges: readonly FieldChange[]): Procedure | undefined {
-  return isUsable(transition) ? withOwner(transition, manualStepsFor(transition, fieldChanges)) : undefined;
+  return isUsable(transition) ? completed(transition, manualStepsFor(transition, fieldChanges)) : undefined;
 }
 
 function manualStepsFor(transition: Transition, fieldChanges: readonly FieldChange[]): ManualSteps | undefined {
@@ -39,7 +39,7 @@ export function procedureOfRenamed(
   previous: Pick<Transition, 'name' | 'namespace'>,
 ): Procedure | undefined {
   return isUsable(transition) && isUsable({ ...transition, ...previous })
-    ? withOwner(transition, renamed(transition, previous))
+    ? completed(transition, renamed(transition, previous))
     : undefined;
 }
 
@@ -57,6 +57,9 @@ function isUsable({ name, namespace, old, next }: Transition): boolean {
   );
 }
 
-function withOwner({ declared, name }: Transition, manualSteps: ManualSteps | undefined): Procedure | undefined {
-  return manualSteps && { namespace: namespaceOf(declared), name, ...manualSteps };
+function completed(transition: Transition, manualSteps: ManualSteps | undefined): Procedure | undefined {
+  if (manualSteps === undefined) return undefined;
+  const { declared, name, appliedBy } = transition;
+  const before = [...manualSteps.before, ...(appliedBy === 'helm' ? [HAS_HELM_UPGRADE] : [])];
+  return { namespace: namespaceOf(declared), name, ...manualSteps, before };
 }

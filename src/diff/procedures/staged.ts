@@ -42,6 +42,18 @@ export function staged(transition: Transition, fieldChanges: readonly FieldChang
     check: partition,
     prints: String(count),
   };
+  const checkedHold: Step = {
+    ...hold,
+    what: 'set the partition so that no pod is updated, and check that the manifests do not reset it',
+    check: `${target.apply} --dry-run=server -o yaml | grep -c 'partition: ${count}$'`,
+    prints: '1',
+  };
+  const apply: Step = { ...hold, what: 'apply the manifests; no pod restarts yet', command: target.apply };
+  const removeLeftovers: Step = {
+    ...hold,
+    what: 'remove the fields that the new pod template no longer has, because kubectl apply keeps fields that Flux wrote',
+    command: replaceTemplate(transition, target),
+  };
   const members = target.pods.map((_, i): Step => ({
     what: `replace ${target.pods[count - 1 - i]}; before the next pod, check in the software itself that all members are healthy`,
     command: move(target, count - 1 - i),
@@ -66,24 +78,7 @@ export function staged(transition: Transition, fieldChanges: readonly FieldChang
         check: `${revision} | diff ${target.notes} - && echo same`,
         prints: 'same',
       },
-      {
-        ...hold,
-        what: 'set the partition so that no pod is updated, and check that the manifests do not reset it',
-        check: `${target.apply} --dry-run=server -o yaml | grep -c 'partition: ${count}$'`,
-        prints: '1',
-      },
-      {
-        what: 'apply the manifests; no pod restarts yet',
-        command: target.apply,
-        check: partition,
-        prints: String(count),
-      },
-      {
-        what: 'remove the fields that the new pod template no longer has, because kubectl apply keeps fields that Flux wrote',
-        command: replaceTemplate(transition, target),
-        check: partition,
-        prints: String(count),
-      },
+      ...(transition.appliedBy === 'helm' ? [hold, apply] : [checkedHold, apply, removeLeftovers]),
       ...members,
     ],
     back: [

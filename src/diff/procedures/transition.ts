@@ -1,5 +1,6 @@
 import type { Precondition, Step } from './procedure';
 import { quoted } from './shell';
+import type { AppliedBy } from '../../check/engine/applied-by';
 import { claimName, podName } from '../../model/identity/names';
 import { namespaceOf } from '../../model/objects/object-set';
 import { TRACKING } from '../../model/values/argo-cd-tracking';
@@ -27,7 +28,17 @@ export interface Transition extends Pick<SetChange, 'members' | 'newMembers'> {
   readonly oldClaimSize: (claim: string) => unknown;
   readonly newClaimSize: (claim: string) => unknown;
   readonly minor: number;
+  readonly appliedBy?: AppliedBy;
 }
+
+/** The manifests show neither the chart nor its values, and an upgrade with other values could do anything. */
+const HELM_UPGRADE = 'helm_upgrade';
+
+export const HAS_HELM_UPGRADE: Precondition = {
+  what: `you have defined a shell function ${HELM_UPGRADE} that runs your usual helm upgrade command, with the chart and the values that rendered the new manifests`,
+  command: `command -v ${HELM_UPGRADE}`,
+  prints: HELM_UPGRADE,
+};
 
 /** A self-healing controller such as Argo CD would undo the steps, or apply the whole change at once. */
 export const PAUSED: Precondition = {
@@ -102,9 +113,9 @@ export class SetCommands {
     [this.manifest, this.notes] = [`${saved}.yaml`, `${saved}.txt`];
   }
 
-  /** The command that applies the file with the new StatefulSet. */
+  /** The command that applies the new manifests. Helm does not take over the objects that kubectl has created. */
   get apply(): string {
-    return `kubectl apply${this.file}`;
+    return this.transition.appliedBy === 'helm' ? HELM_UPGRADE : `kubectl apply${this.file}`;
   }
 
   /** The kubectl options that name the file with the new StatefulSet, with a leading space. */

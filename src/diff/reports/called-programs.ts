@@ -1,4 +1,5 @@
 import { commandsOf } from '../../model/values/shell-script';
+import type { NotJudged } from '../engine/change';
 import { linesOf } from '../engine/line-differences';
 import { listed } from '../review/concern';
 
@@ -15,14 +16,21 @@ const SUBSTITUTION = /\$\(([^()][^]*)\)/;
 const DEEPEST = 3;
 const INTERPRETER = /^#! *(?:\S*\/env +(?:-\S+ +)*)?(?:\S*\/)?(\S+)/;
 
-/** Hints at changes that are likely to make the new version of a script fail. */
-export function hintsOnScript(from: string, to: string): string[] {
+/** The changes that are likely to make the new version of a script fail. */
+export type ScriptRisks = Pick<NotJudged, 'newPrograms' | 'endsCommandEarly'>;
+
+export function risksOfScript(from: string, to: string): ScriptRisks {
   // Check this first: after a broken line continuation, arguments would be mistaken for program names.
-  if (cutsCommand(from, to)) {
+  if (cutsCommand(from, to)) return { endsCommandEarly: true };
+  const newPrograms = newlyCalledPrograms(from, to);
+  return newPrograms.length === 0 ? {} : { newPrograms };
+}
+
+export function hintsOn({ newPrograms, endsCommandEarly }: ScriptRisks): string[] {
+  if (endsCommandEarly) {
     return ['a command now ends early: the next line only belongs to it if it directly follows a backslash'];
   }
-  const programs = newlyCalledPrograms(from, to);
-  return programs.length === 0 ? [] : [`it now calls ${listed(programs)}, which the image may not have`];
+  return newPrograms === undefined ? [] : [`it now calls ${listed(newPrograms)}, which the image may not have`];
 }
 
 /** Whether a line that is meant to continue a command has become a command of its own. */

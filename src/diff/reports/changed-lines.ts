@@ -56,6 +56,28 @@ export function changedSettingLines(from: string, to: string, isYaml: boolean): 
   ];
 }
 
+/** The lines of a Corefile that differ, each with its server block and plugin in brackets. These replace the braces. */
+export function changedCorefileLines(from: string, to: string): ChangedLine[] {
+  const [old, next] = [from, to].map((text) => withBlocks(significantLines(text)));
+  const changed = hunksOf(old, next).flatMap((hunk) => linesIn(hunk, old, next));
+  return changed.length > 0 ? changed : exactChanges(from, to);
+}
+
+function withBlocks(lines: readonly string[]): string[] {
+  const open: string[] = [];
+  return lines.flatMap((line) => {
+    const words = line.trim().split(/\s+/);
+    const comment = words.findIndex((word) => word.startsWith('#'));
+    const code = comment < 0 ? words : words.slice(0, comment);
+    const opens = code.at(-1) === '{';
+    const text = (opens ? code.slice(0, -1) : code).join(' ');
+    const shown = inSection({ text, indent: 0, section: open.slice(0, DEEPEST_SECTION).join(' ') });
+    if (opens) open.push(code[0].slice(0, LONGEST));
+    else if (code.at(-1) === '}' && !code.includes('{')) open.pop();
+    return text === '}' ? [] : shown;
+  });
+}
+
 function significantLines(text: string): string[] {
   return linesOf(text).filter((line) => !COMMENT_OR_BLANK.test(line));
 }

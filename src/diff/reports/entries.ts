@@ -95,7 +95,7 @@ class Sorting {
         owner,
         level,
         rows: this.rowsOf(change, level),
-        message: this.messageOf(finding?.message ?? change.message, place),
+        message: this.messageOf(finding?.message ?? withFix(change), place),
         ruleId: finding?.ruleId ?? change.ruleId,
         remarks,
         accept: accept && { ...accept, object: { kind, namespace, name } },
@@ -176,6 +176,11 @@ class Sorting {
   }
 }
 
+/** The way out comes first, because it is all that most readers need. */
+function withFix({ fix, message }: Change): string {
+  return fix === undefined ? message : `${fix}; otherwise ${message}`;
+}
+
 function levelOf({ effect, accepted }: Change): EntryLevel {
   if (effect === 'rejected') return 'rejected';
   return accepted === undefined ? 'hazard' : 'accepted';
@@ -189,6 +194,7 @@ function gistOf(place: ChangePlace, { values }: ReportRow): Gist {
   const last = String(path.at(-1));
   if (last === 'image') return { text: `image ${withoutCommonRepository(values)}`, hasValues: true };
   if (last === 'replicas' || last === 'storage') return { text: `${last} ${values}`, hasValues: true };
+  if (object.kind === 'ConfigMap') return named(`cache options or comments in ${last}`);
   if (object.kind !== 'StatefulSet') return named(object.kind);
   const isInContainer = path.length > 5 && /ontainers$/.test(String(path[3]));
   const field = String(path[1] !== 'template' ? path[1] : path[isInContainer ? 5 : 3]);

@@ -7,8 +7,10 @@ import {
   HOW_TO_ACCEPT,
   acceptLinesOf,
   builtInLine,
+  cut,
   harmlessLine,
   restartsOf,
+  stepsLine,
   totalsOf,
 } from './report';
 import type { ReportRow } from './rows';
@@ -57,7 +59,9 @@ export function markdownChanges(report: ChangesReport): string {
   }
   for (const notice of report.notices) page.add(`\n> ${plain(cut(notice))}`, 'more note');
   // Procedures follow the changes, so that they are cut first: one procedure is as long as ten changes.
-  for (const procedure of report.procedures) page.add(script(procedure), 'more script');
+  for (const procedure of report.showsSteps ? report.procedures : []) page.add(script(procedure), 'more script');
+  const aboutSteps = stepsLine(report);
+  if (aboutSteps !== undefined) page.add(`\n${plain(aboutSteps)}`, 'more paragraph');
   for (const paragraph of acceptance(parts)) page.add(paragraph, 'more paragraph');
   return page.text();
 }
@@ -173,11 +177,6 @@ function script(procedure: Procedure): string {
 function few(lines: readonly string[], most: number, { showsAll }: ChangesReport): readonly string[] {
   if (showsAll || lines.length <= most + 1) return lines;
   return [...lines.slice(0, most), `… and ${lines.length - most} more (see --all)`];
-}
-
-/** Truncates long text. A notice, for example, may name thousands of objects. */
-function cut(text: string): string {
-  return text.length > 1000 ? `${text.slice(0, 1000)}…` : text;
 }
 
 /** Escapes text so that GitHub finds no Markdown, mentions or issue links in it. */

@@ -6,6 +6,8 @@ import { push } from '../../model/objects/selector-index';
 import type { ComparedTexts } from '../engine/compare-texts';
 import { byPodName } from '../engine/restarts';
 
+const LONGEST_TEXT = 1000;
+
 /** The result of a comparison, with the options for printing it. */
 export interface ChangesReport extends ComparedTexts {
   readonly minor: number;
@@ -20,6 +22,8 @@ export interface ChangesReport extends ComparedTexts {
   readonly width?: number;
   /** Whether harmless changes are listed, and no list is shortened. */
   readonly showsAll?: boolean;
+  /** Whether the text and Markdown reports print the manual steps, instead of one line that says that they exist. */
+  readonly showsSteps?: boolean;
 }
 
 /** The first line of a report. */
@@ -29,8 +33,12 @@ export interface Totals {
   readonly seen: string;
 }
 
+/** Changes after which other pods run, although none is restarted. */
+const REPLACES_WORKLOAD = new Set(['diff-sts-rename', 'diff-namespace', 'diff-kind-changed']);
+const DELETES_PODS = new Set(['diff-sts-removed', 'diff-ordinals-start']);
+
 export function totalsOf(report: ChangesReport, parts: readonly ReportPart[]): Totals {
-  const { forecasts, sets, minor, isChosen } = report;
+  const { changes, forecasts, sets, minor, isChosen } = report;
   const sum = (sizeOf: (part: ReportPart) => number): number =>
     parts.reduce((total, part) => total + sizeOf(part) * (1 + part.sameChanges.length), 0);
   const levels: readonly EntryLevel[] = ['rejected', 'hazard', 'accepted', 'warning', 'review'];
@@ -39,6 +47,8 @@ export function totalsOf(report: ChangesReport, parts: readonly ReportPart[]): T
   );
   const restarting = forecasts.filter(({ restarts }) => restarts !== 'none').length;
   const possible = forecasts.filter(({ mayRestart }) => mayRestart !== undefined).length;
+  const replaced = changes.filter(({ ruleId }) => REPLACES_WORKLOAD.has(ruleId)).length;
+  const keepsPods = restarting + possible + replaced === 0 && !changes.some(({ ruleId }) => DELETES_PODS.has(ruleId));
 
   const unlessZero = (count: number, what: string, end = ''): string[] =>
     count === 0 ? [] : [counted(count, what) + end];
@@ -50,7 +60,8 @@ export function totalsOf(report: ChangesReport, parts: readonly ReportPart[]): T
     ...unlessZero(warnings, 'warning'),
     // This counts entries rather than changes, because changes with the same message share an entry.
     ...(toReview === 0 ? [] : [`${toReview} ${toReview === 1 ? 'entry' : 'entries'} to review`]),
-    ...(restarting + possible === 0 ? ['no restart'] : unlessZero(restarting, 'rolling restart')),
+    ...unlessZero(replaced, 'workload', ' replaced'),
+    ...(keepsPods ? ['no restart'] : unlessZero(restarting, 'rolling restart')),
     ...unlessZero(possible, 'possible restart'),
   ];
   const changing = sum(({ owner }) => Number(owner.kind === 'StatefulSet'));
@@ -89,6 +100,18 @@ export function harmlessLine(entries: readonly ReportEntry[], room: number): str
 /** The line that summarizes the changes to a server's built-in scripts and helper pods. */
 export function builtInLine(summary: string): string {
   return `built-in parts (see --all): ${summary}`;
+}
+
+/** The line that takes the place of the manual steps; undefined if there are none, or if they are printed. */
+export function stepsLine({ procedures, showsSteps }: ChangesReport): string | undefined {
+  if (showsSteps || procedures.length === 0) return undefined;
+  const sets = procedures.length === 1 ? `StatefulSet ${procedures[0].name}` : `${procedures.length} StatefulSets`;
+  return `If you need the change, add --steps to print manual steps that keep the data of ${sets}.`;
+}
+
+/** Truncates long text. A line of a file may have a megabyte, and a notice may name thousands of objects. */
+export function cut(text: string): string {
+  return text.length > LONGEST_TEXT ? `${text.slice(0, LONGEST_TEXT)}…` : text;
 }
 
 /** The lines that the user copies to accept hazards, and where to put them. */

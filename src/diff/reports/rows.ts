@@ -1,5 +1,11 @@
-import { hintsOnScript } from './called-programs';
-import { type ChangedLine, changedLineEndings, changedScriptLines, changedSettingLines } from './changed-lines';
+import { type ScriptRisks, hintsOn, risksOfScript } from './called-programs';
+import {
+  type ChangedLine,
+  changedCorefileLines,
+  changedLineEndings,
+  changedScriptLines,
+  changedSettingLines,
+} from './changed-lines';
 import { fieldName, nameOfItem, withItemNames } from './field-name';
 import { shortenDigests, summary, valuesOf, withoutCommonItems } from './values';
 import { changesSecret } from './without-secrets';
@@ -20,6 +26,8 @@ export interface ReportRow {
   readonly lines: readonly ChangedLine[];
   /** What is likely to make a changed script or command fail. */
   readonly hints?: readonly string[];
+  /** The same as data, for the JSON report. */
+  readonly risks?: ScriptRisks;
   /** The new value, set only if the field is added. */
   readonly added?: string;
 }
@@ -64,7 +72,8 @@ export class Rows {
       const written = part.to !== undefined && valueAt(place) !== undefined ? { ...part, place } : edit;
       const shown = shownValues(part.from, part.to, secretChanges && i === 0);
       const added = part.from === undefined ? summary(part.to) : undefined;
-      return { ...row(name, shown, written), added, hints: hintsOnCommand(part, place.path.at(-1) === 'command') };
+      const risks = risksOfCommand(part, place.path.at(-1) === 'command');
+      return { ...row(name, shown, written), added, risks, hints: hintsOn(risks) };
     });
   }
 
@@ -94,19 +103,21 @@ export class Rows {
     const [from, to] = [edit.from ?? '', edit.to].map((text) => String(this.secrets.hideInValue(text, place)));
     const isSingleWord = file === 'settings' && [from, to].every((text) => !/\s/.test(text));
     if (isSingleWord) return shownValues(edit.from === undefined ? undefined : from, to, changesSecret(edit, place));
-    const isYaml = /\.ya?ml$/.test(String(place.path.at(-1)));
-    const lines = file === 'script' ? changedScriptLines(from, to) : changedSettingLines(from, to, isYaml);
+    const lines = changedLinesOf(edit, from, to);
     if (edit.from === undefined) return { values: 'added', lines };
     const notes = [changedLineEndings(from, to), noteOnHidden(lines, changesSecret(edit, place) || from === to)];
-    return {
-      values: notes.filter(Boolean).join(', and '),
-      lines,
-      hints: file === 'script' ? hintsOnScript(from, to) : [],
-    };
+    const risks = file === 'script' ? risksOfScript(from, to) : {};
+    return { values: notes.filter(Boolean).join(', and '), lines, risks, hints: hintsOn(risks) };
   }
 }
 
-type Shown = Pick<ReportRow, 'values' | 'lines' | 'hints'>;
+type Shown = Pick<ReportRow, 'values' | 'lines' | 'hints' | 'risks'>;
+
+function changedLinesOf({ file, place }: Edit, from: string, to: string): ChangedLine[] {
+  if (file === 'script') return changedScriptLines(from, to);
+  if (file === 'corefile') return changedCorefileLines(from, to);
+  return changedSettingLines(from, to, /\.ya?ml$/.test(String(place.path.at(-1))));
+}
 
 function contextOf({ variable, place, from, to }: Edit): ManifestField {
   if (variable !== undefined) {
@@ -157,10 +168,10 @@ function commandIn(value: Json): string {
 }
 
 /** @param isCommand true for `command`, whose first item is a program, and false for `args` */
-function hintsOnCommand({ from, to }: Pick<Edit, 'from' | 'to'>, isCommand: boolean): string[] {
-  if (!Array.isArray(from) || !Array.isArray(to)) return [];
+function risksOfCommand({ from, to }: Pick<Edit, 'from' | 'to'>, isCommand: boolean): ScriptRisks {
+  if (!Array.isArray(from) || !Array.isArray(to)) return {};
   const [old, next] = [from, to].map((words) => scriptIn(words.map(String), isCommand));
-  return hintsOnScript(old, next);
+  return risksOfScript(old, next);
 }
 
 /** What a command line runs, as a script: its program, and the script of `sh -c SCRIPT`. */

@@ -8,10 +8,12 @@ import {
   SETTINGS,
   acceptLinesOf,
   builtInLine,
+  cut,
   fieldAfter,
   harmlessLine,
   restartsOf,
   sharedLines,
+  stepsLine,
   totalsOf,
 } from './report';
 import type { ReportRow } from './rows';
@@ -51,11 +53,13 @@ export function textChanges(report: ChangesReport): string {
   const parts = partsOf(report.entries(), report);
   const { counts, seen } = totalsOf(report, parts);
   const page = new ChangesPage(report, parts);
+  const aboutSteps = stepsLine(report);
   const paragraphs = [
     page.prose(`${counts}: ${seen}`, ''),
     ...blocksOf(parts).map(([part, entries]) => page.block(part, entries)),
     report.notices.flatMap((notice) => page.prose(`note: ${notice}`, '', INDENT)),
-    ...report.procedures.map((procedure) => page.procedure(procedure)),
+    ...(report.showsSteps ? report.procedures.map((procedure) => page.procedure(procedure)) : []),
+    aboutSteps === undefined ? [] : page.prose(aboutSteps, ''),
     page.acceptance(parts),
   ];
   return paragraphs
@@ -181,9 +185,10 @@ class ChangesPage {
 
   private changedLines(all: readonly ChangedLine[]): string[] {
     const { shown, rest } = fewLines(all, this.report.showsAll ? Infinity : MOST_LINES);
+    const printed = (text: string): string => (this.report.showsAll ? text : cut(text)).replaceAll('\t', ' ');
     return [
       ...shown.flatMap(({ sign, text }) =>
-        this.prose(text.replaceAll('\t', ' '), `${this.margin}${sign} `, this.margin + INDENT + INDENT).map((line) =>
+        this.prose(printed(text), `${this.margin}${sign} `, this.margin + INDENT + INDENT).map((line) =>
           this.paint(sign, line),
         ),
       ),

@@ -12,6 +12,11 @@ import type { ChangePlace, Edit } from '../engine/edit';
 export const CREDENTIAL_RISK =
   'if it is a key or password, the server may have stored the old one or encrypted its data with it, and clients and peers may still use it';
 
+const NEW_CREDENTIAL_RISK =
+  'if it is a key or password, a server may read it only when it creates its data, and clients and peers may not have it yet';
+const REMOVED_CREDENTIAL_RISK =
+  'if it is a key or password, the server may still need it to read its data, and clients and peers may still use it';
+
 const LOG_LEVEL = /(^|[^a-z])log(ging)?[-_.]?level$/i;
 const LOG_FORMAT = /(^|[^a-z])log(ging)?[-_.]?format$/i;
 /** Names of logs that hold a server's data rather than its messages, such as a write-ahead log. */
@@ -56,7 +61,7 @@ function reviewVariable(
     ? `${object.kind} ${object.metadata?.name}`
     : reference && `${reference.kind} ${reference.name}`;
   const isCredential = isSecretName(name) || from?.secret || to?.secret;
-  const risk = (isCredential ? CREDENTIAL_RISK : CHECK_SETTING) + delayOf(update);
+  const risk = (isCredential ? credentialRisk(from, to) : CHECK_SETTING) + delayOf(update);
   const place = to === undefined ? sourceOf(from!, old) : sourceOf(to, next);
   const origins = [
     ...(from === undefined ? [] : [{ object: old.config.set.object, path: from.origin }]),
@@ -74,6 +79,11 @@ function reviewVariable(
       covers: origins,
     },
   ];
+}
+
+function credentialRisk(from: Value | undefined, to: Value | undefined): string {
+  if (from === undefined) return NEW_CREDENTIAL_RISK;
+  return to === undefined ? REMOVED_CREDENTIAL_RISK : CREDENTIAL_RISK;
 }
 
 /** Where the value of a variable is written: in the StatefulSet, or in a ConfigMap or Secret. */

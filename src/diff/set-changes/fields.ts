@@ -1,4 +1,5 @@
 import { claimTemplateRule, withRenamedClaimTemplates } from './claim-templates';
+import { fixOfRejected } from './rejected-fields';
 import { judgeOrdinals, judgeReplicas } from './replicas';
 import { judgeTemplate, judgeUpdateStrategy } from './rollout';
 import type { SetChange } from './set-change';
@@ -41,13 +42,15 @@ function judgeRefusal(
   if (top === 'metadata') return undefined;
   if (refused.has(field)) {
     const ruleId = field === 'volumeClaimTemplates' ? claimTemplateRule(difference) : IMMUTABLE_FIELD_RULES[field];
-    return rejected(ruleId, `the API server rejects the whole StatefulSet: ${refused.get(field)}`);
+    return rejectedSet(ruleId, refused.get(field)!);
   }
   const isPodLabel = field === 'template' && rest[0] === 'metadata' && rest[1] === 'labels';
   const mismatch = isPodLabel ? selectorMismatch(next.spec) : undefined;
-  return mismatch === undefined
-    ? undefined
-    : rejected('diff-template-labels', `the API server rejects the whole StatefulSet: ${mismatch}`);
+  return mismatch === undefined ? undefined : rejectedSet('diff-template-labels', mismatch);
+}
+
+function rejectedSet(ruleId: string, messageOfServer: string): Classification {
+  return rejected(ruleId, `the API server rejects the whole StatefulSet: ${messageOfServer}`, fixOfRejected(ruleId));
 }
 
 function judgeField(change: SetChange, difference: Difference): Classification {

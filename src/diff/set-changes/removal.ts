@@ -22,7 +22,7 @@ export function setRenamed(
 ): Classification {
   const claims = fateOfClaims(name, old);
   const remedy = isMoved
-    ? ''
+    ? 'to keep the running StatefulSet, keep its namespace; otherwise '
     : `to keep the running StatefulSet, set metadata.name to ${JSON.stringify(name)}; otherwise `;
   const sentences = [
     `${remedy}this is a new StatefulSet, with new pods and new names`,

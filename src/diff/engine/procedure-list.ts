@@ -1,0 +1,47 @@
+import type { Change } from './change';
+import type { Procedure } from '../procedures';
+import { isUnsettled, settleFirst } from '../procedures/unsettled';
+
+/** The rule ids of the procedures that move volumes. Their steps say how to run several of them together. */
+const RENAMES = ['diff-sts-rename', 'diff-namespace'];
+
+interface Handled {
+  readonly change: Change;
+  /** The list that is the change's `procedure`. */
+  readonly commands?: string[];
+}
+
+/** The procedures of a comparison, each with the changes that it makes safe. */
+export class ProcedureList {
+  private readonly handled = new Map<Procedure, Handled[]>();
+
+  add(procedure: Procedure): void {
+    this.handled.set(procedure, []);
+  }
+
+  /** Records that a procedure makes a change safe. */
+  handles(procedure: Procedure, change: Change, commands?: string[]): void {
+    this.handled.get(procedure)!.push({ change, commands });
+  }
+
+  /**
+   * The procedures, each beginning with the hazards that must be settled before it. Call it once, when all changes are
+   * known. The commands of a change get that precondition as a comment, because they have no other preconditions.
+   */
+  complete(changes: readonly Change[]): Procedure[] {
+    if (this.handled.size === 0) return [];
+    const unsettled = changes.filter(isUnsettled);
+    const hazardsOf = (procedure: Procedure): Change[] =>
+      this.handled.get(procedure)!.flatMap(({ change }) => (isUnsettled(change) ? change : []));
+    const isRename = ({ ruleIds }: Procedure): boolean => RENAMES.includes(ruleIds[0]);
+    const ofRenames = new Set([...this.handled.keys()].filter(isRename).flatMap(hazardsOf));
+    const besideRenames = settleFirst(unsettled, ofRenames);
+
+    return [...this.handled].map(([procedure, own]) => {
+      const first = isRename(procedure) ? besideRenames : settleFirst(unsettled, new Set(hazardsOf(procedure)));
+      if (first === undefined) return procedure;
+      for (const { commands } of own) commands?.unshift(`# ${first.what}`);
+      return { ...procedure, before: [first, ...procedure.before] };
+    });
+  }
+}

@@ -1,0 +1,23 @@
+import { manualPage } from '../../text/manual';
+
+const PAGE = manualPage('guides/changes.md');
+
+/** The simplest way around each kind of rejected change. It nearly always is to keep the old value. */
+const FIXES: Readonly<Record<string, string>> = {
+  'diff-selector':
+    'keep the old selector and its labels, and add new labels only to the pod template, ' +
+    `or replace the StatefulSet as described in ${PAGE}#change-a-selector`,
+  'diff-template-labels': 'keep the labels that the selector requires in the pod template',
+  'diff-service-name':
+    'keep the old serviceName and its Service, and add a second Service if clients need the new name',
+  'diff-vct-size':
+    'keep the old size in the volume claim template, and get more space by expanding the PVCs themselves',
+  'diff-vct-metadata': 'keep the old metadata in the volume claim template, and label or annotate the PVCs themselves',
+  'diff-vct-rename': 'keep the old name of the volume claim template, under which the data is stored',
+  'diff-vct-add': 'leave the volume claim templates as they are, and use a subPath of an existing volume',
+  'diff-vct-remove': 'keep the volume claim template',
+};
+
+export function fixOfRejected(ruleId: string): string {
+  return FIXES[ruleId] ?? 'keep the old value';
+}

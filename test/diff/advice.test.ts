@@ -1,0 +1,204 @@
+import { claim, quorum, set, template } from './procedures/sets';
+import { type Short, rendering } from './short-set';
+import { ManifestDiff } from '../../src';
+import { DEFAULT_SETTINGS } from '../../src/check/engine/settings';
+import { compareTexts } from '../../src/diff/engine/compare-texts';
+import { CHANGE_REPORTS } from '../../src/diff/reports';
+import type { ChangesReport } from '../../src/diff/reports/report';
+
+function compared(old: object[], next: object[], appliedBy?: 'helm'): ChangesReport {
+  const settings = { ...DEFAULT_SETTINGS, appliedBy };
+  const result = compareTexts({ loaded: [], bare: old }, { loaded: [], bare: next }, 37, settings);
+  return { ...result, minor: 37, isChosen: true, colours: false };
+}
+const textOf = (report: ChangesReport) => CHANGE_REPORTS.text(report).replace(/\n +/g, ' ');
+
+const pvc = (name: string, spec: object = {}, metadata: object = {}) => ({
+  apiVersion: 'v1',
+  kind: 'PersistentVolumeClaim',
+  metadata: { name, namespace: 'prod', ...metadata },
+  spec: { ...claim('200Gi').spec, ...spec },
+});
+const mounting = (claimName: string, mountPath = '/storage') => ({
+  apiVersion: 'apps/v1',
+  kind: 'Deployment',
+  metadata: { name: claimName, namespace: 'prod' },
+  spec: {
+    selector: { matchLabels: { app: claimName } },
+    template: {
+      metadata: { labels: { app: claimName } },
+      spec: {
+        containers: [{ name: 'app', image: 'app:1', volumeMounts: [{ name: 'files', mountPath }] }],
+        volumes: [{ name: 'files', persistentVolumeClaim: { claimName } }],
+      },
+    },
+  },
+});
+const named = (name: string, app = name, spec: object = {}) =>
+  set({ selector: { matchLabels: { app } }, template: template('db:1', { app }), serviceName: app, ...spec }, { name });
+const RENAMED = set({}, { name: 'store' });
+
+describe('manual steps', () => {
+  const firstOf = (old: object[], next: object[]) => compared(old, next).procedures.map(({ before }) => before[0].what);
+  const PAUSE = expect.stringMatching(/^nothing else applies/);
+
+  test.each([
+    ['a rename', RENAMED],
+    ['a rejected change', set({ podManagementPolicy: 'Parallel' })],
+    ['a scale-down', set({ replicas: 2 })],
+  ])('for %s begin with a hazard of another object', (_, next) => {
+    expect(firstOf([set(), pvc('files')], [next])).toEqual([
+      expect.stringMatching(/^first settle .*: PersistentVolumeClaim prod\/files \(diff-claim-removed\)\. /),
+    ]);
+    expect(firstOf([set(), pvc('files')], [next, pvc('files')])).toEqual([PAUSE]);
+  });
+
+  test('name the hazard of another StatefulSet even if that has steps too, since both apply the whole file', () => {
+    expect(firstOf([named('a'), named('b')], [named('a2', 'a'), named('b', 'b', { replicas: 2 })])).toEqual([
+      expect.stringContaining(': StatefulSet prod/b (diff-replicas-down). '),
+      expect.stringContaining(': StatefulSet prod/a2 (diff-sts-rename). '),
+    ]);
+  });
+
+  test('for two renames do not name each other, because they say how to run them together', () => {
+    expect(firstOf([named('a'), named('b')], [named('a2', 'a'), named('b2', 'b')])).toEqual([PAUSE, PAUSE]);
+  });
+
+  test('do not name a hazard that has been accepted', () => {
+    const old = [set(), pvc('files')];
+    const line = compared(old, [RENAMED]).changes.find(({ kind }) => kind !== 'StatefulSet')!.accept!.setting!;
+    const annotations = { [`accept.cdk8s-stateful.dev/${line.split(':')[0]}`]: 'copied' };
+    expect(firstOf(old, [set({}, { name: 'store', annotations })])).toEqual([PAUSE]);
+  });
+
+  test('begin with a comment about it in the list of commands', () => {
+    const [{ procedure }] = new ManifestDiff().compareObjects([set(), pvc('files')], [RENAMED]).changes;
+    expect(procedure[0]).toMatch(/^# first settle .*prod\/files/);
+  });
+
+  test.each(['text', 'markdown'])('take one line in %s, unless they are asked for', (format) => {
+    const report = compared([set()], [RENAMED]);
+    const [short, long] = [false, true].map((showsSteps) => CHANGE_REPORTS[format]({ ...report, showsSteps }));
+    expect(short).toContain(
+      '\nIf you need the change, add --steps to print manual steps that keep the data of StatefulSet store.\n',
+    );
+    expect([short.includes('kubectl'), long.includes('kubectl patch pv'), long.includes('--steps')]).toEqual([
+      false,
+      true,
+      false,
+    ]);
+  });
+
+  test('are always in the JSON', () => {
+    expect(JSON.parse(CHANGE_REPORTS.json(compared([set()], [RENAMED]))).procedures[0].steps).toHaveLength(7);
+  });
+
+  const unavailable = { updateStrategy: { rollingUpdate: { maxUnavailable: 3 } } };
+  test.each([
+    ['a rename', set(), RENAMED],
+    ['a rejected change', set(), set({ podManagementPolicy: 'Parallel' })],
+    ['a scale-down', set(), set({ replicas: 2 })],
+    ['a staged rollout', quorum(unavailable), quorum({ ...unavailable, template: template('db:2') })],
+  ])('for %s leave the apply to Helm if it applies the manifests', (_, old, next) => {
+    const report = compared([old], [next], 'helm');
+    const [{ before, steps }] = report.procedures;
+    expect(CHANGE_REPORTS.json(report)).not.toContain('kubectl apply');
+    expect(before.at(-1)).toMatchObject({ command: 'command -v helm_upgrade', prints: 'helm_upgrade' });
+    expect(steps.filter(({ command }) => command === 'helm_upgrade')).toHaveLength(1);
+  });
+});
+
+describe('a renamed PVC', () => {
+  const changesOf = (old: object[], next: object[]) =>
+    compared(old, next).changes.map(({ ruleId, name, to }) => [ruleId, name, to]);
+  const larger = { resources: { requests: { storage: '300Gi' } } };
+
+  test.each([
+    ['its mount', [pvc('a'), mounting('a')], [pvc('b', larger), mounting('b')], 'a', 'b'],
+    ['its spec and the end of its name', [pvc('old-files')], [pvc('new-files')], 'old-files', 'new-files'],
+    ['its name, in another namespace', [pvc('a')], [pvc('a', {}, { namespace: 'test' })], 'a', 'test'],
+  ])('is one hazard if it is recognized by %s', (_, old, next, name, to) => {
+    expect(changesOf(old, next)).toEqual([['diff-claim-removed', name, to]]);
+  });
+
+  test.each([
+    ['is unrelated', pvc('logs')],
+    ['is bound to an existing volume', pvc('new-files', { volumeName: 'pv-1' })],
+  ])('is not assumed if the new PVC %s', (_, next) => {
+    expect(changesOf([pvc('old-files')], [next])).toEqual([
+      ['diff-added', next.metadata.name, null],
+      ['diff-claim-removed', 'old-files', null],
+    ]);
+  });
+
+  test('says first to keep the name, and has the id of its removal', () => {
+    const [renamed, removed] = [[pvc('new-files')], []].map((next) => compared([pvc('old-files')], next).changes[0]);
+    expect(renamed.message).toMatch(/^to keep the data, set metadata.name to "old-files"/);
+    expect(renamed.accept).toEqual(removed.accept);
+  });
+});
+
+describe('a report', () => {
+  test.each([
+    [
+      'selector',
+      named('db', 'other', { serviceName: 'db' }),
+      /keep the old selector .*#change-a-selector; otherwise the API/,
+    ],
+    ['serviceName', set({ serviceName: 'other' }), /keep the old serviceName .*; otherwise the API server rejects/],
+    ['podManagementPolicy', set({ podManagementPolicy: 'Parallel' }), /keep the old value; otherwise the API server/],
+  ])('gives the way around a rejected %s first', (_, next, sentence) => {
+    const report = compared([set()], [next]);
+    expect(textOf(report)).toMatch(sentence);
+    expect(JSON.parse(CHANGE_REPORTS.json(report)).changes[0].fix).toMatch(/^keep the old /);
+  });
+
+  test.each([
+    ['a rename', RENAMED],
+    ['a move to another namespace', set({}, { namespace: 'test' })],
+  ])('does not say "no restart" of %s', (_, next) => {
+    expect(textOf(compared([set()], [next]))).toMatch(/^1 hazard, 1 workload replaced: /);
+  });
+
+  test.each<[string, Short, Short, string]>([
+    ['added', {}, { env: { API_TOKEN: 'a' } }, 'clients and peers may not have it yet'],
+    ['changed', { env: { API_TOKEN: 'a' } }, { env: { API_TOKEN: 'b' } }, 'may have stored the old one'],
+    ['removed', { env: { API_TOKEN: 'a' } }, {}, 'may still need it to read its data'],
+  ])('says what fits a password that is %s', (_, old, next, risk) => {
+    expect(compared(rendering(old), rendering(next)).notJudged[0].message).toContain(risk);
+  });
+
+  test('cuts a line that changes throughout, except with --all', () => {
+    const [old, next] = ['a', 'b'].map((word) => rendering({ file: `${word} `.repeat(20_000) }));
+    const report = compared(old, next);
+    expect(CHANGE_REPORTS.text(report).split('\n').length).toBeLessThan(30);
+    expect(CHANGE_REPORTS.text({ ...report, showsAll: true }).length).toBeGreaterThan(80_000);
+  });
+});
+
+describe('the JSON entry of a changed script', () => {
+  const probe = (...command: string[]): Short => ({ container: { readinessProbe: { exec: { command } } } });
+  const withScript = (line: string) => rendering({ ...probe('/etc/server/server.conf'), file: `#!/bin/sh\n${line}\n` });
+  const entryOf = (old: object[], next: object[]) => JSON.parse(CHANGE_REPORTS.json(compared(old, next))).notJudged[0];
+
+  test('names the programs that it now calls, and what runs it', () => {
+    expect(entryOf(withScript('mongo --quiet'), withScript('mongosh --quiet'))).toMatchObject({
+      newPrograms: ['mongosh'],
+      runBy: ['the readiness probe of container server'],
+    });
+    expect(entryOf(withScript('mongo --quiet'), withScript('mongo --norc'))).not.toHaveProperty('newPrograms');
+  });
+
+  test('names them for the command of a probe too', () => {
+    const [old, next] = ['mongo', 'mongosh'].map((program) => rendering(probe('sh', '-c', `${program} --quiet`)));
+    expect(entryOf(old, next).newPrograms).toEqual(['mongosh']);
+    expect(new ManifestDiff().compareObjects(old, next).notJudged).toEqual([
+      expect.stringMatching(/; it now calls mongosh, which the image may not have$/),
+    ]);
+  });
+
+  test('says that a command now ends early', () => {
+    const [old, next] = ['db \\\n--dir /data', 'db \\\n# where\n--dir /data'].map(withScript);
+    expect(entryOf(old, next).endsCommandEarly).toBe(true);
+  });
+});
