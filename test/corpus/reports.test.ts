@@ -1,6 +1,6 @@
 import { readdirSync } from 'fs';
 import { corpusPath } from './corpus';
-import { runDiff } from '../../src/cli/run-diff';
+import { type DiffArguments, runDiff } from '../../src/cli/run-diff';
 
 async function reportOf(file: string): Promise<string[]> {
   const paths = [file.replace(/\.\w+\.yaml$/, '.old.yaml'), file].map((each) => corpusPath('upgrades', each));
@@ -38,4 +38,57 @@ test.each([
 ])('the hazard of %s points at the line that changed', async (name, place) => {
   const lines = await reportOf(`${name}.new.yaml`);
   expect(lines.join(' ').replace(/ +/g, ' ')).toMatch(new RegExp(`hazard (container \\w+, )?${place.source}`));
+});
+
+async function run(
+  folder: string,
+  old: string,
+  next: string,
+  args: Partial<DiffArguments> = {},
+): Promise<[number, string]> {
+  const paths = [old, next].map((file) => corpusPath(folder, `${file}.yaml`));
+  let report = '';
+  const code = await runDiff({ paths, format: 'text', ...args }, (text) => (report += text));
+  return [code, report];
+}
+
+describe('the report of harbor-fullname', () => {
+  const harbor = async (args?: Partial<DiffArguments>) =>
+    (await run('upgrades', 'harbor-fullname.old', 'harbor-fullname.new', args))[1];
+
+  test('is short, and has no commands', async () => {
+    const report = await harbor();
+    expect(report).toMatch(/^3 hazards, 2 workloads replaced: /);
+    expect(report).not.toContain('kubectl');
+    expect(report.split('\n').length).toBeLessThan(55);
+  });
+
+  test('has steps that begin with the third PVC, and that leave the apply to Helm', async () => {
+    const report = await harbor({ steps: true, appliedBy: 'helm' });
+    const first = /manual steps:\n +# before: first settle .*PersistentVolumeClaim registry\/harbor-harbor-registry/g;
+    expect(report.match(first)).toHaveLength(2);
+    expect(report).not.toContain('kubectl apply');
+  });
+});
+
+test.each([
+  ['new', [['mongosh']]],
+  ['safe', []],
+])('the JSON of mongo-probe-shell.%s has the new programs %j', async (side, programs) => {
+  const [, json] = await run('upgrades', 'mongo-probe-shell.old', `mongo-probe-shell.${side}`, { format: 'json' });
+  expect(JSON.parse(json).notJudged.flatMap(({ newPrograms }: any) => (newPrograms ? [newPrograms] : []))).toEqual(
+    programs,
+  );
+});
+
+test('a very long changed line takes few lines', async () => {
+  expect((await run('core/long-line', 'old', 'new'))[1].split('\n').length).toBeLessThan(35);
+});
+
+test('a patch that was made from an outdated Corefile is stopped, and one from the current Corefile needs no review', async () => {
+  expect(await run('core/stale-corefile', 'live', 'patched')).toEqual([
+    1,
+    expect.stringContaining('- [corp.example:53] forward . 10.0.0.2'),
+  ]);
+  expect((await run('core/stale-corefile', 'saved', 'patched', { failOnReview: true }))[0]).toBe(0);
 });

@@ -7,6 +7,7 @@ import { Results } from './results';
 import type { Json } from '../../rules/rule';
 import { restartingTogether } from '../data/members';
 import { reportAdded } from '../objects/added';
+import { reportClusterDns } from '../objects/cluster-dns';
 import { reportRemovedCustomResources } from '../objects/custom-resources';
 import { reportRemovedDependencies, reportRemovedVolumes } from '../objects/needed-objects';
 import { reportRemoved, reportRemovedNamespaces, reportRenamedClaim } from '../objects/removed';
@@ -44,6 +45,7 @@ export function compare(before: readonly Json[], after: readonly Json[], options
   reportServerBackups(renderings, results);
   reportRemovedNamespaces(renderings, results);
   reportRemovedVolumes(renderings, results);
+  reportClusterDns(renderings, results);
   reportRemovedDependencies(renderings, results);
   reviewUsedObjects(renderings, results);
   reportRemovedCustomResources(renderings, results);

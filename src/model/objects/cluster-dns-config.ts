@@ -27,6 +27,11 @@ export function isClusterDns(object: Json): boolean {
   );
 }
 
+/** Whether a ConfigMap of cluster DNS configures NodeLocal DNSCache rather than CoreDNS itself. */
+export function isNodeCache(configMap: Json): boolean {
+  return ['node-local-dns', 'nodelocaldns'].includes(configMap.metadata.name);
+}
+
 /** The role of a key in a cluster DNS ConfigMap, or undefined if CoreDNS does not read it as a Corefile. */
 export function corefileRole(configMap: Json, key: string): CorefileRole | undefined {
   if (configMap.metadata.name !== CUSTOM) return key === 'Corefile' ? 'main' : undefined;

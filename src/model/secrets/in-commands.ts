@@ -74,6 +74,10 @@ const BEFORE_A_WORD = [
   pattern(/(?<![^\s"'])(?:pass|password|pwd):(?=\w)/),
   pattern(/\b(?:requirepass|masterauth|primaryauth)/, GAP),
   pattern(/\b(?:password[ (]|identified (?:with \w+ )?by )(?=\\?["'][^\s,])/),
+  // Options of the CoreDNS plugins etcd, route53 and tsig, which have a user or a key's name before the secret.
+  pattern(
+    /^[ \t]{0,80}(?:credentials|aws_access_key|secret)[ \t]{1,80}[^\s=:{]{1,200}[ \t]{1,80}(?=[^\s{#]{1,400}[ \t]{0,80}$)/,
+  ),
   pattern(/\.auth\([^,\n]{1,80}, ?/),
   pattern(/\buser_\w{1,80}=(?=\\?")/),
 ];

@@ -1,0 +1,220 @@
+import { isKept } from './needed-objects';
+import type { Corefile, ServerBlock } from '../../model/corefile/cst';
+import { differOnlyInOwnCacheLines, isZoneOfServices } from '../../model/corefile/own-cache-lines';
+import { parse } from '../../model/corefile/parse';
+import { directives } from '../../model/corefile/server-block';
+import { startProblems } from '../../model/corefile/start-problem';
+import { keyAddress, keyZone } from '../../model/corefile/zone';
+import { corefileRole, isClusterDns, isNodeCache } from '../../model/objects/cluster-dns-config';
+import { namespaceOf } from '../../model/objects/object-set';
+import { map, text } from '../../model/values/json';
+import type { Json } from '../../rules/rule';
+import { manualPage } from '../../text/manual';
+import { hazard, none, ofWholeObject } from '../engine/change';
+import { changedKeys, isSame } from '../engine/differences';
+import { isLive, lastApplied } from '../engine/kept';
+import type { ObjectChange } from '../engine/object-changes';
+import { nameOf } from '../engine/object-names';
+import type { Renderings } from '../engine/renderings';
+import type { Results } from '../engine/results';
+import { type Concern, inObject } from '../review/concern';
+import { fileKindOf } from '../review/files';
+import { reviewMetadata } from '../review/metadata';
+
+const COMPARE_WITH_LIVE = `${manualPage('guides/cluster-dns.md')}#review-a-change`;
+const RISKS = {
+  changed:
+    'this affects the DNS lookups of every pod in the cluster; check that it undoes no change that someone else made',
+  added: `this replaces what the cluster has now, which the old manifests do not show; compare it with the live ConfigMap as described in ${COMPARE_WITH_LIVE}`,
+  onlyLive: 'the key is only in the cluster; the apply deletes it if the same field manager wrote it',
+};
+/** The annotations with which our patch keeps GitOps tools and Helm from deleting the ConfigMap. */
+const PROTECTING = [
+  'argocd.argoproj.io/sync-options',
+  'kustomize.toolkit.fluxcd.io/prune',
+  'kustomize.toolkit.fluxcd.io/ssa',
+  'helm.sh/resource-policy',
+];
+
+/** Reports the changes of the ConfigMaps that configure CoreDNS and NodeLocal DNSCache. */
+export function reportClusterDns(renderings: Renderings, results: Results): void {
+  const changes = renderings.objectChanges.filter(({ old, next }) => isDnsConfig(old) || isDnsConfig(next));
+  if (changes.length === 0) return;
+  const addresses = new ServedAddresses(renderings);
+  for (const change of changes) {
+    const { old, next } = change;
+    // A ConfigMap that is only in the cluster was fetched with the others, and is no part of these manifests.
+    if (next === undefined && !isLive(old)) reportRemoval(old, renderings, results);
+    if (next !== undefined) {
+      const isRejected = results.newErrors.of(next).length > 0 || reportRejected(change, results);
+      if (old !== undefined && isParsedCompletely(next)) reportRemovedBlocks(change, addresses, results);
+      reviewKeys(change, isRejected, results);
+      results.addConcerns(next, reviewOtherFields(change, renderings));
+      results.markReviewed(next);
+    }
+    results.markReported(next ?? old);
+  }
+}
+
+/** The Helm chart of CoreDNS names its ConfigMap after the release, so any Corefile in kube-system counts. */
+function isDnsConfig(object: Json): boolean {
+  if (object?.kind !== 'ConfigMap') return false;
+  return isClusterDns(object) || (namespaceOf(object) === 'kube-system' && 'Corefile' in map(object.data));
+}
+
+function reportRemoval(old: Json, { settings }: Renderings, results: Results): void {
+  const outcome = Object.hasOwn(map(old.data), 'Corefile')
+    ? 'takes the Corefile from the DNS pods, so lookups fail once they are replaced'
+    : 'deletes all its keys, including those that others have added';
+  const how = isKept(old, settings.appliedBy)
+    ? 'its annotations protect it from Argo CD, Flux or Helm, but deleting or pruning it with kubectl'
+    : 'pruning it';
+  const message =
+    `the ConfigMap of the cluster's DNS is removed from the manifests: ${how} ${outcome}; ` +
+    'keep it in the manifests, or accept this hazard if nothing will delete it';
+  results.add(old, ofWholeObject(hazard('diff-dns-removed', message)));
+}
+
+/** Reports a Corefile that CoreDNS rejects where `check` finds no new error, as under a name that it does not know. */
+function reportRejected({ old, next }: ObjectChange, results: Results): boolean {
+  const [before, after] = [old, next].map((object) => text(object?.data?.Corefile));
+  const known = new Set(before === undefined ? [] : problemsOf(parse(before)).map(({ message }) => message));
+  const problem = after && problemsOf(parse(after)).find(({ message }) => !known.has(message));
+  if (!problem) return false;
+  const path = ['data', 'Corefile'];
+  const message = `CoreDNS rejects line ${problem.line} of the Corefile, so DNS stops when its pods restart: ${problem.message}`;
+  results.add(next, {
+    ...ofWholeObject(hazard('diff-dns-invalid', message)),
+    ...{ path, before: path, identity: { what: 'Corefile' } },
+  });
+  return true;
+}
+
+function problemsOf(file: Corefile): Array<{ readonly line: number; readonly message: string }> {
+  if (file.errors.length > 0) return [...file.errors];
+  return startProblems(file).map(({ token, message }) => ({ line: token.line, message }));
+}
+
+function reportRemovedBlocks({ old, next, newStored }: ObjectChange, served: ServedAddresses, results: Results): void {
+  for (const key of Object.keys(map(old.data))) {
+    const isLeftOut = map(newStored.data)[key] === undefined;
+    if (isLeftOut && mayBelongToOthers(old)) continue;
+    if (isSame(old.data[key], map(newStored.data)[key])) continue;
+    const remaining = blocksIn(next, key);
+    for (const block of blocksIn(old, key)) {
+      const lost = block.keys.map((each) => each.text).filter((address) => served.isLost(old, address));
+      if (lost.length === 0 || isEditOfOwnBlock(block, lost, remaining)) continue;
+      const message =
+        `the server block for ${lost.join(', ')} is removed, so another block now answers for these names, or none does; ` +
+        `put it back, and if the Corefile was made from a saved file, fetch that again as described in ${COMPARE_WITH_LIVE}`;
+      const path = isLeftOut ? ['data'] : ['data', key];
+      const identity = { what: key, values: lost.map(keyAddress) };
+      results.add(next, { ...ofWholeObject(hazard('diff-dns-block-removed', message)), path, before: path, identity });
+    }
+  }
+}
+
+/** After a syntax error or an unpaired brace, the following blocks would only seem to be removed. */
+function isParsedCompletely(configMap: Json): boolean {
+  const files = Object.keys(map(configMap.data)).flatMap((key) => fileIn(configMap, key) ?? []);
+  return files.every(({ errors, warnings }) => errors.length + warnings.length === 0);
+}
+
+/** An apply leaves the keys of other field managers in a live ConfigMap. Only a client-side apply records which are its own. */
+function mayBelongToOthers(old: Json): boolean {
+  return isLive(old) && lastApplied(old) === undefined;
+}
+
+/** Whether only Services leave the server block that our patch adds to `coredns-custom`. The main block then answers for them. */
+function isEditOfOwnBlock(block: ServerBlock, lost: readonly string[], remaining: readonly ServerBlock[]): boolean {
+  const wordsOf = (each: ServerBlock): string[] => each.directives.flatMap(({ tokens }) => tokens.map((t) => t.text));
+  return (
+    directives(block, 'kubernetes').length > 0 &&
+    lost.every((address) => isZoneOfServices(keyZone(address))) &&
+    remaining.some((other) => isSame(wordsOf(other), wordsOf(block)))
+  );
+}
+
+function blocksIn(configMap: Json, key: string): readonly ServerBlock[] {
+  return fileIn(configMap, key)?.blocks ?? [];
+}
+
+/** The parsed value of a key; undefined unless the key holds server blocks. */
+function fileIn(configMap: Json, key: string): Corefile | undefined {
+  const source = text(map(configMap.data)[key]);
+  const role = corefileRole(configMap, key);
+  return source === undefined || role === undefined || role === 'override' ? undefined : parse(source);
+}
+
+/** Counts the server blocks for each zone and port. A block may move to another key, or to `coredns-custom`. */
+class ServedAddresses {
+  private readonly gains = new Map<string, number>();
+
+  constructor({ paired }: Renderings) {
+    for (const { old, next } of paired.others) {
+      // What is only in the cluster stays there.
+      if (isDnsConfig(old) && !(next === undefined && isLive(old))) this.count(old, -1);
+      if (isDnsConfig(next)) this.count(next, 1);
+    }
+  }
+
+  isLost(configMap: Json, address: string): boolean {
+    return this.gains.get(idOf(configMap, address))! < 0;
+  }
+
+  private count(configMap: Json, change: number): void {
+    const blocks = Object.keys(map(configMap.data)).flatMap((key) => blocksIn(configMap, key));
+    for (const id of blocks.flatMap(({ keys }) => keys.map((key) => idOf(configMap, key.text)))) {
+      this.gains.set(id, (this.gains.get(id) ?? 0) + change);
+    }
+  }
+}
+
+function idOf(configMap: Json, address: string): string {
+  return `${isNodeCache(configMap)} ${keyAddress(address)}`;
+}
+
+function reviewKeys({ old, next, newStored }: ObjectChange, isRejected: boolean, results: Results): void {
+  const [before, after] = [map(old?.data), map(newStored.data)];
+  for (const key of changedKeys(before, after)) {
+    const [from, to] = [text(before[key]), text(after[key])];
+    const path = ['data', key];
+    const isCorefile = corefileRole(next, key) !== undefined;
+    if (isCorefile && !isRejected && from && to && differOnlyInOwnCacheLines(parse(from), parse(to))) {
+      const verdict = none('diff-dns-cache', 'only comments, spacing or the caching of names in the cluster change');
+      results.add(next, { ...verdict, path, before: path, from, to });
+      continue;
+    }
+    const place = { object: to === undefined ? old : next, path };
+    const what = from === undefined ? 'is added' : to === undefined ? 'is removed' : 'changes';
+    const isOnlyLive = to === undefined && mayBelongToOthers(old);
+    const risk = old === undefined ? RISKS.added : isOnlyLive ? RISKS.onlyLive : RISKS.changed;
+    // The braces of a rejected Corefile may be what is wrong with it, so they are shown.
+    const file = isCorefile ? (isRejected ? 'settings' : 'corefile') : fileKindOf(place, to ?? from ?? '');
+    const field = `ConfigMap ${nameOf(next)}, key ${key}`;
+    results.addConcerns(next, [
+      { topic: 'network', field, message: `${what}; ${risk}`, risk, values: { from, to, place, file } },
+    ]);
+  }
+}
+
+function reviewOtherFields({ next, oldStored, newStored }: ObjectChange, { selectedLabels }: Renderings): Concern[] {
+  if (oldStored === undefined) return [];
+  const prefix = `ConfigMap ${nameOf(next)}, `;
+  const annotations = { ...map(oldStored.metadata.annotations) };
+  // Adding our annotations only protects the ConfigMap.
+  for (const key of PROTECTING.filter((each) => annotations[each] === undefined)) {
+    if (newStored.metadata.annotations?.[key] !== undefined) annotations[key] = newStored.metadata.annotations[key];
+  }
+  const from = { ...oldStored.metadata, annotations };
+  const metadata = reviewMetadata({ kind: 'ConfigMap', prefix, from, to: newStored.metadata }, selectedLabels);
+  const others = ['binaryData', 'immutable'].filter((field) => !isSame(oldStored[field], newStored[field]));
+  return [
+    ...inObject(next, metadata),
+    ...others.map((field): Concern => ({
+      topic: 'network',
+      field: prefix + field,
+      message: `changes; ${RISKS.changed}`,
+    })),
+  ];
+}

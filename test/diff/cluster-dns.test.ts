@@ -1,0 +1,187 @@
+import * as fc from 'fast-check';
+import { compareTexts } from '../../src/diff/engine/compare-texts';
+import { CHANGE_REPORTS } from '../../src/diff/reports';
+import { patchCache } from '../../src/model/corefile/edit';
+
+const main = (cache = 'cache 30', upstream = '/etc/resolv.conf') => `.:53 {
+    kubernetes cluster.local in-addr.arpa {
+        ttl 30
+    }
+    forward . ${upstream}
+    ${cache}
+}
+`;
+const cacheWith = (...options: string[]) => ['cache 30 {', ...options, '}'].join('\n');
+const STUB = 'corp.example:53 {\n    forward . 10.0.0.2\n}\n';
+const ownBlock = (...services: string[]) =>
+  `${services.map((name) => `${name}.prod.svc.cluster.local:53`).join(' ')} {\n    kubernetes cluster.local\n}\n`;
+
+const configMap = (data: object, name = 'coredns', metadata: object = {}) => ({
+  apiVersion: 'v1',
+  kind: 'ConfigMap',
+  metadata: { name, namespace: 'kube-system', ...metadata },
+  data,
+});
+const coredns = (Corefile: string, metadata?: object) => configMap({ Corefile }, 'coredns', metadata);
+const custom = (data: object, metadata?: object) => configMap(data, 'coredns-custom', metadata);
+const LIVE = { uid: 'a', resourceVersion: '1' };
+
+const compared = (old: object[], next: object[]) =>
+  compareTexts({ loaded: [], bare: old }, { loaded: [], bare: next }, 37);
+const reportOf = (old: object[], next: object[], format = 'text') =>
+  CHANGE_REPORTS[format]({ ...compared(old, next), minor: 37, isChosen: true, colours: false });
+
+function outcome(old: object[], next: object[]) {
+  const { changes, notJudged, notices } = compared(old, next);
+  const hazards = changes.filter(({ effect }) => effect === 'hazard' || effect === 'rejected');
+  return [
+    ...hazards.map(({ effect, ruleId }) => `${effect} ${ruleId}`),
+    ...notJudged.map(({ field }) => field),
+    ...notices,
+  ];
+}
+
+const COREFILE = 'ConfigMap coredns, key Corefile';
+const BLOCK_REMOVED = 'hazard diff-dns-block-removed';
+
+describe('a changed Corefile', () => {
+  const disabled = (zone: string) => cacheWith(`disable success ${zone}`, `disable denial ${zone}`);
+
+  test.each([
+    ['our lines for a Service are added', main(), main(disabled('db.prod.svc.cluster.local'))],
+    ['our lines for the whole cluster are added', main(), main(disabled('cluster.local'))],
+    [
+      'our lines name another Service',
+      main(disabled('a.b.svc.cluster.local')),
+      main(disabled('c.d.svc.cluster.local')),
+    ],
+    ['our denial line is added', main(), main(cacheWith('denial 9984 1'))],
+    ['our denial line is removed', main(cacheWith('denial 9984 1')), main()],
+    ['an existing denial line gets our TTL', main(cacheWith('denial 100 5')), main(cacheWith('denial 100 1'))],
+    ['a comment is added', main(), `# ours\n${main()}`],
+  ])('is harmless if %s', (_, old, next) => {
+    expect(outcome([coredns(old)], [coredns(next)])).toEqual([]);
+  });
+
+  test.each([
+    ['the upstream server changes', main(), main('cache 30', '8.8.8.8')],
+    ['it changes together with our lines', main(), main(disabled('db.prod.svc.cluster.local'), '8.8.8.8')],
+    ['the cache is turned off for an external name', main(), main(disabled('example.com'))],
+    ['the cache is turned off for all names', main(), main(cacheWith('disable denial'))],
+    ['negative answers are cached for longer', main(cacheWith('denial 9984 1')), main(cacheWith('denial 9984 600'))],
+    ['the capacity of the cache changes', main(cacheWith('denial 9984 1')), main(cacheWith('denial 10 1'))],
+    ['the TTL of the cache changes', main(), main('cache 300')],
+    ['a server block is added', main(), main() + STUB],
+    ['a key of a server block is spelled differently', main() + STUB, main() + STUB.replace(':53', '.')],
+  ])('is listed for review if %s', (_, old, next) => {
+    expect(outcome([coredns(old)], [coredns(next)])).toEqual([COREFILE]);
+  });
+
+  test('is harmless whatever our patch writes into it', () => {
+    const caches = ['cache', 'cache 30', cacheWith('success 10 5', 'denial 10'), cacheWith('disable denial a.example')];
+    const zones = fc.subarray(['db.prod.svc.cluster.local', 'shop.svc.cluster.local', 'cluster.local'], {
+      minLength: 1,
+    });
+    fc.assert(
+      fc.property(fc.constantFrom(...caches), zones, fc.boolean(), (cache, names, disables) => {
+        const request = disables
+          ? { zones: names, disable: ['success', 'denial'] as const }
+          : { zones: names, disable: [], denial: { capacity: 9984, ttl: 1 } };
+        const { text } = patchCache(main(cache) + STUB, request) as { text: string };
+        expect(text).not.toBe(main(cache) + STUB);
+        expect(outcome([coredns(main(cache) + STUB)], [coredns(text)])).toEqual([]);
+      }),
+      { numRuns: 30 },
+    );
+  });
+
+  test('is shown line by line, each with its server block', () => {
+    expect(reportOf([coredns(main() + STUB)], [coredns(main('cache 30', '8.8.8.8'))])).toContain(`
+  review  key Corefile
+          - [.:53] forward . /etc/resolv.conf
+          + [.:53] forward . 8.8.8.8
+          - corp.example:53
+          - [corp.example:53] forward . 10.0.0.2
+`);
+  });
+
+  test.each(['text', 'markdown', 'json'])('does not show the passwords of plugins in %s', (format) => {
+    const plugins = [
+      'etcd {\ncredentials root Summer2001\n}',
+      'route53 a.example.:Z1 {\naws_access_key id Winter2002\n}',
+      'tsig {\nsecret key.a.example. Autumn2003\n}',
+      'azure a:a.example {\nsecret Spring2004\n}',
+    ];
+    const old = `${main()}a.example {\n${plugins.join('\n')}\n}\n`;
+    for (const next of [main(), `# ours\n${old}`, old.replaceAll('200', '300')]) {
+      expect(reportOf([coredns(old)], [coredns(next)], format)).not.toMatch(/[23]00[1-4]/);
+    }
+  });
+
+  test('that is new in the manifests is listed for review, because it replaces that of the cluster', () => {
+    expect(compared([], [coredns(main())]).notJudged).toMatchObject([
+      { field: COREFILE, message: expect.stringContaining('compare it with the live ConfigMap') },
+    ]);
+  });
+
+  test('needs no review for the annotations that protect it, but for losing them', () => {
+    const kept = coredns(main(), { annotations: { 'helm.sh/resource-policy': 'keep' } });
+    expect(outcome([coredns(main())], [kept])).toEqual([]);
+    expect(outcome([kept], [coredns(main())])).toEqual(['ConfigMap coredns, annotation helm.sh/resource-policy']);
+  });
+});
+
+describe('a server block', () => {
+  test.each(['coredns', 'node-local-dns', 'my-release-coredns'])('that leaves the ConfigMap %s is a hazard', (name) => {
+    const [old, next] = [main() + STUB, main()].map((Corefile) => [configMap({ Corefile }, name)]);
+    expect(outcome(old, next)).toEqual([BLOCK_REMOVED, `ConfigMap ${name}, key Corefile`]);
+  });
+
+  test('that only the live ConfigMap has is a hazard', () => {
+    expect(outcome([coredns(main() + STUB, LIVE)], [coredns(main())])).toEqual([BLOCK_REMOVED, COREFILE]);
+  });
+
+  test('that leaves with its key of coredns-custom is a hazard', () => {
+    expect(
+      outcome([custom({ 'a.server': STUB, 'b.server': ownBlock('db') })], [custom({ 'b.server': ownBlock('db') })]),
+    ).toEqual([BLOCK_REMOVED, 'ConfigMap coredns-custom, key a.server']);
+  });
+
+  test('in a live key that others may have written is no hazard', () => {
+    expect(outcome([custom({ 'a.server': STUB }, LIVE)], [custom({ 'b.server': ownBlock('db') })]).sort()).toEqual([
+      'ConfigMap coredns-custom, key a.server',
+      'ConfigMap coredns-custom, key b.server',
+    ]);
+  });
+
+  test('that moves to another key is no hazard', () => {
+    expect(outcome([custom({ 'a.server': STUB })], [custom({ 'b.server': STUB })])).not.toContain(BLOCK_REMOVED);
+  });
+
+  test('of our own that loses a Service is no hazard', () => {
+    expect(outcome([custom({ 'a.server': ownBlock('db', 'mq') })], [custom({ 'a.server': ownBlock('db') })])).toEqual([
+      'ConfigMap coredns-custom, key a.server',
+    ]);
+  });
+});
+
+test.each([
+  ['coredns', 'hazard diff-new-error'],
+  ['my-release-coredns', 'hazard diff-dns-invalid'],
+])('a Corefile that CoreDNS rejects is one hazard in the ConfigMap %s', (name, hazard) => {
+  for (const broken of [main('cachee 30') + STUB, main('cache 30 {') + STUB]) {
+    const [old, next] = [main() + STUB, broken].map((Corefile) => [configMap({ Corefile }, name)]);
+    expect(outcome(old, next).filter((each) => !each.startsWith('ConfigMap'))).toEqual([hazard]);
+  }
+});
+
+test('a removed ConfigMap is a hazard, unless it was only read from the cluster', () => {
+  expect(outcome([coredns(main())], [])).toEqual(['hazard diff-dns-removed']);
+  expect(outcome([coredns(main(), LIVE)], [])).toEqual([]);
+});
+
+test("the Corefile of an application's own CoreDNS is not taken for the DNS of the cluster", () => {
+  expect(outcome([coredns(main(), { namespace: 'shop' })], [])).toEqual([
+    'this object also changes, but diff does not check it: ConfigMap shop/coredns (removed)',
+  ]);
+});
