@@ -8,6 +8,7 @@ import { addBackup } from './private/backups';
 import { STATIC_BUSYBOX, TLS, environment, requests, script } from './private/containers';
 import type { ServerDefinition, Variables } from './private/definition';
 import { dataMountOf } from './private/facts';
+import { helperResources } from './private/helper-sizes';
 import { addRestore } from './private/restore';
 import { ServerSet } from './private/server-set';
 import { DataServerProps } from './server-props';
@@ -134,7 +135,7 @@ export class Etcd extends StatefulServer {
       image: set.mirrored(STATIC_BUSYBOX),
       command: script('shell.sh', '/shell'),
       volumeMounts: [{ path: '/shell', volume: bin.volume }, ...set.mounts.scripts],
-      resources: requests(50, 16),
+      resources: helperResources(set, 'small', requests(50, 16)),
     });
     return { ...bin, readOnly: true };
   }

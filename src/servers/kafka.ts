@@ -6,6 +6,7 @@ import { addMetrics } from './private/add-metrics';
 import { environment, mebibytes, requests, script, scriptProbe } from './private/containers';
 import type { ServerDefinition } from './private/definition';
 import { dataMountOf } from './private/facts';
+import { helperResources } from './private/helper-sizes';
 import { ADMIN, overrideWarnings, settingsWithAdmin } from './private/kafka-settings';
 import { ServerSet } from './private/server-set';
 import { warning } from './private/warning';
@@ -311,7 +312,7 @@ export class Kafka extends StatefulServer {
       image: options.image ?? set.mirrored(EXPORTER_IMAGE),
       command: script('exporter.sh'),
       volumeMounts: [tmp, ...set.mounts.scripts],
-      resources: { ...requests(50, 32), ...options.resources },
+      resources: helperResources(set, 'small', requests(50, 32), options.resources),
     });
     addMetrics(set, METRICS.number);
   }

@@ -4,6 +4,7 @@ import { Construct } from 'constructs';
 import { Credentials } from './credentials';
 import { environment, requests, script } from './private/containers';
 import type { ServerDefinition } from './private/definition';
+import { helperResources } from './private/helper-sizes';
 import { natsConfig } from './private/nats-config';
 import { ServerSet } from './private/server-set';
 import { StatefulServerProps, StorageProps } from './server-props';
@@ -151,7 +152,7 @@ export class Nats extends StatefulServer {
       image: set.image,
       command: script('wait-for-volume.sh'),
       volumeMounts: [...set.mounts.data, ...set.mounts.scripts],
-      resources: requests(50, 16),
+      resources: helperResources(set, 'small', requests(50, 16)),
     });
   }
 

@@ -145,7 +145,7 @@ export class Postgres extends StatefulServer {
     const set = this._set;
     const first = set.workload.identity.pod(set.first);
     // Parallel queries need more than the default 64 MiB of /dev/shm.
-    const sharedMemory = kplus.Volume.fromEmptyDir(this, 'Volume-shm', 'shm', { medium: kplus.EmptyDirMedium.MEMORY });
+    const sharedMemory = set.emptyDir('shm', '/dev/shm', 'memory', kplus.EmptyDirMedium.MEMORY);
     set.addServer({
       command: script('start.sh'),
       args: Object.entries(set.settings).map(([name, value]) => `--${name}=${set.literal(value)}`),
@@ -162,7 +162,7 @@ export class Postgres extends StatefulServer {
         APP_OPTIONS: options,
       }),
       ports: [PORT],
-      volumeMounts: [sockets, { path: '/dev/shm', volume: sharedMemory }, ...mounts],
+      volumeMounts: [sockets, sharedMemory, ...mounts],
       readiness: scriptProbe('ready.sh'),
       resources: requests(500, 1024),
     });

@@ -97,7 +97,8 @@ export class RedisCache extends StatefulServer {
     const set = (this._set = new ServerSet(this, { ...props, corrections, replicas: 1 }, definition(engine, props)));
     set.report(...cacheProblems(props));
 
-    const run = set.emptyDir('run', RUN);
+    // This is the working directory, to which the command SAVE writes all keys.
+    const run = set.emptyDir('run', RUN, 'memory');
     set.addServer({
       command: script('cache.sh', 'start'),
       args: settingArguments(set),

@@ -6,6 +6,7 @@ import { addBackup } from './private/backups';
 import { environment, requests, script, scriptProbe } from './private/containers';
 import type { RefusedSetting, ServerDefinition, Variables } from './private/definition';
 import { dataMountOf } from './private/facts';
+import { SENTINEL_MILLIS, helperResources } from './private/helper-sizes';
 import {
   ALWAYS_REFUSED,
   ENGINES,
@@ -226,8 +227,7 @@ export class Redis extends StatefulServer {
           timeoutSeconds: Duration.seconds(5),
         }),
         lifecycle: { preStop: kplus.Handler.fromCommand(script('sentinel.sh', 'outlast-server')) },
-        // With less CPU, a Sentinel on a busy node responds too late, and stops trusting its own clock (TILT mode).
-        resources: { ...requests(100, 64), ...resources },
+        resources: helperResources(set, 'sentinel', requests(SENTINEL_MILLIS, 64), resources),
       }),
     );
   }

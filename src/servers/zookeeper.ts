@@ -4,6 +4,7 @@ import { addMetrics } from './private/add-metrics';
 import { BUSYBOX, TLS, environment, requests, script, scriptProbe } from './private/containers';
 import type { ServerDefinition } from './private/definition';
 import { dataMountOf } from './private/facts';
+import { helperResources } from './private/helper-sizes';
 import { ServerSet } from './private/server-set';
 import { DataServerProps } from './server-props';
 import { StatefulServer } from './stateful-server';
@@ -214,7 +215,7 @@ export class ZooKeeper extends StatefulServer {
         ...set.mounts.scripts,
         set.emptyDir('state', '/run/state'),
       ],
-      resources: requests(50, 16),
+      resources: helperResources(set, 'small', requests(50, 16)),
     });
   }
 

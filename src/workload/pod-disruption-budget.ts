@@ -1,5 +1,7 @@
 import { ApiObjectMetadata } from 'cdk8s';
 import { Construct } from 'constructs';
+import { withDefaultMetadata } from './defaults/metadata';
+import { defaultsOf } from './defaults/scopes';
 import { Disruption, UnhealthyPodEviction } from './disruption';
 import { Members } from './members';
 import { BudgetInput, budgetSpec, singleReplica } from './parts/budget';
@@ -98,6 +100,7 @@ export class PodDisruptionBudget extends PlainObject {
     const reasons = new Map(reason ? ruleIds.map((ruleId) => [ruleId, reason]) : []);
     for (const [ruleId, why] of Object.entries(props.acknowledge ?? {})) if (hasReason(why)) reasons.set(ruleId, why);
     if (reasons.size > 0) this.metadata.addAnnotation(IGNORE_ANNOTATION, ignoreLines(reasons));
+    withDefaultMetadata(this, defaultsOf(scope));
     Registry.of(this).add(this);
   }
 

@@ -2,6 +2,8 @@ import { ApiObject, ApiObjectMetadata, ApiObjectMetadataDefinition } from 'cdk8s
 import * as kplus from 'cdk8s-plus-28';
 import { Construct, IConstruct } from 'constructs';
 import { ClaimOptions, ClaimTemplate, RestoreClaimsOptions } from './claim-template';
+import { withDefaultMetadata } from './defaults/metadata';
+import { type Defaults, defaultsOf } from './defaults/scopes';
 import { Members } from './members';
 import { attachedProblems } from './parts/attached';
 import { budgetSpec } from './parts/budget';
@@ -81,6 +83,10 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   public _inServerClass = false;
   /** @internal */
   public readonly _corrections: ChosenCorrections;
+  /** What `PlatformDefaults` has set in the scopes around the workload. @internal */
+  public readonly _defaults: Defaults;
+  /** The KiB that an `emptyDir` may have to hold, if a server class knows that. @internal */
+  public _roomOf?: (volume: string) => number;
   protected readonly apiObject: ApiObject;
 
   private readonly props: StatefulWorkloadProps;
@@ -125,6 +131,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
       spread: false,
     });
     this.props = props;
+    this._defaults = defaultsOf(scope);
     this._corrections = new ChosenCorrections(props.corrections);
     this.settings = settings(this, props.kubernetesVersion, props.clusterDomain);
     this._target = this.settings.target;
@@ -235,7 +242,8 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
       const ours = this.recommended ? this.appLabels : {};
       this.podMeta = new ApiObjectMetadataDefinition({
         ...podMetadata,
-        labels: { ...ours, ...this.selectorLabels, ...podMetadata?.labels },
+        labels: { ...this._defaults.podLabels, ...ours, ...this.selectorLabels, ...podMetadata?.labels },
+        annotations: { ...this._defaults.podAnnotations, ...podMetadata?.annotations },
         apiObject: this.apiObject,
       });
     }
@@ -648,7 +656,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
       },
       body,
     );
-    this._objects.push(object);
+    this._objects.push(withDefaultMetadata(object, this._defaults));
     this.registry.changed();
     return object;
   }

@@ -51,3 +51,27 @@ test("the guide's volume made by hand is reserved for the PVC of the server, and
   });
   expect(warnings).toEqual([[]]);
 });
+
+describe('the guide to platform defaults', () => {
+  const PAGE = 'guides/platform-defaults';
+
+  test('the first example gets no warning, and its backups come from the mirror', () => {
+    const { ofKind, warnings } = synthesized(PAGE);
+    const [{ image }] = ofKind('CronJob')[0].spec.jobTemplate.spec.template.spec.containers;
+    expect(image).toBe('registry.acme.example/mirror/library/postgres:17-trixie');
+    expect(warnings).toEqual([[]]);
+  });
+
+  test('the scripts of a server are in the wave of its StatefulSet', () => {
+    const { ofKind, warnings } = synthesized(PAGE, '### Put a server into one sync wave');
+    const objects = [...ofKind('ConfigMap'), ...ofKind('StatefulSet')];
+    expect(objects.map(({ metadata }) => metadata.annotations['argocd.argoproj.io/sync-wave'])).toEqual(['-1', '-1']);
+    expect(warnings).toEqual([[]]);
+  });
+
+  test('an existing server keeps its volume claim template', () => {
+    const [{ spec }] = synthesized(PAGE, '\n## Add defaults to running servers').ofKind('StatefulSet');
+    const [claim] = spec.volumeClaimTemplates;
+    expect([claim.metadata, claim.spec.storageClassName]).toEqual([{ name: 'data' }, undefined]);
+  });
+});

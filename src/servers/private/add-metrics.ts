@@ -3,6 +3,7 @@ import type * as kplus from 'cdk8s-plus-28';
 import { type WatchedCronJob, type WatchedServer, alertRules } from './alerts';
 import { DEFAULT_TIMEOUT } from './backup-pod';
 import { requests } from './containers';
+import { helperResources } from './helper-sizes';
 import { blockedScrape } from './policy-warnings';
 import type { ServerSet } from './server-set';
 import { FETCH_CONTAINER, backupsName, trialRestoreName } from '../../model/identity/backups';
@@ -24,7 +25,7 @@ export function addMetrics(set: ServerSet, port: number, exporter?: kplus.Contai
       ...exporter,
       image: image ?? set.mirrored(exporter.image),
       ports: [{ name: 'metrics', number: port }],
-      resources: { ...requests(10, 32), ...exporter.resources, ...resources },
+      resources: helperResources(set, 'exporter', { ...requests(10, 32), ...exporter.resources }, resources),
     });
   }
   for (const scraper of scrapers) workload._admit(scraper, ['metrics']);

@@ -1,8 +1,10 @@
 import { Duration } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
-import { helperLabels } from './helper-pod';
+import { defaultClaimLabels, helperLabels } from './helper-labels';
+import { NOTES } from './helper-pod';
 import type { ServerSet } from './server-set';
 import { quantity } from '../../workload/renderers/claim-template';
+import { compact } from '../../workload/renderers/json';
 import type * as kube from '../../workload/renderers/kubernetes';
 import type { BackupOptions } from '../backup';
 
@@ -23,15 +25,23 @@ export function addCronJob(
   // Keep only one successful Job, because a finished pod keeps its scratch PVC.
   const history: Partial<kube.CronJobSpec> | undefined = scratchStorage && { successfulJobsHistoryLimit: 1 };
   const jobTemplate: kube.JobTemplateSpec = {
+    metadata: jobMetadata(set, template),
     spec: { backoffLimit, activeDeadlineSeconds: timeout.toSeconds(), template },
   };
   const spec: kube.CronJobSpec = { schedule, timeZone, suspend, concurrencyPolicy: 'Forbid', ...history, jobTemplate };
   return set.addObject(id, 'batch/v1', 'CronJob', { name }, { spec });
 }
 
+/** The default labels and annotations for the Jobs of a CronJob. */
+export function jobMetadata({ defaults }: ServerSet, pod: kube.PodTemplateSpec): kube.JobTemplateSpec['metadata'] {
+  // The API server gives a Job the labels of its pods, but only if the Job has none.
+  const labels = defaults.labels && { ...defaults.labels, ...pod.metadata?.labels };
+  return compact({ labels, annotations: defaults.annotations });
+}
+
 /** A folder through which the containers of a backup or trial restore pass information to each other. */
 export function notesMount(set: ServerSet, id: string): kplus.VolumeMount {
-  return { path: '/notes', volume: kplus.Volume.fromEmptyDir(set.scope, id, 'notes') };
+  return { path: '/notes', volume: kplus.Volume.fromEmptyDir(set.scope, id, NOTES) };
 }
 
 /** An `emptyDir`, until `withScratchStorage()` replaces it. */
@@ -41,13 +51,18 @@ export function scratchVolume(set: ServerSet, id: string): kplus.Volume {
 
 /** Gives the scratch volume of a pod spec a PVC of its own, if the user asks for one. cdk8s-plus has no such volumes. */
 export function withScratchStorage(
+  set: ServerSet,
   spec: kube.PodSpec,
   { scratchStorage, storageClassName }: BackupOptions,
 ): kube.PodSpec {
   if (!scratchStorage) return spec;
   const resources: kube.ResourceRequirements = { requests: { storage: quantity(scratchStorage.toKibibytes()) } };
+  const labels = compact(defaultClaimLabels(set));
   const ephemeral: kube.EphemeralVolumeSource = {
-    volumeClaimTemplate: { spec: { accessModes: ['ReadWriteOnce'], storageClassName, resources } },
+    volumeClaimTemplate: {
+      metadata: labels && { labels },
+      spec: { accessModes: ['ReadWriteOnce'], storageClassName, resources },
+    },
   };
   const volumes = spec.volumes?.map((volume): kube.Volume =>
     volume.name === SCRATCH ? { name: SCRATCH, ephemeral } : volume,

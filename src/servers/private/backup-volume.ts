@@ -1,5 +1,6 @@
 import * as kplus from 'cdk8s-plus-28';
 import { environment } from './containers';
+import type { HelperStep } from './helper-pod';
 import type { ServerSet } from './server-set';
 
 /** Where the containers of backups and restores find the backups. */
@@ -12,12 +13,7 @@ export function claimVolume(set: ServerSet, id: string, name: string): kplus.Vol
 }
 
 /** Mounts the backup volume in a container, and sets BACKUP_FILE to `file`. */
-export function withBackup(
-  container: kplus.ContainerProps,
-  volume: kplus.Volume,
-  file: string,
-  readOnly?: boolean,
-): kplus.ContainerProps {
+export function withBackup(container: HelperStep, volume: kplus.Volume, file: string, readOnly?: boolean): HelperStep {
   return {
     ...container,
     envVariables: { ...environment({ BACKUP_FILE: file }), ...container.envVariables },

@@ -6,7 +6,8 @@ import { BACKUP_FOLDER, claimVolume, withBackup } from './backup-volume';
 import { BindJob } from './bind-job';
 import { BucketSteps } from './bucket-steps';
 import { BUSYBOX, TLS, script } from './containers';
-import { helperLabels, helperPeer, helperTemplate } from './helper-pod';
+import { helperLabels, withClaimMetadata } from './helper-labels';
+import { type HelperStep, helperPeer, helperTemplate } from './helper-pod';
 import { handMadeVolumeCheck } from './placement-warnings';
 import type { ServerContainer, ServerSet } from './server-set';
 import { type TrialMethod, addTrialRestore } from './trial-restore';
@@ -57,7 +58,7 @@ export function addBackup(set: ServerSet, method: BackupMethod): void {
       restartPolicy: 'Never',
       affinity: beside(set, [...restores, ...(claim && backup.verify && !bucket ? ['verify'] : [])]),
     },
-    finish: (spec) => withScratchStorage(spec, backup),
+    finish: (spec) => withScratchStorage(set, spec, backup),
   });
   const schedule = backup.schedule.expressionString;
   const cronJob = addCronJob(set, 'Backup', { name, schedule, backoffLimit: 2, template }, backup);
@@ -73,7 +74,7 @@ function addClaim(set: ServerSet, name: string, storage: Size, storageClassName?
   // Different labels, so that deleting the members' PVCs by label does not delete the backups.
   const labels = helperLabels(set, 'backup');
   const { namespace } = set.workload.service.metadata;
-  new ApiObject(set.scope, 'BackupClaim', {
+  const claim = new ApiObject(set.scope, 'BackupClaim', {
     apiVersion: 'v1',
     kind: 'PersistentVolumeClaim',
     // Backups are needed most when the app that made them has been deleted.
@@ -84,6 +85,7 @@ function addClaim(set: ServerSet, name: string, storage: Size, storageClassName?
       resources: { requests: { storage: quantity(storage.toKibibytes()) } },
     } satisfies kube.PersistentVolumeClaimSpec,
   });
+  withClaimMetadata(set, claim);
   set.workload._checkAtSynth(handMadeVolumeCheck(set.workload, { field: 'backup.storage', name, storageClassName }));
   return claimVolume(set, 'BackupVolume', name);
 }
@@ -94,11 +96,10 @@ function backupSteps(
   { upload, keep = 7 }: BackupOptions,
   claim?: kplus.Volume,
   bucket?: BucketSteps,
-): kplus.ContainerProps[] {
+): HelperStep[] {
   const volume = claim ?? scratchVolume(set, 'BackupScratch');
-  const writing = (container: kplus.ContainerProps) =>
-    withBackup(container, volume, `${BACKUP_FOLDER}/.incomplete-$(POD_NAME)`);
-  const reading = (container: kplus.ContainerProps) => withBackup(container, volume, `${BACKUP_FOLDER}/latest`, true);
+  const writing = (container: HelperStep) => withBackup(container, volume, `${BACKUP_FOLDER}/.incomplete-$(POD_NAME)`);
+  const reading = (container: HelperStep) => withBackup(container, volume, `${BACKUP_FOLDER}/latest`, true);
   const image = set.definition.noShell ? set.mirrored(BUSYBOX) : set.image;
   const files = (name: string, ...args: string[]) =>
     writing({ name, image, command: script('backup-files.sh', name, ...args), volumeMounts: set.mounts.scripts });
@@ -111,9 +112,9 @@ function backupSteps(
 
   const clean = files('clean');
   const make = [
-    writing({ name: 'dump', ...client }),
+    writing({ name: 'dump', task: 'data', ...client }),
     files('commit', set.name, extension),
-    ...(upload ? [reading({ name: 'upload', ...upload })] : []),
+    ...(upload ? [reading({ name: 'upload', task: 'data', ...upload })] : []),
   ];
   const prune = files('prune', set.name, extension, `${keep}`);
   if (!bucket) return [clean, ...make, prune];
@@ -126,7 +127,7 @@ function backupSteps(
     ...make,
     // Prune before the upload, so that the PVC does not fill up while the bucket is unreachable.
     ...(claim ? [{ ...prune, name: 'prune-pvc' }] : []),
-    reading(bucket.step('upload-to-bucket', ['upload', extension], [notes])),
+    reading({ ...bucket.step('upload-to-bucket', ['upload', extension], [notes]), task: 'upload' }),
     bucket.step('prune', ['prune', `${keep}`], [notes]),
   ];
 }

@@ -1,6 +1,6 @@
 import { ApiObject } from 'cdk8s';
 import { HashedJob } from './hashed-job';
-import { helperLabels } from './helper-pod';
+import { helperLabels } from './helper-labels';
 import type { ServerSet } from './server-set';
 import { BIND_BACKUP_COMPONENT } from '../../model/identity/labels';
 import type * as kube from '../../workload/renderers/kubernetes';
@@ -33,18 +33,14 @@ function templateOf(set: ServerSet, cronJob: ApiObject): kube.PodTemplateSpec {
   const { metadata, spec }: Required<kube.PodTemplateSpec> = cronJob.toJson().spec.jobTemplate.spec.template;
   // The image of the backup's last step has a shell, and the user's nodes can pull it.
   const [{ image, imagePullPolicy, resources: ofBackup, securityContext }] = spec.containers;
-  // Set a limit wherever the backup has one, because a ResourceQuota may require it.
-  const limits = Object.entries(SMALL).filter(([resource]) => ofBackup?.limits?.[resource] !== undefined);
-  const resources: kube.ResourceRequirements = {
-    requests: SMALL,
-    limits: limits.length > 0 ? Object.fromEntries(limits) : undefined,
-  };
+  const hasDefaultResources = set.defaults.helperResources !== undefined && set.props.backup!.resources === undefined;
+  const resources = hasDefaultResources ? ofBackup : smallResources(ofBackup);
   const command = ['/bin/sh', '-c', 'exit 0'];
   return {
     metadata: {
       labels: { ...metadata.labels, ...helperLabels(set, BIND_BACKUP_COMPONENT), ...NO_SIDECAR.labels },
       // The backup's annotations are not copied, because they may inject other sidecars.
-      annotations: NO_SIDECAR.annotations,
+      annotations: { ...set.defaults.podAnnotations, ...NO_SIDECAR.annotations },
     },
     spec: {
       ...spec,
@@ -55,4 +51,10 @@ function templateOf(set: ServerSet, cronJob: ApiObject): kube.PodTemplateSpec {
       volumes: spec.volumes?.filter((volume) => volume.persistentVolumeClaim),
     },
   };
+}
+
+/** Sets a limit wherever the backup has one, because a ResourceQuota may require it. */
+function smallResources(ofBackup?: kube.ResourceRequirements): kube.ResourceRequirements {
+  const limits = Object.entries(SMALL).filter(([resource]) => ofBackup?.limits?.[resource] !== undefined);
+  return { requests: SMALL, limits: limits.length > 0 ? Object.fromEntries(limits) : undefined };
 }

@@ -2,6 +2,7 @@ import * as kplus from 'cdk8s-plus-28';
 import { bucketProblems, bucketRestoreProblems } from './bucket-problems';
 import { environment, script } from './containers';
 import type { Variables } from './definition';
+import type { HelperStep } from './helper-pod';
 import type { ServerSet } from './server-set';
 import { RCLONE } from '../../software/catalogs/helper-images';
 import type { Bucket, BucketRestoreOptions } from '../bucket';
@@ -45,11 +46,12 @@ export class BucketSteps {
   }
 
   /** A container that runs bucket.sh with these arguments. */
-  public step(name: string, args: readonly string[], mounts: readonly kplus.VolumeMount[] = []): kplus.ContainerProps {
+  public step(name: string, args: readonly string[], mounts: readonly kplus.VolumeMount[] = []): HelperStep {
     const { container } = this;
     return {
       ...container,
       name,
+      task: 'download',
       command: script('bucket.sh', ...args),
       volumeMounts: [...container.volumeMounts!, ...mounts],
     };

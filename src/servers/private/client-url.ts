@@ -1,20 +1,12 @@
-import { Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import type { Client } from './client';
 import { BUSYBOX, asset, environment } from './containers';
+import { clientCheckResources } from './helper-sizes';
 import type { ServerSet } from './server-set';
 
 /** The user `nobody` of busybox. */
 const NOBODY = 65534;
 const LONGEST_CONTAINER_NAME = 63;
-
-/**
- * Limits equal requests, so that the init container satisfies any ResourceQuota and keeps a pod's Guaranteed QoS class.
- */
-const RESOURCES: kplus.ContainerResources = {
-  cpu: { request: kplus.Cpu.millis(50), limit: kplus.Cpu.millis(50) },
-  memory: { request: Size.mebibytes(32), limit: Size.mebibytes(32) },
-};
 
 /** A URL into which the kubelet puts a password. */
 export interface UrlPassword {
@@ -35,7 +27,7 @@ export function addPasswordCheck(set: ServerSet, client: Client, { url, password
   const needsUser = !set.props.arbitraryUser && !client.hasUser;
   client.addCheck({
     name: freeName(client, url),
-    image: set.mirrored(BUSYBOX),
+    image: set.forClient(BUSYBOX),
     imagePullPolicy: kplus.ImagePullPolicy.IF_NOT_PRESENT,
     // The script is in the manifest, because the client may be in a namespace without the server's ConfigMap.
     command: ['/bin/sh', '-c', checkScript(encoded ? 'url-encoded-password' : 'url-password')],
@@ -45,7 +37,7 @@ export function addPasswordCheck(set: ServerSet, client: Client, { url, password
       PASSWORD: password,
       ENCODED: encoded,
     }),
-    resources: RESOURCES,
+    resources: clientCheckResources(set),
     securityContext: {
       user: needsUser ? NOBODY : undefined,
       ensureNonRoot: true,

@@ -2,6 +2,7 @@ import { createHash } from 'crypto';
 import { basename } from 'path';
 import { ApiObject, JsonPatch } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
+import { jobMetadata } from './backup-pod';
 import { TLS, asset, environment } from './containers';
 import type { Variables } from './definition';
 import { HashedJob } from './hashed-job';
@@ -63,7 +64,7 @@ export class DatabaseJobs {
       // With Forbid, a Job that retries forever would block later Jobs that have a corrected declaration.
       concurrencyPolicy: 'Replace',
       successfulJobsHistoryLimit: 1,
-      jobTemplate: { spec: { backoffLimit: ENDLESS_RETRIES, template } },
+      jobTemplate: { metadata: jobMetadata(set, template), spec: { backoffLimit: ENDLESS_RETRIES, template } },
     };
     this.cronJob = set.addObject('Databases', 'batch/v1', 'CronJob', { name }, { spec });
     this.cronJob.addJsonPatch(JsonPatch.add(`${CONTAINER}/args`, []));

@@ -1,5 +1,6 @@
 import * as kplus from 'cdk8s-plus-28';
 import { STATIC_BUSYBOX, requests } from './containers';
+import { helperResources } from './helper-sizes';
 import type { ServerSet } from './server-set';
 import { Corrections } from '../../workload/corrections';
 
@@ -20,7 +21,7 @@ export function addFlock(set: ServerSet): kplus.VolumeMount[] {
     image: set.mirrored(STATIC_BUSYBOX),
     command: ['cp', '/bin/flock', FOLDER],
     volumeMounts: [mount],
-    resources: requests(50, 16),
+    resources: helperResources(set, 'small', requests(50, 16)),
   });
   return [{ ...mount, readOnly: true }];
 }

@@ -1,6 +1,7 @@
 import { createHash } from 'crypto';
 import { ApiObject, Lazy } from 'cdk8s';
 import type { ServerSet } from './server-set';
+import { withDefaultMetadata } from '../../workload/defaults/metadata';
 import type * as kube from '../../workload/renderers/kubernetes';
 
 /**
@@ -33,6 +34,7 @@ export class HashedJob extends ApiObject {
       metadata: { name, namespace, labels, annotations: REPLACED_IF_REFUSED },
       spec: Lazy.any({ produce: spec }),
     });
+    withDefaultMetadata(this, set.defaults);
   }
 
   public toJson(): kube.Job {

@@ -1,9 +1,11 @@
 import { App, Chart, Lazy } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { requests } from './containers';
+import { helperLabels, helperPodLabels } from './helper-labels';
+import { type HelperTask, helperResources, roomFor } from './helper-sizes';
 import type { ServerSet } from './server-set';
-import { APP_COMPONENT, APP_PART_OF } from '../../model/identity/labels';
 import { Corrections } from '../../workload/corrections';
+import { TMP_PREFIX, withPlatformDefaults } from '../../workload/defaults/pod';
 import type * as kube from '../../workload/renderers/kubernetes';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 import type { DeclarationProblem } from '../../workload/validation/problem';
@@ -11,11 +13,20 @@ import type { HelperPodOptions } from '../backup';
 
 const ON_ANY_NODE = "the pods of backups, restores and added databases ignore the server's node affinity";
 
+/** The name of the volume through which the steps of a pod pass information to each other. */
+export const NOTES = 'notes';
+
+/** A container of a helper pod. */
+export interface HelperStep extends kplus.ContainerProps {
+  /** `small` when absent. */
+  readonly task?: HelperTask;
+}
+
 /** A pod that works beside the members, such as that of a backup. */
 export interface HelperPod {
   readonly role: string;
   /** Containers that run one after another, each only if those before it have succeeded. */
-  readonly steps: readonly kplus.ContainerProps[];
+  readonly steps: readonly HelperStep[];
   /** How many of the last steps run side by side; 1 when absent. */
   readonly together?: number;
   readonly serviceAccount?: kplus.IServiceAccount;
@@ -28,14 +39,6 @@ export interface HelperPod {
   readonly finish?: (spec: kube.PodSpec) => kube.PodSpec;
 }
 
-/**
- * The labels of a helper pod. They do not match the StatefulSet's selector, so its Services and PodDisruptionBudget
- * ignore the pod.
- */
-export function helperLabels(set: ServerSet, role: string): Record<string, string> {
-  return { [APP_PART_OF]: set.name, [APP_COMPONENT]: role };
-}
-
 export function helperPeer(set: ServerSet, role: string): kplus.Pods {
   return kplus.Pods.select(set.scope, `Pods-${role}`, { labels: helperLabels(set, role) });
 }
@@ -43,13 +46,17 @@ export function helperPeer(set: ServerSet, role: string): kplus.Pods {
 /** Builds a helper pod's template, with the same user, node constraints and image pull secrets as the members. */
 export function helperTemplate(set: ServerSet, pod: HelperPod): kube.PodTemplateSpec {
   const { role, steps, serviceAccount, spec, together = 1, options = {}, finish = (whole) => whole } = pod;
+  const { scope, defaults } = set;
   set.report(...labelProblems(set, pod));
   // Evaluated at synth, so that the warning about missing corrections covers an affinity that is added later.
   set.workload._checkAtSynth(() => {
     nodeAffinityOf(set);
     return [];
   });
-  const sized = steps.map((step) => ({ ...step, resources: step.resources ?? helperResources(options) }));
+  const sized = steps.map(({ task = 'small', ...step }) => ({
+    ...step,
+    resources: step.resources ?? stepResources(set, task, options),
+  }));
   // A workload outside the app renders the containers, so that they get our defaults and not the limits of cdk8s-plus.
   const own = new StatefulWorkload(new Chart(new App(), 'aside'), role, {
     initContainers: sized.slice(0, -together),
@@ -60,7 +67,7 @@ export function helperTemplate(set: ServerSet, pod: HelperPod): kube.PodTemplate
     const { securityContext, imagePullSecrets, nodeSelector, tolerations, serviceAccountName } =
       set.workload._podSpec();
     const nodeAffinity = nodeAffinityOf(set);
-    return finish({
+    const declared = finish({
       containers,
       initContainers,
       volumes,
@@ -71,13 +78,23 @@ export function helperTemplate(set: ServerSet, pod: HelperPod): kube.PodTemplate
       nodeSelector,
       tolerations,
       serviceAccountName: serviceAccount?.name ?? serviceAccountName,
-      priorityClassName: options.priorityClassName,
+      priorityClassName: options.priorityClassName ?? defaults.helperPriorityClassName,
       ...spec,
       ...(nodeAffinity && { affinity: { ...spec?.affinity, nodeAffinity } }),
     });
+    return withPlatformDefaults(declared, { scope, defaults, roomOf: (volume) => roomOf(set, volume) });
   };
   const { labels, annotations } = options.podMetadata ?? {};
-  return { metadata: { labels: { ...labels, ...helperLabels(set, role) }, annotations }, spec: Lazy.any({ produce }) };
+  const metadata = {
+    labels: helperPodLabels(set, role, labels),
+    annotations: defaults.podAnnotations ? { ...defaults.podAnnotations, ...annotations } : annotations,
+  };
+  return { metadata, spec: Lazy.any({ produce }) };
+}
+
+/** Any other `emptyDir` of a helper pod may hold a backup or restored data, including those of the user's containers. */
+function roomOf(set: ServerSet, volume: string): number {
+  return roomFor(set, volume === NOTES || volume.startsWith(TMP_PREFIX) ? 'small' : 'scratch');
 }
 
 /** The affinities of the members to other pods are left out, because they could keep a backup away from its own server. */
@@ -86,8 +103,12 @@ function nodeAffinityOf(set: ServerSet): kube.NodeAffinity | undefined {
   return nodeAffinity && set.corrects(Corrections.V2, ON_ANY_NODE) ? nodeAffinity : undefined;
 }
 
-export function helperResources(options: HelperPodOptions = {}): kplus.ContainerResources {
-  return { ...requests(50, 64), ...options.resources };
+export function stepResources(
+  set: ServerSet,
+  task: HelperTask,
+  options: HelperPodOptions = {},
+): kplus.ContainerResources {
+  return helperResources(set, task, requests(50, 64), options.resources);
 }
 
 function* labelProblems(set: ServerSet, { role, options, field: prop }: HelperPod): Iterable<DeclarationProblem> {

@@ -129,7 +129,9 @@ function addServer(set: ServerSet, application: Application, socket: kplus.Volum
       value,
     ]),
   );
-  const hasOwnTmp = set.corrects(Corrections.V1, 'MySQL cannot start if a policy makes its root file system read-only');
+  const hasOwnTmp =
+    set.defaults.readOnlyRootFilesystem ||
+    set.corrects(Corrections.V1, 'MySQL cannot start if a policy makes its root file system read-only');
   set.addServer({
     command: script('start.sh'),
     args: [...settings].map(([name, value]) => `--${name}=${set.literal(value)}`),
@@ -144,7 +146,8 @@ function addServer(set: ServerSet, application: Application, socket: kplus.Volum
     volumeMounts: [
       socket,
       ...mounts,
-      ...(hasOwnTmp ? [set.emptyDir('tmp', '/tmp')] : []),
+      // The server sorts in /tmp when it builds an index.
+      ...(hasOwnTmp ? [set.emptyDir('tmp', '/tmp', 'scratch')] : []),
       ...(flavor.addTools?.(set) ?? []),
     ],
     readiness: scriptProbe('ready.sh'),

@@ -5,6 +5,7 @@ import { bucketProblems } from './bucket-problems';
 import { bucketMounts, placeVariables, rcloneImage } from './bucket-steps';
 import { environment, requests, script } from './containers';
 import type { Variables } from './definition';
+import { helperResources } from './helper-sizes';
 import { blockedEgress } from './policy-warnings';
 import { isIdentityShared } from './recovery-problems';
 import type { ServerSet } from './server-set';
@@ -79,7 +80,7 @@ export function addRecovery(set: ServerSet, loader: readonly string[], source?: 
       ...bucketMounts(set, 'RecoveryBucket', bucket, true),
       ...keyMounts(set, bucket),
     ],
-    resources: { ...requests(10, 32), ...props.restorePod?.resources },
+    resources: helperResources(set, 'download', requests(10, 32), props.restorePod?.resources),
   });
   if (identity) {
     workload.statefulSet.addJsonPatch(JsonPatch.add('/spec/template/spec/serviceAccountName', identity.name));

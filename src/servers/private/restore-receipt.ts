@@ -2,7 +2,7 @@ import { createHash } from 'crypto';
 import { ApiObject } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import type { Variables } from './definition';
-import { helperLabels } from './helper-pod';
+import { helperLabels, withClaimMetadata } from './helper-labels';
 import { handMadeVolumeCheck } from './placement-warnings';
 import type { ServerSet } from './server-set';
 import { RECEIPT_SUFFIX } from '../../model/identity/backups';
@@ -38,7 +38,7 @@ export function addReceipt(set: ServerSet): Receipt | undefined {
 
   const name = set.name + RECEIPT_SUFFIX;
   const { namespace } = set.workload.service.metadata;
-  new ApiObject(set.scope, 'RestoreReceipt', {
+  const object = new ApiObject(set.scope, 'RestoreReceipt', {
     apiVersion: 'v1',
     kind: 'PersistentVolumeClaim',
     // Different labels, so that deleting the members' PVCs by label does not delete the receipt.
@@ -50,6 +50,7 @@ export function addReceipt(set: ServerSet): Receipt | undefined {
       resources: { requests: { storage: '1Gi' } },
     } satisfies kube.PersistentVolumeClaimSpec,
   });
+  withClaimMetadata(set, object);
   set.workload._checkAtSynth(handMadeVolumeCheck(set.workload, { field: 'restoreFrom', name, storageClassName }));
   const claim = { name } as kplus.IPersistentVolumeClaim;
   const volume = kplus.Volume.fromPersistentVolumeClaim(set.scope, 'Volume-receipt', claim, { name: 'receipt' });

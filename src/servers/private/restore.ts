@@ -2,7 +2,8 @@ import { BACKUP_FOLDER, claimVolume, withBackup } from './backup-volume';
 import { withBucketDownload } from './bucket-steps';
 import { BUSYBOX, environment, script } from './containers';
 import type { Variables } from './definition';
-import { helperLabels, helperPeer, helperResources, helperTemplate } from './helper-pod';
+import { helperLabels } from './helper-labels';
+import { helperPeer, helperTemplate, stepResources } from './helper-pod';
 import { addRecovery, hasRecovery } from './recovery';
 import { recoveryProblems } from './recovery-problems';
 import { type Receipt, addReceipt } from './restore-receipt';
@@ -59,7 +60,7 @@ function transfer(set: ServerSet, receipt: Receipt | undefined, args: string[], 
     image: set.mirrored(BUSYBOX),
     command: script(receipt ? 'restore-once.sh' : 'restore-transfer.sh', ...args),
     envVariables: environment({ PASSWORD: set.password, ...variables }),
-    resources: helperResources(set.props.restorePod),
+    resources: stepResources(set, 'small', set.props.restorePod),
   };
 }
 
@@ -93,9 +94,11 @@ function servingTemplate(
     volumeMounts: [...set.mounts.scripts, ...(receipt ? [receipt.mount] : [])],
   };
   const steps = [withBackup(serve, volume, path, source.server ? undefined : true)];
-  if (source.download) steps.unshift(withBackup({ name: 'download', ...source.download }, volume, path));
+  if (source.download) steps.unshift(withBackup({ name: 'download', task: 'data', ...source.download }, volume, path));
   // The copy container runs beside the serving one, so that the source is read only when a member is about to load it.
-  if (source.server) steps.unshift(withBackup(copyContainer(set, source.server, copy), volume, path));
+  if (source.server) {
+    steps.unshift(withBackup({ ...copyContainer(set, source.server, copy), task: 'data' }, volume, path));
+  }
   return helperTemplate(set, {
     role: 'restore',
     steps,

@@ -4,6 +4,7 @@ import { imageWarnings } from './image-warnings';
 import { settingWarnings } from './setting-warnings';
 import { numbersOf, versionProblems, versionWarnings } from './version-problems';
 import { DOCKER_HUB, parseImage } from '../../software/image';
+import { IMAGE_DIGEST, REGISTRY } from '../../workload/defaults/images';
 import type { StatefulWorkloadProps } from '../../workload/stateful-workload-props';
 import type { DeclarationProblem } from '../../workload/validation/problem';
 
@@ -18,8 +19,6 @@ export const OWN_WORKLOAD_PROPS: Partial<Record<keyof StatefulWorkloadProps, str
   podManagementPolicy: 'leave it out',
   podDefaults: 'override individual defaults with their own props',
 };
-
-const DIGEST = /^sha256:[0-9a-f]{64}$/;
 
 type PropsCheck = (props: AnyServerProps, definition: ServerDefinition) => Iterable<DeclarationProblem>;
 
@@ -41,7 +40,7 @@ export function* digestProblems(
 ): Iterable<DeclarationProblem> {
   if (digest === undefined) return;
   const own = image === undefined ? undefined : parseImage(image);
-  if (!DIGEST.test(digest)) {
+  if (!IMAGE_DIGEST.test(digest)) {
     yield {
       field: 'version',
       message: `${JSON.stringify(digest)} is not a valid image digest, so the image could not be pulled`,
@@ -73,7 +72,7 @@ function* imageProblems(
       fix: `use an image that is built on ${serverClass.repository}`,
     };
   }
-  if (registry !== undefined && !/^[\w.-]+(:\d+)?(\/[\w.-]+)*$/.test(registry)) {
+  if (registry !== undefined && !REGISTRY.test(registry)) {
     yield {
       field: 'registry',
       message: `${JSON.stringify(registry)} is not a valid registry`,

@@ -6,6 +6,7 @@ import { configMapWarnings } from './config-map-size';
 import { SCRIPTS, TLS, asset } from './containers';
 import type { Access, AnyServerProps, ServerDefinition } from './definition';
 import { userOf } from './facts';
+import { type VolumeContent, roomFor } from './helper-sizes';
 import { mirrorWarnings } from './image-warnings';
 import { splitDigest } from './pinned-version';
 import { namespaceCheck } from './placement-warnings';
@@ -16,6 +17,9 @@ import { CLASS_ANNOTATION, NEVER_SUBSTITUTED, VERSION_ANNOTATION } from '../../m
 import { serviceFqdn } from '../../model/identity/names';
 import { parseImage } from '../../software/image';
 import { Corrections } from '../../workload/corrections';
+import { fullImageName, inMirror, pinned } from '../../workload/defaults/images';
+import { withDefaultMetadata } from '../../workload/defaults/metadata';
+import { type Defaults, defaultsOf } from '../../workload/defaults/scopes';
 import { serverName } from '../../workload/parts/set-name';
 import { compact } from '../../workload/renderers/json';
 import type * as kube from '../../workload/renderers/kubernetes';
@@ -42,8 +46,9 @@ interface ObjectBodies extends Record<'Certificate' | 'PodMonitor' | 'Prometheus
 
 /** The parts that every server class is built from. A class calls `addServer()` first and `publish()` last. */
 export class ServerSet {
-  /** The user's props, with any digest removed from `version`. */
+  /** The user's props, with any digest removed from `version`, and with the default registry and StorageClass. */
   public readonly props: AnyServerProps;
+  public readonly defaults: Defaults;
   public readonly workload: StatefulWorkload;
   public readonly image: string;
   /** The defaults of the class, overridden by the user's settings. */
@@ -58,17 +63,20 @@ export class ServerSet {
   public readonly addedDatabases: string[] = [];
   public access!: Access;
   private readonly services: string[] = [];
+  private readonly volumeContents = new Map<string, VolumeContent>();
 
   public constructor(
     public readonly scope: Construct,
     given: AnyServerProps,
     public readonly definition: ServerDefinition,
   ) {
-    const { props, digest } = splitDigest(given);
+    this.defaults = defaultsOf(scope);
+    const { props, digest } = splitDigest(withDefaults(given, this.defaults));
     this.props = props;
     const named = serverName(scope, props);
     this.workload = new StatefulWorkload(scope, 'Workload', this.workloadProps(named.name));
     this.workload._inServerClass = true;
+    this.workload._roomOf = (volume) => roomFor(this, this.volumeContents.get(volume) ?? 'small');
     this.report(...named.problems, ...serverProblems(props, definition), ...digestProblems(digest, props, definition));
     this.workload._checkAtSynth(namespaceCheck(this.workload, props));
     this.annotate();
@@ -119,14 +127,17 @@ export class ServerSet {
 
   /** A default image, from the user's registry if there is one. */
   public mirrored(image: string): string {
-    const { registry, repository, tag } = parseImage(image);
-    const path = image.includes('/') ? repository : `library/${repository}`;
     if (this.props.registry !== undefined) {
       this.report(...mirrorWarnings(image, this.props.registry));
-      return `${this.props.registry}/${path}:${tag}`;
+      return inMirror(this.scope, image, this.props.registry);
     }
-    const addsRegistry = registry === '' && this.corrects(Corrections.V1, SHORT_IMAGE_NAMES);
-    return addsRegistry ? `docker.io/${path}:${tag}` : image;
+    const addsRegistry = parseImage(image).registry === '' && this.corrects(Corrections.V1, SHORT_IMAGE_NAMES);
+    return addsRegistry ? fullImageName(image) : image;
+  }
+
+  /** A default image with its digest, for a container in a client's pod. Our own pods get their digests when they are rendered. */
+  public forClient(image: string): string {
+    return pinned(this.scope, this.mirrored(image), this.defaults.imageDigests);
   }
 
   /** Adds the container of the server, with the user's resources. */
@@ -152,9 +163,19 @@ export class ServerSet {
     for (const path of paths) this.scriptFiles[basename(path)] = asset(path);
   }
 
-  /** A folder that lasts as long as the pod. */
-  public emptyDir(name: string, path: string): kplus.VolumeMount {
-    return { path, volume: kplus.Volume.fromEmptyDir(this.scope, `Volume-${name}`, name) };
+  /**
+   * A folder that lasts as long as the pod.
+   *
+   * @param content what a default size limit must leave room for
+   */
+  public emptyDir(
+    name: string,
+    path: string,
+    content: VolumeContent = 'small',
+    medium?: kplus.EmptyDirMedium,
+  ): kplus.VolumeMount {
+    this.volumeContents.set(name, content);
+    return { path, volume: kplus.Volume.fromEmptyDir(this.scope, `Volume-${name}`, name, { medium }) };
   }
 
   /** A volume with only `ca.crt` from a TLS Secret, for pods that must not get the private key. */
@@ -193,6 +214,7 @@ export class ServerSet {
       metadata: { ...metadata, namespace, labels: { ...labels, ...metadata.labels } },
       ...body,
     });
+    withDefaultMetadata(object, this.defaults);
     if (kind === 'ConfigMap') {
       this.report(...configMapWarnings({ apiVersion, kind, metadata: object.metadata.toJson(), ...body }));
     }
@@ -264,11 +286,11 @@ export class ServerSet {
     metadata.addAnnotation(VERSION_ANNOTATION, `${this.props.version}`);
   }
 
-  private serverImage(pinned?: string): string {
+  private serverImage(ofVersion?: string): string {
     const { image, version } = this.props;
     const { repository, tagPrefix = '', variant } = this.definition.software.serverClass;
     const usualTag = `${tagPrefix}${version}${variant && !/-/.test(version) ? `-${variant}` : ''}`;
-    const pin = pinned === undefined ? '' : `@${pinned}`;
+    const pin = ofVersion === undefined ? '' : `@${ofVersion}`;
     if (image === undefined) return this.mirrored(`${repository}:${usualTag}`) + pin;
     const { tag, digest } = parseImage(image);
     return tag || digest ? image : `${image}:${usualTag}${pin}`;
@@ -351,4 +373,15 @@ export class ServerSet {
       },
     );
   }
+}
+
+function withDefaults(props: AnyServerProps, { registry, storageClassName }: Defaults): AnyServerProps {
+  if (registry === undefined && storageClassName === undefined) return props;
+  const { backup } = props;
+  return {
+    ...props,
+    registry: props.registry ?? registry,
+    storageClassName: props.storageClassName ?? storageClassName,
+    backup: backup && { ...backup, storageClassName: backup.storageClassName ?? storageClassName },
+  };
 }

@@ -3,7 +3,8 @@ import { addCronJob, beside, notesMount, scratchVolume, withScratchStorage } fro
 import { BACKUP_FOLDER } from './backup-volume';
 import type { BucketSteps } from './bucket-steps';
 import { SCRIPTS, environment, script } from './containers';
-import { helperLabels, helperTemplate } from './helper-pod';
+import { helperLabels } from './helper-labels';
+import { type HelperStep, helperTemplate } from './helper-pod';
 import type { ServerSet } from './server-set';
 import { trialRestoreName } from '../../model/identity/backups';
 import { POD_NAME_ENV, POD_ORDINAL_ENV } from '../../model/identity/labels';
@@ -47,7 +48,7 @@ export function addTrialRestore(set: ServerSet, method: TrialMethod, trial: Tria
     options: { podMetadata, priorityClassName, ...backup.verifyPod, resources },
     field: backup.verifyPod?.podMetadata ? 'backup.verifyPod' : 'backup',
     spec: { restartPolicy: 'Never', affinity: beside(set, 'claim' in place ? place.sharedWith : []) },
-    finish: (spec) => withScratchStorage(withServer(set, spec), backup),
+    finish: (spec) => withScratchStorage(set, withServer(set, spec), backup),
   });
   // Retry once, so that a lost node or a brief bucket outage is not mistaken for a broken backup.
   addCronJob(set, 'Verify', { name, schedule: backup.verify!.expressionString, backoffLimit: 1, template }, backup);
@@ -59,10 +60,10 @@ export function addTrialRestore(set: ServerSet, method: TrialMethod, trial: Tria
   set.addObject('VerifyPolicy', 'networking.k8s.io/v1', 'NetworkPolicy', { name }, { spec });
 }
 
-function trialSteps(set: ServerSet, { file }: TrialMethod, { backup, place }: Trial): kplus.ContainerProps[] {
+function trialSteps(set: ServerSet, { file }: TrialMethod, { backup, place }: Trial): HelperStep[] {
   const notes = notesMount(set, 'VerifyNotes');
   const data = { path: set.definition.dataMount!, volume: scratchVolume(set, 'VerifyScratch') };
-  const withData = (step: kplus.ContainerProps): kplus.ContainerProps => ({
+  const withData = (step: HelperStep): HelperStep => ({
     ...step,
     envVariables: { ...step.envVariables, ...environment({ BACKUP_FILE: file }) },
     volumeMounts: [...(step.volumeMounts ?? []), data],
@@ -75,7 +76,7 @@ function trialSteps(set: ServerSet, { file }: TrialMethod, { backup, place }: Tr
 }
 
 /** The containers before and after the trial: one fetches the newest backup, and one records that it passed. */
-function outerSteps(set: ServerSet, place: Trial['place'], notes: kplus.VolumeMount): kplus.ContainerProps[] {
+function outerSteps(set: ServerSet, place: Trial['place'], notes: kplus.VolumeMount): HelperStep[] {
   if ('bucket' in place) {
     const { bucket } = place;
     return [bucket.step('fetch', ['download_for_trial'], [notes]), bucket.step('record', ['record_trial'], [notes])];

@@ -1,8 +1,10 @@
 import { ApiObject } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { requests, script } from './containers';
+import { helperResources } from './helper-sizes';
 import { blockedEgress } from './policy-warnings';
 import type { ServerSet } from './server-set';
+import { withDefaultMetadata } from '../../workload/defaults/metadata';
 import type * as kube from '../../workload/renderers/kubernetes';
 
 export const CURL = 'curlimages/curl:8.16.0';
@@ -19,7 +21,10 @@ export function addZoneReader(set: ServerSet, account: string, tmp: kplus.Volume
   // This cluster-scoped name is unique, because neither a server's name nor a namespace can contain a dot.
   const metadata = { name: `${set.name}.${namespace}.zone`, labels: set.workload.service.metadata.toJson().labels };
   const add = (id: string, kind: string, body: kube.ClusterRoleBody | kube.ClusterRoleBindingBody) =>
-    new ApiObject(set.scope, id, { apiVersion: `${RBAC}/v1`, kind, metadata, ...body });
+    withDefaultMetadata(
+      new ApiObject(set.scope, id, { apiVersion: `${RBAC}/v1`, kind, metadata, ...body }),
+      set.defaults,
+    );
   add('ZoneRole', 'ClusterRole', { rules: [{ apiGroups: [''], resources: ['nodes'], verbs: ['get'] }] });
   add('ZoneBinding', 'ClusterRoleBinding', {
     roleRef: { apiGroup: RBAC, kind: 'ClusterRole', name: metadata.name },
@@ -32,6 +37,6 @@ export function addZoneReader(set: ServerSet, account: string, tmp: kplus.Volume
     command: script('zone.sh'),
     envVariables: { NODE_NAME: kplus.EnvValue.fromFieldRef(kplus.EnvFieldPaths.NODE_NAME) },
     volumeMounts: [tmp, ...set.mounts.scripts],
-    resources: requests(50, 32),
+    resources: helperResources(set, 'small', requests(50, 32)),
   });
 }

@@ -8,6 +8,8 @@ import { ContainerToRender, podSpec } from './pod-template';
 import { tolerantly, withoutLimits } from './tolerant-container';
 import type { Target } from '../../rules/rule';
 import { ClaimOptions, ClaimTemplate } from '../claim-template';
+import { withPlatformDefaults } from '../defaults/pod';
+import type { Defaults } from '../defaults/scopes';
 import { withoutUndefined } from '../renderers/json';
 import type * as kube from '../renderers/kubernetes';
 import { ServicePort, publishedPorts } from '../renderers/service';
@@ -23,6 +25,8 @@ interface PodOwner extends kplus.Workload {
   readonly hasAutoscaler: boolean;
   readonly _target: Target;
   readonly _corrections: ChosenCorrections;
+  readonly _defaults: Defaults;
+  readonly _roomOf?: (volume: string) => number;
 }
 
 /** The pod as declared so far: containers, claims, and the fields that cdk8s-plus lacks. */
@@ -107,7 +111,7 @@ export class DeclaredPod {
       this.registry.aside,
       this.registry.asideId(),
       name,
-      usableOptions(options),
+      withClaimDefaults(usableOptions(options), this.owner._defaults),
       first,
     );
     this.declaration.report(...claimProblems(name, options), ...(first ? [duplicateClaim(name)] : []));
@@ -120,7 +124,12 @@ export class DeclaredPod {
 
   /** The pod spec as it is in the manifest. */
   public spec(): kube.PodSpec {
-    const spec = this.declaredSpec();
+    const { owner } = this;
+    const spec = withPlatformDefaults(this.declaredSpec(), {
+      scope: owner,
+      defaults: owner._defaults,
+      roomOf: owner._roomOf,
+    });
     return this.declaration.use.inShell ? this.braces.corrected(spec) : spec;
   }
 
@@ -194,6 +203,14 @@ export class DeclaredPod {
       };
     });
   }
+}
+
+function withClaimDefaults(options: ClaimOptions, { storageClassName, claimLabels }: Defaults): ClaimOptions {
+  return {
+    ...options,
+    storageClassName: options.storageClassName ?? storageClassName,
+    labels: claimLabels ? { ...claimLabels, ...options.labels } : options.labels,
+  };
 }
 
 /** The label selector of the workload's pods, for the StatefulSet, its PodDisruptionBudget and spread constraints. */

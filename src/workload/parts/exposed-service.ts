@@ -1,6 +1,8 @@
 import { ApiObject } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { inApiSpelling } from './api-spelling';
+import { withDefaultMetadata } from '../defaults/metadata';
+import { defaultsOf } from '../defaults/scopes';
 import type * as kube from '../renderers/kubernetes';
 import { ServicePort } from '../renderers/service';
 import type { Make } from '../synth/plain-object';
@@ -60,7 +62,8 @@ export class ExposedService extends kplus.Service {
   /** The default Ingress of cdk8s-plus would have a hashed name, and the chart's namespace instead of the Service's. */
   private ownIngress(): kplus.Ingress {
     const { name, namespace, labels } = this.metadata.toJson();
-    return new kplus.Ingress(this, 'Ingress', { metadata: { name, namespace, labels } });
+    const ingress = new kplus.Ingress(this, 'Ingress', { metadata: { name, namespace, labels } });
+    return withDefaultMetadata(ingress, defaultsOf(this));
   }
 
   /** Returns the reason why the Ingress cannot route to this Service, if there is one. */

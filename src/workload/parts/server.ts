@@ -1,5 +1,7 @@
 import * as kplus from 'cdk8s-plus-28';
 import type { ClaimOptions, ClaimTemplate } from '../claim-template';
+import { inMirror } from '../defaults/images';
+import { defaultsOf } from '../defaults/scopes';
 import type { ServerOptions } from '../named-software';
 import { RECIPES } from '../recipes';
 import { recipeFaults } from '../recipes/faults';
@@ -50,10 +52,11 @@ export function addServer(set: ServedSet, props: StatefulWorkloadProps): Declara
   // The recipe's arguments do not fit a command that the user has set.
   const ourArgs = said.command ? [] : [...(ours.args ?? []), ...passwordArgs];
   const args = [...ourArgs, ...(said.args ?? [])];
+  const { registry } = defaultsOf(set);
   const container = set.addContainer({
     ...ours,
     ...compact(said),
-    image: image ?? ours.image,
+    image: image ?? (registry === undefined ? ours.image : inMirror(set, ours.image, registry)),
     args: args.length > 0 ? args : undefined,
     envVariables: Object.keys(envVariables).length > 0 ? envVariables : undefined,
     ports: said.ports ? merged(ours.ports ?? [], said.ports) : ours.ports,

@@ -1,6 +1,11 @@
 import { ApiObject, Chart } from 'cdk8s';
 import type { IConstruct } from 'constructs';
+import { SelectorIndex } from '../../model/objects/selector-index';
+import { type Labels, type Selector, selects } from '../../model/values/selector';
+import { ClusterContext } from '../cluster-context';
+import type { JudgedObject } from '../synth/checked-construct';
 import { attempt } from '../synth/plain';
+import { resolvedValue } from '../synth/tokens';
 
 export interface ObjectName {
   readonly namespace?: string;
@@ -17,6 +22,12 @@ interface DeclaredWorkload {
   readonly podMetadata: { toJson(): any };
 }
 
+/** A Service or a PodDisruptionBudget. */
+interface Selecting {
+  readonly object: ApiObject;
+  readonly selector: Selector;
+}
+
 const WITH_SERVERS = ['StatefulSet', 'Deployment'];
 
 /**
@@ -26,6 +37,7 @@ const WITH_SERVERS = ['StatefulSet', 'Deployment'];
  */
 export class AppObjects {
   private all?: ApiObject[];
+  private selectors?: SelectorIndex<Selecting>;
   private readonly indexes = new Map<string, Map<string, ApiObject[]>>();
 
   /** The decoded value of a Secret's key, or undefined if the app does not declare it. */
@@ -65,6 +77,21 @@ export class AppObjects {
     return this.index(reader, 'volumes by claim', ['PersistentVolume'], claimOf).get(claim)?.map(specOf) ?? [];
   }
 
+  /** The Services and PodDisruptionBudgets that select a pod with these labels. */
+  public selectorsOf(reader: IConstruct, namespace: string | undefined, labels: Labels): ApiObject[] {
+    this.selectors ??= new SelectorIndex(
+      this.objects(reader).flatMap(selectingOf),
+      ({ selector }) => selector,
+      ({ object }) => placeOf(object, object.metadata.namespace),
+    );
+    const candidates = this.selectors.candidates(placeOf(reader, namespace), labels);
+    return candidates.filter(({ selector }) => selects(selector, labels)).map(({ object }) => object);
+  }
+
+  private objects(reader: IConstruct): ApiObject[] {
+    return (this.all ??= reader.node.root.node.findAll().filter((each) => ApiObject.isApiObject(each)));
+  }
+
   private find(reader: IConstruct, kind: string, { namespace, name }: ObjectName): ApiObject | undefined {
     const idsOf = (object: ApiObject) =>
       object.apiVersion === 'v1' ? [idOf(object.metadata.namespace, object.name)] : [];
@@ -82,9 +109,8 @@ export class AppObjects {
   ): Map<string, ApiObject[]> {
     const known = this.indexes.get(title);
     if (known) return known;
-    this.all ??= reader.node.root.node.findAll().filter((each) => ApiObject.isApiObject(each));
     const index = new Map<string, ApiObject[]>();
-    for (const object of this.all.filter(({ kind }) => kinds.includes(kind))) {
+    for (const object of this.objects(reader).filter(({ kind }) => kinds.includes(kind))) {
       for (const key of keysOf(object)) {
         if (!index.has(key)) index.set(key, []);
         index.get(key)!.push(object);
@@ -93,6 +119,20 @@ export class AppObjects {
     this.indexes.set(title, index);
     return index;
   }
+}
+
+function selectingOf(object: ApiObject): Selecting[] {
+  const isService = object.kind === 'Service' && object.apiVersion === 'v1';
+  if (!isService && object.kind !== 'PodDisruptionBudget') return [];
+  // For our own objects, toJson() would start this check again.
+  const json = attempt(() => ('_render' in object ? (object as JudgedObject)._render() : object.toJson()));
+  const selector = json?.spec?.selector;
+  return selector ? [{ object, selector: isService ? { matchLabels: selector } : selector }] : [];
+}
+
+/** Identifies a namespace of a cluster. */
+function placeOf(construct: IConstruct, namespace: string | undefined): string {
+  return `${construct.node.tryGetContext(ClusterContext.CLUSTER) ?? ''} ${resolvedValue(namespace) ?? ''}`;
 }
 
 function isDeclaredWorkload(construct: IConstruct | undefined): construct is IConstruct & DeclaredWorkload {

@@ -1,0 +1,351 @@
+import { Chart, Cron, Size } from 'cdk8s';
+import * as kplus from 'cdk8s-plus-28';
+import { Construct } from 'constructs';
+import { rendered } from './support';
+import { COMPANY_DEFAULTS, DIGEST, declareKafkaWithZones, everyServer } from '../../e2e/policies/every-server';
+import {
+  Bucket,
+  BucketCredentials,
+  Corrections,
+  Credentials,
+  ImageList,
+  Metrics,
+  MySql,
+  PlatformDefaults,
+  PlatformDefaultsOptions,
+  Postgres,
+  PostgresProps,
+  Redis,
+  RestoreSource,
+} from '../../src';
+
+const credentials = Credentials.fromSecretName('password');
+const bucket = Bucket.s3({ name: 'backups', credentials: BucketCredentials.fromSecretName('s3') });
+const backup = { schedule: Cron.daily(), verify: Cron.weekly(), bucket };
+const SERVER = { corrections: Corrections.V2, replicas: 1, storage: Size.gibibytes(10), credentials };
+const POSTGRES = { ...SERVER, version: '17.11-trixie' };
+const COPY = RestoreSource.fromServer({ host: 'old', credentials });
+const memory = (mebibytes: number) => ({ request: Size.mebibytes(mebibytes), limit: Size.mebibytes(mebibytes) });
+
+function postgresWith(defaults: PlatformDefaultsOptions, props: Partial<PostgresProps> = {}) {
+  return rendered((chart) => {
+    PlatformDefaults.of(chart).add(defaults);
+    return new Postgres(chart, 'db', { ...POSTGRES, ...props });
+  });
+}
+
+const templateOf = ({ spec }: any) => spec?.template ?? spec?.jobTemplate?.spec.template;
+const containersOf = ({ spec }: any): any[] => [...(spec.initContainers ?? []), ...spec.containers];
+const distinct = (values: unknown[]) =>
+  [...new Set(values.map((value) => JSON.stringify(value)))].map((text) => text && JSON.parse(text));
+
+function byContainer(object: any, read: (container: any) => unknown) {
+  return Object.fromEntries(containersOf(templateOf(object)).map((container) => [container.name, read(container)]));
+}
+
+function sizeLimitsOf(object: any) {
+  const volumes = templateOf(object).spec.volumes.filter(({ emptyDir }: any) => emptyDir);
+  return Object.fromEntries(volumes.map(({ name, emptyDir }: any) => [name, emptyDir.sizeLimit]));
+}
+
+describe('every class with every kind of helper pod', () => {
+  const chart = everyServer(COMPANY_DEFAULTS);
+  const objects: any[] = [...chart.toJson(), ...everyServer(COMPANY_DEFAULTS, declareKafkaWithZones).toJson()];
+  const pods = objects.map(templateOf).filter(Boolean);
+  const containers = pods.flatMap(containersOf);
+
+  test('all objects and the Jobs of CronJobs get the labels and the sync wave', () => {
+    const jobs = objects.flatMap(({ spec }) => spec?.jobTemplate ?? []);
+    const found = [...objects, ...jobs].map(({ metadata: { labels, annotations } }) => [
+      labels['acme.example/team'],
+      annotations['argocd.argoproj.io/sync-wave'],
+    ]);
+    expect(distinct(found)).toEqual([['shop', '-1']]);
+    expect(distinct(objects.map(({ kind }) => kind)).sort()).toEqual([
+      ...['Certificate', 'ClusterRole', 'ClusterRoleBinding', 'ConfigMap', 'CronJob', 'Deployment', 'Ingress', 'Job'],
+      ...['NetworkPolicy', 'PersistentVolumeClaim', 'PodDisruptionBudget', 'PodMonitor', 'PrometheusRule', 'Service'],
+      ...['ServiceAccount', 'StatefulSet'],
+    ]);
+  });
+
+  test('all pods get the labels, the annotations, the pull secret and the placement', () => {
+    const found = pods.map(({ metadata, spec }) => [
+      metadata.labels['acme.example/cost-center'],
+      metadata.annotations['acme.example/logs'],
+      spec.imagePullSecrets,
+      spec.nodeSelector,
+      spec.tolerations,
+    ]);
+    const toleration = { effect: 'NoSchedule', key: 'dedicated', value: 'data' };
+    expect(distinct(found)).toEqual([['4100', 'json', [{ name: 'acme-pull' }], { pool: 'data' }, [toleration]]]);
+  });
+
+  test('members get the priority class, and helper pods their own', () => {
+    const found = objects.filter(templateOf).map((each) => `${each.kind} ${templateOf(each).spec.priorityClassName}`);
+    expect(distinct(found).sort()).toEqual(['CronJob batch', 'Deployment batch', 'Job batch', 'StatefulSet data']);
+  });
+
+  test('all containers get a pinned image from the company, limits and a read-only root', () => {
+    const found = containers.map(({ image, resources, securityContext }) => [
+      image.split('/')[0],
+      image.split('@')[1],
+      Object.keys(resources.limits),
+      securityContext.readOnlyRootFilesystem,
+    ]);
+    expect(distinct(found)).toEqual([['registry.acme.example', DIGEST, ['cpu', 'memory'], true]]);
+  });
+
+  test('all PVCs and their templates get the StorageClass and the claim labels', () => {
+    const claims = [
+      ...objects.filter(({ kind }) => kind === 'PersistentVolumeClaim'),
+      ...objects.flatMap(({ spec }) => spec?.volumeClaimTemplates ?? []),
+      ...pods
+        .flatMap(({ spec }) => spec.volumes ?? [])
+        .flatMap(({ ephemeral }) => ephemeral?.volumeClaimTemplate ?? []),
+    ];
+    const found = claims.map(({ metadata, spec }) => [
+      spec.storageClassName,
+      metadata.labels['acme.example/snapshots'],
+    ]);
+    expect(distinct(found)).toEqual([['fast', 'daily']]);
+  });
+
+  test('no selector changes', () => {
+    const selectors = (all: any[]) =>
+      all.map(({ spec }) => [spec?.selector, spec?.podSelector, spec?.ingress, spec?.egress]);
+    expect(selectors(chart.toJson())).toEqual(selectors(everyServer().toJson()));
+  });
+
+  test('the rules find nothing', () => {
+    const findings = chart.node.findAll().flatMap((each: any) => ('_objects' in each ? each.findings : []));
+    expect(findings.filter(({ severity }) => severity !== 'info')).toEqual([]);
+  });
+});
+
+describe('labels', () => {
+  test('a sync wave for one server changes no pod and no other object', () => {
+    const declare = (wave: boolean) =>
+      rendered((chart) => {
+        const data = new Construct(chart, 'Data');
+        if (wave) PlatformDefaults.of(data).add({ annotations: { 'argocd.argoproj.io/sync-wave': '-1' } });
+        new Postgres(data, 'db', { ...POSTGRES, backup, restoreFrom: COPY }).addDatabase('shop', { credentials });
+        new Redis(chart, 'other', { ...SERVER, version: '8.8.2' });
+      }).objects;
+    const objects = declare(true);
+    const waves = objects.map(({ metadata }) => [
+      metadata.name.split('-')[0],
+      metadata.annotations?.['argocd.argoproj.io/sync-wave'] ?? 'none',
+    ]);
+    expect(distinct(waves)).toEqual([
+      ['db', '-1'],
+      ['other', 'none'],
+    ]);
+    expect(objects.map(templateOf)).toEqual(declare(false).map(templateOf));
+  });
+
+  test('default labels and annotations replace none of ours', () => {
+    const labels = { 'app.kubernetes.io/name': 'shop', 'app.kubernetes.io/component': 'web', 'team': 'a' };
+    const annotations = { 'argocd.argoproj.io/sync-options': 'Replace=true' };
+    const { object } = postgresWith(
+      { labels, podLabels: labels, annotations },
+      { backup: { ...backup, storage: Size.gibibytes(5) } },
+    );
+    const ofBackup = {
+      'app.kubernetes.io/component': 'backup',
+      'app.kubernetes.io/name': 'db-backup',
+      'app.kubernetes.io/part-of': 'db',
+      'team': 'a',
+    };
+    expect(templateOf(object('StatefulSet')).metadata.labels['app.kubernetes.io/name']).toBe('db');
+    expect(templateOf(object('CronJob', 'db-backup')).metadata.labels).toEqual(ofBackup);
+    expect(object('CronJob', 'db-backup').spec.jobTemplate.metadata.labels).toEqual(ofBackup);
+    expect(object('PersistentVolumeClaim').metadata.annotations['argocd.argoproj.io/sync-options']).toBe(
+      'Prune=false,Delete=false',
+    );
+  });
+
+  test("neither a helper pod nor the PVC of the backups gets the labels of the members' selector", () => {
+    const labels = { app: 'db', team: 'a' };
+    const { object } = postgresWith(
+      { labels, podLabels: labels },
+      { backup: { ...backup, storage: Size.gibibytes(5) }, workload: { selector: { app: 'db' } } },
+    );
+    const kept = [templateOf(object('CronJob', 'db-backup')), object('PersistentVolumeClaim')].map(({ metadata }) => [
+      metadata.labels.app,
+      metadata.labels.team,
+    ]);
+    expect(kept).toEqual([
+      [undefined, 'a'],
+      [undefined, 'a'],
+    ]);
+  });
+
+  test("the synth fails if default labels would put a helper pod behind the user's Service", () => {
+    const declare = (namespace: string) => (chart: Chart) => {
+      PlatformDefaults.of(chart).add({ podLabels: { app: 'shop' } });
+      new Postgres(chart, 'db', { ...POSTGRES, backup: { ...backup, verify: undefined } });
+      new kplus.k8s.KubeService(chart, 'Web', {
+        metadata: { name: 'web', namespace },
+        spec: { selector: { app: 'shop' }, ports: [{ port: 80 }] },
+      });
+    };
+    expect(() => rendered(declare('prod'))).toThrow(
+      "with these labels, the Service web would select the server's backup pods, and send traffic to them",
+    );
+    expect(rendered(declare('other')).object('Service', 'web').metadata.labels).toBeUndefined();
+  });
+});
+
+describe('props', () => {
+  test('the props of a server win over the defaults', () => {
+    const { object, pod } = postgresWith(COMPANY_DEFAULTS, {
+      version: `17.11-trixie@sha256:${'0'.repeat(64)}`,
+      registry: 'own.example',
+      storageClassName: 'own',
+      workload: { priorityClassName: 'own', nodeSelector: { pool: 'own' } },
+      metrics: Metrics.annotations({ resources: { memory: memory(48) } }),
+      backup: {
+        ...backup,
+        storage: Size.gibibytes(5),
+        storageClassName: 'cheap',
+        priorityClassName: 'low',
+        resources: { memory: memory(100) },
+        podMetadata: { labels: { 'acme.example/cost-center': '1' } },
+      },
+    });
+    const { metadata, spec } = templateOf(object('CronJob', 'db-backup'));
+    expect(pod.containers[0].image).toBe(`own.example/library/postgres:17.11-trixie@sha256:${'0'.repeat(64)}`);
+    expect(object('StatefulSet').spec.volumeClaimTemplates[0].spec.storageClassName).toBe('own');
+    expect(object('PersistentVolumeClaim').spec.storageClassName).toBe('cheap');
+    expect([pod.priorityClassName, pod.nodeSelector]).toEqual(['own', { pool: 'own' }]);
+    expect([spec.priorityClassName, spec.nodeSelector]).toEqual(['low', { pool: 'own' }]);
+    expect(metadata.labels['acme.example/cost-center']).toBe('1');
+    expect(pod.containers[1].resources.limits).toEqual({ cpu: '500m', memory: '48Mi' });
+    expect(spec.containers[0].resources.limits).toEqual({ cpu: '500m', memory: '100Mi' });
+  });
+
+  test("connect() adds a pinned init container with equal requests and limits, and leaves the client's pod alone", () => {
+    const { object } = rendered((chart) => {
+      PlatformDefaults.of(chart).add({ ...COMPANY_DEFAULTS, imageDigests: { 'busybox:1.37.0': DIGEST } });
+      const client = new kplus.k8s.KubeDeployment(chart, 'Web', {
+        metadata: { name: 'web' },
+        spec: {
+          selector: { matchLabels: { app: 'web' } },
+          template: { metadata: { labels: { app: 'web' } }, spec: { containers: [{ name: 'web', image: 'web:1' }] } },
+        },
+      });
+      const database = { name: 'shop', credentials };
+      new Postgres(chart, 'db', { ...POSTGRES, database }).connect(client, { url: 'DATABASE_URL' });
+    });
+    const { metadata, spec } = object('Deployment');
+    const [check] = spec.template.spec.initContainers;
+    const amounts = { cpu: '100m', memory: '64Mi' };
+    expect(check.image).toBe(`registry.acme.example/mirror/library/busybox:1.37.0@${DIGEST}`);
+    expect(check.resources).toEqual({ requests: amounts, limits: amounts });
+    expect(metadata).toEqual({ name: 'web', namespace: 'prod' });
+    expect(Object.keys(spec.template.spec).sort()).toEqual(['containers', 'initContainers']);
+  });
+});
+
+describe('limits', () => {
+  const props = { backup, restoreFrom: COPY, metrics: Metrics.annotations(), growTo: Size.gibibytes(100) };
+  const memoryOf = ({ resources }: any) => `${resources.requests.memory} ${resources.limits?.memory}`;
+
+  test('a small memory limit is raised for the containers that need more, and a trial keeps the memory of a member', () => {
+    const defaults = { helperResources: { memory: memory(32) } };
+    const { object } = postgresWith(defaults, { ...props, resources: { memory: memory(4096) } });
+    expect(byContainer(object('StatefulSet'), memoryOf)).toEqual({
+      'postgres': '4Gi 4Gi',
+      'metrics': '128Mi 128Mi',
+      'fetch-backup': '256Mi 256Mi',
+    });
+    expect(byContainer(object('CronJob', 'db-backup'), memoryOf)).toEqual({
+      'origin': '64Mi 64Mi',
+      'dump': '32Mi 4Gi',
+      'commit': '64Mi 64Mi',
+      'upload-to-bucket': '356Mi 356Mi',
+      'prune': '256Mi 256Mi',
+    });
+    expect(byContainer(object('CronJob', 'db-verify'), memoryOf)).toEqual({
+      fetch: '256Mi 256Mi',
+      restore: '4Gi 4Gi',
+      record: '256Mi 256Mi',
+    });
+    expect(byContainer(object('Deployment'), memoryOf)).toEqual({ copy: '32Mi 4Gi', serve: '64Mi 64Mi' });
+  });
+
+  test('a dump and a trial get no memory limit if the server has none', () => {
+    const { object } = postgresWith({ helperResources: { memory: memory(512) } }, props);
+    expect(byContainer(object('CronJob', 'db-backup'), memoryOf).dump).toBe('512Mi undefined');
+    expect(byContainer(object('CronJob', 'db-verify'), memoryOf).restore).toBe('1Gi undefined');
+  });
+
+  test('a small CPU limit lowers the requests, but not those of a Sentinel', () => {
+    const { object } = rendered((chart) => {
+      PlatformDefaults.of(chart).add({ helperResources: { cpu: { limit: kplus.Cpu.millis(20) } } });
+      new Redis(chart, 'db', { ...SERVER, version: '8.8.2', replicas: 3, sentinel: {}, backup });
+    });
+    const cpuOf = ({ resources }: any) => `${resources.requests.cpu} ${resources.limits?.cpu}`;
+    expect(byContainer(object('StatefulSet'), cpuOf)).toEqual({
+      'redis': '100m undefined',
+      'sentinel': '100m 100m',
+      'fetch-backup': '10m 20m',
+    });
+    expect(byContainer(object('CronJob', 'db-backup'), cpuOf).dump).toBe('20m 20m');
+  });
+
+  test('volumes for backups and restored data are sized from growTo, and shared memory from the memory limit', () => {
+    const defaults = { emptyDirSizeLimit: Size.mebibytes(1), readOnlyRootFilesystem: true };
+    const { object } = postgresWith(defaults, { ...props, resources: { memory: memory(4096) } });
+    expect(sizeLimitsOf(object('StatefulSet'))).toMatchObject({ 'run': '64Mi', 'shm': '4Gi', 'tmp-postgres': '64Mi' });
+    expect(sizeLimitsOf(object('CronJob', 'db-backup'))).toMatchObject({ scratch: '300Gi', notes: '64Mi' });
+    expect(sizeLimitsOf(object('CronJob', 'db-verify'))).toMatchObject({ 'scratch': '300Gi', 'member-shm': '4Gi' });
+    expect(sizeLimitsOf(object('Deployment'))).toEqual({ 'backup': '300Gi', 'tmp-copy': '64Mi', 'tmp-serve': '64Mi' });
+  });
+
+  test('MySQL gets room to sort in /tmp, sized from storage, even without corrections', () => {
+    const { object } = rendered((chart) => {
+      PlatformDefaults.of(chart).add({ emptyDirSizeLimit: Size.mebibytes(100), readOnlyRootFilesystem: true });
+      const workload = { acknowledge: { 'corrections-missing': 'the pods of an earlier release' } };
+      new MySql(chart, 'db', { ...SERVER, version: '8.4.10', corrections: undefined, backup, workload });
+    });
+    expect(sizeLimitsOf(object('StatefulSet'))).toEqual({ run: '100Mi', tmp: '30Gi' });
+    expect(sizeLimitsOf(object('CronJob', 'db-verify'))['member-tmp']).toBe('30Gi');
+  });
+
+  test("a limit for ephemeral storage leaves room for the pod's volumes, and does not raise the request", () => {
+    const helperResources = { ephemeralStorage: { limit: Size.mebibytes(500) } };
+    const { object } = postgresWith({ helperResources }, { backup });
+    const storageOf = ({ resources: { requests, limits } }: any) =>
+      `${requests['ephemeral-storage']} ${limits['ephemeral-storage']}`;
+    // 500Mi, 30Gi of scratch space and 64Mi of notes.
+    expect(byContainer(object('CronJob', 'db-backup'), storageOf)).toMatchObject({
+      dump: '500Mi 500Mi',
+      prune: '500Mi 31284Mi',
+    });
+  });
+});
+
+test('the list of images names the source of each mirrored image, and includes the images of other objects', () => {
+  const { server: chart } = rendered((scope) => {
+    const imageDigests = { 'docker.io/library/postgres:17.11-trixie': DIGEST };
+    PlatformDefaults.of(scope).add({ registry: 'acme.example/hub', imageDigests });
+    new Postgres(scope, 'db', { ...POSTGRES, backup, metrics: Metrics.annotations() });
+    new kplus.Deployment(scope, 'Web', { containers: [{ image: 'nginx:1.29' }] });
+    return scope;
+  });
+  const exporter = 'acme.example/hub/prometheuscommunity/postgres-exporter:v0.20.1';
+  const postgres = 'acme.example/hub/library/postgres:17.11-trixie';
+  const rclone = 'acme.example/hub/rclone/rclone:1.73.3';
+  expect(ImageList.of(chart)).toEqual([
+    { image: 'nginx:1.29', source: 'docker.io/library/nginx:1.29', target: 'docker.io/library/nginx:1.29' },
+    {
+      image: `${postgres}@${DIGEST}`,
+      source: 'docker.io/library/postgres:17.11-trixie',
+      target: postgres,
+      digest: DIGEST,
+    },
+    { image: rclone, source: 'docker.io/rclone/rclone:1.73.3', target: rclone },
+    { image: exporter, source: 'quay.io/prometheuscommunity/postgres-exporter:v0.20.1', target: exporter },
+  ]);
+});
