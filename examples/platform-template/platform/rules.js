@@ -1,4 +1,4 @@
-// What Acme asks of every manifest, whoever wrote it: teams may leave PlatformWorkload, and charts of others never had it.
+// Acme's rules for every manifest. A team can override the defaults, and a Helm chart never gets them.
 const { labels, storageBudgets, storageClasses } = require('./policy.json');
 
 const [TEAM] = labels;

@@ -75,6 +75,9 @@ spec:
               scheme: HTTP
             periodSeconds: 5
           resources:
+            limits:
+              cpu: 2000m
+              memory: 2Gi
             requests:
               cpu: 500m
               memory: 2Gi
@@ -83,10 +86,18 @@ spec:
             capabilities:
               drop:
                 - ALL
+            readOnlyRootFilesystem: true
           volumeMounts:
             - mountPath: /var/lib/index
               name: index
+            - mountPath: /tmp
+              name: tmp-main
       enableServiceLinks: false
+      imagePullSecrets:
+        - name: acme-pull
+      nodeSelector:
+        acme.example/pool: data
+      priorityClassName: data
       securityContext:
         fsGroup: 1000
         fsGroupChangePolicy: OnRootMismatch
@@ -110,6 +121,10 @@ spec:
           maxSkew: 1
           topologyKey: topology.kubernetes.io/zone
           whenUnsatisfiable: ScheduleAnyway
+      volumes:
+        - emptyDir:
+            sizeLimit: 256Mi
+          name: tmp-main
   updateStrategy:
     type: RollingUpdate
   volumeClaimTemplates:

@@ -17,6 +17,11 @@ spec:
       port: 5432
       protocol: TCP
       targetPort: 5432
+    - appProtocol: tcp
+      name: empty-1
+      port: 25433
+      protocol: TCP
+      targetPort: 25433
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/name: ledger
@@ -28,10 +33,6 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-stateful.dev/class: Postgres
-    cdk8s-stateful.dev/ignore: |-
-      pdb-single-replica: one member is enough in this environment
-      pdb-quorum: one member is enough in this environment
-      pdb-no-protection: one member is enough in this environment
     cdk8s-stateful.dev/version: 17.10-trixie
   labels:
     acme.example/cost-center: "4100"
@@ -43,7 +44,7 @@ metadata:
   namespace: payments
 spec:
   podManagementPolicy: Parallel
-  replicas: 1
+  replicas: 2
   selector:
     matchLabels:
       app.kubernetes.io/name: ledger
@@ -90,7 +91,9 @@ spec:
                 secretKeyRef:
                   key: password
                   name: ledger-password
-          image: docker.io/library/postgres:17.10-trixie
+            - name: RECOVERY
+              value: /run/recovery
+          image: registry.acme.example/mirror/library/postgres:17.10-trixie
           name: postgres
           ports:
             - containerPort: 5432
@@ -103,14 +106,18 @@ spec:
             periodSeconds: 5
             timeoutSeconds: 5
           resources:
+            limits:
+              cpu: 2000m
+              memory: 2Gi
             requests:
               cpu: 500m
-              memory: 1Gi
+              memory: 2Gi
           securityContext:
             allowPrivilegeEscalation: false
             capabilities:
               drop:
                 - ALL
+            readOnlyRootFilesystem: true
           volumeMounts:
             - mountPath: /var/lib/postgresql/data
               name: data
@@ -121,7 +128,77 @@ spec:
               name: run
             - mountPath: /dev/shm
               name: shm
+            - mountPath: /run/recovery
+              name: recovery
+            - mountPath: /tmp
+              name: tmp-postgres
+        - command:
+            - /scripts/fetch-backup.sh
+          env:
+            - name: POD_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.name
+            - name: POD_ORDINAL
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.labels['apps.kubernetes.io/pod-index']
+            - name: RECOVERY
+              value: /run/recovery
+            - name: VOLUME
+              value: /var/lib/postgresql/data
+            - name: NAMESPACE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.namespace
+            - name: PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: ledger-password
+          image: registry.acme.example/mirror/rclone/rclone:1.73.3
+          name: fetch-backup
+          resources:
+            limits:
+              cpu: 1000m
+              memory: 256Mi
+            requests:
+              cpu: 250m
+              memory: 256Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          volumeMounts:
+            - mountPath: /var/lib/postgresql/data
+              name: data
+            - mountPath: /run/recovery
+              name: recovery
+            - mountPath: /recovery
+              name: recovery-settings
+              readOnly: true
+            - mountPath: /scripts
+              name: scripts
+              readOnly: true
+            - mountPath: /cluster
+              name: cluster
+              readOnly: true
+            - mountPath: /bucket-keys/id
+              name: bucket-id
+              readOnly: true
+            - mountPath: /bucket-keys/secret
+              name: bucket-secret
+              readOnly: true
+            - mountPath: /tmp
+              name: tmp-fetch-backup
       enableServiceLinks: false
+      imagePullSecrets:
+        - name: acme-pull
+      nodeSelector:
+        acme.example/pool: data
+      priorityClassName: data
       securityContext:
         fsGroup: 999
         fsGroupChangePolicy: OnRootMismatch
@@ -131,16 +208,62 @@ spec:
         seccompProfile:
           type: RuntimeDefault
       terminationGracePeriodSeconds: 120
+      topologySpreadConstraints:
+        - labelSelector:
+            matchLabels:
+              app.kubernetes.io/name: ledger
+              cdk8s-stateful.dev/set: ledger
+          maxSkew: 1
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: ScheduleAnyway
+        - labelSelector:
+            matchLabels:
+              app.kubernetes.io/name: ledger
+              cdk8s-stateful.dev/set: ledger
+          maxSkew: 1
+          topologyKey: topology.kubernetes.io/zone
+          whenUnsatisfiable: ScheduleAnyway
       volumes:
         - configMap:
             defaultMode: 365
             name: ledger-scripts
           name: scripts
-        - emptyDir: {}
+        - emptyDir:
+            sizeLimit: 256Mi
           name: run
         - emptyDir:
             medium: Memory
+            sizeLimit: 2Gi
           name: shm
+        - emptyDir:
+            sizeLimit: 256Mi
+          name: recovery
+        - configMap:
+            name: ledger-recovery
+          name: recovery-settings
+        - configMap:
+            name: kube-root-ca.crt
+          name: cluster
+        - name: bucket-id
+          secret:
+            items:
+              - key: AWS_ACCESS_KEY_ID
+                path: key
+            optional: true
+            secretName: s3-keys
+        - name: bucket-secret
+          secret:
+            items:
+              - key: AWS_SECRET_ACCESS_KEY
+                path: key
+            optional: true
+            secretName: s3-keys
+        - emptyDir:
+            sizeLimit: 256Mi
+          name: tmp-postgres
+        - emptyDir:
+            sizeLimit: 256Mi
+          name: tmp-fetch-backup
   updateStrategy:
     type: RollingUpdate
   volumeClaimTemplates:
@@ -275,6 +398,57 @@ data:
       \endif
       SELECT format('CREATE DATABASE %I OWNER %I %s', :'app_database', :'app_user', :'locale') WHERE NOT EXISTS (SELECT FROM pg_database WHERE datname = :'app_database') \gexec
     \endif
+  backup-files.sh: |
+    #!/bin/sh
+    # The steps of a backup that run before and after the server's own backup tool, which writes $BACKUP_FILE.
+    set -eu
+    . /scripts/flush.sh
+    cd "$(dirname "$BACKUP_FILE")"
+
+    # Removes the incomplete files of failed runs, which would otherwise fill the disk.
+    clean() {
+      rm -rf .incomplete-*
+    }
+
+    # commit SERVER EXTENSION: a backup gets its name only when all of it is on the disk.
+    commit() {
+      if [ ! -s "$BACKUP_FILE" ]; then
+        echo "The backup is empty or missing." >&2
+        exit 1
+      fi
+      name="$1-$(date -u +%Y%m%dT%H%M%SZ).$2"
+      flush "$BACKUP_FILE"
+      mv "$BACKUP_FILE" "$name"
+      ln -s "$name" "$BACKUP_FILE"
+      mv "$BACKUP_FILE" latest
+      flush .
+    }
+
+    # is_large BACKUP NEWER...: succeeds if the backup is more than twice as large as each newer backup.
+    is_large() {
+      size=$(stat -c %s "$1")
+      shift
+      largest=$(stat -c %s "$@" | sort -n | tail -n 1)
+      [ "$size" -gt $((2 * largest)) ]
+    }
+
+    # prune SERVER EXTENSION KEEP: deletes old backups. Files whose names do not match those of this server's backups are never deleted.
+    prune() {
+      keep=$3
+      set -- "$1"-????????T??????Z."$2"
+      while [ $# -gt "$keep" ]; do
+        # A server that has lost its data still makes successful, small backups, which would otherwise replace all good backups.
+        if is_large "$@"; then
+          echo "$1 stays, since all newer backups have less than half its size. Delete it if no data was lost."
+        elif [ "$1" != "$(readlink latest)" ]; then
+          rm "$1"
+        fi
+        shift
+      done
+      printf '%s\n' "$@"
+    }
+
+    "$@"
   backup.sh: |
     #!/bin/bash
     # Dumps all databases and roles from the primary. A standby is not used, because it could be out of date, and because it cancels a dump that
@@ -302,6 +476,333 @@ data:
       dump_properties_of_postgres
       echo "$END_OF_SERVER_DUMP"
     } | gzip > "$BACKUP_FILE"
+  bucket-files.sh: |
+    # shellcheck shell=sh
+    # Decides which backups in the bucket folder of $SERVER are deleted, restored, or used for a trial restore. A listing has a line "SIZE NAME"
+    # for each file.
+    #
+    # A backup is named SERVER-TIME-ORIGIN-CLUSTER.EXTENSION. ORIGIN is a random ID that is stored in the database, so a restore keeps the ID
+    # and a server that has started empty gets a new ID. CLUSTER tells Kubernetes clusters apart, which can have the same origin after a
+    # restore.
+    # A file NAME.verified says that the backup NAME has passed a trial restore.
+    #
+    # Besides backups, the folder has two kinds of empty files:
+    #   NAME.loaded-TIME-CLUSTER  a user replaced the server's data with the backup NAME, so backups before TIME contain abandoned data
+    #   HASH.used                 the prop with this hash has been applied, and must not be applied again
+
+    # backups_in LISTING: prints a line "NAME SIZE ORIGIN CLUSTER" for each backup, the oldest first. Files with other names are ignored.
+    backups_in() {
+      printf '%s\n' "$1" |
+        sed -nE "s/^([0-9]+) ($SERVER-[0-9]{8}T[0-9]{6}Z-([0-9a-f]{8})-([0-9a-f]{8})\.(sql\.gz|rdb|db))\$/\2 \1 \3 \4/p" | LC_ALL=C sort
+    }
+
+    # has_file LISTING NAME
+    has_file() {
+      printf '%s\n' "$1" | cut -d ' ' -f 2- | grep -qxF -- "$2"
+    }
+
+    # loads_in LISTING: prints a line "TIME CLUSTER NAME" for each file that was loaded by its name, the oldest first.
+    loads_in() {
+      printf '%s\n' "$1" | sed -nE 's/^[0-9]+ (.+)\.loaded-([0-9]{8}T[0-9]{6}Z)-([0-9a-f]{8})$/\2 \3 \1/p' | LC_ALL=C sort
+    }
+
+    # current_series LISTING: prints the lines of backups_in for the backups since the last load. The loaded backup comes first, and is listed
+    # as if the cluster that loaded it had written it.
+    current_series() {
+      read -r load_time load_cluster loaded <<END
+    $(loads_in "$1" | tail -n 1)
+    END
+      later=$(backups_in "$1" | awk -v since="$SERVER-$load_time" '$1 "" > since')
+      if [ -n "$loaded" ] && has_file "$1" "$loaded"; then
+        # A loaded file whose name contains no origin is given the origin of the backups that follow it.
+        origin=$(printf '%s\n' "$(backups_in "0 $loaded")" "$later" | awk 'NF { print $3; exit }')
+        echo "$loaded 0 ${origin:-unknown} $load_cluster"
+      fi
+      [ -z "$later" ] || echo "$later"
+    }
+
+    # skipped_backups LISTING: for each time that a user went back to an older backup, prints the backup that was the newest until then. It may be
+    # the only copy of the writes in between, for example if the volume was lost and that backup did not load.
+    skipped_backups() {
+      loads_in "$1" | while read -r load_time _ loaded; do
+        [ -n "$(backups_in "0 $loaded")" ] || continue
+        backups_in "$1" | awk -v from="$loaded" -v to="$SERVER-$load_time" '$1 > from && $1 < to { print $1 }' | tail -n 1
+      done
+    }
+
+    # verdicts LISTING NEW KEEP: prints a line "VERDICT NAME" for each backup, after the backup NEW was uploaded. Only backups with the verdict
+    # "outdated" may be deleted.
+    verdicts() {
+      verified=$(printf '%s\n' "$1" | sed -nE 's/^[0-9]+ ([a-zA-Z0-9.-]+)\.verified$/\1/p')
+      skipped=$(skipped_backups "$1" | sed 's/$/ skipped/')
+      { printf '%s\n' "$verified" "$skipped" && backups_in "$1"; } | awk -v new="$2" -v keep="$3" '
+        NF == 1 { is_verified[$1] = 1 }
+        NF == 2 { is_skipped[$1] = 1 }
+        NF == 4 {
+          count++
+          name[count] = $1; size[count] = $2 + 0; writer[count] = $3 "-" $4
+          if ($1 == new) own = writer[count]
+        }
+        END {
+          for (i = count; i > 0; i--) {
+            if (writer[i] != own) { verdict[i] = "foreign"; continue }
+            if (++seen <= keep + 0 || name[i] == new) verdict[i] = "recent"
+            else if (name[i] in is_verified && !has_verified) verdict[i] = "verified"
+            else if (name[i] in is_skipped) verdict[i] = "skipped"
+            else if (size[i] > 2 * largest) verdict[i] = "large"
+            else verdict[i] = "outdated"
+            if (name[i] in is_verified) has_verified = 1
+            if (size[i] > largest) largest = size[i]
+          }
+          for (i = 1; i <= count; i++) print verdict[i], name[i]
+        }'
+    }
+
+    # is_one_series BACKUPS: succeeds if all backups have the same origin, and no two clusters have taken turns in writing them.
+    # The empty strings keep awk from comparing IDs such as 0e123456 as numbers.
+    is_one_series() {
+      printf '%s\n' "$1" | awk '
+        NR > 1 && ($3 "" != origin || ($4 "" != cluster && $4 in seen)) { exit 1 }
+        { origin = $3; cluster = $4; seen[$4] = 1 }'
+    }
+
+    # newest_of_each BACKUPS: the newest backup of each database in each cluster, with its size.
+    newest_of_each() {
+      printf '%s\n' "$1" | awk '{ newest[$3 $4] = $1 " (" $2 " bytes)" } END { for (writer in newest) print newest[writer] }' | LC_ALL=C sort
+    }
+
+    # newest BACKUPS [CLUSTER]: prints the name of the newest backup that CLUSTER has written, or else the name of the newest backup of all.
+    newest() {
+      printf '%s\n' "$1" | awk -v cluster="${2:-}" '{ any = $1 } $4 "" == cluster { own = $1 } END { print own ? own : any }'
+    }
+
+    # much_larger BACKUPS: prints the name of the newest backup that is more than twice as large as the latest backup, if there is such a
+    # backup.
+    much_larger() {
+      printf '%s\n' "$1" | awk '{ name[NR] = $1; size[NR] = $2 + 0 } END { for (i = NR; i > 0; i--) if (size[i] > 2 * size[NR]) { print name[i]; exit } }'
+    }
+  bucket-series.sh: |
+    # shellcheck shell=sh
+    # Decides which backup to restore for a server that has lost its volumes. Source bucket-files.sh before this file.
+
+    # time_of NAME: the time in the name of a backup as a number, or nothing.
+    time_of() {
+      printf '%s\n' "$1" | sed -nE 's/^.*-([0-9]{8})T([0-9]{6})Z[-.].*/\1\2/p'
+    }
+
+    # last_verified LISTING EXCEPT: prints the newest backup, other than EXCEPT, that has passed a trial restore. If EXCEPT has an
+    # origin, backups of other origins are ignored, because the backup of a server that has started empty passes its trial too.
+    last_verified() {
+      origin=$(backups_in "0 $2" | cut -d ' ' -f 3)
+      for backup in $(backups_in "$1" | awk -v origin="$origin" 'origin == "" || $3 "" == origin { print $1 }'); do
+        if [ "$backup" != "$2" ] && has_file "$1" "$backup.verified"; then echo "$backup"; fi
+      done | tail -n 1
+    }
+
+    # has_written BACKUPS CLUSTER
+    has_written() {
+      printf '%s\n' "$1" | cut -d ' ' -f 4 | grep -qxF "$2"
+    }
+
+    # newest_in_series LISTING CLUSTER: prints the name of the backup to restore in this cluster, or nothing if the choice is ambiguous.
+    newest_in_series() {
+      series=$(current_series "$1")
+      if [ -z "$series" ] || ! is_one_series "$series"; then return 0; fi
+      # If this cluster has made backups and another cluster wrote the latest one, the two clusters share the folder. The latest backup may then
+      # not contain this cluster's data.
+      if has_written "$(backups_in "$1")" "$2" && [ "${series##* }" != "$2" ]; then return 0; fi
+      newest "$series"
+    }
+  bucket.sh: |
+    #!/bin/sh
+    # The steps that use a bucket. They run in the image of rclone, and read these variables:
+    #   BUCKET                the name of the bucket, with the user's prefix
+    #   NAMESPACE, SERVER     the server that the backups belong to
+    #   BACKUP_FILE           the path of the backup in this pod
+    #   RCLONE_*              settings of rclone
+    set -eu
+    . /scripts/bucket-files.sh
+
+    FOLDER=$BUCKET/$NAMESPACE/$SERVER
+    PAGE=node_modules/cdk8s-stateful/docs/guides/backups.md
+
+    fail() {
+      echo "$*" >&2
+      exit 1
+    }
+
+    # A Secret that was made from a file often ends with a line break. Empty keys are an error, because rclone would connect anonymously.
+    check_keys() {
+      [ -n "${RCLONE_S3_ACCESS_KEY_ID+set}" ] || return 0
+      RCLONE_S3_ACCESS_KEY_ID=$(printf %s "$RCLONE_S3_ACCESS_KEY_ID" | tr -d '\r\n')
+      RCLONE_S3_SECRET_ACCESS_KEY=$(printf %s "$RCLONE_S3_SECRET_ACCESS_KEY" | tr -d '\r\n')
+      if [ -z "$RCLONE_S3_ACCESS_KEY_ID" ] || [ -z "$RCLONE_S3_SECRET_ACCESS_KEY" ]; then fail "A key of the bucket is empty in its Secret."; fi
+    }
+
+    # Google Cloud Storage changes a header that rclone signs unless the provider is GCS. The provider is chosen here and not during synthesis,
+    # because the endpoint can be a variable that Flux substitutes.
+    choose_provider() {
+      [ "${RCLONE_S3_PROVIDER:-}" = Other ] || return 0
+      if echo "${RCLONE_S3_ENDPOINT:-}" | grep -qiE '^https?://storage(\.[a-z0-9.-]+)?\.googleapis\.com(:[0-9]+)?(/|$)'; then RCLONE_S3_PROVIDER=GCS; fi
+    }
+
+    # The cluster is identified by its CA certificate, which Kubernetes publishes in a ConfigMap in every namespace.
+    cluster_id() {
+      sha256sum < /cluster/ca.crt | cut -c 1-8
+    }
+
+    # The Job or the kubelet tries a failed step again, so rclone only repeats single requests.
+    s3() {
+      rclone --config=/dev/null --retries=1 --low-level-retries=4 --contimeout=15s --timeout=2m "$@"
+    }
+
+    read_listing() {
+      listing=$(s3 lsf --files-only --format=sp --separator=' ' ":s3:$FOLDER/") || fail "The files in $FOLDER cannot be listed, for the reason above."
+    }
+
+    read_backups() {
+      read_listing
+      backups=$(backups_in "$listing")
+      [ -n "$backups" ] || fail "There is no backup in $FOLDER. Check the prefix of the bucket, and the namespace and the name of the server that has made the backups."
+    }
+
+    # fetch NAME: downloads the backup. rclone checks the size and the checksum before it gives the file its final name.
+    fetch() {
+      echo "Downloading $FOLDER/$1."
+      s3 copyto --ignore-times ":s3:$FOLDER/$1" "$BACKUP_FILE" || fail "The download has failed, for the reason above."
+      [ -s "$BACKUP_FILE" ] || fail "$FOLDER/$1 is empty or gone."
+    }
+
+    # md5_of ARGUMENT...: prints the MD5 of one file as S3 writes it in headers.
+    md5_of() {
+      sum=$(s3 md5sum --base64 "$@") && echo "${sum%% *}" | tr _- /+
+    }
+
+    # put FILE NAME: uploads the file. The object store checks the MD5 that comes with each request. rclone also expects the ETag to be an MD5,
+    # which is not true in a bucket with SSE-KMS. So the MD5 is also stored as metadata, which rclone prefers to the ETag when it checks an
+    # upload or a download.
+    put() {
+      sent=$(md5_of "$1") || return
+      s3 copyto --ignore-times --s3-use-multipart-etag="${RCLONE_S3_USE_MULTIPART_ETAG:-false}" --header-upload="X-Amz-Meta-Md5chksum: $sent" \
+        "$1" ":s3:$FOLDER/$2" || return
+      # A listing reports the ETag and not the metadata. If the ETag differs from the MD5, the file is either encrypted, or was damaged in an
+      # object store that does not check uploads.
+      [ "$(md5_of --max-depth=1 --include="/$2" ":s3:$FOLDER/")" != "$sent" ] || return 0
+      if ! stored=$(md5_of --download ":s3:$FOLDER/$2"); then
+        echo "Warning: $FOLDER/$2 cannot be read back, for the reason above. With SSE-KMS, a restore needs the permission kms:Decrypt."
+      elif [ "$stored" != "$sent" ]; then
+        echo "$FOLDER/$2 differs from the file that was sent, and is deleted." >&2
+        s3 deletefile ":s3:$FOLDER/$2"
+        return 1
+      fi
+    }
+
+    # upload EXTENSION: needs no temporary name, because S3 shows a file only when all of it has arrived. /notes/origin is missing for a server
+    # that cannot store an origin.
+    upload() {
+      origin=00000000
+      [ ! -e /notes/origin ] || origin=$(cat /notes/origin)
+      file=$(readlink -f "$BACKUP_FILE")
+      name=$(basename "$file" ".$1")-$origin-$(cluster_id).$1
+      [ -n "$(backups_in "0 $name")" ] || fail "$name is not the name of a backup, so it would never be restored."
+      put "$file" "$name" || fail "The upload to $FOLDER has failed, for the reason above. No backup in the bucket was deleted."
+      echo "$name" > /notes/name
+      echo "Uploaded $FOLDER/$name."
+    }
+
+    # delete NAME
+    delete() {
+      s3 deletefile ":s3:$FOLDER/$1" < /dev/null || fail "The new backup is in the bucket, but the old $1 cannot be deleted, for the reason above."
+    }
+
+    # Writes the files HASH.used again, so that a lifecycle rule that expires old files does not delete them before the newest backup. Without
+    # its file, a forgotten restoreFrom would be loaded instead of that backup.
+    renew_notes() {
+      for note in $(printf '%s\n' "$listing" | sed -nE 's/^0 ([a-z][0-9a-f]{15}\.used)$/\1/p'); do
+        : > /notes/empty
+        put /notes/empty "$note" || echo "Warning: $FOLDER/$note cannot be written again, for the reason above. Do not let it expire."
+      done
+    }
+
+    # prune KEEP: deletes outdated backups, and prints the remaining backups.
+    prune() {
+      read_listing
+      new=$(cat /notes/name)
+      has_file "$listing" "$new" || fail "The bucket does not list $new, which was just uploaded. No backup was deleted."
+      renew_notes
+      echo "The backups in $FOLDER:"
+      verdicts "$listing" "$new" "$1" | while read -r verdict name; do
+        case $verdict in
+          recent) echo "$name" ;;
+          verified) echo "$name stays, since it is the last one that has passed a trial restore." ;;
+          skipped) echo "$name stays, since the server went back to an older backup. Delete it if you do not need its writes." ;;
+          large) echo "$name stays, since all newer backups have less than half its size. Delete it if no data was lost." ;;
+          foreign) echo "$name stays, since another database or another cluster has written it. See $PAGE#which-backups-are-deleted." ;;
+          outdated)
+            delete "$name"
+            if has_file "$listing" "$name.verified"; then delete "$name.verified"; fi
+            ;;
+        esac
+      done
+    }
+
+    # download [NAME]: downloads the named backup, for restoreFrom and for choose-backup.sh. The default is the newest backup whose data no
+    # rollback has replaced.
+    download() {
+      if [ $# -gt 0 ]; then
+        read_listing
+        has_file "$listing" "$1" || fail "There is no file $1 in $FOLDER. These are there (size, name):
+    $listing"
+        fetch "$1"
+        return
+      fi
+      read_backups
+      series=$(current_series "$listing")
+      [ -n "$series" ] || fail "The server was rolled back after its last backup, to data that is not in $FOLDER.
+    Name a backup in RestoreSource.fromBucket(bucket, { file }). The newest is $(newest "$backups")."
+      is_one_series "$series" || fail "The backups in $FOLDER are of several databases or clusters, so the newest may be the wrong one. This happens when a server has
+    started empty, and when two environments use the same prefix. Name one in RestoreSource.fromBucket(bucket, { file }). The newest of each are:
+    $(newest_of_each "$backups")"
+      name=$(newest "$series")
+      larger=$(much_larger "$backups")
+      if [ "$name" != "$(newest "$backups")" ]; then
+        echo "The server went back to $name after its last backup, so that file is restored."
+      elif [ -n "$larger" ]; then
+        echo "Warning: the newest backup has less than half the size of $larger. If data was lost in between, name that file in restoreFrom."
+      fi
+      fetch "$name"
+    }
+
+    list() {
+      read_listing
+      echo "$listing"
+    }
+
+    # add_notes NAME...: creates each of these empty files unless the bucket folder has it. bucket-files.sh describes the files.
+    add_notes() {
+      read_listing
+      for name in "$@"; do
+        has_file "$listing" "$name" || s3 touch ":s3:$FOLDER/$name" || fail "$name cannot be written to $FOLDER, for the reason above."
+      done
+    }
+
+    download_for_trial() {
+      read_backups
+      name=$(newest "$backups" "$(cluster_id)")
+      fetch "$name"
+      echo "$name" > /notes/name
+    }
+
+    record_trial() {
+      name=$(cat /notes/name)
+      date -u +%Y-%m-%dT%H:%M:%SZ > /notes/passed
+      put /notes/passed "$name.verified" || fail "$name can be restored, but that cannot be noted in the bucket, for the reason above."
+      echo "$FOLDER/$name has passed the trial restore."
+    }
+
+    check_keys
+    choose_provider
+    "$@"
   change-password.sh: |
     #!/bin/bash
     # change-password.sh ROLE: gives the administrator or the application's user the password on standard input.
@@ -335,6 +836,224 @@ data:
       *) fail "Name the role: postgres${APP_USER:+ or $APP_USER}." ;;
     esac
     echo "The password of $1 is changed. Put it into the Secret now: at its next start, the primary sets the password that the Secret contains."
+  choose-backup.sh: |
+    #!/bin/sh
+    # The steps of fetch-backup.sh, which decide what data an empty server starts with and download that data. Each file in /recovery becomes a
+    # variable. These variables exist in addition to those of bucket.sh:
+    #   WHEN_EMPTY                        restore, wait or start-empty
+    #   CHOSEN_FILE, CHOICE               the backup that whenEmpty names, and a hash of that prop
+    #   RESTORE_ADDRESS, RESTORE_SOURCE, ATTEMPT  where restoreFrom is served, its hash, and restoreAttempt
+    #   SOURCE_FILE                       the file that restoreFrom names
+    #   SOURCE_SERVER, SOURCE_NAMESPACE   the server whose backups restoreFrom loads, if those backups are in the same bucket
+    set -eu
+    . /scripts/exchange.sh
+    . /scripts/bucket-files.sh
+    . /scripts/bucket-series.sh
+
+    ERROR=$RECOVERY/error
+    DOWNLOAD=restore.download-$(od -An -N4 -tx4 /dev/urandom | tr -d ' ')
+    LONGEST_PAUSE=3600
+
+    # The kubelet replaces the link ..data when the ConfigMap changes. Resolving the link once gives values from a single version of the
+    # ConfigMap.
+    read_settings() {
+      for file in "$(readlink -f /recovery/..data)"/*; do
+        value=$(cat "$file")
+        export "${file##*/}=$value"
+      done
+      FOLDER=$BUCKET/$NAMESPACE/$SERVER
+    }
+
+    # bucket ARGUMENT...: runs a step of bucket.sh, and writes its errors to $ERROR. The Secret with the keys is an optional volume, so its
+    # files may be missing.
+    bucket() (
+      exec 2> "$ERROR"
+      if [ -d /bucket-keys ]; then
+        if ! RCLONE_S3_ACCESS_KEY_ID=$(cat /bucket-keys/id/key) || ! RCLONE_S3_SECRET_ACCESS_KEY=$(cat /bucket-keys/secret/key); then
+          echo "The Secret with the keys of the bucket does not exist, or lacks one of them." > "$ERROR"
+          exit 1
+        fi
+        export RCLONE_S3_ACCESS_KEY_ID RCLONE_S3_SECRET_ACCESS_KEY
+      fi
+      BACKUP_FILE=$VOLUME/$DOWNLOAD exec /scripts/bucket.sh "$@"
+    )
+
+    # Prints the last error without its time and request IDs, so that a repeated error is not logged as a new one.
+    last_error() {
+      tail -n 2 "$ERROR" | sed -E -e 's|^[0-9/]{10} [0-9:]{8} ||' -e 's/(RequestID|HostID): [^,]*, //g'
+    }
+
+    # say VERDICT TEXT: logs the text if the answer has changed, and passes the answer to the server's container if a request is open.
+    say() {
+      [ "$1
+    $2" = "$(cat "$ANSWER" 2> /dev/null)" ] || echo "$2"
+      [ ! -e "$REQUEST" ] || put "$ANSWER" "$1
+    $2"
+    }
+
+    # answer VERDICT TEXT: gives the answer and ends the step.
+    answer() {
+      say "$@"
+      exit
+    }
+
+    # wait_because TEXT
+    wait_because() {
+      answer wait "No member has data, and the server waits. $1
+    See $PAGE#why-a-server-waits."
+    }
+
+    # how_to_name FILE
+    how_to_name() {
+      again=''
+      [ "$1" != "${CHOSEN_FILE:-}" ] || again=', attempt: <a number that you have not used>'
+      echo "whenEmpty: WhenEmpty.restoreBackup({ file: '$1'$again })"
+    }
+
+    # is_paused NAME: succeeds if loading NAME has failed recently. The pause grows with each failure, because each attempt downloads the file
+    # again.
+    is_paused() {
+      [ -e "$FAILURES" ] && awk -v name="$1" -v now="$(date +%s)" -v longest="$LONGEST_PAUSE" '
+        $1 == name { count++; last = $2 }
+        END { pause = 60 * count * count; exit !(count && now - last < (pause < longest ? pause : longest)) }' "$FAILURES"
+    }
+
+    # wait_after_failed_load NAME
+    wait_after_failed_load() {
+      verified=$(last_verified "$listing" "$1")
+      if [ -n "$verified" ]; then
+        advice="The last other backup that has passed a trial restore is $(describe "$verified"). To restore it, set $(how_to_name "$verified") in backup."
+      else
+        advice="No other backup of this database has passed a trial restore. To restore another one, set $(how_to_name '<name>') in backup. The newest are:
+    $(backups_in "$listing" | cut -d ' ' -f 1 | tail -n 10)"
+      fi
+      wait_because "$1 did not load, and is tried again later. The previous log of the server's container has the reason.
+    $advice"
+    }
+
+    # restore NAME [CHOICE]
+    restore() {
+      ! is_paused "$1" || wait_after_failed_load "$1"
+      [ -e "$ANSWER" ] || say wait "No member has data. Downloading $1."
+      bucket download "$1" || wait_because "$1 cannot be downloaded:
+    $(last_error)"
+      answer "backup $DOWNLOAD $1 ${2:-}" "No member has data. Restoring $(describe "$1").${warning:-}"
+    }
+
+    restore_chosen() {
+      has_file "$listing" "$CHOSEN_FILE" || wait_because "whenEmpty names $CHOSEN_FILE, which is not in $FOLDER. The newest backups there are:
+    $(backups_in "$listing" | cut -d ' ' -f 1 | tail -n 10)"
+      restore "$CHOSEN_FILE" "$CHOICE"
+    }
+
+    restore_source() {
+      ! is_paused "$RESTORE_SOURCE" || wait_because "The data of restoreFrom did not load, and is fetched again later. The previous log of the server's container has the reason."
+      /scripts/restore-once.sh fetch_once "$RESTORE_ADDRESS" "$VOLUME/$DOWNLOAD" > "$ERROR" 2>&1 || {
+        rm -f "$VOLUME/$DOWNLOAD"*
+        answer wait "$(cat "$ERROR")"
+      }
+      answer "source $DOWNLOAD $RESTORE_SOURCE" "No member has data. Loading the data of restoreFrom."
+    }
+
+    # Prints the time of the backup that restoreFrom loads, or nothing if that is not known.
+    time_of_source() {
+      if [ -n "${SOURCE_FILE:-}" ]; then
+        time_of "$SOURCE_FILE"
+      elif [ -n "${SOURCE_SERVER:-}" ]; then
+        source_listing=$(SERVER=$SOURCE_SERVER NAMESPACE=${SOURCE_NAMESPACE:-$NAMESPACE} bucket list) || return 0
+        time_of "$(newest "$(SERVER=$SOURCE_SERVER current_series "$source_listing")")"
+      fi
+    }
+
+    is_source_own_newest() {
+      [ -z "${SOURCE_FILE:-}" ] && [ "${SOURCE_NAMESPACE:-$NAMESPACE}/${SOURCE_SERVER:-}" = "$NAMESPACE/$SERVER" ]
+    }
+
+    # Succeeds if the data of restoreFrom cannot be older than the server's own backups, or if the user has asked for that data since the
+    # backups were made.
+    source_comes_first() {
+      if [ -z "$backups" ] || is_source_own_newest; then return 0; fi
+      ! has_file "$listing" "$RESTORE_SOURCE.used" || return 1
+      [ "$ATTEMPT" -le 1 ] || return 0
+      source_time=$(time_of_source)
+      [ -n "$source_time" ] && [ "$source_time" -ge "$(time_of "$(newest "$backups")")" ]
+    }
+
+    wait_for_choice_of_source() {
+      wait_because "restoreFrom is set, but the server has backups of its own that may be newer. The last one is $(describe "$(newest "$backups")").
+    To restore from its own backups, remove restoreFrom and set whenEmpty: WhenEmpty.restoreNewest() in backup. To load restoreFrom anyway, set restoreAttempt: $((ATTEMPT + 1))."
+    }
+
+    follow_when_empty() {
+      name=$(newest_in_series "$listing" "$(/scripts/bucket.sh cluster_id)")
+      [ -n "$name" ] || wait_because "The backups in $FOLDER are of several databases or clusters, so the newest may be the wrong one.
+    To restore one, set $(how_to_name '<name>') in backup. The newest of each are:
+    $(newest_of_each "$backups")"
+      [ "$WHEN_EMPTY" = restore ] || wait_because "It has backups in $FOLDER, and would continue from $(describe "$name").
+    To restore that backup, set whenEmpty: WhenEmpty.restoreNewest() in backup. To start without data, set whenEmpty: WhenEmpty.startEmpty()."
+      larger=$(much_larger "$backups")
+      if [ -n "$larger" ] && [ "$name" = "$(newest "$backups")" ]; then
+        warning=" Warning: it has less than half the size of $larger. If data was lost in between, go back to that backup."
+      fi
+      if [ "${CHOSEN_FILE:-$name}" != "$name" ]; then
+        warning="${warning:-} whenEmpty names $CHOSEN_FILE, but that choice has been used, or was made while the server had data."
+      fi
+      restore "$name"
+    }
+
+    first_data() {
+      if [ "$WHEN_EMPTY" = start-empty ]; then
+        [ -z "${RESTORE_SOURCE:-}" ] || restore_source
+        answer empty "No member has data, and whenEmpty says to start without any."
+      fi
+      listing=$(bucket list) || wait_because "It cannot tell whether it has backups in $FOLDER:
+    $(last_error)
+    To start without data, set whenEmpty: WhenEmpty.startEmpty() in backup."
+      backups=$(backups_in "$listing")
+      if [ -n "${RESTORE_SOURCE:-}" ] && source_comes_first; then
+        restore_source
+      elif [ -n "${CHOICE:-}" ] && ! has_file "$listing" "$CHOICE.used"; then
+        restore_chosen
+      elif [ -n "${RESTORE_SOURCE:-}" ]; then
+        wait_for_choice_of_source
+      elif [ -z "$backups" ] && [ -z "$(loads_in "$listing")" ]; then
+        answer empty "No member has data, and there is no backup in $FOLDER. The server starts empty."
+      else
+        follow_when_empty
+      fi
+    }
+
+    try_rollback() {
+      listing=$(bucket list) || return
+      ! has_file "$listing" "$ROLLBACK.used" || answer used "This rollback has been used before, so it is not repeated. To repeat it, raise the attempt in rollBackTo."
+      has_file "$listing" "$ROLLBACK_FILE" || answer refused "There is no file $ROLLBACK_FILE in $FOLDER. The newest backups there are:
+    $(backups_in "$listing" | cut -d ' ' -f 1 | tail -n 10)"
+      bucket download "$ROLLBACK_FILE" || return
+      answer "backup $DOWNLOAD $ROLLBACK_FILE" "Downloaded $ROLLBACK_FILE."
+    }
+
+    # The server is down during a rollback, so the download is tried only twice instead of waiting until the bucket is reachable.
+    rollback() {
+      try_rollback || sleep 5
+      try_rollback || answer refused "$ROLLBACK_FILE cannot be downloaded:
+    $(last_error)"
+    }
+
+    # The file names come from the server's container, which has no access to the bucket. So only names in the format of a note are uploaded.
+    notes() {
+      cluster=$(/scripts/bucket.sh cluster_id)
+      names=$(for file in "$NOTES"/*; do echo "${file##*/}"; done |
+        sed -nE -e "s/^[[:alnum:]_.=@+-]+\.loaded-[0-9]{8}T[0-9]{6}Z\$/&-$cluster/p" -e '/^[a-z][0-9a-f]{15}\.used$/p')
+      # shellcheck disable=SC2086 # The names have no spaces.
+      set -- $names ${CHOICE:+"$CHOICE.used"} ${RESTORE_SOURCE:+"$RESTORE_SOURCE.used"}
+      [ $# -gt 0 ] || return 0
+      bucket add_notes "$@" && return
+      echo "The bucket does not know yet what the server has loaded, and this is tried again: $(last_error)"
+      return 1
+    }
+
+    read_settings
+    "$@"
   declared.sql: |
     -- Creates the role :user, and gives it the attributes and memberships in :options. An attribute or a membership is revoked only if an
     -- earlier run declared it and this run does not.
@@ -436,6 +1155,120 @@ data:
     without_creation() {
       LC_ALL=C sed '1,/^CREATE DATABASE /s/^CREATE DATABASE /-- &/'
     }
+  exchange.sh: |
+    # shellcheck shell=sh disable=SC2034
+    # The files through which recovery.sh, in the server's container, and fetch-backup.sh talk to each other.
+
+    PAGE=node_modules/cdk8s-stateful/docs/guides/recovery.md
+
+    # Contains the request of the server's container: "first-data" or "rollback".
+    REQUEST=$RECOVERY/request
+    # The first line of the answer is "VERDICT [DOWNLOAD NAME [CHOICE]]", and the other lines are text for the log. The verdicts are:
+    #   wait, empty     the server keeps waiting, or starts without data
+    #   backup, source  the file DOWNLOAD on the volume is the backup NAME, or the data of restoreFrom. CHOICE is a hash of the prop that names the backup
+    #   used, refused   the rollback has happened before, or cannot be done
+    ANSWER=$RECOVERY/answer
+    # LOADING names the data that the server is loading. FAILURES has a line "NAME TIME" for each load that has failed.
+    LOADING=$RECOVERY/loading
+    FAILURES=$RECOVERY/failures
+    # This file exists once the primary has data.
+    HAS_DATA=$RECOVERY/has-data
+    # Contains the code with which fetch-backup.sh exits once, so that an alert can report the event. alerts.ts uses the same numbers.
+    EVENT=$RECOVERY/event
+    RESTORED=80 ROLLBACK_FAILED=81
+    # For each file in this folder, an empty file is created in the bucket, where it outlasts the volume. bucket-files.sh describes the names.
+    NOTES=$VOLUME/bucket-notes
+
+    # put FILE TEXT: the other container sees all of the text or none of it.
+    put() {
+      printf '%s\n' "$2" > "$1.new"
+      mv "$1.new" "$1"
+    }
+
+    # read_verdict ANSWER: sets $verdict, $download, $name and $choice.
+    read_verdict() {
+      read -r verdict download name choice <<END
+    $1
+    END
+    }
+
+    # text_of ANSWER
+    text_of() {
+      printf '%s\n' "$1" | sed 1d
+    }
+
+    # describe NAME: prints the name of a backup, followed by the time at which the backup was made if the name contains that time.
+    describe() {
+      printf '%s\n' "$1" |
+        sed -E 's/^.*-([0-9]{4})([0-9]{2})([0-9]{2})T([0-9]{2})([0-9]{2})([0-9]{2})Z-[0-9a-f]{8}-[0-9a-f]{8}\..*/&, which was made on \1-\2-\3 at \4:\5:\6 UTC/'
+    }
+  fetch-backup.sh: |
+    #!/bin/sh
+    # Runs in the sidecar container that has the keys of the bucket. The script is idle unless the server asks for data or has a note for the
+    # bucket. It downloads to the volume only while the server's container holds the lock and waits, and uses a file name that no other pod
+    # uses.
+    #   VOLUME         the folder of the server's volume
+    #   RECOVERY       the folder that both containers share
+    #   ROLLBACK, ROLLBACK_FILE  as in recovery.sh
+    set -u
+    . /scripts/exchange.sh
+    trap 'exit 0' TERM
+
+    SECONDS_BETWEEN_LOOKS=10
+    SECONDS_BETWEEN_UPLOADS=60
+
+    # step NAME: each step reads the settings and the keys again, so a changed ConfigMap or Secret takes effect without a restart.
+    step() {
+      /scripts/choose-backup.sh "$1" &
+      wait $!
+    }
+
+    pause() {
+      sleep "$1" &
+      wait $!
+    }
+
+    is_asked() {
+      [ -e "$REQUEST" ] && { [ ! -e "$ANSWER" ] || [ "$(head -n 1 "$ANSWER")" = wait ]; }
+    }
+
+    answer_request() {
+      case $(cat "$REQUEST") in
+        first-data) step first_data ;;
+        rollback) step rollback ;;
+      esac
+      ! is_asked || pause "$SECONDS_BETWEEN_LOOKS"
+    }
+
+    # Changed settings also trigger an upload: a backup that whenEmpty names while the server has data must be marked as used, so that it is
+    # never loaded later. The function starts no process unless something has changed.
+    upload_notes() {
+      [ -e "$HAS_DATA" ] || return 0
+      # shellcheck disable=SC3013 # BusyBox and dash have -nt.
+      [ -z "$is_uploaded" ] || [ /recovery/..data -nt "$RECOVERY/uploaded" ] || [ "$HAS_DATA" -nt "$RECOVERY/uploaded" ] || return 0
+      [ "$(date +%s)" -ge "$next_upload" ] || return 0
+      touch -d "@$(($(date +%s) - 1))" "$RECOVERY/uploaded"
+      if step notes; then is_uploaded=yes; else is_uploaded='' next_upload=$(($(date +%s) + SECONDS_BETWEEN_UPLOADS)); fi
+    }
+
+    # kube-state-metrics reports the last exit code of a container, so the alerts need no additional exporter.
+    restart_for_alert() {
+      code=$(cat "$EVENT")
+      rm "$EVENT"
+      case $code in
+        "$RESTORED") echo "The server has loaded a backup. This container restarts once, so that the alert ServerRestored fires." ;;
+        "$ROLLBACK_FAILED") echo "A rollback has failed. This container restarts once, so that the alert ServerRollbackFailed fires." ;;
+        *) return ;;
+      esac
+      exit "$code"
+    }
+
+    is_uploaded='' next_upload=0
+    while pause 2; do
+      if is_asked; then answer_request; fi
+      [ ! -e "$EVENT" ] || restart_for_alert
+      upload_notes
+    done
   fill.sh: |
     #!/bin/bash
     # fill.sh SETTING...: creates the data of a member with an empty disk. The data is written to a temporary folder, which
@@ -687,6 +1520,13 @@ data:
     init_folder --pgdata="$NEW" --sync-only
     mv -T "$NEW" "$PGDATA"
     sync "$VOLUME"
+  flush.sh: |
+    # shellcheck shell=sh
+    # flush PATH...: writes the files or folders to the disk. fsync is preferred, because the sync command of the published BusyBox image ignores
+    # its arguments and waits for every file system of the node.
+    flush() {
+      if command -v fsync > /dev/null; then fsync "$@"; else sync "$@"; fi
+    }
   handover.sql: |
     -- Runs in :database, and makes :user the owner of its objects. See rights.sh. The :reason decides which objects change owner:
     --   asked             all objects, because takeOwnership is set
@@ -1048,6 +1888,32 @@ data:
         [ "$(postgres -C "$name" -D "$@")" -ge "$needed" ] || echo "--$name=$needed"
       done
     }
+  load.sh: |
+    #!/bin/bash
+    # load.sh SETTING...: loads the backup of a rollback into $LOAD_INTO as if that folder were an empty volume. See roll-back.sh.
+    set -euo pipefail
+    . /scripts/lib.sh
+
+    LOADED=$LOAD_INTO/data
+    # ALTER SYSTEM writes this file, which is not part of a backup.
+    ALTERED=postgresql.auto.conf
+
+    # keep_altered_settings SETTING...: the current data may be of an older major version, whose settings this version does not know.
+    keep_altered_settings() {
+      grep -qsv '^#' "$PGDATA/$ALTERED" || return 0
+      cp "$PGDATA/$ALTERED" "$LOADED/$ALTERED"
+      if postgres -C port -D "$LOADED" "$@" > /dev/null; then
+        echo "The settings of ALTER SYSTEM stay as they were before the rollback."
+      else
+        : > "$LOADED/$ALTERED"
+        echo "The settings of ALTER SYSTEM are not kept, for the reason above. They are in the file $ALTERED of the previous data."
+      fi
+      sync "$LOADED/$ALTERED"
+    }
+
+    mv "$LOAD_INTO/backup" "$LOAD_INTO/restore.sql.gz"
+    PGDATA=$LOADED /scripts/fill.sh "$@"
+    keep_altered_settings "$@"
   loaded.sql: |
     -- Runs after a dump is loaded, and logs what needs the user's attention. :app_user and :app_database are empty if the
     -- `database` prop is not set.
@@ -1072,6 +1938,7 @@ data:
     WHERE setrole = 0 AND setting ~* '^default_transaction_read_only=(on|t|y|1)';
   members: |
     ledger-0
+    ledger-1
   newer-copies.sh: |
     # shellcheck shell=bash
     # Keeps a primary whose disk is an older copy from accepting writes. Postgres and MySQL share this file, and each defines:
@@ -1161,6 +2028,18 @@ data:
         unseen=("${remaining[@]}")
       done
     }
+  origin.sh: |
+    #!/bin/bash
+    # Writes the origin of the data, a random ID, to /notes/origin for the name of the backup (see bucket-files.sh). The origin is stored as a
+    # comment on a role, because dumps include such comments.
+    set -euo pipefail
+    . /scripts/lib.sh
+
+    PGPASSWORD=${POSTGRES_PASSWORD:-} private_sql --dbname="$(login "$PRIMARY_HOST" postgres) dbname=postgres" > /notes/origin <<'END'
+    \set origin 'substring(shobj_description(''replication''::regrole, ''pg_authid'') FROM ''^Origin of backups: ([0-9a-f]{8})$'')'
+    SELECT format('COMMENT ON ROLE replication IS %L', 'Origin of backups: ' || left(gen_random_uuid()::text, 8)) WHERE :origin IS NULL \gexec
+    SELECT :origin;
+    END
   ready.sh: |
     #!/bin/bash
     # These members are ready: the primary, a standby that follows the primary, and a standby whose primary is unreachable.
@@ -1197,6 +2076,114 @@ data:
       fi
       wait $!
     }
+  recovery.sh: |
+    #!/bin/sh
+    # The steps with which a start script gets data from the bucket. They run in the server's container, which holds the lock of the volume
+    # and has no keys for the bucket. So they leave requests for fetch-backup.sh, which runs in another container of the pod.
+    #   DATA                     the folder of the server's data, at the top of its volume
+    #   RECOVERY                 the folder that the two containers share. It lasts as long as the pod
+    #   ROLLBACK, ROLLBACK_FILE  a hash of rollBackTo, and the file that it names
+    # shellcheck disable=SC2153,SC2154 # exchange.sh sets these variables.
+    set -eu
+    VOLUME=$(dirname "$DATA")
+    . /scripts/exchange.sh
+    . /scripts/roll-back.sh
+
+    # Contains the answer that came with the file that the server is loading. The answer is kept on the volume, so that a restore is still
+    # reported after a crash.
+    FETCHED=$VOLUME/restore.fetched
+
+    has_data() {
+      [ -n "$(ls -A "$DATA" 2> /dev/null)" ]
+    }
+
+    # note NAME [TEXT]: fetch-backup.sh creates a file of this name in the bucket.
+    note() {
+      mkdir -p "$NOTES"
+      printf %s "${2:-}" > "$NOTES/$1"
+      sync "$NOTES/$1" "$NOTES" "$VOLUME"
+    }
+
+    now() {
+      date -u +%Y%m%dT%H%M%SZ
+    }
+
+    # Deletes a backup that did not load, because the bucket still has that backup. A file from restoreFrom is kept, because its source may be
+    # gone.
+    forget_unfinished_load() {
+      rm -f "$VOLUME"/restore.download-*
+      [ -e "$FETCHED" ] || return 0
+      read -r verdict _ < "$FETCHED"
+      [ "$verdict" != backup ] || rm -f "$VOLUME/restore.sql.gz" "$VOLUME/restore.sql" "$VOLUME/restore.rdb"
+      rm "$FETCHED"
+    }
+
+    # If $LOADING exists although the volume has no data, a load has failed in an earlier container of this pod.
+    count_failed_load() {
+      [ -e "$LOADING" ] || return 0
+      echo "$(cat "$LOADING") $(date +%s)" >> "$FAILURES"
+      rm "$LOADING"
+    }
+
+    # begin LOADER...: runs before the start script looks at the data. roll-back.sh describes the loader.
+    begin() {
+      rm -f "$REQUEST" "$ANSWER" "$HAS_DATA" "$RECOVERY/reported"
+      finish_swap
+      if has_data; then
+        roll_back "$@"
+      else
+        forget_unfinished_load
+        count_failed_load
+        skip_rollback
+      fi
+      list_set_aside
+    }
+
+    # Logs why the server waits, whenever the reason changes. The last reason is kept in a file, because each call of may_create is a new
+    # process.
+    report_answer() {
+      text=$(text_of "$1")
+      [ "$text" != "$(cat "$RECOVERY/reported" 2> /dev/null)" ] || return 0
+      echo "$text" | tee "$RECOVERY/reported"
+    }
+
+    # may_create FILE: called by a primary that has found no member with data. Fails while the server has to wait. After a success, FILE is the
+    # backup to load. If FILE does not exist, the server starts empty.
+    may_create() {
+      answer=$(cat "$ANSWER" 2> /dev/null) || {
+        [ -e "$REQUEST" ] || put "$REQUEST" first-data
+        exit 1
+      }
+      report_answer "$answer"
+      read_verdict "$answer"
+      [ "$verdict" != wait ] || exit 1
+      rm -f "$REQUEST" "$ANSWER"
+      [ "$verdict" != empty ] || return 0
+      # The file is missing if it was downloaded for an earlier container and has since been deleted. The next call then asks again.
+      [ -s "$VOLUME/$download" ] || exit 1
+      put "$FETCHED" "$answer"
+      sync "$FETCHED" "$VOLUME"
+      mv "$VOLUME/$download" "$1"
+      echo "$name" > "$LOADING"
+    }
+
+    # Called by a primary that has its data and is about to accept clients. Reports a completed restore.
+    confirm() {
+      if [ -e "$FETCHED" ]; then
+        read_verdict "$(cat "$FETCHED")"
+        if [ -n "$choice" ]; then
+          note "$name.loaded-$(now)"
+          note "$choice.used"
+        fi
+        if [ "$verdict" = backup ]; then echo "Restored $(describe "$name"). Later writes are lost."; fi
+        put "$EVENT" "$RESTORED"
+        rm "$FETCHED"
+      fi
+      rm -f "$REQUEST" "$ANSWER" "$LOADING" "$FAILURES"
+      touch "$HAS_DATA"
+    }
+
+    "$@"
   renewal.sh: |
     # shellcheck shell=sh
     # Functions for servers that do not notice a renewed certificate by themselves.
@@ -1659,6 +2646,129 @@ data:
       )
       [ -z "$reason" ] || as_administrator "$1" "${variables[@]}" --set reason="$reason" --file=/scripts/handover.sql
     }
+  roll-back.sh: |
+    # shellcheck shell=sh disable=SC2153,SC2154 # exchange.sh sets these variables.
+    # Replaces the data of a single-member server with the backup that rollBackTo names. recovery.sh sources this file.
+    #
+    # The loader is the server's load.sh. It finds the file "backup" in the folder $LOAD_INTO, and creates a complete data folder "data" there.
+    # The old data is not touched until the new folder exists. Whether it succeeds or fails, a rollback is marked as used before the server
+    # accepts clients again, because a later attempt would discard the clients' writes.
+
+    # Every start deletes this folder, so it has a name that users are unlikely to give to their own files. MySQL's ready.sh also looks for it.
+    WORK=$VOLUME/cdk8s-rollback
+    # This file exists while the data folders are being renamed. It contains the path of the new folder, the new name of the old folder, and the
+    # values of ROLLBACK and ROLLBACK_FILE.
+    SWAP=$WORK/swap
+    ROLLING_BACK=$RECOVERY/rolling-back
+    SET_ASIDE=before-rollback
+
+    # Moves the old data aside and the new data into its place. This also completes a swap that a crash has interrupted.
+    finish_swap() {
+      [ -e "$SWAP" ] || return 0
+      read -r new aside swap_choice swap_file < "$SWAP"
+      if [ -d "$VOLUME/$new" ]; then
+        [ ! -d "$DATA" ] || mv "$DATA" "$VOLUME/$aside"
+        mv "$VOLUME/$new" "$DATA"
+      fi
+      note "$swap_file.loaded-${aside##*-}"
+      note "$swap_choice.used"
+      rm -rf "$WORK" "$ROLLING_BACK"
+      sync "$VOLUME"
+      put "$EVENT" "$RESTORED"
+      echo "Rolled back to $(describe "$swap_file"). The previous data is in $VOLUME/$aside."
+    }
+
+    # swap_with FOLDER: the folder is relative to the volume.
+    swap_with() {
+      while [ -e "$VOLUME/$SET_ASIDE-$(now)" ]; do sleep 1; done
+      echo "$1 $SET_ASIDE-$(now) $ROLLBACK $ROLLBACK_FILE" > "$SWAP.new"
+      sync "$SWAP.new"
+      mv "$SWAP.new" "$SWAP"
+      sync "$WORK" "$VOLUME"
+      finish_swap
+    }
+
+    report_failed_rollback() {
+      echo "The rollback to $ROLLBACK_FILE has failed, so the server keeps its data. To try again, correct the file or raise the attempt in rollBackTo. See $PAGE#roll-back."
+    }
+
+    # give_up REASON
+    give_up() {
+      rm -rf "$WORK" "$ROLLING_BACK" "$VOLUME"/restore.download-*
+      # The note contains no reason, because an empty file can still be created on a full disk.
+      note "$ROLLBACK.failed"
+      note "$ROLLBACK.used"
+      put "$EVENT" "$ROLLBACK_FAILED"
+      echo "$1"
+      report_failed_rollback
+    }
+
+    ask_for_rollback() {
+      put "$REQUEST" rollback
+      until answer=$(cat "$ANSWER" 2> /dev/null); do sleep 1; done
+      rm -f "$REQUEST" "$ANSWER"
+      read_verdict "$answer"
+    }
+
+    # load_and_swap LOADER...
+    load_and_swap() {
+      mv "$VOLUME/$download" "$WORK/backup"
+      touch "$ROLLING_BACK"
+      # A failed loader can leave a server running, so the container exits. The next container finds $ROLLING_BACK and abandons the rollback,
+      # which also covers a container that ran out of memory.
+      LOAD_INTO=$WORK RECOVERY='' "$@" || {
+        echo "$ROLLBACK_FILE cannot be loaded, for the reason above. The server restarts with its previous data." >&2
+        exit 1
+      }
+      swap_with "${WORK##*/}/data"
+    }
+
+    # roll_back_from_bucket LOADER...
+    roll_back_from_bucket() {
+      echo "Rolling back to $(describe "$ROLLBACK_FILE")."
+      ask_for_rollback
+      case $verdict in
+        backup) load_and_swap "$@" ;;
+        used)
+          text_of "$answer"
+          rm -rf "$WORK"
+          note "$ROLLBACK.used"
+          ;;
+        *) give_up "$(text_of "$answer")" ;;
+      esac
+    }
+
+    # roll_back LOADER...
+    roll_back() {
+      rm -rf "$WORK"
+      [ -n "${ROLLBACK:-}" ] || return 0
+      if [ -e "$NOTES/$ROLLBACK.used" ]; then
+        [ ! -e "$NOTES/$ROLLBACK.failed" ] || report_failed_rollback
+      elif [ -e "$ROLLING_BACK" ]; then
+        give_up "The backup did not load. The previous log of this container has the reason."
+      elif ! mkdir -p "$NOTES" "$WORK"; then
+        give_up "The volume has no room."
+      elif [ "${ROLLBACK_FILE%-*}" != "$SET_ASIDE" ]; then
+        roll_back_from_bucket "$@"
+      elif [ -d "$VOLUME/$ROLLBACK_FILE" ]; then
+        swap_with "$ROLLBACK_FILE"
+      else
+        give_up "The volume has no folder $ROLLBACK_FILE."
+      fi
+    }
+
+    # A rollback is skipped on an empty volume, because it would take the place of a restore of newer data.
+    skip_rollback() {
+      if [ -z "${ROLLBACK:-}" ] || [ -e "$NOTES/$ROLLBACK.used" ]; then return 0; fi
+      note "$ROLLBACK.used"
+      echo "This volume has no data, so the rollback to $ROLLBACK_FILE counts as done."
+    }
+
+    list_set_aside() {
+      for folder in "$VOLUME/$SET_ASIDE"-*; do
+        [ ! -d "$folder" ] || echo "A rollback has set data aside in $folder. To return to it or to free its space, see $PAGE#undo-a-rollback."
+      done
+    }
   start.sh: |
     #!/bin/bash
     # start.sh SETTING...: starts a member. The shell remains process 1. If Postgres were process 1, it would inherit the orphaned processes of
@@ -1757,6 +2867,29 @@ data:
       wait "$server" && status=0 || status=$?
     done
     exit "$status"
+  trial-members: |
+    ledger-0
+  trial.sh: |
+    # shellcheck shell=sh
+    # The part of a trial restore that all servers share. The trial pod has a member's container, the backup at the path where a restore puts
+    # it, and a list of members that names only this pod. The real start script therefore restores the backup as it would on a new server.
+
+    # try_restore SETTING...: returns once the server passes its readiness probe. The server runs until the container ends.
+    try_restore() {
+      # Without the file, the server would start empty and be ready.
+      [ -s "$BACKUP_FILE" ] || fail "There is no backup to restore."
+      trap 'exit 1' INT TERM
+      # No lock is needed, because no other pod mounts this scratch volume. Recovery is off, because this pod has no container for
+      # fetch-backup.sh. IS_TRIAL keeps foreign tables from connecting, because a real restore may not reach their servers.
+      IS_TRIAL=yes VOLUME_IS_LOCKED=yes RECOVERY='' /scripts/start.sh "$@" &
+      trial_server=$!
+      until /scripts/ready.sh > /dev/null 2>&1; do
+        kill -0 "$trial_server" 2> /dev/null ||
+          fail "The trial restore of $(cat /notes/name) has failed, for the reason above. See node_modules/cdk8s-stateful/docs/guides/backups.md#when-a-trial-restore-fails."
+        sleep 2
+      done
+      echo "A server has started from $(cat /notes/name)."
+    }
   upkeep.sh: |
     #!/bin/bash
     # upkeep.sh PID: runs beside the server, and maintains its accounts and replication slots. A step that fails is tried
@@ -1828,6 +2961,25 @@ data:
       fi
       sleep 10
     done
+  verify.sh: |
+    #!/bin/bash
+    # verify.sh SETTING...: restores a backup into a temporary server, and prints the number of tables in each database.
+    set -euo pipefail
+    . /scripts/lib.sh
+    . /scripts/trial.sh
+
+    # The temporary server must not connect to the real server, write to its WAL archive, or run its scheduled jobs.
+    export PRIMARY_HOST=trial.invalid MEMBER_DOMAIN=invalid
+    isolation=(--archive_mode=off --cron.launch_active_jobs=off)
+    # This setting blocks foreign tables of every wrapper, but early minor versions of Postgres 15 and 16 lack it. See also SERVER_ENVIRONMENT.
+    if postgres -C restrict_nonsystem_relation_kind -D "$VOLUME" --config_file=/dev/null &> /dev/null; then
+      isolation+=(--restrict_nonsystem_relation_kind=foreign-table)
+    fi
+    try_restore "$@" "${isolation[@]}"
+
+    sql --command='SELECT datname FROM pg_database WHERE datallowconn AND NOT datistemplate ORDER BY 1' | while IFS= read -r database; do
+      PGDATABASE=$database sql --command="SELECT format('Tables in the database %I: %s', current_database(), count(*)) FROM pg_stat_user_tables"
+    done
   volume-lock.sh: |
     # shellcheck shell=sh
     # After `kubectl delete pod --force`, the new pod starts while the old pod is still stopping, and both pods have the volume mounted.
@@ -1878,1196 +3030,722 @@ data:
       echo "Warning: this pod cannot lock its volume, because $1. Never delete the pod with --force: two pods would write to the volume at once." >&2
     }
 ---
-apiVersion: v1
-kind: Service
+apiVersion: batch/v1
+kind: CronJob
 metadata:
   labels:
     acme.example/cost-center: "4100"
     acme.example/team: payments
-    app.kubernetes.io/instance: sessions
+    app.kubernetes.io/instance: ledger
     app.kubernetes.io/managed-by: cdk8s
-    app.kubernetes.io/name: sessions
-  name: sessions
+    app.kubernetes.io/name: ledger
+  name: ledger-backup
   namespace: payments
 spec:
-  clusterIP: None
-  ports:
-    - appProtocol: tcp
-      name: redis
-      port: 6379
-      protocol: TCP
-      targetPort: 6379
-  publishNotReadyAddresses: true
-  selector:
-    app.kubernetes.io/name: sessions
-    cdk8s-stateful.dev/set: sessions
-  type: ClusterIP
----
-apiVersion: apps/v1
-kind: StatefulSet
-metadata:
-  annotations:
-    cdk8s-stateful.dev/class: Redis
-    cdk8s-stateful.dev/ignore: |-
-      pdb-single-replica: one member is enough in this environment
-      pdb-quorum: one member is enough in this environment
-      pdb-no-protection: one member is enough in this environment
-    cdk8s-stateful.dev/version: 8.8.2
-  labels:
-    acme.example/cost-center: "4100"
-    acme.example/team: payments
-    app.kubernetes.io/instance: sessions
-    app.kubernetes.io/managed-by: cdk8s
-    app.kubernetes.io/name: sessions
-  name: sessions
-  namespace: payments
-spec:
-  podManagementPolicy: Parallel
-  replicas: 1
-  selector:
-    matchLabels:
-      app.kubernetes.io/name: sessions
-      cdk8s-stateful.dev/set: sessions
-  serviceName: sessions
-  template:
+  concurrencyPolicy: Forbid
+  jobTemplate:
     metadata:
       labels:
         acme.example/cost-center: "4100"
         acme.example/team: payments
-        app.kubernetes.io/name: sessions
-        cdk8s-stateful.dev/set: sessions
+        app.kubernetes.io/component: backup
+        app.kubernetes.io/name: ledger-backup
+        app.kubernetes.io/part-of: ledger
     spec:
-      automountServiceAccountToken: false
-      containers:
-        - args:
-            - --dir
-            - /data
-            - --appendonly
-            - "yes"
-            - --appendfsync
-            - always
-            - --save
-            - ""
-          command:
-            - /scripts/start.sh
-          env:
-            - name: POD_NAME
-              valueFrom:
-                fieldRef:
-                  fieldPath: metadata.name
-            - name: POD_ORDINAL
-              valueFrom:
-                fieldRef:
-                  fieldPath: metadata.labels['apps.kubernetes.io/pod-index']
-            - name: ENGINE
-              value: redis
-            - name: REDISCLI_AUTH
-              valueFrom:
-                secretKeyRef:
-                  key: password
-                  name: sessions-password
-            - name: FIRST_HOST
-              value: sessions-0.sessions.payments.svc.cluster.local
-          image: docker.io/library/redis:8.8.2
-          name: redis
-          ports:
-            - containerPort: 6379
-              name: redis
-          readinessProbe:
-            exec:
-              command:
-                - /scripts/ready.sh
-            failureThreshold: 3
-            periodSeconds: 5
-            timeoutSeconds: 5
-          resources:
-            requests:
-              cpu: 100m
-              memory: 256Mi
+      activeDeadlineSeconds: 21600
+      backoffLimit: 2
+      template:
+        metadata:
+          labels:
+            acme.example/cost-center: "4100"
+            acme.example/team: payments
+            app.kubernetes.io/component: backup
+            app.kubernetes.io/name: ledger-backup
+            app.kubernetes.io/part-of: ledger
+        spec:
+          automountServiceAccountToken: false
+          containers:
+            - command:
+                - /scripts/bucket.sh
+                - prune
+                - "7"
+              env:
+                - name: POD_NAME
+                  valueFrom:
+                    fieldRef:
+                      fieldPath: metadata.name
+                - name: POD_ORDINAL
+                  valueFrom:
+                    fieldRef:
+                      fieldPath: metadata.labels['apps.kubernetes.io/pod-index']
+                - name: BUCKET
+                  value: acme-staging-backups
+                - name: SERVER
+                  value: ledger
+                - name: NAMESPACE
+                  valueFrom:
+                    fieldRef:
+                      fieldPath: metadata.namespace
+                - name: RCLONE_S3_PROVIDER
+                  value: AWS
+                - name: RCLONE_S3_NO_CHECK_BUCKET
+                  value: "true"
+                - name: RCLONE_S3_ACCESS_KEY_ID
+                  valueFrom:
+                    secretKeyRef:
+                      key: AWS_ACCESS_KEY_ID
+                      name: s3-keys
+                - name: RCLONE_S3_SECRET_ACCESS_KEY
+                  valueFrom:
+                    secretKeyRef:
+                      key: AWS_SECRET_ACCESS_KEY
+                      name: s3-keys
+              image: registry.acme.example/mirror/rclone/rclone:1.73.3
+              name: prune
+              resources:
+                limits:
+                  cpu: 1000m
+                  memory: 256Mi
+                requests:
+                  cpu: 250m
+                  memory: 256Mi
+              securityContext:
+                allowPrivilegeEscalation: false
+                capabilities:
+                  drop:
+                    - ALL
+                readOnlyRootFilesystem: true
+              volumeMounts:
+                - mountPath: /scripts
+                  name: scripts
+                  readOnly: true
+                - mountPath: /cluster
+                  name: cluster
+                  readOnly: true
+                - mountPath: /notes
+                  name: notes
+                - mountPath: /tmp
+                  name: tmp-prune
+          enableServiceLinks: false
+          imagePullSecrets:
+            - name: acme-pull
+          initContainers:
+            - command:
+                - /scripts/origin.sh
+              env:
+                - name: POD_NAME
+                  valueFrom:
+                    fieldRef:
+                      fieldPath: metadata.name
+                - name: POD_ORDINAL
+                  valueFrom:
+                    fieldRef:
+                      fieldPath: metadata.labels['apps.kubernetes.io/pod-index']
+                - name: PRIMARY_HOST
+                  value: ledger-primary.payments.svc.cluster.local
+                - name: POSTGRES_PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: ledger-password
+              image: registry.acme.example/mirror/library/postgres:17.10-trixie
+              name: origin
+              resources:
+                limits:
+                  cpu: 1000m
+                  memory: 128Mi
+                requests:
+                  cpu: 250m
+                  memory: 128Mi
+              securityContext:
+                allowPrivilegeEscalation: false
+                capabilities:
+                  drop:
+                    - ALL
+                readOnlyRootFilesystem: true
+              volumeMounts:
+                - mountPath: /scripts
+                  name: scripts
+                  readOnly: true
+                - mountPath: /notes
+                  name: notes
+                - mountPath: /tmp
+                  name: tmp-origin
+            - command:
+                - /scripts/backup.sh
+              env:
+                - name: POD_NAME
+                  valueFrom:
+                    fieldRef:
+                      fieldPath: metadata.name
+                - name: POD_ORDINAL
+                  valueFrom:
+                    fieldRef:
+                      fieldPath: metadata.labels['apps.kubernetes.io/pod-index']
+                - name: BACKUP_FILE
+                  value: /backup/.incomplete-$(POD_NAME)
+                - name: PRIMARY_HOST
+                  value: ledger-primary.payments.svc.cluster.local
+                - name: POSTGRES_PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: ledger-password
+              image: registry.acme.example/mirror/library/postgres:17.10-trixie
+              name: dump
+              resources:
+                limits:
+                  cpu: 1000m
+                  memory: 2Gi
+                requests:
+                  cpu: 250m
+                  memory: 128Mi
+              securityContext:
+                allowPrivilegeEscalation: false
+                capabilities:
+                  drop:
+                    - ALL
+                readOnlyRootFilesystem: true
+              volumeMounts:
+                - mountPath: /backup
+                  name: scratch
+                - mountPath: /scripts
+                  name: scripts
+                  readOnly: true
+                - mountPath: /tmp
+                  name: tmp-dump
+            - command:
+                - /scripts/backup-files.sh
+                - commit
+                - ledger
+                - sql.gz
+              env:
+                - name: POD_NAME
+                  valueFrom:
+                    fieldRef:
+                      fieldPath: metadata.name
+                - name: POD_ORDINAL
+                  valueFrom:
+                    fieldRef:
+                      fieldPath: metadata.labels['apps.kubernetes.io/pod-index']
+                - name: BACKUP_FILE
+                  value: /backup/.incomplete-$(POD_NAME)
+              image: registry.acme.example/mirror/library/postgres:17.10-trixie
+              name: commit
+              resources:
+                limits:
+                  cpu: 1000m
+                  memory: 128Mi
+                requests:
+                  cpu: 250m
+                  memory: 128Mi
+              securityContext:
+                allowPrivilegeEscalation: false
+                capabilities:
+                  drop:
+                    - ALL
+                readOnlyRootFilesystem: true
+              volumeMounts:
+                - mountPath: /backup
+                  name: scratch
+                - mountPath: /scripts
+                  name: scripts
+                  readOnly: true
+                - mountPath: /tmp
+                  name: tmp-commit
+            - command:
+                - /scripts/bucket.sh
+                - upload
+                - sql.gz
+              env:
+                - name: POD_NAME
+                  valueFrom:
+                    fieldRef:
+                      fieldPath: metadata.name
+                - name: POD_ORDINAL
+                  valueFrom:
+                    fieldRef:
+                      fieldPath: metadata.labels['apps.kubernetes.io/pod-index']
+                - name: BACKUP_FILE
+                  value: /backup/latest
+                - name: BUCKET
+                  value: acme-staging-backups
+                - name: SERVER
+                  value: ledger
+                - name: NAMESPACE
+                  valueFrom:
+                    fieldRef:
+                      fieldPath: metadata.namespace
+                - name: RCLONE_S3_PROVIDER
+                  value: AWS
+                - name: RCLONE_S3_NO_CHECK_BUCKET
+                  value: "true"
+                - name: RCLONE_S3_ACCESS_KEY_ID
+                  valueFrom:
+                    secretKeyRef:
+                      key: AWS_ACCESS_KEY_ID
+                      name: s3-keys
+                - name: RCLONE_S3_SECRET_ACCESS_KEY
+                  valueFrom:
+                    secretKeyRef:
+                      key: AWS_SECRET_ACCESS_KEY
+                      name: s3-keys
+              image: registry.acme.example/mirror/rclone/rclone:1.73.3
+              name: upload-to-bucket
+              resources:
+                limits:
+                  cpu: 1000m
+                  memory: 276Mi
+                requests:
+                  cpu: 250m
+                  memory: 276Mi
+              securityContext:
+                allowPrivilegeEscalation: false
+                capabilities:
+                  drop:
+                    - ALL
+                readOnlyRootFilesystem: true
+              volumeMounts:
+                - mountPath: /backup
+                  name: scratch
+                  readOnly: true
+                - mountPath: /scripts
+                  name: scripts
+                  readOnly: true
+                - mountPath: /cluster
+                  name: cluster
+                  readOnly: true
+                - mountPath: /notes
+                  name: notes
+                - mountPath: /tmp
+                  name: tmp-upload-to-bucket
+          nodeSelector:
+            acme.example/pool: data
+          priorityClassName: data
+          restartPolicy: Never
           securityContext:
-            allowPrivilegeEscalation: false
-            capabilities:
-              drop:
-                - ALL
-          volumeMounts:
-            - mountPath: /data
-              name: data
-            - mountPath: /scripts
+            fsGroup: 999
+            fsGroupChangePolicy: OnRootMismatch
+            runAsGroup: 999
+            runAsNonRoot: true
+            runAsUser: 999
+            seccompProfile:
+              type: RuntimeDefault
+          volumes:
+            - configMap:
+                defaultMode: 365
+                name: ledger-scripts
               name: scripts
-              readOnly: true
-            - mountPath: /run/redis
-              name: run
-      enableServiceLinks: false
-      securityContext:
-        fsGroup: 999
-        fsGroupChangePolicy: OnRootMismatch
-        runAsGroup: 999
-        runAsNonRoot: true
-        runAsUser: 999
-        seccompProfile:
-          type: RuntimeDefault
-      terminationGracePeriodSeconds: 60
-      volumes:
-        - configMap:
-            defaultMode: 365
-            name: sessions-scripts
-          name: scripts
-        - emptyDir: {}
-          name: run
-  updateStrategy:
-    type: RollingUpdate
-  volumeClaimTemplates:
-    - apiVersion: v1
-      kind: PersistentVolumeClaim
-      metadata:
-        name: data
-      spec:
-        accessModes:
-          - ReadWriteOnce
-        resources:
-          requests:
-            storage: 5Gi
-        storageClassName: standard
-        volumeMode: Filesystem
+            - configMap:
+                name: kube-root-ca.crt
+              name: cluster
+            - emptyDir:
+                sizeLimit: 256Mi
+              name: notes
+            - emptyDir:
+                sizeLimit: 60Gi
+              name: scratch
+            - emptyDir:
+                sizeLimit: 256Mi
+              name: tmp-prune
+            - emptyDir:
+                sizeLimit: 256Mi
+              name: tmp-origin
+            - emptyDir:
+                sizeLimit: 256Mi
+              name: tmp-dump
+            - emptyDir:
+                sizeLimit: 256Mi
+              name: tmp-commit
+            - emptyDir:
+                sizeLimit: 256Mi
+              name: tmp-upload-to-bucket
+  schedule: 0 0 * * *
 ---
-apiVersion: policy/v1
-kind: PodDisruptionBudget
+apiVersion: batch/v1
+kind: CronJob
 metadata:
   labels:
     acme.example/cost-center: "4100"
     acme.example/team: payments
-    app.kubernetes.io/instance: sessions
+    app.kubernetes.io/instance: ledger
     app.kubernetes.io/managed-by: cdk8s
-    app.kubernetes.io/name: sessions
-  name: sessions
+    app.kubernetes.io/name: ledger
+  name: ledger-verify
   namespace: payments
 spec:
-  maxUnavailable: 1
-  selector:
+  concurrencyPolicy: Forbid
+  jobTemplate:
+    metadata:
+      labels:
+        acme.example/cost-center: "4100"
+        acme.example/team: payments
+        app.kubernetes.io/component: verify
+        app.kubernetes.io/name: ledger-verify
+        app.kubernetes.io/part-of: ledger
+    spec:
+      activeDeadlineSeconds: 21600
+      backoffLimit: 1
+      template:
+        metadata:
+          labels:
+            acme.example/cost-center: "4100"
+            acme.example/team: payments
+            app.kubernetes.io/component: verify
+            app.kubernetes.io/name: ledger-verify
+            app.kubernetes.io/part-of: ledger
+        spec:
+          automountServiceAccountToken: false
+          containers:
+            - command:
+                - /scripts/bucket.sh
+                - record_trial
+              env:
+                - name: POD_NAME
+                  valueFrom:
+                    fieldRef:
+                      fieldPath: metadata.name
+                - name: POD_ORDINAL
+                  valueFrom:
+                    fieldRef:
+                      fieldPath: metadata.labels['apps.kubernetes.io/pod-index']
+                - name: BUCKET
+                  value: acme-staging-backups
+                - name: SERVER
+                  value: ledger
+                - name: NAMESPACE
+                  valueFrom:
+                    fieldRef:
+                      fieldPath: metadata.namespace
+                - name: RCLONE_S3_PROVIDER
+                  value: AWS
+                - name: RCLONE_S3_NO_CHECK_BUCKET
+                  value: "true"
+                - name: RCLONE_S3_ACCESS_KEY_ID
+                  valueFrom:
+                    secretKeyRef:
+                      key: AWS_ACCESS_KEY_ID
+                      name: s3-keys
+                - name: RCLONE_S3_SECRET_ACCESS_KEY
+                  valueFrom:
+                    secretKeyRef:
+                      key: AWS_SECRET_ACCESS_KEY
+                      name: s3-keys
+              image: registry.acme.example/mirror/rclone/rclone:1.73.3
+              name: record
+              resources:
+                limits:
+                  cpu: 1000m
+                  memory: 256Mi
+                requests:
+                  cpu: 250m
+                  memory: 256Mi
+              securityContext:
+                allowPrivilegeEscalation: false
+                capabilities:
+                  drop:
+                    - ALL
+                readOnlyRootFilesystem: true
+              volumeMounts:
+                - mountPath: /scripts
+                  name: scripts
+                  readOnly: true
+                - mountPath: /cluster
+                  name: cluster
+                  readOnly: true
+                - mountPath: /notes
+                  name: notes
+                - mountPath: /tmp
+                  name: tmp-record
+          enableServiceLinks: false
+          imagePullSecrets:
+            - name: acme-pull
+          initContainers:
+            - command:
+                - /scripts/bucket.sh
+                - download_for_trial
+              env:
+                - name: POD_NAME
+                  valueFrom:
+                    fieldRef:
+                      fieldPath: metadata.name
+                - name: POD_ORDINAL
+                  valueFrom:
+                    fieldRef:
+                      fieldPath: metadata.labels['apps.kubernetes.io/pod-index']
+                - name: BUCKET
+                  value: acme-staging-backups
+                - name: SERVER
+                  value: ledger
+                - name: NAMESPACE
+                  valueFrom:
+                    fieldRef:
+                      fieldPath: metadata.namespace
+                - name: RCLONE_S3_PROVIDER
+                  value: AWS
+                - name: RCLONE_S3_NO_CHECK_BUCKET
+                  value: "true"
+                - name: RCLONE_S3_ACCESS_KEY_ID
+                  valueFrom:
+                    secretKeyRef:
+                      key: AWS_ACCESS_KEY_ID
+                      name: s3-keys
+                - name: RCLONE_S3_SECRET_ACCESS_KEY
+                  valueFrom:
+                    secretKeyRef:
+                      key: AWS_SECRET_ACCESS_KEY
+                      name: s3-keys
+                - name: BACKUP_FILE
+                  value: /var/lib/postgresql/data/restore.sql.gz
+              image: registry.acme.example/mirror/rclone/rclone:1.73.3
+              name: fetch
+              resources:
+                limits:
+                  cpu: 1000m
+                  memory: 256Mi
+                requests:
+                  cpu: 250m
+                  memory: 256Mi
+              securityContext:
+                allowPrivilegeEscalation: false
+                capabilities:
+                  drop:
+                    - ALL
+                readOnlyRootFilesystem: true
+              volumeMounts:
+                - mountPath: /scripts
+                  name: scripts
+                  readOnly: true
+                - mountPath: /cluster
+                  name: cluster
+                  readOnly: true
+                - mountPath: /notes
+                  name: notes
+                - mountPath: /var/lib/postgresql/data
+                  name: scratch
+                - mountPath: /tmp
+                  name: tmp-fetch
+            - args:
+                - --hot_standby_feedback=on
+                - --wal_receiver_timeout=30s
+              command:
+                - /scripts/verify.sh
+              env:
+                - name: POD_NAME
+                  value: ledger-0
+                - name: POD_ORDINAL
+                  value: "0"
+                - name: PGDATA
+                  value: /var/lib/postgresql/data/pgdata
+                - name: PGHOST
+                  value: /var/run/postgresql
+                - name: PGUSER
+                  value: postgres
+                - name: FIRST_POD
+                  value: ledger-0
+                - name: MEMBER_DOMAIN
+                  value: ledger.payments.svc.cluster.local
+                - name: PRIMARY_HOST
+                  value: ledger-primary.payments.svc.cluster.local
+                - name: POSTGRES_PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      key: password
+                      name: ledger-password
+                - name: RECOVERY
+                  value: /run/recovery
+                - name: BACKUP_FILE
+                  value: /var/lib/postgresql/data/restore.sql.gz
+              image: registry.acme.example/mirror/library/postgres:17.10-trixie
+              name: restore
+              resources:
+                limits:
+                  cpu: 2000m
+                  memory: 2Gi
+                requests:
+                  cpu: 500m
+                  memory: 2Gi
+              securityContext:
+                allowPrivilegeEscalation: false
+                capabilities:
+                  drop:
+                    - ALL
+                readOnlyRootFilesystem: true
+              volumeMounts:
+                - mountPath: /notes
+                  name: notes
+                - mountPath: /var/lib/postgresql/data
+                  name: scratch
+                - mountPath: /scripts
+                  name: member-scripts
+                  readOnly: true
+                - mountPath: /var/run/postgresql
+                  name: member-run
+                - mountPath: /dev/shm
+                  name: member-shm
+                - mountPath: /run/recovery
+                  name: member-recovery
+                - mountPath: /tmp
+                  name: member-tmp-postgres
+          nodeSelector:
+            acme.example/pool: data
+          priorityClassName: data
+          restartPolicy: Never
+          securityContext:
+            fsGroup: 999
+            fsGroupChangePolicy: OnRootMismatch
+            runAsGroup: 999
+            runAsNonRoot: true
+            runAsUser: 999
+            seccompProfile:
+              type: RuntimeDefault
+          volumes:
+            - configMap:
+                defaultMode: 365
+                name: ledger-scripts
+              name: scripts
+            - configMap:
+                name: kube-root-ca.crt
+              name: cluster
+            - emptyDir:
+                sizeLimit: 256Mi
+              name: notes
+            - emptyDir:
+                sizeLimit: 60Gi
+              name: scratch
+            - configMap:
+                defaultMode: 365
+                items:
+                  - key: lib.sh
+                    path: lib.sh
+                  - key: history.sh
+                    path: history.sh
+                  - key: start.sh
+                    path: start.sh
+                  - key: fill.sh
+                    path: fill.sh
+                  - key: restore.sh
+                    path: restore.sh
+                  - key: upkeep.sh
+                    path: upkeep.sh
+                  - key: ready.sh
+                    path: ready.sh
+                  - key: change-password.sh
+                    path: change-password.sh
+                  - key: backup.sh
+                    path: backup.sh
+                  - key: accounts.sh
+                    path: accounts.sh
+                  - key: dumps.sh
+                    path: dumps.sh
+                  - key: rights.sh
+                    path: rights.sh
+                  - key: accounts.sql
+                    path: accounts.sql
+                  - key: declared.sql
+                    path: declared.sql
+                  - key: demote-objects.sql
+                    path: demote-objects.sql
+                  - key: demote-roles.sql
+                    path: demote-roles.sql
+                  - key: handover.sql
+                    path: handover.sql
+                  - key: loaded.sql
+                    path: loaded.sql
+                  - key: newer-copies.sh
+                    path: newer-copies.sh
+                  - key: renewal.sh
+                    path: renewal.sh
+                  - key: recovery-hook.sh
+                    path: recovery-hook.sh
+                  - key: backup-files.sh
+                    path: backup-files.sh
+                  - key: flush.sh
+                    path: flush.sh
+                  - key: volume-lock.sh
+                    path: volume-lock.sh
+                  - key: bucket.sh
+                    path: bucket.sh
+                  - key: bucket-files.sh
+                    path: bucket-files.sh
+                  - key: origin.sh
+                    path: origin.sh
+                  - key: trial.sh
+                    path: trial.sh
+                  - key: verify.sh
+                    path: verify.sh
+                  - key: trial-members
+                    path: members
+                  - key: recovery.sh
+                    path: recovery.sh
+                  - key: roll-back.sh
+                    path: roll-back.sh
+                  - key: exchange.sh
+                    path: exchange.sh
+                  - key: fetch-backup.sh
+                    path: fetch-backup.sh
+                  - key: choose-backup.sh
+                    path: choose-backup.sh
+                  - key: bucket-series.sh
+                    path: bucket-series.sh
+                  - key: load.sh
+                    path: load.sh
+                name: ledger-scripts
+              name: member-scripts
+            - emptyDir:
+                sizeLimit: 256Mi
+              name: member-run
+            - emptyDir:
+                medium: Memory
+                sizeLimit: 2Gi
+              name: member-shm
+            - emptyDir:
+                sizeLimit: 256Mi
+              name: member-recovery
+            - emptyDir:
+                sizeLimit: 256Mi
+              name: member-tmp-postgres
+            - emptyDir:
+                sizeLimit: 256Mi
+              name: tmp-record
+            - emptyDir:
+                sizeLimit: 256Mi
+              name: tmp-fetch
+  schedule: 0 0 * * 0
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    acme.example/cost-center: "4100"
+    acme.example/team: payments
+    app.kubernetes.io/instance: ledger
+    app.kubernetes.io/managed-by: cdk8s
+    app.kubernetes.io/name: ledger
+  name: ledger-verify
+  namespace: payments
+spec:
+  podSelector:
     matchLabels:
-      app.kubernetes.io/name: sessions
-      cdk8s-stateful.dev/set: sessions
-  unhealthyPodEvictionPolicy: IfHealthyBudget
----
-apiVersion: v1
-kind: Service
-metadata:
-  labels:
-    acme.example/cost-center: "4100"
-    acme.example/team: payments
-    app.kubernetes.io/instance: sessions
-    app.kubernetes.io/managed-by: cdk8s
-    app.kubernetes.io/name: sessions
-  name: sessions-primary
-  namespace: payments
-spec:
-  ports:
-    - appProtocol: tcp
-      name: redis
-      port: 6379
-      protocol: TCP
-      targetPort: redis
-  selector:
-    app.kubernetes.io/name: sessions
-    cdk8s-stateful.dev/set: sessions
-    statefulset.kubernetes.io/pod-name: sessions-0
-  type: ClusterIP
----
-apiVersion: v1
-kind: Service
-metadata:
-  labels:
-    acme.example/cost-center: "4100"
-    acme.example/team: payments
-    app.kubernetes.io/instance: sessions
-    app.kubernetes.io/managed-by: cdk8s
-    app.kubernetes.io/name: sessions
-  name: sessions-read
-  namespace: payments
-spec:
-  ports:
-    - appProtocol: tcp
-      name: redis
-      port: 6379
-      protocol: TCP
-      targetPort: redis
-  selector:
-    app.kubernetes.io/name: sessions
-    cdk8s-stateful.dev/set: sessions
-  type: ClusterIP
+      app.kubernetes.io/component: verify
+      app.kubernetes.io/part-of: ledger
+  policyTypes:
+    - Ingress
 ---
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  annotations:
-    kustomize.toolkit.fluxcd.io/substitute: disabled
   labels:
     acme.example/cost-center: "4100"
     acme.example/team: payments
-    app.kubernetes.io/instance: sessions
+    app.kubernetes.io/instance: ledger
     app.kubernetes.io/managed-by: cdk8s
-    app.kubernetes.io/name: sessions
-  name: sessions-scripts
+    app.kubernetes.io/name: ledger
+  name: ledger-recovery
   namespace: payments
 data:
-  backup.sh: |
-    #!/bin/sh
-    # backup.sh HOST: writes a snapshot to $BACKUP_FILE. A replica that has lost its primary refuses the download, so a backup never has stale
-    # data.
-    set -eu
-    . /scripts/lib.sh
-
-    # find_replica HOST: prints the host name of the member that answers if that member is a connected replica. If the primary answers, prints
-    # the host name of a replica that is up to date.
-    find_replica() {
-      printf 'config get replica-announce-ip\ninfo replication\n' | SECONDS_TO_ANSWER=10 ask "$1" | awk -F '[=,]' '
-        NR == 2 { name = $0 }
-        /^master_link_status:up/ { print name; exit }
-        /^slave[0-9]+:.*,port=6379,state=online,.*,lag=[01][^0-9]/ { print $2; exit }'
-    }
-
-    # A replica is preferred, because Sentinels mistake a client that downloads from the primary for a replica, and remember that client.
-    replica=$(find_replica "$1")
-    if [ -n "$replica" ] && [ -n "$(info_at "$replica")" ]; then
-      download "$replica" "$BACKUP_FILE"
-    else
-      download "$1" "$BACKUP_FILE"
-    fi
-  change-password.sh: |
-    #!/bin/sh
-    # Makes all members use the password on standard input. Each member also accepts the old password until it restarts.
-    set -eu
-    . /scripts/lib.sh
-    export SECONDS_TO_ANSWER=20
-
-    new=$(escape)
-    [ -n "$new" ] || fail "Pass the new password on standard input."
-
-    # tell_all PORT COMMAND: sends the command to all members. The server's error is hidden, because it may quote the password in the command.
-    tell_all() {
-      for member in $(members); do
-        [ "$(printf '%s\n' "$2" | ask "$(host_of "$member")" -p "$1")" = OK ] || fail "$member has not taken the password. Run this again when all pods are ready."
-      done
-    }
-
-    tell_all 6379 "acl setuser default \">$new\""
-    tell_all 6379 "config set masterauth \"$new\""
-    if [ -n "${MASTER_NAME:-}" ]; then
-      tell_all 26379 "acl setuser default \">$new\""
-      tell_all 26379 "sentinel config set sentinel-pass \"$new\""
-      tell_all 26379 "sentinel set $MASTER_NAME auth-pass \"$new\""
-    fi
-    echo "All members accept both passwords."
-  clock.sh: |
-    #!/bin/sh
-    # Runs beside each server. While the server is the primary, this script adds a tick to the history every second. See history.sh.
-    set -u
-    . /scripts/lib.sh
-    . /scripts/history.sh
-
-    # The history keeps this many terms, which are the periods of one primary. A member that has missed more terms looks like a newer copy, and
-    # therefore keeps its data.
-    TERMS_KEPT=200
-
-    # begin_term TERM HISTORY
-    begin_term() {
-      current=$1
-      tick=$(last_tick "$2")
-      past=$(echo "$2" | tr ' ' '\n' | grep -v "^$1:" | tail -n "$TERMS_KEPT" | xargs)
-    }
-
-    # Succeeds if the server is still the primary of the same term, and its history is as the last tick left it. This check settles nearly every
-    # round with one client call and no other process, which halves the CPU time of an idle member.
-    is_unchanged() {
-      [ -n "$current" ] && [ ! -e "$WAITING" ] || return
-      state=$(ask_own_server 2> /dev/null <<END
-    info replication
-    $LIST_LIBRARIES
-    ping
-    END
-      ) || return
-      case $state in *master_replid:"${current#?}"*) ;; *) return 1 ;; esac
-      has_line role:master "$state" && has_line "--now $current:$tick" "$state" || return
-      case $state in
-        *"--past $past"[[:cntrl:]]*) return 0 ;;
-        *--past*) return 1 ;;
-        *) [ -z "$past" ] ;;
-      esac
-    }
-
-    # Fails unless the server is the primary. Within a term, the variables of this script take precedence over the stored history, which
-    # FUNCTION FLUSH or FUNCTION RESTORE may have replaced.
-    prepare_tick() {
-      info=$(ask_own_server info replication 2> /dev/null) || return
-      if ! has_line role:master "$info"; then
-        current=
-        return 1
-      fi
-      [ ! -e "$WAITING" ] || return
-      stored=$(stored_history ask_own_server) || return
-      term=$(term_of "$info")
-      [ "$term" = "$current" ] || begin_term "$term" "$stored"
-      [ "$stored" = "${past:+$past }$current:$tick" ] || store past "$past"
-    }
-
-    add_tick() {
-      is_unchanged || prepare_tick || return
-      store now "$current:$((tick + 1))" && tick=$((tick + 1))
-    }
-
-    current=
-    while sleep 1; do add_tick; done
-  guard.sh: |
-    #!/bin/sh
-    # Runs beside each server, and keeps a primary whose disk is an older copy from erasing the newer data of another member:
-    # - A primary starts with its port closed. The port opens once the primary's history has been compared with those of the other members.
-    # - Each replica logs in as its own user, which a primary forgets when it restarts. The replica creates that user on the primary only
-    #   after comparing their histories.
-    # - A primary refuses writes while a member that does not follow it has a newer copy.
-    # shellcheck disable=SC2034,SC2154 # lib.sh and history.sh share variables with this script.
-    set -u
-    . /scripts/lib.sh
-    . /scripts/history.sh
-    export SECONDS_TO_ANSWER=10
-    own_host=$(host_of "$POD_NAME")
-    started=$(date +%s)
-
-    # How long a starting primary waits for members that do not answer. A witness is another member that has answered and has data to compare.
-    SECONDS_WITH_WITNESS=10
-    SECONDS_WITHOUT_WITNESS=60
-    SECONDS_FOR_FAILOVER=60
-    # The seconds between checks while all replicas follow the primary. No member can have newer data then, and each check costs CPU time.
-    PAUSE_WHILE_ALL_FOLLOW=3
-    # The value of min-replicas-to-write with which this script blocks writes. Other scripts use 1000, so this script never undoes their block.
-    FENCE=999
-
-    has_waited() {
-      [ $(($(date +%s) - started)) -ge "$1" ]
-    }
-
-    own_setting() {
-      ask_own_server config get "$1" | tail -n 1
-    }
-
-    # After change-password.sh, members that have restarted accept only the new password, which this container's variable lacks.
-    use_current_password() {
-      [ -n "${REDISCLI_AUTH:-}" ] || return 0
-      password=$(ask_own_server config get masterauth && echo .) || return
-      password=${password#masterauth?}
-      REDISCLI_AUTH=${password%?.}
-    }
-
-    # Sets $newer to the members with newer data. The server's own history is read last, because otherwise a replica that follows this server
-    # could appear to be ahead.
-    find_newer_copies() {
-      survey_histories
-      own_info=$(ask_own_server info) && own_history=$(history_of "$own_info" ask_own_server) || return
-      newer=$(newer_than "$own_history")
-    }
-
-    ask_for_decision() {
-      echo "Another member has newer data than this primary. The log says how to go on." > "$WAITING"
-      echo "$newer" | cut -d ' ' -f 1 > "$UNDECIDED"
-      report "This primary takes no writes, because other members have confirmed writes that it lacks. Its disk may have gone back in time.
-    $POD_NAME has $(count_keys "$own_info") keys, and its clock is at $(last_tick "$own_history").
-    $(echo "$newer" | awk '{ sub(/.*:/, "", $NF); print $1 " has " $2 " keys, and its clock is at " $NF "." }')
-    To continue from the newest copy, run in this pod: /scripts/recover.sh MEMBER
-    To roll all members back to the data of this one, run in this pod: /scripts/recover.sh --roll-back"
-    }
-
-    stop_waiting() {
-      rm -f "$WAITING" "$UNDECIDED"
-      reported=
-    }
-
-    has_waited_for_silent_members() {
-      [ -n "$silent" ] || return 0
-      [ -z "$loading" ] || return
-      if printf %s "$histories" | awk '$2 > 0 || NF > 3 { found = 1 } END { exit !found }'; then
-        has_waited "$SECONDS_WITH_WITNESS"
-      else
-        has_waited "$SECONDS_WITHOUT_WITNESS"
-      fi
-    }
-
-    # A member that was seen with newer data may only be restarting, so the primary keeps waiting while that member does not answer.
-    newer_member_is_silent() {
-      [ -e "$UNDECIDED" ] && echo "$silent" | grep -qwFf "$UNDECIDED"
-    }
-
-    may_be_replaced_by_failover() {
-      [ -n "${MASTER_NAME:-}" ] && ! has_waited "$SECONDS_FOR_FAILOVER" && echo "$newer" | awk '$3 > 0 { found = 1 } END { exit !found }'
-    }
-
-    may_open_port() {
-      has_line loading:0 "$(ask_own_server info persistence 2> /dev/null)" && find_newer_copies && find_primary || return
-      if [ "$primary" != "$own_host" ]; then
-        ask_own_server config set replica-priority 0 > /dev/null && ask_own_server replicaof "$primary" 6379 > /dev/null
-      elif [ -n "$newer" ]; then
-        if may_be_replaced_by_failover; then report "A replica has newer data. Waiting for the Sentinels to promote it."; else ask_for_decision; fi
-        return 1
-      elif newer_member_is_silent; then
-        return 1
-      elif ! has_waited_for_silent_members; then
-        report "Waiting for these members to say whether they have newer data:$silent"
-        return 1
-      elif [ -n "$silent" ]; then
-        report "Starting without an answer from:$silent"
-      fi
-    }
-
-    open_port() {
-      until may_open_port && ask_own_server config set "${TLS_DIR:+tls-}port" 6379 > /dev/null; do sleep 1; done
-      stop_waiting
-    }
-
-    refuse_writes() {
-      needed=$(own_setting min-replicas-to-write)
-      [ "${needed:-$FENCE}" -lt "$FENCE" ] || return 0
-      usually_needed=$needed
-      ask_own_server config set min-replicas-to-write "$FENCE" > /dev/null
-    }
-
-    allow_writes() {
-      [ -n "$usually_needed" ] || return 0
-      needed=$(own_setting min-replicas-to-write)
-      [ -n "$needed" ] || return
-      [ "$needed" != "$FENCE" ] || ask_own_server config set min-replicas-to-write "$usually_needed" > /dev/null || return
-      usually_needed=
-      stop_waiting
-    }
-
-    # guard_primary INFO
-    guard_primary() {
-      count_contacts "$1"
-      if [ -z "$usually_needed" ] && [ "$in_contact" -ge "$member_count" ]; then
-        pause=$PAUSE_WHILE_ALL_FOLLOW
-        return
-      fi
-      use_current_password && find_newer_copies || return
-      # The history is empty after FUNCTION FLUSH, and clock.sh stores it again within a second.
-      [ -n "$own_history" ] || return
-      if [ -z "$newer" ]; then
-        newer_member_is_silent || allow_writes
-        return
-      fi
-      refuse_writes
-      # A primary that the Sentinels have replaced is about to become a replica.
-      if [ -n "$usually_needed" ] && find_primary && [ "$primary" = "$own_host" ]; then ask_for_decision; fi
-    }
-
-    create_own_user() {
-      secret=nopass
-      [ -z "${REDISCLI_AUTH:-}" ] || secret="\">$(printf %s "$REDISCLI_AUTH" | escape)\""
-      # The server's error is hidden, because it may quote the password in the command.
-      printf '%s\n' "acl setuser $(own_setting masteruser) on $secret +psync +sync +replconf +ping" | ask "$1" > /dev/null 2>&1
-    }
-
-    # join_primary HOST
-    join_primary() {
-      use_current_password || return
-      primary_info=$(info_at "$1")
-      has_line role:master "$primary_info" && primary_history=$(history_of "$primary_info" ask "$1") || return
-      own_history=$(stored_history ask_own_server) && own_info=$(ask_own_server info keyspace) || return
-      if is_newer "$own_history" "$(count_keys "$own_info")" "$primary_history"; then
-        report "This replica keeps its data and does not follow $1, which lacks some of its confirmed writes. The log of the primary says how to go on."
-      else
-        create_own_user "$1"
-        reported=
-      fi
-    }
-
-    usually_needed=
-    [ ! -e "$WAITING" ] || open_port
-    pause=1
-    while sleep "$pause"; do
-      pause=1
-      replication=$(ask_own_server info replication 2> /dev/null) || continue
-      if has_line role:master "$replication"; then
-        guard_primary "$replication"
-      else
-        allow_writes
-        if has_line master_link_status:down "$replication" && has_line master_sync_in_progress:0 "$replication"; then
-          join_primary "$(field master_host "$replication")"
-        fi
-      fi
-    done
-  history.sh: |
-    # shellcheck shell=sh
-    # Decides which of two copies of the data is newer. Redis cannot decide that, because it forgets its replication ID and offset when it
-    # restarts.
-    #
-    # A history is a list of terms, such as "s1a2b3c4d:120 p5e6f7a8b:340". A term is the period in which one process was the primary. It is
-    # written as a letter for how the term began (s for a start, p for a promotion), an ID, and the last tick of a clock that runs through all
-    # terms.
-    # The history is stored in two function libraries, because Redis logs and replicates libraries in order with the keys, and FLUSHALL does not
-    # delete them.
-
-    # With appendfsync everysec, an ordinary crash can take this many ticks from the primary's log.
-    TICKS_LOST_IN_A_CRASH=2
-    LIST_LIBRARIES='function list libraryname cdk8s_stateful_* withcode'
-
-    # stored_history CLIENT...: prints the history that a server has stored, and fails if the server cannot answer. CLIENT is "ask HOST" or
-    # "ask_own_server". Data that earlier releases wrote has no history.
-    stored_history() {
-      libraries=$(printf '%s\n' "$LIST_LIBRARIES" ping | "$@" 2>&1) || true
-      case $libraries in *MASTERDOWN*) libraries=$(list_on_stale_replica "$@") || true ;; esac
-      case $libraries in *LOADING* | *BUSY* | *MASTERDOWN*) return 1 ;; *PONG) ;; *) return 1 ;; esac
-      printf '%s\n' "$libraries" | awk '
-        sub(/^--past ?/, "") { past = $0 }
-        sub(/^--now /, "") { now = $0 }
-        END { $0 = past " " now; $1 = $1; print }'
-    }
-
-    # With replica-serve-stale-data no, a replica without its primary does not even list its functions.
-    list_on_stale_replica() {
-      printf '%s\n' 'config set replica-serve-stale-data yes' "$LIST_LIBRARIES" ping 'config set replica-serve-stale-data no' | "$@" 2>&1 | sed '$d'
-    }
-
-    # store past|now TERMS
-    store() {
-      ask_own_server function load replace "#!lua name=cdk8s_stateful_$1
-    redis.register_function('cdk8s_stateful_$1', function() end)
-    --$1 $2" > /dev/null 2>&1
-    }
-
-    # erase_history HOST: without a history, the replica copies any primary. Priority 0 keeps Sentinels from promoting the replica before then.
-    erase_history() {
-      ask "$1" config set replica-priority 0 > /dev/null
-      read_only=$(ask "$1" config get replica-read-only | tail -n 1)
-      serve_stale=$(ask "$1" config get replica-serve-stale-data | tail -n 1)
-      ask "$1" config set replica-read-only no replica-serve-stale-data yes > /dev/null
-      for library in past now; do ask "$1" function delete "cdk8s_stateful_$library" > /dev/null 2>&1 || true; done
-      ask "$1" config set replica-read-only "$read_only" replica-serve-stale-data "$serve_stale" > /dev/null
-      [ -z "$(stored_history ask "$1")" ]
-    }
-
-    # last_tick HISTORY
-    last_tick() {
-      if [ -n "$1" ]; then echo "${1##*:}"; else echo 0; fi
-    }
-
-    # term_of INFO: the current term of a primary. Only a promotion leaves the previous replication ID behind.
-    term_of() {
-      case $(field master_replid2 "$1") in *[!0]*) began=p ;; *) began=s ;; esac
-      printf '%s%.8s\n' "$began" "$(field master_replid "$1")"
-    }
-
-    # history_of INFO CLIENT...: prints the stored history, and adds the current term of a primary that has not stored that term yet. This
-    # happens while a primary waits for its first replica.
-    history_of() {
-      described=$1
-      shift
-      terms=$(stored_history "$@") || return 1
-      if has_line role:master "$described" && [ -n "$terms" ]; then
-        term=$(term_of "$described")
-        case $terms in *"$term":*) ;; *) terms="$terms $term:$(last_tick "$terms")" ;; esac
-      fi
-      echo "$terms"
-    }
-
-    # is_newer HISTORY KEYS PRIMARY_HISTORY: succeeds if a member that copied the primary would lose more writes than a crash or a failover can
-    # explain.
-    is_newer() {
-      awk -v member="$1" -v keys="$2" -v primary="$3" -v tolerated="$TICKS_LOST_IN_A_CRASH" 'BEGIN {
-        count = split(primary, word, /[ :]/)
-        for (i = 1; i < count; i += 2) {
-          end_of[word[i]] = word[i + 1] + 0
-          successor[word[i]] = word[i + 2]
-        }
-        count = split(member, word, /[ :]/)
-        for (i = 1; i < count; i += 2) {
-          tick = word[i + 1] + 0
-          if (!(word[i] in end_of)) continue
-          common = word[i]
-          shared = tick < end_of[common] ? tick : end_of[common]
-        }
-        if (common == "" && keys == 0) exit 1
-        if (common != "" && successor[common] ~ /^p/) exit 1
-        exit (tick - shared <= tolerated)
-      }'
-    }
-
-    # Sets $histories to one line (member, keys, priority, history) for each other member that answers. Sets $silent to the remaining members,
-    # and $loading to the silent members that are loading their data.
-    survey_histories() {
-      histories='' silent='' loading=''
-      for member in $(members); do
-        [ "$member" != "$POD_NAME" ] || continue
-        info=$(info_of "$member")
-        if [ -n "$info" ] && history=$(history_of "$info" ask "$(host_of "$member")"); then
-          priority=$(field slave_priority "$info")
-          histories="$histories$member $(count_keys "$info") ${priority:-0} $history
-    "
-        else
-          silent="$silent $member"
-          if has_line loading:1 "$info"; then loading="$loading $member"; fi
-        fi
-      done
-    }
-
-    # newer_than HISTORY: the lines of $histories whose members are newer.
-    newer_than() {
-      printf %s "$histories" | while read -r member keys priority history; do
-        if is_newer "$history" "$keys" "$1"; then echo "$member $keys $priority $history"; fi
-      done
-    }
-  lib.sh: |
-    # shellcheck shell=sh disable=SC2034
-    # Variables and functions that the scripts of Redis and Valkey share. The scripts read these environment variables:
-    #   ENGINE         redis or valkey
-    #   FIRST_HOST     DNS name of the member with the lowest ordinal
-    #   REDISCLI_AUTH  the password, if there is one
-    #   TLS_DIR        folder of the certificate, if there is one
-    #   MASTER_NAME    set if there are Sentinels
-
-    # While this file exists, the server is not ready. The file contains the reason.
-    WAITING=/run/redis/waiting
-    # While this file exists, a person has to choose between the primary's data and newer copies. The file lists the members with those copies.
-    UNDECIDED=/run/redis/undecided
-    # While this file exists, this pod waits for the lock of its volume.
-    UNLOCKED=/run/redis/unlocked
-    # The password with which this member started. The member accepts this password until it restarts, even after change-password.sh.
-    own_password=${REDISCLI_AUTH:-}
-
-    fail() {
-      echo "$*" >&2
-      exit 1
-    }
-
-    # Logs why a script waits, whenever the reason changes.
-    report() {
-      [ "$1" = "${reported:-}" ] || echo "$1"
-      reported=$1
-    }
-
-    members() {
-      cat /scripts/members
-    }
-
-    # host_of POD: derives the pod's DNS name from FIRST_HOST. The names of the members differ only in the ordinal.
-    host_of() {
-      echo "$1$(echo "${FIRST_HOST#"${POD_NAME%-*}"-}" | sed 's/^[0-9]*//')"
-    }
-
-    # ask HOST ARGUMENT...
-    ask() {
-      timeout "${SECONDS_TO_ANSWER:-2}" "$ENGINE-cli" -e ${TLS_DIR:+--tls --cacert "$TLS_DIR/ca.crt"} -h "$@"
-    }
-
-    ask_own_server() {
-      ask_socket redis "$@"
-    }
-
-    ask_own_sentinel() {
-      ask_socket sentinel "$@"
-    }
-
-    # ask_socket NAME ARGUMENT...
-    ask_socket() {
-      socket=/run/redis/$1.sock
-      shift
-      if [ -n "$own_password" ]; then
-        REDISCLI_AUTH=$own_password "$ENGINE-cli" -e -s "$socket" "$@"
-      else
-        "$ENGINE-cli" -e -s "$socket" "$@"
-      fi
-    }
-
-    # info_of POD
-    info_of() {
-      info_at "$(host_of "$1")"
-    }
-
-    # info_at HOST: prints the member's answer to INFO. An answer from another member, to which a stale DNS record can lead, is ignored.
-    info_at() {
-      host=$1
-      answer=$(printf 'config get replica-announce-ip\ninfo\n' | SECONDS_TO_ANSWER=10 ask "$host" 2>/dev/null) || return 0
-      if echo "$answer" | grep -qxF "$host"; then echo "$answer"; fi
-    }
-
-    # field NAME INFO: one value of an answer to INFO.
-    field() {
-      echo "$2" | sed -n "s/^$1:\([[:print:]]*\).*/\1/p"
-    }
-
-    # has_line LINE INFO
-    has_line() {
-      case $2 in *[[:space:]]"$1"[[:space:]]*) return 0 ;; esac
-      return 1
-    }
-
-    # count_contacts INFO: sets $member_count to the number of members, and $in_contact to the number of replicas that the primary has heard
-    # from in the last five seconds, plus one for the primary. The function starts no process, because it is called all the time.
-    count_contacts() {
-      member_count=0 in_contact=1
-      while read -r _; do member_count=$((member_count + 1)); done < /scripts/members
-      for line in $1; do
-        case $line in slave[0-9]*:*,port=6379,state=online,*,lag=[0-5][!0-9]*) in_contact=$((in_contact + 1)) ;; esac
-      done
-    }
-
-    # count_keys INFO
-    count_keys() {
-      echo "$1" | awk -F '[=,]' '/^db[0-9]+:keys=/ { keys += $2 } END { print keys + 0 }'
-    }
-
-    has_data() {
-      [ -s /data/appendonlydir/appendonly.aof.manifest ]
-    }
-
-    # make_log FOLDER SNAPSHOT: creates an append-only log that begins with the snapshot. With appendonly on, the server ignores any other
-    # snapshot.
-    make_log() {
-      "$ENGINE-check-rdb" "$2" || fail "$2 is damaged, or of a version that this server cannot read."
-      rm -rf "$1"
-      mkdir "$1"
-      cp "$2" "$1/appendonly.aof.1.base.rdb"
-      echo "file appendonly.aof.1.base.rdb seq 1 type b" > "$1/appendonly.aof.manifest"
-      sync "$1"/* "$1"
-    }
-
-    # download HOST FILE: downloads a snapshot from a member, and checks that the file is not damaged.
-    download() {
-      "$ENGINE-cli" ${TLS_DIR:+--tls --cacert "$TLS_DIR/ca.crt"} -h "$1" --rdb "$2"
-      "$ENGINE-check-rdb" "$2"
-    }
-
-    # Prints standard input as escapes such as \x41\x42, so that any bytes are safe between double quotes in a command or a configuration file.
-    escape() {
-      od -An -v -tx1 | tr -d '\n' | sed 's/ /\\x/g'
-    }
-
-    check_password() {
-      [ -n "${REDISCLI_AUTH-none}" ] || fail "The password in the Secret is empty, which would let everybody in. Store one there."
-    }
-
-    # password_config DIRECTIVE...: passwords go into a file, since arguments show in the node's list of processes.
-    password_config() {
-      [ -n "${REDISCLI_AUTH:-}" ] || return 0
-      for directive in "$@"; do
-        printf '%s "%s"\n' "$directive" "$(printf %s "$REDISCLI_AUTH" | escape)"
-      done
-    }
-
-    # listen_config PORT
-    listen_config() {
-      echo "protected-mode no"
-      if [ -z "${TLS_DIR:-}" ]; then
-        echo "port $1"
-        return
-      fi
-      cat <<END
-    port 0
-    tls-port $1
-    tls-replication yes
-    tls-auth-clients no
-    tls-ca-cert-file $TLS_DIR/ca.crt
-    tls-cert-file $TLS_DIR/tls.crt
-    tls-key-file $TLS_DIR/tls.key
-    END
-    }
-
-    # Turns an answer to SENTINEL MASTER into one line: epoch, primary, flags.
-    sentinel_view() {
-      awk 'NR % 2 { name = $0; next } { of[name] = $0 } END { if (of["ip"]) print of["config-epoch"], of["ip"], of["flags"] }'
-    }
-
-    # Prints the sentinel_view line of each Sentinel that answers, with the highest epoch first.
-    sentinel_views() {
-      for member in $(members); do
-        SECONDS_TO_ANSWER=10 ask "$(host_of "$member")" -p 26379 sentinel master "$MASTER_NAME" 2>/dev/null | sentinel_view &
-      done | sort -rn
-    }
-
-    # Sets $primary, or fails while the Sentinels have not decided.
-    find_primary() {
-      primary=$FIRST_HOST
-      [ -n "${MASTER_NAME:-}" ] || return 0
-      views=$(sentinel_views)
-      if [ "$(echo "$views" | grep -c .)" -le $(($(members | wc -l) / 2)) ]; then
-        report "Waiting for a majority of the Sentinels."
-        return 1
-      fi
-      primary=$(echo "$views" | awk 'NR == 1 { print $2 }')
-      [ "$primary" != "$(host_of "$POD_NAME")" ] || ! echo "$views" | grep -q failover_in_progress
-    }
-
-    is_named_by_own_sentinel() {
-      ask_own_sentinel sentinel master "$MASTER_NAME" | sentinel_view | grep -qF " $(host_of "$POD_NAME") "
-    }
-  members: |
-    sessions-0
-  ready.sh: |
-    #!/bin/sh
-    # These members are ready: the primary, a replica that follows the primary, and a replica that has data while its primary is unreachable.
-    # shellcheck disable=SC2154 # count_contacts sets $in_contact and $member_count.
-    set -eu
-    . /scripts/lib.sh
-
-    [ ! -e "$WAITING" ] || fail "$(cat "$WAITING")"
-    info=$(ask_own_server info persistence replication keyspace)
-
-    says() {
-      has_line "$1" "$info"
-    }
-
-    # The Sentinels can replace a primary that is cut off from most members. That primary would then serve stale data.
-    may_have_been_replaced() {
-      count_contacts "$info"
-      [ "$in_contact" -le $((member_count / 2)) ] || return 1
-      ! ask_own_sentinel sentinel ckquorum "$MASTER_NAME" > /dev/null || ! is_named_by_own_sentinel
-    }
-
-    says loading:0 || fail "The server is loading its data."
-
-    if says role:master; then
-      [ -n "${MASTER_NAME:-}" ] || [ "$POD_NAME" = "${FIRST_HOST%%.*}" ] || fail "This replica follows nobody. Delete its pod."
-      if [ -n "${MASTER_NAME:-}" ] && may_have_been_replaced; then fail "This primary is cut off from most members, which may have replaced it."; fi
-      # A primary that the Sentinels have promoted started as a replica, so start.sh has not told fetch-backup.sh that the server has data.
-      if [ -d "${RECOVERY:-}" ] && [ ! -e "$RECOVERY/has-data" ]; then touch "$RECOVERY/has-data" || true; fi
-    elif says master_link_status:up; then
-      if says slave_priority:0; then
-        if says aof_rewrite_in_progress:1 || says aof_rewrite_scheduled:1; then fail "The first copy is not on the disk yet."; fi
-        ask_own_server config set replica-priority 100
-      fi
-    else
-      if says master_link_down_since_seconds:-1 && [ "$(count_keys "$info")" = 0 ]; then fail "This replica has no data yet."; fi
-      case $(ask "$(field master_host "$info")" ping 2>&1) in
-        *PONG* | *AUTH* | *certificate*) fail "The primary runs, and this replica does not follow it." ;;
-      esac
-    fi
-  recover.sh: |
-    #!/bin/sh
-    # Runs in the pod of a primary that waits, because its disk is empty or older than that of another member.
-    #   recover.sh MEMBER       all members continue with the data of that member
-    #   recover.sh --roll-back  all members continue with the data of this primary
-    set -eu
-    . /scripts/lib.sh
-    . /scripts/history.sh
-    export SECONDS_TO_ANSWER=20
-    cd /data
-
-    # give_up_copies_newer_than HISTORY: a member that does not answer keeps its data. When that member returns, the primary asks for a decision
-    # again.
-    give_up_copies_newer_than() {
-      survey_histories
-      for member in $(newer_than "$1" | cut -d ' ' -f 1); do
-        erase_history "$(host_of "$member")" || fail "$member has not given up its data. Run this again."
-        echo "$member gives up its data."
-      done
-    }
-
-    roll_back() {
-      has_data || fail "$POD_NAME has no data, and its copy would erase the others."
-      kept=$(stored_history ask_own_server) || fail "$POD_NAME does not answer."
-      give_up_copies_newer_than "$kept"
-      rm -f "$UNDECIDED"
-      echo "All members continue with the data of $POD_NAME."
-    }
-
-    # download_from MEMBER: a replica that has lost its primary refuses to send a snapshot. So for the duration of the download, the member is
-    # made a primary that refuses writes.
-    download_from() {
-      donor=$(host_of "$1")
-      # The member's original min-replicas-to-write is saved in a file, because a run that is killed leaves the setting changed.
-      setting=min-replicas-of-$1
-      [ -s "$setting" ] || ask "$donor" config get min-replicas-to-write | tail -n 1 > "$setting"
-      [ -s "$setting" ] || fail "$1 does not answer."
-      trap follow_again EXIT
-      trap 'exit 1' HUP INT TERM
-      ask "$donor" config set min-replicas-to-write 1000
-      ask "$donor" replicaof no one
-      download "$donor" recovered.rdb
-      sync recovered.rdb
-      trap - EXIT
-      follow_again
-    }
-
-    follow_again() {
-      ask "$donor" replicaof "$(host_of "$POD_NAME")" 6379
-      ask "$donor" config set min-replicas-to-write "$(cat "$setting")"
-      rm "$setting"
-    }
-
-    # continue_from MEMBER
-    continue_from() {
-      others=$(members | grep -vxF "$POD_NAME")
-      echo "$others" | grep -qxF -- "$1" || fail "Name the member whose data is to be kept: $(echo "$others" | xargs)"
-      info=$(info_of "$1")
-      [ -n "$info" ] || fail "$1 does not answer."
-      kept=$(stored_history ask "$(host_of "$1")") || fail "$1 does not answer."
-      if [ "$(count_keys "$info")" = 0 ]; then
-        # A copy without keys is not always refused, because it can be the newest copy after FLUSHALL.
-        if ! has_data || [ -z "$kept" ]; then fail "$1 has no keys, and its copy would erase the others."; fi
-      fi
-
-      download_from "$1"
-      give_up_copies_newer_than "$kept"
-      if has_data; then
-        mv recovered.rdb replacement.rdb
-        ask_own_server shutdown nosave now force
-      else
-        mv recovered.rdb dump.rdb
-      fi
-      echo "$POD_NAME starts with the data of $1."
-    }
-
-    [ ! -e "$UNLOCKED" ] || fail "Another pod still uses the volume of $POD_NAME. Wait until that pod has stopped."
-    ! has_data || [ -e "$UNDECIDED" ] || fail "$POD_NAME has data, and knows of no newer copy. Run this in the pod whose log asks for it."
-    if [ "${1:-}" = --roll-back ]; then roll_back; else continue_from "${1:-}"; fi
-  recovery-hook.sh: |
-    # shellcheck shell=sh
-    # recovery STEP...: runs a step of recovery.sh for the data folder $DATA. A pod that does not read the bucket has only one step to take:
-    # before it loads the copy of a running server, it makes sure that the copy is current.
-    # The steps run in the background, because a shell handles no signal while it waits for a command.
-    recovery() {
-      if [ -n "${RECOVERY:-}" ] && [ -e /scripts/recovery.sh ]; then
-        DATA=$DATA /scripts/recovery.sh "$@" &
-      elif [ "$1" = may_create ] && [ -e /scripts/copy.sh ]; then
-        /scripts/restore-once.sh fetch_after_failure "$2" &
-      else
-        return 0
-      fi
-      wait $!
-    }
-  renewal.sh: |
-    # shellcheck shell=sh
-    # Functions for servers that do not notice a renewed certificate by themselves.
-
-    # on_renewal COMMAND...: starts a background process that runs the command whenever the certificate changes, and retries a command that
-    # fails. Call this function before the server reads the certificate, so that no change is missed.
-    on_renewal() {
-      [ -e /etc/tls/tls.crt ] || return 0
-      watch_certificate "$(cat /etc/tls/tls.crt)" "$@" &
-    }
-
-    watch_certificate() {
-      loaded_certificate=$1
-      shift
-      while sleep 10; do
-        current_certificate=$(cat /etc/tls/tls.crt) || continue
-        [ "$current_certificate" != "$loaded_certificate" ] || continue
-        echo "Loading the renewed certificate."
-        if "$@"; then loaded_certificate=$current_certificate; fi
-      done
-    }
-
-    # Prints the key and the certificate as one PEM text, which is the form that Java reads as a keystore.
-    key_and_certificate() {
-      cat /etc/tls/tls.key && echo && cat /etc/tls/tls.crt
-    }
-  start.sh: |
-    #!/bin/sh
-    # Starts a member. Replicas copy whatever their primary has, so a primary with an empty disk starts only if no other member has data.
-    # shellcheck disable=SC2154 # find_primary sets $primary.
-    set -eu
-    . /scripts/lib.sh
-    . /scripts/history.sh
-    . /scripts/renewal.sh
-    . /scripts/volume-lock.sh
-    . /scripts/recovery-hook.sh
-    trap 'exit 1' TERM
-    check_password
-    touch "$UNLOCKED"
-    lock_volume /data
-    rm "$UNLOCKED"
-    cd /data
-    # shellcheck disable=SC2034 # recovery-hook.sh reads it.
-    DATA=/data/appendonlydir
-    own_host=$(host_of "$POD_NAME")
-    started=$(date +%s)
-
-    # start_log_with SNAPSHOT
-    start_log_with() {
-      make_log new-log "$1"
-      [ ! -d appendonlydir ] || mv appendonlydir "appendonlydir.before-$(date +%s)"
-      mv new-log appendonlydir
-      sync .
-    }
-
-    # A power cut can leave zero bytes at the end of the log, and the server refuses to load such a log. Removing them is safe, because no
-    # complete command ends in a zero byte.
-    trim_zeros() {
-      log=appendonlydir/$(awk '$6 == "i" { name = $2 } END { print name }' appendonlydir/appendonly.aof.manifest)
-      [ -f "$log" ] || return 0
-      while :; do
-        zeros=$(tail -c 65536 "$log" | od -An -v -tu1 | awk '{ for (i = 1; i <= NF; i++) zeros = $i == 0 ? zeros + 1 : 0 } END { print zeros + 0 }')
-        [ "$zeros" != 0 ] || return 0
-        echo "Removing $zeros zeros from the end of $log."
-        truncate -s $(($(stat -c %s "$log") - zeros)) "$log"
-      done
-    }
-
-    # Sets $silent to the other members that do not answer. Sets $copies to one line (member, keys, clock, offset, replication ID) for each
-    # member that has data.
-    survey() {
-      silent=
-      copies=
-      for member in $(members); do
-        [ "$member" != "$POD_NAME" ] || continue
-        info=$(info_of "$member")
-        keys=$(count_keys "$info")
-        if [ "$(field loading "$info")" != 0 ] || ! history=$(stored_history ask "$(host_of "$member")"); then
-          silent="$silent $member"
-        elif [ "$keys" != 0 ]; then
-          copy="$member $keys $(last_tick "$history") $(field master_repl_offset "$info") $(field master_replid "$info")"
-          copies=$(printf '%s\n' ${copies:+"$copies"} "$copy")
-        fi
-      done
-    }
-
-    have_one_replication_id() {
-      [ "$(echo "$copies" | cut -d ' ' -f 5 | sort -u | wc -l)" = 1 ]
-    }
-
-    # If all copies have the same replication ID, the copy with the highest offset contains every write of the other copies.
-    furthest_ahead() {
-      echo "$copies" | sort -rn -k 4 | awk 'NR == 1 { print $1 }'
-    }
-
-    # Decides whether a primary with an empty disk may start. Fails as long as the start could erase another member's data.
-    may_start_empty() {
-      survey
-      if [ -n "$silent" ]; then
-        report "This primary has an empty disk. It waits until these members say whether they have data:$silent"
-      elif [ -z "$copies" ]; then
-        recovery may_create /data/restore.rdb
-        return
-      elif [ -n "${MASTER_NAME:-}" ] && [ $(($(date +%s) - started)) -lt 60 ]; then
-        report "This primary has an empty disk. It waits for the Sentinels to promote a replica."
-      elif [ -z "${MASTER_NAME:-}" ] && have_one_replication_id; then
-        /scripts/recover.sh "$(furthest_ahead)"
-      else
-        report "This primary has an empty disk, and others have data (member, keys, clock, offset, replication ID):
-    $copies
-    To go on with the data of one member, run in this pod: /scripts/recover.sh MEMBER"
-      fi
-      return 1
-    }
-
-    may_start() {
-      find_primary || return 1
-      [ "$primary" != "$own_host" ] || has_data || [ -s dump.rdb ] || may_start_empty
-    }
-
-    # run_server ARGUMENT...: sets $status when the server has ended. The shell stays the first process of the container, since the server
-    # would not collect the processes that BusyBox's timeout leaves behind.
-    run_server() {
-      stopping=
-      # The entry point of the image loads the modules of Redis 8.
-      docker-entrypoint.sh "$ENGINE-server" /run/redis/redis.conf "$@" &
-      server=$!
-      trap 'stopping=yes; kill "$server" || true' TERM
-      while :; do
-        status=0
-        wait "$server" || status=$?
-        kill -0 "$server" 2> /dev/null || return 0
-      done
-    }
-
-    # Redis never removes the temporary files of a rewrite or a copy that was killed, and those files may be what fills the disk.
-    rm -f temp-*.aof temp-*.rdb
-    rm -f "$WAITING" "$UNDECIDED"
-    recovery begin /scripts/load.sh "$@"
-    until may_start; do sleep 1; done
-
-    if [ -s replacement.rdb ]; then
-      start_log_with replacement.rdb
-    elif has_data; then
-      trim_zeros
-    elif [ -s dump.rdb ]; then
-      start_log_with dump.rdb
-    elif [ -s restore.rdb ] && [ "$primary" = "$own_host" ]; then
-      # A backup from the bucket is tested first, because once the log exists, the member has data and no other backup can be chosen.
-      [ ! -e restore.fetched ] || /scripts/try-load.sh /data/restore.rdb "$@"
-      start_log_with restore.rdb
-    elif [ -e restore.pending ] && [ "$primary" = "$own_host" ]; then
-      fail "$(cat restore.pending)"
-    fi
-    if [ "$primary" = "$own_host" ]; then recovery confirm; fi
-    rm -f restore.* replacement.rdb
-    sync .
-
-    {
-      password_config requirepass masterauth
-      # guard.sh creates this user on the primary. A replica sends its user name only if masterauth is set, so a placeholder is used without a
-      # password.
-      echo "masteruser $POD_NAME-$(od -An -N4 -tx4 /dev/urandom | tr -d ' ')"
-      [ -n "${REDISCLI_AUTH:-}" ] || echo "masterauth none"
-      echo "unixsocket /run/redis/redis.sock"
-      echo "replica-announce-ip $own_host"
-      if [ "$primary" = "$own_host" ]; then
-        # guard.sh opens the port.
-        listen_config 0
-        echo "This primary has not compared its data with that of the other members yet." > "$WAITING"
-      else
-        listen_config 6379
-        echo "replicaof $primary 6379"
-        # The replica's data may be old or missing. Priority 0 keeps Sentinels from promoting the replica until ready.sh has seen it catch up.
-        echo "replica-priority 0"
-      fi
-    } > /run/redis/redis.conf
-
-    /scripts/clock.sh &
-    helpers=$!
-    /scripts/guard.sh &
-    helpers="$helpers $!"
-    on_renewal ask_own_server config set tls-cert-file "${TLS_DIR:-}/tls.crt"
-    helpers="$helpers $!"
-
-    run_server "$@"
-    # shellcheck disable=SC2086
-    kill $helpers 2> /dev/null || true
-    # recover.sh has stopped the server to give it other data.
-    if [ -s replacement.rdb ] && [ -z "$stopping" ]; then exec "$0" "$@"; fi
-    exit "$status"
-  volume-lock.sh: |
-    # shellcheck shell=sh
-    # After `kubectl delete pod --force`, the new pod starts while the old pod is still stopping, and both pods have the volume mounted.
-
-    # lock_volume FOLDER [NAME [COMMAND]]: waits until no other pod has the lock, however long that takes. Call it before the first change to the
-    # volume. COMMAND runs once, and only if this pod has to wait.
-    #
-    # The lock belongs to file descriptor 9, which all child processes inherit. The lock therefore lasts until the last process that could write
-    # has ended. Never move or delete the lock file, because the next pod would lock a different file. The file's name starts with a dot, so
-    # that `*` does not match it.
-    # Two containers of one pod that write different files pass different NAMEs. VOLUME_IS_LOCKED says that this pod already has the lock.
-    lock_volume() {
-      [ -z "${VOLUME_IS_LOCKED:-}" ] || return 0
-      lock_file=$1/.${2:-volume}.lock
-      if command -v flock > /dev/null; then
-        # The next pod may run as another user of the same group.
-        (umask 007 && : >> "$lock_file")
-        exec 9>> "$lock_file"
-        wait_for_lock "${3:-true}"
-      else
-        warn_of_no_lock "this image has no flock command"
-      fi
-      export VOLUME_IS_LOCKED=yes
-    }
-
-    # BusyBox's flock has no timeout, and has the same exit code for every failure. So the error text tells the cases apart: the flock of both
-    # BusyBox and util-linux prints nothing if another process holds the lock.
-    wait_for_lock() {
-      lock_report=
-      until lock_error=$(LC_ALL=C flock -n 9 2>&1); do
-        case $lock_error in
-          *'No locks available' | *[Nn]'ot supported' | *'not implemented')
-            warn_of_no_lock "its file system has no locks ($lock_error)"
-            return
-            ;;
-          '') lock_reason="Waiting for the lock $lock_file. Another pod still uses this volume, probably one that was deleted with --force. This pod starts when that one has stopped." ;;
-          *) lock_reason="Waiting for the lock $lock_file, which cannot be taken: $lock_error" ;;
-        esac
-        [ -n "$lock_report" ] || "$1"
-        [ "$lock_reason" = "$lock_report" ] || echo "$lock_reason"
-        lock_report=$lock_reason
-        sleep 1
-      done
-      [ -z "$lock_report" ] || echo "This pod now has the lock $lock_file."
-    }
-
-    warn_of_no_lock() {
-      echo "Warning: this pod cannot lock its volume, because $1. Never delete the pod with --force: two pods would write to the volume at once." >&2
-    }
+  BUCKET: acme-staging-backups
+  RCLONE_S3_NO_CHECK_BUCKET: "true"
+  RCLONE_S3_PROVIDER: AWS
+  SERVER: ledger
+  WHEN_EMPTY: wait

@@ -24,11 +24,6 @@ spec:
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
-  annotations:
-    cdk8s-stateful.dev/ignore: |-
-      pdb-single-replica: one member is enough in this environment
-      pdb-quorum: one member is enough in this environment
-      pdb-no-protection: one member is enough in this environment
   labels:
     acme.example/cost-center: "4200"
     acme.example/team: search
@@ -39,7 +34,7 @@ metadata:
   namespace: search
 spec:
   podManagementPolicy: OrderedReady
-  replicas: 1
+  replicas: 2
   selector:
     matchLabels:
       app.kubernetes.io/name: index
@@ -57,7 +52,7 @@ spec:
       containers:
         - args:
             - --peers
-            - index-0.index.search.svc.cluster.local:7700
+            - index-0.index.search.svc.cluster.local:7700,index-1.index.search.svc.cluster.local:7700
           env:
             - name: POD_NAME
               valueFrom:
@@ -80,6 +75,9 @@ spec:
               scheme: HTTP
             periodSeconds: 5
           resources:
+            limits:
+              cpu: 2000m
+              memory: 2Gi
             requests:
               cpu: 500m
               memory: 2Gi
@@ -88,10 +86,18 @@ spec:
             capabilities:
               drop:
                 - ALL
+            readOnlyRootFilesystem: true
           volumeMounts:
             - mountPath: /var/lib/index
               name: index
+            - mountPath: /tmp
+              name: tmp-main
       enableServiceLinks: false
+      imagePullSecrets:
+        - name: acme-pull
+      nodeSelector:
+        acme.example/pool: data
+      priorityClassName: data
       securityContext:
         fsGroup: 1000
         fsGroupChangePolicy: OnRootMismatch
@@ -100,6 +106,25 @@ spec:
         runAsUser: 1000
         seccompProfile:
           type: RuntimeDefault
+      topologySpreadConstraints:
+        - labelSelector:
+            matchLabels:
+              app.kubernetes.io/name: index
+              cdk8s-stateful.dev/set: index
+          maxSkew: 1
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: ScheduleAnyway
+        - labelSelector:
+            matchLabels:
+              app.kubernetes.io/name: index
+              cdk8s-stateful.dev/set: index
+          maxSkew: 1
+          topologyKey: topology.kubernetes.io/zone
+          whenUnsatisfiable: ScheduleAnyway
+      volumes:
+        - emptyDir:
+            sizeLimit: 256Mi
+          name: tmp-main
   updateStrategy:
     type: RollingUpdate
   volumeClaimTemplates:
