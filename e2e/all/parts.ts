@@ -42,6 +42,12 @@ export const PARTS: readonly Part[] = [
     commands: [jestIn('test/corpus')],
     needs: ['the corpus'],
   },
+  {
+    name: 'policies',
+    about: 'Kyverno with common admission policies on every server class, with PlatformDefaults',
+    commands: [script('e2e/policies/run.ts')],
+    needs: ['the corpus'],
+  },
   { name: 'workflows', about: 'actionlint on the GitHub workflows', commands: [script('e2e/release/workflows.ts')] },
   {
     name: 'compat',
