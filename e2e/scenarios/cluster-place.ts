@@ -2,8 +2,10 @@ import { mkdirSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import { Context } from './context';
 import { Kubectl } from './kubectl';
+import { everyDefault } from './platform-defaults';
 import { Place } from './runner';
 import { Scenario } from './scenario';
+import type { PlatformDefaultsOptions } from '../../src';
 import { NODE_SELECTOR } from '../cluster/nodes';
 import { ApiClient } from '../control-plane/api-client';
 import { isGone } from '../control-plane/api-error';
@@ -39,6 +41,12 @@ export interface PlaceOptions {
   readonly prepare?: (scenario: Scenario, lane: number) => Promise<void>;
   /** @default 1 */
   readonly rounds?: number;
+  /**
+   * Turns on all of `PlatformDefaults`. The value holds the options that depend on a registry, and may be empty.
+   *
+   * @default - the scenarios have no defaults
+   */
+  readonly defaults?: PlatformDefaultsOptions;
 }
 
 /** Creates a namespace for each attempt of a scenario, and deletes it afterwards. */
@@ -61,7 +69,7 @@ export class ClusterPlace implements Place {
     lane: number,
     tell: (line: string) => void,
   ): Promise<Context> {
-    const { nodeSelectors, rounds, generateNames, prepare } = this.options;
+    const { nodeSelectors, rounds, generateNames, prepare, defaults } = this.options;
     await prepare?.(scenario, lane);
     const nodes = nodeSelectors?.[lane];
     const metadata = { labels: labels(scenario), annotations: nodes === undefined ? {} : { [NODE_SELECTOR]: nodes } };
@@ -79,6 +87,7 @@ export class ClusterPlace implements Place {
       await waitFor(`the ServiceAccount default of ${namespace}`, 30, () =>
         this.client.get(`/api/v1/namespaces/${namespace}/serviceaccounts/default`),
       );
+      if (defaults) context.defaults = { ...(await everyDefault(context)), ...defaults };
       return context;
     } catch (error) {
       await this.leave(context, false).catch(() => undefined);

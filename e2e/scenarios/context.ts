@@ -2,6 +2,7 @@ import { App, Chart } from 'cdk8s';
 import { parseAllDocuments } from 'yaml';
 import { Kubectl } from './kubectl';
 import { Measured } from './result';
+import { PlatformDefaults, PlatformDefaultsOptions } from '../../src/workload/platform-defaults';
 import { ApiClient } from '../control-plane/api-client';
 import { KubernetesObject } from '../control-plane/resource-paths';
 import { Ended, waitFor } from '../process/wait';
@@ -38,6 +39,8 @@ export class Context {
   public readonly nodes?: string;
   /** How often to repeat the measurements that have no limit. */
   public readonly rounds: number;
+  /** What `synth()` adds to every app, in a run with `--defaults`. */
+  public defaults?: PlatformDefaultsOptions;
   private readonly last: (() => Promise<unknown>)[] = [];
   private ending?: Promise<void>;
   /** The reason why the scenario was halted. */
@@ -86,6 +89,7 @@ export class Context {
   /** Synthesizes a chart of this namespace in this process. */
   public synth<T>(declare: (chart: Chart) => T): Rendered<T> {
     const app = new App();
+    if (this.defaults) PlatformDefaults.of(app).add(this.defaults);
     const declared = declare(new Chart(app, 'scenario', { namespace: this.namespace }));
     return { declared, objects: parseAllDocuments(app.synthYaml()).map((document) => document.toJS()) };
   }

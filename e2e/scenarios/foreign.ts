@@ -11,8 +11,12 @@ function takesPods({ spec }: KubernetesObject): boolean {
   return !spec?.unschedulable && !spec?.taints?.some(({ effect }: any) => effect !== 'PreferNoSchedule');
 }
 
+export function defaultStorageClass(storageClasses: readonly KubernetesObject[]): string | undefined {
+  return storageClasses.find(({ metadata }) => metadata.annotations?.[DEFAULT_CLASS] === 'true')?.metadata.name;
+}
+
 export function hasDefaultStorageClass(storageClasses: readonly KubernetesObject[]): boolean {
-  return storageClasses.some(({ metadata }) => metadata.annotations?.[DEFAULT_CLASS] === 'true');
+  return defaultStorageClass(storageClasses) !== undefined;
 }
 
 /** One message for each requirement of the scenarios that a user's cluster does not meet. */

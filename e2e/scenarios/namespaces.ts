@@ -9,6 +9,7 @@ export async function otherNamespace(context: Context, suffix: string): Promise<
   const { client, kubectl, nodes, rounds } = context;
   const tell = (line: string) => context.step(line);
   const other = new Context(`${context.namespace}-${suffix}`, client, kubectl, tell, { nodes, rounds });
+  other.defaults = context.defaults;
   const { labels, annotations } = await metadataOf(context);
   // A killed run may have left the namespace behind.
   await remove(other, labels);

@@ -37,6 +37,8 @@ export interface RunOptions extends Choice, SuiteOptions {
    * @default 1
    */
   readonly rounds?: number;
+  /** Whether the charts of the scenarios get all of `PlatformDefaults`, besides a registry and digests. */
+  readonly defaults?: boolean;
 }
 
 /** The scenarios from which the options select: the fault suite with `--servers`, and otherwise the ordinary ones. */
@@ -128,6 +130,7 @@ export async function runScenarios(options: RunOptions, ours?: ClusterState): Pr
       prepare: bring,
       nodeSelectors: ours?.groups.map(({ name }) => `${GROUP_LABEL}=${name}`),
       rounds: options.rounds,
+      defaults: options.defaults ? {} : undefined,
     });
     // On a user's cluster, the scenarios share the nodes, so a scenario that drains one must run alone. If CoreDNS does
     // not cache the cluster's names, a scenario that turns the cache on affects all pods, and must run alone too.

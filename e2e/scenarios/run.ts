@@ -1,5 +1,5 @@
 import '../build/own-sources';
-import { Command, InvalidArgumentError } from 'commander';
+import { Command, InvalidArgumentError, Option } from 'commander';
 import { choose } from './choice';
 import { INSIDE, ourCluster } from './our-cluster';
 import { exitCode, exitWith } from './result';
@@ -100,6 +100,9 @@ const options: Options = new Command('test:e2e')
     '--group <number>',
     'use only this group of nodes, so that several runs can share the cluster of e2e:up',
     count,
+  )
+  .addOption(
+    new Option('--defaults', 'turn on PlatformDefaults, with a read-only root and small limits').conflicts('record'),
   )
   .option('--json <file>', 'write the results there, with versions')
   .option('--at-once <number>', 'run so many beside each other, each on three nodes of its own', count)

@@ -2,7 +2,7 @@
 // suite on that node as the user `nobody`, who gets only kubectl and a kubeconfig.
 import '../build/own-sources';
 import { spawnSync } from 'child_process';
-import { copyFileSync, mkdirSync } from 'fs';
+import { copyFileSync, mkdirSync, writeFileSync } from 'fs';
 import { basename, dirname, join } from 'path';
 import { Command } from 'commander';
 import { ServerClassName, classesOption } from './classes';
@@ -13,8 +13,10 @@ import { Cluster } from '../cluster/cluster';
 import { ClusterState, runningCluster } from '../cluster/cluster-state';
 import { versionOf } from '../cluster/cluster-version';
 import { entering } from '../cluster/entering';
+import { imagesOf, tagImage } from '../cluster/node/ctr';
 import { prepare } from '../cluster/prepare';
 import { imageArchive } from '../images/archive';
+import { qualifiedName } from '../images/image';
 import { RunInside } from '../process/inside';
 import { stopOnSignals } from '../process/on-signal';
 import { PrivateFolder } from '../process/private-folder';
@@ -25,10 +27,13 @@ const NOBODY = 65534;
 const AS_NOBODY = ['setpriv', `--reuid=${NOBODY}`, `--regid=${NOBODY}`, '--clear-groups', '--no-new-privs'];
 const SUITE = join(__dirname, 'run.ts');
 const LIMIT_SECONDS = 10_800;
+/** Nothing is pulled from here: the node gets the images under these names. */
+const MIRROR = 'mirror.invalid/hub';
 
-const options: { classes: readonly ServerClassName[]; node: string } = new Command('smoke')
+const options: { classes: readonly ServerClassName[]; node: string; defaults?: boolean } = new Command('smoke')
   .addOption(classesOption())
   .option('--node <name>', 'the node that runs all pods', 'node-1')
+  .option('--defaults', 'turn on all of PlatformDefaults, including a mirror and digests')
   .parse()
   .opts();
 const scenarios = options.classes.map(smokeScenario);
@@ -59,6 +64,18 @@ function createHome({ kubeconfig, version }: ClusterState): PrivateFolder {
   return home;
 }
 
+/** Names the node's images as if it had pulled them from the mirror by their digests, and returns those digests. */
+async function fillMirror(containerd: string): Promise<Record<string, string>> {
+  const needed = scenarios.flatMap(({ images }) => images!()).map(({ name }) => qualifiedName(name));
+  const onNode = (await imagesOf(containerd)).map((image) => image.split(' '));
+  const digests = onNode.filter(([name]) => needed.includes(name));
+  for (const [name, digest] of digests) {
+    const repository = name.slice(name.indexOf('/') + 1, name.lastIndexOf(':'));
+    await tagImage(containerd, name, `${MIRROR}/${repository}@${digest}`);
+  }
+  return Object.fromEntries(digests);
+}
+
 function suiteCommand(home: PrivateFolder): string[] {
   return [
     ...AS_NOBODY,
@@ -68,6 +85,7 @@ function suiteCommand(home: PrivateFolder): string[] {
     `--classes=${options.classes.join()}`,
     `--node-selector=kubernetes.io/hostname=${options.node}`,
     `--logs=${home.file('logs')}`,
+    ...(options.defaults ? [`--registry=${MIRROR}`, `--digests=${home.file('digests.json')}`] : []),
   ];
 }
 
@@ -77,6 +95,9 @@ async function runSuite(state: ClusterState): Promise<number> {
   const archives = scenarios.flatMap(({ images }) => images!()).map(imageArchive);
   await bringToNode([...new Set(archives)], containerd);
   const home = createHome(state);
+  if (options.defaults) {
+    writeFileSync(home.file('digests.json'), JSON.stringify(await fillMirror(containerd)), { mode: 0o644 });
+  }
   suite = new RunInside(entering(state, suiteCommand(home)), {
     env: {},
     what: 'the smoke suite',

@@ -1,10 +1,12 @@
 // `npm run test:smoke`: runs the server classes on the cluster of a kubeconfig, using only the Kubernetes API.
 import '../build/own-sources';
+import { readFileSync } from 'fs';
 import { join, resolve } from 'path';
 import { Command } from 'commander';
 import { ServerClassName, classesOption } from './classes';
 import { checkCluster, checkPrograms, serverOf } from './requirements';
 import { smokeScenario } from './scenarios';
+import type { PlatformDefaultsOptions } from '../../src';
 import { ApiClient } from '../control-plane/api-client';
 import { logsFolder } from '../process/logs';
 import { stopOnSignals } from '../process/on-signal';
@@ -18,6 +20,9 @@ interface SmokeOptions {
   readonly classes: readonly ServerClassName[];
   readonly nodeSelector?: string;
   readonly logs: string;
+  readonly defaults?: boolean;
+  readonly registry?: string;
+  readonly digests?: string;
 }
 
 /** npm runs scripts in the project's root, and keeps the user's directory in INIT_CWD. */
@@ -30,14 +35,23 @@ const options: SmokeOptions = new Command('test:smoke')
   .requiredOption('--kubeconfig <file>', 'use the current context of this file; there is no default', userPath)
   .addOption(classesOption())
   .option('--node-selector <label=value>', 'run pods only on these nodes; needs the admission plugin PodNodeSelector')
+  .option('--defaults', 'turn on PlatformDefaults, with a read-only root and small limits; creates a PriorityClass')
+  .option('--registry <mirror>', 'like --defaults, and the servers pull their images from this mirror')
+  .option('--digests <file>', 'like --defaults, with the imageDigests in this JSON file', userPath)
   .option('--logs <folder>', 'where the events and logs of failed tests go', userPath, join(logsFolder(), 'smoke'))
   .parse()
   .opts();
+
+function chosenDefaults({ defaults, registry, digests }: SmokeOptions): PlatformDefaultsOptions | undefined {
+  if (!defaults && registry === undefined && digests === undefined) return undefined;
+  return { registry, imageDigests: digests === undefined ? undefined : JSON.parse(readFileSync(digests, 'utf8')) };
+}
 
 async function runClasses(client: ApiClient, kubectl: Kubectl): Promise<Result[]> {
   const { classes, nodeSelector, logs } = options;
   const place = new ClusterPlace(client, kubectl, logs, {
     generateNames: true,
+    defaults: chosenDefaults(options),
     nodeSelectors: nodeSelector === undefined ? undefined : [nodeSelector],
   });
   let cleanUp: Promise<void> | undefined;

@@ -21,6 +21,11 @@ export async function importImage(socket: string, archive: string): Promise<void
   await ctr(socket, 'images', 'import', archive);
 }
 
+/** Gives an image on a node a further name. */
+export async function tagImage(socket: string, image: string, name: string): Promise<void> {
+  await ctr(socket, 'images', 'tag', '--force', image, name);
+}
+
 /** Lists the images on a node, each as `<name> <digest>`. */
 export async function imagesOf(socket: string): Promise<string[]> {
   const { stdout } = await ctr(socket, 'images', 'list');

@@ -1,5 +1,6 @@
 import { deepStrictEqual, doesNotMatch, match, notStrictEqual, strictEqual } from 'assert';
 import { Cron, Size } from 'cdk8s';
+import { COPY_AND_ROLL_BACK } from './copy-and-roll-back';
 import { PAGE, BackupFixture, scenario } from './fixture';
 import { flatMemory } from './memory';
 import { RECOVERY } from './recovery';
@@ -252,4 +253,5 @@ export const BACKUPS: readonly Scenario[] = [
   roundTrip('mysql', MYSQL),
   roundTrip('etcd', ETCD),
   ...RECOVERY,
+  ...COPY_AND_ROLL_BACK,
 ];

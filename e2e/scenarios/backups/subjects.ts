@@ -1,8 +1,9 @@
 import { Chart } from 'cdk8s';
-import { BackupProps, DataServerProps, Etcd, MySql, Postgres, Redis, StatefulServer } from '../../../src';
+import { BackupProps, DataServerProps, Etcd, MariaDb, MySql, Postgres, Redis, StatefulServer } from '../../../src';
 import { Image } from '../../images/image';
 import { staticBusybox } from '../../images/library';
 import * as etcd from '../etcd/images';
+import { VERSION as MARIADB_VERSION, mariaDbImage } from '../mariadb/images';
 import { VERSION as MYSQL_VERSION, mySqlImage } from '../mysql/mysql';
 import { POSTGRES_PACKAGES, serverImage as postgresImage } from '../postgres/images';
 import { VERSIONS, serverImage as redisImage } from '../redis/images';
@@ -65,6 +66,24 @@ export const MYSQL: Subject = {
   ping: `mysqladmin -uroot -h ${NAME}-primary --connect-timeout=10 ping`,
   write: (word) => `mysql -uroot shop -e "INSERT INTO words VALUES ('${word}')"`,
   read: "mysql -uroot -N shop -e 'SELECT word FROM words'",
+  trialSays: /^Tables in the database shop: 1$/m,
+};
+
+export const MARIADB: Subject = {
+  title: 'MariaDB',
+  images: () => [mariaDbImage()],
+  declare: (chart, props) =>
+    new MariaDb(chart, NAME, {
+      ...props,
+      version: MARIADB_VERSION,
+      database: { name: 'shop', credentials: props.credentials },
+      initScripts: { 'words.sql': 'CREATE TABLE words (word VARCHAR(20) PRIMARY KEY)' },
+      settings: { innodb_buffer_pool_size: '32M', innodb_log_file_size: '16M' },
+    }),
+  volume: '/var/lib/mysql',
+  ping: `mariadb -uroot -h ${NAME}-primary --connect-timeout=10 -e 'DO 0'`,
+  write: (word) => `mariadb -uroot shop -e "INSERT INTO words VALUES ('${word}')"`,
+  read: "mariadb -uroot -N shop -e 'SELECT word FROM words'",
   trialSays: /^Tables in the database shop: 1$/m,
 };
 
