@@ -8,6 +8,8 @@ import { Json, shown } from '../values/json';
 
 /** The fields of a finding that may quote a manifest. Other fields identify the finding, for example in a baseline. */
 const SENTENCES = ['message', 'fix'];
+/** The sentences, and the structured data that repeats them. */
+const QUOTING_FIELDS = [...SENTENCES, 'explanation', 'correction'];
 
 /** Hides the manifests' secrets in findings and other output. The manifests are searched only on first use. */
 export class Secrets {
@@ -69,6 +71,17 @@ export class Secrets {
     // The corrected line would reveal the secret that was just hidden in the fix.
     if (hidden.fix !== fix) delete hidden.correction;
     return hidden;
+  }
+
+  /** Like `hideInFinding`, but searches the manifests only when somebody reads the finding's text. */
+  hideWhenRead<T extends object>(finding: T, field?: ManifestField): T {
+    let hidden: Json;
+    const copy = { ...finding };
+    for (const key of QUOTING_FIELDS.filter((each) => each in finding)) {
+      const get = (): unknown => (hidden ??= this.hideInFinding(finding, field))[key];
+      Object.defineProperty(copy, key, { get, enumerable: true });
+    }
+    return copy;
   }
 
   /** If a message quotes the field's whole list or mapping as JSON, replaces it with a masked copy. */

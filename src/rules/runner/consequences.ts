@@ -194,8 +194,10 @@ const CHAINS_BY_EFFECT = groupBy(
 /** Drops the findings of a declaration that would disappear once another of its findings is fixed. */
 export function withoutConsequences(findings: readonly Finding[]): Finding[] {
   // Identical findings, as from many copies of one object, count as a single cause.
-  const distinct = uniqueBy(findings, ({ ruleId, kind, name, path, message }) =>
-    [ruleId, kind, name, path, message].join('\n'),
+  const byPlace = groupBy(findings, ({ ruleId, kind, name, path }) => [ruleId, kind, name, path].join('\n'));
+  // A message is read only where it tells two findings apart, because in a synth that starts the search for secrets.
+  const distinct = [...byPlace.values()].flatMap((all) =>
+    all.length === 1 ? all : uniqueBy(all, ({ message }) => message),
   );
   const byRule = groupBy(distinct, ({ ruleId }) => ruleId);
   const hasCause = (effect: Finding, { cause, follows = () => true }: Chain) =>

@@ -125,11 +125,12 @@ function judgeChart({ constructs, ours, others, rulesReported }: ChartToJudge, f
   const pathOf = (json: any) => ours.origins.get(json)?.object.node.path ?? otherPaths.get(json);
   const ownerOf = (json: any) => ours.origins.get(json)?.construct;
 
+  // A synth does not print infos, and searching all objects for secrets takes time.
   const secrets = new Secrets(objects);
   for (const construct of constructs) {
     findings.set(
       construct,
-      findings.get(construct)!.map((finding) => secrets.hideInFinding(finding)),
+      findings.get(construct)!.map((finding) => secrets.hideWhenRead(finding)),
     );
   }
   for (const target of targets(constructs)) {
@@ -141,7 +142,7 @@ function judgeChart({ constructs, ours, others, rulesReported }: ChartToJudge, f
         continue;
       }
       const path = owner ? owner.node.path : (pathOf(judged.object) ?? construct.node.path);
-      findings.get(construct)!.push(secrets.hideInFinding(located(judged, path, pathOf), judged));
+      findings.get(construct)!.push(secrets.hideWhenRead(located(judged, path, pathOf), judged));
     }
   }
 }

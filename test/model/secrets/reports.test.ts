@@ -5,6 +5,8 @@ import { stringify } from 'yaml';
 import { ManifestAssertions, ManifestChecker, ManifestDiff, StatefulWorkload } from '../../../src';
 import { Check, REPORTS } from '../../../src/check/engine';
 import { CHANGE_REPORTS, Texts, compareTexts } from '../../../src/diff/engine';
+import { Secrets } from '../../../src/model/secrets';
+import { db as workloadOfThree } from '../../support';
 
 /** No report has three of the letters in a row that the passwords are made of, so a piece of one is found too. */
 const PIECE = /.{0,80}[QXZJ]{3}.{0,40}/;
@@ -281,6 +283,19 @@ test.each([
   stderr.mockRestore();
   expect(output).toContain('[hidden]');
   expect(output).not.toMatch(PIECE);
+});
+
+test('a synth that prints nothing does not search for secrets, but its infos still hide them', () => {
+  const search = jest.spyOn(Secrets.prototype, 'repeatedIn');
+  const { chart, workload, container } = workloadOfThree();
+  container.env.addVariable('TOKEN', kplus.EnvValue.fromValue('QXZJQXZJ'));
+  Testing.synth(chart);
+  expect(search).not.toHaveBeenCalled();
+
+  const { findings } = workload;
+  expect([...new Set(findings.map(({ severity }) => severity))]).toEqual(['info']);
+  expect(search).toHaveBeenCalledWith(findings[0].fix);
+  search.mockRestore();
 });
 
 test('an argument of the wrong type is described without its secrets', () => {
