@@ -87,6 +87,14 @@ describe('a server that reads its own bucket', () => {
     expect(hazardsOf(withV2({ file: 'a' }), withV2({ file: 'a', attempt: 2 }))).toEqual([['diff-rollback', 'a']]);
   });
 
+  test('the hazard of a rollback names the backup, although the name looks random', () => {
+    const file = 'db-20261227T000000Z-1a2b3c4d-5e6f7a8b.sql.gz';
+    const { changes } = changesBetween(withV2(), withV2({ file }));
+    expect(changes.filter(({ effect }) => effect === 'hazard')).toMatchObject([
+      { to: file, message: expect.stringContaining(`replaces the data of the server with ${file},`) },
+    ]);
+  });
+
   test('neither the update to V2 nor a rollback that stays or is removed is a hazard', () => {
     expect(hazardsOf(backupIn('one'), withV2())).toEqual([]);
     expect(hazardsOf(withV2({ file: 'a' }), { ...withV2({ file: 'a' }), version: '17.11' })).toEqual([]);

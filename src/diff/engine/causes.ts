@@ -111,7 +111,13 @@ function partsOf({ from, to, path, before }: Difference): Difference[] {
 
 /** Narrows the edit of a file to a single hunk, if reverting that hunk removes the hazard. */
 function smallestPartOfFile(edit: Edit, cures: (text: string) => boolean): Edit {
-  if (edit.file === 'secret' || typeof edit.from !== 'string' || typeof edit.to !== 'string') return edit;
+  if (
+    edit.file === 'secret' ||
+    edit.file === 'credentials' ||
+    typeof edit.from !== 'string' ||
+    typeof edit.to !== 'string'
+  )
+    return edit;
   const [old, next] = [linesOf(edit.from), linesOf(edit.to)];
   const hunks = hunksOf(old, next);
   if (hunks.length < 2 || hunks.length > MOST_TESTS) return edit;

@@ -20,5 +20,5 @@ export interface Edit {
   readonly file?: FileKind;
 }
 
-/** The lines of a `secret` file are never shown. */
-export type FileKind = 'script' | 'settings' | 'corefile' | 'secret';
+/** The lines of a `secret` file are never shown. Those of `credentials` are shown with the names of their settings. */
+export type FileKind = 'script' | 'settings' | 'corefile' | 'credentials' | 'secret';

@@ -47,7 +47,7 @@ class Sorting {
     const hazardEdits = serious
       .filter((change) => !this.isAboutRestart(change))
       .flatMap((change) => this.editsOf(change));
-    for (const { place, file } of hazardEdits) if (file === undefined || file === 'secret') this.shown.add(place);
+    for (const { place, file } of hazardEdits) if (file !== 'script' && file !== 'settings') this.shown.add(place);
     const hazards = serious.flatMap((change) => this.ofRule(change, levelOf(change)));
     const reviewed = reviewEntries(reviews, {
       hazardEdits,

@@ -98,7 +98,8 @@ export class Rows {
   private contentsOf(edit: Edit): Shown {
     const { place, file } = edit;
     if (edit.to === undefined) return { values: 'removed', lines: [] };
-    if (file === 'secret') return { values: `${HIDDEN} (${edit.from === undefined ? 'added' : 'changed'})`, lines: [] };
+    if (file === 'secret') return hiddenFile(edit);
+    if (file === 'credentials') return this.namesOf(edit);
     // Redact the whole file before splitting it, because a single line does not always reveal that it holds a secret.
     const [from, to] = [edit.from ?? '', edit.to].map((text) => String(this.secrets.hideInValue(text, place)));
     const isSingleWord = file === 'settings' && [from, to].every((text) => !/\s/.test(text));
@@ -109,6 +110,21 @@ export class Rows {
     const risks = file === 'script' ? risksOfScript(from, to) : {};
     return { values: notes.filter(Boolean).join(', and '), lines, risks, hints: hintsOn(risks) };
   }
+
+  /** The changed lines of a file with credentials, as far as they have a setting's name or an ordinary value. */
+  private namesOf(edit: Edit): Shown {
+    const fileName = String(edit.place.path.at(-1));
+    const [from, to] = [edit.from ?? '', edit.to].map((text) => this.secrets.hideInCredentials(String(text), fileName));
+    const lines = changedSettingLines(from.text, to.text, false);
+    if (lines.every(({ text }) => text.includes(HIDDEN) && !/\w/.test(text.replaceAll(HIDDEN, '')))) {
+      return hiddenFile(edit);
+    }
+    return { values: edit.from === undefined ? 'added' : noteOnHidden(lines, !isSame(from.hidden, to.hidden)), lines };
+  }
+}
+
+function hiddenFile({ from }: Edit): Shown {
+  return { values: `${HIDDEN} (${from === undefined ? 'added' : 'changed'})`, lines: [] };
 }
 
 type Shown = Pick<ReportRow, 'values' | 'lines' | 'hints' | 'risks'>;

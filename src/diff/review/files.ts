@@ -6,7 +6,7 @@ import { CONFIGURATION_FILE, changedSettings } from './setting-names';
 import { CREDENTIAL_RISK, delayOf, isLogSetting } from './variables';
 import type { MountedFile } from '../../model/objects/container-inputs';
 import { isScript } from '../../model/objects/container-scripts';
-import { isSecretName } from '../../model/secrets';
+import { isPasswordName, isSecretName } from '../../model/secrets';
 import { significantTokens } from '../../model/values/shell-script';
 import { dataMounts, mountOf } from '../data/volumes';
 import type { Topic } from '../engine/change';
@@ -18,7 +18,7 @@ const SHELL_SHEBANG = /^#!.*\b(ba|da|a|k|z)?sh\b/;
  * Words in a file name that suggest credentials, as in `userlist.txt`, `users.acl` or `.pgpass` (not `valkey.conf`).
  */
 const NAMES_CREDENTIALS =
-  /^(user|acl|account|login|netrc)|auth|token|cred|secret|passw|pass$|^(api|access|private|ssh)?key(s|file|tab|ring)?$/i;
+  /^(user|acl|account|login|netrc|realm)|auth|token|cred|secret|passw|pass$|^(api|access|private|ssh)?key(s|file|tab|ring)?$/i;
 /** Detects ClickHouse XML. Its `users.xml` mostly holds limits and profiles, and its passwords are clearly tagged. */
 const NAMES_ITS_PASSWORDS = /<(clickhouse|yandex)[\s>]/;
 /**
@@ -26,6 +26,8 @@ const NAMES_ITS_PASSWORDS = /<(clickhouse|yandex)[\s>]/;
  * name, and `members`, where a server class lists its pods.
  */
 const NAMES_ITS_VALUE = /^([A-Z][A-Z\d_]*|members)$/;
+
+const MOST_HIDDEN_FIRST: readonly FileKind[] = ['secret', 'credentials'];
 
 /** Reviews the files that a container gets from ConfigMaps and Secrets, by their paths. Its messages name keys, and never their values. */
 export function reviewFiles(old: ContainerSide, next: ContainerSide, update: SetUpdate): Concern[] {
@@ -39,14 +41,17 @@ export function reviewFiles(old: ContainerSide, next: ContainerSide, update: Set
     .flatMap((path) => reviewFile(before.get(path), after.get(path), next, update));
 }
 
-/** Decides how a file may be shown. User lists and single-word files count as secret, as any word may be a password. */
+/** Decides how a file may be shown. In a list of users or a file of one word, any word may be a password. */
 export function fileKindOf({ object, path }: ChangePlace, content: string): FileKind {
   const key = String(path.at(-1));
-  if (object.kind === 'Secret' || path[0] === 'binaryData' || isSecretName(key)) return 'secret';
+  if (object.kind === 'Secret' || path[0] === 'binaryData' || isPasswordName(key)) return 'secret';
+  if (isSecretName(key)) return 'credentials';
   if (key.endsWith('.sh') || content.startsWith('#!')) return 'script';
   if (key.endsWith('.xml') && NAMES_ITS_PASSWORDS.test(content)) return 'settings';
   const isSingleWord = !/\s/.test(content.trim()) && !CONFIGURATION_FILE.test(key) && !NAMES_ITS_VALUE.test(key);
-  return isSingleWord || key.split(/[^a-z]+/i).some((word) => NAMES_CREDENTIALS.test(word)) ? 'secret' : 'settings';
+  return isSingleWord || key.split(/[^a-z]+/i).some((word) => NAMES_CREDENTIALS.test(word))
+    ? 'credentials'
+    : 'settings';
 }
 
 function reviewFile(
@@ -68,7 +73,7 @@ function reviewFile(
       from: from?.content,
       to: to?.content,
       place,
-      file: kinds.includes('secret') ? 'secret' : kinds[0],
+      file: MOST_HIDDEN_FIRST.find((kind) => kinds.includes(kind)) ?? kinds[0],
     };
     return [{ topic, field, message: `${change}; ${risk}`, risk, values, uses: () => usesOf(file, container) }];
   };

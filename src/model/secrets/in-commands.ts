@@ -2,7 +2,7 @@
 import { isLiteral, isSecretName } from './names';
 import { type Span, endOf } from './spans';
 import { namesUsers, pairAt } from './user-pairs';
-import { valuesAfter, wordAt } from './value-extent';
+import { unlessOrdinary, valuesAfter, wordAt } from './value-extent';
 
 const pattern = (...parts: readonly RegExp[]) => new RegExp(parts.map(({ source }) => source).join(''), 'gim');
 
@@ -73,7 +73,12 @@ const BEFORE_A_WORD = [
   pattern(/\b(?:echo|printf)(?: -n)? (?=\S{1,200} ?[|>][^\n;&]{0,80}?(?:passw|pgpass|cookie|keystore|keyfile))/),
   pattern(/(?<![^\s"'])(?:pass|password|pwd):(?=\w)/),
   pattern(/\b(?:requirepass|masterauth|primaryauth)/, GAP),
-  pattern(/\b(?:password[ (]|identified (?:with \w+ )?by )(?=\\?["'][^\s,])/),
+  pattern(
+    /\b(?:password(?:\(|\s{1,80})|identified\s{1,80}(?:with\s\S{1,80}\s{1,80})?(?:by|as)\s{1,80})[EN]?(?=\\?["'][^\s,])/,
+  ),
+  pattern(/\bset password for \S{1,200} ?= ?(?=["'])/),
+  // HAProxy's check of a Redis server.
+  pattern(/\bsend[ \t]+["']?AUTH\\? (?!\$)/),
   // Options of the CoreDNS plugins etcd, route53 and tsig, which have a user or a key's name before the secret.
   pattern(
     /^[ \t]{0,80}(?:credentials|aws_access_key|secret)[ \t]{1,80}[^\s=:{]{1,200}[ \t]{1,80}(?=[^\s{#]{1,400}[ \t]{0,80}$)/,
@@ -112,7 +117,7 @@ export function spansInCommand(text: string): Span[] {
 }
 
 function valueOfFlag(text: string, match: RegExpExecArray): Span | undefined {
-  if (isSecretName(match[1])) return wordAt(text, endOf(match));
+  if (isSecretName(match[1])) return unlessOrdinary(match[1], text, wordAt(text, endOf(match)));
   return namesUsers(match[1]) ? pairAt(match[1], text, endOf(match)) : undefined;
 }
 
@@ -134,7 +139,7 @@ function valuesOfSecretNames(words: string): Span[] {
   return valuesAfter(NAME_BEFORE_VALUE, words, (match) => {
     // Azure's account key is just called `key`.
     const isSecret = match[1] === 'key' || isSecretName(match[1]);
-    return isSecret ? wordAt(words, endOf(match)) : undefined;
+    return isSecret ? unlessOrdinary(match[1], words, wordAt(words, endOf(match))) : undefined;
   });
 }
 

@@ -2,7 +2,7 @@ import { spansInCommand } from './in-commands';
 import { isLogin } from './in-settings';
 import { spansInText } from './in-text';
 import { spansInYaml } from './in-yaml';
-import { isLiteral, isSecretName, isSecretSetting, isValueKey } from './names';
+import { isLiteral, isOrdinaryValue, isSecretName, isSecretSetting, isValueKey } from './names';
 import { namesIdentifier, withRandomTokens } from './random-tokens';
 import { HIDDEN, Span, hideSpans, merged, within } from './spans';
 import { passwordsOfPairs } from './user-pairs';
@@ -126,11 +126,13 @@ function contextOf(parent: Json, key: string, outer: ValueContext): ValueContext
   if (key === 'command') return { program: '' };
   if (key === 'args') return { program: list(parent.command).filter(isScalar).join(' ') };
   if (typeof parent.name === 'string' && isValueKey(key)) {
-    return isSecretName(parent.name) ? { secretBy: 'value' } : { name: parent.name, isVariable: true };
+    return isSecretName(parent.name)
+      ? { secretBy: 'value', name: parent.name }
+      : { name: parent.name, isVariable: true };
   }
   if (isScalar(parent[key]) && isLogin(outer.name ?? '', key, String(parent[key]))) return { secretBy: 'name' };
   // A ConfigMap's keys are often variables.
-  return isSecretName(key) ? { secretBy: 'name' } : { name: key, isVariable: outer.name === 'data' };
+  return isSecretName(key) ? { secretBy: 'name', name: key } : { name: key, isVariable: outer.name === 'data' };
 }
 
 function visit(value: Json, context: ValueContext, path: Array<string | number>, visitor: Visitor): void {
@@ -164,7 +166,8 @@ function spansToHide(text: string, spans: readonly Span[], { name = '' }: ValueC
 
 function spansOf(text: string, { secretBy, spans = [], name = '', isVariable }: ValueContext): Span[] {
   if (text === '') return [];
-  if (secretBy === 'data' || secretBy === 'entry' || (secretBy !== undefined && isLiteral(text))) {
+  const isSecretByName = secretBy !== undefined && isLiteral(text) && !isOrdinaryValue(name, text);
+  if (secretBy === 'data' || secretBy === 'entry' || isSecretByName) {
     return [{ start: 0, end: text.length }];
   }
   const own = MANIFEST.test(text) ? spansInYaml(text) : spansInText(text);

@@ -1,8 +1,9 @@
 // Finds secrets in configuration files where the setting's name is not directly before the value. The patterns use
 // bounded repetition, so that matching takes linear time.
-import { isLiteral, isSecretName } from './names';
+import { describesSecret, isLiteral, isSecretName } from './names';
+import { looksLikeSetting } from './plain-values';
 import { type Span, endOf } from './spans';
-import { blockScalarAt, flowScalarAt, valuesAfter } from './value-extent';
+import { blockScalarAt, flowScalarAt, lineAt, unlessOrdinary, valuesAfter } from './value-extent';
 
 /** In each pattern, the first group is the property's name, and its value follows the match. */
 const XML_PROPERTIES = [
@@ -14,10 +15,19 @@ const XML_PROPERTIES = [
 const XML_ATTRIBUTES = /\b(?:name|key)=["']([\w.-]{2,200})["']\s{1,80}value=(?=["'])/g;
 const XML_TEXT = /(?:<!\[CDATA\[[^]{0,1000}?\]\]>|[^<])*/y;
 
-const MAP_OF_USERS = /(?:users|(?<!service[-_]?)accounts|logins|passwords)$/i;
-const OPENS_MAP = /(?<![\w.-])([\w.-]{5,80})["']?:[ \t]*(\{|(?=\r?\n))/g;
+/** The end of the name of a mapping or section in which every value is a secret, whatever its key. */
+const OF_SECRETS = /admins|logins|passwords|tokens|secrets|credentials|api[-_]?keys/;
+const MAP_OF_USERS = new RegExp(`(?:users|(?<!service[-_]?)accounts|${OF_SECRETS.source})$`, 'i');
+const MAY_HAVE_LOGINS = new RegExp(`users|accounts|${OF_SECRETS.source}`, 'i');
+const OPENS_MAP = /(?<![\w.-])([\w.-]{5,80})["']?(?::[ \t]*(?=\r?\n)|(?::| ?=)?[ \t]*(\{))/g;
+/** A section of an INI or TOML file with its lines. `[users]` is not one, because Grafana has settings there. */
+const SECTION = new RegExp(
+  `^[ \\t]*\\[([\\w.-]{0,80}(?:${OF_SECRETS.source}))\\].*((?:\\r?\\n(?![ \\t]*\\[).*)*)`,
+  'gim',
+);
+const SECTION_KEY = /^[ \t]*["']?([\w.@-]{1,80})["']?[ \t]*[=:][ \t]*/gm;
 const LINE = /\r?\n([ \t]*)(?:(- +)?["']?([\w.@-]{1,80})["']?:(?:[ \t]+|(?=\S)))?.*/y;
-const FLOW_KEY = /\s*,?\s*["']?([\w.@-]{1,80})["']?:\s*/y;
+const FLOW_KEY = /\s*,?\s*["']?([\w.@-]{1,80})["']?(?::|[ \t]*=>?)\s*/y;
 /** Keys that describe a user or the map, and are not the name of a user. */
 const FIELD =
   /^(?:(?:user)?name|user|roles?|groups?|[ug]?id|e?mail|databases?|db|host|file|path|type|tags|home|shell)$|[a-z]Name$|Secret$/;
@@ -34,13 +44,15 @@ export function spansInSettings(text: string): Span[] {
  * as `password` are found by their name.
  */
 export function isLogin(mapName: string, key: string, value: string): boolean {
-  const isUser = MAP_OF_USERS.test(mapName) && !FIELD.test(key) && !isSecretName(key);
-  return isUser && isLiteral(value) && !NO_PASSWORD.test(value.trim());
+  const isUser = MAP_OF_USERS.test(mapName) && !FIELD.test(key) && !isSecretName(key) && !describesSecret(key);
+  return isUser && isLiteral(value) && !NO_PASSWORD.test(value.trim()) && !looksLikeSetting(value);
 }
 
 function inXml(text: string): Span[] {
   const valuesOf = (before: RegExp, valueAt: (start: number) => Span): Span[] =>
-    valuesAfter(before, text, (match) => (isSecretName(match[1]) ? valueAt(endOf(match)) : undefined));
+    valuesAfter(before, text, (match) =>
+      isSecretName(match[1]) ? unlessOrdinary(match[1], text, valueAt(endOf(match))) : undefined,
+    );
   const textAt = (start: number): Span => {
     XML_TEXT.lastIndex = start;
     return { start, end: start + XML_TEXT.exec(text)![0].length };
@@ -57,7 +69,7 @@ interface MapEntry extends Span {
 
 /** Finds the values in `text` for which {@link isLogin} is true. */
 export function spansOfLogins(text: string): Span[] {
-  if (!/users|accounts|logins|passwords/i.test(text)) return [];
+  if (!MAY_HAVE_LOGINS.test(text)) return [];
   const spans: Span[] = [];
   for (const match of text.matchAll(OPENS_MAP)) {
     const [, name, brace] = match;
@@ -67,7 +79,16 @@ export function spansOfLogins(text: string): Span[] {
       if (isLogin(name, key, text.slice(start, end))) spans.push({ start, end });
     }
   }
-  return spans;
+  return [...spans, ...[...text.matchAll(SECTION)].flatMap(loginsOfSection)];
+}
+
+function loginsOfSection(section: RegExpMatchArray): Span[] {
+  const [, name, lines] = section;
+  const offset = endOf(section) - lines.length;
+  return [...lines.matchAll(SECTION_KEY)].flatMap((match) => {
+    const { start, end } = lineAt(lines, endOf(match));
+    return isLogin(name, match[1], lines.slice(start, end)) ? { start: offset + start, end: offset + end } : [];
+  });
 }
 
 /** The entries between braces, up to the first that holds a structure. */

@@ -1,11 +1,12 @@
 // Finds secrets in scripts, configuration files and URLs. Repetition is bounded, so that matching takes linear time.
+import { spansInCode, stringsOfExpression } from './in-code';
 import { spansInCommand } from './in-commands';
 import { spansInSettings } from './in-settings';
-import { isSecretName } from './names';
+import { isPasswordName, isSecretName } from './names';
 import { withRandomTokens } from './random-tokens';
 import { Span, endOf, hideSpans, merged } from './spans';
 import { namesUsers, pairAt } from './user-pairs';
-import { columnOfKey, lineAt, scalarAt, valuesAfter, wordAt } from './value-extent';
+import { columnOfKey, enclosedAt, lineAt, scalarAt, unlessOrdinary, valuesAfter, wordAt } from './value-extent';
 
 const TOKEN_PREFIX = /gh[pousr]_|github_pat_|glpat-|xox[abprs]-|sk_live_|hvs\.|AKIA|eyJ/;
 /** Matches a plain name, path or image reference. Most values are one of these and need no further search. */
@@ -35,9 +36,16 @@ const BY_FORM = [
 const ASSIGNMENT =
   /(?<![\w./-])([\w./-]{2,200})(?:(?:\\?["'])?[ \t]{0,40}(=>?(?!=)|:[-=](?!\}))[ \t]*|(\\?["'] ?:[ \t]*|:[ \t\u00a0]+|:(?=\\?["'][^\s,]|\r?\n))|(>))/g;
 /** A line of a configuration file that has a name and one value. */
-const DIRECTIVE = /^[ \t]*([a-z][\w.-]{1,80})[ \t]+(?![{[]$)(?=(?:\S+|"[^"\n]*");?[ \t]*$)/gim;
+const DIRECTIVE = /^[ \t]*([a-z][\w.-]{1,80})[ \t]+(?![{[=]$)(?=(?:\S+|"[^"\n]*");?[ \t]*$)/gim;
 /** Matches a nested structure after a key. The structure's own keys determine which values are secret. */
 const STRUCTURE = /^(?:\[? ?\{\s*(?:\\?["'])?\w+(?:\\?["'])?:|\s*\n[\s-]*["']?[\w./-]+["']?:\s|\{?\s*$|\{\}|\[\])/;
+
+/** Matches a block after `=`, as in HCL and TOML. */
+const BLOCK = /^\{(?:[ \t]*\r?\n|\s*["']?[\w.-]+["']? ?[=:] )/;
+/** A string on the line after `=`. */
+const STRING_BELOW = /\\?\r?\n[ \t]*(?=["'].*["'][,;]?[ \t]*$)|\\\r?\n[ \t]*/my;
+/** Where the next setting begins on the same line, as in `Password=a;Encrypt=true` or `password=a port=1`. */
+const NEXT_SETTING = /[;,&]? (?=[A-Za-z][a-z]{2,}[\w.-]*=[^=\s])|[;,&](?=[A-Za-z][a-z]{2,}[\w. -]{0,40}=[^=\s])/;
 
 /** Finds the secrets in `text` that can be recognized by a name, a command or their format. */
 export function spansInText(text: string): Span[] {
@@ -45,11 +53,14 @@ export function spansInText(text: string): Span[] {
   return merged([
     ...spansInCommand(text),
     ...spansInSettings(text),
+    ...spansInCode(text),
     ...BY_FORM.flatMap((form) =>
       valuesAfter(form, text, (match) => ({ start: endOf(match) - match[1].length, end: endOf(match) })),
     ),
-    ...valuesAfter(ASSIGNMENT, text, (match) => assigned(text, match)),
-    ...valuesAfter(DIRECTIVE, text, (match) => (isSecretName(match[1]) ? wordAt(text, endOf(match)) : undefined)),
+    ...valuesAfter(ASSIGNMENT, text, (match) => unlessOrdinary(match[1], text, assigned(text, match))),
+    ...valuesAfter(DIRECTIVE, text, (match) =>
+      isSecretName(match[1]) ? unlessOrdinary(match[1], text, wordAt(text, endOf(match))) : undefined,
+    ),
   ]);
 }
 
@@ -69,11 +80,34 @@ function assigned(text: string, match: RegExpExecArray): Span | undefined {
   if (tag !== undefined) return before === '<' && !name.startsWith('/') ? upTo(/<(?!!)/g, text, start) : undefined;
   if (colon !== undefined) {
     if (STRUCTURE.test(text.slice(start, start + 100))) return undefined;
-    return valueOfQuotedHeader(text, match) ?? scalarAt(text, start, match.index);
+    const list = text[start] === '[' ? enclosedAt(text, start) : undefined;
+    return valueOfQuotedHeader(text, match) ?? list ?? scalarAt(text, start, match.index);
   }
   const isDefaultOfVariable = text.startsWith('${', match.index - 2) && !/["'\\]/.test(text[start]);
   if (isDefaultOfVariable) return upTo(/\}(?=$|[\s"';@/)])|$/gm, text, start);
   if (before === '?' || before === '&') return upTo(/&[\w.-]+=|["']?(?:\s|$)/g, text, start);
+  if (!isPasswordName(name) && BLOCK.test(text.slice(start, start + 100))) return undefined;
+  return (
+    enclosedAt(text, start) ??
+    stringsOfExpression(text, start) ??
+    stringBelow(text, start) ??
+    beforeNextSetting(text, assignedOnLine(text, match))
+  );
+}
+
+function stringBelow(text: string, start: number): Span | undefined {
+  STRING_BELOW.lastIndex = start;
+  return STRING_BELOW.test(text) ? lineAt(text, STRING_BELOW.lastIndex) : undefined;
+}
+
+/** Ends a value that has no quotes of its own where the name of another setting begins. */
+function beforeNextSetting(text: string, { start, end }: Span): Span {
+  const length = /["']/.test(text[start - 1]) ? -1 : text.slice(start, end).search(NEXT_SETTING);
+  return { start, end: length < 0 ? end : start + length };
+}
+
+function assignedOnLine(text: string, match: RegExpExecArray): Span {
+  const [name, start, before] = [match[1], endOf(match), text[match.index - 1]];
   // A value in an argument or a file may contain spaces, but after an upper-case variable a space may start a command.
   const isWholeLine = columnOfKey(text, match.index) !== undefined && /[a-z]/.test(name) && !/["'$]/.test(text[start]);
   return isWholeLine ? upTo(/ --?[a-z]|(?: \\|["'],?)?$/gim, text, start) : assignedWord(text, start, before);

@@ -4,7 +4,7 @@ import { spansInText } from './in-text';
 import { isSecretName } from './names';
 import { Span, endOf, merged } from './spans';
 import { pairAt } from './user-pairs';
-import { blockScalarAt, flowScalarAt, scalarAt, valuesAfter } from './value-extent';
+import { blockScalarAt, flowScalarAt, scalarAt, unlessOrdinary, valuesAfter } from './value-extent';
 
 /** The `name` or `value` key of a variable or header, even if misspelt or without a colon, or a list item's start. */
 const PART_OF_ITEM =
@@ -29,19 +29,20 @@ export function spansInYaml(text: string): Span[] {
 
 /** The `value` beside a secret `name`, in either order, and the passwords in the value of any other name. */
 function namedValues(text: string): Span[] {
-  const items = [{ name: '', isSecret: false, values: [] as number[] }];
+  const items = [{ name: '', secretName: '', values: [] as number[] }];
   for (const match of text.matchAll(PART_OF_ITEM)) {
     const [, name, value] = match;
     const item = items[items.length - 1];
-    if (name !== undefined) Object.assign(item, { name, isSecret: item.isSecret || isSecretName(name) });
+    if (name !== undefined)
+      Object.assign(item, { name, secretName: item.secretName || (isSecretName(name) ? name : '') });
     else if (value !== undefined) item.values.push(match.index!);
-    else items.push({ name: '', isSecret: false, values: [] });
+    else items.push({ name: '', secretName: '', values: [] });
   }
   const itemByKey = new Map(items.flatMap((item) => item.values.map((key) => [key, item] as const)));
   return valuesAfter(PART_OF_ITEM, text, (match) => {
     const item = itemByKey.get(match.index);
     if (item === undefined || item.name === '') return undefined;
-    if (item.isSecret) return scalarAt(text, endOf(match), match.index);
+    if (item.secretName !== '') return unlessOrdinary(item.secretName, text, scalarAt(text, endOf(match), match.index));
     return pairAt(item.name, text, endOf(match));
   });
 }
@@ -55,7 +56,7 @@ function namedItems(text: string): Span[] {
       indent === undefined
         ? flowScalarAt(text, start - head.length)
         : blockScalarAt(text, start - head.length, indent.length);
-    return { start, end: item.end };
+    return unlessOrdinary(name, text, { start, end: item.end });
   });
 }
 

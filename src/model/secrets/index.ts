@@ -3,7 +3,7 @@ export { masked, maskedPatch, secretsIn, type ManifestField, type FoundSecret } 
 export { hideInText } from './in-text';
 export { spansInYaml } from './in-yaml';
 export { literalPasswordsIn } from './literal-passwords';
-export { isChecksum, isSecretName, isSecretSetting } from './names';
+export { isChecksum, isPasswordName, isSecretName, isSecretSetting } from './names';
 export { withRandomTokens } from './random-tokens';
 export { Secrets, secretsAt } from './secrets';
 export { HIDDEN } from './spans';

@@ -1,6 +1,7 @@
 import { secretsIn } from './in-objects';
 import { spansInText } from './in-text';
 import { isLiteral } from './names';
+import { isPlainValue } from './plain-values';
 import type { Span } from './spans';
 import { revealed } from '../../text/invisible';
 import { Json, list, map, text as textOf } from '../values/json';
@@ -9,6 +10,7 @@ import { Json, list, map, text as textOf } from '../values/json';
 const SHORTEST = 6;
 /** Messages truncate quoted values to fewer characters than this. */
 const CUT_WITHIN = 80;
+const SEPARATOR = /[./_-]/;
 const REFERENCE = /\$(?:\(\w+\)|\{\w+\}|\w+)/g;
 /** Example passwords and other words that are too common in manifests to hide. */
 const COMMON = ['password', 'secret', 'default', 'localhost', 'cluster', 'cluster.local'];
@@ -16,6 +18,12 @@ const COMMON = ['password', 'secret', 'default', 'localhost', 'cluster', 'cluste
 const OF_LABELS = ['kubernetes', 'instance', 'component', 'version', 'hostname', 'topology'];
 /** A value that may be an ordinary word. */
 const WORD = /^[A-Za-z][a-z]{0,15}$/;
+
+/** A value that may be the name of a setting, or a part of one. */
+const WORDS = /^[A-Za-z]{1,40}(?:[._-][A-Za-z]{1,40}){0,9}$/;
+/** The name of a setting in a file or command: a flag, an XML element, a key, or the first word of a directive. */
+const SETTING_NAME =
+  /(?:(?<![\w-])--|<)([\w.-]+)|(?<![\w.:/-])([\w.-]+)["']?(?:[ \t]*=(?=[^=\n])|:(?:(?=\s)|(?<=":)))|\n[ \t]*([\w.-]+)[ \t]+(?=\S)/g;
 
 /** The forms, escaped and unescaped, in which a value may appear in a message or a line of YAML. */
 export function spellings(value: string): string[] {
@@ -28,8 +36,8 @@ export function spellings(value: string): string[] {
 
 /**
  * Collects the secret values in manifests, to find repetitions of them elsewhere. Values that also name an object, a
- * container or an image are excluded: `image: [hidden]:17` would reveal that the password is "postgres". So are plain
- * words that are part of a key, a selector, or the name of a port or volume.
+ * container or an image are excluded: `image: [hidden]:17` would reveal that the password is "postgres". So are
+ * words such as `enabled`, and words that are part of a selector or of the name of a setting, port or volume.
  */
 export class KnownValues {
   /** The secrets, indexed by their first characters so that a search does not get slower with their number. */
@@ -42,9 +50,10 @@ export class KnownValues {
     ]);
     if (values.size === 0) return;
     const names = new Set([...COMMON, ...objects.flatMap(publicNames)]);
-    const words = [...values].some((value) => WORD.test(value)) ? structuralWords(objects) : new Set();
+    const words = [...values].some((value) => WORDS.test(value)) ? structuralWords(objects) : new Set();
     for (const value of values) {
-      if (names.has(value.trim()) || (WORD.test(value) && words.has(value))) continue;
+      const isPartOfName = WORDS.test(value) && value.split(SEPARATOR).every((word) => words.has(word));
+      if (names.has(value.trim()) || isPlainValue(value) || isPartOfName) continue;
       if (isLiteral(value)) spellings(value).forEach((each) => this.add(each));
     }
   }
@@ -92,16 +101,21 @@ function isPartOfWord(text: string, { start, end }: Span): boolean {
   return /[A-Za-z]/.test(text.charAt(end)) || (/[A-Za-z]$/.test(before) && !/(-p|\\[nrt]|%\w\w)$/.test(before));
 }
 
-/** The words in keys, selectors and similar fields. Secrets are skipped: a stray colon can make a password a key. */
+/** The words in keys, selectors and the names of settings. Secrets are skipped: a stray colon can make a password a key. */
 function structuralWords(objects: readonly Json[]): Set<string> {
   const texts = new Set<string>(OF_LABELS);
   const collect = (value: Json, parent: string): void => {
+    if (typeof value === 'string' && /[\s=<]|^--/.test(value)) {
+      for (const [, flag, key, directive] of (value.includes('\n') ? `\n${value}` : value).matchAll(SETTING_NAME)) {
+        texts.add(flag ?? key ?? directive);
+      }
+    }
     if (value === null || typeof value !== 'object') return;
     if (Array.isArray(value)) return value.forEach((item) => collect(item, parent));
     for (const [key, item] of Object.entries(value)) {
       texts.add(key);
       const isStructural =
-        /^(selector|matchLabels)$/.test(parent) || (key === 'name' && /^(ports|volumeMounts)$/.test(parent));
+        /^(selector|matchLabels)$/.test(parent) || (key === 'name' && /^(ports|volumeMounts|env)$/.test(parent));
       // A referenced key such as `postgres-password`. A single word is skipped, as it may be a misplaced password.
       const isWantedKey =
         key === 'key' && /^(secretKeyRef|configMapKeyRef|items)$/.test(parent) && /[.-]/.test(String(item));
@@ -110,7 +124,7 @@ function structuralWords(objects: readonly Json[]): Set<string> {
     }
   };
   for (const object of objects) if (object?.kind !== 'Secret') collect(object, '');
-  return new Set([...texts].flatMap((text) => text.split(/[./-]/)));
+  return new Set([...texts].flatMap((text) => text.split(SEPARATOR)));
 }
 
 function secretValues(object: Json): string[] {

@@ -1,14 +1,18 @@
+import { looksLikeSetting } from './plain-values';
+
 /** Words that indicate a secret anywhere in a name. Some may be joined to another word, as in PGPASSWORD. */
 const SECRET_WORD = new RegExp(
   [
     'password|passwd|passphrase|passcode|credential',
-    '(?:secrets?|token|cookie|pwd|(?<!by|com)pass|(?:root|bind|admin)pw)$',
+    '(?:secrets?|token|authtok|cookie|pwd|(?<!by|com)pass|(?:root|bind|admin)pw)$',
     '(?:api|access|secret|private|master|account|license|encryption|auth)keys?$',
     '^(?:pw|psk|creds|salt|pepper|masterauth|primaryauth|authorization)$',
   ].join('|'),
 );
 /** Words that name a secret only at the end of a name: NEO4J_AUTH is one, AUTH_BACKEND is not. */
 const SECRET_ENDING = /^(?:auth|pin|keys?|encrypt|jwt|license)$/;
+/** Names of several tokens. Others, such as `num_tokens`, count something. */
+const TOKENS = /^tokens$|\b(?:auth|api|access|bearer|admin|acl) tokens\b/;
 /** A name that ends in one of these words describes a secret but does not hold it, as in PASSWORD_FILE. */
 const ABOUT_A_SECRET = new Set([
   'file',
@@ -52,13 +56,36 @@ const ABOUT_A_SECRET = new Set([
   'seconds',
   'ms',
   'version',
+  'backend',
+  'engine',
+  'source',
+  'strategy',
+  'scheme',
+  'mechanism',
+  'mechanisms',
+  'samesite',
+  'domain',
+  'secure',
+  'httponly',
+  'age',
+  'duration',
+  'period',
+  'days',
+  'issuer',
+  'audience',
+  'region',
+  'profile',
 ]);
 /**
  * Names that look secret but are not: keys of maps and tables, public keys, nginx's proxy_pass, etcd's cluster token
  * (which only identifies the cluster) and etcd's token type.
  */
 const LOOKS_SECRET =
-  /^keys?$|(?:topology|label|tag|group|index|field|primary|foreign|public|partition|routing|sort|cache|time|level|name|caller|message|stacktrace) keys?$|(?:proxy|fastcgi) pass$|initial cluster token$|etcd auth token$|pull secrets?$|allow empty|random root/;
+  /^keys?$|(?:topology|label|tag|group|index|field|primary|foreign|public|partition|sort|cache|time|level|name|caller|message|stacktrace) keys?$|(?:proxy|fastcgi) pass$|initial cluster token$|etcd auth token$|pull secrets?$|allow empty|random root/;
+/** A name that ends in such a word holds a password, even if that is an ordinary word. */
+const PASSWORD_ENDING = /(?:passwords?|passwd|passphrase|passcode|pass|pwd|pw|masterauth|primaryauth)["']?$/i;
+/** Cassandra's position in the ring. */
+const RING_POSITION = /initial_token=-?\d[\d, -]*$/i;
 /** A cheap pre-check that rules out most names. */
 const MAY_BE_SECRET = /pass|pw|secret|token|cookie|cred|key|auth|psk|salt|pepper|pin|encrypt|jwt|license/i;
 
@@ -73,18 +100,37 @@ const NO_SECRET = [
 /** Whether a variable, flag or key of this name holds a secret, in any spelling: DB_PASSWORD, --requirepass, apiKey. */
 export function isSecretName(name: string): boolean {
   if (!MAY_BE_SECRET.test(name)) return false;
-  // The prefix of an annotation names its owner, such as external-secrets.io.
-  const own = name.slice(name.lastIndexOf('/') + 1);
-  const words: string[] =
-    own
-      .replace(/([a-z])([A-Z])/g, '$1 $2')
-      .toLowerCase()
-      .match(/[a-z]+/g) ?? [];
+  const words = wordsOf(name);
   const last = words.at(-1) ?? '';
   // PASSWORD_APP_USER is the password of that user.
   const isAbout = ABOUT_A_SECRET.has(last) && !(last === 'user' && words.includes('password'));
   if (isAbout || LOOKS_SECRET.test(words.join(' '))) return false;
-  return SECRET_ENDING.test(last) || words.some((word) => SECRET_WORD.test(word));
+  return SECRET_ENDING.test(last) || TOKENS.test(words.join(' ')) || words.some((word) => SECRET_WORD.test(word));
+}
+
+/** Whether a name ends in a word such as `file` or `timeout`, which describes something other than a secret. */
+export function describesSecret(name: string): boolean {
+  return ABOUT_A_SECRET.has(wordsOf(name).at(-1) ?? '');
+}
+
+function wordsOf(name: string): string[] {
+  // The prefix of an annotation names its owner, such as external-secrets.io.
+  const own = name.slice(name.lastIndexOf('/') + 1);
+  return (
+    own
+      .replace(/([a-z])([A-Z])/g, '$1 $2')
+      .toLowerCase()
+      .match(/[a-z]+/g) ?? []
+  );
+}
+
+export function isPasswordName(name: string): boolean {
+  return PASSWORD_ENDING.test(name) && isSecretName(name);
+}
+
+/** Whether a value is shown although its name suggests a secret, as in `authorization: enabled`. */
+export function isOrdinaryValue(name: string, value: string): boolean {
+  return (looksLikeSetting(value) && !isPasswordName(name)) || RING_POSITION.test(`${name}=${value}`);
 }
 
 /** Whether a key is `value` or a misspelling of it. Reports print the line of a misspelt key. */
@@ -104,5 +150,5 @@ export function isChecksum(name: string, value: unknown): boolean {
 
 /** Whether the whole value of a variable or key is a secret. */
 export function isSecretSetting(name: string, value: string): boolean {
-  return isSecretName(name) && isLiteral(value);
+  return isSecretName(name) && isLiteral(value) && !isOrdinaryValue(name, value);
 }

@@ -1,4 +1,5 @@
 // Finds words that look randomly generated. That is weak evidence, so they are hidden but not reported as passwords.
+import { BACKUP_STAMP } from './plain-values';
 import { type Span, endOf, hideSpans, merged } from './spans';
 
 /** The shortest token. Helm charts generate passwords of ten letters and digits. */
@@ -35,7 +36,8 @@ export function namesIdentifier(name: string): boolean {
  */
 export function withRandomTokens(text: string, found: readonly Span[]): readonly Span[] {
   if (text.length < SHORTEST) return found;
-  const tokens = randomTokensIn(hideSpans(text, found, (length) => ' '.repeat(length)));
+  const blank = (length: number): string => ' '.repeat(length);
+  const tokens = randomTokensIn(hideSpans(text, found, blank).replace(BACKUP_STAMP, ({ length }) => blank(length)));
   return tokens.length === 0 ? found : merged([...found, ...tokens]);
 }
 

@@ -1,8 +1,10 @@
+import { spansInCredentials } from './credential-files';
 import { QUOTATION, quotedPieces, wholeWords } from './fragments';
 import { ManifestField, masked, secretsIn, valueAt } from './in-objects';
 import { spansInText } from './in-text';
 import { KnownValues } from './known-values';
-import { HIDDEN, Span, hideSpans } from './spans';
+import { withRandomTokens } from './random-tokens';
+import { HIDDEN, Span, hideSpans, merged } from './spans';
 import { mapParts } from '../../text/message';
 import { Json, shown } from '../values/json';
 
@@ -27,6 +29,12 @@ export class Secrets {
   /** Hides the secrets in the old or new value of a field. */
   hideInValue(value: Json, field: ManifestField): Json {
     return masked(value, field, (text) => this.repeatedIn(text));
+  }
+
+  /** Hides everything but names and ordinary values in a file with credentials, and lists what it has hidden. */
+  hideInCredentials(text: string, fileName: string): { readonly text: string; readonly hidden: readonly string[] } {
+    const spans = withRandomTokens(text, [...spansInCredentials(text, fileName), ...spansInText(text)]);
+    return { text: hideSpans(text, spans), hidden: merged(spans).map(({ start, end }) => text.slice(start, end)) };
   }
 
   /**

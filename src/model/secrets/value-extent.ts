@@ -1,5 +1,5 @@
 // Finds the end of a value in text that may have syntax errors. When in doubt, the longer value is chosen.
-import { isLiteral } from './names';
+import { isLiteral, isOrdinaryValue } from './names';
 import type { Span } from './spans';
 
 /** A string in double quotes, in single quotes, or in escaped quotes inside another string. */
@@ -8,6 +8,9 @@ const WORD = /(?:\\ |\S)*/y;
 /** Trailing punctuation that closes the string, list or statement around a word. */
 const CLOSING = /["'][\]},;]{0,9}$|;$/;
 const FLOW_SCALAR = /.*?(?=,\s|,"|\}[\s,\]}]|\}?$)/my;
+const ENCLOSED =
+  /[rb]?(?<quotes>"""|''')|<<[-~]?["']?(?<label>[A-Z_]{2,40})["']?(?=\r?\n)|(?<list>[[(](?=\s*["'#]|[ \t]*\r?\n))/y;
+const LIST_ITEMS = /(?:"(?:[^"\\\n]|\\.)*"|'[^'\n]*'|#.*|[^\])])*/y;
 const REST_OF_LINE = /.*/y;
 const NEXT_LINE = /[\r\n]+([ \t]*).*/y;
 
@@ -52,11 +55,11 @@ export function blockScalarAt(text: string, start: number, keyColumn: number): S
   const quoted = quotedAt(text, start);
   if (quoted !== undefined) return quoted;
   let { end } = spanAt(REST_OF_LINE, text, start);
-  for (
-    let next = matchAt(NEXT_LINE, text, end);
-    next !== null && next[1].length > keyColumn;
-    next = matchAt(NEXT_LINE, text, end)
-  ) {
+  // The items of a list need not be indented more than its key.
+  const mayBeList = end === start;
+  const belongs = ([line, { length }]: RegExpExecArray): boolean =>
+    length > keyColumn || (mayBeList && length === keyColumn && line.trimStart().startsWith('- '));
+  for (let next = matchAt(NEXT_LINE, text, end); next !== null && belongs(next); next = matchAt(NEXT_LINE, text, end)) {
     end += next[0].length;
   }
   return { start, end };
@@ -73,6 +76,22 @@ export function columnOfKey(text: string, start: number): number | undefined {
 export function scalarAt(text: string, start: number, keyStart: number): Span {
   const column = columnOfKey(text, keyStart);
   return column === undefined ? flowScalarAt(text, start) : blockScalarAt(text, start, column);
+}
+
+/** The span of the value of a secret name, unless that value is an ordinary one such as `enabled`. */
+export function unlessOrdinary(name: string, text: string, value: Span | undefined): Span | undefined {
+  return value && isOrdinaryValue(name, text.slice(value.start, value.end)) ? undefined : value;
+}
+
+/** The content of a value that may span lines: in triple quotes, a here-document, or a list in brackets. */
+export function enclosedAt(text: string, start: number): Span | undefined {
+  const match = matchAt(ENCLOSED, text, start);
+  if (match === null) return undefined;
+  const { quotes, label, list } = match.groups!;
+  const from = start + match[0].length;
+  if (list !== undefined) return spanAt(LIST_ITEMS, text, from);
+  const end = text.indexOf(quotes ?? label, from);
+  return { start: from, end: end < 0 ? text.length : end };
 }
 
 /** The literal value for each match of a global pattern. The search resumes after each value, to read nothing twice. */

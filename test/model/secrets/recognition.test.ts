@@ -149,6 +149,48 @@ test.each([
   'mongod --auth --port 1',
   'echo ${AUTH:-}',
   '1@kafka-0:9093:Id,2@kafka-1:9093',
+  "define( 'DB_PASSWORD', '§' ); define('DB_NAME', 'shop');",
+  'System.setProperty("ssl.keyStorePassword", "§");',
+  'PW = os.environ.get("DB_PASSWORD", "§")',
+  'PASSWORD = os.environ["DB_PASSWORD"]',
+  'PASSWORD = decode("§")',
+  "conn = env('API_TOKEN', default='§')",
+  "const a = process.env.DB_PASSWORD || '§';",
+  "$config['db']['password'] = '§';",
+  '[{rabbit, [{default_user, <<"app">>}, {default_pass, <<"§">>}]}].',
+  '{password, "§"}',
+  'password = """§"""\nport = 1',
+  'password =\n  "§"\nport = 1',
+  'db.password=\\\n  §\nport=1',
+  "CREATE USER a\n  PASSWORD\n  '§';",
+  "CREATE USER a IDENTIFIED WITH mysql_native_password\n  BY '§';",
+  "INSERT INTO users(name, `password`, role) VALUES ('a, b', '§', 'c'),\n  (lower('d'), md5('§'), 'e'); SELECT ('f', 'g');",
+  '{"acl": {"tokens": {"agent": "§", "replication": "§"}, "down_policy": "extend-cache"}}',
+  'acl {\n  tokens {\n    agent = "§"\n  }\n  down_policy = "extend-cache"\n}',
+  '[admins]\nadmin = §\n[users]\ndefault_theme = dark',
+  'pagerduty_configs:\n- routing_key: §\n  severity: page',
+  'ldap_default_authtok = §',
+  'proxy_set_header X-Api-Key "§";\nproxy_set_header Authorization $http_authorization;',
+  'http-request set-header X-Auth-Token §',
+  'fastcgi_param DB_PASSWORD §;',
+  'if ($http_x_api_key != "§") { return 403; }',
+  'tcp-check send AUTH\\ §',
+  'Server=db;Password=§;Encrypt=true',
+  'password=§ sslmode=require',
+  'auth = { enabled = true, password = "§" }',
+  'security:\n  authorization: enabled # since May',
+  'ssl.client.auth=required',
+  'cookie_samesite = strict',
+  'client_auth: RequireAndVerifyClientCert',
+  'token_bucket: 5',
+  'acl.tokens.agent=§',
+  'ENV["DB_PASSWORD"] ||= "§"',
+  "SET PASSWORD FOR app = '§';",
+  'tcp-check send "AUTH ${AUTH}"',
+  'initial_token: -9223372036854775808',
+  '--client-auth optional --auth=scram-sha-256',
+  '<auth>Required</auth>',
+  'restore db-20261227T000000Z-1a2b3c4d-5e6f7a8b.sql.gz',
 ])('a text loses its secrets and nothing else: %j', (text) => {
   expect(hideInText(planted(text))).toBe(hidden(text));
 });
@@ -169,6 +211,48 @@ test.each([
   'secret: {secretName: login}',
 ])('YAML loses its secrets and nothing else, valid or not: %j', (text) => {
   expect(hideSpans(planted(text), spansInYaml(planted(text)))).toBe(hidden(text));
+});
+
+test.each([
+  ['password = """\n§\n"""\nport = 1', 'password = """[hidden]"""\nport = 1'],
+  ['token = <<EOT\n§\nEOT\nport = 1', 'token = <<EOT[hidden]EOT\nport = 1'],
+  ['api_keys = [\n  "§]",\n  "§",\n]\nport = 1', 'api_keys = [[hidden]]\nport = 1'],
+  ['"tokens": ["§",\n"§"]', '"tokens": [[hidden]]'],
+  ['api_keys:\n- §\n- §\nport: 1', 'api_keys:[hidden]\nport: 1'],
+])('a value of several lines is hidden up to its end: %j', (text, expected) => {
+  expect(hideInText(planted(text))).toBe(expected);
+});
+
+test('a word such as "enabled" is hidden only in a Secret and as a password', () => {
+  const env = ['CLIENT_AUTH', 'SECRET_BACKEND', 'DB_PASSWORD'].map((name) => ({ name, value: 'enabled' }));
+  expect(masked({ env }).env.map(({ value }: any) => value)).toEqual(['enabled', 'enabled', '[hidden]']);
+  expect(hideInText('requirepass enabled\nredis://a:enabled@b')).toBe('requirepass [hidden]\nredis://a:[hidden]@b');
+  const secret = { kind: 'Secret', stringData: { mode: 'enabled' } };
+  expect(masked(secret).stringData).toEqual({ mode: '[hidden]' });
+  expect(new Secrets([secret, { env }]).repeatedIn('tls: "enabled"')).toEqual([]);
+});
+
+test('a password does not hide the names of settings that contain it', () => {
+  const file = 'default.replication.factor=3\nwal_keep_size 1\n<compression>1</compression>\nrun --storage-engine a';
+  const secrets = new Secrets([
+    { kind: 'Secret', stringData: { a: 'replication', b: 'keep_size', c: 'compression', d: 'storage', e: 'DATABASE' } },
+    { kind: 'ConfigMap', data: { file } },
+    { kind: 'Pod', spec: { containers: [{ env: [{ name: 'DATABASE_HOST' }] }] } },
+  ]);
+  expect(secrets.repeatedIn(`${file} DATABASE_HOST`)).toEqual([]);
+});
+
+test.each([
+  ['auth.conf', '[ldap]\nmode = strict\nbind = §\nmax_tries 3\nauth required\n§ admin'],
+  ['realm.properties', 'admin: §'],
+  ['users.xml', '<users>\n  <app>§</app>\n</users>'],
+  ['retention', '30d'],
+  ['nodes', 'ts-0.ts:8107:8108,ts-1.ts:8107:8108'],
+  ['enabled_plugins', '[rabbitmq_management].'],
+  ['word', '§'],
+])('the file %s keeps only names and ordinary values', (name, text) => {
+  const expected = hidden(text.replace('§ admin', '§'));
+  expect(new Secrets([]).hideInCredentials(planted(text), name).text).toBe(expected);
 });
 
 test('a value below users is hidden, but is not evidence enough for a warning', () => {
