@@ -84,6 +84,7 @@ function compareRenderings(
     const location = ofCauses.find(({ file }) => file !== undefined) ?? locations.of({ place });
     return { ...changeWithoutSecrets(change, place, secrets), ...location };
   };
+  const originals = new Map(comparison.changes.map((change) => [placed(change), change]));
   const ofKustomize = reviewKustomizations(before.sources ?? [], after.sources ?? [], after.loaded);
   const { forecasts, sets, notices, procedures } = comparison;
   const rows = new Rows(secrets, locations);
@@ -93,7 +94,8 @@ function compareRenderings(
     sets,
     notices,
     ...remarksWithoutSecrets({ procedures, notJudged: [...notJudged, ...ofKustomize] }, secrets),
-    changes: comparison.changes.map(placed),
+    changes: [...originals.keys()],
+    findingRuleOf: (change) => comparison.detailsOf(originals.get(change)!).finding?.ruleId,
     entries: () => {
       const reviews = [...comparison.reviews, ...ofKustomize.map(asReview)];
       return entriesOf({ ...comparison, reviews }, rows, secrets);

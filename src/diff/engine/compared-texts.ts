@@ -13,6 +13,8 @@ export interface ComparedTexts extends Pick<Comparison, 'forecasts' | 'sets' | '
   readonly changes: readonly PlacedChange[];
   /** The changes in the form in which the text and Markdown reports show them. */
   readonly entries: () => ReportEntry[];
+  /** For a change that is a new finding of `check`, the id of that finding's rule. */
+  readonly findingRuleOf?: (change: PlacedChange) => string | undefined;
   /** Whether all values are hidden, and not only the recognized secrets. */
   readonly hidesValues?: boolean;
 }

@@ -23,6 +23,7 @@ import type { Procedure } from '../procedures';
 const FIELD_WORDS: ReadonlySet<string> = new Set(
   (
     'container init variable variables key pod label annotation script setting file probe probes hook the of from ' +
+    'readiness liveness startup ' +
     'run by mounted in and more new'
   ).split(' '),
 );
@@ -59,7 +60,16 @@ class ValueFilter {
     for (const change of blank?.changes ?? []) this.blankChanges.set(keyOf(change), change);
   }
 
-  of({ changes, forecasts, notices, notJudged, procedures, entries, ...others }: ComparedTexts): ComparedTexts {
+  of({
+    changes,
+    forecasts,
+    notices,
+    notJudged,
+    procedures,
+    entries,
+    findingRuleOf,
+    ...others
+  }: ComparedTexts): ComparedTexts {
     // Steps are shown completely or not at all, because a command with a gap must not be run.
     const [shown, withheld] = [true, false].map((wanted) =>
       procedures.filter((procedure) => this.isRunnable(procedure) === wanted),
@@ -67,7 +77,7 @@ class ValueFilter {
     return {
       ...this.safe.data(others),
       hidesValues: true,
-      changes: changes.map((change) => this.change(change)),
+      changes: changes.map((change) => this.change(change, findingRuleOf?.(change))),
       forecasts: forecasts.map((forecast) => this.forecast(forecast)),
       notices: [...this.notices(notices), ...withheld.map((procedure) => this.noticeOfWithheld(procedure))],
       notJudged: notJudged.map((remark) => this.remark(remark)),
@@ -76,19 +86,20 @@ class ValueFilter {
     };
   }
 
-  private change(change: PlacedChange): PlacedChange {
+  private change(change: PlacedChange, findingRule?: string): PlacedChange {
     const { ruleId, severity, effect, page, accept, file, line, column } = change;
     const blank = this.blankChanges.get(keyOf(change));
     const [from, to] = (['from', 'to'] as const).map((side) =>
       change[side] === null ? null : (withMarkers(blank?.[side]) ?? HIDDEN),
     );
-    const general = sentenceOfRule(ruleId) + (page === undefined ? '' : `; see ${page}`);
+    const general = sentenceOfRule(findingRule ?? ruleId) + (page === undefined ? '' : `; see ${page}`);
     return {
       ...this.safe.data(change),
       ...{ ruleId, severity, effect, from, to },
       path: this.safe.name(change.path),
       message: this.message(change.message, change.name) ?? general,
       procedure: this.isRunnable(change.procedure) ? change.procedure : [],
+      ...(change.fix !== undefined && { fix: this.safe.versionOf(change.fix, change.name) }),
       ...(page !== undefined && { page }),
       ...(accept !== undefined && { accept: linesOf(accept) }),
       ...(file !== undefined && { file, line, column }),

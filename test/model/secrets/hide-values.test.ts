@@ -111,6 +111,16 @@ describe('with hideValues, no output holds a piece of a value', () => {
     );
   });
 
+  test.each([
+    ['a program that a probe now calls', '[pg_isready, -U, app]', '[qxzj, -U, app]'],
+    ['a changed line of a Corefile', 'forward . 10.0.0.1', 'forward . qxzj'],
+    ['the zone of a Corefile', 'example.com:53', 'qxzj.com:53'],
+  ])('in %s, which the default shows', (_, from, to) => {
+    const other = MANIFESTS.replace(from, to);
+    expect(allReports(MANIFESTS, other, false)).toMatch(PLANTED);
+    expect(PLANTED.exec(allReports(MANIFESTS, other) + allReports(other, MANIFESTS))?.[0]).toBeUndefined();
+  });
+
   test('although the same search finds it without the option', () => {
     const next = MANIFESTS.replace('db-5.db', 'db-5.db,qxzj');
     expect(checkReports(next, false).text).toMatch(PLANTED);
@@ -206,6 +216,20 @@ describe('a report with hideValues', () => {
     expect(unwrapped(changed('data/pgdata', 'data/other').text)).toContain(
       'hazard container db, variable PGDATA: "[hidden]" → "[hidden]" (db.yaml:73:22) the data directory, its mount or its volume changes',
     );
+  });
+
+  test('names the rule of check that a change breaks, also in JSON', () => {
+    const { changes } = JSON.parse(
+      changed('- name: POSTGRES_USER\n              value: app', '- name: POSTGRES_USER\n              value: 4711')
+        .json,
+    );
+    expect(changes.filter(({ ruleId }: any) => ruleId === 'diff-new-error')).toMatchObject([
+      {
+        message: expect.stringMatching(
+          /^the new manifests break the rule that environment variable values, .* are strings;/,
+        ),
+      },
+    ]);
   });
 
   test('says where a file changes, and by how many lines', () => {

@@ -75,7 +75,7 @@ export function diffReports(old: string, next: string, hideValues = true): Recor
   const report = { ...compared, entries: () => entries, minor: 37, isChosen: true, colours: false };
   const formats = Object.entries(CHANGE_REPORTS).flatMap(([format, write]) => [
     [format, write(report)],
-    [`${format} --all`, write({ ...report, showsAll: true })],
+    [`${format} --all`, write({ ...report, showsAll: true, showsSteps: true })],
   ]);
   return { ...Object.fromEntries(formats), problems: JSON.stringify(problems), result: JSON.stringify(compared) };
 }
