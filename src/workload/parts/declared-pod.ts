@@ -206,6 +206,7 @@ export class DeclaredPod {
 }
 
 function withClaimDefaults(options: ClaimOptions, { storageClassName, claimLabels }: Defaults): ClaimOptions {
+  if (storageClassName === undefined && claimLabels === undefined) return options;
   return {
     ...options,
     storageClassName: options.storageClassName ?? storageClassName,
