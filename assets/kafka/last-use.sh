@@ -83,7 +83,8 @@ is_older_or_accepted() {
   is_older || [ -e "$ACCEPTED" ]
 }
 
-# A controller that runs Kafka has already checked its own disk, so its answer can be trusted.
+# Succeeds if a controller that has answered already runs Kafka. That controller has finished its own wait, so this member does not wait a
+# second time. This does not prove that its disk is the newest: it may have started without the same silent controllers.
 has_running_witness() {
   local member
   for member in $witnesses; do
@@ -93,22 +94,27 @@ has_running_witness() {
 }
 
 # Sets $seen. Waiting for a majority costs nothing, because Kafka needs that majority to start. But after all members have stopped, the
-# majority that starts first may consist of older disks, so the remaining controllers get some time too.
+# majority that starts first may consist of older disks, so the remaining controllers get some time too. That time starts again whenever
+# the majority is lost.
 wait_for_answers() {
-  local witnesses silent deadline
-  until ask_when_seen || is_older_or_accepted; do
-    report 'Waiting until a majority of the controllers can tell whether this disk is an older copy.'
-    sleep 2
-  done
-  deadline=$((SECONDS + SECONDS_FOR_MINORITY))
-  until [ -z "$silent" ] || is_older_or_accepted || has_running_witness; do
-    if [ $SECONDS -ge $deadline ]; then
+  local witnesses silent has_majority deadline=''
+  while :; do
+    if ask_when_seen; then has_majority=true; else has_majority=false; fi
+    if is_older_or_accepted; then
+      return
+    elif ! $has_majority; then
+      deadline=''
+      report 'Waiting until a majority of the controllers can tell whether this disk is an older copy.'
+    elif [ -z "$silent" ] || has_running_witness; then
+      return
+    elif [ -n "$deadline" ] && [ $SECONDS -ge "$deadline" ]; then
       report "Starting without an answer from:$silent"
       return
+    else
+      deadline=${deadline:-$((SECONDS + SECONDS_FOR_MINORITY))}
+      report "Waiting up to $SECONDS_FOR_MINORITY s for these controllers, which may have newer data:$silent"
     fi
-    report "Waiting up to $SECONDS_FOR_MINORITY s for these controllers, which may have newer data:$silent"
     sleep 2
-    ask_when_seen || true
   done
 }
 

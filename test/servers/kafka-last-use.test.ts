@@ -85,6 +85,27 @@ describe('after a majority has answered', () => {
     expect(waited(MAJORITY).slice(1)).toEqual(['Starting without an answer from: kafka-2', 'seen at 100, after 60 s']);
   });
 
+  /** Commands with which kafka-1 stops after 40 s, and answers again from 200 s on. */
+  const MAJORITY_IS_LOST = `case $SECONDS in
+    40) mv kafka-1_9095 stopped ;;
+    200) mv stopped kafka-1_9095 ;;
+  esac`;
+
+  test('the 60 s start again when a lost majority has returned', () => {
+    expect(waited(MAJORITY, MAJORITY_IS_LOST)).toEqual([
+      'Waiting up to 60 s for these controllers, which may have newer data: kafka-2',
+      'Waiting until a majority of the controllers can tell whether this disk is an older copy.',
+      'Waiting up to 60 s for these controllers, which may have newer data: kafka-2',
+      'Starting without an answer from: kafka-2',
+      'seen at 100, after 260 s',
+    ]);
+  });
+
+  test('a member learns that its disk is older from a controller that starts while the majority is lost', () => {
+    const newerStarts = "[ $SECONDS != 120 ] || printf 'kafka-2.kafka.prod\\nkafka-0 160' > kafka-2_9095";
+    expect(waited(MAJORITY, `${MAJORITY_IS_LOST}; ${newerStarts}`).pop()).toBe('seen at 160, after 120 s');
+  });
+
   test('a member stops waiting when the user accepts its disk', () => {
     expect(waited(MAJORITY, 'touch accepted').slice(1)).toEqual(['seen at 100, after 20 s']);
   });
