@@ -1,6 +1,7 @@
 import { deepStrictEqual } from 'assert';
 import { tmpdir } from 'os';
 import { Size } from 'cdk8s';
+import { ContainerStatus, hasRestartedWith } from './restarts';
 import { NAME, Subject, SubjectProps } from './subjects';
 import { BackupOptions, Corrections, Credentials, Tls } from '../../../src';
 import { isGone } from '../../control-plane/api-error';
@@ -171,15 +172,16 @@ export class BackupFixture {
     return this.context.until(`the server to log ${pattern}`, 2 * PATIENCE, says, 1000);
   }
 
-  /** Waits for the last exit code of the container `fetch-backup`, which kube-state-metrics would report. */
+  /** Waits for the restart of the container `fetch-backup`, from which the alerts learn of a restore or a rollback. */
   public async whenAlertSees(exitCode: number): Promise<void> {
-    const hasExited = async () => {
-      const container = (await this.firstPod()).status.containerStatuses.find(
-        ({ name }: any) => name === 'fetch-backup',
-      );
-      return container.ready && container.lastState.terminated?.exitCode === exitCode;
+    const restarted = async () => {
+      const statuses: ContainerStatus[] = (await this.firstPod()).status.containerStatuses;
+      const status = statuses.find(({ name }) => name === 'fetch-backup')!;
+      return hasRestartedWith(status, exitCode) && status;
     };
-    await this.context.until(`the exit code ${exitCode}`, PATIENCE, hasExited, 1000);
+    const status = await this.context.until(`a restart with the exit code ${exitCode}`, PATIENCE, restarted, 1000);
+    if (!status.lastState.terminated)
+      this.context.step(`the kubelet has lost the exit code, which should be ${exitCode}`);
   }
 
   /** Deletes the namespace with the server, its PVCs and its Secrets. */

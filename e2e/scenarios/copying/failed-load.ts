@@ -34,7 +34,9 @@ export const copyAfterFailure: Scenario = {
     await fixture.merge('the new server', (chart) => new Postgres(chart, 'db', props));
     await fixture.until('the load to fail', async () => {
       const { status } = await fixture.get('pods/db-0');
-      return status.containerStatuses[0].lastState.terminated !== undefined;
+      const [{ lastState, restartCount }] = status.containerStatuses;
+      // The kubelet can lose the last state, but not the count.
+      return lastState.terminated !== undefined || restartCount > 0;
     });
     const { uid } = (await fixture.get('pods/db-0')).metadata;
 
