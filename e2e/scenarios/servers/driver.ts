@@ -30,6 +30,10 @@ export interface DriverOf<Trial> {
   /** The common faults in which a control must lose confirmed writes. The run fails if no write is lost. */
   readonly losesWritesIn?: readonly string[];
   readonly hasBackups?: boolean;
+  /** Whether the class supports `backup.whenEmpty`. */
+  readonly restoresItself?: boolean;
+  /** The first release that has the class, if that is later than the first release with server classes. */
+  readonly firstRelease?: string;
   /** The number of members; three when absent. */
   readonly replicas?: number;
   /** Another password, for a server that rejects the quotes, backslash or space in the suite's password. */

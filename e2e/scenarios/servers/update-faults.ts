@@ -1,15 +1,7 @@
-import { deepStrictEqual, notStrictEqual, strictEqual } from 'assert';
+import { notStrictEqual, strictEqual } from 'assert';
+import { fromRelease } from './from-release';
 import { Fault, PATIENCE, Trial } from './trial';
 import { usualProps } from './usual-props';
-import { Corrections, RestoreSource } from '../../../src';
-import { releasedLibrary } from '../../release/released-sources';
-import { restart } from '../rollout';
-
-/** The releases with the server classes, each with the newest value of `corrections` that it has. */
-const RELEASES: Readonly<Record<string, Corrections | undefined>> = {
-  '0.3.0': undefined,
-  '0.4.0': Corrections.V1,
-};
 
 /** The faults that change the server's version, its settings or the library's version while the server has data. */
 export const UPDATE_FAULTS: readonly Fault[] = [
@@ -27,13 +19,7 @@ export const UPDATE_FAULTS: readonly Fault[] = [
     images: ({ earlierPatch }) => earlierPatch!.images(),
     run: updateToNextPatch,
   },
-  {
-    name: 'from-release',
-    title: `a server of release ${Object.keys(RELEASES).join(' or ')} gets the current scripts and then the newest \`corrections\`, and its backup is restored`,
-    fresh: true,
-    replacesServer: true,
-    run: updateFromEachRelease,
-  },
+  fromRelease,
 ];
 
 async function rollBackSetting(trial: Trial): Promise<void> {
@@ -66,41 +52,4 @@ async function updateToNextPatch(trial: Trial): Promise<void> {
   await trial.verify();
   notStrictEqual(await driver.version(trial), earlier);
   trial.notes.add(`from ${earlier}`);
-}
-
-async function updateFromEachRelease(trial: Trial): Promise<void> {
-  for (const release of Object.keys(RELEASES)) {
-    trial.context.step(`from ${release}`);
-    await updateFromRelease(trial, release);
-    await trial.verify();
-  }
-}
-
-async function updateFromRelease(trial: Trial, release: string): Promise<void> {
-  const { driver, library } = trial;
-  trial.library = releasedLibrary(release);
-  await trial.create({ corrections: RELEASES[release] });
-  await trial.verify();
-  await driver.whenFormed?.(trial);
-  const saved = Date.now();
-  if (driver.hasBackups) await trial.runPage('backup');
-
-  const podIds = async () => (await trial.set.pods()).map(({ uid }) => uid);
-  const released = await podIds();
-  trial.library = library;
-  await trial.apply();
-  await trial.verify();
-  deepStrictEqual(await podIds(), released, 'the update of the library has replaced pods');
-  // The restart runs the current scripts in the released pod template, beside members that still run the old scripts.
-  await restart(trial.context, trial.set, `${Date.now()}`);
-  await trial.verify();
-  await trial.apply({ corrections: usualProps(driver).corrections });
-  await trial.verify();
-  if (!driver.hasBackups) return;
-
-  await trial.destroy();
-  trial.writer.forgetSince(saved);
-  await trial.apply({ restoreFrom: RestoreSource.fromClaim(`${driver.name}-backup`) });
-  await trial.verify();
-  await trial.apply({ restoreFrom: undefined });
 }

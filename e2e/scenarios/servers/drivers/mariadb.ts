@@ -2,6 +2,7 @@ import { match, rejects, strictEqual } from 'assert';
 import { Chart, JsonPatch } from 'cdk8s';
 import { withOneMember } from './single';
 import { MariaDb } from '../../../../src';
+import type { Library } from '../../../release/server-declarations';
 import { transferImage } from '../../copying/fixture';
 import { wordsIn } from '../../ledger';
 import { VERSION, mariaDbImage } from '../../mariadb/images';
@@ -25,8 +26,8 @@ async function ask(trial: Trial, statement: string): Promise<string> {
   return (await trial.context.exec(trial.podName(), ['mariadb', '-uroot', '-N'], 60, statement)).trim();
 }
 
-function declare(chart: Chart, name: string, props: TrialProps): MariaDb {
-  const server = new MariaDb(chart, name, {
+function declare(chart: Chart, name: string, props: TrialProps, library: Library): MariaDb {
+  const server = new library.MariaDb(chart, name, {
     version: VERSION,
     ...props,
     // The suite asks for more members to get a certificate that still fits after a fault has added some.
@@ -114,14 +115,15 @@ export const MARIADB_DRIVER: Driver = withOneMember({
   name: 'mariadb',
   images: () => [mariaDbImage(), mySqlExporterImage(), transferImage()],
   hasBackups: true,
+  restoresItself: true,
+  firstRelease: '0.5.0',
   writer: everySecond(`${CLI} -h "$MYSQL_HOST" -P "$MYSQL_PORT" -e "INSERT INTO shop.numbers VALUES ($n)"`),
   tls: { ports: [3306], protocol: 'mysql' },
   metrics: [/^mysql_up 1$/m, /^mysql_exporter_collector_success\{collector="collect.slave_status"\} 1$/m],
   halfWay: /^Setting up an empty volume/m,
   refusedSettings: { max_conections: '100' },
   skip: {
-    'scale': 'the class runs only one member (see `second-pod`)',
-    'from-release': 'these releases do not have the class',
+    scale: 'the class runs only one member (see `second-pod`)',
   },
   faults: [scaleByHand, passwordRules, timeLimit, pluginSettings],
   declare,

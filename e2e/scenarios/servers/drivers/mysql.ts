@@ -65,6 +65,7 @@ const mysql: Driver = {
   name: 'mysql',
   images: () => [mySqlImage(), mySqlExporterImage(), staticBusybox()],
   hasBackups: true,
+  restoresItself: true,
   writer: everySecond(`${CLI} -h "$MYSQL_HOST" -P "$MYSQL_PORT" -e "${INSERT}"`),
   tls: { ports: [3306], protocol: 'mysql' },
   metrics: [/^mysql_up 1$/m, /^mysql_exporter_collector_success\{collector="collect.slave_status"\} 1$/m],

@@ -278,6 +278,7 @@ const postgres: Driver = {
   images: () => [serverImage(VERSION), serverImage(NEXT_VERSION), exporterImage()],
   packages: POSTGRES_PACKAGES,
   hasBackups: true,
+  restoresItself: true,
   writer: everySecond(`${PSQL} -c "${INSERT}"`),
   tls: { ports: [5432], protocol: 'postgres' },
   metrics: [/^pg_up 1$/m, /^pg_stat_database_tup_inserted\{.*datname="shop".*\} [1-9]/m],

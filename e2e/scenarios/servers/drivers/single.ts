@@ -45,7 +45,7 @@ export function withOneMember(driver: Driver): Driver {
     skip: { ...SKIPPED, ...driver.skip },
     faults: faultsOf(driver).map((fault) => ({ ...fault, title: TITLES[fault.name] ?? fault.title })),
     declare: (chart, name, props, library) => {
-      // The releases refuse a single member without it.
+      // Releases before 0.5.0 refuse a single member without it.
       const disruption = library === thisCheckout ? props.disruption : library.Disruption.allowOutage('a test');
       return driver.declare(chart, name, { ...props, disruption }, library);
     },

@@ -1,0 +1,152 @@
+import { deepStrictEqual, ok } from 'assert';
+import { Driver, Fault, Trial } from './trial';
+import { usualProps } from './usual-props';
+import { BackupOptions, Corrections, RestoreSource, WhenEmpty } from '../../../src';
+import { releasedLibrary } from '../../release/released-sources';
+import { passCronJob } from '../jobs';
+import { otherNamespace } from '../namespaces';
+import { restart } from '../rollout';
+import { S3Server, s3Images } from '../s3';
+
+interface Release {
+  readonly version: string;
+  /** The newest value that the release has. */
+  readonly corrections?: Corrections;
+  /** Whether the fault also covers the files that this release writes into a bucket. */
+  readonly withBucket?: boolean;
+}
+
+/** The releases with the server classes, oldest first. */
+const RELEASES: readonly Release[] = [
+  { version: '0.3.0' },
+  { version: '0.4.0', corrections: Corrections.V1 },
+  { version: '0.5.0', corrections: Corrections.V2, withBucket: true },
+];
+
+export const fromRelease: Fault = {
+  name: 'from-release',
+  title: `a server of each release since ${RELEASES[0].version} gets the current scripts and then the newest \`corrections\`, and its backups are restored`,
+  fresh: true,
+  replacesServer: true,
+  images: ({ hasBackups }) => (hasBackups ? s3Images() : []),
+  run: async (trial) => {
+    for (const release of releasesOf(trial.driver)) {
+      trial.context.step(`from ${release.version}`);
+      if (release.withBucket && trial.driver.hasBackups) await updateWithBucket(trial, release);
+      else await update(trial, release);
+    }
+  },
+};
+
+function releasesOf({ firstRelease = RELEASES[0].version }: Driver): readonly Release[] {
+  return RELEASES.slice(RELEASES.findIndex(({ version }) => version === firstRelease));
+}
+
+/** The options of the usual backups on a PVC, with these in addition. */
+function backupWith({ driver }: Trial, options: Partial<BackupOptions>): BackupOptions {
+  return { ...usualProps(driver).backup!, ...options };
+}
+
+async function startReleased(trial: Trial, { version, corrections }: Release, backup?: BackupOptions): Promise<void> {
+  trial.library = releasedLibrary(version);
+  await trial.create({ corrections, backup });
+  await trial.verify();
+  await trial.driver.whenFormed?.(trial);
+}
+
+/** Updates the library under a running server, and then restores the backup that the release has left on the PVC. */
+async function update(trial: Trial, release: Release, backup = usualProps(trial.driver).backup): Promise<void> {
+  const { driver, library } = trial;
+  const usual = usualProps(driver);
+  await startReleased(trial, release, backup);
+  const saved = Date.now();
+  if (driver.hasBackups) await trial.runPage('backup');
+
+  const podIds = async () => (await trial.set.pods()).map(({ uid }) => uid);
+  const released = await podIds();
+  trial.library = library;
+  await trial.apply();
+  await trial.verify();
+  deepStrictEqual(await podIds(), released, 'the update of the library has replaced pods');
+  // The restart runs the current scripts in the released pod template, beside members that still run the old scripts.
+  await restart(trial.context, trial.set, `${Date.now()}`);
+  await trial.verify();
+  await trial.apply({ corrections: usual.corrections });
+  await trial.verify();
+  if (!driver.hasBackups) return;
+
+  await trial.destroy();
+  trial.writer.forgetSince(saved);
+  await trial.apply({ backup: usual.backup, restoreFrom: RestoreSource.fromClaim(`${driver.name}-backup`) });
+  await trial.verify();
+  await trial.apply({ restoreFrom: undefined });
+  await trial.verify();
+}
+
+async function updateWithBucket(trial: Trial, release: Release): Promise<void> {
+  const s3 = await S3Server.start(await otherNamespace(trial.context, 's3'));
+  await s3.giveKeys(trial.context);
+  trial.context.step(`from the files of ${release.version} in a bucket`);
+  await (trial.driver.restoresItself ? followReleasedNotes : restoreReleasedBackup)(trial, release, s3);
+  // A bucket adds a container to the pods of a server that restores itself. The prefix makes this a new server.
+  trial.context.step(`from a running server of ${release.version}`);
+  await update(trial, release, backupWith(trial, { bucket: s3.bucket({ prefix: 'running' }) }));
+}
+
+/** Makes a backup, and returns its name in the bucket. */
+async function backUp({ context, driver }: Trial): Promise<string> {
+  return /^Uploaded .*\/(\S+)\.$/m.exec(await passCronJob(context, `${driver.name}-backup`))![1];
+}
+
+async function restoreReleasedBackup(trial: Trial, release: Release, s3: S3Server): Promise<void> {
+  const { library } = trial;
+  await startReleased(trial, release, backupWith(trial, { bucket: s3.bucket() }));
+  const saved = Date.now();
+  await backUp(trial);
+
+  await trial.destroy();
+  trial.writer.forgetSince(saved);
+  trial.library = library;
+  await trial.apply({ restoreFrom: RestoreSource.fromBucket(s3.bucket()) });
+  await trial.verify();
+  await trial.apply({ restoreFrom: undefined });
+}
+
+/**
+ * The release makes two backups and goes back to the first, which it notes in the bucket. The current scripts get
+ * nothing but those files.
+ */
+async function followReleasedNotes(trial: Trial, release: Release, s3: S3Server): Promise<void> {
+  const { context, driver, library, writer } = trial;
+  const backup = (whenEmpty: WhenEmpty) => backupWith(trial, { bucket: s3.bucket(), keep: 7, whenEmpty });
+  const loseVolumes = async (saved: number, whenEmpty: WhenEmpty) => {
+    await trial.destroy();
+    writer.forgetSince(saved);
+    await trial.apply({ backup: backup(whenEmpty) });
+    await trial.verify();
+  };
+
+  const released = releasedLibrary(release.version).WhenEmpty;
+  await startReleased(trial, release, backup(released.restoreNewest()));
+  const savedFirst = Date.now();
+  const file = await backUp(trial);
+  await trial.verify();
+  const onlyInSecond = trial.expected().pop()!;
+  await backUp(trial);
+  await loseVolumes(savedFirst, released.restoreBackup({ file }));
+  await trial.until('the release to note its choice in the bucket', async () => {
+    const names = await s3.files(`${context.namespace}/${driver.name}`);
+    return names.some((name) => name.startsWith(`${file}.loaded-`)) && names.some((name) => name.endsWith('.used'));
+  });
+
+  context.step('the note about the load leads to the first backup');
+  trial.library = library;
+  await loseVolumes(savedFirst, WhenEmpty.restoreNewest());
+  const restored = await driver.read(trial, trial.podName());
+  ok(!restored.includes(onlyInSecond), 'the server has restored the backup that the user had abandoned');
+
+  context.step('the note about the used choice keeps the first backup from replacing a newer one');
+  const savedThird = Date.now();
+  await backUp(trial);
+  await loseVolumes(savedThird, WhenEmpty.restoreBackup({ file }));
+}
