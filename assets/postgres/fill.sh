@@ -124,7 +124,7 @@ take_over() {
   copy "$host"
   touch "$NEW/standby.signal"
   mapfile -t limits < <(standby_limits "$NEW" "${settings[@]}")
-  PGPASSWORD=$(replication_password) start_private_server "$NEW" "${settings[@]}" "${limits[@]}" --primary_conninfo="$(login "$host" replication)" --primary_slot_name=
+  PGPASSWORD=$(replication_password) start_private_server "$NEW" "${settings[@]}" "${limits[@]}" --primary_conninfo="$(standby_login "$host")" --primary_slot_name=
   for member in $(other_members); do keep_slot "$member" sql; done
   until [ "$(sql --command="SELECT pg_last_wal_replay_lsn() - '0/0' >= $2")" = t ]; do
     check_server

@@ -70,6 +70,12 @@ login() {
   echo "host=$1 user=$2 connect_timeout=5 keepalives_idle=15 keepalives_interval=5 keepalives_count=3${TLS_DIR:+ sslmode=verify-full sslrootcert=$TLS_DIR/ca.crt}"
 }
 
+# standby_login HOST: prints the connection string with which a standby follows HOST. The WAL receiver ignores connect_timeout. Without
+# tcp_user_timeout, an attempt to reach the address of a deleted pod would hang for more than two minutes.
+standby_login() {
+  echo "$(login "$1" replication) tcp_user_timeout=10000"
+}
+
 # The members log in to each other with a hash of the administrator's password, which does not reveal that password.
 replication_password() {
   [ -z "${POSTGRES_PASSWORD:-}" ] || printf 'replication:%s' "$POSTGRES_PASSWORD" | sha256sum | cut -d ' ' -f 1

@@ -78,7 +78,7 @@ if ! is_primary; then
   touch "$PGDATA/standby.signal"
   mapfile -t limits < <(standby_limits "$PGDATA" "$@")
   settings+=("${limits[@]}" "--primary_slot_name=$(slot_of "$POD_NAME")")
-  settings+=("--primary_conninfo=$(login "$PRIMARY_HOST" replication) application_name=$POD_NAME")
+  settings+=("--primary_conninfo=$(standby_login "$PRIMARY_HOST") application_name=$POD_NAME")
   PGPASSWORD=$(replication_password)
   export PGPASSWORD
 fi

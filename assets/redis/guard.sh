@@ -16,6 +16,8 @@ started=$(date +%s)
 SECONDS_WITH_WITNESS=10
 SECONDS_WITHOUT_WITNESS=60
 SECONDS_FOR_FAILOVER=60
+# How long a replica may try to open a connection to a primary that answers this script.
+SECONDS_TO_CONNECT=10
 # The seconds between checks while all replicas follow the primary. No member can have newer data then, and each check costs CPU time.
 PAUSE_WHILE_ALL_FOLLOW=3
 # The value of min-replicas-to-write with which this script blocks writes. Other scripts use 1000, so this script never undoes their block.
@@ -143,6 +145,19 @@ create_own_user() {
   printf '%s\n' "acl setuser $(own_setting masteruser) on $secret +psync +sync +replconf +ping" | ask "$1" > /dev/null 2>&1
 }
 
+is_connecting() {
+  ask_own_server role | grep -qx connecting
+}
+
+# An attempt to reach the address of a deleted pod hangs until repl-timeout has passed, which is 60 s by default. That setting also limits
+# the transfer of a large copy, so it is lowered only for a moment. The server checks it once a second, and then connects again.
+end_hanging_attempt() {
+  is_connecting && usual_timeout=$(own_setting repl-timeout) && [ "${usual_timeout:-0}" -gt "$SECONDS_TO_CONNECT" ] || return 0
+  ask_own_server config set repl-timeout "$SECONDS_TO_CONNECT" > /dev/null
+  sleep 2
+  until ask_own_server config set repl-timeout "$usual_timeout" > /dev/null; do sleep 1; done
+}
+
 # join_primary HOST
 join_primary() {
   use_current_password || return
@@ -153,6 +168,7 @@ join_primary() {
     report "This replica keeps its data and does not follow $1, which lacks some of its confirmed writes. The log of the primary says how to go on."
   else
     create_own_user "$1"
+    end_hanging_attempt
     reported=
   fi
 }

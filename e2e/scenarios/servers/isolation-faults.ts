@@ -1,7 +1,7 @@
 import { ok } from 'assert';
+import { hasDroppedPackets, whileDropping } from './dropped-packets';
 import type { Fault, Trial } from './trial';
 import { Spread } from '../../../src';
-import { runTool } from '../../build/cached-folder';
 
 /** Longer than any server takes to give up on a member. */
 const SECONDS_AWAY = 40;
@@ -29,35 +29,19 @@ export async function spreadOverNodes(trial: Trial): Promise<void> {
   await trial.driver.whenFormed?.(trial);
 }
 
-/**
- * Adds iptables rules to the test cluster's network namespace, in which this process runs. The rules also block traffic
- * through Services, because their addresses are translated to pod addresses first.
- */
 async function cutOffLeader(trial: Trial): Promise<void> {
   await spreadOverNodes(trial);
   const leader = await trial.leader();
   const others = (await trial.set.pods()).filter(({ name }) => name !== leader.name);
-  const rules = others.flatMap(({ address }) => [
-    ['FORWARD', '--source', leader.address, '--destination', address, '--jump', 'DROP'],
-    ['FORWARD', '--source', address, '--destination', leader.address, '--jump', 'DROP'],
+  const traffic = others.flatMap(({ address }) => [
+    { source: leader.address, destination: address },
+    { source: address, destination: leader.address },
   ]);
-  const change = (action: string) => rules.forEach((rule) => runTool('iptables', '--wait', action, ...rule));
 
-  await trial.risking('partition', async () => change('--insert'));
-  try {
+  await whileDropping(traffic, async () => {
     await trial.hold(SECONDS_AWAY);
     ok(hasDroppedPackets(leader.address), 'the rules have dropped nothing, so the leader was not cut off');
     await trial.driver.after?.partition?.(trial, leader.ordinal);
-  } finally {
-    change('--delete');
-  }
-}
-
-function hasDroppedPackets(address: string): boolean {
-  const rules = runTool('iptables', '--wait', '--list', 'FORWARD', '--verbose', '--numeric', '--exact').split('\n');
-  return rules.some((rule) => {
-    const [packets, , target, ...rest] = rule.trim().split(/\s+/);
-    return target === 'DROP' && rest.includes(address) && Number(packets) > 0;
   });
 }
 

@@ -558,7 +558,7 @@ data:
       copy "$host"
       touch "$NEW/standby.signal"
       mapfile -t limits < <(standby_limits "$NEW" "${settings[@]}")
-      PGPASSWORD=$(replication_password) start_private_server "$NEW" "${settings[@]}" "${limits[@]}" --primary_conninfo="$(login "$host" replication)" --primary_slot_name=
+      PGPASSWORD=$(replication_password) start_private_server "$NEW" "${settings[@]}" "${limits[@]}" --primary_conninfo="$(standby_login "$host")" --primary_slot_name=
       for member in $(other_members); do keep_slot "$member" sql; done
       until [ "$(sql --command="SELECT pg_last_wal_replay_lsn() - '0/0' >= $2")" = t ]; do
         check_server
@@ -956,6 +956,12 @@ data:
     # the other pod disappears.
     login() {
       echo "host=$1 user=$2 connect_timeout=5 keepalives_idle=15 keepalives_interval=5 keepalives_count=3${TLS_DIR:+ sslmode=verify-full sslrootcert=$TLS_DIR/ca.crt}"
+    }
+
+    # standby_login HOST: prints the connection string with which a standby follows HOST. The WAL receiver ignores connect_timeout. Without
+    # tcp_user_timeout, an attempt to reach the address of a deleted pod would hang for more than two minutes.
+    standby_login() {
+      echo "$(login "$1" replication) tcp_user_timeout=10000"
     }
 
     # The members log in to each other with a hash of the administrator's password, which does not reveal that password.
@@ -1735,7 +1741,7 @@ data:
       touch "$PGDATA/standby.signal"
       mapfile -t limits < <(standby_limits "$PGDATA" "$@")
       settings+=("${limits[@]}" "--primary_slot_name=$(slot_of "$POD_NAME")")
-      settings+=("--primary_conninfo=$(login "$PRIMARY_HOST" replication) application_name=$POD_NAME")
+      settings+=("--primary_conninfo=$(standby_login "$PRIMARY_HOST") application_name=$POD_NAME")
       PGPASSWORD=$(replication_password)
       export PGPASSWORD
     fi

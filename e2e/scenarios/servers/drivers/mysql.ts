@@ -12,6 +12,7 @@ import { appendZeros, newestFile } from '../disks';
 import { TrialProps, everySecond } from '../driver';
 import { loadDump, rescue } from '../dumps';
 import { crash } from '../faults';
+import { lostPackets } from '../lost-packets';
 import { Move, migration } from '../migration';
 import { Driver, Fault, Trial } from '../trial';
 
@@ -225,7 +226,20 @@ const MOVE: Move = {
   before: (trial) => ask(trial, 'mysql-0', `CREATE DATABASE IF NOT EXISTS shop; ${TABLE}`),
 };
 
-const OWN_FAULTS = [...ABSENT_COPY_FAULTS, sameIds, passwordRules, timeLimit, pluginSettings];
+async function disconnectReplicas(trial: Trial, primary: string): Promise<void> {
+  const senders = "SELECT id FROM performance_schema.processlist WHERE command LIKE 'Binlog Dump%'";
+  const ids = wordsIn(await ask(trial, primary, senders));
+  await ask(trial, primary, ids.map((id) => `KILL ${id};`).join(' '));
+}
+
+const OWN_FAULTS = [
+  ...ABSENT_COPY_FAULTS,
+  lostPackets(disconnectReplicas),
+  sameIds,
+  passwordRules,
+  timeLimit,
+  pluginSettings,
+];
 
 export const MYSQL_DRIVERS: readonly Driver[] = [
   { ...mysql, faults: [...OWN_FAULTS, migration({ ...MOVE, props: { replicas: 2 }, after: copyAgain })] },

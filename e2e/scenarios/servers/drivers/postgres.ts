@@ -14,6 +14,7 @@ import { newestFile } from '../disks';
 import { TrialProps, everySecond } from '../driver';
 import { loadDump, rescue } from '../dumps';
 import { FAULTS, crash, loseDisk } from '../faults';
+import { lostPackets } from '../lost-packets';
 import { migration } from '../migration';
 import { Driver, Fault, HARD_PASSWORD, PATIENCE, Trial } from '../trial';
 
@@ -292,6 +293,7 @@ const postgres: Driver = {
     extended('log-gone', copyAnew),
     extended('change-password', changeAppPassword),
     ...ABSENT_COPY_FAULTS,
+    lostPackets((trial, primary) => sql(trial, primary, 'SELECT pg_terminate_backend(pid) FROM pg_stat_replication')),
     declaredPort,
     furthestAhead,
     longRead,

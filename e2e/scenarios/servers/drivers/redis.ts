@@ -21,6 +21,7 @@ import { everySecond } from '../driver';
 import { loadDump } from '../dumps';
 import { crash } from '../faults';
 import { overlapPods } from '../force-delete';
+import { lostPackets } from '../lost-packets';
 import { migration, switchSecurity } from '../migration';
 import { Driver, Fault, PATIENCE, Trial } from '../trial';
 
@@ -79,6 +80,8 @@ const forceDeletedRewrite: Fault = {
   },
 };
 
+const unansweredReplicas = lostPackets((trial, primary) => ask(trial, primary, 'client', 'kill', 'type', 'replica'));
+
 export function replicated(engine: RedisEngine, title: string, version = VERSIONS[engine]): Driver {
   const earlier = EARLIER_VERSIONS[engine];
   return {
@@ -101,7 +104,7 @@ export function replicated(engine: RedisEngine, title: string, version = VERSION
       values: (trial, ordinal) => ({ OLDER: trial.podName(ordinal) }),
     },
     after: AFTER_OLDER_DISK,
-    faults: [newerReturns, olderThanFlush, killedRewrite, forceDeletedRewrite],
+    faults: [unansweredReplicas, newerReturns, olderThanFlush, killedRewrite, forceDeletedRewrite],
     tearLog: (folder) => appendZeros(newestFile(folder, /^appendonlydir\/.*\.incr\.aof$/)),
     writeMuch: async (trial) =>
       ask(trial, (await trial.leader()).name, 'eval', "redis.call('set', 'filler', string.rep('x', 500000))", '0'),
@@ -259,7 +262,15 @@ export function withSentinel(engine: RedisEngine, title: string, version = VERSI
     },
     after: { ...AFTER_OLDER_DISK, 'partition': checkCutOffPrimary, 'force-delete': assertSentinelWaits },
     tls: { ports: [6379, 26379] },
-    faults: [rollBackWhileStopped, newerReturns, failover, foreignDisk, addPassword, backupOfReplica],
+    faults: [
+      unansweredReplicas,
+      rollBackWhileStopped,
+      newerReturns,
+      failover,
+      foreignDisk,
+      addPassword,
+      backupOfReplica,
+    ],
     declare: (chart, name, props, library) =>
       new library.Redis(chart, name, {
         version,

@@ -16,6 +16,7 @@ const SKIPPED: Readonly<Record<string, string>> = Object.fromEntries([
     'log-gone',
     'broken-replica',
     'partition',
+    'lost-packets',
     'roll-back',
     'cold-without-replica',
     'newer-returns',
