@@ -116,8 +116,9 @@ function smallestPartOfFile(edit: Edit, cures: (text: string) => boolean): Edit 
     edit.file === 'credentials' ||
     typeof edit.from !== 'string' ||
     typeof edit.to !== 'string'
-  )
+  ) {
     return edit;
+  }
   const [old, next] = [linesOf(edit.from), linesOf(edit.to)];
   const hunks = hunksOf(old, next);
   if (hunks.length < 2 || hunks.length > MOST_TESTS) return edit;

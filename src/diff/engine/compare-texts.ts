@@ -34,20 +34,20 @@ export function compareTexts(
   settings?: Settings,
   shippedScripts?: ShippedScripts,
 ): ComparedTexts {
-  refuseHugeSets('old', objects(before));
-  refuseHugeSets('new', objects(after));
+  refuseHugeSets('old', objectsOf(before));
+  refuseHugeSets('new', objectsOf(after));
   const run = (old: Rendering, next: Rendering) => compareRenderings(old, next, minor, settings, shippedScripts);
   if (!settings?.hideValues) return run(before, after);
 
   return withoutQuotingErrors(() => {
-    const copies = new BlankCopies([...objects(before), ...objects(after)]);
+    const copies = new BlankCopies([...objectsOf(before), ...objectsOf(after)]);
     const [old, next] = [before, after].map((rendering) => blankCopyOf(rendering, copies));
     const blank = attemptSecondRun(() => run(old, next));
     return withoutValues(run(before, after), blank, copies.kept);
   });
 }
 
-function objects({ loaded, bare = [] }: Rendering): Json[] {
+function objectsOf({ loaded, bare = [] }: Rendering): Json[] {
   return [...loaded.map(({ object }) => object), ...bare];
 }
 
@@ -76,8 +76,8 @@ function compareRenderings(
   // Objects from stdin or from the API have no file that `kubectl apply` could be given.
   const fileOf = (object: Json) =>
     after.bare === undefined ? locations.fileOf(object)?.replace(/^-$/, '') || undefined : undefined;
-  const comparison = compare(objects(before), objects(after), { minor, fileOf, settings, shippedScripts });
-  const secrets = new Secrets([...objects(before), ...objects(after)]);
+  const comparison = compare(objectsOf(before), objectsOf(after), { minor, fileOf, settings, shippedScripts });
+  const secrets = new Secrets([...objectsOf(before), ...objectsOf(after)]);
   const placed = (change: Change): PlacedChange => {
     const place = comparison.placeOf(change)!;
     const ofCauses = comparison.detailsOf(change).causes.map((cause) => locations.ofChangedLine(cause));

@@ -33,10 +33,13 @@ function namedValues(text: string): Span[] {
   for (const match of text.matchAll(PART_OF_ITEM)) {
     const [, name, value] = match;
     const item = items[items.length - 1];
-    if (name !== undefined)
+    if (name !== undefined) {
       Object.assign(item, { name, secretName: item.secretName || (isSecretName(name) ? name : '') });
-    else if (value !== undefined) item.values.push(match.index!);
-    else items.push({ name: '', secretName: '', values: [] });
+    } else if (value !== undefined) {
+      item.values.push(match.index!);
+    } else {
+      items.push({ name: '', secretName: '', values: [] });
+    }
   }
   const itemByKey = new Map(items.flatMap((item) => item.values.map((key) => [key, item] as const)));
   return valuesAfter(PART_OF_ITEM, text, (match) => {
