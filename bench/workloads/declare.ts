@@ -7,6 +7,7 @@ export function declare(chart: Chart, name: string, index: number): void {
   const profile = profileOf(index);
   const workload = new StatefulWorkload(chart, name, {
     replicas: profile.replicas,
+    runAs: 1000,
     containers: [serverContainer(name, profile)],
   });
   workload.claim('data', { storage: Size.gibibytes(profile.gibibytes) }).mount(workload.containers[0], '/var/lib/db');

@@ -45,11 +45,13 @@ import { unusableRoleProblems } from './validation/api-token';
 import type { AppObjects } from './validation/app-objects';
 import { claimsElsewhere } from './validation/claims-elsewhere';
 import { Declaration } from './validation/declaration';
+import type { DefaultNamespaceUse } from './validation/default-namespace';
 import { labelProblems } from './validation/label-problems';
 import type { DeclarationProblem, SynthCheck } from './validation/problem';
 import { fewestReplicas, wholeSeconds } from './validation/scale-problems';
 import { scaleTarget } from './validation/scale-targets';
 import { ClusterSettings, settings } from './validation/settings';
+import { unknownUserProblems } from './validation/unknown-user';
 import * as labels from '../model/identity/labels';
 import type { ObjectSet } from '../model/objects/object-set';
 import { Finding } from '../rules/finding';
@@ -589,6 +591,12 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
     // A role that is bound to the default ServiceAccount is meant for other pods, not for those of a server class.
     const needsNoApi = this._inServerClass && serviceAccount === undefined;
     return isOurDefault && !needsNoApi ? this.declaration.open(unusableRoleProblems(statefulSet, permissions)) : [];
+  }
+
+  /** @internal */
+  public _omissionProblems(statefulSet: any, inDefault: DefaultNamespaceUse): readonly Finding[] {
+    const ofUser = this.recommended && !this._inServerClass ? unknownUserProblems(statefulSet) : [];
+    return this.declaration.open([...ofUser, ...inDefault.problems(this, statefulSet)]);
   }
 
   /** Reports mistakes in the props of a construct that is built on this one. @internal */

@@ -5,7 +5,7 @@ import { NAME } from './peer-names';
 import { most } from './scale';
 import type { SetView } from './set-view';
 import { NAMELESS } from '../../software/helpers';
-import { list, map, text } from '../values/json';
+import { list, map, text, textsIn } from '../values/json';
 
 /** The first pod DNS name found for each `namespace/<set>` and each `namespace/<set>.<service>`. */
 type PodNameIndex = ReadonlyMap<string, string>;
@@ -50,7 +50,8 @@ function build(all: ObjectSet): PodNameIndex {
   const index = new Map<string, string>();
   const first = (key: string, name: string) => index.has(key) || index.set(key, name);
   for (const object of all.objects) {
-    for (const literal of texts(object)) {
+    for (const literal of textsIn(object)) {
+      if (!literal.includes('.')) continue;
       for (const [name, owner, , service, rest] of literal.matchAll(NAME)) {
         const [, namespace, svc] = rest.split('.');
         const full = svc === 'svc';
@@ -66,15 +67,6 @@ function build(all: ObjectSet): PodNameIndex {
     }
   }
   return index;
-}
-
-/** Every string nested in a value that contains a dot, and so could contain a pod's DNS name. */
-function* texts(value: unknown): Generator<string> {
-  if (typeof value === 'string') {
-    if (value.includes('.')) yield value;
-  } else if (value !== null && typeof value === 'object') {
-    for (const part of Object.values(value)) yield* texts(part);
-  }
 }
 
 /** A variable reference: `$(NAME)`, `${NAME}` or `$NAME`. */

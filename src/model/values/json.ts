@@ -31,6 +31,12 @@ export function text(value: unknown): string | undefined {
   return typeof value === 'string' ? value : undefined;
 }
 
+/** Every string that is nested in a value. */
+export function* textsIn(value: unknown): Generator<string> {
+  if (typeof value === 'string') yield value;
+  else if (value !== null && typeof value === 'object') for (const part of Object.values(value)) yield* textsIn(part);
+}
+
 /** How a value is shown in a message: JSON, cut to a readable length. */
 export function shown(value: unknown): string {
   // JSON.stringify() would print NaN as null, which would suggest a different mistake.

@@ -18,6 +18,7 @@ import { headlessTargetPortExists } from './headless-target-port-exists';
 import { hostNetworkIdentity } from './host-network-identity';
 import { hpaOwnsReplicas } from './hpa-owns-replicas';
 import { memberSettingShared } from './member-setting-shared';
+import { namespaceExplicit } from './namespace-explicit';
 import { networkPolicyAdmitsClients } from './network-policy-admits-clients';
 import { networkPolicyAdmitsMembers } from './network-policy-admits-members';
 import { networkPolicySelectsPods } from './network-policy-selects-pods';
@@ -44,6 +45,7 @@ import { selectorMatchesTemplate } from './selector-matches-template';
 import { selectorNotEmpty } from './selector-not-empty';
 import { selectorReservedLabels } from './selector-reserved-labels';
 import { serviceAllocationUnique } from './service-allocation-unique';
+import { serviceHostNamespace } from './service-host-namespace';
 import { serviceNameSet } from './service-name-set';
 import { serviceSelectorExact } from './service-selector-exact';
 import { serviceSelectorMatchesTemplate } from './service-selector-matches-template';
@@ -120,6 +122,8 @@ export const IDENTITY_RULES: readonly Rule[] = [
   memberSettingShared,
   peerListComplete,
   peerListDomain,
+  serviceHostNamespace,
+  namespaceExplicit,
   podIndexLabelMinVersion,
   perPodServiceOrdinal,
   perPodServiceSelector,

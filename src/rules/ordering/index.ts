@@ -18,6 +18,7 @@ import {
   updateStrategyValid,
 } from '../constraints/stateful-set';
 import type { Rule } from '../rule';
+import { syncWaveOrder } from './sync-wave-order';
 import { terminationGraceShort } from './termination-grace-short';
 import { terminationGraceZero } from './termination-grace-zero';
 
@@ -25,6 +26,7 @@ export const ORDERING_RULES: readonly Rule[] = [
   podManagementPolicyValid,
   orderedReadyBootstrapDeadlock,
   initWaitsForHigherOrdinal,
+  syncWaveOrder,
   parallelUpdateDropsQuorum,
   parallelUpdateAtOnce,
   minReadySecondsParallel,

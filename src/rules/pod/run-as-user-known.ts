@@ -43,11 +43,14 @@ export const runAsUserKnown: Rule = {
   },
 };
 
-function refusal({ pod }: SetView, holder: ContainerView): RejectedContainer | undefined {
-  const [own, ofPod] = [holder.container.securityContext, pod.securityContext];
-  if ((own?.runAsNonRoot ?? ofPod?.runAsNonRoot) !== true || isSaid(own?.runAsUser) || isSaid(ofPod?.runAsUser)) {
-    return undefined;
-  }
+/** Whether a container must not run as root and has no runAsUser, so that the kubelet checks the user of its image. */
+export function needsUserOfImage({ pod }: SetView, { container }: ContainerView): boolean {
+  const [own, ofPod] = [container.securityContext, pod.securityContext];
+  return (own?.runAsNonRoot ?? ofPod?.runAsNonRoot) === true && !isSaid(own?.runAsUser) && !isSaid(ofPod?.runAsUser);
+}
+
+function refusal(set: SetView, holder: ContainerView): RejectedContainer | undefined {
+  if (!needsUserOfImage(set, holder)) return undefined;
   const image = text(holder.container.image) ?? '';
   const software = softwareOf(image);
   return software?.user === undefined || typeof software.user.start === 'number'

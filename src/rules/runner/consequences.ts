@@ -80,6 +80,17 @@ const OF_MEMBERS = ['ordinal-unknown', 'bootstrap-range-unstated', 'peer-name-le
 const CHAINS: readonly Chain[] = [
   { cause: 'declaration', effects: ['pdb-single-replica', 'peer-list-empty'], follows: ofField('replicas') },
   { cause: 'declaration', effects: ['peer-list-domain'], follows: ofField('metadata.namespace') },
+  // A construct sets the namespace of all its objects in one place.
+  {
+    cause: 'object-name-valid',
+    effects: ['object-name-valid'],
+    follows: (cause, effect) =>
+      cause.constructPath !== undefined &&
+      cause.kind === 'StatefulSet' &&
+      effect.kind !== 'StatefulSet' &&
+      [cause, effect].every(({ path }) => path === 'metadata.namespace') &&
+      cause.namespace === effect.namespace,
+  },
   // The Service has no ports because no container has any of the ports that it names.
   {
     cause: 'declaration',

@@ -5,6 +5,7 @@ import type { Finding } from '../../rules/finding';
 import type { Target } from '../../rules/rule';
 import type { StatefulIdentity } from '../stateful-identity';
 import type { AppObjects } from '../validation/app-objects';
+import type { DefaultNamespaceUse } from '../validation/default-namespace';
 
 /** An API object whose final manifest the rules check. */
 export interface JudgedObject extends ApiObject {
@@ -30,6 +31,8 @@ export interface CheckedConstruct extends IConstruct {
   _autoscalerProblems?(scaled: ReadonlySet<string>): readonly Finding[];
   /** Problems that depend on the chart's role bindings. Only workloads implement it. @internal */
   _tokenProblems?(statefulSet: any, permissions: ObjectSet): readonly Finding[];
+  /** Problems that come from a user or a namespace that the declaration leaves open. Only workloads implement it. @internal */
+  _omissionProblems?(statefulSet: any, inDefault: DefaultNamespaceUse): readonly Finding[];
 }
 
 /** The part of `StatefulWorkload` that the checks use. */

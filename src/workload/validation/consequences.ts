@@ -2,6 +2,7 @@ import type { Subjects } from '../../model/values/subjects';
 import { type DetailedFinding, messageFields } from '../../rules/details';
 import { andVariables } from '../../rules/pod/run-as-user-known';
 import { declaringWorkloads, isTwin, withoutConsequences } from '../../rules/runner/consequences';
+import { manualPage } from '../../text/manual';
 import { causing } from '../../text/message';
 
 /** Removes the findings that are only consequences of other findings of the same construct. */
@@ -24,6 +25,7 @@ function forDeclaration(finding: DetailedFinding): DetailedFinding {
   // The reader of a manifest may not know where the server listens, but the author of a declaration does.
   if (ruleId === 'probe-port-exists' && severity === 'info') return { ...finding, severity: 'warning' };
   if (subjects?.imageUser && severity === 'warning') return missingUser(finding, subjects.imageUser);
+  if (hasPlaceholderNamespace(finding)) return placeholderNamespace(finding);
   if (isTwin(finding)) return duplicateWorkload(finding);
   return finding;
 }
@@ -40,6 +42,22 @@ function missingUser(
     'the kubelet does not start a container that might run as root',
   );
   return { ...finding, ...messageFields(message), fix: `write ${prop}${andVariables(variables)}` };
+}
+
+/** Matches the variables of Flux, envsubst and Kustomize, and the expressions of Helm. */
+const PLACEHOLDER = /\$[{(A-Z_]|\{\{/;
+
+function hasPlaceholderNamespace({ ruleId, path, namespace }: DetailedFinding): boolean {
+  return ruleId === 'object-name-valid' && path === 'metadata.namespace' && PLACEHOLDER.test(namespace);
+}
+
+function placeholderNamespace(finding: DetailedFinding): DetailedFinding {
+  const message = causing(
+    `the namespace ${JSON.stringify(finding.namespace)} is a placeholder`,
+    'host names are computed from the namespace during the synth, so it cannot be filled in later',
+  );
+  const fix = `make one chart for each namespace, as ${manualPage('guides/gitops.md#set-the-namespace-in-the-chart')} shows`;
+  return { ...finding, ...messageFields(message), fix };
 }
 
 function duplicateWorkload(finding: DetailedFinding): DetailedFinding {

@@ -1,5 +1,6 @@
 import { ApiObject, Chart } from 'cdk8s';
 import { IConstruct } from 'constructs';
+import { SYNC_HOOK, SYNC_WAVE } from '../../model/objects/sync-waves';
 import type { CheckedConstruct } from '../synth/checked-construct';
 import { attempt, plain } from '../synth/plain';
 
@@ -87,7 +88,7 @@ function withUnset(json: any, field: 'data' | 'stringData', scope?: IConstruct):
     : { ...json, [field]: { ...Object.fromEntries(unset.map((key) => [key, undefined])), ...json[field] } };
 }
 
-/** A minimal manifest of a cdk8s-plus workload, with only its name, replicas, selector and pod labels. */
+/** A minimal manifest of a cdk8s-plus workload, with only its name, sync wave, replicas, selector and pod labels. */
 function outline(object: ApiObject, { podMetadata, matchLabels, matchExpressions, replicas }: PlusWorkload): any {
   const { apiVersion, kind, name } = object;
   const { labels } = podMetadata.toJson() ?? {};
@@ -99,6 +100,12 @@ function outline(object: ApiObject, { podMetadata, matchLabels, matchExpressions
     CronJob: { jobTemplate: { spec: { template } } },
   };
   const spec = specs[kind] ?? { replicas, selector, template };
-  const metadata = { name, namespace: object.metadata.namespace, labels: kind === 'Pod' ? labels : undefined };
+  const { [SYNC_WAVE]: wave, [SYNC_HOOK]: hook } = object.metadata.toJson()?.annotations ?? {};
+  const metadata = {
+    name,
+    namespace: object.metadata.namespace,
+    labels: kind === 'Pod' ? labels : undefined,
+    annotations: (wave ?? hook) === undefined ? undefined : { [SYNC_WAVE]: wave, [SYNC_HOOK]: hook },
+  };
   return plain({ apiVersion, kind, metadata, spec }, true);
 }

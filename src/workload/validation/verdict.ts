@@ -4,6 +4,7 @@ import { type RenderedSet, acrossCharts } from './across-charts';
 import { permissionsIn } from './api-token';
 import { AppObjects } from './app-objects';
 import { causesOnly } from './consequences';
+import { DefaultNamespaceUse } from './default-namespace';
 import { type Neighbour, neighbours } from './neighbours';
 import { AlreadyReported, declared } from './problem';
 import { scaleTargets } from './scale-targets';
@@ -60,6 +61,7 @@ export function judgeCharts(all: readonly CheckedConstruct[]): SynthVerdict {
     addTokenProblems(ours, others, findings);
     judgeChart({ constructs, ours, others, rulesReported }, findings);
   }
+  addOmissionProblems(sets, new DefaultNamespaceUse(rendered, appObjects), findings);
   for (const { construct, finding } of acrossCharts(sets)) findings.get(construct)!.push(finding);
   causesOnly(findings);
   const failed = [...findings.values()].some((list) => list.some((f) => f.severity === 'error'));
@@ -72,6 +74,15 @@ function addTokenProblems(ours: RenderedChart, others: readonly Neighbour[], fin
   for (const [json, { construct }] of ours.origins) {
     if (json.kind !== 'StatefulSet') continue;
     findings.get(construct)!.push(...(construct._tokenProblems?.(json, permissions) ?? []));
+  }
+}
+
+/** These run after the rules, and add nothing if the rule of the same id has warned already. */
+function addOmissionProblems(sets: readonly RenderedSet[], inDefault: DefaultNamespaceUse, findings: Findings): void {
+  for (const { construct, json } of sets) {
+    const known = findings.get(construct)!;
+    const isNew = ({ ruleId }: Finding) => !known.some((other) => other.ruleId === ruleId && other.severity !== 'info');
+    known.push(...(construct._omissionProblems?.(json, inDefault).filter(isNew) ?? []));
   }
 }
 

@@ -1,0 +1,193 @@
+import { ApiObject, Chart, Cron, Size, Testing } from 'cdk8s';
+import * as kplus from 'cdk8s-plus-28';
+import { CoreDnsPatch, Corrections, Credentials, DnsPlatform, ManifestChecker, Postgres } from '../../../src';
+import { namespaceExplicit } from '../../../src/rules/identity/namespace-explicit';
+import { serviceHostNamespace } from '../../../src/rules/identity/service-host-namespace';
+import { chart, db, refusal, ruleIds } from '../../support';
+import { afterChange, findings, type ValidSet } from '../harness';
+
+const withoutNamespace = () => new Chart(Testing.app(), 'test');
+
+function postgres(scope: Chart, replicas: number, more: object = {}): Postgres {
+  const credentials = Credentials.fromSecretName('password');
+  const storage = Size.gibibytes(1);
+  return new Postgres(scope, 'db', {
+    version: '17.11-trixie',
+    corrections: Corrections.V2,
+    replicas,
+    storage,
+    credentials,
+    ...more,
+  });
+}
+
+function connectClient(server: Postgres, scope: Chart): void {
+  const client = new kplus.Deployment(scope, 'shop', {
+    metadata: { name: 'shop' },
+    containers: [{ image: 'example/shop:1' }],
+  });
+  server.addDatabase('shop', { credentials: Credentials.fromSecretName('shop') }).connect(client);
+}
+
+describe('namespace-explicit', () => {
+  test('a peer list in a chart without a namespace is one warning, and the synth passes', () => {
+    const { chart: scope, workload } = db({}, withoutNamespace());
+    workload.containers[0].env.addVariable('PEERS', kplus.EnvValue.fromValue(workload.peers('{fqdn}')));
+    expect(workload.findings.filter(({ severity }) => severity !== 'info')).toMatchObject([
+      {
+        ruleId: 'namespace-explicit',
+        severity: 'warning',
+        path: 'metadata.namespace',
+        message: expect.stringContaining('host names such as "db.default.svc" are rendered for the namespace default'),
+      },
+    ]);
+    expect(findings(namespaceExplicit, Testing.synth(scope))).toHaveLength(1);
+  });
+
+  test('the address of the primary of Postgres is a warning', () => {
+    expect(ruleIds(postgres(withoutNamespace(), 3).workload, 'warning')).toContain('namespace-explicit');
+  });
+
+  test.each<[string, (host: string, scope: Chart) => unknown]>([
+    [
+      'a cdk8s-plus Deployment',
+      (host, scope) => new kplus.Deployment(scope, 'shop', { containers: [{ image: 'example/shop:1', args: [host] }] }),
+    ],
+    [
+      'a custom resource in another chart',
+      (host, scope) =>
+        new ApiObject(new Chart(scope.node.root, 'other'), 'app', {
+          apiVersion: 'example.com/v1',
+          kind: 'App',
+          spec: { host },
+        }),
+    ],
+    [
+      'a CoreDnsPatch',
+      (_, scope) => new CoreDnsPatch(new Chart(scope.node.root, 'dns'), 'coredns', { platform: DnsPlatform.aks() }),
+    ],
+  ])('a name that only %s has is a warning', (_, use) => {
+    const { chart: scope, workload } = db({}, withoutNamespace());
+    use(workload.fqdn(0), scope);
+    expect(ruleIds(workload, 'warning')).toEqual(['namespace-explicit']);
+  });
+
+  test('there is no warning if no name is rendered, or only a short one', () => {
+    const { workload } = db({}, withoutNamespace());
+    workload.fqdn(0);
+    workload.containers[0].env.addVariable('FIRST', kplus.EnvValue.fromValue('db-0.db'));
+    expect(ruleIds(workload, 'warning')).toEqual([]);
+  });
+
+  test('there is no warning if the chart says default, or if the finding is acknowledged', () => {
+    expect(ruleIds(postgres(chart('default'), 3).workload, 'warning')).not.toContain('namespace-explicit');
+    const workload = { acknowledge: { 'namespace-explicit': 'only for a local cluster' } };
+    expect(postgres(withoutNamespace(), 3, { workload }).workload.findings.map(({ ruleId }) => ruleId)).not.toContain(
+      'namespace-explicit',
+    );
+  });
+
+  test('a hand-written StatefulSet may name default', () => {
+    const found = afterChange(namespaceExplicit, ({ objects, container }) => {
+      for (const { metadata } of objects) delete metadata.namespace;
+      container.args = ['web-0.web.default.svc.cluster.local'];
+    });
+    expect(found).toEqual([]);
+  });
+});
+
+describe('service-host-namespace', () => {
+  const client = (value: string, name = 'HOST') => ({
+    apiVersion: 'apps/v1',
+    kind: 'Deployment',
+    metadata: { name: 'shop', namespace: 'prod' },
+    spec: { template: { spec: { containers: [{ name: 'shop', env: [{ name, value }] }] } } },
+  });
+  const withClient = (value: string, more?: (s: ValidSet) => void) =>
+    afterChange(serviceHostNamespace, (s) => {
+      s.objects.push(client(value));
+      more?.(s);
+    });
+
+  test('a client that names the Service in another namespace is a warning', () => {
+    expect(withClient('http://web.default.svc.cluster.local:80')).toMatchObject([
+      {
+        severity: 'warning',
+        kind: 'Deployment',
+        path: 'spec.template.spec.containers[0].env[0].value',
+        message:
+          '"web.default.svc" has the namespace "default", but the Service "web" is in "prod"; the name does not resolve, or leads to another installation',
+      },
+    ]);
+  });
+
+  test.each([
+    'web.prod.svc',
+    'cache.default.svc',
+    'web.default.example.com',
+    '${PREFIX}web.default.svc',
+    'my-web.default.svc',
+  ])('a client of %s passes', (host) => {
+    expect(withClient(host)).toEqual([]);
+  });
+
+  test.each(['default', undefined])(
+    'a client passes if the Service is also declared with the namespace %s',
+    (namespace) => {
+      const twin = ({ objects, service }: ValidSet) =>
+        objects.push({ ...service, metadata: { name: 'web', namespace } });
+      expect(withClient('web.default.svc', twin)).toEqual([]);
+    },
+  );
+
+  test('names that are never resolved pass', () => {
+    expect(
+      afterChange(serviceHostNamespace, ({ objects }) => objects.push(client('web.default.svc', 'NO_PROXY'))),
+    ).toEqual([]);
+  });
+
+  test('a name in a ConfigMap that the pods read is reported there', () => {
+    const found = afterChange(serviceHostNamespace, ({ objects, container }) => {
+      container.envFrom = [{ configMapRef: { name: 'settings' } }];
+      const data = { HOST: 'web.default.svc' };
+      objects.push({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'settings', namespace: 'prod' }, data });
+    });
+    expect(found).toMatchObject([{ kind: 'ConfigMap', path: 'data.HOST' }]);
+  });
+
+  test('a peer list is left to peer-list-domain', () => {
+    expect(afterChange(serviceHostNamespace, ({ container }) => (container.args = ['web-0.web.default.svc']))).toEqual(
+      [],
+    );
+  });
+
+  test('after a namespace is set on rendered manifests, check warns about Postgres, its Jobs and its client', () => {
+    const scope = withoutNamespace();
+    const backup = { schedule: Cron.daily(), verify: Cron.weekly(), storage: Size.gibibytes(2) };
+    connectClient(postgres(scope, 3, { backup }), scope);
+    const moved = Testing.synth(scope).map((object) => ({
+      ...object,
+      metadata: { ...object.metadata, namespace: 'shop' },
+    }));
+    const found = new ManifestChecker().checkObjects(moved);
+    const kinds = found.filter(({ ruleId }) => ruleId === 'service-host-namespace').map(({ kind }) => kind);
+    expect([...new Set(kinds)].sort()).toEqual(['CronJob', 'Deployment', 'Job', 'StatefulSet']);
+    expect(found.filter(({ severity }) => severity === 'error')).toEqual([]);
+  });
+});
+
+describe('a placeholder as the namespace', () => {
+  test.each(['${NAMESPACE}', '{{ .Release.Namespace }}'])(
+    'the one error about %s says to make a chart for each namespace',
+    (namespace) => {
+      const scope = chart(namespace);
+      postgres(scope, 3);
+      const [, ...errors] = refusal(scope).split('\n');
+      expect(errors).toEqual([expect.stringContaining('make one chart for each namespace')]);
+    },
+  );
+
+  test('a namespace that is merely misspelt gets no such advice', () => {
+    expect(refusal(db({}, chart('Prod')).chart)).not.toContain('one chart for each');
+  });
+});

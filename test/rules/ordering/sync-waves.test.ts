@@ -1,0 +1,206 @@
+import { ApiObject, Cron, Size, Testing } from 'cdk8s';
+import * as kplus from 'cdk8s-plus-28';
+import { Construct } from 'constructs';
+import { Corrections, Credentials, PlatformDefaults, Postgres } from '../../../src';
+import { syncWaveOrder } from '../../../src/rules/ordering/sync-wave-order';
+import { chart, db } from '../../support';
+import { afterChange, findings, type ValidSet } from '../harness';
+
+const WAVE = 'argocd.argoproj.io/sync-wave';
+const HOOK = 'argocd.argoproj.io/hook';
+const wave = (number: number | string) => ({ [WAVE]: `${number}` });
+
+function object(kind: string, name: string, annotations: object, rest: object = {}): any {
+  return { apiVersion: 'v1', kind, metadata: { name, namespace: 'prod', annotations }, ...rest };
+}
+
+function workload(kind: 'Job' | 'Deployment', annotations: object, pod: object): any {
+  const apiVersion = kind === 'Job' ? 'batch/v1' : 'apps/v1';
+  return object(kind, 'client', annotations, { apiVersion, spec: { template: { spec: pod } } });
+}
+
+const messages = (change: (s: ValidSet) => void) => afterChange(syncWaveOrder, change).map(({ message }) => message);
+
+describe('pods that need a ConfigMap', () => {
+  const withConfigMap = (ofSet: object, ofConfigMap: object, more?: (s: ValidSet) => void) =>
+    afterChange(syncWaveOrder, (s) => {
+      s.set.metadata.annotations = ofSet;
+      s.pod.volumes = [{ name: 'scripts', configMap: { name: 'scripts' } }];
+      s.objects.push(object('ConfigMap', 'scripts', ofConfigMap));
+      more?.(s);
+    });
+
+  test('a ConfigMap of a later wave is a warning', () => {
+    expect(withConfigMap(wave(-1), {})).toMatchObject([
+      {
+        severity: 'warning',
+        name: 'web',
+        path: 'metadata.annotations["argocd.argoproj.io/sync-wave"]',
+        message:
+          'this StatefulSet is in wave -1, but needs the ConfigMap "scripts" of wave 0; its pods cannot start, so the first sync never gets there',
+      },
+    ]);
+  });
+
+  test.each<[string, object, object, number]>([
+    ['the same wave', wave(2), wave(2), 0],
+    ['an earlier wave', wave(10), wave(9), 0],
+    ['a later wave than the default one', {}, wave(1), 1],
+    ['a wave that Argo CD cannot read, which counts as 0', {}, wave('1.5'), 0],
+    ['a later wave of an earlier phase', {}, { [HOOK]: 'PreSync', ...wave(5) }, 0],
+    ['an earlier wave of a later phase', {}, { [HOOK]: 'PostSync', ...wave(-5) }, 1],
+    ['the first of several phases', {}, { [HOOK]: 'PostSync, PreSync' }, 0],
+    ['no phase, because it is skipped', wave(-1), { [HOOK]: 'Skip' }, 0],
+    ["the phase of Helm's hook pre-install", wave(-1), { 'helm.sh/hook': 'pre-install' }, 0],
+    ["the wave of Helm's hook weight", wave(1), { 'helm.sh/hook-weight': '2' }, 1],
+    ['a later Helm hook, without any sign of Argo CD', {}, { 'helm.sh/hook': 'post-install' }, 0],
+  ])('the ConfigMap is in %s', (_, ofSet, ofConfigMap, warnings) => {
+    expect(withConfigMap(ofSet, ofConfigMap)).toHaveLength(warnings);
+  });
+
+  test('nothing waits if the ConfigMap is optional, or if there are no replicas', () => {
+    expect(withConfigMap(wave(-1), {}, ({ pod }) => (pod.volumes[0].configMap.optional = true))).toEqual([]);
+    expect(withConfigMap(wave(-1), {}, ({ set }) => (set.spec.replicas = 0))).toEqual([]);
+  });
+});
+
+describe('pods that need a Secret from a custom resource', () => {
+  const madeBy = (apiVersion: string, kind: string, name: string, spec: object) =>
+    messages(({ objects, container }) => {
+      container.envFrom = [{ secretRef: { name: 'keys' } }];
+      objects.push(object(kind, name, wave(1), { apiVersion, spec }));
+    });
+
+  test('a Certificate, an ExternalSecret or a SealedSecret of a later wave is a warning', () => {
+    expect(madeBy('cert-manager.io/v1', 'Certificate', 'tls', { secretName: 'keys' })).toHaveLength(1);
+    expect(madeBy('external-secrets.io/v1', 'ExternalSecret', 'keys', {})).toHaveLength(1);
+    expect(madeBy('bitnami.com/v1alpha1', 'SealedSecret', 'keys', {})).toHaveLength(1);
+  });
+
+  test('another resource of the same name passes', () => {
+    expect(madeBy('monitoring.coreos.com/v1', 'PodMonitor', 'keys', {})).toEqual([]);
+  });
+});
+
+describe('clients of a server in a later wave', () => {
+  const client = (kind: 'Job' | 'Deployment', field: string, env: object, annotations = {}) =>
+    messages(({ set, objects }) => {
+      set.metadata.annotations = wave(3);
+      objects.push(workload(kind, annotations, { [field]: [{ name: 'main', env: [env] }] }));
+    });
+
+  test.each([
+    { name: 'TARGET', value: 'web-0.web.prod.svc.cluster.local' },
+    { name: 'URL', value: 'http://user@web:80/path' },
+    { name: 'PGHOST', value: 'web' },
+  ])('a Job with $name=$value is a warning', (env) => {
+    expect(client('Job', 'containers', env)).toEqual([
+      'this Job is in wave 0, but connects to the StatefulSet "web" of wave 3; if it needs an answer to finish, the first sync never gets there',
+    ]);
+  });
+
+  test('a Job passes if it runs after the server, or names no host', () => {
+    expect(client('Job', 'containers', { name: 'PGHOST', value: 'web' }, { [HOOK]: 'PostSync' })).toEqual([]);
+    expect(client('Job', 'containers', { name: 'PGUSER', value: 'web' })).toEqual([]);
+    expect(client('Job', 'containers', { name: 'NO_PROXY', value: 'web.prod.svc' })).toEqual([]);
+  });
+
+  test('of a Deployment, only an init container counts', () => {
+    expect(client('Deployment', 'initContainers', { name: 'PGHOST', value: 'web' })).toHaveLength(1);
+    expect(client('Deployment', 'containers', { name: 'PGHOST', value: 'web' })).toEqual([]);
+  });
+});
+
+describe('a headless Service in a later wave', () => {
+  const withArguments = (args: string[]) =>
+    messages(({ service, container }) => {
+      service.metadata.annotations = wave(1);
+      container.args = args;
+    });
+
+  test('is a warning only if the members use its names', () => {
+    expect(withArguments(['--join=web-0.web'])).toEqual([
+      expect.stringContaining('finds its members through the Service "web"'),
+    ]);
+    expect(withArguments([])).toEqual([]);
+  });
+});
+
+describe('a PVC in an earlier wave than its pods', () => {
+  const claimed = (spec: object, ...others: object[]) =>
+    messages(({ set, objects }) => {
+      set.metadata.annotations = wave(1);
+      objects.push(object('PersistentVolumeClaim', 'data-web-0', {}, { spec }), ...others);
+    });
+  const storageClass = (volumeBindingMode: string, annotations = {}) =>
+    object('StorageClass', 'ssd', annotations, { apiVersion: 'storage.k8s.io/v1', volumeBindingMode });
+
+  test('is a warning if it may wait for its first consumer', () => {
+    expect(claimed({})).toEqual([expect.stringContaining('is first used by the StatefulSet "web" of wave 1')]);
+    expect(claimed({ storageClassName: 'ssd' }, storageClass('WaitForFirstConsumer'))).toHaveLength(1);
+  });
+
+  test('passes if it is bound at once, or if a Job of its own wave uses it', () => {
+    const volumes = [{ name: 'data', persistentVolumeClaim: { claimName: 'data-web-0' } }];
+    expect(claimed({ storageClassName: 'ssd' }, storageClass('Immediate'))).toEqual([]);
+    expect(claimed({ volumeName: 'disk' })).toEqual([]);
+    expect(claimed({}, workload('Job', {}, { volumes }))).toEqual([]);
+  });
+
+  test('is a warning if its StorageClass comes later', () => {
+    expect(claimed({ storageClassName: 'ssd' }, storageClass('Immediate', wave(1)))).toEqual([
+      expect.stringContaining('needs the StorageClass "ssd" of wave 1'),
+    ]);
+  });
+});
+
+describe('at synth', () => {
+  function postgres(scope: Construct, annotations?: Record<string, string>): Postgres {
+    const credentials = Credentials.fromSecretName('password');
+    const server = new Postgres(scope, 'db', {
+      version: '17.11-trixie',
+      corrections: Corrections.V2,
+      replicas: 2,
+      storage: Size.gibibytes(1),
+      credentials,
+      backup: { schedule: Cron.daily(), verify: Cron.weekly(), storage: Size.gibibytes(2) },
+      workload: { metadata: { annotations } },
+    });
+    server.addDatabase('shop', { credentials });
+    return server;
+  }
+  const warned = ({ workload: { findings: all } }: Pick<Postgres, 'workload'>) =>
+    all.filter(({ ruleId }) => ruleId === 'sync-wave-order').map(({ kind }) => kind);
+
+  test('a wave on the StatefulSet alone is a warning, whether it is early or late', () => {
+    expect(warned(postgres(chart(), wave(-1)))).toEqual(['StatefulSet']);
+    expect(warned(postgres(chart(), wave(3)))).toEqual(['Job']);
+  });
+
+  test.each([-1, 3])('a whole server in wave %d passes', (number) => {
+    const scope = chart();
+    const group = new Construct(scope, 'Data');
+    PlatformDefaults.of(group).add({ annotations: wave(number) });
+    expect(warned(postgres(group))).toEqual([]);
+    expect(findings(syncWaveOrder, Testing.synth(scope))).toEqual([]);
+  });
+
+  test('the wave of a cdk8s-plus workload is known', () => {
+    const behind = (number: number) => {
+      const declared = db({ metadata: { annotations: wave(-1) } });
+      declared.workload.addInitContainer({ image: 'example/wait:1', args: ['vault:8200'] });
+      const containers = [{ image: 'example/vault:1' }];
+      const vault = new kplus.Deployment(declared.chart, 'vault', {
+        metadata: { annotations: wave(number) },
+        containers,
+      });
+      new ApiObject(
+        declared.chart,
+        'service',
+        object('Service', 'vault', wave(-2), { spec: { selector: vault.matchLabels } }),
+      );
+      return warned(declared);
+    };
+    expect([behind(-2), behind(0)]).toEqual([[], ['StatefulSet']]);
+  });
+});

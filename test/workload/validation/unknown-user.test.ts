@@ -1,0 +1,57 @@
+import { JsonPatch, Testing } from 'cdk8s';
+import { PodDefaults, StatefulWorkload, type StatefulWorkloadProps } from '../../../src';
+import { chart, db } from '../../support';
+
+const aboutUsers = ({ findings }: StatefulWorkload) =>
+  findings.filter(({ ruleId, severity }) => ruleId === 'run-as-user-known' && severity !== 'info');
+
+function running(image: string): StatefulWorkload {
+  const workload = new StatefulWorkload(chart(), 'db', { replicas: 3 });
+  workload.addContainer({ image });
+  return workload;
+}
+
+describe('a workload without runAs', () => {
+  test('an unknown image is a warning that says how to find its user, and the synth passes', () => {
+    const { chart: scope, workload } = db({ runAs: undefined });
+    expect(aboutUsers(workload)).toMatchObject([
+      {
+        severity: 'warning',
+        path: 'runAs',
+        message: expect.stringContaining('the image "example/db:1" is not known to set a numeric one'),
+        fix: expect.stringContaining('docker run --rm --entrypoint id IMAGE'),
+      },
+    ]);
+    expect(Testing.synth(scope)).toHaveLength(3);
+  });
+
+  test.each<[string, StatefulWorkloadProps]>([
+    ['a user in securityContext', { securityContext: { user: 1000 } }],
+    ['permission to run as root', { securityContext: { ensureNonRoot: false } }],
+    ['no defaults', { podDefaults: PodDefaults.none(), securityContext: { ensureNonRoot: true } }],
+    ['an acknowledgement', { acknowledge: { 'run-as-user-known': 'OpenShift assigns the user' } }],
+  ])('there is no warning with %s', (_, props) => {
+    expect(aboutUsers(db({ runAs: undefined, ...props }).workload)).toEqual([]);
+  });
+
+  test('a user that a patch sets counts', () => {
+    const { workload } = db({ runAs: undefined });
+    workload.statefulSet.addJsonPatch(JsonPatch.add('/spec/template/spec/securityContext/runAsUser', 1000));
+    expect(aboutUsers(workload)).toEqual([]);
+  });
+
+  test('only the containers without a user of their own are named', () => {
+    const workload = running('example/db:1');
+    workload.addInitContainer({ image: 'example/setup:1', securityContext: { user: 1000 } });
+    expect(aboutUsers(workload).map(({ message }) => /"(.*)"/.exec(message)![1])).toEqual(['example/db:1']);
+  });
+
+  test('a known image gets one warning with its user, and none if it starts with a numeric one', () => {
+    expect(aboutUsers(running('redis:8.2')).map(({ fix }) => fix)).toEqual(['write runAs: 999']);
+    expect(aboutUsers(running('bitnami/redis:8.2'))).toEqual([]);
+  });
+
+  test('an image that only has the name of a known one is a warning too', () => {
+    expect(aboutUsers(running('registry.example.com/team/redis:8.2'))).toHaveLength(1);
+  });
+});
