@@ -9,13 +9,16 @@ clean() {
   rm -rf .incomplete-*
 }
 
-# commit SERVER EXTENSION: a backup gets its name only when all of it is on the disk.
+# commit SERVER EXTENSION: a backup gets its name only when all of it is on the disk. The name has the time at which the dump began, so that
+# a dump from before a rollback never counts as newer than the rollback. The dump of etcd has no shell with which to record that time.
 commit() {
   if [ ! -s "$BACKUP_FILE" ]; then
     echo "The backup is empty or missing." >&2
     exit 1
   fi
-  name="$1-$(date -u +%Y%m%dT%H%M%SZ).$2"
+  began=$(cat "$BACKUP_FILE.began" 2> /dev/null) || began=$(date +%s)
+  rm -f "$BACKUP_FILE.began"
+  name="$1-$(date -u -d "@$began" +%Y%m%dT%H%M%SZ).$2"
   flush "$BACKUP_FILE"
   mv "$BACKUP_FILE" "$name"
   ln -s "$name" "$BACKUP_FILE"

@@ -10,6 +10,8 @@ query() {
 history=$(history_option query TRUE)
 name_unsafe_tables query "table_schema NOT IN ($SYSTEM_DATABASES)"
 name_rounded_columns query "table_schema NOT IN ($SYSTEM_DATABASES)"
+# backup-files.sh names the backup after this time.
+date +%s > "$BACKUP_FILE.began"
 {
   # With LOCK TABLES in the dump, a client could not fill a table whose default uses a sequence.
   mariadb-dump --user=root --host="$PRIMARY_HOST" "${TLS_OPTIONS[@]}" --default-character-set=utf8mb4 --max-allowed-packet=1G \

@@ -8,6 +8,8 @@ query() {
 }
 
 name_rounded_columns query "table_schema NOT IN ($SYSTEM_DATABASES)"
+# backup-files.sh names the backup after this time.
+date +%s > "$BACKUP_FILE.began"
 {
   mysqldump --user=root --host="$PRIMARY_HOST" "${TLS_OPTIONS[@]}" --max-allowed-packet=1G --init-command='SET SESSION max_execution_time = 0' \
     --all-databases --ignore-table=mysql.cdk8s_origin --routines --events --hex-blob --single-transaction --set-gtid-purged=OFF

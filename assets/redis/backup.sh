@@ -15,6 +15,8 @@ find_replica() {
 
 # A replica is preferred, because Sentinels mistake a client that downloads from the primary for a replica, and remember that client.
 replica=$(find_replica "$1")
+# backup-files.sh names the backup after this time.
+date +%s > "$BACKUP_FILE.began"
 if [ -n "$replica" ] && [ -n "$(info_at "$replica")" ]; then
   download "$replica" "$BACKUP_FILE"
 else
