@@ -7,9 +7,11 @@
 # restore.
 # A file NAME.verified says that the backup NAME has passed a trial restore.
 #
-# Besides backups, the folder has two kinds of empty files:
-#   NAME.loaded-TIME-CLUSTER  a user replaced the server's data with the backup NAME, so backups before TIME contain abandoned data
-#   HASH.used                 the prop with this hash has been applied, and must not be applied again
+# Besides backups, the folder has notes, which are empty files:
+#   NAME.loaded-TIME-CLUSTER    a user replaced the server's data with NAME, so backups before TIME contain abandoned data. NAME is a file in
+#                               this folder, the hash of restoreFrom, or a folder before-rollback-TIME that a rollback had set aside
+#   NAME.restored-TIME-CLUSTER  a server without data continued from the newest backup, NAME
+#   HASH.used                   the prop with this hash has been applied, and must not be applied again
 
 # backups_in LISTING: prints a line "NAME SIZE ORIGIN CLUSTER" for each backup, the oldest first. Files with other names are ignored.
 backups_in() {
@@ -22,40 +24,109 @@ has_file() {
   printf '%s\n' "$1" | cut -d ' ' -f 2- | grep -qxF -- "$2"
 }
 
-# loads_in LISTING: prints a line "TIME CLUSTER NAME" for each file that was loaded by its name, the oldest first.
-loads_in() {
-  printf '%s\n' "$1" | sed -nE 's/^[0-9]+ (.+)\.loaded-([0-9]{8}T[0-9]{6}Z)-([0-9a-f]{8})$/\2 \3 \1/p' | LC_ALL=C sort
+# events_in LISTING: prints a line "TIME KIND CLUSTER NAME" for each backup and for each note about a load, the oldest first. KIND is loaded,
+# restored or saved, which is also their order within one second.
+events_in() {
+  {
+    backups_in "$1" | sed -E 's/^(.*-([0-9]{8}T[0-9]{6}Z)-[^ ]+) [0-9]+ [0-9a-f]+ ([0-9a-f]+)$/\2 saved \3 \1/'
+    printf '%s\n' "$1" | sed -nE 's/^[0-9]+ ([^ ]+)\.(loaded|restored)-([0-9]{8}T[0-9]{6}Z)-([0-9a-f]{8})$/\3 \2 \4 \1/p'
+  } | LC_ALL=C sort
 }
 
-# current_series LISTING: prints the lines of backups_in for the backups since the last load. The loaded backup comes first, and is listed
-# as if the cluster that loaded it had written it.
-current_series() {
-  read -r load_time load_cluster loaded <<END
-$(loads_in "$1" | tail -n 1)
-END
-  later=$(backups_in "$1" | awk -v since="$SERVER-$load_time" '$1 "" > since')
-  if [ -n "$loaded" ] && has_file "$1" "$loaded"; then
-    # A loaded file whose name contains no origin is given the origin of the backups that follow it.
-    origin=$(printf '%s\n' "$(backups_in "0 $loaded")" "$later" | awk 'NF { print $3; exit }')
-    echo "$loaded 0 ${origin:-unknown} $load_cluster"
-  fi
-  [ -z "$later" ] || echo "$later"
+# replay LISTING CLUSTER: follows the events in the folder. Prints a line "last NAME" for the last backup of each history, and then what a
+# server without data in CLUSTER has to do:
+#   restore NAME  continue from this file
+#   contested     wait, because two databases or two clusters have written since a user last chose the data
+#   unsaved       wait, because the data that the user chose last is not in the folder
+#   none          start empty, because nothing has been written
+#
+# A cluster is behind if another cluster has written since it last wrote or restored a backup. Its data then lacks what the other one wrote.
+# The empty strings keep awk from comparing IDs such as 0e123456 as numbers.
+replay() {
+  { printf '%s\n' "$1" | sed 's/^[0-9]*/- file -/' && backups_in "$1" | sed 's/^/- backup - /' && events_in "$1"; } | awk -v asking="$2" '
+    function print_last(writer) {
+      for (writer in last) print "last", last[writer]
+      split("", last)
+    }
+    function has_written(other) {
+      for (other in is_behind) is_behind[other] = 1
+      is_behind[cluster] = 0
+      is_writer[cluster] = 1
+      last_cluster = cluster
+    }
+    function continue_with(file) {
+      head = file
+      if (!(file in origin_of)) return
+      if (origin != "" && origin != origin_of[file]) is_contested = 1
+      origin = origin_of[file]
+      last[origin cluster] = file
+    }
+    function remember(folder) {
+      head_in[folder] = head; origin_in[folder] = origin; was_contested[folder] = is_contested || is_behind[cluster]
+    }
+    function return_to(folder) {
+      head = head_in[folder]; origin = origin_in[folder]; is_contested = was_contested[folder] || is_behind[cluster]
+    }
+
+    { time = $1; kind = $2; cluster = $3 ""; name = $4 "" }
+    kind == "file" && NF == 4 { exists[name] = 1 }
+    kind == "backup" { origin_of[name] = $6 "" }
+    kind == "saved" {
+      if (is_behind[cluster]) is_contested = 1
+      continue_with(name)
+      has_written()
+    }
+    kind == "loaded" {
+      print_last()
+      remember("before-rollback-" time)
+      if (name in head_in) return_to(name)
+      else { origin = ""; is_contested = 0; continue_with(name in exists ? name : "") }
+      has_written()
+    }
+    kind == "restored" {
+      # A newer backup can reach the bucket while the server loads, or after that.
+      is_overtaken = head > name
+      if (is_overtaken) print "last", head
+      is_behind[cluster] = is_overtaken && last_cluster != cluster
+    }
+    END {
+      print_last()
+      if (last_cluster == "") print "none"
+      else if (is_contested || (asking in is_writer && is_behind[asking])) print "contested"
+      else if (head == "") print "unsaved"
+      else print "restore", head
+    }'
 }
 
-# skipped_backups LISTING: for each time that a user went back to an older backup, prints the backup that was the newest until then. It may be
-# the only copy of the writes in between, for example if the volume was lost and that backup did not load.
-skipped_backups() {
-  loads_in "$1" | while read -r load_time _ loaded; do
-    [ -n "$(backups_in "0 $loaded")" ] || continue
-    backups_in "$1" | awk -v from="$loaded" -v to="$SERVER-$load_time" '$1 > from && $1 < to { print $1 }' | tail -n 1
-  done
+# newest_in_series LISTING CLUSTER: prints the name of the backup to restore in this cluster, or nothing if there is none or the choice is
+# ambiguous.
+newest_in_series() {
+  replay "$1" "$2" | sed -n 's/^restore //p'
+}
+
+# reason_to_wait LISTING CLUSTER: explains why newest_in_series prints nothing.
+reason_to_wait() {
+  newest_backups=$(newest_of_each "$(backups_in "$1")")
+  case $(replay "$1" "$2" | tail -n 1) in
+    contested)
+      echo "The backups in $FOLDER are of several databases or clusters, so the newest may be the wrong one."
+      echo "This happens after a server has started empty, and when two clusters use the same prefix. The newest of each are:"
+      echo "$newest_backups"
+      ;;
+    unsaved)
+      echo "The server was last filled with data that is not in $FOLDER, and that data has no backup yet."
+      [ -z "$newest_backups" ] || printf '%s\n' "The newest backups of its earlier data are:" "$newest_backups"
+      ;;
+    *) echo "There is no backup in $FOLDER." ;;
+  esac
 }
 
 # verdicts LISTING NEW KEEP: prints a line "VERDICT NAME" for each backup, after the backup NEW was uploaded. Only backups with the verdict
 # "outdated" may be deleted.
 verdicts() {
   verified=$(printf '%s\n' "$1" | sed -nE 's/^[0-9]+ ([a-zA-Z0-9.-]+)\.verified$/\1/p')
-  skipped=$(skipped_backups "$1" | sed 's/$/ skipped/')
+  # The last backup of a history may be the only copy of its writes, and a server can return to that history.
+  skipped=$(replay "$1" '' | sed -n 's/^last \(.*\)/\1 skipped/p')
   { printf '%s\n' "$verified" "$skipped" && backups_in "$1"; } | awk -v new="$2" -v keep="$3" '
     NF == 1 { is_verified[$1] = 1 }
     NF == 2 { is_skipped[$1] = 1 }
@@ -79,17 +150,9 @@ verdicts() {
     }'
 }
 
-# is_one_series BACKUPS: succeeds if all backups have the same origin, and no two clusters have taken turns in writing them.
-# The empty strings keep awk from comparing IDs such as 0e123456 as numbers.
-is_one_series() {
-  printf '%s\n' "$1" | awk '
-    NR > 1 && ($3 "" != origin || ($4 "" != cluster && $4 in seen)) { exit 1 }
-    { origin = $3; cluster = $4; seen[$4] = 1 }'
-}
-
 # newest_of_each BACKUPS: the newest backup of each database in each cluster, with its size.
 newest_of_each() {
-  printf '%s\n' "$1" | awk '{ newest[$3 $4] = $1 " (" $2 " bytes)" } END { for (writer in newest) print newest[writer] }' | LC_ALL=C sort
+  printf '%s\n' "$1" | awk 'NF { newest[$3 $4] = $1 " (" $2 " bytes)" } END { for (writer in newest) print newest[writer] }' | LC_ALL=C sort
 }
 
 # newest BACKUPS [CLUSTER]: prints the name of the newest backup that CLUSTER has written, or else the name of the newest backup of all.

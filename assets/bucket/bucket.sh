@@ -9,6 +9,7 @@ set -eu
 
 FOLDER=$BUCKET/$NAMESPACE/$SERVER
 PAGE=node_modules/cdk8s-stateful/docs/guides/backups.md
+MD5_OF_NOTHING=1B2M2Y8AsgTpgAmY7PhCfg==
 
 fail() {
   echo "$*" >&2
@@ -62,13 +63,25 @@ md5_of() {
   sum=$(s3 md5sum --base64 "$@") && echo "${sum%% *}" | tr _- /+
 }
 
-# put FILE NAME: uploads the file. The object store checks the MD5 that comes with each request. rclone also expects the ETag to be an MD5,
-# which is not true in a bucket with SSE-KMS. So the MD5 is also stored as metadata, which rclone prefers to the ETag when it checks an
+# send FILE NAME MD5: uploads the file. The object store checks the MD5 that comes with each request. rclone also expects the ETag to be an
+# MD5, which is not true in a bucket with SSE-KMS. So the MD5 is also stored as metadata, which rclone prefers to the ETag when it checks an
 # upload or a download.
+send() {
+  s3 copyto --ignore-times --s3-use-multipart-etag="${RCLONE_S3_USE_MULTIPART_ETAG:-false}" --header-upload="X-Amz-Meta-Md5chksum: $3" \
+    "$1" ":s3:$FOLDER/$2"
+}
+
+# put_note NAME: uploads an empty file. `rclone touch` would send no checksum, which a bucket with Object Lock demands. The sidecar of a
+# member has no folder /notes.
+put_note() {
+  if [ -n "${RECOVERY:-}" ]; then empty=$RECOVERY/empty; else empty=/notes/empty; fi
+  : > "$empty" && send "$empty" "$1" "$MD5_OF_NOTHING"
+}
+
+# put FILE NAME: uploads the file, and makes sure that it has arrived undamaged.
 put() {
   sent=$(md5_of "$1") || return
-  s3 copyto --ignore-times --s3-use-multipart-etag="${RCLONE_S3_USE_MULTIPART_ETAG:-false}" --header-upload="X-Amz-Meta-Md5chksum: $sent" \
-    "$1" ":s3:$FOLDER/$2" || return
+  send "$1" "$2" "$sent" || return
   # A listing reports the ETag and not the metadata. If the ETag differs from the MD5, the file is either encrypted, or was damaged in an
   # object store that does not check uploads.
   [ "$(md5_of --max-depth=1 --include="/$2" ":s3:$FOLDER/")" != "$sent" ] || return 0
@@ -103,8 +116,7 @@ delete() {
 # its file, a forgotten restoreFrom would be loaded instead of that backup.
 renew_notes() {
   for note in $(printf '%s\n' "$listing" | sed -nE 's/^0 ([a-z][0-9a-f]{15}\.used)$/\1/p'); do
-    : > /notes/empty
-    put /notes/empty "$note" || echo "Warning: $FOLDER/$note cannot be written again, for the reason above. Do not let it expire."
+    put_note "$note" || echo "Warning: $FOLDER/$note cannot be written again, for the reason above. Do not let it expire."
   done
 }
 
@@ -119,7 +131,7 @@ prune() {
     case $verdict in
       recent) echo "$name" ;;
       verified) echo "$name stays, since it is the last one that has passed a trial restore." ;;
-      skipped) echo "$name stays, since the server went back to an older backup. Delete it if you do not need its writes." ;;
+      skipped) echo "$name stays, since it is the last backup before the server's data was replaced. Delete it if you do not need its writes." ;;
       large) echo "$name stays, since all newer backups have less than half its size. Delete it if no data was lost." ;;
       foreign) echo "$name stays, since another database or another cluster has written it. See $PAGE#which-backups-are-deleted." ;;
       outdated)
@@ -128,9 +140,15 @@ prune() {
         ;;
     esac
   done
+  [ -n "$(newest_in_series "$listing" "$(cluster_id)")" ] || echo "Warning: $(wait_warning)"
 }
 
-# download [NAME]: downloads the named backup, for restoreFrom and for choose-backup.sh. The default is the newest backup whose data no
+wait_warning() {
+  echo "If the server lost its volumes now, it would wait for you to name a backup. $(reason_to_wait "$listing" "$(cluster_id)")
+See $PAGE#when-a-restore-would-wait."
+}
+
+# download [NAME]: downloads the named backup for restoreFrom. The default is the newest backup whose data no
 # rollback has replaced.
 download() {
   if [ $# -gt 0 ]; then
@@ -141,13 +159,10 @@ $listing"
     return
   fi
   read_backups
-  series=$(current_series "$listing")
-  [ -n "$series" ] || fail "The server was rolled back after its last backup, to data that is not in $FOLDER.
-Name a backup in RestoreSource.fromBucket(bucket, { file }). The newest is $(newest "$backups")."
-  is_one_series "$series" || fail "The backups in $FOLDER are of several databases or clusters, so the newest may be the wrong one. This happens when a server has
-started empty, and when two environments use the same prefix. Name one in RestoreSource.fromBucket(bucket, { file }). The newest of each are:
-$(newest_of_each "$backups")"
-  name=$(newest "$series")
+  # The folder may be that of another server, so it does not matter whether this cluster has written to it.
+  name=$(newest_in_series "$listing" '')
+  [ -n "$name" ] || fail "$(reason_to_wait "$listing" '')
+Name a backup in RestoreSource.fromBucket(bucket, { file })."
   larger=$(much_larger "$backups")
   if [ "$name" != "$(newest "$backups")" ]; then
     echo "The server went back to $name after its last backup, so that file is restored."
@@ -162,17 +177,29 @@ list() {
   echo "$listing"
 }
 
-# add_notes NAME...: creates each of these empty files unless the bucket folder has it. bucket-files.sh describes the files.
+# has_note NAME: the cluster at the end of the name is ignored, because a volume keeps its notes when it moves to another cluster.
+has_note() {
+  has_file "$(printf '%s\n' "$listing" | sed -E 's/-[0-9a-f]{8}$//')" "${1%-*}"
+}
+
+# add_notes NAME...: creates each of these notes, in this order, unless the bucket folder has it. bucket-files.sh describes the notes.
 add_notes() {
   read_listing
   for name in "$@"; do
-    has_file "$listing" "$name" || s3 touch ":s3:$FOLDER/$name" || fail "$name cannot be written to $FOLDER, for the reason above."
+    has_note "$name" || put_note "$name" || fail "$name cannot be written to $FOLDER, for the reason above."
+    listing="$listing
+0 $name"
   done
 }
 
+# Downloads the backup that a restore would load. If a restore would wait, the trial still tests a backup, and record_trial then fails.
 download_for_trial() {
   read_backups
-  name=$(newest "$backups" "$(cluster_id)")
+  name=$(newest_in_series "$listing" "$(cluster_id)")
+  if [ -z "$name" ]; then
+    wait_warning > /notes/warning
+    name=$(newest "$backups" "$(cluster_id)")
+  fi
   fetch "$name"
   echo "$name" > /notes/name
 }
@@ -182,6 +209,7 @@ record_trial() {
   date -u +%Y-%m-%dT%H:%M:%SZ > /notes/passed
   put /notes/passed "$name.verified" || fail "$name can be restored, but that cannot be noted in the bucket, for the reason above."
   echo "$FOLDER/$name has passed the trial restore."
+  [ ! -e /notes/warning ] || fail "The Job fails nevertheless. $(cat /notes/warning)"
 }
 
 check_keys

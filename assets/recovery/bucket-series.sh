@@ -1,5 +1,5 @@
 # shellcheck shell=sh
-# Decides which backup to restore for a server that has lost its volumes. Source bucket-files.sh before this file.
+# Compares the backups of a server that has lost its volumes. Source bucket-files.sh before this file.
 
 # time_of NAME: the time in the name of a backup as a number, or nothing.
 time_of() {
@@ -13,19 +13,4 @@ last_verified() {
   for backup in $(backups_in "$1" | awk -v origin="$origin" 'origin == "" || $3 "" == origin { print $1 }'); do
     if [ "$backup" != "$2" ] && has_file "$1" "$backup.verified"; then echo "$backup"; fi
   done | tail -n 1
-}
-
-# has_written BACKUPS CLUSTER
-has_written() {
-  printf '%s\n' "$1" | cut -d ' ' -f 4 | grep -qxF "$2"
-}
-
-# newest_in_series LISTING CLUSTER: prints the name of the backup to restore in this cluster, or nothing if the choice is ambiguous.
-newest_in_series() {
-  series=$(current_series "$1")
-  if [ -z "$series" ] || ! is_one_series "$series"; then return 0; fi
-  # If this cluster has made backups and another cluster wrote the latest one, the two clusters share the folder. The latest backup may then
-  # not contain this cluster's data.
-  if has_written "$(backups_in "$1")" "$2" && [ "${series##* }" != "$2" ]; then return 0; fi
-  newest "$series"
 }

@@ -6,14 +6,23 @@
 #   RESTORE_ADDRESS, RESTORE_SOURCE, ATTEMPT  where restoreFrom is served, its hash, and restoreAttempt
 #   SOURCE_FILE                       the file that restoreFrom names
 #   SOURCE_SERVER, SOURCE_NAMESPACE   the server whose backups restoreFrom loads, if those backups are in the same bucket
+#   SOURCE_IS_OWN_CLAIM               set if restoreFrom loads the newest backup on the server's own PVC
 set -eu
 . /scripts/exchange.sh
 . /scripts/bucket-files.sh
 . /scripts/bucket-series.sh
 
 ERROR=$RECOVERY/error
-DOWNLOAD=restore.download-$(od -An -N4 -tx4 /dev/urandom | tr -d ' ')
 LONGEST_PAUSE=3600
+HOW_TO_START_EMPTY='To start without data, set whenEmpty: WhenEmpty.startEmpty(), and remove it again once the server is ready.'
+
+# Sets $DOWNLOAD to a file name that only this pod uses. A download that was killed with its container leaves a file of the backup's full
+# size under a similar name, which is deleted.
+prepare_download() {
+  [ -s "$RECOVERY/download" ] || put "$RECOVERY/download" "restore.download-$(od -An -N4 -tx4 /dev/urandom | tr -d ' ')"
+  DOWNLOAD=$(cat "$RECOVERY/download")
+  rm -f "$VOLUME/$DOWNLOAD"*
+}
 
 # The kubelet replaces the link ..data when the ConfigMap changes. Resolving the link once gives values from a single version of the
 # ConfigMap.
@@ -36,7 +45,7 @@ bucket() (
     fi
     export RCLONE_S3_ACCESS_KEY_ID RCLONE_S3_SECRET_ACCESS_KEY
   fi
-  BACKUP_FILE=$VOLUME/$DOWNLOAD exec /scripts/bucket.sh "$@"
+  BACKUP_FILE=$VOLUME/${DOWNLOAD:-} exec /scripts/bucket.sh "$@"
 )
 
 # Prints the last error without its time and request IDs, so that a repeated error is not logged as a new one.
@@ -96,7 +105,8 @@ $advice"
 restore() {
   ! is_paused "$1" || wait_after_failed_load "$1"
   [ -e "$ANSWER" ] || say wait "No member has data. Downloading $1."
-  bucket download "$1" || wait_because "$1 cannot be downloaded:
+  prepare_download
+  bucket fetch "$1" || wait_because "$1 cannot be downloaded:
 $(last_error)"
   answer "backup $DOWNLOAD $1 ${2:-}" "No member has data. Restoring $(describe "$1").${warning:-}"
 }
@@ -109,11 +119,24 @@ $(backups_in "$listing" | cut -d ' ' -f 1 | tail -n 10)"
 
 restore_source() {
   ! is_paused "$RESTORE_SOURCE" || wait_because "The data of restoreFrom did not load, and is fetched again later. The previous log of the server's container has the reason."
+  prepare_download
   /scripts/restore-once.sh fetch_once "$RESTORE_ADDRESS" "$VOLUME/$DOWNLOAD" > "$ERROR" 2>&1 || {
     rm -f "$VOLUME/$DOWNLOAD"*
     answer wait "$(cat "$ERROR")"
   }
-  answer "source $DOWNLOAD $RESTORE_SOURCE" "No member has data. Loading the data of restoreFrom."
+  answer "source $DOWNLOAD $RESTORE_SOURCE $(note_of_source)" "No member has data. Loading the data of restoreFrom."
+}
+
+# Prints the beginning of the note that tells the bucket what restoreFrom has loaded. The server's own newest backup continues its history,
+# and any other data begins a new one. The newest backup on the server's PVC may be one that a rollback has replaced.
+note_of_source() {
+  if is_source_in_own_folder && [ -n "${SOURCE_FILE:-}" ]; then
+    echo "$SOURCE_FILE.loaded"
+  elif is_source_own_newest || { [ -n "${SOURCE_IS_OWN_CLAIM:-}" ] && [ -n "${next:-}" ] && [ "$next" = "$(newest "$backups")" ]; }; then
+    echo "$next.restored"
+  else
+    echo "$RESTORE_SOURCE.loaded"
+  fi
 }
 
 # Prints the time of the backup that restoreFrom loads, or nothing if that is not known.
@@ -122,19 +145,37 @@ time_of_source() {
     time_of "$SOURCE_FILE"
   elif [ -n "${SOURCE_SERVER:-}" ]; then
     source_listing=$(SERVER=$SOURCE_SERVER NAMESPACE=${SOURCE_NAMESPACE:-$NAMESPACE} bucket list) || return 0
-    time_of "$(newest "$(SERVER=$SOURCE_SERVER current_series "$source_listing")")"
+    time_of "$(SERVER=$SOURCE_SERVER newest_in_series "$source_listing" '')"
   fi
 }
 
+is_source_in_own_folder() {
+  [ "${SOURCE_NAMESPACE:-$NAMESPACE}/${SOURCE_SERVER:-}" = "$NAMESPACE/$SERVER" ]
+}
+
 is_source_own_newest() {
-  [ -z "${SOURCE_FILE:-}" ] && [ "${SOURCE_NAMESPACE:-$NAMESPACE}/${SOURCE_SERVER:-}" = "$NAMESPACE/$SERVER" ]
+  is_source_in_own_folder && [ -z "${SOURCE_FILE:-}" ]
+}
+
+# is_used HASH
+is_used() {
+  has_file "$listing" "$1.used"
+}
+
+has_new_choice() {
+  [ -n "${CHOICE:-}" ] && ! is_used "$CHOICE"
 }
 
 # Succeeds if the data of restoreFrom cannot be older than the server's own backups, or if the user has asked for that data since the
 # backups were made.
 source_comes_first() {
-  if [ -z "$backups" ] || is_source_own_newest; then return 0; fi
-  ! has_file "$listing" "$RESTORE_SOURCE.used" || return 1
+  if is_used "$RESTORE_SOURCE" && has_new_choice; then return 1; fi
+  if is_source_own_newest; then
+    [ -n "$next" ]
+    return
+  fi
+  if [ -z "$backups" ] || [ -n "${SOURCE_IS_OWN_CLAIM:-}" ]; then return 0; fi
+  ! is_used "$RESTORE_SOURCE" || return 1
   [ "$ATTEMPT" -le 1 ] || return 0
   source_time=$(time_of_source)
   [ -n "$source_time" ] && [ "$source_time" -ge "$(time_of "$(newest "$backups")")" ]
@@ -145,13 +186,17 @@ wait_for_choice_of_source() {
 To restore from its own backups, remove restoreFrom and set whenEmpty: WhenEmpty.restoreNewest() in backup. To load restoreFrom anyway, set restoreAttempt: $((ATTEMPT + 1))."
 }
 
+wait_for_name() {
+  wait_because "$(reason_to_wait "$listing" "$cluster")
+To restore a backup, set $(how_to_name '<name>') in backup. To load other data, set restoreFrom.
+$HOW_TO_START_EMPTY"
+}
+
 follow_when_empty() {
-  name=$(newest_in_series "$listing" "$(/scripts/bucket.sh cluster_id)")
-  [ -n "$name" ] || wait_because "The backups in $FOLDER are of several databases or clusters, so the newest may be the wrong one.
-To restore one, set $(how_to_name '<name>') in backup. The newest of each are:
-$(newest_of_each "$backups")"
+  name=$next
+  [ -n "$name" ] || wait_for_name
   [ "$WHEN_EMPTY" = restore ] || wait_because "It has backups in $FOLDER, and would continue from $(describe "$name").
-To restore that backup, set whenEmpty: WhenEmpty.restoreNewest() in backup. To start without data, set whenEmpty: WhenEmpty.startEmpty()."
+To restore that backup, set whenEmpty: WhenEmpty.restoreNewest() in backup. $HOW_TO_START_EMPTY"
   larger=$(much_larger "$backups")
   if [ -n "$larger" ] && [ "$name" = "$(newest "$backups")" ]; then
     warning=" Warning: it has less than half the size of $larger. If data was lost in between, go back to that backup."
@@ -163,21 +208,25 @@ To restore that backup, set whenEmpty: WhenEmpty.restoreNewest() in backup. To s
 }
 
 first_data() {
-  if [ "$WHEN_EMPTY" = start-empty ]; then
+  if [ "$WHEN_EMPTY" = start-empty ] && ! is_source_own_newest; then
     [ -z "${RESTORE_SOURCE:-}" ] || restore_source
-    answer empty "No member has data, and whenEmpty says to start without any."
+    answer empty "No member has data, and whenEmpty says to start without any. Remove WhenEmpty.startEmpty() now, or the server also starts empty the next time that it loses its volumes."
   fi
   listing=$(bucket list) || wait_because "It cannot tell whether it has backups in $FOLDER:
 $(last_error)
-To start without data, set whenEmpty: WhenEmpty.startEmpty() in backup."
+Check the keys and the name of the bucket. $HOW_TO_START_EMPTY"
   backups=$(backups_in "$listing")
+  cluster=$(/scripts/bucket.sh cluster_id)
+  next=$(newest_in_series "$listing" "$cluster")
   if [ -n "${RESTORE_SOURCE:-}" ] && source_comes_first; then
     restore_source
-  elif [ -n "${CHOICE:-}" ] && ! has_file "$listing" "$CHOICE.used"; then
+  elif has_new_choice; then
     restore_chosen
+  elif is_source_own_newest; then
+    wait_for_name
   elif [ -n "${RESTORE_SOURCE:-}" ]; then
     wait_for_choice_of_source
-  elif [ -z "$backups" ] && [ -z "$(loads_in "$listing")" ]; then
+  elif [ "$(replay "$listing" "$cluster")" = none ]; then
     answer empty "No member has data, and there is no backup in $FOLDER. The server starts empty."
   else
     follow_when_empty
@@ -186,10 +235,11 @@ To start without data, set whenEmpty: WhenEmpty.startEmpty() in backup."
 
 try_rollback() {
   listing=$(bucket list) || return
-  ! has_file "$listing" "$ROLLBACK.used" || answer used "This rollback has been used before, so it is not repeated. To repeat it, raise the attempt in rollBackTo."
+  ! is_used "$ROLLBACK" || answer used "$ROLLBACK_IS_SKIPPED"
   has_file "$listing" "$ROLLBACK_FILE" || answer refused "There is no file $ROLLBACK_FILE in $FOLDER. The newest backups there are:
 $(backups_in "$listing" | cut -d ' ' -f 1 | tail -n 10)"
-  bucket download "$ROLLBACK_FILE" || return
+  prepare_download
+  bucket fetch "$ROLLBACK_FILE" || return
   answer "backup $DOWNLOAD $ROLLBACK_FILE" "Downloaded $ROLLBACK_FILE."
 }
 
@@ -201,12 +251,14 @@ $(last_error)"
 }
 
 # The file names come from the server's container, which has no access to the bucket. So only names in the format of a note are uploaded.
+# The notes about loads come first, the oldest of them first: a prop that counts as used without them would let abandoned data return.
 notes() {
   cluster=$(/scripts/bucket.sh cluster_id)
-  names=$(for file in "$NOTES"/*; do echo "${file##*/}"; done |
-    sed -nE -e "s/^[[:alnum:]_.=@+-]+\.loaded-[0-9]{8}T[0-9]{6}Z\$/&-$cluster/p" -e '/^[a-z][0-9a-f]{15}\.used$/p')
+  files=$(for file in "$NOTES"/*; do echo "${file##*/}"; done)
+  loads=$(echo "$files" | sed -nE "s/^[[:alnum:]_.=@+-]+\.(loaded|restored)-([0-9]{8}T[0-9]{6}Z)\$/\2 &-$cluster/p" | sort | cut -d ' ' -f 2)
+  used=$(echo "$files" | sed -nE '/^[a-z][0-9a-f]{15}\.used$/p')
   # shellcheck disable=SC2086 # The names have no spaces.
-  set -- $names ${CHOICE:+"$CHOICE.used"} ${RESTORE_SOURCE:+"$RESTORE_SOURCE.used"}
+  set -- $loads $used ${CHOICE:+"$CHOICE.used"} ${RESTORE_SOURCE:+"$RESTORE_SOURCE.used"}
   [ $# -gt 0 ] || return 0
   bucket add_notes "$@" && return
   echo "The bucket does not know yet what the server has loaded, and this is tried again: $(last_error)"

@@ -7,7 +7,8 @@ PAGE=node_modules/cdk8s-stateful/docs/guides/recovery.md
 REQUEST=$RECOVERY/request
 # The first line of the answer is "VERDICT [DOWNLOAD NAME [CHOICE]]", and the other lines are text for the log. The verdicts are:
 #   wait, empty     the server keeps waiting, or starts without data
-#   backup, source  the file DOWNLOAD on the volume is the backup NAME, or the data of restoreFrom. CHOICE is a hash of the prop that names the backup
+#   backup          the file DOWNLOAD on the volume is the backup NAME. CHOICE is a hash of the prop that names the backup
+#   source          the file DOWNLOAD is the data of restoreFrom, whose hash is NAME. CHOICE is the beginning of the note about this load
 #   used, refused   the rollback has happened before, or cannot be done
 ANSWER=$RECOVERY/answer
 # LOADING names the data that the server is loading. FAILURES has a line "NAME TIME" for each load that has failed.
@@ -20,6 +21,8 @@ EVENT=$RECOVERY/event
 RESTORED=80 ROLLBACK_FAILED=81
 # For each file in this folder, an empty file is created in the bucket, where it outlasts the volume. bucket-files.sh describes the names.
 NOTES=$VOLUME/bucket-notes
+
+ROLLBACK_IS_SKIPPED='This rollback has been used before, so it is not repeated. To repeat it, raise the attempt in rollBackTo.'
 
 # put FILE TEXT: the other container sees all of the text or none of it.
 put() {

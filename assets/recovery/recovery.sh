@@ -35,8 +35,7 @@ forget_unfinished_load() {
   rm -f "$VOLUME"/restore.download-*
   [ -e "$FETCHED" ] || return 0
   read -r verdict _ < "$FETCHED"
-  [ "$verdict" != backup ] || rm -f "$VOLUME/restore.sql.gz" "$VOLUME/restore.sql" "$VOLUME/restore.rdb"
-  rm "$FETCHED"
+  [ "$verdict" != backup ] || rm -f "$VOLUME/restore.sql.gz" "$VOLUME/restore.sql" "$VOLUME/restore.rdb" "$FETCHED"
 }
 
 # If $LOADING exists although the volume has no data, a load has failed in an earlier container of this pod.
@@ -51,6 +50,8 @@ begin() {
   rm -f "$REQUEST" "$ANSWER" "$HAS_DATA" "$RECOVERY/reported"
   finish_swap
   if has_data; then
+    # A container can end between a load and confirm. The note about that load must be older than the note of a rollback.
+    report_load
     roll_back "$@"
   else
     forget_unfinished_load
@@ -88,18 +89,27 @@ may_create() {
   echo "$name" > "$LOADING"
 }
 
-# Called by a primary that has its data and is about to accept clients. Reports a completed restore.
-confirm() {
-  if [ -e "$FETCHED" ]; then
-    read_verdict "$(cat "$FETCHED")"
-    if [ -n "$choice" ]; then
-      note "$name.loaded-$(now)"
-      note "$choice.used"
-    fi
-    if [ "$verdict" = backup ]; then echo "Restored $(describe "$name"). Later writes are lost."; fi
-    put "$EVENT" "$RESTORED"
-    rm "$FETCHED"
+# Reports a completed load to the log, the bucket and the alerts.
+report_load() {
+  [ -e "$FETCHED" ] || return 0
+  read_verdict "$(cat "$FETCHED")"
+  if [ "$verdict" = source ]; then
+    [ -z "$choice" ] || note "$choice-$(now)"
+    note "$name.used"
+  elif [ -n "$choice" ]; then
+    note "$name.loaded-$(now)"
+    note "$choice.used"
+  else
+    note "$name.restored-$(now)"
   fi
+  if [ "$verdict" = backup ]; then echo "Restored $(describe "$name"). Later writes are lost."; fi
+  put "$EVENT" "$RESTORED"
+  rm "$FETCHED"
+}
+
+# Called by a primary that has its data and is about to accept clients.
+confirm() {
+  report_load
   rm -f "$REQUEST" "$ANSWER" "$LOADING" "$FAILURES"
   touch "$HAS_DATA"
 }

@@ -43,6 +43,10 @@ report_failed_rollback() {
   echo "The rollback to $ROLLBACK_FILE has failed, so the server keeps its data. To try again, correct the file or raise the attempt in rollBackTo. See $PAGE#roll-back."
 }
 
+report_used_rollback() {
+  if [ -e "$NOTES/$ROLLBACK.failed" ]; then report_failed_rollback; else echo "$ROLLBACK_IS_SKIPPED"; fi
+}
+
 # give_up REASON
 give_up() {
   rm -rf "$WORK" "$ROLLING_BACK" "$VOLUME"/restore.download-*
@@ -94,7 +98,7 @@ roll_back() {
   rm -rf "$WORK"
   [ -n "${ROLLBACK:-}" ] || return 0
   if [ -e "$NOTES/$ROLLBACK.used" ]; then
-    [ ! -e "$NOTES/$ROLLBACK.failed" ] || report_failed_rollback
+    report_used_rollback
   elif [ -e "$ROLLING_BACK" ]; then
     give_up "The backup did not load. The previous log of this container has the reason."
   elif ! mkdir -p "$NOTES" "$WORK"; then
@@ -110,9 +114,9 @@ roll_back() {
 
 # A rollback is skipped on an empty volume, because it would take the place of a restore of newer data.
 skip_rollback() {
-  if [ -z "${ROLLBACK:-}" ] || [ -e "$NOTES/$ROLLBACK.used" ]; then return 0; fi
-  note "$ROLLBACK.used"
-  echo "This volume has no data, so the rollback to $ROLLBACK_FILE counts as done."
+  [ -n "${ROLLBACK:-}" ] || return 0
+  [ -e "$NOTES/$ROLLBACK.used" ] || note "$ROLLBACK.used"
+  echo "This volume has no data, so the rollback to $ROLLBACK_FILE counts as done. To roll back once the server has data, raise the attempt in rollBackTo."
 }
 
 list_set_aside() {

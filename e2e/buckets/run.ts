@@ -23,7 +23,7 @@ class Pod {
     for (const mount of ['scripts', 'notes', 'cluster', 'bin']) mkdirSync(this.folder.file(mount));
     for (const name of readdirSync(ASSETS)) {
       const text = readFileSync(join(ASSETS, name), 'utf8');
-      const moved = text.replace(/ \/(scripts|notes|cluster)\//g, ` ${this.folder.path}/$1/`);
+      const moved = text.replace(/(?<=[ =])\/(scripts|notes|cluster)\//g, `${this.folder.path}/$1/`);
       writeFileSync(this.folder.file('scripts', name), moved);
     }
     writeFileSync(this.folder.file('cluster', 'ca.crt'), 'authority');
@@ -99,6 +99,25 @@ const CASES: ReadonlyArray<readonly [description: string, StoreOptions, (pod: Po
       await pod.succeed(UPLOAD);
       doesNotMatch(await pod.succeed(['prune', '1']), /Warning/);
       notStrictEqual(pod.store.objects.get(`prod/db/${note}`)!.etag, etag);
+    },
+  ],
+  [
+    'a bucket with Object Lock gets backups and notes',
+    { objectLock: true },
+    async (pod) => {
+      await pod.succeed(['add_notes', 's0123456789abcde.used']);
+      await pod.succeed(UPLOAD);
+      await pod.succeed(['record_trial']);
+      strictEqual(pod.store.objects.size, 3);
+    },
+  ],
+  [
+    'a volume that has moved to another cluster does not write its notes a second time',
+    {},
+    async (pod) => {
+      await pod.succeed(['add_notes', 'mended.sql.gz.loaded-20260101T000000Z-0000000a']);
+      await pod.succeed(['add_notes', 'mended.sql.gz.loaded-20260101T000000Z-0000000b']);
+      deepStrictEqual([...pod.store.objects.keys()], ['prod/db/mended.sql.gz.loaded-20260101T000000Z-0000000a']);
     },
   ],
   ['a damaged upload fails', { kms: true, damagesUploads: true }, uploadFails],

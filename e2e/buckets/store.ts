@@ -11,6 +11,8 @@ export interface StoreOptions {
   readonly ignoresContentMd5?: boolean;
   /** As for a key without `kms:Decrypt`. */
   readonly refusesDownloads?: boolean;
+  /** As in a bucket with Object Lock and a default retention, every upload must come with a checksum. */
+  readonly objectLock?: boolean;
 }
 
 interface Part {
@@ -35,6 +37,9 @@ export class Store {
 
   public readonly objects = new Map<string, Stored>();
   public downloads = 0;
+  public requests = 0;
+  private allowedUploads = Infinity;
+  private stallsDownloads = false;
   private readonly server: Server = createServer((request, response) => void this.answer(request, response));
   /** The one multipart upload that is in progress. */
   private multipart = { metadata: {}, parts: [] as Part[] };
@@ -49,13 +54,32 @@ export class Store {
     this.server.close();
   }
 
+  public add(key: string, body: Buffer): void {
+    this.objects.set(key, { body, etag: md5(body).toString('hex'), metadata: {} });
+  }
+
+  /** Sends only the first byte of each download, until the returned function is called. */
+  public stallDownloads(): () => void {
+    this.stallsDownloads = true;
+    return () => (this.stallsDownloads = false);
+  }
+
+  /** Accepts only this many further uploads, until the returned function is called. */
+  public refuseUploadsAfter(count: number): () => void {
+    this.allowedUploads = count;
+    return () => (this.allowedUploads = Infinity);
+  }
+
   private async answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const { pathname, searchParams: query } = new URL(request.url!, this.endpoint);
     const key = decodeURIComponent(pathname).split('/').slice(2).join('/');
     // When one part of an upload is refused, rclone aborts the requests of the other parts.
     const body = await buffer(request).catch(() => undefined);
     if (!body) return;
-    if (request.method === 'PUT') {
+    this.requests++;
+    if (request.headers['x-amz-copy-source']) {
+      this.copy(`${request.headers['x-amz-copy-source']}`, key, response);
+    } else if (request.method === 'PUT') {
       this.put(key, Number(query.get('partNumber')), body, request, response);
     } else if (request.method === 'POST' && query.has('uploads')) {
       this.multipart = { metadata: metadataOf(request), parts: [] };
@@ -73,9 +97,17 @@ export class Store {
   }
 
   private put(key: string, part: number, body: Buffer, request: IncomingMessage, response: ServerResponse): void {
-    const { kms, damagesUploads, ignoresContentMd5 } = this.options;
+    const { kms, damagesUploads, ignoresContentMd5, objectLock } = this.options;
     if (damagesUploads) body[0] ^= 1;
     const digest = request.headers['content-md5'];
+    if (objectLock && !digest) {
+      response.writeHead(400).end('<Error><Code>InvalidRequest</Code></Error>');
+      return;
+    }
+    if (this.allowedUploads-- <= 0) {
+      response.writeHead(403).end('<Error><Code>AccessDenied</Code></Error>');
+      return;
+    }
     if (!ignoresContentMd5 && digest && digest !== md5(body).toString('base64')) {
       response.writeHead(400).end('<Error><Code>BadDigest</Code></Error>');
       return;
@@ -84,6 +116,13 @@ export class Store {
     if (part) this.multipart.parts[part - 1] = { body, etag };
     else this.objects.set(key, { body, etag, metadata: metadataOf(request) });
     response.writeHead(200, { etag: `"${etag}"` }).end();
+  }
+
+  /** @param source the bucket and the key of the object */
+  private copy(source: string, key: string, response: ServerResponse): void {
+    const stored = this.objects.get(decodeURIComponent(source).replace(/^\/?[^/]+\//, ''))!;
+    this.objects.set(key, stored);
+    response.end(`<CopyObjectResult><ETag>"${stored.etag}"</ETag></CopyObjectResult>`);
   }
 
   /** @returns the ETag of the whole */
@@ -105,7 +144,9 @@ export class Store {
       if (method === 'GET') this.downloads++;
       const { body, etag, metadata } = stored;
       const headers = { 'etag': `"${etag}"`, 'content-length': body.length, 'last-modified': MODIFIED.toUTCString() };
-      response.writeHead(200, { ...metadata, ...headers }).end(body);
+      response.writeHead(200, { ...metadata, ...headers });
+      if (method === 'GET' && this.stallsDownloads) response.write(body.subarray(0, 1));
+      else response.end(body);
     }
   }
 

@@ -1,4 +1,4 @@
-import { match, ok, rejects, strictEqual } from 'assert';
+import { deepStrictEqual, match, ok, rejects, strictEqual } from 'assert';
 import { RecoveryFixture, VOLUME } from './fixture';
 import { RestoreSource, WhenEmpty } from '../../src';
 import { succeeded } from '../databases/postgres';
@@ -115,6 +115,54 @@ export const CASES: Record<string, (fixture: RecoveryFixture) => Promise<void>> 
     await fixture.start();
     await fixture.assertWords('first', 'second');
     match(fixture.server.log, new RegExp(`whenEmpty names ${named}, but that choice has been used`));
+  },
+
+  'a drill with its own prefix gets the data of production, and leaves its folder alone': async (fixture) => {
+    const backup = await writeAndBackUp(fixture, 'first');
+    await fixture.moveTo('drill');
+    fixture.apply({ bucket: fixture.bucketWith('drill') }, { restoreFrom: RestoreSource.fromBucket(fixture.bucket) });
+    await fixture.start();
+    await fixture.assertWords('first');
+    await writeAndBackUp(fixture, 'tester');
+    deepStrictEqual(fixture.files, [backup]);
+
+    await fixture.moveTo('rebuilt production');
+    fixture.apply();
+    await fixture.start();
+    await fixture.assertWords('first');
+  },
+
+  'a trial fails while a restore would wait, and the steps in the guide end that': async (fixture) => {
+    const ofLostData = await writeAndBackUp(fixture, 'first');
+    await fixture.loseNamespace();
+    fixture.apply({ whenEmpty: WhenEmpty.startEmpty() });
+    await fixture.start();
+    match(fixture.server.log, /Remove WhenEmpty\.startEmpty\(\) now/);
+    const current = await writeAndBackUp(fixture, 'second');
+    await rejects(fixture.chooseAndRecordTrial(), /would wait for you to name a backup[^]*several databases/);
+    deepStrictEqual(fixture.files, [ofLostData, current, `${current}.verified`]);
+
+    const origin = ofLostData.split('-')[2];
+    await fixture.runPage('move-aside', { FOLDER: ':s3:backups/prod/db', ID: origin });
+    ok(fixture.store.objects.has(`prod/db.${origin}/${ofLostData}`), 'the backup of the lost data is gone');
+    await fixture.chooseAndRecordTrial();
+    await fixture.loseNamespace();
+    fixture.apply();
+    await fixture.start();
+    await fixture.assertWords('second');
+  },
+
+  'a backup that was dumped before a rollback and uploaded after it does not undo the rollback': async (fixture) => {
+    const good = await writeAndBackUp(fixture, 'first');
+    await fixture.write('damaged');
+    await fixture.dump();
+    fixture.apply({ rollBackTo: { file: good } });
+    await fixture.restart();
+    await fixture.whenBucketHas(/\.loaded-/);
+    await fixture.upload();
+    await fixture.loseNamespace();
+    await fixture.start();
+    await fixture.assertWords('first');
   },
 
   'a server keeps its data if the user kills a rollback and reverts the commit': async (fixture) => {

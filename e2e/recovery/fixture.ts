@@ -15,6 +15,7 @@ import { freePort } from '../process/ports';
 import type { RunningProcess } from '../process/processes';
 import type { Run } from '../process/run';
 import { waitFor } from '../process/wait';
+import { filledIn, pageBlock } from '../scenarios/servers/page-commands';
 
 export const VOLUME = '/var/lib/postgresql/data';
 const FOLDER = 'prod/db/';
@@ -40,17 +41,22 @@ export class RecoveryFixture {
     private readonly restoreAddress: string,
   ) {
     this.container = server.container;
-    this.bucket = Bucket.s3({
-      name: 'backups',
-      endpoint: store.endpoint,
-      credentials: BucketCredentials.fromSecretName('s3-keys'),
-      settings: { use_unsigned_payload: 'true' },
-    });
+    this.bucket = this.bucketWith();
     this.empty('/tools', '/cluster', '/recovery', '/receipt', '/bucket-keys/id', '/bucket-keys/secret');
     for (const part of ['id', 'secret']) this.container.write(`/bucket-keys/${part}/key`, PASSWORD);
     this.container.write('/cluster/ca.crt', 'authority');
     this.installTools();
     this.apply();
+  }
+
+  public bucketWith(prefix?: string): Bucket {
+    return Bucket.s3({
+      name: 'backups',
+      prefix,
+      endpoint: this.store.endpoint,
+      credentials: BucketCredentials.fromSecretName('s3-keys'),
+      settings: { use_unsigned_payload: 'true' },
+    });
   }
 
   /** Changes the ConfigMaps at once, and the pod at its next start. */
@@ -104,6 +110,12 @@ export class RecoveryFixture {
     this.empty(VOLUME, '/receipt');
   }
 
+  /** Stops all pods. The next ones run in a cluster of this name, with empty PVCs. */
+  public async moveTo(cluster: string): Promise<void> {
+    await this.loseNamespace();
+    this.container.write('/cluster/ca.crt', cluster);
+  }
+
   public async write(word: string): Promise<void> {
     await this.server.sql(
       'postgres',
@@ -117,9 +129,19 @@ export class RecoveryFixture {
 
   /** Runs the containers of the backup CronJob, and returns the name of the backup. */
   public async backUp(): Promise<string> {
+    await this.dump();
+    return this.upload();
+  }
+
+  /** Runs the containers of the backup CronJob that talk to the server. */
+  public async dump(): Promise<void> {
     this.empty('/backup', '/notes');
     await this.step(['/scripts/origin.sh']);
     await this.step(['/scripts/backup.sh']);
+  }
+
+  /** Runs the other containers of the backup CronJob, and returns the name of the backup. */
+  public async upload(): Promise<string> {
     await this.step(['/scripts/backup-files.sh', 'commit'], IN_HELPER);
     const log = await this.step(['/scripts/bucket.sh', 'upload'], IN_HELPER);
     await this.step(['/scripts/bucket.sh', 'prune'], IN_HELPER);
@@ -131,8 +153,24 @@ export class RecoveryFixture {
     await this.step(['/scripts/bucket.sh', 'record_trial'], IN_HELPER);
   }
 
+  /** Runs the containers of a trial restore that use the bucket, as if the backup had loaded. */
+  public async chooseAndRecordTrial(): Promise<void> {
+    this.empty('/backup', '/notes');
+    await this.step(['/scripts/bucket.sh', 'download_for_trial'], { ...IN_HELPER, BACKUP_FILE: '/backup/trial' });
+    await this.recordTrial();
+  }
+
+  /** Runs the commands that the guide on backups has after `<!-- run: NAME -->`. */
+  public async runPage(name: string, values: Variables): Promise<void> {
+    const commands = filledIn(pageBlock('../guides/backups.md', name), 'prod', values);
+    const { variables } = this.server.rendered('/scripts/bucket.sh', 'prune');
+    succeeded(await this.container.exec(withVariables(IN_HELPER, ['sh', '-ec', commands]), variables));
+  }
+
   public get files(): string[] {
-    return [...this.store.objects.keys()].map((key) => key.slice(FOLDER.length));
+    return [...this.store.objects.keys()]
+      .filter((key) => key.startsWith(FOLDER))
+      .map((key) => key.slice(FOLDER.length));
   }
 
   public async whenBucketHas(pattern: RegExp): Promise<void> {

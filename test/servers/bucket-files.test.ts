@@ -72,7 +72,18 @@ describe('pruning a bucket', () => {
     const files = [1, 2, 3, 4, 5].map((day) => backup(day));
     const afterLoadOf = (day: number) => [...files, `${backup(day)}.loaded-20260103T120000Z-0e000001`];
     expect(deleted(afterLoadOf(1), backup(5), 1)).toEqual([backup(1), backup(2), backup(4)]);
-    expect(deleted(afterLoadOf(3), backup(5), 1)).toEqual(files.slice(0, 4));
+    // An undo of that rollback would continue from the third backup.
+    expect(deleted(afterLoadOf(3), backup(5), 1)).toEqual([backup(1), backup(2), backup(4)]);
+  });
+
+  test('the last backup before a load by restoreFrom stays', () => {
+    const files = [...[1, 2, 3, 4].map((day) => backup(day)), 's0123456789abcde.loaded-20260102T120000Z-0e000001'];
+    expect(deleted(files, backup(4), 1)).toEqual([backup(1), backup(3)]);
+  });
+
+  test('the last backup before an empty start stays when the user returns to an older backup of that database', () => {
+    const files = [backup(1), backup(2), backup(3, OTHER_DATABASE), `${backup(1)}.loaded-20260103T120000Z-0e000001`];
+    expect(deleted([...files, backup(4)], backup(4), 1)).toEqual([backup(1)]);
   });
 
   test('the new backup stays although a wrong clock has given it an old name', () => {
@@ -100,7 +111,7 @@ describe('pruning a bucket', () => {
 });
 
 describe('choosing a backup in a bucket', () => {
-  const restored = (files: Files) => run('b=$(backups_in "$1"); if is_one_series "$b"; then newest "$b"; fi', files);
+  const restored = (files: Files) => run('newest_in_series "$1" ""', files);
 
   test('a restore takes the newest one, also after the database has moved to another cluster', () => {
     expect(restored([backup(1), backup(2), `${backup(2)}.verified`])).toEqual([backup(2)]);
@@ -112,7 +123,7 @@ describe('choosing a backup in a bucket', () => {
     expect(restored([backup(1), backup(2, OTHER_CLUSTER), backup(3)])).toEqual([]);
   });
 
-  test('a trial prefers the backups of its own cluster', () => {
+  test('a trial prefers the backups of its own cluster if a restore would wait', () => {
     const tried = (cluster: string) =>
       run('newest "$(backups_in "$1")" "$2"', [backup(1), backup(2, OTHER_CLUSTER)], cluster);
     expect([tried('0e000001'), tried('ffffffff')]).toEqual([[backup(1)], [backup(2, OTHER_CLUSTER)]]);
@@ -125,9 +136,10 @@ describe('choosing a backup in a bucket', () => {
 });
 
 describe('the backup that an empty server continues from', () => {
-  const SERIES = join(__dirname, '../../assets/recovery/bucket-series.sh');
   const loaded = (file: string, day: number, cluster = '0e000001') => `${file}.loaded-2026010${day}T120000Z-${cluster}`;
-  const chosen = (files: Files, cluster = '0e000001') => run('. "$3"; newest_in_series "$@"', files, cluster, SERIES);
+  const chosen = (files: Files, cluster = '0e000001') => run('newest_in_series "$@"', files, cluster);
+  const restoredIn = (cluster: string, file: string, day: number) =>
+    `${file}.restored-2026010${day}T120000Z-${cluster}`;
 
   test('it is the newest of one series, also in a rebuilt cluster', () => {
     expect(chosen([backup(2), backup(1)], 'ffffffff')).toEqual([backup(2)]);
@@ -155,7 +167,35 @@ describe('the backup that an empty server continues from', () => {
     expect(chosen([...files, backup(2)])).toEqual([backup(2)]);
   });
 
-  test('there is none after a return to data that was set aside', () => {
+  test('there is none after a return to data that an unknown rollback has set aside', () => {
     expect(chosen([backup(1), loaded('before-rollback-20260101T060000Z', 1)])).toEqual([]);
+  });
+
+  test('after a rollback is undone, it is the last backup before that rollback', () => {
+    const files = [backup(1), backup(2), loaded(backup(1), 2), backup(3)];
+    expect(chosen([...files, loaded('before-rollback-20260102T120000Z', 3)])).toEqual([backup(2)]);
+  });
+
+  test('after restoreFrom has loaded other data, there is none until that data has a backup', () => {
+    const files = [backup(1), loaded('s0123456789abcde', 1)];
+    expect(chosen(files)).toEqual([]);
+    expect(chosen([...files, backup(2, OTHER_DATABASE)])).toEqual([backup(2, OTHER_DATABASE)]);
+  });
+
+  test('a rebuilt cluster that has restored the newest backup continues the series', () => {
+    const files = [backup(1), restoredIn('0e000002', backup(1), 1), backup(2, OTHER_CLUSTER)];
+    expect(chosen(files, 'ffffffff')).toEqual([backup(2, OTHER_CLUSTER)]);
+  });
+
+  test('there is none if the first cluster has made a backup since a second cluster was restored, and the second has followed', () => {
+    const files = [backup(1), restoredIn('0e000002', backup(1), 1), backup(2)];
+    expect(chosen(files, 'ffffffff')).toEqual([backup(2)]);
+    expect(chosen([...files, backup(3, OTHER_CLUSTER)], 'ffffffff')).toEqual([]);
+  });
+
+  test('there is none if another cluster goes on writing after a rollback', () => {
+    expect(
+      chosen([backup(1), backup(2, OTHER_CLUSTER), loaded(backup(1), 2), backup(3, OTHER_CLUSTER)], 'ffffffff'),
+    ).toEqual([]);
   });
 });

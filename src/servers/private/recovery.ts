@@ -143,7 +143,7 @@ function ageVariables(set: ServerSet, bucket: Bucket): VariableValues {
   if (claimName === undefined) return {};
   // A backup reaches the server's own PVC before it reaches the bucket.
   const isOwnNewest = claimName === backupsName(set.name) && file === 'latest' && set.props.backup!.storage;
-  return isOwnNewest ? { SOURCE_SERVER: set.name } : { SOURCE_FILE: file };
+  return isOwnNewest ? { SOURCE_IS_OWN_CLAIM: 'true' } : { SOURCE_FILE: file };
 }
 
 function placeOf(set: ServerSet, bucket: Bucket): string {
