@@ -178,7 +178,7 @@ const OF_THE_DECLARATION: ReadonlyArray<
     'server-starts-empty',
     'warning',
     true,
-    'a server whose bucket has a cloud identity says what it does after losing its volumes',
+    'a server with backups in a bucket does not start empty after it loses its volumes',
   ],
   [
     'server-bucket-identity-shared',

@@ -41,7 +41,11 @@ export class WhenEmpty {
     return new WhenEmpty('wait');
   }
 
-  /** Starts without data, and does not look into the bucket. */
+  /**
+   * Starts without data, and does not look into the bucket.
+   *
+   * This applies every time that the server loses its volumes, so the synth warns until you remove it.
+   */
   public static startEmpty(): WhenEmpty {
     return new WhenEmpty('start-empty');
   }

@@ -97,7 +97,7 @@ describe('a bucket with a cloud identity', () => {
     const { pod } = redis(withIdentity);
     expect([namesOf(pod.containers), pod.serviceAccountName]).toEqual([['redis'], undefined]);
     expect(idsOf(withIdentity)).toEqual(['server-starts-empty']);
-    expect(idsOf({ ...withIdentity, whenEmpty: WhenEmpty.startEmpty() })).toEqual([]);
+    expect(idsOf({ ...withIdentity, whenEmpty: WhenEmpty.startEmpty() })).toEqual(['server-starts-empty']);
   });
 
   test('the members get it with a warning if they are to restore backups', () => {
@@ -111,6 +111,11 @@ describe('warnings', () => {
   test('backups without a trial restore get one only with Corrections.V2', () => {
     expect(idsOf({ verify: undefined })).toEqual(['server-backup-untested']);
     expect(idsOf({ verify: undefined }, { corrections: Corrections.V1 })).toEqual([]);
+  });
+
+  test('a server that is told to start empty although it has a bucket gets a warning', () => {
+    expect(idsOf({ whenEmpty: WhenEmpty.startEmpty() })).toEqual(['server-starts-empty']);
+    expect(idsOf({ whenEmpty: WhenEmpty.waitForChoice() })).toEqual([]);
   });
 
   test('an isolated server gets a warning that it cannot reach the store', () => {

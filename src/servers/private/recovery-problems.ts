@@ -28,6 +28,7 @@ export function* recoveryProblems(set: ServerSet, canRecover: boolean): Iterable
   yield* whenEmptyProblems(backup);
   yield* rollbackProblems(backup, set.workload.replicas);
   if (!lack) yield* identityProblems(set, backup);
+  if (!lack && backup.whenEmpty?._action === 'start-empty') yield startEmptyWarning();
   if (canRecover && isCorrected && !backup.verify) {
     yield warning(BACKUP_UNTESTED, {
       field: 'backup.verify',
@@ -35,6 +36,15 @@ export function* recoveryProblems(set: ServerSet, canRecover: boolean): Iterable
       fix: "add verify: Cron.schedule({ minute: '0', hour: '4', weekDay: '0' }) to backup",
     });
   }
+}
+
+function startEmptyWarning(): DeclarationProblem {
+  return warning(STARTS_EMPTY, {
+    field: 'backup.whenEmpty',
+    message:
+      'with WhenEmpty.startEmpty(), the server starts empty and becomes ready whenever it loses its volumes, although its bucket has backups',
+    fix: 'write WhenEmpty.restoreNewest() or WhenEmpty.waitForChoice() as soon as the server has started',
+  });
 }
 
 function whatIsLacking(
@@ -106,7 +116,7 @@ function* identityProblems({ props }: ServerSet, backup: BackupOptions): Iterabl
       field: 'backup.whenEmpty',
       message:
         'with a cloud identity, the server does not look into its bucket, so it starts empty after it loses its volumes',
-      fix: `write whenEmpty: WhenEmpty.restoreNewest(), which gives its pods the ServiceAccount ${identity}, or WhenEmpty.startEmpty()`,
+      fix: `write whenEmpty: WhenEmpty.restoreNewest(), which gives its pods the ServiceAccount ${identity}`,
     });
     return;
   }
