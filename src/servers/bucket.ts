@@ -66,7 +66,7 @@ export interface S3BucketOptions {
   readonly credentials: BucketCredentials;
 
   /**
-   * A path prefix in the bucket, such as the name of the cluster.
+   * A path prefix in the bucket, such as the name of the environment. Keep it when you rebuild the cluster.
    *
    * The backups of a server are stored under `<prefix>/<namespace>/<server>/`.
    *

@@ -1,4 +1,4 @@
-import { doesNotMatch, match, strictEqual } from 'assert';
+import { deepStrictEqual, doesNotMatch, match, strictEqual } from 'assert';
 import { BackupFixture, scenario } from './fixture';
 import { MYSQL, NAME, POSTGRES, REDIS, Subject } from './subjects';
 import { Corrections, RestoreSource, WhenEmpty } from '../../../src';
@@ -262,6 +262,31 @@ const afterFailover = scenario(
   },
 );
 
+const namedBackup = scenario(
+  'recover-named-backup',
+  POSTGRES,
+  'the steps in the guide restore an older backup into Postgres with three members, and keep the last backup of the replaced data',
+  async (fixture) => {
+    await fixture.start({ ...V2, replicas: 3, backup: { ...NEWEST.backup, keep: 1 } });
+    await fixture.write('first');
+    const file = await fixture.backUp();
+    await fixture.write('second');
+
+    await fixture.apply({ backup: { whenEmpty: WhenEmpty.waitForChoice(), suspend: true, keep: 2 } });
+    const ofReplacedData = await fixture.backUp();
+    await fixture.runPage('empty-all', PAGE);
+    await expectWait(fixture, /No member has data, and the server waits/);
+    await fixture.start({ backup: { whenEmpty: WhenEmpty.restoreBackup({ file }), suspend: true, keep: 2 } });
+    await fixture.assertWords('first');
+    await whenChoiceIsUsed(fixture);
+
+    await fixture.start(NEWEST);
+    const newest = await fixture.backUp();
+    const backups = (await fixture.files()).filter((name) => name.endsWith('.sql.gz'));
+    deepStrictEqual(backups, [ofReplacedData, newest]);
+  },
+);
+
 /** Servers that get their data back from a bucket by themselves. */
 export const RECOVERY: readonly Scenario[] = [
   ...Object.entries(SUBJECTS).flatMap(([id, subject]) => [
@@ -272,4 +297,5 @@ export const RECOVERY: readonly Scenario[] = [
   ]),
   choices,
   afterFailover,
+  namedBackup,
 ];
