@@ -183,6 +183,11 @@ export const PARTS: readonly Part[] = [
     needs: ['root'],
   },
   {
+    name: 'backup-choice',
+    about: 'in 500 generated sequences of backups, losses and merges, a server restores what a model expects',
+    commands: [script('e2e/backup-choice/run.ts')],
+  },
+  {
     name: 'postgres-copies',
     about: 'a copy, addDatabase(), a backup and a restore of Postgres keep the data, the settings and the rights',
     commands: [script('e2e/postgres-copies/run.ts')],

@@ -10,6 +10,7 @@ import { Image, imageConfig, qualifiedName } from '../../e2e/images/image';
 import { coreDnsOf } from '../../e2e/images/library';
 import { librariesIn } from '../../e2e/images/shared-libraries';
 import { bundledCoreDns } from '../../src/dns/advice/bundled-coredns';
+import { RCLONE } from '../../src/software/catalogs/helper-images';
 
 describe('unfinished', () => {
   const folder = mkdtempSync(join(tmpdir(), 'cdk8s-stateful-unfinished-'));
@@ -145,6 +146,11 @@ describe('library', () => {
         `image: registry.k8s.io/coredns/coredns:v${coreDnsOf(version)}\n`,
       );
     }
+  });
+
+  test('the small build of rclone has the version of the default image', () => {
+    const goModule = readFileSync(join(root, 'e2e/go/rclone/go.mod'), 'utf8');
+    expect(goModule).toContain(`github.com/rclone/rclone v${RCLONE.split(':')[1]}\n`);
   });
 
   test('the programs of each version that is built are of the release that its module pins', () => {
