@@ -292,6 +292,8 @@ data:
       SELECT format('The backup leaves out these settings of ALTER SYSTEM: %s. To keep them if the volume is lost, add them to the settings prop.',
         string_agg(DISTINCT name, ', '))
       FROM pg_catalog.pg_file_settings WHERE sourcefile LIKE '%/postgresql.auto.conf' HAVING count(name) > 0"
+    # backup-files.sh names the backup after this time.
+    date +%s > "$BACKUP_FILE.began"
     {
       pg_dumpall "${connection[@]}"
       dump_properties_of_postgres
