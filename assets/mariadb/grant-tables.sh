@@ -31,8 +31,15 @@ set_password_sql() {
   echo "ALTER USER '$1'@$2 ACCOUNT UNLOCK;"
 }
 
+# A sed address for the rows of a system-versioned table with the implicit period columns, which come last, and a pattern for the end of a
+# row whose period is empty.
 # shellcheck disable=SC2016
-OUTLINE_COMMANDS=(-e 's/^-- cdk8s-stateful backup$/is own/p' -e 's/^CREATE TABLE (IF NOT EXISTS )?`global_priv` .*/has global_priv/p'
+VERSIONED_ROWS='/^INSERT INTO `[^'\'']* row_start, row_end\) VALUES/,/;$/'
+EMPTY_PERIOD=",('[-0-9: .]{26}'),\\1(\)[,;])\$"
+
+# shellcheck disable=SC2016
+OUTLINE_COMMANDS=(-e "$VERSIONED_ROWS{/$EMPTY_PERIOD/s/.*/empty period/p}"
+  -e 's/^-- cdk8s-stateful backup$/is own/p' -e 's/^CREATE TABLE (IF NOT EXISTS )?`global_priv` .*/has global_priv/p'
   -e 's,^(CREATE |/\*![0-9]+ (CREATE\*/ /\*![0-9]+ )?)DEFINER=(`[^`]*`)[ *].*,role \3,p'
   -e "s/^(INSERT INTO \`plugin\` VALUES )?\('(ARCHIVE|BLACKHOLE|FEDERATED)','(ha_[a-z]+\.so)'\)[,;]\$/engine \2 SONAME '\3'/p")
 
@@ -68,7 +75,15 @@ create_sequences() {
 skipped_lines() {
   skip_foreign_accounts
   adapt_sequences
+  adapt_empty_periods
   adapt_federated_tables
+}
+
+# The history can have a row that began and ended in the same microsecond, but the server refuses to insert such a row.
+adapt_empty_periods() {
+  [ -n "$(facts empty)" ] || return 0
+  echo "Warning: rows in the history of system-versioned tables now begin one microsecond earlier if they began and ended at the same time." >&2
+  printf '%s\n' "${VERSIONED_ROWS}s/$EMPTY_PERIOD/,\\1 - INTERVAL 1 MICROSECOND,\\1\\2/"
 }
 
 # A table cannot be filled under LOCK TABLES if its default uses a sequence, which the dump does not lock.

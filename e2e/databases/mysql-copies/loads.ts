@@ -79,6 +79,21 @@ const sequencesUnderLocks: Test = async (run, flavor) => {
   await expectSequences(restored);
 };
 
+const emptyPeriods: Test = async (run, flavor) => {
+  const server = await started(run, flavor);
+  await server.asRoot(`CREATE DATABASE shop; USE shop; SET time_zone = '+00:00', timestamp = 1700000000;
+    CREATE TABLE prices (id INT PRIMARY KEY) WITH SYSTEM VERSIONING;
+    INSERT INTO prices VALUES (1), (2); DELETE FROM prices WHERE id = 1;
+    CREATE TABLE stamps AS SELECT 1 AS id, NOW(6) AS created, NOW(6) AS updated`);
+  const restored = await declared(run, flavor);
+  await server.runContainer('backup.sh', { BACKUP_FILE: restored.restoreFile });
+  await restored.start();
+  const found = await restored.asRoot(`SET time_zone = '+00:00'; SELECT created = updated FROM shop.stamps;
+    SELECT id, row_start FROM shop.prices FOR SYSTEM_TIME ALL ORDER BY id`);
+  strictEqual(found, '1\n1\t2023-11-14 22:13:19.999999\n2\t2023-11-14 22:13:20.000000');
+  match(restored.log, /now begin one microsecond earlier/);
+};
+
 const roundedColumns: Test = async (run, flavor) => {
   const old = await OldServer.start(run, flavor);
   await old.asRoot(`CREATE DATABASE maps; CREATE TABLE maps.places (rounded FLOAT, fixed FLOAT(10, 6), exact DOUBLE);
@@ -207,6 +222,7 @@ export const LOAD_CASES = [
     'a restore keeps an engine that was installed, and names a table whose engine is missing',
     enginesOfPlugins,
   ),
+  caseOf(MARIADB, 'a backup loads whose history has a row with an empty period', emptyPeriods),
   caseOf(MARIADB, 'no log of the server shows a password', passwordsInLogs),
   ...[MARIADB, MYSQL].flatMap((flavor) => [
     caseOf(flavor, 'a copy and a backup name the FLOAT columns that they round', roundedColumns),
