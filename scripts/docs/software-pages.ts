@@ -3,6 +3,7 @@
 import { readFileSync } from 'fs';
 import { join, resolve } from 'path';
 import { bringFiles } from '../owned-files';
+import { otherImagesSections } from './other-images';
 import { DECIDES, factsPage, factsTable } from './software-facts';
 import { SERVERS } from '../../src/cli/templates';
 import { SOFTWARE } from '../../src/software';
@@ -131,6 +132,7 @@ export function softwareList(): string {
     '"Default" means that the image already runs as this user, and `?` means that the value is unknown. Where tags differ, the table shows the usual value.',
     "The page of each server has all values, including those for Bitnami's image.",
     '',
+    ...otherImagesSections(),
   ].join('\n');
 }
 

@@ -16,6 +16,7 @@ export const clickhouse: SoftwareFacts = {
   id: 'clickhouse',
   title: 'ClickHouse',
   images: ['clickhouse', 'clickhouse/clickhouse-server'],
+  otherNames: ['yandex/clickhouse-server'],
   otherBuilds: ['clickhouse-server'],
   bitnami: {
     data: [

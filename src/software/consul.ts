@@ -23,6 +23,7 @@ export const consul: SoftwareFacts = {
   id: 'consul',
   title: 'Consul',
   images: ['hashicorp/consul'],
+  otherNames: ['consul', 'hashicorp/consul-enterprise'],
   bitnami: {},
   words: /consul|\b8500\b/i,
   ports: { http: 8500, https: 8501, server: 8300, serflan: 8301, serfwan: 8302, dns: 8600 },

@@ -14,6 +14,7 @@ export const cpKafka: SoftwareFacts = {
   id: 'cp-kafka',
   title: 'Kafka',
   images: ['confluentinc/cp-kafka', 'confluentinc/cp-server'],
+  otherNames: ['confluentinc/cp-enterprise-kafka'],
   words: /cp-kafka|cp-server/i,
   ports: { broker: 9092, controller: 9093 },
   users: [

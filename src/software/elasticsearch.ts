@@ -38,6 +38,7 @@ export const elasticsearch: SoftwareFacts = {
   id: 'elasticsearch',
   title: 'Elasticsearch',
   images: ['elasticsearch', 'docker.elastic.co/elasticsearch/elasticsearch'],
+  otherNames: ['docker.elastic.co/elasticsearch/elasticsearch-oss'],
   otherBuilds: ['elasticsearch-oss'],
   bitnami: {
     data: [

@@ -26,6 +26,13 @@ export const etcd: SoftwareWithClass<keyof typeof PORTS> = {
   id: 'etcd',
   title: 'etcd',
   images: [IMAGE, 'quay.io/coreos/etcd', 'registry.k8s.io/etcd'],
+  otherNames: [
+    'k8s.gcr.io/etcd',
+    'k8s.gcr.io/etcd-amd64',
+    'gcr.io/google_containers/etcd',
+    'gcr.io/google_containers/etcd-amd64',
+    'gcr.io/google-containers/etcd',
+  ],
   bitnami: {
     data: [
       {

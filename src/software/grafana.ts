@@ -6,6 +6,7 @@ export const grafana: SoftwareFacts = {
   id: 'grafana',
   title: 'Grafana',
   images: ['grafana/grafana'],
+  otherNames: ['grafana/grafana-oss', 'grafana/grafana-enterprise'],
   otherBuilds: ['grafana-oss', 'grafana-enterprise'],
   words: /grafana/i,
   ports: { http: 3000 },

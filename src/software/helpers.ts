@@ -1,3 +1,5 @@
+import { parseImage } from './image';
+
 /** Images of proxies, exporters and log shippers, which store no data and are not part of a quorum. */
 export const NO_SERVER =
   /exporter|pmm-client|haproxy|proxysql|pgbouncer|pgpool|router|mongos|fluent|filebeat|promtail|telegraf|envoy/i;
@@ -21,6 +23,19 @@ export const WEB_SERVER = /(^|\/)(nginx|httpd|caddy|lighttpd)(-slim|-unprivilege
  * @see patroni/patroni kubernetes/patroni_k8s.yaml (PATRONI_KUBERNETES_POD_IP)
  */
 export const NAMELESS = /(^|\/)(nginx|httpd|caddy|lighttpd|stolon|patroni|spilo)(-slim|-unprivileged|-\d+)?(?=[:@]|$)/i;
+/** Images with a shell or a single tool, which run scripts next to a server. */
+const TOOLBOX =
+  /^(busybox|alpine|debian|ubuntu|centos|fedora|ubi\d*(-\w+)?|bash|(os|bitnami)-shell|minideb|pause|kubectl|curl|git|rclone|aws-cli|mc|nats-box|netshoot)$/;
+/** Sidecars that reload or fetch configuration, forward traffic or telemetry, or belong to a CSI driver. */
+const SIDECAR =
+  /reload|sidecar|git-sync|xtrabackup|(rbac|oauth2?|sql|auth)-proxy|^(proxyv2|(linkerd2-)?proxy|jaeger-agent|vector|alloy|livenessprobe)$|opentelemetry-collector|^csi-(attacher|provisioner|resizer|snapshotter|node-driver-registrar|external-health-monitor)/;
+
+/** Whether an image is a common helper, which keeps no data and is not what a StatefulSet is there to run. */
+export function isHelperImage(image: string): boolean {
+  const name = parseImage(image).repository.split('/').at(-1)!;
+  return [TOOLBOX, SIDECAR, NO_SERVER].some((pattern) => pattern.test(name));
+}
+
 /** The suggested fix for giving each member its own stable DNS name. */
 export const OWN_HOST =
   'put $(POD_NAME). in front of the name of the headless Service, and set POD_NAME from the field metadata.name';

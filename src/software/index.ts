@@ -175,7 +175,8 @@ export const startupOf = memoized(
   },
 );
 
-function factFor<T extends Tagged>(
+/** The first of the facts that applies to the tag of an image. */
+export function factFor<T extends Tagged>(
   { tag, digest }: ImageName,
   facts: readonly T[],
   variants = facts.length,

@@ -17,6 +17,7 @@ export const vault: SoftwareFacts = {
   id: 'vault',
   title: 'Vault',
   images: ['hashicorp/vault'],
+  otherNames: ['vault', 'hashicorp/vault-enterprise'],
   otherBuilds: ['vault-enterprise'],
   bitnami: {},
   words: /vault|\b8200\b/i,

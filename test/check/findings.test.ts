@@ -106,6 +106,7 @@ describe('summary', () => {
       errors: 1,
       warnings: 2,
       infos: 1,
+      unknownImages: [],
     });
   });
 
@@ -118,6 +119,7 @@ describe('summary', () => {
       errors: 1,
       warnings: 0,
       infos: 1,
+      unknownImages: [],
       baseline: 2,
     });
   });

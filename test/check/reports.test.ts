@@ -212,6 +212,7 @@ describe('json', () => {
       errors: 2,
       warnings: expect.any(Number),
       infos: expect.any(Number),
+      unknownImages: ['example.org/db:1.2.3'],
     });
   });
 });

@@ -16,6 +16,8 @@ const all = readdirSync(join(__dirname, '../../src/software'))
         'helpers.ts',
         'index.ts',
         'image.ts',
+        'image-index.ts',
+        'recognition.ts',
         'memoized.ts',
         'sharded.ts',
         'software.ts',

@@ -1,3 +1,4 @@
+import { unknownImages } from './unknown-images';
 import type { Finding } from '../../rules/finding';
 import type { Json } from '../../rules/rule';
 
@@ -10,6 +11,8 @@ export interface Summary {
   readonly errors: number;
   readonly warnings: number;
   readonly infos: number;
+  /** The images in StatefulSets that the rules have no facts about. */
+  readonly unknownImages: readonly string[];
   /** The number of findings that the baseline hides, which the other counts exclude; undefined without a baseline. */
   readonly baseline?: number;
 }
@@ -23,6 +26,7 @@ export function summaryOf(findings: readonly Finding[], files: number, objects: 
     errors: count('error'),
     warnings: count('warning'),
     infos: count('info'),
+    unknownImages: unknownImages(objects),
   };
 }
 

@@ -24,6 +24,8 @@ const NARROWEST = 40;
 const INDENT = '  ';
 /** How many further occurrences of the same finding are shown in a terminal. */
 const PLACES = 8;
+/** How many unknown images the summary names. */
+const IMAGES = 10;
 
 /** Equivalent findings: the first is printed in full, the others with only their place and what differs. */
 interface FindingGroup {
@@ -48,7 +50,18 @@ export function textReport(report: CheckReport): string {
   const judgedFor =
     assumed === undefined ? [] : [`checked for Kubernetes ${assumed} (set another version with --kubernetes-version)`];
   const page = new FindingsPage(report);
-  return `${[...groups(findings).map((group) => `${page.paragraph(group).join('\n')}\n`), total, ...judgedFor].join('\n')}\n`;
+  return `${[...groups(findings).map((group) => `${page.paragraph(group).join('\n')}\n`), total, ...judgedFor, ...unknownImagesNote(report)].join('\n')}\n`;
+}
+
+/** Names the images without facts, so that a report without findings is not taken as a verdict on them. */
+function unknownImagesNote({ summary: { unknownImages } }: CheckReport): string[] {
+  if (unknownImages.length === 0) return [];
+  const names = unknownImages.slice(0, IMAGES).map(oneLine).join(', ');
+  const left = unknownImages.length - IMAGES;
+  const rest = left > 0 ? ` and ${left} more (--format json lists all of them)` : '';
+  const whose = unknownImages.length === 1 ? 'its user, data directory' : 'their users, data directories';
+  const images = counted(unknownImages.length, 'image');
+  return [logged(`no facts about ${images}, so ${whose} and settings may be wrong without a finding: ${names}${rest}`)];
 }
 
 function groups(findings: readonly Finding[]): FindingGroup[] {

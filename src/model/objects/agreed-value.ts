@@ -2,9 +2,8 @@ import { baseName, isShell, scriptOf } from './container-commands';
 import type { ContainerConfig, WrittenValue } from './container-config';
 import { type ContainerInput, commandLine, variablesOf } from './container-inputs';
 import { type Indirection, indirectionOf } from './indirection';
-import { serverOf } from '../../software';
 import type { SettingNames } from '../../software/software';
-import { list, text } from '../values/json';
+import { list } from '../values/json';
 
 /** The value that a setting has in all pods. `value` is undefined if a script decides it or sources disagree. */
 export interface AgreedValue extends ContainerInput, Pick<WrittenValue, 'form'> {
@@ -43,7 +42,7 @@ export function startsPlainly(config: ContainerConfig): boolean {
   if (keepsEntryPoint) return !words[0]?.endsWith('.sh');
   if (commands.length !== 1) return false;
   const program = programIn(words);
-  return serverOf(text(holder.container.image) ?? '')?.software.programs?.includes(baseName(program)) ?? false;
+  return set.all.serverIn(holder.container)?.software.programs?.includes(baseName(program)) ?? false;
 }
 
 /**

@@ -36,10 +36,8 @@ import { PodValues } from './pod-values';
 import { PodView } from './pod-view';
 import { type Start, startOf } from './server-start';
 import type { ContainerView, SetView } from './set-view';
-import { startupOf } from '../../software';
 import type { SettingPatterns } from '../../software/upgrades/upgrades';
 import { type ConfigEntry, configEntries, isCalled, withoutComments } from '../values/config-entries';
-import { text } from '../values/json';
 import { normalScript } from '../values/shell-script';
 
 /** A value that the manifests write for a setting. */
@@ -124,7 +122,7 @@ export class ContainerConfig {
 
   /** How the container starts the server of its image. */
   get start(): Start {
-    const software = startupOf(text(this.holder.container.image) ?? '')?.software;
+    const software = this.set.all.startupIn(this.holder.container)?.software;
     const programs = [...(software?.programs ?? []), ...(software?.startup?.programs ?? [])];
     return (this.read.start ??= startOf(this.holder, this.commands, programs));
   }

@@ -6,7 +6,7 @@ import { oncePerContainer } from './per-container';
 import { meets } from './server-conditions';
 import { serverConfigs } from './server-config';
 import type { ContainerView, SetView } from './set-view';
-import { type Server, serverOf } from '../../software';
+import { type Server } from '../../software';
 import { vendorServerOf } from '../../software/catalogs/vendors';
 import { TOOL_PROGRAM } from '../../software/helpers';
 import type { DataDirectory, SoftwareFacts } from '../../software/software';
@@ -37,7 +37,7 @@ export interface DataPlace extends Omit<DataDirectory, 'directory'> {
 
 /** The directories of a known server that must be persistent, as far as the manifests show them. */
 export const dataPlaces = oncePerContainer((set, holder): readonly DataPlace[] =>
-  placesOf(serverOf(text(holder.container.image) ?? ''), set, holder),
+  placesOf(set.all.serverIn(holder.container), set, holder),
 );
 
 /** Like `dataPlaces()`, for a third-party image. Less is known about such images, so they justify only a warning. */

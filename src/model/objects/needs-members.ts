@@ -3,7 +3,7 @@ import { peerNames } from './peer-names';
 import { type ProbeKind, hasProbe } from './probes';
 import { meets } from './server-conditions';
 import type { ContainerView, SetView } from './set-view';
-import { SOFTWARE, serverOf } from '../../software';
+import { SOFTWARE } from '../../software';
 import { parseImage } from '../../software/image';
 import type { ProbeTarget, SoftwareFacts } from '../../software/software';
 import { type Json, list, map, text } from '../values/json';
@@ -44,7 +44,7 @@ export function startsTogether(set: SetView): boolean {
 function find(set: SetView): PeerDependency | undefined {
   if (set.replicas < 2) return undefined;
   for (const view of set.containers.filter(({ init }) => !init)) {
-    const software = serverOf(text(view.container.image) ?? '')?.software;
+    const software = set.all.serverIn(view.container)?.software;
     const { together } = software ?? {};
     const when = together?.when.find((condition) => meets(set, condition));
     if (!software || !together || !when) continue;
@@ -64,7 +64,7 @@ export function isListed(set: SetView): boolean {
 /** Whether a container may need a quorum, based on its image, its ports, or a list of its peers. */
 export function mayNeedMajority(set: SetView, { container }: ContainerView): boolean {
   const image = text(container.image) ?? '';
-  const decided = serverOf(image)?.software.decides;
+  const decided = set.all.serverIn(container)?.software.decides;
   if (decided !== undefined) return decided === 'majority';
   const hints = [parseImage(image).repository, ...list(container.ports).map((port) => String(map(port).containerPort))];
   return (

@@ -1,7 +1,5 @@
 import type { SetView } from './set-view';
 import { storageClassOf } from './storage-class';
-import { serverOf } from '../../software';
-import { text } from '../values/json';
 
 /** The provisioner of minikube, which creates volumes on the minikube node. */
 const OWN_NODE = 'k8s.io/minikube-hostpath';
@@ -18,8 +16,6 @@ export function isForLocalCluster(set: SetView): boolean {
 export function beginsEmpty(set: SetView): boolean {
   return (
     set.claims.length === 0 &&
-    set.containers.some(
-      ({ container, init }) => !init && serverOf(text(container.image) ?? '')?.software.atOnce !== undefined,
-    )
+    set.containers.some(({ container, init }) => !init && set.all.serverIn(container)?.software.atOnce !== undefined)
   );
 }

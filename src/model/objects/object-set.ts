@@ -1,5 +1,7 @@
 import { LabelIndex, SelectorIndex, push } from './selector-index';
 import { SetView } from './set-view';
+import type { Server } from '../../software';
+import { CERTAIN, type Recognition } from '../../software/recognition';
 import { type Json, map, text } from '../values/json';
 import { mapSelects, selects } from '../values/selector';
 
@@ -17,7 +19,20 @@ export class ObjectSet {
   private autoscalers?: Map<string, Json>;
   private named?: Map<string, Json[]>;
 
-  constructor(readonly objects: readonly Json[]) {}
+  constructor(
+    readonly objects: readonly Json[],
+    private readonly recognition: Recognition = CERTAIN,
+  ) {}
+
+  /** The server that a container runs, with the facts that apply to its image. */
+  serverIn(container: Json): Server | undefined {
+    return this.recognition.serverOf(text(container.image) ?? '');
+  }
+
+  /** The server that a container's image is named after, and who has built that image. */
+  startupIn(container: Json): ReturnType<Recognition['startupOf']> {
+    return this.recognition.startupOf(text(container.image) ?? '');
+  }
 
   get sets(): readonly SetView[] {
     return (this.ofSets ??= this.ofKind('StatefulSet').map((object) => new SetView(object, this)));

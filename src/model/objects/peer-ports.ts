@@ -1,6 +1,4 @@
 import type { SetView } from './set-view';
-import { serverOf } from '../../software';
-import { text } from '../values/json';
 
 /** Typical names of ports for traffic between members. */
 export const PEER_PORT_NAME =
@@ -9,6 +7,6 @@ export const PEER_PORT_NAME =
 /** The ports that the StatefulSet's known servers use for traffic between members. */
 export function peerPortsOf(set: SetView): readonly number[] {
   return set.containers.flatMap(({ container, init }) =>
-    init ? [] : (serverOf(text(container.image) ?? '')?.software.peerPorts ?? []),
+    init ? [] : (set.all.serverIn(container)?.software.peerPorts ?? []),
   );
 }

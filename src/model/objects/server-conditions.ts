@@ -1,9 +1,8 @@
 import { namedTexts } from './peer-names';
 import type { SetView } from './set-view';
-import { SOFTWARE, serverOf } from '../../software';
+import { SOFTWARE } from '../../software';
 import type { Condition, SoftwareFacts } from '../../software/software';
 import { CLASS_ANNOTATION } from '../identity/labels';
-import { text } from '../values/json';
 
 const read = new WeakMap<SetView, readonly string[]>();
 
@@ -47,8 +46,9 @@ export function votingServer(set: SetView): SoftwareFacts | undefined {
 
 /** The known servers in a StatefulSet's main containers. */
 export function serversOf(set: SetView): SoftwareFacts[] {
-  const images = set.containers.filter(({ init }) => !init).map(({ container }) => text(container.image) ?? '');
-  return images.flatMap((image) => serverOf(image)?.software ?? []);
+  return set.containers
+    .filter(({ init }) => !init)
+    .flatMap(({ container }) => set.all.serverIn(container)?.software ?? []);
 }
 
 /**

@@ -13,12 +13,11 @@ import {
 import { isWithin } from './mounts';
 import type { Start } from './server-start';
 import type { ContainerView, SetView } from './set-view';
-import { type Build, startupOf } from '../../software';
+import { type Build } from '../../software';
 import { parseImage } from '../../software/image';
 import type { SoftwareFacts } from '../../software/software';
 import type { FileSetting, Setting, Startup } from '../../software/startup';
 import { configEntries } from '../values/config-entries';
-import { text } from '../values/json';
 
 const CONFIG_FILE = /\.(conf|cnf|cfg|ya?ml|json|hcl|xml|properties|toml|ini)$/;
 const CONFIG_OPTION =
@@ -33,7 +32,7 @@ export function serverConfigs(set: SetView): readonly ServerConfig[] {
     set.containers
       .filter(({ init, sidecar }) => !init || sidecar)
       .flatMap((holder) => {
-        const server = startupOf(text(holder.container.image) ?? '');
+        const server = set.all.startupIn(holder.container);
         return server ? new ServerConfig(set, holder, server.software, server.build) : [];
       });
   known.set(set, configs);

@@ -1,7 +1,7 @@
 import { type DataPlace, dataPlaces, lastingVolumes, seemsToStay } from './data-place';
 import { MountView, claimNames, isWithin, mountHolding, mountsOf } from './mounts';
 import type { ContainerView, SetView } from './set-view';
-import { SOFTWARE, startupOf } from '../../software';
+import { SOFTWARE } from '../../software';
 import { NO_SERVER, NO_SERVER_PROGRAM, OTHER_DATABASES, TOOL, TOOL_PROGRAM } from '../../software/helpers';
 import { parseImage } from '../../software/image';
 import { type Json, list, map, text } from '../values/json';
@@ -116,7 +116,7 @@ function keepsNothing(set: SetView, container: Json): boolean {
 
 /** Whether the StatefulSet or the container is named after a role without data, such as MongoDB's arbiter. */
 function isNamedWithoutData(set: SetView, container: Json): boolean {
-  const named = startupOf(text(container.image) ?? '')?.software.roles?.named;
+  const named = set.all.startupIn(container)?.software.roles?.named;
   return [set.name, text(container.name) ?? ''].some((name) => named?.test(name));
 }
 

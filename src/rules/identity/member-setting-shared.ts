@@ -6,8 +6,7 @@ import { keepsData } from '../../model/objects/keeps-data';
 import { most } from '../../model/objects/scale';
 import { meets, valuesOf } from '../../model/objects/server-conditions';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
-import { list, shown, text } from '../../model/values/json';
-import { serverOf } from '../../software';
+import { list, shown } from '../../model/values/json';
 import type { OwnSetting } from '../../software/software';
 import { explained } from '../../text/message';
 import { SETTINGS } from '../constraints/rows';
@@ -27,7 +26,7 @@ export const memberSettingShared: Rule = {
   set: (set, report) => {
     if (most(set) < 2) return;
     for (const holder of set.containers.filter(({ init }) => !init)) {
-      const software = serverOf(text(holder.container.image) ?? '')?.software;
+      const software = set.all.serverIn(holder.container)?.software;
       for (const own of software?.own ?? []) {
         const fault = faultOf(containerConfig(set, holder), own);
         if (fault) report({ set, severity: fault.isWarning ? 'warning' : 'error', ...fault.problem });

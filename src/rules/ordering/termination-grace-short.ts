@@ -1,7 +1,5 @@
 import { keepsData } from '../../model/objects/keeps-data';
 import { integer } from '../../model/objects/scale';
-import { text } from '../../model/values/json';
-import { serverOf } from '../../software';
 import { explained } from '../../text/message';
 import type { Rule } from '../rule';
 
@@ -19,7 +17,7 @@ export const terminationGraceShort: Rule = {
     // `termination-grace-zero` reports a grace period of 0.
     if (seconds <= 0 || seconds >= DEFAULT) return;
     for (const holder of set.containers) {
-      const software = serverOf(text(holder.container.image) ?? '')?.software;
+      const software = set.all.serverIn(holder.container)?.software;
       if (holder.init || !software?.stop || !keepsData(set, holder)) continue;
       report({
         object: set.object,

@@ -6,7 +6,7 @@ import { most } from '../../model/objects/scale';
 import { votingServer } from '../../model/objects/server-conditions';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
 import { list, map, shown, text } from '../../model/values/json';
-import { SOFTWARE, serverOf } from '../../software';
+import { SOFTWARE } from '../../software';
 import { NO_SERVER } from '../../software/helpers';
 import type { OwnCheck } from '../../software/software';
 import { explained } from '../../text/message';
@@ -35,7 +35,7 @@ export const livenessDiffersFromReadiness: Rule = {
       const port = Boolean(map(livenessProbe).tcpSocket);
       const want = most(set) > 1 && !port && !OF_ITSELF.test(command) ? wantOf(set, holder) : undefined;
       // Even a server without peers may fail the probe while it recovers its data.
-      const recovery = !port && !AT_ONCE.test(command) && !waitsForRecovery(holder) && keepsData(set, holder);
+      const recovery = !port && !AT_ONCE.test(command) && !waitsForRecovery(set, holder) && keepsData(set, holder);
       if (!want && !recovery) continue;
       report({
         object: set.object,
@@ -55,9 +55,9 @@ export const livenessDiffersFromReadiness: Rule = {
 };
 
 /** Whether a startup probe, or the delay and the retries of the liveness probe, leave the server time to recover. */
-function waitsForRecovery(holder: ContainerView): boolean {
-  const { image, livenessProbe } = holder.container;
-  const needed = serverOf(text(image) ?? '')?.software.recovery?.seconds ?? USUAL_RECOVERY;
+function waitsForRecovery(set: SetView, holder: ContainerView): boolean {
+  const { livenessProbe } = holder.container;
+  const needed = set.all.serverIn(holder.container)?.software.recovery?.seconds ?? USUAL_RECOVERY;
   return hasProbe(holder, 'startupProbe') || (secondsUntilKilled(map(livenessProbe)) ?? 0) >= needed;
 }
 
@@ -70,7 +70,7 @@ export function asksTheSame({ container: { livenessProbe, readinessProbe } }: Co
 /** Why a member cannot serve without the others, such as `no primary`; undefined if nothing suggests that. */
 function wantOf(set: SetView, holder: ContainerView): string | undefined {
   const image = text(holder.container.image) ?? '';
-  const software = serverOf(image)?.software;
+  const software = set.all.serverIn(holder.container)?.software;
   if (software?.decides !== undefined) {
     const { decides, voters, together } = software;
     if (asks(holder.container, 'livenessProbe', { http: together?.alone })) return undefined;

@@ -5,7 +5,6 @@ import { most } from '../../model/objects/scale';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
 import { ordered } from '../../model/objects/update-strategy';
 import { list, map, shown, text } from '../../model/values/json';
-import { serverOf } from '../../software';
 import { WEB_SERVER } from '../../software/helpers';
 import { explained } from '../../text/message';
 import type { Rule } from '../rule';
@@ -17,7 +16,7 @@ export const readinessProbePresent: Rule = {
   source: 'kubernetes v1.28.15 pkg/controller/statefulset/stateful_set_utils.go (isRunningAndReady)',
   set: (set, report) => {
     const open = unprobedServers(set).filter(
-      ({ container }) => serverOf(text(container.image) ?? '')?.software.atOnce === undefined,
+      ({ container }) => set.all.serverIn(container)?.software.atOnce === undefined,
     );
     if (open.length === 0 || !isWaitedFor(set)) return;
     const outcome =

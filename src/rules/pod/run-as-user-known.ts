@@ -1,6 +1,7 @@
 import type { ContainerView, SetView } from '../../model/objects/set-view';
 import { shown, text } from '../../model/values/json';
-import { Recognised, softwareOf } from '../../software';
+import type { Recognised } from '../../software';
+import { presumedSoftwareOf } from '../../software/catalogs/image-users';
 import type { ImageUser } from '../../software/software';
 import { causing } from '../../text/message';
 import type { Json, Rule, Problem } from '../rule';
@@ -52,7 +53,7 @@ export function needsUserOfImage({ pod }: SetView, { container }: ContainerView)
 function refusal(set: SetView, holder: ContainerView): RejectedContainer | undefined {
   if (!needsUserOfImage(set, holder)) return undefined;
   const image = text(holder.container.image) ?? '';
-  const software = softwareOf(image);
+  const software = presumedSoftwareOf(image);
   return software?.user === undefined || typeof software.user.start === 'number'
     ? undefined
     : { holder, image, software, user: software.user };

@@ -2,7 +2,6 @@ import { namespaceOf, type ObjectSet } from '../../model/objects/object-set';
 import type { SetView } from '../../model/objects/set-view';
 import { append } from '../../model/values/collections';
 import { list, map, shown, text } from '../../model/values/json';
-import { serverOf } from '../../software';
 import type { Misread } from '../../software/software';
 import { explained } from '../../text/message';
 import type { Json, Rule } from '../rule';
@@ -23,7 +22,7 @@ export const serviceLinksMisread: Rule = {
     const linksOf = reader(all);
     for (const set of all.sets.filter(({ pod }) => pod.enableServiceLinks !== false)) {
       for (const { container } of set.containers) {
-        const server = serverOf(text(container.image) ?? '');
+        const server = set.all.serverIn(container);
         const misread = server?.fact(server.software.misreads);
         const link =
           misread && isRead(container, misread)

@@ -2,8 +2,7 @@ import { asksTheSame } from './liveness-differs-from-readiness';
 import { keepsData } from '../../model/objects/keeps-data';
 import { asks } from '../../model/objects/needs-members';
 import { hasProbe, secondsUntilKilled } from '../../model/objects/probes';
-import { map, shown, text } from '../../model/values/json';
-import { serverOf } from '../../software';
+import { map, shown } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { CONTAINER } from '../constraints/rows';
 import type { Rule } from '../rule';
@@ -18,7 +17,7 @@ export const startupProbeRecovery: Rule = {
   set: (set, report) => {
     for (const holder of set.containers) {
       const { container, path, init } = holder;
-      const server = serverOf(text(container.image) ?? '')?.software;
+      const server = set.all.serverIn(container)?.software;
       if (
         init ||
         !server?.recovery ||

@@ -5,8 +5,7 @@ import { isWithin, mountsOf } from '../../model/objects/mounts';
 import { meets } from '../../model/objects/server-conditions';
 import { type ServerConfig, serverConfigs } from '../../model/objects/server-config';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
-import { shown, text } from '../../model/values/json';
-import { serverOf } from '../../software';
+import { shown } from '../../model/values/json';
 import type { WrittenPath } from '../../software/startup';
 import { explained } from '../../text/message';
 import { CONTAINER, POD, SETTINGS } from '../constraints/rows';
@@ -35,7 +34,7 @@ export const writtenPathWritable: Rule = {
       const reported = new Set<string>();
       for (const write of writesOf(set, holder)) {
         const readOnly = readOnlyAt(set, holder, write.file);
-        if (!readOnly || (readOnly.cause === 'root' && isOnImageVolume(holder, write.file))) continue;
+        if (!readOnly || (readOnly.cause === 'root' && isOnImageVolume(set, holder, write.file))) continue;
         const place = readOnly.cause === 'root' ? (write.directory ?? parentOf(write.file)) : readOnly.volume;
         if (reported.has(place)) continue;
         reported.add(place);
@@ -145,8 +144,8 @@ function chowns(config: ServerConfig): Write[] {
 }
 
 /** The runtime mounts a writable directory at each VOLUME of an image. */
-function isOnImageVolume({ container }: ContainerView, file: string): boolean {
-  const { data = [], changes = [] } = serverOf(text(container.image) ?? '')?.software ?? {};
+function isOnImageVolume(set: SetView, { container }: ContainerView, file: string): boolean {
+  const { data = [], changes = [] } = set.all.serverIn(container)?.software ?? {};
   return [...data, ...changes].some(({ volume }) => volume !== undefined && isWithin(file, volume));
 }
 

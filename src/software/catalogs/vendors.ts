@@ -116,6 +116,12 @@ const VENDOR_IMAGES: readonly VendorImage[] = [
   },
   {
     server: 'mysql',
+    repository: /(^|\/)mysql\/mysql-server$/,
+    data: MYSQL_DATA,
+    source: 'mysql/mysql-docker@405ba27 mysql-server/8.0/Dockerfile',
+  },
+  {
+    server: 'mysql',
     repository: /(^|\/)ubuntu\/mysql$/,
     data: MYSQL_DATA,
     source: "Canonical's description of the image ubuntu/mysql (Parameters)",

@@ -1,0 +1,17 @@
+import { ObjectSet } from '../../model/objects/object-set';
+import { type Json, text } from '../../model/values/json';
+import { isKnownImage } from '../../software/catalogs/image-users';
+import { isHelperImage } from '../../software/helpers';
+
+/** The images in StatefulSets that the rules have no facts about, sorted. Init containers and helpers are left out. */
+export function unknownImages(objects: readonly Json[]): string[] {
+  const images = new ObjectSet(objects).sets
+    .flatMap(({ containers }) => containers.filter(({ init, sidecar }) => !init || sidecar))
+    .map(({ container }) => text(container.image)?.trim() ?? '')
+    .filter((image) => image !== '' && !isKnownImage(image) && !isHelperImage(image));
+  return [...new Set(images.map(withoutDigest))].sort();
+}
+
+function withoutDigest(image: string): string {
+  return image.replace(/@sha256:.*/, '');
+}

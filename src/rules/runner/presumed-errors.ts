@@ -1,0 +1,40 @@
+import { Collector, type Judged } from './collector';
+import { ObjectSet } from '../../model/objects/object-set';
+import { text } from '../../model/values/json';
+import { CERTAIN, isPresumed } from '../../software/recognition';
+import { type Json, type Rule, type Target, isForeign } from '../rule';
+
+/**
+ * Turns an error into a warning if it rests on an image that is only presumed to hold a server. Facts about a server
+ * reach the rules in many indirect ways, so the rules that reported errors run again without those images' facts.
+ */
+export function withoutPresumedErrors(
+  found: Judged[],
+  all: ObjectSet,
+  rules: readonly Rule[],
+  target: Target,
+): Judged[] {
+  const errors = new Set(found.filter(({ finding }) => finding.severity === 'error' && !isForeign(finding.ruleId)));
+  if (errors.size === 0 || !hasPresumedImage(all)) return found;
+
+  const ruleIds = new Set([...errors].map(({ finding }) => finding.ruleId));
+  const again = rules.filter(({ id }) => ruleIds.has(id));
+  const certain = new Map<Json, Set<string>>();
+  for (const each of new Collector(target).check(new ObjectSet(all.objects, CERTAIN), again)) {
+    if (each.finding.severity !== 'error') continue;
+    certain.set(each.object, (certain.get(each.object) ?? new Set()).add(keyOf(each)));
+  }
+  // What the API server rejects never depends on an image.
+  const isCertain = (each: Judged) => !each.finding.acknowledgeable || certain.get(each.object)?.has(keyOf(each));
+  return found.map((each) =>
+    errors.has(each) && !isCertain(each) ? { ...each, finding: { ...each.finding, severity: 'warning' } } : each,
+  );
+}
+
+function hasPresumedImage({ sets }: ObjectSet): boolean {
+  return sets.some(({ containers }) => containers.some(({ container }) => isPresumed(text(container.image) ?? '')));
+}
+
+function keyOf({ finding }: Judged): string {
+  return `${finding.ruleId} ${finding.path}`;
+}

@@ -1,0 +1,92 @@
+import { BITNAMI_NAME, SOFTWARE, type Server, factFor, serverOf, softwareOf, startupOf } from '.';
+import { APPLICATIONS, type Application } from './catalogs/applications';
+import { vendorImageOf } from './catalogs/vendors';
+import { type ImageName, parseImage } from './image';
+import { ImageIndex, type IndexedImage, flatName } from './image-index';
+import { memoized } from './memoized';
+import type { SoftwareFacts } from './software';
+
+/** A way to tell which server an image holds. */
+export interface Recognition {
+  readonly serverOf: typeof serverOf;
+  readonly startupOf: typeof startupOf;
+}
+
+/** Recognizes only the images of which enough is known to report an error. */
+export const CERTAIN: Recognition = { serverOf, startupOf };
+
+/** Also recognizes older names, likely copies, other builds and `APPLICATIONS`. These justify only a warning. */
+export const PRESUMED: Recognition = {
+  serverOf: memoized((image) => serverOf(usualNameOf(image)) ?? applicationServerOf(image) ?? otherBuildOf(image)),
+  startupOf: memoized((image) => startupOf(usualNameOf(image))),
+};
+
+/** Whether `PRESUMED` knows more about an image than `CERTAIN` does. */
+export function isPresumed(image: string): boolean {
+  return serverOf(image) === undefined && PRESUMED.serverOf(image) !== undefined;
+}
+
+const SERVER_IMAGES = new ImageIndex(
+  SOFTWARE.flatMap((software) =>
+    [...software.images, ...(software.otherNames ?? [])].map((name) => [name, software] as const),
+  ),
+);
+const APPLICATION_IMAGES = new ImageIndex(
+  APPLICATIONS.flatMap((application) => application.images.map((name) => [name, application] as const)),
+);
+const BITNAMI_TAG = /-debian-\d+-r\d+$/;
+const BITNAMI_PREFIX = /^bitnami(legacy|secure)?-/;
+
+export const applicationOf = memoized((image: string): IndexedImage<Application> | undefined => {
+  const name = parseImage(image);
+  return bitnamiNameOf(name) === undefined ? APPLICATION_IMAGES.find(name) : undefined;
+});
+
+/** The usual name of a server's image that has an older name or is in a mirror. Other images are returned unchanged. */
+export const usualNameOf = memoized((image: string): string => {
+  if (serverOf(image) ?? softwareOf(image) ?? vendorImageOf(image) ?? applicationOf(image)) return image;
+  const name = parseImage(image);
+  const repository = bitnamiNameOf(name) ?? SERVER_IMAGES.find(name)?.value.images[0];
+  if (repository === undefined) return image;
+  return `${repository}${name.tag && `:${name.tag}`}${name.digest && `@${name.digest}`}`;
+});
+
+/** Whether the publisher of a server uses this name, or has used it. */
+export function isPublishedName(image: string): boolean {
+  return SERVER_IMAGES.find(parseImage(image))?.original === true;
+}
+
+/** Bitnami's name for one of its images, which a copy shows in its own name or in its tag. */
+function bitnamiNameOf({ repository, tag }: ImageName): string | undefined {
+  const name = flatName(repository.split('/').at(-1)!);
+  const isOfBitnami = BITNAMI_NAME.test(repository) || BITNAMI_PREFIX.test(name) || BITNAMI_TAG.test(tag);
+  return isOfBitnami ? `bitnami/${name.replace(BITNAMI_PREFIX, '')}` : undefined;
+}
+
+function applicationServerOf(image: string): Server | undefined {
+  const application = applicationOf(image)?.value;
+  if (application === undefined) return undefined;
+  const { title, images, data, oftenDisposable, source } = application;
+  return serverWith(image, {
+    id: title,
+    title,
+    images,
+    words: /(?!)/,
+    users: [],
+    data: data && [{ ...data, source }],
+    directories: oftenDisposable ? undefined : [],
+    upgrades: () => ({ versions: [] }),
+  });
+}
+
+/** The server that someone else's image is named after, without the facts that depend on how an image is built. */
+function otherBuildOf(image: string): Server | undefined {
+  const software = startupOf(usualNameOf(image))?.software;
+  if (software === undefined) return undefined;
+  const own = software.own?.map((setting) => ({ ...setting, otherwise: undefined }));
+  return serverWith(image, { ...software, own, users: [], data: undefined, changes: undefined, misreads: undefined });
+}
+
+function serverWith(image: string, software: SoftwareFacts): Server {
+  return { software, fact: (facts = []) => factFor(parseImage(image), facts) };
+}

@@ -1,0 +1,212 @@
+import { Size, Testing } from 'cdk8s';
+import { Disruption, StatefulWorkload } from '../../src';
+import { Check } from '../../src/check/engine/check';
+import { jsonReport } from '../../src/check/reports/json';
+import { textReport } from '../../src/check/reports/text';
+import { APPLICATIONS } from '../../src/software/catalogs/applications';
+import { startUserOf } from '../../src/software/catalogs/image-users';
+import { PRESUMED, applicationOf, usualNameOf } from '../../src/software/recognition';
+import { type ValidSet, validSet } from '../rules/harness';
+
+function check(image: string, change?: (s: ValidSet) => unknown) {
+  const s = validSet('db');
+  s.container.image = image;
+  change?.(s);
+  const one = new Check();
+  one.addObjects(s.objects);
+  return one.run();
+}
+
+const found = (rule: string, ...given: Parameters<typeof check>) =>
+  check(...given).findings.filter(({ ruleId }) => ruleId === rule);
+const severities = (...given: Parameters<typeof found>) => found(...given).map(({ severity }) => severity);
+const mountedAt = (mountPath: string) => (s: ValidSet) => (s.container.volumeMounts = [{ name: 'data', mountPath }]);
+
+describe('older names and mirrors', () => {
+  test.each([
+    ['vault:1.3.2', 'hashicorp/vault:1.3.2'],
+    ['docker.io/library/consul:1.9', 'hashicorp/consul:1.9'],
+    ['public.ecr.aws/docker/library/vault:1.13.3', 'hashicorp/vault:1.13.3'],
+    ['yandex/clickhouse-server:21.3', 'clickhouse:21.3'],
+    ['k8s.gcr.io/etcd:3.4.13-0', 'gcr.io/etcd-development/etcd:3.4.13-0'],
+    ['example.com/quay.io/coreos/etcd:v3.5.9', 'gcr.io/etcd-development/etcd:v3.5.9'],
+    ['rancher/mirrored-coreos-etcd:v3.5.9', 'gcr.io/etcd-development/etcd:v3.5.9'],
+    ['rancher/mirrored-library-redis:7', 'redis:7'],
+    ['example.com/elastic/elasticsearch/elasticsearch:8.1.0', 'elasticsearch:8.1.0'],
+    ['example.com/dockerhub/postgres:17@sha256:00', 'postgres:17@sha256:00'],
+    ['ghcr.io/someone/mirror/postgres:17', 'postgres:17'],
+    ['example.com/docker-proxy/rabbitmq:4', 'rabbitmq:4'],
+    ['example.com/team/redis:7.2.4-debian-12-r9', 'bitnami/redis:7.2.4-debian-12-r9'],
+    ['someone/bitnami-postgresql:16', 'bitnami/postgresql:16'],
+  ])('%s is taken for %s', (image, usual) => {
+    expect(usualNameOf(image)).toBe(usual);
+  });
+
+  test.each([
+    'supabase/postgres:15',
+    'example.com/team/postgres:17',
+    'quay.io/opstree/redis:v7',
+    'ghcr.io/someone/postgres:17',
+    'example.com/dockerhub/supabase/postgres:15',
+    'mirror.example.com/supabase/postgres:15',
+    'example.com/chainguard/postgres:17',
+    'example.com/strimzi/kafka:0.40.0',
+  ])('%s is another build, whose directories are unknown', (image) => {
+    expect(usualNameOf(image)).toBe(image);
+    expect(PRESUMED.serverOf(image)!.software.data).toBeUndefined();
+  });
+
+  test("a setting is checked in another publisher's build, but not that of an unrelated image", () => {
+    const sameName = (s: ValidSet) => (s.container.env = [{ name: 'RABBITMQ_NODENAME', value: 'rabbit@bus' }]);
+    expect(severities('member-setting-shared', 'quay.io/someone/rabbitmq:4', sameName)).toEqual(['warning']);
+    expect(severities('member-setting-shared', 'quay.io/someone/rabbitmq-client:4', sameName)).toEqual([]);
+  });
+});
+
+describe('a finding that rests on a presumed image', () => {
+  const sameId = (s: ValidSet) =>
+    (s.container.env = [
+      { name: 'ETCD_NAME', value: 'db-0' },
+      {
+        name: 'ETCD_INITIAL_CLUSTER',
+        value: 'db-0=http://db-0.db:2380,db-1=http://db-1.db:2380,db-2=http://db-2.db:2380',
+      },
+    ]);
+  const twoMayGo = (s: ValidSet) => {
+    s.container.args = ['agent', '-server', '-bootstrap-expect=3'];
+    s.objects.find(({ kind }) => kind === 'PodDisruptionBudget').spec.maxUnavailable = 2;
+  };
+
+  test.each([
+    ['data-off-claim', 'postgres:17', 'example.com/dockerhub/postgres:17', mountedAt('/var/lib/postgresql')],
+    ['data-off-claim', 'clickhouse:25.8', 'yandex/clickhouse-server:21.3', mountedAt('/var/lib')],
+    ['member-setting-shared', 'quay.io/coreos/etcd:v3.5.9', 'k8s.gcr.io/etcd:3.5.9', sameId],
+  ])('%s is an error for %s, and a warning for %s', (rule, official, presumed, change) => {
+    expect([severities(rule, official, change), severities(rule, presumed, change)]).toEqual([['error'], ['warning']]);
+  });
+
+  test('an older name gets the findings about a quorum', () => {
+    expect(severities('pdb-quorum', 'consul:1.9', twoMayGo)).toEqual(['warning']);
+  });
+
+  test('an error that does not depend on the image stays an error', () => {
+    const onEmptyDir = (s: ValidSet) => {
+      delete s.set.spec.volumeClaimTemplates;
+      s.pod.volumes = [{ name: 'data', emptyDir: {} }];
+      mountedAt('/var/lib/postgresql/data')(s);
+    };
+    expect(severities('data-path-ephemeral', 'example.com/team/postgres:17', onEmptyDir)).toEqual(['error']);
+  });
+
+  function workloadWith(image: string, mountPath: string) {
+    const chart = Testing.chart();
+    const workload = new StatefulWorkload(chart, 'db', { runAs: 999, disruption: Disruption.allowOutage('one pod') });
+    workload.claim('data', { storage: Size.gibibytes(1) }).mount(workload.addContainer({ image }), mountPath);
+    return { workload, synth: () => Testing.synth(chart) };
+  }
+
+  test.each([
+    ['example.com/dockerhub/postgres:17', '/var/lib/postgresql'],
+    ['yandex/clickhouse-server:21.3', '/var/lib'],
+    ['couchdb:3.5', '/opt/couchdb'],
+  ])('a synth with %s and a PVC at %s passes with a warning', (image, mountPath) => {
+    const { workload, synth } = workloadWith(image, mountPath);
+    expect(synth).not.toThrow();
+    expect(workload.findings.find(({ ruleId }) => ruleId === 'data-off-claim')?.severity).toBe('warning');
+  });
+
+  test('the same synth fails with the official image', () => {
+    expect(workloadWith('postgres:17', '/var/lib/postgresql').synth).toThrow('data-off-claim');
+  });
+});
+
+describe('applications', () => {
+  test.each(APPLICATIONS)('$title is found by each of its names, also in a mirror', (application) => {
+    for (const image of application.images) {
+      expect(applicationOf(`${image}:1`)).toEqual({ value: application, original: true });
+      expect(applicationOf(`example.com/mirror/${image}:1`)).toEqual({ value: application, original: false });
+    }
+  });
+
+  test.each([
+    ['quay.io/keycloak/keycloak:26.0', 1000],
+    ['quay.io/thanos/thanos:v0.31.0', 'root'],
+    ['quay.io/thanos/thanos:v0.32.0', 1001],
+    ['louislam/uptime-kuma:2', 'root'],
+    ['louislam/uptime-kuma:2-rootless', 'node'],
+    ['graylog/graylog:3.3', undefined],
+    ['graylog/graylog:6.1', 'graylog'],
+    ['bitnami/keycloak:24', 1001],
+    ['example.com/ledger:1', undefined],
+  ])('%s starts as %s', (image, user) => {
+    expect(startUserOf(image)).toBe(user);
+  });
+
+  test('runAsNonRoot with a named user gets the number to write', () => {
+    const nonRoot = (s: ValidSet) => (s.pod.securityContext = { runAsNonRoot: true });
+    expect(found('run-as-user-known', 'graylog/graylog:6.1', nonRoot)).toMatchObject([
+      { severity: 'warning', fix: 'write runAsUser: 1100' },
+    ]);
+  });
+
+  test('a PVC is expected at the data directory, or where a setting moves the data', () => {
+    const moved = (s: ValidSet) => {
+      mountedAt('/vault')(s);
+      s.container.env = [{ name: 'DATA_FOLDER', value: '/vault' }];
+    };
+    const image = 'vaultwarden/server:1.34.3';
+    expect(severities('data-off-claim', image, mountedAt('/vault'))).toEqual(['warning']);
+    expect(severities('data-off-claim', image, mountedAt('/data'))).toEqual([]);
+    expect(severities('data-off-claim', image, moved)).toEqual([]);
+  });
+
+  test.each([
+    ['couchdb:3.5', '/opt/couchdb/data', ['warning']],
+    ['prom/alertmanager:v0.28.0', '/alertmanager', []],
+  ])('%s with an emptyDir at %s gets %j', (image, mountPath, expected) => {
+    const onEmptyDir = (s: ValidSet) => {
+      delete s.set.spec.volumeClaimTemplates;
+      s.pod.volumes = [{ name: 'data', emptyDir: {} }];
+      mountedAt(mountPath)(s);
+    };
+    expect(severities('data-path-ephemeral', image, onEmptyDir)).toEqual(expected);
+  });
+});
+
+describe('the summary', () => {
+  const beside = (images: string[]) => (s: ValidSet) =>
+    s.pod.containers.push(...images.map((image, i) => ({ name: `other-${i}`, image })));
+  const report = (...given: Parameters<typeof check>) => ({ ...check(...given), version: '0', colours: false });
+  const lastLine = (...given: Parameters<typeof check>) =>
+    textReport(report(...given))
+      .trimEnd()
+      .split('\n')
+      .at(-1);
+
+  test('names each unknown image once, without its digest', () => {
+    const others = beside(['example.com/ledger:4.2@sha256:00', 'quay.io/someone/redis:7']);
+    expect(JSON.parse(jsonReport(report('example.com/ledger:4.2', others))).summary.unknownImages).toEqual([
+      'example.com/ledger:4.2',
+      'quay.io/someone/redis:7',
+    ]);
+    expect(lastLine('example.com/ledger:4.2')).toBe(
+      'no facts about 1 image, so its user, data directory and settings may be wrong without a finding: example.com/ledger:4.2',
+    );
+  });
+
+  test('leaves out known images, helpers and init containers', () => {
+    const known = ['vault:1.3.2', 'bitnami/redis:7', 'percona/percona-server:8', 'jboss/keycloak:12.0.4'];
+    const helpers = ['busybox:1', 'oliver006/redis_exporter:v1', 'jimmidyson/configmap-reload:v1', 'istio/proxyv2:1'];
+    const change = (s: ValidSet) => {
+      beside([...known, ...helpers])(s);
+      s.pod.initContainers = [{ name: 'prepare', image: 'example.com/prepare:1' }];
+    };
+    expect(check('postgres:17', change).summary.unknownImages).toEqual([]);
+    expect(lastLine('postgres:17', change)).toMatch(/^checked for Kubernetes/);
+  });
+
+  test('shortens a long list in the text report', () => {
+    const twelve = beside([...'abcdefghijkl'].map((letter) => `${letter}:1`));
+    expect(lastLine('postgres:17', twelve)).toMatch(/12 images.* j:1 and 2 more \(--format json lists all of them\)$/);
+  });
+});
