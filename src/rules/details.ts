@@ -9,6 +9,11 @@ export interface DetailedFinding extends Finding {
   readonly explanation?: Message;
   readonly subjects?: Subjects;
   readonly correction?: Correction;
+  /**
+   * Set if the API server rejects the object or its pods although the finding is `acknowledgeable`. Existing
+   * acknowledgements keep working, but no message suggests one.
+   */
+  readonly neverWorks?: true;
 }
 
 /** The fields of a finding that hold its message. */
@@ -21,6 +26,6 @@ export function messageOf(finding: DetailedFinding): Message {
 }
 
 /** Strips the internal fields from a finding, for the public API. */
-export function publicFinding({ explanation, subjects, correction, ...finding }: DetailedFinding): Finding {
+export function publicFinding({ explanation, subjects, correction, neverWorks, ...finding }: DetailedFinding): Finding {
   return finding;
 }

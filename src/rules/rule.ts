@@ -31,6 +31,8 @@ export interface Problem {
   readonly severity?: Severity;
   /** Overrides the rule's `rejected` for this problem. Set it to true only for input that a real API server of the target version has refused. */
   readonly rejected?: boolean;
+  /** Whether the API server rejects the pods or PVCs that the controller creates, even if it accepts the StatefulSet. */
+  readonly rejectsPods?: boolean;
   /**
    * Whether the problem is a missing object that may exist in the cluster. That is a warning, or an error with `closedWorld`. Replaces
    * `severity`.

@@ -59,6 +59,7 @@ export const containerImagePresent = constraintRule({
       accepts: (image) => image === image.trim(),
       // The API server checks for whitespace around the image only in pods, not in pod templates.
       rejected: false,
+      rejectsPods: true,
       message: (image, at) => `${containerAt(at)} has the image ${shown(image)}`,
       fix: (image) => (image.trim() === '' ? 'write the image with its tag' : `write image: ${image.trim()}`),
       correction: (image) => (image.trim() === '' ? undefined : { set: { image: image.trim() } }),

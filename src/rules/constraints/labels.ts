@@ -47,9 +47,15 @@ export const vctMetadataLabelsValid = constraintRule({
   title: 'the labels and annotations of a volume claim template are valid',
   source: 'kubernetes v1.36.3 pkg/apis/apps/validation/validation.go L117-124: only the claim spec is validated',
   rows: [
-    { field: `${CLAIM}.metadata.labels`, anyType: true, faults: (labels, at) => inClaim(ofLabels(labels), at) },
+    {
+      field: `${CLAIM}.metadata.labels`,
+      anyType: true,
+      rejectsPods: true,
+      faults: (labels, at) => inClaim(ofLabels(labels), at),
+    },
     {
       field: `${CLAIM}.metadata.annotations`,
+      rejectsPods: true,
       anyType: true,
       faults: (annotations, at) => inClaim(ofAnnotations(annotations), at),
     },

@@ -25,7 +25,15 @@ const notWhole =
 function keyFaults(term: Json, at: FieldContext, byNameAlone: boolean): Fault[] {
   const fault = labelKeysFault(term, map(at.object.spec.template.metadata?.labels), byNameAlone);
   return fault
-    ? [{ path: [fault.field], message: fault.message, fix: fault.fix, rejected: fault.onlyPods ? false : undefined }]
+    ? [
+        {
+          path: [fault.field],
+          message: fault.message,
+          fix: fault.fix,
+          rejected: fault.onlyPods ? false : undefined,
+          rejectsPods: fault.onlyPods,
+        },
+      ]
     : [];
 }
 

@@ -35,6 +35,7 @@ export const stsNameMax52 = constraintRule({
     {
       field: 'StatefulSet.metadata.name',
       accepts: ({ length }) => length <= MAX_SET_NAME || length > MAX_LABEL,
+      rejectsPods: true,
       message: (name) => `"${name}" has ${name.length} characters`,
       effect:
         'every pod gets the label controller-revision-hash, which is this name plus up to 11 characters. ' +

@@ -33,12 +33,14 @@ export interface Fault {
    * @default - the rule's `rejected`
    */
   readonly rejected?: boolean | ((minor: number) => boolean);
+  /** Whether the API server rejects the pods or PVCs that the controller creates, even if it accepts the StatefulSet. */
+  readonly rejectsPods?: boolean;
 }
 
 /** A function of a field's value, its location in the manifest and the Kubernetes minor version. */
 export type OfValue<T> = (value: Json, at: FieldContext, minor: number) => T;
 
-interface ConstraintRow extends Pick<Fault, 'effect' | 'severity' | 'rejected'> {
+interface ConstraintRow extends Pick<Fault, 'effect' | 'severity' | 'rejected' | 'rejectsPods'> {
   /** The kind, then the path: `Service.spec.ports[].{port,nodePort}`. `[]` is each entry of a list, braces hold alternatives. */
   readonly field: string;
   /** The first minor version that the constraint applies to. @default - all versions */

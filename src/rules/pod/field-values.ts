@@ -32,6 +32,7 @@ export const fieldValues: Rule = {
       object,
       path,
       rejected: ofPods ? (isMetadata(path) ? false : undefined) : true,
+      rejectsPods: ofPods,
       message: explained(
         describeMismatch(object, mismatch),
         ofPods ? outcome(mismatch, minor) : `the API server rejects the ${object.kind}`,

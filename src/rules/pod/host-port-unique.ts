@@ -38,6 +38,7 @@ export const hostPortUnique: Rule = {
           object: set.object,
           path: [...path, 'ports', i, written ? 'hostPort' : 'containerPort'],
           rejected: written && first.written ? undefined : false,
+          rejectsPods: true,
           message: explained(
             `host port ${shown(number)} is requested twice, by container ${shown(first.container)} and by container ${shown(container.name)}`,
             'the pod cannot be created',

@@ -28,6 +28,7 @@ export const priorityFromClass: Rule = {
         path: set.podPath(field),
         // The cluster may have a default PriorityClass that is not in the manifests.
         outside: !named && known === NO_CLASS,
+        rejectsPods: known !== NO_CLASS,
         message: explained(
           `${field} is ${shown(actual)}, but ${of} has ${shown(value)}${known === NO_CLASS ? ', unless the cluster has a default PriorityClass' : ''}`,
           'the pod cannot be created',

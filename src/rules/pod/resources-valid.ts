@@ -23,6 +23,7 @@ export const resourcesValid: Rule = {
         message: explained(message, 'the pod cannot be created'),
         fix,
         rejected: onlyPods ? false : undefined,
+        rejectsPods: onlyPods,
       });
     for (const { container, path } of set.containers) {
       if (container.resources) {

@@ -40,6 +40,7 @@ export const templateAnnotationsValid: Rule = {
         object: set.object,
         path: ['spec', 'template', 'metadata', 'annotations', key],
         rejected: fault.onlyPods ? minor >= TEMPLATES : undefined,
+        rejectsPods: fault.onlyPods,
         message: explained(
           `annotation ${key} ${fault.message}`,
           fault.onlyPods && minor < TEMPLATES ? 'the pod cannot be created' : 'the API server rejects the StatefulSet',

@@ -1,6 +1,7 @@
 import { checkConstraints } from './constraints';
 import { docsUrl } from './docs-url';
 import { RefusedFields } from './refused-fields';
+import { PROVED_MINORS } from './target';
 import { type RuleResult, runRule } from './versions';
 import { IGNORE_ANNOTATION } from '../../model/identity/labels';
 import { acknowledged } from '../../model/objects/acknowledged';
@@ -9,7 +10,7 @@ import type { SetView } from '../../model/objects/set-view';
 import { formatPath, text, valueAt } from '../../model/values/json';
 import { causing } from '../../text/message';
 import { type DetailedFinding, messageFields } from '../details';
-import { ACKNOWLEDGEMENT, Json, Rule, Target, isConstraint, isForeign } from '../rule';
+import { ACKNOWLEDGEMENT, Json, Problem, Rule, Target, isConstraint, isForeign } from '../rule';
 
 /** The contents of Secrets and ConfigMaps stay out of findings. */
 const CONTENTS = new Set<unknown>(['data', 'stringData', 'binaryData']);
@@ -132,7 +133,14 @@ function judged(rule: Rule, { problem, severity, rejected, set }: RuleResult): J
       name: text(object?.metadata?.name) ?? '',
       path: formatPath(path),
       acknowledgeable: !rejected,
+      ...(!rejected && neverWorks(rule, problem) && { neverWorks: true }),
       docsUrl: isForeign(rule.id) ? rule.docsUrl : docsUrl(rule.id),
     },
   };
+}
+
+/** Whether the newest tested API server rejects the object, or the pods or PVCs that are created from it. */
+function neverWorks(rule: Rule, problem: Problem): boolean {
+  if (isForeign(rule.id)) return false;
+  return problem.rejectsPods === true || (problem.rejected ?? rule.rejected?.(PROVED_MINORS[1]) ?? false);
 }

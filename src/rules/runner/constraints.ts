@@ -131,6 +131,8 @@ function describe(row: Constraint, fault: Fault, unreadable: boolean, minor: num
     correction,
     severity,
     unreadable,
+    // Newer API servers reject in the template what older ones reject only in its pods.
+    rejectsPods: fault.rejectsPods ?? row.rejectsPods ?? (typeof rejected === 'function' && rejected(PROVED_MINORS[1])),
     rejected: unreadable || (typeof rejected === 'function' ? rejected(minor) : rejected),
   };
 }

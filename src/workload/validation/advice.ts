@@ -123,7 +123,8 @@ export function adviceOn(finding: DetailedFinding, declarer: Declarer): string {
   const namesProp = finding.subjects?.imageUser || finding.path === 'controllers';
   const known = namesProp ? undefined : (BY_RULE[finding.ruleId] ?? byField(finding, fields));
   const parts = known ? [`in your code: ${known.write}`] : [];
-  if (finding.severity === 'error' && finding.acknowledgeable && !known?.accepts) {
+  const canBeAccepted = finding.acknowledgeable && !finding.neverWorks;
+  if (finding.severity === 'error' && canBeAccepted && !known?.accepts) {
     parts.push(`or accept it: ${acknowledgementOf(finding.ruleId, declarer)}`);
   }
   return parts.map((part) => `; ${part}`).join('');

@@ -1,0 +1,50 @@
+import { type Chart, JsonPatch, Testing } from 'cdk8s';
+import { Disruption, StatefulWorkload, type StatefulWorkloadProps } from '../../../src';
+
+const CONTAINER = '/spec/template/spec/containers/0';
+const TWICE = [
+  JsonPatch.add(
+    '/spec/template/spec/volumes',
+    ['a', 'b'].map((name) => ({ name, emptyDir: {} })),
+  ),
+  JsonPatch.add(
+    `${CONTAINER}/volumeMounts`,
+    ['a', 'b'].map((name) => ({ name, mountPath: '/cache' })),
+  ),
+];
+
+function chartWith(patches: JsonPatch[], props: StatefulWorkloadProps = {}): Chart {
+  const chart = Testing.chart();
+  const workload = new StatefulWorkload(chart, 'db', { disruption: Disruption.allowOutage('one pod'), ...props });
+  workload.addContainer({ image: 'example.com/db:1' });
+  workload.statefulSet.addJsonPatch(...patches);
+  return chart;
+}
+
+function failureOf(chart: Chart): string {
+  try {
+    Testing.synth(chart);
+    return '';
+  } catch (error) {
+    return (error as Error).message;
+  }
+}
+
+test.each([
+  ['mount-path-unique', TWICE],
+  ['container-name-valid', [JsonPatch.replace(`${CONTAINER}/name`, 'Not_A_Name')]],
+  ['container-image-present', [JsonPatch.replace(`${CONTAINER}/image`, 'example.com/db:1 ')]],
+])('the error %s does not offer to be accepted, because no pod can be created', (ruleId, patches) => {
+  const failure = failureOf(chartWith(patches));
+  expect(failure).toContain(ruleId);
+  expect(failure).not.toContain('accept it');
+});
+
+test('an existing acknowledgement of such an error still passes', () => {
+  expect(failureOf(chartWith(TWICE, { acknowledge: { 'mount-path-unique': 'as an earlier message said' } }))).toBe('');
+});
+
+test('an error in a manifest that Kubernetes runs offers to be accepted', () => {
+  const noGrace = [JsonPatch.add('/spec/template/spec/terminationGracePeriodSeconds', 0)];
+  expect(failureOf(chartWith(noGrace))).toContain("or accept it: acknowledge('termination-grace-zero', '<why>')");
+});
