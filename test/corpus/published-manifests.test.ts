@@ -137,3 +137,9 @@ test.each([
 test('a liveness probe that waits five minutes for Postgres gets no warning', () => {
   expect(seriousIn('liveness-long-initial-delay')).toEqual([]);
 });
+
+test('a hand-written StatefulSet with the label managed-by: cdk8s gets no error', () => {
+  const { findings, summary } = check('../platform/managed-by.yaml');
+  expect(findings.find(({ ruleId }) => ruleId === 'governing-service-headless')?.severity).toBe('info');
+  expect([summary.errors, summary.unknownImages]).toEqual([0, ['example.com/one:1.0']]);
+});

@@ -101,3 +101,14 @@ export function afterChange(rule: Rule, change: (s: ValidSet) => void, minor = 2
   change(s);
   return findings(rule, s.objects, minor);
 }
+
+/** Gives a StatefulSet the marks by which the rules recognize the output of our constructs. */
+export function markAsDeclared(set: any): void {
+  set.metadata.labels = { 'app.kubernetes.io/managed-by': 'cdk8s' };
+  const [container] = set.spec.template.spec.containers;
+  container.env = [
+    { name: 'POD_NAME', valueFrom: { fieldRef: { fieldPath: 'metadata.name' } } },
+    { name: 'POD_ORDINAL', valueFrom: { fieldRef: { fieldPath: "metadata.labels['apps.kubernetes.io/pod-index']" } } },
+    ...(container.env ?? []),
+  ];
+}

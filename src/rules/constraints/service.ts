@@ -1,5 +1,5 @@
 import { NO_SERVICE, among, constraintRule, isFilled, never, ofSet, repeated } from './rows';
-import { isDeclared } from '../../model/objects/declared';
+import { mayBeDeclared } from '../../model/objects/declared';
 import { serviceView } from '../../model/objects/services';
 import { LETTER_LABEL, labelFault } from '../../model/values/dns-names';
 import { type Json, isSet, list, map, shown, text } from '../../model/values/json';
@@ -257,7 +257,9 @@ const withoutRoot = (name: string) => name.replace(/\.$/, '');
 function isPeerOfPortlessSet(at: FieldContext): boolean {
   const set = viewAt(at)?.peerOf?.set;
   return (
-    set !== undefined && isDeclared(set) && set.containers.every(({ container }) => list(container.ports).length === 0)
+    set !== undefined &&
+    mayBeDeclared(set) &&
+    set.containers.every(({ container }) => list(container.ports).length === 0)
   );
 }
 

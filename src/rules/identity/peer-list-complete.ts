@@ -1,4 +1,4 @@
-import { isDeclared } from '../../model/objects/declared';
+import { mayBeDeclared } from '../../model/objects/declared';
 import {
   type PodName,
   MEMBERSHIP,
@@ -24,7 +24,7 @@ export const peerListComplete: Rule = {
     'etcd.io/docs/v3.5/op-guide/clustering (static: "--initial-cluster" is the whole cluster); zookeeper.apache.org/doc/r3.9.3/zookeeperStarted.html (server.N)',
   set: (set, report) => {
     // Skip StatefulSets without a fixed number of replicas, and constructs, which may list fewer members on purpose.
-    if (!set.replicasWritten || set.autoscaler || set.range || isDeclared(set)) return;
+    if (!set.replicasWritten || set.autoscaler || set.range || mayBeDeclared(set)) return;
     for (const [first, ordinals] of lists(set)) {
       const absent = missing(set, ordinals);
       // `peer-list-ordinals` reports a list that names a nonexistent ordinal, so skip such lists here.

@@ -1,5 +1,5 @@
 import { POD_NAME_LABEL } from '../../model/identity/labels';
-import { isDeclared } from '../../model/objects/declared';
+import { mayBeDeclared } from '../../model/objects/declared';
 import { namespaceOf, type ObjectSet } from '../../model/objects/object-set';
 import { ordinalRange } from '../../model/objects/ordinal-range';
 import { serviceViews } from '../../model/objects/services';
@@ -63,7 +63,7 @@ function reportUnknownSets(all: ObjectSet, report: Report): void {
  */
 function gap(set: SetView, ordinals: ReadonlySet<number>, report: Report): void {
   // A construct creates a Service for every pod, so a gap there comes from a patch and not from scaling up.
-  if (ordinals.size < 2 || isDeclared(set) || set.autoscaler || set.range || !set.replicasWritten) return;
+  if (ordinals.size < 2 || mayBeDeclared(set) || set.autoscaler || set.range || !set.replicasWritten) return;
   let ordinal = set.start;
   while (ordinals.has(ordinal)) ordinal++;
   if (ordinal > set.last) return;

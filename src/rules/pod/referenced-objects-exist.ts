@@ -1,4 +1,4 @@
-import { isDeclared } from '../../model/objects/declared';
+import { mayBeDeclared } from '../../model/objects/declared';
 import { isCreatedElsewhere } from '../../model/objects/made-objects';
 import { intendedName } from '../../model/objects/misspelt-names';
 import { namespaceOf } from '../../model/objects/object-set';
@@ -80,7 +80,8 @@ function faultOf(reference: RequiredObject, set: SetView, { closedWorld }: Targe
   const others = set.all.findAnywhere(kind, name);
   if (others.length === 0) {
     // A construct only refers to an external object on purpose.
-    const silent = (closedWorld !== true && isDeclared(set)) || isCreatedElsewhere(set.all, set.namespace, reference);
+    const silent =
+      (closedWorld !== true && mayBeDeclared(set)) || isCreatedElsewhere(set.all, set.namespace, reference);
     if (silent) return undefined;
     const meant = intendedName(reference, set);
     return {

@@ -10,7 +10,7 @@ import { serviceViews } from '../../../src/model/objects/services';
 import { RULES } from '../../../src/rules';
 import { DNS_RULES } from '../../../src/rules/dns';
 import { judge } from '../../../src/rules/runner/run';
-import { parse, validSet, ValidSet } from '../../rules/harness';
+import { markAsDeclared, parse, validSet, ValidSet } from '../../rules/harness';
 import { configMap, corefile } from '../../rules/page';
 import { corefiles, soup } from '../corefile/arbitraries';
 import { corefile as ofPlatform, platforms } from '../corefile/corefiles';
@@ -272,7 +272,7 @@ describe('names used', () => {
     ).toBe('the members are declared to find each other');
     expect(
       needed(({ set }) => {
-        set.metadata.labels = { 'app.kubernetes.io/managed-by': 'cdk8s' };
+        markAsDeclared(set);
       }),
     ).toBe('every declared member is meant to have a DNS name');
     expect(

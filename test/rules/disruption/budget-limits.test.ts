@@ -9,7 +9,7 @@ import { pdbSingleReplica } from '../../../src/rules/disruption/pdb-single-repli
 import { pdbSomeField } from '../../../src/rules/disruption/pdb-some-field';
 import { pdbUnhealthyPolicy } from '../../../src/rules/disruption/pdb-unhealthy-policy';
 import { quorumSize } from '../../../src/rules/disruption/quorum-size';
-import { afterChange, findings, validSet } from '../harness';
+import { afterChange, findings, markAsDeclared, validSet } from '../harness';
 
 describe('pdb-counts-ready', () => {
   test('the valid set passes', () => {
@@ -481,7 +481,7 @@ describe('pdb-single-replica', () => {
     expect(
       afterChange(pdbSingleReplica, ({ set }) => {
         set.spec.replicas = 1;
-        set.metadata.labels = { 'app.kubernetes.io/managed-by': 'cdk8s' };
+        markAsDeclared(set);
       }),
     ).toMatchObject([{ severity: 'warning' }]);
   });

@@ -7,7 +7,7 @@ import { pdbSelectorMatches } from '../../../src/rules/disruption/pdb-selector-m
 import { pdbSelectorNull } from '../../../src/rules/disruption/pdb-selector-null';
 import { pdbUnmanagedPods } from '../../../src/rules/disruption/pdb-unmanaged-pods';
 import { judge } from '../../../src/rules/runner/run';
-import { afterChange, findings, validSet } from '../harness';
+import { afterChange, findings, markAsDeclared, validSet } from '../harness';
 
 const workload = (kind: string, labels: any, namespace = 'prod') => ({
   apiVersion: 'apps/v1',
@@ -65,7 +65,7 @@ describe('pdb-namespace', () => {
   test('fails with an error where a construct declared the set: then one namespace was meant for both', () => {
     expect(
       afterChange(pdbNamespace, ({ set, budget }) => {
-        set.metadata.labels = { 'app.kubernetes.io/managed-by': 'cdk8s' };
+        markAsDeclared(set);
         delete budget.metadata.namespace;
       }),
     ).toMatchObject([{ severity: 'error' }]);

@@ -10,7 +10,7 @@ import { publishNotReadyAddresses } from '../../../src/rules/identity/publish-no
 import { serviceNameSet } from '../../../src/rules/identity/service-name-set';
 import { judge } from '../../../src/rules/runner/run';
 import { allAfterChange } from '../all-rules';
-import { afterChange, findings, parse, validSet, VALID } from '../harness';
+import { afterChange, findings, markAsDeclared, parse, validSet, VALID } from '../harness';
 
 describe('governing-service-exists', () => {
   test('a rendered Service of that name in the same namespace passes', () => {
@@ -38,7 +38,7 @@ describe('governing-service-exists', () => {
   test('fails with an error when a construct declared the set: then nothing of it is rendered elsewhere', () => {
     const [finding] = afterChange(governingServiceExists, ({ set, objects }) => {
       objects.shift();
-      set.metadata.labels = { 'app.kubernetes.io/managed-by': 'cdk8s' };
+      markAsDeclared(set);
     });
     expect(finding).toMatchObject({ severity: 'error', acknowledgeable: true });
   });
@@ -775,4 +775,16 @@ describe('service-name-set', () => {
       }),
     ).toMatchObject([{ severity: 'info' }]);
   });
+});
+
+test('the label managed-by: cdk8s alone does not make a Service that is not headless an error', () => {
+  const severities = (mark: (set: any) => unknown) =>
+    afterChange(governingServiceHeadless, ({ set, service }) => {
+      set.spec.replicas = 1;
+      delete service.spec.clusterIP;
+      delete service.spec.publishNotReadyAddresses;
+      mark(set);
+    }).map(({ severity }) => severity);
+  expect(severities((set) => (set.metadata.labels = { 'app.kubernetes.io/managed-by': 'cdk8s' }))).toEqual(['info']);
+  expect(severities(markAsDeclared)).toEqual(['error']);
 });

@@ -3,7 +3,7 @@ import { peerListComplete } from '../../../src/rules/identity/peer-list-complete
 import { peerListDomain } from '../../../src/rules/identity/peer-list-domain';
 import { peerListMembers } from '../../../src/rules/identity/peer-list-members';
 import { peerListOrdinals } from '../../../src/rules/identity/peer-list-ordinals';
-import { afterChange, findings, validSet, ValidSet } from '../harness';
+import { afterChange, findings, markAsDeclared, validSet, ValidSet } from '../harness';
 
 describe('founders-are-members', () => {
   type ValidObjects = ReturnType<typeof validSet>;
@@ -234,7 +234,7 @@ describe('peer-list-complete', () => {
     ).toEqual([]);
     expect(
       env('PEERS', 'web-0.web,web-1.web', ({ set }) => {
-        set.metadata.labels = { 'app.kubernetes.io/managed-by': 'cdk8s' };
+        markAsDeclared(set);
       }),
     ).toEqual([]);
     expect(
@@ -336,6 +336,7 @@ describe('peer-list-domain', () => {
   test('fails another namespace with an error when a construct declared the set, and with a warning otherwise', () => {
     const severity = (labels: any) =>
       env('web-0.web.staging.svc', ({ set }) => {
+        markAsDeclared(set);
         set.metadata.labels = labels;
       }).map((finding) => finding.severity);
     expect([

@@ -4,7 +4,7 @@ import { memberSettingShared } from '../../../src/rules/identity/member-setting-
 import { ordinalsInt32 } from '../../../src/rules/identity/ordinals-int32';
 import { replicasExplicit } from '../../../src/rules/identity/replicas-explicit';
 import { replicasZero } from '../../../src/rules/identity/replicas-zero';
-import { afterChange, findings, validSet } from '../harness';
+import { afterChange, findings, markAsDeclared, validSet } from '../harness';
 
 describe('autoscaler-target-exists', () => {
   const found = (
@@ -116,7 +116,8 @@ describe('hpa-owns-replicas', () => {
     const severity = (metadata: object) =>
       scaled((set) => {
         set.spec.replicas = 3;
-        Object.assign(set.metadata, metadata);
+        markAsDeclared(set);
+        Object.assign(set.metadata, { labels: {} }, metadata);
       }).map((f) => f.severity);
     expect(severity({ annotations: { 'cdk8s-stateful.dev/members': 'quorum' } })).toEqual(['error']);
     expect(severity({ labels: { 'app.kubernetes.io/managed-by': 'cdk8s' } })).toEqual(['error']);
@@ -360,7 +361,7 @@ describe('replicas-zero', () => {
     expect(
       afterChange(replicasZero, ({ set }) => {
         set.spec.replicas = 0;
-        set.metadata.labels = { 'app.kubernetes.io/managed-by': 'cdk8s' };
+        markAsDeclared(set);
       }),
     ).toMatchObject([{ severity: 'warning' }]);
   });

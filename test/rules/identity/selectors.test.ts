@@ -8,7 +8,7 @@ import { serviceSelectorMatchesTemplate } from '../../../src/rules/identity/serv
 import { serviceSelectorPresent } from '../../../src/rules/identity/service-selector-present';
 import { templateReservedLabels } from '../../../src/rules/identity/template-reserved-labels';
 import { workloadSelectorOverlap } from '../../../src/rules/identity/workload-selector-overlap';
-import { afterChange, findings, validSet } from '../harness';
+import { afterChange, findings, markAsDeclared, validSet } from '../harness';
 
 describe('pod-index-label-min-version', () => {
   const REF = { fieldRef: { fieldPath: "metadata.labels['apps.kubernetes.io/pod-index']" } };
@@ -790,7 +790,7 @@ describe('workload-selector-overlap', () => {
   test('what one app declares is applied together, so that two ways to run the same are an error there', () => {
     expect(
       afterChange(workloadSelectorOverlap, ({ set, objects, pod }) => {
-        set.metadata.labels = { 'app.kubernetes.io/managed-by': 'cdk8s' };
+        markAsDeclared(set);
         objects.push({
           kind: 'Deployment',
           metadata: { name: 'web', namespace: 'prod' },
