@@ -52,6 +52,7 @@ export const rabbitmq: SoftwareFacts = {
       shared: 'a cluster accepts each node name only once, so each member runs alone with its own messages',
       changes:
         'RabbitMQ stores its data under this name, so the new pod starts empty and is unknown to the other members',
+      changesAlone: 'RabbitMQ stores its data under this name, so the new pod starts without its queues and users',
       cure:
         'use rabbit@$(POD_NAME) followed by the domain of the headless Service, ' +
         'set POD_NAME from the field metadata.name, and set RABBITMQ_USE_LONGNAME: "true"',

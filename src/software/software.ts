@@ -109,6 +109,8 @@ export interface OwnSetting extends Sourced, SettingNames, Condition {
   readonly free?: RegExp;
   /** What breaks if the value is derived from the pod's IP address, for servers that remember the old value. */
   readonly changes?: string;
+  /** What breaks in that case if there is only one member. */
+  readonly changesAlone?: string;
   /** The member list that must contain the value, and the character that follows the value in each entry. */
   readonly keyIn?: { readonly list: RegExp; readonly separator: string };
   /** Whether the members still run if they have the same value. */

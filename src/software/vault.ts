@@ -58,6 +58,7 @@ export const vault: SoftwareFacts = {
       matches: RAFT,
       shared: 'the other nodes use it to reach this specific node, but reach an arbitrary one',
       changes: 'Raft keeps the old addresses, so after a restart of all pods no leader is elected',
+      changesAlone: 'Raft keeps the old address, so members that are added later cannot reach this one',
       cure: 'set VAULT_CLUSTER_ADDR to https://$(POD_NAME).<headless Service>:8201, and set POD_NAME from the field metadata.name',
       bearable: true,
       source: 'hashicorp/vault issues 8162 and 8489; hashicorp/vault-helm templates/server-statefulset.yaml',

@@ -143,3 +143,14 @@ test('a hand-written StatefulSet with the label managed-by: cdk8s gets no error'
   expect(findings.find(({ ruleId }) => ruleId === 'governing-service-headless')?.severity).toBe('info');
   expect([summary.errors, summary.unknownImages]).toEqual([0, ['example.com/one:1.0']]);
 });
+
+test.each([
+  ['rabbit-node-named-by-ip', 'member-setting-shared'],
+  ['vault-raft-pod-ip', 'member-setting-shared'],
+])('the report %s gets a warning from %s, and its fix does not', (report, rule) => {
+  const severities = (name: string) =>
+    check(`../reports/${name}.yaml`)
+      .findings.filter(({ ruleId }) => ruleId === rule)
+      .map(({ severity }) => severity);
+  expect([severities(report), severities(`${report}.fixed`)]).toEqual([['warning'], []]);
+});

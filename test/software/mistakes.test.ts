@@ -629,3 +629,32 @@ test.each([
   const env = { KAFKA_ADVERTISED_LISTENERS: `INTERNAL://$(POD_NAME).db:9092,EXTERNAL://${address}` };
   expect(severity('member-setting-shared', 'apache/kafka:4.1.0', { env })).toBe(expected);
 });
+
+describe('a StatefulSet with one member', () => {
+  const change = (s: ReturnType<typeof validSet>) => (s.set.spec.replicas = 1);
+  const RAFT = { VAULT_LOCAL_CONFIG: 'storage "raft" {}' };
+  const VOTER = { KAFKA_NODE_ID: '$(POD_NAME)', KAFKA_CONTROLLER_QUORUM_VOTERS: '1@db-0.db:9093' };
+
+  test.each([
+    ['member-setting-shared', 'rabbitmq:4', { RABBITMQ_NODENAME: 'rabbit@$(POD_IP)' }, 'starts without its queues'],
+    ['member-setting-shared', 'vault:1.3.2', { ...RAFT, VAULT_CLUSTER_ADDR: 'https://$(POD_IP):8201' }, 'added later'],
+    ['member-setting-shared', 'apache/kafka:4.0.0', VOTER, 'does not find itself in the list'],
+    ['member-address-stable', ETCD, { ETCD_INITIAL_ADVERTISE_PEER_URLS: 'http://$(POD_IP):2380' }, 'added later'],
+    ['peer-name-levels', 'apache/kafka:4.0.0', { KAFKA_ADVERTISED_LISTENERS: 'A://$(POD_NAME):9092' }, 'not resolve'],
+  ])('gets a warning from %s with %s and %j', (rule, image, env, says) => {
+    const at = image === ETCD ? '/var/lib/etcd' : undefined;
+    expect(found(rule, image, { env: image === ETCD ? { ...env, ETCD_DATA_DIR: at! } : env, at, change })).toMatchObject([
+      { severity: 'warning', message: expect.stringContaining(says) },
+    ]);
+  });
+
+  test('may have a fixed name', () => {
+    expect(severity('member-setting-shared', 'rabbitmq:4', { env: { RABBITMQ_NODENAME: 'rabbit@db' }, change })).toBe('');
+  });
+
+  test('needs the DNS server of the cluster only if it names a Service', () => {
+    const ofNode = (s: ReturnType<typeof validSet>) => change(s) && (s.pod.dnsPolicy = 'Default');
+    const withHost = (HOST: string) => severity('dns-policy-cluster', 'app:1', { env: { HOST }, change: ofNode });
+    expect([withHost('queue.prod.svc'), withHost('queue.example.com')]).toEqual(['warning', '']);
+  });
+});

@@ -96,8 +96,10 @@ function hostsIn(
     // An unknown variable after the dot may supply the rest of the DNS name.
     if ((after === '.$' && !labels.includes('svc')) || context.search(NO_HOSTS) >= 0) return [];
     // A bare pod name counts as a host only with a port. It resolves in that pod, so it matters only if others use it.
-    const isForOthers =
-      after !== undefined && most(set) > 1 && (!isVariable || /advertise/i.test(context.split(/\s-/).at(-1)!));
+    const setting = context.split(/\s-/).at(-1)!;
+    const isForMembers = most(set) > 1 && (!isVariable || /advertise/i.test(setting));
+    const isForClients = /advertised[._]listeners/i.test(setting);
+    const isForOthers = after !== undefined && (isForMembers || isForClients);
     return labels.length > 0 || isForOthers ? [{ object, path, pod, labels }] : [];
   });
 }

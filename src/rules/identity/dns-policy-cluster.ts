@@ -1,3 +1,5 @@
+import { literalsOf } from '../../model/objects/peer-names';
+import type { SetView } from '../../model/objects/set-view';
 import { list, map, text } from '../../model/values/json';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
@@ -9,11 +11,12 @@ export const dnsPolicyCluster: Rule = {
   source: 'kubernetes v1.36.3 pkg/kubelet/network/dns/dns.go L305',
   set: (set, report, { clusterDomain }) => {
     const { dnsPolicy, dnsConfig, hostNetwork } = set.pod;
-    if (set.replicas < 2) return;
     const searched = list(map(dnsConfig).searches).some((domain) =>
       text(domain)?.replace(/\.$/, '').endsWith(`svc.${clusterDomain}`),
     );
     if (dnsPolicy !== 'Default' && (dnsPolicy !== 'None' || searched)) return;
+    const isSingle = set.replicas < 2;
+    if (isSingle && (dnsPolicy !== 'Default' || !usesClusterNames(set))) return;
     report({
       object: set.object,
       path: set.podPath('dnsPolicy'),
@@ -21,7 +24,7 @@ export const dnsPolicyCluster: Rule = {
         dnsPolicy === 'Default'
           ? causing(
               'dnsPolicy "Default" uses the DNS servers of the node, which cannot resolve names in the cluster',
-              'the members cannot find each other',
+              isSingle ? 'the pod cannot reach the Services that it names' : 'the members cannot find each other',
             )
           : causing(
               `dnsPolicy is "None" and there is no search domain under svc.${clusterDomain}`,
@@ -35,3 +38,8 @@ export const dnsPolicyCluster: Rule = {
     });
   },
 };
+
+/** Whether the settings of a pod contain a name such as `db.prod.svc`, which only the cluster's DNS server knows. */
+function usesClusterNames(set: SetView): boolean {
+  return literalsOf(set).some(({ literal }) => /[\w)}]\.svc(?![\w-])/.test(literal));
+}

@@ -24,7 +24,6 @@ export const memberSettingShared: Rule = {
   source: 'bitnami/charts#1024; run of etcd 3.6.16 and zookeeper 3.9.4; settings: src/software, each with its source',
   dependsOn: [SETTINGS],
   set: (set, report) => {
-    if (most(set) < 2) return;
     for (const holder of set.containers.filter(({ init }) => !init)) {
       const software = set.all.serverIn(holder.container)?.software;
       for (const own of software?.own ?? []) {
@@ -42,6 +41,13 @@ function faultOf(
   const { set, holder } = config;
   const setting = agreedValueOf(config, own);
   const hasNoScript = startsPlainly(config) && !needsShellParser(config);
+  if (most(set) < 2) {
+    // A single member shares nothing, but its own address can change, and its id can differ from that in the list.
+    const alone =
+      setting &&
+      (ofPodAddress(set, holder, own, setting) ?? (hasNoScript ? ofList(set, holder, own, setting) : undefined));
+    return alone && meets(set, own) ? { problem: alone, isWarning: true } : undefined;
+  }
   const problem = setting ? ofValue(set, holder, own, setting, hasNoScript) : ofNothing(set, holder, own);
   if (problem) {
     const isWarning = own.bearable === true || setting?.indirection === 'more';
@@ -66,29 +72,39 @@ function ofValue(
 ): SharedSettingProblem | undefined {
   const { name, value, object, path } = setting;
   if (!value || own.free?.test(value)) return undefined;
-  // A script that reads the variable may derive a per-pod value from it.
-  if (setting.form === 'variable' && commandLine(holder).some(({ word }) => word.includes(name))) return undefined;
+  if (isReadByScript(holder, setting)) return undefined;
+  const changing = ofPodAddress(set, holder, own, setting);
+  if (changing) return changing;
   const where = `${name} of container ${shown(holder.container.name)}`;
   const variables = variablesOf(set, holder);
-  const ofAddress = variables.some(
-    (each) =>
-      each.field === 'status.podIP' && [`$(${each.name})`, `\${${each.name}}`].some((form) => value.includes(form)),
-  );
-  if (own.changes !== undefined && ofAddress && keepsData(set, holder)) {
-    return {
-      object,
-      path,
-      message: explained(
-        `${where} contains the IP address of the pod, which changes whenever the pod is replaced`,
-        own.changes,
-      ),
-      fix: own.cure,
-    };
-  }
   const shared = `${where} is ${shown(value)} for each of the ${most(set)} members`;
   if (isConstant(value, variables)) return { object, path, message: explained(shared, own.shared), fix: own.cure };
   const left = plain && setting.form === 'variable' ? unexpanded(holder, own, setting, variables) : undefined;
   return left && { object, path, message: explained(`${shared}, since ${left.why}`, own.shared), fix: left.fix };
+}
+
+/** Reports a value that the server stores, and that contains the pod's changing IP address. */
+function ofPodAddress(
+  set: SetView,
+  holder: ContainerView,
+  { changes, changesAlone = changes, cure }: OwnSetting,
+  setting: AgreedValue,
+): SharedSettingProblem | undefined {
+  const { name, value = '', object, path } = setting;
+  const outcome = most(set) < 2 ? changesAlone : changes;
+  if (outcome === undefined || !keepsData(set, holder) || isReadByScript(holder, setting)) return undefined;
+  const hasAddress = variablesOf(set, holder).some(
+    (each) =>
+      each.field === 'status.podIP' && [`$(${each.name})`, `\${${each.name}}`].some((form) => value.includes(form)),
+  );
+  if (!hasAddress) return undefined;
+  const what = `${name} of container ${shown(holder.container.name)} contains the IP address of the pod, which changes whenever the pod is replaced`;
+  return { object, path, message: explained(what, outcome), fix: cure };
+}
+
+/** A script that reads a variable may derive a per-pod value from it. */
+function isReadByScript(holder: ContainerView, { form, name }: AgreedValue): boolean {
+  return form === 'variable' && commandLine(holder).some(({ word }) => word.includes(name));
 }
 
 /** Reports a member id, taken from the pod's name or ordinal, that differs from the pod's id in the member list. */

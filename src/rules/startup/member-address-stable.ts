@@ -1,3 +1,4 @@
+import { isWholeCluster } from '../../model/objects/cluster-members';
 import { commandLine, unreadSources, variablesOf } from '../../model/objects/container-inputs';
 import { dataPlaces, lastingVolumes } from '../../model/objects/data-place';
 import { mountHolding, mountsOf } from '../../model/objects/mounts';
@@ -18,12 +19,15 @@ export const memberAddressStable: Rule = {
   dependsOn: [SETTINGS, `${CONTAINER}.lifecycle`, `${SPEC}.replicas`],
   set: (set, report) => {
     // With hostNetwork and a local volume, a pod keeps its IP address. An owning operator may repair stale addresses.
-    if (most(set) < 2 || set.pod.hostNetwork === true || list(map(set.object.metadata).ownerReferences).length > 0) {
+    if (set.pod.hostNetwork === true || list(map(set.object.metadata).ownerReferences).length > 0) {
       return;
     }
     for (const config of serverConfigs(set)) {
       const stored = config.startup.storedAddresses;
       if (!stored || !config.official || !meets(set, stored) || !isFullyVisible(config)) continue;
+      // A single member that is not told its address has none to store until it meets the members of another workload.
+      const isAlone = most(set) < 2 && isWholeCluster(config);
+      if (isAlone && !stored.setting) continue;
       const place = placeOfPodAddress(config, stored);
       const claim = place && claimWithData(config);
       if (claim === undefined) continue;
@@ -31,7 +35,9 @@ export const memberAddressStable: Rule = {
         ...place!,
         message: explained(
           `${config.software.title} stores the IP addresses of the pods in ${stored.file}, on the volume ${shown(claim)}`,
-          'pods get new addresses, so after all of them have restarted, the members do not find each other again',
+          isAlone
+            ? 'the pod gets a new address when it is replaced, so members that are added later cannot reach it'
+            : 'pods get new addresses, so after all of them have restarted, the members do not find each other again',
         ),
         fix: stored.fix,
       });

@@ -1,5 +1,6 @@
 import { type MemberHost, memberHosts } from '../../model/objects/member-hosts';
 import { placeOf } from '../../model/objects/peer-names';
+import { most } from '../../model/objects/scale';
 import type { SetView } from '../../model/objects/set-view';
 import { map, shown } from '../../model/values/json';
 import { explained } from '../../text/message';
@@ -25,7 +26,7 @@ export const peerNameLevels: Rule = {
         word: host.pod,
         message: explained(
           `${shown([host.pod, ...host.labels].join('.'))} ${fault}`,
-          'the name does not resolve, so the other members never reach this one',
+          `the name does not resolve, so ${most(set) > 1 ? 'the other members never reach this one' : 'nothing reaches the pod by it'}`,
         ),
         fix: `use ${host.pod}.${set.serviceName}.${set.namespace || '<namespace>'}.svc.${clusterDomain}`,
       });
