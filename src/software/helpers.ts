@@ -13,6 +13,8 @@ export const TOOL_PROGRAM =
   /\b(pg_dump(all)?|pg_receivewal|pg_basebackup|psql|mysqldump|mongodump|xtrabackup|crond?|sleep infinity|tail -[fF]|grpc-proxy)\b/;
 /** Databases that are recognized by their image name only, and have no `SoftwareFacts`. */
 export const OTHER_DATABASES = /scylla|solr|couchdb|couchbase|tikv|yugabyte|weaviate|milvus|victoria-?metrics/i;
+/** Words in a command line that start Redis or Valkey as Sentinel, which has no data to load. */
+export const SENTINEL = /^(--|(\S*\/)?(redis|valkey)-)sentinel$/;
 /** Web servers: they listen within milliseconds, or exit. */
 export const WEB_SERVER = /(^|\/)(nginx|httpd|caddy|lighttpd)(-slim|-unprivileged|-\d+)?(?=[:@]|$)/i;
 /**

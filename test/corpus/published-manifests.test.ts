@@ -147,6 +147,7 @@ test('a hand-written StatefulSet with the label managed-by: cdk8s gets no error'
 test.each([
   ['rabbit-node-named-by-ip', 'member-setting-shared'],
   ['vault-raft-pod-ip', 'member-setting-shared'],
+  ['keycloak-startup-too-short', 'startup-probe-recovery'],
 ])('the report %s gets a warning from %s, and its fix does not', (report, rule) => {
   const severities = (name: string) =>
     check(`../reports/${name}.yaml`)

@@ -602,7 +602,7 @@ test.each<[string, object]>([
   ['bitnami/postgresql:16', exec('pg_isready')],
 ])('liveness kills a recovery of %s, unless a startup probe comes first', (image, livenessProbe) => {
   expect(
-    [{ livenessProbe }, { livenessProbe, startupProbe: livenessProbe }].map((setup) =>
+    [{ livenessProbe }, { livenessProbe, startupProbe: { ...livenessProbe, failureThreshold: 60 } }].map((setup) =>
       severity('startup-probe-recovery', image, setup),
     ),
   ).toEqual(['warning', '']);
@@ -643,13 +643,15 @@ describe('a StatefulSet with one member', () => {
     ['peer-name-levels', 'apache/kafka:4.0.0', { KAFKA_ADVERTISED_LISTENERS: 'A://$(POD_NAME):9092' }, 'not resolve'],
   ])('gets a warning from %s with %s and %j', (rule, image, env, says) => {
     const at = image === ETCD ? '/var/lib/etcd' : undefined;
-    expect(found(rule, image, { env: image === ETCD ? { ...env, ETCD_DATA_DIR: at! } : env, at, change })).toMatchObject([
-      { severity: 'warning', message: expect.stringContaining(says) },
-    ]);
+    expect(
+      found(rule, image, { env: image === ETCD ? { ...env, ETCD_DATA_DIR: at! } : env, at, change }),
+    ).toMatchObject([{ severity: 'warning', message: expect.stringContaining(says) }]);
   });
 
   test('may have a fixed name', () => {
-    expect(severity('member-setting-shared', 'rabbitmq:4', { env: { RABBITMQ_NODENAME: 'rabbit@db' }, change })).toBe('');
+    expect(severity('member-setting-shared', 'rabbitmq:4', { env: { RABBITMQ_NODENAME: 'rabbit@db' }, change })).toBe(
+      '',
+    );
   });
 
   test('needs the DNS server of the cluster only if it names a Service', () => {
@@ -657,4 +659,22 @@ describe('a StatefulSet with one member', () => {
     const withHost = (HOST: string) => severity('dns-policy-cluster', 'app:1', { env: { HOST }, change: ofNode });
     expect([withHost('queue.prod.svc'), withHost('queue.example.com')]).toEqual(['warning', '']);
   });
+});
+
+test.each([
+  ['example.com/app:1', {}, 'warning'],
+  ['example.com/app:1', { initialDelaySeconds: 30 }, 'warning'],
+  ['postgres:17', { periodSeconds: 2, failureThreshold: 15 }, 'warning'],
+  ['example.com/app:1', { failureThreshold: 4 }, ''],
+  ['example.com/app:1', { initialDelaySeconds: 60 }, ''],
+  ['nginx:1.27', {}, ''],
+  ['oliver006/redis_exporter:v1', {}, ''],
+])('a startup probe of %s with %j gets %j for the time that it allows', (image, timing, expected) => {
+  expect(severity('startup-probe-recovery', image, { startupProbe: { ...tcp(80), ...timing } })).toBe(expected);
+});
+
+test('Sentinel may have a startup probe with the default times, because it loads no data', () => {
+  expect(severity('startup-probe-recovery', 'redis:8', { command: ['redis-sentinel'], startupProbe: tcp(80) })).toBe(
+    '',
+  );
 });

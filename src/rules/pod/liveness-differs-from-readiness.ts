@@ -18,7 +18,7 @@ const OF_ITSELF = anyOf(/\bping\b|ping_|live/, () => true);
 /** Probe commands that succeed even while the server is still loading its data. */
 const AT_ONCE = anyOf(/live/, ({ atOnce }) => atOnce);
 /** The assumed crash recovery time in seconds, if a server's is unknown. It is the most common of the known times. */
-const USUAL_RECOVERY = 300;
+export const USUAL_RECOVERY = 300;
 
 export const livenessDiffersFromReadiness: Rule = {
   id: 'liveness-differs-from-readiness',

@@ -1,21 +1,31 @@
-import { asksTheSame } from './liveness-differs-from-readiness';
+import { USUAL_RECOVERY, asksTheSame } from './liveness-differs-from-readiness';
+import { commandLine } from '../../model/objects/container-inputs';
 import { keepsData } from '../../model/objects/keeps-data';
 import { asks } from '../../model/objects/needs-members';
 import { hasProbe, secondsUntilKilled } from '../../model/objects/probes';
-import { map, shown } from '../../model/values/json';
+import type { ContainerView, SetView } from '../../model/objects/set-view';
+import { map, text, shown } from '../../model/values/json';
+import { SENTINEL, WEB_SERVER, isHelperImage } from '../../software/helpers';
 import { explained } from '../../text/message';
 import { CONTAINER } from '../constraints/rows';
-import type { Rule } from '../rule';
+import type { Report, Rule } from '../rule';
+
+/** For how many seconds a probe with the default period and threshold tolerates failures. */
+const DEFAULT_PATIENCE = 30;
+/** From this many seconds on, `initialDelaySeconds` is taken as the time that was meant for the start. */
+const LONG_DELAY = 60;
 
 export const startupProbeRecovery: Rule = {
   id: 'startup-probe-recovery',
   severity: 'warning',
-  title: 'a server that is slow to start after a crash has a startup probe, or a liveness probe that waits for it',
+  title:
+    'a server that is slow to start has a startup probe that allows enough time, or a liveness probe that waits for it',
   source:
-    'kubernetes.io/docs/concepts/configuration/liveness-readiness-startup-probes; sourcegraph/deploy-sourcegraph#4136; docker-library/mysql#937',
+    'kubernetes.io/docs/concepts/configuration/liveness-readiness-startup-probes; sourcegraph/deploy-sourcegraph#4136; docker-library/mysql#937; codecentric/helm-charts#420',
   dependsOn: [`${CONTAINER}.startupProbe`],
   set: (set, report) => {
     for (const holder of set.containers) {
+      checkStartupProbe(set, holder, report);
       const { container, path, init } = holder;
       const server = set.all.serverIn(container)?.software;
       if (
@@ -50,3 +60,28 @@ export const startupProbeRecovery: Rule = {
     }
   },
 };
+
+/** Reports a startup probe that gives up as early as a liveness probe would, and so protects no slow start. */
+function checkStartupProbe(set: SetView, holder: ContainerView, report: Report): void {
+  const { container, path, init, sidecar } = holder;
+  if (!hasProbe(holder, 'startupProbe') || (init && !sidecar)) return;
+  const probe = map(container.startupProbe);
+  const limitSeconds = secondsUntilKilled(probe);
+  const delay = probe.initialDelaySeconds ?? 0;
+  if (limitSeconds === undefined || delay >= LONG_DELAY || limitSeconds - delay > DEFAULT_PATIENCE) return;
+
+  const image = text(container.image) ?? '';
+  const server = set.all.serverIn(container)?.software;
+  if (server?.atOnce || WEB_SERVER.test(image) || isHelperImage(image)) return;
+  if (commandLine(holder).some(({ word }) => SENTINEL.test(word))) return;
+  const needed = server?.recovery?.seconds ?? USUAL_RECOVERY;
+  report({
+    object: set.object,
+    path: [...path, 'startupProbe'],
+    message: explained(
+      `startupProbe of container ${shown(container.name)} gives up after ${limitSeconds} s, because it tolerates failures no longer than a probe with the default settings`,
+      'the kubelet kills a container that starts more slowly, so the pod may restart forever',
+    ),
+    fix: `write periodSeconds: 10 and failureThreshold: ${Math.ceil(needed / 10)} or more; the probe stops at its first success, so this does not delay a fast start`,
+  });
+}
