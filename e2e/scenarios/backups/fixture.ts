@@ -180,8 +180,9 @@ export class BackupFixture {
       return hasRestartedWith(status, exitCode) && status;
     };
     const status = await this.context.until(`a restart with the exit code ${exitCode}`, PATIENCE, restarted, 1000);
-    if (!status.lastState.terminated)
+    if (!status.lastState.terminated) {
       this.context.step(`the kubelet has lost the exit code, which should be ${exitCode}`);
+    }
   }
 
   /** Deletes the namespace with the server, its PVCs and its Secrets. */
