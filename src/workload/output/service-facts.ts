@@ -104,8 +104,9 @@ function selection(selector: Record<string, unknown>, set: SetView): string[] {
   const wanted = pairs(labels).sort().join(', ');
   if (wanted === '') return [pod === undefined ? 'has no selector' : `selects the pod ${pod}`];
   const onePod = pod === undefined ? [] : [`selects only ${pod}`];
-  if (!mapSelects(labels, set.templateLabels))
+  if (!mapSelects(labels, set.templateLabels)) {
     return [`selects ${wanted}, which the pod template does not match`, ...onePod];
+  }
   const isSelectorOfSet = wanted === pairs(set.selector?.matchLabels).sort().join(', ');
   return isSelectorOfSet ? onePod : [`selects ${wanted}`, ...onePod];
 }
