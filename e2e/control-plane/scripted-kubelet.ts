@@ -40,6 +40,9 @@ export class ScriptedKubelet {
   private readonly started = new Map<string, Started>();
   private readonly held = new Set<string>();
   private readonly kept = new Set<string>();
+  private readonly conditions = new Map<string, (pod: KubernetesObject) => Promise<boolean>>();
+  /** The timers of the pods whose condition is not met yet. */
+  private readonly retries = new Map<string, NodeJS.Timeout>();
   /** A promise chain for each pod, so that its updates run in sequence. */
   private readonly work = new Map<string, Promise<void>>();
   private readonly kubelet: ApiClient;
@@ -61,6 +64,11 @@ export class ScriptedKubelet {
   /** Makes new pods with this name stay Pending after they are bound, until `release` is called. */
   public hold(namespace: string, pod: string): void {
     this.held.add(`${namespace}/${pod}`);
+  }
+
+  /** Makes new pods in a namespace stay Pending until `canRun` accepts them. It is asked again every second. */
+  public startOnlyIf(namespace: string, canRun: (pod: KubernetesObject) => Promise<boolean>): void {
+    this.conditions.set(namespace, canRun);
   }
 
   /** Makes a deleted pod with this name stay Terminating until `release` is called. */
@@ -118,6 +126,7 @@ export class ScriptedKubelet {
     this.follow?.stop();
     this.heartbeat.stop();
     await Promise.all(this.work.values());
+    for (const timer of this.retries.values()) clearTimeout(timer);
     if (this.failure) throw this.failure;
   }
 
@@ -165,10 +174,17 @@ export class ScriptedKubelet {
         target: { apiVersion: 'v1', kind: 'Node', name: this.node },
       });
     } else if (spec.nodeName === this.node && !this.started.has(uid) && !this.held.has(key)) {
+      const canRun = this.conditions.get(namespace!);
+      if (canRun && !(await canRun(pod))) return this.retry(key);
       const started = { address: podAddress(this.addresses++), ready: true, reported: false };
       this.started.set(uid, started);
       await this.report(pod, started);
     }
+  }
+
+  private retry(key: string): void {
+    clearTimeout(this.retries.get(key));
+    this.retries.set(key, setTimeout(() => void this.step(key), 1000).unref());
   }
 
   private async report(pod: KubernetesObject, started: Started): Promise<void> {

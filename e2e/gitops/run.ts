@@ -17,6 +17,7 @@ import { assertLoopbackAlone, CUT_OFF, withLoopbackAlone } from './loopback-alon
 import { procedureNamed, runProcedure } from './procedures';
 import { Named, Result, summary, table, ToolRun } from './result';
 import { runClaimCases } from './run-claim-cases';
+import { runWaveCase, WAVE_CASES, WaveCase } from './sync-waves';
 import { Tool, TOOLS } from './tools';
 import { goBinary, goSources } from '../build/go-binary';
 import { kubernetesBinary } from '../build/kubernetes-binary';
@@ -83,6 +84,7 @@ interface Chosen {
   readonly laterApplies: boolean;
   readonly growth: readonly GrowthRun[];
   readonly addedDatabases: boolean;
+  readonly waves: readonly WaveCase[];
 }
 
 function choose(tool: Tool, version: KubernetesVersion, only: readonly string[]): Chosen {
@@ -96,6 +98,7 @@ function choose(tool: Tool, version: KubernetesVersion, only: readonly string[])
     LATER_APPLIES,
     ...GROWTH_CASES,
     ADDED_DATABASES,
+    ...WAVE_CASES,
   ].map(({ name }) => name);
   const unknown = only.find((text) => !names.some((name) => name.includes(text)));
   if (unknown !== undefined) throw new Error(`no case holds "${unknown}" in its name: ${names.join(', ')}`);
@@ -109,6 +112,7 @@ function choose(tool: Tool, version: KubernetesVersion, only: readonly string[])
     laterApplies: wanted(LATER_APPLIES),
     growth: growthRuns(tool).filter(wanted),
     addedDatabases: wanted(ADDED_DATABASES),
+    waves: tool.family === 'Argo CD' ? WAVE_CASES.filter(wanted) : [],
   };
 }
 
@@ -122,7 +126,7 @@ function printed(result: Result): Result {
 async function runUnder(
   tool: Tool,
   version: KubernetesVersion,
-  { claims, manifests, clusterDns, procedures, apps, laterApplies, growth, addedDatabases }: Chosen,
+  { claims, manifests, clusterDns, procedures, apps, laterApplies, growth, addedDatabases, waves }: Chosen,
 ): Promise<ToolRun> {
   const start = performance.now();
   const [binary, sources] = [goBinary(tool.program), goSources(tool.program, tool.sources)];
@@ -152,6 +156,9 @@ async function runUnder(
       ])),
     );
     results.push(...(await Promise.all(growth.map((each) => runGrowth(plane, controller, each).then(printed)))));
+    results.push(
+      ...(await Promise.all(waves.map((each) => runWaveCase(plane, kubelet, controller, each).then(printed)))),
+    );
     waitingVolumes.stop();
     volumes.stop();
     await kubelet.stop();
