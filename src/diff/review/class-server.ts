@@ -48,8 +48,9 @@ export class ClassServer {
     const backups = helpers.find(
       ({ next }) => next?.kind === 'CronJob' && nameOf(next) === backupsName(this.next.name),
     );
-    if (backups !== undefined && !(backups.old && bucketUseIn(backups.old)))
+    if (backups !== undefined && !(backups.old && bucketUseIn(backups.old))) {
       this.addedBucket = bucketUseIn(backups.next);
+    }
   }
 
   configMap(name: string): Pair {

@@ -1,6 +1,6 @@
 import { CURED, isCured, nothing, DeliveryPlan } from './plan';
-import { Question } from '../question';
 import { SHORTEST_TTL } from '../../../model/corefile/own-cache-lines';
+import { Question } from '../question';
 import { remedy } from '../remedy';
 
 /** Plans a shorter TTL for negative answers, set through OpenShift's DNS operator. */

@@ -1,10 +1,10 @@
 import { Corefile } from '../../../model/corefile/cst';
 import { Unread } from '../../../model/corefile/edit';
+import { SHORTEST_TTL } from '../../../model/corefile/own-cache-lines';
 import { Advice, AdviceRefusal } from '../advice';
 import { wait } from '../chain';
 import { positiveWait } from '../explain';
 import { Question } from '../question';
-import { SHORTEST_TTL } from '../../../model/corefile/own-cache-lines';
 import { Remedy } from '../remedy';
 import { memberName } from '../service-name';
 
