@@ -1,6 +1,6 @@
 // The sections of docs/software.md about images other than those of the servers.
-import { APPLICATIONS, type Application } from '../../src/software/catalogs/applications';
 import { SOFTWARE } from '../../src/software';
+import { APPLICATIONS, type Application } from '../../src/software/catalogs/applications';
 
 const code = (text: unknown) => `\`${text}\``;
 

@@ -1,4 +1,4 @@
-import { unknownImages } from './unknown-images';
+import { unknownImages } from '../../model/objects/unknown-images';
 import type { Finding } from '../../rules/finding';
 import type { Json } from '../../rules/rule';
 

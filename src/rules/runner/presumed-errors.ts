@@ -1,7 +1,6 @@
 import { Collector, type Judged } from './collector';
 import { ObjectSet } from '../../model/objects/object-set';
-import { text } from '../../model/values/json';
-import { CERTAIN, isPresumed } from '../../software/recognition';
+import { hasPresumedImage } from '../../model/objects/presumed-images';
 import { type Json, type Rule, type Target, isForeign } from '../rule';
 
 /**
@@ -20,7 +19,7 @@ export function withoutPresumedErrors(
   const ruleIds = new Set([...errors].map(({ finding }) => finding.ruleId));
   const again = rules.filter(({ id }) => ruleIds.has(id));
   const certain = new Map<Json, Set<string>>();
-  for (const each of new Collector(target).check(new ObjectSet(all.objects, CERTAIN), again)) {
+  for (const each of new Collector(target).check(new ObjectSet(all.objects), again)) {
     if (each.finding.severity !== 'error') continue;
     certain.set(each.object, (certain.get(each.object) ?? new Set()).add(keyOf(each)));
   }
@@ -29,10 +28,6 @@ export function withoutPresumedErrors(
   return found.map((each) =>
     errors.has(each) && !isCertain(each) ? { ...each, finding: { ...each.finding, severity: 'warning' } } : each,
   );
-}
-
-function hasPresumedImage({ sets }: ObjectSet): boolean {
-  return sets.some(({ containers }) => containers.some(({ container }) => isPresumed(text(container.image) ?? '')));
 }
 
 function keyOf({ finding }: Judged): string {

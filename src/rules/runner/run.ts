@@ -1,8 +1,8 @@
 import { Collector, type Judged } from './collector';
 import { withoutPresumedErrors } from './presumed-errors';
 import { ObjectSet, namespaceOf } from '../../model/objects/object-set';
+import { withPresumedImages } from '../../model/objects/presumed-images';
 import { abridged } from '../../model/values/up-to-three';
-import { PRESUMED } from '../../software/recognition';
 import { withReason } from '../../text/message';
 import { messageFields, messageOf } from '../details';
 import type { Json, Rule, Target } from '../rule';
@@ -11,7 +11,7 @@ export type { Judged };
 
 /** Runs the rules over the objects, and returns the findings that no annotation acknowledges. */
 export function judge(objects: readonly Json[], rules: readonly Rule[], target: Target): Judged[] {
-  const all = new ObjectSet(objects, PRESUMED);
+  const all = withPresumedImages(objects);
   const found = new Collector(target).check(all, rules);
   return firstOfMany(withoutPresumedErrors(found, all, rules, target), objects);
 }

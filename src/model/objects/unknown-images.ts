@@ -1,7 +1,7 @@
-import { ObjectSet } from '../../model/objects/object-set';
-import { type Json, text } from '../../model/values/json';
+import { ObjectSet } from './object-set';
 import { isKnownImage } from '../../software/catalogs/image-users';
 import { isHelperImage } from '../../software/helpers';
+import { type Json, text } from '../values/json';
 
 /** The images in StatefulSets that the rules have no facts about, sorted. Init containers and helpers are left out. */
 export function unknownImages(objects: readonly Json[]): string[] {
