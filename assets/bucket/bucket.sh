@@ -144,7 +144,7 @@ prune() {
 }
 
 wait_warning() {
-  echo "If the server lost its volumes now, it would wait for you to name a backup. $(reason_to_wait "$listing" "$(cluster_id)")
+  echo "A restore from this folder would wait for you to name a backup. $(reason_to_wait "$listing" "$(cluster_id)")
 See $PAGE#when-a-restore-would-wait."
 }
 

@@ -50,7 +50,6 @@ export function render(lib: Library, props: Props, keep: number, endpoint: strin
     corrections: lib.Corrections.V2,
     replicas: 1,
     storage: Size.gibibytes(1),
-    memory: Size.mebibytes(256),
     credentials: lib.Credentials.fromSecretName('password'),
     workload: { acknowledge: whenEmpty === 'startEmpty' ? { 'server-starts-empty': 'it is tested' } : {} },
     restoreFrom: source,

@@ -50,6 +50,8 @@ export type Expectation =
   | { readonly does: 'restore'; readonly history: History; readonly backup: Backup }
   | { readonly does: 'wait'; readonly because: 'histories compete' | 'the data has no backup' };
 
+const NO_BACKUP: Expectation = { does: 'wait', because: 'the data has no backup' };
+
 export class BucketModel {
   /** All events in the order in which they happened. A backup happens when its dump is made. */
   private readonly events: Event[] = [];
@@ -110,41 +112,49 @@ export class BucketModel {
   /** The last history among these events, with its newest backup. */
   private continuation(events: readonly Event[]): Expectation {
     const last = events.filter(isWrite).at(-1);
-    const undone = last?.kind === 'choice' ? last.undoes : undefined;
-    const relevant = undone ? before(undone, events) : events;
+    if (last?.kind === 'choice' && last.undoes) return this.continuationBefore(last.undoes, last.history, events);
+    return this.continuationOf(last?.history, events);
+  }
+
+  /** After an undo, the server has the data that it had before the rollback, if the bucket shows which data that was. */
+  private continuationBefore(rollback: Choice, history: History, events: readonly Event[]): Expectation {
+    const earlier = before(rollback, events);
+    if (this.isContested(earlier) || this.missedBy(rollback, events).length > 0) return NO_BACKUP;
     // A server that has started empty and made no backup is unknown to the bucket, also after a return to its data.
-    if (undone && !relevant.some(({ history }) => history === last!.history)) return this.continuation(relevant);
-    const backup = last && this.newestOf(last.history, relevant);
-    if (!backup) return { does: 'wait', because: 'the data has no backup' };
-    return { does: 'restore', history: last.history, backup };
+    const isKnown = earlier.some((event) => event.history === history);
+    return isKnown ? this.continuationOf(history, earlier) : this.continuation(earlier);
   }
 
-  /** Whether two databases or two clusters have written since the user last said which data is the right one. */
+  private continuationOf(history: History | undefined, events: readonly Event[]): Expectation {
+    const backup = history && this.newestOf(history, events);
+    return backup ? { does: 'restore', history, backup } : NO_BACKUP;
+  }
+
+  /** Whether two databases or two clusters have made backups since the user last said which data is the right one. */
   private isContested(events: readonly Event[]): boolean {
-    const writes = sinceLastChoice(events);
-    const backups = writes.flatMap((write) => {
-      if (write.kind === 'backup') return write;
-      return write.undoes ? [] : (this.startOf(write.history) ?? []);
-    });
-    if (new Set(backups.map(({ history }) => history.database)).size > 1) return true;
-    // A new choice may ignore what other clusters have written. An undo takes that choice back.
-    const continuations = writes.flatMap((write): Write[] => {
-      if (write.kind === 'backup') return [write];
-      return write.undoes ? [write.undoes, write] : [];
-    });
-    return continuations.some((write) => this.ignoresOtherCluster(write, events));
+    const choice = events.filter((event) => event.kind === 'choice').at(-1);
+    const since = choice ? events.indexOf(choice) + 1 : 0;
+    const backups = events.slice(since).filter((event) => event.kind === 'backup');
+    const chosen = this.continuation(events.slice(0, since));
+    const databases = [...backups, ...(chosen.does === 'restore' ? [chosen.backup] : [])];
+    if (new Set(databases.map(({ history }) => history.database)).size > 1) return true;
+    return backups.some((backup) => this.missedBy(backup, events).some((write) => hasBackups(write, events)));
   }
 
-  /** Whether the bucket shows that another cluster has written something that this write does not build on. */
-  private ignoresOtherCluster(write: Write, events: readonly Event[]): boolean {
+  /** The writes of other clusters that this write does not build on, as far as the bucket shows them. */
+  private missedBy(write: Write, events: readonly Event[]): Write[] {
     const earlier = before(write, events);
-    const previous = earlier.filter(isWrite).at(-1);
-    if (!previous || previous.cluster === write.cluster) return false;
     const own = earlier.filter(({ cluster }) => cluster === write.cluster).at(-1);
-    if (own?.kind !== 'restore') return own !== undefined;
-    // A cluster that has restored a backup builds on all that was written until then, except for newer backups.
-    const isAfter = (event: Event) => this.events.indexOf(previous) > this.events.indexOf(event);
-    return isAfter(own) || (previous.kind === 'backup' && isAfter(own.backup));
+    if (!own) return [];
+    const later = earlier.slice(earlier.indexOf(own) + 1).filter(isWrite);
+    // A backup that was dumped before a restore can arrive after it.
+    const late = before(own, earlier).filter(isWrite).at(-1);
+    const isLate = own.kind === 'restore' && late?.kind === 'backup' && this.isAfter(late, own.backup);
+    return isLate && late.cluster !== write.cluster ? [late, ...later] : later;
+  }
+
+  private isAfter(event: Event, other: Event): boolean {
+    return this.events.indexOf(event) > this.events.indexOf(other);
   }
 }
 
@@ -152,15 +162,11 @@ function isWrite(event: Event): event is Write {
   return event.kind !== 'restore';
 }
 
-function before(event: Event, events: readonly Event[]): Event[] {
-  return events.slice(0, Math.max(0, events.indexOf(event)));
+/** Whether the cluster that has made this write had a backup in the bucket then. */
+function hasBackups(write: Write, events: readonly Event[]): boolean {
+  return [...before(write, events), write].some(({ kind, cluster }) => kind === 'backup' && cluster === write.cluster);
 }
 
-/** The last choice and the writes after it. An undo is no new choice: it continues from where its rollback began. */
-function sinceLastChoice(events: readonly Event[]): Write[] {
-  const writes = events.filter(isWrite);
-  const choice = writes.filter((write) => write.kind === 'choice').at(-1);
-  if (!choice) return writes;
-  const resumed = choice.undoes ? sinceLastChoice(before(choice.undoes, events)) : [];
-  return [...resumed, ...writes.slice(writes.indexOf(choice))];
+function before(event: Event, events: readonly Event[]): Event[] {
+  return events.slice(0, Math.max(0, events.indexOf(event)));
 }

@@ -11,7 +11,7 @@ export const OTHER_CONTENT = 'the dump of another server\n';
 /** What the log must say when a server waits for this reason. */
 const REASONS = {
   'histories compete': /several databases or clusters/,
-  'the data has no backup': /has no backup yet|several databases or clusters/,
+  'the data has no backup': /has no backup yet/,
 };
 
 /** Something that a server without data may do. */

@@ -176,6 +176,31 @@ describe('the backup that an empty server continues from', () => {
     expect(chosen([...files, loaded('before-rollback-20260102T120000Z', 3)])).toEqual([backup(2)]);
   });
 
+  test('there is none after an undo if the last backup before the rollback has been pruned', () => {
+    const files = [backup(1), loaded(backup(2), 2), backup(3)];
+    expect(chosen([...files, loaded('before-rollback-20260102T120000Z', 3)])).toEqual([]);
+  });
+
+  test('a backup after an undo is restored, although the folder had two origins before the rollback', () => {
+    const files = [
+      backup(1),
+      backup(2, OTHER_DATABASE),
+      loaded(backup(1), 2),
+      loaded('before-rollback-20260102T120000Z', 3),
+    ];
+    expect(chosen(files)).toEqual([]);
+    expect(chosen([...files, backup(4, OTHER_DATABASE)])).toEqual([backup(4, OTHER_DATABASE)]);
+  });
+
+  test('a second cluster that has loaded a file and made no backup does not compete with later backups', () => {
+    expect(chosen([backup(1), backup(2), loaded(backup(1), 2, '0e000002'), backup(3)])).toEqual([backup(3)]);
+  });
+
+  test('a rebuilt cluster continues a mended file after the backups of the first cluster have been deleted', () => {
+    const files = ['mended.sql.gz', loaded('mended.sql.gz', 1), restoredIn('0e000002', backup(2), 2)];
+    expect(chosen([...files, backup(3, OTHER_CLUSTER)], '0e000002')).toEqual([backup(3, OTHER_CLUSTER)]);
+  });
+
   test('after restoreFrom has loaded other data, there is none until that data has a backup', () => {
     const files = [backup(1), loaded('s0123456789abcde', 1)];
     expect(chosen(files)).toEqual([]);

@@ -415,13 +415,16 @@ data:
       rm -rf .incomplete-*
     }
 
-    # commit SERVER EXTENSION: a backup gets its name only when all of it is on the disk.
+    # commit SERVER EXTENSION: a backup gets its name only when all of it is on the disk. The name has the time at which the dump began, so that
+    # a dump from before a rollback never counts as newer than the rollback. The dump of etcd has no shell with which to record that time.
     commit() {
       if [ ! -s "$BACKUP_FILE" ]; then
         echo "The backup is empty or missing." >&2
         exit 1
       fi
-      name="$1-$(date -u +%Y%m%dT%H%M%SZ).$2"
+      began=$(cat "$BACKUP_FILE.began" 2> /dev/null) || began=$(date +%s)
+      rm -f "$BACKUP_FILE.began"
+      name="$1-$(date -u -d "@$began" +%Y%m%dT%H%M%SZ).$2"
       flush "$BACKUP_FILE"
       mv "$BACKUP_FILE" "$name"
       ln -s "$name" "$BACKUP_FILE"
@@ -476,6 +479,8 @@ data:
       SELECT format('The backup leaves out these settings of ALTER SYSTEM: %s. To keep them if the volume is lost, add them to the settings prop.',
         string_agg(DISTINCT name, ', '))
       FROM pg_catalog.pg_file_settings WHERE sourcefile LIKE '%/postgresql.auto.conf' HAVING count(name) > 0"
+    # backup-files.sh names the backup after this time.
+    date +%s > "$BACKUP_FILE.began"
     {
       pg_dumpall "${connection[@]}"
       dump_properties_of_postgres
@@ -491,9 +496,11 @@ data:
     # restore.
     # A file NAME.verified says that the backup NAME has passed a trial restore.
     #
-    # Besides backups, the folder has two kinds of empty files:
-    #   NAME.loaded-TIME-CLUSTER  a user replaced the server's data with the backup NAME, so backups before TIME contain abandoned data
-    #   HASH.used                 the prop with this hash has been applied, and must not be applied again
+    # Besides backups, the folder has notes, which are empty files:
+    #   NAME.loaded-TIME-CLUSTER    a user replaced the server's data with NAME, so backups before TIME contain abandoned data. NAME is a file in
+    #                               this folder, the hash of restoreFrom, or a folder before-rollback-TIME that a rollback had set aside
+    #   NAME.restored-TIME-CLUSTER  a server without data continued from the newest backup, NAME
+    #   HASH.used                   the prop with this hash has been applied, and must not be applied again
 
     # backups_in LISTING: prints a line "NAME SIZE ORIGIN CLUSTER" for each backup, the oldest first. Files with other names are ignored.
     backups_in() {
@@ -506,40 +513,109 @@ data:
       printf '%s\n' "$1" | cut -d ' ' -f 2- | grep -qxF -- "$2"
     }
 
-    # loads_in LISTING: prints a line "TIME CLUSTER NAME" for each file that was loaded by its name, the oldest first.
-    loads_in() {
-      printf '%s\n' "$1" | sed -nE 's/^[0-9]+ (.+)\.loaded-([0-9]{8}T[0-9]{6}Z)-([0-9a-f]{8})$/\2 \3 \1/p' | LC_ALL=C sort
+    # events_in LISTING: prints a line "TIME KIND CLUSTER NAME" for each backup and for each note about a load, the oldest first. KIND is loaded,
+    # restored or saved, which is also their order within one second.
+    events_in() {
+      {
+        backups_in "$1" | sed -E 's/^(.*-([0-9]{8}T[0-9]{6}Z)-[^ ]+) [0-9]+ [0-9a-f]+ ([0-9a-f]+)$/\2 saved \3 \1/'
+        printf '%s\n' "$1" | sed -nE 's/^[0-9]+ ([^ ]+)\.(loaded|restored)-([0-9]{8}T[0-9]{6}Z)-([0-9a-f]{8})$/\3 \2 \4 \1/p'
+      } | LC_ALL=C sort
     }
 
-    # current_series LISTING: prints the lines of backups_in for the backups since the last load. The loaded backup comes first, and is listed
-    # as if the cluster that loaded it had written it.
-    current_series() {
-      read -r load_time load_cluster loaded <<END
-    $(loads_in "$1" | tail -n 1)
-    END
-      later=$(backups_in "$1" | awk -v since="$SERVER-$load_time" '$1 "" > since')
-      if [ -n "$loaded" ] && has_file "$1" "$loaded"; then
-        # A loaded file whose name contains no origin is given the origin of the backups that follow it.
-        origin=$(printf '%s\n' "$(backups_in "0 $loaded")" "$later" | awk 'NF { print $3; exit }')
-        echo "$loaded 0 ${origin:-unknown} $load_cluster"
-      fi
-      [ -z "$later" ] || echo "$later"
+    # replay LISTING CLUSTER: follows the events in the folder. Prints a line "last NAME" for the last backup of each history, and then what a
+    # server without data in CLUSTER has to do:
+    #   restore NAME  continue from this file
+    #   contested     wait, because two databases or two clusters have written since a user last chose the data
+    #   unsaved       wait, because the data that the user chose last is not in the folder
+    #   none          start empty, because nothing has been written
+    #
+    # A cluster is behind if another cluster has written since it last wrote or restored a backup. Its data then lacks what the other one wrote.
+    # The empty strings keep awk from comparing IDs such as 0e123456 as numbers.
+    replay() {
+      { printf '%s\n' "$1" | sed 's/^[0-9]*/- file -/' && backups_in "$1" | sed 's/^/- backup - /' && events_in "$1"; } | awk -v asking="$2" '
+        function print_last(writer) {
+          for (writer in last) print "last", last[writer]
+          split("", last)
+        }
+        function has_written(other) {
+          for (other in is_behind) is_behind[other] = 1
+          is_behind[cluster] = 0
+          is_writer[cluster] = 1
+          last_cluster = cluster
+        }
+        function continue_with(file) {
+          head = file
+          if (!(file in origin_of)) return
+          if (origin != "" && origin != origin_of[file]) is_contested = 1
+          origin = origin_of[file]
+          last[origin cluster] = file
+        }
+        function remember(folder) {
+          head_in[folder] = head; origin_in[folder] = origin; was_contested[folder] = is_contested || is_behind[cluster]
+        }
+        function return_to(folder) {
+          head = head_in[folder]; origin = origin_in[folder]; is_contested = was_contested[folder] || is_behind[cluster]
+        }
+
+        { time = $1; kind = $2; cluster = $3 ""; name = $4 "" }
+        kind == "file" && NF == 4 { exists[name] = 1 }
+        kind == "backup" { origin_of[name] = $6 "" }
+        kind == "saved" {
+          if (is_behind[cluster]) is_contested = 1
+          continue_with(name)
+          has_written()
+        }
+        kind == "loaded" {
+          print_last()
+          remember("before-rollback-" time)
+          if (name in head_in) return_to(name)
+          else { origin = ""; is_contested = 0; continue_with(name in exists ? name : "") }
+          has_written()
+        }
+        kind == "restored" {
+          # A newer backup can reach the bucket while the server loads, or after that.
+          is_overtaken = head > name
+          if (is_overtaken) print "last", head
+          is_behind[cluster] = is_overtaken && last_cluster != cluster
+        }
+        END {
+          print_last()
+          if (last_cluster == "") print "none"
+          else if (is_contested || (asking in is_writer && is_behind[asking])) print "contested"
+          else if (head == "") print "unsaved"
+          else print "restore", head
+        }'
     }
 
-    # skipped_backups LISTING: for each time that a user went back to an older backup, prints the backup that was the newest until then. It may be
-    # the only copy of the writes in between, for example if the volume was lost and that backup did not load.
-    skipped_backups() {
-      loads_in "$1" | while read -r load_time _ loaded; do
-        [ -n "$(backups_in "0 $loaded")" ] || continue
-        backups_in "$1" | awk -v from="$loaded" -v to="$SERVER-$load_time" '$1 > from && $1 < to { print $1 }' | tail -n 1
-      done
+    # newest_in_series LISTING CLUSTER: prints the name of the backup to restore in this cluster, or nothing if there is none or the choice is
+    # ambiguous.
+    newest_in_series() {
+      replay "$1" "$2" | sed -n 's/^restore //p'
+    }
+
+    # reason_to_wait LISTING CLUSTER: explains why newest_in_series prints nothing.
+    reason_to_wait() {
+      newest_backups=$(newest_of_each "$(backups_in "$1")")
+      case $(replay "$1" "$2" | tail -n 1) in
+        contested)
+          echo "The backups in $FOLDER are of several databases or clusters, so the newest may be the wrong one."
+          echo "This happens after a server has started empty, and when two clusters use the same prefix. The newest of each are:"
+          echo "$newest_backups"
+          ;;
+        unsaved)
+          echo "The server was last filled with data that is not in $FOLDER, and that data has no backup yet."
+          [ -z "$newest_backups" ] || printf '%s\n' "The newest backups of its earlier data are:" "$newest_backups"
+          ;;
+        *) echo "There is no backup in $FOLDER." ;;
+      esac
     }
 
     # verdicts LISTING NEW KEEP: prints a line "VERDICT NAME" for each backup, after the backup NEW was uploaded. Only backups with the verdict
     # "outdated" may be deleted.
     verdicts() {
       verified=$(printf '%s\n' "$1" | sed -nE 's/^[0-9]+ ([a-zA-Z0-9.-]+)\.verified$/\1/p')
-      skipped=$(skipped_backups "$1" | sed 's/$/ skipped/')
+      # The last backup of a history may be the only copy of its writes, and a server can return to that history.
+      skipped=$(replay "$1" '' | sed -n 's/^last \(.*\)/\1 skipped/p')
       { printf '%s\n' "$verified" "$skipped" && backups_in "$1"; } | awk -v new="$2" -v keep="$3" '
         NF == 1 { is_verified[$1] = 1 }
         NF == 2 { is_skipped[$1] = 1 }
@@ -563,17 +639,9 @@ data:
         }'
     }
 
-    # is_one_series BACKUPS: succeeds if all backups have the same origin, and no two clusters have taken turns in writing them.
-    # The empty strings keep awk from comparing IDs such as 0e123456 as numbers.
-    is_one_series() {
-      printf '%s\n' "$1" | awk '
-        NR > 1 && ($3 "" != origin || ($4 "" != cluster && $4 in seen)) { exit 1 }
-        { origin = $3; cluster = $4; seen[$4] = 1 }'
-    }
-
     # newest_of_each BACKUPS: the newest backup of each database in each cluster, with its size.
     newest_of_each() {
-      printf '%s\n' "$1" | awk '{ newest[$3 $4] = $1 " (" $2 " bytes)" } END { for (writer in newest) print newest[writer] }' | LC_ALL=C sort
+      printf '%s\n' "$1" | awk 'NF { newest[$3 $4] = $1 " (" $2 " bytes)" } END { for (writer in newest) print newest[writer] }' | LC_ALL=C sort
     }
 
     # newest BACKUPS [CLUSTER]: prints the name of the newest backup that CLUSTER has written, or else the name of the newest backup of all.
@@ -588,7 +656,7 @@ data:
     }
   bucket-series.sh: |
     # shellcheck shell=sh
-    # Decides which backup to restore for a server that has lost its volumes. Source bucket-files.sh before this file.
+    # Compares the backups of a server that has lost its volumes. Source bucket-files.sh before this file.
 
     # time_of NAME: the time in the name of a backup as a number, or nothing.
     time_of() {
@@ -603,21 +671,6 @@ data:
         if [ "$backup" != "$2" ] && has_file "$1" "$backup.verified"; then echo "$backup"; fi
       done | tail -n 1
     }
-
-    # has_written BACKUPS CLUSTER
-    has_written() {
-      printf '%s\n' "$1" | cut -d ' ' -f 4 | grep -qxF "$2"
-    }
-
-    # newest_in_series LISTING CLUSTER: prints the name of the backup to restore in this cluster, or nothing if the choice is ambiguous.
-    newest_in_series() {
-      series=$(current_series "$1")
-      if [ -z "$series" ] || ! is_one_series "$series"; then return 0; fi
-      # If this cluster has made backups and another cluster wrote the latest one, the two clusters share the folder. The latest backup may then
-      # not contain this cluster's data.
-      if has_written "$(backups_in "$1")" "$2" && [ "${series##* }" != "$2" ]; then return 0; fi
-      newest "$series"
-    }
   bucket.sh: |
     #!/bin/sh
     # The steps that use a bucket. They run in the image of rclone, and read these variables:
@@ -630,6 +683,7 @@ data:
 
     FOLDER=$BUCKET/$NAMESPACE/$SERVER
     PAGE=node_modules/cdk8s-stateful/docs/guides/backups.md
+    MD5_OF_NOTHING=1B2M2Y8AsgTpgAmY7PhCfg==
 
     fail() {
       echo "$*" >&2
@@ -683,13 +737,25 @@ data:
       sum=$(s3 md5sum --base64 "$@") && echo "${sum%% *}" | tr _- /+
     }
 
-    # put FILE NAME: uploads the file. The object store checks the MD5 that comes with each request. rclone also expects the ETag to be an MD5,
-    # which is not true in a bucket with SSE-KMS. So the MD5 is also stored as metadata, which rclone prefers to the ETag when it checks an
+    # send FILE NAME MD5: uploads the file. The object store checks the MD5 that comes with each request. rclone also expects the ETag to be an
+    # MD5, which is not true in a bucket with SSE-KMS. So the MD5 is also stored as metadata, which rclone prefers to the ETag when it checks an
     # upload or a download.
+    send() {
+      s3 copyto --ignore-times --s3-use-multipart-etag="${RCLONE_S3_USE_MULTIPART_ETAG:-false}" --header-upload="X-Amz-Meta-Md5chksum: $3" \
+        "$1" ":s3:$FOLDER/$2"
+    }
+
+    # put_note NAME: uploads an empty file. `rclone touch` would send no checksum, which a bucket with Object Lock demands. The sidecar of a
+    # member has no folder /notes.
+    put_note() {
+      if [ -n "${RECOVERY:-}" ]; then empty=$RECOVERY/empty; else empty=/notes/empty; fi
+      : > "$empty" && send "$empty" "$1" "$MD5_OF_NOTHING"
+    }
+
+    # put FILE NAME: uploads the file, and makes sure that it has arrived undamaged.
     put() {
       sent=$(md5_of "$1") || return
-      s3 copyto --ignore-times --s3-use-multipart-etag="${RCLONE_S3_USE_MULTIPART_ETAG:-false}" --header-upload="X-Amz-Meta-Md5chksum: $sent" \
-        "$1" ":s3:$FOLDER/$2" || return
+      send "$1" "$2" "$sent" || return
       # A listing reports the ETag and not the metadata. If the ETag differs from the MD5, the file is either encrypted, or was damaged in an
       # object store that does not check uploads.
       [ "$(md5_of --max-depth=1 --include="/$2" ":s3:$FOLDER/")" != "$sent" ] || return 0
@@ -724,8 +790,7 @@ data:
     # its file, a forgotten restoreFrom would be loaded instead of that backup.
     renew_notes() {
       for note in $(printf '%s\n' "$listing" | sed -nE 's/^0 ([a-z][0-9a-f]{15}\.used)$/\1/p'); do
-        : > /notes/empty
-        put /notes/empty "$note" || echo "Warning: $FOLDER/$note cannot be written again, for the reason above. Do not let it expire."
+        put_note "$note" || echo "Warning: $FOLDER/$note cannot be written again, for the reason above. Do not let it expire."
       done
     }
 
@@ -740,7 +805,7 @@ data:
         case $verdict in
           recent) echo "$name" ;;
           verified) echo "$name stays, since it is the last one that has passed a trial restore." ;;
-          skipped) echo "$name stays, since the server went back to an older backup. Delete it if you do not need its writes." ;;
+          skipped) echo "$name stays, since it is the last backup before the server's data was replaced. Delete it if you do not need its writes." ;;
           large) echo "$name stays, since all newer backups have less than half its size. Delete it if no data was lost." ;;
           foreign) echo "$name stays, since another database or another cluster has written it. See $PAGE#which-backups-are-deleted." ;;
           outdated)
@@ -749,9 +814,15 @@ data:
             ;;
         esac
       done
+      [ -n "$(newest_in_series "$listing" "$(cluster_id)")" ] || echo "Warning: $(wait_warning)"
     }
 
-    # download [NAME]: downloads the named backup, for restoreFrom and for choose-backup.sh. The default is the newest backup whose data no
+    wait_warning() {
+      echo "If the server lost its volumes now, it would wait for you to name a backup. $(reason_to_wait "$listing" "$(cluster_id)")
+    See $PAGE#when-a-restore-would-wait."
+    }
+
+    # download [NAME]: downloads the named backup for restoreFrom. The default is the newest backup whose data no
     # rollback has replaced.
     download() {
       if [ $# -gt 0 ]; then
@@ -762,13 +833,10 @@ data:
         return
       fi
       read_backups
-      series=$(current_series "$listing")
-      [ -n "$series" ] || fail "The server was rolled back after its last backup, to data that is not in $FOLDER.
-    Name a backup in RestoreSource.fromBucket(bucket, { file }). The newest is $(newest "$backups")."
-      is_one_series "$series" || fail "The backups in $FOLDER are of several databases or clusters, so the newest may be the wrong one. This happens when a server has
-    started empty, and when two environments use the same prefix. Name one in RestoreSource.fromBucket(bucket, { file }). The newest of each are:
-    $(newest_of_each "$backups")"
-      name=$(newest "$series")
+      # The folder may be that of another server, so it does not matter whether this cluster has written to it.
+      name=$(newest_in_series "$listing" '')
+      [ -n "$name" ] || fail "$(reason_to_wait "$listing" '')
+    Name a backup in RestoreSource.fromBucket(bucket, { file })."
       larger=$(much_larger "$backups")
       if [ "$name" != "$(newest "$backups")" ]; then
         echo "The server went back to $name after its last backup, so that file is restored."
@@ -783,17 +851,29 @@ data:
       echo "$listing"
     }
 
-    # add_notes NAME...: creates each of these empty files unless the bucket folder has it. bucket-files.sh describes the files.
+    # has_note NAME: the cluster at the end of the name is ignored, because a volume keeps its notes when it moves to another cluster.
+    has_note() {
+      has_file "$(printf '%s\n' "$listing" | sed -E 's/-[0-9a-f]{8}$//')" "${1%-*}"
+    }
+
+    # add_notes NAME...: creates each of these notes, in this order, unless the bucket folder has it. bucket-files.sh describes the notes.
     add_notes() {
       read_listing
       for name in "$@"; do
-        has_file "$listing" "$name" || s3 touch ":s3:$FOLDER/$name" || fail "$name cannot be written to $FOLDER, for the reason above."
+        has_note "$name" || put_note "$name" || fail "$name cannot be written to $FOLDER, for the reason above."
+        listing="$listing
+    0 $name"
       done
     }
 
+    # Downloads the backup that a restore would load. If a restore would wait, the trial still tests a backup, and record_trial then fails.
     download_for_trial() {
       read_backups
-      name=$(newest "$backups" "$(cluster_id)")
+      name=$(newest_in_series "$listing" "$(cluster_id)")
+      if [ -z "$name" ]; then
+        wait_warning > /notes/warning
+        name=$(newest "$backups" "$(cluster_id)")
+      fi
       fetch "$name"
       echo "$name" > /notes/name
     }
@@ -803,6 +883,7 @@ data:
       date -u +%Y-%m-%dT%H:%M:%SZ > /notes/passed
       put /notes/passed "$name.verified" || fail "$name can be restored, but that cannot be noted in the bucket, for the reason above."
       echo "$FOLDER/$name has passed the trial restore."
+      [ ! -e /notes/warning ] || fail "The Job fails nevertheless. $(cat /notes/warning)"
     }
 
     check_keys
@@ -850,14 +931,23 @@ data:
     #   RESTORE_ADDRESS, RESTORE_SOURCE, ATTEMPT  where restoreFrom is served, its hash, and restoreAttempt
     #   SOURCE_FILE                       the file that restoreFrom names
     #   SOURCE_SERVER, SOURCE_NAMESPACE   the server whose backups restoreFrom loads, if those backups are in the same bucket
+    #   SOURCE_IS_OWN_CLAIM               set if restoreFrom loads the newest backup on the server's own PVC
     set -eu
     . /scripts/exchange.sh
     . /scripts/bucket-files.sh
     . /scripts/bucket-series.sh
 
     ERROR=$RECOVERY/error
-    DOWNLOAD=restore.download-$(od -An -N4 -tx4 /dev/urandom | tr -d ' ')
     LONGEST_PAUSE=3600
+    HOW_TO_START_EMPTY='To start without data, set whenEmpty: WhenEmpty.startEmpty(), and remove it again once the server is ready.'
+
+    # Sets $DOWNLOAD to a file name that only this pod uses. A download that was killed with its container leaves a file of the backup's full
+    # size under a similar name, which is deleted.
+    prepare_download() {
+      [ -s "$RECOVERY/download" ] || put "$RECOVERY/download" "restore.download-$(od -An -N4 -tx4 /dev/urandom | tr -d ' ')"
+      DOWNLOAD=$(cat "$RECOVERY/download")
+      rm -f "$VOLUME/$DOWNLOAD"*
+    }
 
     # The kubelet replaces the link ..data when the ConfigMap changes. Resolving the link once gives values from a single version of the
     # ConfigMap.
@@ -880,7 +970,7 @@ data:
         fi
         export RCLONE_S3_ACCESS_KEY_ID RCLONE_S3_SECRET_ACCESS_KEY
       fi
-      BACKUP_FILE=$VOLUME/$DOWNLOAD exec /scripts/bucket.sh "$@"
+      BACKUP_FILE=$VOLUME/${DOWNLOAD:-} exec /scripts/bucket.sh "$@"
     )
 
     # Prints the last error without its time and request IDs, so that a repeated error is not logged as a new one.
@@ -940,7 +1030,8 @@ data:
     restore() {
       ! is_paused "$1" || wait_after_failed_load "$1"
       [ -e "$ANSWER" ] || say wait "No member has data. Downloading $1."
-      bucket download "$1" || wait_because "$1 cannot be downloaded:
+      prepare_download
+      bucket fetch "$1" || wait_because "$1 cannot be downloaded:
     $(last_error)"
       answer "backup $DOWNLOAD $1 ${2:-}" "No member has data. Restoring $(describe "$1").${warning:-}"
     }
@@ -953,11 +1044,24 @@ data:
 
     restore_source() {
       ! is_paused "$RESTORE_SOURCE" || wait_because "The data of restoreFrom did not load, and is fetched again later. The previous log of the server's container has the reason."
+      prepare_download
       /scripts/restore-once.sh fetch_once "$RESTORE_ADDRESS" "$VOLUME/$DOWNLOAD" > "$ERROR" 2>&1 || {
         rm -f "$VOLUME/$DOWNLOAD"*
         answer wait "$(cat "$ERROR")"
       }
-      answer "source $DOWNLOAD $RESTORE_SOURCE" "No member has data. Loading the data of restoreFrom."
+      answer "source $DOWNLOAD $RESTORE_SOURCE $(note_of_source)" "No member has data. Loading the data of restoreFrom."
+    }
+
+    # Prints the beginning of the note that tells the bucket what restoreFrom has loaded. The server's own newest backup continues its history,
+    # and any other data begins a new one. The newest backup on the server's PVC may be one that a rollback has replaced.
+    note_of_source() {
+      if is_source_in_own_folder && [ -n "${SOURCE_FILE:-}" ]; then
+        echo "$SOURCE_FILE.loaded"
+      elif is_source_own_newest || { [ -n "${SOURCE_IS_OWN_CLAIM:-}" ] && [ -n "${next:-}" ] && [ "$next" = "$(newest "$backups")" ]; }; then
+        echo "$next.restored"
+      else
+        echo "$RESTORE_SOURCE.loaded"
+      fi
     }
 
     # Prints the time of the backup that restoreFrom loads, or nothing if that is not known.
@@ -966,19 +1070,37 @@ data:
         time_of "$SOURCE_FILE"
       elif [ -n "${SOURCE_SERVER:-}" ]; then
         source_listing=$(SERVER=$SOURCE_SERVER NAMESPACE=${SOURCE_NAMESPACE:-$NAMESPACE} bucket list) || return 0
-        time_of "$(newest "$(SERVER=$SOURCE_SERVER current_series "$source_listing")")"
+        time_of "$(SERVER=$SOURCE_SERVER newest_in_series "$source_listing" '')"
       fi
     }
 
+    is_source_in_own_folder() {
+      [ "${SOURCE_NAMESPACE:-$NAMESPACE}/${SOURCE_SERVER:-}" = "$NAMESPACE/$SERVER" ]
+    }
+
     is_source_own_newest() {
-      [ -z "${SOURCE_FILE:-}" ] && [ "${SOURCE_NAMESPACE:-$NAMESPACE}/${SOURCE_SERVER:-}" = "$NAMESPACE/$SERVER" ]
+      is_source_in_own_folder && [ -z "${SOURCE_FILE:-}" ]
+    }
+
+    # is_used HASH
+    is_used() {
+      has_file "$listing" "$1.used"
+    }
+
+    has_new_choice() {
+      [ -n "${CHOICE:-}" ] && ! is_used "$CHOICE"
     }
 
     # Succeeds if the data of restoreFrom cannot be older than the server's own backups, or if the user has asked for that data since the
     # backups were made.
     source_comes_first() {
-      if [ -z "$backups" ] || is_source_own_newest; then return 0; fi
-      ! has_file "$listing" "$RESTORE_SOURCE.used" || return 1
+      if is_used "$RESTORE_SOURCE" && has_new_choice; then return 1; fi
+      if is_source_own_newest; then
+        [ -n "$next" ]
+        return
+      fi
+      if [ -z "$backups" ] || [ -n "${SOURCE_IS_OWN_CLAIM:-}" ]; then return 0; fi
+      ! is_used "$RESTORE_SOURCE" || return 1
       [ "$ATTEMPT" -le 1 ] || return 0
       source_time=$(time_of_source)
       [ -n "$source_time" ] && [ "$source_time" -ge "$(time_of "$(newest "$backups")")" ]
@@ -989,13 +1111,17 @@ data:
     To restore from its own backups, remove restoreFrom and set whenEmpty: WhenEmpty.restoreNewest() in backup. To load restoreFrom anyway, set restoreAttempt: $((ATTEMPT + 1))."
     }
 
+    wait_for_name() {
+      wait_because "$(reason_to_wait "$listing" "$cluster")
+    To restore a backup, set $(how_to_name '<name>') in backup. To load other data, set restoreFrom.
+    $HOW_TO_START_EMPTY"
+    }
+
     follow_when_empty() {
-      name=$(newest_in_series "$listing" "$(/scripts/bucket.sh cluster_id)")
-      [ -n "$name" ] || wait_because "The backups in $FOLDER are of several databases or clusters, so the newest may be the wrong one.
-    To restore one, set $(how_to_name '<name>') in backup. The newest of each are:
-    $(newest_of_each "$backups")"
+      name=$next
+      [ -n "$name" ] || wait_for_name
       [ "$WHEN_EMPTY" = restore ] || wait_because "It has backups in $FOLDER, and would continue from $(describe "$name").
-    To restore that backup, set whenEmpty: WhenEmpty.restoreNewest() in backup. To start without data, set whenEmpty: WhenEmpty.startEmpty()."
+    To restore that backup, set whenEmpty: WhenEmpty.restoreNewest() in backup. $HOW_TO_START_EMPTY"
       larger=$(much_larger "$backups")
       if [ -n "$larger" ] && [ "$name" = "$(newest "$backups")" ]; then
         warning=" Warning: it has less than half the size of $larger. If data was lost in between, go back to that backup."
@@ -1007,21 +1133,25 @@ data:
     }
 
     first_data() {
-      if [ "$WHEN_EMPTY" = start-empty ]; then
+      if [ "$WHEN_EMPTY" = start-empty ] && ! is_source_own_newest; then
         [ -z "${RESTORE_SOURCE:-}" ] || restore_source
-        answer empty "No member has data, and whenEmpty says to start without any."
+        answer empty "No member has data, and whenEmpty says to start without any. Remove WhenEmpty.startEmpty() now, or the server also starts empty the next time that it loses its volumes."
       fi
       listing=$(bucket list) || wait_because "It cannot tell whether it has backups in $FOLDER:
     $(last_error)
-    To start without data, set whenEmpty: WhenEmpty.startEmpty() in backup."
+    Check the keys and the name of the bucket. $HOW_TO_START_EMPTY"
       backups=$(backups_in "$listing")
+      cluster=$(/scripts/bucket.sh cluster_id)
+      next=$(newest_in_series "$listing" "$cluster")
       if [ -n "${RESTORE_SOURCE:-}" ] && source_comes_first; then
         restore_source
-      elif [ -n "${CHOICE:-}" ] && ! has_file "$listing" "$CHOICE.used"; then
+      elif has_new_choice; then
         restore_chosen
+      elif is_source_own_newest; then
+        wait_for_name
       elif [ -n "${RESTORE_SOURCE:-}" ]; then
         wait_for_choice_of_source
-      elif [ -z "$backups" ] && [ -z "$(loads_in "$listing")" ]; then
+      elif [ "$(replay "$listing" "$cluster")" = none ]; then
         answer empty "No member has data, and there is no backup in $FOLDER. The server starts empty."
       else
         follow_when_empty
@@ -1030,10 +1160,11 @@ data:
 
     try_rollback() {
       listing=$(bucket list) || return
-      ! has_file "$listing" "$ROLLBACK.used" || answer used "This rollback has been used before, so it is not repeated. To repeat it, raise the attempt in rollBackTo."
+      ! is_used "$ROLLBACK" || answer used "$ROLLBACK_IS_SKIPPED"
       has_file "$listing" "$ROLLBACK_FILE" || answer refused "There is no file $ROLLBACK_FILE in $FOLDER. The newest backups there are:
     $(backups_in "$listing" | cut -d ' ' -f 1 | tail -n 10)"
-      bucket download "$ROLLBACK_FILE" || return
+      prepare_download
+      bucket fetch "$ROLLBACK_FILE" || return
       answer "backup $DOWNLOAD $ROLLBACK_FILE" "Downloaded $ROLLBACK_FILE."
     }
 
@@ -1045,12 +1176,14 @@ data:
     }
 
     # The file names come from the server's container, which has no access to the bucket. So only names in the format of a note are uploaded.
+    # The notes about loads come first, the oldest of them first: a prop that counts as used without them would let abandoned data return.
     notes() {
       cluster=$(/scripts/bucket.sh cluster_id)
-      names=$(for file in "$NOTES"/*; do echo "${file##*/}"; done |
-        sed -nE -e "s/^[[:alnum:]_.=@+-]+\.loaded-[0-9]{8}T[0-9]{6}Z\$/&-$cluster/p" -e '/^[a-z][0-9a-f]{15}\.used$/p')
+      files=$(for file in "$NOTES"/*; do echo "${file##*/}"; done)
+      loads=$(echo "$files" | sed -nE "s/^[[:alnum:]_.=@+-]+\.(loaded|restored)-([0-9]{8}T[0-9]{6}Z)\$/\2 &-$cluster/p" | sort | cut -d ' ' -f 2)
+      used=$(echo "$files" | sed -nE '/^[a-z][0-9a-f]{15}\.used$/p')
       # shellcheck disable=SC2086 # The names have no spaces.
-      set -- $names ${CHOICE:+"$CHOICE.used"} ${RESTORE_SOURCE:+"$RESTORE_SOURCE.used"}
+      set -- $loads $used ${CHOICE:+"$CHOICE.used"} ${RESTORE_SOURCE:+"$RESTORE_SOURCE.used"}
       [ $# -gt 0 ] || return 0
       bucket add_notes "$@" && return
       echo "The bucket does not know yet what the server has loaded, and this is tried again: $(last_error)"
@@ -1170,7 +1303,8 @@ data:
     REQUEST=$RECOVERY/request
     # The first line of the answer is "VERDICT [DOWNLOAD NAME [CHOICE]]", and the other lines are text for the log. The verdicts are:
     #   wait, empty     the server keeps waiting, or starts without data
-    #   backup, source  the file DOWNLOAD on the volume is the backup NAME, or the data of restoreFrom. CHOICE is a hash of the prop that names the backup
+    #   backup          the file DOWNLOAD on the volume is the backup NAME. CHOICE is a hash of the prop that names the backup
+    #   source          the file DOWNLOAD is the data of restoreFrom, whose hash is NAME. CHOICE is the beginning of the note about this load
     #   used, refused   the rollback has happened before, or cannot be done
     ANSWER=$RECOVERY/answer
     # LOADING names the data that the server is loading. FAILURES has a line "NAME TIME" for each load that has failed.
@@ -1183,6 +1317,8 @@ data:
     RESTORED=80 ROLLBACK_FAILED=81
     # For each file in this folder, an empty file is created in the bucket, where it outlasts the volume. bucket-files.sh describes the names.
     NOTES=$VOLUME/bucket-notes
+
+    ROLLBACK_IS_SKIPPED='This rollback has been used before, so it is not repeated. To repeat it, raise the attempt in rollBackTo.'
 
     # put FILE TEXT: the other container sees all of the text or none of it.
     put() {
@@ -2126,8 +2262,7 @@ data:
       rm -f "$VOLUME"/restore.download-*
       [ -e "$FETCHED" ] || return 0
       read -r verdict _ < "$FETCHED"
-      [ "$verdict" != backup ] || rm -f "$VOLUME/restore.sql.gz" "$VOLUME/restore.sql" "$VOLUME/restore.rdb"
-      rm "$FETCHED"
+      [ "$verdict" != backup ] || rm -f "$VOLUME/restore.sql.gz" "$VOLUME/restore.sql" "$VOLUME/restore.rdb" "$FETCHED"
     }
 
     # If $LOADING exists although the volume has no data, a load has failed in an earlier container of this pod.
@@ -2142,6 +2277,8 @@ data:
       rm -f "$REQUEST" "$ANSWER" "$HAS_DATA" "$RECOVERY/reported"
       finish_swap
       if has_data; then
+        # A container can end between a load and confirm. The note about that load must be older than the note of a rollback.
+        report_load
         roll_back "$@"
       else
         forget_unfinished_load
@@ -2179,18 +2316,27 @@ data:
       echo "$name" > "$LOADING"
     }
 
-    # Called by a primary that has its data and is about to accept clients. Reports a completed restore.
-    confirm() {
-      if [ -e "$FETCHED" ]; then
-        read_verdict "$(cat "$FETCHED")"
-        if [ -n "$choice" ]; then
-          note "$name.loaded-$(now)"
-          note "$choice.used"
-        fi
-        if [ "$verdict" = backup ]; then echo "Restored $(describe "$name"). Later writes are lost."; fi
-        put "$EVENT" "$RESTORED"
-        rm "$FETCHED"
+    # Reports a completed load to the log, the bucket and the alerts.
+    report_load() {
+      [ -e "$FETCHED" ] || return 0
+      read_verdict "$(cat "$FETCHED")"
+      if [ "$verdict" = source ]; then
+        [ -z "$choice" ] || note "$choice-$(now)"
+        note "$name.used"
+      elif [ -n "$choice" ]; then
+        note "$name.loaded-$(now)"
+        note "$choice.used"
+      else
+        note "$name.restored-$(now)"
       fi
+      if [ "$verdict" = backup ]; then echo "Restored $(describe "$name"). Later writes are lost."; fi
+      put "$EVENT" "$RESTORED"
+      rm "$FETCHED"
+    }
+
+    # Called by a primary that has its data and is about to accept clients.
+    confirm() {
+      report_load
       rm -f "$REQUEST" "$ANSWER" "$LOADING" "$FAILURES"
       touch "$HAS_DATA"
     }
@@ -2704,6 +2850,10 @@ data:
       echo "The rollback to $ROLLBACK_FILE has failed, so the server keeps its data. To try again, correct the file or raise the attempt in rollBackTo. See $PAGE#roll-back."
     }
 
+    report_used_rollback() {
+      if [ -e "$NOTES/$ROLLBACK.failed" ]; then report_failed_rollback; else echo "$ROLLBACK_IS_SKIPPED"; fi
+    }
+
     # give_up REASON
     give_up() {
       rm -rf "$WORK" "$ROLLING_BACK" "$VOLUME"/restore.download-*
@@ -2755,7 +2905,7 @@ data:
       rm -rf "$WORK"
       [ -n "${ROLLBACK:-}" ] || return 0
       if [ -e "$NOTES/$ROLLBACK.used" ]; then
-        [ ! -e "$NOTES/$ROLLBACK.failed" ] || report_failed_rollback
+        report_used_rollback
       elif [ -e "$ROLLING_BACK" ]; then
         give_up "The backup did not load. The previous log of this container has the reason."
       elif ! mkdir -p "$NOTES" "$WORK"; then
@@ -2771,9 +2921,9 @@ data:
 
     # A rollback is skipped on an empty volume, because it would take the place of a restore of newer data.
     skip_rollback() {
-      if [ -z "${ROLLBACK:-}" ] || [ -e "$NOTES/$ROLLBACK.used" ]; then return 0; fi
-      note "$ROLLBACK.used"
-      echo "This volume has no data, so the rollback to $ROLLBACK_FILE counts as done."
+      [ -n "${ROLLBACK:-}" ] || return 0
+      [ -e "$NOTES/$ROLLBACK.used" ] || note "$ROLLBACK.used"
+      echo "This volume has no data, so the rollback to $ROLLBACK_FILE counts as done. To roll back once the server has data, raise the attempt in rollBackTo."
     }
 
     list_set_aside() {
