@@ -6,7 +6,7 @@ import { factsOf } from '../postgres-copies/facts';
 import { Fixture, NewServer } from '../postgres-copies/servers';
 import type { Run } from '../process/run';
 
-const SCHEMA = '/tmp/schema.sql';
+const SCHEMA = '/var/lib/postgresql/schema.sql';
 
 /** The data and the rights, and the definition of each object as pg_dumpall prints it under its heading. */
 async function describe(server: NewServer): Promise<Map<string, string>> {

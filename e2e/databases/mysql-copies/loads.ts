@@ -169,7 +169,7 @@ const logOfRollback: Test = async (run, flavor) => {
 
 const passwordsInLogs: Test = async (run, flavor) => {
   const server = await NewServer.create(run, flavor);
-  const [audit, general] = ['/tmp/audit.log', '/tmp/general.log'];
+  const [audit, general] = ['/var/run/mysqld/audit.log', '/var/run/mysqld/general.log'];
   const settings = {
     'plugin-load-add': 'server_audit',
     'server_audit_logging': 'ON',
