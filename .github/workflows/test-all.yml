@@ -84,6 +84,7 @@ jobs:
           - settings
           - appendfsync
           - recovery
+          - backup-choice
           - postgres-copies
           - restore-speed
           - gitops

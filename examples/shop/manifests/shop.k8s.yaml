@@ -510,7 +510,8 @@ data:
     #   unsaved       wait, because the data that the user chose last is not in the folder
     #   none          start empty, because nothing has been written
     #
-    # A cluster is behind if another cluster has written since it last wrote or restored a backup. Its data then lacks what the other one wrote.
+    # A cluster is behind if another cluster has written since it last wrote or restored a backup. If it then makes a backup, two histories
+    # compete. The note of a cluster without backups does not count for that, because such a cluster has nothing in the folder that could be lost.
     # The empty strings keep awk from comparing IDs such as 0e123456 as numbers.
     replay() {
       { printf '%s\n' "$1" | sed 's/^[0-9]*/- file -/' && backups_in "$1" | sed 's/^/- backup - /' && events_in "$1"; } | awk -v asking="$2" '
@@ -519,10 +520,11 @@ data:
           split("", last)
         }
         function has_written(other) {
-          for (other in is_behind) is_behind[other] = 1
-          is_behind[cluster] = 0
+          for (other in behind) if (behind[other] != "backups") behind[other] = (cluster in has_backups) ? "backups" : "a note"
+          behind[cluster] = ""
           is_writer[cluster] = 1
           last_cluster = cluster
+          last_kind = kind
         }
         function continue_with(file) {
           head = file
@@ -531,38 +533,42 @@ data:
           origin = origin_of[file]
           last[origin cluster] = file
         }
-        function remember(folder) {
-          head_in[folder] = head; origin_in[folder] = origin; was_contested[folder] = is_contested || is_behind[cluster]
-        }
-        function return_to(folder) {
-          head = head_in[folder]; origin = origin_in[folder]; is_contested = was_contested[folder] || is_behind[cluster]
+        # The newest backup of the data that a load replaces, or nothing if that is not certain. Version 0.5.0 pruned that backup after a
+        # rollback to that same backup.
+        function replaced_backup(is_pruned) {
+          is_pruned = last_kind == "saved" && name > head && !(name in exists) && !(name in backup_of)
+          return (is_contested || behind[cluster] != "" || is_pruned) ? "" : head
         }
 
         { time = $1; kind = $2; cluster = $3 ""; name = $4 "" }
         kind == "file" && NF == 4 { exists[name] = 1 }
         kind == "backup" { origin_of[name] = $6 "" }
         kind == "saved" {
-          if (is_behind[cluster]) is_contested = 1
+          if (behind[cluster] == "backups") is_contested = 1
+          has_backups[cluster] = 1
           continue_with(name)
           has_written()
         }
         kind == "loaded" {
           print_last()
-          remember("before-rollback-" time)
-          if (name in head_in) return_to(name)
-          else { origin = ""; is_contested = 0; continue_with(name in exists ? name : "") }
+          replaced = replaced_backup()
+          backup_of["before-rollback-" time] = replaced
+          origin = ""
+          is_contested = 0
+          if (name in backup_of) continue_with(backup_of[name])
+          else continue_with((name in exists) ? name : "")
           has_written()
         }
         kind == "restored" {
           # A newer backup can reach the bucket while the server loads, or after that.
-          is_overtaken = head > name
+          is_overtaken = last_kind == "saved" && head > name
           if (is_overtaken) print "last", head
-          is_behind[cluster] = is_overtaken && last_cluster != cluster
+          behind[cluster] = (is_overtaken && last_cluster != cluster) ? "backups" : ""
         }
         END {
           print_last()
           if (last_cluster == "") print "none"
-          else if (is_contested || (asking in is_writer && is_behind[asking])) print "contested"
+          else if (is_contested || (asking in is_writer && behind[asking] != "")) print "contested"
           else if (head == "") print "unsaved"
           else print "restore", head
         }'
@@ -799,7 +805,7 @@ data:
     }
 
     wait_warning() {
-      echo "If the server lost its volumes now, it would wait for you to name a backup. $(reason_to_wait "$listing" "$(cluster_id)")
+      echo "A restore from this folder would wait for you to name a backup. $(reason_to_wait "$listing" "$(cluster_id)")
     See $PAGE#when-a-restore-would-wait."
     }
 
