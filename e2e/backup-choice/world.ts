@@ -1,4 +1,4 @@
-import { match, ok, strictEqual } from 'assert';
+import { match, ok, rejects, strictEqual } from 'assert';
 import type { Machine } from './machine';
 import { FOLDER, Manifests, OTHER_DUMP, Props, render } from './manifests';
 import { Backup, BucketModel } from './model';
@@ -194,7 +194,9 @@ export class World {
     while (job && job.steps.length > 0 && job.steps[0] !== stopBefore) {
       const step = job.steps.shift()!;
       const [filesBefore, irreplaceable] = [this.files, this.shared.model.irreplaceable];
-      await job.run(step);
+      // A later Job can prune the backup of a stalled one, which then fails instead of pruning.
+      const isOverdue = step === 'prune' && !filesBefore.includes(job.backup.file!);
+      await (isOverdue ? rejects(job.run(step), /No backup was deleted/) : job.run(step));
       if (step === 'upload') job.backup.file = this.files.find((name) => !filesBefore.includes(name));
       for (const { file } of irreplaceable) {
         ok(this.files.includes(file!), `pruning has deleted ${file}, which was the newest backup of its history`);
