@@ -4,12 +4,14 @@ import type { Context } from './context';
 import { defaultStorageClass } from './foreign';
 import type { PlatformDefaultsOptions } from '../../src';
 
-/** Small limits, so that a run shows whether the library raises them where a container or a volume needs more. */
+/**
+ * Small limits, so that a run shows whether the library raises them where a container needs more. There is none for
+ * ephemeral storage, because the nodes of our own cluster offer none, and do not enforce the size limit either.
+ */
 const SMALL_LIMITS: PlatformDefaultsOptions = {
   helperResources: {
     cpu: { request: kplus.Cpu.millis(10), limit: kplus.Cpu.millis(500) },
     memory: { request: Size.mebibytes(16), limit: Size.mebibytes(32) },
-    ephemeralStorage: { limit: Size.mebibytes(50) },
   },
   emptyDirSizeLimit: Size.mebibytes(1),
 };
