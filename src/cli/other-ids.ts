@@ -27,6 +27,9 @@ const DATA_HAZARDS = [
   'diff-old-pods-cut-off',
   'diff-claim-exists',
   'diff-rollback',
+  'diff-dns-block-removed',
+  'diff-dns-removed',
+  'diff-dns-invalid',
   'diff-new-error',
 ];
 
