@@ -92,7 +92,7 @@ describe('props', () => {
 
   test('a finding names the prop of the class, and no call that the user has not written', () => {
     expect(() => server({ credentials: Credentials.fromSecretName('My_Secret') })).toThrow('in your code: credentials');
-    expect(() => server({ storageClassName: 'Not_Valid' })).toThrow('in your code: storageClassName;');
+    expect(() => server({ storageClassName: 'Not_Valid' })).toThrow(/in your code: storageClassName$/);
   });
 
   test('all mistakes are reported at once', () => {
