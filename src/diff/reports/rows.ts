@@ -6,6 +6,7 @@ import {
   changedScriptLines,
   changedSettingLines,
 } from './changed-lines';
+import { linesWithChangedSecrets } from './changed-secrets';
 import { fieldName, nameOfItem, withItemNames } from './field-name';
 import { shortenDigests, summary, valuesOf, withoutCommonItems } from './values';
 import { changesSecret } from './without-secrets';
@@ -115,7 +116,7 @@ export class Rows {
   private namesOf(edit: Edit): Shown {
     const fileName = String(edit.place.path.at(-1));
     const [from, to] = [edit.from ?? '', edit.to].map((text) => this.secrets.hideInCredentials(String(text), fileName));
-    const lines = changedSettingLines(from.text, to.text, false);
+    const lines = changedLinesOf(edit, from.text, to.text);
     if (lines.every(({ text }) => text.includes(HIDDEN) && !/\w/.test(text.replaceAll(HIDDEN, '')))) {
       return hiddenFile(edit);
     }
@@ -129,10 +130,19 @@ function hiddenFile({ from }: Edit): Shown {
 
 type Shown = Pick<ReportRow, 'values' | 'lines' | 'hints' | 'risks'>;
 
-function changedLinesOf({ file, place }: Edit, from: string, to: string): ChangedLine[] {
+/** The changed lines of a file. `from` and `to` are its versions with the secrets hidden. */
+function changedLinesOf(edit: Edit, from: string, to: string): ChangedLine[] {
+  return linesWithChangedSecrets(
+    { written: String(edit.from ?? ''), shown: from },
+    { written: String(edit.to), shown: to },
+    (old, next) => comparedLines(edit, old, next),
+  );
+}
+
+function comparedLines({ file, place }: Edit, from: string, to: string): ChangedLine[] {
   if (file === 'script') return changedScriptLines(from, to);
   if (file === 'corefile') return changedCorefileLines(from, to);
-  return changedSettingLines(from, to, /\.ya?ml$/.test(String(place.path.at(-1))));
+  return changedSettingLines(from, to, file === 'settings' && /\.ya?ml$/.test(String(place.path.at(-1))));
 }
 
 function contextOf({ variable, place, from, to }: Edit): ManifestField {
@@ -201,7 +211,11 @@ function scriptIn(words: readonly string[], isCommand: boolean): string {
 
 function noteOnHidden(lines: readonly ChangedLine[], secretChanges: boolean): string {
   if (!secretChanges) return '';
-  return lines.length === 0 ? 'a hidden part changed' : 'a hidden part changed too';
+  const [removed, added] = ['-', '+'].map((wanted) =>
+    lines.filter(({ sign }) => sign === wanted).map(({ text }) => text),
+  );
+  const showsOtherChange = !isSame(removed, added) || lines.some(({ sign }) => sign === '~');
+  return showsOtherChange ? 'a hidden part changed too' : 'a hidden part changed';
 }
 
 /** Appends an inner path to a field name, without repeating a part such as `args` in `container db, args`. */

@@ -176,3 +176,14 @@ test('the same word is printed where it is no password', () => {
   const [old, next] = [OLD, NEW].map((word) => file('run.sh', `#!/bin/sh\nmkdir ${word}`)(String));
   expect(reportsOf(old, next)).toContain(`- mkdir ${OLD}\n          + mkdir ${NEW}\n`);
 });
+
+test.each([
+  ['redis.conf', 'port 1\nrequirepass §\nmasterauth Unchanged-one\n', 'requirepass [hidden]'],
+  ['app.yaml', 'db:\n  password: §\ncache:\n  password: Unchanged-one\n', '[db] password: [hidden]'],
+  ['auth.conf', 'mode = strict\nbind = §\nother = Unchanged-one\n', 'bind = [hidden]'],
+  ['run.sh', '#!/bin/sh\nredis-cli -a § ping\nredis-cli -a Unchanged-one info\n', 'redis-cli -a [hidden] ping'],
+])('if only a password changes in %s, the report shows the line that has it', (key, text, line) => {
+  const [old, next] = [OLD, NEW].map((password) => file(key, text.replace('§', password))(String));
+  const changedLines = reportsOf(old, next).match(/(?<=^ {10})[-+] .*/gm);
+  expect(new Set(changedLines)).toEqual(new Set([`- ${line}`, `+ ${line}`]));
+});
