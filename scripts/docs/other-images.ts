@@ -23,7 +23,7 @@ export function otherImagesSections(): string[] {
     '|---|---|---|',
     `| An older name or another edition | ${otherNames.map(code).join(', ')} | It is the official image. |`,
     "| A mirror that keeps the publisher's name | `example.com/quay/coreos/etcd`, `rancher/mirrored-coreos-etcd`, `example.com/bitnami-redis` | It is a copy of that publisher's image. |",
-    '| A folder with a name such as `mirror`, `proxy`, `cache` or `dockerhub` | `example.com/dockerhub/postgres` | It is a copy of the official image. |',
+    '| A folder with a name such as `mirror`, `proxy`, `cache` or `dockerhub`, or that of an architecture | `example.com/dockerhub/postgres`, `arm64v8/mysql` | It is a copy of the official image. |',
     "| A tag in Bitnami's format | `example.com/team/redis:7.2.4-debian-12-r9` | It is a copy of Bitnami's image. |",
     '| Any other image with the name of a server | `quay.io/someone/rabbitmq`, `example.com/team/postgres` | The settings mean the same. The user and the directories are unknown, so the summary of `check` names the image. |',
     '',

@@ -2,7 +2,9 @@ import { DOCKER_HUB, type ImageName, parseImage } from './image';
 
 /** Words in the name of a folder that holds copies of other people's images. */
 const MIRROR =
-  /(^|[-_.])(library|mirror(s|ed)?|proxy|cache|remote|upstream|external|vendor|third[-_]?party|(docker)?hub|docker[-_.]io)($|[-_.])/;
+  /(^|[-_.])(library|mirror(s|ed)?|proxy|cache|remote|virtual|upstream|external|vendor|third[-_]?party|(docker)?hub|docker[-_.]io)($|[-_.])/;
+/** Docker also publishes each official image in a folder for each architecture. */
+const ARCHITECTURE = /^(amd64|arm32v[5-7]|arm64v8|i386|ppc64le)$/;
 
 export interface IndexedImage<T> {
   readonly value: T;
@@ -40,7 +42,7 @@ export class ImageIndex<T> {
     const parts = repository.split('/');
     const [folder, name] = [parts.at(-2), parts.at(-1)!];
     // Any other folder names a publisher or a team, whose image may be a different build.
-    const isInMirror = folder === undefined || MIRROR.test(folder);
+    const isInMirror = folder === undefined || MIRROR.test(folder) || ARCHITECTURE.test(folder);
     return (
       this.byRepository.get(`${folder}/${name}`) ??
       (isInMirror ? this.byRepository.get(name) : undefined) ??

@@ -37,6 +37,8 @@ describe('older names and mirrors', () => {
     ['ghcr.io/someone/mirror/postgres:17', 'postgres:17'],
     ['example.com/docker-proxy/rabbitmq:4', 'rabbitmq:4'],
     ['example.com/team/redis:7.2.4-debian-12-r9', 'bitnami/redis:7.2.4-debian-12-r9'],
+    ['example.com/docker-virtual/mysql:8.4', 'mysql:8.4'],
+    ['arm64v8/mysql:8.4', 'mysql:8.4'],
     ['someone/bitnami-postgresql:16', 'bitnami/postgresql:16'],
   ])('%s is taken for %s', (image, usual) => {
     expect(usualNameOf(image)).toBe(usual);
@@ -158,6 +160,17 @@ describe('applications', () => {
     expect(severities('data-off-claim', image, mountedAt('/vault'))).toEqual(['warning']);
     expect(severities('data-off-claim', image, mountedAt('/data'))).toEqual([]);
     expect(severities('data-off-claim', image, moved)).toEqual([]);
+  });
+
+  test.each([
+    ['sonatype/nexus3:3.70.1', '/nexus-data'],
+    ['mcr.microsoft.com/mssql/server:2022-latest', '/var/opt/mssql'],
+    ['redpandadata/redpanda:v24.1.1', '/var/lib/redpanda/data'],
+    ['emqx:5.6.0', '/opt/emqx/data'],
+    ['jenkins:2.60.3', '/var/jenkins_home'],
+  ])('%s needs its PVC at %s', (image, mountPath) => {
+    expect(severities('data-off-claim', image, mountedAt('/data'))).toEqual(['warning']);
+    expect(severities('data-off-claim', image, mountedAt(mountPath))).toEqual([]);
   });
 
   test.each([

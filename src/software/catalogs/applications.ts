@@ -76,9 +76,11 @@ export const APPLICATIONS: readonly Application[] = [
   },
   {
     title: 'EMQX',
-    images: ['emqx/emqx'],
-    users: [named('emqx')],
-    source: 'emqx/emqx@0049b4a deploy/docker/Dockerfile',
+    images: ['emqx/emqx', 'emqx'],
+    users: [named('emqx', 1000, /^([5-9]\.|latest$|$)/), named('emqx')],
+    data: { ...volume('/opt/emqx/data', 'EMQX_NODE__DATA_DIR'), keys: ['data_dir', 'node.data_dir'] },
+    oftenDisposable: true,
+    source: 'emqx/emqx@0049b4a deploy/docker/Dockerfile; emqx/emqx-docker@0a4e063 5.0/Dockerfile',
   },
   {
     title: 'Gitea',
@@ -146,7 +148,7 @@ export const APPLICATIONS: readonly Application[] = [
   },
   {
     title: 'Jenkins',
-    images: ['jenkins/jenkins'],
+    images: ['jenkins/jenkins', 'jenkins'],
     users: [named('jenkins', 1000)],
     data: volume('/var/jenkins_home', 'JENKINS_HOME'),
     source: 'jenkinsci/docker@ab3f5e0 debian/Dockerfile',
@@ -270,7 +272,8 @@ export const APPLICATIONS: readonly Application[] = [
     title: 'Redpanda',
     images: ['redpandadata/redpanda', 'docker.redpanda.com/redpandadata/redpanda', 'vectorized/redpanda'],
     users: [numbered(101)],
-    source: 'redpanda-data/redpanda#4046',
+    data: { ...plain('/var/lib/redpanda/data'), keys: ['data_directory', 'redpanda.data_directory'] },
+    source: 'redpanda-data/redpanda#4046, #11447',
   },
   {
     title: 'RustFS',
@@ -303,14 +306,20 @@ export const APPLICATIONS: readonly Application[] = [
   {
     title: 'Sonatype repository manager',
     images: ['sonatype/nexus3'],
-    users: [numbered(200)],
-    source: 'sonatype/docker-nexus3@006c1a9 Dockerfile',
+    users: [named('nexus', 200)],
+    data: volume('/nexus-data'),
+    source: 'sonatype/docker-nexus3@7b38e1c Dockerfile, Dockerfile.alpine.java21',
   },
   {
     title: 'SQL Server',
     images: ['mcr.microsoft.com/mssql/server'],
     users: [named('mssql', undefined, /^20(19|2\d)/)],
-    source: 'microsoft/mssql-docker#615, #869',
+    data: {
+      ...plain('/var/opt/mssql/data', 'MSSQL_DATA_DIR'),
+      keys: ['defaultdatadir', 'filelocation.defaultdatadir'],
+    },
+    source:
+      'microsoft/mssql-docker#34, #615, #869; learn.microsoft.com/sql/linux/sql-server-linux-docker-container-configure',
   },
   {
     title: 'Stolon',
