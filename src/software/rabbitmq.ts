@@ -1,5 +1,5 @@
 import { LOOPBACK_IS_THE_POD, fromSecret } from './requirements';
-import type { SoftwareFacts } from './software';
+import type { OwnSetting, SoftwareFacts } from './software';
 import { SPLIT, bitnamiReadme, firstName, firstPassword, imageDocs, noDowngrade, peerTls } from './upgrades/common';
 import type { Upgrades } from './upgrades/upgrades';
 import { otherMinor, skips } from './upgrades/version';
@@ -7,11 +7,28 @@ import { otherMinor, skips } from './upgrades/version';
 const RUN = 'run of rabbitmq-server 3.10.8';
 const SCHEMA = 'rabbitmq/rabbitmq-server priv/schema of 3.10.8';
 
+const OWN_NAME: OwnSetting = {
+  settings: ['RABBITMQ_NODENAME'],
+  shared: 'a cluster accepts each node name only once, so each member runs alone with its own messages',
+  changes: 'RabbitMQ stores its data under this name, so the new pod starts empty and is unknown to the other members',
+  changesAlone: 'RabbitMQ stores its data under this name, so the new pod starts without its queues and users',
+  cure:
+    'use rabbit@$(POD_NAME) followed by the domain of the headless Service, ' +
+    'set POD_NAME from the field metadata.name, and set RABBITMQ_USE_LONGNAME: "true"',
+  bearable: true,
+  source: 'rabbitmq/rabbitmq-website docs/clustering.md; rabbitmq/cluster-operator internal/resource/statefulset.go',
+};
+
 export const rabbitmq: SoftwareFacts = {
   id: 'rabbitmq',
   title: 'RabbitMQ',
   images: ['rabbitmq'],
-  bitnami: {},
+  bitnami: {
+    own: [
+      OWN_NAME,
+      { ...OWN_NAME, settings: ['RABBITMQ_NODE_NAME'], source: 'bitnami/charts bitnami/rabbitmq/templates@016f362' },
+    ],
+  },
   words: /rabbit|\b5672\b/i,
   programs: ['rabbitmq-server'],
   ports: { amqp: 5672, amqps: 5671, epmd: 4369, cluster: 25672, management: 15672, metrics: 15692 },
@@ -46,21 +63,7 @@ export const rabbitmq: SoftwareFacts = {
   },
   ownChecks: [{ command: /rabbitmq-diagnostics\b.*\bping\b/, atOnce: true }],
   lists: /classic_config\.nodes/,
-  own: [
-    {
-      settings: ['RABBITMQ_NODENAME'],
-      shared: 'a cluster accepts each node name only once, so each member runs alone with its own messages',
-      changes:
-        'RabbitMQ stores its data under this name, so the new pod starts empty and is unknown to the other members',
-      changesAlone: 'RabbitMQ stores its data under this name, so the new pod starts without its queues and users',
-      cure:
-        'use rabbit@$(POD_NAME) followed by the domain of the headless Service, ' +
-        'set POD_NAME from the field metadata.name, and set RABBITMQ_USE_LONGNAME: "true"',
-      bearable: true,
-      source:
-        'rabbitmq/rabbitmq-website docs/clustering.md; rabbitmq/cluster-operator internal/resource/statefulset.go',
-    },
-  ],
+  own: [OWN_NAME],
   misreads: [
     {
       variables: /^RABBITMQ_NODE_PORT$/,

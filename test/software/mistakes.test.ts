@@ -637,6 +637,7 @@ describe('a StatefulSet with one member', () => {
 
   test.each([
     ['member-setting-shared', 'rabbitmq:4', { RABBITMQ_NODENAME: 'rabbit@$(POD_IP)' }, 'starts without its queues'],
+    ['member-setting-shared', 'bitnami/rabbitmq:4', { RABBITMQ_NODE_NAME: 'rabbit@$(POD_IP)' }, 'without its queues'],
     ['member-setting-shared', 'vault:1.3.2', { ...RAFT, VAULT_CLUSTER_ADDR: 'https://$(POD_IP):8201' }, 'added later'],
     ['member-setting-shared', 'apache/kafka:4.0.0', VOTER, 'does not find itself in the list'],
     ['member-address-stable', ETCD, { ETCD_INITIAL_ADVERTISE_PEER_URLS: 'http://$(POD_IP):2380' }, 'added later'],
