@@ -202,3 +202,21 @@ describe('the JSON entry of a changed script', () => {
     expect(entryOf(old, next).endsCommandEarly).toBe(true);
   });
 });
+
+describe('a new error for which the API server rejects the pods', () => {
+  const old = rendering({});
+  const withPriority = (metadata = {}) =>
+    rendering({ metadata, pod: { priority: 5, priorityClassName: 'system-node-critical' } });
+
+  test('is a hazard without a line that accepts it', () => {
+    const report = compared(old, withPriority());
+    expect(report.changes.filter(({ effect }) => effect === 'hazard')).toMatchObject([{ ruleId: 'diff-new-error' }]);
+    expect(textOf(report)).not.toContain('accept');
+  });
+
+  test('stays accepted if the user has accepted it', () => {
+    const annotations = { 'accept.cdk8s-stateful.dev/diff-new-error-7cb083bf': 'a webhook removes it' };
+    const { changes } = compared(old, withPriority({ annotations }));
+    expect(changes.flatMap(({ accepted }) => accepted ?? [])).toEqual(['a webhook removes it']);
+  });
+});

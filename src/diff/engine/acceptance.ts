@@ -35,6 +35,7 @@ export class Acceptances {
     const reasons = [isForEarlierChange ? undefined : this.annotated.get(id), values && this.settings.get(id)];
     const accepted = reasons.find((reason) => reason && reason !== PLACEHOLDER);
     if (accepted) return { accepted };
+    if (fieldChange.neverWorks) return {};
     if (isForEarlierChange) {
       this.remarks.add(
         `the annotation for ${id} is also in the old manifests, so it accepts an earlier change; write a new reason to accept this one`,

@@ -26,7 +26,7 @@ export interface Change {
   readonly procedure: readonly string[];
   /** A link to the section of the manual that has the steps for this change. The message includes it too. */
   readonly page?: string;
-  /** How to accept a hazard that nobody has accepted yet. */
+  /** How to accept a hazard that nobody has accepted yet; undefined if the API server would reject the pods. */
   readonly accept?: Accept;
   /** The reason that the user gave for accepting this hazard. */
   readonly accepted?: string;
@@ -90,6 +90,8 @@ export interface FieldChange extends Pick<Change, 'ruleId' | 'severity' | 'effec
   readonly identity?: { readonly what: string; readonly values?: readonly unknown[] };
   /** For a new finding of `check`: its rule, and its message with the fix. */
   readonly finding?: { readonly ruleId: string; readonly message: string };
+  /** Set if the API server rejects the pods. No report then offers to accept the hazard, but an acceptance still counts. */
+  readonly neverWorks?: true;
 }
 
 export type Classification = Pick<FieldChange, 'ruleId' | 'severity' | 'effect' | 'message' | 'fix' | 'page'>;

@@ -141,7 +141,8 @@ function rootCauses(errors: readonly Judged[]): Judged[] {
   return errors.filter(({ finding }) => causes.has(finding));
 }
 
-function asChange({ finding: { ruleId, severity, message, fix, acknowledgeable }, object, path }: Judged): FieldChange {
+function asChange({ finding, object, path }: Judged): FieldChange {
+  const { ruleId, severity, message, fix, acknowledgeable, neverWorks } = finding;
   const what = severity === 'warning' && PREVENTS_START.has(ruleId) ? 'warning' : 'error';
   const verdict = (acknowledgeable ? hazard : rejected)(
     NEW_ERROR,
@@ -155,5 +156,6 @@ function asChange({ finding: { ruleId, severity, message, fix, acknowledgeable }
     to: undefined,
     finding: { ruleId, message: `${message}; ${fix}` },
     identity: { what: ruleId, values: [stableField(object, path)] },
+    neverWorks,
   };
 }
