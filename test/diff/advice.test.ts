@@ -220,3 +220,40 @@ describe('a new error for which the API server rejects the pods', () => {
     expect(changes.flatMap(({ accepted }) => accepted ?? [])).toEqual(['a webhook removes it']);
   });
 });
+
+describe('a restart of a common application', () => {
+  const JENKINS = 'jenkins/jenkins:2.401';
+  const diskless = (volumeMounts: object[] = []): Short => ({
+    container: { volumeMounts },
+    pod: { volumes: [{ name: 'home', emptyDir: {} }] },
+    spec: { volumeClaimTemplates: [] },
+  });
+  const withClaimAt = (mountPath: string): Short => ({ container: { volumeMounts: [{ name: 'data', mountPath }] } });
+  const remarksOn = (image: string, short: Short) => {
+    const [old, next] = ['UTC', 'CET'].map((TZ) => rendering({ ...short, image, env: { ...short.env, TZ } }));
+    return compared(old, next).notJudged.flatMap(({ topic, message }) => (topic === 'data' ? message : []));
+  };
+
+  test.each([
+    ['on no volume', diskless(), 'on no volume of the pod'],
+    ['in an emptyDir', diskless([{ name: 'home', mountPath: '/var/jenkins_home' }]), 'an emptyDir'],
+    ['beside its PVC', withClaimAt('/data'), 'on no volume of the pod'],
+  ])('is listed for review if the data is %s', (_, short, where) => {
+    expect(remarksOn(JENKINS, short)).toEqual([
+      `each pod that restarts starts empty, because /var/jenkins_home is ${where}; make sure that what Jenkins writes there is only a cache, or also exists elsewhere`,
+    ]);
+  });
+
+  test.each<[string, string, Short]>([
+    ['the data is on a PVC', JENKINS, withClaimAt('/var/jenkins_home')],
+    ['a variable moves the data to a PVC', JENKINS, { ...withClaimAt('/data'), env: { JENKINS_HOME: '/data' } }],
+    ['the program often runs without a PVC on purpose', 'prom/alertmanager:v0.28.0', diskless()],
+    [
+      'the user has acknowledged it',
+      JENKINS,
+      { ...diskless(), metadata: { annotations: { 'cdk8s-stateful.dev/ignore': 'stateful-without-storage: a demo' } } },
+    ],
+  ])('is not listed if %s', (_, image, short) => {
+    expect(remarksOn(image, short)).toEqual([]);
+  });
+});

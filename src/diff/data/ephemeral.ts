@@ -6,9 +6,11 @@ import { EMPTY_DIR, type Mount, keepsData, mountOf, mounts } from './volumes';
 import { acknowledged } from '../../model/objects/acknowledged';
 import { type DataPlace, dataPlaces, seemsToStay } from '../../model/objects/data-place';
 import { isWithin, mountHolding, mountsOf, normalPath } from '../../model/objects/mounts';
-import type { ContainerView, SetView } from '../../model/objects/set-view';
-import { list } from '../../model/values/json';
+import { presumedVersionOf } from '../../model/objects/presumed-images';
+import { type ContainerView, SetView } from '../../model/objects/set-view';
+import { list, text } from '../../model/values/json';
 import { NO_SERVER_PROGRAM, TOOL_PROGRAM } from '../../software/helpers';
+import { applicationOf } from '../../software/recognition';
 
 const RULE = 'diff-data-ephemeral';
 /** The rule of `check` that users acknowledge when they mean their data to be disposable. */
@@ -29,13 +31,17 @@ interface LostDirectory {
 /** Reports the data that is lost when a StatefulSet's pods restart, because it is in an emptyDir or on no volume. */
 export function judgeRestart(old: SetView, next: SetView): DataOutcome {
   const outcome = new DataOutcome();
-  if (!mayLoseData(old) || acknowledged(next.object, DISPOSABLE_BY_INTENT)) return outcome;
+  if (acknowledged(next.object, DISPOSABLE_BY_INTENT)) return outcome;
+  const application = applicationIn(old);
+  if (application === undefined && !mayLoseData(old)) return outcome;
   const containers = runningContainers(old, next).filter((container) => !isHelper(container));
   for (const container of serversAmong(containers)) {
     if (container.release !== undefined) judgeServer(container, next, outcome);
   }
   const main = containers.find(({ holder }) => !holder.init);
-  if (main !== undefined && main.release === undefined) judgeUnknownSoftware(main, outcome);
+  if (main === undefined || main.release !== undefined) return outcome;
+  if (application === undefined) judgeUnknownSoftware(main, outcome);
+  else judgeApplication(application, main, next, outcome);
   return outcome;
 }
 
@@ -51,21 +57,18 @@ function judgeServer(container: ComparedContainer, next: SetView, outcome: DataO
   // A server class has no PVC only if it was declared without storage.
   if (keepsNothing || isOfClass || (runsTool(container) && container.holder !== container.set.containers[0])) return;
 
-  const isMeant = WITHOUT_VOLUME_BY_INTENT.some((ruleId) => acknowledged(next.object, ruleId));
+  const isMeant = meansNoVolume(next);
   for (const lost of lostDirectoriesOf(container)) {
     const { at, mount } = lost;
     if (mount === undefined && (isMeant || NO_SERVER_PROGRAM.test(container.commandLine))) continue;
-    const reason = `because ${at} is ${describeVolume(lost)}`;
     const isUncertain = mount === undefined && (!isCertainlyServer(container) || mayNameOtherStore(container));
     if (isUncertain || mayHaveCopies(container, next)) {
       // A pod with a persistent volume may leave a cache beside it on purpose.
       if (mount === undefined && keepsData(container.set)) continue;
-      outcome.review(
-        mount === undefined ? `container ${container.name}, volumeMounts` : fieldOf(container, mount),
-        `each pod that restarts starts empty, ${reason}; make sure that what ${software.title} writes there is only a cache, or also exists elsewhere`,
-      );
+      reviewLoss(container, lost, software.title, outcome);
       continue;
     }
+    const reason = reasonFor(lost);
     const loss = hasReplicas(container)
       ? `${reason} in every pod, and the rollout replaces them all without knowing whether a new pod has copied the data`
       : `${reason} and holds the only copy`;
@@ -101,6 +104,55 @@ function directoriesBesideVolumes(set: SetView, holder: ContainerView): string[]
   return dataPlaces(set, holder)
     .filter((place) => missesVolumes(place) && seemsToStay(set, holder, place))
     .map(({ directory }) => normalPath(directory));
+}
+
+/** The first container of a StatefulSet, as it is read if its image is taken for an application. */
+interface ApplicationView {
+  readonly set: SetView;
+  readonly holder: ContainerView;
+}
+
+/** Undefined unless the first container runs an application whose data must outlive its pod. */
+function applicationIn({ object, containers, all }: SetView): ApplicationView | undefined {
+  const index = containers.findIndex(({ init }) => !init);
+  const application = applicationOf(text(containers[index]?.container.image) ?? '')?.value;
+  if (application?.data === undefined || application.oftenDisposable) return undefined;
+  const set = new SetView(object, presumedVersionOf(all));
+  return { set, holder: set.containers[index] };
+}
+
+/** Too little is known about an application to tell whether its data has a copy, so a loss is only listed for review. */
+function judgeApplication(
+  { set, holder }: ApplicationView,
+  container: ComparedContainer,
+  next: SetView,
+  outcome: DataOutcome,
+): void {
+  const place = dataPlaces(set, holder).find((each) => seemsToStay(set, holder, each));
+  if (place === undefined) return judgeUnknownSoftware(container, outcome);
+  const directory = normalPath(place.directory);
+  if (hasClaimBelow(container, directory)) return;
+  const mount = mountOf(container, directory);
+  if (mount !== undefined && isEphemeral(mount, set)) {
+    reviewLoss(container, { at: mount.at, mount }, place.software.title, outcome);
+  } else if (directoriesBesideVolumes(set, holder).length > 0 && !meansNoVolume(next)) {
+    reviewLoss(container, { at: directory }, place.software.title, outcome);
+  }
+}
+
+function meansNoVolume({ object }: SetView): boolean {
+  return WITHOUT_VOLUME_BY_INTENT.some((ruleId) => acknowledged(object, ruleId));
+}
+
+function reviewLoss(container: ComparedContainer, lost: LostDirectory, title: string, outcome: DataOutcome): void {
+  outcome.review(
+    lost.mount === undefined ? `container ${container.name}, volumeMounts` : fieldOf(container, lost.mount),
+    `each pod that restarts starts empty, ${reasonFor(lost)}; make sure that what ${title} writes there is only a cache, or also exists elsewhere`,
+  );
+}
+
+function reasonFor(lost: LostDirectory): string {
+  return `because ${lost.at} is ${describeVolume(lost)}`;
 }
 
 function describeVolume({ mount }: LostDirectory): string {
