@@ -150,7 +150,10 @@ describe('check and diff read the corrected scripts like the released ones', () 
     ['MariaDB', script('mariadb:11.8', 'exec mariadbd --datadir=/data/{name}_db --server-id={ordinal+100}')],
     [
       'ZooKeeper',
-      script('zookeeper:3.9.5', 'ZOO_MY_ID={ordinal+1} exec /docker-entrypoint.sh zkServer.sh start-foreground'),
+      script(
+        'zookeeper:3.9.5',
+        'ZOO_MY_ID={ordinal+1} ZOO_DATA_LOG_DIR=/data/log exec /docker-entrypoint.sh zkServer.sh start-foreground',
+      ),
     ],
     [
       'Kafka',

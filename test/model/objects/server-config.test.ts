@@ -291,7 +291,8 @@ describe('the ids of hazards, which users have written down', () => {
       'diff-stored-setting-5de4c3a6',
     ],
   ])('stay the same for %s', (_, image, form, id) => {
-    const found = hazards(rendering(image, form('data')), rendering(image, form('other')));
+    const at = image.startsWith('rabbitmq') ? '/var/lib/rabbitmq' : '/data';
+    const found = hazards(rendering(image, form('data'), at), rendering(image, form('other'), at));
     expect(found.map(({ accept }) => accept?.setting)).toEqual([`${id}: "<reason>"`]);
   });
 });
