@@ -19,6 +19,7 @@ import { filledIn, pageBlock } from '../scenarios/servers/page-commands';
 
 export const VOLUME = '/var/lib/postgresql/data';
 const FOLDER = 'prod/db/';
+const PAGE = '../guides/backups.md';
 /** The helper containers have only BusyBox and rclone. */
 const IN_HELPER = { PATH: '/tools', NAMESPACE: 'prod', HOME: '/tmp' };
 
@@ -162,7 +163,7 @@ export class RecoveryFixture {
 
   /** Runs the commands that the guide on backups has after `<!-- run: NAME -->`. */
   public async runPage(name: string, values: Variables): Promise<void> {
-    const commands = filledIn(pageBlock('../guides/backups.md', name), 'prod', values);
+    const commands = filledIn(pageBlock(PAGE, name), 'prod', values);
     const { variables } = this.server.rendered('/scripts/bucket.sh', 'prune');
     succeeded(await this.container.exec(withVariables(IN_HELPER, ['sh', '-ec', commands]), variables));
   }
