@@ -46,6 +46,7 @@ export * from './workload/members';
 export * from './workload/named-software';
 export * from './workload/peers';
 export * from './workload/platform-defaults';
+export * from './workload/platform-defaults-options';
 export * from './workload/pod-defaults';
 export * from './workload/pod-disruption-budget';
 export * from './workload/projected-volume';

@@ -1,10 +1,19 @@
 // Fits the default resources and size limits to what the containers and volumes of a server class need.
 import { Size, SizeRoundingBehavior } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
-import type { ServerSet } from './server-set';
+import type { AnyServerProps } from './definition';
 import { parseQuantity } from '../../model/values/quantity';
+import type { Defaults } from '../../workload/defaults/scopes';
 import { spelledSize, writtenSize } from '../../workload/parts/spelled-size';
+import type { StatefulWorkload } from '../../workload/stateful-workload';
 import { resolvedValue } from '../../workload/synth/tokens';
+
+/** The part of a server from which the sizes follow. */
+interface SizedServer {
+  readonly props: AnyServerProps;
+  readonly defaults: Defaults;
+  readonly workload: StatefulWorkload;
+}
 
 /**
  * What a helper container does, which determines how much memory it needs.
@@ -37,7 +46,7 @@ const ROUNDED = { rounding: SizeRoundingBehavior.NONE };
  * @param given the user's prop for this container
  */
 export function helperResources(
-  set: ServerSet,
+  set: SizedServer,
   task: HelperTask,
   own: kplus.ContainerResources,
   given?: kplus.ContainerResources,
@@ -57,7 +66,7 @@ export function helperResources(
  * ResourceQuota and keeps the pod's Guaranteed QoS class. A limit for ephemeral storage is left out, because it would
  * apply to the client's whole pod.
  */
-export function clientCheckResources({ defaults }: ServerSet): kplus.ContainerResources {
+export function clientCheckResources({ defaults }: SizedServer): kplus.ContainerResources {
   const { cpu, memory } = defaults.helperResources ?? {};
   const cores = cpu?.request ?? cpu?.limit ?? kplus.Cpu.millis(50);
   const size = Size.mebibytes(Math.max(32, mebibytesOf(memory?.request ?? memory?.limit)));
@@ -65,7 +74,7 @@ export function clientCheckResources({ defaults }: ServerSet): kplus.ContainerRe
 }
 
 /** The KiB that an `emptyDir` may have to hold. */
-export function roomFor(set: ServerSet, content: VolumeContent): number {
+export function roomFor(set: SizedServer, content: VolumeContent): number {
   const { request, limit } = set.workload.containers[0]?.resources?.memory ?? {};
   const volume = volumeMebibytes(set);
   const mebibytes: Record<VolumeContent, number> = {
@@ -84,7 +93,7 @@ function fittedCpu(task: HelperTask, { request, limit }: kplus.CpuResources, usu
 }
 
 function fittedMemory(
-  set: ServerSet,
+  set: SizedServer,
   task: HelperTask,
   { request, limit }: kplus.MemoryResources,
   usual?: Size,
@@ -97,7 +106,7 @@ function fittedMemory(
   return { request: staysEqual ? raised : (request ?? usual), limit: raised };
 }
 
-function neededMebibytes(set: ServerSet, task: HelperTask): number {
+function neededMebibytes(set: SizedServer, task: HelperTask): number {
   switch (task) {
     case 'small':
     case 'sentinel':
@@ -121,7 +130,7 @@ function exactStorage({ request, limit }: kplus.EphemeralStorageResources): kplu
   return { request: exact(request ?? limit), limit: exact(limit) };
 }
 
-function volumeMebibytes({ props: { growTo, storage } }: ServerSet): number {
+function volumeMebibytes({ props: { growTo, storage } }: SizedServer): number {
   return mebibytesOf(growTo) || mebibytesOf(storage);
 }
 

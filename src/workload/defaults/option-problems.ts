@@ -6,7 +6,7 @@ import { isMap } from '../../model/values/json';
 import { parseQuantity } from '../../model/values/quantity';
 import { parseImage } from '../../software/image';
 import { nearest } from '../../text/nearest';
-import type { PlatformDefaultsOptions, PodToleration } from '../platform-defaults';
+import type { PlatformDefaultsOptions, PodToleration } from '../platform-defaults-options';
 import { isToken } from '../synth/tokens';
 
 type Check = (field: string, value: any) => Iterable<string>;

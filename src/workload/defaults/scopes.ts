@@ -1,7 +1,7 @@
 // Stores the calls of PlatformDefaults, and merges them for a construct.
 import type { IConstruct } from 'constructs';
 import { fullImageName } from './images';
-import type { PlatformDefaultsOptions, PodToleration } from '../platform-defaults';
+import type { PlatformDefaultsOptions, PodToleration } from '../platform-defaults-options';
 import { withoutUndefined } from '../renderers/json';
 
 /** The defaults that apply to a construct. The keys of `imageDigests` are full image names. */

@@ -1,19 +1,11 @@
-import type { ApiObject } from 'cdk8s';
 import type { IConstruct } from 'constructs';
+import type { JudgedObject } from './judged-object';
 import type { ObjectSet } from '../../model/objects/object-set';
 import type { Finding } from '../../rules/finding';
 import type { Target } from '../../rules/rule';
 import type { StatefulIdentity } from '../stateful-identity';
 import type { AppObjects } from '../validation/app-objects';
-import type { DefaultNamespaceUse } from '../validation/default-namespace';
-
-/** An API object whose final manifest the rules check. */
-export interface JudgedObject extends ApiObject {
-  /** Renders the current manifest without running the rules. @internal */
-  _render(): any;
-  /** Whether the manifest still equals `known`. This is cheaper than rendering it. @internal */
-  _isUnchanged(known: any): boolean;
-}
+import type { DeclarationProblem } from '../validation/problem';
 
 /** A construct whose objects are checked: a StatefulWorkload, or a PodDisruptionBudget that stands alone. */
 export interface CheckedConstruct extends IConstruct {
@@ -32,7 +24,12 @@ export interface CheckedConstruct extends IConstruct {
   /** Problems that depend on the chart's role bindings. Only workloads implement it. @internal */
   _tokenProblems?(statefulSet: any, permissions: ObjectSet): readonly Finding[];
   /** Problems that come from a user or a namespace that the declaration leaves open. Only workloads implement it. @internal */
-  _omissionProblems?(statefulSet: any, inDefault: DefaultNamespaceUse): readonly Finding[];
+  _omissionProblems?(statefulSet: any, inDefault: NamespaceCheck): readonly Finding[];
+}
+
+/** Finds the host names that depend on a namespace which a workload has not set. */
+export interface NamespaceCheck {
+  problems(workload: CheckedConstruct, statefulSet: any): DeclarationProblem[];
 }
 
 /** The part of `StatefulWorkload` that the checks use. */

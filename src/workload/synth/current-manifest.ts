@@ -1,5 +1,5 @@
 import type { ApiObject } from 'cdk8s';
-import type { JudgedObject } from './checked-construct';
+import type { JudgedObject } from './judged-object';
 import type { Json } from '../../model/values/json';
 
 /** The manifest that an object has now, with its JSON patches. This runs no rules and does not change a later synth. */

@@ -1,6 +1,7 @@
 import { App } from 'cdk8s';
 import { IConstruct, RootConstruct } from 'constructs';
-import { JudgedObject, CheckedConstruct } from './checked-construct';
+import { CheckedConstruct } from './checked-construct';
+import type { JudgedObject } from './judged-object';
 import { SynthProgress } from './synth-progress';
 import { publicFinding } from '../../rules/details';
 import { Finding } from '../../rules/finding';

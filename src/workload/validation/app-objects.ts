@@ -3,7 +3,7 @@ import type { IConstruct } from 'constructs';
 import { SelectorIndex } from '../../model/objects/selector-index';
 import { type Labels, type Selector, selects } from '../../model/values/selector';
 import { ClusterContext } from '../cluster-context';
-import type { JudgedObject } from '../synth/checked-construct';
+import type { JudgedObject } from '../synth/judged-object';
 import { attempt } from '../synth/plain';
 import { resolvedValue } from '../synth/tokens';
 

@@ -6,7 +6,7 @@ import { DEFAULT_NAMESPACE } from '../../model/identity/names';
 import { servicesNamedInDefault } from '../../model/objects/service-hosts';
 import type { Json } from '../../model/values/json';
 import { assumedNamespace, namespaceExplicit } from '../../rules/identity/namespace-explicit';
-import { type CheckedConstruct, isDnsPatch } from '../synth/checked-construct';
+import { type CheckedConstruct, type NamespaceCheck, isDnsPatch } from '../synth/checked-construct';
 import { currentManifest } from '../synth/current-manifest';
 import { attempt } from '../synth/plain';
 
@@ -14,7 +14,7 @@ import { attempt } from '../synth/plain';
  * Extends the rule `namespace-explicit` to the whole app. The rule itself sees neither other charts, nor custom
  * resources, nor the containers of a cdk8s-plus workload, which is where `connect()` writes a host name.
  */
-export class DefaultNamespaceUse {
+export class DefaultNamespaceUse implements NamespaceCheck {
   private named?: ReadonlySet<string>;
 
   /** @param rendered the manifests that are known already */

@@ -1,7 +1,8 @@
 import { Chart } from 'cdk8s';
 import { neighbours } from './neighbours';
 import { SynthVerdict, judgeCharts } from './verdict';
-import type { JudgedObject, CheckedConstruct } from '../synth/checked-construct';
+import type { CheckedConstruct } from '../synth/checked-construct';
+import type { JudgedObject } from '../synth/judged-object';
 import { attempt } from '../synth/plain';
 import { same } from '../synth/plain-equality';
 

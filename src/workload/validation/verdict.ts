@@ -16,7 +16,8 @@ import { Finding } from '../../rules/finding';
 import { Target } from '../../rules/rule';
 import type { Judged } from '../../rules/runner/run';
 import { withSuffix } from '../../text/message';
-import type { JudgedObject, CheckedConstruct } from '../synth/checked-construct';
+import type { CheckedConstruct } from '../synth/checked-construct';
+import type { JudgedObject } from '../synth/judged-object';
 import { attempt } from '../synth/plain';
 
 /** The findings for all constructs of a construct tree, and the objects that were checked. */
