@@ -38,7 +38,12 @@ measure((chart: Chart, name: string, index: number) => {
         },
       },
     ],
-    securityContext: { user: 1000, group: 1000, fsGroup: 1000, fsGroupChangePolicy: kplus.FsGroupChangePolicy.ON_ROOT_MISMATCH },
+    securityContext: {
+      user: 1000,
+      group: 1000,
+      fsGroup: 1000,
+      fsGroupChangePolicy: kplus.FsGroupChangePolicy.ON_ROOT_MISMATCH,
+    },
   });
   const { matchLabels } = set;
   const spread = (topologyKey: string) => ({

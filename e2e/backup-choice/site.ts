@@ -78,8 +78,9 @@ export class Site {
     const folder = server.files.find((name) => name.startsWith('before-rollback-') && !filesBefore.includes(name));
     if (folder === undefined) {
       ok(!target || server.log.includes('was killed'), `the server was not rolled back:\n${server.log}`);
-      if (this.props.rollBackTo)
+      if (this.props.rollBackTo) {
         match(server.log, /raise the attempt/, 'the log does not say how to repeat a rollback');
+      }
       strictEqual(server.content, content);
     } else {
       ok(target, `the server was rolled back although the user has not asked for it:\n${server.log}`);

@@ -119,8 +119,9 @@ export class World {
 
   private manifests(props: Props): Manifests {
     const key = JSON.stringify(props);
-    if (!this.rendered.has(key))
+    if (!this.rendered.has(key)) {
       this.rendered.set(key, render(this.library, props, this.sequence.keep, this.store.endpoint));
+    }
     return this.rendered.get(key)!;
   }
 
