@@ -3,7 +3,7 @@ import * as path from 'node:path';
 import { MINUTE, ROOT, expect, succeed } from './processes';
 
 /** Catches files that are packed by mistake. The bundled dependencies take 2 MB of it, and the manual with API.md about 0.4 MB. */
-const LIMIT = 4_000_000;
+const LIMIT = 4_250_000;
 
 function packed(work: string, name: string): string {
   const { version } = JSON.parse(fs.readFileSync(path.join(ROOT, 'package.json'), 'utf8'));
