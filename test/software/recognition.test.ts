@@ -163,7 +163,6 @@ describe('applications', () => {
   });
 
   test.each([
-    ['sonatype/nexus3:3.70.1', '/nexus-data'],
     ['mcr.microsoft.com/mssql/server:2022-latest', '/var/opt/mssql'],
     ['redpandadata/redpanda:v24.1.1', '/var/lib/redpanda/data'],
     ['emqx:5.6.0', '/opt/emqx/data'],

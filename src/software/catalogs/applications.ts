@@ -304,13 +304,6 @@ export const APPLICATIONS: readonly Application[] = [
     source: 'linuxserver/docker-sonarr@70afae8 Dockerfile',
   },
   {
-    title: 'Sonatype repository manager',
-    images: ['sonatype/nexus3'],
-    users: [named('nexus', 200)],
-    data: volume('/nexus-data'),
-    source: 'sonatype/docker-nexus3@7b38e1c Dockerfile, Dockerfile.alpine.java21',
-  },
-  {
     title: 'SQL Server',
     images: ['mcr.microsoft.com/mssql/server'],
     users: [named('mssql', undefined, /^20(19|2\d)/)],

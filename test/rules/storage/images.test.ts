@@ -21,7 +21,6 @@ describe('an image that does not start as root', () => {
     'cgr.dev/chainguard/valkey',
     'bitnami/wordpress:6.8.2',
     'jenkins/jenkins:lts',
-    'sonatype/nexus3:3.70.0',
     'confluentinc/cp-kafka:7.6.0',
     'confluentinc/cp-zookeeper:7.6.0',
     'docker.redpanda.com/redpandadata/redpanda:v24.1.1',
