@@ -6,6 +6,7 @@ import type { Container, Manifests, Variables } from './manifests';
 import type { Interruption, JobStep } from './steps';
 import type { Store } from '../buckets/store';
 import type { Outcome } from '../databases/local-server';
+import { succeeded } from '../databases/postgres';
 import { freePort } from '../process/ports';
 import { waitFor } from '../process/wait';
 
@@ -245,9 +246,4 @@ export class LocalServer {
 function write(file: string, text: string): void {
   mkdirSync(dirname(file), { recursive: true });
   writeFileSync(file, text);
-}
-
-function succeeded(outcome: Outcome): string {
-  ok(outcome.ok, `a script has failed:\n${outcome.output}`);
-  return outcome.output;
 }
