@@ -1,6 +1,6 @@
 import { execFile } from 'child_process';
-import { readFileSync, readdirSync } from 'fs';
 import { promisify } from 'util';
+import { allPids, fileOfProcess, sendSignal } from './pids';
 import { until } from '../../control-plane/start-programs';
 import { RunningProcess } from '../../process/processes';
 
@@ -59,12 +59,8 @@ export async function signalContainersOf(socket: string, podUid: string, signal:
  * was starting, the pod's shim waits for that probe and answers no request.
  */
 function resume(containers: readonly string[]): void {
-  for (const pid of readdirSync('/proc').filter((name) => /^\d+$/.test(name))) {
-    try {
-      const cgroups = readFileSync(`/proc/${pid}/cgroup`, 'utf8');
-      if (containers.some((id) => cgroups.includes(id))) process.kill(Number(pid), 'SIGCONT');
-    } catch {
-      // The process has exited in the meantime.
-    }
+  for (const pid of allPids()) {
+    const cgroups = fileOfProcess(pid, 'cgroup');
+    if (containers.some((id) => cgroups.includes(id))) sendSignal(Number(pid), 'SIGCONT');
   }
 }

@@ -1,6 +1,7 @@
 import { spawnSync } from 'child_process';
-import { readFileSync, readdirSync, readlinkSync } from 'fs';
+import { readFileSync, readlinkSync } from 'fs';
 import { join } from 'path';
+import { allPids, fileOfProcess, sendSignal } from './pids';
 import { waitFor } from '../../process/wait';
 
 /** A process, as read from /proc. */
@@ -59,7 +60,7 @@ export class LostNode {
       10,
       () => {
         const moving = this.processes().filter((pid) => !still.has(pid));
-        for (const pid of moving) if (signal(pid, 'SIGSTOP')) still.add(pid);
+        for (const pid of moving) if (sendSignal(pid, 'SIGSTOP')) still.add(pid);
         return moving.length === 0;
       },
       20,
@@ -70,16 +71,11 @@ export class LostNode {
   /** Reconnects the node's pods and resumes its processes. */
   public bringBack(): void {
     this.link('up');
-    for (const pid of this.processes()) signal(pid, 'SIGCONT');
+    for (const pid of this.processes()) sendSignal(pid, 'SIGCONT');
   }
 
   private processes(): number[] {
-    return familyOf(
-      this.mounts,
-      readdirSync('/proc')
-        .filter((name) => /^\d+$/.test(name))
-        .flatMap(seen),
-    );
+    return familyOf(this.mounts, allPids().flatMap(seen));
   }
 
   private link(state: 'up' | 'down'): void {
@@ -93,24 +89,7 @@ export class LostNode {
 /** The PID of containerd on the node that keeps its files in this folder. */
 export function containerdPid(folder: string): string {
   const config = join(folder, 'containerd.toml');
-  const pid = readdirSync('/proc').find((name) => {
-    try {
-      return (
-        /^\d+$/.test(name) && readFileSync(join('/proc', name, 'cmdline'), 'utf8').endsWith(`--config\0${config}\0`)
-      );
-    } catch {
-      return false;
-    }
-  });
+  const pid = allPids().find((each) => fileOfProcess(each, 'cmdline').endsWith(`--config\0${config}\0`));
   if (pid === undefined) throw new Error(`there is no process with ${config}: the node does not run on this machine`);
   return pid;
-}
-
-/** Sends a signal, and returns whether the process still existed. */
-function signal(pid: number, name: NodeJS.Signals): boolean {
-  try {
-    return process.kill(pid, name);
-  } catch {
-    return false;
-  }
 }
