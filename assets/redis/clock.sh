@@ -13,6 +13,7 @@ begin_term() {
   current=$1
   tick=$(last_tick "$2")
   past=$(echo "$2" | tr ' ' '\n' | grep -v "^$1:" | tail -n "$TERMS_KEPT" | xargs)
+  if [ -z "$2" ]; then touch "$NO_HISTORY"; else rm -f "$NO_HISTORY"; fi
 }
 
 # Succeeds if the server is still the primary of the same term, and its history is as the last tick left it. This check settles nearly every
@@ -51,7 +52,9 @@ prepare_tick() {
 
 add_tick() {
   is_unchanged || prepare_tick || return
-  store now "$current:$((tick + 1))" && tick=$((tick + 1))
+  store now "$current:$((tick + 1))" || return
+  tick=$((tick + 1))
+  [ "$tick" != 1 ] || rm -f "$NO_HISTORY"
 }
 
 current=

@@ -40,7 +40,8 @@ redis.register_function('cdk8s_stateful_$1', function() end)
 --$1 $2" > /dev/null 2>&1
 }
 
-# erase_history HOST: without a history, the replica copies any primary. Priority 0 keeps Sentinels from promoting the replica before then.
+# erase_history HOST: without a history, the replica copies any primary. Priority 0 asks the Sentinels not to promote the replica before
+# then. That is no guarantee, because ready.sh raises the priority of a replica that still follows its primary.
 # See https://github.com/redis/redis/blob/7.4.1/redis.conf#L738
 erase_history() {
   ask "$1" config set replica-priority 0 > /dev/null

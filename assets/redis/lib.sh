@@ -10,6 +10,8 @@
 WAITING=/run/redis/waiting
 # While this file exists, a person has to choose between the primary's data and newer copies. The file lists the members with those copies.
 UNDECIDED=/run/redis/undecided
+# While this file exists, the server has become the primary without a history, and has not stored its first tick.
+NO_HISTORY=/run/redis/no-history
 # While this file exists, this pod waits for the lock of its volume.
 UNLOCKED=/run/redis/unlocked
 # The password with which this member started. The member accepts this password until it restarts, even after change-password.sh.

@@ -1,4 +1,4 @@
-import { match, ok, strictEqual } from 'assert';
+import { doesNotMatch, match, ok, strictEqual } from 'assert';
 import { cordon, uncordon } from '../nodes';
 import { Pod } from '../pod';
 import { copyOfRunning, crashAndChangeDisk, whenCopyIsOld } from '../servers/disk-faults';
@@ -53,43 +53,105 @@ async function returnTogether(trial: Trial, pods: readonly Pod[], copies: readon
   for (const { node } of pods) await uncordon(context, node);
 }
 
+/** The members after two of them have accepted writes on older disks. */
+interface Diverged {
+  /** The primary, which asks for a decision. */
+  readonly older: Pod;
+  readonly olderReplica: Pod;
+  readonly newest: Pod;
+  /** The confirmed writes that the newest member has. */
+  readonly kept: readonly string[];
+  /** When the newest member was frozen, in milliseconds. */
+  readonly frozen: number;
+}
+
+async function writeOnOlderDisks(trial: Trial): Promise<Diverged> {
+  const [primary, newest] = [await trial.leader(), await trial.follower()];
+  const other = await thirdMember(trial, primary, newest);
+  const copies = [await copyOfRunning(trial, other), await copyOfRunning(trial, primary)];
+  await whenCopyIsOld(trial);
+  const frozen = Date.now();
+  const kept = trial.expected();
+  await trial.whenHolding(newest.name, kept);
+  await whileFrozen(trial, newest, async () => {
+    await returnTogether(trial, [primary, other], copies);
+    await trial.writer.whenWriting(PATIENCE);
+    // After two more writes, the clocks of the other two members are further ahead than a crash could explain.
+    await trial.writer.whenWriting(PATIENCE);
+    await trial.writer.whenWriting(PATIENCE);
+  });
+
+  const older = await trial.leader();
+  await whenAsking(trial, older.ordinal);
+  return { older, olderReplica: await thirdMember(trial, older, newest), newest, kept, frozen };
+}
+
+async function thirdMember(trial: Trial, first: Pod, second: Pod): Promise<Pod> {
+  return (await trial.set.pods()).find(({ name }) => name !== first.name && name !== second.name)!;
+}
+
+async function whileFrozen(trial: Trial, pod: Pod, action: () => Promise<void>): Promise<void> {
+  await trial.signal(pod, 'SIGSTOP');
+  try {
+    await action();
+  } finally {
+    await trial.signal(pod, 'SIGCONT');
+  }
+}
+
+async function assertRefusesWrites({ context }: Trial, pod: Pod): Promise<void> {
+  const write = 'redis-cli -s /run/redis/redis.sock set written 1';
+  match(await context.exec(pod.name, ['sh', '-c', write]), /^NOREPLICAS/);
+}
+
+/** The page says to repeat its steps if the Sentinels promote another older member while the primary restarts. */
+async function repeatIfPromoted(trial: Trial, member: Pod): Promise<void> {
+  const before = trial.expected().length;
+  const outcome = await trial.until('a new write, or another request for a decision', async () => {
+    if (trial.expected().length > before) return 'written';
+    return ASKS_FOR_DECISION.test(await trial.log(member.name)) && 'asked';
+  });
+  if (outcome === 'asked') await followPage(trial, member.name);
+}
+
 export const newerReturns: Fault = {
   name: 'newer-returns',
   title: 'two members accept writes on older disks while the third is frozen, and it wakes up',
   run: async (trial) => {
-    const [primary, newest] = [await trial.leader(), await trial.follower()];
-    const other = (await trial.set.pods()).find(({ name }) => name !== primary.name && name !== newest.name)!;
-    const copies = [await copyOfRunning(trial, other), await copyOfRunning(trial, primary)];
-    await whenCopyIsOld(trial);
-    const frozen = Date.now();
-    const kept = trial.expected();
-    await trial.whenHolding(newest.name, kept);
-    await trial.signal(newest, 'SIGSTOP');
-    try {
-      await returnTogether(trial, [primary, other], copies);
-      await trial.writer.whenWriting(PATIENCE);
-      // After two more writes, the clocks of the other two members are further ahead than a crash could explain.
-      await trial.writer.whenWriting(PATIENCE);
-      await trial.writer.whenWriting(PATIENCE);
-    } finally {
-      await trial.signal(newest, 'SIGCONT');
-    }
-
-    const older = await trial.leader();
-    await whenAsking(trial, older.ordinal);
-    const write = `redis-cli -s /run/redis/redis.sock set written 1`;
-    match(await trial.context.exec(older.name, ['sh', '-c', write]), /^NOREPLICAS/);
+    const { older, olderReplica, newest, kept, frozen } = await writeOnOlderDisks(trial);
+    await assertRefusesWrites(trial, older);
     // The primary must not forget about the newer copy while that member does not answer.
-    await trial.signal(newest, 'SIGSTOP');
-    try {
+    await whileFrozen(trial, newest, async () => {
       await trial.hold(SECONDS_WATCHED);
-      match(await trial.context.exec(older.name, ['sh', '-c', write]), /^NOREPLICAS/);
-    } finally {
-      await trial.signal(newest, 'SIGCONT');
-    }
+      await assertRefusesWrites(trial, older);
+    });
     await trial.whenHolding(newest.name, kept);
     trial.writer.forgetSince(frozen);
     await followPage(trial, older.name);
+    await repeatIfPromoted(trial, olderReplica);
+  },
+};
+
+export const olderPromoted: Fault = {
+  name: 'older-promoted',
+  title: 'the Sentinels promote a member with older data while `recover.sh` restarts the primary',
+  run: async (trial) => {
+    const { older, olderReplica, frozen } = await writeOnOlderDisks(trial);
+    trial.writer.forgetSince(frozen);
+    await followPage(trial, older.name);
+    // Freezing the primary imitates a slow restart. Of the remaining members, the Sentinels choose the lowest priority.
+    await whileFrozen(trial, older, async () => {
+      await ask(trial, olderReplica.name, 'config', 'set', 'replica-priority', '1');
+      await trial.until('the older replica to be promoted', async () =>
+        (await ask(trial, olderReplica.name, 'role')).startsWith('master'),
+      );
+    });
+    // recover.sh has erased this member's history, and the member cannot store a new one without a replica.
+    doesNotMatch(await ask(trial, olderReplica.name, 'function', 'list'), /cdk8s_stateful/);
+
+    await whenAsking(trial, olderReplica.ordinal);
+    await assertRefusesWrites(trial, olderReplica);
+    await followPage(trial, olderReplica.name);
   },
 };
 

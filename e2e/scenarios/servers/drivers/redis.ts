@@ -12,6 +12,7 @@ import {
   continueFromNewest,
   ask,
   newerReturns,
+  olderPromoted,
   olderThanFlush,
   rollBackWhileStopped,
 } from '../../redis/older-disks';
@@ -266,6 +267,7 @@ export function withSentinel(engine: RedisEngine, title: string, version = VERSI
       unansweredReplicas,
       rollBackWhileStopped,
       newerReturns,
+      olderPromoted,
       failover,
       foreignDisk,
       addPassword,
