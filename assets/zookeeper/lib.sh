@@ -17,12 +17,13 @@ RUN=/run/zookeeper
 UNLOCKED=$RUN/unlocked
 STATE_PORT=2182
 
-# write FILE TEXT: replaces the file atomically, so that a crash leaves either the old or the new text.
+# write FILE TEXT: replaces the file atomically, so that a crash leaves either the old or the new text. The steps are chained,
+# because set -e does not apply when the caller tests the result.
 write() {
-  printf '%s\n' "$2" > "$1.new"
-  sync "$1.new"
-  mv "$1.new" "$1"
-  sync "$(dirname "$1")"
+  printf '%s\n' "$2" > "$1.new" &&
+    sync "$1.new" &&
+    mv "$1.new" "$1" &&
+    sync "$(dirname "$1")"
 }
 
 id_of() {

@@ -117,6 +117,20 @@ found_or_follow() {
   rm -f "$SNAPSHOTS"/*Epoch
 }
 
+# A leader that is elected on a full disk goes on although it could not save its accepted epoch. At its next start, ZooKeeper refuses that
+# disk. Raising the accepted epoch is safe, because a member has always accepted the epoch in which it has worked.
+# See https://github.com/apache/zookeeper/blob/release-3.9.5/zookeeper-server/src/main/java/org/apache/zookeeper/server/quorum/Leader.java#L1475
+repair_accepted_epoch() {
+  local accepted current
+  [ -s "$SNAPSHOTS/acceptedEpoch" ] && [ -s "$SNAPSHOTS/currentEpoch" ] || return 0
+  accepted=$(cat "$SNAPSHOTS/acceptedEpoch")
+  current=$(cat "$SNAPSHOTS/currentEpoch")
+  [ "$accepted" -lt "$current" ] || return 0
+  echo "Raising the accepted epoch from $accepted to $current, which is the current epoch. A full disk can keep ZooKeeper from saving it."
+  # If the disk is still full, ZooKeeper must start anyway, because it then purges old snapshots.
+  write "$SNAPSHOTS/acceptedEpoch" "$current" || true
+}
+
 # Prints the lines of zoo.cfg that define the members.
 membership() {
   [ -n "$servers" ] || servers=$(stored_servers)
@@ -147,6 +161,7 @@ update "$ZOO_DATA_DIR/myid" "$(id_of "$POD_NAME")"
 
 servers=
 has_data || found_or_follow
+repair_accepted_epoch
 if is_founding; then
   echo "Founding an ensemble."
   touch "$INITIALIZE"

@@ -206,6 +206,20 @@ const purge: Fault = {
   },
 };
 
+/** The fault `disk-full` leaves this state only sometimes, so this fault writes it directly. */
+const unsavedEpoch: Fault = {
+  name: 'unsaved-epoch',
+  title: 'the leader crashes after a full disk has kept it from saving its accepted epoch',
+  run: async (trial) => {
+    const leader = await trial.leader();
+    const lowerEpoch = 'cd /data/version-2 && echo $(($(cat currentEpoch) - 1)) > acceptedEpoch';
+    await trial.context.exec(leader.name, ['sh', '-c', lowerEpoch]);
+    await crash(trial, 'unsaved-epoch', [leader]);
+    await trial.verify();
+    match(await trial.log(leader.name), /^Raising the accepted epoch from \d+ to \d+/m);
+  },
+};
+
 const declareSoftware: Driver['declare'] = (chart, name, { replicas, storage }) => {
   const members = Members.quorum({ bootstrapSize: replicas });
   const server = { claim: { storage }, resources: { cpu: RESOURCES.cpu } };
@@ -231,4 +245,4 @@ const move = migration({
   },
 });
 
-export const ZOOKEEPER_DRIVER: Driver = { ...zooKeeper, faults: [cutOff, purge, emptyMajority, move] };
+export const ZOOKEEPER_DRIVER: Driver = { ...zooKeeper, faults: [cutOff, purge, unsavedEpoch, emptyMajority, move] };
