@@ -131,7 +131,7 @@ guard_primary() {
   fi
   use_current_password && find_newer_copies || return
   # The history is empty after FUNCTION FLUSH, and clock.sh stores it again within a second. But if the Sentinels have promoted a replica
-  # whose history recover.sh had erased, there is nothing to store again, and that server cannot even add a tick until a replica follows it.
+  # whose history recover.sh had erased, there is nothing to store again, and min-replicas-to-write can keep it from adding any tick.
   [ -n "$own_history" ] || [ -e "$NO_HISTORY" ] || return
   if [ -z "$newer" ]; then
     newer_member_is_silent || allow_writes

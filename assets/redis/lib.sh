@@ -10,7 +10,7 @@
 WAITING=/run/redis/waiting
 # While this file exists, a person has to choose between the primary's data and newer copies. The file lists the members with those copies.
 UNDECIDED=/run/redis/undecided
-# While this file exists, the server has become the primary without a history, and has not stored its first tick.
+# While this file exists, the server's latest term as the primary began without a history, and no tick of that term has been stored.
 NO_HISTORY=/run/redis/no-history
 # While this file exists, this pod waits for the lock of its volume.
 UNLOCKED=/run/redis/unlocked
