@@ -117,7 +117,7 @@ found_or_follow() {
   rm -f "$SNAPSHOTS"/*Epoch
 }
 
-# A leader that is elected on a full disk goes on although it could not save its accepted epoch. At its next start, ZooKeeper refuses that
+# A leader that is elected on a full disk can go on although it could not save its accepted epoch. At its next start, ZooKeeper refuses that
 # disk. Raising the accepted epoch is safe, because a member has always accepted the epoch in which it has worked.
 # See https://github.com/apache/zookeeper/blob/release-3.9.5/zookeeper-server/src/main/java/org/apache/zookeeper/server/quorum/Leader.java#L1475
 repair_accepted_epoch() {
@@ -127,8 +127,8 @@ repair_accepted_epoch() {
   current=$(cat "$SNAPSHOTS/currentEpoch")
   [ "$accepted" -lt "$current" ] || return 0
   echo "Raising the accepted epoch from $accepted to $current, which is the current epoch. A full disk can keep ZooKeeper from saving it."
-  # If the disk is still full, ZooKeeper must start anyway, because it then purges old snapshots.
-  write "$SNAPSHOTS/acceptedEpoch" "$current" || true
+  # If the disk is still full, ZooKeeper is started anyway. It begins to purge old snapshots before it exits, which can make room.
+  write "$SNAPSHOTS/acceptedEpoch" "$current" || echo "The accepted epoch could not be saved. If this member keeps crashing, grow its volume."
 }
 
 # Prints the lines of zoo.cfg that define the members.

@@ -211,10 +211,15 @@ const unsavedEpoch: Fault = {
   name: 'unsaved-epoch',
   title: 'the leader crashes after a full disk has kept it from saving its accepted epoch',
   run: async (trial) => {
+    const disks = await moveToSmallDisks(trial);
     const leader = await trial.leader();
+    const disk = disks[trial.ordinals.indexOf(leader.ordinal)];
     const lowerEpoch = 'cd /data/version-2 && echo $(($(cat currentEpoch) - 1)) > acceptedEpoch';
     await trial.context.exec(leader.name, ['sh', '-c', lowerEpoch]);
+    await trial.context.eventually('the disk to be full', async () => disk.fill());
     await crash(trial, 'unsaved-epoch', [leader]);
+    await whenLogged(trial, leader.ordinal, /^The accepted epoch could not be saved/m);
+    for (const each of disks) each.grow();
     await trial.verify();
     match(await trial.log(leader.name), /^Raising the accepted epoch from \d+ to \d+/m);
   },
