@@ -144,7 +144,7 @@ ${threeMembers}
 
 ## Deprecated declarations
 
-These results are for the deprecated [\`software:\` prop](../guides/software-prop.md) and its manual steps.
+These results are for the deprecated [\`software:\` prop](../guides/software-prop.md) and its manual steps. These declarations are known to lose writes in some faults, so the suite expects the losses below.
 
 | Declaration | Fault | Result |
 |---|---|---|
