@@ -2048,6 +2048,7 @@ data:
     # For the comments, see assets/redis/lib.sh in the package cdk8s-stateful.
     WAITING=/run/redis/waiting
     UNDECIDED=/run/redis/undecided
+    NO_HISTORY=/run/redis/no-history
     UNLOCKED=/run/redis/unlocked
     own_password=${REDISCLI_AUTH:-}
     fail() {
