@@ -114,7 +114,7 @@ function enforcePurity(eslint: javascript.Eslint, plusPackage: string): void {
   });
   const onlyTypes = constructs.map((name) => ({ name, allowTypeImports: true }));
   eslint.addOverride({
-    files: ['src/workload/renderers/kubernetes.ts'],
+    files: ['src/workload/renderers/kubernetes.ts', 'src/workload/renderers/kubernetes-beta.ts'],
     rules: { 'no-restricted-imports': ['error', { paths: [...onlyTypes, ...system, allButHashes] }] },
   });
 }

@@ -1,4 +1,4 @@
-import type * as kube from './kubernetes';
+import type * as kube from './kubernetes-beta';
 import { ALLOW_DELETION_ANNOTATION } from '../../model/identity/labels';
 
 /** The StatefulSet to protect from deletion. */

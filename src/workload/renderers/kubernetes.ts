@@ -1,5 +1,7 @@
 // The types of Kubernetes objects as they are written in a manifest. They are derived from the types that cdk8s-plus
 // generates from the OpenAPI schema, which rename some fields and wrap some values.
+//
+// Every app compiles these declarations, perhaps with a later cdk8s-plus, so beta types go in kubernetes-beta.ts.
 import type { k8s } from 'cdk8s-plus-28';
 
 /** The fields of a pod spec that cdk8s-plus renames, each with its name in a manifest. */
@@ -80,11 +82,6 @@ export type Volume = InManifest<k8s.Volume>;
 export type VolumeDevice = InManifest<k8s.VolumeDevice>;
 export type VolumeMount = InManifest<k8s.VolumeMount>;
 export type WeightedPodAffinityTerm = InManifest<k8s.WeightedPodAffinityTerm>;
-
-// Kubernetes 1.28 has admission policies only up to v1beta1, which has all the fields of v1 that we use.
-export type NamedRuleWithOperations = InManifest<k8s.NamedRuleWithOperationsV1Beta1>;
-export type ValidatingAdmissionPolicyBindingSpec = InManifest<k8s.ValidatingAdmissionPolicyBindingSpecV1Beta1>;
-export type ValidatingAdmissionPolicySpec = InManifest<k8s.ValidatingAdmissionPolicySpecV1Beta1>;
 
 /** A probe or a lifecycle hook. */
 export type Handler = InManifest<k8s.Probe & k8s.LifecycleHandler>;
