@@ -14,7 +14,7 @@ mount --bind "$CLAIM" "$MOUNT_PATH"
 if [ -n "$FS_GROUP" ]; then chgrp -R "$FS_GROUP" "$MOUNT_PATH"; chmod -R g+rwX "$MOUNT_PATH"; fi
 sh -ec "$SET_UP"
 sh -c "$INIT"
-cd "$MOUNT_PATH"
+cd "$WORKING_DIR"
 PATH=/srv/program/bin:/srv/program:$PATH
 exec setpriv --reuid "$RUN_AS" --regid "$RUN_AS" --groups "\${FS_GROUP:-$RUN_AS}" sh -ec "$ENTRY_POINT" entry-point "$@"`;
 
@@ -35,6 +35,7 @@ export class Pod {
       ENTRY_POINT: server.entryPoint,
       CLAIM: `${claims}/${ordinal}/${spec.subPath ?? ''}`,
       MOUNT_PATH: spec.mountPath ?? '/srv/data',
+      WORKING_DIR: spec.workingDir ?? '/srv',
       RUN_AS: String(spec.user ?? 1),
       FS_GROUP: String(spec.fsGroup ?? ''),
       INIT: spec.init ?? '',

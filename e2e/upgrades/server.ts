@@ -11,6 +11,8 @@ export interface Spec {
   /** @default '/srv/data' */
   readonly mountPath?: string;
   readonly subPath?: string;
+  /** @default a directory that is not on the PVC */
+  readonly workingDir?: string;
   /** @default 1, which every Linux has a name for */
   readonly user?: number;
   readonly fsGroup?: number;
@@ -56,7 +58,18 @@ export interface Server {
 
 export function manifestOf(
   image: string,
-  { version, args, env = {}, replicas = 1, mountPath = '/srv/data', subPath, user = 1, fsGroup, init }: Spec,
+  {
+    version,
+    args,
+    env = {},
+    replicas = 1,
+    mountPath = '/srv/data',
+    subPath,
+    workingDir,
+    user = 1,
+    fsGroup,
+    init,
+  }: Spec,
 ): object {
   const volumeMounts = [{ name: 'data', mountPath, subPath }];
   const index = {
@@ -79,6 +92,7 @@ export function manifestOf(
         name: 'server',
         image: image + version,
         args,
+        workingDir,
         env: [index, ...Object.entries(env).map(([name, value]) => ({ name, value }))],
         volumeMounts,
       },

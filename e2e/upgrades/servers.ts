@@ -201,7 +201,7 @@ function etcd(port: number, peerPort: number): Server {
       },
       {
         what: 'another name, without --data-dir',
-        old: members(1, { more: [] }),
+        old: { ...members(1, { more: [] }), workingDir: '/srv/data' },
         now: members(1, { name: 'other', more: [] }),
         hazard: [STORED, empty],
       },
