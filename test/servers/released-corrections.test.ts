@@ -1,8 +1,29 @@
+import { Testing } from 'cdk8s';
+import * as kplus from 'cdk8s-plus-28';
 import { V1_CLASSES, V2_CLASSES, releasedPods } from './released/corrected';
 import { podsOf } from '../../e2e/release/pods';
 import { v1Declarations } from '../../e2e/release/v1-declarations';
 import { v2Declarations } from '../../e2e/release/v2-declarations';
 import * as library from '../../src';
+
+/** The clients of each declaration, which cdk8s-plus renders. */
+const CLIENTS = ['Deployment prod/shop', 'Job prod/migrate'];
+
+/**
+ * The pods were stored with cdk8s-plus-28. These tests also run with cdk8s-plus-33, which adds `shareProcessNamespace`
+ * to every pod that it renders. The clients must have the value of a plain pod, and our own pods must not change.
+ */
+function withClientDefault(stored: unknown): unknown {
+  const chart = Testing.chart();
+  new kplus.Pod(chart, 'plain', { containers: [{ image: 'example.com/shop:1.0' }] });
+  const { shareProcessNamespace } = Testing.synth(chart)[0].spec;
+
+  const pods = JSON.parse(JSON.stringify(stored));
+  for (const client of CLIENTS.filter((name) => name in pods)) {
+    pods[client].spec.shareProcessNamespace = shareProcessNamespace;
+  }
+  return pods;
+}
 
 // If this fails, make the change only with a later value of Corrections, or with a new prop.
 describe.each([
@@ -13,6 +34,6 @@ describe.each([
 
   test.each(stored)('the declaration "%s" still renders the same pod templates', (name, pods) => {
     const { render } = declarations.find((declaration) => declaration.name === name)!;
-    expect(podsOf(render())).toEqual(pods);
+    expect(podsOf(render())).toEqual(withClientDefault(pods));
   });
 });
