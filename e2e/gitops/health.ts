@@ -21,13 +21,16 @@ export const ADDED_DATABASES: Named = {
   what: 'a database is added, and one is removed',
 };
 
-/** What the apps need in a cluster. Neither cert-manager nor the Prometheus Operator runs. */
+/** What the apps and the examples need in a cluster. The operators of these custom resources do not run. */
 export async function prepareForApps(plane: ControlPlane): Promise<void> {
   const certificates = schemaless('cert-manager.io', 'Certificate', 'certificates', { status: {} });
   await define(plane, 'cert-manager.io/v1', [certificates]);
   await define(plane, 'monitoring.coreos.com/v1', [
     schemaless('monitoring.coreos.com', 'PodMonitor', 'podmonitors'),
     schemaless('monitoring.coreos.com', 'PrometheusRule', 'prometheusrules'),
+  ]);
+  await define(plane, 'external-secrets.io/v1', [
+    schemaless('external-secrets.io', 'ExternalSecret', 'externalsecrets'),
   ]);
   await plane.apply([
     { apiVersion: 'scheduling.k8s.io/v1', kind: 'PriorityClass', metadata: { name: PRIORITY_CLASS }, value: 1 },
