@@ -1,25 +1,49 @@
 import { BITNAMI_NAME, SOFTWARE, type Server, factFor, serverOf, softwareOf, startupOf } from '.';
 import { APPLICATIONS, type Application } from './catalogs/applications';
-import { vendorImageOf } from './catalogs/vendors';
+import { vendorImageOf, vendorServerOf } from './catalogs/vendors';
 import { type ImageName, parseImage } from './image';
 import { ImageIndex, type IndexedImage, flatName } from './image-index';
 import { memoized } from './memoized';
 import type { SoftwareFacts } from './software';
+import { withStatedPaths, withVolumesAsData } from './stated/server';
+import type { StatedImages } from './stated/stated-images';
 
 /** A way to tell which server an image holds. */
 export interface Recognition {
   readonly serverOf: typeof serverOf;
   readonly startupOf: typeof startupOf;
+  /** The server in another vendor's image, with the data directory of that image. */
+  readonly vendorServerOf: typeof vendorServerOf;
 }
 
 /** Recognizes only the images of which enough is known to report an error. */
-export const CERTAIN: Recognition = { serverOf, startupOf };
+export const CERTAIN: Recognition = { serverOf, startupOf, vendorServerOf };
 
 /** Also recognizes older names, likely copies, other builds and `APPLICATIONS`. These justify only a warning. */
 export const PRESUMED: Recognition = {
   serverOf: memoized((image) => serverOf(usualNameOf(image)) ?? applicationServerOf(image) ?? otherBuildOf(image)),
   startupOf: memoized((image) => startupOf(usualNameOf(image))),
+  vendorServerOf,
 };
+
+/** Adds what a user has stated to the built-in facts. A VOLUME counts as data only where facts are presumed. */
+export function withStatedFacts(builtIn: Recognition, images: StatedImages): Recognition {
+  if (images.entries.size === 0) return builtIn;
+  const ofVendor = memoized((image: string): Server | undefined => {
+    const facts = images.of(image) ?? {};
+    if (facts.dataDirectories !== undefined) return undefined;
+    return withStatedPaths(builtIn.vendorServerOf(images.knownAs(image)), image, facts);
+  });
+  return {
+    serverOf: memoized((image) => {
+      const facts = images.of(image) ?? {};
+      const server = withStatedPaths(builtIn.serverOf(images.knownAs(image)), image, facts);
+      return builtIn === PRESUMED && !ofVendor(image) ? withVolumesAsData(server, image, facts) : server;
+    }),
+    startupOf: (image) => builtIn.startupOf(images.knownAs(image)),
+    vendorServerOf: ofVendor,
+  };
+}
 
 /** Whether `PRESUMED` knows more about an image than `CERTAIN` does. */
 export function isPresumed(image: string): boolean {

@@ -22,6 +22,8 @@ export interface DataDirectory extends Tagged, SettingNames, Condition {
   readonly special?: string;
   /** The default directory; absent if only a setting determines it. */
   readonly directory?: string;
+  /** Set if a user has stated it: as a data directory, or only as a VOLUME, which may hold no data. */
+  readonly origin?: 'stated' | 'volume';
   /** The image's VOLUME that contains the directory. It hides a PVC that is mounted at a parent directory. */
   readonly volume?: string;
   /** Matches the subdirectories that hold the data, so that a PVC mounted at one of them is enough. */
@@ -221,6 +223,8 @@ export interface SoftwareFacts {
   readonly data?: readonly DataDirectory[];
   /** A second directory that must also persist, such as that of its transaction log. */
   readonly changes?: readonly DataDirectory[];
+  /** The stated data directories after the first one. All of them apply. */
+  readonly moreData?: readonly DataDirectory[];
   /** The server's usual data directories in any image; absent if its data is often disposable. */
   readonly directories?: readonly string[];
   /** Set if the server commonly runs without a PVC on purpose, whatever its settings are. */

@@ -241,9 +241,17 @@ disable: [pdb-present]
 severities: {replicas-zero: error}
 suppressions:
   - {rule: pdb-present, reason: a test, kind: StatefulSet, namespace: prod, name: db, file: deploy/**}
+images:
+  acme/app: {user: app}
 `,
     );
-    expect({ ...settings, disabled: [...settings.disabled], severities: [...settings.severities] }).toEqual({
+    expect({
+      ...settings,
+      disabled: [...settings.disabled],
+      severities: [...settings.severities],
+      images: [...settings.images.entries],
+    }).toEqual({
+      images: [['acme/app', { user: 'app' }]],
       target: { minor: 31, clusterDomain: 'corp.example', closedWorld: true },
       disabled: [['pdb-present', { path: 'disable[0]', file: FILE, line: 4, column: 11 }]],
       severities: [['replicas-zero', 'error']],
@@ -354,7 +362,7 @@ suppressions:
     expect(() => readConfig(FILE, config)).toThrow(
       new ConfigError(
         [
-          `${FILE}:2:14 closedworld: there is no setting "closedworld", for example closedWorld; write one of kubernetesVersion, clusterDomain, closedWorld, disable, severities, suppressions, rules, acceptedHazards, appliedBy, hideValues`,
+          `${FILE}:2:14 closedworld: there is no setting "closedworld", for example closedWorld; write one of kubernetesVersion, clusterDomain, closedWorld, disable, severities, suppressions, rules, images, acceptedHazards, appliedBy, hideValues`,
           `${FILE}:1:20 kubernetesVersion: "1.20" is not a Kubernetes version of 1.27 or later; write a version such as '1.31'`,
           `${FILE}:3:14 closedWorld: 1 is neither true nor false; write true or false`,
           `${FILE}:4:10 disable: expected a list of rule ids; write one id per line, each after a dash`,

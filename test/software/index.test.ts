@@ -21,6 +21,7 @@ const all = readdirSync(join(__dirname, '../../src/software'))
         'memoized.ts',
         'sharded.ts',
         'software.ts',
+        'stated',
         'upgrades',
       ].includes(name),
   )

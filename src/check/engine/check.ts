@@ -97,7 +97,7 @@ export class Check {
     const { minor, older } = this.settings.target;
     return {
       findings: all,
-      summary: summaryOf(all, this.texts.sources.length, this.objects()),
+      summary: summaryOf(all, this.texts.sources.length, this.objects(), this.settings.images),
       rules: this.settings.rules,
       assumed: older && `1.${older[0]} to 1.${minor}`,
       unusable: this.texts.unusable,
@@ -160,7 +160,8 @@ export class Check {
     const about = objects.flatMap((object) =>
       acknowledgementProblems(object, known).map((problem) => ({ object, problem })),
     );
-    const judged = judge(objects, own.rules.length === 0 ? RULES : [...RULES, ...own.rules], this.settings.target)
+    const rules = own.rules.length === 0 ? RULES : [...RULES, ...own.rules];
+    const judged = judge(objects, rules, this.settings.target, this.settings.images)
       // Sort by document, so that finding the positions parses each document at most once more.
       .map((one, i) => ({ one, i }))
       .sort((a, b) => order.get(a.one.object)! - order.get(b.one.object)! || a.i - b.i);

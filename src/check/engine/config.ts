@@ -5,6 +5,7 @@ import { ruleIds } from './rule-ids';
 import { DEFAULT_SETTINGS, SettingPlace, Settings, Suppression } from './settings';
 import { Lines } from './source';
 import { settingsFinding } from './suppressions';
+import { type StatedImages, readImages } from '../../model/objects/stated-images';
 import { type FieldPath, type Json, formatPath } from '../../model/values/json';
 import { Unreadable } from '../../model/yaml/input-problem';
 import { Locator } from '../../model/yaml/locate';
@@ -24,6 +25,7 @@ const FIELDS = [
   'severities',
   'suppressions',
   'rules',
+  'images',
   'acceptedHazards',
   'appliedBy',
   'hideValues',
@@ -138,6 +140,7 @@ class ConfigReader {
       disabled: this.disabled(config.disable),
       severities: this.severities(config.severities),
       suppressions: this.suppressions(config.suppressions),
+      images: this.images(config.images),
       acceptedHazards: this.acceptedHazards(config.acceptedHazards),
       appliedBy: this.appliedBy(config.appliedBy),
       hideValues,
@@ -149,6 +152,12 @@ class ConfigReader {
     if (typeof value !== 'number') return value;
     const digits = /^[\d.]+/.exec(this.text.slice(this.locator!.offset(path)))?.[0];
     return Number(digits) === value ? digits : value;
+  }
+
+  private images(setting: Json): StatedImages {
+    const { images, problems } = readImages(setting);
+    for (const { path, message, fix } of problems) this.problem(['images', ...path], message, fix);
+    return images;
   }
 
   private appliedBy(setting: Json): AppliedBy | undefined {

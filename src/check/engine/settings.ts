@@ -1,5 +1,6 @@
 import type { AppliedBy } from './applied-by';
 import type { ForeignRule } from './foreign-rules';
+import { NO_STATED_IMAGES, type StatedImages } from '../../model/objects/stated-images';
 import type { Finding } from '../../rules/finding';
 import type { Severity, Target } from '../../rules/rule';
 import { DEFAULT_TARGET } from '../../rules/runner/target';
@@ -34,6 +35,8 @@ export interface Settings {
    * @default - only the built-in rules
    */
   readonly rules?: readonly ForeignRule[];
+  /** What the user has stated about images. */
+  readonly images: StatedImages;
   /** The tool that applies the manifests, for `diff`. */
   readonly appliedBy?: AppliedBy;
   /** The reason for each accepted hazard of `diff`, by hazard id. */
@@ -55,5 +58,6 @@ export const DEFAULT_SETTINGS: Settings = {
   disabled: new Map(),
   severities: new Map(),
   suppressions: [],
+  images: NO_STATED_IMAGES,
   findings: [],
 };

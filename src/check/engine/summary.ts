@@ -1,3 +1,4 @@
+import { NO_STATED_IMAGES, type StatedImages } from '../../model/objects/stated-images';
 import { unknownImages } from '../../model/objects/unknown-images';
 import { unreadPolicies } from '../../model/objects/unread-policies';
 import type { Json } from '../../model/values/json';
@@ -20,7 +21,12 @@ export interface Summary {
   readonly baseline?: number;
 }
 
-export function summaryOf(findings: readonly Finding[], files: number, objects: readonly Json[]): Summary {
+export function summaryOf(
+  findings: readonly Finding[],
+  files: number,
+  objects: readonly Json[],
+  images: StatedImages = NO_STATED_IMAGES,
+): Summary {
   const count = (severity: string) => findings.filter((finding) => finding.severity === severity).length;
   const policies = unreadPolicies(objects);
   return {
@@ -30,7 +36,7 @@ export function summaryOf(findings: readonly Finding[], files: number, objects: 
     errors: count('error'),
     warnings: count('warning'),
     infos: count('info'),
-    unknownImages: unknownImages(objects),
+    unknownImages: unknownImages(objects, images),
     ...(policies.length > 0 && { unreadPolicies: policies }),
   };
 }

@@ -4,11 +4,11 @@ import type { SetView } from './set-view';
 import { isShared } from './shared-service';
 import { startupOf } from '../../software';
 import type { SoftwareFacts } from '../../software/software';
-import { type Json, list, map, text } from '../values/json';
+import { type Json, list, map } from '../values/json';
 
 /** The known servers that a pod's main containers run, regardless of who publishes the image. */
-export function serversIn(pod: Json): SoftwareFacts[] {
-  return list(map(pod).containers).flatMap((container) => startupOf(text(container?.image) ?? '')?.software ?? []);
+export function serversIn(all: ObjectSet, pod: Json): SoftwareFacts[] {
+  return list(map(pod).containers).flatMap((container) => startupOf(all.knownImageIn(map(container)))?.software ?? []);
 }
 
 /** Whether a server joins hosts that are not pods or Services of its own StatefulSet. */
@@ -39,7 +39,7 @@ function workloadCounts(all: ObjectSet): ReadonlyMap<string, number> {
   if (known) return known;
   const counts = new Map<string, number>();
   for (const object of ['StatefulSet', 'Deployment', 'Job'].flatMap((kind) => all.ofKind(kind))) {
-    const titles = serversIn(map(map(object.spec).template).spec).map(({ title }) => title);
+    const titles = serversIn(all, map(map(object.spec).template).spec).map(({ title }) => title);
     for (const title of new Set(titles)) {
       const key = `${namespaceOf(object)}/${title}`;
       counts.set(key, (counts.get(key) ?? 0) + 1);

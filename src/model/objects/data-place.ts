@@ -8,10 +8,8 @@ import { serverConfigs } from './server-config';
 import type { ContainerView, SetView } from './set-view';
 import { volumesOf } from './volumes';
 import { type Server } from '../../software';
-import { vendorServerOf } from '../../software/catalogs/vendors';
 import { TOOL_PROGRAM } from '../../software/helpers';
 import type { DataDirectory, SoftwareFacts } from '../../software/software';
-import { text } from '../values/json';
 
 /** Mount paths that do not hold configuration which could change the data directory. */
 const NO_SETTINGS =
@@ -43,13 +41,13 @@ export const dataPlaces = oncePerContainer((set, holder): readonly DataPlace[] =
 
 /** Like `dataPlaces()`, for a third-party image. Less is known about such images, so they justify only a warning. */
 export function vendorDataPlaces(set: SetView, holder: ContainerView): readonly DataPlace[] {
-  const places = placesOf(vendorServerOf(text(holder.container.image) ?? ''), set, holder);
+  const places = placesOf(set.all.vendorServerIn(holder.container), set, holder);
   return places.map((place) => ({ ...place, inferred: true }));
 }
 
 /** The server of a container, with the directories of its vendor's image if it has one. */
 export function dataServerOf(set: SetView, { container }: ContainerView): Server | undefined {
-  return vendorServerOf(text(container.image) ?? '') ?? set.all.serverIn(container);
+  return set.all.vendorServerIn(container) ?? set.all.serverIn(container);
 }
 
 /** The software of a container if it has a data directory, whether or not the manifests show which one. */
@@ -73,7 +71,8 @@ function placesOf(server: Server | undefined, set: SetView, holder: ContainerVie
   if (!server) return [];
   const config = containerConfig(set, holder);
   const { software } = server;
-  return [software.data, software.changes].flatMap((facts, i) => {
+  const directories = [software.data, software.changes, ...(software.moreData ?? []).map((fact) => [fact])];
+  return directories.flatMap((facts) => {
     const fact = applyingFact(server, set, facts);
     if (!fact) return [];
     const setting = agreedValueOf(config, fact);
@@ -89,7 +88,7 @@ function placesOf(server: Server | undefined, set: SetView, holder: ContainerVie
         volume,
         set: setting !== undefined,
         inferred: setting ? setting.indirection !== 'none' : needsShellParser(config),
-        second: i > 0,
+        second: facts === software.changes,
         variable: fact.settings?.find((name) => !name.startsWith('-')),
       },
     ];

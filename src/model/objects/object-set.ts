@@ -1,7 +1,8 @@
 import { LabelIndex, SelectorIndex, push } from './selector-index';
 import { SetView } from './set-view';
 import type { Server } from '../../software';
-import { CERTAIN, type Recognition } from '../../software/recognition';
+import { CERTAIN, type Recognition, withStatedFacts } from '../../software/recognition';
+import { NO_STATED_IMAGES, type StatedFacts, type StatedImages } from '../../software/stated/stated-images';
 import { type Json, map, text } from '../values/json';
 import { mapSelects, selects } from '../values/selector';
 
@@ -18,11 +19,30 @@ export class ObjectSet {
   private setsBy?: LabelIndex<SetView>;
   private autoscalers?: Map<string, Json>;
   private named?: Map<string, Json[]>;
+  private readonly recognition: Recognition;
 
   constructor(
     readonly objects: readonly Json[],
-    private readonly recognition: Recognition = CERTAIN,
-  ) {}
+    readonly images: StatedImages = NO_STATED_IMAGES,
+    builtIn: Recognition = CERTAIN,
+  ) {
+    this.recognition = withStatedFacts(builtIn, images);
+  }
+
+  /** What the user has stated about a container's image. */
+  statedFor(container: Json): StatedFacts | undefined {
+    return this.images.of(text(container.image) ?? '');
+  }
+
+  /** The image that a container's image is stated to be built from, or else its own. */
+  knownImageIn(container: Json): string {
+    return this.images.knownAs(text(container.image) ?? '');
+  }
+
+  /** The server of a container that runs another vendor's image, with the data directory of that image. */
+  vendorServerIn(container: Json): Server | undefined {
+    return this.recognition.vendorServerOf(text(container.image) ?? '');
+  }
 
   /** The server that a container runs, with the facts that apply to its image. */
   serverIn(container: Json): Server | undefined {

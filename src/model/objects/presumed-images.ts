@@ -1,20 +1,23 @@
 import { ObjectSet } from './object-set';
 import { PRESUMED, isPresumed } from '../../software/recognition';
+import type { StatedImages } from '../../software/stated/stated-images';
 import { type Json, text } from '../values/json';
 
 /** The objects, with older names, likely copies and other builds of images taken for the servers that they suggest. */
-export function withPresumedImages(objects: readonly Json[]): ObjectSet {
-  return new ObjectSet(objects, PRESUMED);
+export function withPresumedImages(objects: readonly Json[], images?: StatedImages): ObjectSet {
+  return new ObjectSet(objects, images, PRESUMED);
 }
 
 const presumedVersions = new WeakMap<ObjectSet, ObjectSet>();
 
 /** Like `withPresumedImages()`, for repeated use: the indexes of the result are built only once. */
 export function presumedVersionOf(all: ObjectSet): ObjectSet {
-  if (!presumedVersions.has(all)) presumedVersions.set(all, withPresumedImages(all.objects));
+  if (!presumedVersions.has(all)) presumedVersions.set(all, withPresumedImages(all.objects, all.images));
   return presumedVersions.get(all)!;
 }
 
-export function hasPresumedImage({ sets }: ObjectSet): boolean {
-  return sets.some(({ containers }) => containers.some(({ container }) => isPresumed(text(container.image) ?? '')));
+/** Whether some container's image has facts that are presumed or stated, and so justify no error. */
+export function hasPresumedImage({ sets, images }: ObjectSet): boolean {
+  const hasSuchFacts = (image: string) => isPresumed(image) || images.of(image) !== undefined;
+  return sets.some(({ containers }) => containers.some(({ container }) => hasSuchFacts(text(container.image) ?? '')));
 }

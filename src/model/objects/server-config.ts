@@ -114,7 +114,7 @@ export class ServerConfig extends ContainerConfig {
   }
 
   hasTag(pattern: RegExp | undefined): boolean {
-    return pattern?.test(parseImage(this.holder.container.image).tag) ?? true;
+    return pattern?.test(parseImage(this.set.all.knownImageIn(this.holder.container)).tag) ?? true;
   }
 
   /**

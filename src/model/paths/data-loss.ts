@@ -40,12 +40,17 @@ export interface MissingClaim {
 
 /** The data directories of a container that miss the PVCs which it mounts. */
 export const misplacedClaims = oncePerContainer((set, holder): readonly MisplacedClaim[] => {
-  const offClaims = dataPaths(set, holder).filter(({ landing }) => landing.kind !== 'PVC');
+  const paths = dataPaths(set, holder);
+  const offClaims = paths.filter(({ landing }) => landing.kind !== 'PVC');
   if (offClaims.length === 0) return [];
   const claims = mountsOf(holder).filter(({ name, at }) => at?.startsWith('/') && kindOfVolume(set, name) === 'PVC');
   if (claims.length === 0) return [];
+  // If one VOLUME of an image is on a PVC, the others probably hold nothing that has to last.
+  const isSpareVolume = ({ kind, data }: MisplacedClaim) =>
+    kind === 'elsewhere' && data.place.origin === 'volume' && offClaims.length < paths.length;
   return offClaims
     .flatMap((data) => misplacement(set, data, claims) ?? [])
+    .filter((misplaced) => !isSpareVolume(misplaced))
     .filter(({ data }) => data.certainty !== 'doubtful');
 });
 

@@ -1,4 +1,5 @@
 import { type Certainty, type ContainerPath, type Landing, landingOf } from './landing';
+import { commandLine } from '../objects/container-inputs';
 import { type DataPlace, dataPlaces, mayBeMoved, seemsToStay, vendorDataPlaces } from '../objects/data-place';
 import { type MountView, isWithin, mountsBelow, normalPath } from '../objects/mounts';
 import { oncePerContainer } from '../objects/per-container';
@@ -41,9 +42,17 @@ export class DataPath implements ContainerPath {
 
   private findCertainty(): Certainty {
     const { set, holder, place } = this;
+    if (place.origin !== undefined && !place.set) return runsOtherProgram(set, holder) ? 'doubtful' : 'likely';
     if (!seemsToStay(set, holder, place)) return 'doubtful';
     return place.inferred || mayBeMoved(set, holder, place) ? 'likely' : 'certain';
   }
+}
+
+/** Users state where their own command and files put the data, but a further container may run a tool of the image. */
+function runsOtherProgram(set: SetView, holder: ContainerView): boolean {
+  const hasOwnCommand = commandLine(holder).length > 0;
+  const first = set.containers.find(({ container }) => container.image === holder.container.image);
+  return hasOwnCommand && holder !== first;
 }
 
 /** The data directories of a container, as far as the facts about its image and its settings show them. */

@@ -52,8 +52,9 @@ export function isConfiguredAs(
 
 /** Whether a container is a proxy, an exporter or a member whose role stores no data. */
 export function keepsNothing(set: SetView, holder: ContainerView): boolean {
+  if (set.all.statedFor(holder.container)?.dataDirectories?.length === 0) return true;
   return (
-    NO_SERVER.test(imageName(holder.container)) ||
+    isProxyOrExporter(set, holder.container) ||
     commandLine(holder).some(({ word }) => NO_SERVER_PROGRAM.test(word)) ||
     coordinates(holder.container) ||
     isNamedWithoutData(set, holder.container)
@@ -69,6 +70,11 @@ export function isRecognizedAs(holder: ContainerView, server: RegExp, directory:
   // Ignore addresses and data paths, which clients and log readers may have as arguments.
   const programs = words.filter((word) => !/[=:@]/.test(word) && !word.includes(directory));
   return [repositoryOf(container), ...programs, ...portsOf(container)].some((word) => server.test(word));
+}
+
+/** Judges by the name of the image, unless the user has stated that it has data. */
+export function isProxyOrExporter(set: SetView, container: Json): boolean {
+  return NO_SERVER.test(imageName(container)) && !set.all.statedFor(container)?.dataDirectories?.length;
 }
 
 /** Whether the StatefulSet or the container is named after a role without data, such as MongoDB's arbiter. */

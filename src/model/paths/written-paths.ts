@@ -11,7 +11,6 @@ import { oncePerContainer } from '../objects/per-container';
 import { meets } from '../objects/server-conditions';
 import { type ServerConfig, serverConfigs } from '../objects/server-config';
 import type { ContainerView, SetView } from '../objects/set-view';
-import { text } from '../values/json';
 
 /** A path that a container writes to. Paths that a script or an unreadable file may change are left out. */
 export interface WrittenPath extends ContainerPath {
@@ -42,12 +41,14 @@ export const writtenPaths = oncePerContainer((set, holder): readonly WrittenPath
 });
 
 /** The VOLUMEs that the container's image may have. They are writable in spite of a read-only root. */
-function possibleVolumesOf(set: SetView, holder: ContainerView): string[] {
-  const { data = [], changes = [], formerVolumes = [] } = dataServerOf(set, holder)?.software ?? {};
-  const { tag, digest } = parseImage(text(holder.container.image) ?? '');
+function possibleVolumesOf(set: SetView, holder: ContainerView): readonly string[] {
+  const stated = set.all.statedFor(holder.container)?.volumes;
+  if (stated !== undefined) return stated;
+  const { data = [], changes = [], moreData = [], formerVolumes = [] } = dataServerOf(set, holder)?.software ?? {};
+  const { tag, digest } = parseImage(set.all.knownImageIn(holder.container));
   const hidesVersion = tag === '' && digest !== '';
   const former = formerVolumes.filter((each) => hidesVersion || each.tag?.test(tag));
-  return [...data, ...changes, ...former].flatMap(({ volume }) => volume ?? []);
+  return [...data, ...changes, ...moreData, ...former].flatMap(({ volume }) => volume ?? []);
 }
 
 function serverWrites(config: ServerConfig): Write[] {

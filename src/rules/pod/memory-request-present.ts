@@ -26,7 +26,7 @@ export const memoryRequestPresent: Rule = {
   set: (set, report, { minor }) => {
     for (const holder of set.containers) {
       const { container } = holder;
-      const name = parseImage(text(container.image) ?? '').repository;
+      const name = parseImage(set.all.knownImageIn(container)).repository;
       if (
         holder.init ||
         !DATABASES.some((words) => words.test(name)) ||

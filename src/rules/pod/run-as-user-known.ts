@@ -1,7 +1,7 @@
 import type { ContainerView, SetView } from '../../model/objects/set-view';
 import { type Json, shown, text } from '../../model/values/json';
 import type { Recognised } from '../../software';
-import { presumedSoftwareOf } from '../../software/catalogs/image-users';
+import { softwareWithUser } from '../../software/catalogs/image-users';
 import type { ImageUser } from '../../software/software';
 import { causing } from '../../text/message';
 import type { Rule, Problem } from '../rule';
@@ -53,7 +53,7 @@ export function needsUserOfImage({ pod }: SetView, { container }: ContainerView)
 function refusal(set: SetView, holder: ContainerView): RejectedContainer | undefined {
   if (!needsUserOfImage(set, holder)) return undefined;
   const image = text(holder.container.image) ?? '';
-  const software = presumedSoftwareOf(image);
+  const software = softwareWithUser(image, set.all.images);
   return software?.user === undefined || typeof software.user.start === 'number'
     ? undefined
     : { holder, image, software, user: software.user };

@@ -5,8 +5,8 @@ import type { Json } from '../../model/values/json';
 import { type Rule, type Target, isForeign } from '../rule';
 
 /**
- * Turns an error into a warning if it rests on an image that is only presumed to hold a server. Facts about a server
- * reach the rules in many indirect ways, so the rules that reported errors run again without those images' facts.
+ * Turns an error into a warning if it rests on facts about an image that are only presumed, or that the user has stated.
+ * Facts reach the rules in many indirect ways, so the rules that reported errors run again without these facts.
  */
 export function withoutPresumedErrors(
   found: Judged[],

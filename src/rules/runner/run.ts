@@ -2,6 +2,7 @@ import { Collector, type Judged } from './collector';
 import { withoutPresumedErrors } from './presumed-errors';
 import { ObjectSet, namespaceOf } from '../../model/objects/object-set';
 import { withPresumedImages } from '../../model/objects/presumed-images';
+import type { StatedImages } from '../../model/objects/stated-images';
 import type { Json } from '../../model/values/json';
 import { abridged } from '../../model/values/up-to-three';
 import { withReason } from '../../text/message';
@@ -11,8 +12,13 @@ import type { Rule, Target } from '../rule';
 export type { Judged };
 
 /** Runs the rules over the objects, and returns the findings that no annotation acknowledges. */
-export function judge(objects: readonly Json[], rules: readonly Rule[], target: Target): Judged[] {
-  const all = withPresumedImages(objects);
+export function judge(
+  objects: readonly Json[],
+  rules: readonly Rule[],
+  target: Target,
+  images?: StatedImages,
+): Judged[] {
+  const all = withPresumedImages(objects, images);
   const found = new Collector(target).check(all, rules);
   return firstOfMany(withoutPresumedErrors(found, all, rules, target), objects);
 }

@@ -4,7 +4,7 @@ import { namespaceOf } from '../../model/objects/object-set';
 import { accountOf, findBeside, mayAllow, roleBindingsOf } from '../../model/objects/permissions';
 import { meets } from '../../model/objects/server-conditions';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
-import { type Json, shown, text } from '../../model/values/json';
+import { type Json, shown } from '../../model/values/json';
 import { SOFTWARE } from '../../software';
 import { parseImage } from '../../software/image';
 import { memoized } from '../../software/memoized';
@@ -44,7 +44,7 @@ export const discoveryPermitted: Rule = {
   dependsOn: [SETTINGS, `${POD}.{serviceAccountName,automountServiceAccountToken}`],
   set: (set, report) => {
     const ofServers = set.containers.flatMap(({ container, init }) =>
-      init ? [] : requestsOf(text(container.image) ?? ''),
+      init ? [] : requestsOf(set.all.knownImageIn(container)),
     );
     const requests = [...ofServers, ...set.containers.flatMap((holder) => kubectlRequests(set, holder))].filter(
       (each) => meets(set, each),

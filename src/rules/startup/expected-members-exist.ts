@@ -17,7 +17,7 @@ export const expectedMembersExist: Rule = {
   source: 'confluentinc/cp-helm-charts#236; settings: src/software, each with its source',
   dependsOn: [SETTINGS, `${SPEC}.replicas`],
   all: (all, report) => {
-    const sets = all.sets.filter((set) => countingServers(set.pod).length > 0 && most(set) > 0);
+    const sets = all.sets.filter((set) => countingServers(all, set.pod).length > 0 && most(set) > 0);
     if (sets.length === 0) return;
     const pods = podsByServer(all);
     for (const config of sets.flatMap(serverConfigs)) {
@@ -69,8 +69,8 @@ function numberOf(config: ServerConfig, count: MemberCount): (Omit<Value, 'origi
 }
 
 /** The titles of the servers in a pod that have a setting for the expected number of members. */
-function countingServers(pod: Json): string[] {
-  return serversIn(pod)
+function countingServers(all: ObjectSet, pod: Json): string[] {
+  return serversIn(all, pod)
     .filter(({ startup }) => startup?.memberCounts)
     .map(({ title }) => title);
 }
@@ -79,7 +79,7 @@ function countingServers(pod: Json): string[] {
 function podsByServer(all: ObjectSet): Map<string, number> {
   const pods = new Map<string, number>();
   const add = (object: Json, replicas: number) => {
-    for (const title of new Set(countingServers(map(map(object.spec).template).spec))) {
+    for (const title of new Set(countingServers(all, map(map(object.spec).template).spec))) {
       const key = `${namespaceOf(object)}/${title}`;
       pods.set(key, (pods.get(key) ?? 0) + replicas);
     }

@@ -48,7 +48,8 @@ function isMissing(config: ServerConfig, requirement: Requirement): boolean {
 
 /** Whether the requirement applies to this image. A third-party image may have any setting built in. */
 function isDemandedByImage(config: ServerConfig, { by, tag }: Requirement): boolean {
-  const { startedBy, build } = config;
+  const { startedBy, build, set, holder } = config;
+  if (set.all.statedFor(holder.container)?.builtFrom !== undefined) return false;
   if (startedBy === 'unknown' || (by !== undefined && startedBy !== 'entry point') || !config.hasTag(tag)) return false;
   return by === 'bitnami' ? build === 'bitnami' : isImageOfProject(config);
 }

@@ -54,8 +54,8 @@ export const dataOffClaim: Rule = {
 
 function describeMisplaced(misplaced: MisplacedClaim): Described {
   const { kind, data, mount } = misplaced;
-  const { directory, volume, second } = data.place;
-  const stores = `image ${shown(mount.holder.container.image)} stores its ${second ? 'transaction log' : 'data'}`;
+  const { directory, volume, second, origin } = data.place;
+  const stores = `image ${shown(mount.holder.container.image)} ${origin === 'volume' ? 'may store' : 'stores'} its ${second ? 'transaction log' : 'data'}`;
   const where = kind === 'hidden' ? `${directory}, on the volume that the image declares at ${volume}` : directory;
   return {
     path: [...mount.path, 'mountPath'],

@@ -47,16 +47,16 @@ export const fsGroupSet: Rule = {
 function nonRoot(set: SetView, holder: ContainerView): boolean {
   const user = securityField(set, holder, 'runAsUser');
   if (Number.isInteger(user)) return user > 0;
-  return securityField(set, holder, 'runAsNonRoot') === true || imageUserOf(holder) !== undefined;
+  return securityField(set, holder, 'runAsNonRoot') === true || imageUserOf(set, holder) !== undefined;
 }
 
-function imageUserOf({ container }: ContainerView): number | string | undefined {
-  return nonRootUserOf(text(container.image) ?? '');
+function imageUserOf({ all }: SetView, { container }: ContainerView): number | string | undefined {
+  return nonRootUserOf(text(container.image) ?? '', all.images);
 }
 
 /** Describes the container's user for the message. The image's user is named, because the manifest does not show it. */
 function userOf(set: SetView, holder: ContainerView): string {
   const isDeclared =
     securityField(set, holder, 'runAsUser') !== undefined || securityField(set, holder, 'runAsNonRoot');
-  return isDeclared ? 'a non-root user' : `the user of its image, ${shown(imageUserOf(holder))},`;
+  return isDeclared ? 'a non-root user' : `the user of its image, ${shown(imageUserOf(set, holder))},`;
 }

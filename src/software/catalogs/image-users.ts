@@ -5,6 +5,7 @@ import { parseImage } from '../image';
 import { memoized } from '../memoized';
 import { applicationOf, isPublishedName, usualNameOf } from '../recognition';
 import { vendorImageOf } from './vendors';
+import { type StatedImages, repositoryKey } from '../stated/stated-images';
 
 /**
  * Most of Confluent's images have this user, also where the facts about the server name none.
@@ -38,9 +39,26 @@ export const startUserOf = memoized((image: string): number | string | undefined
   return presumedSoftwareOf(image)?.user?.start ?? vendorImageOf(image)?.user ?? ofConfluent;
 });
 
+/** Like `presumedSoftwareOf()`, with the user and the ID that are stated for the image. */
+export function softwareWithUser(image: string, images: StatedImages): Recognised | undefined {
+  const known = presumedSoftwareOf(images.knownAs(image));
+  const { user, runAs, builtFrom } = images.of(image) ?? {};
+  if ((user ?? runAs ?? builtFrom) === undefined) return known;
+  const start = user ?? known?.user?.start;
+  // The known ID is that of the server's own user, which an image with another user may not be able to run as.
+  const inherited = start === 'root' || start === known?.user?.start ? known?.user : undefined;
+  const id = runAs ?? inherited?.runAs;
+  return {
+    id: known?.id ?? repositoryKey(image),
+    // The ID 0 is of no use where root is forbidden.
+    user: start === undefined ? undefined : { start, runAs: id || undefined, variables: inherited?.variables },
+    original: true,
+  };
+}
+
 /** The user that an image starts as; undefined if it is root, or not known. */
-export function nonRootUserOf(image: string): number | string | undefined {
-  const user = startUserOf(image);
+export function nonRootUserOf(image: string, images: StatedImages): number | string | undefined {
+  const user = images.of(image)?.user ?? startUserOf(images.knownAs(image));
   return user === 'root' ? undefined : user;
 }
 

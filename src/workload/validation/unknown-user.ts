@@ -15,7 +15,7 @@ export function unknownUserProblems(statefulSet: Json): DeclarationProblem[] {
   const images = set.containers
     .filter((holder) => needsUserOfImage(set, holder))
     .flatMap(({ container }) => text(container.image) || []);
-  const doubtful = [...new Set(images)].filter((image) => typeof nonRootUserOf(image) !== 'number');
+  const doubtful = [...new Set(images)].filter((image) => typeof nonRootUserOf(image, set.all.images) !== 'number');
   return doubtful.map((image) => ({
     ruleId: runAsUserKnown.id,
     severity: 'warning',

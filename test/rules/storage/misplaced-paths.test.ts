@@ -92,6 +92,16 @@ describe.each([
   });
 });
 
+test('no mistake is an error for a company image, since its facts are only stated', () => {
+  const images = IMAGE_CASES.filter(({ image }) => image.startsWith('registry.example.com/'));
+  // That nothing mounts a claim template is an error for any image.
+  const mistakes = DATA_MISTAKES.filter(({ rules }) => !rules.includes('vct-unmounted'));
+  const severities = images.flatMap((image) =>
+    mistakes.flatMap(({ make }) => pathFindings(image, make).map(({ severity }) => severity)),
+  );
+  expect([...new Set(severities)]).toEqual(['warning']);
+});
+
 test('every exception names an image that the cases have', () => {
   const names = new Set(IMAGE_CASES.map(({ name }) => name));
   expect(EXCEPTIONS.flatMap(({ images }) => images).filter((name) => !names.has(name))).toEqual([]);

@@ -1,4 +1,5 @@
 // Generates a correct StatefulSet for every image with a data directory, and the mistakes that are tried on each.
+import { readConfig } from '../../../src/check/engine/config';
 import { RULES } from '../../../src/rules';
 import type { Finding } from '../../../src/rules/finding';
 import { judge } from '../../../src/rules/runner/run';
@@ -22,6 +23,8 @@ export interface ImageCase {
   /** The directories that need a PVC as well, such as that of a transaction log. */
   readonly others: readonly string[];
   readonly settings: object;
+  /** The image's entry in the section `images` of the settings file. */
+  readonly stated?: object;
 }
 
 /** The first of these that the facts about an image accept becomes its tag. */
@@ -99,7 +102,22 @@ function repositoryMatching(pattern: RegExp): string {
   return name;
 }
 
-export const IMAGE_CASES: readonly ImageCase[] = [
+const OWN = 'registry.example.com/team/app';
+const OWN_DATA = '/var/lib/app/store';
+
+/** The images of a company, whose facts come from the settings. Each server is also the base of one. */
+function statedCases(servers: readonly ImageCase[]): ImageCase[] {
+  const plain = imageCase('stated', `${OWN}:4.2`, { directory: OWN_DATA });
+  const onVolume = imageCase('stated', `${OWN}:4.3`, { directory: OWN_DATA, volume: '/var/lib/app' });
+  return [
+    { ...plain, stated: { dataDirectories: [OWN_DATA] } },
+    { ...onVolume, stated: { dataDirectories: [OWN_DATA], volumes: ['/var/lib/app', '/var/log/app'] } },
+    { ...plain, image: 'postgres:17.6', stated: { dataDirectories: [OWN_DATA] } },
+    ...servers.map((server, i) => ({ ...server, image: `${OWN}:build-${i}`, stated: { builtFrom: server.image } })),
+  ];
+}
+
+const KNOWN_CASES: readonly ImageCase[] = [
   ...SOFTWARE.flatMap(({ id, images, data = [], changes }) => serverCases(id, images[0], id, data, changes)),
   ...SOFTWARE.flatMap(({ id, bitnami }) =>
     serverCases(`bitnami ${id}`, `bitnamilegacy/${bitnami?.names?.[0] ?? id}`, id, bitnami?.data ?? []),
@@ -110,6 +128,8 @@ export const IMAGE_CASES: readonly ImageCase[] = [
   }),
   ...APPLICATIONS.flatMap(({ title, images, data }) => (data ? serverCases(title, images[0], title, [data]) : [])),
 ];
+
+export const IMAGE_CASES: readonly ImageCase[] = [...KNOWN_CASES, ...statedCases(KNOWN_CASES)];
 
 /** A StatefulSet that runs the image with a PVC at each of its data directories. */
 function correctSet({ image, mountPath, others, settings }: ImageCase): ValidSet {
@@ -325,6 +345,10 @@ export function pathFindings(image: ImageCase, change: Mistake['make']): Finding
   const s = correctSet(image);
   change(s, image);
   const rules = RULES.filter(({ id }) => PATH_RULES.has(id));
-  const found = judge(s.objects, rules, { minor: 34, clusterDomain: 'cluster.local' }).map(({ finding }) => finding);
+  const settings = JSON.stringify({ images: image.stated && { [image.image]: image.stated } });
+  const { images } = readConfig('settings.yaml', settings);
+  const found = judge(s.objects, rules, { minor: 34, clusterDomain: 'cluster.local' }, images).map(
+    ({ finding }) => finding,
+  );
   return found.filter(({ severity }) => severity !== 'info');
 }
