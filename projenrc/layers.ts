@@ -31,7 +31,7 @@ const TOP_LEVEL: AllowedImports = {
   diff: [...FOUNDATION, 'io', 'check'],
   adopt: [...FOUNDATION, 'workload', 'check', 'diff', 'index.ts'],
   // The commands import no construct, so that only `adopt` pays for loading cdk8s.
-  cli: ['text', 'io', 'model', 'rules', 'dns/advice', ...CHECK_LOGIC, ...DIFF_LOGIC, 'adopt/index.ts'],
+  cli: [...FOUNDATION, 'io', 'dns/advice', ...CHECK_LOGIC, ...DIFF_LOGIC, 'adopt/index.ts'],
 };
 
 /** These subfolders are pure, and may import less than the folder that contains them. */
@@ -49,6 +49,7 @@ const PURE_SUBFOLDERS: AllowedImports = {
   'workload/output': ['model'],
   'dns/advice': ['model/corefile', 'model/identity'],
   'cli/templates': ['text'],
+  'cli/registry': ['text', 'software', 'model'],
   ...eachImports(CHECK_LOGIC, ['text', 'model', 'rules']),
   ...eachImports(DIFF_LOGIC, [...FOUNDATION, ...CHECK_LOGIC, 'diff/manifest-change.ts']),
 };

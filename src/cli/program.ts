@@ -3,6 +3,7 @@ import { addAdopt } from './adopt';
 import { addCheck } from './check';
 import type * as corefile from './corefile-command';
 import { addDiff } from './diff';
+import { addImages } from './images';
 import { addInit } from './init';
 import { Exit, Terminal, UNUSABLE_INPUT, report } from './output';
 import { addRules } from './rules';
@@ -30,6 +31,7 @@ export async function run(args: readonly string[], terminal: Terminal): Promise<
   addAdopt(program, terminal, ended);
   addCheck(program, terminal.out, ended);
   addDiff(program, terminal.out, ended);
+  addImages(program, terminal, ended);
   addRules(program, terminal.out);
   const command = program
     .command('corefile')

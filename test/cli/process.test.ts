@@ -170,6 +170,7 @@ describe('the command line', () => {
       'adopt',
       'check',
       'diff',
+      'images',
       'rules',
       'corefile',
       'help',

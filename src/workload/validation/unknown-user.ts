@@ -26,6 +26,6 @@ export function unknownUserProblems(statefulSet: Json): DeclarationProblem[] {
       'if it starts as root or with a user name, as most images do, the pods stay in CreateContainerConfigError',
     fix:
       'write runAs with the user ID that the server should run as; ' +
-      `"docker run --rm --entrypoint id IMAGE" prints the user of the image, and ${manualPage('guides/identities.md#find-the-user-of-an-image')} says what to do if that is root`,
+      `"cdk8s-stateful images dist/" prints the user of the image, and ${manualPage('guides/identities.md#find-the-user-of-an-image')} says what to do if that is root`,
   }));
 }

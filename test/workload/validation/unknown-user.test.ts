@@ -19,7 +19,7 @@ describe('a workload without runAs', () => {
         severity: 'warning',
         path: 'runAs',
         message: expect.stringContaining('the image "example/db:1" is not known to set a numeric one'),
-        fix: expect.stringContaining('docker run --rm --entrypoint id IMAGE'),
+        fix: expect.stringContaining('cdk8s-stateful images dist/'),
       },
     ]);
     expect(Testing.synth(scope)).toHaveLength(3);

@@ -1,0 +1,51 @@
+// Compares the facts about an image, built in or stated, with what its registry says.
+import type { ImageConfig } from './questions';
+import { isWithin, normalPath } from '../../model/objects/mounts';
+import { shown } from '../../model/values/json';
+import { startUserOf } from '../../software/catalogs/image-users';
+import { PRESUMED, withStatedFacts } from '../../software/recognition';
+import type { DataDirectory } from '../../software/software';
+import type { StatedImages } from '../../software/stated/stated-images';
+
+/** The user that the rules expect an image to start as; undefined if they do not know it. */
+export function assumedUserOf(image: string, stated: StatedImages): number | string | undefined {
+  return stated.of(image)?.user ?? startUserOf(stated.knownAs(image));
+}
+
+/** A message for each difference, with the setting that corrects it. */
+export function differences(image: string, config: ImageConfig, stated: StatedImages): string[] {
+  const found: string[] = [];
+  const user = assumedUserOf(image, stated);
+  if (user !== undefined && user !== config.user) {
+    found.push(
+      `it starts as ${shown(config.user)}, but the rules assume ${shown(user)}; state its user in the settings`,
+    );
+  }
+
+  const volumes = config.volumes.filter((volume) => volume.startsWith('/')).map(normalPath);
+  const directories = dataDirectoriesOf(image, stated);
+  const assumed = stated.of(image)?.volumes ?? directories.flatMap(({ volume }) => volume ?? []);
+  for (const volume of new Set(assumed)) {
+    if (volumes.includes(volume)) continue;
+    found.push(`it has no VOLUME ${shown(volume)}, but the rules assume one; state its volumes in the settings`);
+  }
+  // Other VOLUMEs are no difference, since the built-in facts name only the one that holds the data.
+  for (const volume of volumes.filter((each) => !assumed.includes(each))) {
+    const liesInIt = (data: DataDirectory) => data.volume === undefined && isWithin(data.directory!, volume);
+    if (!directories.some(liesInIt)) continue;
+    found.push(
+      `its data is in the VOLUME ${shown(volume)}, which the rules do not know; state its volumes in the settings`,
+    );
+  }
+  return found;
+}
+
+/** The default data directories of an image. */
+function dataDirectoriesOf(image: string, stated: StatedImages): DataDirectory[] {
+  const recognition = withStatedFacts(PRESUMED, stated);
+  const server = recognition.vendorServerOf(image) ?? recognition.serverOf(image);
+  if (server === undefined) return [];
+  const { data = [], changes, moreData = [] } = server.software;
+  const usual = server.fact(data.filter(({ special }) => !special));
+  return [usual, server.fact(changes), ...moreData].flatMap((each) => (each?.directory === undefined ? [] : [each]));
+}
