@@ -228,6 +228,12 @@ export const PARTS: readonly Part[] = [
     needs: ['root', 'cgroup v1'],
   },
   {
+    name: 'images',
+    about: 'the command images with real crane and a real registry, and a pod that runs with the printed facts',
+    commands: [script('e2e/registry/run.ts'), script('e2e/scenarios/run.ts', '--only', 'stated-image')],
+    needs: ['root', 'cgroup v1'],
+  },
+  {
     name: 'smoke',
     about: 'the smoke suite on one node of our own cluster, as an unprivileged user',
     commands: [script('e2e/smoke/on-our-cluster.ts')],

@@ -41,7 +41,7 @@ export interface Image {
    */
   readonly entrypoint?: readonly string[];
   /**
-   * User and group, as numbers: `65532:65532`.
+   * The user, with or without a group: `65532:65532` or `app`.
    *
    * @default - root
    */

@@ -35,6 +35,7 @@ import { redisEmptyMaster } from './redis/empty-master';
 import { misplacedPaths } from './redis/misplaced-paths';
 import { redisReconnect } from './redis/reconnect';
 import { redisReplication } from './redis/replication';
+import { statedImage } from './redis/stated-image';
 import { redisUpkeep } from './redis/upkeep';
 import { REDIS_7 } from './redis/version-7';
 import { Scenario } from './scenario';
@@ -47,6 +48,7 @@ export const SYSTEMS: readonly Scenario[] = [
   redisReplication,
   redisEmptyMaster,
   misplacedPaths,
+  statedImage,
   redisUpkeep,
   redisReconnect,
   redisCluster,

@@ -157,14 +157,14 @@ async function showOutcome(context: Context, { name, outcome }: Case): Promise<v
   strictEqual((await redis(context, pod, 'get', 'key')) || 'lost', outcome, name);
 }
 
-function whenReady(context: Context, name: string, formerUid?: string): Promise<Pod> {
+export function whenReady(context: Context, name: string, formerUid?: string): Promise<Pod> {
   return context.until(`${name} to be ready`, 120, async () => {
     const { items } = await context.client.get(context.path('pods'));
     return items.map(podOf).find((pod: Pod) => pod.name === name && pod.ready && pod.uid !== formerUid);
   });
 }
 
-function claim(name: string): object {
+export function claim(name: string): object {
   return { metadata: { name }, spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } } };
 }
 
