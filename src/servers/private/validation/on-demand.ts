@@ -1,4 +1,5 @@
 /* eslint-disable @typescript-eslint/no-require-imports -- an import would load these modules with the library */
+import type * as SettingMistakes from './setting-mistakes';
 import type * as LegacyZones from '../../../software/settings/legacy-zones';
 import type * as RedisValues from '../../../software/settings/redis-values';
 import type { SettingsTable } from '../../../software/settings/table';
@@ -6,6 +7,9 @@ import type * as Upgrades from '../../../software/upgrades';
 
 /** Loads the upgrade rules of all servers at the first use, because loading modules is a large part of a small synth. */
 export const upgrades = (): typeof Upgrades => require('../../../software/upgrades');
+
+/** A server without settings does not need the code that judges them. */
+export const settingMistakes = (): typeof SettingMistakes => require('./setting-mistakes');
 
 // An app loads only the tables of the servers to which it gives settings.
 export const postgresSettings = (): SettingsTable =>
