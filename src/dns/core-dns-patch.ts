@@ -103,6 +103,8 @@ export class CoreDnsPatch extends Construct {
   /**
    * Sentences that describe how long DNS caches currently delay finding a pod. Empty if you provided no Corefile.
    *
+   * The sentences are written for people, and a release may reword them, so do not parse or compare them.
+   *
    * @throws if the change cannot be generated
    */
   public get today(): string[] {
@@ -111,6 +113,8 @@ export class CoreDnsPatch extends Construct {
 
   /**
    * Sentences that describe how long DNS caches delay finding a pod after the change.
+   *
+   * The sentences are written for people, and a release may reword them, so do not parse or compare them.
    *
    * @throws if the change cannot be generated
    */
@@ -121,6 +125,8 @@ export class CoreDnsPatch extends Construct {
   /**
    * Sentences that explain why this change was chosen for your platform.
    *
+   * The sentences are written for people, and a release may reword them, so do not parse or compare them.
+   *
    * @throws if the change cannot be generated
    */
   public get reasons(): string[] {
@@ -130,6 +136,8 @@ export class CoreDnsPatch extends Construct {
 
   /**
    * Sentences that describe the risks and costs of the change, what can revert it, and when it takes effect.
+   *
+   * The sentences are written for people, and a release may reword them, so do not parse or compare them.
    *
    * @throws if the change cannot be generated
    */
