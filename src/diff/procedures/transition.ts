@@ -50,8 +50,8 @@ export const PAUSED: Precondition = {
 const INSTANCE = 'app.kubernetes.io/instance';
 
 /**
- * The precondition for deleting or creating a StatefulSet by hand. Pausing Argo CD is not enough: version 2.14 was seen
- * to prune the new StatefulSet's PVCs when it was resumed.
+ * The precondition for deleting or creating a StatefulSet by hand. Pausing Argo CD is not enough, because version 2.14
+ * prunes the new StatefulSet's PVCs when it resumes.
  */
 export function notTrackedByLabel(...sets: readonly Json[]): Precondition[] {
   const labels = sets.flatMap(({ spec }) => [spec.selector?.matchLabels, spec.template?.metadata?.labels]);
