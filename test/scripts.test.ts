@@ -3,7 +3,7 @@ import { join } from 'path';
 import { Chart, Duration, Size, Testing } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { files } from '../scripts/build/app-templates';
-import { completed } from '../scripts/docs/api-page';
+import { completed, withIndex, withLinksToManual } from '../scripts/docs/api-page';
 import { files as softwarePagesFiles } from '../scripts/docs/software-pages';
 import { starter } from '../scripts/docs/software-starters';
 import { Disruption, StatefulWorkload } from '../src';
@@ -73,4 +73,49 @@ describe('the generated pages about servers', () => {
       expect(check.run().findings.filter(({ severity }) => severity !== 'info')).toEqual([]);
     },
   );
+});
+
+describe('the links and the index of the API reference', () => {
+  test.each([
+    ['See docs/guides/tls.md.', 'See [docs/guides/tls.md](docs/guides/tls.md).'],
+    [
+      'Read docs/software/redis.md#a-cache first',
+      'Read [docs/software/redis.md#a-cache](docs/software/redis.md#a-cache) first',
+    ],
+    ['[TLS](docs/guides/tls.md)', '[TLS](docs/guides/tls.md)'],
+    ['https://example.com/docs/tls.md', 'https://example.com/docs/tls.md'],
+    ['`docs/guides/tls.md`', '`docs/guides/tls.md`'],
+    ['```ts\n// docs/guides/tls.md\n```', '```ts\n// docs/guides/tls.md\n```'],
+  ])('the text %j is written as %j', (text, linked) => {
+    expect(withLinksToManual(text)).toBe(linked);
+  });
+
+  const type = (name: string, kind: string, filename: string) => ({
+    name,
+    kind,
+    docs: { summary: 'A summary.' },
+    locationInModule: { filename },
+  });
+
+  test('the index comes before the first section, and lists each type under the topic of its file', () => {
+    const types = [
+      type('Bucket', 'class', 'src/servers/bucket.ts'),
+      type('RedisProps', 'interface', 'src/servers/redis.ts'),
+    ];
+    expect(withIndex('# API\n\n## Constructs\n', types).split('\n').filter(Boolean)).toEqual([
+      '# API',
+      '## Index by topic',
+      '**Server classes**',
+      '- Props, options and values: [`RedisProps`](#cdk8s-stateful.RedisProps)',
+      '**Backups and restores**',
+      '- [`Bucket`](#cdk8s-stateful.Bucket): A summary.',
+      '## Constructs',
+    ]);
+  });
+
+  test('a type in a folder without a topic fails the build', () => {
+    expect(() => withIndex('# API\n\n## Constructs\n', [type('New', 'class', 'src/new/new.ts')])).toThrow(
+      'New is in src/new/new.ts, which belongs to no topic',
+    );
+  });
 });

@@ -1,11 +1,13 @@
 /**
- * Completes API.md, which jsii-docgen writes: members that come from cdk8s or cdk8s-plus without a description get one here. A member that has
- * none at all fails the build.
+ * Completes API.md, which jsii-docgen writes, with an index and with links to the manual. Members that come from cdk8s or cdk8s-plus without a
+ * description get one here. A member that has none at all fails the build.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { ApiType, indexOf } from './api-index';
 
 const FILE = resolve(__dirname, '../../API.md');
+const ASSEMBLY = resolve(__dirname, '../../.jsii');
 const NOTHING = '*No description.*';
 
 /** What members are that others have written no sentence for. */
@@ -69,4 +71,20 @@ export function withWorkingReferences(page: string): string {
   });
 }
 
-if (require.main === module) writeFileSync(FILE, withWorkingReferences(completed(readFileSync(FILE, 'utf8'))));
+/** Doc comments name a page of the manual by its path, which an editor shows as text. This turns the path into a link. */
+export function withLinksToManual(page: string): string {
+  const codeOrPath = /^```[^]*?^```$|`[^`\n]*`|(?<![\w/([])(docs\/[\w/-]+\.md(?:#[\w-]+)?)/gm;
+  return page.replace(codeOrPath, (whole, path?: string) => (path === undefined ? whole : `[${path}](${path})`));
+}
+
+/** Puts the index below the title. */
+export function withIndex(page: string, types: readonly ApiType[]): string {
+  const firstSection = page.indexOf('\n## ') + 1;
+  return `${page.slice(0, firstSection)}${indexOf(types)}\n${page.slice(firstSection)}`;
+}
+
+if (require.main === module) {
+  const types: ApiType[] = Object.values(JSON.parse(readFileSync(ASSEMBLY, 'utf8')).types);
+  const described = withWorkingReferences(completed(readFileSync(FILE, 'utf8')));
+  writeFileSync(FILE, withLinksToManual(withIndex(described, types)));
+}
