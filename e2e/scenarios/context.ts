@@ -165,6 +165,11 @@ export class Context {
     return `${group ? `/apis/${group}` : '/api/v1'}/namespaces/${this.namespace}/${rest}`;
   }
 
+  /** The cluster's minor version, such as 28 for v1.28.15. */
+  public async minorVersion(): Promise<number> {
+    return Number((await this.client.get('/version')).gitVersion.split('.')[1]);
+  }
+
   /** Runs a command in a pod, and returns its standard output. */
   public exec(pod: string, command: readonly string[], seconds = 30, input?: string): Promise<string> {
     return this.kubectl.run(

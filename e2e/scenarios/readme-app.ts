@@ -1,16 +1,20 @@
-import { deepStrictEqual } from 'assert';
+import { deepStrictEqual, match, strictEqual } from 'assert';
 import { App } from 'cdk8s';
 import { parseAllDocuments } from 'yaml';
 import { Context } from './context';
 import { loseDisk } from './disk';
 import { startRendered } from './example';
+import { LiveSet } from './live-set';
 import { Scenario } from './scenario';
 import { StatefulWorkload } from '../../src';
+import { codeBlocksOf, declareContainerGuide } from '../build/container-guide';
 import { declareProgram, readmeProgram } from '../build/readme-program';
 import { Image } from '../images/image';
-import { busybox } from '../images/library';
+import { busybox, staticBusybox } from '../images/library';
 
 const ALERTMANAGER = '/usr/bin/prometheus-alertmanager';
+const AMTOOL = '/usr/bin/amtool';
+const PACKAGES = new Map([ALERTMANAGER, AMTOOL].map((program) => [program, 'prometheus-alertmanager']));
 const PODS = ['alerts-0', 'alerts-1', 'alerts-2'];
 const SILENCE = {
   matchers: [{ name: 'team', value: 'shop', isRegex: false }],
@@ -25,16 +29,10 @@ export const readmeApp: Scenario = {
   description: 'The Alertmanagers of the README find each other, and keep a silence when one of them loses its volume',
   system: 'Alertmanager',
   images: () => [alertmanagerImage()],
-  packages: new Map([[ALERTMANAGER, 'prometheus-alertmanager']]),
+  packages: PACKAGES,
   slow: true,
   run: async (context) => {
-    const app = new App();
-    const declared = declareProgram(app, readmeProgram(), context.namespace).node.findChild('alerts');
-    const objects = parseAllDocuments(app.synthYaml()).map((document) => document.toJS());
-    const set = await startRendered(context, {
-      declared: declared as StatefulWorkload,
-      objects: objects.filter(({ metadata }) => metadata.name === 'alerts'),
-    });
+    const set = await startAlertmanagers(context, readmeProgram());
     context.runs('alertmanager', (await ask(context, PODS[0], 'status')).versionInfo.version);
 
     const post = ['--header=Content-Type: application/json', `--post-data=${JSON.stringify(SILENCE)}`];
@@ -45,12 +43,88 @@ export const readmeApp: Scenario = {
   },
 };
 
+export const firstWorkloadGuide: Scenario = {
+  name: 'first-workload-guide',
+  description: 'The Alertmanagers of the guide to StatefulWorkload find each other, and each knows its own address',
+  system: 'Alertmanager',
+  images: () => [alertmanagerImage()],
+  packages: PACKAGES,
+  slow: true,
+  run: async (context) => {
+    await startAlertmanagers(context, codeBlocksOf('identities.md')[0]);
+    await context.eventually('three peers', async () => {
+      strictEqual((await ask(context, PODS[0], 'status')).cluster.peers.length, 3);
+    });
+    const commandLine = await context.exec(PODS[1], ['cat', '/proc/1/cmdline']);
+    match(
+      commandLine,
+      new RegExp(`--web.external-url=http://alerts-1.alerts.${context.namespace}.svc.cluster.local:9093`),
+    );
+  },
+};
+
+export const containerGuide: Scenario = {
+  name: 'container-guide',
+  description:
+    'The pods of the guide to containers get their variables and files, and run their init container and sidecar',
+  system: 'Alertmanager',
+  images: () => [alertmanagerImage(), staticBusybox()],
+  packages: PACKAGES,
+  slow: true,
+  run: async (context) => {
+    const named = (kind: string, name: string) => ({
+      apiVersion: 'v1',
+      kind,
+      metadata: { name, namespace: context.namespace },
+    });
+    const objects = [
+      { ...named('Secret', 'proxy'), stringData: { url: 'http://localhost:3128' } },
+      { ...named('Secret', 'alerts-tls'), stringData: { 'tls.key': 'key' } },
+      { ...named('ConfigMap', 'trust'), data: { 'ca.crt': 'authority' } },
+    ];
+    await context.apply({ objects });
+    const hasSidecars = (await context.minorVersion()) >= 29;
+    const blocks = codeBlocksOf('containers.md').map((code) => (hasSidecars ? code : withPlainSidecar(code)));
+    await startRendered(
+      context,
+      context.synth((chart) => declareContainerGuide(chart, blocks)),
+    );
+
+    const inServer = (script: string) => context.exec(PODS[0], ['sh', '-c', script]);
+    strictEqual((await inServer('echo "$TZ $HTTPS_PROXY"')).trim(), 'UTC http://localhost:3128');
+    strictEqual((await inServer('cd /etc/certificates && cat tls.key ca.crt')).trim(), 'keyauthority');
+    deepStrictEqual(await ask(context, PODS[0], 'receivers'), [{ name: 'team' }]);
+
+    const logOf = (container: string) =>
+      context.kubectl.run(['logs', `--namespace=${context.namespace}`, PODS[0], `--container=${container}`]);
+    match(await logOf('check-config'), /SUCCESS/);
+    match(await logOf('disk-usage'), /\/data$/m);
+  },
+};
+
+/** What the guide says to write for Kubernetes 1.28. */
+function withPlainSidecar(code: string): string {
+  const restartPolicy = /^ *restartPolicy: .*\n/m;
+  return restartPolicy.test(code) ? code.replace('addInitContainer', 'addContainer').replace(restartPolicy, '') : code;
+}
+
+/** Runs a program of the documentation, and starts its workload `alerts` without the other servers that it declares. */
+function startAlertmanagers(context: Context, program: string): Promise<LiveSet> {
+  const app = new App();
+  const declared = declareProgram(app, program, context.namespace).node.findChild('alerts');
+  const objects = parseAllDocuments(app.synthYaml()).map((document) => document.toJS());
+  return startRendered(context, {
+    declared: declared as StatefulWorkload,
+    objects: objects.filter(({ metadata }) => metadata.name === 'alerts'),
+  });
+}
+
 /** Debian's build, at the paths of the published image. */
 function alertmanagerImage(): Image {
   const { programs, links } = busybox();
   return {
     name: /image: '(\S+alertmanager:\S+)'/.exec(readmeProgram())![1],
-    programs: { ...programs, '/bin/alertmanager': ALERTMANAGER },
+    programs: { ...programs, '/bin/alertmanager': ALERTMANAGER, '/bin/amtool': AMTOOL },
     links,
     // Debian's build reads the default templates from this directory.
     folders: { '/usr/share/prometheus/alertmanager': '/usr/share/prometheus/alertmanager' },

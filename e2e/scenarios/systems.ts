@@ -27,7 +27,7 @@ import { natsStreams } from './nats/streams';
 import { prometheusArticle } from './prometheus/article';
 import { prometheusReplicas } from './prometheus/replicas';
 import { prometheusUpkeep } from './prometheus/upkeep';
-import { readmeApp } from './readme-app';
+import { containerGuide, firstWorkloadGuide, readmeApp } from './readme-app';
 import { redisCache } from './redis/cache';
 import { redisCluster } from './redis/cluster';
 import { redisClusterNfs } from './redis/cluster-nfs';
@@ -80,6 +80,8 @@ export const SYSTEMS: readonly Scenario[] = [
   ...COPYING,
   firstApp,
   readmeApp,
+  firstWorkloadGuide,
+  containerGuide,
   giteaLifeCycle,
   giteaOnMariaDb,
   giteaOrdinaryYear,

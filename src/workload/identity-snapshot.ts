@@ -36,10 +36,11 @@ export class IdentitySnapshot {
   }
 
   /**
-   * Takes a short snapshot of the `StatefulWorkload`s and servers in a scope. Prefer `complete()` for a new test.
+   * Takes a short snapshot of the `StatefulWorkload`s and servers in a scope. `complete()` supersedes this method.
    *
    * It has only their DNS names, PVC names, selectors, PodDisruptionBudgets and order. It does not notice a change of a
-   * StorageClass, a size, a mount or a client Service, and it is empty if the scope has no such workload.
+   * StorageClass, a size, a mount or a client Service, and it is empty if the scope has no such workload. Existing tests
+   * keep working. To move them to `complete()`, see docs/guides/snapshot-tests.md.
    *
    * @param scope an app, a chart or any other construct
    */

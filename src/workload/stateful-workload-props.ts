@@ -226,7 +226,8 @@ export interface StatefulWorkloadProps extends kplus.AbstractPodProps {
   /**
    * The set of corrections to apply to the pod template.
    *
-   * Use the newest set for a new workload. Adding this property or changing it to a newer set restarts the pods once.
+   * It matters only if the workload uses `byOrdinal()`, `selfShell()` or `software`. If a correction applies, adding
+   * this property restarts the pods once. See docs/guides/corrections.md.
    *
    * @default - none: the pod template stays as earlier releases rendered it, and a warning lists its known problems
    */

@@ -3,6 +3,7 @@ import { join } from 'path';
 import { deadLinks } from './links';
 import { SCENARIOS } from '../../e2e/scenarios/cases';
 import { ruleList } from '../../scripts/docs/rule-list';
+import { SERVERS } from '../../src/cli/templates';
 import { RULES } from '../../src/rules';
 
 const ROOT = join(__dirname, '../..');
@@ -28,6 +29,7 @@ const DOCS = [
   'CHANGELOG.md',
   'SECURITY.md',
   ...files('docs', '.md'),
+  'examples/README.md',
   ...examples,
   ...['bench', 'e2e'].flatMap((dir) => files(dir, '.md')),
 ];
@@ -58,6 +60,21 @@ const REGISTRIES = new RegExp(
 
 test('docs/rules.md is up to date with the rules (to update it, run ts-node -P scripts/tsconfig.json scripts/docs/rule-list.ts)', () => {
   expect(read('docs/rules.md')).toBe(ruleList());
+});
+
+test('the list of examples has a line for every example', () => {
+  const listed = [...read('examples/README.md').matchAll(/^\| \[([\w-]+)\]/gm)].map(
+    ([, name]) => `examples/${name}/README.md`,
+  );
+  expect(listed.sort()).toEqual([...examples].sort());
+});
+
+test.each(SERVERS)('the page of $title links to the props of its class', ({ id, className }) => {
+  expect(read(`docs/software/${id}.md`)).toContain(`API.md#cdk8s-stateful.${className}Props)`);
+});
+
+test('the README has fewer than 1,000 words', () => {
+  expect(read('README.md').trim().split(/\s+/).length).toBeLessThan(1000);
 });
 
 /** Calls of `addContainer` in the TypeScript snippets of a document, as written. */

@@ -132,7 +132,7 @@ async function printed(context: Context, set: LiveSet): Promise<void> {
     observedGeneration,
     collisionCount,
   } = status;
-  const revision = (await minor(context)) < 34 ? REVISIONS.before : REVISIONS.from34;
+  const revision = (await context.minorVersion()) < 34 ? REVISIONS.before : REVISIONS.from34;
   deepStrictEqual(
     { currentRevision, updateRevision, collisionCount },
     { currentRevision: revision, updateRevision: revision, collisionCount: 0 },
@@ -153,11 +153,6 @@ async function printed(context: Context, set: LiveSet): Promise<void> {
     'prometheus-k8s-db-prometheus-k8s-1',
   ]);
   await explained(context);
-}
-
-/** The cluster's minor version, such as 28 for v1.28.15. */
-async function minor({ client }: Context): Promise<number> {
-  return Number((await client.get('/version')).gitVersion.split('.')[1]);
 }
 
 /** Checks that `kubectl explain` prints each of the sentences that it printed in that cluster. */
