@@ -51,7 +51,7 @@ function knownDataOf(container: ComparedContainer): { server: string; directorie
     return { server: ofVendor[0].software.title, directories: ofVendor.map(({ directory }) => directory) };
   }
   if (container.release) return { server: container.release.software.title, directories: dataDirectoriesOf(container) };
-  const { title, data } = applicationOf(container.image)?.value ?? {};
+  const { title, data } = applicationOf(container.set.all.knownImageIn(container.holder.container))?.value ?? {};
   const directory = data && (agreedValueOf(container, data)?.value ?? data.directory);
   return title && directory ? { server: title, directories: [directory] } : undefined;
 }

@@ -10,7 +10,7 @@ import { type ContainerView, SetView } from '../../model/objects/set-view';
 import { volumesOf } from '../../model/objects/volumes';
 import { type DataPath, dataPaths } from '../../model/paths/data-paths';
 import { missesVolumes } from '../../model/paths/landing';
-import { list, text } from '../../model/values/json';
+import { list } from '../../model/values/json';
 import { NO_SERVER_PROGRAM, TOOL_PROGRAM } from '../../software/helpers';
 import { applicationOf } from '../../software/recognition';
 
@@ -41,7 +41,7 @@ export function judgeRestart(old: SetView, next: SetView): DataOutcome {
     if (container.release !== undefined) judgeServer(container, next, outcome);
   }
   const main = containers.find(({ holder }) => !holder.init);
-  if (main === undefined || main.release !== undefined) return outcome;
+  if (main === undefined || main.release !== undefined || isStatedToKeepNothing(main)) return outcome;
   if (application === undefined) judgeUnknownSoftware(main, outcome);
   else judgeApplication(application, main, next, outcome);
   return outcome;
@@ -53,9 +53,13 @@ function mayLoseData(set: SetView): boolean {
   return set.containers.some((holder) => directoriesBesideVolumes(set, holder).length > 0);
 }
 
+function isStatedToKeepNothing({ set, holder }: ComparedContainer): boolean {
+  return set.all.statedFor(holder.container)?.dataDirectories?.length === 0;
+}
+
 function judgeServer(container: ComparedContainer, next: SetView, outcome: DataOutcome): void {
   const { software, upgrades, isOfClass } = container.release!;
-  const keepsNothing = upgrades.disposable?.some((sign) => container.meets(sign));
+  const keepsNothing = isStatedToKeepNothing(container) || upgrades.disposable?.some((sign) => container.meets(sign));
   // A server class has no PVC only if it was declared without storage.
   if (keepsNothing || isOfClass || (runsTool(container) && container.holder !== container.set.containers[0])) return;
 
@@ -110,11 +114,14 @@ interface ApplicationView {
   readonly holder: ContainerView;
 }
 
-/** Undefined unless the first container runs an application whose data must outlive its pod. */
+/** Undefined unless the first container runs an application whose data must outlive its pod, or has stated VOLUMEs. */
 function applicationIn({ object, containers, all }: SetView): ApplicationView | undefined {
   const index = containers.findIndex(({ init }) => !init);
-  const application = applicationOf(text(containers[index]?.container.image) ?? '')?.value;
-  if (application?.data === undefined || application.oftenDisposable) return undefined;
+  if (index < 0) return undefined;
+  const { container } = containers[index];
+  const application = applicationOf(all.knownImageIn(container))?.value;
+  const mayHaveData = application?.data ? !application.oftenDisposable : all.statedFor(container)?.volumes?.length;
+  if (!mayHaveData) return undefined;
   const set = new SetView(object, presumedVersionOf(all));
   return { set, holder: set.containers[index] };
 }
@@ -126,15 +133,17 @@ function judgeApplication(
   next: SetView,
   outcome: DataOutcome,
 ): void {
-  const place = dataPaths(set, holder).find(({ certainty }) => certainty !== 'doubtful')?.place;
-  if (place === undefined) return judgeUnknownSoftware(container, outcome);
-  const directory = normalPath(place.directory);
-  if (hasClaimBelow(container, directory)) return;
-  const mount = mountOf(container, directory);
-  if (mount !== undefined && isEphemeral(mount)) {
-    reviewLoss(container, { at: mount.at, mount }, place.software.title, outcome);
-  } else if (directoriesBesideVolumes(set, holder).length > 0 && !meansNoVolume(next)) {
-    reviewLoss(container, { at: directory }, place.software.title, outcome);
+  const paths = dataPaths(set, holder).filter(({ certainty, isOfVendor }) => certainty !== 'doubtful' && !isOfVendor);
+  if (paths.length === 0) return judgeUnknownSoftware(container, outcome);
+  for (const { place } of paths) {
+    const directory = normalPath(place.directory);
+    if (hasClaimBelow(container, directory)) continue;
+    const mount = mountOf(container, directory);
+    if (mount !== undefined && isEphemeral(mount)) {
+      reviewLoss(container, { at: mount.at, mount }, place.software.title, outcome);
+    } else if (directoriesBesideVolumes(set, holder).includes(directory) && !meansNoVolume(next)) {
+      reviewLoss(container, { at: directory }, place.software.title, outcome);
+    }
   }
 }
 
@@ -176,7 +185,8 @@ function runsTool({ commandLine }: ComparedContainer): boolean {
 /** The image of a server also has its clients and tools, which need no volume. */
 function isCertainlyServer(container: ComparedContainer): boolean {
   if (container.start.by !== 'unknown') return true;
-  const { words } = container.release!.software;
+  const { words, data } = container.release!.software;
+  if (data?.[0]?.origin === 'stated' && container.holder === container.set.containers[0]) return true;
   return list(container.holder.container.ports).some((port) => words.test(String(port?.containerPort)));
 }
 

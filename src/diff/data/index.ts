@@ -12,7 +12,7 @@ import { compareZones } from './zone';
 import type { AppliedBy } from '../../check/engine/applied-by';
 import { VERSION_ANNOTATION } from '../../model/identity/labels';
 import type { SetView } from '../../model/objects/set-view';
-import { type Json, list } from '../../model/values/json';
+import { type Json, list, map } from '../../model/values/json';
 import { isSame } from '../engine/differences';
 
 export interface DataOptions {
@@ -57,10 +57,12 @@ export function compareData(old: SetView, next: SetView, { live, appliedBy }: Da
   return outcome;
 }
 
-function withoutPatchLevels({ pod }: SetView): Json {
+function withoutPatchLevels({ pod, all }: SetView): Json {
   const containers = list(pod.containers).map((container) => ({
     ...container,
     image: scalar(container?.image).replace(/(:v?\d+(?:\.\d+)?)\.\d+/, '$1'),
+    // The facts about one tag may differ from those about the next patch release.
+    stated: all.statedFor(map(container)),
   }));
   return { ...pod, containers };
 }

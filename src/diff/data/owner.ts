@@ -3,6 +3,7 @@ import type { DataOutcome } from './outcome';
 import { type Mount, dataMounts, mounts } from './volumes';
 import { list, map } from '../../model/values/json';
 import { BITNAMI_USER } from '../../software';
+import type { StatedFacts } from '../../software/stated/stated-images';
 import { shortName } from '../../software/upgrades';
 
 const ROOT = 0;
@@ -53,7 +54,11 @@ function userField({ holder, set }: ComparedContainer) {
 function startsAs(container: ComparedContainer): number | undefined {
   const { release } = container;
   const declared = runAsUser(container);
-  if (declared !== undefined || release?.maker === undefined) return declared;
+  if (declared !== undefined) return declared;
+  const stated = statedFor(container);
+  if (stated.user === 'root') return ROOT;
+  if (stated.user !== undefined) return typeof stated.user === 'number' ? stated.user : stated.runAs;
+  if (release?.maker === undefined) return undefined;
   if (release.maker === 'bitnami') return BITNAMI_USER.start;
   const user = release.fact(release.software.users);
   if (user?.start === 'root') return ROOT;
@@ -63,9 +68,15 @@ function startsAs(container: ComparedContainer): number | undefined {
 function ownerOfFiles(container: ComparedContainer): number | undefined {
   const { release, holder } = container;
   const user = startsAs(container);
+  // The entry point of an image that we do not know may switch from root to any user.
+  if (user === ROOT && runAsUser(container) === undefined && release?.maker === undefined) return undefined;
   const usesEntryPoint = list(holder.container.command).length === 0 || container.commandLine.includes('entrypoint');
   if (user !== ROOT || !release?.upgrades.dropsRoot || release.maker === 'bitnami' || !usesEntryPoint) return user;
-  return release.fact(release.software.users)?.runAs;
+  return statedFor(container).runAs ?? release.fact(release.software.users)?.runAs;
+}
+
+function statedFor({ set, holder }: ComparedContainer): StatedFacts {
+  return set.all.statedFor(holder.container) ?? {};
 }
 
 function isChowned(next: ComparedContainer, { volume }: Mount, user: number | undefined): boolean {

@@ -54,6 +54,7 @@ class DataDirectories {
     if (old.release && next.release) {
       // A mirrored image or a tag without a version does not reveal the directory layout, so assume the old one.
       const isVague =
+        !hasStatedLayout(next.release) &&
         old.release.software.id === next.release.software.id &&
         (!next.release.maker || (!next.release.version && old.release.maker === next.release.maker));
       const after = directoriesOf(next, isVague ? old.release : next.release);
@@ -115,9 +116,12 @@ class DataDirectories {
     }
     for (const directory of before) {
       if (!locationOf(old, directory.value, directory.imageVolume).keptBy) continue;
-      this.judged.add(mountOf(old, directory.value));
       const previous = comparable(old, directory, after[0]);
       const same = after.find((each) => isSameLocation(previous, comparable(next, each, directory)));
+      const mount = mountOf(old, directory.value);
+      // The settings of a user's own software are unknown, so one of them may still move the data off this mount.
+      if (same && old.release!.isOwn && mountOf(next, same.value)?.at === mount?.at) continue;
+      this.judged.add(mount);
       if (same) {
         this.checkWritable(same.value);
       } else {
@@ -213,6 +217,10 @@ class DataDirectories {
   }
 }
 
+function hasStatedLayout({ hidesVersion, software }: Release): boolean {
+  return hidesVersion === true || software.data?.[0]?.origin === 'stated';
+}
+
 /** Wraps a value that comes from no single setting, so that a hazard about it points to the container. */
 function ofContainer({ set, holder: { path } }: ComparedContainer, value: string): Value {
   return { name: '', value, object: set.object, path, origin: path };
@@ -236,7 +244,9 @@ function directoriesOf(
   const applying = software.data?.filter((each) => container.meets(each)) ?? [];
   const data: Partial<DataDirectory> = fact(applying.filter(({ special }) => special)) ?? fact(applying) ?? {};
   const workingDir = scalar(container.holder.container.workingDir);
-  const standard = (maker === 'bitnami' && layout.bitnami) || (layout.workingDir && workingDir) || data.directory;
+  const isStated = data.origin === 'stated';
+  const ofLayout = (maker === 'bitnami' && layout.bitnami) || (layout.workingDir && workingDir);
+  const standard = (!isStated && ofLayout) || data.directory;
 
   const find = (names: SettingNames, otherwise: string | undefined, imageVolume: string | undefined): Directory[] => {
     const own = container.ownValuesOf(names);
@@ -258,10 +268,11 @@ function directoriesOf(
     settings: [...(layout.settings ?? []), ...(data.settings ?? [])],
     keys: [...(layout.keys ?? []), ...(data.keys ?? [])],
   };
-  const main = find(names, standard, maker === 'official' ? data.volume : undefined);
+  const main = find(names, standard, maker === 'official' || isStated ? data.volume : undefined);
   const log = fact(software.changes);
   const parts = (layout.parts ?? []).map((part) => find(part, log?.directory, log?.volume));
-  return [main, ...parts.map((part) => (part.length > 0 ? part : main))];
+  const more = (software.moreData ?? []).map(({ directory, volume }) => find({}, directory, volume));
+  return [main, ...parts.map((part) => (part.length > 0 ? part : main)), ...more];
 }
 
 /** The variables, options and keys whose value is a path, by their names. */

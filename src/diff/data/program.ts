@@ -80,7 +80,7 @@ function isSameBuild(old: ComparedContainer, next: ComparedContainer): boolean {
 
 function objectionTo(old: ComparedContainer, next: ComparedContainer): Objection | undefined {
   const [previous, proposed] = [old.release, next.release];
-  if (!previous || !proposed) return ofUnknown(old, next);
+  if (!previous || !proposed || previous.hidesVersion || proposed.hidesVersion) return ofUnknown(old, next);
   if (previous.software.id !== proposed.software.id) return ofOtherServer(previous, proposed);
   const ofVersion = ofVersions(old, next, previous, proposed);
   if (ofVersion && !ofVersion.uncertain) return ofVersion;

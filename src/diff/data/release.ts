@@ -3,15 +3,16 @@ import { CLASS_ANNOTATION, VERSION_ANNOTATION } from '../../model/identity/label
 import type { PodView } from '../../model/objects/pod-view';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
 import { type Json, list, map, text } from '../../model/values/json';
-import { type Release, releaseOf } from '../../software/upgrades';
+import type { Release } from '../../software/upgrades';
 import { type ClassContainer, classServerOf, releaseOfClass } from '../../software/upgrades/class-release';
+import { releaseWithStatedFacts } from '../../software/upgrades/stated-release';
 
 /** The server that a container runs, and its version. */
 export function releaseIn(pod: PodView, { container }: ContainerView): Release | undefined {
   const server = classServerIn(pod, container);
-  if (server === undefined) return releaseOf(scalar(container.image));
-  const counterpart = pod.other.containers.find((each) => each.container.name === container.name);
-  return releaseOfClass(server, counterpart && classServerIn(pod.other, counterpart.container));
+  const counterpart = pod.other.containers.find((each) => each.container.name === container.name)?.container;
+  if (server !== undefined) return releaseOfClass(server, counterpart && classServerIn(pod.other, counterpart));
+  return releaseWithStatedFacts(scalar(container.image), scalar((counterpart ?? container).image), pod.all.images);
 }
 
 function classServerIn({ annotations }: SetView, container: Json): ClassContainer | undefined {

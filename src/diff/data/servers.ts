@@ -51,7 +51,8 @@ export function serversAmong(containers: readonly ComparedContainer[]): Compared
     });
 }
 
-export function isHelper({ image, name }: ComparedContainer): boolean {
+export function isHelper({ image, name, set, holder }: ComparedContainer): boolean {
+  if (holder === set.containers[0] && set.all.statedFor(holder.container)?.dataDirectories?.length) return false;
   return NO_SERVER.test(shortName(image)) || /backup|metrics|reload|sidecar|sentinel/.test(name);
 }
 

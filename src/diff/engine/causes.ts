@@ -52,7 +52,7 @@ export class Causes {
       const rules = RULES.filter(({ id }) => id === identity.what);
       const target = { ...settings.target, minor, older: undefined };
       return (objects) =>
-        judge(new Sets(objects).all.objects, rules, target).some(
+        judge(new Sets(objects).all.objects, rules, target, settings.images).some(
           (error) => error.object.kind === object.kind && stableField(error.object, error.path) === identity.values![0],
         );
     }
@@ -60,7 +60,7 @@ export class Causes {
     if (object.kind !== 'StatefulSet' || old === undefined) return undefined;
     return (objects) => {
       const set = objects.find(({ kind }) => kind === 'StatefulSet');
-      const { hazards } = compareData(before.viewOf(old), new Sets(objects).viewOf(set), { live });
+      const { hazards } = compareData(before.viewOf(old), new Sets(objects, settings.images).viewOf(set), { live });
       return hazards.some((other) => other.ruleId === ruleId && isSame(other.identity, identity));
     };
   }

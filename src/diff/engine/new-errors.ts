@@ -89,7 +89,7 @@ function findNewErrors(renderings: Renderings): Map<Json, FieldChange[]> {
 function errorsIn(rendering: Sets, rules: readonly Rule[], { settings, minor, fileOf }: Renderings): Judged[] {
   const target = { ...settings.target, minor, older: undefined };
   const suppressor = new Suppressor({ ...settings, target });
-  return judge(rendering.all.objects, rules, target).filter(
+  return judge(rendering.all.objects, rules, target, settings.images).filter(
     ({ finding, object, path }) =>
       !isPlaceholder(finding.ruleId, object, path) &&
       isSerious(suppressor.apply({ ...finding, file: fileOf(rendering.original(object)) })),

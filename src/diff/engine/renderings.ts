@@ -49,8 +49,14 @@ export class Renderings {
       this.keptKeys = keptKeys;
     }
     this.allPairs = [...this.paired.pairs, ...this.paired.others];
-    this.before = new Sets(this.allPairs.flatMap(({ old }) => old ?? []));
-    this.after = new Sets(this.allPairs.flatMap(({ next }) => next ?? []));
+    this.before = new Sets(
+      this.allPairs.flatMap(({ old }) => old ?? []),
+      this.settings.images,
+    );
+    this.after = new Sets(
+      this.allPairs.flatMap(({ next }) => next ?? []),
+      this.settings.images,
+    );
     this.live = this.paired.pairs.some(({ old }) => isLive(old));
     const withoutSets = this.allPairs.filter(({ old, next }) => kindOf(next ?? old) !== 'StatefulSet');
     this.objectChanges = objectChanges(withoutSets, this.live, this.before, this.after);

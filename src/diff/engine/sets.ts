@@ -5,6 +5,7 @@ import { ObjectSet, namespaceOf } from '../../model/objects/object-set';
 import { push } from '../../model/objects/selector-index';
 import { SetView } from '../../model/objects/set-view';
 import { type Json, list, map, text } from '../../model/values/json';
+import type { StatedImages } from '../../software/stated/stated-images';
 
 /**
  * Looks up the StatefulSets and their related objects on one side of a comparison. An object without a namespace is
@@ -20,14 +21,14 @@ export class Sets {
   private operatorProducts?: OperatorProducts;
   private named?: Map<string, Json[]>;
 
-  constructor(objects: readonly Json[]) {
+  constructor(objects: readonly Json[], images?: StatedImages) {
     const copies = objects.map((object) => ({ ...object }));
     joinOmitted(copies);
     copies.forEach((copy, i) => {
       this.objects.set(copy, objects[i]);
       this.namespaces.set(objects[i], namespaceOf(copy));
     });
-    this.all = new ObjectSet(copies);
+    this.all = new ObjectSet(copies, images);
     for (const view of this.all.sets) this.views.set(this.original(view.object), view);
   }
 

@@ -3,6 +3,7 @@ import { tolerated } from '../../model/identity/quorum';
 import { allowedDisruptions, desiredHealthy } from '../../model/values/budget-arithmetic';
 import { type Json, map } from '../../model/values/json';
 import { selects } from '../../model/values/selector';
+import type { StatedImages } from '../../software/stated/stated-images';
 import { type FieldChange, type Classification, hazard, inPlace, none } from '../engine/change';
 import { type Difference, differences } from '../engine/differences';
 import { isQuorum, votersOf } from '../set-changes';
@@ -15,7 +16,7 @@ export function changesOfBudget(change: NeighbourChange): FieldChange[] {
   }));
 }
 
-function judge({ old, next, sets }: NeighbourChange, { path: [top, field] }: Difference): Classification {
+function judge({ old, next, sets, images }: NeighbourChange, { path: [top, field] }: Difference): Classification {
   if (top === 'metadata') return none('diff-metadata', 'the labels and annotations of a PDB do not affect evictions');
   const protectedSets = sets.filter((set) => selects(old.spec?.selector, podLabelsOf(set)));
   const isStillSelected = (set: Json): boolean => selects(next.spec?.selector, podLabelsOf(set));
@@ -25,7 +26,9 @@ function judge({ old, next, sets }: NeighbourChange, { path: [top, field] }: Dif
       'no running pod has these labels, so a node drain may evict all pods at once until they have been replaced with the new template',
     );
   }
-  const endangered = protectedSets.find((set) => isQuorum(set) && keepsMajority(old, set) && !keepsMajority(next, set));
+  const endangered = protectedSets.find(
+    (set) => isQuorum(set, images) && keepsMajority(old, set, images) && !keepsMajority(next, set, images),
+  );
   if (endangered !== undefined) {
     return hazard(
       'diff-pdb-quorum',
@@ -35,10 +38,10 @@ function judge({ old, next, sets }: NeighbourChange, { path: [top, field] }: Dif
   return inPlace('diff-pdb-mutable', 'applies from the next eviction on; no pod restarts');
 }
 
-function keepsMajority(budget: Json, set: Json): boolean {
+function keepsMajority(budget: Json, set: Json, images?: StatedImages): boolean {
   const { replicas } = set.spec;
   const spec = map(budget.spec);
   const field = spec.minAvailable === undefined ? 'maxUnavailable' : 'minAvailable';
   const desired = desiredHealthy(field, spec[field], replicas);
-  return desired !== undefined && allowedDisruptions(desired, replicas) <= tolerated(votersOf(set));
+  return desired !== undefined && allowedDisruptions(desired, replicas) <= tolerated(votersOf(set, images));
 }

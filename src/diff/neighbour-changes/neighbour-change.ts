@@ -1,10 +1,12 @@
 import { type Json, map } from '../../model/values/json';
+import type { StatedImages } from '../../software/stated/stated-images';
 
 /** A Service, PodDisruptionBudget or PVC before and after a change, with its defaults. */
 export interface NeighbourChange {
   readonly old: Json;
   readonly next: Json;
   readonly minor: number;
+  readonly images?: StatedImages;
   /** The running StatefulSets whose pods this object selects, with their defaults. */
   readonly sets: readonly Json[];
   /** Whether this is a Service that a StatefulSet names in `serviceName`. */

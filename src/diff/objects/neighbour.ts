@@ -18,6 +18,7 @@ export function judgeNeighbour(update: Update, renderings: Renderings): FieldCha
     old: oldStored,
     next: newStored,
     minor: renderings.minor,
+    images: renderings.settings.images,
     sets: renderings.remaining(renderings.before.selectedBy(old)),
     isGoverning: renderings.remaining(renderings.before.namedBy(old)).length > 0,
     dropsClusterIpNone: map(old.spec).clusterIP === 'None' && !map(next.spec).clusterIP,

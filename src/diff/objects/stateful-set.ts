@@ -22,6 +22,7 @@ export function judgeSet(update: Update, renderings: Renderings, results: Result
     old: oldStored,
     next: newStored,
     minor: renderings.minor,
+    images: renderings.settings.images,
     dropsReplicas: map(old.spec).replicas !== undefined && map(next.spec).replicas === undefined,
     ...scalingOf(old, next, renderings),
   };
@@ -59,6 +60,7 @@ export function transitionOf(update: Omit<Update, 'hasDroppedFields'>, rendering
     oldClaimSize: (claim) => renderings.before.claimSize(old, claim),
     newClaimSize: (claim) => renderings.after.claimSize(next, claim),
     minor: renderings.minor,
+    images: renderings.settings.images,
     appliedBy: renderings.settings.appliedBy,
   };
 }

@@ -25,11 +25,13 @@ export function procedureOf(transition: Transition, fieldChanges: readonly Field
 }
 
 function manualStepsFor(transition: Transition, fieldChanges: readonly FieldChange[]): ManualSteps | undefined {
-  const { old, next, members } = transition;
+  const { old, next, members, images } = transition;
   if (fieldChanges.some(({ effect }) => effect === 'rejected')) return recreated(transition);
   if (old.spec.replicas === next.spec.replicas) return staged(transition, fieldChanges);
   // Scaling a quorum needs the server's own membership commands. Simply removing pods would cause an outage.
-  if (members || isQuorum(next)) return next.spec.replicas > 0 ? changedMembers(transition, fieldChanges) : undefined;
+  if (members || isQuorum(next, images)) {
+    return next.spec.replicas > 0 ? changedMembers(transition, fieldChanges) : undefined;
+  }
   return scaledDown(transition, fieldChanges);
 }
 

@@ -38,10 +38,10 @@ const MOVES_NO_DATA: Precondition = {
  * @returns undefined if something else changes with which these steps were not tested
  */
 export function recreated(transition: Transition): ManualSteps | undefined {
-  const { name, old, minor, declared } = transition;
+  const { name, old, minor, declared, images } = transition;
   // Recreating drops the fields that others set on the live object, such as an autoscaler or `rollout restart`.
   const next = filledIn(declared, minor);
-  const fieldChanges = changesOfSet({ name, old, next, minor, dropsReplicas: false });
+  const fieldChanges = changesOfSet({ name, old, next, minor, images, dropsReplicas: false });
   const isTested = fieldChanges.every(({ ruleId, effect }) =>
     effect === 'rejected' ? REFUSED.has(ruleId) : effect !== 'hazard' && MAY_ACCOMPANY.has(ruleId),
   );

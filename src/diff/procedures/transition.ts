@@ -8,7 +8,7 @@ import { type Json, list, map } from '../../model/values/json';
 import type { SetChange } from '../set-changes';
 
 /** A StatefulSet before and after a change that needs manual steps. */
-export interface Transition extends Pick<SetChange, 'members' | 'newMembers'> {
+export interface Transition extends Pick<SetChange, 'members' | 'newMembers' | 'images'> {
   readonly namespace: string;
   readonly name: string;
   /**

@@ -35,8 +35,8 @@ export function changedSettings(from: MountedFile, to: MountedFile, container: C
 }
 
 function isServerConfiguration({ name }: MountedFile, container: ComparedContainer): boolean {
-  const software = container.release?.software;
-  if (software === undefined) return false;
+  const { software, isOwn } = container.release ?? {};
+  if (software === undefined || isOwn) return false;
   const usualPaths = software.startup?.configPaths ?? [];
   return usualPaths.some((path) => isWithin(name, path)) || container.commandLine.includes(name);
 }

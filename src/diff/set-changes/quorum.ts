@@ -3,6 +3,7 @@ import { ObjectSet } from '../../model/objects/object-set';
 import { meets, needsMajority, valuesOf, voterCount } from '../../model/objects/server-conditions';
 import type { SetView } from '../../model/objects/set-view';
 import { type Json, list, map } from '../../model/values/json';
+import { NO_STATED_IMAGES, type StatedImages } from '../../software/stated/stated-images';
 import { releaseOf } from '../../software/upgrades';
 
 /**
@@ -10,23 +11,23 @@ import { releaseOf } from '../../software/upgrades';
  * here, so quorum software counts unless the pod template shows that only other pods vote, as for Kafka brokers with
  * separate controllers.
  */
-export function isQuorum(set: Json): boolean {
+export function isQuorum(set: Json, images = NO_STATED_IMAGES): boolean {
   if (map(set.metadata?.annotations)[MEMBERS_ANNOTATION] === QUORUM) return true;
-  return list(map(map(set.spec).template).spec?.containers).some((container) => votes(container, set));
+  return list(map(map(set.spec).template).spec?.containers).some((container) => votes(container, set, images));
 }
 
 /** How many members of a quorum vote. */
-export function votersOf(set: Json): number {
-  return voterCount(viewOf(set));
+export function votersOf(set: Json, images = NO_STATED_IMAGES): number {
+  return voterCount(viewOf(set, images));
 }
 
-function votes(container: Json, set: Json): boolean {
-  const software = releaseOf(String(container?.image ?? ''))?.software;
+function votes(container: Json, set: Json, images: StatedImages): boolean {
+  const software = releaseOf(images.knownAs(String(container?.image ?? '')))?.software;
   const usuallyVotes = software?.decides === 'majority';
   const voters = software?.voters;
   if (voters === undefined || (usuallyVotes && voters.some === undefined)) return usuallyVotes;
 
-  const view = viewOf(set);
+  const view = viewOf(set, images);
   // `filledIn` removes the StatefulSet's name, so its own pods are recognized in the voter list by its Service.
   const isOwnPod = (address: string): boolean => address.split(/[.:]/).includes(view.serviceName ?? '');
   const onlyOthersVote =
@@ -34,6 +35,6 @@ function votes(container: Json, set: Json): boolean {
   return needsMajority(view) || (usuallyVotes && !onlyOthersVote);
 }
 
-function viewOf({ metadata, spec }: Json): SetView {
-  return new ObjectSet([{ apiVersion: 'apps/v1', kind: 'StatefulSet', metadata, spec }]).sets[0];
+function viewOf({ metadata, spec }: Json, images: StatedImages): SetView {
+  return new ObjectSet([{ apiVersion: 'apps/v1', kind: 'StatefulSet', metadata, spec }], images).sets[0];
 }

@@ -44,7 +44,8 @@ function judgeScaleDown(change: SetChange, from: number, to: number): Classifica
     );
   }
 
-  const podsVote = (isQuorum(next) && !(isStateless && isOutsideQuorum)) || members?.membership.voters !== undefined;
+  const podsVote =
+    (isQuorum(next, change.images) && !(isStateless && isOutsideQuorum)) || members?.membership.voters !== undefined;
   const keepsPods = to > 0;
   if (isStateless && !podsVote && !members && keepsPods) {
     return inPlace('diff-replicas-down', `${what}; the StatefulSet stores no data`);

@@ -16,7 +16,7 @@ export function judgeTemplate(change: SetChange): Classification {
   if (batches.length === 0) return judgeWithoutRestart(change, heldPods);
 
   const order = `pods restart in this order: ${byPodName(name, orderOf(batches))}`;
-  const hasQuorum = isQuorum(next);
+  const hasQuorum = isQuorum(next, change.images);
   const lossOfMajority = hasQuorum ? whyMajorityIsLost(change, batches) : undefined;
   if (lossOfMajority !== undefined) return hazard('diff-template', `${order}; ${lossOfMajority}`);
   if (heldPods > 0) {
@@ -79,11 +79,11 @@ function judgeWithoutRestart({ next }: SetChange, heldPods: number): Classificat
 }
 
 /** @param batches the ordinals of the pods that restart together, in order */
-function whyMajorityIsLost({ next, minor }: SetChange, batches: readonly number[][]): string | undefined {
+function whyMajorityIsLost({ next, minor, images }: SetChange, batches: readonly number[][]): string | undefined {
   const { replicas, podManagementPolicy, minReadySeconds } = next.spec;
   // With one or two members, every restart interrupts the service, and no setting avoids that.
   if (!(replicas > 2)) return undefined;
-  const mayBeDown = tolerated(votersOf(next));
+  const mayBeDown = tolerated(votersOf(next, images));
   const downAtOnce = batches[0].length;
   if (downAtOnce > mayBeDown) {
     return `${downAtOnce} of ${replicas} members are down at once, so the quorum is lost; set maxUnavailable: 1 to restart one at a time`;

@@ -1,4 +1,5 @@
 import type { Json } from '../../model/values/json';
+import type { StatedImages } from '../../software/stated/stated-images';
 import type { ServerWithMembers } from '../data/members';
 
 /** What is known about the server of a StatefulSet whose number of replicas changes. */
@@ -19,6 +20,7 @@ export interface SetChange extends Scaling {
   readonly old: Json;
   readonly next: Json;
   readonly minor: number;
+  readonly images?: StatedImages;
   /** Whether the old manifest has `spec.replicas` and the new one does not. */
   readonly dropsReplicas: boolean;
 }

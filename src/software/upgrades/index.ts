@@ -15,6 +15,10 @@ export interface Release extends Server {
   readonly version?: Version;
   /** The image's publisher. Undefined for a mirror or custom build that is recognized only by its short name. */
   readonly maker?: 'official' | 'bitnami';
+  /** Set for a user's own software, of which only the stated facts are known. */
+  readonly isOwn?: true;
+  /** Set if the stated facts cannot tell whether the version changes, so that only the tags can be compared. */
+  readonly hidesVersion?: true;
   /** Set if a server class rendered the container. */
   readonly isOfClass?: boolean;
   /** The `version` prop of a server class, such as `17.10-alpine`, if the image tag does not show the version. */
