@@ -1,4 +1,5 @@
 import type { CheckResult, ForeignRule } from './engine';
+import type { ImageFacts } from './image-facts';
 import { loadModule } from '../io/module-file';
 import { checker } from './private/on-demand';
 import { describeArgument } from '../io/describe-argument';
@@ -46,6 +47,12 @@ export interface ManifestCheckerProps {
    * @default - only the built-in rules
    */
   readonly rules?: string[];
+  /**
+   * Facts about your own images, by repository or by `repository:tag`, as in the section `images` of the settings file.
+   *
+   * @default - only the built-in facts
+   */
+  readonly images?: { [image: string]: ImageFacts };
   /**
    * Whether findings contain only names, fields, line numbers and this library's own sentences.
    *
@@ -138,8 +145,8 @@ export class ManifestChecker {
   }
 
   private check() {
-    const { Check, DEFAULT_SETTINGS, parseDomain, parseMinor, versionsOf } = checker();
-    const { kubernetesVersion, clusterDomain, closedWorld, disable, hideValues } = this.props;
+    const { Check, DEFAULT_SETTINGS, imagesOfProp, parseDomain, parseMinor, versionsOf } = checker();
+    const { kubernetesVersion, clusterDomain, closedWorld, disable, images, hideValues } = this.props;
     const { target } = DEFAULT_SETTINGS;
     return new Check({
       ...DEFAULT_SETTINGS,
@@ -149,6 +156,7 @@ export class ManifestChecker {
         closedWorld,
       },
       rules: this.rules,
+      images: imagesOfProp(images).images,
       hideValues,
       disabled: new Map((disable ?? []).map((id, i) => [id, { path: `disable[${i}]` }])),
     });

@@ -1,6 +1,7 @@
 import { App } from 'cdk8s';
 import { ManifestComparison } from './manifest-change';
 import type { Settings } from '../check/engine/settings';
+import type { ImageFacts } from '../check/image-facts';
 import { assetsNamed } from '../io/assets';
 import { manifestParts } from './private/manifest-parts';
 import { changes } from './private/on-demand';
@@ -21,6 +22,12 @@ export interface ManifestDiffProps {
    * @default - a generated password that differs is a hazard
    */
   readonly appliedBy?: string;
+  /**
+   * Facts about your own images, by repository or by `repository:tag`, as in the section `images` of the settings file.
+   *
+   * @default - only the built-in facts
+   */
+  readonly images?: { [image: string]: ImageFacts };
   /**
    * Whether the result contains only names, fields, line numbers and this library's own sentences.
    *
@@ -48,11 +55,11 @@ export class ManifestDiff {
 
   /**
    * @param props Kubernetes version, and the tool that applies the manifests
-   * @throws if the version is not 1.27 or later, or if the tool is not known
+   * @throws if the version is not 1.27 or later, if the tool is not known, or if `images` has a mistake
    */
   constructor(props: ManifestDiffProps = {}) {
     const { kubernetesVersion, appliedBy, hideValues } = props ?? {};
-    const { APPLIED_BY_CHOICES, DEFAULT_SETTINGS, isAppliedBy, parseMinor, versionsOf } = changes();
+    const { APPLIED_BY_CHOICES, DEFAULT_SETTINGS, imagesOfProp, isAppliedBy, parseMinor, versionsOf } = changes();
     const minor = parseMinor(kubernetesVersion);
     if (kubernetesVersion !== undefined && kubernetesVersion !== null && minor === undefined) {
       throw new Error(
@@ -65,8 +72,10 @@ export class ManifestDiff {
     if (typeof (hideValues ?? false) !== 'boolean') {
       throw new Error(`hideValues ${describeArgument(hideValues)} is neither true nor false; write true or false`);
     }
+    const { images, problems } = imagesOfProp(props?.images);
+    if (problems.length > 0) throw new Error(problems.join('\n'));
     this.minor = versionsOf(minor).minor;
-    this.settings = { ...DEFAULT_SETTINGS, appliedBy: appliedBy ?? undefined, hideValues };
+    this.settings = { ...DEFAULT_SETTINGS, appliedBy: appliedBy ?? undefined, images, hideValues };
   }
 
   /**

@@ -29,5 +29,13 @@ export class ClusterContext {
    */
   public static readonly CLUSTER = 'cdk8s-stateful/cluster';
 
+  /**
+   * Facts about your own images, with which a synth applies the rules about users and storage to them.
+   *
+   * The value maps each repository or `repository:tag` to its `ImageFacts`, like the section `images` of the settings
+   * file. The entries of a chart are added to those of the app. The facts give at most warnings, and never change a pod.
+   */
+  public static readonly IMAGES = 'cdk8s-stateful/images';
+
   private constructor() {}
 }

@@ -57,6 +57,7 @@ import * as labels from '../model/identity/labels';
 import type { ObjectSet } from '../model/objects/object-set';
 import { Finding } from '../rules/finding';
 import { Target } from '../rules/rule';
+import type { StatedImages } from '../software/stated/stated-images';
 
 /**
  * A StatefulSet with its headless Service, volume claim templates and PodDisruptionBudget, whose names, labels,
@@ -596,8 +597,8 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   }
 
   /** @internal */
-  public _omissionProblems(statefulSet: any, inDefault: DefaultNamespaceUse): readonly Finding[] {
-    const ofUser = this.recommended && !this._inServerClass ? unknownUserProblems(statefulSet) : [];
+  public _omissionProblems(statefulSet: any, inDefault: DefaultNamespaceUse, images: StatedImages): readonly Finding[] {
+    const ofUser = this.recommended && !this._inServerClass ? unknownUserProblems(statefulSet, images) : [];
     return this.declaration.open([...ofUser, ...inDefault.problems(this, statefulSet)]);
   }
 

@@ -444,13 +444,13 @@ describe('validating the props of ManifestChecker', () => {
 
   test('reports an unknown prop, and suggests the closest one', () => {
     expect(propProblems({ disabled: [] })).toEqual([
-      'there is no property "disabled", for example disable; write any of kubernetesVersion, clusterDomain, closedWorld, disable, rules, hideValues',
+      'there is no property "disabled", for example disable; write any of kubernetesVersion, clusterDomain, closedWorld, disable, rules, images, hideValues',
     ]);
   });
 
   test('reports props of the wrong type, and says what to write instead', () => {
     expect(propProblems('1.31')).toEqual([
-      'expected a mapping of properties, got "1.31"; write any of kubernetesVersion, clusterDomain, closedWorld, disable, rules, hideValues, each with a value',
+      'expected a mapping of properties, got "1.31"; write any of kubernetesVersion, clusterDomain, closedWorld, disable, rules, images, hideValues, each with a value',
     ]);
     expect(propProblems({ disable: [3] })).toEqual([
       'disable [3] is not a list of rule ids; write them in a list, for example [pdb-present]',

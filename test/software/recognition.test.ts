@@ -195,11 +195,8 @@ describe('the list of unknown images in the summary of check', () => {
   const beside = (images: string[]) => (s: ValidSet) =>
     s.pod.containers.push(...images.map((image, i) => ({ name: `other-${i}`, image })));
   const report = (...given: Parameters<typeof check>) => ({ ...check(...given), version: '0', colours: false });
-  const lastLine = (...given: Parameters<typeof check>) =>
-    textReport(report(...given))
-      .trimEnd()
-      .split('\n')
-      .at(-1);
+  const lineAboutUnknown = (...given: Parameters<typeof check>) =>
+    /^no facts about \d.*/m.exec(textReport(report(...given)))?.[0];
 
   test('names each image once, without its digest', () => {
     const others = beside(['example.com/ledger:4.2@sha256:00', 'quay.io/someone/redis:7']);
@@ -207,7 +204,7 @@ describe('the list of unknown images in the summary of check', () => {
       'example.com/ledger:4.2',
       'quay.io/someone/redis:7',
     ]);
-    expect(lastLine('example.com/ledger:4.2')).toBe(
+    expect(lineAboutUnknown('example.com/ledger:4.2')).toBe(
       'no facts about 1 image, so its user, data directory and settings may be wrong without a finding: example.com/ledger:4.2',
     );
   });
@@ -220,11 +217,13 @@ describe('the list of unknown images in the summary of check', () => {
       s.pod.initContainers = [{ name: 'prepare', image: 'example.com/prepare:1' }];
     };
     expect(check('postgres:17', change).summary.unknownImages).toEqual([]);
-    expect(lastLine('postgres:17', change)).toMatch(/^checked for Kubernetes/);
+    expect(lineAboutUnknown('postgres:17', change)).toBeUndefined();
   });
 
   test('is cut off after ten images in the text report', () => {
     const twelve = beside([...'abcdefghijkl'].map((letter) => `${letter}:1`));
-    expect(lastLine('postgres:17', twelve)).toMatch(/12 images.* j:1 and 2 more \(--format json lists all of them\)$/);
+    expect(lineAboutUnknown('postgres:17', twelve)).toMatch(
+      /12 images.* j:1 and 2 more \(--format json lists all of them\)$/,
+    );
   });
 });

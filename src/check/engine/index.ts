@@ -5,6 +5,7 @@ export type { CheckResult } from './check-result';
 export { ConfigError, readConfig } from './config';
 export { decode } from '../../model/yaml/decode';
 export type { ForeignRule, LoadModule } from './foreign-rules';
+export { imagesOfProp } from './image-props';
 export { isUnusable } from './input-rules';
 export { PositionFinder } from './place';
 export { ownRules, propProblems } from './prop-problems';

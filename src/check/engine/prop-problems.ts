@@ -1,4 +1,5 @@
 import { type ForeignRule, type LoadModule, foreignRules } from './foreign-rules';
+import { imagesOfProp } from './image-props';
 import { ruleIds } from './rule-ids';
 import { parseDomain, parseMinor } from '../../rules/runner/target';
 import { nearest } from '../../text/nearest';
@@ -16,6 +17,8 @@ const PROPS: ReadonlyMap<string, (value: unknown, others: readonly ForeignRule[]
     (value: unknown): PropProblem =>
       isFiles(value) ? undefined : 'is not a list of files; write their paths in a list, for example [rules/acme.js]',
   ],
+  // The mistakes in this prop have places of their own, so `propProblems()` lists them itself.
+  ['images', () => undefined],
   ['hideValues', flag],
 ]);
 
@@ -44,6 +47,7 @@ export function propProblems(props: unknown, load?: LoadModule): string[] {
   const { rules, problems } = load ? ownRules(props, load) : { rules: [], problems: [] };
   const messages = problems.map(({ index, message }) => `rules[${index}] ${message}`);
   return messages.concat(
+    imagesOfProp((props as { readonly images?: unknown }).images).problems,
     Object.entries(props).flatMap(([name, value]) => {
       const problem = PROPS.get(name);
       if (!problem) {

@@ -1,5 +1,5 @@
 import { NO_STATED_IMAGES, type StatedImages } from '../../model/objects/stated-images';
-import { unknownImages } from '../../model/objects/unknown-images';
+import { missingFacts } from '../../model/objects/unknown-images';
 import { unreadPolicies } from '../../model/objects/unread-policies';
 import type { Json } from '../../model/values/json';
 import type { Finding } from '../../rules/finding';
@@ -15,6 +15,10 @@ export interface Summary {
   readonly infos: number;
   /** The images in StatefulSets that the rules have no facts about. */
   readonly unknownImages: readonly string[];
+  /** The images whose stated facts do not say where their data is; undefined if there are none. */
+  readonly unknownDataDirectories?: readonly string[];
+  /** The images that the rules have some facts about, but none about their settings; undefined if there are none. */
+  readonly unknownSettings?: readonly string[];
   /** The custom network policies, which no rule reads; undefined if there are none. */
   readonly unreadPolicies?: readonly string[];
   /** The number of findings that the baseline hides, which the other counts exclude; undefined without a baseline. */
@@ -28,6 +32,7 @@ export function summaryOf(
   images: StatedImages = NO_STATED_IMAGES,
 ): Summary {
   const count = (severity: string) => findings.filter((finding) => finding.severity === severity).length;
+  const missing = missingFacts(objects, images);
   const policies = unreadPolicies(objects);
   return {
     files,
@@ -36,7 +41,9 @@ export function summaryOf(
     errors: count('error'),
     warnings: count('warning'),
     infos: count('info'),
-    unknownImages: unknownImages(objects, images),
+    unknownImages: missing.all,
+    ...(missing.dataDirectories.length > 0 && { unknownDataDirectories: missing.dataDirectories }),
+    ...(missing.settings.length > 0 && { unknownSettings: missing.settings }),
     ...(policies.length > 0 && { unreadPolicies: policies }),
   };
 }

@@ -5,6 +5,7 @@ import { HIDDEN } from '../../model/secrets';
 import { messageOf } from '../../rules/details';
 import type { Finding } from '../../rules/finding';
 import { blank, wrapped } from '../../text/columns';
+import { manualPage } from '../../text/manual';
 import { partsOf } from '../../text/message';
 import { logged, oneLine, printable } from '../../text/printable';
 
@@ -51,7 +52,7 @@ export function textReport(report: CheckReport): string {
     `${seen}${old}${unusable ? '; some of the input could not be read' : ''}`;
   const judgedFor =
     assumed === undefined ? [] : [`checked for Kubernetes ${assumed} (set another version with --kubernetes-version)`];
-  const notes = [...judgedFor, ...unknownImagesNote(report), ...unreadPoliciesNote(report)];
+  const notes = [...judgedFor, ...missingFactsNotes(report), ...unreadPoliciesNote(report)];
   return `${[...findingLines(report), total, ...notes].join('\n')}\n`;
 }
 
@@ -67,15 +68,27 @@ function findingLines(report: CheckReport): string[] {
   return all.some(isBrief) ? [...lines, ABOUT_VERBOSE] : lines;
 }
 
-/** Names the images without facts, so that a report without findings is not taken as a verdict on them. */
-function unknownImagesNote({ summary: { unknownImages } }: CheckReport): string[] {
-  if (unknownImages.length === 0) return [];
+/** Names the images that lack facts, so that a report without findings is not taken as a verdict on them. */
+function missingFactsNotes({ summary }: CheckReport): string[] {
+  const { unknownImages, unknownDataDirectories = [], unknownSettings = [] } = summary;
   const whose = unknownImages.length === 1 ? 'its user, data directory' : 'their users, data directories';
-  const images = counted(unknownImages.length, 'image');
+  const note = (images: readonly string[], about: string, effect: string) =>
+    images.length === 0
+      ? []
+      : [
+          logged(
+            `no facts about ${about}${counted(images.length, 'image')}, so ${effect} without a finding: ${listed(images)}`,
+          ),
+        ];
+  const curable = [
+    ...note(unknownImages, '', `${whose} and settings may be wrong`),
+    ...note(unknownDataDirectories, 'the data directories of ', 'data may be lost'),
+  ];
+  const cure = `you can state facts under images in .cdk8s-stateful.yaml; see ${manualPage('guides/images.md')}`;
   return [
-    logged(
-      `no facts about ${images}, so ${whose} and settings may be wrong without a finding: ${listed(unknownImages)}`,
-    ),
+    ...curable,
+    ...(curable.length > 0 ? [cure] : []),
+    ...note(unknownSettings, 'the settings of ', 'a setting may be wrong'),
   ];
 }
 

@@ -3,6 +3,7 @@ import type { JudgedObject } from './judged-object';
 import type { ObjectSet } from '../../model/objects/object-set';
 import type { Finding } from '../../rules/finding';
 import type { Target } from '../../rules/rule';
+import type { StatedImages } from '../../software/stated/stated-images';
 import type { StatefulIdentity } from '../stateful-identity';
 import type { AppObjects } from '../validation/app-objects';
 import type { DeclarationProblem } from '../validation/problem';
@@ -24,7 +25,7 @@ export interface CheckedConstruct extends IConstruct {
   /** Problems that depend on the chart's role bindings. Only workloads implement it. @internal */
   _tokenProblems?(statefulSet: any, permissions: ObjectSet): readonly Finding[];
   /** Problems that come from a user or a namespace that the declaration leaves open. Only workloads implement it. @internal */
-  _omissionProblems?(statefulSet: any, inDefault: NamespaceCheck): readonly Finding[];
+  _omissionProblems?(statefulSet: any, inDefault: NamespaceCheck, images: StatedImages): readonly Finding[];
 }
 
 /** Finds the host names that depend on a namespace which a workload has not set. */

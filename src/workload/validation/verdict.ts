@@ -8,6 +8,7 @@ import { DefaultNamespaceUse } from './default-namespace';
 import { type Neighbour, neighbours } from './neighbours';
 import { AlreadyReported, declared } from './problem';
 import { scaleTargets } from './scale-targets';
+import { statedImagesOf } from './stated-images';
 import { isClusterDns } from '../../model/objects/cluster-dns-config';
 import { Secrets } from '../../model/secrets';
 import { type DetailedFinding, messageFields, messageOf } from '../../rules/details';
@@ -16,6 +17,7 @@ import { Finding } from '../../rules/finding';
 import { Target } from '../../rules/rule';
 import type { Judged } from '../../rules/runner/run';
 import { withSynthSeverity } from '../../rules/runner/synth-severity';
+import type { StatedImages } from '../../software/stated/stated-images';
 import { withSuffix } from '../../text/message';
 import type { CheckedConstruct } from '../synth/checked-construct';
 import type { JudgedObject } from '../synth/judged-object';
@@ -32,6 +34,10 @@ export interface SynthVerdict {
 
 type Findings = Map<CheckedConstruct, Finding[]>;
 
+interface SetToJudge extends RenderedSet {
+  readonly images: StatedImages;
+}
+
 /** The objects of our constructs in one chart. */
 interface RenderedChart {
   /** The JSON of every object that could be rendered, with its origin. */
@@ -44,15 +50,16 @@ interface RenderedChart {
 export function judgeCharts(all: readonly CheckedConstruct[]): SynthVerdict {
   const rendered = new Map<JudgedObject, any>();
   const around = new Map<Chart, readonly Neighbour[]>();
-  const sets: RenderedSet[] = [];
+  const sets: SetToJudge[] = [];
   const appObjects = new AppObjects();
   const findings: Findings = new Map(all.map((construct) => [construct, [...construct._problems(appObjects)]]));
   for (const [chart, constructs] of byChart(all)) {
     const rulesReported = ruleIdsOf(constructs, findings);
     const ours = renderChart(constructs, findings);
+    const images = imagesOfChart(constructs, findings);
     for (const [json, { construct, object }] of ours.origins) {
       rendered.set(object, json);
-      if (json.kind === 'StatefulSet') sets.push({ construct, json });
+      if (json.kind === 'StatefulSet') sets.push({ construct, json, images });
     }
     const others = neighbours(chart);
     around.set(chart, others);
@@ -61,13 +68,21 @@ export function judgeCharts(all: readonly CheckedConstruct[]): SynthVerdict {
       findings.get(construct)!.push(...(construct._autoscalerProblems?.(scaled) ?? []));
     }
     addTokenProblems(ours, others, findings);
-    judgeChart({ constructs, ours, others, rulesReported }, findings);
+    judgeChart({ constructs, ours, others, rulesReported, images }, findings);
   }
   addOmissionProblems(sets, new DefaultNamespaceUse(rendered, appObjects), findings);
   for (const { construct, finding } of acrossCharts(sets)) findings.get(construct)!.push(finding);
   causesOnly(findings);
   const failed = [...findings.values()].some((list) => list.some((f) => f.severity === 'error'));
   return { rendered, neighbours: around, findings, failed };
+}
+
+/** The stated facts about images. A mistake in them concerns every construct of the chart: the first one reports it. */
+function imagesOfChart(constructs: readonly CheckedConstruct[], findings: Findings): StatedImages {
+  const { images, problems } = statedImagesOf(constructs);
+  const [first] = constructs;
+  findings.get(first)!.push(...problems.map((problem) => declared(first._objects[0], first.node.path, problem)));
+  return images;
 }
 
 function addTokenProblems(ours: RenderedChart, others: readonly Neighbour[], findings: Findings): void {
@@ -80,11 +95,11 @@ function addTokenProblems(ours: RenderedChart, others: readonly Neighbour[], fin
 }
 
 /** These run after the rules, and add nothing if the rule of the same id has warned already. */
-function addOmissionProblems(sets: readonly RenderedSet[], inDefault: DefaultNamespaceUse, findings: Findings): void {
-  for (const { construct, json } of sets) {
+function addOmissionProblems(sets: readonly SetToJudge[], inDefault: DefaultNamespaceUse, findings: Findings): void {
+  for (const { construct, json, images } of sets) {
     const known = findings.get(construct)!;
     const isNew = ({ ruleId }: Finding) => !known.some((other) => other.ruleId === ruleId && other.severity !== 'info');
-    known.push(...(construct._omissionProblems?.(json, inDefault).filter(isNew) ?? []));
+    known.push(...(construct._omissionProblems?.(json, inDefault, images).filter(isNew) ?? []));
   }
 }
 
@@ -120,12 +135,13 @@ interface ChartToJudge {
   readonly constructs: readonly CheckedConstruct[];
   readonly ours: RenderedChart;
   readonly others: readonly Neighbour[];
+  readonly images: StatedImages;
   /** The rules that each declaration has reported itself, which are not repeated for its manifest. */
   readonly rulesReported: ReadonlyMap<CheckedConstruct, ReadonlySet<string>>;
 }
 
 /** Adds what the rules find to the findings of each construct, and hides secrets in all of them. */
-function judgeChart({ constructs, ours, others, rulesReported }: ChartToJudge, findings: Findings): void {
+function judgeChart({ constructs, ours, others, rulesReported, images }: ChartToJudge, findings: Findings): void {
   const ourObjects = ours.groups.flat();
   const objects = [
     ...ourObjects,
@@ -147,7 +163,7 @@ function judgeChart({ constructs, ours, others, rulesReported }: ChartToJudge, f
     );
   }
   for (const target of targets(constructs)) {
-    for (const judged of judge(objects, RULES, target)) {
+    for (const judged of judge(objects, RULES, target, images)) {
       const owner = ownerOf(judged.object) ?? ownerOf(judged.set?.object);
       // A ConfigMap of cluster DNS concerns every construct of the chart: the first one reports it.
       const construct = owner ?? (isClusterDns(judged.object) ? constructs[0] : undefined);

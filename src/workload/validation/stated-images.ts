@@ -1,0 +1,31 @@
+import type { IConstruct } from 'constructs';
+import type { DeclarationProblem } from './problem';
+import { formatPath } from '../../model/values/json';
+import { readImages } from '../../software/stated/read';
+import { StatedImages } from '../../software/stated/stated-images';
+import { ClusterContext } from '../cluster-context';
+
+/** The facts that the context states for the constructs of one chart, and the mistakes in them. */
+export function statedImagesOf(constructs: readonly IConstruct[]): {
+  images: StatedImages;
+  problems: DeclarationProblem[];
+} {
+  const read = contextValuesOf(constructs).map(readImages);
+  const problems = read.flatMap((each) => each.problems);
+  return {
+    images: new StatedImages(new Map(read.flatMap(({ images }) => [...images.entries]))),
+    problems: problems.map(({ path, message, fix }) => ({
+      ruleId: 'target',
+      field: 'ClusterContext.IMAGES',
+      message: `${formatPath(['images', ...path])}: ${message}`,
+      fix,
+    })),
+  };
+}
+
+/** The values of all scopes, the widest first, so that a chart adds to the facts of its app instead of hiding them. */
+function contextValuesOf(constructs: readonly IConstruct[]): unknown[] {
+  const valueIn = ({ node }: IConstruct): unknown => node.tryGetContext(ClusterContext.IMAGES);
+  const withFacts = constructs.filter((construct) => valueIn(construct) !== undefined);
+  return [...new Set(withFacts.flatMap(({ node }) => node.scopes.map(valueIn)))];
+}
