@@ -1,5 +1,5 @@
 import { Size, Testing } from 'cdk8s';
-import { Credentials, ManifestAssertions, ManifestChecker, Redis } from 'cdk8s-stateful';
+import { Credentials, ManifestAssertions, ManifestChecker, Redis, StatefulWorkload } from 'cdk8s-stateful';
 import { deploy } from './main';
 import { ENVIRONMENTS } from './platform/environments';
 import { TeamChart } from './platform/team-chart';
@@ -22,4 +22,12 @@ test('fails a set that goes its own way', () => {
   });
   const found = new ManifestChecker({ rules }).checkObjects(Testing.synth(chart)).map(({ ruleId }) => ruleId);
   expect(found.filter((id) => id.startsWith('acme/'))).toEqual(['acme/storage-class', 'acme/storage-budget']);
+});
+
+test('warns if the PVC misses the data directory of one of our images', () => {
+  const chart = new TeamChart(Testing.app(), 'search', '4200', ENVIRONMENTS.staging);
+  const index = new StatefulWorkload(chart, 'index', { runAs: 1000 });
+  const server = index.addContainer({ image: 'registry.acme.example/search/index:4.2.0' });
+  index.claim('index', { storage: Size.gibibytes(1) }).mount(server, '/var/lib');
+  expect(index.findings.map(({ ruleId }) => ruleId)).toContain('data-off-claim');
 });
