@@ -110,6 +110,7 @@ const OF_THE_DECLARATION: ReadonlyArray<
     true,
     'the `image` of a server contains the right software in the given `version`',
   ],
+  ['server-token-unusable', 'warning', true, 'a token in `image` or in a bucket resolves to a value that works there'],
   ['server-client-pull-secret', 'warning', true, 'a client has the pull secret for the init container of `connect()`'],
   ['server-disruption-twice', 'warning', true, 'a server does not have both `disruption` and `workload.disruption`'],
   ['defaults-policy-selects', 'warning', true, 'a default pod label alone puts no workload under a NetworkPolicy'],

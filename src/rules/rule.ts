@@ -180,6 +180,7 @@ export const CLIENT_VARIABLE = 'server-client-variable';
 export const CLIENT_PASSWORD = 'server-client-password';
 export const CLIENT_PULL_SECRET = 'server-client-pull-secret';
 export const DISRUPTION_TWICE = 'server-disruption-twice';
+export const TOKEN_UNUSABLE = 'server-token-unusable';
 export const COPY_DATABASE = 'server-copy-database';
 export const COPY_VERSION = 'server-copy-version';
 export const NAMESPACE_MISSING = 'server-namespace-missing';
@@ -224,6 +225,7 @@ export const OF_DECLARATIONS: readonly string[] = [
   CLIENT_PASSWORD,
   CLIENT_PULL_SECRET,
   DISRUPTION_TWICE,
+  TOKEN_UNUSABLE,
   DEFAULTS_POLICY,
   COPY_DATABASE,
   COPY_VERSION,

@@ -113,6 +113,8 @@ function* replicaProblems({ replicas = 1 }: MariaDbProps): Iterable<DeclarationP
 
 /** @see 11.8-ubi/docker.cnf of MariaDB/mariadb-docker, which moves the socket out of the folder that the exporter shares */
 function* ubiWarnings(props: MariaDbProps, image: string): Iterable<DeclarationProblem> {
+  // An image that is a token has no text yet.
+  if (typeof image !== 'string') return;
   const { tag } = parseImage(image);
   if (!props.metrics || !/-ubi\d*$/.test(tag)) return;
   yield warning(IMAGE_MISMATCH, {

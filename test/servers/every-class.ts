@@ -36,16 +36,21 @@ const CLASSES = {
 export type ServerName = keyof typeof CLASSES;
 export const SERVER_NAMES = Object.keys(CLASSES) as ServerName[];
 
+/** Declares a server with the props that it requires and these. */
+export function declaredServer(chart: Chart, name: ServerName, props: object): StatefulServer {
+  const [Class, required] = CLASSES[name];
+  return new Class(chart, 'db', { ...required, corrections: Corrections.V2, ...props } as any);
+}
+
 /** Synthesizes a server with the props that it requires and these. */
 export function renderedServer(
   name: ServerName,
   props: object | ((chart: Chart) => object),
   afterwards?: (server: StatefulServer, chart: Chart) => unknown,
 ) {
-  const [Class, required] = CLASSES[name];
   return rendered((chart) => {
     const given = typeof props === 'function' ? props(chart) : props;
-    const declared = new Class(chart, 'db', { ...required, corrections: Corrections.V2, ...given });
+    const declared = declaredServer(chart, name, given);
     afterwards?.(declared, chart);
     return declared;
   });

@@ -1,4 +1,4 @@
-import { Duration, Size, SizeRoundingBehavior } from 'cdk8s';
+import { Duration, Lazy, Size, SizeRoundingBehavior } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import type { Variables } from './definition';
 
@@ -32,7 +32,9 @@ export function literal(text: string): string {
 export function environment(variables: Variables): Record<string, kplus.EnvValue> {
   const result: Record<string, kplus.EnvValue> = {};
   for (const [name, value] of Object.entries(variables)) {
-    if (value !== undefined) result[name] = typeof value === 'string' ? kplus.EnvValue.fromValue(value) : value;
+    if (value === undefined) continue;
+    const isText = typeof value === 'string' || value instanceof Lazy;
+    result[name] = isText ? kplus.EnvValue.fromValue(value as string) : value;
   }
   return result;
 }

@@ -8,11 +8,13 @@ import type { Access, AnyServerProps, ServerDefinition } from './definition';
 import { userOf } from './facts';
 import { type VolumeContent, roomFor } from './helper-sizes';
 import { splitDigest } from './pinned-version';
+import { TokenValues } from './token-values';
 import { userText } from './user-text';
 import { configMapWarnings } from './validation/config-map-size';
 import { mirrorWarnings } from './validation/image-warnings';
 import { namespaceCheck } from './validation/placement-warnings';
 import { OWN_WORKLOAD_PROPS, digestProblems, serverProblems } from './validation/server-problems';
+import { tokenChecks } from './validation/token-warnings';
 import { CLASS_ANNOTATION, NEVER_SUBSTITUTED, VERSION_ANNOTATION } from '../../model/identity/labels';
 import { serviceFqdn } from '../../model/identity/names';
 import { parseImage } from '../../software/image';
@@ -25,6 +27,7 @@ import { compact } from '../../workload/renderers/json';
 import type * as kube from '../../workload/renderers/kubernetes';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 import type { StatefulWorkloadProps } from '../../workload/stateful-workload-props';
+import { containsToken } from '../../workload/synth/tokens';
 import type { DeclarationProblem } from '../../workload/validation/problem';
 import { Endpoint } from '../endpoint';
 
@@ -50,6 +53,8 @@ export class ServerSet {
   public readonly props: AnyServerProps;
   public readonly defaults: Defaults;
   public readonly workload: StatefulWorkload;
+  public readonly tokens: TokenValues;
+  /** A token if the prop `image` is one. */
   public readonly image: string;
   /** The defaults of the class, overridden by the user's settings. */
   public readonly settings: Readonly<Record<string, string>>;
@@ -78,7 +83,8 @@ export class ServerSet {
     this.workload._inServerClass = true;
     this.workload._roomOf = (volume) => roomFor(this, this.volumeContents.get(volume) ?? 'small');
     this.report(...named.problems, ...serverProblems(props, definition), ...digestProblems(digest, props, definition));
-    this.workload._checkAtSynth(namespaceCheck(this.workload, props));
+    this.tokens = new TokenValues(this.workload.statefulSet);
+    this.workload._checkAtSynth(namespaceCheck(this.workload, props), ...tokenChecks(this));
     this.annotate();
     this.image = this.serverImage(digest);
     const settings = Object.entries({ ...definition.defaultSettings, ...props.settings });
@@ -292,8 +298,13 @@ export class ServerSet {
     const usualTag = `${tagPrefix}${version}${variant && !/-/.test(version) ? `-${variant}` : ''}`;
     const pin = ofVersion === undefined ? '' : `@${ofVersion}`;
     if (image === undefined) return this.mirrored(`${repository}:${usualTag}`) + pin;
-    const { tag, digest } = parseImage(image);
-    return tag || digest ? image : `${image}:${usualTag}${pin}`;
+    const withTag = (name: string) => {
+      const { tag, digest } = parseImage(name);
+      return tag || digest ? name : `${name}:${usualTag}${pin}`;
+    };
+    if (!containsToken(image)) return withTag(image);
+    // The pods get their digests before tokens are resolved, which is too early for this image.
+    return this.tokens.derive(image, (name) => pinned(this.scope, withTag(name.trim()), this.defaults.imageDigests));
   }
 
   private addClaim(): kplus.VolumeMount[] {

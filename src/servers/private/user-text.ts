@@ -1,6 +1,7 @@
 import { literal } from './containers';
 import { Corrections } from '../../workload/corrections';
 import type { ChosenCorrections } from '../../workload/parts/chosen-corrections';
+import { aroundTokens } from '../../workload/synth/tokens';
 
 const DOUBLED_DOLLARS =
   "each $ in a setting is doubled, so Flux's postBuild rewrites the setting and does not substitute ${VARIABLE} in it";
@@ -15,9 +16,10 @@ const REWRITTEN = /\$\$|\$(?=[(\u0080-\uffff])/g;
 
 /**
  * Escapes a user's string for the kubelet. With corrections, `${NAME}` stays unchanged, so that Flux can substitute it.
+ * Tokens always stay unchanged.
  */
 export function userText(text: string, corrections: ChosenCorrections): string {
-  const released = literal(text);
-  const corrected = text.replace(REWRITTEN, (dollars) => dollars + dollars);
+  const released = aroundTokens(text, literal);
+  const corrected = aroundTokens(text, (part) => part.replace(REWRITTEN, (dollars) => dollars + dollars));
   return corrected !== released && corrections.corrects(Corrections.V1, DOUBLED_DOLLARS) ? corrected : released;
 }

@@ -4,6 +4,10 @@ import { DOCKER_HUB, parseImage } from '../../software/image';
 export const IMAGE_DIGEST = /^sha256:[0-9a-f]{64}$/;
 /** A host with an optional port and path. */
 export const REGISTRY = /^[\w.-]+(:\d+)?(\/[\w.-]+)*$/;
+export const TOKEN_AS_REGISTRY = {
+  message: 'a token cannot be a registry, because it would be only a part of each image name',
+  fix: 'write the host and path as text, such as 111122223333.dkr.ecr.eu-central-1.amazonaws.com/hub',
+};
 
 /** For each app, the published name of every mirrored image. The manifests no longer show the original registry. */
 const sources = new WeakMap<IConstruct, Map<string, string>>();

@@ -1,7 +1,7 @@
 // Checks the arguments of PlatformDefaults. Each problem is one line that says what is wrong and what to write.
 import { Size, SizeRoundingBehavior } from 'cdk8s';
 import type * as kplus from 'cdk8s-plus-28';
-import { IMAGE_DIGEST, REGISTRY } from './images';
+import { IMAGE_DIGEST, REGISTRY, TOKEN_AS_REGISTRY } from './images';
 import { APP_INSTANCE } from '../../model/identity/labels';
 import { SYNC_WAVE, integerIn } from '../../model/objects/sync-waves';
 import { isMap } from '../../model/values/json';
@@ -10,7 +10,7 @@ import { parseQuantity } from '../../model/values/quantity';
 import { parseImage } from '../../software/image';
 import { nearest } from '../../text/nearest';
 import type { PlatformDefaultsOptions, PodToleration } from '../platform-defaults-options';
-import { isToken } from '../synth/tokens';
+import { containsToken, isToken } from '../synth/tokens';
 
 type Check = (field: string, value: any) => Iterable<string>;
 
@@ -107,7 +107,9 @@ function* flagProblems(field: string, value: unknown): Iterable<string> {
 }
 
 function* registryProblems(field: string, registry: unknown): Iterable<string> {
-  if (typeof registry !== 'string' || !REGISTRY.test(registry)) {
+  if (containsToken(registry)) {
+    yield `${field}: ${TOKEN_AS_REGISTRY.message}; ${TOKEN_AS_REGISTRY.fix}`;
+  } else if (typeof registry !== 'string' || !REGISTRY.test(registry)) {
     yield `${field}: ${JSON.stringify(registry)} is not a valid registry; write a host with an optional path, such as registry.example.com/hub`;
   } else if (parseImage(`${registry}/image`).registry === '') {
     yield `${field}: ${JSON.stringify(registry)} does not begin with a host, so the nodes would pull from an account of that name on Docker Hub; write a host with a dot or a port, such as registry.example.com/hub`;

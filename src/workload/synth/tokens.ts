@@ -14,3 +14,34 @@ export function resolvedValue<T>(value: T): T | undefined {
 export function isToken(value: unknown): boolean {
   return value instanceof Lazy || typeof (value as any)?.resolve === 'function';
 }
+
+/** The AWS CDK and CDK for Terraform encode their tokens in strings, as in `${Token[TOKEN.12]}`. */
+const ENCODED = /\$\{(?:Tf)?Token\[[\w.:-]+\]\}/g;
+
+export function isTextWithToken(value: unknown): value is string {
+  return typeof value === 'string' && value.search(ENCODED) >= 0;
+}
+
+/** Whether a string is one encoded token and nothing else. */
+export function isSingleToken(text: string): boolean {
+  return text.match(ENCODED)?.[0] === text;
+}
+
+/** Whether a value, or an item of a list, is a token of cdk8s or a string with an encoded token. */
+export function containsToken(value: unknown): boolean {
+  return Array.isArray(value) ? value.some(containsToken) : isToken(value) || isTextWithToken(value);
+}
+
+/** Changes the text around the encoded tokens, and keeps the tokens as they are. */
+export function aroundTokens(text: string, change: (part: string) => string): string {
+  const tokens = text.match(ENCODED) ?? [];
+  return text
+    .split(ENCODED)
+    .map((part, index) => change(part) + (tokens[index] ?? ''))
+    .join('');
+}
+
+/** Makes text fit for a hash. The AWS CDK gives its tokens other numbers in every run. */
+export function withoutTokenNumbers(text: string): string {
+  return text.replace(ENCODED, '<token>');
+}

@@ -1,5 +1,7 @@
 import type { DetailedFinding } from '../../rules/details';
+import { manualPage } from '../../text/manual';
 import { CheckedConstruct, isWorkload } from '../synth/checked-construct';
+import { isTextWithToken } from '../synth/tokens';
 
 /** The kind of construct that the user declared. It determines which props a message suggests. */
 export type Declarer = 'workload' | 'server class';
@@ -112,6 +114,9 @@ const BY_FIELD: ByField = [
   ['PodDisruptionBudget', /^spec\.unhealthyPodEvictionPolicy$/, 'unhealthyPodEviction'],
 ];
 
+/** For an error that quotes a token of the AWS CDK, which the rules take for an ordinary value. */
+const ABOUT_TOKENS = `not every prop can be a token, see ${manualPage('guides/aws-cdk.md#where-tokens-work')}`;
+
 export function declarerOf(construct: CheckedConstruct): Declarer | undefined {
   if (!isWorkload(construct)) return undefined;
   return construct._inServerClass ? 'server class' : 'workload';
@@ -132,6 +137,7 @@ export function adviceOn(finding: DetailedFinding, declarer: Declarer): string {
   const namesProp = finding.subjects?.imageUser || finding.path === 'controllers';
   const known = namesProp ? undefined : (ofServer ?? BY_RULE[finding.ruleId] ?? byField(finding, fields));
   const parts = known ? [`in your code: ${known.write}`] : [];
+  if (finding.severity === 'error' && isTextWithToken(finding.message)) parts.push(ABOUT_TOKENS);
   const canBeAccepted = finding.acknowledgeable && !finding.neverWorks;
   if (finding.severity === 'error' && canBeAccepted && !known?.accepts) {
     parts.push(`or accept it: ${acknowledgementOf(finding.ruleId, declarer)}`);

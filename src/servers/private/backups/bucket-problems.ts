@@ -1,7 +1,8 @@
+import { isToken } from '../../../workload/synth/tokens';
 import type { DeclarationProblem } from '../../../workload/validation/problem';
 import type { Bucket, BucketRestoreOptions, S3BucketOptions } from '../../bucket';
 
-/** Matches a Flux variable, whose value is not known during the synth. */
+/** Matches a Flux variable or a token of the AWS CDK, whose value is not known yet. */
 const PLACEHOLDER = /\$\{[^\s"'}]+\}/g;
 const BUCKET_NAME = /^[a-zA-Z0-9][\w.-]*$/;
 const PATH_SEGMENT = /^(?!\.+$)[\w.=@+-]+$/;
@@ -67,8 +68,8 @@ function* nameProblems(field: string, kind: string, name: string): Iterable<Decl
   };
 }
 
-function* placeProblems({ name, prefix, region }: S3BucketOptions): Iterable<DeclarationProblem> {
-  if (!matches(BUCKET_NAME, name)) {
+export function* placeProblems({ name, prefix, region }: S3BucketOptions): Iterable<DeclarationProblem> {
+  if (!isToken(name) && !matches(BUCKET_NAME, name)) {
     yield {
       field: 'name',
       message: `${JSON.stringify(name)} is not a valid bucket name`,

@@ -31,10 +31,11 @@ export class BucketSteps {
     set.addScripts('bucket/bucket.sh', 'bucket/bucket-files.sh', 'trial/overdue.sh');
     this.serviceAccount = credentials._serviceAccount as kplus.IServiceAccount | undefined;
     const texts = placeVariables(set, bucket, owner);
+    const escaped = (text?: string) => text && set.tokens.derive(text, (known) => set.literal(known));
     this.container = {
       image: rcloneImage(set, bucket),
       envVariables: environment({
-        ...Object.fromEntries(Object.entries(texts).map(([key, text]) => [key, text && set.literal(text)])),
+        ...Object.fromEntries(Object.entries(texts).map(([key, text]) => [key, escaped(text)])),
         // The manifest may be applied to another namespace than the one that the synth knows.
         ...(owner.namespace === undefined && {
           NAMESPACE: kplus.EnvValue.fromFieldRef(kplus.EnvFieldPaths.POD_NAMESPACE),
@@ -105,20 +106,27 @@ export function placeVariables(
 ): Record<string, string | undefined> {
   const { name, prefix } = bucket._options;
   return {
-    BUCKET: prefix === undefined ? name : `${name}/${prefix.replace(/\/$/, '')}`,
+    BUCKET: set.tokens.derive([name, prefix] as const, (known) => bucketPath(...known)),
     SERVER: owner.server ?? set.name,
     NAMESPACE: owner.namespace,
-    ...storeVariables(bucket),
+    ...storeVariables(set, bucket),
   };
 }
 
-function storeVariables({ _options: { endpoint, region, caSecretName, settings = {} } }: Bucket): {
-  [name: string]: string | undefined;
-} {
+export function bucketPath(name: string, prefix?: string): string {
+  return prefix === undefined ? name : `${name}/${prefix.replace(/\/$/, '')}`;
+}
+
+function storeVariables({ tokens }: ServerSet, bucket: Bucket): Record<string, string | undefined> {
+  const { endpoint, region, caSecretName, settings = {} } = bucket._options;
   // Without no_check_bucket, rclone tries to create the bucket, which needs another permission.
   const options = { provider: endpoint ? 'Other' : 'AWS', no_check_bucket: 'true', ...settings, endpoint, region };
+  const variables = Object.entries(options).map(([name, value]) => [
+    `RCLONE_S3_${name.toUpperCase()}`,
+    value && tokens.derive(value, (known) => known),
+  ]);
   return {
-    ...Object.fromEntries(Object.entries(options).map(([name, value]) => [`RCLONE_S3_${name.toUpperCase()}`, value])),
+    ...Object.fromEntries(variables),
     RCLONE_CA_CERT: caSecretName && `${STORE_CA}/ca.crt`,
   };
 }

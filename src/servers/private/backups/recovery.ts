@@ -2,7 +2,7 @@ import { createHash } from 'crypto';
 import { JsonPatch } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { bucketProblems } from './bucket-problems';
-import { bucketMounts, placeVariables, rcloneImage } from './bucket-steps';
+import { bucketMounts, bucketPath, placeVariables, rcloneImage } from './bucket-steps';
 import { isIdentityShared } from './recovery-problems';
 import {
   FETCH_CONTAINER,
@@ -12,7 +12,7 @@ import {
   recoveryName,
 } from '../../../model/identity/backups';
 import { Corrections } from '../../../workload/corrections';
-import type { Bucket } from '../../bucket';
+import type { Bucket, S3BucketOptions } from '../../bucket';
 import type { NamedBackup } from '../../recovery';
 import { environment, requests, script } from '../containers';
 import type { Variables } from '../definition';
@@ -140,7 +140,7 @@ function ageVariables(set: ServerSet, bucket: Bucket): VariableValues {
   const { inBucket, claimName, file } = set.props.restoreFrom!._source;
   if (inBucket) {
     const { server = set.name, namespace, file: named } = inBucket.options;
-    const isSameBucket = placeOf(set, inBucket.bucket) === placeOf(set, bucket);
+    const isSameBucket = isSamePlace(inBucket.bucket._options, bucket._options);
     return { SOURCE_FILE: named, ...(isSameBucket && { SOURCE_SERVER: server, SOURCE_NAMESPACE: namespace }) };
   }
   if (claimName === undefined) return {};
@@ -149,8 +149,10 @@ function ageVariables(set: ServerSet, bucket: Bucket): VariableValues {
   return isOwnNewest ? { SOURCE_IS_OWN_CLAIM: 'true' } : { SOURCE_FILE: file };
 }
 
-function placeOf(set: ServerSet, bucket: Bucket): string {
-  return `${bucket._options.endpoint} ${placeVariables(set, bucket).BUCKET}`;
+/** The names are compared on their own, because they may be tokens of cdk8s, which have no text yet. */
+function isSamePlace(one: S3BucketOptions, other: S3BucketOptions): boolean {
+  const hasSamePrefix = bucketPath('', one.prefix) === bucketPath('', other.prefix);
+  return one.endpoint === other.endpoint && one.name === other.name && hasSamePrefix;
 }
 
 /** Unlike variables, optional volumes let the pod start without the Secret, and get its keys when it appears. */

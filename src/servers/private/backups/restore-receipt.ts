@@ -5,6 +5,7 @@ import { RECEIPT_SUFFIX } from '../../../model/identity/backups';
 import { IGNORE_ANNOTATION, RESTORE_RECEIPT_COMPONENT, ignoreLines } from '../../../model/identity/labels';
 import { Corrections } from '../../../workload/corrections';
 import type * as kube from '../../../workload/renderers/kubernetes';
+import { withoutTokenNumbers } from '../../../workload/synth/tokens';
 import type { DeclarationProblem } from '../../../workload/validation/problem';
 import type { Variables } from '../definition';
 import { helperLabels, withClaimMetadata } from '../helper-labels';
@@ -69,7 +70,7 @@ export function addReceipt(set: ServerSet): Receipt | undefined {
 }
 
 /** Hashes everything that determines the restored data. The prefix `s` keeps YAML from reading the hash as a number. */
-function hashOfSource({ props: { restoreFrom, restoreAttempt = 1 } }: ServerSet): string {
+function hashOfSource({ props: { restoreFrom, restoreAttempt = 1 }, tokens }: ServerSet): string {
   const { file, claimName, download, inBucket, server } = restoreFrom!._source;
   const { bucket, options } = inBucket ?? {};
   const variables = Object.entries(download?.envVariables ?? {}).map(([name, { value }]) => [name, value]);
@@ -79,7 +80,10 @@ function hashOfSource({ props: { restoreFrom, restoreAttempt = 1 } }: ServerSet)
     [download?.command, download?.args, variables],
     [server?.host, server?.port, server?.user, server?.databases],
   ];
-  return `s${createHash('sha256').update(JSON.stringify(parts)).digest('hex').slice(0, 15)}`;
+  return tokens.derive(parts, (known) => {
+    const text = withoutTokenNumbers(JSON.stringify(known));
+    return `s${createHash('sha256').update(text).digest('hex').slice(0, 15)}`;
+  });
 }
 
 function* attemptProblems({ props: { restoreAttempt }, definition }: ServerSet): Iterable<DeclarationProblem> {

@@ -5,8 +5,9 @@ import { numbersOf, versionProblems, versionWarnings } from './version-problems'
 import { warning } from './warning';
 import { DISRUPTION_TWICE } from '../../../rules/rule';
 import { DOCKER_HUB, parseImage } from '../../../software/image';
-import { IMAGE_DIGEST, REGISTRY } from '../../../workload/defaults/images';
+import { IMAGE_DIGEST, REGISTRY, TOKEN_AS_REGISTRY } from '../../../workload/defaults/images';
 import type { StatefulWorkloadProps } from '../../../workload/stateful-workload-props';
+import { containsToken, isToken } from '../../../workload/synth/tokens';
 import type { DeclarationProblem } from '../../../workload/validation/problem';
 import type { AnyServerProps, ServerDefinition } from '../definition';
 
@@ -27,9 +28,11 @@ type PropsCheck = (props: AnyServerProps, definition: ServerDefinition) => Itera
 /** Checks the props that all server classes share. */
 export function serverProblems(props: AnyServerProps, definition: ServerDefinition): DeclarationProblem[] {
   const run = (...checks: PropsCheck[]) => checks.flatMap((find) => [...find(props, definition)]);
-  const ofImage = run(versionProblems, imageProblems, tagProblems);
+  // A token of cdk8s has no text yet, so `tokenChecks()` examines such an image at synth.
+  const unlessToken = (...checks: PropsCheck[]) => (isToken(props.image) ? [] : checks);
+  const ofImage = run(versionProblems, imageProblems, ...unlessToken(tagProblems));
   return [
-    ...(ofImage.length > 0 ? ofImage : run(versionWarnings, imageWarnings, derivedImageWarnings)),
+    ...(ofImage.length > 0 ? ofImage : run(versionWarnings, ...unlessToken(imageWarnings, derivedImageWarnings))),
     ...run(credentialsProblems, settingsProblems, workloadProblems, disruptionWarnings),
   ];
 }
@@ -41,7 +44,7 @@ export function* digestProblems(
   { software: { serverClass } }: ServerDefinition,
 ): Iterable<DeclarationProblem> {
   if (digest === undefined) return;
-  const own = image === undefined ? undefined : parseImage(image);
+  const own = typeof image === 'string' ? parseImage(image) : undefined;
   if (!IMAGE_DIGEST.test(digest)) {
     yield {
       field: 'version',
@@ -67,14 +70,16 @@ function* imageProblems(
   { image, registry, arbitraryUser }: AnyServerProps,
   { software: { title, serverClass }, needsItsUser }: ServerDefinition,
 ): Iterable<DeclarationProblem> {
-  if (image !== undefined && /(^|\/)bitnami\w*\//.test(parseImage(image).repository)) {
+  if (typeof image === 'string' && /(^|\/)bitnami\w*\//.test(parseImage(image).repository)) {
     yield {
       field: 'image',
       message: `${image} has different paths and a different entrypoint from those that this class uses`,
       fix: `use an image that is built on ${serverClass.repository}`,
     };
   }
-  if (registry !== undefined && !REGISTRY.test(registry)) {
+  if (containsToken(registry)) {
+    yield { field: 'registry', ...TOKEN_AS_REGISTRY };
+  } else if (registry !== undefined && !REGISTRY.test(registry)) {
     yield {
       field: 'registry',
       message: `${JSON.stringify(registry)} is not a valid registry`,

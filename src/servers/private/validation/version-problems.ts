@@ -3,6 +3,7 @@ import { VERSION_UNTESTED } from '../../../rules/rule';
 import type { ServerClass } from '../../../software/software';
 import { releaseLineOf } from '../../../software/upgrades/release-line';
 import { versionOf } from '../../../software/upgrades/version';
+import { containsToken } from '../../../workload/synth/tokens';
 import type { DeclarationProblem } from '../../../workload/validation/problem';
 import type { AnyServerProps, ServerDefinition } from '../definition';
 
@@ -23,7 +24,10 @@ export function* versionProblems(
   const numbers = numbersOf(version)?.split('.').map(Number);
   const field = 'version';
   const fix = `write a version such as '${suggestedVersion(String(version), serverClass.versions)}'`;
-  if (/^v\d/.test(version)) {
+  if (containsToken(version)) {
+    const message = 'a token cannot be a version, because the version determines the paths and settings of the pods';
+    yield { field, message, fix: `${fix}, and put the token in image` };
+  } else if (/^v\d/.test(version)) {
     yield { field, message: `${JSON.stringify(version)} begins with a v`, fix: `write '${version.slice(1)}'` };
   } else if (numbers === undefined) {
     const message = `${JSON.stringify(version)} is not a ${title} version number, so the pods could get a major version that cannot read their data`;

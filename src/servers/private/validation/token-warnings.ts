@@ -1,0 +1,58 @@
+import { imageWarnings } from './image-warnings';
+import { numbersOf } from './version-problems';
+import { warning } from './warning';
+import { TOKEN_UNUSABLE } from '../../../rules/rule';
+import { containsToken, isSingleToken, isTextWithToken } from '../../../workload/synth/tokens';
+import type { DeclarationProblem, SynthCheck } from '../../../workload/validation/problem';
+import type { Bucket } from '../../bucket';
+import { placeProblems } from '../backups/bucket-problems';
+import type { ServerSet } from '../server-set';
+
+const NOT_DEPLOYED =
+  'if the stack with this output is not deployed yet, deploy it and synthesize again before you apply the manifests';
+
+/** Checks what the tokens in a server's props resolve to. That is known only at synth, when all outputs are declared. */
+export function tokenChecks(set: ServerSet): SynthCheck[] {
+  const { image, backup, restoreFrom } = set.props;
+  const buckets = { 'backup.bucket': backup?.bucket, 'restoreFrom.bucket': restoreFrom?._source?.inBucket?.bucket };
+  const checks: SynthCheck[] = containsToken(image) ? [() => [...imageTokenWarnings(set)]] : [];
+  for (const [field, bucket] of Object.entries(buckets)) {
+    const { name, prefix, region } = bucket?._options ?? {};
+    if (containsToken([name, prefix, region])) checks.push(() => [...bucketTokenWarnings(set, field, bucket!)]);
+  }
+  return checks;
+}
+
+function* imageTokenWarnings({ props, definition, tokens }: ServerSet): Iterable<DeclarationProblem> {
+  const image = tokens.valueOf(props.image);
+  const field = 'image';
+  if (typeof image !== 'string') return;
+  if (isSingleToken(image)) {
+    yield warning(TOKEN_UNUSABLE, {
+      field,
+      message:
+        'no resolver replaces this token, so a tag is appended to it; if its value already has a tag or digest, the pods do not start',
+      fix: 'write the repository and the tag separately, such as `${asset.repository.repositoryUri}:${asset.imageTag}`',
+    });
+  } else if (/\s/.test(image.trim())) {
+    const message = 'the token resolves to text that is not an image name, so the pods would not start';
+    yield warning(TOKEN_UNUSABLE, { field, message, fix: NOT_DEPLOYED });
+  } else if (!isTextWithToken(image) && numbersOf(props.version) !== undefined) {
+    yield* imageWarnings({ ...props, image }, definition);
+  }
+}
+
+function* bucketTokenWarnings({ tokens }: ServerSet, prop: string, bucket: Bucket): Iterable<DeclarationProblem> {
+  const given = bucket._options;
+  for (const option of ['name', 'prefix', 'region'] as const) {
+    const value = containsToken(given[option]) ? tokens.valueOf(given[option]) : undefined;
+    if (value === undefined) continue;
+    const problem = [...placeProblems({ ...given, [option]: value })].find(({ field }) => field === option);
+    if (problem === undefined) continue;
+    yield warning(TOKEN_UNUSABLE, {
+      field: `${prop}.${option}`,
+      message: `the token resolves to text that is not a valid bucket ${option}, so the pods could not use the bucket`,
+      fix: `${NOT_DEPLOYED}; otherwise ${problem.fix}`,
+    });
+  }
+}
