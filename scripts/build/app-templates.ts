@@ -1,9 +1,11 @@
-// Writes what `cdk8s-stateful init` knows: src/cli/templates/servers.ts from the examples of the servers and what they render, and
-// src/cli/templates/cdk8s-app.ts from the app of `cdk8s init`. With --check nothing is written: it fails when a file differs.
+// Writes what `cdk8s-stateful init` knows: src/cli/templates/servers.ts from the examples of the servers and what they render,
+// src/cli/templates/cdk8s-app.ts from the app of `cdk8s init`, and src/cli/templates/renovate.ts from the facts about the servers.
+// With --check nothing is written: it fails when a file differs.
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { compileFunction } from 'node:vm';
 import { Chart, Size, Testing } from 'cdk8s';
+import { renovateConfig } from './renovate-config';
 import * as library from '../../src';
 import { NAMESPACE, declaration } from '../../src/cli/templates/example';
 import type { TemplateServer } from '../../src/cli/templates/server';
@@ -62,12 +64,13 @@ function withSnapshots(server: TemplateServer): TemplateServer {
 
 function serverOf(id: string): TemplateServer {
   const { title, serverClass } = SOFTWARE.find((server) => server.id === id)!;
-  const { name, versions, credentialsOptional } = serverClass!;
+  const { name, repository, versions, credentialsOptional } = serverClass!;
   return withSnapshots({
     id,
     title,
     ...CHOICES[id],
     className: name,
+    repository,
     version: versions.example + (versions.suffix ?? ''),
     needsPassword: !credentialsOptional,
     identities: '',
@@ -80,7 +83,7 @@ function serversText(): string {
     .map((server) =>
       [
         '  {',
-        ...(['id', 'title', 'about', 'className', 'version'] as const).map(
+        ...(['id', 'title', 'about', 'className', 'repository', 'version'] as const).map(
           (name) => `    ${name}: ${quoted(server[name])},`,
         ),
         ...(['replicas', 'hasDatabase', 'gibibytes', 'needsPassword'] as const)
@@ -129,11 +132,20 @@ ${texts.map(([name, text]) => `  ${quoted(name)}: ${literal(`${text.trimEnd()}\n
 `;
 }
 
+function renovateText(): string {
+  return `// Written from the facts about the servers. Do not edit: run ${COMMAND}
+
+/** The file renovate.json of a new app. */
+export const RENOVATE_CONFIG = ${literal(`${JSON.stringify(renovateConfig(), undefined, 2)}\n`)};
+`;
+}
+
 /** The files that this script owns, with the text that they should have. */
 export function files(): Array<readonly [path: string, text: string]> {
   return [
     [join(ROOT, 'src/cli/templates/servers.ts'), serversText()],
     [join(ROOT, 'src/cli/templates/cdk8s-app.ts'), cdk8sAppText()],
+    [join(ROOT, 'src/cli/templates/renovate.ts'), renovateText()],
   ];
 }
 

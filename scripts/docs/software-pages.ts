@@ -106,6 +106,7 @@ export function softwareList(): string {
     '- Snapshot tests that fail if a pod name, a volume claim template, the PodDisruptionBudget or the start order changes.',
     '- A validation that stops `npm run synth` if one of the [rules](rules.md) reports an error.',
     '- A [GitHub Actions workflow](guides/ci.md#github-actions) that runs `check` and `diff`. It needs `dist/` to be committed.',
+    '- A configuration with which [Renovate](guides/renovate.md) offers patch releases of the server, unless the repository already has one.',
     '',
     '`init` never overwrites a file. The new app installs the library from the tarball in its directory. If you run `init` in a project that has the package',
     '[installed](guides/installing.md), the new app uses the same source as that project.',

@@ -3,12 +3,17 @@ import { basename, isAbsolute, join, relative, resolve } from 'path';
 import { attempt } from './attempt';
 import { installedFrom, library } from './installed-from';
 import { type NewFile, present, writeNew } from './new-files';
-import { SERVERS, appFiles, appName, nextSteps, serverNamed } from './templates';
+import { RENOVATE_FILE, SERVERS, appFiles, appName, nextSteps, serverNamed } from './templates';
 import { UsageError } from './usage-error';
 import { readText } from '../io/files';
+import { manualPage } from '../text/manual';
 import { nearest } from '../text/nearest';
 
 const ATTRIBUTES = '.gitattributes';
+/** The places where Renovate looks for its configuration. It reads only the first that exists, which would be ours. */
+const RENOVATE_FILES = ['renovate', '.github/renovate', '.gitlab/renovate', '.renovaterc']
+  .flatMap((name) => [`${name}.json`, `${name}.jsonc`, `${name}.json5`])
+  .concat('.renovaterc');
 
 const width = Math.max(...SERVERS.map(({ id }) => id.length));
 
@@ -41,12 +46,13 @@ export function runInit(software: string, out: string): string {
   }
   writeNew(folder, files);
   const enter = isHere ? '' : `  cd ${/^[\w./-]+$/.test(out) ? out : JSON.stringify(out)}\n`;
-  return `Created a cdk8s app for ${server.title}: ${files.map(({ fileName }) => fileName).join(', ')}\n${sourceNote(ours.name, plan.from, folder)}\n${attributesNote(folder, all)}\nNext steps:\n\n${enter}${nextSteps(plan)}`;
+  return `Created a cdk8s app for ${server.title}: ${files.map(({ fileName }) => fileName).join(', ')}\n${sourceNote(ours.name, plan.from, folder)}\n${attributesNote(folder, all)}${renovateNote(files)}\nNext steps:\n\n${enter}${nextSteps(plan)}`;
 }
 
-/** Whether to keep an existing .gitattributes or a suitable .npmrc, which a repository may have before the app. */
+/** Whether to keep a .gitattributes, a configuration of Renovate or a suitable .npmrc that a repository has before the app. */
 function isLeftToUser(folder: string, { fileName, text }: NewFile): boolean {
   if (fileName === ATTRIBUTES) return present(folder, [fileName]).length > 0;
+  if (fileName === RENOVATE_FILE) return RENOVATE_FILES.some((name) => present(folder, [name]).includes(name));
   return fileName === '.npmrc' && says(join(folder, fileName), text);
 }
 
@@ -54,6 +60,12 @@ function attributesNote(folder: string, files: readonly NewFile[]): string {
   const { text } = files.find(({ fileName }) => fileName === ATTRIBUTES)!;
   if (says(join(folder, ATTRIBUTES), text)) return '';
   return `To fold dist/ in pull requests, add this line to your ${ATTRIBUTES}: ${text}`;
+}
+
+function renovateNote(written: readonly NewFile[]): string {
+  if (written.some(({ fileName }) => fileName === RENOVATE_FILE)) return '';
+  const page = manualPage('guides/renovate.md#add-the-rules-to-an-existing-app');
+  return `Your configuration of Renovate is unchanged. To let it update the server, see ${page}\n`;
 }
 
 function sourceNote(name: string, from: string, folder: string): string {

@@ -62,6 +62,33 @@ describe('the .gitattributes file of a new app', () => {
   });
 });
 
+describe('the configuration of Renovate in a new app', () => {
+  let folder: string;
+  beforeEach(() => {
+    folder = mkdtempSync(join(tmpdir(), 'renovate-'));
+  });
+  afterEach(() => rmSync(folder, { recursive: true }));
+
+  test('is written if the repository has none', () => {
+    expect(runInit('etcd', folder)).not.toContain('Your configuration of Renovate');
+    expect(JSON.parse(readFileSync(join(folder, 'renovate.json'), 'utf8')).extends).toEqual(['config:recommended']);
+    expect(readFileSync(join(folder, 'main.ts'), 'utf8')).toContain(
+      "      // renovate: image=gcr.io/etcd-development/etcd\n      version: '3.6.16',\n",
+    );
+  });
+
+  test.each(['renovate.json', 'renovate.json5', '.github/renovate.json', '.gitlab/renovate.json5', '.renovaterc'])(
+    'neither replaces nor hides an existing %s',
+    (file) => {
+      mkdirSync(dirname(join(folder, file)), { recursive: true });
+      writeFileSync(join(folder, file), '{}');
+      expect(runInit('redis', folder)).toContain('docs/guides/renovate.md#add-the-rules-to-an-existing-app\n');
+      expect(readFileSync(join(folder, file), 'utf8')).toBe('{}');
+      expect(existsSync(join(folder, 'renovate.json'))).toBe(file === 'renovate.json');
+    },
+  );
+});
+
 describe('the dependency on this library in a new app', () => {
   const folder = mkdtempSync(join(tmpdir(), 'installed-from-'));
   afterAll(() => rmSync(folder, { recursive: true }));

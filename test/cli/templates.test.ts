@@ -4,6 +4,7 @@ import { parse } from 'yaml';
 import { Software } from '../../src';
 import { appFiles, appName, AppPlan, nextSteps, serverNamed, SERVERS } from '../../src/cli/templates';
 import { chartModule, createSecretCommand, declaration } from '../../src/cli/templates/example';
+import { SOFTWARE } from '../../src/software';
 
 describe('the app that init writes', () => {
   const ROOT = join(__dirname, '..', '..');
@@ -20,7 +21,7 @@ describe('the app that init writes', () => {
   const texts = (plan: Partial<AppPlan> = {}) =>
     Object.fromEntries(appFiles({ ...PLAN, ...plan }).map(({ fileName, text }) => [fileName, text]));
 
-  test('has the files of cdk8s init and a GitHub workflow, and nothing else', () => {
+  test('has the files of cdk8s init, a GitHub workflow and a configuration for Renovate, and nothing else', () => {
     expect(Object.keys(texts()).sort()).toEqual([
       '.gitattributes',
       '.github/workflows/ci.yml',
@@ -32,6 +33,7 @@ describe('the app that init writes', () => {
       'main.test.ts',
       'main.ts',
       'package.json',
+      'renovate.json',
       'tsconfig.json',
     ]);
   });
@@ -62,6 +64,7 @@ export class MyChart extends Chart {
   constructor(scope: Construct, id: string) {
     super(scope, id, { namespace: 'prod' });
     new Redis(this, 'redis', {
+      // renovate: image=redis
       version: '8.8.2',
       corrections: Corrections.V2,
       replicas: 1,
@@ -207,4 +210,10 @@ describe('the names that init accepts', () => {
   ])('include %j as the output directory, which gives the app the name %s', (folder, name) => {
     expect(appName(folder, 'redis')).toBe(name);
   });
+});
+
+test('the guide to Renovate names the image of every server class', () => {
+  const guide = readFileSync(join(__dirname, '../../docs/guides/renovate.md'), 'utf8');
+  const named = [...guide.matchAll(/^\| \w+ \| `(.+?)` \|/gm)].map(([, image]) => image);
+  expect(named.sort()).toEqual(SOFTWARE.flatMap(({ serverClass }) => serverClass?.repository ?? []).sort());
 });

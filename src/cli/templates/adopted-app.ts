@@ -1,4 +1,4 @@
-import { AppFile, AppPlan, appFiles } from './app';
+import { AppFile, AppPlan, RENOVATE_FILE, appFiles } from './app';
 import { SERVERS } from './servers';
 
 /** The code that `adopt` generated, with the data for the app's test snapshot. */
@@ -19,5 +19,7 @@ export const STEPS_AFTER_ADOPTING = `\
 export function adoptedAppFiles(plan: Omit<AppPlan, 'server'>, { program, identities }: AdoptedProgram): AppFile[] {
   const server = { ...SERVERS[0], identities };
   const own: Record<string, string> = { 'main.ts': program, 'help': STEPS_AFTER_ADOPTING };
-  return appFiles({ ...plan, server }).map(({ fileName, text }) => ({ fileName, text: own[fileName] ?? text }));
+  // The rules for Renovate apply to server classes, which `adopt` does not write.
+  const files = appFiles({ ...plan, server }).filter(({ fileName }) => fileName !== RENOVATE_FILE);
+  return files.map(({ fileName, text }) => ({ fileName, text: own[fileName] ?? text }));
 }

@@ -1,5 +1,6 @@
 import { CDK8S_APP } from './cdk8s-app';
 import { NAMESPACE, chartModule, createSecretCommand } from './example';
+import { RENOVATE_CONFIG } from './renovate';
 import type { TemplateServer } from './server';
 import { manualPage } from '../../text/manual';
 
@@ -41,6 +42,8 @@ const ALSO_IGNORED = 'tsconfig.tsbuildinfo\nrunning.yaml\nhelm-records.yaml\n';
 /** GitHub and GitLab fold these files in a pull request. Most of their lines are our scripts. */
 const FOLDS_MANIFESTS = 'dist/** linguist-generated gitlab-generated\n';
 
+export const RENOVATE_FILE = 'renovate.json';
+
 /** The files of an app: those of `cdk8s init`, with a server in the chart and our rules as a validation plugin. */
 export function appFiles(plan: AppPlan): AppFile[] {
   const { library, from } = plan;
@@ -56,6 +59,7 @@ export function appFiles(plan: AppPlan): AppFile[] {
     '.gitignore': CDK8S_APP['.gitignore'].replace('dist/\n', '') + ALSO_IGNORED,
     '.gitattributes': FOLDS_MANIFESTS,
     '.github/workflows/ci.yml': WORKFLOW,
+    [RENOVATE_FILE]: RENOVATE_CONFIG,
     'help': nextSteps(plan),
     ...(FROM_GIT.test(from) ? { '.npmrc': 'allow-git=root\n' } : {}),
   };
@@ -65,7 +69,10 @@ export function appFiles(plan: AppPlan): AppFile[] {
 function main({ name, server, library }: AppPlan): string {
   const page = manualPage(`software/${server.id}.md`);
   const comment = `/**\n * ${server.about}.\n *\n * All settings, and how to change them: ${page}\n */\n`;
-  const module = chartModule(server, { packageName: library.name, cdk8s: 'App, Chart', comment });
+  const module = chartModule(server, { packageName: library.name, cdk8s: 'App, Chart', comment }).replace(
+    /^( *)version: /m,
+    (line, indent) => `${indent}// renovate: image=${server.repository}\n${line}`,
+  );
   return `${module}\n// Write only manifests to dist/, because the whole directory is applied.\nconst app = new App({ recordConstructMetadata: false });\nnew MyChart(app, '${name}');\napp.synth();\n`;
 }
 

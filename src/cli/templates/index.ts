@@ -1,4 +1,4 @@
-export { appFiles, nextSteps, type AppFile, type AppPlan, type Library } from './app';
+export { RENOVATE_FILE, appFiles, nextSteps, type AppFile, type AppPlan, type Library } from './app';
 export { chartModule, declaration } from './example';
 export { appName, serverNamed } from './names';
 export type { TemplateServer } from './server';

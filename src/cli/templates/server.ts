@@ -7,6 +7,8 @@ export interface TemplateServer {
   readonly about: string;
   /** The name of the exported server class, such as `Postgres`. */
   readonly className: string;
+  /** The official image without its tag. */
+  readonly repository: string;
   readonly version: string;
   /** Number of members; absent if it is the default of the class. */
   readonly replicas?: number;
