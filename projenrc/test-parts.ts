@@ -84,7 +84,7 @@ export const PARTS: readonly Part[] = [
   },
   {
     name: 'validation',
-    about: 'the validation plugin in the real cdk8s-cli',
+    about: 'the validation plugin and the Helm format in the real cdk8s-cli',
     commands: [script('e2e/packages/validation.ts')],
   },
   {
@@ -92,6 +92,11 @@ export const PARTS: readonly Part[] = [
     about: "the guides' commands with real Helm and Kustomize",
     commands: [script('e2e/packages/pipes.ts')],
     usesPackage: true,
+  },
+  {
+    name: 'tools',
+    about: "tokens of the real AWS CDK, and init's configuration in the real Renovate",
+    commands: [script('e2e/tools/aws-cdk.ts'), script('e2e/tools/renovate.ts')],
   },
   {
     name: 'plus-next',

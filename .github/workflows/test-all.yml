@@ -80,6 +80,7 @@ jobs:
           - templates
           - validation
           - pipes
+          - tools
           - plus-next
           - plus-lines
           - databases

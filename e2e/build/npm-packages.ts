@@ -11,17 +11,7 @@ export function npmPackages(name: string): string {
   const source = resolve(__dirname, '..', 'npm', name);
   return cachedFolder(`npm/${name}`, readFileSync(join(source, 'package-lock.json'), 'utf8'), (folder) => {
     cpSync(source, folder, { recursive: true });
-    runTool(
-      'npm',
-      'ci',
-      '--prefix',
-      folder,
-      '--ignore-scripts',
-      '--omit=optional',
-      '--no-bin-links',
-      '--no-audit',
-      '--prefer-offline',
-    );
+    runTool('npm', 'ci', '--prefix', folder, '--ignore-scripts', '--omit=optional', '--no-bin-links', '--no-audit');
     // Source maps and TypeScript files are half of all files, and every node would have to unpack them.
     runTool('find', folder, '-type', 'f', '(', '-name', '*.map', '-o', '-name', '*.ts', ')', '-delete');
   });
