@@ -1,11 +1,12 @@
 /**
  * Tests the validation plugin as a user runs it. The packed library is installed into an app of plain ApiObjects, which
- * cdk8s-cli synthesizes with `validations:` in cdk8s.yaml. Then `npx cdk8s-stateful check` runs on the output. `--keep`
- * leaves the app in place.
+ * cdk8s-cli synthesizes with `validations:` in cdk8s.yaml. Then `npx cdk8s-stateful check` runs on the output, and
+ * the app is synthesized as a Helm chart. `--keep` leaves the app in place.
  */
 import * as fs from 'node:fs';
 import * as os from 'node:os';
 import * as path from 'node:path';
+import { expectHelmCharts } from './helm-format';
 import { MINUTE, NO_UPGRADE_CHECK, createApp, expect, killRunning, pack, run, succeed } from './user-start';
 
 /** An app that uses no construct of this library, like that of a new user. */
@@ -94,6 +95,8 @@ async function main(keep: boolean): Promise<void> {
       `check exited with ${checked.code}`,
       checked.output,
     );
+
+    await expectHelmCharts(app);
     console.log('all passed');
   } finally {
     cleanUp();
