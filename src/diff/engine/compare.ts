@@ -58,7 +58,7 @@ export function compare(before: readonly Json[], after: readonly Json[], options
   reviewDeletionProtection(renderings, results);
   reportRemovedCustomResources(renderings, results);
 
-  return results.toComparison(notices(renderings, (object) => results.isReported(object)));
+  return results.toComparison(notices(renderings, results));
 }
 
 function reportDuplicates({ paired }: Renderings, results: Results): void {

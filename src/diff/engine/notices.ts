@@ -7,22 +7,26 @@ import { subject } from '../../check/reports/report';
 import { DATABASES_COMPONENT } from '../../model/identity/added-databases';
 import { APP_COMPONENT, BIND_BACKUP_COMPONENT } from '../../model/identity/labels';
 import { namespaceOf } from '../../model/objects/object-set';
-import type { Json } from '../../model/values/json';
+import { push } from '../../model/objects/selector-index';
+import { type Json, map } from '../../model/values/json';
 import { COPYING_PAGE } from '../../software/copying';
 import { changedPaths, listed } from '../review/concern';
 import { reviewMetadata } from '../review/metadata';
 
-/** The number of objects that one side must lack before it is suspected of being incomplete. */
+/** The number of objects that one side must lack before it is suspected of being incomplete, or that are named as a group. */
 const MANY = 3;
 /** The maximum number of changed fields that a notice lists for one object. */
 const MOST_FIELDS = 3;
 
-/**
- * Notes about the comparison itself.
- *
- * @param isReported whether an object has a hazard or has been reviewed
- */
-export function notices(renderings: Renderings, isReported: (object: Json) => boolean): string[] {
+/** What the other steps of the comparison have covered. */
+interface Covered {
+  /** Whether an object has a hazard or has been reviewed. */
+  isReported(object: Json): boolean;
+  isPodReviewed(workload: Json): boolean;
+}
+
+/** Notes about the comparison itself. */
+export function notices(renderings: Renderings, covered: Covered): string[] {
   return [
     ...aboutIncompleteRenderings(renderings),
     ...aboutUnfetchedKinds(renderings),
@@ -30,7 +34,7 @@ export function notices(renderings: Renderings, isReported: (object: Json) => bo
     ...aboutReplacedServers(renderings),
     ...aboutKeptKeys(renderings),
     ...aboutClients(renderings),
-    ...aboutOtherObjects(renderings, isReported),
+    ...aboutOtherObjects(renderings, covered),
   ];
 }
 
@@ -99,39 +103,62 @@ function aboutKeptKeys({ keptKeys }: Renderings): string[] {
 }
 
 /** Names the changed objects that no remaining StatefulSet uses, and that the list of changes does not have. */
-function aboutOtherObjects(renderings: Renderings, isReported: (object: Json) => boolean): string[] {
+function aboutOtherObjects(renderings: Renderings, covered: Covered): string[] {
   const ofOtherKinds = new Set(renderings.paired.others.map(({ old, next }) => next ?? old));
   const entries = renderings.objectChanges.flatMap((change) => {
     const object = change.next ?? change.old;
     const isRemovedDeployment = object.kind === 'Deployment' && change.next === undefined;
-    if (!(ofOtherKinds.has(object) || isRemovedDeployment) || isReported(object) || isHashedJob(object)) return [];
-    const fields = whatChanges(change, renderings);
-    return fields.length === 0 ? [] : `${titleOf(object)} (${listed(fields, MOST_FIELDS)})`;
+    if (!(ofOtherKinds.has(object) || isRemovedDeployment) || covered.isReported(object) || isHashedJob(object)) {
+      return [];
+    }
+    const fields = whatChanges(change, renderings, covered.isPodReviewed(object));
+    return fields.length === 0 ? [] : { title: titleOf(object), fields: listed(fields, MOST_FIELDS) };
   });
   if (entries.length === 0) return [];
   const [objects, them] =
     entries.length === 1 ? ['this object also changes', 'it'] : ['these objects also change', 'them'];
-  return [`${objects}, but diff does not check ${them}: ${entries.sort().join(', ')}`];
+  return [`${objects}, but diff does not check ${them}: ${withFieldsOnce(entries).join(', ')}`];
+}
+
+/** Names the changed fields after each object, but only once for the objects in which the same fields change. */
+function withFieldsOnce(entries: ReadonlyArray<{ readonly title: string; readonly fields: string }>): string[] {
+  const titlesByFields = new Map<string, string[]>();
+  for (const { title, fields } of entries) push(titlesByFields, fields, title);
+  const texts = [...titlesByFields].flatMap(([fields, titles]) =>
+    titles.length < MANY
+      ? titles.map((title) => `${title} (${fields})`)
+      : `${titles.sort().join(', ')} (all ${titles.length}: ${fields})`,
+  );
+  return texts.sort();
 }
 
 /** The changed fields of an object, without the labels and annotations that nothing reads. */
-function whatChanges({ old, next, oldStored, newStored }: ObjectChange, { selectedLabels }: Renderings): string[] {
+function whatChanges(
+  { old, next, oldStored, newStored }: ObjectChange,
+  { selectedLabels }: Renderings,
+  isPodReviewed: boolean,
+): string[] {
   if (old === undefined || next === undefined) return [old === undefined ? 'added' : 'removed'];
-  const [from, to] = [oldStored, newStored].map(withoutMetadata);
+  const [from, to] = [oldStored, newStored].map((stored) => withoutMetadata(stored, isPodReviewed));
   const metadata = (kind: string, prefix: string, metadataOf: (stored: Json) => Json): string[] =>
     reviewMetadata({ kind, prefix, from: metadataOf(oldStored), to: metadataOf(newStored) }, selectedLabels).map(
       ({ field }) => field,
     );
-  return [
+  const fields = [
     ...changedPaths(from, to, MOST_FIELDS),
     ...metadata(next.kind, '', (stored) => stored.metadata),
-    ...metadata('Pod', 'pod ', (stored) => stored.spec?.template?.metadata),
+    ...metadata('Job', '', (stored) => stored.spec?.jobTemplate?.metadata),
+    ...metadata('Pod', 'pod ', ({ spec }) => (spec?.jobTemplate?.spec ?? spec)?.template?.metadata),
   ];
+  return [...new Set(fields)];
 }
 
-function withoutMetadata(stored: Json): Json {
-  const template = stored.spec?.template;
-  const spec = template?.spec?.containers ? { ...stored.spec, template: { spec: template.spec } } : stored.spec;
+/** An object without its own metadata and that of its templates, and if asked without its pod spec. */
+function withoutMetadata(stored: Json, withoutPod: boolean): Json {
+  const { template, jobTemplate } = map(stored.spec);
+  let spec = stored.spec;
+  if (jobTemplate?.spec) spec = { ...spec, jobTemplate: withoutMetadata(jobTemplate, withoutPod) };
+  else if (template?.spec?.containers) spec = { ...spec, template: withoutPod ? {} : { spec: template.spec } };
   return { ...stored, metadata: undefined, spec };
 }
 

@@ -35,6 +35,8 @@ export class Results {
   /** Objects that need no further mention, because they have a hazard or have been reviewed. */
   private readonly reported = new Set<Json>();
   private readonly reviewed = new Set<Json>();
+  /** Workloads whose pod spec has been reviewed, but not their other fields. */
+  private readonly reviewedPods = new Set<Json>();
   private readonly details = new Map<Change, ChangeDetails>();
   private readonly places = new Map<Change, ChangePlace>();
   private readonly causes: Causes;
@@ -124,6 +126,14 @@ export class Results {
 
   markReviewed(object: Json): void {
     this.reviewed.add(object);
+  }
+
+  markPodReviewed(workload: Json): void {
+    this.reviewedPods.add(workload);
+  }
+
+  isPodReviewed(workload: Json): boolean {
+    return this.reviewedPods.has(workload);
   }
 
   isReported(object: Json): boolean {

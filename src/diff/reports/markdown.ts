@@ -1,19 +1,21 @@
 import type { ChangedLine } from './changed-lines';
-import type { ReportEntry, EntryLevel } from './entry';
+import type { ReportEntry, EntryLevel, EntryOwner } from './entry';
 import { fewLines } from './few-lines';
 import { type ReportPart, partsOf } from './parts';
+import { withRepeatedChangesOnce } from './repeated-changes';
 import {
   type ChangesReport,
   HOW_TO_ACCEPT,
   acceptLinesOf,
   builtInLine,
   cut,
-  harmlessLine,
+  harmlessLines,
+  inPlaces,
   restartsOf,
   stepsLine,
   totalsOf,
 } from './report';
-import type { ReportRow } from './rows';
+import type { Repeat, ReportRow } from './rows';
 import { MANUAL_STEPS, scriptOf } from './script';
 import { counted, subject } from '../../check/reports/report';
 import { oneLine } from '../../text/printable';
@@ -29,6 +31,8 @@ const REST = 300;
 /** How many names or fields, and how many lines of a file, are shown without `--all`. */
 const MOST_ITEMS = 20;
 const MOST_LINES = 40;
+/** How many StatefulSets are named above the changes that they share, so that the changes still fit into the comment. */
+const MOST_HEADINGS = 100;
 /** The line that counts the harmless changes is about this long. */
 const SUMMARY_LENGTH = 160;
 
@@ -45,14 +49,18 @@ export function markdownChanges(report: ChangesReport): string {
   const { counts, seen } = totalsOf(report, parts);
   const page = new MarkdownPage();
   page.add(`${MARKER}\n**${counts}**: ${seen}`);
-  const introduced = new Set<ReportPart>();
+  const shownParts = withRepeatedChangesOnce(parts, report);
+  const introduced = new Set<EntryOwner>();
   for (const [title, levels] of SECTIONS) {
-    const items = parts.flatMap((part) => {
-      const entries = part.entries.filter((entry) => levels.includes(sectionLevelOf(entry, part, report)));
+    const items = shownParts.flatMap((part) => {
+      const ofHarmless = levelOfHarmless(part, report);
+      const entries = part.entries.filter(({ level }) => levels.includes(level === 'harmless' ? ofHarmless : level));
       if (entries.length === 0) return [];
-      const heading = headingOf(part, introduced.has(part), report);
-      introduced.add(part);
-      const [first, ...rest] = itemsOf(entries, report);
+      const members = part.sharedBy ?? [part];
+      const headings = members.map((each) => headingOf(each, introduced.has(each.owner), report));
+      const heading = few(headings, MOST_HEADINGS, report).join('<br>\n');
+      for (const { owner } of members) introduced.add(owner);
+      const [first, ...rest] = itemsOf(part, entries, report);
       return [`\n${heading}\n\n${first}`, ...rest];
     });
     page.section(title, items);
@@ -67,9 +75,9 @@ export function markdownChanges(report: ChangesReport): string {
 }
 
 /** The line that counts harmless changes follows the other entries of its StatefulSet. */
-function sectionLevelOf({ level }: ReportEntry, { entries }: ReportPart, { showsAll }: ChangesReport): EntryLevel {
-  if (level !== 'harmless' || showsAll) return level;
-  return entries.filter((other) => other.level !== 'harmless').at(-1)?.level ?? level;
+function levelOfHarmless({ entries }: ReportPart, { showsAll }: ChangesReport): EntryLevel {
+  if (showsAll) return 'harmless';
+  return entries.filter(({ level }) => level !== 'harmless').at(-1)?.level ?? 'harmless';
 }
 
 /** Collects Markdown up to GitHub's size limit, and counts the items that do not fit. */
@@ -103,12 +111,12 @@ function headingOf(part: ReportPart, isRepeated: boolean, report: ChangesReport)
   return named(subject(part.owner)) + (isRepeated ? '' : plain(restartsOf(part))) + also;
 }
 
-function itemsOf(entries: readonly ReportEntry[], report: ChangesReport): string[] {
+function itemsOf(part: ReportPart, entries: readonly ReportEntry[], report: ChangesReport): string[] {
   const isCounted = ({ level }: ReportEntry): boolean => level === 'harmless' && !report.showsAll;
   const harmless = entries.filter(isCounted);
   return [
     ...entries.filter((entry) => !isCounted(entry)).map((entry) => item(entry, report)),
-    ...(harmless.length === 0 ? [] : [`- ${plain(harmlessLine(harmless, SUMMARY_LENGTH))}`]),
+    ...harmlessLines(part, harmless, SUMMARY_LENGTH).map((line) => `- ${plain(cut(line))}`),
   ];
 }
 
@@ -118,7 +126,7 @@ function item({ level, rows, message, ruleId, remarks = [] }: ReportEntry, repor
   const sentence = ruleId === undefined ? plain(message) : `${plain(message)} (${code(ruleId)})`;
   const sentences = [sentence, ...remarks.map(plain)].filter((text) => text !== '');
   const changes = few(
-    rows.map((each) => row(each) + block(each.lines, report)),
+    rows.map((each) => row(each, report) + block(each.lines, report)),
     level === 'review' ? Infinity : MOST_ITEMS,
     report,
   );
@@ -126,10 +134,23 @@ function item({ level, rows, message, ruleId, remarks = [] }: ReportEntry, repor
   return `- ${label}${text.replaceAll('\n', '\n  ')}`;
 }
 
-function row({ location, field, values }: ReportRow): string {
+function row({ location, field, values, repeats }: ReportRow, report: ChangesReport): string {
   const { file, line } = location();
+  if (repeats !== undefined) {
+    const changes = few(
+      repeats.map((each) => repeat(each, report)),
+      MOST_ITEMS,
+      report,
+    ).join('; ');
+    return `${code(cut(field))}: ${changes}${file === undefined ? '' : ` (first in ${code(`${file}:${line}`)})`}`;
+  }
   const change = values === '' ? code(cut(field)) : `${code(cut(field))}: ${code(values)}`;
   return file === undefined ? change : `${change} (${code(`${file}:${line}`)})`;
+}
+
+function repeat({ values, places }: Repeat, report: ChangesReport): string {
+  const where = plain(inPlaces(few(places, MOST_ITEMS, report)));
+  return values === '' ? where : `${code(values)} ${where}`;
 }
 
 /** Formats changed lines as a code block. Each line starts with a sign, so none can close the code fence. */

@@ -11,6 +11,10 @@ export interface ReportPart {
   readonly forecast?: Forecast;
   /** The entries, the most severe first. Entries with the same message are merged, unless they are harmless. */
   readonly entries: readonly ReportEntry[];
+  /** The entries before they were merged. */
+  readonly singleEntries: readonly ReportEntry[];
+  /** Set if this part holds the changes that these other parts share. `owner` is then that of the first. */
+  readonly sharedBy?: readonly ReportPart[];
   /** Other objects that have exactly the same changes as `owner`. */
   readonly sameChanges: readonly EntryOwner[];
 }
@@ -33,13 +37,18 @@ export function partsOf(
     const forecast = forecasts.get(title);
     if (!report.showsAll && isOnlyRelabelled(own, forecast)) continue;
     const sorted = own.sort(worstFirst).map(withoutOwnName);
-    const part = { owner: own[0].owner, forecast, entries: joined(sorted), sameChanges: [] };
+    const part = { owner: own[0].owner, forecast, entries: joined(sorted), singleEntries: sorted, sameChanges: [] };
     const key = signature(part);
     const known = parts.get(key);
     if (known) known.sameChanges.push(part.owner);
     else parts.set(key, part);
   }
-  return withoutRepeatedLines([...parts.values()].sort((a, b) => worstFirst(a.entries[0], b.entries[0])));
+  return arranged([...parts.values()]);
+}
+
+/** Puts the most severe part first, and shows the lines of a file only once. */
+export function arranged(parts: readonly ReportPart[]): ReportPart[] {
+  return withoutRepeatedLines([...parts].sort((a, b) => worstFirst(a.entries[0], b.entries[0])));
 }
 
 /** StatefulSets that share a file have the same list of changed lines, which only the first one shows. */
@@ -66,12 +75,12 @@ function isOnlyRelabelled(entries: readonly ReportEntry[], forecast?: Forecast):
   return entries.every(({ gist }) => gist?.text === 'labels') && (forecast?.restarts ?? 'none') === 'none';
 }
 
-function worstFirst(a: ReportEntry, b: ReportEntry): number {
+export function worstFirst(a: ReportEntry, b: ReportEntry): number {
   return LEVELS.indexOf(a.level) - LEVELS.indexOf(b.level) || (a.order ?? 0) - (b.order ?? 0);
 }
 
 /** Merges the entries that have the same message, and omits a risk that an earlier entry has already stated. */
-function joined(entries: readonly ReportEntry[]): ReportEntry[] {
+export function joined(entries: readonly ReportEntry[]): ReportEntry[] {
   const result: ReportEntry[] = [];
   const rowsByKey = new Map<string, ReportRow[]>();
   const risks = new Set<string>();

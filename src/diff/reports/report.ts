@@ -1,5 +1,6 @@
 import type { ReportEntry, EntryLevel } from './entry';
 import type { ReportPart } from './parts';
+import { hasSeveralNamespaces, shortNameOf } from './places';
 import type { ReportRow } from './rows';
 import { counted, subject } from '../../check/reports/report';
 import { push } from '../../model/objects/selector-index';
@@ -77,11 +78,31 @@ export function restartsOf({ owner: { name }, forecast }: ReportPart): string {
 }
 
 /**
- * The line that summarizes the harmless changes.
+ * The lines that summarize the harmless changes of a part. StatefulSets that share a part also share a line, if the
+ * same fields change in them.
  *
  * @param room the line length up to which fields without values are named
  */
-export function harmlessLine(entries: readonly ReportEntry[], room: number): string {
+export function harmlessLines({ sharedBy }: ReportPart, entries: readonly ReportEntry[], room: number): string[] {
+  if (sharedBy === undefined) return entries.length === 0 ? [] : [harmlessLine(entries, room)];
+  const withNamespaces = hasSeveralNamespaces(sharedBy);
+  const bySet = new Map<string, ReportEntry[]>();
+  for (const entry of entries) push(bySet, shortNameOf(entry.owner, withNamespaces), entry);
+  const byFields = new Map<string, string[]>();
+  for (const [name, own] of bySet) push(byFields, [...new Set(own.map(({ gist }) => gist?.text))].sort().join(), name);
+  return [...byFields.values()].map((names) => {
+    const counts = names.map((name) => `${bySet.get(name)!.flatMap(({ rows }) => rows).length} in ${name}`);
+    const all = names.flatMap((name) => bySet.get(name)!);
+    return `${harmlessLine(all, room)} (${counts.join(', ')})`;
+  });
+}
+
+/** Says where a field changes in the same way, after the values. */
+export function inPlaces(places: readonly string[]): string {
+  return places.length === 0 ? 'in the same places' : `in ${places.join(', ')}`;
+}
+
+function harmlessLine(entries: readonly ReportEntry[], room: number): string {
   const count = counted(entries.flatMap(({ rows }) => rows).length, 'harmless change');
   const gists = entries.flatMap(({ gist }) => gist ?? []);
   const namesOf = (hasValues: boolean): string[] => [
@@ -160,8 +181,10 @@ export function sharedLines(rows: readonly ReportRow[]): ReportRow[][] {
  * c)` becomes `B` after `container db, variable A (from ConfigMap c)`.
  */
 export function fieldAfter(previous: string | undefined, field: string): string {
-  const owner = /^(.*, )?variable |^.*, /.exec(field)?.[0] ?? '';
-  if (!previous?.startsWith(owner)) return field;
+  const ownerOf = (name: string): string => /^(.*, )?variable |^.*, /.exec(name)?.[0] ?? '';
+  const owner = ownerOf(field);
+  // After a field of a container, a shortened field of the pod would seem to belong to that container.
+  if (previous === undefined || (owner !== '' && owner !== ownerOf(previous))) return field;
   const source = / \(from .*\)$/.exec(field)?.[0] ?? '';
   return field.slice(owner.length, previous.endsWith(source) ? field.length - source.length : undefined);
 }

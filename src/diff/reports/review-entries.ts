@@ -9,7 +9,7 @@ import type { Topic } from '../engine/change';
 import type { Review } from '../engine/comparison';
 import { isSame } from '../engine/differences';
 import type { ChangePlace, Edit } from '../engine/edit';
-import { type FileUse, listed } from '../review/concern';
+import { type FileUse, type GeneralChange, listed } from '../review/concern';
 
 interface ReviewEntryContext {
   /** The edits that the hazard entries already show. */
@@ -122,17 +122,23 @@ function entryOf(
   const isRoutine =
     ROUTINE_IF_ADDED.includes(concern.topic) &&
     ownRows.every((row) => row.added !== undefined && row.lines.length === 0);
+  const general = concern.general && withoutSecrets(concern.general, secrets);
   return [
     {
       owner: { kind, namespace, name },
       level: 'review',
       topic: concern.topic,
-      rows: ownRows,
+      rows: ownRows.map((row) => (general === undefined ? row : { ...row, general })),
       message,
       isSpecific: failure !== undefined,
       order: TOPICS.indexOf(concern.topic) + (isRoutine ? TOPICS.length : 0),
     },
   ];
+}
+
+function withoutSecrets({ field, values, risk, detail }: GeneralChange, secrets: Secrets): GeneralChange {
+  const shown = (message: string): string => shortenDigests(secrets.hideInFinding({ message }).message);
+  return { field: shown(field), values: shown(values), risk: shown(risk), detail: shown(detail) };
 }
 
 /**

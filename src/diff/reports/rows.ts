@@ -8,7 +8,7 @@ import {
 } from './changed-lines';
 import { linesWithChangedSecrets } from './changed-secrets';
 import { fieldName, nameOfItem, withItemNames } from './field-name';
-import { shortenDigests, summary, valuesOf, withoutCommonItems } from './values';
+import { shortenDigests, summary, summaryOfVolume, valuesOf, withoutCommonItems } from './values';
 import { changesSecret } from './without-secrets';
 import { type ManifestField, HIDDEN, type Secrets } from '../../model/secrets';
 import { valueAt } from '../../model/secrets/in-objects';
@@ -16,6 +16,7 @@ import { type Json, isMap, list } from '../../model/values/json';
 import { differences, isSame } from '../engine/differences';
 import type { ChangePlace, Edit } from '../engine/edit';
 import type { FileLocation, Locations } from '../engine/locations';
+import type { GeneralChange } from '../review/concern';
 
 /** A changed field as a report shows it, without secrets. */
 export interface ReportRow {
@@ -31,6 +32,17 @@ export interface ReportRow {
   readonly risks?: ScriptRisks;
   /** The new value, set only if the field is added. */
   readonly added?: string;
+  /** The change in words that also fit other containers and pods, if `field` and `values` do not. */
+  readonly general?: GeneralChange;
+  /** Set if the row stands for several rows of one field. It then takes the place of `values`. */
+  readonly repeats?: readonly Repeat[];
+}
+
+/** The places in which a field changes in the same way. */
+export interface Repeat {
+  readonly values: string;
+  /** Empty if they are the same as in the row above. */
+  readonly places: readonly string[];
 }
 
 /** A value with several words that is longer than this is shown as changed lines, so that no difference is cut off. */
@@ -71,6 +83,11 @@ export class Rows {
       if (part.to !== undefined && isShown?.(place)) return [];
       // Use the location of the whole edit if this part is not in the manifest, such as a default or a derived value.
       const written = part.to !== undefined && valueAt(place) !== undefined ? { ...part, place } : edit;
+      const isNewVolume = part.from === undefined && place.path.at(-2) === 'volumes';
+      if (isNewVolume) {
+        const source = summaryOfVolume(part.to);
+        return { ...row(name, { values: `none → ${source}`, lines: [] }, written), added: source };
+      }
       const shown = shownValues(part.from, part.to, secretChanges && i === 0);
       const added = part.from === undefined ? summary(part.to) : undefined;
       const risks = risksOfCommand(part, place.path.at(-1) === 'command');

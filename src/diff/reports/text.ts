@@ -1,7 +1,8 @@
 import type { ChangedLine } from './changed-lines';
-import { type ReportEntry, type EntryLevel, isStopping } from './entry';
+import { type ReportEntry, type EntryLevel, type EntryOwner, isStopping } from './entry';
 import { fewLines } from './few-lines';
 import { type ReportPart, partsOf, titleOfSet } from './parts';
+import { withRepeatedChangesOnce } from './repeated-changes';
 import {
   type ChangesReport,
   HOW_TO_ACCEPT,
@@ -10,7 +11,8 @@ import {
   builtInLine,
   cut,
   fieldAfter,
-  harmlessLine,
+  harmlessLines,
+  inPlaces,
   restartsOf,
   sharedLines,
   stepsLine,
@@ -56,7 +58,7 @@ export function textChanges(report: ChangesReport): string {
   const aboutSteps = stepsLine(report);
   const paragraphs = [
     page.prose(`${counts}: ${seen}`, ''),
-    ...blocksOf(parts).map(([part, entries]) => page.block(part, entries)),
+    ...blocksOf(withRepeatedChangesOnce(parts, report)).map(([part, entries]) => page.block(part, entries)),
     report.notices.flatMap((notice) => page.prose(`note: ${notice}`, '', INDENT)),
     ...(report.showsSteps ? report.procedures.map((procedure) => page.procedure(procedure)) : []),
     aboutSteps === undefined ? [] : page.prose(aboutSteps, ''),
@@ -88,6 +90,8 @@ class ChangesPage {
   private readonly columns: number;
   /** The indentation of an entry's continuation lines. */
   private readonly margin: string;
+  /** The objects that have had a heading. */
+  private readonly introduced = new Set<EntryOwner>();
 
   constructor(
     private readonly report: ChangesReport,
@@ -100,22 +104,16 @@ class ChangesPage {
   }
 
   block(part: ReportPart, entries: readonly ReportEntry[]): string[] {
-    const isFirst = entries[0] === part.entries[0];
-    const heading = isFirst ? subject(part.owner) + restartsOf(part) : `Other changes of ${subject(part.owner)}`;
     const isListed = ({ level }: ReportEntry): boolean => this.report.showsAll || !COUNTED.includes(level);
     const [builtIn, harmless] = COUNTED.map((level) =>
       entries.filter((entry) => entry.level === level && !isListed(entry)),
     );
-    const others = this.few(part.sameChanges.map((other) => subject(other).slice(other.kind.length + 1)));
     const summaries = [
       ...builtIn.map(({ message }) => builtInLine(message)),
-      ...(harmless.length === 0 ? [] : [harmlessLine(harmless, this.columns - INDENT.length)]),
+      ...harmlessLines(part, harmless, this.columns - INDENT.length),
     ];
     return [
-      ...this.prose(heading, '', INDENT).map((line) => this.paint('bold', line)),
-      ...(others.length === 0
-        ? []
-        : this.prose(`the same changes apply to ${others.join(', ')}`, INDENT, INDENT + INDENT)),
+      ...(part.sharedBy ?? [part]).flatMap((each) => this.heading(each)),
       ...entries.filter(isListed).flatMap((entry) => this.entry(entry)),
       ...summaries.flatMap((text) => this.prose(text, INDENT, INDENT + INDENT)).map((line) => this.paint('dim', line)),
     ];
@@ -148,6 +146,19 @@ class ChangesPage {
     const [head] = wrapped(whole, this.columns - first.length);
     const tail = whole.length > head.length ? wrapped(whole.slice(head.length + 1), this.columns - rest.length) : [];
     return [first + head, ...tail.map((line) => rest + line)].map(logged);
+  }
+
+  private heading(part: ReportPart): string[] {
+    const title = subject(part.owner);
+    const heading = this.introduced.has(part.owner) ? `Other changes of ${title}` : title + restartsOf(part);
+    this.introduced.add(part.owner);
+    const others = this.few(part.sameChanges.map((other) => subject(other).slice(other.kind.length + 1)));
+    return [
+      ...this.prose(heading, '', INDENT).map((line) => this.paint('bold', line)),
+      ...(others.length === 0
+        ? []
+        : this.prose(`the same changes apply to ${others.join(', ')}`, INDENT, INDENT + INDENT)),
+    ];
   }
 
   /** Formats a line of a script. Comments are wrapped, but commands are not, so that they can be copied. */
@@ -221,7 +232,10 @@ function textOf(rows: readonly ReportRow[], hasLocations: boolean): string {
     );
     return `new: ${additions.join(', ')}`;
   }
-  const [{ field, values, location }] = rows;
+  const [{ field, values, location, repeats }] = rows;
+  if (repeats !== undefined) {
+    return `${field}: ${repeats.map((each) => `${each.values} ${inPlaces(each.places)}`.trimStart()).join('; ')}`;
+  }
   const change = values === '' ? field : `${field}: ${values}`;
   if (!hasLocations) return change;
   const { file, line, column } = location();

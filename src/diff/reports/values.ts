@@ -1,7 +1,7 @@
 import { equalEnds } from './changed-lines';
 import { nameOfItem } from './field-name';
 import { HIDDEN } from '../../model/secrets';
-import { FieldPath, Json, formatPath, shown } from '../../model/values/json';
+import { FieldPath, Json, formatPath, map, shown } from '../../model/values/json';
 import type { Change } from '../engine/change';
 
 /** Values with more characters than this are truncated. */
@@ -46,7 +46,19 @@ export function summary(value: Json): string {
   if (typeof essence === 'string') return shown(shortenDigests(essence));
   if (typeof essence !== 'object' || JSON.stringify(essence).length <= LONGEST) return shown(essence);
   // Cutting the JSON would hide the last fields, and any of them may be the one that matters.
-  const fields = leavesOf(essence, []);
+  return fieldsOf(essence);
+}
+
+/** Summarizes a volume by its type and options, as in `emptyDir (sizeLimit: "1Gi")`. The field's name has its name. */
+export function summaryOfVolume(volume: Json): string {
+  const sources = Object.entries(map(volume)).filter(([key]) => key !== 'name');
+  if (sources.length !== 1) return summary(volume);
+  const [[type, options]] = sources;
+  return Object.keys(map(options)).length === 0 ? type : `${type} (${fieldsOf(options)})`;
+}
+
+function fieldsOf(value: Json): string {
+  const fields = leavesOf(value, []);
   const more = fields.length > MOST_FIELDS ? `, and ${fields.length - MOST_FIELDS} more` : '';
   return fields.slice(0, MOST_FIELDS).join(', ') + more;
 }

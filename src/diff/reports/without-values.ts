@@ -173,7 +173,7 @@ class ValueFilter {
   }
 
   private row(row: ReportRow, safeVersion: (text: string) => string | undefined): ReportRow {
-    const { location, field, values, lines, hints, added, ...others } = row;
+    const { location, field, values, lines, hints, added, general: _withValues, ...others } = row;
     const general = `${HIDDEN} (${added === undefined ? 'changed' : 'added'})`;
     return {
       ...this.safe.data(others),

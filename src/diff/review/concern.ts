@@ -19,12 +19,23 @@ export interface Concern {
   readonly risk?: string;
   /** The old and the new value. If `place` is not set, they are located at `path`. */
   readonly values?: Omit<Edit, 'place'> & { readonly place?: ChangePlace };
+  /** The change without the names that differ between pods, so that a report can show it once for all of them. */
+  readonly general?: GeneralChange;
   /** Further fields whose changes this concern is about, so that a report does not count them as harmless. */
   readonly covers?: readonly ChangePlace[];
   /** The field to point to, if the concern neither has values nor stands for the change of that field. */
   readonly location?: ChangePlace;
   /** If the concern is about a file, returns the containers, probes and hooks that use the file. */
   readonly uses?: () => readonly FileUse[];
+}
+
+/** A change in words that fit every container in which it is made. */
+export interface GeneralChange {
+  readonly field: string;
+  readonly values: string;
+  readonly risk: string;
+  /** What these words leave out, such as the name of a volume. */
+  readonly detail: string;
 }
 
 /** What a container does with a file. */

@@ -18,9 +18,12 @@ import { reviewContainerSecurity } from './security';
 import { type ContainerSide, type SetUpdate, containersOf } from './set-update';
 import { reviewVariables } from './variables';
 import { list } from '../../model/values/json';
+import { SENTINEL } from '../../software/helpers';
 import { parseImage } from '../../software/image';
+import type { SoftwareFacts } from '../../software/software';
 import { shortName } from '../../software/upgrades';
 import { versionOf } from '../../software/upgrades/version';
+import { isHelper } from '../data/servers';
 import { dataMounts } from '../data/volumes';
 import { isSame } from '../engine/differences';
 import type { ChangePlace } from '../engine/edit';
@@ -98,6 +101,13 @@ function pairContainers(
   return predecessors;
 }
 
+/** The server that a container runs. Sentinel, init containers and other helpers only use the server's image. */
+function serverIn({ isInit, config, container }: ContainerSide): SoftwareFacts | undefined {
+  const words = [...list(container.command), ...list(container.args)].flatMap((text) => String(text).split(/\s+/));
+  const isServer = !isInit && !isHelper(config) && !words.some((word) => SENTINEL.test(word));
+  return isServer ? config.release?.software : undefined;
+}
+
 function reviewContainer(old: ContainerSide, next: ContainerSide, update: SetUpdate): Concern[] {
   const prefix = `${next.title}, `;
   const differs = (...fields: string[]): boolean =>
@@ -105,7 +115,7 @@ function reviewContainer(old: ContainerSide, next: ContainerSide, update: SetUpd
   // Reading variables and files is the expensive part, so it is done only if something that they come from has changed.
   const hasOtherMounts = differs('volumeMounts', 'volumeDevices') || !isSame(old.pod.volumes, next.pod.volumes);
   const hasOtherSecurity = differs('securityContext') || !isSame(old.pod.securityContext, next.pod.securityContext);
-  const resources = (change: ChangedValue): Concern[] => classifyResources(change, next.config.release?.software);
+  const resources = (change: ChangedValue): Concern[] => classifyResources(change, serverIn(next));
   const fields = differs('resources') ? { ...CONTAINER_FIELDS, resources } : CONTAINER_FIELDS;
   return [
     ...(differs('image') ? reviewImage(old, next) : []),

@@ -254,13 +254,14 @@ class HelperComparison implements HelperReview {
     if (this.live && to === undefined && variable === undefined && risk !== RISKS.removed) return;
     const { next } = this.helper;
     const podPath = next.kind === 'CronJob' ? ['spec', 'jobTemplate', 'spec'] : ['spec'];
+    const place = { object: next, path: [...podPath, 'template', 'spec', ...path] };
     const what = variable === undefined ? describeChange(from, to) : 'changes';
     this.concerns.push({
       topic: risk === RISKS.foreign ? 'command' : 'settings',
       field: `${next.kind} ${nameOf(next)}, ${field}`,
       message: `${what}; ${risk}`,
       risk,
-      values: { from, to, variable, place: { object: next, path: [...podPath, 'template', 'spec', ...path] } },
+      values: { from: path.at(-1) === 'resources' ? withGroupsOf(to, from) : from, to, variable, place },
     });
   }
 }
@@ -297,6 +298,12 @@ function onlyRaisesDiskLimit(from: Json, to: Json): boolean {
     limits: { ...map(resources?.limits), [EPHEMERAL_STORAGE]: 'ignored' },
   }));
   return isLarger(to?.limits?.[EPHEMERAL_STORAGE], from?.limits?.[EPHEMERAL_STORAGE]) && isSame(old, next);
+}
+
+/** Gives the old resources empty `limits` and `requests` where only the new ones have them, so that each amount gets its own row. */
+function withGroupsOf(next: Json, old: Json): Json {
+  const groups = ['limits', 'requests'].filter((group) => next?.[group] !== undefined);
+  return { ...Object.fromEntries(groups.map((group) => [group, {}])), ...map(old) };
 }
 
 /** Whether an emptyDir mounted at this path would hide the image's programs or settings. */

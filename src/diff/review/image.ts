@@ -1,4 +1,4 @@
-import type { Concern } from './concern';
+import type { Concern, GeneralChange } from './concern';
 import { harmless } from './harmless';
 import type { ContainerSide } from './set-update';
 import { DOCKER_HUB, parseImage } from '../../software/image';
@@ -17,6 +17,7 @@ export function reviewImage(old: ContainerSide, next: ContainerSide): Concern[] 
       message: `changes from ${from} to ${to}; ${risk}`,
       risk,
       values: { from, to },
+      general: changeOfRegistry(from, to, risk),
     },
   ];
   const step = imageStep(old.config, next.config);
@@ -28,6 +29,19 @@ export function reviewImage(old: ContainerSide, next: ContainerSide): Concern[] 
     );
   }
   return harmless(step === 'patch' ? 'patchRelease' : 'helperRelease');
+}
+
+/** Describes an image that keeps its name and tag under another prefix, as all images do when they move to a mirror. */
+function changeOfRegistry(from: string, to: string, risk: string): GeneralChange | undefined {
+  const [old, next] = [from, to].map((image) => image.split('/'));
+  const kept: string[] = [];
+  while (old.length > 0 && old.at(-1) === next.at(-1)) {
+    kept.unshift(old.pop()!);
+    next.pop();
+  }
+  if (kept.length === 0) return undefined;
+  const values = [old, next].map((prefix) => JSON.stringify([...prefix, '…'].join('/'))).join(' → ');
+  return { field: 'image', values, risk, detail: kept.join('/') };
 }
 
 /** Reassures about the data only if the facts about the server say which upgrades it refuses. */

@@ -3,7 +3,7 @@ import { harmless } from './harmless';
 import type { ContainerSide } from './set-update';
 import { entriesAt, referencesIn } from '../../model/objects/config-sources';
 import { normalPath } from '../../model/objects/mounts';
-import { type FieldPath, type Json, list, map } from '../../model/values/json';
+import { type FieldPath, type Json, list, map, shown } from '../../model/values/json';
 import { changedKeys, differences, isSame } from '../engine/differences';
 import type { ChangePlace } from '../engine/edit';
 
@@ -46,14 +46,21 @@ export function reviewMounts(old: ContainerSide, next: ContainerSide): Concern[]
         };
       }
       if (from === undefined) {
-        return concern(`volume "${to!.name}" is now mounted here, and hides any files that were at this path`);
+        const risk = 'the volume hides any files that were at this path';
+        return {
+          ...concern(`volume "${to!.name}" is now mounted here, and hides any files that were at this path`),
+          general: { field: `mount ${at}`, values: 'a new volume', risk, detail: to!.name },
+        };
       }
       if (to === undefined) {
         return concern(
           `volume "${from.name}" is no longer mounted here, so its files are not at this path, and writes there may fail`,
         );
       }
-      return [...reviewOptions(from, to, field), ...reviewSource(from, to, field)].map((each) => ({ ...each, covers }));
+      return [...reviewOptions(from, to, field), ...reviewSource(from, to, field, at)].map((each) => ({
+        ...each,
+        covers,
+      }));
     });
 }
 
@@ -96,7 +103,7 @@ function reviewOptions(from: MountedVolume, to: MountedVolume, field: string): C
   });
 }
 
-function reviewSource(from: MountedVolume, to: MountedVolume, field: string): Concern[] {
+function reviewSource(from: MountedVolume, to: MountedVolume, field: string, at: string): Concern[] {
   const [oldType, newType] = [from, to].map(({ source }) => Object.keys(source).join());
   if (oldType !== newType) {
     const message = `the volume changes from ${oldType} to ${newType}; the container finds different files or none`;
@@ -109,9 +116,14 @@ function reviewSource(from: MountedVolume, to: MountedVolume, field: string): Co
       ? SOURCE_RISKS[key]
       : 'the container may find different files or none';
     // The options of a storage driver may hold credentials.
-    const what = ['csi', 'flexVolume'].includes(newType) ? 'changes' : describeChange(difference.from, difference.to);
+    const hasDriver = ['csi', 'flexVolume'].includes(newType);
+    const what = hasDriver ? 'changes' : describeChange(difference.from, difference.to);
     const message = `${difference.path.join('.')} of volume ${to.name} ${what}; ${risk}`;
-    return { topic: 'volumes', field, path: to.path, message };
+    const sides = [difference.from, difference.to];
+    const showsValues = !hasDriver && sides.every((value) => typeof value !== 'object');
+    const values = showsValues ? sides.map((value) => (value === undefined ? 'none' : shown(value))).join(' → ') : what;
+    const general = { field: difference.path.join('.'), values, risk, detail: `${to.name} at ${at}` };
+    return { topic: 'volumes', field, path: to.path, message, general };
   });
 }
 

@@ -59,6 +59,7 @@ export function reportOwnParts(renderings: Renderings, results: Results): void {
       concerns.push(...review.concerns);
       if (review.hasOwnChanges) parts.push(helperPart(next, old === undefined ? 'added' : 'updated', []));
       if (old === undefined || differsOnlyInPod(helper)) results.markReported(next);
+      else results.markPodReviewed(next);
     }
     for (const part of parts) results.addOwnPart({ ...part, set: server.set.next });
     results.addConcerns(server.set.next, withoutRepetitions(concerns));
