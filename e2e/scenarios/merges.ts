@@ -7,7 +7,7 @@ const keyOf = ({ kind, metadata }: KubernetesObject) => `${kind}/${metadata.name
 
 /** Applies one version of an app after the other, and deletes what it no longer renders, as a GitOps controller does. */
 export class Merges {
-  private applied: readonly KubernetesObject[] = [];
+  protected applied: readonly KubernetesObject[] = [];
 
   public constructor(public readonly context: Context) {}
 

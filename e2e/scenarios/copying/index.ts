@@ -1,4 +1,5 @@
 import { lostDiskBesideBucket } from './bucket';
+import { FROM_DEPLOYMENTS } from './deployment';
 import { copyAfterFailure } from './failed-load';
 import { copyMySql } from './mysql';
 import { copyPostgres, postgresDumps } from './postgres';
@@ -14,5 +15,6 @@ export const COPYING: readonly Scenario[] = [
   ...POSTGRES_MAJORS,
   copyRedis,
   copyMySql,
+  ...FROM_DEPLOYMENTS,
   lostDiskBesideBucket,
 ];
