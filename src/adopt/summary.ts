@@ -10,7 +10,7 @@ import { isChecksum, literalPasswordsIn } from '../model/secrets';
 import { Json, formatPath, list, map } from '../model/values/json';
 import type { Finding } from '../rules/finding';
 import { SEVERITIES } from '../rules/rule';
-import { COPYING_PAGE } from '../software/copying';
+import { COPYING_PAGE, LEAVING_DEPLOYMENT_PAGE } from '../software/copying';
 import { manualPage } from '../text/manual';
 import { logged, oneLine } from '../text/printable';
 
@@ -96,6 +96,10 @@ function warnings({ selection: { kept, secrets, generated, hooks } }: Adoption):
     section(
       titles(sets.filter((set) => classThatCopiesSet(set) !== undefined)),
       `A server class could run these instead, with backups and metrics. To copy their data into one, see ${COPYING_PAGE}:`,
+    ),
+    section(
+      titles(kept.filter((object) => object.kind === 'Deployment' && classThatCopiesSet(object) !== undefined)),
+      `These databases stay in their Deployments. To move one into a server class, see ${LEAVING_DEPLOYMENT_PAGE}:`,
     ),
     section(titles(hooks), 'Left out, because Helm only runs them for a test, rollback or uninstall:'),
     section(countsByKind(generated), 'Left out, because the cluster or a controller creates them:'),

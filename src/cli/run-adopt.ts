@@ -35,11 +35,12 @@ export async function runAdopt(args: AdoptArguments, { out, err }: Pick<Terminal
   const { target, severities } = settingsOf(args);
   const ours = library();
   const objects = await objectsIn(args.paths, err);
-  const { AdoptionError, adopt, isStatefulSet, summaryOf } = loadAdopt(ours);
+  const { AdoptionError, LEAVING_DEPLOYMENT_PAGE, adopt, isStatefulSet, summaryOf } = loadAdopt(ours);
   const sets = objects.filter(isStatefulSet);
   if (sets.length === 0) {
     throw new UsageError(
-      'the input contains no StatefulSet; pass, for example, the output of kubectl get sts,svc,pdb -n NAMESPACE -o yaml',
+      'the input contains no StatefulSet; pass, for example, the output of kubectl get sts,svc,pdb -n NAMESPACE -o yaml. ' +
+        `If your database runs in a Deployment, copy its data instead, as described in ${LEAVING_DEPLOYMENT_PAGE}`,
     );
   }
 

@@ -58,6 +58,38 @@ test('adopt links to the guide on copying data only if the library has a class f
   expect((await adopt()).err).not.toContain('copying.md');
 });
 
+describe('a database in a Deployment', () => {
+  const SECTION = 'node_modules/cdk8s-stateful/docs/guides/copying.md#leave-a-deployment';
+  const deployment = (image: string) => ({
+    apiVersion: 'apps/v1',
+    kind: 'Deployment',
+    metadata: { name: 'old', namespace: 'prod' },
+    spec: {
+      selector: { matchLabels: { app: 'old' } },
+      template: { metadata: { labels: { app: 'old' } }, spec: { containers: [{ name: 'main', image }] } },
+    },
+  });
+
+  test('adopt refuses it, and links to the steps for copying its data', async () => {
+    const { status, out, err } = await adopt(({ objects }) => objects.splice(0, Infinity, deployment('postgres:15')));
+    expect([status, out]).toEqual([2, '']);
+    expect(err).toContain('the input contains no StatefulSet');
+    expect(err).toContain(SECTION);
+  });
+
+  test.each([
+    ['postgres:15', true],
+    ['mysql:8.4', true],
+    ['mariadb:10.11', true],
+    ['redis:7.2.3', true],
+    ['nginx:1.27', false],
+  ])('beside a StatefulSet, adopt links to those steps for a Deployment of %s: %s', async (image, isLinked) => {
+    const { status, err } = await adopt(({ objects }) => objects.push(deployment(image)));
+    expect(status).toBe(0);
+    expect(err.includes(`${SECTION}:\n  Deployment prod/old\n`)).toBe(isLinked);
+  });
+});
+
 test('adopt generates the same program from kubectl get output as from the original manifest', () => {
   const dump = release(({ set, container, objects: [, service] }) => {
     set.metadata.uid = service.metadata.uid = '1';

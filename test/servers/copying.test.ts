@@ -128,6 +128,22 @@ describe('the advice of diff to copy the data of an old server', () => {
     ]);
   });
 
+  test('is given for a replaced Deployment only if it has a PVC', () => {
+    const deployment = (volume: object) => {
+      const {
+        spec: { selector, template },
+        ...set
+      } = byHand('old', 'postgres:15');
+      const pod = { ...template.spec, volumes: [{ name: 'data', ...volume }] };
+      return { ...set, kind: 'Deployment', spec: { selector, template: { ...template, spec: pod } } };
+    };
+    const { objects } = postgres();
+    expect(advice([deployment({ persistentVolumeClaim: { claimName: 'data' } })], objects)).toEqual([
+      expect.stringMatching(/replaces Deployment prod\/old: .* leave the old server running/),
+    ]);
+    expect(advice([deployment({ emptyDir: {} })], objects)).toEqual([]);
+  });
+
   test('is not given while the old server still exists, after the copy, or for another kind of server', () => {
     const [old, { objects }] = [byHand('old', 'postgres:15'), postgres()];
     expect([
