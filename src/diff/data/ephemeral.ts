@@ -9,7 +9,7 @@ import { presumedVersionOf } from '../../model/objects/presumed-images';
 import { type ContainerView, SetView } from '../../model/objects/set-view';
 import { volumesOf } from '../../model/objects/volumes';
 import { type DataPath, dataPaths } from '../../model/paths/data-paths';
-import { missesVolumes } from '../../model/paths/landing';
+import { isEphemeral, missesVolumes } from '../../model/paths/landing';
 import { list } from '../../model/values/json';
 import { NO_SERVER_PROGRAM, TOOL_PROGRAM } from '../../software/helpers';
 import { applicationOf } from '../../software/recognition';
@@ -208,10 +208,6 @@ function hasReplicas(container: ComparedContainer): boolean {
   const { decides } = container.release!.software;
   if (container.set.replicas <= 1 || decides === 'nobody') return false;
   return decides !== 'primary' || /repl|slave|standby|primary|sentinel|cluster/i.test(container.text);
-}
-
-function isEphemeral({ kind }: Pick<Mount, 'kind'>): boolean {
-  return kind === 'emptyDir' || kind === 'ephemeral';
 }
 
 function hasClaimBelow(container: ComparedContainer, directory: string): boolean {

@@ -1,5 +1,5 @@
 import { type DataPath, dataPaths } from './data-paths';
-import { missesVolumes } from './landing';
+import { isEphemeral, missesVolumes } from './landing';
 import { mustKeepData, runningContainers, runsServer } from './server-role';
 import { volatileData } from './volatile-data';
 import { writtenPaths } from './written-paths';
@@ -60,7 +60,7 @@ function misplacement(set: SetView, data: DataPath, claims: readonly MountView[]
   const inner = data.innerMounts.filter((mount) => claims.includes(mount));
   if (inner.some((mount) => data.isDataPart(mount))) return undefined;
   if (landing.mount && !claims.includes(landing.mount)) {
-    const isLost = isOnScratch(data) && inner.length > 0 && mustKeepData(set, firstClaim.holder, place.software);
+    const isLost = isEphemeral(landing) && inner.length > 0 && mustKeepData(set, firstClaim.holder, place.software);
     return isLost && !hasVolatileData(set, firstClaim.holder) ? { kind: 'below', data, mount: inner[0] } : undefined;
   }
   if (inner.length > 0 && place.parts) return { kind: 'below', data, mount: inner[0] };
@@ -108,11 +108,7 @@ function kindOfMissing(set: SetView, claims: readonly VolumeView[]): MissingClai
 /** Whether no part of a directory is on a volume that outlives the pod. */
 function isUnprotected(set: SetView, data: DataPath): boolean {
   const hasKeptPart = data.innerMounts.some(({ name }) => volumesOf(set).get(name)?.outlivesPod);
-  return !hasKeptPart && (missesVolumes(data.landing) || isOnScratch(data));
-}
-
-function isOnScratch({ landing }: DataPath): boolean {
-  return landing.kind === 'emptyDir' || landing.kind === 'ephemeral';
+  return !hasKeptPart && (missesVolumes(data.landing) || isEphemeral(data.landing));
 }
 
 function hasVolatileData(set: SetView, holder: ContainerView): boolean {

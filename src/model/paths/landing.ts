@@ -62,6 +62,11 @@ export function missesVolumes({ kind }: Landing): boolean {
   return kind === 'layer' || kind === 'image volume';
 }
 
+/** Whether a volume is deleted with its pod. */
+export function isEphemeral({ kind }: Pick<Landing, 'kind'>): boolean {
+  return kind === 'emptyDir' || kind === 'ephemeral';
+}
+
 export function readOnlyRoot({ container, path }: ContainerView): ReadOnly | undefined {
   if (map(container.securityContext).readOnlyRootFilesystem !== true) return undefined;
   return { cause: 'root', path: [...path, 'securityContext', 'readOnlyRootFilesystem'] };
