@@ -4,8 +4,9 @@ import { ContainerConfig } from '../../model/objects/container-config';
 import { type Value, unreadSources } from '../../model/objects/container-inputs';
 import { PodView } from '../../model/objects/pod-view';
 import type { ContainerView } from '../../model/objects/set-view';
+import { showSigns } from '../../model/paths/server-role';
 import type { Release } from '../../software/upgrades';
-import type { Configured, SettingPatterns, Sign } from '../../software/upgrades/upgrades';
+import type { Configured, SettingPatterns } from '../../software/upgrades/upgrades';
 
 /** A container of one pod in the old or the new manifests, with the server release that its image contains. */
 export class ComparedContainer extends ContainerConfig {
@@ -48,8 +49,8 @@ export class ComparedContainer extends ContainerConfig {
     return (this.missing ??= unreadSources(this.pod, this.holder).map(({ kind, name }) => `${kind} ${name}`));
   }
 
-  meets({ matches, unless }: Configured): boolean {
-    return (matches === undefined || this.shows(matches)) && (unless === undefined || !this.shows(unless));
+  meets(signs: Configured): boolean {
+    return showSigns([this, ...this.initContainers], signs, this.release?.isOfClass);
   }
 
   /** The distinct values that this container has for a setting. */
@@ -71,11 +72,6 @@ export class ComparedContainer extends ContainerConfig {
     const unread = (one: ComparedContainer) => [one, ...one.initContainers].flatMap((each) => each.unread);
     const shared = new Set(unread(other));
     return unread(this).find((source) => !shared.has(source));
-  }
-
-  private shows(sign: Sign): boolean {
-    if (sign === 'server class') return this.release?.isOfClass === true;
-    return sign.test([this, ...this.initContainers].map((each) => each.text).join('\n'));
   }
 }
 

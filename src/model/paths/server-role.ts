@@ -4,7 +4,7 @@ import { NO_SERVER, NO_SERVER_PROGRAM, TOOL, TOOL_PROGRAM } from '../../software
 import { parseImage } from '../../software/image';
 import type { Condition, SoftwareFacts } from '../../software/software';
 import type { Configured, Sign } from '../../software/upgrades/upgrades';
-import { containerConfig } from '../objects/container-config';
+import { type ContainerConfig, containerConfig } from '../objects/container-config';
 import { commandLine } from '../objects/container-inputs';
 import { mountsOf } from '../objects/mounts';
 import type { ContainerView, SetView } from '../objects/set-view';
@@ -39,14 +39,20 @@ export function mustKeepData(set: SetView, holder: ContainerView, software: Soft
 }
 
 /** Whether a container's settings, or those that its init containers may write, show these signs. */
-export function isConfiguredAs(
-  set: SetView,
-  holder: ContainerView,
-  { matches, unless }: Configured | Condition,
-): boolean {
+export function isConfiguredAs(set: SetView, holder: ContainerView, signs: Configured | Condition): boolean {
   const containers = [holder, ...set.containers.filter(({ init, sidecar }) => init && !sidecar)];
-  const settings = containers.map((each) => containerConfig(set, each).text).join('\n');
-  const shows = (sign: Sign) => sign instanceof RegExp && sign.test(settings);
+  const configs = containers.map((each) => containerConfig(set, each));
+  return showSigns(configs, signs);
+}
+
+/** Whether these settings, taken together, show the signs. */
+export function showSigns(
+  configs: readonly ContainerConfig[],
+  { matches, unless }: Configured | Condition,
+  isOfClass = false,
+): boolean {
+  const shows = (sign: Sign) =>
+    sign === 'server class' ? isOfClass : sign.test(configs.map((each) => each.text).join('\n'));
   return (matches === undefined || shows(matches)) && (unless === undefined || !shows(unless));
 }
 
