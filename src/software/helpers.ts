@@ -11,8 +11,12 @@ export const TOOL = /backup|client|cli\b|tool|init|sidecar|agent|operator|proxy|
 /** Commands that run a tool from a server's image instead of the server itself. */
 export const TOOL_PROGRAM =
   /\b(pg_dump(all)?|pg_receivewal|pg_basebackup|psql|mysqldump|mongodump|xtrabackup|crond?|sleep infinity|tail -[fF]|grpc-proxy)\b/;
+const usualOr = (word: string) =>
+  new RegExp(`(^|[^a-z])(logs?|te?mp|cache|conf(ig)?|certs?|plugins|${word})([^a-z]|$)`, 'i');
 /** Paths whose names show that software of any kind can do without their contents. */
-export const DISPOSABLE_PATH = /(^|[^a-z])(logs?|te?mp|cache|scratch|conf(ig)?|certs?|plugins)([^a-z]|$)/i;
+export const DISPOSABLE_PATH = usualOr('scratch');
+/** Paths and settings whose names show that a server does not look for its data there. */
+export const BESIDE_DATA = usualOr('backups?');
 /** Databases that are recognized by their image name only, and have no `SoftwareFacts`. */
 export const OTHER_DATABASES = /scylla|solr|couchdb|couchbase|tikv|yugabyte|weaviate|milvus|victoria-?metrics/i;
 /** Words in a command line that start Redis or Valkey as Sentinel, which has no data to load. */

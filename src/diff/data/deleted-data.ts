@@ -9,15 +9,13 @@ import type { CommandWord } from '../../model/objects/container-commands';
 import { vendorDataPlaces } from '../../model/objects/data-place';
 import { isWithin, normalPath } from '../../model/objects/mounts';
 import { valueAt } from '../../model/secrets/in-objects';
+import { DISPOSABLE_PATH } from '../../software/helpers';
 import { applicationOf } from '../../software/recognition';
 import { type FieldChange, hazard } from '../engine/change';
 import type { ShippedScripts } from '../engine/comparison';
 import type { Edit } from '../engine/edit';
 import { linesOf } from '../engine/line-differences';
 import { fileKindOf } from '../review/files';
-
-/** Mount paths whose contents software of any kind can do without. */
-const DISPOSABLE = /(^|[^a-z])(logs?|te?mp|cache|scratch|conf(ig)?|certs?|plugins)([^a-z]|$)/i;
 
 /** A directory with data on a volume that outlives the pod. */
 export interface DataFolder extends VolumeFolder {
@@ -40,7 +38,7 @@ export function dataFoldersOf(running: readonly ComparedContainer[]): DataFolder
     const known = directories
       .map((directory) => ({ ...locationOf(container, directory), server }))
       .filter(({ keptBy }) => keptBy);
-    return known.length > 0 ? known : dataMounts(container).filter(({ at }) => !DISPOSABLE.test(at));
+    return known.length > 0 ? known : dataMounts(container).filter(({ at }) => !DISPOSABLE_PATH.test(at));
   });
 }
 

@@ -14,13 +14,13 @@ import {
 } from './volumes';
 import type { Value } from '../../model/objects/container-inputs';
 import { claimNames, normalPath } from '../../model/objects/mounts';
+import { BESIDE_DATA } from '../../software/helpers';
 import type { DataDirectory, SettingNames } from '../../software/software';
 import type { Release } from '../../software/upgrades';
 
 const RULE = 'diff-data-moved';
 /** Names of settings that say where unknown software keeps its data. */
 const DATA_SETTING = /data|stor(e|age)|db|wal\b|journal/i;
-const DISPOSABLE = /(^|[^a-z])(logs?|te?mp|cache|backups?|conf(ig)?|certs?|plugins)([^a-z]|$)/i;
 const NAMED_PATH = /(?<![\w.-])([\w.-]+)["']?[ \t:=]+["']?(\/[\w./@-]+)/g;
 
 /** A data directory. `name` is the setting that configures it, or empty for the default directory. */
@@ -62,7 +62,7 @@ class DataDirectories {
     }
     const all = dataMounts(old);
     for (const mount of all) {
-      if (!this.judged.has(mount) && !(all.length > 1 && DISPOSABLE.test(mount.at))) this.compareMount(mount);
+      if (!this.judged.has(mount) && !(all.length > 1 && BESIDE_DATA.test(mount.at))) this.compareMount(mount);
     }
     this.noteCoveredFolders();
   }
@@ -76,7 +76,7 @@ class DataDirectories {
         !outer?.keptBy ||
         outer.at === mount.at ||
         outer.volume === mount.volume ||
-        DISPOSABLE.test(mount.at.slice(outer.at.length))
+        BESIDE_DATA.test(mount.at.slice(outer.at.length))
       ) {
         continue;
       }
@@ -143,7 +143,7 @@ class DataDirectories {
     const follows = ({ name, value }: Value) =>
       isSameLocation(locationOf(old, value), locationOf(next, paths.get(name)!.value));
     const misplaced = settings.find(
-      (each) => DATA_SETTING.test(each.name) && !DISPOSABLE.test(each.name) && !follows(each),
+      (each) => DATA_SETTING.test(each.name) && !BESIDE_DATA.test(each.name) && !follows(each),
     );
     if (misplaced) {
       const target = paths.get(misplaced.name)!;
