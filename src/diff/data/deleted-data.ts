@@ -6,8 +6,8 @@ import { serversAmong } from './servers';
 import { type VolumeFolder, dataMounts, locationOf, mountOf, mounts } from './volumes';
 import { agreedValueOf } from '../../model/objects/agreed-value';
 import type { CommandWord } from '../../model/objects/container-commands';
-import { vendorDataPlaces } from '../../model/objects/data-place';
 import { isWithin, normalPath } from '../../model/objects/mounts';
+import { dataPaths } from '../../model/paths/data-paths';
 import { valueAt } from '../../model/secrets/in-objects';
 import { DISPOSABLE_PATH } from '../../software/helpers';
 import { applicationOf } from '../../software/recognition';
@@ -44,9 +44,9 @@ export function dataFoldersOf(running: readonly ComparedContainer[]): DataFolder
 
 /** The data directories of a server, of a vendor's image of one, or of another common image. */
 function knownDataOf(container: ComparedContainer): { server: string; directories: string[] } | undefined {
-  const ofVendor = vendorDataPlaces(container.set, container.holder);
+  const ofVendor = dataPaths(container.set, container.holder).filter(({ isOfVendor }) => isOfVendor);
   if (ofVendor.length > 0) {
-    return { server: ofVendor[0].software.title, directories: ofVendor.map(({ directory }) => directory) };
+    return { server: ofVendor[0].place.software.title, directories: ofVendor.map(({ path }) => path) };
   }
   if (container.release) return { server: container.release.software.title, directories: dataDirectoriesOf(container) };
   const { title, data } = applicationOf(container.set.all.knownImageIn(container.holder.container))?.value ?? {};
