@@ -1,21 +1,18 @@
 import { basename, resolve } from 'path';
 import { findConfig } from './config-file';
-import { inputs } from './inputs';
 import { installedFrom, library } from './installed-from';
 import { ADOPTING } from './memory';
 import { present, writeNew } from './new-files';
 import { Exit, Terminal, report } from './output';
-import { read } from './read-input';
+import { inputLine, readObjects } from './read-objects';
 import { fromFile, minorOf } from './settings-file';
 import { provideTarball, tarballName } from './tarball';
 import { Library, appName } from './templates';
 import { STEPS_AFTER_ADOPTING, adoptedAppFiles } from './templates/adopted-app';
 import { UsageError } from './usage-error';
 import type * as adopting from '../adopt';
-import { DEFAULT_SETTINGS, Settings, Texts } from '../check/engine';
+import { DEFAULT_SETTINGS, Settings } from '../check/engine';
 import { isUnusable } from '../check/engine/input-rules';
-import { PositionFinder } from '../check/engine/place';
-import { Secrets } from '../model/secrets';
 import type { Json } from '../model/values/json';
 import type { Finding } from '../rules/finding';
 import { oneLine } from '../text/printable';
@@ -97,15 +94,10 @@ function nameAfter(sets: readonly Json[]): string {
 }
 
 async function objectsIn(paths: readonly string[], err: Terminal['err']): Promise<Json[]> {
-  const texts = new Texts();
-  await read([{ inputs: inputs(paths), into: texts }], undefined, ADOPTING);
-  texts.settle();
-  const objects = texts.loaded.map(({ object }) => object);
-  const secrets = new Secrets(objects);
-  const findings = [...texts.findings(new PositionFinder())];
+  const { objects, findings } = await readObjects(paths, ADOPTING);
   const unusable = findings.filter((finding) => isUnusable(finding) || NOT_WHAT_RUNS.includes(finding.ruleId));
   if (unusable.length > 0) {
-    throw new UsageError(unusable.map((finding) => unusableLine(secrets.hideInFinding(finding))).join('\n'));
+    throw new UsageError(unusable.map(unusableLine).join('\n'));
   }
   const doubtful = findings.filter(({ severity }) => severity !== 'info');
   err(
@@ -120,15 +112,14 @@ async function objectsIn(paths: readonly string[], err: Terminal['err']): Promis
   return objects;
 }
 
-function unusableLine({ ruleId, file, line, column, message, fix }: Finding): string {
-  if (ruleId === 'input-kustomization') {
+function unusableLine(finding: Finding): string {
+  if (finding.ruleId === 'input-kustomization') {
     return oneLine(
-      `${file}: Kustomize changes these files before they are applied; adopt its output instead: ` +
+      `${finding.file}: Kustomize changes these files before they are applied; adopt its output instead: ` +
         'kubectl kustomize DIRECTORY | cdk8s-stateful adopt -',
     );
   }
-  const place = ruleId === 'input-unreadable' ? file : `${file}:${line}:${column}`;
-  return oneLine(`${place}: ${message}; ${fix}`);
+  return inputLine(finding);
 }
 
 /** Loads `adopt` on demand, because it is the only command that needs the package's peer dependencies. */
