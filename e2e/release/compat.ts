@@ -17,11 +17,11 @@ import { cachedFolder, runTool } from '../build/cached-folder';
 
 type Program = (library: Library) => Declaration[];
 /** For each release with the server classes: the programs that its users could write. */
-const PROGRAMS: Readonly<Record<string, Program>> = {
-  '0.3.0': serverDeclarations,
-  '0.4.0': (library) => [...serverDeclarations(library), ...v1Declarations(library)],
-  '0.5.0': (library) => [...serverDeclarations(library), ...v1Declarations(library), ...v2Declarations(library)],
-  '0.6.0': (library) => [...PROGRAMS['0.5.0'](library), ...platformDeclarations(library)],
+const PROGRAMS: Readonly<Record<string, readonly Program[]>> = {
+  '0.3.0': [serverDeclarations],
+  '0.4.0': [serverDeclarations, v1Declarations],
+  '0.5.0': [serverDeclarations, v1Declarations, v2Declarations],
+  '0.6.0': [serverDeclarations, v1Declarations, v2Declarations, platformDeclarations],
 };
 const hasCompleteSnapshots = (release: string) => RELEASES.indexOf(release) >= RELEASES.indexOf('0.6.0');
 const ROOT = resolve(__dirname, '../..');
@@ -81,14 +81,28 @@ function fieldsToReview(before: any[], after: any[]): unknown[] {
   return compareTexts(old, next, 34, undefined, assetsNamed).notJudged.map(({ field }) => field);
 }
 
+const currentRenderings = new Map<Program, any[][]>();
+
+/** The objects of each declaration with the compiled package. Several releases are compared with them, so they are rendered once. */
+function renderedNow(program: Program): any[][] {
+  if (!currentRenderings.has(program)) {
+    const declarations = program(createRequire(__filename)(ROOT));
+    currentRenderings.set(
+      program,
+      declarations.map(({ render }) => withoutWarnings(render)),
+    );
+  }
+  return currentRenderings.get(program)!;
+}
+
 /** Runs the same declarations with the sources of a release and with the compiled package. */
-function compareClasses(release: string, program: Program): string {
-  const compiledPackage: Library = createRequire(__filename)(ROOT);
-  const released = program(releasedLibrary(release));
-  const current = program(compiledPackage);
+function compareClasses(release: string, programs: readonly Program[]): string {
+  const library = releasedLibrary(release);
+  const released = programs.flatMap((program) => program(library));
+  const current = programs.flatMap(renderedNow);
   let templates = 0;
   for (const [index, { name, render }] of released.entries()) {
-    const [before, after] = [withoutWarnings(render), withoutWarnings(current[index].render)];
+    const [before, after] = [withoutWarnings(render), current[index]];
     const expected = podsOf(before);
     deepStrictEqual({ [name]: podsOf(after, expected) }, { [name]: expected });
     if (release === RELEASES.at(-1)) deepStrictEqual({ [name]: fieldsToReview(before, after) }, { [name]: [] });
