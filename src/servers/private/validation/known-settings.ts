@@ -1,4 +1,4 @@
-import { postgresSettings, redisSettings, valkeySettings } from './on-demand';
+import { postgresSettings, redisSettings, valkeySettings } from './on-demand-tables';
 import { memoized } from '../../../software/memoized';
 import { readPostgresValue } from '../../../software/settings/postgres-values';
 import { readRedisValue } from '../../../software/settings/redis-values';

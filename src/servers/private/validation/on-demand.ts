@@ -2,7 +2,6 @@
 import type * as SettingMistakes from './setting-mistakes';
 import type * as LegacyZones from '../../../software/settings/legacy-zones';
 import type * as RedisValues from '../../../software/settings/redis-values';
-import type { SettingsTable } from '../../../software/settings/table';
 import type * as Upgrades from '../../../software/upgrades';
 
 /** Loads the upgrade rules of all servers at the first use, because loading modules is a large part of a small synth. */
@@ -11,10 +10,5 @@ export const upgrades = (): typeof Upgrades => require('../../../software/upgrad
 /** A server without settings does not need the code that judges them. */
 export const settingMistakes = (): typeof SettingMistakes => require('./setting-mistakes');
 
-// An app loads only the tables of the servers to which it gives settings.
-export const postgresSettings = (): SettingsTable =>
-  require('../../../software/settings/known-postgres').POSTGRES_SETTINGS;
-export const redisSettings = (): SettingsTable => require('../../../software/settings/known-redis').REDIS_SETTINGS;
-export const valkeySettings = (): SettingsTable => require('../../../software/settings/known-valkey').VALKEY_SETTINGS;
 export const legacyZones = (): typeof LegacyZones => require('../../../software/settings/legacy-zones');
 export const redisValues = (): typeof RedisValues => require('../../../software/settings/redis-values');

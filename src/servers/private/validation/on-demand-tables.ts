@@ -1,0 +1,8 @@
+/* eslint-disable @typescript-eslint/no-require-imports -- an import would load these modules with the library */
+import type { SettingsTable } from '../../../software/settings/table';
+
+// An app loads only the tables of the servers to which it gives settings.
+export const postgresSettings = (): SettingsTable =>
+  require('../../../software/settings/known-postgres').POSTGRES_SETTINGS;
+export const redisSettings = (): SettingsTable => require('../../../software/settings/known-redis').REDIS_SETTINGS;
+export const valkeySettings = (): SettingsTable => require('../../../software/settings/known-valkey').VALKEY_SETTINGS;
