@@ -6,13 +6,20 @@ import { containsToken, isSingleToken, isTextWithToken } from '../../../workload
 import type { DeclarationProblem, SynthCheck } from '../../../workload/validation/problem';
 import type { Bucket } from '../../bucket';
 import { placeProblems } from '../backups/bucket-problems';
-import type { ServerSet } from '../server-set';
+import type { AnyServerProps, ServerDefinition } from '../definition';
+import type { TokenValues } from '../token-values';
+
+interface ServerWithTokens {
+  readonly props: AnyServerProps;
+  readonly definition: ServerDefinition;
+  readonly tokens: TokenValues;
+}
 
 const NOT_DEPLOYED =
   'if the stack with this output is not deployed yet, deploy it and synthesize again before you apply the manifests';
 
 /** Checks what the tokens in a server's props resolve to. That is known only at synth, when all outputs are declared. */
-export function tokenChecks(set: ServerSet): SynthCheck[] {
+export function tokenChecks(set: ServerWithTokens): SynthCheck[] {
   const { image, backup, restoreFrom } = set.props;
   const buckets = { 'backup.bucket': backup?.bucket, 'restoreFrom.bucket': restoreFrom?._source?.inBucket?.bucket };
   const checks: SynthCheck[] = containsToken(image) ? [() => [...imageTokenWarnings(set)]] : [];
@@ -23,7 +30,7 @@ export function tokenChecks(set: ServerSet): SynthCheck[] {
   return checks;
 }
 
-function* imageTokenWarnings({ props, definition, tokens }: ServerSet): Iterable<DeclarationProblem> {
+function* imageTokenWarnings({ props, definition, tokens }: ServerWithTokens): Iterable<DeclarationProblem> {
   const image = tokens.valueOf(props.image);
   const field = 'image';
   if (typeof image !== 'string') return;
@@ -42,7 +49,11 @@ function* imageTokenWarnings({ props, definition, tokens }: ServerSet): Iterable
   }
 }
 
-function* bucketTokenWarnings({ tokens }: ServerSet, prop: string, bucket: Bucket): Iterable<DeclarationProblem> {
+function* bucketTokenWarnings(
+  { tokens }: ServerWithTokens,
+  prop: string,
+  bucket: Bucket,
+): Iterable<DeclarationProblem> {
   const given = bucket._options;
   for (const option of ['name', 'prefix', 'region'] as const) {
     const value = containsToken(given[option]) ? tokens.valueOf(given[option]) : undefined;
