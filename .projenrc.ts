@@ -81,6 +81,7 @@ const project = new cdk8s.ConstructLibraryCdk8s({
     'dns-packet@5.6.1',
     'esbuild@0.25.12',
     '@swc/core@1.16.32',
+    '@swc/jest@0.2.39',
     '@typescript/native-preview@7.0.0-dev.20260707.2',
     '@types/dns-packet@5.6.5',
     '@types/picomatch@4.0.3',
@@ -105,6 +106,7 @@ const project = new cdk8s.ConstructLibraryCdk8s({
       // The sources of a release, which some suites unpack there, are a package of the same name.
       modulePathIgnorePatterns: ['<rootDir>/.cache/'],
       setupFiles: ['<rootDir>/test/seed.ts', '<rootDir>/test/quiet.ts'],
+      setupFilesAfterEnv: ['<rootDir>/test/build-folders.ts'],
       testPathIgnorePatterns: [
         '/node_modules/',
         '<rootDir>/test/cgroups/',
@@ -311,16 +313,15 @@ new javascript.TypescriptConfig(project, {
 }).addExtends(project.tsconfig!);
 
 const SOURCES = ['.projenrc.ts', 'projenrc', 'src', 'test', ...NAMING];
-const lint = project.addTask('lint', {
+project.addTask('lint', {
   description: 'Type-check and lint everything; `eslint` fixes the formatting',
   env: { ESLINT_USE_FLAT_CONFIG: 'false', NODE_NO_WARNINGS: '1' },
   steps: [
     { execArgs: ['tsgo', '--singleThreaded', '-p', EVERYTHING] },
-    { execArgs: ['eslint', '--max-warnings=0', '--ext=.ts', ...SOURCES] },
+    { execArgs: ['eslint', '--max-warnings=0', '--cache', '--cache-location=.cache/eslint', '--ext=.ts', ...SOURCES] },
   ],
 });
-project.testTask.reset();
-project.testTask.addSteps({ spawn: lint.name }, { execArgs: ['jest', '--ci'], receiveArgs: true });
+project.testTask.reset(script('scripts/test/run.ts'), { receiveArgs: true });
 // Coverage takes a third of the tests' time, so only the build measures it. projen locks that task, hence the patch.
 project
   .tryFindObjectFile('.projen/tasks.json')!
@@ -328,6 +329,12 @@ project
     JsonPatch.test('/tasks/build/steps/4/spawn', 'test'),
     JsonPatch.add('/tasks/build/steps/4/args', ['--coverage']),
   );
+
+// `lint` checks the types, so the tests only need them removed, which swc does much faster than ts-jest.
+project.deps.removeDependency('ts-jest');
+project.jest!.config.transform = {
+  '\\.ts$': ['@swc/jest', { jsc: { parser: { syntax: 'typescript' }, target: 'es2022' } }],
+};
 
 // Tests name the package like the examples do; without this they would read what the last build left in lib/.
 project.tryFindObjectFile('test/tsconfig.json')!.addOverride('compilerOptions.paths', { 'cdk8s-stateful': ['../src'] });
@@ -345,7 +352,7 @@ project.eslint?.addRules({
   'max-lines': ['error', { max: 560, skipBlankLines: true, skipComments: true }],
 });
 enforceLayers(project.eslint!, `cdk8s-plus-${PLUS}`);
-// A test file holds a whole subject, since jest loads all modules anew for each file. Each of its `describe` blocks names its own fixtures.
+// A test file holds a whole subject. Each of its `describe` blocks names its own fixtures.
 project.eslint?.addOverride({
   files: ['*.test.ts'],
   rules: {

@@ -1,18 +1,12 @@
-import { mkdirSync, mkdtempSync, rmSync } from 'fs';
 import { join } from 'path';
 import { buildSync } from 'esbuild';
+import { buildFolder } from './build-folders';
 
 const ROOT = join(__dirname, '..');
 
-// Two folders below the top, as the commands of the package are, which look for its pages from there.
-mkdirSync(join(ROOT, '.cache'), { recursive: true });
-const folder = mkdtempSync(join(ROOT, '.cache', 'compiled-'));
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
-let files = 0;
-
-/** A program of the sources as one file for Node: a start that compiles them first takes seconds. It goes with the tests of its file. */
+/** A program of the sources as one file for Node: a start that compiles them first takes seconds. */
 export function compiled(source: string): string {
-  const outfile = join(folder, `${files++}.js`);
+  const outfile = join(buildFolder(), 'program.js');
   buildSync({
     stdin: { contents: source, resolveDir: ROOT, loader: 'ts' },
     outfile,
@@ -27,7 +21,7 @@ export function compiled(source: string): string {
 
 /** The sources as modules that Node runs, a file each, for who asks which of them are read; their folder is called `src`, too. */
 export function modules(): string {
-  const outdir = join(folder, 'src');
+  const outdir = join(buildFolder(), 'src');
   buildSync({
     entryPoints: [join(ROOT, 'src', '**', '*.ts')],
     outdir,

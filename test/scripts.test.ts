@@ -6,6 +6,7 @@ import { files } from '../scripts/build/app-templates';
 import { completed, withIndex, withLinksToManual } from '../scripts/docs/api-page';
 import { files as softwarePagesFiles } from '../scripts/docs/software-pages';
 import { starter } from '../scripts/docs/software-starters';
+import { batchText, inBatches } from '../scripts/test/batches';
 import { Disruption, StatefulWorkload } from '../src';
 import { Check } from '../src/check/engine/check';
 import { SOFTWARE } from '../src/software';
@@ -116,6 +117,26 @@ describe('the links and the index of the API reference', () => {
   test('a type in a folder without a topic fails the build', () => {
     expect(() => withIndex('# API\n\n## Constructs\n', [type('New', 'class', 'src/new/new.ts')])).toThrow(
       'New is in src/new/new.ts, which belongs to no topic',
+    );
+  });
+});
+
+describe('the batches of npm test', () => {
+  const plain = (path: string) => ({ path, text: 'test();' });
+
+  test('contain every file once, and none of them is empty', () => {
+    expect(inBatches(['a', 'b', 'c'].map(plain), 2)).toEqual({ alone: [], together: [['a', 'c'], ['b']] });
+    expect(inBatches([plain('a')], 2)).toEqual({ alone: [], together: [['a']] });
+  });
+
+  test.each(['toMatchSnapshot', 'mock', 'doMock'])('leave out a file that calls %s()', (name) => {
+    const special = { path: 'b', text: `jest.${name}();` };
+    expect(inBatches([plain('a'), special], 1)).toEqual({ alone: ['b'], together: [['a']] });
+  });
+
+  test('load each file inside a describe block of its own', () => {
+    expect(batchText(['test/a.test.ts'], '../..')).toBe(
+      'describe("test/a.test.ts", () => { require("../../test/a.test.ts"); });\n',
     );
   });
 });

@@ -8,6 +8,7 @@
 import { spawnSync } from 'node:child_process';
 import * as fs from 'node:fs';
 import * as path from 'node:path';
+import { batchedTests } from '../../scripts/test/write-batches';
 
 const PUBLISHED = 'cdk8s-plus-28';
 const NEXT = 'cdk8s-plus-33';
@@ -80,7 +81,13 @@ step('type-check src and test', '@typescript/native-preview/bin/tsgo', ['--noEmi
 step(
   'test',
   'jest/bin/jest.js',
-  ['--ci', '--config', jestConfig(), ...process.argv.slice(2), '--findRelatedTests', ...importing()],
+  [
+    '--ci',
+    '--config',
+    jestConfig(),
+    ...process.argv.slice(2),
+    ...batchedTests('plus-next', ['--findRelatedTests', ...importing()]),
+  ],
   20,
 );
 console.log(`src and test hold on ${NEXT} ${version}`);

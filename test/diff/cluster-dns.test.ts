@@ -5,6 +5,12 @@ import { kept } from '../../src/dns/advice/delivery/gitops';
 import { patchCache } from '../../src/model/corefile/edit';
 import * as inObjects from '../../src/model/secrets/in-objects';
 
+// swc makes exports read-only, so a spy needs a copy of the module.
+jest.mock('../../src/model/secrets/in-objects', () => ({
+  __esModule: true,
+  ...jest.requireActual('../../src/model/secrets/in-objects'),
+}));
+
 const main = (cache = 'cache 30', upstream = '/etc/resolv.conf') => `.:53 {
     kubernetes cluster.local in-addr.arpa {
         ttl 30

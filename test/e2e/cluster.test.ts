@@ -295,8 +295,8 @@ describe('the nodes of the test cluster', () => {
   const NODES = nodePlans(MOST_GROUPS);
 
   test('each node has its own name, address, pod CIDR and bridge', () => {
-    for (const of of ['name', 'address', 'podCidr', 'bridge'] as const) {
-      expect(new Set(NODES.map((node) => node[of])).size).toBe(28);
+    for (const field of ['name', 'address', 'podCidr', 'bridge'] as const) {
+      expect(new Set(NODES.map((node) => node[field])).size).toBe(28);
     }
   });
 

@@ -12,6 +12,12 @@ import { usualProps } from '../../../e2e/scenarios/servers/usual-props';
 import { controlRows, faultsPage, faultsTable, noteInSentences } from '../../../e2e/tables/faults-table';
 import * as containers from '../../../src/servers/private/containers';
 
+// swc makes exports read-only, so a spy needs a copy of the module.
+jest.mock('../../../src/servers/private/containers', () => ({
+  __esModule: true,
+  ...jest.requireActual('../../../src/servers/private/containers'),
+}));
+
 const ROOT = join(__dirname, '../../..');
 const RESULT: FaultRecord = {
   passed: true,

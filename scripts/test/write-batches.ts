@@ -1,0 +1,41 @@
+import { execFileSync } from 'child_process';
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'fs';
+import { join, posix, relative, resolve, sep } from 'path';
+import { batchText, inBatches, TestFile } from './batches';
+
+const ROOT = resolve(__dirname, '../..');
+/** With fewer batches, the last one would keep one core busy while the others are idle. */
+const BATCH_COUNT = 16;
+
+const JEST = join(ROOT, 'node_modules/jest/bin/jest.js');
+
+/** The test files that Jest would run with these arguments. */
+function testFiles(selection: readonly string[]): TestFile[] {
+  const listed = execFileSync(process.execPath, [JEST, '--listTests', '--json', ...selection], {
+    cwd: ROOT,
+    encoding: 'utf8',
+  });
+  const files: string[] = JSON.parse(listed);
+  return files
+    .sort()
+    .map((file) => ({ path: relative(ROOT, file).replaceAll(sep, '/'), text: readFileSync(file, 'utf8') }));
+}
+
+/**
+ * Writes the batches, and returns the arguments with which Jest runs each of their tests once.
+ *
+ * @param name the folder for the batches, below `test-reports`
+ * @param selection arguments of Jest that choose some of the test files
+ */
+export function batchedTests(name: string, selection: readonly string[] = []): string[] {
+  const folder = `test-reports/${name}`;
+  const { alone, together } = inBatches(testFiles(selection), BATCH_COUNT);
+  rmSync(join(ROOT, folder), { recursive: true, force: true });
+  mkdirSync(join(ROOT, folder), { recursive: true });
+  const batches = together.map((paths, index) => {
+    const file = `${folder}/${index + 1}.js`;
+    writeFileSync(join(ROOT, file), batchText(paths, posix.relative(folder, '.')));
+    return file;
+  });
+  return [...alone, ...batches].map((path) => `--testMatch=<rootDir>/${path}`);
+}
