@@ -5,12 +5,13 @@ import { likelyDomains } from '../dns/advice/kubernetes-domain';
 import { keyProblem } from '../dns/advice/own-server-block';
 import { Platform } from '../dns/advice/platform';
 import { PLATFORMS, platformOf } from '../dns/advice/platforms';
-import { isDomain, readService, UncachedScope, serviceLines, ServiceName } from '../dns/advice/service-name';
+import { readService, UncachedScope, serviceLines, ServiceName } from '../dns/advice/service-name';
 import { coreDnsVersion, kubernetesMinor } from '../dns/advice/version';
 import { parse } from '../model/corefile/parse';
 import { unreadable } from '../model/corefile/refusal';
 import { DEFAULT_CLUSTER_DOMAIN } from '../model/identity/names';
 import { invisibleAt, nameOf } from '../text/invisible';
+import { isDomain } from '../model/identity/dns-names';
 
 /** The options that `corefile explain` and `corefile patch` share. */
 export interface CorefileOptions {

@@ -16,6 +16,7 @@ import { majority } from '../model/identity/quorum';
 import { acknowledged } from '../rules/engine';
 import { Finding } from '../rules/finding';
 import { Target } from '../rules/rule';
+import { isDnsSubdomain } from '../model/identity/dns-names';
 
 /** Properties for `PodDisruptionBudget`. */
 export interface PodDisruptionBudgetProps {
@@ -69,9 +70,6 @@ export interface PodDisruptionBudgetProps {
   readonly acknowledge?: { [ruleId: string]: string };
 }
 
-/** One dot-separated part of a DNS subdomain. The total length is checked separately. */
-const DNS_PART = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?$/;
-
 /**
  * A PodDisruptionBudget for a workload that you declare elsewhere. A `StatefulWorkload` already creates its own.
  *
@@ -122,7 +120,7 @@ export class PodDisruptionBudget extends PlainObject {
 
   private shape(): DeclarationProblem[] {
     const problems: DeclarationProblem[] = [];
-    if (this.name.length > MAX_NAME || !this.name.split('.').every((part) => DNS_PART.test(part))) {
+    if (!isDnsSubdomain(this.name)) {
       problems.push({
         field: 'metadata.name',
         message: `${JSON.stringify(this.name)} is not a DNS name of at most ${MAX_NAME} characters: the API server rejects the PodDisruptionBudget`,

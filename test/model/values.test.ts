@@ -2,17 +2,9 @@ import * as fc from 'fast-check';
 import { tolerated } from '../../src/model/identity/quorum';
 import { allowedDisruptions, desiredHealthy, isBudgetValue } from '../../src/model/values/budget-arithmetic';
 import { distance } from '../../src/model/values/distance';
-import { DNS_LABEL, labelFault, LETTER_LABEL } from '../../src/model/values/dns-names';
 import { formatPath, list, map, shown, text } from '../../src/model/values/json';
 import { labelKeysFault } from '../../src/model/values/label-keys';
-import {
-  badAnnotations,
-  badLabels,
-  isDnsLabel,
-  isDnsSubdomain,
-  isLabelValue,
-  isQualifiedName,
-} from '../../src/model/values/label-syntax';
+import { badAnnotations, badLabels, isLabelValue, isQualifiedName } from '../../src/model/values/label-syntax';
 import { isMoving, moves } from '../../src/model/values/moving-labels';
 import { isPortName, isPortNumber, portNames } from '../../src/model/values/ports';
 import { parseQuantity } from '../../src/model/values/quantity';
@@ -29,6 +21,7 @@ import { labelFaults, selectorFaults } from '../../src/model/values/selector-fau
 import { commandsOf, single } from '../../src/model/values/shell-script';
 import { hasEmptyPart, unfilledPart } from '../../src/model/values/unfilled-text';
 import { upToThree } from '../../src/model/values/up-to-three';
+import { isDnsLabel, isDnsSubdomain, isLetterLabel, labelFault } from '../../src/model/identity/dns-names';
 
 describe('the arithmetic of a PodDisruptionBudget', () => {
   /** What a budget does to a quorum of so many members. */
@@ -146,12 +139,12 @@ describe('the edit distance', () => {
 
 describe('validating DNS labels', () => {
   test('an RFC 1123 label may start with a digit, but an RFC 1035 label may not', () => {
-    expect([DNS_LABEL.test('0a'), LETTER_LABEL.test('0a'), LETTER_LABEL.test('a0')]).toEqual([true, false, true]);
+    expect([isDnsLabel('0a'), isLetterLabel('0a'), isLetterLabel('a0')]).toEqual([true, false, true]);
   });
 
   test('a label may have 63 characters, but not 64', () => {
     expect(
-      [63, 64].map((length) => DNS_LABEL.test('a'.repeat(length)) && LETTER_LABEL.test('a'.repeat(length))),
+      [63, 64].map((length) => isDnsLabel('a'.repeat(length)) && isLetterLabel('a'.repeat(length))),
     ).toEqual([true, false]);
   });
 

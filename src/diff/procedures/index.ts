@@ -8,12 +8,10 @@ import { HAS_HELM_UPGRADE, type Transition } from './transition';
 import { namespaceOf } from '../../model/objects/object-set';
 import type { FieldChange } from '../engine/change';
 import { isQuorum } from '../set-changes';
+import { hasLabelCharacters } from '../../model/identity/dns-names';
 
 export type { Procedure, Step } from './procedure';
 export type { Transition } from './transition';
-
-/** Names that the API server accepts and that need no quotes in a shell. */
-const NAME = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?$/;
 
 /**
  * The manual steps that lead to the new StatefulSet; undefined if no tested ones exist.
@@ -51,8 +49,8 @@ function isUsable({ name, namespace, old, next }: Transition): boolean {
     (claim) => claim?.metadata?.name,
   );
   return (
-    [name, ...claims].every((each) => typeof each === 'string' && NAME.test(each)) &&
-    (namespace === '' || NAME.test(namespace)) &&
+    [name, ...claims].every((each) => typeof each === 'string' && hasLabelCharacters(each)) &&
+    (namespace === '' || hasLabelCharacters(namespace)) &&
     Number.isInteger(old.spec.ordinals.start) &&
     Number.isInteger(old.spec.replicas) &&
     old.spec.replicas > 0

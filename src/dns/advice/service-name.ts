@@ -1,4 +1,5 @@
 import { hostFqdn, namespaceFqdn, podName, serviceFqdn } from '../../model/identity/names';
+import { isDnsLabel, isDomain, isLetterLabel } from '../../model/identity/dns-names';
 
 /** The parts of a headless Service's DNS name. */
 export interface ServiceName {
@@ -13,8 +14,6 @@ export type UncachedScope = 'service' | 'namespace' | 'cluster';
 
 export const SCOPES: readonly UncachedScope[] = ['service', 'namespace', 'cluster'];
 
-const LABEL = /^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/;
-const SERVICE = /^[a-z]([-a-z0-9]{0,61}[a-z0-9])?$/;
 
 /** Reads `<service>.<namespace>`; undefined if it is invalid. */
 export function readService(text: string, domain: string): ServiceName | undefined {
@@ -32,12 +31,9 @@ export function serviceLines(text: string): { readonly text: string; readonly li
 
 /** Whether the Service name, namespace and cluster domain are all valid. */
 export function isService({ service, namespace, domain }: Partial<ServiceName>): boolean {
-  return SERVICE.test(service ?? '') && LABEL.test(namespace ?? '') && isDomain(domain ?? '');
+  return isLetterLabel(service ?? '') && isDnsLabel(namespace ?? '') && isDomain(domain ?? '');
 }
 
-export function isDomain(domain: string): boolean {
-  return domain.length <= 253 && domain.split('.').every((label) => LABEL.test(label));
-}
 
 /** Formats a Service as `<service>.<namespace>`, as in flags and messages. */
 export function serviceText({ service, namespace }: ServiceName): string {

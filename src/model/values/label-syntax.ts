@@ -1,9 +1,8 @@
 import { map, shown } from './json';
 import { memoized } from '../../software/memoized';
-import { MAX_LABEL, MAX_NAME } from '../identity/names';
+import { MAX_LABEL } from '../identity/names';
+import { isDnsSubdomain } from '../identity/dns-names';
 
-const DNS_LABEL = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?$/;
-const DNS_SUBDOMAIN = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/;
 const WORD = /^[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$/;
 
 /** A key of a metadata map and what is wrong with it or its value. */
@@ -22,14 +21,6 @@ export interface BadAnnotation {
 
 /** Bytes that the keys and values of an object's annotations may have together. */
 const MOST_ANNOTATIONS = 256 * 1024;
-
-export function isDnsLabel(value: string): boolean {
-  return value.length <= MAX_LABEL && DNS_LABEL.test(value);
-}
-
-export function isDnsSubdomain(value: string): boolean {
-  return value.length <= MAX_NAME && DNS_SUBDOMAIN.test(value);
-}
 
 /** Whether a key is `name` or `prefix/name` as labels and annotations need it. */
 export const isQualifiedName = memoized((key: string): boolean => {

@@ -1,12 +1,12 @@
 import { CONTAINER, NO_POD, POD, among, constraintRule, containerAt, isFilled, podOf, repeated } from './rows';
 import { type Json, list, map, shown, text } from '../../model/values/json';
-import { isDnsLabel } from '../../model/values/label-syntax';
 import { PROTOCOLS, isPortName, isPortNumber } from '../../model/values/ports';
 import { parseQuantity } from '../../model/values/quantity';
 import { causing } from '../../text/message';
 import type { Fault, OfValue, FieldContext } from '../fields/constraint';
 import { SIDECARS } from '../fields/container';
 import { since } from '../rule';
+import { isDnsLabel } from '../../model/identity/dns-names';
 
 function repeatedNames({ containers, initContainers }: Json): Fault[] {
   const main = list(containers).length;

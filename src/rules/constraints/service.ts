@@ -1,14 +1,14 @@
 import { NO_SERVICE, among, constraintRule, isFilled, never, ofSet, repeated } from './rows';
 import { mayBeDeclared } from '../../model/objects/declared';
 import { serviceView } from '../../model/objects/services';
-import { LETTER_LABEL, labelFault } from '../../model/values/dns-names';
 import { type Json, isSet, list, map, shown, text } from '../../model/values/json';
-import { isDnsLabel, isDnsSubdomain, isQualifiedName } from '../../model/values/label-syntax';
+import { isQualifiedName } from '../../model/values/label-syntax';
 import { PROTOCOLS, isPortName, isPortNumber } from '../../model/values/ports';
 import { isReached, nodePortsOf } from '../../model/values/service-spec';
 import type { Fault, OfValue, FieldContext, ValueRow } from '../fields/constraint';
 import { DIGITS_FIRST } from '../fields/service';
 import { ALWAYS } from '../rule';
+import { isDnsLabel, isDnsSubdomain, isLetterLabel, labelFault } from '../../model/identity/dns-names';
 
 const SERVICE = 'Service.spec';
 const PORT = `${SERVICE}.ports[]`;
@@ -18,7 +18,7 @@ const viewAt = ({ set, object }: FieldContext) => set && serviceView(set.all, ob
 
 function nameFaults(value: unknown, at: FieldContext, minor: number): Fault[] {
   const name = text(value) ?? '';
-  if (LETTER_LABEL.test(name) || (!value && text(at.parent.generateName))) return [];
+  if (isLetterLabel(name) || (!value && text(at.parent.generateName))) return [];
   const fault =
     labelFault(name) ??
     (minor < DIGITS_FIRST

@@ -2,11 +2,10 @@ import { NO_SET, SPEC, among, constraintRule, isNotNegative, toOneOf } from './r
 import { MAX_LABEL, MAX_SET_NAME } from '../../model/identity/names';
 import { MAX_UNAVAILABLE, isMaxUnavailable, rolls } from '../../model/objects/update-strategy';
 import { BEFORE_DELETING } from '../../model/values/argo-cd-tracking';
-import { labelFault } from '../../model/values/dns-names';
 import { shown, text } from '../../model/values/json';
-import { isDnsLabel } from '../../model/values/label-syntax';
 import { explained } from '../../text/message';
 import { ALWAYS, since } from '../rule';
+import { isDnsLabel, labelFault } from '../../model/identity/dns-names';
 
 export const stsNameDnsLabel = constraintRule({
   id: 'sts-name-dns-label',

@@ -3,12 +3,12 @@ import { ephemeralClaimName } from '../../model/identity/names';
 import { isInReplacedVolume, onWindows } from '../../model/objects/mounts';
 import type { SetView } from '../../model/objects/set-view';
 import { type Json, isSet, shown, text } from '../../model/values/json';
-import { isDnsLabel } from '../../model/values/label-syntax';
 import { isBelow } from '../../model/values/paths';
 import { causing } from '../../text/message';
 import type { FieldContext, ValueRow } from '../fields/constraint';
 import { VOLUME } from '../fields/volumes';
 import { since } from '../rule';
+import { isDnsLabel } from '../../model/identity/dns-names';
 
 const MOUNT = `${CONTAINER}.volumeMounts[]`;
 const DRIVE = /^[A-Za-z]:[\\/]/;

@@ -3,7 +3,7 @@ import { metadata } from './metadata';
 import type { Allow } from './shape';
 import { typed } from './typed';
 import { ALONE, ALONE_NEEDS, MODE, sourcesOf } from './volumes';
-import { isDnsSubdomain } from '../../model/values/label-syntax';
+import { isDnsSubdomain } from '../../model/identity/dns-names';
 
 const modes: Allow = (value: any[], minor) => {
   const isMixed = value.includes('ReadWriteOncePod') && value.some((mode) => mode !== 'ReadWriteOncePod');

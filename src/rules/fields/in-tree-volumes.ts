@@ -2,7 +2,7 @@ import { dnsLabel, exact, exactWords, filled, innerPath, range, some } from './a
 import type { Allow, AllowWhole } from './shape';
 import { ValueCheck, typed } from './typed';
 import { list as listOf, map, text as textOf } from '../../model/values/json';
-import { isDnsLabel } from '../../model/values/label-syntax';
+import { isDnsLabel } from '../../model/identity/dns-names';
 
 const LUN = range(0, 255);
 const PARTITION = range(0, 255);

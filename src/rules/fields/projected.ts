@@ -3,7 +3,7 @@ import { CHECKED_SELECTOR } from './metadata';
 import { Allow, AllowWhole, sinceMinor } from './shape';
 import { typed } from './typed';
 import { map } from '../../model/values/json';
-import { isDnsLabel, isDnsSubdomain } from '../../model/values/label-syntax';
+import { isDnsLabel, isDnsSubdomain } from '../../model/identity/dns-names';
 
 /**
  * The first minor version that supports projected trust bundles and pod certificates (feature gates

@@ -17,7 +17,7 @@ import { Allow, AllowWhole, list, sinceMinor, text } from './shape';
 import { typed } from './typed';
 import { CLAIM, VOLUME } from './volumes';
 import { list as listOf, map } from '../../model/values/json';
-import { isDnsLabel } from '../../model/values/label-syntax';
+import { isDnsLabel } from '../../model/identity/dns-names';
 
 export const NO_NETWORK_SYSCTL = 'network sysctls only in a pod without hostNetwork: true';
 

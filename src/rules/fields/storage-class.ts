@@ -3,7 +3,7 @@ import { metadata } from './metadata';
 import type { Allow } from './shape';
 import { typed } from './typed';
 import { list as listOf, map } from '../../model/values/json';
-import { isDnsSubdomain } from '../../model/values/label-syntax';
+import { isDnsSubdomain } from '../../model/identity/dns-names';
 
 const MOST_PARAMETERS = 512;
 const MOST_BYTES = 256 * 1024;

@@ -20,8 +20,9 @@ import { POD_CERTIFICATE, TRUST_BUNDLE } from './projected';
 import { Allow, AllowWhole, sinceMinor, text } from './shape';
 import { ValueCheck, typed } from './typed';
 import { list as listOf, map } from '../../model/values/json';
-import { isDnsSubdomain, isQualifiedName } from '../../model/values/label-syntax';
+import { isQualifiedName } from '../../model/values/label-syntax';
 import { parseQuantity } from '../../model/values/quantity';
+import { isDnsSubdomain } from '../../model/identity/dns-names';
 
 const RESOURCES = /^(limits|requests)\.(cpu|memory|ephemeral-storage|hugepages-.+)$/;
 const UNITS_OF_CPU = ['0', '1m', '1'].map(parseQuantity);

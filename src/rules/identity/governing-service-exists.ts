@@ -2,10 +2,10 @@ import { misplaced } from './governing-service-namespace';
 import { isDeclared } from '../../model/objects/declared';
 import { mayNeedNames, namesNeeded } from '../../model/objects/names-used';
 import { isShared } from '../../model/objects/shared-service';
-import { DNS_LABEL } from '../../model/values/dns-names';
 import { map, shown, text } from '../../model/values/json';
 import { explained } from '../../text/message';
 import type { Rule } from '../rule';
+import { isDnsLabel } from '../../model/identity/dns-names';
 
 export const governingServiceExists: Rule = {
   id: 'governing-service-exists',
@@ -20,7 +20,7 @@ export const governingServiceExists: Rule = {
     if (
       serviceName === undefined ||
       service ||
-      !DNS_LABEL.test(serviceName) ||
+      !isDnsLabel(serviceName) ||
       misplaced(set, serviceName).length > 0
     ) {
       return;

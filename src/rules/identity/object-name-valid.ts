@@ -1,8 +1,7 @@
-import { DNS_LABEL } from '../../model/values/dns-names';
 import { map, shown, text } from '../../model/values/json';
-import { isDnsSubdomain } from '../../model/values/label-syntax';
 import { explained } from '../../text/message';
 import { ALWAYS, type Rule } from '../rule';
+import { isDnsLabel, isDnsSubdomain } from '../../model/identity/dns-names';
 
 /**
  * Kinds whose name is a DNS subdomain. StatefulSets and Services have stricter names, and the API server accepts any
@@ -26,7 +25,7 @@ const PATH_SEGMENT = /^(?!\.{1,2}$)[^/%]+$/;
 const SHAPES: ReadonlyMap<string, (name: string) => boolean> = new Map([
   ...SUBDOMAIN.map((kind) => [kind, isDnsSubdomain] as const),
   ['PodDisruptionBudget', (name) => PATH_SEGMENT.test(name)],
-  ['Namespace', (name) => DNS_LABEL.test(name)],
+  ['Namespace', isDnsLabel],
 ]);
 const LABEL_FIX = 'write at most 63 lower-case letters, digits and inner hyphens';
 const SUBDOMAIN_FIX =
@@ -56,7 +55,7 @@ export const objectNameValid: Rule = {
       if (!shape && !generated) {
         refused('name', `${shown(name)} is not a valid ${kind} name`, kind === 'Namespace' ? LABEL_FIX : SUBDOMAIN_FIX);
       }
-      if (text(namespace) && !DNS_LABEL.test(namespace)) {
+      if (text(namespace) && !isDnsLabel(namespace)) {
         refused('namespace', `namespace ${shown(namespace)} is not a DNS label, so it cannot exist`, LABEL_FIX);
       }
     }

@@ -5,11 +5,11 @@ import { namespaceOf } from '../../model/objects/object-set';
 import { type RequiredObject, referencesOf } from '../../model/objects/references';
 import type { SetView } from '../../model/objects/set-view';
 import { type Json, map, shown } from '../../model/values/json';
-import { isDnsSubdomain } from '../../model/values/label-syntax';
 import { upToThree } from '../../model/values/up-to-three';
 import { explained } from '../../text/message';
 import { CONTAINER } from '../constraints/rows';
 import type { Rule, Target } from '../rule';
+import { isDnsSubdomain } from '../../model/identity/dns-names';
 
 export const referencedObjectsExist: Rule = {
   id: 'referenced-objects-exist',

@@ -5,12 +5,12 @@ import { IMAGE_DIGEST, REGISTRY, TOKEN_AS_REGISTRY } from './images';
 import { APP_INSTANCE } from '../../model/identity/labels';
 import { SYNC_WAVE, integerIn } from '../../model/objects/sync-waves';
 import { isMap } from '../../model/values/json';
-import { isDnsSubdomain } from '../../model/values/label-syntax';
 import { parseQuantity } from '../../model/values/quantity';
 import { parseImage } from '../../software/image';
 import { nearest } from '../../text/nearest';
 import type { PlatformDefaultsOptions, PodToleration } from '../platform-defaults-options';
 import { containsToken, isToken } from '../synth/tokens';
+import { isDnsSubdomain } from '../../model/identity/dns-names';
 
 type Check = (field: string, value: any) => Iterable<string>;
 

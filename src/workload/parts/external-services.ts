@@ -1,15 +1,14 @@
 import { isIP } from 'net';
 import { EXTERNAL_HOST_ANNOTATION, POD_NAME_LABEL } from '../../model/identity/labels';
-import { MAX_NAME } from '../../model/identity/names';
 import { fill, knownMember } from '../../model/identity/template';
 import type * as kube from '../renderers/kubernetes';
 import { ServicePort, clientServiceSpec } from '../renderers/service';
 import type { ExternalAddressOptions } from '../service-options';
 import type { PodIdentity, StatefulIdentity } from '../stateful-identity';
 import type { DeclarationProblem } from '../validation/problem';
+import { isDomain } from '../../model/identity/dns-names';
 
 const CALL = 'addExternalServices';
-const DNS_LABEL = /^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/;
 const LAST_PORT = 65535;
 
 /** @param earlier the host of an earlier call of `addExternalServices()` */
@@ -39,7 +38,7 @@ function* hostProblems(
     typeof host === 'string' ? fill(host, knownMember(identity._names, ordinal)) : '',
   );
   const invalid = hosts.find(
-    (name) => name.length > MAX_NAME || isIP(name) || !name.split('.').every((label) => DNS_LABEL.test(label)),
+    (name) => isIP(name) || !isDomain(name),
   );
   if (invalid !== undefined) {
     const fix = "write a lowercase name without a scheme or port, such as 'db-{ordinal}.example.com'";

@@ -1,12 +1,12 @@
 import type { IConstruct } from 'constructs';
 import { nameFromId } from '../../model/identity/names';
 import type { DeclarationProblem } from '../validation/problem';
+import { hasLabelCharacters } from '../../model/identity/dns-names';
 
 /** The ids that the inner construct of a wrapper usually has. They say nothing about what it runs. */
 const GENERIC_IDS = ['Workload', 'Default', 'Resource'];
 /** A name with other characters may contain a placeholder that a later tool fills in, so only the rules check it. */
 const PLAIN_TEXT = /^[\w .-]+$/;
-const LABEL = /^[a-z0-9]([a-z0-9-]*[a-z0-9])?$/;
 
 /**
  * The name of a StatefulSet: the given one, or else one from the construct's id. It is never taken from a parent, because renaming that would rename the PVCs.
@@ -36,7 +36,7 @@ export function serverName(
   const given = props.name ?? props.workload?.metadata?.name;
   const named = setName(server, given, 'name');
   const { name } = named;
-  if (typeof name !== 'string' || !PLAIN_TEXT.test(name) || LABEL.test(name)) return named;
+  if (typeof name !== 'string' || !PLAIN_TEXT.test(name) || hasLabelCharacters(name)) return named;
   const words = nameFromId(name)
     .toLowerCase()
     .match(/[a-z0-9]+/g) ?? ['db'];
