@@ -11,7 +11,7 @@ import { Selection, isStatefulSet, keyOf, select, titleOf } from './selection';
 import { withSeverityOfCheck } from './severities';
 import { load } from '../check/engine/load';
 import { DEFAULT_CLUSTER_DOMAIN } from '../model/identity/names';
-import { push } from '../model/objects/selector-index';
+import { append } from '../model/values/collections';
 import type { Json } from '../model/values/json';
 import type { Finding } from '../rules/finding';
 import type { Severity, Target } from '../rules/rule';
@@ -76,7 +76,7 @@ export function adopt(input: readonly Json[], { target, packages, chartName, sev
   const patched = render(write({ patches, findings }));
   for (const { holder, finding } of [...findingsOf(patched.objects, target), ...declarationFindings(patched.chart)]) {
     const object = byKey.get(holder);
-    push(findings, object, finding);
+    append(findings, object, finding);
     if (!isStatefulSet(object)) acknowledge(object, finding.ruleId);
   }
 

@@ -5,8 +5,8 @@ import { HELM_HOOK, hasForeignReplicas, isStatefulSet, titleOf } from './selecti
 import { ONLY_AT_SYNTH } from './severities';
 import { classThatCopiesSet } from '../diff/engine/copy-advice';
 import { isLive } from '../diff/engine/kept';
-import { push } from '../model/objects/selector-index';
 import { isChecksum, literalPasswordsIn } from '../model/secrets';
+import { append } from '../model/values/collections';
 import { Json, formatPath, list, map } from '../model/values/json';
 import type { Finding } from '../rules/finding';
 import { SEVERITIES } from '../rules/rule';
@@ -113,7 +113,7 @@ function nextSteps(findings: readonly Finding[]): string[][] {
     findings.filter((finding) => finding.severity === severity),
   );
   for (const finding of errorsFirst) {
-    push(alike, `${finding.ruleId} (${finding.severity}; ${costOfCure(finding)})`, finding);
+    append(alike, `${finding.ruleId} (${finding.severity}; ${costOfCure(finding)})`, finding);
   }
   const steps = [...alike].map(([heading, some]) => [
     `  ${heading}`,
@@ -149,7 +149,7 @@ function isOfHelm({ metadata: { labels, annotations } }: Json): boolean {
 
 function countsByKind(objects: readonly Json[]): string[] {
   const byKind = new Map<string, Json[]>();
-  for (const object of objects) push(byKind, object.kind, object);
+  for (const object of objects) append(byKind, object.kind, object);
   return [...byKind.values()].map(([first, ...more]) =>
     more.length === 0 ? titleOf(first) : `${titleOf(first)} and ${more.length} more`,
   );

@@ -9,9 +9,9 @@ import { readService, UncachedScope, serviceLines, ServiceName } from '../dns/ad
 import { coreDnsVersion, kubernetesMinor } from '../dns/advice/version';
 import { parse } from '../model/corefile/parse';
 import { unreadable } from '../model/corefile/refusal';
+import { isDomain } from '../model/identity/dns-names';
 import { DEFAULT_CLUSTER_DOMAIN } from '../model/identity/names';
 import { invisibleAt, nameOf } from '../text/invisible';
-import { isDomain } from '../model/identity/dns-names';
 
 /** The options that `corefile explain` and `corefile patch` share. */
 export interface CorefileOptions {

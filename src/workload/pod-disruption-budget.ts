@@ -10,13 +10,13 @@ import { Registry } from './synth/registry';
 import { acknowledgementProblems, hasReason } from './validation/acknowledgements';
 import { DeclarationProblem, declared } from './validation/problem';
 import { settings } from './validation/settings';
+import { isDnsSubdomain } from '../model/identity/dns-names';
 import { IGNORE_ANNOTATION, ignoreLines } from '../model/identity/labels';
 import { MAX_NAME } from '../model/identity/names';
 import { majority } from '../model/identity/quorum';
 import { acknowledged } from '../rules/engine';
 import { Finding } from '../rules/finding';
 import { Target } from '../rules/rule';
-import { isDnsSubdomain } from '../model/identity/dns-names';
 
 /** Properties for `PodDisruptionBudget`. */
 export interface PodDisruptionBudgetProps {

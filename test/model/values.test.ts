@@ -1,4 +1,5 @@
 import * as fc from 'fast-check';
+import { isDnsLabel, isDnsSubdomain, isLetterLabel, labelFault } from '../../src/model/identity/dns-names';
 import { tolerated } from '../../src/model/identity/quorum';
 import { allowedDisruptions, desiredHealthy, isBudgetValue } from '../../src/model/values/budget-arithmetic';
 import { distance } from '../../src/model/values/distance';
@@ -21,7 +22,6 @@ import { labelFaults, selectorFaults } from '../../src/model/values/selector-fau
 import { commandsOf, single } from '../../src/model/values/shell-script';
 import { hasEmptyPart, unfilledPart } from '../../src/model/values/unfilled-text';
 import { upToThree } from '../../src/model/values/up-to-three';
-import { isDnsLabel, isDnsSubdomain, isLetterLabel, labelFault } from '../../src/model/identity/dns-names';
 
 describe('the arithmetic of a PodDisruptionBudget', () => {
   /** What a budget does to a quorum of so many members. */
@@ -143,9 +143,10 @@ describe('validating DNS labels', () => {
   });
 
   test('a label may have 63 characters, but not 64', () => {
-    expect(
-      [63, 64].map((length) => isDnsLabel('a'.repeat(length)) && isLetterLabel('a'.repeat(length))),
-    ).toEqual([true, false]);
+    expect([63, 64].map((length) => isDnsLabel('a'.repeat(length)) && isLetterLabel('a'.repeat(length)))).toEqual([
+      true,
+      false,
+    ]);
   });
 
   test('an invalid label is reported with the most likely reason', () => {

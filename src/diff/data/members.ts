@@ -2,8 +2,8 @@ import { ComparedContainer } from './compared-container';
 import { releaseIn } from './release';
 import { tolerated } from '../../model/identity/quorum';
 import { PodView } from '../../model/objects/pod-view';
-import { push } from '../../model/objects/selector-index';
 import type { SetView } from '../../model/objects/set-view';
+import { append } from '../../model/values/collections';
 import { upToThree } from '../../model/values/up-to-three';
 import { NO_SERVER_PROGRAM } from '../../software/helpers';
 import type { Membership } from '../../software/upgrades/upgrades';
@@ -86,7 +86,7 @@ export function restartingTogether(
 function quorumsOf(sets: readonly SetView[]): SetView[][] {
   const linksOfSet = new Map(sets.map((set) => [set, linksOf(set)]));
   const setsOfLink = new Map<string, SetView[]>();
-  for (const [set, links] of linksOfSet) for (const link of links) push(setsOfLink, link, set);
+  for (const [set, links] of linksOfSet) for (const link of links) append(setsOfLink, link, set);
   return sets.map((first) => {
     const quorum = new Set([first]);
     for (const set of quorum) {

@@ -7,7 +7,7 @@ import { Sets } from './sets';
 import { stableField } from '../../check/engine/baseline';
 import { isPlaceholder } from '../../check/engine/placeholders';
 import { Suppressor } from '../../check/engine/suppressions';
-import { push } from '../../model/objects/selector-index';
+import { append } from '../../model/values/collections';
 import type { Json } from '../../model/values/json';
 import { corefileCustomConflict } from '../../rules/dns/corefile-custom-conflict';
 import { corefileForwardAddress } from '../../rules/dns/corefile-forward-address';
@@ -80,7 +80,7 @@ function findNewErrors(renderings: Renderings): Map<Json, FieldChange[]> {
   const added = new Map<Json, Judged[]>();
   for (const [key, group] of byPairAndRule(errors, after, renderings)) {
     for (const error of additionalErrors(group, oldErrors.get(key) ?? [])) {
-      push(added, after.original(error.object), error);
+      append(added, after.original(error.object), error);
     }
   }
   return new Map([...added].map(([object, found]) => [object, rootCauses(found).map(asChange)]));
@@ -107,7 +107,7 @@ function byPairAndRule(errors: readonly Judged[], rendering: Sets, { allPairs }:
   const groups = new Map<string, Judged[]>();
   for (const error of errors) {
     const owner = rendering.original(error.set?.object ?? error.object);
-    push(groups, `${pairIndex.get(owner)} ${error.finding.ruleId}`, error);
+    append(groups, `${pairIndex.get(owner)} ${error.finding.ruleId}`, error);
   }
   return groups;
 }

@@ -7,7 +7,7 @@ import { subject } from '../../check/reports/report';
 import { DATABASES_COMPONENT } from '../../model/identity/added-databases';
 import { APP_COMPONENT, BIND_BACKUP_COMPONENT } from '../../model/identity/labels';
 import { namespaceOf } from '../../model/objects/object-set';
-import { push } from '../../model/objects/selector-index';
+import { append } from '../../model/values/collections';
 import { type Json, map } from '../../model/values/json';
 import { COPYING_PAGE } from '../../software/copying';
 import { changedPaths, listed } from '../review/concern';
@@ -123,7 +123,7 @@ function aboutOtherObjects(renderings: Renderings, covered: Covered): string[] {
 /** Names the changed fields after each object, but only once for the objects in which the same fields change. */
 function withFieldsOnce(entries: ReadonlyArray<{ readonly title: string; readonly fields: string }>): string[] {
   const titlesByFields = new Map<string, string[]>();
-  for (const { title, fields } of entries) push(titlesByFields, fields, title);
+  for (const { title, fields } of entries) append(titlesByFields, fields, title);
   const texts = [...titlesByFields].flatMap(([fields, titles]) =>
     titles.length < MANY
       ? titles.map((title) => `${title} (${fields})`)

@@ -2,7 +2,7 @@ import { filledIn } from './filled-in';
 import { isLive } from './kept';
 import { keyOf, nameOf } from './object-names';
 import { namespaceOf } from '../../model/objects/object-set';
-import { push } from '../../model/objects/selector-index';
+import { append } from '../../model/values/collections';
 import { type Json, isMap, list, map } from '../../model/values/json';
 import { parseImage } from '../../software/image';
 
@@ -32,7 +32,7 @@ export function grouped(objects: readonly Json[], groupOf: (object: Json) => str
   const groups = new Map<string, Json[]>();
   for (const object of objects) {
     const key = groupOf(object);
-    if (key !== undefined) push(groups, key, object);
+    if (key !== undefined) append(groups, key, object);
   }
   return groups;
 }

@@ -2,8 +2,8 @@ import { OperatorProducts, Producers } from './producers';
 import { joinOmitted } from '../../check/engine/namespaces';
 import { claimKey, claimOwners } from '../../model/objects/claim-names';
 import { ObjectSet, namespaceOf } from '../../model/objects/object-set';
-import { push } from '../../model/objects/selector-index';
 import { SetView } from '../../model/objects/set-view';
+import { append } from '../../model/values/collections';
 import { type Json, list, map, text } from '../../model/values/json';
 import type { StatedImages } from '../../software/stated/stated-images';
 
@@ -71,7 +71,7 @@ export class Sets {
     if (this.named === undefined) {
       this.named = new Map();
       for (const set of this.all.sets) {
-        push(this.named, `${set.namespace}/${set.serviceName}`, this.objects.get(set.object));
+        append(this.named, `${set.namespace}/${set.serviceName}`, this.objects.get(set.object));
       }
     }
     return this.named.get(`${this.namespaces.get(service)}/${text(map(service.metadata).name)}`) ?? [];

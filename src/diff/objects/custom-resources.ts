@@ -4,7 +4,7 @@ import { type ChartRelease, releasesOf } from './chart-releases';
 import { isWithoutPersistence, switchesOf } from './chart-values';
 import { isKept } from './needed-objects';
 import { reportTurnedOff } from './turned-off';
-import { push } from '../../model/objects/selector-index';
+import { append } from '../../model/values/collections';
 import { type Json, list, map } from '../../model/values/json';
 import { dataOfChart } from '../../software/catalogs/charts';
 import { type Operator, operatorOf } from '../../software/catalogs/operators';
@@ -148,8 +148,8 @@ class Successors {
       const { after, paired } = this.renderings;
       this.releases = new Map();
       for (const release of paired.others.flatMap(({ next }) => (next ? releasesOf(next, after) : []))) {
-        push(this.releases, `${release.namespace}/${release.name}`, release);
-        push(this.releases, `*/${release.name}`, release);
+        append(this.releases, `${release.namespace}/${release.name}`, release);
+        append(this.releases, `*/${release.name}`, release);
       }
     }
     return (namespace === '' ? ['*'] : [namespace, '']).flatMap((each) => this.releases!.get(`${each}/${name}`) ?? []);

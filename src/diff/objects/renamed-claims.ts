@@ -1,5 +1,5 @@
 import { namespaceOf } from '../../model/objects/object-set';
-import { push } from '../../model/objects/selector-index';
+import { append } from '../../model/values/collections';
 import { type Json, list, map } from '../../model/values/json';
 import { filledIn } from '../engine/filled-in';
 import { nameOf } from '../engine/object-names';
@@ -62,7 +62,7 @@ function mountsIn(side: Sets): Fingerprint {
     const mounts = containersIn(pod).flatMap(({ volumeMounts }) => list(volumeMounts));
     for (const { name, persistentVolumeClaim: source } of list(pod.volumes).map(map)) {
       const paths = mounts.filter((mount) => mount?.name === name).map(({ mountPath }) => mountPath);
-      if (source) push(byClaim, `${namespaceOf(workload)}/${source.claimName}`, JSON.stringify([name, paths]));
+      if (source) append(byClaim, `${namespaceOf(workload)}/${source.claimName}`, JSON.stringify([name, paths]));
     }
   }
   return (claim) =>

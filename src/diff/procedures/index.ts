@@ -5,10 +5,10 @@ import { renamed } from './renamed';
 import { scaledDown } from './scaled-down';
 import { staged } from './staged';
 import { HAS_HELM_UPGRADE, type Transition } from './transition';
+import { hasLabelCharacters } from '../../model/identity/dns-names';
 import { namespaceOf } from '../../model/objects/object-set';
 import type { FieldChange } from '../engine/change';
 import { isQuorum } from '../set-changes';
-import { hasLabelCharacters } from '../../model/identity/dns-names';
 
 export type { Procedure, Step } from './procedure';
 export type { Transition } from './transition';

@@ -4,8 +4,8 @@ import { reviewEntries } from './review-entries';
 import { type ReportRow, type Rows, nameOfPlace } from './rows';
 import { ShownFields } from './shown-fields';
 import { shortenDigests } from './values';
-import { push } from '../../model/objects/selector-index';
 import type { Secrets } from '../../model/secrets';
+import { append } from '../../model/values/collections';
 import type { FieldPath, Json } from '../../model/values/json';
 import type { Change } from '../engine/change';
 import type { ChangeDetails, Comparison } from '../engine/comparison';
@@ -126,7 +126,7 @@ class Sorting {
       this.templateChanges = new Map();
       for (const each of this.comparison.changes) {
         const isInTemplate = each.kind === 'StatefulSet' && /^spec\.template\.\w+\./.test(each.path);
-        if (isInTemplate) push(this.templateChanges, `${each.namespace}/${each.name}`, each);
+        if (isInTemplate) append(this.templateChanges, `${each.namespace}/${each.name}`, each);
       }
     }
     const fields = (this.templateChanges.get(`${namespace}/${name}`) ?? []).map((each) =>

@@ -2,7 +2,7 @@ import type { ReportEntry } from './entry';
 import type { Rows } from './rows';
 import { counted } from '../../check/reports/report';
 import { namespaceOf } from '../../model/objects/object-set';
-import { push } from '../../model/objects/selector-index';
+import { append } from '../../model/values/collections';
 import type { Json } from '../../model/values/json';
 import type { OwnPart } from '../engine/comparison';
 import { nameOf } from '../engine/object-names';
@@ -12,7 +12,7 @@ const COUNTED: ReadonlyArray<OwnPart['kind']> = ['script', 'setting'];
 /** One entry for each server whose own scripts or helper pods change. Its rows name them. */
 export function ownPartEntries(parts: readonly OwnPart[], rows: Rows): ReportEntry[] {
   const bySet = new Map<Json, OwnPart[]>();
-  for (const part of parts) push(bySet, part.set, part);
+  for (const part of parts) append(bySet, part.set, part);
   return [...bySet].map(([set, own]) => ({
     owner: { kind: 'StatefulSet', namespace: namespaceOf(set), name: nameOf(set) },
     level: 'built-in',

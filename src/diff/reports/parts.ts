@@ -1,7 +1,7 @@
 import { type ReportEntry, LEVELS, type EntryOwner, isStopping } from './entry';
 import type { ReportRow } from './rows';
 import { subject } from '../../check/reports/report';
-import { push } from '../../model/objects/selector-index';
+import { append } from '../../model/values/collections';
 import type { Forecast } from '../engine/comparison';
 
 /** The report entries of one StatefulSet and its related objects, or of an object that belongs to no StatefulSet. */
@@ -29,7 +29,7 @@ export function partsOf(
   for (const entry of entries) {
     // With --all, omit the message of a built-in entry, because it only summarizes the rows that are now listed.
     const isSummary = report.showsAll && entry.level === 'built-in';
-    push(byOwner, subject(entry.owner), isSummary ? { ...entry, message: '' } : entry);
+    append(byOwner, subject(entry.owner), isSummary ? { ...entry, message: '' } : entry);
   }
 
   const parts = new Map<string, ReportPart & { readonly sameChanges: EntryOwner[] }>();

@@ -1,6 +1,6 @@
 import type { EntryOwner } from './entry';
 import type { ReportRow } from './rows';
-import { push } from '../../model/objects/selector-index';
+import { append } from '../../model/values/collections';
 
 /** Where a change is made. */
 export interface Place {
@@ -45,10 +45,10 @@ export function placed(row: ReportRow, owner: EntryOwner): PlacedRow {
  */
 export function namesOfPlaces(places: readonly Place[], withNamespaces: boolean): string[] {
   const byKind = new Map<string, Place[]>([['StatefulSet', []]]);
-  for (const place of places) push(byKind, place.object.kind, place);
+  for (const place of places) append(byKind, place.object.kind, place);
   return [...byKind].flatMap(([kind, ofKind]) => {
     const byName = new Map<string, Place[]>();
-    for (const place of ofKind) push(byName, shortNameOf(place.object, withNamespaces), place);
+    for (const place of ofKind) append(byName, shortNameOf(place.object, withNamespaces), place);
     const names = [...byName].map(([name, inObject]) => name + itemsOf(inObject));
     if (kind === 'StatefulSet') return names;
     const [first, ...others] = names;
@@ -67,7 +67,7 @@ export function shortNameOf({ namespace, name }: EntryOwner, withNamespace: bool
 
 function itemsOf(places: readonly Place[]): string {
   const byDetail = new Map<string, string[]>();
-  for (const { item, detail } of places) push(byDetail, detail, item);
+  for (const { item, detail } of places) append(byDetail, detail, item);
   const groups = [...byDetail].map(([detail, items]) => {
     const names = [...new Set(items)].filter(Boolean).join(', ');
     return [names, detail].filter(Boolean).join(': ');

@@ -4,7 +4,7 @@ import { type ReportPart, arranged, joined, worstFirst } from './parts';
 import { type PlacedRow, hasSeveralNamespaces, namesOfPlaces, placed } from './places';
 import type { ChangesReport } from './report';
 import type { ReportRow } from './rows';
-import { push } from '../../model/objects/selector-index';
+import { append } from '../../model/values/collections';
 
 /** A change that is made in fewer places is easier to read if it is written out for each. */
 const MANY_PLACES = 3;
@@ -113,7 +113,7 @@ function withoutRepeatedPlaces(rows: readonly ReportRow[]): ReportRow[] {
   const byPlaces = new Map<string, ReportRow[]>();
   for (const row of rows) {
     const places = row.repeats?.length === 1 ? row.repeats[0].places : [];
-    push(byPlaces, JSON.stringify(places.length > 1 ? places : row.field), row);
+    append(byPlaces, JSON.stringify(places.length > 1 ? places : row.field), row);
   }
   const withoutPlaces = (row: ReportRow): ReportRow => ({ ...row, repeats: [{ ...row.repeats![0], places: [] }] });
   return [...byPlaces.values()].flatMap(([first, ...others]) => [first, ...others.map(withoutPlaces)]);
@@ -121,6 +121,6 @@ function withoutRepeatedPlaces(rows: readonly ReportRow[]): ReportRow[] {
 
 function groupsOf(occurrences: readonly Occurrence[], keyOf: (each: Occurrence) => string[]): Occurrence[][] {
   const groups = new Map<string, Occurrence[]>();
-  for (const each of occurrences) push(groups, JSON.stringify(keyOf(each)), each);
+  for (const each of occurrences) append(groups, JSON.stringify(keyOf(each)), each);
   return [...groups.values()];
 }

@@ -3,7 +3,7 @@ import type { ReportPart } from './parts';
 import { hasSeveralNamespaces, shortNameOf } from './places';
 import type { ReportRow } from './rows';
 import { counted, subject } from '../../check/reports/report';
-import { push } from '../../model/objects/selector-index';
+import { append } from '../../model/values/collections';
 import type { ComparedTexts } from '../engine/compare-texts';
 import { byPodName } from '../engine/restarts';
 
@@ -87,9 +87,11 @@ export function harmlessLines({ sharedBy }: ReportPart, entries: readonly Report
   if (sharedBy === undefined) return entries.length === 0 ? [] : [harmlessLine(entries, room)];
   const withNamespaces = hasSeveralNamespaces(sharedBy);
   const bySet = new Map<string, ReportEntry[]>();
-  for (const entry of entries) push(bySet, shortNameOf(entry.owner, withNamespaces), entry);
+  for (const entry of entries) append(bySet, shortNameOf(entry.owner, withNamespaces), entry);
   const byFields = new Map<string, string[]>();
-  for (const [name, own] of bySet) push(byFields, [...new Set(own.map(({ gist }) => gist?.text))].sort().join(), name);
+  for (const [name, own] of bySet) {
+    append(byFields, [...new Set(own.map(({ gist }) => gist?.text))].sort().join(), name);
+  }
   return [...byFields.values()].map((names) => {
     const counts = names.map((name) => `${bySet.get(name)!.flatMap(({ rows }) => rows).length} in ${name}`);
     const all = names.flatMap((name) => bySet.get(name)!);
@@ -157,7 +159,7 @@ export function acceptLinesOf(parts: readonly ReportPart[]): {
     const line = accept!.annotation ?? accept!.setting!;
     // The hazard id of a new `check` finding does not contain the rule's name, so add the name as a YAML comment.
     const labelled = line.includes(`${ruleId}-`) ? line : `${line} # ${ruleId}`;
-    push(byObject, accept!.annotation === undefined ? '' : subject(accept!.object), labelled);
+    append(byObject, accept!.annotation === undefined ? '' : subject(accept!.object), labelled);
   }
   // List the annotations last, because the `alternative` sentence that follows them refers to them.
   const sorted = [...byObject].sort(([a], [b]) => Number(a !== '') - Number(b !== ''));

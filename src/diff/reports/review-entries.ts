@@ -2,8 +2,8 @@ import type { ReportEntry } from './entry';
 import type { ReportRow, Rows } from './rows';
 import type { ShownFields } from './shown-fields';
 import { shortenDigests } from './values';
-import { push } from '../../model/objects/selector-index';
 import type { Secrets } from '../../model/secrets';
+import { append } from '../../model/values/collections';
 import { formatPath } from '../../model/values/json';
 import type { Topic } from '../engine/change';
 import type { Review } from '../engine/comparison';
@@ -48,7 +48,7 @@ const KEPT_BESIDE_HAZARD: readonly Topic[] = ['data', 'version'];
 /** The entries for the concerns, without the changes that a hazard already shows. */
 export function reviewEntries(reviews: readonly Review[], context: ReviewEntryContext): ReportEntry[] {
   const bySet = new Map<string, Review[]>();
-  for (const review of reviews) push(bySet, `${review.kind}/${review.namespace}/${review.name}`, review);
+  for (const review of reviews) append(bySet, `${review.kind}/${review.namespace}/${review.name}`, review);
   const hazardsInFiles = new Map<unknown, Edit[]>();
   for (const edit of context.hazardEdits.filter(({ file }) => file !== undefined)) {
     hazardsInFiles.set(edit.place.object, [...(hazardsInFiles.get(edit.place.object) ?? []), edit]);

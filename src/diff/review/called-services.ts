@@ -1,6 +1,6 @@
 import { type Concern, keepsAll, listed } from './concern';
-import { push } from '../../model/objects/selector-index';
 import type { SetView } from '../../model/objects/set-view';
+import { append } from '../../model/values/collections';
 import { type Json, list, map } from '../../model/values/json';
 import { referencesOf, scalar } from '../data/configuration';
 import { changedKeys } from '../engine/differences';
@@ -28,7 +28,7 @@ export class Callers {
       this.byService = new Map();
       for (const set of this.sets) {
         const services = new Set(this.hostsOf(set).flatMap((host) => servicesMeantBy(host, set.namespace)));
-        for (const service of services) push(this.byService, service, set);
+        for (const service of services) append(this.byService, service, set);
       }
     }
     return this.byService.get(`${namespace}/${name}`) ?? [];

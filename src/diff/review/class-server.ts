@@ -1,8 +1,8 @@
 import { podSpecIn } from './users';
 import { backupsName } from '../../model/identity/backups';
 import { APP_COMPONENT, APP_PART_OF, CLASS_ANNOTATION } from '../../model/identity/labels';
-import { push } from '../../model/objects/selector-index';
 import type { SetView } from '../../model/objects/set-view';
+import { append } from '../../model/values/collections';
 import { type Json, list, map } from '../../model/values/json';
 import type { ShippedScripts } from '../engine/comparison';
 import type { ChangePlace } from '../engine/edit';
@@ -140,7 +140,7 @@ export function classServersIn(renderings: Renderings): ClassServer[] {
     const [object, rendering] = pair.next === undefined ? [pair.old, before] : [pair.next, after];
     if (!HELPER_KINDS.includes(object.kind)) continue;
     const labels = podLabelsIn(object);
-    if (labels[APP_COMPONENT]) push(helpers, `${rendering.namespaceOf(object)}/${labels[APP_PART_OF]}`, pair);
+    if (labels[APP_COMPONENT]) append(helpers, `${rendering.namespaceOf(object)}/${labels[APP_PART_OF]}`, pair);
   }
   const known = new Map<string, ReadonlyMap<string, string>>();
   const shipped: ShippedScripts = (name) => known.get(name) ?? known.set(name, shippedScripts(name)).get(name)!;

@@ -1,6 +1,6 @@
 import type { Concern } from './concern';
 import { protectionName } from '../../model/identity/names';
-import { push } from '../../model/objects/selector-index';
+import { append } from '../../model/values/collections';
 import { type Json, list } from '../../model/values/json';
 import { isSame } from '../engine/differences';
 import { nameOf } from '../engine/object-names';
@@ -16,7 +16,7 @@ const RISK = 'a mistaken kubectl delete or a prune can then delete the StatefulS
 export function reviewDeletionProtection({ paired, before }: Renderings, results: Results): void {
   const lostByName = new Map<string, Pair[]>();
   for (const pair of paired.others) {
-    if (KINDS.has(pair.old?.kind) && stopsProtecting(pair)) push(lostByName, nameOf(pair.old), pair);
+    if (KINDS.has(pair.old?.kind) && stopsProtecting(pair)) append(lostByName, nameOf(pair.old), pair);
   }
   if (lostByName.size === 0) return;
   for (const { old, next } of paired.pairs) {

@@ -9,7 +9,7 @@ import {
 import type { LoadedObject } from '../../check/engine/load';
 import type { Source } from '../../check/engine/source';
 import { namespaceOf } from '../../model/objects/object-set';
-import { push } from '../../model/objects/selector-index';
+import { append } from '../../model/values/collections';
 import type { Json } from '../../model/values/json';
 import type { NotJudged } from '../engine/change';
 import { changedKeys, isSame } from '../engine/differences';
@@ -74,7 +74,7 @@ function reviewPatches(folder: string, old: Tree, next: Tree): Concern[] {
 function setsByPath(tree: Tree, loaded: readonly LoadedObject[]): Map<string, Json[]> {
   const sets = new Map<string, Json[]>();
   for (const { object, source } of loaded.filter((each) => each.object.kind === 'StatefulSet')) {
-    for (const path of withParents(tree.pathOf(source))) push(sets, path, object);
+    for (const path of withParents(tree.pathOf(source))) append(sets, path, object);
   }
   return sets;
 }

@@ -3,8 +3,8 @@ import { entriesOf } from '../../model/objects/config-sources';
 import { isCreatedElsewhere } from '../../model/objects/made-objects';
 import { usedVolumes } from '../../model/objects/mounts';
 import { type RequiredObject, referencesOf } from '../../model/objects/references';
-import { push } from '../../model/objects/selector-index';
 import type { SetView } from '../../model/objects/set-view';
+import { append } from '../../model/values/collections';
 import type { Json } from '../../model/values/json';
 import type { Topic } from '../engine/change';
 import type { Renderings } from '../engine/renderings';
@@ -29,7 +29,7 @@ export function reviewMissingObjects(renderings: Renderings, results: Results): 
     const hasError = new Set(results.newErrors.of(next).map(({ path }) => path.join()));
     const missing = new Map<string, RequiredObject[]>();
     for (const reference of newReferences(before.viewOf(old), set)) {
-      if (!isProvided(reference, set, renderings)) push(missing, titleOf(reference), reference);
+      if (!isProvided(reference, set, renderings)) append(missing, titleOf(reference), reference);
     }
     const wasNeeded = (title: string): boolean => neededBy(before.viewOf(old)).some((each) => titleOf(each) === title);
     for (const [title, references] of missing) {

@@ -1,6 +1,6 @@
 import type { MountedFile } from '../../model/objects/container-inputs';
 import { isWithin } from '../../model/objects/mounts';
-import { push } from '../../model/objects/selector-index';
+import { append } from '../../model/values/collections';
 import { configEntries } from '../../model/values/config-entries';
 import type { ComparedContainer } from '../data/compared-container';
 import { isSame } from '../engine/differences';
@@ -57,7 +57,7 @@ function parseSettings(content: string): ParsedSettings {
   const marked = new Set<string>();
   // A word that stands alone on its line may be a value.
   for (const { key, ownKey, value } of configEntries(content).filter((entry) => entry.value !== '')) {
-    push(values, key, value);
+    append(values, key, value);
     if (markedNames.has(ownKey)) marked.add(key);
   }
   return { values, marked };

@@ -2,8 +2,8 @@ import { CONTROLLER_LABELS, POD_NAME_LABEL } from '../../model/identity/labels';
 import { CLUSTER_SCOPED, namespaceOf } from '../../model/objects/object-set';
 import { accountOf } from '../../model/objects/permissions';
 import { referencesOf as requiredObjectsOf } from '../../model/objects/references';
-import { push } from '../../model/objects/selector-index';
 import type { SetView } from '../../model/objects/set-view';
+import { append } from '../../model/values/collections';
 import { type Json, list, map } from '../../model/values/json';
 import { mapSelects } from '../../model/values/selector';
 import { referencesOf } from '../data/configuration';
@@ -99,7 +99,7 @@ export class Users {
       this.byReference = new Map();
       for (const set of this.rendering.all.sets) {
         const keys = new Set(objectsNamedBy(set).map((each) => keyOf(each.kind, set.namespace, each.name)));
-        for (const key of keys) push(this.byReference, key, set);
+        for (const key of keys) append(this.byReference, key, set);
       }
     }
     return this.byReference.get(keyOf(kind, namespace, name)) ?? [];

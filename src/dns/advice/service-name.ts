@@ -1,5 +1,5 @@
-import { hostFqdn, namespaceFqdn, podName, serviceFqdn } from '../../model/identity/names';
 import { isDnsLabel, isDomain, isLetterLabel } from '../../model/identity/dns-names';
+import { hostFqdn, namespaceFqdn, podName, serviceFqdn } from '../../model/identity/names';
 
 /** The parts of a headless Service's DNS name. */
 export interface ServiceName {
@@ -13,7 +13,6 @@ export interface ServiceName {
 export type UncachedScope = 'service' | 'namespace' | 'cluster';
 
 export const SCOPES: readonly UncachedScope[] = ['service', 'namespace', 'cluster'];
-
 
 /** Reads `<service>.<namespace>`; undefined if it is invalid. */
 export function readService(text: string, domain: string): ServiceName | undefined {
@@ -33,7 +32,6 @@ export function serviceLines(text: string): { readonly text: string; readonly li
 export function isService({ service, namespace, domain }: Partial<ServiceName>): boolean {
   return isLetterLabel(service ?? '') && isDnsLabel(namespace ?? '') && isDomain(domain ?? '');
 }
-
 
 /** Formats a Service as `<service>.<namespace>`, as in flags and messages. */
 export function serviceText({ service, namespace }: ServiceName): string {

@@ -1,7 +1,7 @@
 import { type ObjectSet, namespaceOf } from './object-set';
 import { type RequiredObject, referencesOf } from './references';
-import { push } from './selector-index';
 import type { SetView } from './set-view';
+import { append } from '../values/collections';
 import { distance } from '../values/distance';
 import { map, text } from '../values/json';
 
@@ -46,7 +46,7 @@ function build(all: ObjectSet): UnusedNameIndex {
     for (const object of all.ofKind(kind)) {
       const name = text(map(object.metadata).name) ?? '';
       if (referred.has(`${kind}/${name}`)) continue;
-      for (const key of keysOf(kind, kind.endsWith('Class') ? '' : namespaceOf(object), name)) push(index, key, name);
+      for (const key of keysOf(kind, kind.endsWith('Class') ? '' : namespaceOf(object), name)) append(index, key, name);
     }
   }
   return index;

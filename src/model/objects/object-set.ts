@@ -1,8 +1,9 @@
-import { LabelIndex, SelectorIndex, push } from './selector-index';
+import { LabelIndex, SelectorIndex } from './selector-index';
 import { SetView } from './set-view';
 import type { Server } from '../../software';
 import { CERTAIN, type Recognition, withStatedFacts } from '../../software/recognition';
 import { NO_STATED_IMAGES, type StatedFacts, type StatedImages } from '../../software/stated/stated-images';
+import { append } from '../values/collections';
 import { type Json, map, text } from '../values/json';
 import { mapSelects, selects } from '../values/selector';
 
@@ -85,7 +86,7 @@ export class ObjectSet {
       for (const [of, objects] of this.byKind) {
         for (const object of objects) {
           const key = `${of}/${text(object?.metadata?.name)}`;
-          if (namespaceOf(object) === '' || (this.named.get(key)?.length ?? 0) < A_FEW) push(this.named, key, object);
+          if (namespaceOf(object) === '' || (this.named.get(key)?.length ?? 0) < A_FEW) append(this.named, key, object);
         }
       }
     }
@@ -136,7 +137,7 @@ export class ObjectSet {
 
   private indexKinds(): Map<string, Json[]> {
     const index = new Map<string, Json[]>();
-    for (const object of this.objects) push(index, kindOf(object), object);
+    for (const object of this.objects) append(index, kindOf(object), object);
     return index;
   }
 

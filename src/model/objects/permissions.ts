@@ -1,6 +1,6 @@
 import { type ObjectSet, namespaceOf } from './object-set';
-import { push } from './selector-index';
 import type { SetView } from './set-view';
+import { append } from '../values/collections';
 import { type Json, list, map, text } from '../values/json';
 
 const known = new WeakMap<ObjectSet, ReadonlyMap<string, readonly Json[]>>();
@@ -51,8 +51,8 @@ function bindingsBySubject(all: ObjectSet): Map<string, Json[]> {
     for (const subject of list(binding.subjects).map(map)) {
       const account = accountIn(subject, namespaceOf(binding));
       if (!account) continue;
-      push(index, `${account.namespace}/${account.name}`, binding);
-      push(index, `${ANY}/${account.name}`, binding);
+      append(index, `${account.namespace}/${account.name}`, binding);
+      append(index, `${ANY}/${account.name}`, binding);
     }
   }
   return index;

@@ -1,3 +1,4 @@
+import { append } from '../values/collections';
 import { list, map } from '../values/json';
 import { type Labels, pairs, selects, type Selector } from '../values/selector';
 
@@ -32,7 +33,7 @@ export class LabelIndex<T> {
   ) {
     for (const item of items) {
       const entries = entriesOf(labelsOf(item));
-      for (const scope of scopesOf(item)) for (const entry of entries) push(this.found, `${scope}/${entry}`, item);
+      for (const scope of scopesOf(item)) for (const entry of entries) append(this.found, `${scope}/${entry}`, item);
     }
   }
 
@@ -70,7 +71,7 @@ export class SelectorIndex<T> {
         (best, need) => (best !== undefined && popularity(best) <= popularity(need) ? best : need),
         undefined,
       );
-      for (const key of rarest ?? [`${scopeOf(item)}/`]) push(this.found, key, item);
+      for (const key of rarest ?? [`${scopeOf(item)}/`]) append(this.found, key, item);
     });
   }
 
@@ -84,11 +85,4 @@ export class SelectorIndex<T> {
 
 function size(lists: ReadonlyArray<readonly unknown[]>): number {
   return lists.reduce((sum, found) => sum + found.length, 0);
-}
-
-/** Adds to the list under a key. */
-export function push<T>(index: Map<string, T[]>, key: string, value: T): void {
-  const found = index.get(key);
-  if (found) found.push(value);
-  else index.set(key, [value]);
 }

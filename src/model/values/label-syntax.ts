@@ -1,7 +1,7 @@
 import { map, shown } from './json';
 import { memoized } from '../../software/memoized';
-import { MAX_LABEL } from '../identity/names';
 import { isDnsSubdomain } from '../identity/dns-names';
+import { MAX_LABEL } from '../identity/names';
 
 const WORD = /^[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$/;
 

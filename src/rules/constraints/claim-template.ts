@@ -1,11 +1,11 @@
 import { CLAIM, among, claimAt, constraintRule, isFilled } from './rows';
+import { isDnsLabel, isDnsSubdomain } from '../../model/identity/dns-names';
 import { ACCESS_MODES, SHORT_MODES } from '../../model/values/access-modes';
 import { type Json, isSet, map, shown, text } from '../../model/values/json';
 import { parseQuantity } from '../../model/values/quantity';
 import { explained, causing } from '../../text/message';
 import type { Fault, FieldContext } from '../fields/constraint';
 import { since } from '../rule';
-import { isDnsLabel, isDnsSubdomain } from '../../model/identity/dns-names';
 
 const MODES = `${CLAIM}.spec.accessModes`;
 const NO_CLAIMS = 'its PVCs are rejected and no pod starts';

@@ -1,4 +1,5 @@
 import { CONTAINER, NO_POD, POD, among, constraintRule, containerAt, isFilled, podOf, repeated } from './rows';
+import { isDnsLabel } from '../../model/identity/dns-names';
 import { type Json, list, map, shown, text } from '../../model/values/json';
 import { PROTOCOLS, isPortName, isPortNumber } from '../../model/values/ports';
 import { parseQuantity } from '../../model/values/quantity';
@@ -6,7 +7,6 @@ import { causing } from '../../text/message';
 import type { Fault, OfValue, FieldContext } from '../fields/constraint';
 import { SIDECARS } from '../fields/container';
 import { since } from '../rule';
-import { isDnsLabel } from '../../model/identity/dns-names';
 
 function repeatedNames({ containers, initContainers }: Json): Fault[] {
   const main = list(containers).length;

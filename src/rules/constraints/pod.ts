@@ -1,11 +1,11 @@
 import { CONTAINER, NO_POD, POD, SECURITY_CONTEXT, among, constraintRule, isFilled, never } from './rows';
+import { isDnsSubdomain } from '../../model/identity/dns-names';
 import { list, shown, stated } from '../../model/values/json';
 import { badLabels } from '../../model/values/label-syntax';
 import { isBelow } from '../../model/values/paths';
 import { causing } from '../../text/message';
 import type { OfValue, FieldContext } from '../fields/constraint';
 import { ALWAYS, since } from '../rule';
-import { isDnsSubdomain } from '../../model/identity/dns-names';
 
 const MAX_ID = 2147483647;
 

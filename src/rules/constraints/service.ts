@@ -1,4 +1,5 @@
 import { NO_SERVICE, among, constraintRule, isFilled, never, ofSet, repeated } from './rows';
+import { isDnsLabel, isDnsSubdomain, isLetterLabel, labelFault } from '../../model/identity/dns-names';
 import { mayBeDeclared } from '../../model/objects/declared';
 import { serviceView } from '../../model/objects/services';
 import { type Json, isSet, list, map, shown, text } from '../../model/values/json';
@@ -8,7 +9,6 @@ import { isReached, nodePortsOf } from '../../model/values/service-spec';
 import type { Fault, OfValue, FieldContext, ValueRow } from '../fields/constraint';
 import { DIGITS_FIRST } from '../fields/service';
 import { ALWAYS } from '../rule';
-import { isDnsLabel, isDnsSubdomain, isLetterLabel, labelFault } from '../../model/identity/dns-names';
 
 const SERVICE = 'Service.spec';
 const PORT = `${SERVICE}.ports[]`;

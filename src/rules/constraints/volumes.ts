@@ -1,4 +1,5 @@
 import { CONTAINER, NO_POD, POD, constraintRule, containerAt, entryOf, isFilled } from './rows';
+import { isDnsLabel } from '../../model/identity/dns-names';
 import { ephemeralClaimName } from '../../model/identity/names';
 import { isInReplacedVolume, onWindows } from '../../model/objects/mounts';
 import type { SetView } from '../../model/objects/set-view';
@@ -8,7 +9,6 @@ import { causing } from '../../text/message';
 import type { FieldContext, ValueRow } from '../fields/constraint';
 import { VOLUME } from '../fields/volumes';
 import { since } from '../rule';
-import { isDnsLabel } from '../../model/identity/dns-names';
 
 const MOUNT = `${CONTAINER}.volumeMounts[]`;
 const DRIVE = /^[A-Za-z]:[\\/]/;

@@ -1,9 +1,9 @@
 import { isCidr, isIp } from './addresses';
 import type { Allow } from './shape';
+import { isDnsLabel, isDnsSubdomain } from '../../model/identity/dns-names';
 import { map } from '../../model/values/json';
 import { badAnnotations, badLabels, isLabelValue, isQualifiedName } from '../../model/values/label-syntax';
 import { parseQuantity } from '../../model/values/quantity';
-import { isDnsLabel, isDnsSubdomain } from '../../model/identity/dns-names';
 
 /** Checks a string with a predicate; the empty string counts as unset. */
 export const filled =

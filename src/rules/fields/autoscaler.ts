@@ -2,8 +2,8 @@ import { dnsLabel, exactWords, noLessThanNothing, pathSegment, positive, qualifi
 import { metadata } from './metadata';
 import type { Allow, AllowWhole, Shape, Struct } from './shape';
 import { ValueCheck, typed } from './typed';
-import { list as listOf, map } from '../../model/values/json';
 import { isDnsSubdomain } from '../../model/identity/dns-names';
+import { list as listOf, map } from '../../model/values/json';
 
 /** The minor version from which the apiVersion of an object reference is validated. Some older ones validate it too. */
 const READS_VERSION = 34;

@@ -2,9 +2,9 @@ import { configKey, exactWords, qualified } from './allow';
 import { metadata } from './metadata';
 import { Allow, struct } from './shape';
 import { typed } from './typed';
+import { isDnsLabel, isDnsSubdomain } from '../../model/identity/dns-names';
 import { map } from '../../model/values/json';
 import { badLabels } from '../../model/values/label-syntax';
-import { isDnsLabel, isDnsSubdomain } from '../../model/identity/dns-names';
 
 const META = metadata(isDnsSubdomain, 'a DNS name in lower case');
 /** Bytes that a ConfigMap or a Secret can hold. */

@@ -1,8 +1,8 @@
 import { dnsLabel, exact, exactWords, filled, innerPath, range, some } from './allow';
 import type { Allow, AllowWhole } from './shape';
 import { ValueCheck, typed } from './typed';
-import { list as listOf, map, text as textOf } from '../../model/values/json';
 import { isDnsLabel } from '../../model/identity/dns-names';
+import { list as listOf, map, text as textOf } from '../../model/values/json';
 
 const LUN = range(0, 255);
 const PARTITION = range(0, 255);

@@ -2,8 +2,8 @@ import { annotations, exact, exactWords, projectedPath } from './allow';
 import { CHECKED_SELECTOR } from './metadata';
 import { Allow, AllowWhole, sinceMinor } from './shape';
 import { typed } from './typed';
-import { map } from '../../model/values/json';
 import { isDnsLabel, isDnsSubdomain } from '../../model/identity/dns-names';
+import { map } from '../../model/values/json';
 
 /**
  * The first minor version that supports projected trust bundles and pod certificates (feature gates

@@ -14,10 +14,10 @@ import {
 import { named } from './metadata';
 import { Allow, AllowWhole, FieldFault, sinceMinor, text } from './shape';
 import { typed } from './typed';
+import { isDnsLabel } from '../../model/identity/dns-names';
 import { list as listOf, map } from '../../model/values/json';
 import { PROTOCOLS } from '../../model/values/ports';
 import { isReached } from '../../model/values/service-spec';
-import { isDnsLabel } from '../../model/identity/dns-names';
 
 /** From this minor version on the name of a Service may start with a digit. */
 export const DIGITS_FIRST = 36;

@@ -16,8 +16,8 @@ import { AFFINITY, SPREAD, TOLERATION } from './scheduling';
 import { Allow, AllowWhole, list, sinceMinor, text } from './shape';
 import { typed } from './typed';
 import { CLAIM, VOLUME } from './volumes';
-import { list as listOf, map } from '../../model/values/json';
 import { isDnsLabel } from '../../model/identity/dns-names';
+import { list as listOf, map } from '../../model/values/json';
 
 export const NO_NETWORK_SYSCTL = 'network sysctls only in a pod without hostNetwork: true';
 

@@ -2,8 +2,8 @@ import { exactWords, qualified, some, words } from './allow';
 import { metadata } from './metadata';
 import type { Allow } from './shape';
 import { typed } from './typed';
-import { list as listOf, map } from '../../model/values/json';
 import { isDnsSubdomain } from '../../model/identity/dns-names';
+import { list as listOf, map } from '../../model/values/json';
 
 const MOST_PARAMETERS = 512;
 const MOST_BYTES = 256 * 1024;

@@ -19,10 +19,10 @@ import { CHECKED_SELECTOR, CLAIM_METADATA } from './metadata';
 import { POD_CERTIFICATE, TRUST_BUNDLE } from './projected';
 import { Allow, AllowWhole, sinceMinor, text } from './shape';
 import { ValueCheck, typed } from './typed';
+import { isDnsSubdomain } from '../../model/identity/dns-names';
 import { list as listOf, map } from '../../model/values/json';
 import { isQualifiedName } from '../../model/values/label-syntax';
 import { parseQuantity } from '../../model/values/quantity';
-import { isDnsSubdomain } from '../../model/identity/dns-names';
 
 const RESOURCES = /^(limits|requests)\.(cpu|memory|ephemeral-storage|hugepages-.+)$/;
 const UNITS_OF_CPU = ['0', '1m', '1'].map(parseQuantity);

@@ -1,11 +1,11 @@
 import { misplaced } from './governing-service-namespace';
+import { isDnsLabel } from '../../model/identity/dns-names';
 import { isDeclared } from '../../model/objects/declared';
 import { mayNeedNames, namesNeeded } from '../../model/objects/names-used';
 import { isShared } from '../../model/objects/shared-service';
 import { map, shown, text } from '../../model/values/json';
 import { explained } from '../../text/message';
 import type { Rule } from '../rule';
-import { isDnsLabel } from '../../model/identity/dns-names';
 
 export const governingServiceExists: Rule = {
   id: 'governing-service-exists',
@@ -17,12 +17,7 @@ export const governingServiceExists: Rule = {
   set: (set, report, { closedWorld }) => {
     const { object, serviceName, service } = set;
     // `governing-service-namespace` reports a Service that exists in another namespace.
-    if (
-      serviceName === undefined ||
-      service ||
-      !isDnsLabel(serviceName) ||
-      misplaced(set, serviceName).length > 0
-    ) {
+    if (serviceName === undefined || service || !isDnsLabel(serviceName) || misplaced(set, serviceName).length > 0) {
       return;
     }
     const [misnamed] = set.services.filter(({ spec }) => map(spec).clusterIP === 'None');

@@ -1,7 +1,7 @@
+import { isDnsLabel, isDnsSubdomain } from '../../model/identity/dns-names';
 import { map, shown, text } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { ALWAYS, type Rule } from '../rule';
-import { isDnsLabel, isDnsSubdomain } from '../../model/identity/dns-names';
 
 /**
  * Kinds whose name is a DNS subdomain. StatefulSets and Services have stricter names, and the API server accepts any

@@ -1,3 +1,4 @@
+import { isDnsSubdomain } from '../../model/identity/dns-names';
 import { mayBeDeclared } from '../../model/objects/declared';
 import { isCreatedElsewhere } from '../../model/objects/made-objects';
 import { intendedName } from '../../model/objects/misspelt-names';
@@ -9,7 +10,6 @@ import { upToThree } from '../../model/values/up-to-three';
 import { explained } from '../../text/message';
 import { CONTAINER } from '../constraints/rows';
 import type { Rule, Target } from '../rule';
-import { isDnsSubdomain } from '../../model/identity/dns-names';
 
 export const referencedObjectsExist: Rule = {
   id: 'referenced-objects-exist',

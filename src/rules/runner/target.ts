@@ -1,7 +1,7 @@
+import { isDnsLabel } from '../../model/identity/dns-names';
 import { DEFAULT_CLUSTER_DOMAIN } from '../../model/identity/names';
 import { unfilledPart } from '../../model/values/unfilled-text';
 import type { Target } from '../rule';
-import { isDnsLabel } from '../../model/identity/dns-names';
 
 /** Older versions of Kubernetes silently drop `ordinals.start` and the PVC retention policy. */
 const LOWEST_MINOR = 27;
@@ -34,7 +34,5 @@ export function parseMinor(version: unknown): number | undefined {
 /** The cluster domain without surrounding dots; undefined if it is invalid or shows a missing value. */
 export function parseDomain(domain: unknown): string | undefined {
   const name = String(domain).replace(/^\.|\.$/g, '');
-  return name.split('.').every(isDnsLabel) && unfilledPart(name, 'name') === undefined
-    ? name
-    : undefined;
+  return name.split('.').every(isDnsLabel) && unfilledPart(name, 'name') === undefined ? name : undefined;
 }

@@ -1,9 +1,8 @@
 import { claimKey, claimOwners } from '../../model/objects/claim-names';
 import type { ObjectSet } from '../../model/objects/object-set';
-import { push } from '../../model/objects/selector-index';
 import type { SetView } from '../../model/objects/set-view';
 import { storageClassOf } from '../../model/objects/storage-class';
-import { addNew } from '../../model/values/collections';
+import { addNew, append } from '../../model/values/collections';
 import type { Correction } from '../../model/values/correction';
 import { type FieldPath, type Json, list, map, shown, text } from '../../model/values/json';
 import { parseQuantity } from '../../model/values/quantity';
@@ -74,7 +73,7 @@ class Spare {
 
   public constructor(volumes: readonly Json[]) {
     for (const volume of volumes) {
-      if (!map(volume.spec).claimRef) push(this.byClass, storageClassOf(volume) ?? '', volume);
+      if (!map(volume.spec).claimRef) append(this.byClass, storageClassOf(volume) ?? '', volume);
     }
   }
 
@@ -96,7 +95,7 @@ function claimants(all: ObjectSet): ReadonlyMap<string, readonly Claimant[]> {
   const known = new Set<string>();
   const add = (claimant: Claimant) => {
     const key = storageClassOf(claimant.claim) ?? '';
-    if (addNew(known, `${key} ${JSON.stringify(map(claimant.claim).spec)}`)) push(found, key, claimant);
+    if (addNew(known, `${key} ${JSON.stringify(map(claimant.claim).spec)}`)) append(found, key, claimant);
   };
   for (const set of all.sets) set.claims.forEach((claim, i) => add(ofTemplate(set, claim, set.claimNameAt(i))));
   for (const claim of all.ofKind('PersistentVolumeClaim')) {

@@ -1,4 +1,5 @@
 import { isIP } from 'net';
+import { isDomain } from '../../model/identity/dns-names';
 import { EXTERNAL_HOST_ANNOTATION, POD_NAME_LABEL } from '../../model/identity/labels';
 import { fill, knownMember } from '../../model/identity/template';
 import type * as kube from '../renderers/kubernetes';
@@ -6,7 +7,6 @@ import { ServicePort, clientServiceSpec } from '../renderers/service';
 import type { ExternalAddressOptions } from '../service-options';
 import type { PodIdentity, StatefulIdentity } from '../stateful-identity';
 import type { DeclarationProblem } from '../validation/problem';
-import { isDomain } from '../../model/identity/dns-names';
 
 const CALL = 'addExternalServices';
 const LAST_PORT = 65535;
@@ -37,9 +37,7 @@ function* hostProblems(
   const hosts = identity.pods.map(({ ordinal }) =>
     typeof host === 'string' ? fill(host, knownMember(identity._names, ordinal)) : '',
   );
-  const invalid = hosts.find(
-    (name) => isIP(name) || !isDomain(name),
-  );
+  const invalid = hosts.find((name) => isIP(name) || !isDomain(name));
   if (invalid !== undefined) {
     const fix = "write a lowercase name without a scheme or port, such as 'db-{ordinal}.example.com'";
     yield { field, message: `${JSON.stringify(invalid)} is not a valid DNS name for a certificate`, fix };

@@ -1,9 +1,9 @@
 import type { ApiObject } from 'cdk8s';
 import type { MemberClaims } from './member-claims';
+import { isDnsSubdomain } from '../../model/identity/dns-names';
 import type { RestoreClaimsOptions } from '../claim-template';
 import type * as kube from '../renderers/kubernetes';
 import type { DeclarationProblem } from '../validation/problem';
-import { isDnsSubdomain } from '../../model/identity/dns-names';
 
 /**
  * Adds PVCs like those of a volume claim template, each with a snapshot as its source. Adds none if an option is

@@ -1,7 +1,7 @@
 import type { IConstruct } from 'constructs';
+import { hasLabelCharacters } from '../../model/identity/dns-names';
 import { nameFromId } from '../../model/identity/names';
 import type { DeclarationProblem } from '../validation/problem';
-import { hasLabelCharacters } from '../../model/identity/dns-names';
 
 /** The ids that the inner construct of a wrapper usually has. They say nothing about what it runs. */
 const GENERIC_IDS = ['Workload', 'Default', 'Resource'];
