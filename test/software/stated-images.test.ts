@@ -221,6 +221,25 @@ describe('check with stated facts', () => {
     expect(finding!.fix.split(',')[0]).toBe(fix);
   });
 
+  test.each<[string, object, string, string]>([
+    ['beside it', { dataDirectories: ['/a', '/b'] }, '/a', 'keep this mount for /a, and mount a PVC at /b'],
+    [
+      'in a VOLUME below it',
+      { dataDirectories: ['/srv/a', '/srv/b'], volumes: ['/srv/b'] },
+      '/srv',
+      'keep this mount for /srv/a, and mount a PVC at /srv/b',
+    ],
+    [
+      'in a known server',
+      { builtFrom: 'zookeeper:3.9' },
+      '/datalog',
+      'keep this mount for /datalog, and mount a PVC at /data',
+    ],
+  ])('the fix never takes a PVC from one data directory for another one %s', (_, facts, mountPath, fix) => {
+    const offClaim = findings(facts, [claimAt(mountPath)]).filter(({ ruleId }) => ruleId === 'data-off-claim');
+    expect(offClaim.map((finding) => finding.fix.split(';')[0])).toEqual([fix]);
+  });
+
   test('a data directory counts even if the name of the image suggests a proxy', () => {
     expect(found(DATA, [noClaim], 'acme/mail-router')).toEqual(['warning stateful-without-storage']);
   });

@@ -21,6 +21,8 @@ export interface MisplacedClaim {
   readonly kind: 'hidden' | 'former' | 'below' | 'elsewhere';
   readonly data: DataPath;
   readonly mount: MountView;
+  /** Another data directory that is on this mount, and would be lost if the mount were moved. */
+  readonly held?: DataPath;
 }
 
 /** A container that has data to keep mounts no PVC. */
@@ -51,8 +53,13 @@ export const misplacedClaims = oncePerContainer((set, holder): readonly Misplace
   return offClaims
     .flatMap((data) => misplacement(set, data, claims) ?? [])
     .filter((misplaced) => !isSpareVolume(misplaced))
-    .filter(({ data }) => data.certainty !== 'doubtful');
+    .filter(({ data }) => data.certainty !== 'doubtful')
+    .map((misplaced) => ({ ...misplaced, held: paths.find((each) => isHeldBy(misplaced.mount, each)) }));
 });
+
+function isHeldBy(mount: MountView, { landing }: DataPath): boolean {
+  return landing.kind === 'PVC' && landing.mount === mount;
+}
 
 function misplacement(set: SetView, data: DataPath, claims: readonly MountView[]): MisplacedClaim | undefined {
   const { landing, place } = data;

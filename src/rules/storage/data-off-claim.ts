@@ -68,11 +68,14 @@ function describeMisplaced(misplaced: MisplacedClaim): Described {
   };
 }
 
-function remedy({ kind, data: { place }, mount }: MisplacedClaim): Pick<Problem, 'fix' | 'correction'> {
+function remedy({ kind, data: { place }, mount, held }: MisplacedClaim): Pick<Problem, 'fix' | 'correction'> {
   const { at, subPath } = mountFor(place);
   const mountAt = `write mountPath: ${describeMountFor(place)}`;
   if (kind === 'former') return { fix: mountAt, correction: subPath ? undefined : { set: { mountPath: at } } };
   const bySetting = kind === 'hidden' ? undefined : settingFix(place, normalPath(mount.at!));
+  if (held && !bySetting) {
+    return { fix: `keep this mount for ${held.path}, and mount a PVC at ${describeMountFor(place)}${COPY}` };
+  }
   const moved = kind === 'below' && !bySetting ? ', and the files on the PVC then appear in another directory' : '';
   return { fix: `${bySetting ?? mountAt}${COPY}${moved}` };
 }
