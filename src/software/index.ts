@@ -185,6 +185,13 @@ export function factFor<T extends Tagged>(
   return tag === '' && digest !== '' && variants > 1 ? undefined : facts.find((fact) => fact.tag?.test(tag) ?? true);
 }
 
+/** The VOLUMEs of a server's older images that this image may have. A digest alone can stand for any version. */
+export function formerVolumesOf({ formerVolumes = [] }: SoftwareFacts, image: string): string[] {
+  const { tag, digest } = parseImage(image);
+  const hidesVersion = tag === '' && digest !== '';
+  return formerVolumes.filter((each) => hidesVersion || each.tag?.test(tag)).map(({ volume }) => volume);
+}
+
 function find({
   registry,
   repository,

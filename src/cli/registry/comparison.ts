@@ -2,6 +2,7 @@
 import type { ImageConfig } from './questions';
 import { isWithin, normalPath } from '../../model/objects/mounts';
 import { shown } from '../../model/values/json';
+import { type Server, formerVolumesOf } from '../../software';
 import { startUserOf } from '../../software/catalogs/image-users';
 import { PRESUMED, withStatedFacts } from '../../software/recognition';
 import type { DataDirectory } from '../../software/software';
@@ -23,14 +24,18 @@ export function differences(image: string, config: ImageConfig, stated: StatedIm
   }
 
   const volumes = config.volumes.filter((volume) => volume.startsWith('/')).map(normalPath);
-  const directories = dataDirectoriesOf(image, stated);
+  const recognition = withStatedFacts(PRESUMED, stated);
+  const server = recognition.vendorServerOf(image) ?? recognition.serverOf(image);
+  const directories = server ? dataDirectoriesOf(server) : [];
   const assumed = stated.of(image)?.volumes ?? directories.flatMap(({ volume }) => volume ?? []);
   for (const volume of new Set(assumed)) {
     if (volumes.includes(volume)) continue;
     found.push(`it has no VOLUME ${shown(volume)}, but the rules assume one; state its volumes in the settings`);
   }
+  // The rules allow for the VOLUMEs of older images, but do not rely on them.
+  const known = [...assumed, ...(server ? formerVolumesOf(server.software, stated.knownAs(image)) : [])];
   // Other VOLUMEs are no difference, since the built-in facts name only the one that holds the data.
-  for (const volume of volumes.filter((each) => !assumed.includes(each))) {
+  for (const volume of volumes.filter((each) => !known.includes(each))) {
     const liesInIt = (data: DataDirectory) => data.volume === undefined && isWithin(data.directory!, volume);
     if (!directories.some(liesInIt)) continue;
     found.push(
@@ -41,10 +46,7 @@ export function differences(image: string, config: ImageConfig, stated: StatedIm
 }
 
 /** The default data directories of an image. */
-function dataDirectoriesOf(image: string, stated: StatedImages): DataDirectory[] {
-  const recognition = withStatedFacts(PRESUMED, stated);
-  const server = recognition.vendorServerOf(image) ?? recognition.serverOf(image);
-  if (server === undefined) return [];
+function dataDirectoriesOf(server: Server): DataDirectory[] {
   const { data = [], changes, moreData = [] } = server.software;
   const usual = server.fact(data.filter(({ special }) => !special));
   return [usual, server.fact(changes), ...moreData].flatMap((each) => (each?.directory === undefined ? [] : [each]));

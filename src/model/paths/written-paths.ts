@@ -2,7 +2,7 @@ import { commandWrites } from './command-writes';
 import { type DataPath, dataPaths } from './data-paths';
 import { type ContainerPath, landingOf, readOnlyMount } from './landing';
 import { isConfiguredAs, runsServer } from './server-role';
-import { parseImage } from '../../software/image';
+import { formerVolumesOf } from '../../software';
 import type { WrittenPath as WriteFact } from '../../software/startup';
 import { type DataPlace, dataServerOf } from '../objects/data-place';
 import { projectedFile, securityField } from '../objects/file-access';
@@ -44,11 +44,11 @@ export const writtenPaths = oncePerContainer((set, holder): readonly WrittenPath
 function possibleVolumesOf(set: SetView, holder: ContainerView): readonly string[] {
   const stated = set.all.statedFor(holder.container)?.volumes;
   if (stated !== undefined) return stated;
-  const { data = [], changes = [], moreData = [], formerVolumes = [] } = dataServerOf(set, holder)?.software ?? {};
-  const { tag, digest } = parseImage(set.all.knownImageIn(holder.container));
-  const hidesVersion = tag === '' && digest !== '';
-  const former = formerVolumes.filter((each) => hidesVersion || each.tag?.test(tag));
-  return [...data, ...changes, ...moreData, ...former].flatMap(({ volume }) => volume ?? []);
+  const software = dataServerOf(set, holder)?.software;
+  if (software === undefined) return [];
+  const { data = [], changes = [], moreData = [] } = software;
+  const current = [...data, ...changes, ...moreData].flatMap(({ volume }) => volume ?? []);
+  return [...current, ...formerVolumesOf(software, set.all.knownImageIn(holder.container))];
 }
 
 function serverWrites(config: ServerConfig): Write[] {

@@ -236,6 +236,10 @@ describe('an image with facts', () => {
   test.each<[string, string, object, string[]]>([
     ['postgres:17', '', { Volumes: { [`${DATA}/`]: {}, '/var/log': {} } }, []],
     ['bitnami/redis:8', '', { User: '1001' }, []],
+    ['redis:7.4', '', { Volumes: { '/data': {} } }, []],
+    ['redis:8.0', '', {}, []],
+    ['redis:8.2', '', { Volumes: { '/data': {} } }, ['its data is in the VOLUME "/data", which the rules do not know']],
+    [APP, 'builtFrom: "redis:7"', { Volumes: { '/data': {} } }, []],
     [
       'postgres:17',
       '',
