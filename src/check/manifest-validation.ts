@@ -1,4 +1,5 @@
 import { ManifestChecker, ManifestCheckerProps } from './manifest-checker';
+import { findConfig } from '../io/config-file';
 import { readText } from '../io/files';
 import { loadModule } from '../io/module-file';
 import { checker } from './private/on-demand';
@@ -24,6 +25,9 @@ import { withSynthSeverity } from '../rules/runner/synth-severity';
  * Errors fail the synth, and warnings appear in the report. Findings with the severity `info` are omitted. All
  * manifests of the app are checked together.
  *
+ * Unless the properties have `images`, the plugin reads that section from `.cdk8s-stateful.yaml`. It reads no other
+ * setting from that file.
+ *
  * @see https://cdk8s.io/docs/latest/cli/synth/#validations
  */
 export class ManifestValidation {
@@ -32,7 +36,7 @@ export class ManifestValidation {
   /**
    * @param props the `properties` in `cdk8s.yaml`
    * @throws if a property is unknown or has the wrong type, if the version is not 1.27 or later, if a rule in `disable`
-   * does not exist, or if a file in `rules` cannot be used
+   * does not exist, if a file in `rules` cannot be used, or if the facts about images have a mistake
    */
   constructor(props: ManifestCheckerProps = {}) {
     const problems = checker().propProblems(props, loadModule);
@@ -42,7 +46,7 @@ export class ManifestValidation {
       );
     }
     // An empty `properties:` in cdk8s.yaml is passed as null.
-    this.checker = new ManifestChecker(props ?? undefined);
+    this.checker = new ManifestChecker({ ...props, images: props?.images ?? imagesOfSettingsFile() });
   }
 
   /**
@@ -66,6 +70,21 @@ export class ManifestValidation {
       warnings: count('warning'),
     });
   }
+}
+
+/** The facts about images in the settings file that `check` would find. */
+function imagesOfSettingsFile(): ManifestCheckerProps['images'] {
+  const file = findConfig(process.cwd());
+  if (file === undefined) return undefined;
+  let text: string;
+  try {
+    text = readText(file);
+  } catch (error) {
+    // Most apps state no facts, so their synth must not depend on this file.
+    process.stderr.write(`warning: ManifestValidation cannot read ${file}: ${(error as Error).message}\n`);
+    return undefined;
+  }
+  return checker().readImagesSection(file, text);
 }
 
 /** Groups the findings that have the same rule, severity, message and fix. */

@@ -1,7 +1,6 @@
 import { existsSync, readFileSync } from 'fs';
 import { basename, dirname, join } from 'path';
 import { Attempt, attempt } from './attempt';
-import { findAbove, findConfig } from './config-file';
 import { pathFrom } from './relative-paths';
 import { UsageError } from './usage-error';
 import {
@@ -15,6 +14,7 @@ import {
   subject,
   withBaseline,
 } from '../check/engine';
+import { findAbove, findConfig } from '../io/config-file';
 import { writeAll } from '../io/files';
 import type { Finding } from '../rules/finding';
 

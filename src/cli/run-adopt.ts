@@ -1,5 +1,4 @@
 import { basename, resolve } from 'path';
-import { findConfig } from './config-file';
 import { installedFrom, library } from './installed-from';
 import { ADOPTING } from './memory';
 import { present, writeNew } from './new-files';
@@ -13,6 +12,7 @@ import { UsageError } from './usage-error';
 import type * as adopting from '../adopt';
 import { DEFAULT_SETTINGS, Settings } from '../check/engine';
 import { isUnusable } from '../check/engine/input-rules';
+import { findConfig } from '../io/config-file';
 import type { Json } from '../model/values/json';
 import type { Finding } from '../rules/finding';
 import { oneLine } from '../text/printable';

@@ -2,7 +2,6 @@ import { readFileSync } from 'fs';
 import { dirname, join } from 'path';
 import { attempt } from './attempt';
 import { BaselineArguments, openBaseline } from './baseline-file';
-import { findConfig } from './config-file';
 import { inputs } from './inputs';
 import { reservation } from './list-rules';
 import { aboutOtherId } from './other-ids';
@@ -26,6 +25,7 @@ import {
   nearest,
   ruleIds,
 } from '../check/engine';
+import { findConfig } from '../io/config-file';
 import { packageRoot, packageVersion } from '../io/package';
 import { screenOf } from '../io/screen';
 

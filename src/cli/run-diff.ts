@@ -1,4 +1,3 @@
-import { findConfig } from './config-file';
 import { type Sides, sides } from './diff-sides';
 import { ManifestsOnly } from './foreign-files';
 import { Exit } from './output';
@@ -17,6 +16,7 @@ import {
   problemsOf,
 } from '../diff/engine';
 import { assetsNamed } from '../io/assets';
+import { findConfig } from '../io/config-file';
 import { screenOf } from '../io/screen';
 
 export interface DiffArguments {

@@ -1,7 +1,7 @@
-import { findConfig } from './config-file';
 import { craneWithin, leavingNoCrane } from './crane';
 import { Exit, Terminal, report } from './output';
 import { inputLine, readObjects } from './read-objects';
+import { findConfig } from '../io/config-file';
 import { assumedUserOf, differences } from './registry/comparison';
 import { type Crane, type ImageConfig, readAccounts, readConfig } from './registry/questions';
 import { type Answer, sectionOf } from './registry/section';

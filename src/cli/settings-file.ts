@@ -1,10 +1,10 @@
 import { readFileSync } from 'fs';
 import { dirname, resolve } from 'path';
 import { attempt } from './attempt';
-import { findConfig, hiddenBy } from './config-file';
 import { report } from './output';
 import { UsageError } from './usage-error';
 import { ConfigError, ForeignRule, Settings, decode, parseMinor, readConfig } from '../check/engine';
+import { findConfig, hiddenBy } from '../io/config-file';
 import { loadModule } from '../io/module-file';
 
 /**

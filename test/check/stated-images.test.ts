@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'fs';
 import { tmpdir } from 'os';
 import { join } from 'path';
 import { Chart, Size, Testing } from 'cdk8s';
@@ -7,6 +7,7 @@ import {
   type ImageFacts,
   ManifestAssertions,
   ManifestChecker,
+  type ManifestCheckerProps,
   ManifestDiff,
   ManifestValidation,
   StatefulWorkload,
@@ -92,22 +93,62 @@ describe('the prop images', () => {
     expect(ruleIds(new ManifestDiff())).not.toContain('diff-data-ephemeral');
   });
 
-  test('gives the validation plugin the facts, with which the synth still passes', async () => {
-    const folder = mkdtempSync(join(tmpdir(), 'stated-images-'));
-    try {
-      const file = join(folder, 'app.yaml');
-      writeFileSync(file, JSON.stringify({ apiVersion: 'v1', kind: 'List', items: manifests() }));
-      const report = { addViolation: jest.fn(), submit: jest.fn() };
-      await new ManifestValidation({ images }).validate({ manifests: [file], report });
-      expect(report.addViolation.mock.calls.map(([{ ruleName }]) => ruleName)).toContain('data-off-claim (warning)');
-      expect(report.submit.mock.calls[0][0]).toBe('success');
-    } finally {
-      rmSync(folder, { recursive: true });
-    }
-  });
-
   test.each([ManifestChecker, ManifestDiff, ManifestValidation])('is refused by %p if it has a mistake', (Class) => {
     expect(() => new Class({ images: WRONG })).toThrow(MISTAKE);
+  });
+});
+
+describe('the validation plugin', () => {
+  const before = process.cwd();
+  let folder: string;
+  beforeEach(() => {
+    folder = mkdtempSync(join(tmpdir(), 'stated-images-'));
+    mkdirSync(join(folder, 'app'));
+    process.chdir(join(folder, 'app'));
+  });
+  afterEach(() => {
+    process.chdir(before);
+    rmSync(folder, { recursive: true });
+  });
+
+  /** Runs the plugin in a directory below the settings file. */
+  async function validate(settings: string, props?: ManifestCheckerProps) {
+    writeFileSync('../.cdk8s-stateful.yaml', settings);
+    writeFileSync(
+      'app.yaml',
+      JSON.stringify({ apiVersion: 'v1', kind: 'List', items: Testing.synth(declare().chart) }),
+    );
+    const report = { addViolation: jest.fn(), submit: jest.fn() };
+    await new ManifestValidation(props).validate({ manifests: ['app.yaml'], report });
+    const ruleNames = report.addViolation.mock.calls.map(([{ ruleName }]) => ruleName);
+    return { status: report.submit.mock.calls[0][0], warns: ruleNames.includes('data-off-claim (warning)') };
+  }
+
+  const SECTION = `images: ${JSON.stringify(images)}`;
+
+  test.each<[string, string, ManifestCheckerProps | undefined, boolean]>([
+    ['takes the facts from its properties', '', { images }, true],
+    ['takes the facts from the settings file', SECTION, undefined, true],
+    ['prefers its properties to the file', SECTION, { images: {} }, false],
+    ['ignores the other settings', `${SECTION}\ndisable: [data-off-claim]\nmisspelt: true`, {}, true],
+    ['ignores a broken file that has no facts', 'disable: [', {}, false],
+  ])('%s, and lets the synth pass', async (_, settings, props, warns) => {
+    expect(await validate(settings, props)).toEqual({ status: 'success', warns });
+  });
+
+  test('only warns if the settings file cannot be read', async () => {
+    mkdirSync('.cdk8s-stateful.yaml');
+    const write = jest.spyOn(process.stderr, 'write').mockReturnValue(true);
+    expect(await validate('')).toEqual({ status: 'success', warns: false });
+    expect(write).toHaveBeenCalledWith(expect.stringContaining('cannot read .cdk8s-stateful.yaml: EISDIR'));
+    write.mockRestore();
+  });
+
+  test.each([
+    [`images: ${JSON.stringify(WRONG)}`, `.cdk8s-stateful.yaml:1:62 ${MISTAKE}`],
+    ['images:\n  acme/app:\n    volumes: [/a\n    user: app', '.cdk8s-stateful.yaml:4:'],
+  ])('names the place of the mistake in %j', async (settings, message) => {
+    await expect(validate(settings)).rejects.toThrow(message);
   });
 });
 

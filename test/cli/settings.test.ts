@@ -2,9 +2,9 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync,
 import { tmpdir } from 'os';
 import { dirname, join } from 'path';
 import { BaselineArguments, openBaseline } from '../../src/cli/baseline-file';
-import { findConfig } from '../../src/cli/config-file';
 import { CheckArguments, runCheck } from '../../src/cli/run-check';
 import { fromFile, minorOf } from '../../src/cli/settings-file';
+import { findConfig } from '../../src/io/config-file';
 import { manifest } from '../check/manifests';
 
 describe('check with a baseline file', () => {

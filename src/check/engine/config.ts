@@ -45,6 +45,15 @@ export function readConfig(file: string, text: string, load?: LoadModule): Setti
   return new ConfigReader(file, text, load).read();
 }
 
+/**
+ * The section `images` of a settings file, as it is written there. The other settings are not checked.
+ *
+ * @throws ConfigError if the section has a mistake
+ */
+export function readImagesSection(file: string, text: string): Json {
+  return new ConfigReader(file, text).readImagesSection();
+}
+
 class ConfigReader {
   private readonly problems: string[] = [];
   private readonly findings: Finding[] = [];
@@ -65,6 +74,15 @@ class ConfigReader {
     const settings = { ...DEFAULT_SETTINGS, ...this.settings(config) };
     if (this.problems.length > 0) throw new ConfigError(this.problems.join('\n'));
     return { ...settings, findings: this.findings };
+  }
+
+  readImagesSection(): Json {
+    const { images } = this.parsed();
+    this.images(images);
+    // If the file is not valid YAML, only its text shows whether it has the section.
+    const hasSection = images !== undefined || /^images:/m.test(this.text);
+    if (hasSection && this.problems.length > 0) throw new ConfigError(this.problems.join('\n'));
+    return images;
   }
 
   private parsed(): Json {

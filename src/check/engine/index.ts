@@ -2,7 +2,7 @@ export { Baseline, type KnownFinding } from './baseline';
 export { catalogue, describe, type RuleDescription } from './catalogue';
 export { Check } from './check';
 export type { CheckResult } from './check-result';
-export { ConfigError, readConfig } from './config';
+export { ConfigError, readConfig, readImagesSection } from './config';
 export { decode } from '../../model/yaml/decode';
 export type { ForeignRule, LoadModule } from './foreign-rules';
 export { imagesOfProp } from './image-props';
