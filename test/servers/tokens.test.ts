@@ -75,13 +75,32 @@ describe('a token as the image of a server', () => {
     });
   });
 
-  test('gets the default digest of the image that it resolves to', () => {
+  describe('with a digest in the defaults', () => {
     const digest = `sha256:${'a'.repeat(64)}`;
-    const pinned: Props = (image, chart) => {
-      PlatformDefaults.of(chart).add({ imageDigests: { 'example.com/ours:one': digest } });
+    const withDigest: Props = (image, chart) => {
+      PlatformDefaults.of(chart).add({ imageDigests: { 'example.com/ours:17.10-trixie': digest } });
       return { image };
     };
-    expect(resolved(pinned, 'example.com/ours:one').image).toBe(`example.com/ours:one@${digest}`);
+
+    test.each([
+      [TOKEN, 'example.com/ours'],
+      [`${TOKEN}:17.10-trixie`, 'example.com/ours:17.10-trixie'],
+    ])('keeps the image that 0.6.0 rendered for %s, and warns that the digest is not used', (value, output) => {
+      expect(synth(withDigest, { value, resolver: outputs({ [value]: output }) })).toMatchObject({
+        image: 'example.com/ours:17.10-trixie',
+        warnings: [
+          'server-token-unusable: image: imageDigests has a digest for example.com/ours:17.10-trixie, but does not apply to a token, so the pods run whatever the tag points to',
+        ],
+      });
+    });
+
+    test('takes the digest from version, without a warning', () => {
+      const props: Props = (...given) => ({ ...withDigest(...given), version: `17.10-trixie@${digest}` });
+      expect(resolved(props, 'example.com/ours')).toMatchObject({
+        image: `example.com/ours:17.10-trixie@${digest}`,
+        warnings: [],
+      });
+    });
   });
 
   test('gets a warning if it resolves to another major version', () => {
@@ -196,6 +215,29 @@ describe('a token that CloudFormation replaces after the synth', () => {
 test("a token of cdk8s can be a bucket's name", () => {
   const both: Props = (...given) => ({ ...asBucketName(...given), ...asRestoredBucket(...given) });
   expect(synth(both, { value: Lazy.any({ produce: () => 'acme' }) })).toEqual(synth(both, { value: 'acme' }));
+});
+
+describe('a token that has the same text in every synth', () => {
+  const lazy = Lazy.any({ produce: () => 'acme' });
+  const ofTerraform = '${TfToken[TOKEN.0]}';
+  const download = (more: object) => RestoreSource.fromContainer({ image: 'example.com/get:1.0', ...more });
+  const credentials = Credentials.fromSecretName('old');
+
+  // The hash is in the pod template, and it names the note in the bucket which says that the source was loaded.
+  test.each([
+    ['a command', download({ command: ['get', lazy] }), 's1bf4d6c03cb236c'],
+    [
+      'a variable',
+      download({ command: ['get'], envVariables: { URL: kplus.EnvValue.fromValue(lazy) } }),
+      'sadbb3c5fe4e53c3',
+    ],
+    ['a host', RestoreSource.fromServer({ host: ofTerraform, credentials }), 's37e7d2fc0bb7b56'],
+    ["a bucket's name", RestoreSource.fromBucket(bucket({ name: ofTerraform })), 's827bee889652d63'],
+  ])('keeps the hash that 0.6.0 gave a restore with it in %s', (_, restoreFrom, hash) => {
+    const { objects } = synth(() => ({ restoreFrom }), { value: undefined });
+    const { template } = objects.find(({ kind }) => kind === 'StatefulSet').spec;
+    expect(JSON.stringify(template)).toContain(`{"name":"RESTORE_SOURCE","value":"${hash}"}`);
+  });
 });
 
 describe('a token where none can work', () => {

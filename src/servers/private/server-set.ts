@@ -303,8 +303,8 @@ export class ServerSet {
       return tag || digest ? name : `${name}:${usualTag}${pin}`;
     };
     if (!containsToken(image)) return withTag(image);
-    // The pods get their digests before tokens are resolved, which is too early for this image.
-    return this.tokens.derive(image, (name) => pinned(this.scope, withTag(name.trim()), this.defaults.imageDigests));
+    // `imageDigests` does not apply to this image, because a digest would restart the pods of earlier releases.
+    return this.tokens.derive(image, (name) => withTag(name.trim()));
   }
 
   private addClaim(): kplus.VolumeMount[] {

@@ -41,7 +41,14 @@ export function aroundTokens(text: string, change: (part: string) => string): st
     .join('');
 }
 
-/** Makes text fit for a hash. The AWS CDK gives its tokens other numbers in every run. */
+/** The AWS CDK numbers its tokens from a random start in every run. CDK for Terraform always starts at 0. */
+const RANDOMLY_NUMBERED = /\$\{Token\[[\w.:-]+\]\}/g;
+
+export function hasRandomTokenNumbers(text: string): boolean {
+  return text.search(RANDOMLY_NUMBERED) >= 0;
+}
+
+/** Makes text fit for a hash. */
 export function withoutTokenNumbers(text: string): string {
-  return text.replace(ENCODED, '<token>');
+  return text.replace(RANDOMLY_NUMBERED, '<token>');
 }

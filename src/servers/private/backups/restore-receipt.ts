@@ -5,7 +5,7 @@ import { RECEIPT_SUFFIX } from '../../../model/identity/backups';
 import { IGNORE_ANNOTATION, RESTORE_RECEIPT_COMPONENT, ignoreLines } from '../../../model/identity/labels';
 import { Corrections } from '../../../workload/corrections';
 import type * as kube from '../../../workload/renderers/kubernetes';
-import { withoutTokenNumbers } from '../../../workload/synth/tokens';
+import { hasRandomTokenNumbers, isToken, withoutTokenNumbers } from '../../../workload/synth/tokens';
 import type { DeclarationProblem } from '../../../workload/validation/problem';
 import type { Variables } from '../definition';
 import { helperLabels, withClaimMetadata } from '../helper-labels';
@@ -80,10 +80,13 @@ function hashOfSource({ props: { restoreFrom, restoreAttempt = 1 }, tokens }: Se
     [download?.command, download?.args, variables],
     [server?.host, server?.port, server?.user, server?.databases],
   ];
-  return tokens.derive(parts, (known) => {
+  const hashOf = (known: unknown): string => {
     const text = withoutTokenNumbers(JSON.stringify(known));
     return `s${createHash('sha256').update(text).digest('hex').slice(0, 15)}`;
-  });
+  };
+  // All other tokens are hashed as they are written, because released pods and the notes in buckets have that hash.
+  const needsValues = hasRandomTokenNumbers(JSON.stringify(parts)) || isToken(bucket?._options?.name);
+  return needsValues ? tokens.derive(parts, hashOf) : hashOf(parts);
 }
 
 function* attemptProblems({ props: { restoreAttempt }, definition }: ServerSet): Iterable<DeclarationProblem> {

@@ -2,6 +2,7 @@ import { imageWarnings } from './image-warnings';
 import { numbersOf } from './version-problems';
 import { warning } from './warning';
 import { TOKEN_UNUSABLE } from '../../../rules/rule';
+import { fullImageName } from '../../../workload/defaults/images';
 import { containsToken, isSingleToken, isTextWithToken } from '../../../workload/synth/tokens';
 import type { DeclarationProblem, SynthCheck } from '../../../workload/validation/problem';
 import type { Bucket } from '../../bucket';
@@ -13,6 +14,9 @@ interface ServerWithTokens {
   readonly props: AnyServerProps;
   readonly definition: ServerDefinition;
   readonly tokens: TokenValues;
+  readonly defaults: { readonly imageDigests?: Readonly<Record<string, string>> };
+  /** The image of the pods, with its tag. */
+  readonly image: string;
 }
 
 const NOT_DEPLOYED =
@@ -22,7 +26,7 @@ const NOT_DEPLOYED =
 export function tokenChecks(set: ServerWithTokens): SynthCheck[] {
   const { image, backup, restoreFrom } = set.props;
   const buckets = { 'backup.bucket': backup?.bucket, 'restoreFrom.bucket': restoreFrom?._source?.inBucket?.bucket };
-  const checks: SynthCheck[] = containsToken(image) ? [() => [...imageTokenWarnings(set)]] : [];
+  const checks: SynthCheck[] = containsToken(image) ? [() => [...imageTokenWarnings(set), ...digestWarnings(set)]] : [];
   for (const [field, bucket] of Object.entries(buckets)) {
     const { name, prefix, region } = bucket?._options ?? {};
     if (containsToken([name, prefix, region])) checks.push(() => [...bucketTokenWarnings(set, field, bucket!)]);
@@ -47,6 +51,17 @@ function* imageTokenWarnings({ props, definition, tokens }: ServerWithTokens): I
   } else if (!isTextWithToken(image) && numbersOf(props.version) !== undefined) {
     yield* imageWarnings({ ...props, image }, definition);
   }
+}
+
+function* digestWarnings({ image: token, defaults, tokens }: ServerWithTokens): Iterable<DeclarationProblem> {
+  const image = tokens.valueOf(token);
+  if (typeof image !== 'string' || image.includes('@')) return;
+  if (defaults.imageDigests?.[fullImageName(image)] === undefined) return;
+  yield warning(TOKEN_UNUSABLE, {
+    field: 'image',
+    message: `imageDigests has a digest for ${image}, but does not apply to a token, so the pods run whatever the tag points to`,
+    fix: 'append the digest to version, or to the value of the token if that has a tag; this restarts the pods',
+  });
 }
 
 function* bucketTokenWarnings(
