@@ -178,6 +178,19 @@ describe('a change that several StatefulSets share', () => {
     expect(text.match(/priorityClassName: none → "data";/g)).toHaveLength(2);
   });
 
+  test('has plain headings for the StatefulSets whose hazards come before it', () => {
+    const names = ['a', 'b', 'c'];
+    const next = sets(names, (i) => ({ pod: PRIORITY, replicas: [1, 2][i] }));
+    const text = textChanges(reportOf(sets(names), next));
+    const shared = text.split('\n\n').find((block) => block.includes('priorityClassName'))!;
+    expect(shared.split('\n').slice(0, 4)).toEqual([
+      'StatefulSet prod/a',
+      'StatefulSet prod/b',
+      'StatefulSet prod/c, restarts c-2, c-1, c-0',
+      '  review  priorityClassName: none → "data" in a, b, c',
+    ]);
+  });
+
   test('names only the StatefulSets that have it, and leaves their other changes under their own headings', () => {
     const names = ['a', 'b', 'c', 'd'];
     const next = sets(names, (i) => (i === 2 ? { env: { OWN_2: 'on' } } : changed(i)));

@@ -113,7 +113,8 @@ class ChangesPage {
       ...harmlessLines(part, harmless, this.columns - INDENT.length),
     ];
     return [
-      ...(part.sharedBy ?? [part]).flatMap((each) => this.heading(each)),
+      // In a list of headings, "Other changes of" would look like a section without any entry.
+      ...(part.sharedBy?.flatMap((each) => this.heading(each, '')) ?? this.heading(part, 'Other changes of ')),
       ...entries.filter(isListed).flatMap((entry) => this.entry(entry)),
       ...summaries.flatMap((text) => this.prose(text, INDENT, INDENT + INDENT)).map((line) => this.paint('dim', line)),
     ];
@@ -148,9 +149,10 @@ class ChangesPage {
     return [first + head, ...tail.map((line) => rest + line)].map(logged);
   }
 
-  private heading(part: ReportPart): string[] {
+  /** @param whenRepeated the words before the title of an object that has already had a heading */
+  private heading(part: ReportPart, whenRepeated: string): string[] {
     const title = subject(part.owner);
-    const heading = this.introduced.has(part.owner) ? `Other changes of ${title}` : title + restartsOf(part);
+    const heading = this.introduced.has(part.owner) ? whenRepeated + title : title + restartsOf(part);
     this.introduced.add(part.owner);
     const others = this.few(part.sameChanges.map((other) => subject(other).slice(other.kind.length + 1)));
     return [
