@@ -6,6 +6,8 @@ import type { Collection } from '../../projenrc/test-parts';
 /** The folders of the corpus that come from public repositories. Its other folders are not published anywhere. */
 export const PUBLIC_FOLDERS = { manifests: 'real', policies: 'policies' } as const;
 
+const AN_UNPUBLISHED_FOLDER = 'upgrades';
+
 const VARIABLES = { corpus: 'CDK8S_STATEFUL_CORPUS', history: 'CDK8S_STATEFUL_HISTORY' } as const;
 type Store = keyof typeof VARIABLES;
 
@@ -25,6 +27,16 @@ export class Places {
 
   public hasCorpusFolder(folder: string): boolean {
     return this.candidates('corpus', folder).some((path) => existsSync(path));
+  }
+
+  /** Whether a collection is in one of the places where the tests look for it. */
+  public has(collection: Collection): boolean {
+    if (collection !== 'history') return this.hasCorpusFolder(PUBLIC_FOLDERS[collection]);
+    return this.candidates('history', '').some((path) => existsSync(path));
+  }
+
+  public hasUnpublishedFiles(): boolean {
+    return this.hasCorpusFolder(AN_UNPUBLISHED_FOLDER);
   }
 
   /**

@@ -18,10 +18,13 @@ function fetchCollection(collection: Collection): void {
   console.log(`fetched ${collection} into ${folder}`);
 }
 
-const [collections]: Collection[][] = new Command('corpus:fetch')
+const command = new Command('corpus:fetch')
   .description('Fetches public files from their repositories, at fixed commits, into the folder .cache of this clone.')
   .addArgument(new Argument('[collections...]', 'what to fetch').choices(COLLECTIONS).default(COLLECTIONS, 'all'))
-  .parse().processedArgs;
+  .option('--if-missing', 'leave out the collections that are on this machine already')
+  .parse();
+const named: Collection[] = command.processedArgs[0];
+const collections = command.opts().ifMissing ? named.filter((collection) => !PLACES.has(collection)) : named;
 
 for (const collection of collections) {
   try {

@@ -128,6 +128,15 @@ describe('looking up a file of the test corpus', () => {
     expect(places().corpusPath('real')).toBe(join(work, 'shared/corpus/real'));
   });
 
+  test('tells a clone with the public files from one that also has the unpublished ones', () => {
+    const found = () => [places().has('manifests'), places().has('history'), places().hasUnpublishedFiles()];
+    expect(found()).toEqual([false, false, false]);
+    write(places().fetched('manifests'), { 'a.yaml': '' });
+    expect(found()).toEqual([true, false, false]);
+    write(work, { 'shared/corpus/upgrades/a.yaml': '', 'shared/history/infra/HEAD': '' });
+    expect(found()).toEqual([true, true, true]);
+  });
+
   test('fails with the command that fetches the file if it is public but missing', () => {
     expect(() => places().corpusPath('real')).toThrow('To get it, run "npm run corpus:fetch -- manifests".');
     expect(() => places().corpusPath('policies', 'a.yaml')).toThrow('run "npm run corpus:fetch -- policies".');
