@@ -6,16 +6,16 @@ import { join, resolve } from 'path';
 import { Yaml } from 'cdk8s';
 import { platformDeclarations } from './platform-declarations';
 import { podsOf } from './pods';
+import { Program, Rendering, releasedRenderings, renderingsOf, withoutWarnings } from './released-renderings';
 import { extract, releasedLibrary } from './released-sources';
 import { commitOf, RELEASES } from './releases';
-import { Declaration, Library, serverDeclarations } from './server-declarations';
+import { Library, serverDeclarations } from './server-declarations';
 import { v1Declarations } from './v1-declarations';
 import { v2Declarations } from './v2-declarations';
 import { compareTexts } from '../../src/diff/engine/compare-texts';
 import { assetsNamed } from '../../src/io/assets';
 import { cachedFolder, runTool } from '../build/cached-folder';
 
-type Program = (library: Library) => Declaration[];
 /** For each release with the server classes: the programs that its users could write. */
 const PROGRAMS: Readonly<Record<string, readonly Program[]>> = {
   '0.3.0': [serverDeclarations],
@@ -64,45 +64,28 @@ function compareExamples(release: string): number {
   return compared;
 }
 
-/** Released declarations lack `corrections` on purpose, and hundreds of warnings would hide the result. */
-function withoutWarnings<T>(render: () => T): T {
-  const { write } = process.stderr;
-  process.stderr.write = () => true;
-  try {
-    return render();
-  } finally {
-    process.stderr.write = write;
-  }
-}
-
 /** What `diff` lists for review when only the version of the library changes. */
 function fieldsToReview(before: any[], after: any[]): unknown[] {
   const [old, next] = [before, after].map((bare) => ({ loaded: [], bare }));
   return compareTexts(old, next, 34, undefined, assetsNamed).notJudged.map(({ field }) => field);
 }
 
-const currentRenderings = new Map<Program, any[][]>();
+const currentRenderings = new Map<Program, Rendering[]>();
 
-/** The objects of each declaration with the compiled package. Several releases are compared with them, so they are rendered once. */
-function renderedNow(program: Program): any[][] {
-  if (!currentRenderings.has(program)) {
-    const declarations = program(createRequire(__filename)(ROOT));
-    currentRenderings.set(
-      program,
-      declarations.map(({ render }) => withoutWarnings(render)),
-    );
-  }
+/** What a program renders with the compiled package. Several releases are compared with that, so it is rendered once. */
+function renderedNow(program: Program): Rendering[] {
+  if (!currentRenderings.has(program))
+    currentRenderings.set(program, renderingsOf(program, createRequire(__filename)(ROOT)));
   return currentRenderings.get(program)!;
 }
 
 /** Runs the same declarations with the sources of a release and with the compiled package. */
 function compareClasses(release: string, programs: readonly Program[]): string {
-  const library = releasedLibrary(release);
-  const released = programs.flatMap((program) => program(library));
+  const released = programs.flatMap((program) => releasedRenderings(release, program));
   const current = programs.flatMap(renderedNow);
   let templates = 0;
-  for (const [index, { name, render }] of released.entries()) {
-    const [before, after] = [withoutWarnings(render), current[index]];
+  for (const [index, { name, objects: before }] of released.entries()) {
+    const after = current[index].objects;
     const expected = podsOf(before);
     deepStrictEqual({ [name]: podsOf(after, expected) }, { [name]: expected });
     if (release === RELEASES.at(-1)) deepStrictEqual({ [name]: fieldsToReview(before, after) }, { [name]: [] });
