@@ -231,10 +231,10 @@ project.addTask('corpus:fetch', {
   exec: script('e2e/corpus/run.ts'),
   receiveArgs: true,
 });
-addScheduledTests(project.github!, WORKFLOW_NODE);
+const allTests = addScheduledTests(project.github!, WORKFLOW_NODE);
 const smokeTests = addSmokeTests(project.github!, WORKFLOW_NODE);
-const packageChecks = addPackageChecks(project.github!, WORKFLOW_NODE);
-requireBeforeRelease(project.github!, [smokeTests, packageChecks]);
+addPackageChecks(project.github!, WORKFLOW_NODE);
+requireBeforeRelease(project.github!, [smokeTests, allTests]);
 
 // --- releases -------------------------------------------------------------------------------------------------
 // Users build the package from a clone, so the version is committed. projen would derive it from tags during a release,

@@ -1,42 +1,11 @@
 import { github } from 'projen';
-import { Need, PARTS } from './test-parts';
+import { jobOfParts } from './part-jobs';
+import { PARTS } from './test-parts';
 
-/** GitHub's runners have cgroup v2 only, and can fetch only the public part of the corpus. */
-const MISSING_ON_RUNNERS: readonly Need[] = ['cgroup v1', 'unpublished files'];
-
-/** Runs each part of `npm run test:all` that GitHub's runners allow, once a week and on request. */
-export function addScheduledTests(gitHub: github.GitHub, nodeVersion: string): void {
-  const parts = PARTS.filter(({ needs = [] }) => !needs.some((need) => MISSING_ON_RUNNERS.includes(need)));
-  const asRoot = parts.filter(({ needs }) => needs?.includes('root'));
-  const withFiles = parts.filter(({ reads }) => reads !== undefined);
-
+/** Runs each part of `npm run test:all` that GitHub's runners allow: once a week, before a release, and on request. */
+export function addScheduledTests(gitHub: github.GitHub, nodeVersion: string): github.GithubWorkflow {
   const workflow = gitHub.addWorkflow('test-all');
-  workflow.on({ schedule: [{ cron: '17 3 * * 1' }], workflowDispatch: {} });
-  workflow.addJob('part', {
-    runsOn: ['ubuntu-24.04'],
-    permissions: { contents: github.workflows.JobPermission.READ },
-    timeoutMinutes: 180,
-    strategy: {
-      failFast: false,
-      matrix: {
-        domain: { part: parts.map(({ name }) => name) },
-        include: [
-          ...asRoot.map(({ name }) => ({ part: name, root: true })),
-          ...withFiles.map(({ name, reads }) => ({ part: name, reads: reads! })),
-        ],
-      },
-    },
-    env: { PART: '${{ matrix.part }}' },
-    steps: [
-      // `compat` compiles the released commits.
-      github.WorkflowSteps.checkout({ with: { fetchDepth: 0 } }),
-      { uses: 'actions/setup-node@v7.0.0', with: { 'node-version': nodeVersion } },
-      { uses: 'actions/setup-go@v7.0.0', with: { 'go-version': '1.26', 'cache': false } },
-      { uses: 'mamba-org/setup-micromamba@v2', with: { 'init-shell': 'none' } },
-      { run: 'npm ci' },
-      { if: '${{ matrix.reads }}', run: 'npm run corpus:fetch -- ${{ matrix.reads }}' },
-      { if: '${{ !matrix.root }}', run: 'npm run test:all -- "$PART"' },
-      { if: '${{ matrix.root }}', run: 'sudo --preserve-env env "PATH=$PATH" npm run test:all -- "$PART"' },
-    ],
-  });
+  workflow.on({ schedule: [{ cron: '17 3 * * 1' }], workflowCall: {}, workflowDispatch: {} });
+  workflow.addJob('part', jobOfParts(PARTS, nodeVersion, 180));
+  return workflow;
 }

@@ -14,6 +14,10 @@ export interface Part {
   readonly about: string;
   /** All of them run, one after the other, also after one has failed. */
   readonly commands: readonly CommandLine[];
+  /** About how long it takes on two cores, once its programs are installed; undefined if it has not been timed. */
+  readonly minutes?: number;
+  /** Whether `.ci/run` and pull requests on GitHub run it. */
+  readonly forEveryChange?: boolean;
   /** Whether it uses the compiled package, which is then built if a source has changed. */
   readonly usesPackage?: boolean;
   readonly needs?: readonly Need[];
@@ -35,61 +39,92 @@ const SMALL_BENCHMARK = ['--n', '100', '--rounds', '1'];
 
 /** The quick parts come first. */
 export const PARTS: readonly Part[] = [
-  { name: 'linux', about: 'process groups, /proc and /dev/full', commands: [jestIn('test/linux')] },
+  {
+    name: 'linux',
+    about: 'process groups, /proc and /dev/full',
+    minutes: 0.2,
+    forEveryChange: true,
+    commands: [jestIn('test/linux')],
+  },
   {
     name: 'cgroups',
     about: 'a killed run leaves no cgroup behind',
+    minutes: 0.2,
+    forEveryChange: true,
     commands: [jestIn('test/cgroups')],
     needs: ['root', 'cgroup v1'],
   },
   {
     name: 'published',
     about: 'check on 98 published manifests',
+    minutes: 0.3,
+    forEveryChange: true,
     commands: [jestIn('test/corpus/published')],
     reads: 'manifests',
   },
   {
     name: 'corpus',
     about: 'the same, and check and diff on charts and reported cases, in ../shared/corpus or CDK8S_STATEFUL_CORPUS',
+    minutes: 1,
+    forEveryChange: true,
     commands: [jestIn('test/corpus')],
     needs: ['unpublished files'],
   },
   {
     name: 'policies',
     about: 'Kyverno with common admission policies on every server class, with PlatformDefaults',
+    minutes: 0.1,
+    forEveryChange: true,
     commands: [script('e2e/policies/run.ts')],
     reads: 'policies',
   },
-  { name: 'workflows', about: 'actionlint on the GitHub workflows', commands: [script('e2e/release/workflows.ts')] },
+  {
+    name: 'workflows',
+    about: 'actionlint on the GitHub workflows',
+    minutes: 0.1,
+    forEveryChange: true,
+    commands: [script('e2e/release/workflows.ts')],
+  },
   {
     name: 'compat',
     about: 'the API and the rendered pods against every release',
+    minutes: 4,
+    forEveryChange: true,
     commands: [script('e2e/release/compat.ts')],
     usesPackage: true,
   },
   {
     name: 'server-scripts',
     about: 'shellcheck and shfmt on the scripts in the package, and each class finds its own',
+    minutes: 0.3,
+    forEveryChange: true,
     commands: [script('e2e/packages/server-scripts.ts')],
   },
   {
     name: 'user-start',
     about: 'the package in new apps: from a tarball and from git, with old peers, on each line of Node',
+    minutes: 7,
     commands: [script('e2e/packages/user-start/run.ts')],
   },
   {
     name: 'templates',
     about: 'the apps that init writes are installed, tested and synthesized',
+    minutes: 2,
+    forEveryChange: true,
     commands: [script('e2e/packages/templates.ts')],
   },
   {
     name: 'validation',
     about: 'the validation plugin and the Helm format in the real cdk8s-cli',
+    minutes: 2,
+    forEveryChange: true,
     commands: [script('e2e/packages/validation.ts')],
   },
   {
     name: 'pipes',
     about: "the guides' commands with real Helm and Kustomize",
+    minutes: 0.2,
+    forEveryChange: true,
     commands: [script('e2e/packages/pipes.ts')],
     usesPackage: true,
   },
@@ -101,11 +136,21 @@ export const PARTS: readonly Part[] = [
   {
     name: 'plus-next',
     about: 'the same sources and snapshots with the cdk8s-plus of cdk8s init',
+    minutes: 2,
+    forEveryChange: true,
     commands: [script('e2e/packages/plus-next.ts')],
+  },
+  {
+    name: 'plus-next-rest',
+    about: 'the other unit tests with that cdk8s-plus',
+    minutes: 5,
+    commands: [script('e2e/packages/plus-next.ts', '--rest')],
   },
   {
     name: 'plus-lines',
     about: 'apps on other lines of cdk8s-plus compile and render the same, also with the alias',
+    minutes: 2,
+    forEveryChange: true,
     commands: [script('e2e/packages/plus-lines/run.ts')],
   },
   {
@@ -126,6 +171,8 @@ export const PARTS: readonly Part[] = [
   {
     name: 'python',
     about: 'the Python package renders what TypeScript renders',
+    minutes: 2,
+    forEveryChange: true,
     commands: [script('e2e/packages/python.ts')],
     usesPackage: true,
   },
@@ -135,25 +182,35 @@ export const PARTS: readonly Part[] = [
     commands: [script('bench/run.ts', ...SMALL_BENCHMARK), script('bench/checker/run.ts', ...SMALL_BENCHMARK)],
     usesPackage: true,
   },
-  { name: 'yaml', about: "our YAML reader against kubectl's", commands: [script('e2e/oracle/yaml/run.ts')] },
+  {
+    name: 'yaml',
+    about: "our YAML reader against kubectl's",
+    minutes: 1,
+    commands: [script('e2e/oracle/yaml/run.ts')],
+  },
   {
     name: 'corefile',
     about: 'our Corefile reader and advice against the current CoreDNS',
+    minutes: 3,
     commands: [script('e2e/oracle/corefile/run.ts')],
   },
   {
     name: 'dns',
     about: 'seconds until a name resolves, with a real control plane and the current CoreDNS',
+    minutes: 3,
     commands: [script('e2e/dns/run.ts')],
   },
   {
     name: 'cert-manager',
     about: 'our Certificates, PodMonitors and PrometheusRules against their CRDs',
+    minutes: 0.5,
+    forEveryChange: true,
     commands: [script('e2e/cert-manager/run.ts')],
   },
   {
     name: 'alerts',
     about: 'the alerts with promtool, also on the metrics of real replicas that fall behind',
+    minutes: 2,
     commands: [script('e2e/alerts/run.ts')],
     needs: ['root'],
   },
@@ -172,6 +229,7 @@ export const PARTS: readonly Part[] = [
   {
     name: 'history',
     about: 'diff on 250 real changes in public repositories',
+    minutes: 3,
     commands: [script('e2e/history/run.ts')],
     reads: 'history',
   },
@@ -184,12 +242,14 @@ export const PARTS: readonly Part[] = [
   {
     name: 'startup',
     about: 'real servers with the mistakes that the startup rules report, and with their fixes',
+    minutes: 6,
     commands: [script('e2e/startup/run.ts')],
     needs: ['root'],
   },
   {
     name: 'settings',
     about: "the warnings about a server's settings against the real programs",
+    minutes: 10,
     commands: [script('e2e/settings/known-settings.ts', '--check'), script('e2e/settings/run.ts')],
     needs: ['root'],
   },
@@ -223,6 +283,7 @@ export const PARTS: readonly Part[] = [
   {
     name: 'gitops',
     about: 'StatefulSets and their PVCs under real Argo CD and Flux',
+    minutes: 45,
     commands: [script('e2e/gitops/run.ts')],
     needs: ['root'],
   },
@@ -235,6 +296,7 @@ export const PARTS: readonly Part[] = [
   {
     name: 'images',
     about: 'the command images with real crane and a real registry, and a pod that runs with the printed facts',
+    minutes: 2,
     commands: [script('e2e/registry/run.ts'), script('e2e/scenarios/run.ts', '--only', 'stated-image')],
     needs: ['root', 'cgroup v1'],
   },
@@ -247,6 +309,7 @@ export const PARTS: readonly Part[] = [
   {
     name: 'faults',
     about: 'every fault for every server class, with real pods',
+    minutes: 200,
     commands: [script('e2e/scenarios/run.ts', '--servers', 'all', '--at-once', '3')],
     needs: ['root', 'cgroup v1'],
   },

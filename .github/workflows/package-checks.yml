@@ -6,13 +6,14 @@ on:
     branches:
       - main
   pull_request: {}
-  workflow_call: {}
   workflow_dispatch: {}
 jobs:
-  compat-and-shellcheck:
+  part:
     runs-on: ubuntu-24.04
     permissions:
       contents: read
+    env:
+      PART: ${{ matrix.part }}
     steps:
       - name: Checkout
         id: checkout
@@ -23,35 +24,46 @@ jobs:
         uses: actions/setup-node@v7.0.0
         with:
           node-version: 22.x
+      - id: auto_afd3034a
+        uses: actions/setup-go@v7.0.0
+        with:
+          go-version: "1.26"
+          cache: false
       - id: auto_af7a685d
         uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
       - id: auto_9db3f780
         run: npm ci
-      - id: auto_a2d174ea
-        run: npm run test:all -- compat server-scripts
+      - id: auto_f6c15e46
+        if: ${{ matrix.reads }}
+        run: npm run corpus:fetch -- ${{ matrix.reads }}
+      - id: auto_7c21b330
+        if: ${{ !matrix.root }}
+        run: npm run test:all -- "$PART"
+      - id: auto_d2e5168b
+        if: ${{ matrix.root }}
+        run: sudo --preserve-env env "PATH=$PATH" npm run test:all -- "$PART"
     timeout-minutes: 45
-  public-files:
-    runs-on: ubuntu-24.04
-    permissions:
-      contents: read
-    steps:
-      - name: Checkout
-        id: checkout
-        uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1
-      - id: auto_eed99646
-        uses: actions/setup-node@v7.0.0
-        with:
-          node-version: 22.x
-      - id: auto_af7a685d
-        uses: mamba-org/setup-micromamba@v2
-        with:
-          init-shell: none
-      - id: auto_9db3f780
-        run: npm ci
-      - id: auto_3faf6e88
-        run: npm run corpus:fetch -- manifests policies
-      - id: auto_7659dcfa
-        run: npm run test:all -- published policies
-    timeout-minutes: 45
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - part: published
+            reads: manifests
+          - part: policies
+            reads: policies
+        part:
+          - linux
+          - published
+          - policies
+          - workflows
+          - compat
+          - server-scripts
+          - templates
+          - validation
+          - pipes
+          - plus-next
+          - plus-lines
+          - python
+          - cert-manager

@@ -86,15 +86,15 @@ jobs:
           overwrite: true
     needs:
       - smoke
-      - package-checks
+      - test-all
   smoke:
     permissions:
       contents: read
     uses: ./.github/workflows/smoke.yml
-  package-checks:
+  test-all:
     permissions:
       contents: read
-    uses: ./.github/workflows/package-checks.yml
+    uses: ./.github/workflows/test-all.yml
   release_github:
     name: Publish to GitHub Releases
     needs:

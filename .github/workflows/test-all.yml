@@ -4,6 +4,7 @@ name: test-all
 on:
   schedule:
     - cron: 17 3 * * 1
+  workflow_call: {}
   workflow_dispatch: {}
 jobs:
   part:
@@ -82,6 +83,7 @@ jobs:
           - pipes
           - tools
           - plus-next
+          - plus-next-rest
           - plus-lines
           - databases
           - operation

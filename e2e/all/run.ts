@@ -9,11 +9,19 @@ const ROOT = resolve(__dirname, '..', '..');
 const BUILD: CommandLine = ['node', 'scripts/build/prepare.js'];
 const NAME_WIDTH = Math.max(...PARTS.map(({ name }) => name.length));
 
+function durationOf(minutes: number | undefined): string {
+  if (minutes === undefined) return '?';
+  return minutes < 1 ? '<1 min' : `${minutes} min`;
+}
+
 function printHelp(): void {
   console.log('Usage: npm run test:all [-- PART...]\n       npm run test:all -- PART [--] ARGUMENTS OF THAT PART\n');
-  for (const { name, about, needs = [], reads } of PARTS) {
+  console.log('The times are for two cores, once the programs of a part are installed.\n');
+  for (const { name, about, minutes, needs = [], reads } of PARTS) {
     const needed = reads ? [...needs, `npm run corpus:fetch -- ${reads}`] : needs;
-    console.log(`${name.padEnd(NAME_WIDTH)}  ${about}${needed.length > 0 ? ` (needs ${needed.join(' and ')})` : ''}`);
+    const duration = durationOf(minutes).padStart(7);
+    const remark = needed.length > 0 ? ` (needs ${needed.join(' and ')})` : '';
+    console.log(`${name.padEnd(NAME_WIDTH)}  ${duration}  ${about}${remark}`);
   }
 }
 

@@ -2,13 +2,14 @@
  * Runs the same sources and tests against the cdk8s-plus that `cdk8s init` installs. They use the same snapshots,
  * because both versions must render the same bytes.
  *
- * Only the tests that import cdk8s-plus, directly or not, can have another result, so only those run. Arguments are
- * passed to jest.
+ * Only the tests that import cdk8s-plus, directly or not, can have another result, so only those run. By default, it
+ * checks the types and runs the tests of rendering, which is quick. `--rest` runs the others. Other arguments are passed to jest.
  */
 import { spawnSync } from 'node:child_process';
 import * as fs from 'node:fs';
 import * as path from 'node:path';
-import { batchedTests } from '../../scripts/test/write-batches';
+import type { TestFile } from '../../scripts/test/batches';
+import { batchedTests, testFiles } from '../../scripts/test/write-batches';
 
 const PUBLISHED = 'cdk8s-plus-28';
 const NEXT = 'cdk8s-plus-33';
@@ -62,9 +63,14 @@ function importing(): string[] {
   return found;
 }
 
+/** The tests of the workload's own parts and of the examples, and all that compare a stored snapshot. */
+function testsRendering({ path: file, text }: TestFile): boolean {
+  return /^test\/(workload\/parts|examples)\//.test(file) || text.includes('.toMatchSnapshot(');
+}
+
 /** Ends the process at the first failure. */
 function step(title: string, bin: string, args: string[], minutes: number): void {
-  console.log(`${title}: ${path.basename(bin)} ${args.join(' ')}`);
+  console.log(title);
   const { status, error } = spawnSync(process.execPath, [path.join(MODULES, bin), ...args], {
     cwd: ROOT,
     stdio: 'inherit',
@@ -77,17 +83,16 @@ function step(title: string, bin: string, args: string[], minutes: number): void
 
 const { version } = JSON.parse(fs.readFileSync(path.join(MODULES, NEXT, 'package.json'), 'utf8'));
 console.log(`${PUBLISHED} replaced by ${NEXT} ${version}`);
-step('type-check src and test', '@typescript/native-preview/bin/tsgo', ['--noEmit', '-p', typecheckConfig()], 5);
+const isRest = process.argv.includes('--rest');
+const forJest = process.argv.slice(2).filter((arg) => arg !== '--rest');
+const tests = testFiles(['--findRelatedTests', ...importing()]).filter((file) => testsRendering(file) !== isRest);
+if (!isRest) {
+  step('type-check src and test', '@typescript/native-preview/bin/tsgo', ['--noEmit', '-p', typecheckConfig()], 5);
+}
 step(
   'test',
   'jest/bin/jest.js',
-  [
-    '--ci',
-    '--config',
-    jestConfig(),
-    ...process.argv.slice(2),
-    ...batchedTests('plus-next', ['--findRelatedTests', ...importing()]),
-  ],
+  ['--ci', '--config', jestConfig(), ...forJest, ...batchedTests('plus-next', tests)],
   20,
 );
-console.log(`src and test hold on ${NEXT} ${version}`);
+console.log(`${tests.length} test files pass on ${NEXT} ${version}`);

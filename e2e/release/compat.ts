@@ -74,8 +74,9 @@ const currentRenderings = new Map<Program, Rendering[]>();
 
 /** What a program renders with the compiled package. Several releases are compared with that, so it is rendered once. */
 function renderedNow(program: Program): Rendering[] {
-  if (!currentRenderings.has(program))
+  if (!currentRenderings.has(program)) {
     currentRenderings.set(program, renderingsOf(program, createRequire(__filename)(ROOT)));
+  }
   return currentRenderings.get(program)!;
 }
 

@@ -1,7 +1,7 @@
 // `npm test`: runs the type check and the linter beside Jest. With arguments, it passes them to Jest and uses no batches.
 import { spawn } from 'child_process';
 import { join, resolve } from 'path';
-import { batchedTests } from './write-batches';
+import { batchedTests, testFiles } from './write-batches';
 
 const ROOT = resolve(__dirname, '../..');
 
@@ -24,7 +24,7 @@ function run(program: string, args: readonly string[], stdio: 'inherit' | 'pipe'
 async function main(args: readonly string[]): Promise<void> {
   const [lint, tests] = await Promise.all([
     run('projen/bin/projen', ['lint'], 'pipe'),
-    run('jest/bin/jest.js', ['--ci', ...(args.length > 0 ? args : batchedTests('batches'))], 'inherit'),
+    run('jest/bin/jest.js', ['--ci', ...(args.length > 0 ? args : batchedTests('batches', testFiles()))], 'inherit'),
   ]);
   console.log(`\n${lint.output}`);
   console.log(`${lint.passed ? 'passed' : 'FAILED'}  the type check and the linter`);

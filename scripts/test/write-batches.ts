@@ -10,7 +10,7 @@ const BATCH_COUNT = 16;
 const JEST = join(ROOT, 'node_modules/jest/bin/jest.js');
 
 /** The test files that Jest would run with these arguments. */
-function testFiles(selection: readonly string[]): TestFile[] {
+export function testFiles(selection: readonly string[] = []): TestFile[] {
   const listed = execFileSync(process.execPath, [JEST, '--listTests', '--json', ...selection], {
     cwd: ROOT,
     encoding: 'utf8',
@@ -25,11 +25,10 @@ function testFiles(selection: readonly string[]): TestFile[] {
  * Writes the batches, and returns the arguments with which Jest runs each of their tests once.
  *
  * @param name the folder for the batches, below `test-reports`
- * @param selection arguments of Jest that choose some of the test files
  */
-export function batchedTests(name: string, selection: readonly string[] = []): string[] {
+export function batchedTests(name: string, files: readonly TestFile[]): string[] {
   const folder = `test-reports/${name}`;
-  const { alone, together } = inBatches(testFiles(selection), BATCH_COUNT);
+  const { alone, together } = inBatches(files, BATCH_COUNT);
   rmSync(join(ROOT, folder), { recursive: true, force: true });
   mkdirSync(join(ROOT, folder), { recursive: true });
   const batches = together.map((paths, index) => {

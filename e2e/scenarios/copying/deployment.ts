@@ -172,8 +172,7 @@ function scenarioOf(subject: Subject): Scenario {
 
 const replaceCache: Scenario = {
   name: 'leave-deployment-cache',
-  description:
-    'The guide replaces a Redis Deployment with a cache in one merge, and its Service keeps its address',
+  description: 'The guide replaces a Redis Deployment with a cache in one merge, and its Service keeps its address',
   system: REDIS.system,
   images: REDIS.images,
   privileged: true,
