@@ -4,6 +4,16 @@ import { Need, Part } from './test-parts';
 /** GitHub's runners have cgroup v2 only, and can fetch only the public part of the corpus. */
 const MISSING_ON_RUNNERS: readonly Need[] = ['cgroup v1', 'unpublished files'];
 
+/** A matrix has the key `root` only if one of its parts needs that, and a condition must not name a key that is missing. */
+function runSteps(someNeedRoot: boolean): github.workflows.JobStep[] {
+  const run = 'npm run test:all -- "$PART"';
+  if (!someNeedRoot) return [{ run }];
+  return [
+    { if: '${{ !matrix.root }}', run },
+    { if: '${{ matrix.root }}', run: `sudo --preserve-env env "PATH=$PATH" ${run}` },
+  ];
+}
+
 /** A job with one run for each of these parts of `npm run test:all` that GitHub's runners allow. */
 export function jobOfParts(all: readonly Part[], nodeVersion: string, timeoutMinutes: number): github.workflows.Job {
   const parts = all.filter(({ needs = [] }) => !needs.some((need) => MISSING_ON_RUNNERS.includes(need)));
@@ -32,8 +42,7 @@ export function jobOfParts(all: readonly Part[], nodeVersion: string, timeoutMin
       { uses: 'mamba-org/setup-micromamba@v2', with: { 'init-shell': 'none' } },
       { run: 'npm ci' },
       { if: '${{ matrix.reads }}', run: 'npm run corpus:fetch -- ${{ matrix.reads }}' },
-      { if: '${{ !matrix.root }}', run: 'npm run test:all -- "$PART"' },
-      { if: '${{ matrix.root }}', run: 'sudo --preserve-env env "PATH=$PATH" npm run test:all -- "$PART"' },
+      ...runSteps(asRoot.length > 0),
     ],
   };
 }

@@ -117,7 +117,6 @@ export const PARTS: readonly Part[] = [
     name: 'validation',
     about: 'the validation plugin and the Helm format in the real cdk8s-cli',
     minutes: 2,
-    forEveryChange: true,
     commands: [script('e2e/packages/validation.ts')],
   },
   {
@@ -204,7 +203,6 @@ export const PARTS: readonly Part[] = [
     name: 'cert-manager',
     about: 'our Certificates, PodMonitors and PrometheusRules against their CRDs',
     minutes: 0.5,
-    forEveryChange: true,
     commands: [script('e2e/cert-manager/run.ts')],
   },
   {

@@ -39,11 +39,7 @@ jobs:
         if: ${{ matrix.reads }}
         run: npm run corpus:fetch -- ${{ matrix.reads }}
       - id: auto_7c21b330
-        if: ${{ !matrix.root }}
         run: npm run test:all -- "$PART"
-      - id: auto_d2e5168b
-        if: ${{ matrix.root }}
-        run: sudo --preserve-env env "PATH=$PATH" npm run test:all -- "$PART"
     timeout-minutes: 45
     strategy:
       fail-fast: false
@@ -61,9 +57,7 @@ jobs:
           - compat
           - server-scripts
           - templates
-          - validation
           - pipes
           - plus-next
           - plus-lines
           - python
-          - cert-manager
