@@ -88,7 +88,7 @@ export const PARTS: readonly Part[] = [
   {
     name: 'compat',
     about: 'the API and the rendered pods against every release',
-    minutes: 4,
+    minutes: 5,
     forEveryChange: true,
     commands: [script('e2e/release/compat.ts')],
     usesPackage: true,
@@ -135,7 +135,7 @@ export const PARTS: readonly Part[] = [
   {
     name: 'plus-next',
     about: 'the same sources and snapshots with the cdk8s-plus of cdk8s init',
-    minutes: 2,
+    minutes: 1,
     forEveryChange: true,
     commands: [script('e2e/packages/plus-next.ts')],
   },
