@@ -3,14 +3,14 @@
 import { deepStrictEqual, doesNotMatch, match, notStrictEqual, ok, strictEqual } from 'assert';
 import { randomBytes } from 'crypto';
 import { existsSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from 'fs';
-import { join } from 'path';
+import { basename, join } from 'path';
 import { Store, StoreOptions } from './store';
 import { RCLONE } from '../../src/servers/private/backups/bucket-steps';
 import { condaPackages } from '../build/conda-packages';
 import { Outcome, execute } from '../databases/local-server';
 import { PrivateFolder } from '../process/private-folder';
 
-const ASSETS = join(__dirname, '../../assets/bucket');
+const ASSETS = join(__dirname, '../../assets');
 const BACKUP = randomBytes(6 * 1024 * 1024);
 const IN_PARTS = { RCLONE_S3_UPLOAD_CUTOFF: '5Mi' };
 
@@ -22,10 +22,10 @@ class Pod {
 
   public constructor(public readonly store: Store) {
     for (const mount of ['scripts', 'notes', 'cluster', 'bin']) mkdirSync(this.folder.file(mount));
-    for (const name of readdirSync(ASSETS)) {
-      const text = readFileSync(join(ASSETS, name), 'utf8');
+    for (const script of [...readdirSync(join(ASSETS, 'bucket')).map((name) => `bucket/${name}`), 'trial/overdue.sh']) {
+      const text = readFileSync(join(ASSETS, script), 'utf8');
       const moved = text.replace(/(?<=[ =])\/(scripts|notes|cluster)\//g, `${this.folder.path}/$1/`);
-      writeFileSync(this.folder.file('scripts', name), moved);
+      writeFileSync(this.folder.file('scripts', basename(script)), moved);
     }
     writeFileSync(this.folder.file('cluster', 'ca.crt'), 'authority');
     writeFileSync(this.backup, BACKUP);
