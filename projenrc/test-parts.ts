@@ -116,7 +116,7 @@ export const PARTS: readonly Part[] = [
   {
     name: 'validation',
     about: 'the validation plugin and the Helm format in the real cdk8s-cli',
-    minutes: 2,
+    minutes: 1,
     commands: [script('e2e/packages/validation.ts')],
   },
   {
@@ -130,6 +130,7 @@ export const PARTS: readonly Part[] = [
   {
     name: 'tools',
     about: "tokens of the real AWS CDK, and init's configuration in the real Renovate",
+    minutes: 1,
     commands: [script('e2e/tools/aws-cdk.ts'), script('e2e/tools/renovate.ts')],
   },
   {
@@ -165,6 +166,7 @@ export const PARTS: readonly Part[] = [
   {
     name: 'buckets',
     about: 'uploads and downloads with rclone, against a store that encrypts or damages files',
+    minutes: 0.2,
     commands: [script('e2e/buckets/run.ts')],
   },
   {
@@ -178,6 +180,7 @@ export const PARTS: readonly Part[] = [
   {
     name: 'benchmarks',
     about: 'one small round of both benchmarks',
+    minutes: 2,
     commands: [script('bench/run.ts', ...SMALL_BENCHMARK), script('bench/checker/run.ts', ...SMALL_BENCHMARK)],
     usesPackage: true,
   },
@@ -208,7 +211,7 @@ export const PARTS: readonly Part[] = [
   {
     name: 'alerts',
     about: 'the alerts with promtool, also on the metrics of real replicas that fall behind',
-    minutes: 2,
+    minutes: 1,
     commands: [script('e2e/alerts/run.ts')],
     needs: ['root'],
   },
@@ -227,7 +230,7 @@ export const PARTS: readonly Part[] = [
   {
     name: 'history',
     about: 'diff on 250 real changes in public repositories',
-    minutes: 3,
+    minutes: 1,
     commands: [script('e2e/history/run.ts')],
     reads: 'history',
   },
