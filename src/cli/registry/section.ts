@@ -1,7 +1,7 @@
 // Writes the answers of registries as the `images` section of the settings.
 import type { ImageConfig } from './questions';
 import { type Account, likelyUsers } from './users';
-import { append } from '../../model/values/collections';
+import { groupBy } from '../../model/values/collections';
 import { shown } from '../../model/values/json';
 import { isKnownImage } from '../../software/catalogs/image-users';
 import { parseImage } from '../../software/image';
@@ -54,9 +54,7 @@ function aboutDigest({ image }: Answer): string {
 }
 
 function grouped(answers: readonly Answer[], keyOf: (image: string) => string): Map<string, Answer[]> {
-  const groups = new Map<string, Answer[]>();
-  for (const answer of answers) append(groups, keyOf(answer.image), answer);
-  return groups;
+  return groupBy(answers, ({ image }) => keyOf(image));
 }
 
 /** The repository with the tag. A name that has only a digest is returned unchanged. */

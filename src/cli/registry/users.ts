@@ -1,7 +1,6 @@
 // The users of an image: the one that it starts as, and those in its /etc/passwd.
+import { isId } from '../../software/stated/read';
 
-/** The largest `runAsUser` that Kubernetes accepts. */
-const LARGEST_ID = 2 ** 31 - 1;
 const MOST_SUGGESTIONS = 5;
 /** Accounts that come with the base images of Debian, Ubuntu, Alpine and Red Hat, or with common packages. */
 const OF_THE_SYSTEM =
@@ -35,5 +34,5 @@ export function likelyUsers(accounts: readonly Account[]): Account[] {
 }
 
 function idOf(text: string): number | undefined {
-  return /^\d+$/.test(text) && Number(text) <= LARGEST_ID ? Number(text) : undefined;
+  return /^\d+$/.test(text) && isId(Number(text)) ? Number(text) : undefined;
 }

@@ -1,6 +1,6 @@
 import type { EntryOwner } from './entry';
 import type { ReportRow } from './rows';
-import { append } from '../../model/values/collections';
+import { append, groupBy } from '../../model/values/collections';
 
 /** Where a change is made. */
 export interface Place {
@@ -47,8 +47,7 @@ export function namesOfPlaces(places: readonly Place[], withNamespaces: boolean)
   const byKind = new Map<string, Place[]>([['StatefulSet', []]]);
   for (const place of places) append(byKind, place.object.kind, place);
   return [...byKind].flatMap(([kind, ofKind]) => {
-    const byName = new Map<string, Place[]>();
-    for (const place of ofKind) append(byName, shortNameOf(place.object, withNamespaces), place);
+    const byName = groupBy(ofKind, ({ object }) => shortNameOf(object, withNamespaces));
     const names = [...byName].map(([name, inObject]) => name + itemsOf(inObject));
     if (kind === 'StatefulSet') return names;
     const [first, ...others] = names;

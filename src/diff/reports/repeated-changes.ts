@@ -4,7 +4,7 @@ import { type ReportPart, arranged, joined, worstFirst } from './parts';
 import { type PlacedRow, hasSeveralNamespaces, namesOfPlaces, placed } from './places';
 import type { ChangesReport } from './report';
 import type { ReportRow } from './rows';
-import { append } from '../../model/values/collections';
+import { groupBy } from '../../model/values/collections';
 
 /** A change that is made in fewer places is easier to read if it is written out for each. */
 const MANY_PLACES = 3;
@@ -110,17 +110,14 @@ function rowWithPlaces(occurrences: readonly Occurrence[], withNamespaces: boole
 
 /** Puts the rows that have the same list of several places together, and keeps that list only in the first. */
 function withoutRepeatedPlaces(rows: readonly ReportRow[]): ReportRow[] {
-  const byPlaces = new Map<string, ReportRow[]>();
-  for (const row of rows) {
+  const byPlaces = groupBy(rows, (row) => {
     const places = row.repeats?.length === 1 ? row.repeats[0].places : [];
-    append(byPlaces, JSON.stringify(places.length > 1 ? places : row.field), row);
-  }
+    return JSON.stringify(places.length > 1 ? places : row.field);
+  });
   const withoutPlaces = (row: ReportRow): ReportRow => ({ ...row, repeats: [{ ...row.repeats![0], places: [] }] });
   return [...byPlaces.values()].flatMap(([first, ...others]) => [first, ...others.map(withoutPlaces)]);
 }
 
 function groupsOf(occurrences: readonly Occurrence[], keyOf: (each: Occurrence) => string[]): Occurrence[][] {
-  const groups = new Map<string, Occurrence[]>();
-  for (const each of occurrences) append(groups, JSON.stringify(keyOf(each)), each);
-  return [...groups.values()];
+  return [...groupBy(occurrences, (each) => JSON.stringify(keyOf(each))).values()];
 }

@@ -3,7 +3,7 @@ import type { ReportPart } from './parts';
 import { hasSeveralNamespaces, shortNameOf } from './places';
 import type { ReportRow } from './rows';
 import { counted, subject } from '../../check/reports/report';
-import { append } from '../../model/values/collections';
+import { append, groupBy } from '../../model/values/collections';
 import type { ComparedTexts } from '../engine/compare-texts';
 import { byPodName } from '../engine/restarts';
 
@@ -86,8 +86,7 @@ export function restartsOf({ owner: { name }, forecast }: ReportPart): string {
 export function harmlessLines({ sharedBy }: ReportPart, entries: readonly ReportEntry[], room: number): string[] {
   if (sharedBy === undefined) return entries.length === 0 ? [] : [harmlessLine(entries, room)];
   const withNamespaces = hasSeveralNamespaces(sharedBy);
-  const bySet = new Map<string, ReportEntry[]>();
-  for (const entry of entries) append(bySet, shortNameOf(entry.owner, withNamespaces), entry);
+  const bySet = groupBy(entries, ({ owner }) => shortNameOf(owner, withNamespaces));
   const byFields = new Map<string, string[]>();
   for (const [name, own] of bySet) {
     append(byFields, [...new Set(own.map(({ gist }) => gist?.text))].sort().join(), name);

@@ -13,6 +13,7 @@ const IMAGE_NAME = /^(([\w.-]+|\[[\da-fA-F:]+\])(:\d+)?\/)?[a-z\d][a-z\d._-]*(\/
 /** The argument of a USER instruction, which may also name a group. */
 const USER = /^([^\s:\p{C}]+)(:\S*)?$/u;
 const ABSOLUTE_PATH = /^\/\P{C}*$/u;
+/** The largest `runAsUser` that Kubernetes accepts. */
 const HIGHEST_ID = 2 ** 31 - 1;
 
 type Path = ReadonlyArray<string | number>;
@@ -143,7 +144,7 @@ function isMapping(value: unknown): value is Record<string, unknown> {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-function isId(value: unknown): value is number {
+export function isId(value: unknown): value is number {
   return typeof value === 'number' && Number.isInteger(value) && value >= 0 && value <= HIGHEST_ID;
 }
 
