@@ -226,8 +226,9 @@ export interface StatefulWorkloadProps extends kplus.AbstractPodProps {
   /**
    * The set of corrections to apply to the pod template.
    *
-   * It matters only if the workload uses `byOrdinal()`, `selfShell()` or `software`. If a correction applies, adding
-   * this property restarts the pods once. See docs/guides/corrections.md.
+   * It matters only if the workload uses `byOrdinal()`, `selfShell()` or `software`, or if one of its shell scripts
+   * reads `POD_NAME` in braces. If a correction applies, adding this property restarts the pods once.
+   * See docs/guides/corrections.md.
    *
    * @default - none: the pod template stays as earlier releases rendered it, and a warning lists its known problems
    */
