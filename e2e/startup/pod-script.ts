@@ -65,7 +65,9 @@ export function podScript(sketch: Sketch, { folder, keys, cgroup }: Surroundings
 
   return [
     `cd ${quoted(folder)}; mkdir layers root; mount -t tmpfs layers layers; mkdir layers/upper layers/work`,
-    'mount -t overlay root -o lowerdir=/,upperdir=layers/upper,workdir=layers/work root; cd root',
+    // An image has an empty /tmp. This device is how overlayfs marks a deleted path, so it hides the files of this machine.
+    'mknod layers/upper/tmp c 0 0',
+    'mount -t overlay root -o lowerdir=/,upperdir=layers/upper,workdir=layers/work root; cd root; mkdir -m 1777 tmp',
     'mount --rbind /dev dev; mount -t tmpfs shm dev/shm; mount -t proc proc proc; mount -t sysfs -o ro sys sys',
     `echo server:x:${SERVER_USER}:${SERVER_USER}::/data:/bin/sh >> etc/passwd; echo "127.0.0.1 localhost $(hostname)" > etc/hosts`,
     `rm -rf etc/mysql ${DIRECTORIES.join(' ')}; mkdir -p -m 777 ${DIRECTORIES.join(' ')}`,
