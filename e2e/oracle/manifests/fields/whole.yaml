@@ -294,7 +294,8 @@ spec:
   unhealthyPodEvictionPolicy: AlwaysAllow
   selector:
     matchLabels: { app.kubernetes.io/name: db, app.kubernetes.io/instance: db }
-    matchExpressions: [{ key: app.kubernetes.io/name, operator: In, values: [db] }]
+    # If this only repeated matchLabels, removing it would change the stored spec but not its meaning, which `diff` compares.
+    matchExpressions: [{ key: app.kubernetes.io/name, operator: In, values: [db, cache] }]
 ---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
