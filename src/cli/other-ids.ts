@@ -20,6 +20,7 @@ const DATA_HAZARDS = [
   'diff-sts-rename',
   'diff-namespace',
   'diff-retention-to-delete',
+  'diff-claim',
   'diff-claim-removed',
   'diff-volume-removed',
   'diff-namespace-removed',

@@ -77,15 +77,31 @@ describe('changes to Services, PodDisruptionBudgets and PVCs', () => {
 
   test('a PVC may grow, but shrinking it or changing its class is rejected (v1.28.15 validation.go L2254-2266)', () => {
     const claim = (storage: string, more: object = {}) => ({ resources: { requests: { storage } }, ...more });
-    const effects = (next: object) =>
-      changesOfClaim(change('PersistentVolumeClaim', claim('1Gi'), next)).map(({ effect }) => effect);
+    const effects = (next: object, old = claim('1Gi')) =>
+      changesOfClaim(change('PersistentVolumeClaim', old, next)).map(({ effect }) => effect);
     expect([
       effects(claim('1024Mi')),
       effects(claim('2Gi')),
       effects(claim('1G')),
-      effects(claim('1Gi', { storageClassName: 'fast' })),
-    ]).toEqual([[], ['in-place'], ['rejected'], ['rejected']]);
+      effects(claim('1Gi', { storageClassName: 'fast' }), claim('1Gi', { storageClassName: 'slow' })),
+      effects(claim('1Gi', { storageClassName: 'fast' }), claim('1Gi', { storageClassName: '' })),
+    ]).toEqual([[], ['in-place'], ['rejected'], ['rejected'], ['rejected']]);
   });
+
+  test.each(['standard', ''])(
+    'adding the class %j to a PVC is a hazard, because only the cluster knows the class that the PVC has',
+    (storageClassName) => {
+      expect(changesOfClaim(change('PersistentVolumeClaim', {}, { storageClassName }))).toMatchObject([
+        {
+          effect: 'hazard',
+          ruleId: 'diff-claim',
+          message:
+            'leave out storageClassName, or check that the PVC in the cluster has this class or none; if it was created with another ' +
+            'default StorageClass, the API server rejects the PVC, and a forced sync by Flux or Argo CD would delete it with its data',
+        },
+      ]);
+    },
+  );
 
   test('changing healthCheckNodePort is rejected while externalTrafficPolicy is Local (as on 1.28.15)', () => {
     const local = { type: 'LoadBalancer', externalTrafficPolicy: 'Local' };

@@ -11,6 +11,11 @@ import { amountOf } from '../engine/quantity';
 /** With a forced sync, Flux and Argo CD delete and recreate an object whose update is rejected. */
 const REFUSED = 'the API server rejects the PVC, and a forced sync by Flux or Argo CD would delete it with its data';
 
+/** The cluster gives its default class to a PVC that names none, and the manifests do not tell which class that is. */
+const NAMES_CLASS =
+  'leave out storageClassName, or check that the PVC in the cluster has this class or none; ' +
+  `if it was created with another default StorageClass, ${REFUSED}`;
+
 const ENTERS_MANIFESTS =
   "the PVC is now part of the manifests, so kubectl apply --prune, Flux's force option and Argo CD's Replace and Force options " +
   `can delete it or fail the sync; if you use one of these, read ${manualPage('guides/growing-a-volume.md')} first`;
@@ -76,7 +81,7 @@ function withKeptSource(old: Json, next: Json): Json {
   return losesSource ? { ...next, spec: { ...next.spec, dataSource, dataSourceRef } } : next;
 }
 
-/** @see kubernetes v1.28.15 pkg/apis/core/validation/validation.go L2254-2266; v1.37.3 L2598-2622 */
+/** @see kubernetes v1.28.15 pkg/apis/core/validation/validation.go L2254-2266; v1.37.3 L2598-2622, L2667-2672 */
 function judge({ path, from, to }: Difference): Classification {
   const [top, field] = path;
   if (path[2] === GROWN_LABEL && from === undefined) return inPlace('diff-claim-rendered', ENTERS_MANIFESTS, 'warning');
@@ -84,6 +89,7 @@ function judge({ path, from, to }: Difference): Classification {
   if (field === 'volumeAttributesClassName') {
     return inPlace('diff-claim-attributes', 'the CSI driver modifies the volume');
   }
+  if (field === 'storageClassName' && from === undefined) return hazard('diff-claim', NAMES_CLASS);
   if (path.slice(1, 4).join('.') !== 'resources.requests.storage') {
     return rejected(
       'diff-claim',

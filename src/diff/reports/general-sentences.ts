@@ -8,6 +8,7 @@ const OF_RULES: ReadonlyMap<string, string> = new Map(
     'diff-backups-moved': 'the backups go to another place',
     'diff-backups-removed': 'the server is no longer backed up',
     'diff-backups-suspended': 'the backups are suspended',
+    'diff-claim': 'an immutable field of a PVC changes',
     'diff-claim-exists': 'a PVC that should be filled from a snapshot already exists',
     'diff-claim-removed': 'a PVC is renamed, or removed from the manifests',
     'diff-data-deleted': 'a new command deletes the data',
