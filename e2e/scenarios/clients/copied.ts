@@ -80,7 +80,8 @@ async function run(context: Context): Promise<void> {
   );
   match(
     await fixture.until('the Job to log', async () => (await fixture.jobLog()) || false),
-    /^Waiting until [^\n]*\n$/,
+    // The log has only this message. psql continues its reason on an indented line.
+    /^Waiting until \S+ accepts connections: .+\n(\t.+\n)?$/,
   );
 
   context.step('the client leaves, and the user takes over the copied tables of the administrator');
