@@ -156,11 +156,13 @@ export const PARTS: readonly Part[] = [
   {
     name: 'databases',
     about: 'the Jobs of addDatabase() and of backups against real servers',
+    minutes: 12,
     commands: [script('e2e/databases/run.ts')],
   },
   {
     name: 'operation',
     about: 'the scripts of members with real servers: exhausted connections, a new image, an idle Redis',
+    minutes: 6,
     commands: [script('e2e/operation/run.ts')],
   },
   {
@@ -218,11 +220,13 @@ export const PARTS: readonly Part[] = [
   {
     name: 'oracle',
     about: 'rules, their pages and diff against the control plane of the newest Kubernetes',
+    minutes: 30,
     commands: [script('e2e/oracle/manifests/run.ts')],
   },
   {
     name: 'adopt',
     about: 'adopted StatefulSets keep their revision on a real control plane',
+    minutes: 2,
     commands: [script('e2e/adopt/run.ts')],
     usesPackage: true,
     reads: 'manifests',
@@ -237,13 +241,14 @@ export const PARTS: readonly Part[] = [
   {
     name: 'upgrades',
     about: 'the hazards of diff against real Postgres, Redis, MySQL and etcd',
+    minutes: 4,
     commands: [script('e2e/upgrades/run.ts')],
     needs: ['root'],
   },
   {
     name: 'startup',
     about: 'real servers with the mistakes that the startup rules report, and with their fixes',
-    minutes: 6,
+    minutes: 4,
     commands: [script('e2e/startup/run.ts')],
     needs: ['root'],
   },
@@ -257,11 +262,13 @@ export const PARTS: readonly Part[] = [
   {
     name: 'appendfsync',
     about: 'what appendfsync always costs against everysec, by redis-benchmark',
+    minutes: 0.6,
     commands: [script('e2e/appendfsync/run.ts')],
   },
   {
     name: 'recovery',
     about: 'a Postgres with a bucket keeps its data through ordinary mistakes in restores and rollbacks',
+    minutes: 5,
     commands: [script('e2e/recovery/run.ts')],
     needs: ['root'],
   },
@@ -273,12 +280,14 @@ export const PARTS: readonly Part[] = [
   {
     name: 'postgres-copies',
     about: 'a copy, addDatabase(), a backup and a restore of Postgres keep the data, the settings and the rights',
+    minutes: 14,
     commands: [script('e2e/postgres-copies/run.ts')],
     needs: ['root'],
   },
   {
     name: 'restore-speed',
     about: 'the settings with which Postgres loads a backup, and its time for 1 GB against pg_restore -j2',
+    minutes: 9,
     commands: [script('e2e/restore-speed/cases.ts'), script('e2e/restore-speed/run.ts')],
   },
   {
@@ -310,7 +319,7 @@ export const PARTS: readonly Part[] = [
   {
     name: 'faults',
     about: 'every fault for every server class, with real pods',
-    minutes: 200,
+    minutes: 250,
     commands: [script('e2e/scenarios/run.ts', '--servers', 'all', '--at-once', '3')],
     needs: ['root', 'cgroup v1'],
   },
