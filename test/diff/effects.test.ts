@@ -103,6 +103,26 @@ describe('changes to Services, PodDisruptionBudgets and PVCs', () => {
     },
   );
 
+  test.each([{}, { volumeName: '' }])(
+    'naming the volume of the PVC %j is a hazard, because only the cluster knows the volume to which it is bound',
+    (old) => {
+      expect(changesOfClaim(change('PersistentVolumeClaim', old, { volumeName: 'disk-0' }))).toMatchObject([
+        {
+          effect: 'hazard',
+          ruleId: 'diff-claim',
+          message:
+            'leave out volumeName, or check that the PVC in the cluster is bound to this volume or to none; if it is bound to ' +
+            'another volume, the API server rejects the PVC, and a forced sync by Flux or Argo CD would delete it with its data',
+        },
+      ]);
+    },
+  );
+
+  test.each([{}, { volumeName: 'disk-1' }])('changing a PVC that names its volume to %j is rejected', (next) => {
+    const changes = changesOfClaim(change('PersistentVolumeClaim', { volumeName: 'disk-0' }, next));
+    expect(changes.map(({ effect }) => effect)).toEqual(['rejected']);
+  });
+
   test('changing healthCheckNodePort is rejected while externalTrafficPolicy is Local (as on 1.28.15)', () => {
     const local = { type: 'LoadBalancer', externalTrafficPolicy: 'Local' };
     const effects = (policy: object) =>

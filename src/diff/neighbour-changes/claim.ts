@@ -16,6 +16,11 @@ const NAMES_CLASS =
   'leave out storageClassName, or check that the PVC in the cluster has this class or none; ' +
   `if it was created with another default StorageClass, ${REFUSED}`;
 
+/** The cluster writes `volumeName` when it binds a PVC, and the manifests do not tell which volume it chose. */
+const NAMES_VOLUME =
+  'leave out volumeName, or check that the PVC in the cluster is bound to this volume or to none; ' +
+  `if it is bound to another volume, ${REFUSED}`;
+
 const ENTERS_MANIFESTS =
   "the PVC is now part of the manifests, so kubectl apply --prune, Flux's force option and Argo CD's Replace and Force options " +
   `can delete it or fail the sync; if you use one of these, read ${manualPage('guides/growing-a-volume.md')} first`;
@@ -81,7 +86,7 @@ function withKeptSource(old: Json, next: Json): Json {
   return losesSource ? { ...next, spec: { ...next.spec, dataSource, dataSourceRef } } : next;
 }
 
-/** @see kubernetes v1.28.15 pkg/apis/core/validation/validation.go L2254-2266; v1.37.3 L2598-2622, L2667-2672 */
+/** @see kubernetes v1.28.15 pkg/apis/core/validation/validation.go L2254-2266; v1.37.3 L2573-2622, L2667-2672 */
 function judge({ path, from, to }: Difference): Classification {
   const [top, field] = path;
   if (path[2] === GROWN_LABEL && from === undefined) return inPlace('diff-claim-rendered', ENTERS_MANIFESTS, 'warning');
@@ -90,6 +95,7 @@ function judge({ path, from, to }: Difference): Classification {
     return inPlace('diff-claim-attributes', 'the CSI driver modifies the volume');
   }
   if (field === 'storageClassName' && from === undefined) return hazard('diff-claim', NAMES_CLASS);
+  if (field === 'volumeName' && !from) return hazard('diff-claim', NAMES_VOLUME);
   if (path.slice(1, 4).join('.') !== 'resources.requests.storage') {
     return rejected(
       'diff-claim',
