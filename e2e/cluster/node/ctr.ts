@@ -27,6 +27,11 @@ export async function tagImage(socket: string, image: string, name: string): Pro
   await ctr(socket, 'images', 'tag', '--force', image, name);
 }
 
+/** Removes these names of images from a node, and waits until the files of images without another name are deleted. */
+export async function removeImages(socket: string, names: readonly string[]): Promise<void> {
+  if (names.length > 0) await ctr(socket, 'images', 'remove', '--sync', ...names);
+}
+
 /** Lists the images on a node, each as `<name> <digest>`. */
 export async function imagesOf(socket: string): Promise<string[]> {
   const { stdout } = await ctr(socket, 'images', 'list');

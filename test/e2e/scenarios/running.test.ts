@@ -5,7 +5,7 @@ import { memberSet } from '../../../e2e/scenarios/member-set';
 import { exitCode, report, Result, summary } from '../../../e2e/scenarios/result';
 import { Place, runAll } from '../../../e2e/scenarios/runner';
 import { Scenario } from '../../../e2e/scenarios/scenario';
-import { archiveName } from '../../../e2e/scenarios/scenario-images';
+import { archiveName, unneededNames } from '../../../e2e/scenarios/scenario-images';
 import { Schedule } from '../../../e2e/scenarios/schedule';
 
 const of = (name: string, more: Partial<Scenario> = {}): Scenario => ({
@@ -361,6 +361,21 @@ describe('the images of the scenarios', () => {
     expect(archiveName({ name: 'gcr.io/etcd-development/etcd:v3.6.16' })).toBe(
       'gcr.io_etcd-development_etcd_v3.6.16.tar',
     );
+  });
+
+  test('a node that is short of space gives up every name of the images that are not needed', () => {
+    const present = [
+      'docker.io/library/postgres:17 sha256:new',
+      'docker.io/library/redis:8 sha256:redis',
+      'sha256:id-of-postgres sha256:new',
+      'sha256:id-of-redis sha256:redis',
+      'sha256:id-of-replaced-postgres sha256:old',
+    ];
+    expect(unneededNames(present, ['docker.io/library/postgres:17 sha256:new'])).toEqual([
+      'docker.io/library/redis:8',
+      'sha256:id-of-redis',
+      'sha256:id-of-replaced-postgres',
+    ]);
   });
 
   test('every scenario that needs a locally built image also says how to build it', () => {
