@@ -37,6 +37,11 @@ async function backUp({ context: { kubectl, namespace } }: CopyFixture): Promise
   await kubectl.run([`--namespace=${namespace}`, 'wait', 'job/now', '--for=condition=complete', '--timeout=5m'], 320);
 }
 
+/** With several members, db-0 asks only once, so the serving pod of the earlier attempt must not be the one that answers. */
+async function whenNewAttemptIsServed({ context: { kubectl, namespace } }: CopyFixture): Promise<void> {
+  await kubectl.run([`--namespace=${namespace}`, 'rollout', 'status', 'deployment/db-restore', '--timeout=5m'], 320);
+}
+
 /** This major version runs the Alpine variant, in which the class's user 999 has no name. The scenario of the upgrade runs its Debian variant. */
 const ON_ALPINE = '16';
 const ALPINE_USER = 'postgres:x:70:70::/var/lib/postgresql:/bin/sh';
@@ -75,6 +80,7 @@ function ofMajor(major: string, release: string): Scenario {
         /already had data[^]*restoreAttempt: 2, and then delete the pod db-0/,
       );
       await merge('a second attempt', { restoreFrom, restoreAttempt: 2 });
+      await whenNewAttemptIsServed(fixture);
       await fixture.deletePod('db-0');
       await fixture.whenReady('db');
       await expectOrders(fixture, MEMBERS, 101);
