@@ -20,13 +20,14 @@ const LIMIT_IN_MIB = 256;
 const SECONDS = 240;
 /**
  * Values of each size use different pages of the allocator, and each round alone writes more than the cache can hold.
- * Once few keys are left in a large hash table, Redis 8 refuses some of the writes, as its page says.
+ * Once few keys are left in a large hash table, Redis 8 refuses some of the writes, as its page says. The share varies
+ * by chance. With Redis' own `maxmemory-samples`, it refuses 40% or more of the third round and 60% or more of the last.
  */
 const ROUNDS = [
   { bytes: 100, count: 1_000_000, mayRefuse: 0 },
   { bytes: 1000, count: 200_000, mayRefuse: 0 },
   { bytes: 10_000, count: 20_000, mayRefuse: 0.1 },
-  { bytes: 500_000, count: 600, mayRefuse: 0.1 },
+  { bytes: 500_000, count: 600, mayRefuse: 0.4 },
 ];
 
 /** The redis-cli command for the client pod, in which the variables of each cache have their own prefix. */
