@@ -1,6 +1,7 @@
 import { ok } from 'assert';
 import { BackupFixture } from './fixture';
 import { NAME, PSQL } from './subjects';
+import { BUSYBOX } from '../../images/library';
 import { runCronJob } from '../jobs';
 import { S3Server } from '../s3';
 
@@ -51,8 +52,29 @@ async function peaksAfterAdding(fixture: BackupFixture, s3: S3Server, rows: numb
   return { bytes, peaks };
 }
 
-/** BusyBox's `time` reports the largest resident set of any process that the step has waited for. */
+/**
+ * BusyBox's `time` reports the largest resident set of any process that the step has waited for. The image of Postgres
+ * has no such program, so an init container copies it into a volume.
+ */
 function timed(pod: any): object {
-  const wrap = (step: any) => ({ ...step, command: ['time', '-f', `peak of ${step.name}: %M`, ...step.command] });
-  return { ...pod, initContainers: pod.initContainers.map(wrap), containers: pod.containers.map(wrap) };
+  const mount = { name: 'timing', mountPath: '/timing' };
+  const program = `${mount.mountPath}/time`;
+  const bringProgram = {
+    name: 'bring-time',
+    image: BUSYBOX,
+    command: ['cp', '/bin/busybox', program],
+    securityContext: pod.containers[0].securityContext,
+    volumeMounts: [mount],
+  };
+  const wrap = (step: any) => ({
+    ...step,
+    command: [program, '-f', `peak of ${step.name}: %M`, ...step.command],
+    volumeMounts: [...step.volumeMounts, mount],
+  });
+  return {
+    ...pod,
+    initContainers: [bringProgram, ...pod.initContainers.map(wrap)],
+    containers: pod.containers.map(wrap),
+    volumes: [...pod.volumes, { name: mount.name, emptyDir: {} }],
+  };
 }
