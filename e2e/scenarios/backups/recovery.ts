@@ -217,7 +217,7 @@ const choices = scenario(
     const first = await fixture.backUp();
     await passCronJob(fixture.context, `${NAME}-verify`);
     await fixture.write('second');
-    const second = await fixture.backUp();
+    await fixture.backUp();
 
     await fixture.loseNamespace();
     await fixture.apply({ restoreFrom: RestoreSource.fromBucket(s3.bucket(), { file: first }) });
@@ -226,15 +226,18 @@ const choices = scenario(
     await fixture.assertWords('first');
     await fixture.whenAlertSees(80);
     await whenChoiceIsUsed(fixture);
+    // The second backup holds data that the user has replaced, so the server would not try to load it.
+    await fixture.write('third');
+    const newest = await fixture.backUp();
 
     // The user forgets to remove both props before the namespace is rebuilt again.
     await fixture.loseNamespace();
     await fixture.apply();
     await expectWait(fixture, /set restoreAttempt: 3/);
     const folder = `:s3:backups/${fixture.folder}`;
-    await s3.shell(`rclone cat --head 300 ${folder}/${second} > /tmp/cut; rclone copyto /tmp/cut ${folder}/${second}`);
+    await s3.shell(`rclone cat --head 300 ${folder}/${newest} > /tmp/cut; rclone copyto /tmp/cut ${folder}/${newest}`);
     await fixture.apply({ restoreFrom: undefined, restoreAttempt: undefined });
-    const log = await fixture.whenServerSays(new RegExp(`${second} did not load`));
+    const log = await fixture.whenServerSays(new RegExp(`${newest} did not load`));
     match(log, new RegExp(`has passed a trial restore is ${first}`));
     await fixture.start({ backup: { whenEmpty: WhenEmpty.restoreBackup({ file: first }) } });
     await fixture.assertWords('first');
