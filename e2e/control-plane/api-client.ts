@@ -148,16 +148,24 @@ export class ApiClient {
         Accept: 'application/json',
         ...(text && { 'Content-Type': contentType, 'Content-Length': Buffer.byteLength(text) }),
       };
+      let isAnswered = false;
       const sent = (this.isPlain ? http : https).request(
         new URL(path, server),
         { method, headers, agent: this.agent },
         (answer) => {
+          isAnswered = true;
           sent.setTimeout(0);
           resolve(answer);
         },
       );
       sent.setTimeout(LIMIT, () => sent.destroy(new Error(`${method} ${path} has no answer after ${LIMIT / 1000} s`)));
-      sent.once('error', reject);
+      sent.once('error', (error: NodeJS.ErrnoException) => {
+        // The server closes idle connections, and may do so just as a request is sent on one.
+        // See https://nodejs.org/api/http.html#requestreusedsocket
+        const metClosedConnection = sent.reusedSocket && error.code === 'ECONNRESET' && !isAnswered;
+        if (metClosedConnection) resolve(this.send(method, path, body, contentType));
+        else reject(error);
+      });
       sent.end(text);
     });
   }

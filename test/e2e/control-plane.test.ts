@@ -1,7 +1,7 @@
 import { spawn } from 'child_process';
 import { createPrivateKey } from 'crypto';
 import { createServer, ServerResponse } from 'http';
-import { AddressInfo } from 'net';
+import { AddressInfo, Socket } from 'net';
 import { join } from 'path';
 import { PassThrough } from 'stream';
 import * as fc from 'fast-check';
@@ -499,5 +499,31 @@ describe('the test control plane', () => {
       );
       await expect(kubelet.stop()).rejects.toThrow('the pod prod/db-0: POST: 403: forbidden');
     });
+  });
+});
+
+describe('a request whose connection the API server closes without an answer', () => {
+  const used = new Set<Socket>();
+  // Each connection gets one answer at most.
+  const server = createServer(({ socket, url }, response) => {
+    if (used.has(socket) || url === '/never') socket.destroy();
+    else response.end('answer');
+    used.add(socket);
+  });
+  let client: ApiClient;
+
+  beforeAll(() => new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve)));
+  beforeEach(() => {
+    client = new ApiClient({ server: `http://127.0.0.1:${(server.address() as AddressInfo).port}`, ca: '', token: '' });
+  });
+  afterEach(() => client.close());
+  afterAll(() => void server.close());
+
+  test('is sent again if the connection had been idle', async () => {
+    expect([await client.get('/first'), await client.get('/second')]).toEqual(['answer', 'answer']);
+  });
+
+  test('fails if the connection was new', async () => {
+    await expect(client.get('/never')).rejects.toThrow('socket hang up');
   });
 });
