@@ -123,11 +123,58 @@ describe('changes to Services, PodDisruptionBudgets and PVCs', () => {
     expect(changes.map(({ effect }) => effect)).toEqual(['rejected']);
   });
 
+  test.each([
+    ['storageClassName', 'fast'],
+    ['volumeName', 'disk-0'],
+  ])('adding %s applies in place if the PVC was read from the cluster and has no such value', (field, value) => {
+    const changes = changesOfClaim(change('PersistentVolumeClaim', {}, { [field]: value }, { isOldLive: true }));
+    expect(changes.map(({ effect }) => effect)).toEqual(['in-place']);
+  });
+
+  test.each([
+    ['keeping it and naming the same class in the spec', 'slow', 'slow', ['in-place']],
+    ['moving it into the spec', undefined, 'slow', ['none', 'in-place']],
+    ['keeping it and naming another class in the spec', 'slow', 'fast', ['rejected']],
+    ['changing it', 'fast', undefined, ['rejected']],
+    ['removing it', undefined, undefined, ['rejected']],
+  ])(
+    'for a PVC whose class is in the old annotation, %s is judged as the API server does',
+    (_, annotated, inSpec, effects) => {
+      const claim = (annotation?: string, storageClassName?: string) =>
+        filledIn({
+          apiVersion: 'v1',
+          kind: 'PersistentVolumeClaim',
+          metadata: { annotations: annotation ? { 'volume.beta.kubernetes.io/storage-class': annotation } : {} },
+          spec: storageClassName ? { storageClassName } : {},
+        });
+      const changes = changesOfClaim({ old: claim('slow'), next: claim(annotated, inSpec) });
+      expect(changes.map(({ effect }) => effect)).toEqual(effects);
+    },
+  );
+
+  test.each([
+    [{}, { clusterIP: '10.0.0.1' }, 'hazard'],
+    [{}, { clusterIP: 'None' }, 'rejected'],
+    [{ clusterIP: '10.0.0.2' }, { clusterIP: '10.0.0.1' }, 'rejected'],
+    [{ type: 'ExternalName' }, { type: 'ClusterIP', clusterIP: '10.0.0.1' }, 'in-place'],
+    [{ type: 'LoadBalancer', externalTrafficPolicy: 'Local' }, { healthCheckNodePort: 30500 }, 'hazard'],
+  ])(
+    'a Service with %j that gets %j, which the cluster allocates by default, has the effect %s',
+    (old, more, expected) => {
+      const effects = changesOfService(change('Service', old, { ...old, ...more })).map(({ effect }) => effect);
+      expect([...new Set(effects)]).toEqual([expected]);
+    },
+  );
+
   test('changing healthCheckNodePort is rejected while externalTrafficPolicy is Local (as on 1.28.15)', () => {
     const local = { type: 'LoadBalancer', externalTrafficPolicy: 'Local' };
     const effects = (policy: object) =>
       changesOfService(
-        change('Service', { ...local, ...policy }, { ...local, ...policy, healthCheckNodePort: 30500 }),
+        change(
+          'Service',
+          { ...local, ...policy, healthCheckNodePort: 30400 },
+          { ...local, ...policy, healthCheckNodePort: 30500 },
+        ),
       ).map(({ effect }) => effect);
     expect([effects({}), effects({ externalTrafficPolicy: 'Cluster' })]).toEqual([['rejected'], ['in-place']]);
   });

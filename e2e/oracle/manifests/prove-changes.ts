@@ -205,6 +205,8 @@ export function contradiction(
     return `the server takes it, and diff says: ${describeChanges(refusals)}`;
   }
   if (refused !== undefined) {
+    // Where the answer depends on a value that the cluster allocates, `diff` names the refusal in a hazard.
+    if (changes.some(({ effect, message }) => effect === 'hazard' && says(refused, message))) return undefined;
     if (refusals.length === 0) return `diff has no refusal, and the server says: ${refused}`;
     return refusals.some(({ message }) => says(refused, message))
       ? undefined

@@ -1,6 +1,7 @@
 import type { NeighbourChange } from './neighbour-change';
 import type { AppliedBy } from '../../check/engine/applied-by';
 import { APP_COMPONENT, GROWN_LABEL, NEVER_PRUNED, RESTORE_RECEIPT_COMPONENT } from '../../model/identity/labels';
+import { CLASS_ANNOTATION, storageClassOf } from '../../model/objects/storage-class';
 import { type Json, map } from '../../model/values/json';
 import { manualPage } from '../../text/manual';
 import { type FieldChange, type Classification, hazard, inPlace, none, rejected } from '../engine/change';
@@ -70,10 +71,12 @@ function fateOfRemoved(claim: Json, appliedBy: AppliedBy | undefined): string {
     : 'pruning deletes it, and also its data unless the volume is retained';
 }
 
+type ClaimChange = Pick<NeighbourChange, 'old' | 'next' | 'isOldLive'>;
+
 /** The effect of each changed field of a PVC. */
-export function changesOfClaim({ old, next }: Pick<NeighbourChange, 'old' | 'next'>): FieldChange[] {
-  const found = differences(old, withKeptSource(old, next));
-  return found.map((difference): FieldChange => ({ ...difference, ...judge(difference) }));
+export function changesOfClaim(change: ClaimChange): FieldChange[] {
+  const found = differences(change.old, withKeptSource(change.old, change.next));
+  return found.map((difference): FieldChange => ({ ...difference, ...judge(change, difference) }));
 }
 
 /**
@@ -87,22 +90,18 @@ function withKeptSource(old: Json, next: Json): Json {
 }
 
 /** @see kubernetes v1.28.15 pkg/apis/core/validation/validation.go L2254-2266; v1.37.3 L2573-2622, L2667-2672 */
-function judge({ path, from, to }: Difference): Classification {
+function judge(change: ClaimChange, { path, from, to }: Difference): Classification {
   const [top, field] = path;
   if (path[2] === GROWN_LABEL && from === undefined) return inPlace('diff-claim-rendered', ENTERS_MANIFESTS, 'warning');
+  if (path[2] === CLASS_ANNOTATION && field === 'annotations' && !movesClassIntoSpec(change))
+    return changedAnnotation();
   if (top === 'metadata') return none('diff-metadata', 'the labels and annotations of a PVC do not affect its volume');
   if (field === 'volumeAttributesClassName') {
     return inPlace('diff-claim-attributes', 'the CSI driver modifies the volume');
   }
-  if (field === 'storageClassName' && from === undefined) return hazard('diff-claim', NAMES_CLASS);
-  if (field === 'volumeName' && !from) return hazard('diff-claim', NAMES_VOLUME);
-  if (path.slice(1, 4).join('.') !== 'resources.requests.storage') {
-    return rejected(
-      'diff-claim',
-      `${REFUSED}: spec: Forbidden: spec is immutable after creation except resources.requests…`,
-      'keep the old value, or copy the data to a second PVC with another name',
-    );
-  }
+  if (field === 'storageClassName' && from === undefined) return judgeAddedClass(change, to);
+  if (field === 'volumeName' && !from) return change.isOldLive ? firstValue() : hazard('diff-claim', NAMES_VOLUME);
+  if (path.slice(1, 4).join('.') !== 'resources.requests.storage') return changedSpec();
   return Number(amountOf(to)) >= Number(amountOf(from))
     ? inPlace('diff-claim-size', 'the volume is expanded if its StorageClass allows volume expansion')
     : rejected(
@@ -110,4 +109,39 @@ function judge({ path, from, to }: Difference): Classification {
         `${REFUSED}: spec.resources.requests.storage: Forbidden: field can not be less than …`,
         'keep the old size, or copy the data to a smaller PVC with another name',
       );
+}
+
+function judgeAddedClass({ old, isOldLive }: ClaimChange, added: string): Classification {
+  const annotated = storageClassOf(old);
+  if (annotated === undefined) return isOldLive ? firstValue() : hazard('diff-claim', NAMES_CLASS);
+  return annotated === added
+    ? inPlace('diff-claim', 'the PVC already has this class by its annotation')
+    : changedSpec();
+}
+
+/** The annotation with the class may be removed only while `storageClassName` is added with the same value. */
+function movesClassIntoSpec({ old, next }: ClaimChange): boolean {
+  const annotated = storageClassOf(old);
+  const isAdded = map(old.spec).storageClassName === undefined && map(next.spec).storageClassName === annotated;
+  return annotated !== undefined && isAdded && storageClassOf(next) === annotated;
+}
+
+function firstValue(): Classification {
+  return inPlace('diff-claim', 'the PVC in the cluster has no value for this field yet, so it can be set once');
+}
+
+function changedSpec(): Classification {
+  return refusal('spec: Forbidden: spec is immutable after creation except resources.requests…');
+}
+
+function changedAnnotation(): Classification {
+  return refusal(`metadata.annotations.${CLASS_ANNOTATION}: Invalid value: …: field is immutable`);
+}
+
+function refusal(messageOfServer: string): Classification {
+  return rejected(
+    'diff-claim',
+    `${REFUSED}: ${messageOfServer}`,
+    'keep the old value, or copy the data to a second PVC with another name',
+  );
 }

@@ -5,6 +5,8 @@ import type { StatedImages } from '../../software/stated/stated-images';
 export interface NeighbourChange {
   readonly old: Json;
   readonly next: Json;
+  /** Whether the old object was read from a cluster, so that it has the values that the cluster gave it. */
+  readonly isOldLive?: boolean;
   readonly minor: number;
   readonly images?: StatedImages;
   /** The running StatefulSets whose pods this object selects, with their defaults. */

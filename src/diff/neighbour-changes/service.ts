@@ -43,7 +43,7 @@ function judge(change: NeighbourChange, { path: [top, field], from, to }: Differ
       return judgeSelector(change);
     case 'healthCheckNodePort':
       return bothSpecs.every((spec) => spec.type === 'LoadBalancer' && spec.externalTrafficPolicy === 'Local')
-        ? refusal('diff-service-health-port', 'spec.healthCheckNodePort: Forbidden: field is immutable')
+        ? judgeHealthPort(from)
         : inPlace('diff-service', IMMEDIATE);
     case 'loadBalancerClass':
       return bothSpecs.every((spec) => spec.type === 'LoadBalancer')
@@ -65,13 +65,26 @@ function judge(change: NeighbourChange, { path: [top, field], from, to }: Differ
   }
 }
 
-function judgeClusterIp({ next, minor }: NeighbourChange): Classification {
+function judgeClusterIp({ old, next, minor }: NeighbourChange): Classification {
   const { type, clusterIP, clusterIPs } = next.spec;
   if (type === 'ExternalName') {
     return inPlace('diff-service-cluster-ip', 'a Service of type ExternalName has no cluster IP');
   }
-  const value = minor < 36 ? '…' : JSON.stringify(list(clusterIPs).length > 0 ? clusterIPs : [clusterIP]);
-  return refusal('diff-service-cluster-ip', `spec.clusterIPs[0]: Invalid value: ${value}: may not change once set`);
+  if (old.spec.type === 'ExternalName') return inPlace('diff-service-cluster-ip', IMMEDIATE);
+  const addresses = list(clusterIPs).length > 0 ? clusterIPs : [clusterIP];
+  const value = minor < 36 ? '…' : JSON.stringify(addresses);
+  const messageOfServer = `spec.clusterIPs[0]: Invalid value: ${value}: may not change once set`;
+  const wasAllocated = !old.spec.clusterIP && list(old.spec.clusterIPs).length === 0;
+  return wasAllocated && addresses[0] !== 'None'
+    ? refusalUnlessAllocated('diff-service-cluster-ip', messageOfServer)
+    : refusal('diff-service-cluster-ip', messageOfServer);
+}
+
+function judgeHealthPort(from: Json): Classification {
+  const messageOfServer = 'spec.healthCheckNodePort: Forbidden: field is immutable';
+  return from
+    ? refusal('diff-service-health-port', messageOfServer)
+    : refusalUnlessAllocated('diff-service-health-port', messageOfServer);
 }
 
 function judgeType({ next, isGoverning }: NeighbourChange, type: string): Classification {
@@ -102,5 +115,14 @@ function refusal(ruleId: string, messageOfServer: string): Classification {
     ruleId,
     `the API server rejects the Service: ${messageOfServer}`,
     'keep the old value, or add a second Service with another name',
+  );
+}
+
+/** The cluster allocates a value that the manifest leaves out, and the manifests do not tell which one it chose. */
+function refusalUnlessAllocated(ruleId: string, messageOfServer: string): Classification {
+  return hazard(
+    ruleId,
+    'leave out this field, or check that the Service in the cluster already has this value; ' +
+      `otherwise the API server rejects the Service: ${messageOfServer}`,
   );
 }

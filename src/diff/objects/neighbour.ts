@@ -17,6 +17,7 @@ export function judgeNeighbour(update: Update, renderings: Renderings): FieldCha
   const change: NeighbourChange = {
     old: oldStored,
     next: newStored,
+    isOldLive: isLive(old),
     minor: renderings.minor,
     images: renderings.settings.images,
     sets: renderings.remaining(renderings.before.selectedBy(old)),
@@ -32,7 +33,7 @@ export function judgeNeighbour(update: Update, renderings: Renderings): FieldCha
       // The cluster adds `volumeName` and the default StorageClass to a PVC. An apply keeps them, because it only
       // removes fields that an earlier manifest had.
       const spec = { ...map(oldStored.spec), ...map(newStored.spec) };
-      const claim = isLive(old) ? { ...newStored, spec } : newStored;
+      const claim = change.isOldLive ? { ...newStored, spec } : newStored;
       return withRejectedExpansion(changesOfClaim({ ...change, next: claim }), claim, renderings);
     }
     default:
