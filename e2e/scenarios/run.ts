@@ -18,8 +18,8 @@ import { stopOnSignals } from '../process/on-signal';
 // Runs the scenarios on the cluster of E2E_KUBECONFIG if that is set, or else on the cluster of `npm run e2e:up`.
 // Without either, it starts a temporary cluster.
 
-/** The timeout for the whole run in seconds, several times its usual duration. Each wait also has its own timeout. */
-const LIMIT = 10_800;
+/** The timeout for the whole run in seconds, about three times what all faults take. Each wait also has its own timeout. */
+const LIMIT = 43_200;
 
 /** Runs this command again inside the cluster's network namespace. */
 function runInside(state: ClusterState): RunInside {
