@@ -300,6 +300,7 @@ export const PARTS: readonly Part[] = [
   {
     name: 'scenarios',
     about: 'every scenario with real pods',
+    minutes: 130,
     commands: [script('e2e/scenarios/run.ts', '--all')],
     needs: ['root', 'cgroup v1'],
   },
