@@ -272,7 +272,8 @@ function statefulSet(found: FieldsToFill): void {
   fill({ podManagementPolicy: 'OrderedReady', replicas: 1, revisionHistoryLimit: 10 })(found);
   found.ordinals = { start: 0, ...map(found.ordinals) };
   const { type = 'RollingUpdate', rollingUpdate } = map(found.updateStrategy);
-  // The controller treats a missing `rollingUpdate` like one with the default values.
+  // Without `rollingUpdate`, the controller replaces the same pods in the same order as with the default values. Only a pod
+  // that is deleted during a rollout differs, since it can then come back with the old template.
   found.updateStrategy =
     type === 'RollingUpdate'
       ? { type, rollingUpdate: { partition: 0, maxUnavailable: 1, ...map(rollingUpdate) } }
