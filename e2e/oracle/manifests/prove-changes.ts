@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'util';
 import { Progress } from '../progress';
 import { Part, Tally } from '../tally';
 import { refusal } from './bench';
@@ -10,6 +11,7 @@ import { Version } from './versions';
 import type { Change } from '../../../src/diff/engine/change';
 import { compare } from '../../../src/diff/engine/compare';
 import { PODS_OF_A_CLUSTER } from '../../../src/diff/engine/compare-texts';
+import { list } from '../../../src/model/values/json';
 import { ApiError } from '../../control-plane/api-error';
 import { KubernetesObject } from '../../control-plane/resource-paths';
 import { waitFor } from '../../process/wait';
@@ -223,18 +225,29 @@ export function contradiction(
   }
   // The test overwrites `replicas` so that no pods are created, which hides a change to that field from the server.
   const isCounted = old.spec?.replicas !== now.spec?.replicas;
-  if (inSpec.length === 0 && dropsEmptyStruct(old, now)) return undefined;
+  if (inSpec.length === 0 && changesSpelling(old, now)) return undefined;
   return hasChanged === undefined || isCounted || hasChanged === inSpec.length > 0
     ? undefined
     : `the stored spec ${hasChanged ? 'is another one' : 'stays the same'}, and diff says: ${describeChanges(changes)}`;
 }
 
-/** The server stores these two even if they are empty; they then hold only defaults, which `diff` ignores. */
-function dropsEmptyStruct(old: any, now: any): boolean {
-  return [
-    ['spec', 'ordinals'],
-    ['spec', 'updateStrategy', 'rollingUpdate'],
-  ].some((place) => JSON.stringify(valueAt(old, place)) === '{}' && valueAt(now, place) === undefined);
+/** Fields that the API server stores as they are written, each with a function that gives the meaning of a value. */
+const STORED_AS_WRITTEN: ReadonlyArray<readonly [place: readonly string[], meaningOf: (value: any) => unknown]> = [
+  [['spec', 'ordinals'], (ordinals) => ({ start: 0, ...ordinals })],
+  [['spec', 'updateStrategy', 'rollingUpdate'], (update) => ({ partition: 0, maxUnavailable: 1, ...update })],
+  [['spec', 'unhealthyPodEvictionPolicy'], (policy) => policy ?? 'IfHealthyBudget'],
+  [['spec', 'selector', 'matchExpressions'], (all) => new Set(list(all).map((each) => JSON.stringify(each)))],
+];
+
+/** Whether the edit changes only how such a field is written. The stored spec then changes, but `diff` reports nothing. */
+function changesSpelling(old: any, now: any): boolean {
+  const changed = STORED_AS_WRITTEN.filter(([place]) => !isDeepStrictEqual(valueAt(old, place), valueAt(now, place)));
+  return (
+    changed.length > 0 &&
+    changed.every(([place, meaningOf]) =>
+      isDeepStrictEqual(meaningOf(valueAt(old, place)), meaningOf(valueAt(now, place))),
+    )
+  );
 }
 
 /** Whether the API server's error contains the part of our message after the colon. An ellipsis matches any text. */

@@ -371,6 +371,26 @@ describe("comparing diff's forecast with the API server", () => {
     ).toBeUndefined();
   });
 
+  test.each([
+    ['ordinals', {}, { ordinals: {} }],
+    ['rollingUpdate', {}, { updateStrategy: { rollingUpdate: { partition: 0, maxUnavailable: 1 } } }],
+    ['unhealthyPodEvictionPolicy', { unhealthyPodEvictionPolicy: 'IfHealthyBudget' }, {}],
+    [
+      'matchExpressions',
+      { selector: { matchExpressions: [{ key: 'a' }] } },
+      { selector: { matchExpressions: [{ key: 'a' }, { key: 'a' }] } },
+    ],
+  ])('lets diff ignore another spelling of %s', (_, old, now) => {
+    expect(contradiction([], { changes: true }, { old: { spec: old }, now: { spec: now } })).toBeUndefined();
+  });
+
+  test('does not let diff ignore another meaning of such a field', () => {
+    const now = { spec: { unhealthyPodEvictionPolicy: 'AlwaysAllow' } };
+    expect(contradiction([], { changes: true }, { old: { spec: {} }, now })).toBe(
+      'the stored spec is another one, and diff says: nothing',
+    );
+  });
+
   test('reports each way in which they can disagree', () => {
     expect(reported(template, { changes: true, revises: false })).toMatch(
       /^the controller writes no new revision, and diff says: rolling-restart/,
