@@ -57,8 +57,6 @@ function idleCost(system: string, declare: (chart: Chart) => StatefulServer[]): 
     system,
     ours: true,
     slow: true,
-    // On a busy machine, the same work takes more CPU time.
-    alone: 'cluster',
     run: async (context) => {
       await createSecret(context, 'password', { password: 'idle-password' });
       const { declared, objects } = context.synth(declare);
