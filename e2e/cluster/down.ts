@@ -1,8 +1,8 @@
 import { removeState, runningCluster, startingKeeper } from './cluster-state';
 import { waitFor } from '../process/wait';
 
-/** Timeout in seconds. The cluster stops at once, but the kernel may need a minute to release its resources. */
-const LIMIT = 120;
+/** Timeout in seconds. The cluster stops at once, but deleting the images of many scenarios takes minutes. */
+const LIMIT = 600;
 
 async function main(): Promise<void> {
   const keeper = runningCluster()?.keeper ?? startingKeeper();
