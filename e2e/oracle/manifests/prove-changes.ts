@@ -25,7 +25,7 @@ const NAMESPACES = 40;
 const SECONDS = 240;
 /** How many differences are shown for one field. */
 const SHOWN = 3;
-/** Which node ports are in range and free depends on the cluster, and a dry run does not tell. */
+/** Which node ports are in range and free depends on the cluster, and on the edits that run at the same time. */
 const PORT_NOT_AVAILABLE = /already allocated|provided port is not in the valid range/;
 
 /**
@@ -78,7 +78,9 @@ class Trial {
         while (this.proved + this.failed < this.count) {
           const { value: edit, done } = queue.next();
           if (done) return;
-          const isJudged = await this.one(edit).catch((error: Error) => this.differs(edit, error.message));
+          const isJudged = await this.one(edit).catch(({ message }: Error) =>
+            PORT_NOT_AVAILABLE.test(message) ? false : this.differs(edit, message),
+          );
           if (isJudged) progress.step();
         }
       }),
@@ -103,11 +105,7 @@ class Trial {
     const [old, now] = [edit.old, edit.now].map((object) => placed(object, i));
     const { client } = this.cluster.plane;
     if ((await refusalOf(client, now)) !== undefined || (await refusalOf(client, old)) !== undefined) return false;
-    const live = await client.create(old).catch((error: Error) => {
-      if (PORT_NOT_AVAILABLE.test(error.message)) return undefined;
-      throw error;
-    });
-    if (live === undefined) return false;
+    const live = await client.create(old);
     const seen = await this.change(live, now);
     if (PORT_NOT_AVAILABLE.test(seen.refused ?? '') || isResizeOfUnboundClaim(edit, seen)) return false;
     const { changes } = compare([edit.old], [edit.now], { minor: this.minor });
