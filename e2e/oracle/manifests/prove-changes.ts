@@ -205,8 +205,8 @@ export function contradiction(
     return `the server takes it, and diff says: ${describeChanges(refusals)}`;
   }
   if (refused !== undefined) {
-    // Where the answer depends on a value that the cluster allocates, `diff` names the refusal in a hazard.
-    if (changes.some(({ effect, message }) => effect === 'hazard' && says(refused, message))) return undefined;
+    const uncertain = changes.filter((change) => isHazardOfAllocatedValue(change, old));
+    if (uncertain.some(({ message }) => says(refused, message))) return undefined;
     if (refusals.length === 0) return `diff has no refusal, and the server says: ${refused}`;
     return refusals.some(({ message }) => says(refused, message))
       ? undefined
@@ -227,6 +227,16 @@ export function contradiction(
   return hasChanged === undefined || isCounted || hasChanged === inSpec.length > 0
     ? undefined
     : `the stored spec ${hasChanged ? 'is another one' : 'stays the same'}, and diff says: ${describeChanges(changes)}`;
+}
+
+/** The fields of a Service that the cluster fills in if the manifest has none of those in the same group. */
+const ALLOCATED_FIELDS = [['clusterIP', 'clusterIPs'], ['healthCheckNodePort']];
+
+/** `diff` cannot know a value that the cluster has allocated, so it reports a possible refusal as a hazard. */
+function isHazardOfAllocatedValue({ effect, path }: Change, old: any): boolean {
+  const group = ALLOCATED_FIELDS.find((fields) => path.startsWith(`spec.${fields[0]}`));
+  const isLeftOut = (field: string) => !old.spec?.[field] || isDeepStrictEqual(old.spec[field], []);
+  return effect === 'hazard' && group !== undefined && group.every(isLeftOut);
 }
 
 /** Fields that the API server stores as they are written, each with a function that gives the meaning of a value. */

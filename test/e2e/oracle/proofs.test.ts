@@ -391,6 +391,30 @@ describe("comparing diff's forecast with the API server", () => {
     );
   });
 
+  describe.each([
+    ['clusterIP', '10.0.0.8', '10.0.0.9', 'spec.clusterIPs[0]: Invalid value: ["10.0.0.9"]: may not change once set'],
+    ['healthCheckNodePort', 30001, 30002, 'spec.healthCheckNodePort: Forbidden: field is immutable'],
+  ])('if the API server refuses a new %s', (field, oldValue, newValue, refused) => {
+    const service = (value?: unknown) => ({
+      apiVersion: 'v1',
+      kind: 'Service',
+      metadata: { name: 'db' },
+      spec: { type: 'LoadBalancer', externalTrafficPolicy: 'Local', ports: [{ port: 80 }], [field]: value },
+    });
+    const now = service(newValue);
+    const hazards = () => compare([service()], [now], { minor: 37 }).changes;
+
+    test('accepts a hazard if the old manifest left the field out', () => {
+      expect(contradiction(hazards(), { refused }, { old: service(), now })).toBeUndefined();
+    });
+
+    test('does not accept a hazard if the old manifest had another value', () => {
+      expect(contradiction(hazards(), { refused }, { old: service(oldValue), now })).toBe(
+        `diff has no refusal, and the server says: ${refused}`,
+      );
+    });
+  });
+
   test('reports each way in which they can disagree', () => {
     expect(reported(template, { changes: true, revises: false })).toMatch(
       /^the controller writes no new revision, and diff says: rolling-restart/,
