@@ -259,6 +259,23 @@ describe('comparing two sets of objects', () => {
     ]);
     expect(reported([backup({ storageClassName: 'fast' }, 'u')], [backup({})])).toEqual([]);
   });
+
+  test.each(['storageClassName', 'volumeName'])(
+    'reports adding %s to a PVC as a hazard, unless the live PVC shows whether it has a value',
+    (field) => {
+      const backup = (value?: string, uid?: string) => ({
+        apiVersion: 'v1',
+        kind: 'PersistentVolumeClaim',
+        metadata: { name: 'backup', namespace: 'data', uid },
+        spec: value ? { [field]: value } : {},
+      });
+      const next = [backup('fast')];
+      expect(reported([backup()], next)).toEqual([`hazard diff-claim spec.${field}`]);
+      expect(reported([backup(undefined, 'u')], next)).toEqual([`in-place diff-claim spec.${field}`]);
+      expect(reported([backup('fast', 'u')], next)).toEqual([]);
+      expect(reported([backup('slow', 'u')], next)).toEqual([`rejected diff-claim spec.${field}`]);
+    },
+  );
 });
 
 describe('the differences between two values', () => {
