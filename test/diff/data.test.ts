@@ -267,6 +267,30 @@ describe('diff and the location of the data:', () => {
   });
 });
 
+describe('diff and a volume that has no path in the container:', () => {
+  const DATA = { name: 'data', mountPath: '/data' };
+  const pod = { volumes: [{ name: 'other', persistentVolumeClaim: { claimName: 'other' } }] };
+  const withContainer = (container: object) => ({ pod, container: { volumeMounts: [DATA], ...container } });
+  const NEW_VARIABLE = { env: { LOG_LEVEL: 'debug' } };
+  table([
+    [
+      'a mount has an empty path',
+      'harmless',
+      withContainer({ volumeMounts: [{ name: 'other', mountPath: '' }, DATA] }),
+      NEW_VARIABLE,
+    ],
+    ['a mount has no path', 'harmless', withContainer({ volumeMounts: [{ name: 'other' }, DATA] }), NEW_VARIABLE],
+    [
+      'a device has an empty path',
+      'harmless',
+      withContainer({ volumeDevices: [{ name: 'other', devicePath: '' }] }),
+      NEW_VARIABLE,
+    ],
+    ['a device has no path', 'harmless', withContainer({ volumeDevices: [{ name: 'other' }] }), NEW_VARIABLE],
+    ['the mount of the data loses its path', 'moved', {}, { at: '' }],
+  ]);
+});
+
 describe('diff and the image of the server:', () => {
   const steps = (expected: string, rows: string) =>
     test.each(rows.trim().split(/\s*[,\n]\s*/))(

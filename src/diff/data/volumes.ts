@@ -62,7 +62,8 @@ const read = new WeakMap<ComparedContainer, readonly Mount[]>();
 /** The mounts and block devices of a container, the deepest first. */
 export function mounts(container: ComparedContainer): readonly Mount[] {
   if (!read.has(container)) {
-    const found = [...mountsOf(container.holder), ...devicesOf(container.holder)].map((view): Mount => {
+    const views = [...mountsOf(container.holder), ...devicesOf(container.holder)].filter(hasPath);
+    const found = views.map((view): Mount => {
       const { name, at, mount, path } = view;
       const { volume, title, folder, keptBy } = volumeOf(container.set, name);
       const expanded = container.expanded(scalar(mount.subPathExpr));
@@ -86,6 +87,11 @@ export function mounts(container: ComparedContainer): readonly Mount[] {
     );
   }
   return read.get(container)!;
+}
+
+/** An entry without a path mounts nothing, and must not be taken for a mount of the root directory. */
+function hasPath({ at, mount }: MountView): boolean {
+  return Boolean(at ?? scalar(mount.devicePath));
 }
 
 /** The container's writable mounts of volumes that outlive the pod. */
