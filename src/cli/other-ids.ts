@@ -28,6 +28,7 @@ const DATA_HAZARDS = [
   'diff-database-removed',
   'diff-old-pods-cut-off',
   'diff-claim-exists',
+  'diff-service-ip-families',
   'diff-rollback',
   'diff-dns-block-removed',
   'diff-dns-removed',

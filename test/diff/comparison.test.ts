@@ -167,6 +167,28 @@ describe('comparing two sets of objects', () => {
     expect(reported([set(), budget()], [set()])).toEqual(['hazard diff-pdb-removed']);
   });
 
+  test.each([
+    ['hazard', 'no ipFamilyPolicy', {}, {}],
+    ['hazard', 'a new ipFamilyPolicy PreferDualStack', {}, { ipFamilyPolicy: 'PreferDualStack' }],
+    ['hazard', 'a removed ipFamilyPolicy RequireDualStack', { ipFamilyPolicy: 'RequireDualStack' }, {}],
+    ['in-place', 'a new ipFamilyPolicy SingleStack', {}, { ipFamilyPolicy: 'SingleStack' }],
+    ['in-place', 'a new ipFamilyPolicy RequireDualStack', {}, { ipFamilyPolicy: 'RequireDualStack' }],
+    ['in-place', 'an old ipFamilyPolicy SingleStack', { ipFamilyPolicy: 'SingleStack' }, {}],
+    ['in-place', 'a cluster IP', { clusterIP: undefined }, { clusterIP: undefined }],
+  ])('gives the effect %s to the first selector of a Service with %s', (effect, _, old, next) => {
+    const ruleId = effect === 'hazard' ? 'diff-service-ip-families' : 'diff-service-selector';
+    const changes = reported([service({ ...old, selector: undefined })], [service(next)]);
+    expect(changes.filter((change) => change.includes('spec.selector'))).toEqual([`${effect} ${ruleId} spec.selector`]);
+  });
+
+  test('reports the first selector of a live headless Service as one hazard, even if it has several labels', () => {
+    const families = { ipFamilyPolicy: 'RequireDualStack', ipFamilies: ['IPv4', 'IPv6'] };
+    const live = service({ ...families, selector: undefined }, { uid: 'u' });
+    expect(reported([live], [service({ selector: { app: 'db', tier: 'data' } })])).toEqual([
+      'hazard diff-service-ip-families spec.selector',
+    ]);
+  });
+
   test('reports a hazard when a Deployment becomes a StatefulSet', () => {
     const deployment = {
       apiVersion: 'apps/v1',

@@ -1,10 +1,16 @@
 import { type NeighbourChange, podLabelsOf } from './neighbour-change';
-import { type Json, list } from '../../model/values/json';
+import { getsBothFamilies } from '../../model/objects/services';
+import { type Json, list, map } from '../../model/values/json';
 import { mapSelects } from '../../model/values/selector';
 import { type FieldChange, type Classification, hazard, inPlace, none, rejected } from '../engine/change';
 import { type Difference, differences } from '../engine/differences';
 
 const IMMEDIATE = 'takes effect immediately; no pod restarts';
+
+const NEEDS_SINGLE_STACK =
+  'add ipFamilyPolicy: SingleStack, or RequireDualStack if your cluster has both IPv4 and IPv6; ' +
+  'a headless Service that was created without a selector has both IP families, ' +
+  'so in a cluster with only one the API server rejects the Service when it gets a selector';
 
 /** The effect of each changed field of a Service. */
 export function changesOfService(change: NeighbourChange): FieldChange[] {
@@ -99,7 +105,9 @@ function judgeType({ next, isGoverning }: NeighbourChange, type: string): Classi
     : inPlace('diff-service-type', IMMEDIATE);
 }
 
-function judgeSelector({ old, next, sets }: NeighbourChange): Classification {
+function judgeSelector(change: NeighbourChange): Classification {
+  if (selectsWithBothFamilies(change)) return hazard('diff-service-ip-families', NEEDS_SINGLE_STACK);
+  const { old, next, sets } = change;
   const served = sets.filter((set) => mapSelects(old.spec.selector, podLabelsOf(set)));
   if (served.length === 0 || served.some((set) => mapSelects(next.spec.selector, podLabelsOf(set)))) {
     return inPlace('diff-service-selector', IMMEDIATE);
@@ -108,6 +116,13 @@ function judgeSelector({ old, next, sets }: NeighbourChange): Classification {
     'diff-service-selector',
     'no running pod has these labels, so the Service has no endpoints until pods with the new template run',
   );
+}
+
+function selectsWithBothFamilies({ old, next, writtenFamilyPolicy }: NeighbourChange): boolean {
+  const selectsPods = next.spec.type !== 'ExternalName' && Object.keys(map(next.spec.selector)).length > 0;
+  // Whoever writes RequireDualStack says that the cluster has both families.
+  const hasChosen = writtenFamilyPolicy === 'SingleStack' || writtenFamilyPolicy === 'RequireDualStack';
+  return getsBothFamilies(old.spec) && selectsPods && !hasChosen;
 }
 
 function refusal(ruleId: string, messageOfServer: string): Classification {

@@ -97,3 +97,14 @@ function join(all: ObjectSet): ServiceView[] {
         ];
   });
 }
+
+/**
+ * Whether the API server gives a Service both IP families even in a cluster that has only one, as it does for a headless
+ * Service without a selector. Such a cluster rejects a later selector, unless `ipFamilyPolicy` becomes `SingleStack`.
+ *
+ * @see kubernetes v1.37.3 pkg/registry/core/service/storage/alloc.go (initIPFamilyFields); runs of v1.28.15 and v1.37.3
+ */
+export function getsBothFamilies({ clusterIP, selector, ipFamilyPolicy }: Json): boolean {
+  const requiresBoth = (ipFamilyPolicy ?? 'RequireDualStack') === 'RequireDualStack';
+  return clusterIP === 'None' && Object.keys(map(selector)).length === 0 && requiresBoth;
+}

@@ -1,9 +1,12 @@
 import { namesNeeded } from '../../model/objects/names-used';
 import { namespaceOf } from '../../model/objects/object-set';
-import { serviceViews } from '../../model/objects/services';
+import { getsBothFamilies, serviceViews } from '../../model/objects/services';
 import { map, shown, stated, text } from '../../model/values/json';
 import { explained } from '../../text/message';
 import type { Rule } from '../rule';
+
+const ALSO_SINGLE_STACK =
+  '; if the Service already exists in a cluster with one IP family, also add ipFamilyPolicy: SingleStack';
 
 export const serviceSelectorPresent: Rule = {
   id: 'service-selector-present',
@@ -28,6 +31,7 @@ export const serviceSelectorPresent: Rule = {
       if (!set || externalName || Object.keys(selector).length > 0) continue;
       if (manual.has(`${namespace}/${name}`) || all.find('Endpoints', namespace, name)) continue;
       const needed = namesNeeded(set, name);
+      const labels = shown(map(set.selector).matchLabels ?? set.templateLabels);
       report({
         object: service,
         path: ['spec', 'selector'],
@@ -38,7 +42,7 @@ export const serviceSelectorPresent: Rule = {
           `the selector of ${shown(name)} is ${stated(spec.selector)}`,
           `it selects no pod, so the Service has no endpoints and no pod has a DNS name${needed === undefined ? '' : `, although ${needed}`}`,
         ),
-        fix: `copy the labels of the StatefulSet: selector: ${shown(map(set.selector).matchLabels ?? set.templateLabels)}`,
+        fix: `copy the labels of the StatefulSet: selector: ${labels}${getsBothFamilies(spec) ? ALSO_SINGLE_STACK : ''}`,
       });
     }
   },

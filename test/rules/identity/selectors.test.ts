@@ -521,7 +521,10 @@ describe('service-selector-present', () => {
         kind: 'Service',
         acknowledgeable: true,
       });
-      expect(finding.fix).toBe('copy the labels of the StatefulSet: selector: {"app":"web"}');
+      expect(finding.fix).toBe(
+        'copy the labels of the StatefulSet: selector: {"app":"web"}; ' +
+          'if the Service already exists in a cluster with one IP family, also add ipFamilyPolicy: SingleStack',
+      );
     },
   );
 
