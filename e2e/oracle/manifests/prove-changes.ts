@@ -11,6 +11,7 @@ import { Version } from './versions';
 import type { Change } from '../../../src/diff/engine/change';
 import { compare } from '../../../src/diff/engine/compare';
 import { PODS_OF_A_CLUSTER } from '../../../src/diff/engine/compare-texts';
+import { NEW_ERROR } from '../../../src/diff/engine/new-errors';
 import { list } from '../../../src/model/values/json';
 import { ApiError } from '../../control-plane/api-error';
 import { KubernetesObject } from '../../control-plane/resource-paths';
@@ -27,6 +28,10 @@ const SECONDS = 240;
 const SHOWN = 3;
 /** Which node ports are in range and free depends on the cluster, and on the edits that run at the same time. */
 const PORT_NOT_AVAILABLE = /already allocated|provided port is not in the valid range/;
+/** The cluster of the tests has only IPv4. */
+const FAMILY_NOT_AVAILABLE =
+  /not configured on this cluster|not configured for dual-stack|release the secondary IP family/;
+const MAX_UNAVAILABLE = ['spec', 'updateStrategy', 'rollingUpdate', 'maxUnavailable'];
 
 /**
  * Creates objects, updates them on an API server of this version, and compares the result with the forecast of `diff`.
@@ -109,7 +114,9 @@ class Trial {
     const seen = await this.change(live, now);
     if (PORT_NOT_AVAILABLE.test(seen.refused ?? '') || isResizeOfUnboundClaim(edit, seen)) return false;
     const { changes } = compare([edit.old], [edit.now], { minor: this.minor });
-    const adopted = compare([live], [old], { minor: this.minor }).changes.filter(({ effect }) => effect !== 'none');
+    const adopted = compare([live], [old], { minor: this.minor }).changes.filter(
+      (change) => change.effect !== 'none' && !isErrorInDroppedField(change, live),
+    );
     if (adopted.length > 0) {
       return this.differs(
         edit,
@@ -194,6 +201,11 @@ function isResizeOfUnboundClaim({ fields }: Edit, { refused = '' }: Seen): boole
   );
 }
 
+/** The server drops a field whose feature gate is off, so an invalid value there is a new error beside the live object. */
+function isErrorInDroppedField({ ruleId, path }: Change, live: any): boolean {
+  return ruleId === NEW_ERROR && path === MAX_UNAVAILABLE.join('.') && valueAt(live, MAX_UNAVAILABLE) === undefined;
+}
+
 /** Describes where `diff` is wrong, or returns undefined if its forecast agrees with the API server. */
 export function contradiction(
   changes: readonly Change[],
@@ -207,6 +219,8 @@ export function contradiction(
   if (refused !== undefined) {
     const uncertain = changes.filter((change) => isHazardOfAllocatedValue(change, old));
     if (uncertain.some(({ message }) => says(refused, message))) return undefined;
+    const warnsOfFamilies = changes.some(({ ruleId }) => ruleId === 'diff-service-ip-families');
+    if (warnsOfFamilies && FAMILY_NOT_AVAILABLE.test(refused)) return undefined;
     if (refusals.length === 0) return `diff has no refusal, and the server says: ${refused}`;
     return refusals.some(({ message }) => says(refused, message))
       ? undefined
@@ -244,8 +258,12 @@ const STORED_AS_WRITTEN: ReadonlyArray<readonly [place: readonly string[], meani
   [['spec', 'ordinals'], (ordinals) => ({ start: 0, ...ordinals })],
   [['spec', 'updateStrategy', 'rollingUpdate'], (update) => ({ partition: 0, maxUnavailable: 1, ...update })],
   [['spec', 'unhealthyPodEvictionPolicy'], (policy) => policy ?? 'IfHealthyBudget'],
-  [['spec', 'selector', 'matchExpressions'], (all) => new Set(list(all).map((each) => JSON.stringify(each)))],
+  [['spec', 'selector', 'matchExpressions'], (all) => new Set(list(all).map(meaningOfRequirement))],
 ];
+
+function meaningOfRequirement({ key, operator, values }: any): string {
+  return JSON.stringify([key, operator, [...new Set(list(values))].sort()]);
+}
 
 /** Whether the edit changes only how such a field is written. The stored spec then changes, but `diff` reports nothing. */
 function changesSpelling(old: any, now: any): boolean {

@@ -380,6 +380,11 @@ describe("comparing diff's forecast with the API server", () => {
       { selector: { matchExpressions: [{ key: 'a' }] } },
       { selector: { matchExpressions: [{ key: 'a' }, { key: 'a' }] } },
     ],
+    [
+      'the values of a selector',
+      { selector: { matchExpressions: [{ key: 'a', values: ['x', 'y'] }] } },
+      { selector: { matchExpressions: [{ key: 'a', values: ['y', 'x', 'y'] }] } },
+    ],
   ])('lets diff ignore another spelling of %s', (_, old, now) => {
     expect(contradiction([], { changes: true }, { old: { spec: old }, now: { spec: now } })).toBeUndefined();
   });
