@@ -289,6 +289,14 @@ describe('diff and a volume that has no path in the container:', () => {
     ['a device has no path', 'harmless', withContainer({ volumeDevices: [{ name: 'other' }] }), NEW_VARIABLE],
     ['the mount of the data loses its path', 'moved', {}, { at: '' }],
   ]);
+
+  test('a mount that gets its missing path is reviewed as a new mount', () => {
+    const withMount = (mount: object) => withContainer({ volumeMounts: [{ name: 'other', ...mount }, DATA] });
+    const { notJudged } = compared(withMount({}), withMount({ mountPath: '/other' }));
+    expect(notJudged.map(({ message }) => message)).toEqual([
+      'volume "other" is now mounted here, and hides any files that were at this path',
+    ]);
+  });
 });
 
 describe('diff and the image of the server:', () => {

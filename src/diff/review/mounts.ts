@@ -132,8 +132,10 @@ function mountedVolumes(side: ContainerSide): Map<string, MountedVolume> {
   for (const field of ['volumeMounts', 'volumeDevices']) {
     list(side.container[field]).forEach((mount, i) => {
       const { name, mountPath, devicePath, ...options } = map(mount);
+      const at = mountPath ?? devicePath;
+      if (!at) return;
       const path = [...side.path, field, i];
-      mounted.set(normalPath(String(mountPath ?? devicePath)), { name, path, options, source: sourceOf(name, side) });
+      mounted.set(normalPath(String(at)), { name, path, options, source: sourceOf(name, side) });
     });
   }
   return mounted;
