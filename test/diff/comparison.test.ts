@@ -167,12 +167,13 @@ describe('comparing two sets of objects', () => {
     expect(reported([set(), budget()], [set()])).toEqual(['hazard diff-pdb-removed']);
   });
 
+  const BOTH_FAMILIES = { ipFamilyPolicy: 'RequireDualStack', ipFamilies: ['IPv4', 'IPv6'] };
   test.each([
     ['hazard', 'no ipFamilyPolicy', {}, {}],
     ['hazard', 'a new ipFamilyPolicy PreferDualStack', {}, { ipFamilyPolicy: 'PreferDualStack' }],
     ['hazard', 'a removed ipFamilyPolicy RequireDualStack', { ipFamilyPolicy: 'RequireDualStack' }, {}],
     ['in-place', 'a new ipFamilyPolicy SingleStack', {}, { ipFamilyPolicy: 'SingleStack' }],
-    ['in-place', 'a new ipFamilyPolicy RequireDualStack', {}, { ipFamilyPolicy: 'RequireDualStack' }],
+    ['hazard', 'the families that an export shows', BOTH_FAMILIES, BOTH_FAMILIES],
     ['in-place', 'an old ipFamilyPolicy SingleStack', { ipFamilyPolicy: 'SingleStack' }, {}],
     ['in-place', 'a cluster IP', { clusterIP: undefined }, { clusterIP: undefined }],
   ])('gives the effect %s to the first selector of a Service with %s', (effect, _, old, next) => {
@@ -182,11 +183,47 @@ describe('comparing two sets of objects', () => {
   });
 
   test('reports the first selector of a live headless Service as one hazard, even if it has several labels', () => {
-    const families = { ipFamilyPolicy: 'RequireDualStack', ipFamilies: ['IPv4', 'IPv6'] };
-    const live = service({ ...families, selector: undefined }, { uid: 'u' });
+    const live = service({ ...BOTH_FAMILIES, selector: undefined }, { uid: 'u' });
     expect(reported([live], [service({ selector: { app: 'db', tier: 'data' } })])).toEqual([
       'hazard diff-service-ip-families spec.selector',
     ]);
+  });
+
+  const [IPV4, IPV6] = [{ ipFamilies: ['IPv4'] }, { ipFamilies: ['IPv6'] }];
+  const SINGLE_STACK = { ipFamilyPolicy: 'SingleStack' };
+  const ONE_ADDRESS = { clusterIP: '10.0.0.8' };
+  const TWO_ADDRESSES = { ...ONE_ADDRESS, ...BOTH_FAMILIES, clusterIPs: ['10.0.0.8', 'fd00::8'] };
+  test.each([
+    ['hazard', 'one family for a headless Service without a selector', { selector: undefined }, {}, IPV4],
+    ['in-place', 'the same with SingleStack', { selector: undefined }, {}, { ...IPV4, ...SINGLE_STACK }],
+    ['in-place', 'another family for a headless Service', {}, IPV4, IPV6],
+    ['rejected', 'another family for a Service with a cluster IP', { clusterIP: undefined }, IPV4, IPV6],
+    ['hazard', 'naming IPv6 for a Service with a cluster IP', { clusterIP: undefined }, {}, IPV6],
+    ['in-place', 'naming IPv4 for a Service with a cluster IP', { clusterIP: undefined }, {}, IPV4],
+    ['in-place', 'adding a second cluster IP', {}, ONE_ADDRESS, TWO_ADDRESSES],
+    [
+      'in-place',
+      'releasing it with SingleStack',
+      {},
+      TWO_ADDRESSES,
+      { ...ONE_ADDRESS, ...SINGLE_STACK, ...IPV4, clusterIPs: ['10.0.0.8'] },
+    ],
+    ['rejected', 'changing it', {}, TWO_ADDRESSES, { ...TWO_ADDRESSES, clusterIPs: ['10.0.0.8', 'fd00::9'] }],
+  ])('gives the effect %s to %s', (effect, _, both, old, next) => {
+    const { changes } = compare([service({ ...both, ...old })], [service({ ...both, ...next })], { minor: 37 });
+    expect([...new Set(changes.map((change) => change.effect))]).toEqual([effect]);
+  });
+
+  test('finds that an empty annotation with the class of a PVC changes nothing', () => {
+    const backup = (annotations: object) => ({
+      apiVersion: 'v1',
+      kind: 'PersistentVolumeClaim',
+      metadata: { name: 'backup', namespace: 'data', annotations: { team: 'a', ...annotations } },
+    });
+    const { changes } = compare([backup({})], [backup({ 'volume.beta.kubernetes.io/storage-class': '' })], {
+      minor: 37,
+    });
+    expect(changes.map(({ effect }) => effect)).toEqual(['none']);
   });
 
   test('reports a hazard when a Deployment becomes a StatefulSet', () => {

@@ -28,9 +28,8 @@ const SECONDS = 240;
 const SHOWN = 3;
 /** Which node ports are in range and free depends on the cluster, and on the edits that run at the same time. */
 const PORT_NOT_AVAILABLE = /already allocated|provided port is not in the valid range/;
-/** The cluster of the tests has only IPv4. */
-const FAMILY_NOT_AVAILABLE =
-  /not configured on this cluster|not configured for dual-stack|release the secondary IP family/;
+/** Why a Service that was created with both IP families is refused, in a cluster that has only IPv4. */
+const HAS_BOTH_FAMILIES = /not configured on this cluster|release the secondary IP family/;
 const MAX_UNAVAILABLE = ['spec', 'updateStrategy', 'rollingUpdate', 'maxUnavailable'];
 
 /**
@@ -202,7 +201,7 @@ function isResizeOfUnboundClaim({ fields }: Edit, { refused = '' }: Seen): boole
 }
 
 /** The server drops a field whose feature gate is off, so an invalid value there is a new error beside the live object. */
-function isErrorInDroppedField({ ruleId, path }: Change, live: any): boolean {
+export function isErrorInDroppedField({ ruleId, path }: Pick<Change, 'ruleId' | 'path'>, live: any): boolean {
   return ruleId === NEW_ERROR && path === MAX_UNAVAILABLE.join('.') && valueAt(live, MAX_UNAVAILABLE) === undefined;
 }
 
@@ -220,7 +219,7 @@ export function contradiction(
     const uncertain = changes.filter((change) => isHazardOfAllocatedValue(change, old));
     if (uncertain.some(({ message }) => says(refused, message))) return undefined;
     const warnsOfFamilies = changes.some(({ ruleId }) => ruleId === 'diff-service-ip-families');
-    if (warnsOfFamilies && FAMILY_NOT_AVAILABLE.test(refused)) return undefined;
+    if (warnsOfFamilies && HAS_BOTH_FAMILIES.test(refused)) return undefined;
     if (refusals.length === 0) return `diff has no refusal, and the server says: ${refused}`;
     return refusals.some(({ message }) => says(refused, message))
       ? undefined

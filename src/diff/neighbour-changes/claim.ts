@@ -94,7 +94,8 @@ function judge(change: ClaimChange, { path, from, to }: Difference): Classificat
   const [top, field] = path;
   if (path[2] === GROWN_LABEL && from === undefined) return inPlace('diff-claim-rendered', ENTERS_MANIFESTS, 'warning');
   const isClassAnnotation = field === 'annotations' && path[2] === CLASS_ANNOTATION;
-  if (isClassAnnotation && !movesClassIntoSpec(change)) return changedAnnotation();
+  const namesOtherClass = isClassAnnotation && (from ?? '') !== (to ?? '');
+  if (namesOtherClass && !movesClassIntoSpec(change)) return changedAnnotation();
   if (top === 'metadata') return none('diff-metadata', 'the labels and annotations of a PVC do not affect its volume');
   if (field === 'volumeAttributesClassName') {
     return inPlace('diff-claim-attributes', 'the CSI driver modifies the volume');

@@ -15,8 +15,8 @@ export interface NeighbourChange {
   readonly isGoverning: boolean;
   /** Whether the old manifest has `clusterIP: None` and the new one has no `clusterIP`. */
   readonly dropsClusterIpNone: boolean;
-  /** The `ipFamilyPolicy` that the new manifest has, as opposed to one that the API server keeps or fills in. */
-  readonly writtenFamilyPolicy?: Json;
+  /** Whether the new manifest itself has `ipFamilyPolicy: SingleStack`. */
+  readonly isSingleStack?: boolean;
 }
 
 export function podLabelsOf(set: Json): Record<string, Json> {

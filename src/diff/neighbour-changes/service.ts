@@ -1,16 +1,11 @@
+import { familiesAgainstSelector, objectionToFamilies } from './ip-families';
 import { type NeighbourChange, podLabelsOf } from './neighbour-change';
-import { getsBothFamilies } from '../../model/objects/services';
-import { type Json, list, map } from '../../model/values/json';
+import { type Json, list } from '../../model/values/json';
 import { mapSelects } from '../../model/values/selector';
 import { type FieldChange, type Classification, hazard, inPlace, none, rejected } from '../engine/change';
 import { type Difference, differences } from '../engine/differences';
 
 const IMMEDIATE = 'takes effect immediately; no pod restarts';
-
-const NEEDS_SINGLE_STACK =
-  'add ipFamilyPolicy: SingleStack, or RequireDualStack if your cluster has both IPv4 and IPv6; ' +
-  'a headless Service that was created without a selector has both IP families, ' +
-  'so in a cluster with only one the API server rejects the Service when it gets a selector';
 
 /** The effect of each changed field of a Service. */
 export function changesOfService(change: NeighbourChange): FieldChange[] {
@@ -46,7 +41,9 @@ function judge(change: NeighbourChange, { path: [top, field], from, to }: Differ
     case 'type':
       return judgeType(change, to);
     case 'selector':
-      return judgeSelector(change);
+      return familiesAgainstSelector(change) ?? judgeSelector(change);
+    case 'ipFamilies':
+      return objectionToFamilies(change) ?? inPlace('diff-service', IMMEDIATE);
     case 'healthCheckNodePort':
       return bothSpecs.every((spec) => spec.type === 'LoadBalancer' && spec.externalTrafficPolicy === 'Local')
         ? judgeHealthPort(from)
@@ -72,18 +69,29 @@ function judge(change: NeighbourChange, { path: [top, field], from, to }: Differ
 }
 
 function judgeClusterIp({ old, next, minor }: NeighbourChange): Classification {
-  const { type, clusterIP, clusterIPs } = next.spec;
-  if (type === 'ExternalName') {
+  if (next.spec.type === 'ExternalName') {
     return inPlace('diff-service-cluster-ip', 'a Service of type ExternalName has no cluster IP');
   }
-  if (old.spec.type === 'ExternalName') return inPlace('diff-service-cluster-ip', IMMEDIATE);
-  const addresses = list(clusterIPs).length > 0 ? clusterIPs : [clusterIP];
+  if (old.spec.type === 'ExternalName' || addsSecondAddress(old, next)) {
+    return inPlace('diff-service-cluster-ip', IMMEDIATE);
+  }
+  const addresses = addressesOf(next);
   const value = minor < 36 ? '…' : JSON.stringify(addresses);
   const messageOfServer = `spec.clusterIPs[0]: Invalid value: ${value}: may not change once set`;
   const wasAllocated = !old.spec.clusterIP && list(old.spec.clusterIPs).length === 0;
   return wasAllocated && addresses[0] !== 'None'
     ? refusalUnlessAllocated('diff-service-cluster-ip', messageOfServer)
     : refusal('diff-service-cluster-ip', messageOfServer);
+}
+
+/** @see kubernetes v1.37.3 pkg/apis/core/validation/validation.go (validateUpgradeDowngradeClusterIPs) */
+function addsSecondAddress(old: Json, next: Json): boolean {
+  const [before, after] = [old, next].map(addressesOf);
+  return before[0] === after[0] && after.length > before.length;
+}
+
+function addressesOf({ spec: { clusterIP, clusterIPs } }: Json): readonly string[] {
+  return list(clusterIPs).length > 0 ? clusterIPs : [clusterIP];
 }
 
 function judgeHealthPort(from: Json): Classification {
@@ -105,9 +113,7 @@ function judgeType({ next, isGoverning }: NeighbourChange, type: string): Classi
     : inPlace('diff-service-type', IMMEDIATE);
 }
 
-function judgeSelector(change: NeighbourChange): Classification {
-  if (selectsWithBothFamilies(change)) return hazard('diff-service-ip-families', NEEDS_SINGLE_STACK);
-  const { old, next, sets } = change;
+function judgeSelector({ old, next, sets }: NeighbourChange): Classification {
   const served = sets.filter((set) => mapSelects(old.spec.selector, podLabelsOf(set)));
   if (served.length === 0 || served.some((set) => mapSelects(next.spec.selector, podLabelsOf(set)))) {
     return inPlace('diff-service-selector', IMMEDIATE);
@@ -116,13 +122,6 @@ function judgeSelector(change: NeighbourChange): Classification {
     'diff-service-selector',
     'no running pod has these labels, so the Service has no endpoints until pods with the new template run',
   );
-}
-
-function selectsWithBothFamilies({ old, next, writtenFamilyPolicy }: NeighbourChange): boolean {
-  const selectsPods = next.spec.type !== 'ExternalName' && Object.keys(map(next.spec.selector)).length > 0;
-  // Whoever writes RequireDualStack says that the cluster has both families.
-  const hasChosen = writtenFamilyPolicy === 'SingleStack' || writtenFamilyPolicy === 'RequireDualStack';
-  return getsBothFamilies(old.spec) && selectsPods && !hasChosen;
 }
 
 function refusal(ruleId: string, messageOfServer: string): Classification {

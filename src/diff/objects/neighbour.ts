@@ -23,7 +23,7 @@ export function judgeNeighbour(update: Update, renderings: Renderings): FieldCha
     sets: renderings.remaining(renderings.before.selectedBy(old)),
     isGoverning: renderings.remaining(renderings.before.namedBy(old)).length > 0,
     dropsClusterIpNone: map(old.spec).clusterIP === 'None' && !map(next.spec).clusterIP,
-    writtenFamilyPolicy: map(next.spec).ipFamilyPolicy,
+    isSingleStack: map(next.spec).ipFamilyPolicy === 'SingleStack',
   };
   switch (next.kind) {
     case 'Service':

@@ -6,7 +6,7 @@ import { explained } from '../../text/message';
 import type { Rule } from '../rule';
 
 const ALSO_SINGLE_STACK =
-  '; if the Service already exists in a cluster with one IP family, also add ipFamilyPolicy: SingleStack';
+  '; if the Service already exists in a cluster with one IP family, also set ipFamilyPolicy: SingleStack and leave out ipFamilies';
 
 export const serviceSelectorPresent: Rule = {
   id: 'service-selector-present',

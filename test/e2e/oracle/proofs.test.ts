@@ -11,7 +11,7 @@ import {
 } from '../../../e2e/oracle/manifests/known-differences';
 import { blocksOf, objectsOf } from '../../../e2e/oracle/manifests/page-blocks';
 import { isReady, wantedPods } from '../../../e2e/oracle/manifests/pods';
-import { contradiction } from '../../../e2e/oracle/manifests/prove-changes';
+import { contradiction, isErrorInDroppedField } from '../../../e2e/oracle/manifests/prove-changes';
 import { updates } from '../../../e2e/oracle/manifests/prove-restarts';
 import { casesOf, namespaceOf, reasonsIn } from '../../../e2e/oracle/manifests/prove-standards';
 import { renderedSets } from '../../../e2e/oracle/manifests/rendering/rendered-sets';
@@ -418,6 +418,28 @@ describe("comparing diff's forecast with the API server", () => {
         `diff has no refusal, and the server says: ${refused}`,
       );
     });
+  });
+
+  test('accepts the hazard about IP families only for a refusal that is about them', () => {
+    const service = (selector?: object) => ({
+      apiVersion: 'v1',
+      kind: 'Service',
+      metadata: { name: 'db' },
+      spec: { clusterIP: 'None', selector },
+    });
+    const edit = { old: service(), now: service({ app: 'db' }) };
+    const { changes } = compare([edit.old], [edit.now], { minor: 37 });
+    const refused = 'spec.ipFamilies[1]: Invalid value: "IPv6": not configured on this cluster';
+    expect(contradiction(changes, { refused }, edit)).toBeUndefined();
+    expect(contradiction([], { refused }, edit)).toBe(`diff has no refusal, and the server says: ${refused}`);
+    expect(contradiction(changes, { refused: 'no' }, edit)).toBe('diff has no refusal, and the server says: no');
+  });
+
+  test('excuses a new error in maxUnavailable only if the API server has dropped that field', () => {
+    const error = { ruleId: 'diff-new-error', path: 'spec.updateStrategy.rollingUpdate.maxUnavailable' };
+    expect(isErrorInDroppedField(error, set({}))).toBe(true);
+    expect(isErrorInDroppedField(error, set({ updateStrategy: { rollingUpdate: { maxUnavailable: 0 } } }))).toBe(false);
+    expect(isErrorInDroppedField({ ...error, path: 'spec.replicas' }, set({}))).toBe(false);
   });
 
   test('reports each way in which they can disagree', () => {

@@ -523,7 +523,7 @@ describe('service-selector-present', () => {
       });
       expect(finding.fix).toBe(
         'copy the labels of the StatefulSet: selector: {"app":"web"}; ' +
-          'if the Service already exists in a cluster with one IP family, also add ipFamilyPolicy: SingleStack',
+          'if the Service already exists in a cluster with one IP family, also set ipFamilyPolicy: SingleStack and leave out ipFamilies',
       );
     },
   );
