@@ -203,6 +203,12 @@ describe('filling in the defaults of the API server', () => {
     ).toEqual([{}]);
   });
 
+  test('turns null into zero in a list of numbers (as on 1.37.3)', () => {
+    const pod = { securityContext: { supplementalGroups: [null, 5] } };
+    const { spec } = filledIn({ apiVersion: 'apps/v1', kind: 'StatefulSet', spec: { template: { spec: pod } } });
+    expect(spec.template.spec.securityContext.supplementalGroups).toEqual([0, 5]);
+  });
+
   test('sets imagePullPolicy to IfNotPresent for an invalid image reference (as on 1.37.3)', () => {
     const policy = (image: string) =>
       filledIn({

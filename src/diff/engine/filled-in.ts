@@ -93,7 +93,7 @@ function struct(value: FieldsToFill, type: string, where: Where): FieldsToFill {
     const inside = type === 'PodTemplateSpec' ? { ...where, template: true } : where;
     const kept =
       of?.type === undefined
-        ? plain(held, of === undefined ? undefined : '')
+        ? plain(held, of && zeroValueOf(of))
         : of.list && Array.isArray(held)
           ? held.map((item) => (isMap(item) || item === null ? struct(map(item), of.type!, inside) : item))
           : !of.list && isMap(held)
@@ -104,6 +104,11 @@ function struct(value: FieldsToFill, type: string, where: Where): FieldsToFill {
   quantities(found, type, where.template);
   DEFAULTS[type]?.(found);
   return found;
+}
+
+/** What the API server reads from a null in a list or map of this field. */
+function zeroValueOf({ value }: KnownField): '' | 0 {
+  return value === 'int32' || value === 'int64' ? 0 : '';
 }
 
 /** Structs that are serialized even when they are empty, so `{}` is the same as omitting them. */
@@ -186,9 +191,9 @@ function isLeftOut(value: unknown, type: string, key: string, of: string | undef
 /**
  * Copies a value with user-defined keys, such as labels. Empty values are kept, and only nulls are normalized.
  *
- * @param empty the replacement for null, where the API server expects strings
+ * @param empty the replacement for null, where the API server expects strings or numbers
  */
-function plain(value: unknown, empty?: ''): unknown {
+function plain(value: unknown, empty?: '' | 0): unknown {
   if (Array.isArray(value)) {
     return value.map((item) => (item === null && empty !== undefined ? empty : plain(item, empty)));
   }

@@ -201,12 +201,14 @@ function emptyPart(image: string): { readonly message: Message; readonly fix: st
 
 function emptyPlace(path: FieldPath): { readonly message: Message; readonly fix: string } {
   const field = String(path.at(-2));
+  const hasNumbers = field === 'supplementalGroups' || path.at(-3) === 'exitCodes';
+  const [replacement, written] = hasNumbers ? ['zero', '0'] : ['an empty string', '""'];
   return {
     message: causing(
       `item ${Number(path.at(-1)) + 1} of ${field} is missing`,
-      'the API server puts an empty string in its place, and the pods get that',
+      `the API server puts ${replacement} in its place, and the pods get that`,
     ),
-    fix: 'give the value, or remove the item; if you mean an empty string, write ""',
+    fix: `give the value, or remove the item; if you mean ${replacement}, write ${written}`,
   };
 }
 

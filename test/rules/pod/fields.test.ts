@@ -407,6 +407,18 @@ describe('missing-value', () => {
     ).toEqual([`${CONTAINER}.args[1]`, `${CONTAINER}.command[0]`]);
   });
 
+  test.each([
+    ['supplementalGroups', 'zero, write 0', { securityContext: { supplementalGroups: [null] } }, {}],
+    ['exit codes', 'zero, write 0', {}, { restartPolicyRules: [{ exitCodes: { operator: 'In', values: [null] } }] }],
+    ['args', 'an empty string, write ""', {}, { args: [null] }],
+  ])('says what a missing item of %s becomes', (_, advice, ofPod, ofContainer) => {
+    const found = afterChange(missingValue, ({ pod, container }) => {
+      Object.assign(pod, ofPod);
+      Object.assign(container, ofContainer);
+    });
+    expect(found.map(({ fix }) => fix)).toEqual([`give the value, or remove the item; if you mean ${advice}`]);
+  });
+
   test('reports "[object Object]" in an environment variable, a script and a ConfigMap that the pods read', () => {
     const hosts = 'web-0.web.[object Object].svc.cluster.local';
     const s = validSet();
