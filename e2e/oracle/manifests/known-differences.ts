@@ -29,6 +29,14 @@ const OTHER_ADDRESSES =
 const OF_KUBERNETES =
   /no matches for kind "(StatefulSet|Service|PodDisruptionBudget|NetworkPolicy|PersistentVolumeClaim|StorageClass|ConfigMap|Secret|Namespace|ServiceAccount)" in version "([^"/.]*|(apps|autoscaling|batch|extensions|policy|(networking|storage|scheduling)\.k8s\.io)\/[^"]*)"/i;
 
+const UNREAD_DATA: KnownDifference = {
+  name: 'data that no set reads',
+  reason:
+    'a ConfigMap or Secret that no set of the rendering names may be large, and belongs to somebody else: its data is not read',
+  proof: 'the same mistake under the name that the set reads is an error in the same run',
+  covers: (field, said) => /^(ConfigMap|Secret)\.metadata(\.name)?$/.test(field) && !said.includes('metadata'),
+};
+
 export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
   {
     name: 'kind or version of another API',
@@ -51,13 +59,7 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
         .slice(1)
         .every((part) => OTHER_ADDRESSES.test(part)),
   },
-  {
-    name: 'data that no set reads',
-    reason:
-      'a ConfigMap or Secret that no set of the rendering names may be large, and belongs to somebody else: its data is not read',
-    proof: 'the same mistake under the name that the set reads is an error in the same run',
-    covers: (field, said) => /^(ConfigMap|Secret)\.metadata(\.name)?$/.test(field) && !said.includes('metadata'),
-  },
+  UNREAD_DATA,
   {
     name: 'fields of autoscaling/v2 in annotations of autoscaling/v1',
     reason: 'autoscaling/v1 keeps what it has no field for in annotations of its own; nobody writes them by hand',
@@ -107,6 +109,13 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
 
 export function knownDifference(fields: readonly string[], said: string, minor?: number): KnownDifference | undefined {
   return KNOWN_DIFFERENCES.find(({ covers }) => fields.some((field) => covers(field, said, minor)));
+}
+
+/** The same difference for a ConfigMap or Secret that no StatefulSet named in the first place, such as that of a Job. */
+export function differenceOfUnread(object: any, all: readonly any[], said: string): KnownDifference | undefined {
+  const name = JSON.stringify(object.metadata?.name);
+  const isNamed = all.some((other) => other?.kind === 'StatefulSet' && JSON.stringify(other).includes(name));
+  return !isNamed && UNREAD_DATA.covers(`${object.kind}.metadata.name`, said) ? UNREAD_DATA : undefined;
 }
 
 /** The rules that a dry run of single objects cannot confirm, each with the test that does. */

@@ -12,7 +12,7 @@ import { chanceMistakes, eachMistake, Mutant, withChanges } from './fields/mutan
 import { randomOf, some } from './fields/random';
 import { chanceRelations, mutantOf, relationsOf } from './fields/relations';
 import { refusalOf, refusalOfPods } from './fields/verdicts';
-import { knownDifference, PROVED_ELSEWHERE, UNREADABLE } from './known-differences';
+import { differenceOfUnread, knownDifference, PROVED_ELSEWHERE, UNREADABLE } from './known-differences';
 import { Version } from './versions';
 import { RULES } from '../../../src/rules';
 import type { Finding } from '../../../src/rules/finding';
@@ -191,7 +191,9 @@ class Comparison {
       }
       this.known.add(known.name);
     } else if (outcome.kind === 'missed') {
-      const known = knownDifference(mutant.fields, outcome.said, Number(this.version.split('.')[1]));
+      const known =
+        knownDifference(mutant.fields, outcome.said, Number(this.version.split('.')[1])) ??
+        differenceOfUnread(mutant.objects[mutant.changed], mutant.objects, outcome.said);
       if (!known) return this.differs(mutant, `no error, and the server refuses it: ${outcome.said}`);
       this.known.add(known.name);
     } else {

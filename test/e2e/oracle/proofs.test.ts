@@ -4,6 +4,7 @@ import { settleBesides } from '../../../e2e/oracle/manifests/besides';
 import { at, pathOf } from '../../../e2e/oracle/manifests/forms/fields';
 import { isolated } from '../../../e2e/oracle/manifests/isolated';
 import {
+  differenceOfUnread,
   KNOWN_DIFFERENCES,
   knownDifference,
   PROVED_ELSEWHERE,
@@ -191,6 +192,15 @@ describe("isolating the example of a rule's page in the test cluster", () => {
 });
 
 describe('the known differences between the rules and the API server', () => {
+  test('excuse a mistake in the data of a ConfigMap only if no StatefulSet names it', () => {
+    const configMap = { kind: 'ConfigMap', metadata: { name: 'scripts' }, data: 'x' };
+    const namedBy = (kind: string, said: string) =>
+      differenceOfUnread(configMap, [configMap, { kind, spec: { configMap: { name: 'scripts' } } }], said)?.name;
+    expect(namedBy('Job', 'cannot unmarshal string into ConfigMap.data')).toBe('data that no set reads');
+    expect(namedBy('StatefulSet', 'cannot unmarshal string into ConfigMap.data')).toBeUndefined();
+    expect(namedBy('Job', 'metadata.labels: Invalid value')).toBeUndefined();
+  });
+
   test('each has a reason and a proof, and excuses only the fields and API server messages that it describes', () => {
     expect(KNOWN_DIFFERENCES.every(({ reason, proof }) => reason.length > 20 && proof.length > 20)).toBe(true);
     expect(knownDifference(['Service.kind'], 'no matches for kind "x" in version "v1"')?.name).toBe(
