@@ -14,8 +14,8 @@ export interface Part {
   readonly about: string;
   /** All of them run, one after the other, also after one has failed. */
   readonly commands: readonly CommandLine[];
-  /** About how long it takes on two cores, once its programs are installed; undefined if it has not been timed. */
-  readonly minutes?: number;
+  /** About how long it takes on two cores, once its programs are installed. */
+  readonly minutes: number;
   /** Whether `.ci/run` and pull requests on GitHub run it. */
   readonly forEveryChange?: boolean;
   /** Whether it uses the compiled package, which is then built if a source has changed. */
@@ -143,7 +143,7 @@ export const PARTS: readonly Part[] = [
   {
     name: 'plus-next-rest',
     about: 'the other unit tests with that cdk8s-plus',
-    minutes: 5,
+    minutes: 8,
     commands: [script('e2e/packages/plus-next.ts', '--rest')],
   },
   {
@@ -220,7 +220,7 @@ export const PARTS: readonly Part[] = [
   {
     name: 'oracle',
     about: 'rules, their pages and diff against the control plane of the newest Kubernetes',
-    minutes: 30,
+    minutes: 25,
     commands: [script('e2e/oracle/manifests/run.ts')],
   },
   {
@@ -275,6 +275,7 @@ export const PARTS: readonly Part[] = [
   {
     name: 'backup-choice',
     about: 'in 500 generated sequences of backups, losses and merges, a server restores what a model expects',
+    minutes: 30,
     commands: [script('e2e/backup-choice/run.ts')],
   },
   {
@@ -293,7 +294,7 @@ export const PARTS: readonly Part[] = [
   {
     name: 'gitops',
     about: 'StatefulSets and their PVCs under real Argo CD and Flux',
-    minutes: 45,
+    minutes: 25,
     commands: [script('e2e/gitops/run.ts')],
     needs: ['root'],
   },
@@ -314,6 +315,7 @@ export const PARTS: readonly Part[] = [
   {
     name: 'smoke',
     about: 'the smoke suite on one node of our own cluster, as an unprivileged user',
+    minutes: 25,
     commands: [script('e2e/smoke/on-our-cluster.ts')],
     needs: ['root', 'cgroup v1'],
   },
@@ -327,6 +329,7 @@ export const PARTS: readonly Part[] = [
   {
     name: 'old-versions',
     about: 'oracle on Kubernetes 1.28; corefile and dns with CoreDNS 1.8.0, 1.10.1 and 1.11.1',
+    minutes: 30,
     commands: [
       script('e2e/oracle/manifests/run.ts', '--kubernetes', '1.28'),
       script('e2e/oracle/corefile/run.ts', '--old-versions'),
@@ -336,6 +339,7 @@ export const PARTS: readonly Part[] = [
   {
     name: 'old-cluster',
     about: 'every scenario on Kubernetes 1.28',
+    minutes: 130,
     commands: [script('e2e/scenarios/run.ts', '--all', '--kubernetes', '1.28')],
     needs: ['root', 'cgroup v1'],
   },

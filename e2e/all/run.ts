@@ -9,8 +9,7 @@ const ROOT = resolve(__dirname, '..', '..');
 const BUILD: CommandLine = ['node', 'scripts/build/prepare.js'];
 const NAME_WIDTH = Math.max(...PARTS.map(({ name }) => name.length));
 
-function durationOf(minutes: number | undefined): string {
-  if (minutes === undefined) return '?';
+function durationOf(minutes: number): string {
   return minutes < 1 ? '<1 min' : `${minutes} min`;
 }
 

@@ -7,8 +7,8 @@ const ROOT = join(__dirname, '../..');
 
 describe('the command line of npm run test:all', () => {
   const parts: Part[] = [
-    { name: 'dns', about: '', commands: [['run-dns']] },
-    { name: 'oracle', about: '', commands: [['run-oracle', '--all']] },
+    { name: 'dns', about: '', minutes: 1, commands: [['run-dns']] },
+    { name: 'oracle', about: '', minutes: 1, commands: [['run-oracle', '--all']] },
   ];
   const commands = (...args: string[]) =>
     chooseParts(parts, args).flatMap((part) => part.commands.map((words) => words.join(' ')));
