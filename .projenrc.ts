@@ -1,4 +1,4 @@
-import { JsonPatch, cdk8s, javascript, release } from 'projen';
+import { JsonPatch, TaskShell, cdk8s, javascript, release } from 'projen';
 import { enforceLayers } from './projenrc/layers';
 import { addPackageChecks } from './projenrc/package-checks';
 import { PACKAGE_STEPS, publishTestedFiles } from './projenrc/publishing';
@@ -317,8 +317,8 @@ project.addTask('lint', {
   description: 'Type-check and lint everything; `eslint` fixes the formatting',
   env: { ESLINT_USE_FLAT_CONFIG: 'false', NODE_NO_WARNINGS: '1' },
   steps: [
-    { execArgs: ['tsgo', '--singleThreaded', '-p', EVERYTHING] },
-    { execArgs: ['eslint', '--max-warnings=0', '--cache', '--cache-location=.cache/eslint', '--ext=.ts', ...SOURCES] },
+    { exec: `tsgo --singleThreaded -p ${EVERYTHING}` },
+    { exec: `eslint --max-warnings=0 --cache --cache-location=.cache/eslint --ext=.ts ${SOURCES.join(' ')}` },
   ],
 });
 project.testTask.reset(script('scripts/test/run.ts'), { receiveArgs: true });
@@ -360,5 +360,10 @@ project.eslint?.addOverride({
     '@typescript-eslint/no-shadow': 'off',
   },
 });
+
+// projen's own shell takes a program that a signal has killed for a success, so a check that ran out of memory would pass.
+for (const name of ['test', 'lint', 'synth', 'compat', 'test:all', 'test:e2e', 'test:packages', 'test:smoke']) {
+  project.tasks.tryFind(name)!.shell = TaskShell.system();
+}
 
 project.synth();
