@@ -193,7 +193,8 @@ project.package.addField('exports', {
 });
 
 // jsii leaves the output of deleted sources in place, and it would be packed.
-project.compileTask.prependExec('rm -rf lib');
+// An install from git compiles on the user's machine, whose shell may have no rm.
+project.compileTask.prependExec('rm -rf lib', { shell: TaskShell.projen() });
 // Sources inside every file would triple what is installed and read at each start.
 for (const option of ['inlineSourceMap', 'inlineSources']) {
   project.tsconfig!.file.addDeletionOverride(`compilerOptions.${option}`);
@@ -362,8 +363,6 @@ project.eslint?.addOverride({
 });
 
 // projen's own shell takes a program that a signal has killed for a success, so a check that ran out of memory would pass.
-for (const name of ['test', 'lint', 'synth', 'compat', 'test:all', 'test:e2e', 'test:packages', 'test:smoke']) {
-  project.tasks.tryFind(name)!.shell = TaskShell.system();
-}
+project.tasks.shell = TaskShell.system();
 
 project.synth();

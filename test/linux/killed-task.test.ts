@@ -22,7 +22,7 @@ function exitCodeOf(name: string, statement: string): number | null {
   }
 }
 
-test.each(['test', 'lint', 'synth', 'compat', 'test:all', 'test:e2e', 'test:packages', 'test:smoke'])(
+test.each(['test', 'lint', 'synth', 'compile', 'docgen', 'package:js', 'test:all', 'test:e2e'])(
   'the task %s fails if its program is killed, and passes if it ends normally',
   (name) => {
     expect(exitCodeOf(name, "process.kill(process.pid, 'SIGKILL')")).toBe(1);
