@@ -29,7 +29,7 @@ function oneAndThree(Server: typeof Redis | typeof Postgres | typeof MySql, vers
   ];
 }
 
-/** The benchmark of what our probes and loops cost. It counts CPU time, which other load on the machine changes little. */
+/** The benchmark of what our probes and loops cost. */
 export const IDLE_COST: readonly Scenario[] = [
   {
     ...idleCost('Redis', (chart) => [
@@ -57,6 +57,8 @@ function idleCost(system: string, declare: (chart: Chart) => StatefulServer[]): 
     system,
     ours: true,
     slow: true,
+    // Such scenarios run first. After two hours of other scenarios, the same scripts took a fifth more CPU time.
+    alone: 'cluster',
     run: async (context) => {
       await createSecret(context, 'password', { password: 'idle-password' });
       const { declared, objects } = context.synth(declare);
