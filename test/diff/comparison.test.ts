@@ -200,6 +200,9 @@ describe('comparing two sets of objects', () => {
     ['rejected', 'another family for a Service with a cluster IP', { clusterIP: undefined }, IPV4, IPV6],
     ['hazard', 'naming IPv6 for a Service with a cluster IP', { clusterIP: undefined }, {}, IPV6],
     ['in-place', 'naming IPv4 for a Service with a cluster IP', { clusterIP: undefined }, {}, IPV4],
+    ['in-place', 'naming the family that the address has', { clusterIP: 'fd00::8' }, {}, IPV6],
+    ['rejected', 'naming another family than the address has', { clusterIP: 'fd00::8' }, {}, IPV4],
+    ['rejected', 'dropping the second family without SingleStack', {}, BOTH_FAMILIES, { ...BOTH_FAMILIES, ...IPV4 }],
     ['in-place', 'adding a second cluster IP', {}, ONE_ADDRESS, TWO_ADDRESSES],
     [
       'in-place',
@@ -212,6 +215,11 @@ describe('comparing two sets of objects', () => {
   ])('gives the effect %s to %s', (effect, _, both, old, next) => {
     const { changes } = compare([service({ ...both, ...old })], [service({ ...both, ...next })], { minor: 37 });
     expect([...new Set(changes.map((change) => change.effect))]).toEqual([effect]);
+  });
+
+  test.each([null, { toString: 1 }])('leaves the invalid IP family %j to the rules of check', (family) => {
+    const [old, next] = ['IPv4', family].map((each) => service({ clusterIP: undefined, ipFamilies: [each] }));
+    expect(reported([old], [next]).join()).not.toContain('diff-service-ip-families');
   });
 
   test('finds that an empty annotation with the class of a PVC changes nothing', () => {

@@ -1,19 +1,23 @@
 import type { NeighbourChange } from './neighbour-change';
 import { getsBothFamilies } from '../../model/objects/services';
-import { type Json, list, map } from '../../model/values/json';
+import { type Json, list, map, text } from '../../model/values/json';
 import { type Classification, hazard, rejected } from '../engine/change';
 
 const RULE = 'diff-service-ip-families';
+const FAMILIES = ['IPv4', 'IPv6'];
 
-const NEEDS_SINGLE_STACK =
-  'set ipFamilyPolicy: SingleStack and leave out ipFamilies; ' +
-  'a headless Service that was created without a selector has both IP families, so the API server rejects';
+const SET_SINGLE_STACK = 'set ipFamilyPolicy: SingleStack and leave out ipFamilies';
+const HAS_BOTH = 'a headless Service that was created without a selector has both IP families';
 
 /** The hazard of a Service's first selector, or undefined if its IP families do not stand in the way. */
 export function familiesAgainstSelector(change: NeighbourChange): Classification | undefined {
   const selectsPods = Object.keys(map(change.next.spec.selector)).length > 0;
   return selectsPods && keepsBothFamilies(change)
-    ? hazard(RULE, `${NEEDS_SINGLE_STACK} its selector if the cluster has only one`)
+    ? hazard(
+        RULE,
+        `if your cluster has only one IP family, ${SET_SINGLE_STACK}; ` +
+          `${HAS_BOTH}, so such a cluster rejects its selector`,
+      )
     : undefined;
 }
 
@@ -23,12 +27,30 @@ export function familiesAgainstSelector(change: NeighbourChange): Classification
  * @see kubernetes v1.37.3 pkg/apis/core/validation/validation.go (validateUpgradeDowngradeIPFamilies); runs of v1.28.15 and v1.37.3
  */
 export function objectionToFamilies(change: NeighbourChange): Classification | undefined {
-  const { old, next } = change;
-  const families = list(next.spec.ipFamilies);
-  if (families.length === 1 && keepsBothFamilies(change)) return hazard(RULE, `${NEEDS_SINGLE_STACK} a list of one`);
+  return objectionToRelease(change) ?? objectionToFirstFamily(change);
+}
 
-  const [[oldFamily], [newFamily]] = [list(old.spec.ipFamilies), families];
-  if (!hasClusterIp(old) || !hasClusterIp(next) || newFamily === undefined || newFamily === oldFamily) return undefined;
+/** @see kubernetes v1.37.3 pkg/registry/core/service/storage/alloc.go (initIPFamilyFields) */
+function objectionToRelease(change: NeighbourChange): Classification | undefined {
+  const { old, next, isSingleStack } = change;
+  if (isSingleStack || list(next.spec.ipFamilies).length !== 1) return undefined;
+  if (list(old.spec.ipFamilies).length === 2) {
+    return rejected(
+      RULE,
+      "the API server rejects the Service: must be 'SingleStack' to release the secondary IP family",
+      'set ipFamilyPolicy: SingleStack, or keep both families',
+    );
+  }
+  return keepsBothFamilies(change)
+    ? hazard(RULE, `${SET_SINGLE_STACK}; ${HAS_BOTH}, so the API server rejects a list of one`)
+    : undefined;
+}
+
+function objectionToFirstFamily({ old, next }: NeighbourChange): Classification | undefined {
+  const [oldFamily, newFamily] = [firstFamilyOf(old), list(next.spec.ipFamilies)[0]];
+  // The rule service-ip-families reports any other value.
+  if (!FAMILIES.includes(newFamily) || newFamily === oldFamily) return undefined;
+  if (!hasClusterIp(old) || !hasClusterIp(next)) return undefined;
   const messageOfServer = `spec.clusterIPs[0]: Invalid value: …: expected an ${newFamily} value`;
   if (oldFamily !== undefined) {
     return rejected(
@@ -44,6 +66,15 @@ export function objectionToFamilies(change: NeighbourChange): Classification | u
     `check that the Service in the cluster already has ${newFamily} as its first family; ` +
       `otherwise the API server rejects the Service: ${messageOfServer}`,
   );
+}
+
+/** The first family of a Service, if the manifest names it or has an address that shows it. */
+function firstFamilyOf({ spec }: Json): string | undefined {
+  const [named] = list(spec.ipFamilies);
+  if (FAMILIES.includes(named)) return named;
+  const address = text(spec.clusterIP);
+  if (!address) return undefined;
+  return address.includes(':') ? 'IPv6' : 'IPv4';
 }
 
 function keepsBothFamilies({ old, next, isSingleStack }: NeighbourChange): boolean {
