@@ -29,7 +29,7 @@ const SHOWN = 3;
 /** Which node ports are in range and free depends on the cluster, and on the edits that run at the same time. */
 const PORT_NOT_AVAILABLE = /already allocated|provided port is not in the valid range/;
 /** Why a Service that was created with both IP families is refused, in a cluster that has only IPv4. */
-const HAS_BOTH_FAMILIES = /not configured on this cluster|release the secondary IP family/;
+const HAS_BOTH_FAMILIES = /not configured (on this cluster|for dual-stack)|release the secondary IP family/;
 const MAX_UNAVAILABLE = ['spec', 'updateStrategy', 'rollingUpdate', 'maxUnavailable'];
 
 /**

@@ -439,7 +439,8 @@ describe("comparing diff's forecast with the API server", () => {
     });
     const edit = { old: service(), now: service({ app: 'db' }) };
     const { changes } = compare([edit.old], [edit.now], { minor: 37 });
-    const refused = 'spec.ipFamilies[1]: Invalid value: "IPv6": not configured on this cluster';
+    const refused =
+      'spec.ipFamilyPolicy: Invalid value: "RequireDualStack": this cluster is not configured for dual-stack services';
     expect(contradiction(changes, { refused }, edit)).toBeUndefined();
     expect(contradiction([], { refused }, edit)).toBe(`diff has no refusal, and the server says: ${refused}`);
     expect(contradiction(changes, { refused: 'no' }, edit)).toBe('diff has no refusal, and the server says: no');
