@@ -1,10 +1,9 @@
 import type { NeighbourChange } from './neighbour-change';
-import { getsBothFamilies } from '../../model/objects/services';
+import { IP_FAMILIES, getsBothFamilies } from '../../model/objects/services';
 import { type Json, list, map, text } from '../../model/values/json';
 import { type Classification, hazard, rejected } from '../engine/change';
 
 const RULE = 'diff-service-ip-families';
-const FAMILIES = ['IPv4', 'IPv6'];
 
 const SET_SINGLE_STACK = 'set ipFamilyPolicy: SingleStack and leave out ipFamilies';
 const HAS_BOTH = 'a headless Service that was created without a selector has both IP families';
@@ -49,7 +48,7 @@ function objectionToRelease(change: NeighbourChange): Classification | undefined
 function objectionToFirstFamily({ old, next }: NeighbourChange): Classification | undefined {
   const [oldFamily, newFamily] = [firstFamilyOf(old), list(next.spec.ipFamilies)[0]];
   // The rule service-ip-families reports any other value.
-  if (!FAMILIES.includes(newFamily) || newFamily === oldFamily) return undefined;
+  if (!IP_FAMILIES.includes(newFamily) || newFamily === oldFamily) return undefined;
   if (!hasClusterIp(old) || !hasClusterIp(next)) return undefined;
   const messageOfServer = `spec.clusterIPs[0]: Invalid value: …: expected an ${newFamily} value`;
   if (oldFamily !== undefined) {
@@ -71,7 +70,7 @@ function objectionToFirstFamily({ old, next }: NeighbourChange): Classification 
 /** The first family of a Service, if the manifest names it or has an address that shows it. */
 function firstFamilyOf({ spec }: Json): string | undefined {
   const [named] = list(spec.ipFamilies);
-  if (FAMILIES.includes(named)) return named;
+  if (IP_FAMILIES.includes(named)) return named;
   const address = text(spec.clusterIP);
   if (!address) return undefined;
   return address.includes(':') ? 'IPv6' : 'IPv4';

@@ -5,6 +5,8 @@ import { peerServiceOf } from '../identity/names';
 import { append } from '../values/collections';
 import { type Json, list, map, text } from '../values/json';
 
+export const IP_FAMILIES = ['IPv4', 'IPv6'];
+
 /** A Service that is related to at least one StatefulSet in the manifests. */
 export interface ServiceView {
   readonly service: Json;

@@ -1,7 +1,7 @@
 import { NO_SERVICE, among, constraintRule, isFilled, never, ofSet, repeated } from './rows';
 import { isDnsLabel, isDnsSubdomain, isLetterLabel, labelFault } from '../../model/identity/dns-names';
 import { mayBeDeclared } from '../../model/objects/declared';
-import { serviceView } from '../../model/objects/services';
+import { IP_FAMILIES, serviceView } from '../../model/objects/services';
 import { type Json, isSet, list, map, shown, text } from '../../model/values/json';
 import { isQualifiedName } from '../../model/values/label-syntax';
 import { PROTOCOLS, isPortName, isPortNumber } from '../../model/values/ports';
@@ -189,7 +189,6 @@ export const servicePortNameFormat = constraintRule({
 });
 
 const TYPES = ['ClusterIP', 'NodePort', 'LoadBalancer', 'ExternalName'];
-const FAMILIES = ['IPv4', 'IPv6'];
 const FAMILY_POLICIES = ['SingleStack', 'PreferDualStack', 'RequireDualStack'];
 
 const typeAt = ({ object }: FieldContext) => text(object.spec?.type) || 'ClusterIP';
@@ -201,7 +200,7 @@ const hasAddress = (at: FieldContext) => typeAt(at) !== 'ExternalName';
 
 /** Without a policy a Service is single stack, except a headless one without a selector. */
 function needsDualStack({ ipFamilies, ipFamilyPolicy, clusterIP, selector }: Json): boolean {
-  if (list(ipFamilies).length !== 2 || !FAMILIES.every((family) => ipFamilies.includes(family))) return false;
+  if (list(ipFamilies).length !== 2 || !IP_FAMILIES.every((family) => ipFamilies.includes(family))) return false;
   return isSet(ipFamilyPolicy) || clusterIP !== 'None' || Object.keys(map(selector)).length > 0;
 }
 
@@ -225,9 +224,9 @@ export const serviceIpFamilies = constraintRule({
     {
       field: `${SERVICE}.ipFamilies[]`,
       anyType: true,
-      accepts: (family, { parent, path }) => FAMILIES.includes(family) && parent.indexOf(family) === path.at(-1),
-      message: (family) => `ipFamilies contains ${shown(family)}${FAMILIES.includes(family) ? ' twice' : ''}`,
-      fix: `write ${FAMILIES.join(' and ')}, each at most once`,
+      accepts: (family, { parent, path }) => IP_FAMILIES.includes(family) && parent.indexOf(family) === path.at(-1),
+      message: (family) => `ipFamilies contains ${shown(family)}${IP_FAMILIES.includes(family) ? ' twice' : ''}`,
+      fix: `write ${IP_FAMILIES.join(' and ')}, each at most once`,
     },
     {
       field: `${SERVICE}.ipFamilyPolicy`,
