@@ -218,7 +218,9 @@ export function contradiction(
   if (refused !== undefined) {
     const uncertain = changes.filter((change) => isHazardOfAllocatedValue(change, old));
     if (uncertain.some(({ message }) => says(refused, message))) return undefined;
-    const warnsOfFamilies = changes.some(({ ruleId }) => ruleId === 'diff-service-ip-families');
+    const warnsOfFamilies = changes.some(
+      ({ effect, ruleId }) => effect === 'hazard' && ruleId === 'diff-service-ip-families',
+    );
     if (warnsOfFamilies && HAS_BOTH_FAMILIES.test(refused)) return undefined;
     if (refusals.length === 0) return `diff has no refusal, and the server says: ${refused}`;
     return refusals.some(({ message }) => says(refused, message))
