@@ -1,3 +1,4 @@
+import { compare } from '../../src/diff/engine/compare';
 import { filledIn } from '../../src/diff/engine/filled-in';
 import { isLive, withAllocated, withKept } from '../../src/diff/engine/kept';
 import { amountOf, written } from '../../src/diff/engine/quantity';
@@ -392,6 +393,36 @@ describe('the fields of a live object that an apply keeps', () => {
     expect(
       withAllocated({ spec: { type: 'ClusterIP', clusterIP: 'None' } }, { spec: { type: 'ClusterIP' } }).spec.clusterIP,
     ).toBe('None');
+  });
+
+  describe('a node port that the TCP and the UDP port of a live Service share', () => {
+    const service = (nodePort: number | undefined, metadata: object = {}, sessionAffinity = 'None') => ({
+      apiVersion: 'v1',
+      kind: 'Service',
+      metadata: { name: 'db', ...metadata },
+      spec: {
+        type: 'NodePort',
+        sessionAffinity,
+        ports: [
+          { name: 'tcp', port: 53, protocol: 'TCP', nodePort },
+          { name: 'udp', port: 53, protocol: 'UDP', nodePort: 30053 },
+        ],
+      },
+    });
+    const changedPorts = (applied: object | undefined, nodePort: number | undefined) =>
+      compare([service(30053, live(applied, {}).metadata)], [service(nodePort, {}, 'ClientIP')], {})
+        .changes.map(({ path }) => path)
+        .filter((path) => path.startsWith('spec.ports'));
+
+    // Kubernetes 1.28.15 and 1.37.3 behave in this way with client-side and server-side apply.
+    test.each([
+      ['stays if no manifest has stated it for TCP', service(undefined), undefined, []],
+      ['stays if the last manifest is not known', undefined, undefined, []],
+      ['changes if the manifest no longer states it for TCP', service(30053), undefined, ['spec.ports[0].nodePort']],
+      ['changes if the manifest sets it to 0 for TCP', service(0), 0, ['spec.ports[0].nodePort']],
+    ])('%s', (_, applied, nodePort, expected) => {
+      expect(changedPorts(applied, nodePort)).toEqual(expected);
+    });
   });
 });
 

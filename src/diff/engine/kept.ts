@@ -18,9 +18,10 @@ export function isLive(object: Json): boolean {
  * @see k8s.io/apimachinery v0.37.3 pkg/util/strategicpatch/patch.go (CreateThreeWayMergePatch): only fields of the last
  * applied manifest are deleted
  */
-export function withKept(live: Json, declared: Json): Json {
-  if (!isLive(live)) return declared;
+export function withKept(live: Json, manifest: Json): Json {
+  if (!isLive(live)) return manifest;
   const applied = lastApplied(live);
+  const declared = manifest.kind === 'Service' ? withSharedNodePorts(live, applied, manifest) : manifest;
   if (applied !== undefined) return merged(live, applied, declared);
   const metadata = map(declared.metadata);
   const labels = { ...map(live.metadata.labels), ...map(metadata.labels) };
@@ -34,6 +35,30 @@ export function withKept(live: Json, declared: Json): Json {
     ...kept,
     spec: { ...declared.spec, template: { ...template, metadata: { ...map(template.metadata), annotations } } },
   };
+}
+
+/**
+ * If a manifest has the same port for TCP and UDP and states the node port of only one, the API server gives both that
+ * node port. An apply leaves it in place, unless the manifest removes the field or sets it to 0.
+ *
+ * @see kubernetes v1.37.3 pkg/registry/core/service/storage/alloc.go (initNodePorts)
+ */
+function withSharedNodePorts(live: Json, applied: Json, declared: Json): Json {
+  const spec = map(declared.spec);
+  const [inCluster, inLastManifest] = [live, applied].map((service) => nodePortsByName(map(service?.spec)));
+  const unchanged = list(spec.ports).filter((port) => port?.nodePort && port.nodePort === inCluster.get(port.name));
+  if (unchanged.length === 0) return declared;
+  const ports = list(spec.ports).map((port) => {
+    const nodePort = inCluster.get(port?.name);
+    const isNeverStated = port?.nodePort === undefined && inLastManifest.get(port?.name) === undefined;
+    const isShared = unchanged.some((other) => other.nodePort === nodePort);
+    return isNeverStated && isShared ? { ...port, nodePort } : port;
+  });
+  return { ...declared, spec: { ...spec, ports } };
+}
+
+function nodePortsByName({ ports }: FieldsToKeep): Map<unknown, unknown> {
+  return new Map(list(ports).map((port) => [port?.name, port?.nodePort]));
 }
 
 export function lastApplied(live: Json): FieldsToKeep | undefined {
@@ -91,7 +116,7 @@ export function withAllocated(old: Json, next: Json): Json {
   if (before.type === spec.type) spec.healthCheckNodePort ??= before.healthCheckNodePort;
   if (spec.healthCheckNodePort === undefined) delete spec.healthCheckNodePort;
   if (!hasNodePorts(before) || !hasNodePorts(spec)) return { ...next, spec };
-  const ports = new Map(list(before.ports).map((port) => [port?.name, port?.nodePort]));
+  const ports = nodePortsByName(before);
   const used = new Set(list(spec.ports).map((port) => port?.nodePort));
   spec.ports = list(spec.ports).map((port) => {
     const nodePort = port?.nodePort ?? ports.get(port?.name);
