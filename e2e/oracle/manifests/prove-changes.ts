@@ -28,6 +28,8 @@ const SECONDS = 240;
 const SHOWN = 3;
 /** Which node ports are in range and free depends on the cluster, and on the edits that run at the same time. */
 const PORT_NOT_AVAILABLE = /already allocated|provided port is not in the valid range/;
+/** The node ports that the Services in `fields/` ask for. */
+const NODE_PORTS = ['30379', '30380', '30432', '30500'];
 /** Why a Service that was created with both IP families is refused, in a cluster that has only IPv4. */
 const HAS_BOTH_FAMILIES = /not configured (on this cluster|for dual-stack)|release the secondary IP family/;
 const MAX_UNAVAILABLE = ['spec', 'updateStrategy', 'rollingUpdate', 'maxUnavailable'];
@@ -114,7 +116,7 @@ class Trial {
     if (PORT_NOT_AVAILABLE.test(seen.refused ?? '') || isResizeOfUnboundClaim(edit, seen)) return false;
     const { changes } = compare([edit.old], [edit.now], { minor: this.minor });
     const adopted = compare([live], [old], { minor: this.minor }).changes.filter(
-      (change) => change.effect !== 'none' && !isErrorInDroppedField(change, live),
+      (change) => change.effect !== 'none' && !isErrorInDroppedField(change, live) && !isMovedNodePort(change, old),
     );
     if (adopted.length > 0) {
       return this.differs(
@@ -203,6 +205,13 @@ function isResizeOfUnboundClaim({ fields }: Edit, { refused = '' }: Seen): boole
 /** The server drops a field whose feature gate is off, so an invalid value there is a new error beside the live object. */
 export function isErrorInDroppedField({ ruleId, path }: Pick<Change, 'ruleId' | 'path'>, live: any): boolean {
   return ruleId === NEW_ERROR && path === MAX_UNAVAILABLE.join('.') && valueAt(live, MAX_UNAVAILABLE) === undefined;
+}
+
+/** If a port with `nodePort: 0` has been given the node port of another port, the next apply does move it. */
+export function isMovedNodePort({ path, from }: Pick<Change, 'path' | 'from'>, manifest: any): boolean {
+  const ports = list(manifest.spec?.ports);
+  const changed = ports.find((_, i) => path === `spec.ports[${i}].nodePort`);
+  return changed?.nodePort === 0 && ports.some(({ nodePort }) => nodePort === from);
 }
 
 /** Describes where `diff` is wrong, or returns undefined if its forecast agrees with the API server. */
@@ -302,13 +311,7 @@ function describeChanges(changes: readonly Change[]): string {
  */
 function placed(object: any, i: number): KubernetesObject {
   if (object.metadata === null || typeof object.metadata !== 'object') return object;
-  if (object.kind === 'Service') {
-    object = JSON.parse(
-      JSON.stringify(object).replace(/30432|30500/g, (port) =>
-        String(30000 + 2 * (i % 1300) + Number(port === '30500')),
-      ),
-    );
-  }
+  if (object.kind === 'Service') object = withOwnNodePorts(object, i);
   const { finalizers: _, ownerReferences: __, ...metadata } = object.metadata;
   const { replicas = 1 } = object.spec ?? {};
   const spec =
@@ -320,4 +323,11 @@ function placed(object: any, i: number): KubernetesObject {
     metadata: { ...metadata, name: `c${i}`, namespace: `n${i % NAMESPACES}` },
     ...('spec' in object ? { spec } : {}),
   };
+}
+
+/** Replaces the node ports of a Service, so that the edits which run at the same time do not collide. */
+function withOwnNodePorts(service: object, i: number): object {
+  const first = 30_000 + NODE_PORTS.length * (i % 600);
+  const ownPort = (port: string) => String(first + NODE_PORTS.indexOf(port));
+  return JSON.parse(JSON.stringify(service).replace(new RegExp(NODE_PORTS.join('|'), 'g'), ownPort));
 }

@@ -12,7 +12,7 @@ import {
 } from '../../../e2e/oracle/manifests/known-differences';
 import { blocksOf, objectsOf } from '../../../e2e/oracle/manifests/page-blocks';
 import { isReady, wantedPods } from '../../../e2e/oracle/manifests/pods';
-import { contradiction, isErrorInDroppedField } from '../../../e2e/oracle/manifests/prove-changes';
+import { contradiction, isErrorInDroppedField, isMovedNodePort } from '../../../e2e/oracle/manifests/prove-changes';
 import { updates } from '../../../e2e/oracle/manifests/prove-restarts';
 import { casesOf, namespaceOf, reasonsIn } from '../../../e2e/oracle/manifests/prove-standards';
 import { renderedSets } from '../../../e2e/oracle/manifests/rendering/rendered-sets';
@@ -451,6 +451,14 @@ describe("comparing diff's forecast with the API server", () => {
     expect(isErrorInDroppedField(error, set({}))).toBe(true);
     expect(isErrorInDroppedField(error, set({ updateStrategy: { rollingUpdate: { maxUnavailable: 0 } } }))).toBe(false);
     expect(isErrorInDroppedField({ ...error, path: 'spec.replicas' }, set({}))).toBe(false);
+  });
+
+  test('expects a node port to move only if the manifest sets it to 0 and states it for another port', () => {
+    const change = { path: 'spec.ports[0].nodePort', from: 30053 };
+    const service = (...nodePorts: unknown[]) => ({ spec: { ports: nodePorts.map((nodePort) => ({ nodePort })) } });
+    expect(isMovedNodePort(change, service(0, 30053))).toBe(true);
+    expect(isMovedNodePort(change, service(undefined, 30053))).toBe(false);
+    expect(isMovedNodePort(change, service(0, 30054))).toBe(false);
   });
 
   test('reports each way in which they can disagree', () => {
