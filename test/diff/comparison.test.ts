@@ -217,6 +217,36 @@ describe('comparing two sets of objects', () => {
     expect([...new Set(changes.map((change) => change.effect))]).toEqual([effect]);
   });
 
+  const [REQUIRED, PREFERRED] = [{ ipFamilyPolicy: 'RequireDualStack' }, { ipFamilyPolicy: 'PreferDualStack' }];
+  const RELEASES = "must be 'SingleStack' to release the secondary";
+  test.each([
+    ['two cluster IPs', { clusterIPs: ['10.0.0.8'] }, `${RELEASES} cluster IP`, TWO_ADDRESSES],
+    ['both families and a cluster IP', IPV6, 'expected an IPv6 value', { ...ONE_ADDRESS, ...BOTH_FAMILIES }],
+    ['RequireDualStack', IPV4, `${RELEASES} IP family`, REQUIRED],
+    [
+      'PreferDualStack and two cluster IPs',
+      IPV4,
+      `${RELEASES} IP family`,
+      { ...ONE_ADDRESS, ...PREFERRED, clusterIPs: ['10.0.0.8', 'fd00::8'] },
+    ],
+    ['PreferDualStack and no selector', IPV4, 'with only one family', { ...PREFERRED, selector: undefined }],
+  ])('objects if a Service with %s gets %j, and says "%s"', (_, next, words, old) => {
+    const { changes } = compare([service(old)], [service({ ...old, ...next })], { minor: 37 });
+    const messages = changes
+      .filter(({ ruleId }) => ruleId === 'diff-service-ip-families')
+      .map(({ message }) => message);
+    expect(messages).toEqual([expect.stringContaining(words)]);
+  });
+
+  test.each([
+    ['a repeated family is corrected', { ipFamilies: ['IPv4', 'IPv4'] }, IPV4],
+    ['two families without a policy are corrected', { ipFamilies: ['IPv4', 'IPv6'] }, IPV4],
+    ['the remaining family is misspelled', BOTH_FAMILIES, { ...REQUIRED, ipFamilies: ['ipv4'] }],
+    ['the type becomes ExternalName', BOTH_FAMILIES, { ...REQUIRED, ...IPV4, type: 'ExternalName' }],
+  ])('does not speak of releasing the second family if %s', (_, old, next) => {
+    expect(reported([service(old)], [service(next)]).join()).not.toContain('diff-service-ip-families');
+  });
+
   test.each([null, { toString: 1 }])('leaves the invalid IP family %j to the rules of check', (family) => {
     const [old, next] = ['IPv4', family].map((each) => service({ clusterIP: undefined, ipFamilies: [each] }));
     expect(reported([old], [next]).join()).not.toContain('diff-service-ip-families');

@@ -410,18 +410,28 @@ describe('the fields of a live object that an apply keeps', () => {
       },
     });
     const changedPorts = (applied: object | undefined, nodePort: number | undefined) =>
-      compare([service(30053, live(applied, {}).metadata)], [service(nodePort, {}, 'ClientIP')], {})
+      compare([service(30053, live(applied, {}).metadata)], [service(nodePort, {}, 'ClientIP')], { minor: 37 })
         .changes.map(({ path }) => path)
         .filter((path) => path.startsWith('spec.ports'));
 
     // Kubernetes 1.28.15 and 1.37.3 behave in this way with client-side and server-side apply.
     test.each([
       ['stays if no manifest has stated it for TCP', service(undefined), undefined, []],
-      ['stays if the last manifest is not known', undefined, undefined, []],
       ['changes if the manifest no longer states it for TCP', service(30053), undefined, ['spec.ports[0].nodePort']],
       ['changes if the manifest sets it to 0 for TCP', service(0), 0, ['spec.ports[0].nodePort']],
     ])('%s', (_, applied, nodePort, expected) => {
       expect(changedPorts(applied, nodePort)).toEqual(expected);
+    });
+
+    test('counts as changed if the last manifest is not known, because that may have stated it', () => {
+      expect(changedPorts(undefined, undefined)).toEqual(['spec.ports[0].nodePort']);
+    });
+
+    test('counts as changed if the TCP port gets another number', () => {
+      const next = service(undefined);
+      next.spec.ports[0].port = 54;
+      const { changes } = compare([service(30053, live(service(undefined), {}).metadata)], [next], { minor: 37 });
+      expect(changes.map(({ path }) => path)).toContain('spec.ports[0].nodePort');
     });
   });
 });

@@ -116,7 +116,7 @@ class Trial {
     if (PORT_NOT_AVAILABLE.test(seen.refused ?? '') || isResizeOfUnboundClaim(edit, seen)) return false;
     const { changes } = compare([edit.old], [edit.now], { minor: this.minor });
     const adopted = compare([live], [old], { minor: this.minor }).changes.filter(
-      (change) => change.effect !== 'none' && !isErrorInDroppedField(change, live) && !isMovedNodePort(change, old),
+      (change) => change.effect !== 'none' && !isErrorInDroppedField(change, live) && !isCopiedNodePort(change, old),
     );
     if (adopted.length > 0) {
       return this.differs(
@@ -207,11 +207,14 @@ export function isErrorInDroppedField({ ruleId, path }: Pick<Change, 'ruleId' | 
   return ruleId === NEW_ERROR && path === MAX_UNAVAILABLE.join('.') && valueAt(live, MAX_UNAVAILABLE) === undefined;
 }
 
-/** If a port with `nodePort: 0` has been given the node port of another port, the next apply does move it. */
-export function isMovedNodePort({ path, from }: Pick<Change, 'path' | 'from'>, manifest: any): boolean {
+/**
+ * Whether the change is to a node port that the API server has copied from another port of the manifest. Replacing the
+ * Service with the same manifest really gives that port a new node port.
+ */
+export function isCopiedNodePort({ path, from }: Pick<Change, 'path' | 'from'>, manifest: any): boolean {
   const ports = list(manifest.spec?.ports);
   const changed = ports.find((_, i) => path === `spec.ports[${i}].nodePort`);
-  return changed?.nodePort === 0 && ports.some(({ nodePort }) => nodePort === from);
+  return changed !== undefined && !changed.nodePort && ports.some(({ nodePort }) => nodePort === from);
 }
 
 /** Describes where `diff` is wrong, or returns undefined if its forecast agrees with the API server. */

@@ -18,11 +18,12 @@ export function isLive(object: Json): boolean {
  * @see k8s.io/apimachinery v0.37.3 pkg/util/strategicpatch/patch.go (CreateThreeWayMergePatch): only fields of the last
  * applied manifest are deleted
  */
-export function withKept(live: Json, manifest: Json): Json {
-  if (!isLive(live)) return manifest;
+export function withKept(live: Json, declared: Json): Json {
+  if (!isLive(live)) return declared;
   const applied = lastApplied(live);
-  const declared = manifest.kind === 'Service' ? withSharedNodePorts(live, applied, manifest) : manifest;
-  if (applied !== undefined) return merged(live, applied, declared);
+  if (applied !== undefined) {
+    return merged(live, applied, declared.kind === 'Service' ? withSharedNodePorts(live, applied, declared) : declared);
+  }
   const metadata = map(declared.metadata);
   const labels = { ...map(live.metadata.labels), ...map(metadata.labels) };
   const notes = { ...map(live.metadata.annotations), ...map(metadata.annotations) };
@@ -39,26 +40,28 @@ export function withKept(live: Json, manifest: Json): Json {
 
 /**
  * If a manifest has the same port for TCP and UDP and states the node port of only one, the API server gives both that
- * node port. An apply leaves it in place, unless the manifest removes the field or sets it to 0.
+ * node port. An apply leaves it in place, as long as the manifest neither states it nor changes the port.
  *
- * @see kubernetes v1.37.3 pkg/registry/core/service/storage/alloc.go (initNodePorts)
+ * @see kubernetes v1.37.3 pkg/registry/core/service/storage/alloc.go (initNodePorts); runs of v1.28.15 and v1.37.3
  */
 function withSharedNodePorts(live: Json, applied: Json, declared: Json): Json {
   const spec = map(declared.spec);
-  const [inCluster, inLastManifest] = [live, applied].map((service) => nodePortsByName(map(service?.spec)));
-  const unchanged = list(spec.ports).filter((port) => port?.nodePort && port.nodePort === inCluster.get(port.name));
+  const unchanged = list(spec.ports).filter((port) => port?.nodePort && port.nodePort === nodePortIn(live, port));
   if (unchanged.length === 0) return declared;
   const ports = list(spec.ports).map((port) => {
-    const nodePort = inCluster.get(port?.name);
-    const isNeverStated = port?.nodePort === undefined && inLastManifest.get(port?.name) === undefined;
+    const nodePort = nodePortIn(live, port);
+    const isNeverStated = port?.nodePort === undefined && nodePortIn(applied, port) === undefined;
     const isShared = unchanged.some((other) => other.nodePort === nodePort);
     return isNeverStated && isShared ? { ...port, nodePort } : port;
   });
   return { ...declared, spec: { ...spec, ports } };
 }
 
-function nodePortsByName({ ports }: FieldsToKeep): Map<unknown, unknown> {
-  return new Map(list(ports).map((port) => [port?.name, port?.nodePort]));
+/** The node port that a Service has for the same number and protocol as this port. */
+function nodePortIn(service: Json, port: Json): unknown {
+  const protocolOf = (each: Json) => each?.protocol ?? 'TCP';
+  const isSamePort = (other: Json) => other?.port === port?.port && protocolOf(other) === protocolOf(port);
+  return list(map(service.spec).ports).find(isSamePort)?.nodePort;
 }
 
 export function lastApplied(live: Json): FieldsToKeep | undefined {
@@ -98,25 +101,23 @@ function merged(live: FieldsToKeep, applied: FieldsToKeep, declared: FieldsToKee
  * Adds to a new Service the allocated IPs and node ports that the API server keeps from the old one. Both Services must
  * have their defaults filled in.
  *
+ * @param written the new Service as it is written, because filling in the defaults removes a list of one cluster IP
  * @see kubernetes v1.37.3 pkg/registry/core/service/storage/storage.go (patchAllocatedValues); `clusterIP: None` is put back too
  */
-export function withAllocated(old: Json, next: Json): Json {
+export function withAllocated(old: Json, next: Json, written: Json = next): Json {
   const [before, spec] = [map(old.spec), { ...map(next.spec) }];
   if (before.type !== 'ExternalName' && spec.type !== 'ExternalName') {
-    for (const key of ['clusterIP', 'clusterIPs', 'ipFamilies', 'ipFamilyPolicy']) {
-      if (
-        spec[key] === undefined &&
-        before[key] !== undefined &&
-        (key !== 'clusterIPs' || spec.clusterIP === before.clusterIP)
-      ) {
-        spec[key] = before[key];
-      }
-    }
+    const keep = (key: string) => {
+      if (spec[key] === undefined && before[key] !== undefined) spec[key] = before[key];
+    };
+    ['clusterIP', 'ipFamilies', 'ipFamilyPolicy'].forEach(keep);
+    const listsAddresses = list(map(written.spec).clusterIPs).length > 0;
+    if (!listsAddresses && spec.clusterIP === before.clusterIP) keep('clusterIPs');
   }
   if (before.type === spec.type) spec.healthCheckNodePort ??= before.healthCheckNodePort;
   if (spec.healthCheckNodePort === undefined) delete spec.healthCheckNodePort;
   if (!hasNodePorts(before) || !hasNodePorts(spec)) return { ...next, spec };
-  const ports = nodePortsByName(before);
+  const ports = new Map(list(before.ports).map((port) => [port?.name, port?.nodePort]));
   const used = new Set(list(spec.ports).map((port) => port?.nodePort));
   spec.ports = list(spec.ports).map((port) => {
     const nodePort = port?.nodePort ?? ports.get(port?.name);

@@ -29,7 +29,7 @@ export function objectChanges(pairs: readonly Pair[], live: boolean, before: Set
     const oldStored = filledIn(old);
     if (isLive(old) && holds(oldStored, filledIn(next))) return [];
     const applied = filledIn(withKept(old, next));
-    const stored = next.kind === 'Service' ? withAllocated(oldStored, applied) : applied;
+    const stored = next.kind === 'Service' ? withAllocated(oldStored, applied, next) : applied;
     const newStored = withOldSpelling(
       { written: old, stored: oldStored, rendering: before },
       { written: next, stored, rendering: after },

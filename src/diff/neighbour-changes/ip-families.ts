@@ -1,5 +1,5 @@
 import type { NeighbourChange } from './neighbour-change';
-import { IP_FAMILIES, getsBothFamilies } from '../../model/objects/services';
+import { IP_FAMILIES, getsBothFamilies, isHeadlessWithoutSelector } from '../../model/objects/services';
 import { type Json, list, map, text } from '../../model/values/json';
 import { type Classification, hazard, rejected } from '../engine/change';
 
@@ -26,30 +26,39 @@ export function familiesAgainstSelector(change: NeighbourChange): Classification
  * @see kubernetes v1.37.3 pkg/apis/core/validation/validation.go (validateUpgradeDowngradeIPFamilies); runs of v1.28.15 and v1.37.3
  */
 export function objectionToFamilies(change: NeighbourChange): Classification | undefined {
-  return objectionToRelease(change) ?? objectionToFirstFamily(change);
+  // The rule service-ip-families reports invalid values, and any family of a Service of type ExternalName.
+  const { type, ipFamilies } = change.next.spec;
+  if (type === 'ExternalName' || !IP_FAMILIES.includes(list(ipFamilies)[0])) return undefined;
+  // The API server checks the first family before the number of families.
+  const toFirstFamily = objectionToFirstFamily(change);
+  return toFirstFamily?.effect === 'rejected' ? toFirstFamily : (objectionToRelease(change) ?? toFirstFamily);
 }
 
 /** @see kubernetes v1.37.3 pkg/registry/core/service/storage/alloc.go (initIPFamilyFields) */
-function objectionToRelease(change: NeighbourChange): Classification | undefined {
-  const { old, next, isSingleStack } = change;
+export function refusalToRelease(second: 'IP family' | 'cluster IP'): Classification {
+  return rejected(
+    RULE,
+    `the API server rejects the Service: must be 'SingleStack' to release the secondary ${second}`,
+    `set ipFamilyPolicy: SingleStack, or keep the second ${second}`,
+  );
+}
+
+function objectionToRelease({ old, next, isSingleStack }: NeighbourChange): Classification | undefined {
   if (isSingleStack || list(next.spec.ipFamilies).length !== 1) return undefined;
-  if (list(old.spec.ipFamilies).length === 2) {
-    return rejected(
-      RULE,
-      "the API server rejects the Service: must be 'SingleStack' to release the secondary IP family",
-      'set ipFamilyPolicy: SingleStack, or keep both families',
-    );
-  }
-  return keepsBothFamilies(change)
-    ? hazard(RULE, `${SET_SINGLE_STACK}; ${HAS_BOTH}, so the API server rejects a list of one`)
+  if (showsBothFamilies(old)) return refusalToRelease('IP family');
+  return isHeadlessWithoutSelector(old.spec) && old.spec.ipFamilyPolicy !== 'SingleStack'
+    ? hazard(RULE, `${SET_SINGLE_STACK}; ${HAS_BOTH}, so the API server rejects ipFamilies with only one family`)
     : undefined;
+}
+
+function showsBothFamilies({ spec: { ipFamilyPolicy, ipFamilies, clusterIPs } }: Json): boolean {
+  const listsBoth = IP_FAMILIES.every((family) => list(ipFamilies).includes(family)) || list(clusterIPs).length === 2;
+  return ipFamilyPolicy === 'RequireDualStack' || (ipFamilyPolicy === 'PreferDualStack' && listsBoth);
 }
 
 function objectionToFirstFamily({ old, next }: NeighbourChange): Classification | undefined {
   const [oldFamily, newFamily] = [firstFamilyOf(old), list(next.spec.ipFamilies)[0]];
-  // The rule service-ip-families reports any other value.
-  if (!IP_FAMILIES.includes(newFamily) || newFamily === oldFamily) return undefined;
-  if (!hasClusterIp(old) || !hasClusterIp(next)) return undefined;
+  if (newFamily === oldFamily || !hasClusterIp(old) || !hasClusterIp(next)) return undefined;
   const messageOfServer = `spec.clusterIPs[0]: Invalid value: …: expected an ${newFamily} value`;
   if (oldFamily !== undefined) {
     return rejected(

@@ -1,4 +1,4 @@
-import { familiesAgainstSelector, objectionToFamilies } from './ip-families';
+import { familiesAgainstSelector, objectionToFamilies, refusalToRelease } from './ip-families';
 import { type NeighbourChange, podLabelsOf } from './neighbour-change';
 import { type Json, list } from '../../model/values/json';
 import { mapSelects } from '../../model/values/selector';
@@ -68,12 +68,16 @@ function judge(change: NeighbourChange, { path: [top, field], from, to }: Differ
   }
 }
 
-function judgeClusterIp({ old, next, minor }: NeighbourChange): Classification {
+function judgeClusterIp({ old, next, minor, isSingleStack }: NeighbourChange): Classification {
   if (next.spec.type === 'ExternalName') {
     return inPlace('diff-service-cluster-ip', 'a Service of type ExternalName has no cluster IP');
   }
   if (old.spec.type === 'ExternalName' || addsSecondAddress(old, next)) {
     return inPlace('diff-service-cluster-ip', IMMEDIATE);
+  }
+  const dropsSecondAddress = addsSecondAddress(next, old);
+  if (dropsSecondAddress) {
+    return isSingleStack ? inPlace('diff-service-cluster-ip', IMMEDIATE) : refusalToRelease('cluster IP');
   }
   const addresses = addressesOf(next);
   const value = minor < 36 ? '…' : JSON.stringify(addresses);

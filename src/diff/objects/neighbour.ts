@@ -27,7 +27,7 @@ export function judgeNeighbour(update: Update, renderings: Renderings): FieldCha
   };
   switch (next.kind) {
     case 'Service':
-      return changesOfService({ ...change, next: withAllocated(oldStored, newStored) });
+      return changesOfService({ ...change, next: withAllocated(oldStored, newStored, next) });
     case 'PodDisruptionBudget':
       return changesOfBudget(change);
     case 'PersistentVolumeClaim': {

@@ -106,7 +106,10 @@ function join(all: ObjectSet): ServiceView[] {
  *
  * @see kubernetes v1.37.3 pkg/registry/core/service/storage/alloc.go (initIPFamilyFields); runs of v1.28.15 and v1.37.3
  */
-export function getsBothFamilies({ clusterIP, selector, ipFamilyPolicy }: Json): boolean {
-  const requiresBoth = (ipFamilyPolicy ?? 'RequireDualStack') === 'RequireDualStack';
-  return clusterIP === 'None' && Object.keys(map(selector)).length === 0 && requiresBoth;
+export function getsBothFamilies(spec: Json): boolean {
+  return isHeadlessWithoutSelector(spec) && (spec.ipFamilyPolicy ?? 'RequireDualStack') === 'RequireDualStack';
+}
+
+export function isHeadlessWithoutSelector({ clusterIP, selector }: Json): boolean {
+  return clusterIP === 'None' && Object.keys(map(selector)).length === 0;
 }

@@ -12,7 +12,7 @@ import {
 } from '../../../e2e/oracle/manifests/known-differences';
 import { blocksOf, objectsOf } from '../../../e2e/oracle/manifests/page-blocks';
 import { isReady, wantedPods } from '../../../e2e/oracle/manifests/pods';
-import { contradiction, isErrorInDroppedField, isMovedNodePort } from '../../../e2e/oracle/manifests/prove-changes';
+import { contradiction, isErrorInDroppedField, isCopiedNodePort } from '../../../e2e/oracle/manifests/prove-changes';
 import { updates } from '../../../e2e/oracle/manifests/prove-restarts';
 import { casesOf, namespaceOf, reasonsIn } from '../../../e2e/oracle/manifests/prove-standards';
 import { renderedSets } from '../../../e2e/oracle/manifests/rendering/rendered-sets';
@@ -442,6 +442,11 @@ describe("comparing diff's forecast with the API server", () => {
     const refused =
       'spec.ipFamilyPolicy: Invalid value: "RequireDualStack": this cluster is not configured for dual-stack services';
     expect(contradiction(changes, { refused }, edit)).toBeUndefined();
+    for (const other of ['"IPv6": not configured on this cluster', 'to release the secondary IP family']) {
+      expect(contradiction(changes, { refused: other }, edit)).toBeUndefined();
+    }
+    const harmless = changes.map((change) => ({ ...change, effect: 'in-place' as const }));
+    expect(contradiction(harmless, { refused }, edit)).toBe(`diff has no refusal, and the server says: ${refused}`);
     expect(contradiction([], { refused }, edit)).toBe(`diff has no refusal, and the server says: ${refused}`);
     expect(contradiction(changes, { refused: 'no' }, edit)).toBe('diff has no refusal, and the server says: no');
   });
@@ -453,12 +458,13 @@ describe("comparing diff's forecast with the API server", () => {
     expect(isErrorInDroppedField({ ...error, path: 'spec.replicas' }, set({}))).toBe(false);
   });
 
-  test('expects a node port to move only if the manifest sets it to 0 and states it for another port', () => {
+  test('expects a node port to move only if the manifest states it for another port alone', () => {
     const change = { path: 'spec.ports[0].nodePort', from: 30053 };
     const service = (...nodePorts: unknown[]) => ({ spec: { ports: nodePorts.map((nodePort) => ({ nodePort })) } });
-    expect(isMovedNodePort(change, service(0, 30053))).toBe(true);
-    expect(isMovedNodePort(change, service(undefined, 30053))).toBe(false);
-    expect(isMovedNodePort(change, service(0, 30054))).toBe(false);
+    expect(isCopiedNodePort(change, service(0, 30053))).toBe(true);
+    expect(isCopiedNodePort(change, service(undefined, 30053))).toBe(true);
+    expect(isCopiedNodePort(change, service(30053, 30053))).toBe(false);
+    expect(isCopiedNodePort(change, service(0, 30054))).toBe(false);
   });
 
   test('reports each way in which they can disagree', () => {
