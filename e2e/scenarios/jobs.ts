@@ -1,6 +1,7 @@
 import { ok } from 'assert';
 import { text } from 'stream/consumers';
 import { Context } from './context';
+import { mayHaveOldAddress, whenForgotten } from './lookup';
 
 /** Seconds for a Job of several steps on a busy machine. */
 const LIMIT = 420;
@@ -51,9 +52,22 @@ export async function runCronJob(
   return { succeeded: succeeded > 0, failedStep, log: logs.join('') };
 }
 
-/** Like `runCronJob()`, but asserts that the Job succeeds. Returns its log. */
+/**
+ * Like `runCronJob()`, but asserts that the Job succeeds. Returns its log.
+ *
+ * Just after a member was replaced, a DNS server can still give its old address. The real Job overcomes that with its
+ * retries, so this one gets a second attempt in that case alone.
+ */
 export async function passCronJob(context: Context, cronJob: string): Promise<string> {
-  const { succeeded, failedStep, log } = await runCronJob(context, cronJob);
+  const { items: pods } = await context.client.get(context.path('pods'));
+  const hasNewMember = pods.some((pod: object) => mayHaveOldAddress(pod, Date.now()));
+  let result = await runCronJob(context, cronJob);
+  if (!result.succeeded && hasNewMember) {
+    context.step(`the first attempt has failed just after a member was created:\n${result.log.slice(-3000)}`);
+    await whenForgotten(context, 'the new member');
+    result = await runCronJob(context, cronJob);
+  }
+  const { succeeded, failedStep, log } = result;
   ok(succeeded, `the step ${failedStep} of ${cronJob} has failed:\n${log.slice(-3000)}`);
   return log;
 }

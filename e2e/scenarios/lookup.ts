@@ -5,6 +5,8 @@ import { Context } from './context';
 const SERVERS = '/api/v1/namespaces/kube-system/pods?labelSelector=k8s-app%3Dkube-dns';
 /** One second longer than the Corefile of kubeadm up to 1.31 caches a positive or negative answer. */
 const KEPT = 31;
+/** About how many seconds pass on a busy machine until a new pod has an address in its EndpointSlice. */
+const UNTIL_PUBLISHED = 15;
 const END = '--';
 
 /** Queries every DNS server from a pod until all answers satisfy `wanted`, and returns one of the answers. */
@@ -46,6 +48,12 @@ export async function whenForgotten(context: Context, name: string): Promise<voi
     KEPT + 10,
     () => performance.now() - start > KEPT * 1000,
   );
+}
+
+/** Whether a pod is a member of a StatefulSet, and so new that a DNS server may still have an earlier answer for it. */
+export function mayHaveOldAddress({ metadata }: any, now: number): boolean {
+  const isMember = metadata.labels?.['statefulset.kubernetes.io/pod-name'] !== undefined;
+  return isMember && now - Date.parse(metadata.creationTimestamp) < (UNTIL_PUBLISHED + KEPT) * 1000;
 }
 
 /** The addresses in the output of nslookup, except for the address of the DNS server. */
