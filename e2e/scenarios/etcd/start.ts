@@ -26,7 +26,7 @@ export const etcdStart: Scenario = {
   description: 'the first start of etcd waits for cached negative DNS answers to expire, unless CoreDNS is patched',
   ...OF_ETCD,
   disturbs: true,
-  alone: 'core-dns',
+  alone: 'cluster',
   changesDns: true,
   slow: true,
   run: async (context) => {

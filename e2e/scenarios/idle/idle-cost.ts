@@ -57,7 +57,7 @@ function idleCost(system: string, declare: (chart: Chart) => StatefulServer[]): 
     system,
     ours: true,
     slow: true,
-    // Such scenarios run first. After two hours of other scenarios, the same scripts took a fifth more CPU time.
+    // This also makes it run first. After two hours of other scenarios, the same scripts take a fifth more CPU time.
     alone: 'cluster',
     run: async (context) => {
       await createSecret(context, 'password', { password: 'idle-password' });
