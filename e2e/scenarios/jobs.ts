@@ -55,8 +55,8 @@ export async function runCronJob(
 /**
  * Like `runCronJob()`, but asserts that the Job succeeds. Returns its log.
  *
- * Just after a member was replaced, a DNS server can still give its old address. The real Job overcomes that with its
- * retries, so this one gets a second attempt in that case alone.
+ * Just after a member was replaced, a DNS server can still give its old address, and a sidecar that reports a restore
+ * restarts once. The real Job overcomes both with its retries, so this one gets a second attempt in that case alone.
  */
 export async function passCronJob(context: Context, cronJob: string): Promise<string> {
   const { items: pods } = await context.client.get(context.path('pods'));
