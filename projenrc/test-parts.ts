@@ -301,7 +301,7 @@ export const PARTS: readonly Part[] = [
   {
     name: 'scenarios',
     about: 'every scenario with real pods',
-    minutes: 130,
+    minutes: 100,
     commands: [script('e2e/scenarios/run.ts', '--all')],
     needs: ['root', 'cgroup v1'],
   },
@@ -339,7 +339,7 @@ export const PARTS: readonly Part[] = [
   {
     name: 'old-cluster',
     about: 'every scenario on Kubernetes 1.28',
-    minutes: 130,
+    minutes: 100,
     commands: [script('e2e/scenarios/run.ts', '--all', '--kubernetes', '1.28')],
     needs: ['root', 'cgroup v1'],
   },
