@@ -1,5 +1,6 @@
 import { strictEqual } from 'assert';
 import { Context } from './context';
+import { POD_NAME_LABEL } from '../../src/model/identity/labels';
 
 /** The cluster's DNS pods. Each is queried directly, because their Service would pick one at random. */
 const SERVERS = '/api/v1/namespaces/kube-system/pods?labelSelector=k8s-app%3Dkube-dns';
@@ -52,7 +53,7 @@ export async function whenForgotten(context: Context, name: string): Promise<voi
 
 /** Whether a pod is a member of a StatefulSet, and so new that a DNS server may still have an earlier answer for it. */
 export function mayHaveOldAddress({ metadata }: any, now: number): boolean {
-  const isMember = metadata.labels?.['statefulset.kubernetes.io/pod-name'] !== undefined;
+  const isMember = metadata.labels?.[POD_NAME_LABEL] !== undefined;
   return isMember && now - Date.parse(metadata.creationTimestamp) < (UNTIL_PUBLISHED + KEPT) * 1000;
 }
 
