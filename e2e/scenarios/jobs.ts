@@ -1,7 +1,7 @@
 import { ok } from 'assert';
 import { text } from 'stream/consumers';
 import { Context } from './context';
-import { mayHaveOldAddress, whenForgotten } from './lookup';
+import { isSettlingMember } from './lookup';
 
 /** Seconds for a Job of several steps on a busy machine. */
 const LIMIT = 420;
@@ -55,19 +55,16 @@ export async function runCronJob(
 /**
  * Like `runCronJob()`, but asserts that the Job succeeds. Returns its log.
  *
- * Just after a member was replaced, a DNS server can still give its old address, and a sidecar that reports a restore
- * restarts once. The real Job overcomes both with its retries, so this one gets a second attempt in that case alone.
+ * A member that has just started can be out of reach for a moment. The real Job overcomes that with its retries. This
+ * one has none, because they would hide other failures, so it waits for the members first.
  */
 export async function passCronJob(context: Context, cronJob: string): Promise<string> {
-  const { items: pods } = await context.client.get(context.path('pods'));
-  const hasNewMember = pods.some((pod: object) => mayHaveOldAddress(pod, Date.now()));
-  let result = await runCronJob(context, cronJob);
-  if (!result.succeeded && hasNewMember) {
-    context.step(`the first attempt has failed just after a member was created:\n${result.log.slice(-3000)}`);
-    await whenForgotten(context, 'the new member');
-    result = await runCronJob(context, cronJob);
-  }
-  const { succeeded, failedStep, log } = result;
+  const haveSettled = async () => {
+    const { items: pods } = await context.client.get(context.path('pods'));
+    return !pods.some((pod: object) => isSettlingMember(pod, Date.now()));
+  };
+  await context.until('the members to settle', LIMIT, haveSettled, 1000);
+  const { succeeded, failedStep, log } = await runCronJob(context, cronJob);
   ok(succeeded, `the step ${failedStep} of ${cronJob} has failed:\n${log.slice(-3000)}`);
   return log;
 }

@@ -51,10 +51,16 @@ export async function whenForgotten(context: Context, name: string): Promise<voi
   );
 }
 
-/** Whether a pod is a member of a StatefulSet, and so new that a DNS server may still have an earlier answer for it. */
-export function mayHaveOldAddress({ metadata }: any, now: number): boolean {
-  const isMember = metadata.labels?.[POD_NAME_LABEL] !== undefined;
-  return isMember && now - Date.parse(metadata.creationTimestamp) < (UNTIL_PUBLISHED + KEPT) * 1000;
+/**
+ * Whether a pod is a member of a StatefulSet that a client may not reach yet. A DNS server can still have the address
+ * of the pod that it has replaced. Its readiness can also change again, since a sidecar restarts once after a restore.
+ */
+export function isSettlingMember({ metadata, status }: any, now: number): boolean {
+  if (metadata.labels?.[POD_NAME_LABEL] === undefined) return false;
+  const secondsSince = (time: string) => (now - Date.parse(time)) / 1000;
+  if (secondsSince(metadata.creationTimestamp) < UNTIL_PUBLISHED + KEPT) return true;
+  const readiness = status.conditions?.find(({ type }: any) => type === 'Ready');
+  return readiness !== undefined && secondsSince(readiness.lastTransitionTime) < UNTIL_PUBLISHED;
 }
 
 /** The addresses in the output of nslookup, except for the address of the DNS server. */

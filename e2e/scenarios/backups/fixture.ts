@@ -89,7 +89,7 @@ export class BackupFixture {
     await this.apply(change);
     this.context.step(`waiting for the server in ${this.context.namespace}`);
     await this.context.until('all members to be ready', 2 * PATIENCE, () => this.isReady(), 1000);
-    // kube-proxy routes to a pod only some time after the pod is ready.
+    // kube-proxy routes to a pod only some time after the pod is ready, and the tests do not retry a backup Job.
     await this.context.eventually('the Service to answer', () => this.shell(this.subject.ping));
   }
 
