@@ -238,6 +238,41 @@ describe('comparing two sets of objects', () => {
     expect(messages).toEqual([expect.stringContaining(words)]);
   });
 
+  describe('if a Service lists only its first cluster IP', () => {
+    const FIRST_ONLY = { ...ONE_ADDRESS, clusterIPs: ['10.0.0.8'] };
+    const changesOf = (old: object, next: object) =>
+      compare([old], [service(next)], { minor: 37 }).changes.filter(({ path }) => path?.startsWith('spec.clusterIP'));
+    const live = (spec: object) => service(spec, { uid: 'u' });
+
+    test.each([
+      ['the old manifest lists two', service(TWO_ADDRESSES), REQUIRED],
+      ['the old manifest only requires two', service({ ...ONE_ADDRESS, ...REQUIRED }), REQUIRED],
+      ['the live Service requires two', live(TWO_ADDRESSES), REQUIRED],
+      ['the live Service prefers and has two', live({ ...TWO_ADDRESSES, ...PREFERRED }), PREFERRED],
+      ['the live Service has two, and the manifest has no policy', live(TWO_ADDRESSES), {}],
+    ])('the change is rejected when %s', (_, old, policy) => {
+      expect(changesOf(old, { ...FIRST_ONLY, ...policy })).toMatchObject([
+        { effect: 'rejected', message: expect.stringContaining(`${RELEASES} cluster IP`) },
+      ]);
+    });
+
+    test('the report shows the address that remains', () => {
+      expect(changesOf(service(TWO_ADDRESSES), { ...FIRST_ONLY, ...SINGLE_STACK })).toMatchObject([
+        { effect: 'in-place', from: ['10.0.0.8', 'fd00::8'], to: ['10.0.0.8'] },
+      ]);
+    });
+
+    test('it can still begin to require a second one', () => {
+      expect(changesOf(service(FIRST_ONLY), { ...FIRST_ONLY, ...REQUIRED })).toMatchObject([{ effect: 'in-place' }]);
+    });
+  });
+
+  test('names the second cluster IP if only that one changes', () => {
+    const next = { ...TWO_ADDRESSES, clusterIPs: ['10.0.0.8', 'fd00::9'] };
+    const { changes } = compare([service(TWO_ADDRESSES)], [service(next)], { minor: 37 });
+    expect(changes.map(({ message }) => message)).toEqual([expect.stringContaining('spec.clusterIPs[1]: Invalid')]);
+  });
+
   test.each([
     ['a repeated family is corrected', { ipFamilies: ['IPv4', 'IPv4'] }, IPV4],
     ['two families without a policy are corrected', { ipFamilies: ['IPv4', 'IPv6'] }, IPV4],

@@ -1,4 +1,5 @@
 import { amountOf, written } from './quantity';
+import { needsTwoClusterIps } from '../../model/objects/services';
 import { type Json, isMap, list, map } from '../../model/values/json';
 import { KnownField, fieldsOf } from '../../rules/fields/known-fields';
 import { parseImage } from '../../software/image';
@@ -325,7 +326,9 @@ function service(found: FieldsToFill): void {
   // `clusterIP` is always the first item of `clusterIPs`.
   const [first] = list(found.clusterIPs);
   if (first !== undefined) found.clusterIP ??= first;
-  if (list(found.clusterIPs).length === 1 && first === found.clusterIP) delete found.clusterIPs;
+  const repeatsClusterIp = list(found.clusterIPs).length === 1 && first === found.clusterIP;
+  // If the Service needs two addresses, a list of one says more than `clusterIP`: it leaves out the second.
+  if (repeatsClusterIp && !needsTwoClusterIps(found)) delete found.clusterIPs;
 }
 
 function servicePort(found: FieldsToFill): void {

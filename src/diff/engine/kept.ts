@@ -59,7 +59,7 @@ function withSharedNodePorts(live: Json, applied: Json, declared: Json): Json {
 
 /** The node port that a Service has for the same number and protocol as this port. */
 function nodePortIn(service: Json, port: Json): unknown {
-  const protocolOf = (each: Json) => each?.protocol ?? 'TCP';
+  const protocolOf = (each: Json) => each?.protocol || 'TCP';
   const isSamePort = (other: Json) => other?.port === port?.port && protocolOf(other) === protocolOf(port);
   return list(map(service.spec).ports).find(isSamePort)?.nodePort;
 }
@@ -101,7 +101,7 @@ function merged(live: FieldsToKeep, applied: FieldsToKeep, declared: FieldsToKee
  * Adds to a new Service the allocated IPs and node ports that the API server keeps from the old one. Both Services must
  * have their defaults filled in.
  *
- * @param written the new Service as it is written, because filling in the defaults removes a list of one cluster IP
+ * @param written the new Service as it is written, because filling in the defaults can remove a list of one cluster IP
  * @see kubernetes v1.37.3 pkg/registry/core/service/storage/storage.go (patchAllocatedValues); `clusterIP: None` is put back too
  */
 export function withAllocated(old: Json, next: Json, written: Json = next): Json {
@@ -111,8 +111,9 @@ export function withAllocated(old: Json, next: Json, written: Json = next): Json
       if (spec[key] === undefined && before[key] !== undefined) spec[key] = before[key];
     };
     ['clusterIP', 'ipFamilies', 'ipFamilyPolicy'].forEach(keep);
-    const listsAddresses = list(map(written.spec).clusterIPs).length > 0;
-    if (!listsAddresses && spec.clusterIP === before.clusterIP) keep('clusterIPs');
+    const addresses = list(map(written.spec).clusterIPs);
+    if (addresses.length === 0 && spec.clusterIP === before.clusterIP) keep('clusterIPs');
+    if (addresses.length > 0 && before.clusterIPs !== undefined) spec.clusterIPs = addresses;
   }
   if (before.type === spec.type) spec.healthCheckNodePort ??= before.healthCheckNodePort;
   if (spec.healthCheckNodePort === undefined) delete spec.healthCheckNodePort;

@@ -1,5 +1,6 @@
 import { familiesAgainstSelector, objectionToFamilies, refusalToRelease } from './ip-families';
 import { type NeighbourChange, podLabelsOf } from './neighbour-change';
+import { needsTwoClusterIps } from '../../model/objects/services';
 import { type Json, list } from '../../model/values/json';
 import { mapSelects } from '../../model/values/selector';
 import { type FieldChange, type Classification, hazard, inPlace, none, rejected } from '../engine/change';
@@ -68,30 +69,25 @@ function judge(change: NeighbourChange, { path: [top, field], from, to }: Differ
   }
 }
 
+/** @see kubernetes v1.37.3 pkg/apis/core/validation/validation.go (validateUpgradeDowngradeClusterIPs) */
 function judgeClusterIp({ old, next, minor, isSingleStack }: NeighbourChange): Classification {
   if (next.spec.type === 'ExternalName') {
     return inPlace('diff-service-cluster-ip', 'a Service of type ExternalName has no cluster IP');
   }
-  if (old.spec.type === 'ExternalName' || addsSecondAddress(old, next)) {
-    return inPlace('diff-service-cluster-ip', IMMEDIATE);
-  }
-  const dropsSecondAddress = addsSecondAddress(next, old);
-  if (dropsSecondAddress) {
-    return isSingleStack ? inPlace('diff-service-cluster-ip', IMMEDIATE) : refusalToRelease('cluster IP');
-  }
-  const addresses = addressesOf(next);
-  const value = minor < 36 ? '…' : JSON.stringify(addresses);
-  const messageOfServer = `spec.clusterIPs[0]: Invalid value: ${value}: may not change once set`;
+  if (old.spec.type === 'ExternalName') return inPlace('diff-service-cluster-ip', IMMEDIATE);
+  const [before, after] = [old, next].map(addressesOf);
+  const keepsFirst = before[0] === after[0];
+  const hadTwo = before.length > 1 || needsTwoClusterIps(old.spec);
+  if (keepsFirst && hadTwo && after.length === 1 && !isSingleStack) return refusalToRelease('cluster IP');
+  const replacesSecond = before.length > 1 && after.length > 1;
+  if (keepsFirst && !replacesSecond) return inPlace('diff-service-cluster-ip', IMMEDIATE);
+
+  const value = minor < 36 ? '…' : JSON.stringify(after);
+  const messageOfServer = `spec.clusterIPs[${keepsFirst ? 1 : 0}]: Invalid value: ${value}: may not change once set`;
   const wasAllocated = !old.spec.clusterIP && list(old.spec.clusterIPs).length === 0;
-  return wasAllocated && addresses[0] !== 'None'
+  return wasAllocated && after[0] !== 'None'
     ? refusalUnlessAllocated('diff-service-cluster-ip', messageOfServer)
     : refusal('diff-service-cluster-ip', messageOfServer);
-}
-
-/** @see kubernetes v1.37.3 pkg/apis/core/validation/validation.go (validateUpgradeDowngradeClusterIPs) */
-function addsSecondAddress(old: Json, next: Json): boolean {
-  const [before, after] = [old, next].map(addressesOf);
-  return before[0] === after[0] && after.length > before.length;
 }
 
 function addressesOf({ spec: { clusterIP, clusterIPs } }: Json): readonly string[] {

@@ -110,6 +110,11 @@ export function getsBothFamilies(spec: Json): boolean {
   return isHeadlessWithoutSelector(spec) && (spec.ipFamilyPolicy ?? 'RequireDualStack') === 'RequireDualStack';
 }
 
+/** Whether the API server gives a Service a second cluster IP, even if its manifest shows only one. */
+export function needsTwoClusterIps({ clusterIP, ipFamilyPolicy }: Json): boolean {
+  return ipFamilyPolicy === 'RequireDualStack' && clusterIP !== 'None';
+}
+
 export function isHeadlessWithoutSelector({ clusterIP, selector }: Json): boolean {
   return clusterIP === 'None' && Object.keys(map(selector)).length === 0;
 }
