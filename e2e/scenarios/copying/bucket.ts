@@ -3,6 +3,7 @@ import { BucketCredentials, Redis, RestoreSource } from '../../../src';
 import { likeAlpine } from '../../images/alpine';
 import { BackupFixture } from '../backups/fixture';
 import { NAME, REDIS, Subject } from '../backups/subjects';
+import { whenForgotten } from '../lookup';
 import { otherNamespace } from '../namespaces';
 import { VERSIONS, serverImage } from '../redis/images';
 import { S3Server, S3_KEYS, s3Images } from '../s3';
@@ -47,6 +48,8 @@ export const lostDiskBesideBucket: Scenario = {
     await fixture.whenReady(NAME);
     await fixture.loseDisks(`${NAME}-0`);
     await fixture.whenWaiting(`${NAME}-0`, 'fetch-backup', /already had data[^]*set restoreAttempt: 2/);
+    // The restore has just learned from DNS that a member is ready. A cached answer would use up the second attempt too.
+    await whenForgotten(context, 'the ready member');
     await server.start({ restoreFrom, restoreAttempt: 2 });
     await server.assertWords('saved');
   },
