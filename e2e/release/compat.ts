@@ -1,7 +1,7 @@
 // Compares the compiled package with every release: its API by jsii-diff, and the pods and identity snapshots that released programs render with it.
 import { deepStrictEqual, ok } from 'assert';
 import { copyFileSync, existsSync, mkdirSync, readdirSync, rmSync, symlinkSync } from 'fs';
-import { createRequire } from 'module';
+import { createRequire, runMain } from 'module';
 import { join, resolve } from 'path';
 import { Yaml } from 'cdk8s';
 import { platformDeclarations } from './platform-declarations';
@@ -47,6 +47,16 @@ function objectsIn(folder: string): any[] {
   return readdirSync(folder).flatMap((name) => Yaml.load(join(folder, name)));
 }
 
+/** Runs an example as the main module of this process, because a new process takes seconds to load cdk8s-plus. */
+function synthesize(main: string, outdir: string): void {
+  process.env.CDK8S_OUTDIR = outdir;
+  try {
+    withoutWarnings(() => runMain(main));
+  } finally {
+    delete process.env.CDK8S_OUTDIR;
+  }
+}
+
 /** @returns how many pod templates were compared */
 function compareExamples(release: string): number {
   const examples = join(WORK, release, 'examples');
@@ -55,7 +65,7 @@ function compareExamples(release: string): number {
   for (const name of readdirSync(examples)) {
     const [main, manifests, dist] = ['main.ts', 'manifests', 'dist'].map((file) => join(examples, name, file));
     if (!existsSync(main) || !existsSync(manifests)) continue;
-    runTool('env', `CDK8S_OUTDIR=${dist}`, bin('ts-node'), '-T', '-P', join(ROOT, 'e2e', 'tsconfig.json'), main);
+    synthesize(main, dist);
     const released = podsOf(objectsIn(manifests));
     deepStrictEqual({ [name]: podsOf(objectsIn(dist), released) }, { [name]: released });
     compared += Object.keys(released).length;
