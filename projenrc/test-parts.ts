@@ -88,7 +88,7 @@ export const PARTS: readonly Part[] = [
   {
     name: 'compat',
     about: 'the API and the rendered pods against every release',
-    minutes: 5,
+    minutes: 3,
     forEveryChange: true,
     commands: [script('e2e/release/compat.ts')],
     usesPackage: true,
