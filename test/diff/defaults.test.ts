@@ -423,6 +423,12 @@ describe('the fields of a live object that an apply keeps', () => {
       expect(changedPorts(applied, nodePort)).toEqual(expected);
     });
 
+    test('changes if the last manifest stated it for a port with an empty protocol, which means TCP', () => {
+      const applied = service(30053);
+      applied.spec.ports[0].protocol = '';
+      expect(changedPorts(applied, undefined)).toEqual(['spec.ports[0].nodePort']);
+    });
+
     test('counts as changed if the last manifest is not known, because that may have stated it', () => {
       expect(changedPorts(undefined, undefined)).toEqual(['spec.ports[0].nodePort']);
     });
