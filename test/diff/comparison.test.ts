@@ -247,6 +247,7 @@ describe('comparing two sets of objects', () => {
     test.each([
       ['the old manifest lists two', service(TWO_ADDRESSES), REQUIRED],
       ['the old manifest only requires two', service({ ...ONE_ADDRESS, ...REQUIRED }), REQUIRED],
+      ['only the old manifest has the policy', service({ ...ONE_ADDRESS, ...REQUIRED }), {}],
       ['the live Service requires two', live(TWO_ADDRESSES), REQUIRED],
       ['the live Service prefers and has two', live({ ...TWO_ADDRESSES, ...PREFERRED }), PREFERRED],
       ['the live Service has two, and the manifest has no policy', live(TWO_ADDRESSES), {}],

@@ -1,4 +1,5 @@
 import { LAST_APPLIED } from './filled-in';
+import { needsTwoClusterIps } from '../../model/objects/services';
 import { type Json, isMap, list, map, text } from '../../model/values/json';
 
 type FieldsToKeep = Record<string, any>;
@@ -113,7 +114,8 @@ export function withAllocated(old: Json, next: Json, written: Json = next): Json
     ['clusterIP', 'ipFamilies', 'ipFamilyPolicy'].forEach(keep);
     const addresses = list(map(written.spec).clusterIPs);
     if (addresses.length === 0 && spec.clusterIP === before.clusterIP) keep('clusterIPs');
-    if (addresses.length > 0 && before.clusterIPs !== undefined) spec.clusterIPs = addresses;
+    const hadAddressList = before.clusterIPs !== undefined || needsTwoClusterIps(before);
+    if (addresses.length > 0 && hadAddressList) spec.clusterIPs = addresses;
   }
   if (before.type === spec.type) spec.healthCheckNodePort ??= before.healthCheckNodePort;
   if (spec.healthCheckNodePort === undefined) delete spec.healthCheckNodePort;
