@@ -1,5 +1,5 @@
 /** What `npm run corpus:fetch` can fetch. */
-export const COLLECTIONS = ['manifests', 'policies', 'history'] as const;
+export const COLLECTIONS = ['manifests', 'policies', 'history', 'precision'] as const;
 export type Collection = (typeof COLLECTIONS)[number];
 
 /** What a part needs besides Linux, Node, Go, Python, Java and micromamba. */

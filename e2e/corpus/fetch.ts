@@ -31,6 +31,18 @@ export function fetchHistories(revisions: readonly Revision[], folder: string, l
   });
 }
 
+/** Replaces the folder by one with a bare clone of each repository, which has only the one commit. */
+export function fetchCommits(
+  revisions: ReadonlyArray<Revision & { readonly cloneName: string }>,
+  folder: string,
+  log: Log,
+): void {
+  replaceFolder(folder, revisions, log, ({ url, commit, cloneName }, staging) => {
+    git(staging, ['init', '--bare', '--initial-branch=main', cloneName]);
+    git(join(staging, cloneName), ['fetch', '--depth=1', '--no-tags', url, `${commit}:refs/heads/main`]);
+  });
+}
+
 /** Tries every repository, also after one has failed, so that one run shows all that have moved or are gone. */
 function replaceFolder<T extends Revision>(
   folder: string,

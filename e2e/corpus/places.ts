@@ -8,8 +8,19 @@ export const PUBLIC_FOLDERS = { manifests: 'real', policies: 'policies' } as con
 
 const AN_UNPUBLISHED_FOLDER = 'upgrades';
 
-const VARIABLES = { corpus: 'CDK8S_STATEFUL_CORPUS', history: 'CDK8S_STATEFUL_HISTORY' } as const;
+const VARIABLES = {
+  corpus: 'CDK8S_STATEFUL_CORPUS',
+  history: 'CDK8S_STATEFUL_HISTORY',
+  precision: 'CDK8S_STATEFUL_PRECISION',
+} as const;
 type Store = keyof typeof VARIABLES;
+
+/** The collections that consist of clones. Each has its own folder, outside the corpus. */
+type Clones = Exclude<Store, 'corpus'>;
+
+function consistsOfClones(collection: Collection): collection is Clones {
+  return !(collection in PUBLIC_FOLDERS);
+}
 
 /** Looks in the folder that a variable names. Without the variable, it looks beside the clone, and then at what was fetched. */
 export class Places {
@@ -20,8 +31,8 @@ export class Places {
 
   /** The folder into which a collection is fetched. Git ignores it. */
   public fetched(collection: Collection): string {
-    return collection === 'history'
-      ? join(this.root, '.cache/history')
+    return consistsOfClones(collection)
+      ? join(this.root, '.cache', collection)
       : join(this.root, '.cache/corpus', PUBLIC_FOLDERS[collection]);
   }
 
@@ -31,8 +42,8 @@ export class Places {
 
   /** Whether a collection is in one of the places where the tests look for it. */
   public has(collection: Collection): boolean {
-    if (collection !== 'history') return this.hasCorpusFolder(PUBLIC_FOLDERS[collection]);
-    return this.candidates('history', '').some((path) => existsSync(path));
+    if (!consistsOfClones(collection)) return this.hasCorpusFolder(PUBLIC_FOLDERS[collection]);
+    return this.candidates(collection, '').some((path) => existsSync(path));
   }
 
   public hasUnpublishedFiles(): boolean {
@@ -56,12 +67,12 @@ export class Places {
   }
 
   /**
-   * The clone of a repository whose history is compared.
+   * The clone of a public repository.
    *
    * @throws if it is missing, with the way to get it
    */
-  public clonePath(name: string): string {
-    return this.find('history', name, this.adviceToFetch('history', 'history'));
+  public clonePath(name: string, collection: Clones = 'history'): string {
+    return this.find(collection, name, this.adviceToFetch(collection, collection));
   }
 
   private candidates(store: Store, path: string): string[] {

@@ -1,19 +1,27 @@
 // `npm run corpus:fetch`: fetches the public files that some parts of test:all read.
 import { Argument, Command } from 'commander';
-import { fetchFiles, fetchHistories } from './fetch';
+import { fetchCommits, fetchFiles, fetchHistories } from './fetch';
 import { PLACES } from './places';
 import { SOURCES } from './sources';
 import { COLLECTIONS, Collection } from '../../projenrc/test-parts';
 import { CHART_REPOSITORY, MANIFEST_REPOSITORIES } from '../history/repositories';
+import { SAMPLES, folderNameOf, repositoriesOf } from '../precision/repositories';
 
 const HISTORIES = [...MANIFEST_REPOSITORIES, CHART_REPOSITORY].map(({ name, head }) => ({
   url: `https://github.com/${name}`,
   commit: head,
 }));
 
+const LABELLED_COMMITS = repositoriesOf(SAMPLES).map((repository) => ({
+  url: `https://github.com/${repository.name}`,
+  commit: repository.commit,
+  cloneName: folderNameOf(repository),
+}));
+
 function fetchCollection(collection: Collection): void {
   const folder = PLACES.fetched(collection);
   if (collection === 'history') fetchHistories(HISTORIES, folder, console.log);
+  else if (collection === 'precision') fetchCommits(LABELLED_COMMITS, folder, console.log);
   else fetchFiles(SOURCES[collection], folder, console.log);
   console.log(`fetched ${collection} into ${folder}`);
 }
