@@ -239,6 +239,13 @@ export const PARTS: readonly Part[] = [
     reads: 'history',
   },
   {
+    name: 'precision',
+    about: 'how many errors and warnings of check are useful, on the apps of public repositories',
+    minutes: 2,
+    commands: [script('e2e/precision/run.ts', '--samples', 'all')],
+    reads: 'precision',
+  },
+  {
     name: 'upgrades',
     about: 'the hazards of diff against real Postgres, Redis, MySQL and etcd',
     minutes: 4,

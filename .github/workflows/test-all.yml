@@ -70,6 +70,8 @@ jobs:
             reads: manifests
           - part: history
             reads: history
+          - part: precision
+            reads: precision
         part:
           - linux
           - published
@@ -98,6 +100,7 @@ jobs:
           - oracle
           - adopt
           - history
+          - precision
           - upgrades
           - startup
           - settings

@@ -3,9 +3,11 @@ import { mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSyn
 import { tmpdir } from 'os';
 import { dirname, join } from 'path';
 import { pathToFileURL } from 'url';
-import { fetchFiles, fetchHistories } from '../../e2e/corpus/fetch';
+import { fetchCommits, fetchFiles, fetchHistories } from '../../e2e/corpus/fetch';
 import { Places } from '../../e2e/corpus/places';
 import { Revision, SOURCES, Source, fileNames } from '../../e2e/corpus/sources';
+import { Checkout } from '../../e2e/precision/render/checkout';
+import { joinFiles } from '../../e2e/precision/render/plain-files';
 
 let work: string;
 beforeEach(() => (work = mkdtempSync(join(tmpdir(), 'corpus-'))));
@@ -95,6 +97,25 @@ test('fetching the Git history of a repository for the test corpus takes its com
   const clone = join(work, 'history/charts');
   expect([git(clone, 'show', 'HEAD^:version'), git(clone, 'show', 'HEAD:version')]).toEqual(['1', '2']);
   expect(git(clone, 'tag')).toBe('redis-1\nredis-2');
+});
+
+test('fetching one commit of a repository takes no history, and gives a clone whose manifests can be rendered', () => {
+  const [, pinned] = ['A', 'B', 'C'].map((kind) =>
+    commit('infra', { 'db/a.yaml': `kind: ${kind}`, 'db/more/z.yml': 'kind: Z', 'db/kustomization.yaml': '{}' }),
+  );
+  const places = new Places(join(work, 'clone'), {});
+  fetchCommits([{ ...pinned, cloneName: 'a+infra' }], places.fetched('precision'), quiet);
+  const clone = places.clonePath('a+infra', 'precision');
+  expect(git(clone, 'rev-list', '--count', 'HEAD')).toBe('1');
+
+  const checkout = new Checkout();
+  try {
+    checkout.fill(clone, pinned.commit);
+    expect(joinFiles(checkout, ['db'])).toBe('kind: B\n---\nkind: Z\n');
+    expect(() => joinFiles(checkout, ['..'])).toThrow('.. is outside the repository');
+  } finally {
+    checkout.remove();
+  }
 });
 
 describe('the list of sources of the test corpus', () => {

@@ -18,4 +18,4 @@ labels:
     was: warning
     label: unwanted
     cause: base-replicas
-    why: This base leaves the number of replicas to its overlays.
+    why: The single replica is only the default of a base, which is not applied alone.
