@@ -4,6 +4,7 @@ import { copyFileSync, existsSync, mkdirSync, readdirSync, rmSync, symlinkSync }
 import { createRequire, runMain } from 'module';
 import { join, resolve } from 'path';
 import { Yaml } from 'cdk8s';
+import { networkDeclarations } from './network-declarations';
 import { platformDeclarations } from './platform-declarations';
 import { podsOf } from './pods';
 import { Program, Rendering, releasedRenderings, renderingsOf, withoutWarnings } from './released-renderings';
@@ -22,6 +23,7 @@ const PROGRAMS: Readonly<Record<string, readonly Program[]>> = {
   '0.4.0': [serverDeclarations, v1Declarations],
   '0.5.0': [serverDeclarations, v1Declarations, v2Declarations],
   '0.6.0': [serverDeclarations, v1Declarations, v2Declarations, platformDeclarations],
+  '0.7.0': [serverDeclarations, v1Declarations, v2Declarations, platformDeclarations, networkDeclarations],
 };
 const hasCompleteSnapshots = (release: string) => RELEASES.indexOf(release) >= RELEASES.indexOf('0.6.0');
 const ROOT = resolve(__dirname, '../..');
@@ -107,7 +109,7 @@ function compareClasses(release: string, programs: readonly Program[]): string {
 
 type Snapshot = Record<'name' | 'text' | 'json', string>;
 
-/** Compares two snapshots, apart from the corrections for which the changelog tells users to update theirs. */
+/** Compares a snapshot with that of 0.6.0, apart from the corrections for which the changelog tells users to update theirs. */
 function expectSameSnapshot(current: Snapshot, released: Snapshot): void {
   // A drain may now evict a single pod that is not ready.
   const withNewPolicy = (old: string) =>
@@ -131,7 +133,8 @@ function compareSnapshots(release: string): string {
     });
   const released = withoutWarnings(() => snapshotsOf(releasedLibrary(release)));
   const current = withoutWarnings(() => snapshotsOf(createRequire(__filename)(ROOT)));
-  for (const [index, snapshot] of released.entries()) expectSameSnapshot(current[index], snapshot);
+  const expectSame = release === '0.6.0' ? expectSameSnapshot : deepStrictEqual<Snapshot>;
+  released.forEach((snapshot, index) => expectSame(current[index], snapshot));
   return `${released.length} declarations have the same complete snapshot, apart from its announced corrections`;
 }
 

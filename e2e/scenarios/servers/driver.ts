@@ -10,7 +10,8 @@ export interface TrialProps extends Omit<DataServerProps, 'version'>, BackupProp
   readonly version?: string;
 }
 
-export type TestedServer = Pick<StatefulServer, 'workload' | 'connect' | 'tlsNames'>;
+export type TestedServer = Pick<StatefulServer, 'workload' | 'connect' | 'tlsNames'> &
+  Partial<Pick<StatefulServer, 'restrictNetwork'>>;
 
 /** Adapts one server to the fault suite. Use the alias `Driver` from trial.ts. */
 export interface DriverOf<Trial> {

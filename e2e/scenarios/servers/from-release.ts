@@ -1,7 +1,14 @@
 import { deepStrictEqual, ok } from 'assert';
 import { Driver, Fault, Trial } from './trial';
 import { usualProps } from './usual-props';
-import { BackupOptions, Corrections, PlatformDefaultsOptions, RestoreSource, WhenEmpty } from '../../../src';
+import {
+  BackupOptions,
+  Corrections,
+  ImageFacts,
+  PlatformDefaultsOptions,
+  RestoreSource,
+  WhenEmpty,
+} from '../../../src';
 import { releasedLibrary } from '../../release/released-sources';
 import { passCronJob } from '../jobs';
 import { otherNamespace } from '../namespaces';
@@ -16,6 +23,10 @@ interface Release {
   readonly withBucket?: boolean;
   /** The `PlatformDefaults` with which the server runs before and after the update. */
   readonly defaults?: PlatformDefaultsOptions;
+  /** Whether the program calls `restrictNetwork()`. */
+  readonly restrictsNetwork?: boolean;
+  /** Whether the program states a fact about the server's image. */
+  readonly statesFacts?: boolean;
 }
 
 const TEAM = { 'example.com/team': 'shop' };
@@ -28,6 +39,7 @@ const RELEASES: readonly Release[] = [
   { version: '0.4.0', corrections: Corrections.V1 },
   { version: '0.5.0', corrections: Corrections.V2, withBucket: true },
   { version: '0.6.0', corrections: Corrections.V2, withBucket: true, defaults: DEFAULTS },
+  { version: '0.7.0', corrections: Corrections.V2, withBucket: true, restrictsNetwork: true, statesFacts: true },
 ];
 
 export const fromRelease: Fault = {
@@ -40,18 +52,36 @@ export const fromRelease: Fault = {
     for (const release of releasesOf(trial.driver)) {
       trial.context.step(`from ${release.version}`);
       trial.defaults = release.defaults;
+      trial.restrictsNetwork = release.restrictsNetwork ?? false;
+      trial.imageFacts = release.statesFacts ? factsAbout(trial) : undefined;
       try {
         if (release.withBucket && trial.driver.hasBackups) await updateWithBucket(trial, release);
         else await update(trial, release);
       } finally {
         trial.defaults = undefined;
+        trial.restrictsNetwork = false;
+        trial.imageFacts = undefined;
       }
     }
   },
 };
 
+/** The releases that have the server's class. `E2E_RELEASE` selects one of them. */
 function releasesOf({ firstRelease = RELEASES[0].version }: Driver): readonly Release[] {
-  return RELEASES.slice(RELEASES.findIndex(({ version }) => version === firstRelease));
+  const releases = RELEASES.slice(RELEASES.findIndex(({ version }) => version === firstRelease));
+  const wanted = process.env.E2E_RELEASE;
+  if (!wanted) return releases;
+  ok(!process.argv.includes('--record'), 'a recorded run must cover every release: unset E2E_RELEASE');
+  const selected = releases.filter(({ version }) => version === wanted);
+  ok(selected.length > 0, `E2E_RELEASE is ${wanted}, but no such release has this server`);
+  return selected;
+}
+
+/** States the user that the class runs its image with. */
+function factsAbout(trial: Trial): Record<string, ImageFacts> {
+  const set: any = trial.render().objects.find(({ kind }) => kind === 'StatefulSet');
+  const { containers, securityContext } = set.spec.template.spec;
+  return { [containers[0].image]: { runAs: securityContext.runAsUser } };
 }
 
 /** The options of the usual backups on a PVC, with these in addition. */

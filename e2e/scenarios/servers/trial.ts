@@ -4,6 +4,7 @@ import { join } from 'path';
 import { text } from 'stream/consumers';
 import { setTimeout } from 'timers/promises';
 import { Yaml } from 'cdk8s';
+import * as kplus from 'cdk8s-plus-28';
 import { Authority } from './authority';
 import { volumeOf } from './disks';
 import type { DriverOf, FaultOf, TestedServer, TrialProps } from './driver';
@@ -43,6 +44,10 @@ export class Trial {
   public library: Library = thisCheckout;
   /** The `PlatformDefaults` of the server's chart. The library that renders the server must add them itself. */
   public defaults?: thisCheckout.PlatformDefaultsOptions;
+  /** The facts about images that the server's chart states. */
+  public imageFacts?: Readonly<Record<string, thisCheckout.ImageFacts>>;
+  /** Whether the program calls `restrictNetwork()` on the server. */
+  public restrictsNetwork = false;
   /** When the test ended a fault that it had kept in place, in milliseconds. */
   public readonly releases: number[] = [];
   private authority = new Authority(this.folder);
@@ -114,9 +119,11 @@ export class Trial {
 
   public render(change: Partial<TrialProps> = {}): Rendered<TestedServer> {
     return this.context.synth((chart) => {
+      if (this.imageFacts) chart.node.setContext(this.library.ClusterContext.IMAGES, this.imageFacts);
       if (this.defaults) this.library.PlatformDefaults.of(chart).add(this.defaults);
       const server = this.driver.declare(chart, this.driver.name, { ...this.props, ...change }, this.library);
       server.connect(this.writer.declare(chart));
+      if (this.restrictsNetwork) server.restrictNetwork?.({ bucket: [kplus.Namespaces.all(chart, 'bucket-peers')] });
       return server;
     });
   }
