@@ -1,14 +1,18 @@
 import type { ComparedContainer } from './compared-container';
-import { deletesDirectory } from './deleted-paths';
-import { type Deletion, deletionsIn } from './deletions';
+import { referencesOf } from './configuration';
 import { dataDirectoriesOf } from './place';
 import { serversAmong } from './servers';
 import { type VolumeFolder, dataMounts, locationOf, mountOf, mounts } from './volumes';
 import { agreedValueOf } from '../../model/objects/agreed-value';
+import { entriesOf } from '../../model/objects/config-sources';
 import type { CommandWord } from '../../model/objects/container-commands';
 import { isWithin, normalPath } from '../../model/objects/mounts';
+import type { SetView } from '../../model/objects/set-view';
 import { dataPaths } from '../../model/paths/data-paths';
+import { deletesDirectory } from '../../model/paths/deleted-paths';
+import { type Deletion, deletionsIn } from '../../model/paths/deletions';
 import { valueAt } from '../../model/secrets/in-objects';
+import { textsIn } from '../../model/values/json';
 import { DISPOSABLE_PATH } from '../../software/helpers';
 import { applicationOf } from '../../software/recognition';
 import { type FieldChange, hazard } from '../engine/change';
@@ -29,6 +33,13 @@ interface Loss {
   readonly deletion: Deletion;
   /** The directory's path in the container that runs the command. */
   readonly directory: string;
+}
+
+/** A cheap search of a pod and the objects that it reads, which spares most comparisons the parsing of scripts. */
+export function mayDelete(set: SetView): boolean {
+  const objects = referencesOf(set).flatMap(({ kind, name }) => set.all.find(kind, set.namespace, name) ?? []);
+  const contents = objects.flatMap((object) => [...entriesOf(object).values()].map(({ content }) => content));
+  return [...textsIn(set.pod), ...contents].some((each) => /\brm\b|-delete\b/.test(each));
 }
 
 /** The directories in which these running containers keep their data. */

@@ -1,7 +1,6 @@
 import { SetView } from '../../model/objects/set-view';
 import type { Json } from '../../model/values/json';
-import { type DataFolder, dataFoldersOf, deletedData } from '../data/deleted-data';
-import { mayDelete } from '../data/deletions';
+import { type DataFolder, dataFoldersOf, deletedData, mayDelete } from '../data/deleted-data';
 import { comparedContainers, runningContainers } from '../data/servers';
 import type { FieldChange } from '../engine/change';
 import type { ChangePlace } from '../engine/edit';

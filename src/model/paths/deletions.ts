@@ -1,21 +1,19 @@
 // Finds the commands of a container that delete whole directories, in its command line, hooks, probes and scripts.
-import { conditionsOf } from './conditions';
-import { referencesOf } from './configuration';
 import { type Deleted, deletedBy, withoutWrappers } from './deleted-paths';
-import { entriesOf } from '../../model/objects/config-sources';
 import {
   type CommandWord,
   baseName,
   environmentOf,
   expandedLine,
   isShell,
-} from '../../model/objects/container-commands';
-import { mountedFiles } from '../../model/objects/container-inputs';
-import { asScript } from '../../model/objects/container-scripts';
-import { normalPath } from '../../model/objects/mounts';
-import type { ContainerView, SetView } from '../../model/objects/set-view';
-import { list, text, textsIn } from '../../model/values/json';
-import { type Command, commandsOf } from '../../model/values/shell-script';
+} from '../objects/container-commands';
+import { mountedFiles } from '../objects/container-inputs';
+import { asScript } from '../objects/container-scripts';
+import { normalPath } from '../objects/mounts';
+import type { ContainerView, SetView } from '../objects/set-view';
+import { list, text } from '../values/json';
+import { conditionsOf } from '../values/shell-conditions';
+import { type Command, commandsOf } from '../values/shell-script';
 
 /** A command that deletes files. */
 export interface Deletion {
@@ -48,13 +46,6 @@ const VARIABLE = /\$(?:(\w+)|\{(\w+)(?::?([-=?])([^{}]*)|%\/)?\})/g;
 /** The limits keep scripts that call each other, and variables that double their length, from taking long. */
 const MOST_SCRIPTS = 100;
 const LONGEST_VALUE = 4000;
-
-/** A cheap search of a pod and the objects that it reads, which spares most comparisons the parsing of scripts. */
-export function mayDelete(set: SetView): boolean {
-  const objects = referencesOf(set).flatMap(({ kind, name }) => set.all.find(kind, set.namespace, name) ?? []);
-  const contents = objects.flatMap((object) => [...entriesOf(object).values()].map(({ content }) => content));
-  return [...textsIn(set.pod), ...contents].some((each) => /\brm\b|-delete\b/.test(each));
-}
 
 /** @param ofImage variables that the image sets, such as `PGDATA` */
 export function deletionsIn(set: SetView, holder: ContainerView, ofImage: ReadonlyMap<string, string>): Deletion[] {

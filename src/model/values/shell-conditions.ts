@@ -1,4 +1,4 @@
-import type { Command, ScriptItem } from '../../model/values/shell-script';
+import type { Command, ScriptItem } from './shell-script';
 
 /** The commands of a script that decide whether one of its commands runs, without their quotes. */
 export function conditionsOf(item: ScriptItem): string[] {
