@@ -1,5 +1,6 @@
 import { map, shown } from '../../model/values/json';
-import { moves } from '../../model/values/moving-labels';
+import { hasVersion, moves } from '../../model/values/moving-labels';
+import { manualPage } from '../../text/manual';
 import { explained } from '../../text/message';
 import type { Rule } from '../rule';
 
@@ -12,7 +13,8 @@ export const vctLabelsStable: Rule = {
   set: (set, report) =>
     set.claims.forEach((claim, i) => {
       for (const field of ['labels', 'annotations']) {
-        for (const [key, value] of Object.entries(map(map(claim.metadata)[field])).filter(moves)) {
+        const changes = (entry: [string, unknown]) => moves(entry) || (field === 'labels' && hasVersion(entry, set));
+        for (const [key, value] of Object.entries(map(map(claim.metadata)[field])).filter(changes)) {
           report({
             object: set.object,
             path: ['spec', 'volumeClaimTemplates', i, 'metadata', field, key],
@@ -20,7 +22,10 @@ export const vctLabelsStable: Rule = {
               `volume claim template ${shown(set.claimNameAt(i))} has ${key}: ${shown(value)}`,
               'when a release changes this value, the API server rejects the whole update, because volumeClaimTemplates is immutable',
             ),
-            fix: `remove ${key} from the volume claim template; every PVC gets the labels of the selector anyway`,
+            fix:
+              `remove ${key} from the volume claim template; ` +
+              'for an existing StatefulSet the API server rejects that too, so either keep the current value in all later releases, ' +
+              `or recreate the StatefulSet without deleting its pods and PVCs, as ${manualPage('guides/changes.md#manual-steps')} describes`,
           });
         }
       }
