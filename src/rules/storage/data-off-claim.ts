@@ -2,6 +2,7 @@ import { type DataPlace, describeMountFor, mountFor } from '../../model/objects/
 import { isWithin, normalPath } from '../../model/objects/mounts';
 import type { ContainerView } from '../../model/objects/set-view';
 import { type MisplacedClaim, type MissingClaim, misplacedClaims, missingClaim } from '../../model/paths/data-loss';
+import { type UnmountedData, unmountedData } from '../../model/paths/named-data';
 import { runningContainers } from '../../model/paths/server-role';
 import { shown } from '../../model/values/json';
 import { explained } from '../../text/message';
@@ -48,6 +49,8 @@ export const dataOffClaim: Rule = {
       }
       const missing = missingClaim(set, holder);
       if (missing?.kind === 'not mounted') report({ object: set.object, ...describeMissing(holder, missing) });
+      const unmounted = unmountedData(set, holder);
+      if (unmounted) report({ object: set.object, ...describeUnmounted(unmounted) });
     }
   },
 };
@@ -90,6 +93,19 @@ function describeMissing({ container, path }: ContainerView, { software, data, s
       `its data${data ? ` in ${data.path}` : ''} is lost when the pod is replaced`,
     ),
     fix: `mount ${volume} in this container at ${data ? describeMountFor(data.place) : 'the data directory'}${COPY}`,
+  };
+}
+
+function describeUnmounted({ named: { setting, path, origin, landing }, mount }: UnmountedData): Described {
+  const outcome = landing.readOnly ? 'either cannot write them or loses them' : 'loses them';
+  return {
+    path: origin,
+    severity: 'warning',
+    message: explained(
+      `${setting} is ${path}, which is on no volume, and no setting in the input names ${mount.at}, where volume ${shown(mount.name)} is mounted`,
+      `if the container keeps its files there, it ${outcome} when it restarts`,
+    ),
+    fix: `set ${setting} to a path in ${mount.at}; if the StatefulSet is already running, first copy ${path} to that path, because this change replaces the pods and deletes what they wrote elsewhere`,
   };
 }
 

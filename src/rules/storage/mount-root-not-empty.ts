@@ -1,7 +1,8 @@
-import { dataPlaces, lastingVolumes } from '../../model/objects/data-place';
+import { containerConfig } from '../../model/objects/container-config';
+import { type DataPlace, dataPlaces, lastingVolumes } from '../../model/objects/data-place';
 import { mountsOf, normalPath } from '../../model/objects/mounts';
 import { literalsOf } from '../../model/objects/peer-names';
-import type { SetView } from '../../model/objects/set-view';
+import type { ContainerView, SetView } from '../../model/objects/set-view';
 import { runningContainers } from '../../model/paths/server-role';
 import { shown } from '../../model/values/json';
 import { explained } from '../../text/message';
@@ -23,8 +24,8 @@ export const mountRootNotEmpty: Rule = {
       const {
         directory,
         refuses: { says, below },
-        variable,
       } = data;
+      const variable = decidingVariable(set, holder, data);
       for (const { mount, name, at, path } of mountsOf(holder)) {
         if (
           !at ||
@@ -40,14 +41,20 @@ export const mountRootNotEmpty: Rule = {
           path: [...path, 'mountPath'],
           message: explained(
             `volume ${shown(name)} is mounted at ${variable ?? 'the data directory'} ${directory}`,
-            `a new ext4 volume contains lost+found, and ${says}, so the first pod never starts`,
+            `a new ext4 volume contains lost+found, and ${says}, so a pod never starts on such a volume`,
           ),
-          fix: `${variable === undefined ? '' : `set the environment variable ${variable} to ${normalPath(directory)}/${below}, or `}mount with subPath: ${below}; do this only while the volume has no data, because the server would no longer find existing data`,
+          fix: `${variable === undefined ? '' : `set the environment variable ${variable} to ${normalPath(directory)}/${below}, or `}mount with subPath: ${below}; do this only while the volume has no data, because the server would no longer find existing data; for a volume with data, keep the paths, and prepare for new volumes with an init container that removes the empty lost+found with rmdir if it exists`,
         });
       }
     }
   },
 };
+
+/** The variable that changes the data directory; undefined if there is none, or if an option overrides it. */
+function decidingVariable(set: SetView, holder: ContainerView, data: DataPlace): string | undefined {
+  const written = data.set ? containerConfig(set, holder).writtenValuesOf(data) : [];
+  return written.some(({ form }) => form === 'option') ? undefined : data.variable;
+}
 
 /** Whether a command removes `lost+found`, or has the server ignore it. */
 function clearsIt(set: SetView): boolean {

@@ -191,8 +191,13 @@ export const APPLICATIONS: readonly Application[] = [
     title: 'Meilisearch',
     images: ['getmeili/meilisearch'],
     users: [{ start: 'root', tag: /^(v?[1-9]|latest|$)/ }],
-    data: { ...plain('/meili_data/data.ms', 'MEILI_DB_PATH', '--db-path'), tag: /^(v?[1-9]|latest|$)/ },
-    source: 'meilisearch/meilisearch@5cb2f2e Dockerfile, crates/meilisearch/src/option.rs',
+    data: {
+      ...plain('/meili_data/data.ms', 'MEILI_DB_PATH', '--db-path'),
+      tag: /^(v?[1-9]|latest|$)/,
+      refuses: { says: 'Meilisearch mistakes the directory for a database of an unknown version', below: 'data.ms' },
+    },
+    source:
+      'meilisearch/meilisearch@5cb2f2e Dockerfile, crates/meilisearch/src/option.rs; issue 4917; run of 1.5.1 beside lost+found',
   },
   {
     title: 'Minecraft server',

@@ -182,12 +182,12 @@ describe('mount-root-not-empty', () => {
     [
       'confluentinc/cp-kafka:7.6.1',
       '/var/lib/kafka/data',
-      'set the environment variable KAFKA_LOG_DIRS to /var/lib/kafka/data/logs, or mount with subPath: logs; do this only while the volume has no data, because the server would no longer find existing data',
+      'set the environment variable KAFKA_LOG_DIRS to /var/lib/kafka/data/logs, or mount with subPath: logs; do this only while the volume has no data, because the server would no longer find existing data; for a volume with data, keep the paths, and prepare for new volumes with an init container that removes the empty lost+found with rmdir if it exists',
     ],
     [
       'mysql:8.0.15',
       '/var/lib/mysql',
-      'mount with subPath: mysql; do this only while the volume has no data, because the server would no longer find existing data',
+      'mount with subPath: mysql; do this only while the volume has no data, because the server would no longer find existing data; for a volume with data, keep the paths, and prepare for new volumes with an init container that removes the empty lost+found with rmdir if it exists',
     ],
   ])(
     'reports a PVC that is mounted directly at the data directory of %s, and suggests how to avoid lost+found for that image',
