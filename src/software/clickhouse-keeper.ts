@@ -2,6 +2,7 @@ import { clickhouse } from './clickhouse';
 import { LOOPBACK_IS_THE_POD } from './requirements';
 import type { SoftwareFacts } from './software';
 import { peerTls } from './upgrades/common';
+import { FORCE_RECOVERY } from './upgrades/force-recovery';
 import type { Upgrades } from './upgrades/upgrades';
 
 export const clickhouseKeeper: SoftwareFacts = {
@@ -75,6 +76,7 @@ function upgrades(): Upgrades {
     versions: clickhouse.upgrades().versions,
     layout: { offsets: { log_storage_path: '../..', storage_path: '..' } },
     dropsRoot: true,
+    destructive: [FORCE_RECOVERY],
     stored: [
       {
         what: "a member's id",

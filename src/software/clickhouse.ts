@@ -1,5 +1,6 @@
 import type { SoftwareFacts } from './software';
 import { noDowngrade } from './upgrades/common';
+import { FORCE_RECOVERY } from './upgrades/force-recovery';
 import type { Upgrades } from './upgrades/upgrades';
 import { olderMinor } from './upgrades/version';
 
@@ -102,6 +103,7 @@ const months = ([year, month = 12]: readonly number[]) => year * 12 + month;
 
 function upgrades(): Upgrades {
   return {
+    destructive: [FORCE_RECOVERY],
     versions: [
       noDowngrade(CLICKHOUSE_UPGRADE, (from, to) => months(from) - months(to) > 12),
       {

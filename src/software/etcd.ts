@@ -286,12 +286,22 @@ function upgrades(): Upgrades {
       {
         id: 'force-new-cluster',
         what: '--force-new-cluster is enabled',
-        names: option('force-new-cluster'),
+        // The name with one dash also matches that with two.
+        names: { settings: ['-force-new-cluster', 'ETCD_FORCE_NEW_CLUSTER'], keys: ['force-new-cluster'] },
         value: SWITCHED_ON,
         withoutVolume: true,
         outcome:
           'at every start, each member removes all the others and continues alone, so their data diverges; ' +
           'use it only once, on one member, for a recovery',
+        atEveryStart: {
+          harm: 'a member that starts with it removes all the others and continues alone, so their data diverges',
+          fix:
+            'remove the setting, which is meant for one start of one member during a recovery; ' +
+            'members that have already split do not rejoin, so compare etcdctl member list on all pods, and save a snapshot of each before you repair the cluster',
+          needsMembers: true,
+          program: /^etcd$/,
+          onlyFileWith: option('config-file'),
+        },
         source: 'etcd --help of 3.6.16',
       },
     ],

@@ -271,6 +271,10 @@ function upgrades(): Upgrades {
         names: { settings: ['--fsync', 'POSTGRESQL_FSYNC'], keys: ['fsync'] },
         value: /^(off|false|no|0)$/i,
         outcome: 'a node crash can then corrupt the database; keep fsync enabled',
+        atEveryStart: {
+          harm: 'a crash of the node can corrupt the database',
+          fix: 'remove the setting, or acknowledge this finding if you can create the data again',
+        },
         source: 'postgres/postgres src/backend/utils/misc/postgresql.conf.sample (fsync), as installed with 17.10',
       },
     ],

@@ -257,7 +257,7 @@ export interface SoftwareFacts {
   readonly memoryIntensive?: boolean;
   /** The termination grace period that the upstream project specifies, if any. */
   readonly stop?: Sourced & { readonly seconds: number };
-  /** The changes that the server tolerates on existing data. A function, so that only `diff` pays for building it. */
+  /** The changes that the server tolerates on existing data. A function, so that it is built only when needed. */
   readonly upgrades: () => Upgrades;
   readonly serverClass?: ServerClass;
 }

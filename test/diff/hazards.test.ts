@@ -339,6 +339,12 @@ describe('settings that can destroy data', () => {
     ['setting ETCD_FORCE_NEW_CLUSTER', true, ETCD, { env: { ETCD_FORCE_NEW_CLUSTER: 'true' } }],
     ['adding --force-new-cluster=false to etcd', false, ETCD, { args: ['--force-new-cluster=false'] }],
     ['removing --force-new-cluster from etcd', false, { ...ETCD, args: ['--force-new-cluster'] }, { args: [] }],
+    [
+      'adding --force-recovery to Keeper',
+      true,
+      { image: 'clickhouse/clickhouse-keeper:24.8' },
+      { args: ['--force-recovery'] },
+    ],
     ['turning off fsync in Postgres', true, { image: 'postgres:17.1' }, { args: ['-c', 'fsync=off'] }],
     ['turning off JetStream in NATS', true, { image: 'nats:2.10.1', args: ['-js'] }, { args: [] }],
   ]);

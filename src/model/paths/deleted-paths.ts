@@ -11,30 +11,8 @@ export interface Deleted {
   readonly spared: readonly string[];
 }
 
-/** Programs that run the rest of their command line, with the number of operands that come before it. */
-const WRAPPERS: ReadonlyMap<string, number> = new Map([
-  ...'! builtin busybox command dumb-init env exec nice nohup sudo time tini'
-    .split(' ')
-    .map((name) => [name, 0] as const),
-  ...'gosu su-exec timeout'.split(' ').map((name) => [name, 1] as const),
-]);
-/** The options of those programs that are followed by a value, as in `sudo -u postgres`. */
-const WITH_VALUE = /^-[ugnsk]$/;
 /** The options of `find` that do not choose among the files. */
 const SELECTS_ALL = /^-(depth|xdev|mount|print0?|ignore_readdir_race|a|and)$/;
-
-/** A command without the programs and assignments in front of the program that does the work. */
-export function withoutWrappers(words: readonly string[]): readonly string[] {
-  let start = 0;
-  for (;;) {
-    while (/^\w+=/.test(words[start] ?? '')) start++;
-    const operands = WRAPPERS.get(baseName(words[start] ?? ''));
-    if (operands === undefined) return words.slice(start);
-    start++;
-    while (words[start]?.startsWith('-')) start += WITH_VALUE.test(words[start]) ? 2 : 1;
-    start += operands;
-  }
-}
 
 export function deletedBy(program: string, args: readonly string[]): Deleted[] {
   if (program === 'find') return deletedByFind(args);

@@ -1,12 +1,7 @@
 // Finds the commands of a container that delete whole directories, in its command line, hooks, probes and scripts.
-import { type Deleted, deletedBy, withoutWrappers } from './deleted-paths';
-import {
-  type CommandWord,
-  baseName,
-  environmentOf,
-  expandedLine,
-  isShell,
-} from '../objects/container-commands';
+import { type Deleted, deletedBy } from './deleted-paths';
+import { withoutWrappers } from '../objects/command-wrappers';
+import { type CommandWord, baseName, environmentOf, expandedLine, isShell } from '../objects/container-commands';
 import { mountedFiles } from '../objects/container-inputs';
 import { asScript } from '../objects/container-scripts';
 import { normalPath } from '../objects/mounts';
@@ -25,6 +20,8 @@ export interface Deletion {
   readonly deleted: readonly Deleted[];
   /** The commands that decide whether it runs. */
   readonly conditions: readonly string[];
+  /** The commands that have called its script, and then the command itself. Empty if it runs without a shell. */
+  readonly callers: readonly Command[];
   /** How many earlier deletions in the same source have the same words. */
   readonly repetition: number;
 }
@@ -161,7 +158,8 @@ class Reader {
     const key = JSON.stringify([source.path, words]);
     const repetition = this.repetitions.get(key) ?? 0;
     this.repetitions.set(key, repetition + 1);
-    this.deletions.push({ words, source, deleted, conditions: this.callers.flatMap(conditionsOf), repetition });
+    const callers = [...this.callers];
+    this.deletions.push({ words, source, deleted, callers, conditions: callers.flatMap(conditionsOf), repetition });
   }
 
   private fileAt(word: string, shell: Shell): CommandWord | undefined {

@@ -3,6 +3,7 @@ import { SOFTWARE } from '../../software';
 import { NO_SERVER, NO_SERVER_PROGRAM, TOOL, TOOL_PROGRAM } from '../../software/helpers';
 import { parseImage } from '../../software/image';
 import type { Condition, SoftwareFacts } from '../../software/software';
+import { upgradesOf } from '../../software/upgrades/built';
 import type { Configured, Sign } from '../../software/upgrades/upgrades';
 import { type ContainerConfig, containerConfig } from '../objects/container-config';
 import { commandLine } from '../objects/container-inputs';
@@ -34,18 +35,8 @@ export function runsServer(set: SetView, holder: ContainerView, software: Softwa
 /** Whether a container runs a server whose data has to outlive the pod, unlike that of a cache or a replica. */
 export function mustKeepData(set: SetView, holder: ContainerView, software: SoftwareFacts): boolean {
   if (software.oftenDisposable || keepsNothing(set, holder) || !runsServer(set, holder, software)) return false;
-  return !signsOfSpareData(software).some((signs) => isConfiguredAs(set, holder, signs));
-}
-
-const knownSigns = new WeakMap<SoftwareFacts['upgrades'], readonly Configured[]>();
-
-/** The configurations in which a server's data is disposable or has a copy. Building the upgrade facts takes time. */
-function signsOfSpareData({ upgrades }: SoftwareFacts): readonly Configured[] {
-  if (!knownSigns.has(upgrades)) {
-    const { disposable = [], copiedElsewhere = [] } = upgrades();
-    knownSigns.set(upgrades, [...disposable, ...copiedElsewhere]);
-  }
-  return knownSigns.get(upgrades)!;
+  const { disposable = [], copiedElsewhere = [] } = upgradesOf(software);
+  return ![...disposable, ...copiedElsewhere].some((signs) => isConfiguredAs(set, holder, signs));
 }
 
 /** Whether a container's settings, or those that its init containers may write, show these signs. */

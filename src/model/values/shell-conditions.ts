@@ -1,4 +1,6 @@
-import type { Command, ScriptItem } from './shell-script';
+import type { Block, Command, ScriptItem } from './shell-script';
+
+const PREPARATION = /^(\w+=(?![$][(][^(]|`)|(mkdir -p|chown|chmod|echo|export|set|sleep|ulimit|umask) )[^]*&&$/;
 
 /** The commands of a script that decide whether one of its commands runs, without their quotes. */
 export function conditionsOf(item: ScriptItem): string[] {
@@ -25,4 +27,29 @@ function isChained({ before }: ScriptItem): boolean {
 
 function textOf(item: ScriptItem): string {
   return 'words' in item ? (item as Command).words.join(' ').replace(/["']/g, '') : 'a compound command';
+}
+
+/**
+ * Everything that decides whether a script reaches a command: its own conditions, and those of the earlier commands
+ * that end the script. Undefined for a command in a function, which may never be called.
+ */
+export function guardsOf(command: Command, isEnd: (earlier: Command) => boolean): string[] | undefined {
+  const blocks: Block[] = [];
+  for (let block: Block | undefined = command.outer; block; block = block.outer) blocks.push(block);
+  if (blocks.some(({ kind }) => kind === 'function')) return undefined;
+  const ends = commandsIn(blocks.at(-1)!).filter((each) => each.order < command.order && isEnd(each));
+  const ofEnds = ends.map(conditionsOf);
+  // An end without a condition is either always reached, or is in a function whose callers we do not follow.
+  if (ofEnds.some(({ length }) => length === 0)) return undefined;
+  // `mkdir -p x && server` only stops at an error, so of the commands before `&&`, those that prepare something do not count.
+  return [...conditionsOf(command), ...ofEnds.flat()].filter((condition) => !PREPARATION.test(condition));
+}
+
+/** Whether a command ends its script. An `exec` that only redirects does not. */
+export function endsScript({ words: [program, operand = '>'] }: Command): boolean {
+  return program === 'exit' || program === 'return' || (program === 'exec' && !/^[\d&]?[<>]/.test(operand));
+}
+
+function commandsIn(item: ScriptItem): Command[] {
+  return 'words' in item ? [item as Command] : (item as Block).items.flatMap(commandsIn);
 }

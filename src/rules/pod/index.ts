@@ -8,6 +8,7 @@ import { livenessDiffersFromReadiness } from './liveness-differs-from-readiness'
 import { memoryRequestPresent } from './memory-request-present';
 import { missingValue } from './missing-value';
 import { priorityFromClass } from './priority-from-class';
+import { probeHostLoopback } from './probe-host-loopback';
 import { probePortExists } from './probe-port-exists';
 import { psaBaseline } from './psa-baseline';
 import { psaRestricted } from './psa-restricted';
@@ -57,6 +58,7 @@ export const POD_RULES: readonly Rule[] = [
   probeFieldsValid,
   livenessSuccessThreshold,
   probePortExists,
+  probeHostLoopback,
   readinessProbePresent,
   livenessDiffersFromReadiness,
   startupProbeRecovery,

@@ -1,3 +1,4 @@
+import { destructiveSetting } from './destructive-setting';
 import { discoveryPermitted } from './discovery-permitted';
 import { envReferenceDefined } from './env-reference-defined';
 import { expectedMembersExist } from './expected-members-exist';
@@ -12,6 +13,7 @@ import { networkPolicyAdmitsPeers } from './network-policy-admits-peers';
 import { peerNameLevels } from './peer-name-levels';
 import { probeSchemeMatches } from './probe-scheme-matches';
 import { requiredSettingPresent } from './required-setting-present';
+import { settingRemoved } from './setting-removed';
 import { writtenPathWritable } from './written-path-writable';
 import type { Rule } from '../rule';
 
@@ -28,6 +30,8 @@ export const STARTUP_RULES: readonly Rule[] = [
   peerNameLevels,
   expectedMembersExist,
   requiredSettingPresent,
+  settingRemoved,
+  destructiveSetting,
   memberListUsable,
   memberAddressStable,
   networkPolicyAdmitsPeers,

@@ -1,5 +1,6 @@
 import { blockModeDevice } from './block-mode-device';
 import { claimsTrackedByLabel } from './claims-tracked-by-label';
+import { dataDeletedAtStart } from './data-deleted-at-start';
 import { dataOffClaim } from './data-off-claim';
 import { dataPathEphemeral } from './data-path-ephemeral';
 import { fsGroupKeepsPrivate } from './fs-group-keeps-private';
@@ -75,6 +76,7 @@ export const STORAGE_RULES: readonly Rule[] = [
   sharedClaimInTemplate,
   dataPathEphemeral,
   dataOffClaim,
+  dataDeletedAtStart,
   statefulWithoutStorage,
   mountRootNotEmpty,
   blockModeDevice,

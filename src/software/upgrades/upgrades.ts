@@ -95,6 +95,21 @@ export interface DestructiveSetting extends Sourced, Configured {
   readonly value?: RegExp;
   /** Set if the setting is harmful even if the pods have no persistent volume. */
   readonly withoutVolume?: true;
+  /** Set if having the setting is a mistake, and not only switching it on. `destructive-setting` then reports it. */
+  readonly atEveryStart?: StandingHarm;
+}
+
+/** The harm of a destructive setting that stays in the manifests. */
+export interface StandingHarm {
+  readonly harm: string;
+  /** What to do, which must be safe for a server that already runs with the setting. */
+  readonly fix: string;
+  /** Set if the setting does not harm a cluster of one member. */
+  readonly needsMembers?: true;
+  /** The programs that do the harm with this option, even if they are not the container's main process. */
+  readonly program?: RegExp;
+  /** The setting that makes the server ignore its options and variables, and read only a file. */
+  readonly onlyFileWith?: SettingNames;
 }
 
 /** A pod that joins or leaves the server's cluster. */

@@ -1,0 +1,10 @@
+import type { Upgrades } from './upgrades';
+import type { SoftwareFacts } from '../software';
+
+const built = new WeakMap<SoftwareFacts['upgrades'], Upgrades>();
+
+/** The upgrade facts of one server. Building them takes time, so the rules build only those that they need, once. */
+export function upgradesOf({ upgrades }: SoftwareFacts): Upgrades {
+  if (!built.has(upgrades)) built.set(upgrades, upgrades());
+  return built.get(upgrades)!;
+}
