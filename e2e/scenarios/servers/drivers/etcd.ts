@@ -116,6 +116,7 @@ const etcd: Driver = {
     return {
       workload: server.workload,
       connect: (client) => server.connect(client),
+      restrictNetwork: (options) => server.restrictNetwork(options),
       tlsNames: () => server.tlsNames().filter((each) => !/^etcd-[34]/.test(each)),
     };
   },

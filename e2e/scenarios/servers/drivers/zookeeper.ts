@@ -120,7 +120,12 @@ const zooKeeper: Driver = {
     });
     // As in a real cluster, the certificate does not list the members that are added later.
     const tlsNames = () => server.tlsNames().filter((each) => !/^zookeeper-[34]/.test(each));
-    return { workload: server.workload, connect: (client) => server.connect(withTimeForJava(client)), tlsNames };
+    return {
+      workload: server.workload,
+      connect: (client) => server.connect(withTimeForJava(client)),
+      restrictNetwork: (options) => server.restrictNetwork(options),
+      tlsNames,
+    };
   },
   read: async (trial, pod) => {
     const answer = await ask(trial, pod);
