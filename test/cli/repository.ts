@@ -1,0 +1,46 @@
+import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'fs';
+import { tmpdir } from 'os';
+import { dirname, join } from 'path';
+import { type CheckArguments, runCheck } from '../../src/cli/run-check';
+import { type DiffArguments, runDiff } from '../../src/cli/run-diff';
+
+export interface Outcome {
+  readonly code: number;
+  readonly out: string;
+}
+
+/** Runs each test in an empty working directory of its own, and discards what it writes to stderr. */
+export function useEmptyDirectory(): void {
+  const before = process.cwd();
+  let folder: string;
+  let stderr: jest.SpyInstance;
+  beforeEach(() => {
+    folder = realpathSync(mkdtempSync(join(tmpdir(), 'repository-')));
+    process.chdir(folder);
+    stderr = jest.spyOn(process.stderr, 'write').mockReturnValue(true);
+  });
+  afterEach(() => {
+    stderr.mockRestore();
+    process.chdir(before);
+    rmSync(folder, { recursive: true });
+  });
+}
+
+export function write(files: Readonly<Record<string, string>>): void {
+  for (const [name, text] of Object.entries(files)) {
+    mkdirSync(dirname(name), { recursive: true });
+    writeFileSync(name, text);
+  }
+}
+
+export async function check(args: Partial<CheckArguments> = {}): Promise<Outcome> {
+  let out = '';
+  const code = await runCheck({ paths: ['.'], format: 'json', minSeverity: 'info', ...args }, (text) => (out += text));
+  return { code, out };
+}
+
+export async function diff(args: Partial<DiffArguments> = {}): Promise<Outcome> {
+  let out = '';
+  const code = await runDiff({ paths: ['old', 'new'], format: 'json', ...args }, (text) => (out += text));
+  return { code, out };
+}
