@@ -16,6 +16,12 @@ const EXAMPLES = ['foobared', 'somepassword', 'ffa9203c493aa99'];
 /** `$NAME`, `${NAME}`, and a default that is empty or another variable. */
 const VARIABLE = /\$(\w+)|\$\{\w+(?::?[-=](?:\$\w+|\$\{\w+(?::?-)?\})?|:?\?[^}]*)?\}/g;
 const PRINTS_LITERAL = /\b(?:echo|printf) +(?:-n +)?["']?[^\s"'$%-]/;
+/** The text before the right side of a comparison. A single `=` only compares after a shell variable and a space. */
+const COMPARISON = /(?:[=!]=|=~|\$(?:\w+|\{[^}]*\}|\([^)]*\))["']? +=) *["']?$/;
+const REQUEST =
+  /placeholder|(?:^|[^a-z])x?(?:(?:fill|change|replace|set|fix|insert|update)(?:me|it|in|this)?|your|todo|tbd|unset|notset|undefined|none|null|empty|missing|pending|dummy|example|default|xxx+)(?:[^a-z]|$)/i;
+/** How many characters on each side of a value are searched for a comparison. */
+const REACH = 120;
 /** The most words before the value in a commented-out setting. A comment with more words is prose. */
 const WORDS_OF_SETTING = 4;
 
@@ -47,12 +53,24 @@ function standsForPassword(value: string): boolean {
 
 function isPasswordInText(text: string, { start, end }: Span): boolean {
   const value = text.slice(start, end);
-  if (!standsForPassword(value) && !isComputed(value, text) && !isProse(text, { start, end })) return true;
+  const isNoPassword = standsForPassword(value) || isComputed(value, text) || isProse(text, { start, end });
+  if (!isNoPassword && !isComparedPlaceholder(text, start)) return true;
   // A span may extend to the end of its line or beyond, so search inside it for another password.
   const from = start + 1;
   return spansInText(text.slice(from, end)).some((inner) =>
     isPasswordInText(text, { start: from + inner.start, end: from + inner.end }),
   );
+}
+
+/** Whether a script only tests that a password has been filled in. A comparison with a real password reveals it. */
+function isComparedPlaceholder(text: string, start: number): boolean {
+  const [, operator, word] = /^([=~\s"']*)([^"'\s;)\]]*)/.exec(text.slice(start, start + REACH))!;
+  return COMPARISON.test(text.slice(Math.max(0, start - REACH), start) + operator) && isRequestForValue(word);
+}
+
+/** Whether a value such as `FILL_IN` or `change-me` asks to be replaced. */
+function isRequestForValue(value: string): boolean {
+  return standsForPassword(value) || (/^[a-z_<>*!:-]+$/i.test(value) && REQUEST.test(value));
 }
 
 /** Whether a shell gets the value from a command or from variables. */

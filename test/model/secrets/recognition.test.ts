@@ -380,6 +380,11 @@ test.each([
   'wsrep_sst_auth="root:"',
   '# masterauth <master-password>\n#\n# More.',
   '# requirepass foobared',
+  'db_password="$(cat /run/keys/db)"\nif [ "$db_password" = "FILL_IN" ]; then exit 1; fi',
+  '[[ "${DB_PASSWORD}" == "changeme" ]] && exit 1',
+  'test "$DB_PASSWORD" != REPLACE_ME || exit 1',
+  '[ -z "$PASSWORD" ] || [ "$PASSWORD" = \'CHANGE-ME\' ] || exit 1',
+  'if password == "TODO":',
   '# Without masterauth, SLAVEOF fails.',
 ])('no literal password is detected in the script %j', (script) => {
   expect(passwordsIn(script)).toBe(0);
@@ -393,6 +398,9 @@ test.each([
   'export A_PASSWORD="$(< "$FILE")" B_PASSWORD=§',
   'export DB_PASSWORD=$ecret',
   '# requirepass §',
+  'if [ "$db_password" = "§" ]; then exit 1; fi',
+  'if [ "$db_password" = "FILL_IN" ]; then db_password=§; fi',
+  'password = changeme',
   '# requirepass dragon',
   '# The old password: § until May',
   '# AUTH <password> is sent first.\nrequirepass §',
