@@ -22,6 +22,8 @@ const RULE = 'diff-data-moved';
 /** Names of settings that say where unknown software keeps its data. */
 const DATA_SETTING = /data|stor(e|age)|db|wal\b|journal/i;
 const NAMED_PATH = /(?<![\w.-])([\w.-]+)["']?[ \t:=]+["']?(\/[\w./@-]+)/g;
+/** Where the home directory is likely to be if the manifest does not set `HOME`. */
+const USUAL_HOME = /^\/(?:root|home\/[^/]+)(?=\/|$)/;
 
 /** A data directory. `name` is the setting that configures it, or empty for the default directory. */
 interface Directory extends Value {
@@ -124,7 +126,7 @@ class DataDirectories {
       this.judged.add(mount);
       if (same) {
         this.checkWritable(same.value);
-      } else {
+      } else if (!(isDefaultInHome(directory, after[0]) && this.reviewMoveWithHome(mount))) {
         this.moved(previous, comparable(next, after[0], directory), {
           ...after[0],
           secret: directory.secret || after[0].secret,
@@ -154,7 +156,7 @@ class DataDirectories {
     }
     const there = locationOf(next, mount.at);
     if (isSameLocation(mount, there)) return this.checkWritable(mount.at);
-    if (settings.some(follows)) return;
+    if (this.reviewMoveWithHome(mount) || settings.some(follows)) return;
     const elsewhere = mounts(next).find((each) => isSameLocation(each, mount));
     if (elsewhere && [...paths.values()].some(({ value }) => mountOf(next, value) === elsewhere)) {
       this.outcome.review(
@@ -166,6 +168,25 @@ class DataDirectories {
       return;
     }
     this.moved(mount, there, ofContainer(next, mount.at));
+  }
+
+  /** Lists a mount for review if it keeps its place within a home directory that moves, and returns whether it does. */
+  private reviewMoveWithHome(mount: Mount | undefined): boolean {
+    const { old, next } = this;
+    if (mount === undefined || !(old.variables.has('HOME') || next.variables.has('HOME'))) return false;
+    const inHome = placeInHome(old, mount.at);
+    const moved = mounts(next).find((each) => isSameLocation(each, mount) && placeInHome(next, each.at) === inHome);
+    if (inHome === undefined || moved === undefined || moved.at === mount.at) return false;
+    const namesOldPlace = ({ name, value }: Value): boolean =>
+      name !== 'HOME' && mountOf(old, value) === mount && mountOf(next, value) !== moved;
+    if ([...namedPaths(next).values()].some(namesOldPlace) || (moved.readOnly && !mount.readOnly)) return false;
+    this.outcome.review(
+      `container ${next.name}, mount ${moved.at}`,
+      `the mount of ${mount.title} moves from ${mount.at} to ${moved.at}, together with HOME; ` +
+        'check that the program finds its data through HOME, and has not stored the old path',
+      moved.path,
+    );
+    return true;
   }
 
   private checkWritable(directory: string): void {
@@ -215,6 +236,20 @@ class DataDirectories {
       values: directory.secret ? undefined : [previous.folder, proposed.volume, proposed.folder],
     });
   }
+}
+
+/** The part of a path after the container's home directory; undefined if it is not in there. */
+function placeInHome({ variables }: ComparedContainer, path: string): string | undefined {
+  const stated = variables.get('HOME');
+  const home = stated === undefined ? USUAL_HOME.exec(path)?.[0] : stated.value;
+  if (stated?.unknown || !home?.startsWith('/')) return undefined;
+  const prefix = normalPath(home).replace(/\/$/, '');
+  return `${path}/`.startsWith(`${prefix}/`) ? path.slice(prefix.length) : undefined;
+}
+
+/** Whether a known server uses its default directory on both sides, and that is a dot directory in a home. */
+function isDefaultInHome(before: Directory, after: Directory): boolean {
+  return before.name === '' && after.name === '' && USUAL_HOME.test(before.value) && /\/\.\w/.test(before.value);
 }
 
 function hasStatedLayout({ hidesVersion, software }: Release): boolean {

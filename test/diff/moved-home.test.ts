@@ -1,0 +1,35 @@
+import { type Short, rendering } from './short-set';
+import { compare } from '../../src/diff/engine/compare';
+
+const POSTGRES = { image: 'postgres:16.4', at: '/var/lib/postgresql/data' };
+const home = (HOME: string): Short => ({ at: `${HOME}/.app`, env: { HOME } });
+
+test.each<[string, string, Short, Short]>([
+  ['the mount moves together with HOME', 'review', home('/root'), home('/home/app')],
+  ['the mount moves into a HOME that was not set before', 'review', { at: '/root/.app' }, home('/srv')],
+  ['the mount moves and HOME stays', 'hazard', home('/root'), { at: '/home/app/.app' }],
+  ['the mount moves to another place within a new HOME', 'hazard', home('/root'), { ...home('/srv'), at: '/srv/app' }],
+  [
+    'the mount moves with HOME and gets a subPath',
+    'hazard',
+    home('/root'),
+    { ...home('/srv'), mount: { subPath: 'a' } },
+  ],
+  [
+    'the mount moves with HOME, but an option names the old path',
+    'hazard',
+    { ...home('/root'), args: ['--models=/root/.app'] },
+    home('/srv'),
+  ],
+  [
+    'the mount of Postgres, which ignores HOME, moves with it',
+    'hazard',
+    { ...POSTGRES, env: { HOME: '/var/lib/postgresql' } },
+    { at: '/srv/data', env: { HOME: '/srv' } },
+  ],
+])('when %s, diff reports a %s', (_, expected, old, now) => {
+  const { changes, notJudged } = compare(rendering(old), rendering({ ...old, ...now }), { minor: 37 });
+  const hazards = changes.filter(({ ruleId }) => ruleId === 'diff-data-moved').map(() => 'hazard');
+  const reviews = notJudged.filter(({ message }) => message.includes('together with HOME')).map(() => 'review');
+  expect([...hazards, ...reviews]).toEqual([expected]);
+});
