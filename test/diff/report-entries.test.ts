@@ -57,15 +57,17 @@ StatefulSet prod/db, restarts db-2, db-1, db-0
   review  new: args: ["--cache=1g"], variable TZ: "UTC", THREADS: "8"
           check that the program accepts this, and still works with its existing data and clients
   review  automountServiceAccountToken: none → false; without a token, a server cannot ask Kubernetes for its peers
-  3 harmless changes (see --all): image db:1.0.0 → 1.0.1, labels, probes
+  3 changes with no known hazard (see --all): image db:1.0.0 → 1.0.1, labels, probes
 `);
   });
 
   test('lists the harmless changes with --all', () => {
-    const lines = textOf(old, next, { showsAll: true }).match(/^ {2}harmless .*(?= \(new\.yaml:\d+:\d+\)$)/gm);
+    const lines = textOf(old, next, { showsAll: true }).match(
+      /^ {2}(harmless|release) .*(?= \(new\.yaml:\d+:\d+\)$)/gm,
+    );
     expect(lines).toEqual([
       '  harmless  label chart: "1" → "2"',
-      '  harmless  container server, image: "example.org/db:1.0.0" → "example.org/db:1.0.1"',
+      '  release   container server, image: "example.org/db:1.0.0" → "example.org/db:1.0.1"',
       '  harmless  container server, readinessProbe.timeoutSeconds: 1 → 5',
     ]);
   });

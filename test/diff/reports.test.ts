@@ -62,7 +62,7 @@ StatefulSet \`prod/db\`
 - \`Service db, spec.ports[sql].port\`: \`5432 → 5433\` (\`new.yaml:12\`)<br>
   \`Service db, spec.ports[sql].targetPort\`: \`5432 → 5433\` (\`new.yaml:11\`)<br>
   clients and peers that use its old number or name no longer reach the pods
-- 1 harmless change (see --all): image db:1.2.3 → 1.2.4
+- 1 change with no known hazard (see --all): image db:1.2.3 → 1.2.4
 
 If you have made a hazard safe, accept it: copy its line from below, and fill in your reason.
 
@@ -229,7 +229,7 @@ StatefulSet prod/db, restarts db-1, db-0
   hazard  spec.replicas: 3 → 2 (new.yaml:22:13)
           removes db-2; their PVCs are kept (data-db-2), so scaling up later brings the old data back
           (diff-replicas-down)
-  1 harmless change (see --all): image db:1.2.3 → 1.2.4
+  1 change with no known hazard (see --all): image db:1.2.3 → 1.2.4
 
 note: half of it
 

@@ -175,7 +175,7 @@ describe('running diff as the guides describe', () => {
       expect(pullRequest(steps, cloneOptions, { 'db:1.2.3': 'db:1.2.4' })).toEqual({
         status: 0,
         comment: expect.stringContaining(
-          'StatefulSet `prod/db`, restarts db-2, db-1, db-0\n\n- 1 harmless change (see --all): image db:1.2.3 → 1.2.4',
+          'StatefulSet `prod/db`, restarts db-2, db-1, db-0\n\n- 1 change with no known hazard (see --all): image db:1.2.3 → 1.2.4',
         ),
       });
     });

@@ -146,7 +146,9 @@ class Sorting {
       : this.rows.of(edit);
     const isDescription = change.ruleId === 'diff-metadata' && edit.place.path[1] === 'labels';
     if (isDescription || (this.comparison.isReviewed(change) && (!isWhole || isAdded))) {
-      return { owner, level: 'harmless', rows, message: '', gist: gistOf(edit.place, rows[0]) };
+      const entry: ReportEntry = { owner, level: 'harmless', rows, message: '', gist: gistOf(edit.place, rows[0]) };
+      const isRelease = edit.place.path.at(-1) === 'image' && typeof edit.place.path.at(-2) === 'number';
+      return isRelease ? { ...entry, isRelease, message: 'no hazard is known' } : entry;
     }
     const message = isAdded ? '' : this.messageOf(change.message, edit.place);
     return { owner, level: 'change', rows, message };

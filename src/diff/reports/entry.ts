@@ -41,6 +41,8 @@ export interface ReportEntry {
   readonly order?: number;
   /** A short description of a harmless change, for the line that summarizes such changes. */
   readonly gist?: Gist;
+  /** Set for another release of an image. It needs no review, but it may have bugs, so no report calls it harmless. */
+  readonly isRelease?: boolean;
 }
 
 export interface Gist {
@@ -51,4 +53,9 @@ export interface Gist {
 
 export function isStopping({ level }: Pick<ReportEntry, 'level'>): boolean {
   return level === 'rejected' || level === 'hazard';
+}
+
+/** The word that introduces an entry in a report. */
+export function labelOf({ level, isRelease }: ReportEntry): string {
+  return isRelease ? 'release' : level;
 }

@@ -1,5 +1,5 @@
 import type { ChangedLine } from './changed-lines';
-import type { ReportEntry, EntryLevel, EntryOwner } from './entry';
+import { type ReportEntry, type EntryLevel, type EntryOwner, labelOf } from './entry';
 import { fewLines } from './few-lines';
 import { type ReportPart, partsOf } from './parts';
 import { withRepeatedChangesOnce } from './repeated-changes';
@@ -120,9 +120,10 @@ function itemsOf(part: ReportPart, entries: readonly ReportEntry[], report: Chan
   ];
 }
 
-function item({ level, rows, message, ruleId, remarks = [] }: ReportEntry, report: ChangesReport): string {
+function item(entry: ReportEntry, report: ChangesReport): string {
+  const { level, rows, message, ruleId, remarks = [] } = entry;
   if (level === 'built-in' && !report.showsAll) return `- ${plain(builtInLine(message))}`;
-  const label = level === 'review' || level === 'change' ? '' : `**${level}** `;
+  const label = level === 'review' || level === 'change' ? '' : `**${labelOf(entry)}** `;
   const sentence = ruleId === undefined ? plain(message) : `${plain(message)} (${code(ruleId)})`;
   const sentences = [sentence, ...remarks.map(plain)].filter((text) => text !== '');
   const changes = few(

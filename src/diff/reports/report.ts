@@ -104,7 +104,10 @@ export function inPlaces(places: readonly string[]): string {
 }
 
 function harmlessLine(entries: readonly ReportEntry[], room: number): string {
-  const count = counted(entries.flatMap(({ rows }) => rows).length, 'harmless change');
+  const changes = entries.flatMap(({ rows }) => rows).length;
+  const count = entries.some(({ isRelease }) => isRelease)
+    ? `${counted(changes, 'change')} with no known hazard`
+    : counted(changes, 'harmless change');
   const gists = entries.flatMap(({ gist }) => gist ?? []);
   const namesOf = (hasValues: boolean): string[] => [
     ...new Set(gists.filter((gist) => gist.hasValues === hasValues).map(({ text }) => text)),

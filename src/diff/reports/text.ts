@@ -1,5 +1,5 @@
 import type { ChangedLine } from './changed-lines';
-import { type ReportEntry, type EntryLevel, type EntryOwner, isStopping } from './entry';
+import { type ReportEntry, type EntryLevel, type EntryOwner, isStopping, labelOf } from './entry';
 import { fewLines } from './few-lines';
 import { type ReportPart, partsOf, titleOfSet } from './parts';
 import { withRepeatedChangesOnce } from './repeated-changes';
@@ -172,7 +172,7 @@ class ChangesPage {
   private entry(entry: ReportEntry): string[] {
     const { level, remarks = [] } = entry;
     const lines = [...this.changesAndMessage(entry), ...remarks.flatMap((text) => this.prose(text, this.margin))];
-    const label = INDENT + this.paint(level, level) + this.margin.slice(INDENT.length + level.length);
+    const label = INDENT + this.paint(level, labelOf(entry)) + this.margin.slice(INDENT.length + labelOf(entry).length);
     return [label + lines[0].slice(this.margin.length), ...lines.slice(1)];
   }
 

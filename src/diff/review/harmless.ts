@@ -17,7 +17,8 @@ export const HARMLESS = {
   },
   patchRelease: {
     change: 'An image gets a later patch release, or a new build of the same version',
-    reason: 'Patch releases keep the data format and the settings',
+    reason:
+      'No hazard is known: patch releases are meant to keep the data format and the settings, but they can have bugs',
   },
   helperRelease: {
     change: 'A sidecar or init container without a persistent volume gets a later minor version, from 1.0 on',
