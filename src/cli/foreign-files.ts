@@ -1,6 +1,6 @@
 import { basename } from 'path';
-import { hasNestedObjects, isEmpty, mayBeManifest, problemOfFile } from './file-contents';
 import type { Texts } from '../check/engine';
+import { hasNestedObjects, isEmpty, mayBeManifest, problemOfFile } from '../check/engine/file-contents';
 import type { Source } from '../check/engine/source';
 import { listed } from '../diff/review/concern';
 
@@ -11,6 +11,8 @@ export class ManifestsOnly {
   private skipped: Source[] = [];
   private readonly empty: Source[] = [];
   private readonly nested: Source[] = [];
+  /** The files that seemed to have objects or problems when they were read. */
+  private readonly withContent = new Set<string>();
   private readonly inFolders: ReadonlySet<string>;
   private earlierNames?: ReadonlySet<string>;
 
@@ -39,7 +41,11 @@ export class ManifestsOnly {
       this.skipped.push(source);
       return false;
     }
-    if (this.texts.add(source)) return true;
+    // A file that is only read because it used to have objects must not be skipped later.
+    if (this.texts.add(mayBeManifest(name, text) ? { ...source, origin: 'directory' } : source)) {
+      this.withContent.add(source.file);
+      return true;
+    }
     if (isEmpty(text)) this.empty.push(source);
     else if (hasNestedObjects(name, text)) this.nested.push(source);
     return false;
@@ -61,6 +67,7 @@ export class ManifestsOnly {
   notes(old: ManifestsOnly): string[] {
     const skipped = filesOfBoth(old.skipped, this.skipped);
     const nested = filesOfBoth(old.nested, this.nested);
+    const foreign = [...this.texts.skipped.keys()].filter((file) => this.withContent.has(file));
     // Do not list the empty files of a side that has no objects at all, because that has its own message.
     const [oldEmpty, newEmpty] = [old, this].map(({ texts, empty }) => (texts.loaded.length > 0 ? empty : []));
     return [
@@ -72,6 +79,7 @@ export class ManifestsOnly {
         'not compared, because the Kubernetes objects are below another key and not documents of their own',
         nested,
       ),
+      ...note('documents that are not Kubernetes objects were skipped in', foreign),
       ...note('empty, which may mean that a command such as helm template has failed', filesOfBoth(oldEmpty, newEmpty)),
     ];
   }

@@ -25,6 +25,7 @@ import {
   nearest,
   ruleIds,
 } from '../check/engine';
+import type { Source } from '../check/engine/source';
 import { findConfig } from '../io/config-file';
 import { packageRoot, packageVersion } from '../io/package';
 import { screenOf } from '../io/screen';
@@ -58,7 +59,7 @@ export async function runCheck(args: CheckArguments, out: (text: string) => void
   const baseline = openBaseline(args);
   const check = new Check(wanted);
   const progress = new Progress(process.stderr);
-  await read([{ inputs: inputs(paths), into: check }], progress);
+  await read([{ inputs: inputs(paths), into: withOrigins(check, paths) }], progress);
   progress.show('checking');
   const judged = check.run();
   const { result, said } = baseline?.settle(judged, { disabled: wanted.disabled, config }) ?? { result: judged };
@@ -82,6 +83,16 @@ export async function runCheck(args: CheckArguments, out: (text: string) => void
     process.stderr.write(`too many warnings: found ${result.summary.warnings}, but --max-warnings allows ${most}\n`);
   }
   return exitCode(result) || Number(isOver);
+}
+
+/** Tells the check how each file was found, which decides whether it may hold the documents of other programs. */
+function withOrigins(check: Check, paths: readonly string[]): Pick<Check, 'add' | 'refuse'> {
+  const named = new Set(paths);
+  const originOf = (file: string): Source['origin'] => (named.has(file) ? 'argument' : 'directory');
+  return {
+    add: (source) => check.add(source.file === '-' ? source : { ...source, origin: originOf(source.file) }),
+    refuse: (file, problem) => check.refuse(file, problem),
+  };
 }
 
 /** Prints a rule's documentation. The settings are only read to find custom rules. */

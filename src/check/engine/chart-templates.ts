@@ -6,15 +6,21 @@ import { causing } from '../../text/message';
 /** Captures the folder of a Helm chart from the path of a file below its `templates` folder. */
 const CHART = /^(?:(.*?)[\\/])?templates[\\/]/;
 
+/** The folder of the chart that a file would be a template of; undefined if it is below no `templates` folder. */
+export function chartOf(file: string): string | undefined {
+  const match = CHART.exec(file);
+  return match === null ? undefined : (match[1] ?? '.');
+}
+
 /** Merges the problems of all templates in a Helm chart into one, because a single command renders them all. */
 export function oncePerChart(problems: readonly Located[]): Located[] {
   const charts = new Map<string, Located[]>();
   const ofNone = problems.filter((located) => {
-    const chart = located.problem.id === 'yaml-template' ? CHART.exec(located.source.file) : null;
-    if (chart === null) return true;
-    const found = charts.get(chart[1] ?? '.');
+    const chart = located.problem.id === 'yaml-template' ? chartOf(located.source.file) : undefined;
+    if (chart === undefined) return true;
+    const found = charts.get(chart);
     if (found) found.push(located);
-    else charts.set(chart[1] ?? '.', [located]);
+    else charts.set(chart, [located]);
     return !found;
   });
   const folded = new Map([...charts].map(([chart, all]) => [all[0], { ...all[0], problem: ofChart(chart, all) }]));

@@ -6,6 +6,7 @@ import { BlankCopies } from './hiding/blank-copies';
 import { withoutValues } from './hiding/findings';
 import { attemptSecondRun, withoutQuotingErrors } from './hiding/safe-texts';
 import { inputRule } from './input-rules';
+import type { BuiltSources } from './kustomize/built-sources';
 import { itemsOf } from './list-items';
 import { FilePosition, made, named } from './made-finding';
 import { joinOmitted } from './namespaces';
@@ -15,18 +16,19 @@ import { Redactor } from './redactor';
 import { ruleIds } from './rule-ids';
 import { DEFAULT_SETTINGS, Settings } from './settings';
 import type { Source } from './source';
-import { summaryOf } from './summary';
+import { type Unchecked, summaryOf } from './summary';
 import { Suppressor } from './suppressions';
 import { Texts } from './texts';
+import { isUnrendered } from './unrendered';
 import { unseenCauses } from './unseen-causes';
 import { versionNotice } from './version-notice';
 import type { ManifestField } from '../../model/secrets';
 import { append } from '../../model/values/collections';
 import type { FieldPath, Json } from '../../model/values/json';
 import type { InputProblem } from '../../model/yaml/input-problem';
-import { type Judged, RULES, judge, withoutConsequences } from '../../rules/engine';
+import { type Judged, RULES, firstOfMany, judgeEach, withoutConsequences } from '../../rules/engine';
 import type { Finding } from '../../rules/finding';
-import { ACKNOWLEDGEMENT } from '../../rules/rule';
+import { ACKNOWLEDGEMENT, type Rule } from '../../rules/rule';
 
 /** Checks all added sources together, because one file may refer to the objects of another. */
 export class Check {
@@ -81,14 +83,15 @@ export class Check {
   private result(): CheckResult {
     const places = new PositionFinder();
     this.texts.settle(this.bare.length > 0);
+    const built = this.texts.built();
     const findings = [
       ...versionNotice(this.settings.target.minor),
       ...this.texts.findings(places),
-      ...this.objectFindings(places),
+      ...this.objectFindings(places, built),
     ];
     const suppressor = new Suppressor(this.settings);
     const reported = this.seen(this.causes(findings.flatMap((finding) => this.settled(finding, suppressor) ?? [])));
-    const redactor = new Redactor(this.texts.sources, this.objects());
+    const redactor = new Redactor(this.texts.sources, [...this.objects(), ...(built?.changedObjects ?? [])]);
     const redacted = reported.flatMap(
       (finding) => this.changed(finding, redactor.finding(finding, this.fields.get(finding))) ?? [],
     );
@@ -97,7 +100,10 @@ export class Check {
     const { minor, older } = this.settings.target;
     return {
       findings: all,
-      summary: summaryOf(all, this.texts.sources.length, this.objects(), this.settings.images),
+      summary: {
+        ...summaryOf(all, this.texts.sources.length, this.objects(), this.settings.images),
+        ...this.unchecked(),
+      },
       rules: this.settings.rules,
       assumed: older && `1.${older[0]} to 1.${minor}`,
       unusable: this.texts.unusable,
@@ -114,6 +120,21 @@ export class Check {
         const field = this.fields.get(finding);
         return field === undefined ? finding.path : stableField(field.object, field.path);
       },
+    };
+  }
+
+  private unchecked(): Unchecked {
+    const { toBuild, skipped } = this.texts;
+    const unrendered = this.objects()
+      .filter(isUnrendered)
+      .map((object) => named(object, this.open.has(object)));
+    return {
+      ...(toBuild.length > 0 && { unbuiltKustomizations: toBuild }),
+      ...(unrendered.length > 0 && { unrendered }),
+      ...(skipped.size > 0 && {
+        skippedDocuments: [...skipped.values()].reduce((sum, count) => sum + count),
+        filesWithSkippedDocuments: [...skipped.keys()],
+      }),
     };
   }
 
@@ -150,7 +171,7 @@ export class Check {
     return findings.filter((finding) => !dropped.has(finding));
   }
 
-  private objectFindings(places: PositionFinder): Finding[] {
+  private objectFindings(places: PositionFinder, built: BuiltSources | undefined): Finding[] {
     const objects = this.objects();
     this.open = joinOmitted(objects);
     const origin = new Map(this.texts.loaded.map((loaded) => [loaded.object, loaded]));
@@ -161,7 +182,10 @@ export class Check {
       acknowledgementProblems(object, known).map((problem) => ({ object, problem })),
     );
     const rules = own.rules.length === 0 ? RULES : [...RULES, ...own.rules];
-    const judged = judge(objects, rules, this.settings.target, this.settings.images)
+    const run = (all: readonly Json[], chosen: readonly Rule[]): Judged[] =>
+      judgeEach(all, chosen, this.settings.target, this.settings.images);
+    const asWritten = run(objects, rules);
+    const judged = firstOfMany(built?.confirmed(asWritten, run) ?? asWritten, objects)
       // Sort by document, so that finding the positions parses each document at most once more.
       .map((one, i) => ({ one, i }))
       .sort((a, b) => order.get(a.one.object)! - order.get(b.one.object)! || a.i - b.i);

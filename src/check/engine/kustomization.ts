@@ -13,6 +13,15 @@ const OF_KUSTOMIZE = 'kustomize.config.k8s.io/';
 
 /** How kustomizations affect the other sources. */
 export interface Kustomized {
+  readonly all: readonly Kustomization[];
+  /** The kustomizations that no other one includes. */
+  readonly tops: readonly Kustomization[];
+  /** The directories that the user should build. */
+  readonly toBuild: readonly string[];
+  /** The files that are listed as resources. */
+  readonly resources: ReadonlySet<Source>;
+  /** The files that become the content of a generated ConfigMap or Secret. */
+  readonly data: ReadonlySet<Source>;
   /** The patch files, which contain only a part of an object that another file defines. */
   readonly patches: ReadonlySet<Source>;
   /** The labels that Kustomize adds to the objects of each file, in the order in which it adds them. */
@@ -34,18 +43,37 @@ export interface Kustomization {
  */
 export function kustomized(sources: readonly Source[]): Kustomized {
   const found = kustomizationsIn(sources);
-  if (found.length === 0) return { patches: new Set(), labels: new Map() };
+  if (found.length === 0) {
+    return {
+      all: [],
+      tops: [],
+      toBuild: [],
+      resources: new Set(),
+      data: new Set(),
+      patches: new Set(),
+      labels: new Map(),
+    };
+  }
   const applied = new Set(found.flatMap(resourcePathsOf));
-  const patching = new Set(found.flatMap(patchFilesOf));
-  const patches = new Set(sources.filter(({ file }) => patching.has(normal(file)) && !applied.has(normal(file))));
-  // Prefer a top-level overlay: a kustomization that no other one uses as a base.
-  const top = found.find(({ folder }) => !applied.has(folder)) ?? found[0];
+  const resources = new Set(sources.filter(({ file }) => applied.has(normal(file))));
+  const [patches, data] = [patchFilesOf, dataFilesOf].map((filesOf) => {
+    const files = new Set(found.flatMap(filesOf));
+    return new Set(sources.filter((source) => files.has(normal(source.file)) && !resources.has(source)));
+  });
+  const tops = found.filter(({ folder }) => !applied.has(folder));
+  const overlays = tops.filter(({ value }) => value.kind !== 'Component');
+  const top = tops[0] ?? found[0];
   const folders = found.length > 1 ? `this directory and ${found.length - 1} more contain` : 'this directory contains';
   const without =
     patches.size > 0
       ? `, without ${patches.size === 1 ? 'the patch that is' : `the ${patches.size} patches that are`} listed there`
       : '';
   return {
+    all: found,
+    tops,
+    toBuild: (overlays.length > 0 ? overlays : [top]).map(({ folder }) => folder),
+    resources,
+    data,
     patches,
     labels: labelled(sources, found, applied),
     notice: {
@@ -56,7 +84,7 @@ export function kustomized(sources: readonly Source[]): Kustomized {
           `${folders} Kustomize sources, which are read as they are written${without}`,
           'the manifests that are applied may have different names, namespaces, labels and values',
         ),
-        fix: `pass the output of Kustomize instead: kustomize build ${argument(top.folder)} | ${CHECK_STDIN}`,
+        fix: `pass the output of Kustomize instead: ${buildCommand(top.folder)}`,
       },
     },
   };
@@ -117,11 +145,26 @@ export function resourcePathsOf({ folder, value }: Kustomization): string[] {
 
 /** The patch files. A value with line breaks is an inline patch. */
 export function patchFilesOf({ folder, value }: Kustomization): string[] {
-  const named = [value.patches, value.patchesJson6902].flatMap(list).map((patch) => map(patch).path);
+  const named = [value.patches, value.patchesJson6902].flatMap(list).map((patch) => text(patch) ?? map(patch).path);
   return paths(folder, [...named, ...list(value.patchesStrategicMerge)]);
 }
 
-function paths(folder: string, named: readonly unknown[]): string[] {
+/** An entry of a generator's `files` is a path, or `key=path`. */
+function dataFilesOf({ folder, value }: Kustomization): string[] {
+  const entries = [value.configMapGenerator, value.secretGenerator].flatMap(list).flatMap((each) => list(each?.files));
+  return paths(
+    folder,
+    entries.map((entry) => text(entry)?.replace(/^[^=]*=/, '')),
+  );
+}
+
+/** The command that checks the output of a kustomization. */
+export function buildCommand(folder: string): string {
+  return `kustomize build ${argument(folder)} | ${CHECK_STDIN}`;
+}
+
+/** Resolves the paths that a kustomization lists. */
+export function paths(folder: string, named: readonly unknown[]): string[] {
   const joined = (path: string): string => (folder.endsWith(':') ? folder + normal(path) : normal(`${folder}/${path}`));
   return named.flatMap((path) => text(path) ?? []).map(joined);
 }

@@ -1,4 +1,4 @@
-import { type Json, list, map } from '../../model/values/json';
+import { type Json, isMap, isSet, list, map } from '../../model/values/json';
 
 /** Labels that a kustomization adds to the objects that it builds. */
 export interface AddedLabels {
@@ -67,13 +67,15 @@ export function labelsOf({ commonLabels, labels }: Json): AddedLabels[] {
 }
 
 /**
- * Adds labels to selectors and pod templates, as Kustomize does. No rule needs the other labels.
+ * Adds labels to selectors and pod templates, as Kustomize does. It replaces the object's `spec`, which others may share.
  *
  * @see sigs.k8s.io/kustomize/api v0.21.1 internal/konfig/builtinpluginconsts/commonlabels.go, metadatalabels.go
  */
 export function addLabels(object: Json, { pairs, selectors }: AddedLabels): void {
   const give = (fields: typeof MADE, made: boolean) => {
-    for (const [kinds, path] of fields) if (kinds.includes(object.kind)) merge(object, path, pairs, made);
+    for (const [kinds, path] of fields) {
+      if (kinds.includes(object.kind)) Object.assign(object, merged(object, path, pairs, made));
+    }
   };
   give(TEMPLATES, true);
   if (!selectors) return;
@@ -81,14 +83,10 @@ export function addLabels(object: Json, { pairs, selectors }: AddedLabels): void
   give(WRITTEN, false);
 }
 
-function merge(at: Json, path: readonly string[], pairs: AddedLabels['pairs'], made: boolean): void {
-  if (Array.isArray(at)) {
-    for (const item of at) merge(item, path, pairs, made);
-    return;
-  }
+function merged(at: Json, path: readonly string[], pairs: AddedLabels['pairs'], made: boolean): Json {
   const [key, ...rest] = path;
-  if (at === null || typeof at !== 'object' || ((at[key] ?? undefined) === undefined && !made)) return;
-  at[key] ??= {};
-  if (rest.length > 0) merge(at[key], rest, pairs, made);
-  else if (at[key] === map(at[key])) at[key] = { ...at[key], ...pairs };
+  if (key === undefined) return isMap(at) ? { ...at, ...pairs } : at;
+  if (Array.isArray(at)) return at.map((item) => merged(item, path, pairs, made));
+  if (!isMap(at) || (!isSet(at[key]) && !made)) return at;
+  return { ...at, [key]: merged(at[key] ?? {}, rest, pairs, made) };
 }

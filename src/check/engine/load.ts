@@ -1,6 +1,6 @@
 import { withoutNotes } from './helm-output';
 import { DocumentItem, itemsOf } from './list-items';
-import { hasTypeKeys, kindProblems } from './missing-kind';
+import { hasTypeKeys, isList, kindProblems } from './missing-kind';
 import type { Source } from './source';
 import { isTemplated, templateProblem } from './template-text';
 import { addNew } from '../../model/values/collections';
@@ -17,6 +17,8 @@ import { causing, explained } from '../../text/message';
 /** A parsed object and its location in the source. */
 export interface LoadedObject {
   readonly object: Json;
+  /** The object without the labels that Kustomize adds to it; undefined if it adds none. */
+  readonly unlabelled?: Json;
   readonly source: Source;
   readonly chunk: Chunk;
   /** The path from the document's root to the object, such as `items` and an index for an item of a List. */
@@ -33,12 +35,15 @@ export interface Located {
 export interface LoadedSource {
   readonly objects: readonly LoadedObject[];
   readonly problems: readonly Located[];
+  /** The number of documents that have content, but are not Kubernetes objects. */
+  readonly otherDocuments?: number;
 }
 
 /** Parses all objects in a source. An invalid document is reported and skipped; a template is skipped entirely. */
 export function load(source: Source): LoadedSource {
   const objects: LoadedObject[] = [];
   const problems: Located[] = [];
+  let otherDocuments = 0;
   const text = withoutNotes(source.text);
   for (const chunk of documents(text)) {
     const refuse = (problem: InputProblem, object?: Json) => problems.push({ source, problem, object });
@@ -73,6 +78,7 @@ export function load(source: Source): LoadedSource {
       return { objects: [], problems: [{ source, problem: templateProblem(text)! }] };
     }
     const kinds = withoutKind(document.value, chunk);
+    if (found.length + kinds.length === 0 && isOtherDocument(document.value)) otherDocuments++;
     const about = found.length === 1 ? found[0].object : undefined;
     for (const problem of [...documentProblems(document, chunk.text), ...letters(chunk, [...found, ...kinds])]) {
       refuse(inText(problem, chunk), about);
@@ -80,7 +86,11 @@ export function load(source: Source): LoadedSource {
     for (const { problem, object } of kinds) refuse(inText(problem, chunk), object);
     for (const each of found) objects.push(each);
   }
-  return { objects, problems };
+  return { objects, problems, ...(otherDocuments > 0 && { otherDocuments }) };
+}
+
+function isOtherDocument(value: Json): boolean {
+  return value !== null && typeof value === 'object' && !isList(value);
 }
 
 interface ReadItem {

@@ -3,6 +3,12 @@ export interface Source {
   /** The path of the file as the user gave it; `-` for stdin. */
   readonly file: string;
   readonly text: string;
+  /**
+   * Whether the command found the file in a directory or by a glob, or was given its name.
+   *
+   * @default - all of the text is meant for Kubernetes, as on stdin
+   */
+  readonly origin?: 'directory' | 'argument';
 }
 
 /** A position in a source. Lines and columns start at 1. */

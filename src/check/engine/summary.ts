@@ -1,11 +1,23 @@
+import type { Name } from './made-finding';
 import { NO_STATED_IMAGES, type StatedImages } from '../../model/objects/stated-images';
 import { missingFacts } from '../../model/objects/unknown-images';
 import { unreadPolicies } from '../../model/objects/unread-policies';
 import type { Json } from '../../model/values/json';
 import type { Finding } from '../../rules/finding';
 
+/** The parts of the input that were not checked, or not fully. Each field is undefined if there are none. */
+export interface Unchecked {
+  /** The directories of the kustomizations that no other one includes. */
+  readonly unbuiltKustomizations?: readonly string[];
+  /** The objects from which another program renders manifests, such as HelmReleases. */
+  readonly unrendered?: readonly Name[];
+  /** The number of documents that are not meant for Kubernetes. */
+  readonly skippedDocuments?: number;
+  readonly filesWithSkippedDocuments?: readonly string[];
+}
+
 /** The numbers of inputs and findings in a run. */
-export interface Summary {
+export interface Summary extends Unchecked {
   readonly files: number;
   /** Objects with a kind, whether a rule reads them or not. */
   readonly objects: number;

@@ -1,8 +1,11 @@
 import { oncePerChart } from './chart-templates';
+import { withoutForeignDocuments } from './foreign-documents';
 import { inputRule } from './input-rules';
-import { KUSTOMIZED, kustomized } from './kustomization';
+import { KUSTOMIZED, type Kustomized, kustomized } from './kustomization';
+import { Builder } from './kustomize/builds';
+import { BuiltSources } from './kustomize/built-sources';
 import { addLabels } from './kustomize-labels';
-import { LoadedObject, Located, load } from './load';
+import { LoadedObject, type LoadedSource, Located, load } from './load';
 import { made } from './made-finding';
 import type { PositionFinder } from './place';
 import type { Source } from './source';
@@ -15,7 +18,16 @@ import { causing } from '../../text/message';
 export class Texts {
   readonly sources: Source[] = [];
   loaded: LoadedObject[] = [];
-  private readonly problems: Located[] = [];
+  /** The number of documents in each file that are not meant for Kubernetes. */
+  readonly skipped = new Map<string, number>();
+  private problems: Located[] = [];
+  private readonly contents: Array<readonly [Source, LoadedSource]> = [];
+  private tree: Kustomized = kustomized([]);
+
+  /** The directories of the kustomizations that must be built to get the manifests that are applied. */
+  get toBuild(): readonly string[] {
+    return this.tree.toBuild;
+  }
 
   /** Whether some source could not be read, so that its objects are unknown. */
   get unusable(): boolean {
@@ -24,8 +36,13 @@ export class Texts {
 
   /** Adds a source. Returns whether it contained an object or had a problem. */
   add(source: Source): boolean {
+    return this.record(source, load(source));
+  }
+
+  private record(source: Source, content: LoadedSource): boolean {
+    const { objects, problems } = content;
     this.sources.push(source);
-    const { objects, problems } = load(source);
+    this.contents.push([source, content]);
     for (const object of objects) this.loaded.push(object);
     // Push one at a time, because spreading a hundred thousand problems would exceed the argument limit.
     for (const problem of problems) this.problems.push(problem);
@@ -35,13 +52,14 @@ export class Texts {
   /** Records a source that could not be read. */
   refuse(file: string, problem: InputProblem): void {
     const source = { file, text: '' };
-    this.sources.push(source);
-    this.problems.push({ source, problem });
+    this.record(source, { objects: [], problems: [{ source, problem }] });
   }
 
-  /** Call once, after the last source: drops patches, and reports a run without objects. */
+  /** Call once, after the last source: drops patches and foreign documents, and reports a run without objects. */
   settle(hasOthers = false): void {
-    this.leavePatches();
+    this.tree = kustomized(this.sources);
+    this.keepManifests();
+    this.addKustomizeLabels();
     if (!hasOthers) this.requireObjects();
   }
 
@@ -58,15 +76,50 @@ export class Texts {
     return this.problems.filter(({ problem }) => problem.hidesObject).map((located) => findingOf(located, places));
   }
 
-  /** Drops Kustomize patches, which would otherwise be checked as complete objects, and adds Kustomize's labels. */
-  private leavePatches(): void {
-    const { patches, labels, notice } = kustomized(this.sources);
-    if (notice === undefined) return;
-    this.loaded = this.loaded.filter(({ source }) => !patches.has(source));
-    // A base often omits its labels and selectors, and is only valid once Kustomize has added them.
-    for (const { object, source } of this.loaded) {
-      for (const added of labels.get(source) ?? []) addLabels(object, added);
+  /** Estimates what Kustomize makes of the sources; undefined if there is no kustomization. */
+  built(): BuiltSources | undefined {
+    if (this.tree.all.length === 0) return undefined;
+    const builds = new Builder(this.tree, this.sources, this.loaded).builds();
+    return new BuiltSources(
+      builds,
+      this.loaded.map(({ object }) => object),
+    );
+  }
+
+  private keepManifests(): void {
+    const kustomizations = new Set(this.tree.all.map(({ source }) => source));
+    const kept = this.contents.map(([source, content]) =>
+      kustomizations.has(source) ? content : this.manifestsIn(source, content),
+    );
+    this.loaded = kept.flatMap(({ objects }) => objects);
+    this.problems = kept.flatMap(({ problems }) => problems);
+  }
+
+  private manifestsIn(source: Source, content: LoadedSource): LoadedSource {
+    const { patches, data, resources } = this.tree;
+    // A patch is not a complete object, but it must be valid YAML.
+    if (patches.has(source)) {
+      return { objects: [], problems: content.problems.filter(({ problem }) => problem.id !== 'input-kind') };
     }
+    if (source.origin === undefined || resources.has(source)) return content;
+    const kept = data.has(source)
+      ? { objects: [], problems: [], otherDocuments: 1 }
+      : withoutForeignDocuments(source, content);
+    if (kept.otherDocuments) this.skipped.set(source.file, kept.otherDocuments);
+    return kept;
+  }
+
+  /** A base often omits its labels and selectors, and is only valid once Kustomize has added them. */
+  private addKustomizeLabels(): void {
+    const { labels, notice } = this.tree;
+    if (notice === undefined) return;
+    this.loaded = this.loaded.map((loaded) => {
+      const added = labels.get(loaded.source) ?? [];
+      if (added.length === 0) return loaded;
+      const unlabelled = { ...loaded.object };
+      for (const each of added) addLabels(loaded.object, each);
+      return { ...loaded, unlabelled };
+    });
     this.problems.push({ ...notice, object: this.loaded.find(({ source }) => source === notice.source)?.object });
   }
 

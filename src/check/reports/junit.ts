@@ -1,4 +1,5 @@
 import { CheckReport, subject } from './report';
+import { uncheckedNotes } from './unchecked';
 import type { Finding } from '../../rules/finding';
 import { oneLine, xml } from '../../text/printable';
 
@@ -20,6 +21,12 @@ export function junitReport({ findings, summary }: CheckReport): string {
         element('testcase', { classname: 'cdk8s-stateful', name: 'no findings' }),
       ]),
     );
+  }
+  const notes = uncheckedNotes(summary);
+  if (notes.length > 0) {
+    // The notes are output and not test cases, so that the numbers of tests stay those of the findings.
+    const output = element('system-out', {}, notes.map(xml));
+    suites.push(element('testsuite', { name: 'not checked', tests: 0, failures: 0, errors: 0 }, [output]));
   }
   return `<?xml version="1.0" encoding="UTF-8"?>\n${element('testsuites', { name: 'cdk8s-stateful', tests: Math.max(findings.length, 1), failures: summary.errors, errors: 0 }, suites)}\n`;
 }

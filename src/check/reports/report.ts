@@ -37,3 +37,10 @@ export function subject({ kind, namespace, name }: Pick<Finding, 'kind' | 'names
 export function counted(count: number, word: string): string {
   return `${count} ${word}${count === 1 ? '' : 's'}`;
 }
+
+/** Names the first entries of a list in the summary, and counts the others. */
+export function listed(names: readonly string[], most = 10): string {
+  const left = names.length - most;
+  const rest = left > 0 ? ` and ${left} more (--format json lists all of them)` : '';
+  return `${names.slice(0, most).map(oneLine).join(', ')}${rest}`;
+}

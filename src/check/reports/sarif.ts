@@ -3,6 +3,7 @@ import type { Log, Notification, ReportingDescriptor, Result } from 'sarif';
 import { LENGTH, lineHashes } from './line-hashes';
 import { CheckReport, counted, subject } from './report';
 import { scalarLength } from './scalar-length';
+import { uncheckedNotes } from './unchecked';
 import type { Finding } from '../../rules/finding';
 import { SEVERITIES } from '../../rules/rule';
 import { json, oneLine } from '../../text/printable';
@@ -25,6 +26,10 @@ export function sarifReport(report: CheckReport): string {
   const { version } = report;
   const findings = shown(report.findings);
   const left = leftOut(report.findings);
+  const notifications = [
+    ...(left === undefined ? [] : [notification('warning', left)]),
+    ...uncheckedNotes(report.summary).map((note) => notification('note', note)),
+  ];
   const ids = [...new Set(findings.map(({ ruleId }) => ruleId))].sort();
   const index = new Map(ids.map((id, i) => [id, i]));
   const hashOf = hashes(findings, report);
@@ -41,8 +46,8 @@ export function sarifReport(report: CheckReport): string {
             rules: ids.map((id) => descriptor(id, report)),
           },
         },
-        ...(left !== undefined && {
-          invocations: [{ executionSuccessful: true, toolExecutionNotifications: [notification(left)] }],
+        ...(notifications.length > 0 && {
+          invocations: [{ executionSuccessful: true, toolExecutionNotifications: notifications }],
         }),
         results: findings
           .map((finding) =>
@@ -83,8 +88,8 @@ function shown(findings: readonly Finding[]): readonly Finding[] {
     : SEVERITIES.flatMap((severity) => findings.filter((finding) => finding.severity === severity)).slice(0, SHOWN);
 }
 
-function notification(text: string): Notification {
-  return { level: 'warning', message: { text } };
+function notification(level: Notification.level, text: string): Notification {
+  return { level, message: { text } };
 }
 
 function descriptor(id: string, { pageOf, rules }: CheckReport): ReportingDescriptor {

@@ -1,6 +1,7 @@
 import { correctedLine } from './corrected-line';
 import { difference, ofItself } from './difference';
-import { CheckReport, counted, subject } from './report';
+import { CheckReport, counted, listed, subject } from './report';
+import { uncheckedNotes } from './unchecked';
 import { HIDDEN } from '../../model/secrets';
 import { messageOf } from '../../rules/details';
 import type { Finding } from '../../rules/finding';
@@ -25,8 +26,6 @@ const NARROWEST = 40;
 const INDENT = '  ';
 /** How many further occurrences of the same finding are shown in a terminal. */
 const PLACES = 8;
-/** How many unknown images or unread policies the summary names. */
-const NAMES = 10;
 const ABOUT_VERBOSE = 'run with --verbose to see why each info matters and how to fix it';
 
 /** Equivalent findings: the first is printed in full, the others with only their place and what differs. */
@@ -52,7 +51,7 @@ export function textReport(report: CheckReport): string {
     `${seen}${old}${unusable ? '; some of the input could not be read' : ''}`;
   const judgedFor =
     assumed === undefined ? [] : [`checked for Kubernetes ${assumed} (set another version with --kubernetes-version)`];
-  const notes = [...judgedFor, ...missingFactsNotes(report), ...unreadPoliciesNote(report)];
+  const notes = [...judgedFor, ...missingFactsNotes(report), ...uncheckedNotes(summary).map(logged)];
   return `${[...findingLines(report), total, ...notes].join('\n')}\n`;
 }
 
@@ -90,19 +89,6 @@ function missingFactsNotes({ summary }: CheckReport): string[] {
     ...(curable.length > 0 ? [cure] : []),
     ...note(unknownSettings, 'the settings of ', 'a setting may be wrong'),
   ];
-}
-
-function unreadPoliciesNote({ summary: { unreadPolicies = [] } }: CheckReport): string[] {
-  if (unreadPolicies.length === 0) return [];
-  const subjectAndVerb = unreadPolicies.length === 1 ? 'policy was not read, so it' : 'policies were not read, so they';
-  const effect = 'may block members or clients without a finding';
-  return [logged(`${unreadPolicies.length} network ${subjectAndVerb} ${effect}: ${listed(unreadPolicies)}`)];
-}
-
-function listed(names: readonly string[]): string {
-  const left = names.length - NAMES;
-  const rest = left > 0 ? ` and ${left} more (--format json lists all of them)` : '';
-  return `${names.slice(0, NAMES).map(oneLine).join(', ')}${rest}`;
 }
 
 function groups(findings: readonly Finding[]): FindingGroup[] {

@@ -18,9 +18,19 @@ export function judge(
   target: Target,
   images?: StatedImages,
 ): Judged[] {
+  return firstOfMany(judgeEach(objects, rules, target, images), objects);
+}
+
+/** Like `judge`, but does not merge the findings with `oneOf`. */
+export function judgeEach(
+  objects: readonly Json[],
+  rules: readonly Rule[],
+  target: Target,
+  images?: StatedImages,
+): Judged[] {
   const all = withPresumedImages(objects, images);
   const found = new Collector(target).check(all, rules);
-  return firstOfMany(withoutPresumedErrors(found, all, rules, target), objects);
+  return withoutPresumedErrors(found, all, rules, target);
 }
 
 /** Returns a test of whether a PodDisruptionBudget selects the pods of a StatefulSet among the objects. */
@@ -30,7 +40,7 @@ export function budgetsOver(objects: readonly Json[]): (budget: Json) => boolean
 }
 
 /** Merges the findings with `oneOf` into the first in object order, which then names the others. */
-function firstOfMany(found: Judged[], objects: readonly Json[]): Judged[] {
+export function firstOfMany(found: Judged[], objects: readonly Json[]): Judged[] {
   const many = found.filter(({ oneOf }) => oneOf !== undefined);
   if (many.length < 2) return found;
   const order = new Map(objects.map((object, i) => [object, i]));

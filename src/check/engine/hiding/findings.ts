@@ -31,8 +31,12 @@ export function withoutValues(
   const originals = new Map<Finding, Finding>(
     findings.map((each) => [findingWithoutValues(each, safe, rules, fieldOf(each)), each]),
   );
+  const hidden = safe.data(others);
+  // These are paths of the input, which the findings show too.
+  const { unbuiltKustomizations, filesWithSkippedDocuments } = result.summary;
   return {
-    ...safe.data(others),
+    ...hidden,
+    summary: { ...hidden.summary, unbuiltKustomizations, filesWithSkippedDocuments },
     ...{ rules, assumed, files },
     findings: [...originals.keys()],
     // No report gets a line of the source, or a hash of one.

@@ -1,7 +1,8 @@
 // Decides from its name and content whether a file in a directory is a manifest, a damaged one, or unrelated.
-import { hasTypeKeys } from '../check/engine/missing-kind';
-import { type InputProblem, Unreadable } from '../model/yaml/input-problem';
-import { readDocument } from '../model/yaml/read-document';
+import { chartOf } from './chart-templates';
+import { hasTypeKeys } from './missing-kind';
+import { type InputProblem, Unreadable } from '../../model/yaml/input-problem';
+import { readDocument } from '../../model/yaml/read-document';
 
 /** A manifest has one of these keys at its top, also if it is broken or a template. */
 const MANIFEST_KEYS = /^\uFEFF?["']?(apiVersion|kind|metadata|spec)["']?[ \t]*:/gm;
@@ -13,6 +14,7 @@ const KUSTOMIZATION = /^(kustomization\.ya?ml|Kustomization)$/;
 /** Matches a JSON Patch file, which a kustomization may refer to. */
 const JSON_PATCH = /\bop["']?\s*:\s*["']?(add|remove|replace|move|copy)\b/;
 const HAS_CONTENT = /^[ \t]*(?!---[ \t]*$)[^\s#]/m;
+const SETTINGS = /^[ -]*\w[\w.-]*:(?=\s|$)/gm;
 const VALUES_FILE = /(^|[._-])values[._-]/i;
 
 /** An error from Helm, Kustomize or kubectl. A second colon would be invalid YAML, so no settings file matches. */
@@ -27,6 +29,17 @@ export function mayBeManifest(name: string, text: string): boolean {
   if (hasKindAsSetting(name, text, keys)) return false;
   if (keys.size > 0 || hasTypeKeys(text) || LFS_POINTER.test(text)) return true;
   return CAPITALISED_KEYS.every((key) => key.test(text)) || isOfKustomize(name, text) || !HAS_CONTENT.test(text);
+}
+
+/** Whether a file has the settings of another program. It need not be YAML that kubectl can read. */
+export function isOfOtherProgram(file: string, text: string): boolean {
+  const name = file.replace(/^.*[\\/:]/, '');
+  // A single key may be anything, such as the message of a failed command.
+  const hasSettings = (text.match(SETTINGS) ?? []).length > 1;
+  // A template of a chart may get its apiVersion and kind from a helper.
+  return (
+    hasSettings && chartOf(file) === undefined && !mayBeManifest(name, text) && problemOfFile(name, text) === undefined
+  );
 }
 
 /** Detects a file that should have held manifests. Skipping it would make its objects look added or removed. */
