@@ -3,6 +3,7 @@ import { resolve } from 'path';
 import { attempt } from './attempt';
 import { gitInputs, gitName, isAddedSince, wasFile } from './git-files';
 import { Input, inputs } from './inputs';
+import { untouchedSince } from './untouched-files';
 import { UsageError } from './usage-error';
 
 /** The old and the new inputs of `diff`. */
@@ -13,6 +14,8 @@ export interface Sides {
   readonly found: readonly string[];
   /** Whether one path is compared with itself at a revision. */
   readonly isOnePath?: boolean;
+  /** Whether a file of either side is the same in the revision and in the working tree; undefined without a revision. */
+  readonly isUntouched?: (file: string) => boolean;
   /** Notes on how ambiguous arguments were interpreted. */
   readonly notes?: readonly string[];
 }
@@ -56,7 +59,7 @@ function gitSides(paths: readonly string[], revision: string): Sides {
   const old = isOnePath && isAddedSince(revision, from) ? [] : gitInputs(revision, from);
   const next = isOnePath ? inputsUnlessRemoved(to) : inputs([to]);
   const found = [...foundBelow(gitName(revision, from), old), ...foundBelow(to, next)];
-  const result = { old, next, found, isOnePath };
+  const result = { old, next, found, isOnePath, isUntouched: untouchedSince(revision, old, next) };
   const mayBeExpandedGlob = to !== '-' && resolve(from) !== resolve(to) && existsSync(from);
   if (!mayBeExpandedGlob) return result;
   if (wasFile(revision, from) && wasFile(revision, to)) {

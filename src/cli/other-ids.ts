@@ -36,6 +36,7 @@ const DATA_HAZARDS = [
   'diff-dns-removed',
   'diff-dns-invalid',
   'diff-new-error',
+  'diff-unknown-field',
 ];
 
 /** The hash suffix of a hazard's acceptance id. */

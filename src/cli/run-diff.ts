@@ -101,9 +101,11 @@ async function readRenderings(inputs: Sides, progress: Progress, { hideValues }:
   // In git, one side may be empty: the path was added or removed. Elsewhere, an empty side is most likely a failed command or a wrong path.
   const [hadObjects, hasObjects] = [before.loaded.length > 0, after.loaded.length > 0];
   const mayBeEmpty = inputs.isOnePath === true && (hadObjects || hasObjects);
+  // Without any object, there is no rest to compare.
+  const isUntouched = hadObjects || hasObjects ? inputs.isUntouched : undefined;
   const found = [
-    problemsIn('old', before, 'diff - NEW', { mayBeEmpty, hideValues }),
-    problemsIn('new', after, 'diff OLD -', { mayBeEmpty, hideValues }),
+    problemsIn('old', before, 'diff - NEW', { mayBeEmpty, hideValues, isUntouched }),
+    problemsIn('new', after, 'diff OLD -', { mayBeEmpty, hideValues, isUntouched }),
   ];
   const [ofOld, ofNew] = found;
   const repeated = ofNew.aboutKustomize.length > 0 ? ofOld.aboutKustomize : [];
@@ -121,6 +123,7 @@ async function readRenderings(inputs: Sides, progress: Progress, { hideValues }:
           'the path no longer has any Kubernetes object, so everything that it had counts as removed; if it has moved, ' +
             'pass the old and the new path',
         ]),
+    ...ofNew.untouched,
     ...newFilter.notes(oldFilter),
     ...found.flatMap((each) => each.notes).filter((note) => !repeated.includes(note)),
   ];
@@ -136,7 +139,7 @@ function problemsIn(
   const { mayBeEmpty } = options;
   texts.settle(mayBeEmpty);
   const { unusable, ...remarks } = problemsOf(which, texts, command, options);
-  if (texts.unusable || texts.loaded.length > 0 || mayBeEmpty) return { unusable, ...remarks };
+  if (texts.loaded.length > 0 || mayBeEmpty) return { unusable, ...remarks };
   const withoutObjects =
     `the ${which} manifests: no file contains a Kubernetes object (with apiVersion and kind): ` +
     'there is nothing to compare; pass the manifests that are applied, or render them first';

@@ -723,10 +723,11 @@ describe('problems in the input files of diff', () => {
 
   test('a document that kubectl never reads gets a note, and a duplicate key does not', () => {
     expect(problems('kind: A\n...\nkind: B\n')).toEqual({
+      untouched: [],
       unusable: [],
       notes: [expect.stringMatching(/kubectl never reads it/)],
       aboutKustomize: [],
     });
-    expect(problems('kind: A\nkind: B\n')).toEqual({ unusable: [], notes: [], aboutKustomize: [] });
+    expect(problems('kind: A\nkind: B\n')).toEqual({ unusable: [], untouched: [], notes: [], aboutKustomize: [] });
   });
 });

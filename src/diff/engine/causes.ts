@@ -3,7 +3,7 @@ import { compareData } from '../data';
 import { type Difference, differences, isSame } from './differences';
 import type { Edit } from './edit';
 import { hunksOf, linesOf, withoutHunk } from './line-differences';
-import { NEW_ERROR } from './new-errors';
+import { NEW_ERROR, UNKNOWN_FIELD } from './new-errors';
 import type { Pair } from './pairs';
 import type { Renderings } from './renderings';
 import { Sets } from './sets';
@@ -48,7 +48,7 @@ export class Causes {
   private testFor(object: Json, { ruleId, identity }: FieldChange): Test | undefined {
     const { before, after, settings, minor, live } = this.renderings;
     if (identity === undefined || !after.has(object)) return undefined;
-    if (ruleId === NEW_ERROR) {
+    if (ruleId === NEW_ERROR || ruleId === UNKNOWN_FIELD) {
       const rules = RULES.filter(({ id }) => id === identity.what);
       const target = { ...settings.target, minor, older: undefined };
       return (objects) =>

@@ -21,7 +21,7 @@ export const PODS_OF_A_CLUSTER = 150_000;
 
 export type { ComparedTexts, PlacedChange };
 
-export interface Rendering extends Pick<Texts, 'loaded'>, Partial<Pick<Texts, 'sources'>> {
+export interface Rendering extends Pick<Texts, 'loaded'>, Partial<Pick<Texts, 'sources' | 'built'>> {
   /** Objects without a source text; undefined if all were read from files. */
   readonly bare?: readonly Json[];
 }
@@ -76,7 +76,13 @@ function compareRenderings(
   // Objects from stdin or from the API have no file that `kubectl apply` could be given.
   const fileOf = (object: Json) =>
     after.bare === undefined ? locations.fileOf(object)?.replace(/^-$/, '') || undefined : undefined;
-  const comparison = compare(objectsOf(before), objectsOf(after), { minor, fileOf, settings, shippedScripts });
+  const comparison = compare(objectsOf(before), objectsOf(after), {
+    minor,
+    fileOf,
+    settings,
+    shippedScripts,
+    builtAfter: () => after.built?.(),
+  });
   const secrets = new Secrets([...objectsOf(before), ...objectsOf(after)]);
   const placed = (change: Change): PlacedChange => {
     const place = comparison.placeOf(change)!;

@@ -1,5 +1,6 @@
 import type { Change, FieldChange, NotJudged } from './change';
 import type { ChangePlace, Edit } from './edit';
+import type { BuiltSources } from '../../check/engine/kustomize/built-sources';
 import type { Settings } from '../../check/engine/settings';
 import type { Json } from '../../model/values/json';
 import type { Procedure } from '../procedures';
@@ -80,6 +81,8 @@ export interface CompareOptions {
   readonly minor: number;
   /** The accepted hazards, and the settings that decide which findings of `check` are errors. */
   readonly settings?: Settings;
+  /** Estimates what Kustomize makes of the new manifests, if they are its sources. */
+  readonly builtAfter?: () => BuiltSources | undefined;
   /** Returns the file that an object of the new manifests was read from. */
   readonly fileOf?: (object: Json) => string | undefined;
 }

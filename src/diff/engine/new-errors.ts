@@ -1,10 +1,11 @@
-import { type FieldChange, hazard, rejected } from './change';
+import { type Classification, type FieldChange, hazard, rejected } from './change';
 import { isSame } from './differences';
 import { filledIn } from './filled-in';
 import { nameOf } from './object-names';
 import type { Renderings } from './renderings';
 import { Sets } from './sets';
 import { stableField } from '../../check/engine/baseline';
+import type { BuiltSources } from '../../check/engine/kustomize/built-sources';
 import { isPlaceholder } from '../../check/engine/placeholders';
 import { Suppressor } from '../../check/engine/suppressions';
 import { append } from '../../model/values/collections';
@@ -12,10 +13,11 @@ import type { Json } from '../../model/values/json';
 import { corefileCustomConflict } from '../../rules/dns/corefile-custom-conflict';
 import { corefileForwardAddress } from '../../rules/dns/corefile-forward-address';
 import { corefilePluginOnce } from '../../rules/dns/corefile-plugin-once';
-import { type Judged, RULES, judge, withoutConsequences } from '../../rules/engine';
+import { type Judged, RULES, judge, judgeEach, withoutConsequences } from '../../rules/engine';
 import type { Finding } from '../../rules/finding';
 import { referencedObjectsExist } from '../../rules/pod/referenced-objects-exist';
 import { runAsUserKnown } from '../../rules/pod/run-as-user-known';
+import { unknownField } from '../../rules/pod/unknown-field';
 import type { Rule } from '../../rules/rule';
 import { STARTUP_RULES } from '../../rules/startup';
 import { discoveryPermitted } from '../../rules/startup/discovery-permitted';
@@ -25,6 +27,7 @@ import { requiredSettingPresent } from '../../rules/startup/required-setting-pre
 import { fsGroupKeepsPrivate } from '../../rules/storage/fs-group-keeps-private';
 
 export const NEW_ERROR = 'diff-new-error';
+export const UNKNOWN_FIELD = 'diff-unknown-field';
 
 /** Startup rules whose warnings may be wrong if the cluster has objects that the manifests do not show. */
 const DEPENDS_ON_CLUSTER = [discoveryPermitted, expectedMembersExist, networkPolicyAdmitsPeers, requiredSettingPresent];
@@ -42,7 +45,7 @@ const PREVENTS_START = new Set(
   ].map(({ id }) => id),
 );
 
-/** The errors of `check` that only the new manifests have, and new warnings that a pod will not start. */
+/** The errors of `check` that only the new manifests have, and new warnings that a pod will not start or that kubectl refuses a field. */
 export class NewErrors {
   private readonly byObject: Map<Json, FieldChange[]>;
 
@@ -68,7 +71,7 @@ export class NewErrors {
 
 function findNewErrors(renderings: Renderings): Map<Json, FieldChange[]> {
   const { before, after, live } = renderings;
-  const errors = errorsIn(after, RULES, renderings);
+  const errors = errorsIn(after, RULES, renderings, renderings.builtAfter);
   if (errors.length === 0) return new Map();
 
   // The old manifests only need to be checked against the rules that the new ones violate.
@@ -86,18 +89,29 @@ function findNewErrors(renderings: Renderings): Map<Json, FieldChange[]> {
   return new Map([...added].map(([object, found]) => [object, rootCauses(found).map(asChange)]));
 }
 
-function errorsIn(rendering: Sets, rules: readonly Rule[], { settings, minor, fileOf }: Renderings): Judged[] {
+/** The findings that stop a change, with the severities that the settings give them. */
+function errorsIn(
+  rendering: Sets,
+  rules: readonly Rule[],
+  { settings, minor, fileOf }: Renderings,
+  built?: () => BuiltSources | undefined,
+): Judged[] {
   const target = { ...settings.target, minor, older: undefined };
   const suppressor = new Suppressor({ ...settings, target });
-  return judge(rendering.all.objects, rules, target, settings.images).filter(
-    ({ finding, object, path }) =>
-      !isPlaceholder(finding.ruleId, object, path) &&
-      isSerious(suppressor.apply({ ...finding, file: fileOf(rendering.original(object)) })),
-  );
+  const original = (object: Json): Json => rendering.original(object);
+  const errors = judge(rendering.all.objects, rules, target, settings.images).flatMap((judged) => {
+    const { finding, object, path } = judged;
+    if (isPlaceholder(finding.ruleId, object, path)) return [];
+    const settled = suppressor.apply({ ...finding, file: fileOf(original(object)) });
+    return settled && isSerious(settled) ? { ...judged, finding: { ...finding, severity: settled.severity } } : [];
+  });
+  const sources = errors.length > 0 ? built?.() : undefined;
+  if (sources === undefined) return errors;
+  return sources.holding(errors, (objects, chosen) => judgeEach(objects, chosen, target, settings.images), original);
 }
 
-function isSerious(finding: Finding | undefined): boolean {
-  return finding?.severity === 'error' || (finding?.severity === 'warning' && PREVENTS_START.has(finding.ruleId));
+function isSerious({ severity, ruleId }: Finding): boolean {
+  return severity === 'error' || (severity === 'warning' && (PREVENTS_START.has(ruleId) || ruleId === unknownField.id));
 }
 
 /** Groups errors under a key that is the same for an old object and its successor. */
@@ -107,7 +121,9 @@ function byPairAndRule(errors: readonly Judged[], rendering: Sets, { allPairs }:
   const groups = new Map<string, Judged[]>();
   for (const error of errors) {
     const owner = rendering.original(error.set?.object ?? error.object);
-    append(groups, `${pairIndex.get(owner)} ${error.finding.ruleId}`, error);
+    // An unknown field is new even if another one is removed at the same time.
+    const field = error.finding.ruleId === unknownField.id ? error.path.at(-1) : '';
+    append(groups, `${pairIndex.get(owner)} ${error.finding.ruleId} ${field}`, error);
   }
   return groups;
 }
@@ -148,20 +164,29 @@ function rootCauses(errors: readonly Judged[]): Judged[] {
   return errors.filter(({ finding }) => causes.has(finding));
 }
 
-function asChange({ finding, object, path }: Judged): FieldChange {
-  const { ruleId, severity, message, fix, acknowledgeable, neverWorks } = finding;
-  const what = severity === 'warning' && PREVENTS_START.has(ruleId) ? 'warning' : 'error';
-  const verdict = (acknowledgeable ? hazard : rejected)(
+function verdictOf({ ruleId, severity, message, fix, acknowledgeable }: Finding): Classification {
+  if (ruleId === unknownField.id && severity === 'warning') {
+    return hazard(
+      UNKNOWN_FIELD,
+      `${message}; ${fix}; if your deployment tool drops unknown fields, you can accept this`,
+    );
+  }
+  return (acknowledgeable ? hazard : rejected)(
     NEW_ERROR,
-    `check finds a new ${what}, ${ruleId}: ${message}; ${fix}`,
+    `check finds a new ${severity}, ${ruleId}: ${message}; ${fix}`,
   );
+}
+
+function asChange({ finding, object, path }: Judged): FieldChange {
+  const { ruleId, message, fix, neverWorks } = finding;
+  const verdict = verdictOf(finding);
   return {
     ...verdict,
     path,
     before: path,
     from: undefined,
     to: undefined,
-    finding: { ruleId, message: `${message}; ${fix}` },
+    ...(verdict.ruleId === NEW_ERROR && { finding: { ruleId, message: `${message}; ${fix}` } }),
     identity: { what: ruleId, values: [stableField(object, path)] },
     neverWorks,
   };

@@ -22,6 +22,7 @@ export class Renderings {
   readonly allPairs: readonly Pair[];
   readonly before: Sets;
   readonly after: Sets;
+  readonly builtAfter: CompareOptions['builtAfter'];
   /** Whether the old objects were read from a cluster. */
   readonly live: boolean;
   /** The objects other than StatefulSets that are added, removed or changed. */
@@ -40,6 +41,7 @@ export class Renderings {
     this.minor = options.minor;
     this.settings = options.settings ?? DEFAULT_SETTINGS;
     this.fileOf = options.fileOf ?? (() => undefined);
+    this.builtAfter = options.builtAfter;
     this.shippedScripts = options.shippedScripts ?? (() => new Map());
     this.paired = paired(before, after);
     if (this.settings.appliedBy === 'helm') {

@@ -7,6 +7,7 @@ import { PositionFinder } from '../../check/engine/place';
 import { Redactor } from '../../check/engine/redactor';
 import type { Settings } from '../../check/engine/settings';
 import type { Texts } from '../../check/engine/texts';
+import { uniqueBy } from '../../model/values/collections';
 import { text } from '../../model/values/json';
 import { messageOf } from '../../rules/details';
 import type { Finding } from '../../rules/finding';
@@ -15,6 +16,8 @@ import { partsOf } from '../../text/message';
 export interface Problems {
   /** The reasons why the manifests cannot be compared: unread objects would be reported as removed. */
   readonly unusable: readonly string[];
+  /** The problems that would be `unusable`, if they were not in files that are the same on both sides. */
+  readonly untouched: readonly string[];
   /** Notes about input that is compared, but may differ from what is applied. */
   readonly notes: readonly string[];
   /** The subset of `notes` which says that the input is Kustomize sources. */
@@ -24,6 +27,8 @@ export interface Problems {
 export interface ProblemOptions extends Pick<Settings, 'hideValues'> {
   /** Whether this side may have no objects. */
   readonly mayBeEmpty?: boolean;
+  /** Whether a file is the same on both sides. What cannot be read in it is then missing from both. */
+  readonly isUntouched?: (file: string) => boolean;
 }
 
 const HOLDS_DATA = new Set(['StatefulSet', 'PersistentVolumeClaim']);
@@ -38,7 +43,7 @@ const NOTED = new Set([KUSTOMIZED, 'yaml-document-end']);
  * @param command the subcommand and arguments that read this side from stdin, for use in suggested fixes
  */
 export function problemsOf(which: string, all: Texts, command: string, options: ProblemOptions = {}): Problems {
-  const { mayBeEmpty, hideValues } = options;
+  const { mayBeEmpty, hideValues, isUntouched = () => false } = options;
   const isEmpty = all.loaded.length === 0 && !mayBeEmpty;
   const redactor = new Redactor(
     all.sources,
@@ -48,25 +53,33 @@ export function problemsOf(which: string, all: Texts, command: string, options: 
   const hidden = (finding: Finding): Finding =>
     hideValues ? findingWithoutValues(finding, new SafeTexts(new Set())) : redactor.finding(finding);
   const found = [...all.findings(places)].map(hidden);
-  const line = (finding: Finding) => {
+  const described = (finding: Finding): string => {
     const { ruleId, file, line: at, column, message, fix } = finding;
     const place = ruleId === 'input-unreadable' ? file : `${file}:${at}:${column}`;
     const problem =
       ruleId === 'input-without-objects' ? `${partsOf(messageOf(finding)).what}: there is nothing to compare` : message;
-    return `the ${which} manifests, ${place}: ${problem}; ${fix}`.replace(CHECK_STDIN, `cdk8s-stateful ${command}`);
+    return `${place}: ${problem}; ${fix}`.replace(CHECK_STDIN, `cdk8s-stateful ${command}`);
   };
+  const line = (finding: Finding): string => `the ${which} manifests, ${described(finding)}`;
+  const isTouched = ({ file }: Finding): boolean => !isUntouched(file!);
   // An object that has no kind, or is not read, would be reported as removed or as new.
   const broken = withoutPatches(
     [
       ...found.filter(({ ruleId }) => ruleId === 'input-kind'),
       ...all.unreadObjects(places).map(hidden),
-      ...(which === 'old' ? unpairable(all, places) : []),
+      ...unpairable(all, places).filter((finding) => which === 'old' || !isTouched(finding)),
     ],
     all,
   );
-  const reasons = all.unusable ? found.filter(isUnusable) : isEmpty && broken.length === 0 ? found : broken;
+  const unreadable = found.filter(isUnusable);
+  const candidates = [unreadable, broken, isEmpty ? found : []].map((findings) => findings.filter(isTouched));
+  const untouched = [...unreadable, ...broken].filter((finding) => !isTouched(finding));
   return {
-    unusable: reasons.map(line),
+    unusable: (candidates.find(({ length }) => length > 0) ?? []).map(line),
+    untouched: uniqueBy(untouched, ({ file }) => file).map(
+      (finding) =>
+        `a file that has not changed cannot be read completely, so only the rest was compared: ${described(finding)}`,
+    ),
     notes: found.filter(({ ruleId }) => NOTED.has(ruleId)).map(line),
     aboutKustomize: found.filter(({ ruleId }) => ruleId === KUSTOMIZED).map(line),
   };

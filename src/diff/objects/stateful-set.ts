@@ -7,6 +7,7 @@ import { type FieldChange, none } from '../engine/change';
 import { type Difference, differences } from '../engine/differences';
 import { filledIn } from '../engine/filled-in';
 import { withKept } from '../engine/kept';
+import { UNKNOWN_FIELD } from '../engine/new-errors';
 import { nameOf } from '../engine/object-names';
 import type { Renderings } from '../engine/renderings';
 import { orderOf } from '../engine/restarts';
@@ -40,9 +41,15 @@ export function judgeSet(update: Update, renderings: Renderings, results: Result
       ...(released.length > 0 && { mayRestart: released.join(', ') }),
     });
   }
+  const withHazard = new Set(
+    results.newErrors
+      .of(next)
+      .filter(({ ruleId }) => ruleId === UNKNOWN_FIELD)
+      .map(({ path }) => formatPath(path)),
+  );
   return [
     ...(isRefused ? fieldChanges.map(asBlockedByRefusal) : fieldChanges),
-    ...droppedFields(update, renderings.minor),
+    ...droppedFields(update, renderings.minor).filter(({ path }) => !withHazard.has(formatPath(path))),
   ];
 }
 
@@ -87,7 +94,7 @@ function droppedFields({ old, next, oldStored, newStored, hasDroppedFields }: Up
   if (!hasDroppedFields) return [];
   const fieldOf = ({ path, before }: Difference): string => formatPath([...before, ...path]);
   const stored = new Set(differences(oldStored, newStored).map(fieldOf));
-  const verdict = none('diff-unknown-field', `the API server of Kubernetes 1.${minor} drops this field`, 'warning');
+  const verdict = none(UNKNOWN_FIELD, `the API server of Kubernetes 1.${minor} drops this field`, 'warning');
   return differences(filledIn(old), filledIn(withKept(old, next)))
     .filter((difference) => !stored.has(fieldOf(difference)))
     .map((difference) => ({ ...difference, ...verdict }));

@@ -28,6 +28,7 @@ const OF_RULES: ReadonlyMap<string, string> = new Map(
     'diff-init-scripts': 'the init scripts change, but they only run on an empty volume',
     'diff-kind-changed': 'the StatefulSet is replaced by another kind of workload',
     'diff-namespace': 'the StatefulSet moves to another namespace',
+    'diff-unknown-field': 'the API server does not know this field, so kubectl refuses it and other tools may drop it',
     'diff-new-error': 'check finds a new error, or a new reason why a pod cannot start',
     'diff-not-updated': 'an immutable object or field changes, but the old object stays in place',
     'diff-object-removed': 'an object that pods still need is removed',
