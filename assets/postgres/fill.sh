@@ -35,13 +35,17 @@ copy() {
 # Shows the primary that this member is empty, by listening at empty_port until the primary answers. Not answering would prove nothing,
 # because a member with data may just be down. The listener is a tiny Postgres server, because the image has no other program that listens.
 wait_as_empty() {
-  local folder=$PGHOST/empty options=()
+  local folder=$PGHOST/empty options=() small=(--shared_buffers=1MB --huge_pages=off --fsync=off) role
   # If the node has huge pages and the pod has none, an attempt to use huge pages can crash initdb with a bus error.
   # See https://github.com/sclorg/postgresql-container/issues/419
   if is_at_least 16; then options=(--set=huge_pages=off); fi
   init_folder --pgdata="$folder" --no-sync --wal-segsize=1 "${options[@]}"
+  # is_empty recognizes this member by the role. The only access rule is for that role, which may not log in.
+  role=$(empty_role "$POD_NAME")
+  echo "CREATE ROLE $role NOLOGIN" | postgres --single -D "$folder" "${small[@]}" --exit_on_error=on --log_checkpoints=off postgres > /dev/null
+  echo "host postgres $role all trust" > "$folder/pg_hba.conf"
   postgres -D "$folder" --port="$(empty_port "$POD_NAME")" '--listen_addresses=*' --unix_socket_directories= \
-    --shared_buffers=1MB --huge_pages=off --fsync=off --log_min_messages=panic &
+    "${small[@]}" --lc_messages=C --log_min_messages=panic &
   # shellcheck disable=SC2034 # lib.sh reads it.
   server=$!
   until primary_answers; do
@@ -63,26 +67,35 @@ copy_primary() {
   done
 }
 
+# state_without_login POD ERROR: prints the state of a member at whose port 5432 the login has failed with ERROR.
+state_without_login() {
+  local port
+  port=$(empty_port "$1")
+  if ! pg_isready --quiet --timeout=3 --host="$1.$MEMBER_DOMAIN" --port="$port"; then
+    echo "silent (no answer at port $port, where it listens if it is empty; at port 5432: $2)"
+  elif is_empty "$1"; then
+    echo empty
+  else
+    echo "silent (an empty member answers, but does not prove that it is $1. Either DNS still leads to another pod, or $1 runs the scripts of cdk8s-stateful 0.7.0 or earlier. If this lasts, delete the pod $1, but not its PVC)"
+  fi
+}
+
 # state_of POD: prints "empty", "silent (REASON)" or "has SYSTEM_IDENTIFIER TIMELINE WAL_POSITION".
 state_of() {
   local host=$1.$MEMBER_DOMAIN answer system timeline position
-  if is_empty "$1"; then
-    echo empty
-    return
-  fi
   # The query returns the standby's position only after the standby has replayed all the WAL that it has.
   # The startup process reports one of these two events while it waits for more WAL.
   # See https://github.com/postgres/postgres/blob/REL_17_2/src/backend/access/transam/xlogrecovery.c#L3708
   # and https://github.com/postgres/postgres/blob/REL_17_2/src/backend/access/transam/xlogrecovery.c#L3983
   answer=$(ask "$host" --command=IDENTIFY_SYSTEM --command="
     SELECT pg_last_wal_replay_lsn() - '0/0' FROM pg_stat_activity
-    WHERE current_setting('cdk8s.member', true) = '$1' AND backend_type = 'startup'
+    WHERE $(standby_condition "$1") AND backend_type = 'startup'
       AND wait_event IN ('RecoveryRetrieveRetryInterval', 'RecoveryWalStream')" 2> "$PGHOST/error") || {
-    echo "silent (no answer at port $(empty_port "$1"), where it listens if it is empty; at port 5432: $(head -n 1 "$PGHOST/error"))"
+    state_without_login "$1" "$(head -n 1 "$PGHOST/error")"
     return
   }
   read -r system timeline _ _ position <<< "${answer//$'\n'/ }"
-  if [ -n "$position" ]; then echo "has $system $timeline $position"; else echo "silent (it is not a standby that has replayed all its WAL, or its DNS name leads to another member)"; fi
+  if [ -n "$position" ]; then echo "has $system $timeline $position"; else echo "silent (it is not a standby that has replayed all its WAL, or its DNS name leads to another pod)"; fi
 }
 
 # Sets $copies to one line for each member with data, beginning with the member that is furthest ahead. Fails while a member does not answer
@@ -120,13 +133,16 @@ Delete the PVC and the pod of each member whose data you do not want. See $PAGE#
   done
 }
 
-# take_over POD POSITION: makes this primary a copy of the standby POD. A base backup of a standby may lack the last writes, so
+# take_over POD POSITION SYSTEM_IDENTIFIER: makes this primary a copy of the standby POD. A base backup of a standby may lack the last writes, so
 # the copy replicates from the standby up to POSITION. Promoting the copy then begins a new timeline, which no member with
 # different writes can follow by mistake.
 take_over() {
-  local host=$1.$MEMBER_DOMAIN limits member
+  local host=$1.$MEMBER_DOMAIN copied limits member
   echo "This primary has an empty disk. It copies $1, which is furthest ahead."
   copy "$host"
+  # The copy has looked the name up again, and another DNS server may have answered.
+  copied=$(LC_ALL=C pg_controldata "$NEW" | sed -n 's/^Database system identifier: *//p')
+  [ "$copied" = "$3" ] || fail "The DNS name of $1 has led to another server, whose copy is not used. The next start tries again from the beginning."
   touch "$NEW/standby.signal"
   mapfile -t limits < <(standby_limits "$NEW" "${settings[@]}")
   PGPASSWORD=$(replication_password) start_private_server "$NEW" "${settings[@]}" "${limits[@]}" --primary_conninfo="$(standby_login "$host")" --primary_slot_name=
@@ -249,8 +265,8 @@ knows_first_data() {
 
 if is_primary; then
   until knows_first_data; do sleep 2; done
-  read -r donor _ _ position <<< "$copies"
-  if [ -n "$donor" ]; then take_over "$donor" "$position"; else create; fi
+  read -r donor system _ position <<< "$copies"
+  if [ -n "$donor" ]; then take_over "$donor" "$position" "$system"; else create; fi
 else
   copy_primary
 fi

@@ -4,17 +4,31 @@
 
 PAGE=docs/software/postgres.md
 
-# inspect POD ARGUMENT...: runs SQL on any member as the administrator, because no other role may read the WAL files.
+# standby_condition POD: prints an SQL condition that is true only on that standby of this server. A stale DNS record can lead to any other
+# pod, which may have the same name and password in another namespace. The standbys of every release have both of these settings.
+# See https://coredns.io/plugins/cache/
+standby_condition() {
+  echo "(current_setting('cdk8s.member', true) = '$1' AND starts_with(current_setting('primary_conninfo'), 'host=$PRIMARY_HOST '))"
+}
+
+# inspect POD ARGUMENT...: runs SQL on any member as the administrator, because no other role may read the WAL files. A standby first has to
+# prove who it is, on the same connection. The primary is reached through its Service, whose address does not pass to other pods.
 inspect() {
-  local host=$1.$MEMBER_DOMAIN target='' only_scram=''
-  [ "$1" != "$FIRST_POD" ] || host=$PRIMARY_HOST
+  local target only_scram='' proof=()
   if is_at_least 16; then only_scram=${POSTGRES_PASSWORD:+ require_auth=scram-sha-256}; fi
-  [ "$1" = "$POD_NAME" ] || target=$(login "$host" postgres)$only_scram
-  PGPASSWORD=${POSTGRES_PASSWORD:-} PGOPTIONS='-c statement_timeout=0' sql --dbname="$target dbname=postgres replication=database" "${@:2}"
+  case $1 in
+    "$POD_NAME") target='' ;;
+    "$FIRST_POD") target=$(login "$PRIMARY_HOST" postgres)$only_scram ;;
+    *)
+      target=$(login "$1.$MEMBER_DOMAIN" postgres)$only_scram
+      proof=(--command="DO \$\$ BEGIN IF $(standby_condition "$1") IS NOT TRUE THEN RAISE 'The DNS name of $1 leads to another pod.'; END IF; END \$\$")
+      ;;
+  esac
+  PGPASSWORD=${POSTGRES_PASSWORD:-} PGOPTIONS='-c statement_timeout=0' sql --dbname="$target dbname=postgres replication=database" "${proof[@]}" "${@:2}"
 }
 
 # end_of_log POD: prints the member's system identifier, its timeline, and the position at which its WAL ends. Fails for a standby that has
-# not requested WAL yet and so does not know that position. Also fails if a stale DNS record leads to another member.
+# not requested WAL yet and so does not know that position. Also fails if another member answers.
 # See https://www.postgresql.org/docs/17/functions-admin.html#FUNCTIONS-RECOVERY-CONTROL
 end_of_log() {
   local answer known system timeline position
@@ -68,9 +82,22 @@ compare() {
   fi
 }
 
-# is_empty POD
+# empty_role POD: prints the name of a role that exists only in the listener of that member, while it has no data. The name is a hash,
+# because a DNS name can be longer than the 63 bytes of a role's name.
+empty_role() {
+  echo "empty_$(printf %s "$1.$MEMBER_DOMAIN" | sha256sum | cut -c 1-32)"
+}
+
+# is_empty POD: succeeds if the listener of wait_as_empty in fill.sh answers for that very member. The listener lets nobody in, so the proof
+# is in its refusal, which only a server that has the role can give. psql shows no error code for a failed login, but the listener always
+# answers in English.
+# e2e/operation/postgres-members.ts tests this.
 is_empty() {
-  pg_isready --quiet --timeout=3 --host="$1.$MEMBER_DOMAIN" --port="$(empty_port "$1")"
+  local role refusal
+  role=$(empty_role "$1")
+  refusal=$(PGPASSWORD='' sql --command='' 2>&1 \
+    --dbname="host=$1.$MEMBER_DOMAIN port=$(empty_port "$1") user=$role dbname=postgres sslmode=disable connect_timeout=3") || true
+  [[ $refusal == *"role \"$role\" is not permitted to log in"* ]]
 }
 
 compare_with() {

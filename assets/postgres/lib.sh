@@ -61,9 +61,7 @@ slot_of() {
   echo "member_${1##*-}"
 }
 
-# empty_port POD: prints the port at which the member listens while it has no data. Each member has a different port, because a stale DNS
-# record can lead to another member.
-# See https://coredns.io/plugins/cache/
+# empty_port POD: prints the port at which the member listens while it has no data.
 empty_port() {
   echo $((25432 + ${1##*-} % 1000))
 }

@@ -12,8 +12,11 @@ export const SINGLE = { corrections: Corrections.V2, replicas: 1, storage: Size.
 
 const postgres: LocalImage = {
   install: () => join(condaPackages('postgresql=17.10'), 'bin'),
-  prepare: () => {
+  prepare: (pod) => {
     linkFirstPlace(dirname(postgres.install()));
+    // All members use the same ports, so each one listens only at its own address.
+    const withOwnAddress = `"\${@/--listen_addresses=[*]/--listen_addresses=${addressOf(pod.ordinal)}}"`;
+    pod.write('bin/postgres', `#!/bin/bash\nexec ${postgres.install()}/postgres ${withOwnAddress}\n`);
     // Postgres records a version for ICU's collations, and this machine may have no other locale than C.
     return { POSTGRES_INITDB_ARGS: '--no-sync --locale=C --locale-provider=icu --icu-locale=en-US' };
   },

@@ -23,9 +23,9 @@ export interface LocalImage {
   readonly prepare: (pod: LocalPod) => Record<string, string>;
 }
 
-/** Renders a chart in the namespace `prod`. The server in it must be called `db`. */
-export function render(declare: (chart: Chart) => unknown): any[] {
-  const chart = new Chart(new App(), 'chart', { namespace: 'prod' });
+/** Renders a chart. The server in it must be called `db`. */
+export function render(declare: (chart: Chart) => unknown, namespace = 'prod'): any[] {
+  const chart = new Chart(new App(), 'chart', { namespace });
   declare(chart);
   return chart.toJson();
 }

@@ -10,6 +10,7 @@ import { CONNECTION_CASES } from './connections';
 import { addressOf } from './local-pod';
 import { MIGRATION_CASES } from './migrations';
 import { IMAGE_CASES } from './postgres-image';
+import { MEMBER_CASES } from './postgres-members';
 import { CLOCK_CASES } from './redis-clock';
 import { RECOVERY_CASES } from './redis-recovery';
 import { runTool } from '../build/cached-folder';
@@ -22,18 +23,20 @@ const CASES: readonly Case[] = [
   ...CONNECTION_CASES,
   ...MIGRATION_CASES,
   ...IMAGE_CASES,
+  ...MEMBER_CASES,
   ...CLOCK_CASES,
   ...RECOVERY_CASES,
 ];
 /** Set for the process that runs in the namespaces. */
 const INSIDE = 'CDK8S_STATEFUL_OPERATION';
 
-/** The names of the members and of their Services, in the format of /etc/hosts. */
+/** The names of the members and of their Services, in the format of /etc/hosts. Both namespaces share the addresses. */
 function hosts(): string {
-  const members = [0, 1, 2].map(
-    (n) => `${addressOf(n)} db-${n}.db.prod.svc.cluster.local db-${n}-peer.prod.svc.cluster.local`,
-  );
-  return ['127.0.0.1 localhost', ...members, `${addressOf(0)} db-primary.prod.svc.cluster.local`, ''].join('\n');
+  const lines = ['prod.svc.cluster.local', 'staging.svc.cluster.local'].flatMap((domain) => [
+    ...[0, 1, 2].map((n) => `${addressOf(n)} db-${n}.db.${domain} db-${n}-peer.${domain}`),
+    `${addressOf(0)} db-primary.${domain}`,
+  ]);
+  return ['127.0.0.1 localhost', ...lines, ''].join('\n');
 }
 
 async function passes({ title, test }: Case): Promise<boolean> {
