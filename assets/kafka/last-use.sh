@@ -9,6 +9,8 @@
 LAST_USE=$KAFKA_LOG_DIRS/last-use
 # How long a starting member waits for the remaining controllers after a majority has answered.
 SECONDS_FOR_MINORITY=60
+# The times that each other member has given for its own disk, in its first and in its latest answer.
+declare -A first_own_use=() latest_own_use=()
 
 # last_use_of POD: prints the time that this disk has stored for the pod, in seconds since 1970.
 last_use_of() {
@@ -49,7 +51,28 @@ state_of() {
     [ $status = 1 ] || break
     sleep 0.2
   done
-  [[ ${state%%$'\n'*} == "$1.$DOMAIN" || $state == "$1 is empty" ]] && echo "$state"
+  [ "$state" != "$1 is empty" ] || name_outdated_member "$1"
+  [ "${state%%$'\n'*}" = "$1.$DOMAIN" ] && echo "$state"
+}
+
+# name_outdated_member POD: up to 0.7.0, an empty member gave only the name of its pod, which a cluster in another namespace can have too.
+# A file keeps the message from being repeated, because this runs in a subshell.
+name_outdated_member() {
+  [ ! -e "$RUN/outdated-$1" ] || return 0
+  touch "$RUN/outdated-$1"
+  echo "An empty member answers, but does not prove that it is $1, because it runs the scripts of cdk8s-stateful 0.7.0 or earlier. If this member keeps waiting, delete the pod $1, but not its PVC." >&2
+}
+
+# empty_state POD: prints what the pod publishes while its disk is empty.
+empty_state() {
+  printf '%s\n' "$1.$DOMAIN" empty
+}
+
+# Every other member must say that it is empty, because a member that does not answer may have the only copy of the data.
+others_are_empty() {
+  local member are_empty=true
+  for member in $(others); do [ "$(state_of "$member")" = "$(empty_state "$member")" ] || are_empty=false; done
+  $are_empty
 }
 
 # Sets $seen to the latest time that another member has stored for this member. Sorts the other controllers that this disk knows into
@@ -63,9 +86,8 @@ ask_when_seen() {
     if state=$(state_of "$member"); then
       answered=1 time=$(use_in "$state" "$POD_NAME")
       [ "$time" -le "$seen" ] || seen=$time
-    elif ask "$member" "$CONTROLLER_PORT" true; then
-      # A member that runs the scripts of an earlier release publishes no times, so its open controller port counts as an answer.
-      answered=1
+      latest_own_use[$member]=$(use_in "$state" "$member")
+      first_own_use[$member]=${first_own_use[$member]:-${latest_own_use[$member]}}
     fi
     if is_controller "${member##*-}" && [ -e "$LAST_USE.$member" ]; then
       known=$((known + 1)) answers=$((answers + answered))
@@ -85,10 +107,11 @@ is_older_or_accepted() {
 
 # Succeeds if a controller that has answered already runs Kafka. That controller has finished its own wait, so this member does not wait a
 # second time. This does not prove that its disk is the newest: it may have started without the same silent controllers.
+# The sign is that the controller's own time advances. An open port would not show whose port it is.
 has_running_witness() {
   local member
   for member in $witnesses; do
-    if ask "$member" "$CONTROLLER_PORT" true; then return 0; fi
+    if [ "${latest_own_use[$member]}" -gt "${first_own_use[$member]}" ]; then return 0; fi
   done
   return 1
 }

@@ -41,11 +41,16 @@ response() {
   [ -n "$d" ] && head -c $((a << 24 | b << 16 | c << 8 | d)) <&3
 }
 
-# Prints this broker's view of the cluster in the format of metadata.awk. Each request of Kafka's protocol consists of its size, the API
-# key, the API version, a correlation ID, a null client ID and the body.
+# Prints this broker's view of the cluster in the format of metadata.awk.
+metadata() {
+  metadata_at 127.0.0.1 $LOCAL_PORT
+}
+
+# metadata_at HOST PORT: asks a listener without TLS. Each request of Kafka's protocol consists of its size, the API key, the API version, a
+# correlation ID, a null client ID and the body.
 # See https://github.com/apache/kafka/blob/3.8.0/docs/protocol.html#L181
-metadata() (
-  exec 3<> "/dev/tcp/127.0.0.1/$LOCAL_PORT" || exit 1
+metadata_at() (
+  exec 3<> "/dev/tcp/$1/$2" || exit 1
   if [ -n "${PASSWORD+set}" ]; then
     # Logs in with a SaslHandshake request (version 1) and a SaslAuthenticate request (version 0) for the mechanism PLAIN.
     printf '%b' "$(int32 17)" '\x00\x11\x00\x01\x00\x00\x00\x01\xff\xff\x00\x05PLAIN' >&3

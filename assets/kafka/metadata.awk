@@ -1,6 +1,7 @@
 # Turns a Metadata response, version 4, from lines of hexadecimal digits into these lines. Lists have a comma before and after each id.
+#   host <the DNS name of the next broker>
 #   broker <id> <rack>
-#   partition <topic> <number> <replicas> <in sync>
+#   partition <topic> <number> <replicas> <in sync> led|leaderless
 #
 # Every probe runs this program for all partitions of the cluster, and the awk of BusyBox is slow. The program therefore buffers only a few
 # lines at a time, and decodes each distinct number or list once.
@@ -48,7 +49,7 @@ BEGIN {
   take(8) # skips the correlation ID and the throttle time
   for (brokers = number(4); brokers > 0; brokers--) {
     id = number(4)
-    text() # skips the host
+    print "host", text()
     take(4) # skips the port
     print "broker", id, text()
   }
@@ -61,7 +62,8 @@ BEGIN {
     for (partitions = number(4); partitions > 0; partitions--) {
       head = take(14) # the error code (2 bytes), the partition number, the leader and the number of replicas
       replicas = ids(decoded(substr(head, 21, 8)))
-      print "partition", topic, decoded(substr(head, 5, 8)), replicas, ids(number(4))
+      leadership = substr(head, 13, 8) == "ffffffff" ? "leaderless" : "led"
+      print "partition", topic, decoded(substr(head, 5, 8)), replicas, ids(number(4)), leadership
     }
   }
 }

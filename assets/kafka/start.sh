@@ -200,27 +200,48 @@ ask() {
   timeout 5 bash -c '"$@" < "$0"' "/dev/tcp/$1.$DOMAIN/$2" "${@:3}" 2> /dev/null
 }
 
-# Every other member must say that it is empty, because a member that does not answer may have the only copy of the data.
-others_are_empty() {
-  local member
-  for member in $(others); do [ "$(state_of "$member")" = "$member is empty" ] || return 1; done
-}
-
 running_brokers() {
   local member
   for member in $(others); do if ask "$member" "$BROKER_PORT" true; then echo "$member"; fi; done
 }
 
-# Counts the partitions that could elect this broker as their leader, which would truncate the other replicas to this broker's data. Prints
-# the number of partitions without a leader, and the number that still list this broker as in sync.
+# partitions_at POD: prints the partitions as that broker knows them, in the format of metadata.awk. Fails if a stale DNS record leads to
+# another cluster. With TLS, the certificate proves who answers. Without TLS, the proof is the names of the brokers in the same answer,
+# which Kafka's own tool does not print.
+partitions_at() {
+  local answer
+  if [ -d $TLS ]; then
+    BROKER=$1 admin topics --describe | awk -F '\t' '
+      { split("", has); for (n = 1; n <= NF; n++) { split($n, pair, ": "); has[pair[1]] = pair[2] } }
+      "Partition" in has {
+        leadership = has["Leader"] == "none" ? "leaderless" : "led"
+        print "partition", has["Topic"], has["Partition"], "," has["Replicas"] ",", "," has["Isr"] ",", leadership
+      }'
+    return
+  fi
+  # BusyBox's timeout ends only the shell. The answer goes to a file, because a child that is left behind would keep a pipe open.
+  answer=$RUN/metadata-of-$1
+  rm -f "$answer"
+  timeout 60 bash -c '. /scripts/lib.sh && metadata_at "$@"' bash "$1.$DOMAIN" "$BROKER_PORT" > "$answer" 2> /dev/null || return
+  grep -qxF "host $1.$DOMAIN" "$answer" && cat "$answer"
+}
+
+# count_dependents POD...: counts the partitions that could elect this broker as their leader, which would truncate the other replicas to
+# this broker's data. Prints the number of partitions without a leader, and the number that still list this broker as in sync. The first
+# broker that proves who it is decides.
 count_dependents() {
-  BROKER=$1 admin topics --describe | awk -F '\t' -v me=",$ID," '
-    { split("", has); for (n = 1; n <= NF; n++) { split($n, pair, ": "); has[pair[1]] = pair[2] } }
-    index("," has["Replicas"] ",", me) && has["Replicas"] ~ /,/ {
-      if (has["Leader"] == "none") leaderless++
-      else if (index("," has["Isr"] ",", me)) in_sync++
-    }
-    END { print leaderless + 0, in_sync + 0 }'
+  local member partitions
+  for member in "$@"; do
+    partitions=$(partitions_at "$member") || continue
+    awk -v me=",$ID," '
+      $1 == "partition" && index($4, me) && $4 != me {
+        if ($6 == "leaderless") leaderless++
+        else if (index($5, me)) in_sync++
+      }
+      END { print leaderless + 0, in_sync + 0 }' <<< "$partitions"
+    return
+  done
+  return 1
 }
 
 # may_join empty|older ALTERNATIVE: succeeds once other brokers lead all partitions of this broker. ALTERNATIVE tells the user what else
@@ -232,7 +253,10 @@ may_join() {
     report "This disk is $1. Waiting for a running broker, or until $2."
     return 1
   fi
-  counts=$(count_dependents "${running[0]}") || return 1
+  if ! counts=$(count_dependents "${running[@]}"); then
+    report "This disk is $1. Waiting for an answer from one of: ${running[*]}. They are still starting, refuse this member's login, or DNS still leads to other pods."
+    return 1
+  fi
   [ "$counts" != '0 0' ] || return 0
   if [ "${counts% *}" != 0 ] && [ ${#running[@]} = "$(others | wc -l)" ]; then
     report "${counts% *} partitions have no leader, and this $1 disk must not become their leader. If that lasts, see \"A lost disk\" in node_modules/cdk8s-stateful/docs/software/kafka.md."
@@ -244,9 +268,12 @@ may_join() {
 
 found_or_join() {
   local role=--no-initial-controllers
-  publish "$POD_NAME is empty"
+  publish "$(empty_state "$POD_NAME")"
   until may_join empty 'all members say that their disks are empty too'; do
-    if [[ $CONTROLLERS == "$ID@"* ]] && others_are_empty; then
+    if [[ $CONTROLLERS != "$ID@"* ]]; then
+      # A founder with older scripts cannot read this member's answer, and would wait without saying why. state_of names it in the log.
+      state_of "$(head -n 1 /scripts/members)" > /dev/null || true
+    elif others_are_empty; then
       role=--standalone
       break
     fi

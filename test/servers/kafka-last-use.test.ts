@@ -20,7 +20,7 @@ function inMember(commands: string, stored: Record<string, number>, ports: Recor
   for (const [pod, time] of Object.entries(stored)) writeFileSync(join(disk, `last-use.${pod}`), `${time}\n`);
   for (const [port, text] of Object.entries(ports)) writeFileSync(join(disk, port), text);
   const program = `set -euo pipefail
-    KAFKA_LOG_DIRS=. POD_NAME=kafka-0 DOMAIN=kafka.prod STATE_PORT=9095 CONTROLLER_PORT=9093
+    KAFKA_LOG_DIRS=. RUN=. POD_NAME=kafka-0 DOMAIN=kafka.prod STATE_PORT=9095 CONTROLLER_PORT=9093
     others() { printf 'kafka-%s\\n' 1 2 3; }
     is_controller() { [ "\${1:-0}" -lt 3 ]; }
     ask() { [ -e "$1_$2" ] || return 124; "$3" < "$1_$2"; }
@@ -44,13 +44,40 @@ test("a starting Kafka member does not count a broker's answer towards the major
   expect(asked(KNOWS_ALL, { 'kafka-3_9095': 'kafka-3.kafka.prod\nkafka-0 100' })).toBe('too few 100');
 });
 
-test('a starting Kafka member ignores an answer from a pod in another namespace', () => {
-  expect(asked(KNOWS_ALL, { 'kafka-1_9095': 'kafka-1.kafka.test\nkafka-0 160' })).toBe('too few 0');
+test.each([
+  ['the times of a pod in another namespace', { 'kafka-1_9095': 'kafka-1.kafka.test\nkafka-0 160' }],
+  ['an empty pod in another namespace', { 'kafka-1_9095': 'kafka-1.kafka.test\nempty' }],
+  ['an empty pod that gives no namespace', { 'kafka-1_9095': 'kafka-1 is empty' }],
+  ['an open controller port', { 'kafka-1_9093': '' }],
+])('a starting Kafka member does not count %s as an answer', (_, ports) => {
+  expect(asked(KNOWS_ALL, ports)).toBe('too few 0');
+});
+
+describe('a Kafka member with an empty disk', () => {
+  const OTHERS = { 'kafka-2_9095': 'kafka-2.kafka.prod\nempty', 'kafka-3_9095': 'kafka-3.kafka.prod\nempty' };
+  const DECIDE = 'if others_are_empty; then echo founds; else echo waits; fi';
+
+  test.each([
+    ['founds', 'kafka-1.kafka.prod\nempty'],
+    ['waits', 'kafka-1.kafka.prod'],
+    ['waits', 'kafka-1.kafka.prod\nkafka-1 100'],
+    ['waits', 'kafka-1.kafka.test\nempty'],
+    ['waits', 'kafka-2.kafka.prod\nempty'],
+    ['waits', 'events-1.events.prod\nempty'],
+    ['waits', 'kafka-1 is empty'],
+  ])('%s if the others are empty and the name of kafka-1 leads to the answer %j', (decision, answer) => {
+    expect(inMember(DECIDE, {}, { ...OTHERS, 'kafka-1_9095': answer })).toBe(decision);
+  });
+
+  test('names each empty pod with older scripts once', () => {
+    const ports = { 'kafka-1_9095': 'kafka-1 is empty', 'kafka-3_9095': 'kafka-3 is empty' };
+    const log = inMember(`exec 2>&1; ${DECIDE}; ${DECIDE}`, {}, ports);
+    expect(log.match(/delete the pod [\w-]+/g)).toEqual(['delete the pod kafka-1', 'delete the pod kafka-3']);
+  });
 });
 
 test.each([
-  ['has an empty disk', { 'kafka-1_9095': 'kafka-1 is empty' }],
-  ['runs the scripts of an earlier release', { 'kafka-1_9093': '' }],
+  ['has an empty disk', { 'kafka-1_9095': 'kafka-1.kafka.prod\nempty' }],
   ['sends something other than a time', { 'kafka-1_9095': 'kafka-1.kafka.prod\nkafka-0 soon' }],
 ])('a starting Kafka member treats a controller that %s as one that has never seen it', (_, ports) => {
   expect(asked(KNOWS_ALL, ports)).toBe('enough 0');
@@ -110,11 +137,20 @@ describe('a starting Kafka member that checks whether its disk is outdated, and 
     expect(waited(MAJORITY, 'touch accepted').slice(1)).toEqual(['seen at 100, after 20 s']);
   });
 
-  test.each([
-    ['only a broker is down', { 'kafka-2_9095': 'kafka-2.kafka.prod\nkafka-0 100' }],
-    ['one of the controllers that answered is already running Kafka', { 'kafka-1_9093': '' }],
-  ])('starts without waiting for more answers if %s', (_, ports) => {
-    expect(waited({ ...MAJORITY, ...ports })).toEqual(['seen at 100, after 0 s']);
+  test('starts without waiting for more answers if only a broker is down', () => {
+    const ports = { ...MAJORITY, 'kafka-2_9095': 'kafka-2.kafka.prod\nkafka-0 100' };
+    expect(waited(ports)).toEqual(['seen at 100, after 0 s']);
+  });
+
+  test('stops waiting once the time of a controller that answered advances, which shows that it runs Kafka', () => {
+    const advance = "printf 'kafka-1.kafka.prod\\nkafka-0 100\\nkafka-1 203' > kafka-1_9095";
+    const ports = { 'kafka-1_9095': 'kafka-1.kafka.prod\nkafka-0 100\nkafka-1 200' };
+    expect(waited(ports, advance).pop()).toBe('seen at 100, after 20 s');
+  });
+
+  test('keeps waiting if a controller port is open, because it may belong to another cluster', () => {
+    const ports = { 'kafka-1_9095': 'kafka-1.kafka.prod\nkafka-0 100\nkafka-1 200', 'kafka-1_9093': '' };
+    expect(waited(ports).pop()).toBe('seen at 100, after 60 s');
   });
 });
 

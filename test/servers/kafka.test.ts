@@ -335,10 +335,7 @@ test('the probe parses any generated Kafka Metadata response, and fails on a tru
           0,
           5,
           ...int(4, index),
-          255,
-          255,
-          255,
-          255,
+          ...(lists[1].length === 0 ? [255, 255, 255, 255] : int(4, lists[1][0])),
           ...lists.flatMap((each) => list(each, (one) => int(4, one))),
         ];
         const bytes = [
@@ -350,9 +347,12 @@ test('the probe parses any generated Kafka Metadata response, and fails on a tru
         ];
         const commas = (each: number[]) => ['', ...each, ''].join(',');
         expect(read(bytes).stdout.split('\n').slice(0, -1)).toEqual([
-          ...brokers.map(([broker, rack]) => `broker ${broker} ${rack ?? '-'}`),
+          ...brokers.flatMap(([broker, rack]) => ['host host', `broker ${broker} ${rack ?? '-'}`]),
           ...topics.flatMap(([title, partitions]) =>
-            partitions.map((lists, index) => `partition ${title} ${index} ${lists.map(commas).join(' ')}`),
+            partitions.map(
+              (lists, index) =>
+                `partition ${title} ${index} ${lists.map(commas).join(' ')} ${lists[1].length === 0 ? 'leaderless' : 'led'}`,
+            ),
           ),
         ]);
         expect(read(bytes.slice(0, -1)).status).toBe(1);
