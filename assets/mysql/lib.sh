@@ -33,11 +33,19 @@ EXECUTED="REPLACE(@@global.gtid_executed, '\\n', '')"
 
 # copy_from HOST: clones that member into the folder $COMPLETE. The server in this pod runs the clone, and its current data is not changed.
 copy_from() {
+  local answer donor left_out
   # A clone has only the data of InnoDB. Tables of other engines would arrive empty, without an error.
   # See https://dev.mysql.com/doc/refman/8.0/en/clone-plugin-limitations.html
-  local left_out
-  left_out=$(ask "$1" "SELECT CONCAT(table_schema, '.', table_name) FROM information_schema.tables
+  answer=$(ask "$1" "SELECT @@report_host; SELECT CONCAT(table_schema, '.', table_name) FROM information_schema.tables
     WHERE engine IN ('MyISAM', 'ARCHIVE', 'CSV') AND table_schema != 'mysql'") || return
+  donor=${answer%%$'\n'*}
+  left_out=$(sed 1d <<< "$answer")
+  # A stale DNS record can lead to another server that has the same password.
+  # See https://coredns.io/plugins/cache/
+  if [ "$donor" != "$1" ]; then
+    echo "Its DNS name leads to another pod, whose report_host is $donor."
+    return 1
+  fi
   if [ -n "$left_out" ]; then
     echo "A copy would lack the rows of these tables. Convert them with ALTER TABLE ... ENGINE=InnoDB: $left_out"
     return 1
