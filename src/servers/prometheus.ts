@@ -141,7 +141,7 @@ export class Prometheus extends StatefulServer {
       'prometheus.yml': Yaml.stringify(config),
       'rules.yml': Yaml.stringify({ groups: props.ruleGroups ?? [] }),
     };
-    this._set.addObject('Config', 'v1', 'ConfigMap', { name }, { data });
+    this._set.addMemberConfigMap('Config', { name }, data);
     return {
       path: CONFIG,
       volume: kplus.Volume.fromConfigMap(this, 'Volume-config', { name } as kplus.IConfigMap, { name: 'config' }),

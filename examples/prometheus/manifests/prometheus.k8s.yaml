@@ -20,6 +20,46 @@ spec:
     cdk8s-stateful.dev/set: prometheus
   type: ClusterIP
 ---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/instance: prometheus
+    app.kubernetes.io/managed-by: cdk8s
+    app.kubernetes.io/name: prometheus
+  name: prometheus-config
+  namespace: monitoring
+data:
+  prometheus.yml: |
+    global:
+      scrape_interval: 15s
+      external_labels:
+        prometheus_replica: $POD_NAME
+        prometheus: monitoring/prometheus
+    alerting:
+      alert_relabel_configs:
+        - action: labeldrop
+          regex: prometheus_replica
+    rule_files:
+      - /etc/prometheus/rules.yml
+    scrape_configs:
+      - job_name: prometheus
+        dns_sd_configs:
+          - names:
+              - _web._tcp.prometheus.monitoring.svc.cluster.local
+    storage:
+      tsdb:
+        retention:
+          time: 15d
+          size: 16384MB
+  rules.yml: |
+    groups:
+      - name: replicas
+        rules:
+          - alert: PrometheusReplicaDown
+            expr: count(up{job="prometheus"} == 1) < 2
+            for: 10m
+---
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -187,43 +227,3 @@ spec:
     app.kubernetes.io/name: prometheus
     cdk8s-stateful.dev/set: prometheus
   type: ClusterIP
----
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  labels:
-    app.kubernetes.io/instance: prometheus
-    app.kubernetes.io/managed-by: cdk8s
-    app.kubernetes.io/name: prometheus
-  name: prometheus-config
-  namespace: monitoring
-data:
-  prometheus.yml: |
-    global:
-      scrape_interval: 15s
-      external_labels:
-        prometheus_replica: $POD_NAME
-        prometheus: monitoring/prometheus
-    alerting:
-      alert_relabel_configs:
-        - action: labeldrop
-          regex: prometheus_replica
-    rule_files:
-      - /etc/prometheus/rules.yml
-    scrape_configs:
-      - job_name: prometheus
-        dns_sd_configs:
-          - names:
-              - _web._tcp.prometheus.monitoring.svc.cluster.local
-    storage:
-      tsdb:
-        retention:
-          time: 15d
-          size: 16384MB
-  rules.yml: |
-    groups:
-      - name: replicas
-        rules:
-          - alert: PrometheusReplicaDown
-            expr: count(up{job="prometheus"} == 1) < 2
-            for: 10m

@@ -34,192 +34,6 @@ spec:
     cdk8s-stateful.dev/set: db
   type: ClusterIP
 ---
-apiVersion: apps/v1
-kind: StatefulSet
-metadata:
-  annotations:
-    cdk8s-stateful.dev/class: Postgres
-    cdk8s-stateful.dev/ignore: "pdb-single-replica: the server has one member, which a drain has to stop"
-    cdk8s-stateful.dev/version: 17.11-trixie
-  labels:
-    app.kubernetes.io/instance: db
-    app.kubernetes.io/managed-by: cdk8s
-    app.kubernetes.io/name: db
-  name: db
-  namespace: shop-dev
-spec:
-  podManagementPolicy: Parallel
-  replicas: 1
-  selector:
-    matchLabels:
-      app.kubernetes.io/name: db
-      cdk8s-stateful.dev/set: db
-  serviceName: db
-  template:
-    metadata:
-      labels:
-        app.kubernetes.io/name: db
-        cdk8s-stateful.dev/set: db
-    spec:
-      automountServiceAccountToken: false
-      containers:
-        - args:
-            - --hot_standby_feedback=on
-            - --wal_receiver_timeout=30s
-          command:
-            - /scripts/start.sh
-          env:
-            - name: POD_NAME
-              valueFrom:
-                fieldRef:
-                  fieldPath: metadata.name
-            - name: POD_ORDINAL
-              valueFrom:
-                fieldRef:
-                  fieldPath: metadata.labels['apps.kubernetes.io/pod-index']
-            - name: PGDATA
-              value: /var/lib/postgresql/data/pgdata
-            - name: PGHOST
-              value: /var/run/postgresql
-            - name: PGUSER
-              value: postgres
-            - name: FIRST_POD
-              value: db-0
-            - name: MEMBER_DOMAIN
-              value: db.shop-dev.svc.cluster.local
-            - name: PRIMARY_HOST
-              value: db-primary.shop-dev.svc.cluster.local
-            - name: POSTGRES_PASSWORD
-              valueFrom:
-                secretKeyRef:
-                  key: admin-password
-                  name: shop
-          image: docker.io/library/postgres:17.11-trixie
-          name: postgres
-          ports:
-            - containerPort: 5432
-              name: postgres
-          readinessProbe:
-            exec:
-              command:
-                - /scripts/ready.sh
-            failureThreshold: 3
-            periodSeconds: 5
-            timeoutSeconds: 5
-          resources:
-            requests:
-              cpu: 500m
-              memory: 1Gi
-          securityContext:
-            allowPrivilegeEscalation: false
-            capabilities:
-              drop:
-                - ALL
-          volumeMounts:
-            - mountPath: /var/lib/postgresql/data
-              name: data
-            - mountPath: /scripts
-              name: scripts
-              readOnly: true
-            - mountPath: /var/run/postgresql
-              name: run
-            - mountPath: /dev/shm
-              name: shm
-      enableServiceLinks: false
-      securityContext:
-        fsGroup: 999
-        fsGroupChangePolicy: OnRootMismatch
-        runAsGroup: 999
-        runAsNonRoot: true
-        runAsUser: 999
-        seccompProfile:
-          type: RuntimeDefault
-      terminationGracePeriodSeconds: 120
-      volumes:
-        - configMap:
-            defaultMode: 365
-            name: db-scripts
-          name: scripts
-        - emptyDir: {}
-          name: run
-        - emptyDir:
-            medium: Memory
-          name: shm
-  updateStrategy:
-    type: RollingUpdate
-  volumeClaimTemplates:
-    - apiVersion: v1
-      kind: PersistentVolumeClaim
-      metadata:
-        name: data
-      spec:
-        accessModes:
-          - ReadWriteOnce
-        resources:
-          requests:
-            storage: 2Gi
-        volumeMode: Filesystem
----
-apiVersion: policy/v1
-kind: PodDisruptionBudget
-metadata:
-  labels:
-    app.kubernetes.io/instance: db
-    app.kubernetes.io/managed-by: cdk8s
-    app.kubernetes.io/name: db
-  name: db
-  namespace: shop-dev
-spec:
-  maxUnavailable: 1
-  selector:
-    matchLabels:
-      app.kubernetes.io/name: db
-      cdk8s-stateful.dev/set: db
-  unhealthyPodEvictionPolicy: AlwaysAllow
----
-apiVersion: v1
-kind: Service
-metadata:
-  labels:
-    app.kubernetes.io/instance: db
-    app.kubernetes.io/managed-by: cdk8s
-    app.kubernetes.io/name: db
-  name: db-primary
-  namespace: shop-dev
-spec:
-  ports:
-    - appProtocol: tcp
-      name: postgres
-      port: 5432
-      protocol: TCP
-      targetPort: postgres
-  selector:
-    app.kubernetes.io/name: db
-    cdk8s-stateful.dev/set: db
-    statefulset.kubernetes.io/pod-name: db-0
-  type: ClusterIP
----
-apiVersion: v1
-kind: Service
-metadata:
-  labels:
-    app.kubernetes.io/instance: db
-    app.kubernetes.io/managed-by: cdk8s
-    app.kubernetes.io/name: db
-  name: db-read
-  namespace: shop-dev
-spec:
-  ports:
-    - appProtocol: tcp
-      name: postgres
-      port: 5432
-      protocol: TCP
-      targetPort: postgres
-  selector:
-    app.kubernetes.io/name: db
-    cdk8s-stateful.dev/set: db
-  type: ClusterIP
----
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -438,11 +252,14 @@ data:
       PGPASSWORD=$(replication_password) pg_basebackup --dbname="$(login "$1" replication)" --no-password --pgdata="$NEW" --checkpoint=fast "${@:2}"
     }
     wait_as_empty() {
-      local folder=$PGHOST/empty options=()
+      local folder=$PGHOST/empty options=() small=(--shared_buffers=1MB --huge_pages=off --fsync=off) role
       if is_at_least 16; then options=(--set=huge_pages=off); fi
       init_folder --pgdata="$folder" --no-sync --wal-segsize=1 "${options[@]}"
+      role=$(empty_role "$POD_NAME")
+      echo "CREATE ROLE $role NOLOGIN" | postgres --single -D "$folder" "${small[@]}" --exit_on_error=on --log_checkpoints=off postgres > /dev/null
+      echo "host postgres $role all trust" > "$folder/pg_hba.conf"
       postgres -D "$folder" --port="$(empty_port "$POD_NAME")" '--listen_addresses=*' --unix_socket_directories= \
-        --shared_buffers=1MB --huge_pages=off --fsync=off --log_min_messages=panic &
+        "${small[@]}" --lc_messages=C --log_min_messages=panic &
       server=$!
       until primary_answers; do
         check_server
@@ -459,21 +276,28 @@ data:
         started=$SECONDS
       done
     }
+    state_without_login() {
+      local port
+      port=$(empty_port "$1")
+      if ! pg_isready --quiet --timeout=3 --host="$1.$MEMBER_DOMAIN" --port="$port"; then
+        echo "silent (no answer at port $port, where it listens if it is empty; at port 5432: $2)"
+      elif is_empty "$1"; then
+        echo empty
+      else
+        echo "silent (an empty member answers, but does not prove that it is $1. Either DNS still leads to another pod, or $1 runs the scripts of cdk8s-stateful 0.7.0 or earlier. If this lasts, delete the pod $1, but not its PVC)"
+      fi
+    }
     state_of() {
       local host=$1.$MEMBER_DOMAIN answer system timeline position
-      if is_empty "$1"; then
-        echo empty
-        return
-      fi
       answer=$(ask "$host" --command=IDENTIFY_SYSTEM --command="
         SELECT pg_last_wal_replay_lsn() - '0/0' FROM pg_stat_activity
-        WHERE current_setting('cdk8s.member', true) = '$1' AND backend_type = 'startup'
+        WHERE $(standby_condition "$1") AND backend_type = 'startup'
           AND wait_event IN ('RecoveryRetrieveRetryInterval', 'RecoveryWalStream')" 2> "$PGHOST/error") || {
-        echo "silent (no answer at port $(empty_port "$1"), where it listens if it is empty; at port 5432: $(head -n 1 "$PGHOST/error"))"
+        state_without_login "$1" "$(head -n 1 "$PGHOST/error")"
         return
       }
       read -r system timeline _ _ position <<< "${answer//$'\n'/ }"
-      if [ -n "$position" ]; then echo "has $system $timeline $position"; else echo "silent (it is not a standby that has replayed all its WAL, or its DNS name leads to another member)"; fi
+      if [ -n "$position" ]; then echo "has $system $timeline $position"; else echo "silent (it is not a standby that has replayed all its WAL, or its DNS name leads to another pod)"; fi
     }
     find_copies() {
       local member states silent
@@ -505,9 +329,11 @@ data:
       done
     }
     take_over() {
-      local host=$1.$MEMBER_DOMAIN limits member
+      local host=$1.$MEMBER_DOMAIN copied limits member
       echo "This primary has an empty disk. It copies $1, which is furthest ahead."
       copy "$host"
+      copied=$(LC_ALL=C pg_controldata "$NEW" | sed -n 's/^Database system identifier: *//p')
+      [ "$copied" = "$3" ] || fail "The DNS name of $1 has led to another server, whose copy is not used. The next start tries again from the beginning."
       touch "$NEW/standby.signal"
       mapfile -t limits < <(standby_limits "$NEW" "${settings[@]}")
       PGPASSWORD=$(replication_password) start_private_server "$NEW" "${settings[@]}" "${limits[@]}" --primary_conninfo="$(standby_login "$host")" --primary_slot_name=
@@ -602,8 +428,8 @@ data:
     }
     if is_primary; then
       until knows_first_data; do sleep 2; done
-      read -r donor _ _ position <<< "$copies"
-      if [ -n "$donor" ]; then take_over "$donor" "$position"; else create; fi
+      read -r donor system _ position <<< "$copies"
+      if [ -n "$donor" ]; then take_over "$donor" "$position" "$system"; else create; fi
     else
       copy_primary
     fi
@@ -724,12 +550,21 @@ data:
   history.sh: |
     # For the comments, see assets/postgres/history.sh in the package cdk8s-stateful.
     PAGE=docs/software/postgres.md
+    standby_condition() {
+      echo "(current_setting('cdk8s.member', true) = '$1' AND starts_with(current_setting('primary_conninfo'), 'host=$PRIMARY_HOST '))"
+    }
     inspect() {
-      local host=$1.$MEMBER_DOMAIN target='' only_scram=''
-      [ "$1" != "$FIRST_POD" ] || host=$PRIMARY_HOST
+      local target only_scram='' proof=()
       if is_at_least 16; then only_scram=${POSTGRES_PASSWORD:+ require_auth=scram-sha-256}; fi
-      [ "$1" = "$POD_NAME" ] || target=$(login "$host" postgres)$only_scram
-      PGPASSWORD=${POSTGRES_PASSWORD:-} PGOPTIONS='-c statement_timeout=0' sql --dbname="$target dbname=postgres replication=database" "${@:2}"
+      case $1 in
+        "$POD_NAME") target='' ;;
+        "$FIRST_POD") target=$(login "$PRIMARY_HOST" postgres)$only_scram ;;
+        *)
+          target=$(login "$1.$MEMBER_DOMAIN" postgres)$only_scram
+          proof=(--command="DO \$\$ BEGIN IF $(standby_condition "$1") IS NOT TRUE THEN RAISE 'The DNS name of $1 leads to another pod.'; END IF; END \$\$")
+          ;;
+      esac
+      PGPASSWORD=${POSTGRES_PASSWORD:-} PGOPTIONS='-c statement_timeout=0' sql --dbname="$target dbname=postgres replication=database" "${proof[@]}" "${@:2}"
     }
     end_of_log() {
       local answer known system timeline position
@@ -768,8 +603,15 @@ data:
         fi
       fi
     }
+    empty_role() {
+      echo "empty_$(printf %s "$1.$MEMBER_DOMAIN" | sha256sum | cut -c 1-32)"
+    }
     is_empty() {
-      pg_isready --quiet --timeout=3 --host="$1.$MEMBER_DOMAIN" --port="$(empty_port "$1")"
+      local role refusal
+      role=$(empty_role "$1")
+      refusal=$(PGPASSWORD='' sql --command='' 2>&1 \
+        --dbname="host=$1.$MEMBER_DOMAIN port=$(empty_port "$1") user=$role dbname=postgres sslmode=disable connect_timeout=3") || true
+      [[ $refusal == *"role \"$role\" is not permitted to log in"* ]]
     }
     compare_with() {
       compare "$POD_NAME" "$1" 2> /dev/null || if is_empty "$1"; then echo empty; fi
@@ -1622,6 +1464,192 @@ data:
       trap - INT TERM
     }
 ---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  annotations:
+    cdk8s-stateful.dev/class: Postgres
+    cdk8s-stateful.dev/ignore: "pdb-single-replica: the server has one member, which a drain has to stop"
+    cdk8s-stateful.dev/version: 17.11-trixie
+  labels:
+    app.kubernetes.io/instance: db
+    app.kubernetes.io/managed-by: cdk8s
+    app.kubernetes.io/name: db
+  name: db
+  namespace: shop-dev
+spec:
+  podManagementPolicy: Parallel
+  replicas: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: db
+      cdk8s-stateful.dev/set: db
+  serviceName: db
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/name: db
+        cdk8s-stateful.dev/set: db
+    spec:
+      automountServiceAccountToken: false
+      containers:
+        - args:
+            - --hot_standby_feedback=on
+            - --wal_receiver_timeout=30s
+          command:
+            - /scripts/start.sh
+          env:
+            - name: POD_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.name
+            - name: POD_ORDINAL
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.labels['apps.kubernetes.io/pod-index']
+            - name: PGDATA
+              value: /var/lib/postgresql/data/pgdata
+            - name: PGHOST
+              value: /var/run/postgresql
+            - name: PGUSER
+              value: postgres
+            - name: FIRST_POD
+              value: db-0
+            - name: MEMBER_DOMAIN
+              value: db.shop-dev.svc.cluster.local
+            - name: PRIMARY_HOST
+              value: db-primary.shop-dev.svc.cluster.local
+            - name: POSTGRES_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: admin-password
+                  name: shop
+          image: docker.io/library/postgres:17.11-trixie
+          name: postgres
+          ports:
+            - containerPort: 5432
+              name: postgres
+          readinessProbe:
+            exec:
+              command:
+                - /scripts/ready.sh
+            failureThreshold: 3
+            periodSeconds: 5
+            timeoutSeconds: 5
+          resources:
+            requests:
+              cpu: 500m
+              memory: 1Gi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+          volumeMounts:
+            - mountPath: /var/lib/postgresql/data
+              name: data
+            - mountPath: /scripts
+              name: scripts
+              readOnly: true
+            - mountPath: /var/run/postgresql
+              name: run
+            - mountPath: /dev/shm
+              name: shm
+      enableServiceLinks: false
+      securityContext:
+        fsGroup: 999
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 999
+        runAsNonRoot: true
+        runAsUser: 999
+        seccompProfile:
+          type: RuntimeDefault
+      terminationGracePeriodSeconds: 120
+      volumes:
+        - configMap:
+            defaultMode: 365
+            name: db-scripts
+          name: scripts
+        - emptyDir: {}
+          name: run
+        - emptyDir:
+            medium: Memory
+          name: shm
+  updateStrategy:
+    type: RollingUpdate
+  volumeClaimTemplates:
+    - apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata:
+        name: data
+      spec:
+        accessModes:
+          - ReadWriteOnce
+        resources:
+          requests:
+            storage: 2Gi
+        volumeMode: Filesystem
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  labels:
+    app.kubernetes.io/instance: db
+    app.kubernetes.io/managed-by: cdk8s
+    app.kubernetes.io/name: db
+  name: db
+  namespace: shop-dev
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: db
+      cdk8s-stateful.dev/set: db
+  unhealthyPodEvictionPolicy: AlwaysAllow
+---
+apiVersion: v1
+kind: Service
+metadata:
+  labels:
+    app.kubernetes.io/instance: db
+    app.kubernetes.io/managed-by: cdk8s
+    app.kubernetes.io/name: db
+  name: db-primary
+  namespace: shop-dev
+spec:
+  ports:
+    - appProtocol: tcp
+      name: postgres
+      port: 5432
+      protocol: TCP
+      targetPort: postgres
+  selector:
+    app.kubernetes.io/name: db
+    cdk8s-stateful.dev/set: db
+    statefulset.kubernetes.io/pod-name: db-0
+  type: ClusterIP
+---
+apiVersion: v1
+kind: Service
+metadata:
+  labels:
+    app.kubernetes.io/instance: db
+    app.kubernetes.io/managed-by: cdk8s
+    app.kubernetes.io/name: db
+  name: db-read
+  namespace: shop-dev
+spec:
+  ports:
+    - appProtocol: tcp
+      name: postgres
+      port: 5432
+      protocol: TCP
+      targetPort: postgres
+  selector:
+    app.kubernetes.io/name: db
+    cdk8s-stateful.dev/set: db
+  type: ClusterIP
+---
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -1963,156 +1991,6 @@ spec:
     cdk8s-stateful.dev/set: cache
   type: ClusterIP
 ---
-apiVersion: apps/v1
-kind: StatefulSet
-metadata:
-  annotations:
-    cdk8s-stateful.dev/class: Redis
-    cdk8s-stateful.dev/ignore: |-
-      stateful-without-storage: a cache keeps nothing
-      pdb-single-replica: the server has one member, which a drain has to stop
-    cdk8s-stateful.dev/version: 8.8.2
-  labels:
-    app.kubernetes.io/instance: cache
-    app.kubernetes.io/managed-by: cdk8s
-    app.kubernetes.io/name: cache
-  name: cache
-  namespace: shop-dev
-spec:
-  podManagementPolicy: Parallel
-  replicas: 1
-  selector:
-    matchLabels:
-      app.kubernetes.io/name: cache
-      cdk8s-stateful.dev/set: cache
-  serviceName: cache
-  template:
-    metadata:
-      labels:
-        app.kubernetes.io/name: cache
-        cdk8s-stateful.dev/set: cache
-    spec:
-      automountServiceAccountToken: false
-      containers:
-        - args:
-            - --save
-            - ""
-            - --maxmemory
-            - 16mb
-            - --maxmemory-policy
-            - allkeys-lru
-            - --maxmemory-samples
-            - "32"
-            - --maxmemory-clients
-            - 25%
-            - --client-output-buffer-limit
-            - normal 4mb 0 0
-          command:
-            - /scripts/cache.sh
-            - start
-          env:
-            - name: POD_NAME
-              valueFrom:
-                fieldRef:
-                  fieldPath: metadata.name
-            - name: POD_ORDINAL
-              valueFrom:
-                fieldRef:
-                  fieldPath: metadata.labels['apps.kubernetes.io/pod-index']
-            - name: ENGINE
-              value: redis
-            - name: REDISCLI_AUTH
-              valueFrom:
-                secretKeyRef:
-                  key: cache-password
-                  name: shop
-          image: docker.io/library/redis:8.8.2
-          name: redis
-          ports:
-            - containerPort: 6379
-              name: redis
-          readinessProbe:
-            exec:
-              command:
-                - /scripts/cache.sh
-                - ready
-            failureThreshold: 3
-            periodSeconds: 5
-            timeoutSeconds: 5
-          resources:
-            limits:
-              memory: 64Mi
-            requests:
-              cpu: 100m
-              memory: 64Mi
-          securityContext:
-            allowPrivilegeEscalation: false
-            capabilities:
-              drop:
-                - ALL
-          volumeMounts:
-            - mountPath: /scripts
-              name: scripts
-              readOnly: true
-            - mountPath: /run/redis
-              name: run
-      enableServiceLinks: false
-      securityContext:
-        fsGroup: 999
-        fsGroupChangePolicy: OnRootMismatch
-        runAsGroup: 999
-        runAsNonRoot: true
-        runAsUser: 999
-        seccompProfile:
-          type: RuntimeDefault
-      volumes:
-        - configMap:
-            defaultMode: 365
-            name: cache-scripts
-          name: scripts
-        - emptyDir: {}
-          name: run
-  updateStrategy:
-    type: RollingUpdate
----
-apiVersion: policy/v1
-kind: PodDisruptionBudget
-metadata:
-  labels:
-    app.kubernetes.io/instance: cache
-    app.kubernetes.io/managed-by: cdk8s
-    app.kubernetes.io/name: cache
-  name: cache
-  namespace: shop-dev
-spec:
-  maxUnavailable: 1
-  selector:
-    matchLabels:
-      app.kubernetes.io/name: cache
-      cdk8s-stateful.dev/set: cache
-  unhealthyPodEvictionPolicy: AlwaysAllow
----
-apiVersion: v1
-kind: Service
-metadata:
-  labels:
-    app.kubernetes.io/instance: cache
-    app.kubernetes.io/managed-by: cdk8s
-    app.kubernetes.io/name: cache
-  name: cache-primary
-  namespace: shop-dev
-spec:
-  ports:
-    - appProtocol: tcp
-      name: redis
-      port: 6379
-      protocol: TCP
-      targetPort: redis
-  selector:
-    app.kubernetes.io/name: cache
-    cdk8s-stateful.dev/set: cache
-  type: ClusterIP
----
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -2339,6 +2217,156 @@ data:
       esac
     }
     trap 'give_verdict $?' EXIT
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  annotations:
+    cdk8s-stateful.dev/class: Redis
+    cdk8s-stateful.dev/ignore: |-
+      stateful-without-storage: a cache keeps nothing
+      pdb-single-replica: the server has one member, which a drain has to stop
+    cdk8s-stateful.dev/version: 8.8.2
+  labels:
+    app.kubernetes.io/instance: cache
+    app.kubernetes.io/managed-by: cdk8s
+    app.kubernetes.io/name: cache
+  name: cache
+  namespace: shop-dev
+spec:
+  podManagementPolicy: Parallel
+  replicas: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: cache
+      cdk8s-stateful.dev/set: cache
+  serviceName: cache
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/name: cache
+        cdk8s-stateful.dev/set: cache
+    spec:
+      automountServiceAccountToken: false
+      containers:
+        - args:
+            - --save
+            - ""
+            - --maxmemory
+            - 16mb
+            - --maxmemory-policy
+            - allkeys-lru
+            - --maxmemory-samples
+            - "32"
+            - --maxmemory-clients
+            - 25%
+            - --client-output-buffer-limit
+            - normal 4mb 0 0
+          command:
+            - /scripts/cache.sh
+            - start
+          env:
+            - name: POD_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.name
+            - name: POD_ORDINAL
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.labels['apps.kubernetes.io/pod-index']
+            - name: ENGINE
+              value: redis
+            - name: REDISCLI_AUTH
+              valueFrom:
+                secretKeyRef:
+                  key: cache-password
+                  name: shop
+          image: docker.io/library/redis:8.8.2
+          name: redis
+          ports:
+            - containerPort: 6379
+              name: redis
+          readinessProbe:
+            exec:
+              command:
+                - /scripts/cache.sh
+                - ready
+            failureThreshold: 3
+            periodSeconds: 5
+            timeoutSeconds: 5
+          resources:
+            limits:
+              memory: 64Mi
+            requests:
+              cpu: 100m
+              memory: 64Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+          volumeMounts:
+            - mountPath: /scripts
+              name: scripts
+              readOnly: true
+            - mountPath: /run/redis
+              name: run
+      enableServiceLinks: false
+      securityContext:
+        fsGroup: 999
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 999
+        runAsNonRoot: true
+        runAsUser: 999
+        seccompProfile:
+          type: RuntimeDefault
+      volumes:
+        - configMap:
+            defaultMode: 365
+            name: cache-scripts
+          name: scripts
+        - emptyDir: {}
+          name: run
+  updateStrategy:
+    type: RollingUpdate
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  labels:
+    app.kubernetes.io/instance: cache
+    app.kubernetes.io/managed-by: cdk8s
+    app.kubernetes.io/name: cache
+  name: cache
+  namespace: shop-dev
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: cache
+      cdk8s-stateful.dev/set: cache
+  unhealthyPodEvictionPolicy: AlwaysAllow
+---
+apiVersion: v1
+kind: Service
+metadata:
+  labels:
+    app.kubernetes.io/instance: cache
+    app.kubernetes.io/managed-by: cdk8s
+    app.kubernetes.io/name: cache
+  name: cache-primary
+  namespace: shop-dev
+spec:
+  ports:
+    - appProtocol: tcp
+      name: redis
+      port: 6379
+      protocol: TCP
+      targetPort: redis
+  selector:
+    app.kubernetes.io/name: cache
+    cdk8s-stateful.dev/set: cache
+  type: ClusterIP
 ---
 apiVersion: apps/v1
 kind: Deployment

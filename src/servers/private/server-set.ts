@@ -227,6 +227,14 @@ export class ServerSet {
     return object;
   }
 
+  /**
+   * Adds a ConfigMap that the members mount. It is written before the StatefulSet, because kubectl applies objects in
+   * order, and a new pod would otherwise act on the previous content.
+   */
+  public addMemberConfigMap(id: string, metadata: ApiObjectMetadata, data: ObjectBodies['ConfigMap']['data']): void {
+    this.workload.statefulSet.addDependency(this.addObject(id, 'v1', 'ConfigMap', metadata, { data }));
+  }
+
   /** Completes the server: records how clients reach it, and adds the Certificate now that all DNS names are known. */
   public publish(access: Access): void {
     this.access = access;
@@ -330,7 +338,7 @@ export class ServerSet {
     const name = `${this.name}-scripts`;
     this.scriptFiles.members = this.workload.identity.pods.map((pod) => `${pod.name}\n`).join('');
     this.addScripts(...paths);
-    this.addObject('Scripts', 'v1', 'ConfigMap', { name, annotations: NEVER_SUBSTITUTED }, { data: this.scriptFiles });
+    this.addMemberConfigMap('Scripts', { name, annotations: NEVER_SUBSTITUTED }, this.scriptFiles);
     const volume = kplus.Volume.fromConfigMap(this.scope, 'Volume-scripts', { name } as kplus.IConfigMap, {
       name: 'scripts',
       defaultMode: 0o555,

@@ -28,324 +28,6 @@ spec:
     cdk8s-stateful.dev/set: ledger
   type: ClusterIP
 ---
-apiVersion: apps/v1
-kind: StatefulSet
-metadata:
-  annotations:
-    cdk8s-stateful.dev/class: Postgres
-    cdk8s-stateful.dev/version: 17.10-trixie
-  labels:
-    acme.example/cost-center: "4100"
-    acme.example/team: payments
-    app.kubernetes.io/instance: ledger
-    app.kubernetes.io/managed-by: cdk8s
-    app.kubernetes.io/name: ledger
-  name: ledger
-  namespace: payments
-spec:
-  podManagementPolicy: Parallel
-  replicas: 2
-  selector:
-    matchLabels:
-      app.kubernetes.io/name: ledger
-      cdk8s-stateful.dev/set: ledger
-  serviceName: ledger
-  template:
-    metadata:
-      labels:
-        acme.example/cost-center: "4100"
-        acme.example/team: payments
-        app.kubernetes.io/name: ledger
-        cdk8s-stateful.dev/set: ledger
-    spec:
-      automountServiceAccountToken: false
-      containers:
-        - args:
-            - --hot_standby_feedback=on
-            - --wal_receiver_timeout=30s
-          command:
-            - /scripts/start.sh
-          env:
-            - name: POD_NAME
-              valueFrom:
-                fieldRef:
-                  fieldPath: metadata.name
-            - name: POD_ORDINAL
-              valueFrom:
-                fieldRef:
-                  fieldPath: metadata.labels['apps.kubernetes.io/pod-index']
-            - name: PGDATA
-              value: /var/lib/postgresql/data/pgdata
-            - name: PGHOST
-              value: /var/run/postgresql
-            - name: PGUSER
-              value: postgres
-            - name: FIRST_POD
-              value: ledger-0
-            - name: MEMBER_DOMAIN
-              value: ledger.payments.svc.cluster.local
-            - name: PRIMARY_HOST
-              value: ledger-primary.payments.svc.cluster.local
-            - name: POSTGRES_PASSWORD
-              valueFrom:
-                secretKeyRef:
-                  key: password
-                  name: ledger-password
-            - name: RECOVERY
-              value: /run/recovery
-          image: registry.acme.example/mirror/library/postgres:17.10-trixie
-          name: postgres
-          ports:
-            - containerPort: 5432
-              name: postgres
-          readinessProbe:
-            exec:
-              command:
-                - /scripts/ready.sh
-            failureThreshold: 3
-            periodSeconds: 5
-            timeoutSeconds: 5
-          resources:
-            limits:
-              cpu: 2000m
-              memory: 2Gi
-            requests:
-              cpu: 500m
-              memory: 2Gi
-          securityContext:
-            allowPrivilegeEscalation: false
-            capabilities:
-              drop:
-                - ALL
-            readOnlyRootFilesystem: true
-          volumeMounts:
-            - mountPath: /var/lib/postgresql/data
-              name: data
-            - mountPath: /scripts
-              name: scripts
-              readOnly: true
-            - mountPath: /var/run/postgresql
-              name: run
-            - mountPath: /dev/shm
-              name: shm
-            - mountPath: /run/recovery
-              name: recovery
-            - mountPath: /tmp
-              name: tmp-postgres
-        - command:
-            - /scripts/fetch-backup.sh
-          env:
-            - name: POD_NAME
-              valueFrom:
-                fieldRef:
-                  fieldPath: metadata.name
-            - name: POD_ORDINAL
-              valueFrom:
-                fieldRef:
-                  fieldPath: metadata.labels['apps.kubernetes.io/pod-index']
-            - name: RECOVERY
-              value: /run/recovery
-            - name: VOLUME
-              value: /var/lib/postgresql/data
-            - name: NAMESPACE
-              valueFrom:
-                fieldRef:
-                  fieldPath: metadata.namespace
-            - name: PASSWORD
-              valueFrom:
-                secretKeyRef:
-                  key: password
-                  name: ledger-password
-          image: registry.acme.example/mirror/rclone/rclone:1.73.3
-          name: fetch-backup
-          resources:
-            limits:
-              cpu: 1000m
-              memory: 256Mi
-            requests:
-              cpu: 250m
-              memory: 256Mi
-          securityContext:
-            allowPrivilegeEscalation: false
-            capabilities:
-              drop:
-                - ALL
-            readOnlyRootFilesystem: true
-          volumeMounts:
-            - mountPath: /var/lib/postgresql/data
-              name: data
-            - mountPath: /run/recovery
-              name: recovery
-            - mountPath: /recovery
-              name: recovery-settings
-              readOnly: true
-            - mountPath: /scripts
-              name: scripts
-              readOnly: true
-            - mountPath: /cluster
-              name: cluster
-              readOnly: true
-            - mountPath: /bucket-keys/id
-              name: bucket-id
-              readOnly: true
-            - mountPath: /bucket-keys/secret
-              name: bucket-secret
-              readOnly: true
-            - mountPath: /tmp
-              name: tmp-fetch-backup
-      enableServiceLinks: false
-      imagePullSecrets:
-        - name: acme-pull
-      nodeSelector:
-        acme.example/pool: data
-      priorityClassName: data
-      securityContext:
-        fsGroup: 999
-        fsGroupChangePolicy: OnRootMismatch
-        runAsGroup: 999
-        runAsNonRoot: true
-        runAsUser: 999
-        seccompProfile:
-          type: RuntimeDefault
-      terminationGracePeriodSeconds: 120
-      topologySpreadConstraints:
-        - labelSelector:
-            matchLabels:
-              app.kubernetes.io/name: ledger
-              cdk8s-stateful.dev/set: ledger
-          maxSkew: 1
-          topologyKey: kubernetes.io/hostname
-          whenUnsatisfiable: ScheduleAnyway
-        - labelSelector:
-            matchLabels:
-              app.kubernetes.io/name: ledger
-              cdk8s-stateful.dev/set: ledger
-          maxSkew: 1
-          topologyKey: topology.kubernetes.io/zone
-          whenUnsatisfiable: ScheduleAnyway
-      volumes:
-        - configMap:
-            defaultMode: 365
-            name: ledger-scripts
-          name: scripts
-        - emptyDir:
-            sizeLimit: 256Mi
-          name: run
-        - emptyDir:
-            medium: Memory
-            sizeLimit: 2Gi
-          name: shm
-        - emptyDir:
-            sizeLimit: 256Mi
-          name: recovery
-        - configMap:
-            name: ledger-recovery
-          name: recovery-settings
-        - configMap:
-            name: kube-root-ca.crt
-          name: cluster
-        - name: bucket-id
-          secret:
-            items:
-              - key: AWS_ACCESS_KEY_ID
-                path: key
-            optional: true
-            secretName: s3-keys
-        - name: bucket-secret
-          secret:
-            items:
-              - key: AWS_SECRET_ACCESS_KEY
-                path: key
-            optional: true
-            secretName: s3-keys
-        - emptyDir:
-            sizeLimit: 256Mi
-          name: tmp-postgres
-        - emptyDir:
-            sizeLimit: 256Mi
-          name: tmp-fetch-backup
-  updateStrategy:
-    type: RollingUpdate
-  volumeClaimTemplates:
-    - apiVersion: v1
-      kind: PersistentVolumeClaim
-      metadata:
-        name: data
-      spec:
-        accessModes:
-          - ReadWriteOnce
-        resources:
-          requests:
-            storage: 20Gi
-        storageClassName: fast
-        volumeMode: Filesystem
----
-apiVersion: policy/v1
-kind: PodDisruptionBudget
-metadata:
-  labels:
-    acme.example/cost-center: "4100"
-    acme.example/team: payments
-    app.kubernetes.io/instance: ledger
-    app.kubernetes.io/managed-by: cdk8s
-    app.kubernetes.io/name: ledger
-  name: ledger
-  namespace: payments
-spec:
-  maxUnavailable: 1
-  selector:
-    matchLabels:
-      app.kubernetes.io/name: ledger
-      cdk8s-stateful.dev/set: ledger
-  unhealthyPodEvictionPolicy: IfHealthyBudget
----
-apiVersion: v1
-kind: Service
-metadata:
-  labels:
-    acme.example/cost-center: "4100"
-    acme.example/team: payments
-    app.kubernetes.io/instance: ledger
-    app.kubernetes.io/managed-by: cdk8s
-    app.kubernetes.io/name: ledger
-  name: ledger-primary
-  namespace: payments
-spec:
-  ports:
-    - appProtocol: tcp
-      name: postgres
-      port: 5432
-      protocol: TCP
-      targetPort: postgres
-  selector:
-    app.kubernetes.io/name: ledger
-    cdk8s-stateful.dev/set: ledger
-    statefulset.kubernetes.io/pod-name: ledger-0
-  type: ClusterIP
----
-apiVersion: v1
-kind: Service
-metadata:
-  labels:
-    acme.example/cost-center: "4100"
-    acme.example/team: payments
-    app.kubernetes.io/instance: ledger
-    app.kubernetes.io/managed-by: cdk8s
-    app.kubernetes.io/name: ledger
-  name: ledger-read
-  namespace: payments
-spec:
-  ports:
-    - appProtocol: tcp
-      name: postgres
-      port: 5432
-      protocol: TCP
-      targetPort: postgres
-  selector:
-    app.kubernetes.io/name: ledger
-    cdk8s-stateful.dev/set: ledger
-  type: ClusterIP
----
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -1197,11 +879,14 @@ data:
       PGPASSWORD=$(replication_password) pg_basebackup --dbname="$(login "$1" replication)" --no-password --pgdata="$NEW" --checkpoint=fast "${@:2}"
     }
     wait_as_empty() {
-      local folder=$PGHOST/empty options=()
+      local folder=$PGHOST/empty options=() small=(--shared_buffers=1MB --huge_pages=off --fsync=off) role
       if is_at_least 16; then options=(--set=huge_pages=off); fi
       init_folder --pgdata="$folder" --no-sync --wal-segsize=1 "${options[@]}"
+      role=$(empty_role "$POD_NAME")
+      echo "CREATE ROLE $role NOLOGIN" | postgres --single -D "$folder" "${small[@]}" --exit_on_error=on --log_checkpoints=off postgres > /dev/null
+      echo "host postgres $role all trust" > "$folder/pg_hba.conf"
       postgres -D "$folder" --port="$(empty_port "$POD_NAME")" '--listen_addresses=*' --unix_socket_directories= \
-        --shared_buffers=1MB --huge_pages=off --fsync=off --log_min_messages=panic &
+        "${small[@]}" --lc_messages=C --log_min_messages=panic &
       server=$!
       until primary_answers; do
         check_server
@@ -1218,21 +903,28 @@ data:
         started=$SECONDS
       done
     }
+    state_without_login() {
+      local port
+      port=$(empty_port "$1")
+      if ! pg_isready --quiet --timeout=3 --host="$1.$MEMBER_DOMAIN" --port="$port"; then
+        echo "silent (no answer at port $port, where it listens if it is empty; at port 5432: $2)"
+      elif is_empty "$1"; then
+        echo empty
+      else
+        echo "silent (an empty member answers, but does not prove that it is $1. Either DNS still leads to another pod, or $1 runs the scripts of cdk8s-stateful 0.7.0 or earlier. If this lasts, delete the pod $1, but not its PVC)"
+      fi
+    }
     state_of() {
       local host=$1.$MEMBER_DOMAIN answer system timeline position
-      if is_empty "$1"; then
-        echo empty
-        return
-      fi
       answer=$(ask "$host" --command=IDENTIFY_SYSTEM --command="
         SELECT pg_last_wal_replay_lsn() - '0/0' FROM pg_stat_activity
-        WHERE current_setting('cdk8s.member', true) = '$1' AND backend_type = 'startup'
+        WHERE $(standby_condition "$1") AND backend_type = 'startup'
           AND wait_event IN ('RecoveryRetrieveRetryInterval', 'RecoveryWalStream')" 2> "$PGHOST/error") || {
-        echo "silent (no answer at port $(empty_port "$1"), where it listens if it is empty; at port 5432: $(head -n 1 "$PGHOST/error"))"
+        state_without_login "$1" "$(head -n 1 "$PGHOST/error")"
         return
       }
       read -r system timeline _ _ position <<< "${answer//$'\n'/ }"
-      if [ -n "$position" ]; then echo "has $system $timeline $position"; else echo "silent (it is not a standby that has replayed all its WAL, or its DNS name leads to another member)"; fi
+      if [ -n "$position" ]; then echo "has $system $timeline $position"; else echo "silent (it is not a standby that has replayed all its WAL, or its DNS name leads to another pod)"; fi
     }
     find_copies() {
       local member states silent
@@ -1264,9 +956,11 @@ data:
       done
     }
     take_over() {
-      local host=$1.$MEMBER_DOMAIN limits member
+      local host=$1.$MEMBER_DOMAIN copied limits member
       echo "This primary has an empty disk. It copies $1, which is furthest ahead."
       copy "$host"
+      copied=$(LC_ALL=C pg_controldata "$NEW" | sed -n 's/^Database system identifier: *//p')
+      [ "$copied" = "$3" ] || fail "The DNS name of $1 has led to another server, whose copy is not used. The next start tries again from the beginning."
       touch "$NEW/standby.signal"
       mapfile -t limits < <(standby_limits "$NEW" "${settings[@]}")
       PGPASSWORD=$(replication_password) start_private_server "$NEW" "${settings[@]}" "${limits[@]}" --primary_conninfo="$(standby_login "$host")" --primary_slot_name=
@@ -1361,8 +1055,8 @@ data:
     }
     if is_primary; then
       until knows_first_data; do sleep 2; done
-      read -r donor _ _ position <<< "$copies"
-      if [ -n "$donor" ]; then take_over "$donor" "$position"; else create; fi
+      read -r donor system _ position <<< "$copies"
+      if [ -n "$donor" ]; then take_over "$donor" "$position" "$system"; else create; fi
     else
       copy_primary
     fi
@@ -1488,12 +1182,21 @@ data:
   history.sh: |
     # For the comments, see assets/postgres/history.sh in the package cdk8s-stateful.
     PAGE=docs/software/postgres.md
+    standby_condition() {
+      echo "(current_setting('cdk8s.member', true) = '$1' AND starts_with(current_setting('primary_conninfo'), 'host=$PRIMARY_HOST '))"
+    }
     inspect() {
-      local host=$1.$MEMBER_DOMAIN target='' only_scram=''
-      [ "$1" != "$FIRST_POD" ] || host=$PRIMARY_HOST
+      local target only_scram='' proof=()
       if is_at_least 16; then only_scram=${POSTGRES_PASSWORD:+ require_auth=scram-sha-256}; fi
-      [ "$1" = "$POD_NAME" ] || target=$(login "$host" postgres)$only_scram
-      PGPASSWORD=${POSTGRES_PASSWORD:-} PGOPTIONS='-c statement_timeout=0' sql --dbname="$target dbname=postgres replication=database" "${@:2}"
+      case $1 in
+        "$POD_NAME") target='' ;;
+        "$FIRST_POD") target=$(login "$PRIMARY_HOST" postgres)$only_scram ;;
+        *)
+          target=$(login "$1.$MEMBER_DOMAIN" postgres)$only_scram
+          proof=(--command="DO \$\$ BEGIN IF $(standby_condition "$1") IS NOT TRUE THEN RAISE 'The DNS name of $1 leads to another pod.'; END IF; END \$\$")
+          ;;
+      esac
+      PGPASSWORD=${POSTGRES_PASSWORD:-} PGOPTIONS='-c statement_timeout=0' sql --dbname="$target dbname=postgres replication=database" "${proof[@]}" "${@:2}"
     }
     end_of_log() {
       local answer known system timeline position
@@ -1532,8 +1235,15 @@ data:
         fi
       fi
     }
+    empty_role() {
+      echo "empty_$(printf %s "$1.$MEMBER_DOMAIN" | sha256sum | cut -c 1-32)"
+    }
     is_empty() {
-      pg_isready --quiet --timeout=3 --host="$1.$MEMBER_DOMAIN" --port="$(empty_port "$1")"
+      local role refusal
+      role=$(empty_role "$1")
+      refusal=$(PGPASSWORD='' sql --command='' 2>&1 \
+        --dbname="host=$1.$MEMBER_DOMAIN port=$(empty_port "$1") user=$role dbname=postgres sslmode=disable connect_timeout=3") || true
+      [[ $refusal == *"role \"$role\" is not permitted to log in"* ]]
     }
     compare_with() {
       compare "$POD_NAME" "$1" 2> /dev/null || if is_empty "$1"; then echo empty; fi
@@ -2652,6 +2362,342 @@ data:
       trap - INT TERM
     }
 ---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  labels:
+    acme.example/cost-center: "4100"
+    acme.example/team: payments
+    app.kubernetes.io/instance: ledger
+    app.kubernetes.io/managed-by: cdk8s
+    app.kubernetes.io/name: ledger
+  name: ledger-recovery
+  namespace: payments
+data:
+  BUCKET: acme-staging-backups
+  RCLONE_S3_NO_CHECK_BUCKET: "true"
+  RCLONE_S3_PROVIDER: AWS
+  SERVER: ledger
+  WHEN_EMPTY: wait
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  annotations:
+    cdk8s-stateful.dev/class: Postgres
+    cdk8s-stateful.dev/version: 17.10-trixie
+  labels:
+    acme.example/cost-center: "4100"
+    acme.example/team: payments
+    app.kubernetes.io/instance: ledger
+    app.kubernetes.io/managed-by: cdk8s
+    app.kubernetes.io/name: ledger
+  name: ledger
+  namespace: payments
+spec:
+  podManagementPolicy: Parallel
+  replicas: 2
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: ledger
+      cdk8s-stateful.dev/set: ledger
+  serviceName: ledger
+  template:
+    metadata:
+      labels:
+        acme.example/cost-center: "4100"
+        acme.example/team: payments
+        app.kubernetes.io/name: ledger
+        cdk8s-stateful.dev/set: ledger
+    spec:
+      automountServiceAccountToken: false
+      containers:
+        - args:
+            - --hot_standby_feedback=on
+            - --wal_receiver_timeout=30s
+          command:
+            - /scripts/start.sh
+          env:
+            - name: POD_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.name
+            - name: POD_ORDINAL
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.labels['apps.kubernetes.io/pod-index']
+            - name: PGDATA
+              value: /var/lib/postgresql/data/pgdata
+            - name: PGHOST
+              value: /var/run/postgresql
+            - name: PGUSER
+              value: postgres
+            - name: FIRST_POD
+              value: ledger-0
+            - name: MEMBER_DOMAIN
+              value: ledger.payments.svc.cluster.local
+            - name: PRIMARY_HOST
+              value: ledger-primary.payments.svc.cluster.local
+            - name: POSTGRES_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: ledger-password
+            - name: RECOVERY
+              value: /run/recovery
+          image: registry.acme.example/mirror/library/postgres:17.10-trixie
+          name: postgres
+          ports:
+            - containerPort: 5432
+              name: postgres
+          readinessProbe:
+            exec:
+              command:
+                - /scripts/ready.sh
+            failureThreshold: 3
+            periodSeconds: 5
+            timeoutSeconds: 5
+          resources:
+            limits:
+              cpu: 2000m
+              memory: 2Gi
+            requests:
+              cpu: 500m
+              memory: 2Gi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          volumeMounts:
+            - mountPath: /var/lib/postgresql/data
+              name: data
+            - mountPath: /scripts
+              name: scripts
+              readOnly: true
+            - mountPath: /var/run/postgresql
+              name: run
+            - mountPath: /dev/shm
+              name: shm
+            - mountPath: /run/recovery
+              name: recovery
+            - mountPath: /tmp
+              name: tmp-postgres
+        - command:
+            - /scripts/fetch-backup.sh
+          env:
+            - name: POD_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.name
+            - name: POD_ORDINAL
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.labels['apps.kubernetes.io/pod-index']
+            - name: RECOVERY
+              value: /run/recovery
+            - name: VOLUME
+              value: /var/lib/postgresql/data
+            - name: NAMESPACE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.namespace
+            - name: PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: ledger-password
+          image: registry.acme.example/mirror/rclone/rclone:1.73.3
+          name: fetch-backup
+          resources:
+            limits:
+              cpu: 1000m
+              memory: 256Mi
+            requests:
+              cpu: 250m
+              memory: 256Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          volumeMounts:
+            - mountPath: /var/lib/postgresql/data
+              name: data
+            - mountPath: /run/recovery
+              name: recovery
+            - mountPath: /recovery
+              name: recovery-settings
+              readOnly: true
+            - mountPath: /scripts
+              name: scripts
+              readOnly: true
+            - mountPath: /cluster
+              name: cluster
+              readOnly: true
+            - mountPath: /bucket-keys/id
+              name: bucket-id
+              readOnly: true
+            - mountPath: /bucket-keys/secret
+              name: bucket-secret
+              readOnly: true
+            - mountPath: /tmp
+              name: tmp-fetch-backup
+      enableServiceLinks: false
+      imagePullSecrets:
+        - name: acme-pull
+      nodeSelector:
+        acme.example/pool: data
+      priorityClassName: data
+      securityContext:
+        fsGroup: 999
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 999
+        runAsNonRoot: true
+        runAsUser: 999
+        seccompProfile:
+          type: RuntimeDefault
+      terminationGracePeriodSeconds: 120
+      topologySpreadConstraints:
+        - labelSelector:
+            matchLabels:
+              app.kubernetes.io/name: ledger
+              cdk8s-stateful.dev/set: ledger
+          maxSkew: 1
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: ScheduleAnyway
+        - labelSelector:
+            matchLabels:
+              app.kubernetes.io/name: ledger
+              cdk8s-stateful.dev/set: ledger
+          maxSkew: 1
+          topologyKey: topology.kubernetes.io/zone
+          whenUnsatisfiable: ScheduleAnyway
+      volumes:
+        - configMap:
+            defaultMode: 365
+            name: ledger-scripts
+          name: scripts
+        - emptyDir:
+            sizeLimit: 256Mi
+          name: run
+        - emptyDir:
+            medium: Memory
+            sizeLimit: 2Gi
+          name: shm
+        - emptyDir:
+            sizeLimit: 256Mi
+          name: recovery
+        - configMap:
+            name: ledger-recovery
+          name: recovery-settings
+        - configMap:
+            name: kube-root-ca.crt
+          name: cluster
+        - name: bucket-id
+          secret:
+            items:
+              - key: AWS_ACCESS_KEY_ID
+                path: key
+            optional: true
+            secretName: s3-keys
+        - name: bucket-secret
+          secret:
+            items:
+              - key: AWS_SECRET_ACCESS_KEY
+                path: key
+            optional: true
+            secretName: s3-keys
+        - emptyDir:
+            sizeLimit: 256Mi
+          name: tmp-postgres
+        - emptyDir:
+            sizeLimit: 256Mi
+          name: tmp-fetch-backup
+  updateStrategy:
+    type: RollingUpdate
+  volumeClaimTemplates:
+    - apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata:
+        name: data
+      spec:
+        accessModes:
+          - ReadWriteOnce
+        resources:
+          requests:
+            storage: 20Gi
+        storageClassName: fast
+        volumeMode: Filesystem
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  labels:
+    acme.example/cost-center: "4100"
+    acme.example/team: payments
+    app.kubernetes.io/instance: ledger
+    app.kubernetes.io/managed-by: cdk8s
+    app.kubernetes.io/name: ledger
+  name: ledger
+  namespace: payments
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: ledger
+      cdk8s-stateful.dev/set: ledger
+  unhealthyPodEvictionPolicy: IfHealthyBudget
+---
+apiVersion: v1
+kind: Service
+metadata:
+  labels:
+    acme.example/cost-center: "4100"
+    acme.example/team: payments
+    app.kubernetes.io/instance: ledger
+    app.kubernetes.io/managed-by: cdk8s
+    app.kubernetes.io/name: ledger
+  name: ledger-primary
+  namespace: payments
+spec:
+  ports:
+    - appProtocol: tcp
+      name: postgres
+      port: 5432
+      protocol: TCP
+      targetPort: postgres
+  selector:
+    app.kubernetes.io/name: ledger
+    cdk8s-stateful.dev/set: ledger
+    statefulset.kubernetes.io/pod-name: ledger-0
+  type: ClusterIP
+---
+apiVersion: v1
+kind: Service
+metadata:
+  labels:
+    acme.example/cost-center: "4100"
+    acme.example/team: payments
+    app.kubernetes.io/instance: ledger
+    app.kubernetes.io/managed-by: cdk8s
+    app.kubernetes.io/name: ledger
+  name: ledger-read
+  namespace: payments
+spec:
+  ports:
+    - appProtocol: tcp
+      name: postgres
+      port: 5432
+      protocol: TCP
+      targetPort: postgres
+  selector:
+    app.kubernetes.io/name: ledger
+    cdk8s-stateful.dev/set: ledger
+  type: ClusterIP
+---
 apiVersion: batch/v1
 kind: CronJob
 metadata:
@@ -3367,21 +3413,3 @@ spec:
       app.kubernetes.io/part-of: ledger
   policyTypes:
     - Ingress
----
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  labels:
-    acme.example/cost-center: "4100"
-    acme.example/team: payments
-    app.kubernetes.io/instance: ledger
-    app.kubernetes.io/managed-by: cdk8s
-    app.kubernetes.io/name: ledger
-  name: ledger-recovery
-  namespace: payments
-data:
-  BUCKET: acme-staging-backups
-  RCLONE_S3_NO_CHECK_BUCKET: "true"
-  RCLONE_S3_PROVIDER: AWS
-  SERVER: ledger
-  WHEN_EMPTY: wait

@@ -123,7 +123,7 @@ function addSettings(set: ServerSet, bucket: Bucket, source?: ServedSource): kpl
   };
   const data = Object.fromEntries(Object.entries(texts).filter(([, text]) => text !== undefined));
   const name = recoveryName(set.name);
-  set.addObject('Recovery', 'v1', 'ConfigMap', { name }, { data });
+  set.addMemberConfigMap('Recovery', { name }, data);
   const volume = kplus.Volume.fromConfigMap(set.scope, 'Volume-recovery-settings', { name } as kplus.IConfigMap, {
     name: 'recovery-settings',
   });

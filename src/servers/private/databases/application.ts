@@ -151,7 +151,7 @@ function addScripts(set: ServerSet, data: Readonly<Record<string, string>>): kpl
   const isProtected =
     !Object.values(data).some((text) => MAY_BE_FOR_FLUX.test(text)) || set.corrects(Corrections.V1, REWRITTEN_BY_FLUX);
   const annotations = isProtected ? NEVER_SUBSTITUTED : undefined;
-  set.addObject('InitScripts', 'v1', 'ConfigMap', { name, annotations }, { data });
+  set.addMemberConfigMap('InitScripts', { name, annotations }, data);
   const volume = kplus.Volume.fromConfigMap(set.scope, 'Volume-init', { name } as kplus.IConfigMap, {
     name: 'init-scripts',
     defaultMode: 0o555,
