@@ -23,6 +23,7 @@ import { memcachedCache } from './memcached/cache';
 import { mongoDbReplicaSet } from './mongodb/replica-set';
 import { mariaDbReplication } from './mysql/mariadb';
 import { NAMED } from './named/servers';
+import { natsStaleNames } from './nats/stale-names';
 import { natsStreams } from './nats/streams';
 import { prometheusArticle } from './prometheus/article';
 import { prometheusReplicas } from './prometheus/replicas';
@@ -39,6 +40,7 @@ import { statedImage } from './redis/stated-image';
 import { redisUpkeep } from './redis/upkeep';
 import { REDIS_7 } from './redis/version-7';
 import { Scenario } from './scenario';
+import { slowApply } from './servers/slow-apply';
 import { webDeployment } from './web/deployment';
 import { webOrder } from './web/order';
 import { webUpdatePolicies } from './web/update-policies';
@@ -68,6 +70,7 @@ export const SYSTEMS: readonly Scenario[] = [
   prometheusArticle,
   prometheusReplicas,
   natsStreams,
+  natsStaleNames,
   prometheusUpkeep,
   memcachedCache,
   clientsPostgres,
@@ -90,4 +93,5 @@ export const SYSTEMS: readonly Scenario[] = [
   ...REDIS_7,
   ...IDLE_COST,
   ...BACKUPS,
+  slowApply,
 ];

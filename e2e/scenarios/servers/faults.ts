@@ -5,7 +5,9 @@ import { DISK_FAULTS } from './disk-faults';
 import { forceDelete } from './force-delete';
 import { ISOLATION_FAULTS, spreadOverNodes } from './isolation-faults';
 import { checkLagMetrics } from './lag-metrics';
+import { deleteClaim, recover, stopAndLoseDisk } from './lost-disk';
 import { newAuthority, renewal } from './renewal';
+import { staleNames } from './stale-names';
 import { Driver, Fault, HARD_PASSWORD, PATIENCE, Trial } from './trial';
 import { UPDATE_FAULTS } from './update-faults';
 import { RestoreSource } from '../../../src';
@@ -72,6 +74,7 @@ export const FAULTS: readonly Fault[] = [
     replacesServer: true,
     run: restoreBackup,
   },
+  staleNames(),
   ...UPDATE_FAULTS,
   {
     name: 'passwords',
@@ -131,12 +134,6 @@ export async function crash(trial: Trial, fault: string, pods: readonly Pod[]): 
   }
 }
 
-async function deleteClaim(trial: Trial, ordinal: number): Promise<string> {
-  const [claim] = trial.set.identity.pod(ordinal).claims;
-  await trial.context.client.delete(trial.context.path(`persistentvolumeclaims/${claim}`));
-  return claim;
-}
-
 export function loseDisk(trial: Trial, fault: string, pod: Pod): Promise<void> {
   const killAndDelete = async () => {
     await trial.kill(pod);
@@ -159,20 +156,9 @@ export async function replaceDisk(trial: Trial, pod: Pod, deletePod: () => Promi
 
 async function loseDiskWhileStopped(trial: Trial): Promise<void> {
   const { ordinal } = await trial.leader();
-  await trial.risking('empty-cold', () => trial.stopAll());
-  const claim = await deleteClaim(trial, ordinal);
-  await trial.until(`${claim} to be gone`, async () => !(claim in (await trial.set.volumes())));
+  await stopAndLoseDisk(trial, ordinal);
   await trial.apply();
   await recover(trial, ordinal);
-}
-
-/** Waits until all members are ready, or runs the manual's recovery steps if a member's log asks for them. */
-async function recover(trial: Trial, ordinal: number): Promise<void> {
-  const { driver } = trial;
-  if (driver.afterDiskLoss) return driver.afterDiskLoss(trial, ordinal);
-  if (!(await trial.waitsForHelp(ordinal, driver.asksForRecovery))) return;
-  await trial.runPage('recover');
-  trial.notes.add('by the steps of the page');
 }
 
 async function outlastLog(trial: Trial): Promise<void> {

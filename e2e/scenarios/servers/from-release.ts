@@ -85,7 +85,7 @@ function factsAbout(trial: Trial): Record<string, ImageFacts> {
 }
 
 /** The options of the usual backups on a PVC, with these in addition. */
-function backupWith({ driver }: Trial, options: Partial<BackupOptions>): BackupOptions {
+export function backupWith({ driver }: Trial, options: Partial<BackupOptions>): BackupOptions {
   return { ...usualProps(driver).backup!, ...options };
 }
 
@@ -136,7 +136,7 @@ async function updateWithBucket(trial: Trial, release: Release): Promise<void> {
 }
 
 /** Makes a backup, and returns its name in the bucket. */
-async function backUp({ context, driver }: Trial): Promise<string> {
+export async function backUp({ context, driver }: Trial): Promise<string> {
   return /^Uploaded .*\/(\S+)\.$/m.exec(await passCronJob(context, `${driver.name}-backup`))![1];
 }
 
@@ -164,6 +164,11 @@ async function followReleasedNotes(trial: Trial, release: Release, s3: S3Server)
   const loseVolumes = async (saved: number, whenEmpty: WhenEmpty) => {
     await trial.destroy();
     writer.forgetSince(saved);
+    if (trial.library !== library) {
+      // Up to 0.7.0, the ConfigMaps follow the StatefulSet, so a new pod could read the old choice (see slow-apply.ts).
+      const { objects } = trial.render({ backup: backup(whenEmpty) });
+      await context.client.apply(objects.filter(({ kind }) => kind === 'ConfigMap'));
+    }
     await trial.apply({ backup: backup(whenEmpty) });
     await trial.verify();
   };

@@ -30,6 +30,14 @@ export const PATIENCE = Number(process.env.E2E_PATIENCE ?? 360);
 /** 64 characters, including those that are special to a shell, SQL, a configuration file or the kubelet. */
 export const HARD_PASSWORD = 'a\'b"c\\d $e $$ $(POD_NAME) `f` #;%s&'.padEnd(64, 'x');
 
+/** Limits the StatefulSet among the objects to some consecutive ordinals. */
+export function withOnlyMembers(objects: readonly KubernetesObject[], ordinals: readonly number[]): KubernetesObject[] {
+  const limits = { replicas: ordinals.length, ordinals: { start: ordinals[0] } };
+  return objects.map((object) =>
+    object.kind === 'StatefulSet' ? { ...object, spec: { ...object.spec, ...limits } } : object,
+  );
+}
+
 /** One server under test with its client, and the operations from which faults are built. */
 export class Trial {
   public readonly writer: Writer;
@@ -50,6 +58,8 @@ export class Trial {
   public restrictsNetwork = false;
   /** When the test ended a fault that it had kept in place, in milliseconds. */
   public readonly releases: number[] = [];
+  /** While this is set, `apply()` starts only these members. Their scripts still expect all of them. */
+  public onlyMembers?: readonly number[];
   private authority = new Authority(this.folder);
   private objects: readonly KubernetesObject[] = [];
   private tolerated = { from: 0, to: 0 };
@@ -142,7 +152,7 @@ export class Trial {
   public async apply(change: Partial<TrialProps> = {}): Promise<void> {
     const { client } = this.context;
     const { declared, objects } = this.render(change);
-    await client.apply(objects);
+    await client.apply(this.onlyMembers ? withOnlyMembers(objects, this.onlyMembers) : objects);
     const dropped = this.objects.filter(
       (old) => !objects.some(({ kind, metadata }) => kind === old.kind && metadata.name === old.metadata.name),
     );

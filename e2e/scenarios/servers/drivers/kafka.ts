@@ -14,6 +14,7 @@ import { everySecond } from '../driver';
 import { loseDisk } from '../faults';
 import { spreadOverNodes } from '../isolation-faults';
 import { migration, switchSecurity } from '../migration';
+import { mixedScripts } from '../mixed-scripts';
 import { renew } from '../renewal';
 import type { Driver, Fault, Trial } from '../trial';
 
@@ -435,5 +436,13 @@ const moved = migration({
 
 export const KAFKA_DRIVER: Driver = {
   ...kafka,
-  faults: [otherOrdinals, outside, crashAndLoseDisk, crashWithOlderDisk, olderMajority, moved],
+  faults: [
+    otherOrdinals,
+    outside,
+    crashAndLoseDisk,
+    crashWithOlderDisk,
+    olderMajority,
+    mixedScripts({ olderFirstMemberStarts: false }),
+    moved,
+  ],
 };

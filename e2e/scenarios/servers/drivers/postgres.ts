@@ -16,6 +16,8 @@ import { loadDump, rescue } from '../dumps';
 import { FAULTS, crash, loseDisk } from '../faults';
 import { lostPackets } from '../lost-packets';
 import { migration } from '../migration';
+import { mixedScripts } from '../mixed-scripts';
+import { staleNames } from '../stale-names';
 import { Driver, Fault, HARD_PASSWORD, PATIENCE, Trial } from '../trial';
 
 const [EARLIER_VERSION, VERSION, NEXT_VERSION] = ['17.9', '17.10', '18.6'];
@@ -295,6 +297,8 @@ const postgres: Driver = {
     extended('change-password', changeAppPassword),
     ...ABSENT_COPY_FAULTS,
     lostPackets((trial, primary) => sql(trial, primary, 'SELECT pg_terminate_backend(pid) FROM pg_stat_replication')),
+    staleNames({ followersUseService: true }),
+    mixedScripts({ olderFirstMemberStarts: true }),
     declaredPort,
     furthestAhead,
     longRead,

@@ -263,6 +263,7 @@ export function withSentinel(engine: RedisEngine, title: string, version = VERSI
     },
     after: { ...AFTER_OLDER_DISK, 'partition': checkCutOffPrimary, 'force-delete': assertSentinelWaits },
     tls: { ports: [6379, 26379] },
+    skip: { 'stale-names': 'each member has its own Service, whose address stays the same when the pod is replaced' },
     faults: [
       unansweredReplicas,
       rollBackWhileStopped,

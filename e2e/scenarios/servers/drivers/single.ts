@@ -16,6 +16,8 @@ const SKIPPED: Readonly<Record<string, string>> = Object.fromEntries([
     'log-gone',
     'broken-replica',
     'partition',
+    'stale-names',
+    'mixed-scripts',
     'lost-packets',
     'roll-back',
     'cold-without-replica',
