@@ -34,6 +34,7 @@ const IMAGES: Readonly<Record<string, Image>> = {
 const LAYERS: Readonly<Record<string, string>> = {
   'team/no-passwd:1': 'touch etc/.wh.passwd',
   'team/renumbered:1': 'echo app:x:20002:0::/: >etc/passwd',
+  'team/hard-linked:1': 'echo app:x:40004:0::/: >users; ln users etc/passwd',
   'team/linked:1': `mkdir -p "$(dirname .${LONG_PATH})"; echo app:x:30003:0::/: >.${LONG_PATH}; ln -s ..${LONG_PATH} etc/passwd`,
 };
 
@@ -102,6 +103,7 @@ const CASES: Readonly<Record<string, (site: Site) => Promise<void>>> = {
     assertPrints(ended, 0, {
       'REGISTRY/team/no-passwd': { user: 'app', volumes: ['/var/log/app'] },
       'REGISTRY/team/renumbered': { ...NAMED_FACTS, runAs: 20002 },
+      'REGISTRY/team/hard-linked': { user: 'app', volumes: ['/var/log/app'] },
       'REGISTRY/team/linked': { ...NAMED_FACTS, runAs: 30003 },
     });
     match(ended.stdout, /unknown, because the image has no \/etc\/passwd/);

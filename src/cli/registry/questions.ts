@@ -40,12 +40,15 @@ export async function readConfig(crane: Crane, image: string): Promise<ImageConf
 }
 
 /** Downloads layers until it finds /etc/passwd. The result is undefined if the image has no such file. */
-export async function readAccounts(crane: Crane, { reference }: ImageConfig): Promise<Account[] | undefined> {
+export async function readAccounts(
+  crane: Crane,
+  { reference }: ImageConfig,
+): Promise<Account[] | 'hardLink' | undefined> {
   let path = '/etc/passwd';
   // The target of a link may have gone by already, so each link takes a new download.
   for (let links = 0; links <= MOST_LINKS; links++) {
     const found = await findInTar(crane('export', reference), path);
-    if (found === undefined) return undefined;
+    if (found === undefined || found === 'hardLink') return found;
     if ('text' in found) return parsePasswd(found.text);
     path = found.linkedTo;
   }

@@ -14,7 +14,7 @@ export interface Answer {
   readonly image: string;
   readonly config: ImageConfig;
   /** The entries of /etc/passwd, or why there are none. An image that starts with a user ID does not need them. */
-  readonly accounts?: readonly Account[] | 'missing' | 'unread';
+  readonly accounts?: readonly Account[] | 'missing' | 'unread' | 'hardLink';
 }
 
 export interface Section {
@@ -112,11 +112,16 @@ function runAsLine({ config: { user }, accounts = 'unread' }: Answer): string {
   return id === 0 ? `${unknown('this user is root under another name')} ${aboutLikelyUsers(accounts)}` : `runAs: ${id}`;
 }
 
-const WITHOUT_ACCOUNTS = { missing: 'the image has no /etc/passwd', unread: '/etc/passwd could not be read' };
+const WITHOUT_ACCOUNTS = {
+  missing: 'the image has no /etc/passwd',
+  unread: '/etc/passwd could not be read',
+  hardLink: '/etc/passwd is a hard link, for which crane may export the wrong content',
+};
 
 function aboutLikelyUsers(accounts: NonNullable<Answer['accounts']>): string {
   if (accounts === 'missing') return 'It has no /etc/passwd.';
   if (accounts === 'unread') return 'Its /etc/passwd could not be read.';
+  if (accounts === 'hardLink') return `Its ${WITHOUT_ACCOUNTS.hardLink}.`;
   const users = likelyUsers(accounts).map(({ name, id }) => `${id} (${shown(name)})`);
   return users.length === 0 ? 'It has no user for a server.' : `Likely users: ${users.join(', ')}.`;
 }

@@ -7,8 +7,13 @@ const LARGEST = 1024 * 1024;
 /** The type flags of a header. */
 const TYPE = { file: '0', hardLink: '1', symbolicLink: '2', extension: 'x' };
 
-/** The text of a file, or the path that a link leads to; undefined if the archive does not have the file. */
-export type Found = { readonly text: string } | { readonly linkedTo: string } | undefined;
+/**
+ * The text of a file, or the path that a symbolic link leads to; undefined if the archive does not have the file.
+ *
+ * A hard link is not followed. It keeps its content when a later layer replaces or deletes its target, but the archive
+ * has only the last version of that target. See https://github.com/google/go-containerregistry/issues/2002
+ */
+export type Found = { readonly text: string } | { readonly linkedTo: string } | 'hardLink' | undefined;
 
 interface Header {
   readonly path: string;
@@ -26,6 +31,7 @@ export async function findInTar(archive: AsyncIterable<Buffer>, path: string): P
   const reader = new Reader(archive[Symbol.asyncIterator]());
   try {
     for (let header = await nextHeader(reader); header; header = await nextHeader(reader)) {
+      if (header.path === path && header.type === TYPE.hardLink) return 'hardLink';
       const linkedTo = destination(header, path);
       if (linkedTo !== undefined) return { linkedTo };
       if (header.path === path && header.type === TYPE.file) return { text: String(await reader.content(header)) };
@@ -39,9 +45,8 @@ export async function findInTar(archive: AsyncIterable<Buffer>, path: string): P
   }
 }
 
-/** Where a path leads, if the entry is a link on that path. */
+/** Where a path leads, if the entry is a symbolic link on that path. */
 function destination({ path: entry, type, link }: Header, path: string): string | undefined {
-  if (type === TYPE.hardLink && entry === path) return absolute(link);
   if (type !== TYPE.symbolicLink || !`${path}/`.startsWith(`${entry}/`)) return undefined;
   const target = link.startsWith('/') ? link : `${entry}/../${link}`;
   return absolute(target + path.slice(entry.length));

@@ -138,11 +138,29 @@ describe('/etc/passwd', () => {
   test.each<[string, Entry[]]>([
     ['a relative link', [MOVED, { path: 'etc/passwd', symbolicLink: '../usr/lib/passwd' }]],
     ['an absolute link', [{ path: './etc/passwd', symbolicLink: '/usr/lib/passwd' }, MOVED]],
-    ['a hard link', [MOVED, { path: 'etc/passwd', hardLink: 'usr/lib/passwd' }]],
     ['a link in place of /etc', [MOVED, { path: 'etc', symbolicLink: 'usr/lib' }]],
   ])('is found behind %s', async (_, files) => {
     crane.has(APP, { User: 'app' }, ...files);
     expect(readBack(await images([APP]))).toEqual({ [APP]: { user: 'app', runAs: 10001 } });
+  });
+
+  const HARD_LINK = { path: 'etc/passwd', hardLink: 'usr/lib/passwd' };
+
+  test.each<[string, string, Entry[]]>([
+    ['whose target a later layer may have replaced', 'app', [MOVED, HARD_LINK]],
+    ['whose target is deleted', 'app', [HARD_LINK]],
+    [
+      'behind a symbolic link',
+      'app',
+      [MOVED, { ...HARD_LINK, path: 'users' }, { path: 'etc/passwd', symbolicLink: '/users' }],
+    ],
+    ['in an image that starts as root', 'root', [MOVED, HARD_LINK]],
+  ])('gives no ID if it is a hard link %s', async (_, User, files) => {
+    crane.has(APP, { User }, ...files);
+    const { status, out } = await images([APP]);
+    expect(status).toBe(0);
+    expect(out).toContain('/etc/passwd is a hard link, for which crane may export the wrong content.');
+    expect(out).not.toContain('10001');
   });
 
   test.each<[string, Buffer, string]>([
