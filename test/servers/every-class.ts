@@ -37,9 +37,9 @@ export type ServerName = keyof typeof CLASSES;
 export const SERVER_NAMES = Object.keys(CLASSES) as ServerName[];
 
 /** Declares a server with the props that it requires and these. */
-export function declaredServer(chart: Chart, name: ServerName, props: object): StatefulServer {
+export function declaredServer(chart: Chart, name: ServerName, props: object, id = 'db'): StatefulServer {
   const [Class, required] = CLASSES[name];
-  return new Class(chart, 'db', { ...required, corrections: Corrections.V2, ...props } as any);
+  return new Class(chart, id, { ...required, corrections: Corrections.V2, ...props } as any);
 }
 
 /** Synthesizes a server with the props that it requires and these. */

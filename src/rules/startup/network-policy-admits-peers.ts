@@ -1,3 +1,4 @@
+import { CLASS_ANNOTATION } from '../../model/identity/labels';
 import { portNumber } from '../../model/objects/listeners';
 import { closing, letsThrough } from '../../model/objects/network-policies';
 import { namedTexts } from '../../model/objects/peer-names';
@@ -22,6 +23,8 @@ const PEER_SETTING = /seed|unicast|join|peer|discovery|hosts|members|routes|clus
 const PRIMARY_SETTING = /replicaof|slaveof|sentinel monitor|(master|primary)_host/i;
 /** A host and its port as Redis and ClickHouse write them. */
 const HOST_AND_PORT = /((?:replicaof|slaveof|sentinel monitor \S+) \S+) (\d+)|<host>([\w.-]+)<\/host>\s*<port>(\d+)/g;
+/** The use of a variable, as in `psql -h "$PRIMARY_HOST" postgres`. Its name says nothing about the words around it. */
+const VARIABLE_USE = /\$(\w+|\{\w+\}|\(\w+\))/g;
 
 export const networkPolicyAdmitsPeers: Rule = {
   id: 'network-policy-admits-peers',
@@ -72,14 +75,17 @@ function blocked({ from, to, port, naming }: Connection, direction: 'ingress' | 
 }
 
 function connectionsOf(set: SetView): Connection[] {
-  const lines = namedTexts(set).flatMap(({ literal, called = '', object }) => {
+  const isOfClass = set.annotations[CLASS_ANNOTATION] !== undefined;
+  // The scripts of a server class connect only to that server's own pods.
+  const texts = namedTexts(set).filter(({ object }) => !isOfClass || object.metadata?.name !== `${set.name}-scripts`);
+  const lines = texts.flatMap(({ literal, called = '', object }) => {
     const withPorts = literal.replace(HOST_AND_PORT, (_, host, port, xmlHost, xmlPort) =>
       host ? `${host}:${port}` : `hosts ${xmlHost}:${xmlPort}`,
     );
     // Split into lines, but keep the items of a YAML list together with their key.
     return withPorts
       .split(/\n(?![ \t]*- )/)
-      .map((line) => ({ line, setting: `${called} ${line}`, isOwn: object === set.object }));
+      .map((line) => ({ line, setting: `${called} ${line.replace(VARIABLE_USE, '')}`, isOwn: object === set.object }));
   });
   return lines.flatMap(({ line, setting, isOwn }) => {
     const isPrimary = PRIMARY_SETTING.test(setting) && !PEER_SETTING.test(setting);
@@ -88,8 +94,14 @@ function connectionsOf(set: SetView): Connection[] {
     const hasPortsOfPeers = isOwn || /connect|voters/.test(line);
     return [...line.matchAll(HOST)]
       .filter(([, , port]) => isPeerSetting || (port !== undefined && hasPortsOfPeers))
+      .filter(([, host, port]) => !isOfClass || isCertainlyRemote(host, port))
       .flatMap(([, host, port]) => connectionsTo(set, host, port, isPrimary));
   });
+}
+
+/** A server class writes words such as `true` and `/tls/ca.crt` into settings whose names suggest a list of peers. */
+function isCertainlyRemote(host: string, port: string | undefined): boolean {
+  return host !== 'localhost' && (port !== undefined || /\.svc(\.|$)/.test(host));
 }
 
 function connectionsTo(set: SetView, host: string, written: string | undefined, isPrimary: boolean): Connection[] {
