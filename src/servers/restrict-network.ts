@@ -31,6 +31,14 @@ export interface RestrictNetworkOptions {
   readonly restoreSource?: kplus.INetworkPolicyPeer[];
 
   /**
+   * The TCP ports of the addresses in `restoreSource`. For a source behind a Service, these are the ports of its pods,
+   * which the Service calls `targetPort`.
+   *
+   * @default - the port that `fromServer()` connects to, or every port for `fromContainer()`
+   */
+  readonly restoreSourcePorts?: number[];
+
+  /**
    * The addresses that the container of `backup.upload` connects to, on any port.
    *
    * @default - none; required if `backup.upload` is set

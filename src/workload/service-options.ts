@@ -369,7 +369,7 @@ export interface PeerNetworkPolicyOptions {
   readonly clients?: kplus.INetworkPolicyPeer[];
 
   /**
-   * Names of the container ports that the clients may use.
+   * Names of the container ports that the clients may use. With an empty list, they may use none.
    *
    * @default - every port of every container
    */

@@ -1,4 +1,4 @@
-import { Chart, Cron, Size } from 'cdk8s';
+import { ApiObject, Chart, Cron, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { SERVER_NAMES, ServerName, renderedServer } from './every-class';
 import {
@@ -13,6 +13,7 @@ import {
   StatefulServer,
   WhenEmpty,
 } from '../../src';
+import { TO_OTHER_DNS_PODS } from '../workload/dns-egress';
 
 const RULE = 'network-policy-admits-helpers';
 const login = Credentials.fromSecretName('login');
@@ -73,8 +74,9 @@ function reachable(objects: any[]): Record<string, string[]> {
   const hosts: Party[] = Object.entries(HOSTS).map(([name, range]) => ({ name, range }));
   const selects = ({ matchLabels = {} }: any, { labels }: Party) =>
     labels !== undefined && Object.entries(matchLabels).every(([key, value]) => labels[key] === value);
+  // The peers without a podSelector are the namespaces of the cluster's DNS, in which no party runs.
   const isPeer = ({ ipBlock, podSelector }: any, party: Party) =>
-    ipBlock ? ipBlock.cidr === party.range : selects(podSelector, party);
+    ipBlock ? ipBlock.cidr === party.range : podSelector && selects(podSelector, party);
   const allows = (pod: Party, type: 'Ingress' | 'Egress', other: Party, port: number) => {
     const isolating = policies.filter((each) => selects(each.podSelector, pod) && each.policyTypes.includes(type));
     const rules = isolating.flatMap((each) => each[type.toLowerCase()] ?? []);
@@ -202,6 +204,15 @@ describe('restrictNetwork()', () => {
     expect({ db, clients }).toEqual({ db: ['DNS', 'db', 'source'], clients: ['shop', 'admin'] });
   });
 
+  test('lets every pod reach the DNS pods of OpenShift and Gardener, and opens their ports nowhere else', () => {
+    const { object } = restricted('Postgres', inBucket());
+    for (const name of ['db-members', 'db-backup-egress', 'db-verify-egress', 'db-databases-egress']) {
+      const { egress } = object('NetworkPolicy', name).spec;
+      expect(egress.slice(-2)).toEqual(TO_OTHER_DNS_PODS);
+      expect(JSON.stringify(egress.slice(0, -2))).not.toMatch(/5353|8053/);
+    }
+  });
+
   test('adds only NetworkPolicies, and a server without the call has no policy for egress', () => {
     const declared = (afterwards?: (server: StatefulServer, chart: Chart) => void) =>
       renderedServer('Postgres', inBucket(), (server, chart) => {
@@ -244,6 +255,7 @@ describe('restrictNetwork()', () => {
     ],
     ['without the upload', { backup: { ...ON_CLAIM.backup, upload: CONTAINER } }, {}, 'restrictNetwork.upload'],
     ['with no ports', {}, { bucketPorts: [] }, '[] is not a list of port numbers'],
+    ['with no ports of the source', {}, { restoreSourcePorts: [] }, 'restoreSourcePorts: [] is not a list'],
     ['with the port 0', {}, { bucketPorts: [0] }, '[0] is not a list of port numbers'],
   ])('fails the synth %s', (_, props, options, message) => {
     expect(() => renderedServer('Postgres', props, (server) => server.restrictNetwork(options))).toThrow(message);
@@ -341,6 +353,51 @@ describe(RULE, () => {
     const props = { backup: { ...ON_CLAIM.backup, upload: CONTAINER } };
     expect(cutOff(props, DNS, server)).toBe('the destination of their container upload');
     expect(cutOff(props, DNS, server, onPort(22))).toBeUndefined();
+  });
+
+  describe('with a Service that forwards to another port', () => {
+    const copyOf = (host: string, port?: number) => ({
+      restoreFrom: RestoreSource.fromServer({ host, port, credentials: login }),
+    });
+
+    function findingsWith(props: object, service: any = {}, options: RestrictNetworkOptions = {}): string[] {
+      const result = renderedServer('Postgres', props, (server, chart) => {
+        const containers = [{ ...CONTAINER, ports: [{ name: 'main', number: 9000 }] }];
+        const old = new kplus.Deployment(chart, 'pods', { containers });
+        const ports = [80, 5432].map((port) => ({ name: `port-${port}`, port, targetPort: 9000 }));
+        const spec = { selector: old.matchLabels, ports, ...service };
+        new ApiObject(chart, 'old', { apiVersion: 'v1', kind: 'Service', metadata: { name: 'old' }, spec });
+        server.restrictNetwork({ bucket: [old], restoreSource: [old], ...options });
+      });
+      const findings = new ManifestChecker().checkYaml(result.yaml).filter(({ ruleId }) => ruleId === RULE);
+      // A synth does not read the ports of Deployments, so only check can resolve a name.
+      if (service.ports?.[0].targetPort !== 'main') expect(warningsIn(result)).toHaveLength(findings.length);
+      return findings.map(({ message, fix }) => `${message}; ${fix}`);
+    }
+
+    test.each<[string, object, object, string]>([
+      ['a short name', copyOf('old'), {}, 'restoreSourcePorts'],
+      ['a name with its namespace', copyOf('old.prod'), {}, 'restoreSourcePorts'],
+      ['a full name and a port', copyOf('old.prod.svc.cluster.local', 80), {}, 'restoreSourcePorts'],
+      ['a named target port', copyOf('old'), { ports: [{ port: 5432, targetPort: 'main' }] }, 'restoreSourcePorts'],
+      ['the bucket of the backups', inBucket('http://old.prod.svc'), {}, 'bucketPorts'],
+      ['the bucket of a restore', { restoreFrom: RestoreSource.fromBucket(bucketAt('http://old')) }, {}, 'bucketPorts'],
+    ])('warns about %s until its advice is followed', (_, props, service, option) => {
+      const [finding] = findingsWith(props, service);
+      expect(finding).toContain('on port 9000, to which Service "old" forwards port');
+      expect(finding).toContain(`add 9000 to ${option} in restrictNetwork()`);
+      expect(findingsWith(props, service, { [option]: [9000] })).toEqual([]);
+    });
+
+    test.each<[string, string, object]>([
+      ['is headless', 'old', { clusterIP: 'None' }],
+      ['has no selector', 'old', { selector: undefined }],
+      ['keeps the port that is used', 'old', { ports: [{ port: 5432 }] }],
+      ['is not in the namespace of the host', 'old.other.svc', {}],
+      ['only resembles an external host', 'old.prod.example.com', {}],
+    ])('does not warn if the Service %s', (_, host, service) => {
+      expect(findingsWith(copyOf(host), service)).toEqual([]);
+    });
   });
 
   test('can be acknowledged on the server', () => {

@@ -1,5 +1,6 @@
 import { execFileSync, spawnSync } from 'child_process';
 import * as fc from 'fast-check';
+import { TO_OTHER_DNS_PODS } from './dns-egress';
 import { protectionName } from '../../src/model/identity/names';
 import { byOrdinalCommand, shellWord } from '../../src/workload/renderers/by-ordinal';
 import { claimTemplate, quantity } from '../../src/workload/renderers/claim-template';
@@ -276,13 +277,14 @@ describe('rendering a NetworkPolicy', () => {
         ],
       },
       { to: [upstream] },
+      ...TO_OTHER_DNS_PODS,
     ]);
   });
 
   test('with restrictEgress and no upstreams, renders no empty rule, which would allow every address', () => {
     const { policyTypes, egress } = networkPolicySpec({ ...base, restrictEgress: true });
     expect(policyTypes).toEqual(['Ingress', 'Egress']);
-    expect(egress).toHaveLength(2);
+    expect(egress?.slice(2)).toEqual(TO_OTHER_DNS_PODS);
   });
 
   test('gives an additionally allowed source, such as a monitoring pod, its own ingress rule with its ports and their protocol', () => {

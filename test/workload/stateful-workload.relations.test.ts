@@ -1,5 +1,6 @@
 import { Testing } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
+import { TO_OTHER_DNS_PODS } from './dns-egress';
 import { Disruption, ExternalTrafficPolicy, Members, StatefulWorkload } from '../../src';
 import { chart, db, pod, refusal, rendered, ruleIds, set } from '../support';
 
@@ -215,6 +216,7 @@ describe('Services for clients and network policies', () => {
             { port: 53, protocol: 'TCP' },
           ],
         },
+        ...TO_OTHER_DNS_PODS,
       ],
     });
   });

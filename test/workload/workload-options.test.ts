@@ -1,5 +1,6 @@
 import { App, Chart, Testing } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
+import { TO_OTHER_DNS_PODS } from './dns-egress';
 import {
   ClusterContext,
   Disruption,
@@ -425,6 +426,7 @@ describe('service options', () => {
             { port: 53, protocol: 'TCP' },
           ],
         },
+        ...TO_OTHER_DNS_PODS,
       ],
     });
   });

@@ -1,6 +1,6 @@
 import { followsSinglePod } from './budget';
 import { Callers, reviewCalledService } from './called-services';
-import { policiesOf, reviewNetworkAccess } from './network';
+import { type PodsPair, helpersWithOtherRules, policiesOf, reviewNetworkAccess } from './network';
 import { rbacObjectsOf, reviewPermissions } from './permissions';
 import { reviewSet } from './stateful-set';
 import { reviewUsedObject } from './used-objects';
@@ -103,20 +103,22 @@ function reviewAccess(renderings: Renderings, results: Results): void {
   const hasOtherRoles = [...RBAC_KINDS].some((kind) => changedKinds.has(kind));
   const hasOtherPolicies = (old: SetView, next: SetView): boolean =>
     changedKinds.has('NetworkPolicy') || (!live && !isSame(old.templateLabels, next.templateLabels));
+  const helpers = changedKinds.has('NetworkPolicy') ? helpersWithOtherRules(before.all, after.all) : undefined;
+  const markReviewed = ([old, next]: PodsPair, objectsOf: (set: SetView) => readonly Json[]): void => {
+    for (const object of objectsOf(old)) results.markReported(before.original(object));
+    for (const object of objectsOf(next)) results.markReported(after.original(object));
+  };
   for (const { old, next } of renderings.paired.pairs) {
     if (old?.kind !== 'StatefulSet' || next === undefined) continue;
     const [oldView, newView] = [before.viewOf(old), after.viewOf(next)];
-    const markReviewed = (objectsOf: (set: SetView) => readonly Json[]): void => {
-      for (const object of objectsOf(oldView)) results.markReported(before.original(object));
-      for (const object of objectsOf(newView)) results.markReported(after.original(object));
-    };
     if (hasOtherPolicies(oldView, newView)) {
-      results.addConcerns(next, reviewNetworkAccess(oldView, newView));
-      markReviewed(policiesOf);
+      const pairs: PodsPair[] = [[oldView, newView], ...(helpers?.get(newView) ?? [])];
+      results.addConcerns(next, reviewNetworkAccess(pairs));
+      for (const pair of pairs) markReviewed(pair, policiesOf);
     }
     if (hasOtherRoles) {
       results.addConcerns(next, reviewPermissions(oldView, newView));
-      markReviewed(rbacObjectsOf);
+      markReviewed([oldView, newView], rbacObjectsOf);
     }
   }
 }

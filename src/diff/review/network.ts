@@ -1,9 +1,12 @@
 import { type Concern, keepsAll, listed } from './concern';
 import { harmless } from './harmless';
 import { APP_COMPONENT, APP_PART_OF, CLASS_ANNOTATION } from '../../model/identity/labels';
+import { type Helper, helpersOf } from '../../model/objects/helper-connections';
 import { type Direction, closing } from '../../model/objects/network-policies';
+import type { ObjectSet } from '../../model/objects/object-set';
 import type { SetView } from '../../model/objects/set-view';
 import { type Json, list, map } from '../../model/values/json';
+import { isSame } from '../engine/differences';
 import { nameOf } from '../engine/object-names';
 import { meaningOf } from '../engine/spellings';
 
@@ -21,9 +24,33 @@ const RISKS: Readonly<Record<Direction, string>> = {
   egress: 'the pods may no longer reach DNS, their peers, the Kubernetes API or a backup store',
 };
 
-/** Compares what all NetworkPolicies together allow for the pods of a StatefulSet. */
-export function reviewNetworkAccess(old: SetView, next: SetView): Concern[] {
-  return (['ingress', 'egress'] as const).flatMap((direction) => {
+/** The same pods before and after the change. */
+export type PodsPair = readonly [old: SetView, next: SetView];
+
+/** For each server class of `after`, the pods of its backups, restores and databases that stay and get other rules. */
+export function helpersWithOtherRules(before: ObjectSet, after: ObjectSet): Map<SetView, PodsPair[]> {
+  const keyOf = ({ pods }: Helper): string => `${pods.namespace}/${pods.name}`;
+  const specsOf = (pods: SetView): Json[] => policiesOf(pods).map(({ spec }) => spec);
+  const oldPods = new Map(helpersOf(before).map((helper) => [keyOf(helper), helper.pods]));
+  const pairs = new Map<SetView, PodsPair[]>();
+  for (const helper of helpersOf(after)) {
+    const old = oldPods.get(keyOf(helper));
+    if (old === undefined || isSame(specsOf(old), specsOf(helper.pods))) continue;
+    pairs.set(helper.server, [...(pairs.get(helper.server) ?? []), [old, helper.pods]]);
+  }
+  return pairs;
+}
+
+/** Compares what all NetworkPolicies together allow. A policy that selects several of the pods is listed once. */
+export function reviewNetworkAccess(pairs: readonly PodsPair[]): Concern[] {
+  const concerns = pairs.flatMap(reviewPods);
+  return concerns.filter((concern) => concern === concerns.find(({ field }) => field === concern.field));
+}
+
+function reviewPods([old, next]: PodsPair): Concern[] {
+  // Nothing connects to the pods of a CronJob.
+  const directions: Direction[] = next.object.kind === 'CronJob' ? ['egress'] : ['ingress', 'egress'];
+  return directions.flatMap((direction) => {
     const [oldPolicies, newPolicies] = [closing(old, direction), closing(next, direction)];
     const newRules = rulesOf(newPolicies, direction, next);
     const lost = rulesOf(oldPolicies, direction, old).filter((rule) => !newRules.some((other) => covers(other, rule)));
@@ -33,6 +60,8 @@ export function reviewNetworkAccess(old: SetView, next: SetView): Concern[] {
     const what = isFirst
       ? 'restricts the pods for the first time'
       : 'no longer allows all the traffic that it allowed before';
+    const isHelper = next.object.kind !== 'StatefulSet';
+    const risk = isHelper ? `${next.object.kind} ${next.name} may lose a connection that it needs` : RISKS[direction];
     const field = `NetworkPolicy ${listed(names)}, spec.${direction}`;
     const [from, to] = [oldPolicies, newPolicies].map((policies) =>
       policies.length === 0 ? undefined : policies.flatMap((policy) => list(map(policy.spec)[direction])),
@@ -42,8 +71,8 @@ export function reviewNetworkAccess(old: SetView, next: SetView): Concern[] {
       {
         topic: 'network',
         field,
-        message: `${what}; ${RISKS[direction]}`,
-        risk: `it ${what}; ${RISKS[direction]}`,
+        message: `${what}; ${risk}`,
+        risk: `it ${what}; ${risk}`,
         values,
       },
     ];
@@ -61,7 +90,7 @@ function isForRemovedHelper({ peers }: NetworkRule, old: SetView, next: SetView)
   return old.annotations[CLASS_ANNOTATION] !== undefined && peers.length > 0 && peers.every(isRemovedHelper);
 }
 
-/** The NetworkPolicies that apply to the pods of a StatefulSet. */
+/** The NetworkPolicies that apply to the pods of a workload. */
 export function policiesOf(set: SetView): Json[] {
   return [...closing(set, 'ingress'), ...closing(set, 'egress')];
 }

@@ -1,4 +1,5 @@
 import { NODE_LOCAL_PLATFORM, Platform } from './platform';
+import { DNS_PODS_ON_OTHER_PORTS } from '../../model/identity/dns-pods';
 
 const base = { configMap: 'coredns', namespace: 'kube-system', port: 53, notes: [] };
 
@@ -170,8 +171,7 @@ const values: Platform[] = [
     title: 'OpenShift',
     delivery: 'dns-operator',
     configMap: 'dns-default',
-    namespace: 'openshift-dns',
-    port: 5353,
+    ...DNS_PODS_ON_OTHER_PORTS.openshift,
     because:
       'the DNS operator rewrites its ConfigMap, but its own resource has a field for the TTL of negative answers',
     notes: [],
@@ -204,7 +204,7 @@ const custom: Platform[] = (
     [
       'gardener',
       'Gardener',
-      8053,
+      DNS_PODS_ON_OTHER_PORTS.gardener.port,
       [],
       'gardener/gardener#11526, pkg/component/networking/nodelocaldns/resources.go; gardener/coredns-config-adapter main.go',
     ],

@@ -1,12 +1,13 @@
 import type { CorefileView } from './corefiles';
 import type { Import, ServerBlock } from '../corefile/cst';
 import { parse } from '../corefile/parse';
+import { DNS_PODS_ON_OTHER_PORTS } from '../identity/dns-pods';
 
 /**
  * What the Corefiles of AKS, k3s, DigitalOcean and Gardener have in common. Gardener uses the port 8053 and the others
  * use 53. The arguments of the plugins do not matter here.
  */
-const PLATFORM_COREFILE = `.:53 .:8053 {
+const PLATFORM_COREFILE = `.:53 .:${DNS_PODS_ON_OTHER_PORTS.gardener.port} {
     errors
     health
     ready

@@ -1,6 +1,7 @@
 // Reads from the manifests which connections the helper pods of a server class open.
 import type { ObjectSet } from './object-set';
 import type { SetView } from './set-view';
+import type { Address } from './target-ports';
 import { otherPodTemplates } from './workloads';
 import { DATABASES_COMPONENT } from '../identity/added-databases';
 import { APP_COMPONENT, APP_PART_OF, CLASS_ANNOTATION } from '../identity/labels';
@@ -22,12 +23,14 @@ export interface Remote {
   readonly title: string;
   /** The port, if the destination is certainly outside the cluster. Inside, a Service may lead to another port. */
   readonly externalPort?: number;
+  /** The address that the pod connects to, if the manifests show it. */
+  readonly address?: Address;
+  /** The option of `restrictNetwork()` that states the destination's ports. */
+  readonly portOption?: string;
 }
 
-export interface Address {
-  readonly host: string;
-  readonly port: number;
-}
+/** The options of `restrictNetwork()` that state the ports of each destination. */
+export const PORT_OPTIONS = { bucket: 'bucketPorts', restoreSource: 'restoreSourcePorts' } as const;
 
 const AMAZON_S3: Address = { host: 's3.amazonaws.com', port: 443 };
 
@@ -67,19 +70,27 @@ export function bucketOf({ containers }: SetView): Remote | undefined {
   const variables = containers.map(({ container }) => variablesOf(container)).find((each) => each.has('BUCKET'));
   if (!variables?.has('RCLONE_S3_PROVIDER')) return undefined;
   const address = variables.has('HTTPS_PROXY') ? undefined : endpointOf(variables.get('RCLONE_S3_ENDPOINT'));
-  return { title: 'the bucket', externalPort: address && isExternal(address.host) ? address.port : undefined };
+  const externalPort = address && isExternal(address.host) ? address.port : undefined;
+  return { title: 'the bucket', externalPort, address, portOption: PORT_OPTIONS.bucket };
 }
 
 /** Everything that a helper connects to, apart from its server and DNS. */
-export function remotesOf({ pods }: Helper): Remote[] {
+export function remotesOf({ pods, server }: Helper): Remote[] {
   const bucket = bucketOf(pods);
   const others = pods.containers.flatMap(({ container }): Remote[] => {
-    if (variablesOf(container).has('SOURCE_HOST')) return [{ title: 'the server that they copy' }];
+    if (variablesOf(container).has('SOURCE_HOST')) return [copiedServer(container, server)];
     const isOfUser =
       ['upload', 'download'].includes(container.name) && !variablesOf(container).has('RCLONE_S3_PROVIDER');
     return isOfUser ? [{ title: `the destination of their container ${container.name}` }] : [];
   });
   return [...(bucket ? [bucket] : []), ...others];
+}
+
+function copiedServer(container: Json, server: SetView): Remote {
+  const variables = variablesOf(container);
+  const port = Number(variables.get('SOURCE_PORT') ?? clientPortOf(server));
+  const address = { host: variables.get('SOURCE_HOST')!, port };
+  return { title: 'the server that they copy', address, portOption: PORT_OPTIONS.restoreSource };
 }
 
 /** The pod of a restore asks DNS whether a member is ready, even if it reads its backup from a PVC. */

@@ -2,6 +2,7 @@ import { namespaceOf, type ObjectSet } from './object-set';
 import { SelectorIndex } from './selector-index';
 import type { SetView } from './set-view';
 import { workloadsOf } from './workloads';
+import { DNS_PODS_ON_OTHER_PORTS, DNS_PORT } from '../identity/dns-pods';
 import { mayHoldPods } from '../values/address-ranges';
 import { type Json, list, map, text } from '../values/json';
 import { selects } from '../values/selector';
@@ -108,9 +109,22 @@ export function letsOut(server: SetView, policies: readonly Json[], externalPort
         (peers.length === 0 || peers.some(({ ipBlock }) => ipBlock)) && opens(rule, server, { port: externalPort })
       );
     }
-    const isForDns = ({ port, endPort }: Json) => !endPort && [...DNS_PORTS, 'dns', 'dns-tcp'].includes(port);
+    const isForDns = ({ port, endPort }: Json) => !endPort && [...DNS_PORTS, ...DNS_PORT_NAMES].includes(port);
     const hasOtherPort = ports.length === 0 || !ports.every(isForDns);
     return hasOtherPort && (peers.length === 0 || !peers.every((peer) => isOnlyMembers(peer, server)));
+  });
+}
+
+/** Whether an egress rule may allow a TCP port of pods other than those of `server`. */
+export function letsOutToPort(server: SetView, policies: readonly Json[], port: number): boolean {
+  return rulesOf(policies, 'egress').some((rule) => {
+    const peers = list(rule.to).map(map);
+    const leadsToOthers = peers.length === 0 || !peers.every((peer) => isOnlyMembers(peer, server));
+    // A name refers to a port of the destination, whose pods may not be in the manifests.
+    const hasName = list(rule.ports).some(
+      (each) => typeof each?.port === 'string' && !DNS_PORT_NAMES.includes(each.port),
+    );
+    return leadsToOthers && (hasName || opens(rule, server, { port }));
   });
 }
 
@@ -123,8 +137,8 @@ export function withinCluster(policies: readonly Json[]): Json[] {
   }));
 }
 
-/** The DNS pods of OpenShift listen on 5353, and those of some other platforms on 8053. */
-const DNS_PORTS = [53, 5353, 8053];
+const DNS_PORT_NAMES = ['dns', 'dns-tcp'];
+const DNS_PORTS = [DNS_PORT, ...Object.values(DNS_PODS_ON_OTHER_PORTS).map(({ port }) => port)];
 
 function rulesOf(policies: readonly Json[], direction: Direction): Json[] {
   return policies.flatMap((policy) => list(map(policy.spec)[direction]).map(map));

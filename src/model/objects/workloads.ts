@@ -78,6 +78,11 @@ export function otherPodTemplates(all: ObjectSet): SetView[] {
   );
 }
 
+/** A view of any workload. Only its pod template fields are meaningful. */
+export function podTemplateOf({ object, set }: Workload, all: ObjectSet): SetView {
+  return set ?? new SetView(object, all, TEMPLATES[object.kind]);
+}
+
 interface CleanSelector {
   readonly matchLabels: Record<string, unknown>;
   readonly matchExpressions: ReadonlyArray<{

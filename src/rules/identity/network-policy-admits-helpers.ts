@@ -10,8 +10,16 @@ import {
   remotesOf,
   resolvesNames,
 } from '../../model/objects/helper-connections';
-import { closing, letsNamesResolve, letsOut, letsThrough, withinCluster } from '../../model/objects/network-policies';
+import {
+  closing,
+  letsNamesResolve,
+  letsOut,
+  letsOutToPort,
+  letsThrough,
+  withinCluster,
+} from '../../model/objects/network-policies';
 import type { SetView } from '../../model/objects/set-view';
+import { forwardingAt } from '../../model/objects/target-ports';
 import { type Json, map, shown } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { CONTAINER } from '../constraints/rows';
@@ -33,6 +41,8 @@ interface Block {
   /** One of the policies that isolate the pods, and the direction in which it does so. */
   readonly policy: Json;
   readonly direction: 'ingress' | 'egress';
+  /** Set if the usual advice does not help. */
+  readonly fix?: string;
 }
 
 export const networkPolicyAdmitsHelpers: Rule = {
@@ -54,10 +64,11 @@ export const networkPolicyAdmitsHelpers: Rule = {
         const destinations = [...new Set(blocks.map(({ destination }) => destination))].join(' or ');
         const who = `the pods of ${pods.object.kind} ${shown(pods.name)}`;
         const message = explained(`no NetworkPolicy lets ${who} reach ${destinations}`, consequence);
-        const [{ policy, direction }] = blocks;
+        const [{ policy, direction, fix = FIX }] = blocks;
         // If the pods have a policy of their own, that is the one to correct.
-        const related = all.find('NetworkPolicy', pods.namespace, egressPolicyName(pods.name));
-        report({ object: policy, related, set: helper.server, path: ['spec', direction], message, fix: FIX });
+        const ownPolicy = all.find('NetworkPolicy', pods.namespace, egressPolicyName(pods.name));
+        const related = ownPolicy === policy ? undefined : ownPolicy;
+        report({ object: policy, related, set: helper.server, path: ['spec', direction], message, fix });
       };
       reportBlocks(helper.pods, blocksOfHelper(helper), CONSEQUENCES[helper.role]);
       reportBlocks(helper.server, blocksOfMembers(helper), 'a member without data does not start');
@@ -102,8 +113,21 @@ function blockedPods(from: SetView, to: SetView, port: number | undefined): Bloc
   return [...blocked(from, to, 'egress'), ...blocked(to, from, 'ingress')];
 }
 
-function blockedRemote(from: SetView, server: SetView, { title, externalPort }: Remote): Block[] {
-  return blockedUnless(from, 'egress', title, (policies) => letsOut(server, policies, externalPort));
+function blockedRemote(from: SetView, server: SetView, remote: Remote): Block[] {
+  const blocks = blockedUnless(from, 'egress', remote.title, (policies) =>
+    letsOut(server, policies, remote.externalPort),
+  );
+  return blocks.length > 0 ? blocks : blockedTargetPort(from, server, remote);
+}
+
+function blockedTargetPort(from: SetView, server: SetView, { title, address, portOption }: Remote): Block[] {
+  const forwarding = address && forwardingAt(from.all, from.namespace, address);
+  if (!forwarding) return [];
+  const { service, port, targetPort } = forwarding;
+  const destination = `${title} on port ${targetPort}, to which Service ${shown(service)} forwards port ${port}`;
+  const fix = `a NetworkPolicy must allow the port of the pods, so add ${targetPort} to ${portOption} in restrictNetwork(), together with any other port in use, or allow it in a NetworkPolicy of your own`;
+  const blocks = blockedUnless(from, 'egress', destination, (policies) => letsOutToPort(server, policies, targetPort));
+  return blocks.map((block) => ({ ...block, fix }));
 }
 
 function blockedUnless(

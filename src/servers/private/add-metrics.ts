@@ -29,7 +29,7 @@ export function addMetrics(set: ServerSet, port: number, exporter?: kplus.Contai
     });
   }
   for (const scraper of scrapers) workload._admit(scraper, ['metrics']);
-  if (scrapers.length === 0) workload._checkPolicies(blockedScrape(metrics, port));
+  workload._checkPolicies(blockedScrape(metrics, port));
   if (metrics._discovery === 'annotations') {
     workload.podMetadata.addAnnotation('prometheus.io/scrape', 'true');
     workload.podMetadata.addAnnotation('prometheus.io/port', `${port}`);

@@ -2,10 +2,10 @@ import * as kplus from 'cdk8s-plus-28';
 import { helperLabels } from './helper-labels';
 import type { ServerSet } from './server-set';
 import { egressPolicyName } from '../../model/identity/backups';
-import { endpointOf } from '../../model/objects/helper-connections';
+import { PORT_OPTIONS, endpointOf } from '../../model/objects/helper-connections';
 import { policyPeer } from '../../workload/parts/policy-peer';
 import type * as kube from '../../workload/renderers/kubernetes';
-import { DNS_EGRESS } from '../../workload/renderers/network-policy';
+import { DNS_EGRESS, OTHER_DNS_EGRESS } from '../../workload/renderers/network-policy';
 import type { DeclarationProblem } from '../../workload/validation/problem';
 import type { Bucket } from '../bucket';
 import type { RestrictNetworkOptions } from '../restrict-network';
@@ -108,7 +108,7 @@ export class ServerNetwork {
       ...(serverPorts ? [this.serverRule(serverPorts)] : []),
       ...destinations.flatMap((destination) => destinationRules(destination, options)),
     ];
-    const egress = rules.length > 0 || resolvesNames ? [DNS_EGRESS, ...rules] : undefined;
+    const egress = rules.length > 0 || resolvesNames ? [DNS_EGRESS, ...rules, ...OTHER_DNS_EGRESS] : undefined;
     const spec: kube.NetworkPolicySpec = { podSelector: { matchLabels: labels }, policyTypes: ['Egress'], egress };
     const name = egressPolicyName(`${this.set.name}-${role}`);
     this.set.addObject(`EgressPolicy-${role}`, 'networking.k8s.io/v1', 'NetworkPolicy', { name }, { spec });
@@ -127,7 +127,7 @@ function destinationRules(
 ): kube.NetworkPolicyEgressRule[] {
   const to = options[option]!.flatMap(policyPeer);
   const ownPorts = port === undefined ? undefined : [port];
-  const ports = option === 'bucket' ? (options.bucketPorts ?? ownPorts) : ownPorts;
+  const ports = option === 'upload' ? ownPorts : (options[PORT_OPTIONS[option]] ?? ownPorts);
   // A rule with an empty list of peers would allow every destination.
   return to.length === 0 ? [] : [{ to, ports: ports?.map(tcpPort) }];
 }
@@ -149,14 +149,12 @@ function* optionProblems(options: RestrictNetworkOptions, pods: readonly Pods[])
       fix: `list pods, namespaces or address ranges, as in ${option}: [kplus.NetworkPolicyIpBlock.ipv4(this, '${option}', '192.0.2.0/24')]`,
     };
   }
-  const { bucketPorts } = options;
-  if (
-    bucketPorts !== undefined &&
-    !(Array.isArray(bucketPorts) && bucketPorts.length > 0 && bucketPorts.every(isPort))
-  ) {
+  for (const option of Object.values(PORT_OPTIONS)) {
+    const ports = options[option];
+    if (ports === undefined || (Array.isArray(ports) && ports.length > 0 && ports.every(isPort))) continue;
     yield {
-      field: `${METHOD}.bucketPorts`,
-      message: `${JSON.stringify(bucketPorts)} is not a list of port numbers`,
+      field: `${METHOD}.${option}`,
+      message: `${JSON.stringify(ports)} is not a list of port numbers`,
       fix: `write one or more numbers from 1 to ${LAST_PORT}, or leave it out`,
     };
   }

@@ -1,6 +1,7 @@
 import { nonEmpty, withoutUndefined } from './json';
 import type * as kube from './kubernetes';
 import { ServicePort } from './service';
+import { DNS_PODS_ON_OTHER_PORTS, DNS_PORT } from '../../model/identity/dns-pods';
 
 export interface NetworkPolicyModel {
   /** The labels of the StatefulSet's pods. */
@@ -10,7 +11,7 @@ export interface NetworkPolicyModel {
   readonly clients: readonly kube.NetworkPolicyPeer[];
   /** Ports for the clients; all when absent. */
   readonly clientPorts?: readonly ServicePort[];
-  /** Extra clients, each with its own ports. An entry without `from` admits everyone. */
+  /** Extra clients, each with its own ports. An entry without `from` admits everyone, and an empty list nobody. */
   readonly admitted?: ReadonlyArray<{
     readonly from?: readonly kube.NetworkPolicyPeer[];
     readonly ports: readonly ServicePort[];
@@ -21,16 +22,29 @@ export interface NetworkPolicyModel {
   readonly restrictEgress: boolean;
 }
 
+/** Allows DNS to any address, because a node-local DNS cache has a host address, which no pod selector matches. */
+export const DNS_EGRESS: kube.NetworkPolicyEgressRule = { ports: dnsPorts(DNS_PORT) };
+
 /**
- * Allows DNS to any address, because a node-local DNS cache has a host address, which no pod selector matches. Long
- * answers need TCP.
+ * A policy sees the port of the DNS pods, not that of their Service. These rules come last in a policy, because
+ * users' JSON patches refer to the other rules by their positions.
  */
-export const DNS_EGRESS: kube.NetworkPolicyEgressRule = {
-  ports: [
-    { port: 53, protocol: 'UDP' },
-    { port: 53, protocol: 'TCP' },
-  ],
-};
+export const OTHER_DNS_EGRESS: readonly kube.NetworkPolicyEgressRule[] = Object.values(DNS_PODS_ON_OTHER_PORTS).map(
+  ({ namespace, port }) => ({ to: [{ namespaceSelector: namespaceNamed(namespace) }], ports: dnsPorts(port) }),
+);
+
+/** Long answers need TCP. */
+function dnsPorts(port: number): kube.NetworkPolicyPort[] {
+  return [
+    { port, protocol: 'UDP' },
+    { port, protocol: 'TCP' },
+  ];
+}
+
+/** Selects the namespace with this name, provided that it also matches `selector`. */
+export function namespaceNamed(name: string, selector: kube.LabelSelector = {}): kube.LabelSelector {
+  return { ...selector, matchLabels: { ...selector.matchLabels, 'kubernetes.io/metadata.name': name } };
+}
 
 /** Always allows traffic between members, and DNS, without which no peer name resolves. */
 export function networkPolicySpec(model: NetworkPolicyModel): kube.NetworkPolicySpec {
@@ -45,17 +59,20 @@ export function networkPolicySpec(model: NetworkPolicyModel): kube.NetworkPolicy
 
 function ingressRules(model: NetworkPolicyModel, self: kube.NetworkPolicyPeer): kube.NetworkPolicyIngressRule[] {
   const rules: kube.NetworkPolicyIngressRule[] = [{ from: [self] }];
-  if (model.clients.length > 0) {
+  // Kubernetes reads an empty list as every source or every port, so a rule with such a list is left out.
+  if (model.clients.length > 0 && model.clientPorts?.length !== 0) {
     rules.push({ from: model.clients, ports: nonEmpty((model.clientPorts ?? model.ports).map(policyPort)) });
   }
-  for (const { from, ports } of model.admitted ?? []) rules.push({ from, ports: ports.map(policyPort) });
+  for (const { from, ports } of model.admitted ?? []) {
+    if (from?.length !== 0) rules.push({ from, ports: ports.map(policyPort) });
+  }
   return rules.map(withoutUndefined);
 }
 
 function egressRules(model: NetworkPolicyModel, self: kube.NetworkPolicyPeer): kube.NetworkPolicyEgressRule[] {
   const rules: kube.NetworkPolicyEgressRule[] = [{ to: [self] }, DNS_EGRESS];
   if (model.upstreams.length > 0) rules.push({ to: model.upstreams });
-  return rules;
+  return [...rules, ...OTHER_DNS_EGRESS];
 }
 
 function policyPort(port: ServicePort): kube.NetworkPolicyPort {

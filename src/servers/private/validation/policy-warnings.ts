@@ -1,17 +1,19 @@
+import type * as kplus from 'cdk8s-plus-28';
 import { warning } from './warning';
 import { EGRESS_BLOCKED, METRICS_BLOCKED } from '../../../rules/rule';
+import { policyPeer } from '../../../workload/parts/policy-peer';
 import type { PolicyCheck } from '../../../workload/parts/set-services';
 import type { Metrics } from '../../metrics';
 
 const MONITORING = "kplus.Namespaces.select(this, 'monitoring', { names: ['monitoring'] })";
 
 /** Warns if NetworkPolicies block the metrics port. Any client that may reach that port is assumed to be Prometheus. */
-export function blockedScrape({ _discovery }: Metrics, port: number): PolicyCheck {
+export function blockedScrape({ _discovery, _options }: Metrics, port: number): PolicyCheck {
   return (policies) => {
     const isOpen = policies.some(
-      ({ clients = [], clientPorts = ['metrics'] }) => clients.length > 0 && clientPorts.includes('metrics'),
+      ({ clients, clientPorts = ['metrics'] }) => selectsAnyone(clients) && clientPorts.includes('metrics'),
     );
-    if (policies.length === 0 || isOpen) return [];
+    if (policies.length === 0 || isOpen || selectsAnyone(_options.scrapers)) return [];
     return [
       warning(METRICS_BLOCKED, {
         field: 'metrics',
@@ -31,7 +33,7 @@ export function blockedScrape({ _discovery }: Metrics, port: number): PolicyChec
 export function blockedEgress(field: string, upstream: string, consequence: string): PolicyCheck {
   return (policies) => {
     const restricting = policies.filter(({ restrictEgress }) => restrictEgress);
-    if (restricting.length === 0 || restricting.some(({ upstreams = [] }) => upstreams.length > 0)) return [];
+    if (restricting.length === 0 || restricting.some(({ upstreams }) => selectsAnyone(upstreams))) return [];
     return [
       warning(EGRESS_BLOCKED, {
         field,
@@ -40,4 +42,9 @@ export function blockedEgress(field: string, upstream: string, consequence: stri
       }),
     ];
   };
+}
+
+/** A peer with an empty list of namespaces selects nobody. */
+function selectsAnyone(peers: readonly kplus.INetworkPolicyPeer[] = []): boolean {
+  return peers.some((peer) => policyPeer(peer).length > 0);
 }
