@@ -267,6 +267,13 @@ export const PARTS: readonly Part[] = [
     needs: ['root'],
   },
   {
+    name: 'network-policies',
+    about: 'kube-router enforces the NetworkPolicies of every server class, with and without default deny',
+    minutes: 2,
+    commands: [script('e2e/network-policies/run.ts')],
+    needs: ['root'],
+  },
+  {
     name: 'appendfsync',
     about: 'what appendfsync always costs against everysec, by redis-benchmark',
     minutes: 0.6,

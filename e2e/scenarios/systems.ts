@@ -1,3 +1,4 @@
+import { defaultDeny } from './backups/default-deny';
 import { BACKUPS } from './backups/scenarios';
 import { clientsCopied } from './clients/copied';
 import { clientsMySql } from './clients/mysql';
@@ -94,4 +95,5 @@ export const SYSTEMS: readonly Scenario[] = [
   ...IDLE_COST,
   ...BACKUPS,
   slowApply,
+  defaultDeny,
 ];
