@@ -3,6 +3,7 @@ import type { ImageFacts } from './image-facts';
 import { loadModule } from '../io/module-file';
 import { checker } from './private/on-demand';
 import { describeArgument } from '../io/describe-argument';
+import { isPlatform } from '../model/objects/completion/platform';
 import { publicFinding } from '../rules/details';
 import { Finding } from '../rules/finding';
 
@@ -32,6 +33,12 @@ export interface ManifestCheckerProps {
    * @default false
    */
   readonly closedWorld?: boolean;
+  /**
+   * Distribution of your cluster: `openshift`, which assigns users and groups to pods, or `kubernetes` for any other.
+   *
+   * @default - `openshift` if the manifests contain one of its objects, labels or annotations
+   */
+  readonly platform?: string;
   /**
    * IDs of the rules to disable.
    *
@@ -146,7 +153,7 @@ export class ManifestChecker {
 
   private check() {
     const { Check, DEFAULT_SETTINGS, imagesOfProp, parseDomain, parseMinor, versionsOf } = checker();
-    const { kubernetesVersion, clusterDomain, closedWorld, disable, images, hideValues } = this.props;
+    const { kubernetesVersion, clusterDomain, closedWorld, platform, disable, images, hideValues } = this.props;
     const { target } = DEFAULT_SETTINGS;
     return new Check({
       ...DEFAULT_SETTINGS,
@@ -154,6 +161,7 @@ export class ManifestChecker {
         ...versionsOf(parseMinor(kubernetesVersion)),
         clusterDomain: parseDomain(clusterDomain ?? target.clusterDomain)!,
         closedWorld,
+        platform: isPlatform(platform) ? platform : undefined,
       },
       rules: this.rules,
       images: imagesOfProp(images).images,

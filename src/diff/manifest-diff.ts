@@ -6,6 +6,7 @@ import { assetsNamed } from '../io/assets';
 import { manifestParts } from './private/manifest-parts';
 import { changes } from './private/on-demand';
 import { describeArgument } from '../io/describe-argument';
+import { PLATFORM_CHOICES, isPlatform } from '../model/objects/completion/platform';
 
 /** Properties for `ManifestDiff`. */
 export interface ManifestDiffProps {
@@ -22,6 +23,12 @@ export interface ManifestDiffProps {
    * @default - a generated password that differs is a hazard
    */
   readonly appliedBy?: string;
+  /**
+   * Distribution of your cluster: `openshift`, which assigns users and groups to pods, or `kubernetes` for any other.
+   *
+   * @default - `openshift` if the manifests contain one of its objects, labels or annotations
+   */
+  readonly platform?: string;
   /**
    * Facts about your own images, by repository or by `repository:tag`, as in the section `images` of the settings file.
    *
@@ -55,10 +62,10 @@ export class ManifestDiff {
 
   /**
    * @param props Kubernetes version, and the tool that applies the manifests
-   * @throws if the version is not 1.27 or later, if the tool is not known, or if `images` has a mistake
+   * @throws if the version is not 1.27 or later, if the tool or the platform is not known, or if `images` has a mistake
    */
   constructor(props: ManifestDiffProps = {}) {
-    const { kubernetesVersion, appliedBy, hideValues } = props ?? {};
+    const { kubernetesVersion, appliedBy, platform, hideValues } = props ?? {};
     const { APPLIED_BY_CHOICES, DEFAULT_SETTINGS, imagesOfProp, isAppliedBy, parseMinor, versionsOf } = changes();
     const minor = parseMinor(kubernetesVersion);
     if (kubernetesVersion !== undefined && kubernetesVersion !== null && minor === undefined) {
@@ -69,13 +76,17 @@ export class ManifestDiff {
     if (appliedBy !== undefined && appliedBy !== null && !isAppliedBy(appliedBy)) {
       throw new Error(`appliedBy ${describeArgument(appliedBy)} is not a known tool; ${APPLIED_BY_CHOICES}`);
     }
+    if (platform !== undefined && platform !== null && !isPlatform(platform)) {
+      throw new Error(`platform ${describeArgument(platform)} is not a known platform; ${PLATFORM_CHOICES}`);
+    }
     if (typeof (hideValues ?? false) !== 'boolean') {
       throw new Error(`hideValues ${describeArgument(hideValues)} is neither true nor false; write true or false`);
     }
     const { images, problems } = imagesOfProp(props?.images);
     if (problems.length > 0) throw new Error(problems.join('\n'));
     this.minor = versionsOf(minor).minor;
-    this.settings = { ...DEFAULT_SETTINGS, appliedBy: appliedBy ?? undefined, images, hideValues };
+    const target = { ...DEFAULT_SETTINGS.target, platform: platform ?? undefined };
+    this.settings = { ...DEFAULT_SETTINGS, target, appliedBy: appliedBy ?? undefined, images, hideValues };
   }
 
   /**

@@ -1,3 +1,4 @@
+import type { Platform } from '../model/objects/completion/platform';
 import type { Correction } from '../model/values/correction';
 import type { Message } from '../text/message';
 import type { Constraint } from './fields/constraint';
@@ -72,6 +73,12 @@ export interface Target {
    * @default false
    */
   readonly closedWorld?: boolean;
+  /**
+   * The distribution that the user has stated.
+   *
+   * @default - the one that the manifests show
+   */
+  readonly platform?: Platform;
 }
 
 export type Report = (problem: Problem) => void;

@@ -18,7 +18,8 @@ export const DISPOSABLE_PATH = usualOr('scratch');
 /** Paths and settings whose names show that a server does not look for its data there. */
 export const BESIDE_DATA = usualOr('backups?');
 /** Databases that are recognized by their image name only, and have no `SoftwareFacts`. */
-export const OTHER_DATABASES = /scylla|solr|couchdb|couchbase|tikv|yugabyte|weaviate|milvus|victoria-?metrics/i;
+export const OTHER_DATABASES =
+  /scylla|solr|couchdb|couchbase|tikv|yugabyte|weaviate|milvus|meilisearch|typesense|questdb|mssql|redpanda|victoria-?metrics/i;
 /** Words in a command line that start Redis or Valkey as Sentinel, which has no data to load. */
 export const SENTINEL = /^(--|(\S*\/)?(redis|valkey)-)sentinel$/;
 /** Web servers: they listen within milliseconds, or exit. */

@@ -61,7 +61,7 @@ export const redis: SoftwareWithClass<keyof typeof PORTS> = {
     { matches: /--sentinel|(redis|valkey)-sentinel/ },
   ],
   decides: 'primary',
-  ownChecks: [{ command: /(redis|valkey|keydb)-cli\b.*\bping\b/i, atOnce: true }],
+  ownChecks: [{ command: /(redis|valkey|keydb)-cli\b.*\bping\b/i, atOnce: true, withoutDelay: true }],
   copies: /(?:replicaof|slaveof)/,
   own: [
     {

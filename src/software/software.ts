@@ -135,6 +135,8 @@ export interface OwnCheck {
   readonly command: RegExp;
   /** Whether the command succeeds while the server is still loading or repairing its data. */
   readonly atOnce: boolean;
+  /** Set if it passes as soon as the process has started, because no virtual machine has to boot first. */
+  readonly withoutDelay?: true;
 }
 
 /** How long a server may spend loading, repairing or initializing its data before it responds. */

@@ -22,6 +22,13 @@ export class ClusterContext {
   public static readonly CLUSTER_DOMAIN = 'cdk8s-stateful/clusterDomain';
 
   /**
+   * Distribution of the cluster: `openshift`, which assigns users and groups to pods, or `kubernetes` for any other.
+   *
+   * It changes only the findings of a synth, and never a pod.
+   */
+  public static readonly PLATFORM = 'cdk8s-stateful/platform';
+
+  /**
    * A name of your choice for the cluster of a chart, if one app renders charts for several clusters.
    *
    * Charts with different cluster names are never checked against each other. Set it on each chart before you add

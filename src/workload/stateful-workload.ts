@@ -598,7 +598,8 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
 
   /** @internal */
   public _omissionProblems(statefulSet: any, inDefault: DefaultNamespaceUse, images: StatedImages): readonly Finding[] {
-    const ofUser = this.recommended && !this._inServerClass ? unknownUserProblems(statefulSet, images) : [];
+    const ofUser =
+      this.recommended && !this._inServerClass ? unknownUserProblems(statefulSet, images, this._target) : [];
     return this.declaration.open([...ofUser, ...inDefault.problems(this, statefulSet)]);
   }
 

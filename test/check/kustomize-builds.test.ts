@@ -43,8 +43,7 @@ describe('a finding in Kustomize sources', () => {
     ['pdb-never-evictable', merge('spec: {minAvailable: null, maxUnavailable: 1}', 'PodDisruptionBudget'), BLOCKED],
     ['pdb-never-evictable', scale('{group: apps, name: "d.*"}'), BLOCKED],
     ['pdb-never-evictable', scale('{kind: StatefulSet, labelSelector: "app in (a, db),!canary"}'), BLOCKED],
-    ['pdb-never-evictable', 'patchesJson6902: [{target: {kind: StatefulSet}, path: unread.json}]', BLOCKED],
-    ['pdb-never-evictable', 'transformers: ["{apiVersion: example.com/v1, kind: Plugin}"]', BLOCKED],
+
     [
       'pdb-never-evictable',
       'transformers: ["{apiVersion: builtin, kind: ReplicaCountTransformer, replica: {name: db, count: 5}}"]',
@@ -137,7 +136,7 @@ describe('a finding in Kustomize sources', () => {
   test.each([
     ['namespace: shop', []],
     ['', []],
-    ['namespace: store', ['write db.store.svc']],
+    ['namespace: store', ['write db.store.svc, unless you mean another installation']],
   ])('never takes the namespace of a Service from another app, if the overlay has %j', (overlay, fixes) => {
     const files = {
       ...overlaid(unplaced(withHost('db.shop.svc')), overlay),
@@ -161,4 +160,24 @@ describe('a finding in Kustomize sources', () => {
       }
     }
   });
+});
+
+test.each([
+  'patchesJson6902: [{target: {kind: StatefulSet}, path: unread.json}]',
+  'transformers: ["{apiVersion: example.com/v1, kind: Plugin}"]',
+  'components: [../../alerts]',
+])('an error is only an info if the overlay has "%s", which cannot be read', (overlay) => {
+  expect(findings('pdb-never-evictable', overlaid(BLOCKED, overlay))).toMatchObject([
+    {
+      severity: 'info',
+      message: expect.stringMatching(/^unless a part of the kustomization that was not read corrects it, /),
+    },
+  ]);
+});
+
+test.each([0, 1])('a base with %i replicas keeps its error if the overlay adds members', (replicas) => {
+  const base = manifest({ 'replicas: 3': `replicas: ${replicas}`, 'serviceName: db': 'serviceName: gone' });
+  expect(findings('governing-service-exists', overlaid(base, 'replicas: [{name: db, count: 3}]'))).toMatchObject([
+    { severity: 'error' },
+  ]);
 });

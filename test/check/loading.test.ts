@@ -506,11 +506,11 @@ spec: { unhealthyPodEvictionPolicy: AlwaysAllow, maxUnavailable: 1, selector: { 
       `${VALID}---\n${twin}`,
       [
         'error workload-selector-overlap StatefulSet',
-        'warning pdb-not-for-rollouts PodDisruptionBudget',
+        'info pdb-not-for-rollouts PodDisruptionBudget',
         'error workload-selector-overlap StatefulSet',
         'error pdb-overlap PodDisruptionBudget',
         'error pdb-overlap PodDisruptionBudget',
-        'warning pdb-not-for-rollouts PodDisruptionBudget',
+        'info pdb-not-for-rollouts PodDisruptionBudget',
       ],
     ],
     // Versions of the API.
@@ -575,8 +575,8 @@ spec: { unhealthyPodEvictionPolicy: AlwaysAllow, maxUnavailable: 1, selector: { 
     // Percentages.
     ...(
       [
-        ['33%', 'warning pdb-percent-rounding'],
-        ['34%', 'warning pdb-percent-rounding'],
+        ['33%', 'info pdb-percent-rounding'],
+        ['34%', 'info pdb-percent-rounding'],
         ['67%', 'warning pdb-no-protection'],
         ['0%', 'error pdb-never-evictable'],
         ['101%', 'error pdb-value-format'],

@@ -259,6 +259,7 @@ describe('ManifestChecker', () => {
         kind: 'StatefulSet',
         metadata: { name: 'db' },
         spec: {
+          replicas: 2,
           serviceName: 'db',
           selector: { matchLabels: { app: 'db' } },
           template: { metadata: { labels: { app: 'db' } }, spec: { containers: [{ name: 'db', image: 'x:1' }] } },
@@ -354,7 +355,7 @@ describe('ManifestChecker', () => {
     ],
     [
       { closedworld: true } as any,
-      'there is no property "closedworld", for example closedWorld; write any of kubernetesVersion, clusterDomain, closedWorld, disable, rules, images, hideValues',
+      'there is no property "closedworld", for example closedWorld; write any of kubernetesVersion, clusterDomain, closedWorld, platform, disable, rules, images, hideValues',
     ],
     [
       { clusterDomain: 'a b' },
@@ -578,7 +579,7 @@ describe('the cdk8s plugin ManifestValidation', () => {
       new Error(
         [
           'the properties of ManifestValidation cannot be used:',
-          '  there is no property "kubernetesversion", for example kubernetesVersion; write any of kubernetesVersion, clusterDomain, closedWorld, disable, rules, images, hideValues',
+          '  there is no property "kubernetesversion", for example kubernetesVersion; write any of kubernetesVersion, clusterDomain, closedWorld, platform, disable, rules, images, hideValues',
           '  kubernetesVersion 1.3 is not a Kubernetes version of 1.27 or later; write it in quotes, because YAML reads 1.30 as 1.3',
           '  closedWorld "yes" is neither true nor false; write true or false',
           '  clusterDomain 5 is not a string; write the cluster domain of the kubelet, for example cluster.local',
@@ -587,7 +588,7 @@ describe('the cdk8s plugin ManifestValidation', () => {
       ),
     );
     expect(() => new ManifestValidation(['1.31'] as any)).toThrow(
-      'expected a mapping of properties, got ["1.31"]; write any of kubernetesVersion, clusterDomain, closedWorld, disable, rules, images, hideValues, each with a value',
+      'expected a mapping of properties, got ["1.31"]; write any of kubernetesVersion, clusterDomain, closedWorld, platform, disable, rules, images, hideValues, each with a value',
     );
     expect(() => new ManifestValidation(null as any)).not.toThrow();
   });

@@ -362,7 +362,7 @@ images:
     expect(() => readConfig(FILE, config)).toThrow(
       new ConfigError(
         [
-          `${FILE}:2:14 closedworld: there is no setting "closedworld", for example closedWorld; write one of kubernetesVersion, clusterDomain, closedWorld, disable, severities, suppressions, rules, images, acceptedHazards, appliedBy, hideValues`,
+          `${FILE}:2:14 closedworld: there is no setting "closedworld", for example closedWorld; write one of kubernetesVersion, clusterDomain, closedWorld, platform, disable, severities, suppressions, rules, images, acceptedHazards, appliedBy, hideValues`,
           `${FILE}:1:20 kubernetesVersion: "1.20" is not a Kubernetes version of 1.27 or later; write a version such as '1.31'`,
           `${FILE}:3:14 closedWorld: 1 is neither true nor false; write true or false`,
           `${FILE}:4:10 disable: expected a list of rule ids; write one id per line, each after a dash`,
@@ -444,13 +444,13 @@ describe('validating the props of ManifestChecker', () => {
 
   test('reports an unknown prop, and suggests the closest one', () => {
     expect(propProblems({ disabled: [] })).toEqual([
-      'there is no property "disabled", for example disable; write any of kubernetesVersion, clusterDomain, closedWorld, disable, rules, images, hideValues',
+      'there is no property "disabled", for example disable; write any of kubernetesVersion, clusterDomain, closedWorld, platform, disable, rules, images, hideValues',
     ]);
   });
 
   test('reports props of the wrong type, and says what to write instead', () => {
     expect(propProblems('1.31')).toEqual([
-      'expected a mapping of properties, got "1.31"; write any of kubernetesVersion, clusterDomain, closedWorld, disable, rules, images, hideValues, each with a value',
+      'expected a mapping of properties, got "1.31"; write any of kubernetesVersion, clusterDomain, closedWorld, platform, disable, rules, images, hideValues, each with a value',
     ]);
     expect(propProblems({ disable: [3] })).toEqual([
       'disable [3] is not a list of rule ids; write them in a list, for example [pdb-present]',

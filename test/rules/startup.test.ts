@@ -521,7 +521,12 @@ describe('mistakes in the setup of a server', () => {
           spec: { template: set.spec.template },
         });
       }),
-    ).toMatchObject([{ severity: 'warning', fix: 'use different labels in the pod template of the Job' }]);
+    ).toMatchObject([
+      {
+        severity: 'warning',
+        fix: 'use different labels in the pod template of the Job; if the Job already exists, the API server rejects this change, so delete it first, and make sure that it is safe to run again',
+      },
+    ]);
   });
 
   test.each([

@@ -5,6 +5,7 @@ import { ruleIds } from './rule-ids';
 import { DEFAULT_SETTINGS, SettingPlace, Settings, Suppression } from './settings';
 import { Lines } from './source';
 import { settingsFinding } from './suppressions';
+import { PLATFORM_CHOICES, type Platform, isPlatform } from '../../model/objects/completion/platform';
 import { type StatedImages, readImages } from '../../model/objects/stated-images';
 import { type FieldPath, type Json, formatPath } from '../../model/values/json';
 import { Unreadable } from '../../model/yaml/input-problem';
@@ -21,6 +22,7 @@ const FIELDS = [
   'kubernetesVersion',
   'clusterDomain',
   'closedWorld',
+  'platform',
   'disable',
   'severities',
   'suppressions',
@@ -154,6 +156,7 @@ class ConfigReader {
         ...versionsOf(minor),
         clusterDomain: domain ?? target.clusterDomain,
         closedWorld: closedWorld === true,
+        platform: this.platform(config.platform),
       },
       disabled: this.disabled(config.disable),
       severities: this.severities(config.severities),
@@ -176,6 +179,14 @@ class ConfigReader {
     const { images, problems } = readImages(setting);
     for (const { path, message, fix } of problems) this.problem(['images', ...path], message, fix);
     return images;
+  }
+
+  private platform(setting: Json): Platform | undefined {
+    if (isPlatform(setting)) return setting;
+    if (setting !== undefined && setting !== null) {
+      this.problem(['platform'], `${JSON.stringify(setting)} is not a known platform`, PLATFORM_CHOICES);
+    }
+    return undefined;
   }
 
   private appliedBy(setting: Json): AppliedBy | undefined {

@@ -1,6 +1,7 @@
 import { type ForeignRule, type LoadModule, foreignRules } from './foreign-rules';
 import { imagesOfProp } from './image-props';
 import { ruleIds } from './rule-ids';
+import { PLATFORM_CHOICES, isPlatform } from '../../model/objects/completion/platform';
 import { parseDomain, parseMinor } from '../../rules/runner/target';
 import { nearest } from '../../text/nearest';
 
@@ -11,6 +12,7 @@ const PROPS: ReadonlyMap<string, (value: unknown, others: readonly ForeignRule[]
   ['kubernetesVersion', version],
   ['clusterDomain', domain],
   ['closedWorld', flag],
+  ['platform', platform],
   ['disable', disable],
   [
     'rules',
@@ -30,6 +32,10 @@ export function ownRules(props: unknown, load: LoadModule): ReturnType<typeof fo
 
 function flag(value: unknown): PropProblem {
   return typeof value === 'boolean' ? undefined : 'is neither true nor false; write true or false';
+}
+
+function platform(value: unknown): PropProblem {
+  return isPlatform(value) ? undefined : `is not a known platform; ${PLATFORM_CHOICES}`;
 }
 
 function isFiles(value: unknown): value is string[] {

@@ -33,7 +33,11 @@ export interface BudgetVerdict {
 }
 
 /** Evaluates a PodDisruptionBudget. Undefined unless it is valid and selects only pods of StatefulSets. */
-export function verdictOn({ sets, others, spec }: BudgetView): BudgetVerdict | undefined {
+export function verdictOn({
+  sets,
+  others,
+  spec,
+}: Pick<BudgetView, 'sets' | 'others' | 'spec'>): BudgetVerdict | undefined {
   const min = spec.minAvailable ?? undefined;
   const max = spec.maxUnavailable ?? undefined;
   const pods = sets.reduce((sum, set) => sum + Math.max(0, fewest(set)), 0);

@@ -1,3 +1,4 @@
+import { selectsOperatorPods } from './completion/operator-workloads';
 import { type ObjectSet, namespaceOf } from './object-set';
 import { isTestOnlyHook } from './other-workloads';
 import type { SetView } from './set-view';
@@ -17,6 +18,8 @@ export interface BudgetView {
   readonly sets: readonly SetView[];
   /** The selected workloads other than StatefulSets. */
   readonly others: readonly Workload[];
+  /** Whether it selects only pods that an operator creates. */
+  readonly isOfOperator: boolean;
   /** A StatefulSet in another namespace that the selector matches, if it matches nothing in its own namespace. */
   readonly elsewhere?: SetView;
   /** If no workload is matched, the StatefulSet that the PodDisruptionBudget was most likely written for. */
@@ -56,7 +59,8 @@ function build(all: ObjectSet): readonly BudgetView[] {
       selector === undefined || everything
         ? []
         : workloads.selectedBy(namespace, selector).filter((workload) => !isTestOnlyHook(workload));
-    const matchesNothing = selector !== undefined && !everything && matched.length === 0;
+    const isOfOperator = matched.length === 0 && selectsOperatorPods(all, namespace, selector);
+    const matchesNothing = selector !== undefined && !everything && matched.length === 0 && !isOfOperator;
     const elsewhere = matchesNothing ? workloads.firstSetAnywhere(selector) : undefined;
     const own = inNamespace.get(namespace) ?? [];
     const guess = byName.get(`${namespace}/${name}`) ?? (own.length === 1 ? own[0] : undefined);
@@ -68,9 +72,10 @@ function build(all: ObjectSet): readonly BudgetView[] {
       selector,
       everything,
       elsewhere,
+      isOfOperator,
       sets: matched.flatMap(({ set }) => set ?? []),
       others: matched.filter(({ set }) => set === undefined),
-      meant: matched.length > 0 ? undefined : (elsewhere ?? guess),
+      meant: matched.length > 0 || isOfOperator ? undefined : (elsewhere ?? guess),
     };
   });
 }

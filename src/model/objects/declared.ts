@@ -14,7 +14,12 @@ import { type Json, list, map, text } from '../values/json';
  * to leave out a finding, but not to add one or to raise its severity.
  */
 export function mayBeDeclared(set: SetView): boolean {
-  return map(map(set.object.metadata).labels)[APP_MANAGED_BY] === 'cdk8s';
+  return isFromCdk8s(set.object);
+}
+
+/** Like `mayBeDeclared()`, for an object of any kind. */
+export function isFromCdk8s(object: Json): boolean {
+  return map(map(object.metadata).labels)[APP_MANAGED_BY] === 'cdk8s';
 }
 
 /** Whether one of our constructs created the StatefulSet, in which case all its related objects are in the same manifests. */

@@ -2,7 +2,7 @@ import { claimKey, claimOwners } from './claim-names';
 import { namespaceOf, type ObjectSet } from './object-set';
 import type { RequiredObject } from './references';
 import { storageClassOf } from './storage-class';
-import { map, text } from '../values/json';
+import { type Json, map, text } from '../values/json';
 
 const known = new WeakMap<ObjectSet, ReadonlySet<string>>();
 /** Fields under `spec` in which a custom resource names the Secret or ConfigMap that it creates. */
@@ -38,14 +38,16 @@ function madeByCustom(all: ObjectSet): ReadonlySet<string> {
   const names =
     known.get(all) ??
     new Set(
-      all.objects
-        .filter((object) => !BUILT_IN.test(text(object?.apiVersion) ?? 'v1'))
-        .flatMap((object) => {
-          const spec = map(object.spec);
-          const said = NAMED.flatMap((path) => text(path.reduce<unknown>((found, key) => map(found)[key], spec)) ?? []);
-          return [text(map(object.metadata).name) ?? '', ...said].map((name) => `${namespaceOf(object)}/${name}`);
-        }),
+      all.objects.filter(isCustomResource).flatMap((object) => {
+        const spec = map(object.spec);
+        const said = NAMED.flatMap((path) => text(path.reduce<unknown>((found, key) => map(found)[key], spec)) ?? []);
+        return [text(map(object.metadata).name) ?? '', ...said].map((name) => `${namespaceOf(object)}/${name}`);
+      }),
     );
   known.set(all, names);
   return names;
+}
+
+export function isCustomResource(object: Json): boolean {
+  return !BUILT_IN.test(text(object?.apiVersion) ?? 'v1');
 }

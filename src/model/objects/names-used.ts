@@ -23,7 +23,7 @@ export function namesNeeded(set: SetView, service: string | undefined): string |
   if (spelt !== undefined) return `${JSON.stringify(spelt)} is used as a host name`;
   if (set.quorum || set.bootstrapTogether) return 'the members are declared to find each other';
   if (isDeclared(set)) return 'every declared member is meant to have a DNS name';
-  return map(set.service?.spec).publishNotReadyAddresses === true
+  return most(set) > 1 && map(set.service?.spec).publishNotReadyAddresses === true
     ? 'publishNotReadyAddresses suggests that the members look for each other'
     : undefined;
 }

@@ -36,3 +36,8 @@ export function isParked({ object }: Workload): boolean {
 export function title({ object }: Workload): string {
   return `${object.kind} ${text(map(object.metadata).name) ?? ''}`;
 }
+
+/** Whether a workload's pods run only until their task is done. */
+export function isJob({ object }: Workload): boolean {
+  return object.kind === 'Job' || object.kind === 'CronJob';
+}

@@ -1,4 +1,5 @@
 import { claimKey, claimOwners } from './claim-names';
+import { classOfClaim } from './completion/volume-binding';
 import { type ObjectSet, namespaceOf } from './object-set';
 import { type Literal, NO_HOSTS, lastOf, literalsOf, namedTexts, peerNames } from './peer-names';
 import { referencesOf } from './references';
@@ -141,7 +142,8 @@ function claimWaits(all: ObjectSet, workloads: readonly SetView[]): Wait[] {
     const [namespace, name] = [namespaceOf(object), text(object.metadata?.name) ?? ''];
     const storageClass = all.find('StorageClass', '', text(storageClassName) ?? '');
     const forClass: Wait = { object, awaited: present(storageClass), reason: 'class' };
-    if (storageClass && storageClass.volumeBindingMode !== 'WaitForFirstConsumer') return [forClass];
+    const namedOrDefault = classOfClaim(all, object);
+    if (namedOrDefault && namedOrDefault.volumeBindingMode !== 'WaitForFirstConsumer') return [forClass];
     const owners = claimOwners(all).get(claimKey(namespace, name.replace(/-\d+$/, ''))) ?? [];
     const awaited = [...(consumers.get(`${namespace}/${name}`) ?? []), ...owners.map(({ set }) => set.object)];
     return [forClass, { object, awaited, reason: 'consumer' }];

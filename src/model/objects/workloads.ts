@@ -53,11 +53,21 @@ export class Workloads {
     return this.index.selectedBy(namespace, cleaned(selector));
   }
 
+  /** Like `selectedBy()`, but stops at the first wanted workload. Without a namespace, it looks in all of them. */
+  firstSelectedBy(
+    namespace: string | undefined,
+    selector: Json,
+    isWanted: (workload: Workload) => boolean,
+  ): Workload | undefined {
+    const clean = cleaned(selector);
+    return this.index
+      .candidates(namespace ?? ANYWHERE, clean)
+      .find((each) => isWanted(each) && selects(clean, each.labels));
+  }
+
   /** The first StatefulSet in any namespace whose pods a selector matches. */
   firstSetAnywhere(selector: Json): SetView | undefined {
-    const clean = cleaned(selector);
-    return this.index.candidates(ANYWHERE, clean).find(({ set, labels }) => set !== undefined && selects(clean, labels))
-      ?.set;
+    return this.firstSelectedBy(undefined, selector, ({ set }) => set !== undefined)?.set;
   }
 }
 
@@ -101,4 +111,13 @@ export function cleaned(selector: Json): CleanSelector {
       .map(map)
       .map((e) => ({ key: String(e.key), operator: String(e.operator), values: list(e.values) })),
   };
+}
+
+/** The keys and values that a selector asks for. */
+export function requiredLabels(selector: Json): Array<readonly [key: string, value: string]> {
+  const { matchLabels, matchExpressions } = cleaned(selector);
+  const listed = matchExpressions
+    .filter(({ operator }) => operator === 'In')
+    .flatMap(({ key, values }) => values.map((value) => [key, String(value)] as const));
+  return [...Object.entries(matchLabels).map(([key, value]) => [key, String(value)] as const), ...listed];
 }

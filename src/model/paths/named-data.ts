@@ -11,12 +11,12 @@ import { textsIn } from '../values/json';
 
 /** Names such as `DATA_DIR`, `APP_STORAGE_PATH` and `--db-path`. */
 const DATA_SETTING =
-  /(?<![a-z])(pgdata|(data|database|db|sqlite|state|storage|persistence)[-_.]*(dir|directory|path|folder|root|home|location))(?![\w.-])/i;
+  /(?<![a-z])(pgdata|(data|database|db|sqlite|state|storage|persistence)[-_.]*(dir|directory|path|folder|root|home|location)|(database|db|sqlite)[-_.]*file)(?![\w.-])/i;
 /** Words in the name of a setting for files that are disposable, come with the image, or are on another machine. */
 const OTHER_PURPOSE = new RegExp(
   '(?<![a-z])(te?mp|temporary|scratch|cache|logs?|session|runtime|xdg|helm|tf|user|chrome|browser|' +
     'seed|init|initial|sample|example|demo|test|mock|static|default|import|source|input|legacy|old|reference|' +
-    'geo\\w*|maxmind|nltk|tz|models?|remote|host|s3|gcs|hdfs|s?ftp|webdav|zk|zookeeper|vault|api|http)(?![a-z])',
+    'geo\\w*|maxmind|nltk|tz|models?|remote|host|s3|gcs|hdfs|s?ftp|webdav|zk|zookeeper|(vault|api|http)(?![-_]data[-_]?dir))(?![a-z])',
   'i',
 );
 /** The usual places of such files. */

@@ -24,6 +24,9 @@ export interface WrittenPath extends ContainerPath {
   readonly data?: DataPlace;
 }
 
+/** A setting that sends the log to a file, which may be on the PVC. */
+const LOG_FILE = /logfile +["']?[\w/]/;
+
 type Write = Omit<WrittenPath, 'landing'>;
 
 /** The paths that a container's command, its entry point and its server write to. */
@@ -120,4 +123,14 @@ function chowns(config: ServerConfig): Write[] {
       mountsBelow(holder, directory).filter(({ at }) => chown.recursive || isWithin(directory, at!)),
     )
     .map(({ at }) => ({ path: at!, action: `the entry point of ${software.title} changes the owner of` }));
+}
+
+/** Whether the settings turn off everything that a server would write to its PVCs. */
+export function writesNothing(set: SetView, holder: ContainerView): boolean {
+  const server = serverConfigs(set).find((each) => each.holder === holder);
+  // Another build or a file that we cannot read may turn persistence on again.
+  if (!server?.official || !server.isFullyKnown || LOG_FILE.test(server.text)) return false;
+  const savesNoData = server.software.writesNoData?.some((condition) => isConfiguredAs(set, holder, condition));
+  const writesOtherFiles = writtenPaths(set, holder).some(({ data, landing }) => !data && landing.kind === 'PVC');
+  return savesNoData === true && !writesOtherFiles;
 }

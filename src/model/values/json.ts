@@ -49,6 +49,11 @@ export function shown(value: unknown): string {
   return json.length > 80 ? `${json.slice(0, 77)}…` : json;
 }
 
+/** Formats a value that the user is meant to paste. Unlike `shown()`, it never cuts the value off. */
+export function inFull(value: unknown): string {
+  return JSON.stringify(value) ?? 'nothing';
+}
+
 /** Formats a value to follow "<field> is" in a message. */
 export function stated(value: unknown): string {
   return value === undefined ? 'not set' : shown(value);

@@ -8,6 +8,10 @@ export interface Subjects {
   readonly intendedService?: string;
   /** The user ID that an image must run as, and the environment variables that it then needs. */
   readonly imageUser?: { readonly image: string; readonly runAs: number; readonly variables: readonly string[] };
+  /** Whether the finding only says that the platform fills in a field. */
+  readonly isLeftToPlatform?: boolean;
+  /** Whether the finding is an info only because the StatefulSet is scaled to zero. */
+  readonly isWithoutPods?: boolean;
   /** A PVC of another workload, with the path of that workload's construct. */
   readonly foreignClaim?: { readonly name: string; readonly owner: string };
   /** The paths of the constructs that made two conflicting objects. */

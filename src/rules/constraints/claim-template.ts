@@ -1,3 +1,4 @@
+import { BY_RECREATING } from '../safe-fixes';
 import { CLAIM, among, claimAt, constraintRule, isFilled } from './rows';
 import { isDnsLabel, isDnsSubdomain } from '../../model/identity/dns-names';
 import { ACCESS_MODES, SHORT_MODES } from '../../model/values/access-modes';
@@ -139,7 +140,7 @@ export const vctStorageClassName = constraintRule({
           `volume claim template ${claimAt(at)} has storageClassName "", which turns dynamic provisioning off`,
           'its PVCs stay Pending until you create a PersistentVolume for each',
         ),
-      fix: 'leave storageClassName out to use the default StorageClass, or name a StorageClass',
+      fix: `leave storageClassName out to use the default StorageClass, or name a StorageClass; ${BY_RECREATING}`,
     },
   ],
 });

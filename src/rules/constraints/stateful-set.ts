@@ -1,3 +1,4 @@
+import { BY_RECREATING } from '../safe-fixes';
 import { NO_SET, SPEC, among, constraintRule, isNotNegative, toOneOf } from './rows';
 import { isDnsLabel, labelFault } from '../../model/identity/dns-names';
 import { MAX_LABEL, MAX_SET_NAME } from '../../model/identity/names';
@@ -129,7 +130,7 @@ export const revisionHistoryNonnegative = constraintRule({
             ? 'a single such StatefulSet crashes the kube-controller-manager of the whole cluster, in 1.28 and in later versions without the fix'
             : 'every revision is kept forever',
         ),
-      fix: 'write revisionHistoryLimit: 10, or leave it out',
+      fix: `write revisionHistoryLimit: 10, or leave it out; before Kubernetes 1.33, ${BY_RECREATING}`,
       correction: { set: { revisionHistoryLimit: 10 } },
     },
   ],

@@ -1,8 +1,11 @@
+import { unlessItBlocks } from './blocking-budget';
 import { budgetViews } from '../../model/objects/budget-view';
 import { isDeclared } from '../../model/objects/declared';
-import { shown } from '../../model/values/json';
+import type { SetView } from '../../model/objects/set-view';
+import { workloadsOf } from '../../model/objects/workloads';
+import { type Json, map, shown } from '../../model/values/json';
 import { causing } from '../../text/message';
-import type { Rule } from '../rule';
+import type { Problem, Rule } from '../rule';
 
 export const pdbNamespace: Rule = {
   id: 'pdb-namespace',
@@ -22,16 +25,24 @@ export const pdbNamespace: Rule = {
           `the PodDisruptionBudget is in ${where(namespace)}, but the pods of StatefulSet ${shown(set.name)}, which it is meant to select, are in ${where(set.namespace)}`,
           'it protects nothing',
         ),
-        fix:
-          set.namespace === ''
-            ? 'leave the namespace out, as the StatefulSet does'
-            : `write namespace: ${set.namespace}`,
-        correction: set.namespace === '' ? undefined : { set: { namespace: set.namespace } },
+        ...remedy(map(object.spec), set),
         set,
       });
     }
   },
 };
+
+function remedy(spec: Json, set: SetView): Pick<Problem, 'fix' | 'correction'> {
+  const { all, namespace, budgets } = set;
+  const rival = workloadsOf(all).firstSelectedBy(undefined, spec.selector, (other) => other.namespace !== namespace);
+  // A second PodDisruptionBudget for the same pods would block their eviction.
+  if (rival || budgets.length > 0) {
+    return { fix: 'move it to the namespace of the pods that it is meant for, or remove it if they already have one' };
+  }
+  const caveat = unlessItBlocks(spec, set);
+  if (namespace === '') return { fix: `leave the namespace out, as the StatefulSet does${caveat}` };
+  return { fix: `write namespace: ${namespace}${caveat}`, correction: caveat ? undefined : { set: { namespace } } };
+}
 
 function where(namespace: string): string {
   return namespace === '' ? 'the namespace that is chosen when you apply' : `namespace ${shown(namespace)}`;

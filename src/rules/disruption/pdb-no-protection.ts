@@ -1,5 +1,6 @@
 import { betterBudget, verdictOn } from '../../model/objects/budget-verdict';
 import { budgetViews } from '../../model/objects/budget-view';
+import { isWorker } from '../../model/objects/purpose';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
 
@@ -15,6 +16,7 @@ export const pdbNoProtection: Rule = {
       report({
         object: budget.object,
         path: verdict.path,
+        severity: budget.sets.every(isWorker) ? 'info' : 'warning',
         message: causing(
           verdict.written,
           `all ${verdict.pods} pods may be evicted at once, so the PodDisruptionBudget protects nothing`,

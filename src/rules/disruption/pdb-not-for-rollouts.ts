@@ -1,4 +1,6 @@
 import { budgetViews } from '../../model/objects/budget-view';
+import { isDeclared } from '../../model/objects/declared';
+import { needsMajority } from '../../model/objects/server-conditions';
 import { shown } from '../../model/values/json';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
@@ -17,6 +19,8 @@ export const pdbNotForRollouts: Rule = {
       report({
         object,
         path: ['spec', 'selector'],
+        // Sharing is usually deliberate. It is a risk if the StatefulSets may hold the voters of one quorum.
+        severity: sets.some(isDeclared) || sets.filter(needsMajority).length > 1 ? 'warning' : 'info',
         message: causing(
           `one PodDisruptionBudget selects the pods of StatefulSets ${sets
             .slice(0, 3)
@@ -24,7 +28,7 @@ export const pdbNotForRollouts: Rule = {
             .join(', ')}${more}`,
           'it limits only evictions, so the StatefulSets can be updated at the same time, and each takes a pod down',
         ),
-        fix: 'give each StatefulSet its own PodDisruptionBudget; if their pods form one cluster, update one StatefulSet at a time',
+        fix: 'if their pods form one cluster, update one StatefulSet at a time; otherwise replace this PodDisruptionBudget with one for each StatefulSet, with maxUnavailable: 1',
         set: sets[0],
       });
     }

@@ -1,5 +1,7 @@
 import { verdictOn } from '../../model/objects/budget-verdict';
 import { budgetViews } from '../../model/objects/budget-view';
+import { isDeclared } from '../../model/objects/declared';
+import { fewest, most } from '../../model/objects/scale';
 import { explained } from '../../text/message';
 import type { Rule } from '../rule';
 
@@ -17,6 +19,8 @@ export const pdbPercentRounding: Rule = {
       report({
         object: budget.object,
         path: verdict.path,
+        // The result fits the number of replicas, so it matters only if that changes without a new check.
+        severity: budget.sets.some((set) => isDeclared(set) || most(set) > fewest(set)) ? 'warning' : 'info',
         message: explained(
           `${verdict.written}: percentages are rounded up, so ${desired} of ${pods} pods must stay and ${allowed} may be evicted`,
           'the rounding changes with the number of replicas',

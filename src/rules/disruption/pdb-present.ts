@@ -1,5 +1,5 @@
 import { budgetViews } from '../../model/objects/budget-view';
-import { beginsEmpty, isForLocalCluster } from '../../model/objects/nothing-to-lose';
+import { beginsEmpty, isForLocalCluster, isWorker } from '../../model/objects/purpose';
 import { fewest } from '../../model/objects/scale';
 import { splitsWork } from '../../model/objects/shards';
 import { causing } from '../../text/message';
@@ -21,8 +21,8 @@ export const pdbPresent: Rule = {
       report({
         object: set.object,
         path: ['spec', 'replicas'],
-        // Only info on a local cluster, or if no other pod could take over the work or the data of an evicted one.
-        severity: splitsWork(set) || beginsEmpty(set) || isForLocalCluster(set) ? 'info' : undefined,
+        // Only info if nobody waits for the pods, or if no other pod could take over from an evicted one.
+        severity: isWorker(set) || splitsWork(set) || beginsEmpty(set) || isForLocalCluster(set) ? 'info' : undefined,
         message: causing(
           `no PodDisruptionBudget selects the ${replicas} pods`,
           'draining several nodes may evict all of them at once',

@@ -1,7 +1,9 @@
+import { unlessItBlocks } from './blocking-budget';
 import { budgetViews, setsByNamespace } from '../../model/objects/budget-view';
-import { shown } from '../../model/values/json';
+import { inFull, map, shown } from '../../model/values/json';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
+import { selectorFix } from '../safe-fixes';
 
 export const pdbSelectorEmpty: Rule = {
   id: 'pdb-selector-empty',
@@ -22,7 +24,12 @@ export const pdbSelectorEmpty: Rule = {
           'the selector is empty, which selects every pod of the namespace',
           'the PodDisruptionBudget counts all workloads and standalone pods together, so healthy pods of one workload allow the eviction of pods of another',
         ),
-        fix: `copy the selector of the StatefulSet, which for ${shown(like.name)} is ${shown(like.selector)}`,
+        fix: selectorFix(
+          object,
+          undefined,
+          like,
+          `copy the selector of the StatefulSet, which for ${shown(like.name)} is ${inFull(like.selector)}${unlessItBlocks(map(object.spec), like)}`,
+        ),
         set: meant,
       });
     }

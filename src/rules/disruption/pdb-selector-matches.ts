@@ -1,11 +1,14 @@
+import { unlessItBlocks } from './blocking-budget';
 import { budgetViews, setsByNamespace } from '../../model/objects/budget-view';
+import { isSinglePod } from '../../model/objects/purpose';
 import type { SetView } from '../../model/objects/set-view';
 import { cleaned } from '../../model/objects/workloads';
-import { type Json, map, shown } from '../../model/values/json';
+import { type Json, inFull, map, shown } from '../../model/values/json';
 import { selectorFaults } from '../../model/values/selector-faults';
 import { causing } from '../../text/message';
 import { SPEC } from '../constraints/rows';
 import type { Rule } from '../rule';
+import { selectorFix } from '../safe-fixes';
 
 /** The maximum number of StatefulSets to search for the closest match to a selector. */
 const COMPARED = 20;
@@ -19,15 +22,15 @@ export const pdbSelectorMatches: Rule = {
   all: (all, report, { closedWorld }) => {
     const sets = setsByNamespace(all);
     let copied: ReadonlySet<string> | undefined;
-    for (const { object, name, namespace, selector, everything, sets: own, others, elsewhere, meant } of budgetViews(
-      all,
-    )) {
+    for (const budget of budgetViews(all)) {
+      const { object, name, namespace, selector, everything, sets: own, others, elsewhere, meant } = budget;
       const known = sets.get(namespace);
       if (
         !known ||
         selector === undefined ||
         everything ||
         elsewhere ||
+        budget.isOfOperator ||
         own.length + others.length > 0 ||
         selectorFaults(selector).length > 0
       ) {
@@ -44,7 +47,8 @@ export const pdbSelectorMatches: Rule = {
       report({
         object,
         path: ['spec', 'selector'],
-        severity: isSpare ? 'warning' : 'error',
+        // Even the right selector could not keep a single pod available.
+        severity: isSpare || (isSinglePod(closest) && !closedWorld) ? 'warning' : 'error',
         // A selector that resembles no StatefulSet here may be for a workload outside these manifests.
         outside: !likely,
         message: causing(
@@ -53,7 +57,12 @@ export const pdbSelectorMatches: Rule = {
         ),
         fix: covering
           ? `remove this PodDisruptionBudget, or select the workload that it is meant for; StatefulSet ${shown(closest.name)} already has the PodDisruptionBudget ${shown(map(covering.metadata).name)}`
-          : `copy the selector of the StatefulSet, which for ${shown(closest.name)} is ${shown(closest.selector)}`,
+          : selectorFix(
+              object,
+              selector,
+              closest,
+              `copy the selector of the StatefulSet, which for ${shown(closest.name)} is ${inFull(closest.selector)}${unlessItBlocks(budget.spec, closest)}`,
+            ),
         set: meant,
       });
     }

@@ -1,6 +1,8 @@
+import { selectorFix } from '../safe-fixes';
+import { unlessItBlocks } from './blocking-budget';
 import { budgetViews } from '../../model/objects/budget-view';
 import type { SetView } from '../../model/objects/set-view';
-import { map, shown } from '../../model/values/json';
+import { type Json, inFull, map, shown } from '../../model/values/json';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
 
@@ -19,16 +21,19 @@ export const pdbSelectorNull: Rule = {
           `the selector is ${spec.selector ? shown(spec.selector) : 'missing'}, which selects no pod`,
           'the PodDisruptionBudget protects nothing',
         ),
-        fix: meant ? fixFor(meant) : 'copy the selector of the StatefulSet',
+        fix: meant
+          ? selectorFix(object, undefined, meant, fixFor(spec, meant))
+          : 'copy the selector of the StatefulSet',
         set: meant,
       });
     }
   },
 };
 
-function fixFor({ name, selector }: SetView): string {
+function fixFor(spec: Json, set: SetView): string {
+  const { name, selector } = set;
   if (Object.keys(map(selector)).length > 0) {
-    return `copy the selector of StatefulSet ${shown(name)}: ${shown(selector)}`;
+    return `copy the selector of StatefulSet ${shown(name)}: ${inFull(selector)}${unlessItBlocks(spec, set)}`;
   }
   return `write matchLabels with the labels of the pods of StatefulSet ${shown(name)}, even if Kustomize adds those labels, because it does not add them to this selector`;
 }

@@ -1,5 +1,7 @@
 import { blocksOnlyUnreadyPod } from '../../model/objects/budget-verdict';
 import { budgetViews } from '../../model/objects/budget-view';
+import { isDeclared } from '../../model/objects/declared';
+import { beginsEmpty } from '../../model/objects/purpose';
 import { shown } from '../../model/values/json';
 import { causing } from '../../text/message';
 import { SPEC } from '../constraints/rows';
@@ -21,7 +23,9 @@ export const pdbUnhealthyPolicy: Rule = {
       const [set] = sets;
       const isSet = (spec.unhealthyPodEvictionPolicy ?? undefined) !== undefined;
       if (blocksOnlyUnreadyPod(budget)) {
-        report({ object, set, ...ofSinglePod(isSet) });
+        // A cache has no stored data that could keep it from starting.
+        const severity = beginsEmpty(set) && !isDeclared(set) ? 'info' : 'warning';
+        report({ object, set, severity, ...ofSinglePod(isSet) });
         continue;
       }
       if (!set || isSet) continue;
@@ -42,11 +46,10 @@ export const pdbUnhealthyPolicy: Rule = {
   },
 };
 
-/** A warning, because here `IfHealthyBudget` protects nothing: a drain could already evict the pod while it is ready. */
+/** Here `IfHealthyBudget` protects nothing: a drain could already evict the pod while it is ready. */
 function ofSinglePod(isSet: boolean): Omit<Problem, 'object'> {
   return {
     path: FIELD,
-    severity: 'warning',
     message: causing(
       `unhealthyPodEvictionPolicy ${isSet ? 'is' : 'is not set, which means'} IfHealthyBudget, and there is only one pod`,
       'a drain can evict that pod while it is ready, but not while it is broken, so a crash loop blocks the drain of its node',

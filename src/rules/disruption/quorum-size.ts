@@ -1,10 +1,12 @@
 import { tolerated } from '../../model/identity/quorum';
 import { voterCount, votingServer } from '../../model/objects/server-conditions';
+import { manualPage } from '../../text/manual';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
 
 /** More voters than this make every write slower and no cluster safer. */
 const MOST = 7;
+const ONE_BY_ONE = `if the cluster is already running, see ${manualPage('guides/data-hazards.md#change-the-members')}`;
 
 export const quorumSize: Rule = {
   id: 'quorum-size',
@@ -25,7 +27,7 @@ export const quorumSize: Rule = {
           `${voters} members decide by majority`,
           `every write waits for ${voters - tolerated(voters)} of them`,
         ),
-        fix: `run 3, 5 or ${MOST} voting members, and put any further members in a separate StatefulSet as non-voting members`,
+        fix: `run 3, 5 or ${MOST} voting members, and put any further members in a separate StatefulSet as non-voting members; ${ONE_BY_ONE}`,
       });
     } else if (voters % 2 === 0) {
       report({
@@ -36,7 +38,7 @@ export const quorumSize: Rule = {
           `${voters} members tolerate the loss of ${tolerated(voters)}, and so do ${voters - 1}`,
           'the extra member can fail too, but adds no fault tolerance',
         ),
-        fix: `run ${voters - 1} or ${voters + 1} members`,
+        fix: `run ${voters - 1} or ${voters + 1} members; ${ONE_BY_ONE}`,
       });
     }
   },

@@ -1,3 +1,4 @@
+import { isSinglePod, isWorker } from '../../model/objects/purpose';
 import { antiAffinityTerms, spreadConstraints } from '../../model/objects/spread-terms';
 import { list } from '../../model/values/json';
 import { causing } from '../../text/message';
@@ -17,6 +18,7 @@ export const spreadMatchLabelKeys: Rule = {
       report({
         object: set.object,
         path: [...path, 'matchLabelKeys'],
+        severity: isSinglePod(set) || isWorker(set) ? 'info' : 'warning',
         message: causing(
           'matchLabelKeys names "pod-template-hash", which only pods of Deployments have',
           'the key is ignored, so pods of all revisions are counted together',

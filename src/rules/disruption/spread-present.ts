@@ -1,5 +1,6 @@
 import { takesNodePort } from '../../model/objects/container-ports';
-import { isForLocalCluster } from '../../model/objects/nothing-to-lose';
+import { isDeclared } from '../../model/objects/declared';
+import { beginsEmpty, isForLocalCluster, isWorker } from '../../model/objects/purpose';
 import { fewest } from '../../model/objects/scale';
 import { splitsWork } from '../../model/objects/shards';
 import { antiAffinityTerms, spreadConstraints } from '../../model/objects/spread-terms';
@@ -20,11 +21,14 @@ export const spreadPresent: Rule = {
     report({
       object: set.object,
       path: set.podPath('topologySpreadConstraints'),
-      // Only info on a local cluster, or if each pod has its own share of the work, which spreading cannot protect.
-      severity: splitsWork(set) || isForLocalCluster(set) ? 'info' : undefined,
+      // Only info if nobody waits for the pods, or if no other pod could take over from a lost one.
+      severity:
+        isWorker(set) || splitsWork(set) || (beginsEmpty(set) && !isDeclared(set)) || isForLocalCluster(set)
+          ? 'info'
+          : undefined,
       message: causing(
         `neither topologySpreadConstraints nor a pod anti-affinity spreads the ${replicas} pods`,
-        'all of them may run on one node, and a PodDisruptionBudget does not help when that node fails',
+        'all of them may run on one node if they fit, and a PodDisruptionBudget does not help when that node fails',
       ),
       fix:
         'add a topologySpreadConstraint with maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: ScheduleAnyway and the labels of the pod template. ' +

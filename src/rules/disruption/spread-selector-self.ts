@@ -1,5 +1,8 @@
 import { CONTROLLER_LABELS } from '../../model/identity/labels';
+import { selectsOperatorPods } from '../../model/objects/completion/operator-workloads';
 import type { ObjectSet } from '../../model/objects/object-set';
+import { hasNamedMembers, isSinglePod } from '../../model/objects/purpose';
+import { most } from '../../model/objects/scale';
 import type { SetView } from '../../model/objects/set-view';
 import {
   type SpreadTerm,
@@ -8,12 +11,13 @@ import {
   spreadConstraints,
   spreadsItself,
 } from '../../model/objects/spread-terms';
-import { cleaned, workloadsOf } from '../../model/objects/workloads';
-import { type Json, list, shown } from '../../model/values/json';
+import { cleaned, requiredLabels, workloadsOf } from '../../model/objects/workloads';
+import { list, shown } from '../../model/values/json';
 import { selects } from '../../model/values/selector';
 import { causing } from '../../text/message';
 import { POD } from '../constraints/rows';
 import type { Problem, Rule } from '../rule';
+import { labelsToPaste } from '../safe-fixes';
 
 export const spreadSelectorSelf: Rule = {
   id: 'spread-selector-self',
@@ -22,7 +26,7 @@ export const spreadSelectorSelf: Rule = {
   source:
     'kubernetes v1.28.15 pkg/scheduler/framework/plugins/podtopologyspread/common.go L151-L166 (countPodsMatchSelector); v1.36.3 pkg/api/pod/warnings.go',
   dependsOn: [`${POD}.topologySpreadConstraints[].labelSelector`],
-  all: (all, report) => {
+  all: (all, report, { closedWorld }) => {
     for (const set of all.sets) {
       // Another rule reports a StatefulSet selector that misses its own pods. Do not report copies of it again.
       if (set.selector !== undefined && !selects(cleaned(set.selector), set.templateLabels)) continue;
@@ -36,7 +40,9 @@ export const spreadSelectorSelf: Rule = {
       ];
       for (const missing of missed) {
         const labelSelector = missing.term.labelSelector;
-        const { severity, outside } = verdict(all, set, missing);
+        const { severity, outside } = closedWorld
+          ? verdict(all, set, missing)
+          : lowered(set, verdict(all, set, missing));
         report({
           object: set.object,
           path: [...missing.path, 'labelSelector'],
@@ -46,10 +52,7 @@ export const spreadSelectorSelf: Rule = {
             `labelSelector is ${labelSelector ? shown(labelSelector) : 'missing'}, ${reading(set, labelSelector)}`,
             'the pods of this StatefulSet are not counted, so all of them may run on one node',
           ),
-          fix: `write labelSelector: { matchLabels: ${shown(set.selector?.matchLabels ?? set.templateLabels)} }`,
-          correction: {
-            set: { labelSelector: `{ matchLabels: ${shown(set.selector?.matchLabels ?? set.templateLabels)} }` },
-          },
+          ...remedy(set, missing),
           set,
         });
       }
@@ -68,7 +71,21 @@ function verdict(
 ): Pick<Problem, 'severity' | 'outside'> {
   if (!isSelector(labelSelector) || isEmpty(labelSelector)) return {};
   if (workloadsOf(all).selectedBy(set.namespace, labelSelector).length > 0) return { severity: 'warning' };
-  return valuesOf(labelSelector).every(isOwn(set)) ? {} : { outside: true };
+  return requiredLabels(labelSelector).every(isOwn(set)) ? {} : { outside: true };
+}
+
+/** A single pod has nothing to be spread from, and only members that name each other certainly depend on it. */
+function lowered(set: SetView, found: Pick<Problem, 'severity' | 'outside'>): Pick<Problem, 'severity' | 'outside'> {
+  if (isSinglePod(set)) return { severity: 'info' };
+  return hasNamedMembers(set) ? found : { severity: 'warning' };
+}
+
+function remedy(set: SetView, { term, required }: SpreadTerm): Pick<Problem, 'fix' | 'correction'> {
+  const labelSelector = `{ matchLabels: ${labelsToPaste(set)} }`;
+  const caveat = required
+    ? `; first make sure that the nodes have ${most(set)} different values of ${shown(term.topologyKey)}, because otherwise pods stay Pending`
+    : '';
+  return { fix: `write labelSelector: ${labelSelector}${caveat}`, correction: { set: { labelSelector } } };
 }
 
 /** The part of the message that explains why the selector does not match the pods. */
@@ -102,18 +119,10 @@ function isEmpty(selector: unknown): boolean {
 function isMistake(all: ObjectSet, set: SetView, { term }: SpreadTerm): boolean {
   if (term.namespaces || term.namespaceSelector || term.mismatchLabelKeys) return false;
   if (!isSelector(term.labelSelector)) return true;
-  const labels = valuesOf(term.labelSelector);
+  const labels = requiredLabels(term.labelSelector);
   const alike = labels.length > 0 && (labels.every(([key]) => key in set.templateLabels) || labels.some(isOwn(set)));
+  if (selectsOperatorPods(all, set.namespace, term.labelSelector)) return false;
   return alike && workloadsOf(all).selectedBy(set.namespace, term.labelSelector).length === 0;
-}
-
-/** The keys and values that a selector asks for. */
-function valuesOf(selector: Json): Array<readonly [key: string, value: string]> {
-  const { matchLabels, matchExpressions } = cleaned(selector);
-  const listed = matchExpressions
-    .filter(({ operator }) => operator === 'In')
-    .flatMap(({ key, values }) => values.map((value) => [key, String(value)] as const));
-  return [...Object.entries(matchLabels).map(([key, value]) => [key, String(value)] as const), ...listed];
 }
 
 /** Returns a test for whether a label's value, under any key, is the StatefulSet's name or a value of its selector. */

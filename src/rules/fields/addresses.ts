@@ -36,6 +36,14 @@ export function isCidr(text: string, minor: number): boolean {
   return !isLoose(address, range.address) && !/^0\d/.test(bits) && (range.address.value & hostMask(range)) === 0n;
 }
 
+/** The proper spelling of an IPv4 range such as `10.1.2.3/8`. Undefined for any other text. */
+export function withoutHostBits(text: string): string | undefined {
+  const range = rangeOf(text);
+  if (range?.address.size !== 32 || (range.address.value & hostMask(range)) === 0n) return undefined;
+  const network = range.address.value & ~hostMask(range);
+  return `${[24n, 16n, 8n, 0n].map((shift) => (network >> shift) & 255n).join('.')}/${range.bits}`;
+}
+
 /** Whether a range lies within another one, and is smaller. */
 export function isWithin(inner: string, outer: string): boolean {
   const [small, large] = [rangeOf(inner), rangeOf(outer)];

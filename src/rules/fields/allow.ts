@@ -1,4 +1,4 @@
-import { isCidr, isIp } from './addresses';
+import { isCidr, isIp, withoutHostBits } from './addresses';
 import type { Allow } from './shape';
 import { isDnsLabel, isDnsSubdomain } from '../../model/identity/dns-names';
 import { map } from '../../model/values/json';
@@ -52,7 +52,14 @@ export const annotations: Allow = (value) => {
   );
 };
 export const ip = exact('an IP address', isIp);
-export const cidr = exact('a CIDR range such as 10.0.0.0/8', isCidr);
+/** For a range that older versions accept, an example would be mistaken for the range that it means. */
+export const cidr: Allow = (value, minor) => {
+  if (isCidr(value, minor)) return undefined;
+  const same = withoutHostBits(value);
+  return same === undefined
+    ? 'a CIDR range such as 10.0.0.0/8'
+    : `a CIDR range without host bits (${same} is the same range)`;
+};
 export const clusterIp = filled('None or an IP address', (value, minor) => value === 'None' || isIp(value, minor));
 /** Accepts an IP address that is reachable from outside a node. */
 export const externalIp = exact(

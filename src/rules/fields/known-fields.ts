@@ -1,4 +1,5 @@
 import { KNOWN } from './known';
+import { isEncrypted } from '../../model/objects/completion/replaced-values';
 import { distance } from '../../model/values/distance';
 import type { FieldPath, Json } from '../../model/values/json';
 
@@ -104,7 +105,7 @@ export function unknownFields(object: Json, target: Version): UnknownField[] {
   if (!fields) return [];
   const walk = new UnknownFieldSearch(target);
   walk.struct(object, type, fields);
-  return walk.found;
+  return isEncrypted(object) ? walk.found.filter(({ path }) => path[0] !== 'sops') : walk.found;
 }
 
 /** Walks an object to find unknown fields. They are rare, so the path is mutated in place and copied only for a hit. */

@@ -9,6 +9,7 @@ import {
 } from './constraint';
 import { EMPTY, TYPES, isBytes } from './decoding';
 import type { Shape, Struct } from './shape';
+import { replacedBeforeApply } from '../../model/objects/completion/replaced-values';
 import type { SetView } from '../../model/objects/set-view';
 import { type FieldPath, type Json, isMap, isSet, map, stated, valueAt } from '../../model/values/json';
 
@@ -73,7 +74,10 @@ export class Walk implements FieldContext {
     if (!readable) {
       this.unreadable++;
       const keys = type === 'bytes' && isMap(value) ? Object.keys(value).filter((each) => !isBytes(value[each])) : [];
-      this.listener.mismatch({ path: [...this.path, ...keys.slice(0, 1)], value, expected, unreadable: true });
+      // Only one key is reported, so a placeholder must not take the place of a real mistake.
+      const mistakes = keys.filter((key) => replacedBeforeApply(value, [key]) === 'nothing');
+      const first = [...mistakes, ...keys].slice(0, 1);
+      this.listener.mismatch({ path: [...this.path, ...first], value, expected, unreadable: true });
       return;
     }
     const before = this.unreadable;

@@ -1,4 +1,5 @@
 import { setsByNamespace } from '../../model/objects/budget-view';
+import { isOperatorWorkload } from '../../model/objects/completion/operator-workloads';
 import { isSimilarName } from '../../model/objects/misspelt-names';
 import { namespaceOf, type ObjectSet } from '../../model/objects/object-set';
 import type { SetView } from '../../model/objects/set-view';
@@ -70,6 +71,7 @@ function faultOf(
   const set = all.find('StatefulSet', namespace, String(name)) && own.find((each) => each.name === name);
   const target = `${kind} ${shown(name)}`;
   if (kind === 'StatefulSet') {
+    if (!set && isOperatorWorkload(all, namespace, String(name))) return undefined;
     if (!set) return { ...missing(target, String(name), namespace, all, own), field: ['name'], outside: true };
     // The target needs the group `apps`. Without a group, the controller looks for the kind in the core API.
     if (String(apiVersion).split('/')[0] === 'apps') return undefined;
@@ -93,9 +95,9 @@ function faultOf(
 
 /** The StatefulSet that a wrong target name was probably meant to refer to. */
 function intendedTarget(name: string, sets: readonly SetView[]): SetView | undefined {
-  if (sets.length === 1) return sets[0];
   if (sets.length > MANY) return undefined;
-  return sets.find((set) => isSimilarName(name, set.name));
+  const similar = sets.filter((set) => isSimilarName(name, set.name));
+  return similar.length === 1 ? similar[0] : undefined;
 }
 
 function missing(
@@ -105,16 +107,19 @@ function missing(
   all: ObjectSet,
   own: readonly SetView[],
 ): Pick<TargetFault, 'message' | 'fix' | 'set'> {
-  const elsewhere = all.findAnywhere('StatefulSet', name)[0];
+  const [elsewhere, another] = all.findAnywhere('StatefulSet', name);
   if (elsewhere && namespaceOf(elsewhere) !== namespace) {
     return {
       message: `${target} is in namespace ${shown(namespaceOf(elsewhere))}, not in ${shown(namespace)}`,
-      fix: `write namespace: ${namespaceOf(elsewhere)} for the autoscaler`,
+      fix: another
+        ? 'move the autoscaler to the namespace of the StatefulSet that it is meant for'
+        : `write namespace: ${namespaceOf(elsewhere)} for the autoscaler`,
     };
   }
   const set = intendedTarget(name, own);
   return {
-    set,
+    // The only StatefulSet of the namespace can acknowledge the finding, even if it is not what was meant.
+    set: own.length === 1 ? own[0] : set,
     message: `${target} is not in the manifests`,
     fix:
       set === undefined

@@ -1,3 +1,4 @@
+import { selectsOperatorPods } from '../../model/objects/completion/operator-workloads';
 import { intendedSet } from '../../model/objects/intended-set';
 import { namespaceOf, type ObjectSet } from '../../model/objects/object-set';
 import { serviceViews } from '../../model/objects/services';
@@ -6,6 +7,7 @@ import { workloadsOf } from '../../model/objects/workloads';
 import { type Json, map, shown, text } from '../../model/values/json';
 import { explained } from '../../text/message';
 import type { Rule } from '../rule';
+import { labelsToPaste, selectorFix } from '../safe-fixes';
 
 /** Common suffixes that a client Service adds to the name of its StatefulSet. */
 const ENDING =
@@ -31,6 +33,7 @@ export const clientServiceSelectsPods: Rule = {
         .find((set) => leadsTo(service, set));
       const meant = intendedSet(selector, all, namespace, called);
       if (!meant || workloadsOf(all).selectedBy(namespace, { matchLabels: selector }).length > 0) continue;
+      if (selectsOperatorPods(all, namespace, { matchLabels: selector })) continue;
       const { set, missing } = meant;
       report({
         object: service,
@@ -42,7 +45,12 @@ export const clientServiceSelectsPods: Rule = {
           `the selector requires ${shown(missing)}, which the pods of StatefulSet ${shown(set.name)} do not have, and it matches no other pods in the manifests`,
           'the Service has no endpoints, so clients cannot connect',
         ),
-        fix: `copy the labels of the StatefulSet: selector: ${shown(map(set.selector).matchLabels ?? set.templateLabels)}`,
+        fix: selectorFix(
+          service,
+          { matchLabels: selector },
+          set,
+          `copy the labels of the StatefulSet: selector: ${labelsToPaste(set)}`,
+        ),
       });
     }
   },

@@ -1,4 +1,5 @@
 import { literalsOf } from '../../model/objects/peer-names';
+import { hasNamedMembers, isWorker } from '../../model/objects/purpose';
 import type { SetView } from '../../model/objects/set-view';
 import { list, map, text } from '../../model/values/json';
 import { causing } from '../../text/message';
@@ -20,6 +21,7 @@ export const dnsPolicyCluster: Rule = {
     report({
       object: set.object,
       path: set.podPath('dnsPolicy'),
+      severity: isWorker(set) && !hasNamedMembers(set) && !usesClusterNames(set) ? 'info' : 'warning',
       message:
         dnsPolicy === 'Default'
           ? causing(

@@ -1,7 +1,10 @@
 import { misplaced } from './governing-service-namespace';
 import { isDnsLabel } from '../../model/identity/dns-names';
 import { isDeclared } from '../../model/objects/declared';
+import { usersOfHost } from '../../model/objects/host-users';
 import { mayNeedNames, namesNeeded } from '../../model/objects/names-used';
+import { isPodNameUnused, isWorker } from '../../model/objects/purpose';
+import type { SetView } from '../../model/objects/set-view';
 import { isShared } from '../../model/objects/shared-service';
 import { map, shown, text } from '../../model/values/json';
 import { explained } from '../../text/message';
@@ -20,14 +23,13 @@ export const governingServiceExists: Rule = {
     if (serviceName === undefined || service || !isDnsLabel(serviceName) || misplaced(set, serviceName).length > 0) {
       return;
     }
-    const [misnamed] = set.services.filter(({ spec }) => map(spec).clusterIP === 'None');
+    const [misnamed, another] = set.services.filter(({ spec }) => map(spec).clusterIP === 'None');
     const other = misnamed && text(map(misnamed.metadata).name);
     // Do not suggest a Service that also selects other workloads: members would mistake those pods for peers.
-    const replacement = misnamed && !isShared(set, misnamed) ? other : undefined;
+    const replacement = misnamed && !another && !isShared(set, misnamed) ? other : undefined;
     const outside = !misnamed && !isDeclared(set);
     // The StatefulSets of operators often name a Service that never exists, because serviceName used to be required.
-    const isUnused =
-      outside && closedWorld !== true && !mayNeedNames(set) && namesNeeded(set, serviceName) === undefined;
+    const isUnused = closedWorld !== true && (outside ? needsNoNames(set) : isNeverNamed(set, serviceName));
     report({
       object,
       path: ['spec', 'serviceName'],
@@ -45,10 +47,19 @@ export const governingServiceExists: Rule = {
             ),
       fix:
         replacement !== undefined
-          ? `write serviceName: ${replacement} before the first apply, or rename the Service to ${serviceName}`
+          ? `write serviceName: ${replacement}; if the StatefulSet already exists, the API server rejects this change, so add a copy of that Service with the name ${serviceName} instead`
           : `add a headless Service ${shown(serviceName)} to the manifests, or acknowledge this finding and say where the Service is defined`,
       correction: replacement === undefined ? undefined : { set: { serviceName: replacement } },
       subjects: { intendedService: other },
     });
   },
 };
+
+function needsNoNames(set: SetView): boolean {
+  return namesNeeded(set, set.serviceName) === undefined && (!mayNeedNames(set) || isWorker(set));
+}
+
+/** Whether nothing uses the name of the only pod, or that of the missing Service. */
+function isNeverNamed(set: SetView, serviceName: string): boolean {
+  return isPodNameUnused(set) && usersOfHost(set.all, set.namespace, serviceName).length === 0;
+}

@@ -1,8 +1,13 @@
+import { usersOfHost } from '../../model/objects/host-users';
 import { mayNeedNames, namesNeeded } from '../../model/objects/names-used';
+import { governedBy, isSinglePod, isWorker } from '../../model/objects/purpose';
 import { serviceViews } from '../../model/objects/services';
-import { shown, stated, text } from '../../model/values/json';
+import type { SetView } from '../../model/objects/set-view';
+import { map, shown, stated, text } from '../../model/values/json';
+import type { Labels } from '../../model/values/selector';
 import { explained } from '../../text/message';
-import type { Rule } from '../rule';
+import type { Rule, Severity } from '../rule';
+import { BY_RECREATING_SERVICE, andItsUsers } from '../safe-fixes';
 
 export const governingServiceHeadless: Rule = {
   id: 'governing-service-headless',
@@ -10,34 +15,39 @@ export const governingServiceHeadless: Rule = {
   title: 'the governing Service is headless',
   source: 'coredns v1.11.1 plugin/kubernetes/kubernetes.go L463; kubernetes#60964',
   all: (all, report) => {
-    for (const {
-      service,
-      spec,
-      selector,
-      name,
-      governs: [set],
-      headless,
-      externalName,
-    } of serviceViews(all)) {
+    for (const view of serviceViews(all)) {
+      const { service, spec, selector, name, headless, externalName } = view;
+      const [set] = governedBy(view);
       if (!set || headless || externalName) continue;
       const needed = namesNeeded(set, name);
       report({
         object: service,
         path: ['spec', 'clusterIP'],
         set,
-        // A virtual IP is harmless if nothing uses per-pod DNS names. A Service without a selector has its endpoints
-        // managed elsewhere.
-        severity:
-          needed !== undefined ? 'error' : mayNeedNames(set) && Object.keys(selector).length > 0 ? 'warning' : 'info',
+        severity: severityFor(set, needed !== undefined, selector),
         message: explained(
           `clusterIP is ${stated(spec.clusterIP)}, so ${shown(name)} is not headless`,
           `its name resolves to one virtual IP instead of the pod IPs, and whether per-pod DNS names resolve depends on the DNS server${needed === undefined ? '' : `, although ${needed}`}`,
         ),
-        fix: `${headlessBeside(text(spec.type))}; if the Service already exists, delete and recreate it, because the field is immutable`,
+        fix: `${headlessBeside(text(spec.type))}; ${BY_RECREATING_SERVICE}${andItsUsers(all, service)}`,
       });
     }
   },
 };
+
+function severityFor(set: SetView, areNamesUsed: boolean, selector: Labels): Severity {
+  // CoreDNS resolves the name of a ready pod even under such a Service, and a single pod has no members to discover.
+  if (areNamesUsed) return isSinglePod(set) ? 'warning' : 'error';
+  // A Service without a selector has its endpoints managed elsewhere.
+  if (!mayNeedNames(set) || Object.keys(selector).length === 0 || isWorker(set)) return 'info';
+  return discoversThroughOtherService(set) ? 'info' : 'warning';
+}
+
+/** Whether the settings name a headless Service of the same pods, from which the members get their IP addresses. */
+function discoversThroughOtherService({ all, namespace, services }: SetView): boolean {
+  const headless = services.filter(({ spec }) => map(spec).clusterIP === 'None');
+  return headless.some(({ metadata }) => usersOfHost(all, namespace, map(metadata).name).length > 0);
+}
 
 /** The fix for a Service of this type. A NodePort or LoadBalancer Service cannot be headless, so it must be split. */
 function headlessBeside(type: string | undefined): string {

@@ -1,10 +1,14 @@
+import { usersOfHost } from '../../model/objects/host-users';
 import { namespaceOf } from '../../model/objects/object-set';
+import { isPodNameUnused, otherBackendOf } from '../../model/objects/purpose';
 import { isTaken } from '../../model/objects/services';
 import type { SetView } from '../../model/objects/set-view';
 import { type Json, shown } from '../../model/values/json';
+import { mapSelects } from '../../model/values/selector';
 import { upToThree } from '../../model/values/up-to-three';
 import { explained } from '../../text/message';
 import type { Rule } from '../rule';
+import { andItsUsers } from '../safe-fixes';
 
 export const governingServiceNamespace: Rule = {
   id: 'governing-service-namespace',
@@ -12,7 +16,7 @@ export const governingServiceNamespace: Rule = {
   title: 'the Service named in spec.serviceName is in the same namespace as the StatefulSet',
   source: 'kubernetes v1.28.15 staging/src/k8s.io/endpointslice/util/controller_utils.go L115 (ShouldSetHostname)',
   dependsOn: ['StatefulSet.metadata.namespace'],
-  set: (set, report) => {
+  set: (set, report, { closedWorld }) => {
     const { object, serviceName, service, namespace } = set;
     if (serviceName === undefined || service) return;
     const others = misplaced(set, serviceName);
@@ -22,16 +26,24 @@ export const governingServiceNamespace: Rule = {
       (other) => where(namespaceOf(other)),
     );
     if (elsewhere === undefined) return;
+    const servesOthers = others.every((other) => otherBackendOf(other, set) !== undefined);
+    // An omitted namespace is chosen at apply time, so the two objects may still end up in the same one.
+    const mayMeet = namespace === '' || others.some((other) => namespaceOf(other) === '');
+    const isUnused = !closedWorld && isPodNameUnused(set) && usersOfHost(set.all, namespace, serviceName).length === 0;
+    const isItsService =
+      others.length === 1 && !servesOthers && mapSelects(others[0].spec?.selector, set.templateLabels);
+    const severity = mayMeet || isUnused ? 'warning' : 'error';
     report({
       object,
       path: ['spec', 'serviceName'],
-      // An omitted namespace is chosen at apply time, so the two objects may still end up in the same one.
-      severity: namespace === '' || others.some((other) => namespaceOf(other) === '') ? 'warning' : 'error',
+      severity: isUnused && servesOthers ? 'info' : severity,
       message: explained(
         `the Service ${shown(serviceName)} is in ${elsewhere}, but the StatefulSet is in ${where(namespace)}`,
         'pods get DNS names only from a Service in their own namespace, so these names never resolve',
       ),
-      fix: `write the same metadata.namespace on the Service as on the StatefulSet (${namespace === '' ? 'none' : shown(namespace)})`,
+      fix: !isItsService
+        ? `add a headless Service ${shown(serviceName)} to the namespace of the StatefulSet`
+        : `write the same metadata.namespace on the Service as on the StatefulSet (${namespace === '' ? 'none' : shown(namespace)})${andItsUsers(set.all, others[0])}`,
     });
   },
 };

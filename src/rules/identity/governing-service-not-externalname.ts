@@ -1,7 +1,9 @@
+import { governedBy, isPodNameUnused } from '../../model/objects/purpose';
 import { serviceViews } from '../../model/objects/services';
 import { shown } from '../../model/values/json';
 import { explained } from '../../text/message';
 import type { Rule } from '../rule';
+import { andItsUsers } from '../safe-fixes';
 
 export const governingServiceNotExternalname: Rule = {
   id: 'governing-service-not-externalname',
@@ -9,24 +11,21 @@ export const governingServiceNotExternalname: Rule = {
   title: 'the governing Service is of type ClusterIP, not ExternalName',
   source: 'kubernetes v1.28.15 pkg/apis/core/validation/validation.go L5175; pkg/controller/endpointslice',
   all: (all, report) => {
-    for (const {
-      service,
-      spec,
-      name,
-      governs: [set],
-      externalName,
-    } of serviceViews(all)) {
+    for (const view of serviceViews(all)) {
+      const { service, spec, name, externalName } = view;
+      const [set] = governedBy(view);
       if (!set || !externalName) continue;
       report({
         object: service,
         path: ['spec', 'type'],
         set,
+        severity: spec.clusterIP !== 'None' && isPodNameUnused(set) ? 'info' : 'error',
         rejected: spec.clusterIP === 'None',
         message: explained(
           `${shown(name)} is of type "ExternalName"`,
           'it is an alias without endpoints, so no pod of the StatefulSet has a DNS name',
         ),
-        fix: 'set type: ClusterIP and clusterIP: None, and give the alias another name',
+        fix: `set type: ClusterIP and clusterIP: None, and give the alias another name${andItsUsers(all, service)}`,
       });
     }
   },

@@ -1,9 +1,11 @@
+import { isPodNameUnused } from '../../model/objects/purpose';
 import { serviceViews } from '../../model/objects/services';
 import { workloadsOf } from '../../model/objects/workloads';
 import { map, shown, stated } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { SPEC } from '../constraints/rows';
 import type { Rule } from '../rule';
+import { BY_RECREATING } from '../safe-fixes';
 
 export const headlessServiceUnreferenced: Rule = {
   id: 'headless-service-unreferenced',
@@ -31,12 +33,16 @@ export const headlessServiceUnreferenced: Rule = {
         set,
         // A Service that spans several workloads was probably not meant as this StatefulSet's governing Service.
         severity:
-          beside || workloadsOf(all).selectedBy(namespace, { matchLabels: selector }).length > 1 ? 'info' : 'warning',
+          beside || isPodNameUnused(set) || workloadsOf(all).selectedBy(namespace, { matchLabels: selector }).length > 1
+            ? 'info'
+            : 'warning',
         message: explained(
           `${shown(name)} is headless and selects the pods of StatefulSet ${shown(set.name)}, whose serviceName is ${stated(set.spec.serviceName)}`,
           `no pod gets a DNS name under ${shown(name)}`,
         ),
-        fix: `set spec.serviceName: ${name} on the StatefulSet before its first apply, or remove this Service`,
+        fix: beside
+          ? `use the names of the pods under ${shown(set.serviceName)}; a Service that only lists their addresses needs no change`
+          : `set spec.serviceName: ${name} on the StatefulSet; ${BY_RECREATING}`,
       });
     }
   },

@@ -1,4 +1,5 @@
 import { namedPort } from '../../model/objects/container-ports';
+import { governedBy } from '../../model/objects/purpose';
 import { serviceViews } from '../../model/objects/services';
 import { shown } from '../../model/values/json';
 import { explained } from '../../text/message';
@@ -12,13 +13,18 @@ export const headlessTargetPortExists: Rule = {
   source: 'kubernetes v1.28.15 staging/src/k8s.io/endpointslice/utils.go (findPort)',
   dependsOn: [`${CONTAINER}.ports[].{name,containerPort,protocol}`, 'Service.spec.ports[].protocol'],
   all: (all, report) => {
-    for (const { service, ports, headless, governs, selects, set } of serviceViews(all)) {
-      const sets = [governs, selects].find((candidates) => candidates.length > 0) ?? [set];
+    for (const view of serviceViews(all)) {
+      const { service, ports, headless, governs, selects } = view;
+      const governed = governedBy(view);
+      // The Service has been taken over by a workload of another kind.
+      if (governs.length > 0 && governed.length + selects.length === 0) continue;
+      const sets = [governed, selects].find((candidates) => candidates.length > 0) ?? [view.set];
+      const [set] = sets;
       ports.forEach((port, i) => {
         if (
           typeof port.targetPort !== 'string' ||
           port.targetPort === '' ||
-          sets.some((candidate) => namedPort(candidate, port))
+          [...sets, ...selects].some((candidate) => namedPort(candidate, port))
         ) {
           return;
         }

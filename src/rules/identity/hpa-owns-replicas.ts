@@ -1,5 +1,6 @@
 import { isDeclared } from '../../model/objects/declared';
 import { map } from '../../model/values/json';
+import { manualPage } from '../../text/manual';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
 
@@ -26,7 +27,9 @@ export const hpaOwnsReplicas: Rule = {
           `replicas is ${replicas}, and ${name} also changes it`,
           'every apply of this manifest resets it, which stops or starts pods',
         ),
-        fix: 'leave spec.replicas out, or remove the autoscaler',
+        fix:
+          'leave spec.replicas out, or remove the autoscaler; if the StatefulSet already exists, an apply without the field can scale it to 1, ' +
+          `so first follow ${manualPage('rules/hpa-owns-replicas.md')}`,
       });
     } else if (range && (minReplicas < range[0] || maxReplicas > range[1])) {
       report({

@@ -7,6 +7,7 @@ import type { SetView } from '../../model/objects/set-view';
 import { type Json, list, map, shown, text } from '../../model/values/json';
 import { type Message, explained } from '../../text/message';
 import type { Rule } from '../rule';
+import { labelsToPaste } from '../safe-fixes';
 
 export const networkPolicyAdmitsMembers: Rule = {
   id: 'network-policy-admits-members',
@@ -23,7 +24,7 @@ export const networkPolicyAdmitsMembers: Rule = {
       const reportAt = (policies: readonly Json[], field: string, message: Message, fix: string) =>
         // A NetworkPolicy outside these manifests may allow the traffic.
         report({ object: policies[0], set, outside: true, path: ['spec', field], message, fix });
-      const labels = shown(map(set.selector).matchLabels ?? set.templateLabels);
+      const labels = labelsToPaste(set);
       const members = `the members of StatefulSet ${shown(set.name)}`;
       const ingressPort = ingress.length > 0 ? closedPort(set, ingress, 'ingress') : undefined;
       if (ingressPort !== undefined) {

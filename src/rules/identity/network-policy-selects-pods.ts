@@ -1,9 +1,11 @@
+import { selectsOperatorPods } from '../../model/objects/completion/operator-workloads';
 import { intendedSet } from '../../model/objects/intended-set';
 import { namespaceOf } from '../../model/objects/object-set';
 import { workloadsOf } from '../../model/objects/workloads';
 import { type Json, list, map, shown, text } from '../../model/values/json';
 import { explained } from '../../text/message';
 import type { Rule } from '../rule';
+import { labelsToPaste, selectorFix } from '../safe-fixes';
 
 /** Common prefixes and suffixes that a NetworkPolicy adds to the name of its StatefulSet. */
 const AROUND = /^(allow|deny)-|-(allow|deny|netpol|np|policy|network-?policy|ingress|egress|internal|peers|members)$/g;
@@ -32,7 +34,7 @@ export const networkPolicySelectsPods: Rule = {
         namespace,
         byName.get(`${namespace}/${name}`) ?? byName.get(`${namespace}/${name.replace(AROUND, '')}`),
       );
-      if (!meant) continue;
+      if (!meant || selectsOperatorPods(all, namespace, podSelector)) continue;
       const { set, missing } = meant;
       report({
         object: policy,
@@ -44,7 +46,12 @@ export const networkPolicySelectsPods: Rule = {
           `podSelector requires ${shown(missing)}, which the pods of StatefulSet ${shown(set.name)} do not have, and it matches no other pods in the manifests`,
           'the policy applies to no pod, so it neither blocks nor allows any traffic',
         ),
-        fix: `copy the labels of the StatefulSet: podSelector: { matchLabels: ${shown(map(set.selector).matchLabels ?? set.templateLabels)} }`,
+        fix: selectorFix(
+          policy,
+          podSelector,
+          set,
+          `copy the labels of the StatefulSet: podSelector: { matchLabels: ${labelsToPaste(set)} }; if the pods are already running, first check that the policy allows all their connections`,
+        ),
       });
     }
   },

@@ -1,3 +1,4 @@
+import { isOperatorWorkload } from '../../model/objects/completion/operator-workloads';
 import { governed } from '../../model/objects/governing-names';
 import { type ObjectSet, namespaceOf } from '../../model/objects/object-set';
 import { ordinalRange } from '../../model/objects/ordinal-range';
@@ -6,18 +7,21 @@ import {
   type PeerName,
   type PodName,
   asWritten,
-  namespaceOfName,
+  literalsOf,
   namesOfClient,
+  namespaceOfName,
   placeOf,
   podNames,
 } from '../../model/objects/peer-names';
+import { PEER_PORT_NAME } from '../../model/objects/peer-ports';
+import { isSinglePod } from '../../model/objects/purpose';
 import type { SetView } from '../../model/objects/set-view';
 import { addNew } from '../../model/values/collections';
 import type { Correction } from '../../model/values/correction';
 import { shown } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { SPEC } from '../constraints/rows';
-import type { Rule } from '../rule';
+import type { Rule, Severity } from '../rule';
 
 export const peerListMembers: Rule = {
   id: 'peer-list-members',
@@ -61,7 +65,7 @@ export const peerListMembers: Rule = {
           path: own.path,
           word: own.name,
           set,
-          severity: own.rest[1] === 'svc' ? 'error' : 'warning',
+          severity: severityOfOwnName(set, own),
           message: explained(
             `${shown(own.name)}: the pods of ${shown(set.name)} have DNS names under ${shown(set.serviceName)}, not under ${shown(own.service)}`,
             'the name never resolves, so the member is never found',
@@ -109,6 +113,13 @@ function isMisplaced(all: ObjectSet, set: SetView, own: OwnName): boolean {
   );
 }
 
+function severityOfOwnName(set: SetView, own: OwnName): Severity {
+  const setting = literalsOf(set).find((literal) => placeOf(literal) === placeOf(own))?.called ?? '';
+  // A single pod announces this name to members that it does not have. Some servers still look it up themselves.
+  const isForAbsentMembers = isSinglePod(set) && PEER_PORT_NAME.test(setting.toLowerCase());
+  return own.rest[1] === 'svc' && !isForAbsentMembers ? 'error' : 'warning';
+}
+
 interface PeerFault {
   readonly what: string;
   readonly fix: string;
@@ -136,6 +147,7 @@ function memberChecker(
     const isService = () =>
       pod.rest[1] === 'svc' || all.find('Service', namespace, pod.service) !== undefined || isList(pod, names);
     if (owner) return faultOf(pod, owner, set, isService);
+    if (here && isOperatorWorkload(all, namespace, pod.owner)) return undefined;
     return (
       here && {
         what: `no StatefulSet in the manifests creates a pod ${shown(`${pod.owner}-${pod.ordinal}`)}, and ${shown(pod.service)} is the governing Service of ${shown(here.name)}`,

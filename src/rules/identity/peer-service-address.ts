@@ -2,6 +2,7 @@ import { serviceViews } from '../../model/objects/services';
 import { shown } from '../../model/values/json';
 import { explained } from '../../text/message';
 import type { Rule } from '../rule';
+import { BY_RECREATING_SERVICE } from '../safe-fixes';
 
 export const peerServiceAddress: Rule = {
   id: 'peer-service-address',
@@ -21,7 +22,7 @@ export const peerServiceAddress: Rule = {
           'after a pod is replaced, its peers use the old address for as long as any DNS cache holds it',
         ),
         fix: headless
-          ? 'leave out clusterIP, so that the API server assigns the Service an address'
+          ? `leave out clusterIP, so that the API server assigns the Service an address; ${BY_RECREATING_SERVICE}`
           : 'write type: ClusterIP and a selector',
       });
     }

@@ -1,4 +1,5 @@
 import { POD_NAME_LABEL } from '../../model/identity/labels';
+import { isOperatorWorkload } from '../../model/objects/completion/operator-workloads';
 import { mayBeDeclared } from '../../model/objects/declared';
 import { namespaceOf, type ObjectSet } from '../../model/objects/object-set';
 import { ordinalRange } from '../../model/objects/ordinal-range';
@@ -44,6 +45,7 @@ function reportUnknownSets(all: ObjectSet, report: Report): void {
     const pod = text(map(map(service.spec).selector)[POD_NAME_LABEL]);
     const [, owner] = /^(.+)-\d+$/.exec(pod ?? '') ?? [];
     if (owner === undefined || all.find('StatefulSet', namespaceOf(service), owner)) continue;
+    if (isOperatorWorkload(all, namespaceOf(service), owner)) continue;
     report({
       object: service,
       path: ['spec', 'selector', POD_NAME_LABEL],

@@ -1,4 +1,5 @@
 import { DEFAULT_NAMESPACE, MAX_NAME, hostFqdn, srvName } from '../../model/identity/names';
+import { isPodNameUnused } from '../../model/objects/purpose';
 import { list, map, text } from '../../model/values/json';
 import { explained } from '../../text/message';
 import type { Rule } from '../rule';
@@ -26,6 +27,7 @@ export const podFqdn253: Rule = {
     report({
       object: set.object,
       path: ['spec', 'serviceName'],
+      severity: isPodNameUnused(set) ? 'info' : 'error',
       message: explained(
         `the name "${longest.slice(0, 40)}…" has ${longest.length} characters`,
         `a DNS name is limited to ${MAX_NAME} characters, so it never resolves`,

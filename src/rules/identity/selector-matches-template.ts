@@ -1,6 +1,6 @@
 import { IF_KUSTOMIZED, isUnlabelled } from '../../model/objects/unlabelled';
 import { cleaned } from '../../model/objects/workloads';
-import { shown } from '../../model/values/json';
+import { inFull, shown } from '../../model/values/json';
 import { isEmptySelector, selects } from '../../model/values/selector';
 import { selectorFaults } from '../../model/values/selector-faults';
 import { explained } from '../../text/message';
@@ -28,7 +28,7 @@ export const selectorMatchesTemplate: Rule = {
       ),
       fix: readable.matchExpressions.length
         ? 'write template labels that match every label and expression of the selector'
-        : `add ${shown(readable.matchLabels)} to spec.template.metadata.labels${isUnlabelled(set) ? IF_KUSTOMIZED : ''}`,
+        : `add ${inFull(readable.matchLabels)} to spec.template.metadata.labels${isUnlabelled(set) ? IF_KUSTOMIZED : ''}`,
     });
   },
 };

@@ -1,7 +1,7 @@
 import { isBeta } from './api-version-served';
 import { IF_KUSTOMIZED, isUnlabelled } from '../../model/objects/unlabelled';
 import { cleaned } from '../../model/objects/workloads';
-import { shown, stated, text } from '../../model/values/json';
+import { inFull, stated, text } from '../../model/values/json';
 import { isEmptySelector } from '../../model/values/selector';
 import { explained } from '../../text/message';
 import { SPEC } from '../constraints/rows';
@@ -27,8 +27,8 @@ export const selectorNotEmpty: Rule = {
       ),
       fix:
         Object.keys(templateLabels).length > 0
-          ? `write labels that only the pods of this StatefulSet have: selector: ${shown({ matchLabels: templateLabels })}`
-          : `write labels that only the pods of this StatefulSet have, here and in template.metadata.labels: selector: ${shown({ matchLabels: { app: text(object.metadata?.name) || '<name>' } })}` +
+          ? `write labels that only the pods of this StatefulSet have: selector: ${inFull({ matchLabels: templateLabels })}`
+          : `write labels that only the pods of this StatefulSet have, here and in template.metadata.labels: selector: ${inFull({ matchLabels: { app: text(object.metadata?.name) || '<name>' } })}` +
             (isUnlabelled(set) ? IF_KUSTOMIZED : ''),
     });
   },

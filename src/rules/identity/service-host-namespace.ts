@@ -15,7 +15,7 @@ import { otherPodTemplates } from '../../model/objects/workloads';
 import { addNew } from '../../model/values/collections';
 import { shown } from '../../model/values/json';
 import { explained } from '../../text/message';
-import type { Rule } from '../rule';
+import type { Problem, Rule } from '../rule';
 
 export const serviceHostNamespace: Rule = {
   id: 'service-host-namespace',
@@ -32,7 +32,7 @@ export const serviceHostNamespace: Rule = {
         for (const host of hostsOf(literal)) {
           const actual = otherNamespaceOf(host, workload.namespace, all);
           if (actual === undefined || isPeerList(workload, literal) || !addNew(reported, host.name)) continue;
-          const corrected = `${host.service}.${actual}.svc`;
+          const isCertain = actual === workload.namespace || all.findAnywhere('Service', host.service).length === 1;
           report({
             object: literal.object,
             set: workload.object.kind === 'StatefulSet' ? workload : undefined,
@@ -42,14 +42,25 @@ export const serviceHostNamespace: Rule = {
               `${shown(host.name)} has the namespace ${shown(host.namespace)}, but the Service ${shown(host.service)} is in ${shown(actual)}`,
               'the name does not resolve, or leads to another installation',
             ),
-            fix: `write ${corrected}; if cdk8s renders this name, set the namespace on the chart instead of changing it after the synth`,
-            correction: { word: host.name, by: corrected },
+            ...remedy(host, isCertain ? actual : undefined),
           });
         }
       }
     }
   },
 };
+
+/** @param namespace undefined if several Services could be meant */
+function remedy({ name, service }: ServiceHost, namespace: string | undefined): Pick<Problem, 'fix' | 'correction'> {
+  if (namespace === undefined) {
+    return { fix: 'write the namespace of the Service that you mean; several namespaces have one of this name' };
+  }
+  const corrected = `${service}.${namespace}.svc`;
+  return {
+    fix: `write ${corrected}, unless you mean another installation; if cdk8s renders this name, set the namespace on the chart instead of changing it after the synth`,
+    correction: { word: name, by: corrected },
+  };
+}
 
 /** Leaves out settings whose names are never resolved, such as those of a certificate. */
 function hostsOf({ literal, called = '' }: Literal): ServiceHost[] {

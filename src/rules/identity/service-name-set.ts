@@ -1,7 +1,9 @@
 import { mayNeedNames, namesNeeded } from '../../model/objects/names-used';
+import { isPodNameUnused, isWorker } from '../../model/objects/purpose';
 import { map, shown, stated, text } from '../../model/values/json';
 import { explained } from '../../text/message';
 import type { Rule } from '../rule';
+import { BY_RECREATING } from '../safe-fixes';
 
 export const serviceNameSet: Rule = {
   id: 'service-name-set',
@@ -14,17 +16,19 @@ export const serviceNameSet: Rule = {
     const headless = services.find((service) => map(service.spec).clusterIP === 'None');
     const needed =
       namesNeeded(set, undefined) ??
-      (headless && `the headless Service ${shown(map(headless.metadata).name)} exists to provide them`);
+      (headless && !isPodNameUnused(set)
+        ? `the headless Service ${shown(map(headless.metadata).name)} exists to provide them`
+        : undefined);
     report({
       object,
       path: ['spec', 'serviceName'],
       // serviceName is documented as optional since Kubernetes 1.33. It only matters if per-pod DNS names are used.
-      severity: needed !== undefined ? 'error' : mayNeedNames(set) ? 'warning' : 'info',
+      severity: needed !== undefined ? 'error' : mayNeedNames(set) && !isWorker(set) ? 'warning' : 'info',
       message: explained(
         `spec.serviceName is ${stated(spec.serviceName)}`,
         `the pods get no subdomain, so no per-pod DNS name ever resolves${needed === undefined ? '' : `, although ${needed}`}`,
       ),
-      fix: `set spec.serviceName to the name of the headless Service, for example ${shown(text(map(headless?.metadata).name) ?? (name || 'web'))}, before the first apply, because the field is immutable`,
+      fix: `set spec.serviceName to the name of the headless Service, for example ${shown(text(map(headless?.metadata).name) ?? (name || 'web'))}; ${BY_RECREATING}`,
     });
   },
 };

@@ -1,4 +1,5 @@
-import { isHook, isParked, isIndependent, title } from '../../model/objects/other-workloads';
+import { isHook, isIndependent, isJob, isParked, title } from '../../model/objects/other-workloads';
+import { governedBy, isPodNameUnused } from '../../model/objects/purpose';
 import { serviceViews } from '../../model/objects/services';
 import { type Workload, workloadsOf } from '../../model/objects/workloads';
 import { shown } from '../../model/values/json';
@@ -22,7 +23,9 @@ export const serviceSelectorExact: Rule = {
   all: (all, report) => {
     // Cache lookups by selector, so that many Services with the same selector do not take quadratic time.
     const known = new Map<string, readonly Workload[]>();
-    for (const { service, selector, name, namespace, governs } of serviceViews(all)) {
+    for (const view of serviceViews(all)) {
+      const { service, selector, name, namespace } = view;
+      const governs = governedBy(view);
       if (governs.length === 0 || Object.keys(selector).length === 0) continue;
       const key = `${namespace}/${JSON.stringify(selector)}`;
       const found = known.get(key) ?? workloadsOf(all).selectedBy(namespace, { matchLabels: selector });
@@ -31,18 +34,25 @@ export const serviceSelectorExact: Rule = {
       const wanted = (workload: Workload) => isIndependent(workload) && workload.set?.serviceName !== name;
       const worst = OVERLAPS.find(({ applies }) => found.some((workload) => wanted(workload) && applies(workload)));
       if (!worst) continue;
-      const workloads = firstFew(found, (workload) => wanted(workload) && worst.applies(workload)).map(title);
+      const others = firstFew(found, (workload) => wanted(workload) && worst.applies(workload));
+      const workloads = others.map(title);
+      const isAlone = isPodNameUnused(governs[0]);
+      // `service-selector-matches-template` reports a Service that is for another workload altogether.
+      if (isAlone && !view.selects.includes(governs[0])) continue;
+      const isBrief = isAlone && worst.severity === 'error' && others.every(isJob);
       report({
         object: service,
         path: ['spec', 'selector'],
         set: governs[0],
-        severity: worst.severity,
+        severity: isBrief ? 'warning' : worst.severity,
         subjects: { workloads },
         message: explained(
           `the selector ${shown(selector)} also matches the pods of ${abridged(workloads)}`,
-          `${worst.when}they appear in the DNS records of ${shown(name)}, so members mistake them for peers`,
+          isAlone
+            ? `${worst.when}clients of ${shown(name)} may reach them instead`
+            : `${worst.when}they appear in the DNS records of ${shown(name)}, so members mistake them for peers`,
         ),
-        fix: `add a label that is unique to StatefulSet ${shown(governs[0].name)} to its pod template and to this selector; leave spec.selector of an existing StatefulSet unchanged`,
+        fix: `add a label that is unique to StatefulSet ${shown(governs[0].name)} to its pod template, and once all its pods have that label, to this selector; leave spec.selector of an existing StatefulSet unchanged`,
       });
     }
   },

@@ -1,9 +1,11 @@
 import { namesNeeded } from '../../model/objects/names-used';
 import { namespaceOf } from '../../model/objects/object-set';
+import { governedBy } from '../../model/objects/purpose';
 import { getsBothFamilies, serviceViews } from '../../model/objects/services';
 import { map, shown, stated, text } from '../../model/values/json';
 import { explained } from '../../text/message';
 import type { Rule } from '../rule';
+import { labelsToPaste } from '../safe-fixes';
 
 const ALSO_SINGLE_STACK =
   '; if the Service already exists in a cluster with one IP family, also set ipFamilyPolicy: SingleStack and leave out ipFamilies';
@@ -19,19 +21,13 @@ export const serviceSelectorPresent: Rule = {
         .ofKind('EndpointSlice')
         .map((slice) => `${namespaceOf(slice)}/${text(map(map(slice.metadata).labels)['kubernetes.io/service-name'])}`),
     );
-    for (const {
-      service,
-      spec,
-      name,
-      namespace,
-      selector,
-      governs: [set],
-      externalName,
-    } of serviceViews(all)) {
+    for (const view of serviceViews(all)) {
+      const { service, spec, name, namespace, selector, externalName } = view;
+      const [set] = governedBy(view);
       if (!set || externalName || Object.keys(selector).length > 0) continue;
       if (manual.has(`${namespace}/${name}`) || all.find('Endpoints', namespace, name)) continue;
       const needed = namesNeeded(set, name);
-      const labels = shown(map(set.selector).matchLabels ?? set.templateLabels);
+      const labels = labelsToPaste(set);
       report({
         object: service,
         path: ['spec', 'selector'],

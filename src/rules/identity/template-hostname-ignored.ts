@@ -1,4 +1,7 @@
-import { type FieldPath, map, stated } from '../../model/values/json';
+import { usersOfHost } from '../../model/objects/host-users';
+import { hasNamedMembers } from '../../model/objects/purpose';
+import type { SetView } from '../../model/objects/set-view';
+import { type FieldPath, map, stated, text } from '../../model/values/json';
 import { explained } from '../../text/message';
 import type { Rule } from '../rule';
 
@@ -21,8 +24,8 @@ export const templateHostnameIgnored: Rule = {
       report({
         object: set.object,
         path,
-        // Only info for the template's metadata.name, which nobody expects to become the host name.
-        severity: value === meta.name && path.at(-1) === 'name' ? 'info' : 'warning',
+        // Nobody expects the template's metadata.name to become the host name.
+        severity: path.at(-1) !== 'name' && mayBeReliedOn(set, String(value)) ? 'warning' : 'info',
         message: explained(
           `the template's ${path[path.length - 1]} is ${stated(value)}`,
           'the controller overwrites it on every pod, so it has no effect',
@@ -32,3 +35,11 @@ export const templateHostnameIgnored: Rule = {
     }
   },
 };
+
+/** Whether members may expect this name, or an address in the manifests has it and no Service provides it. */
+function mayBeReliedOn(set: SetView, name: string): boolean {
+  const { all, namespace } = set;
+  if (hasNamedMembers(set)) return true;
+  const names = [namespace, text(set.pod.subdomain) ?? set.serviceName ?? namespace];
+  return !all.find('Service', namespace, name) && names.some((parent) => usersOfHost(all, parent, name).length > 0);
+}

@@ -1,29 +1,35 @@
 import { isDeclared } from '../../model/objects/declared';
 import { namespaceOf } from '../../model/objects/object-set';
-import { isHook, isParked, isIndependent, title } from '../../model/objects/other-workloads';
+import { isHook, isIndependent, isJob, isParked, title } from '../../model/objects/other-workloads';
+import { hasNamedMembers, runsPods } from '../../model/objects/purpose';
 import type { SetView } from '../../model/objects/set-view';
 import { type Workload, cleaned, workloadsOf } from '../../model/objects/workloads';
 import { BEFORE_DELETING } from '../../model/values/argo-cd-tracking';
 import { type Json, list, map, shown, text } from '../../model/values/json';
-import { isEmptySelector, selects } from '../../model/values/selector';
+import { isEmptySelector, mapSelects, selects } from '../../model/values/selector';
 import { abridged, firstFew } from '../../model/values/up-to-three';
 import { parseImage } from '../../software/image';
+import { manualPage } from '../../text/manual';
 import { explained } from '../../text/message';
-import type { Rule } from '../rule';
+import type { Rule, Severity } from '../rule';
 
 const BREAKS =
   'PodDisruptionBudgets, autoscalers and Services with this selector count the pods of both, and pods that a delete with --cascade=orphan leaves behind ' +
   'can be adopted and deleted by the other controller';
 const FIX =
-  'add a distinguishing label to the selector and the pod template of each workload; if the StatefulSet already exists, you have to delete and recreate it; ' +
-  BEFORE_DELETING;
+  'add a distinguishing label to the selector and the pod template of each workload; ' +
+  `if the StatefulSet already exists, the API server rejects a new selector, so follow ${manualPage('guides/changes.md#change-a-selector')}; ${BEFORE_DELETING}`;
+/** More overlapping workloads than this are not compared one by one, which keeps the rule linear. */
+const MANY = 100;
+const NOTHING_SHARED =
+  'no Service or autoscaler in the manifests covers the pods of both, but one with this selector would';
 const OF_ALTERNATIVE = {
   why: 'both run the same image, so they look like alternatives; if both are applied, Services route to the pods of either, and PodDisruptionBudgets count them together',
-  fix: 'apply only one of the two; if you need both, add a distinguishing label to the selector and the pod template of each',
+  fix: `apply only one of the two; if you need both, ${FIX}`,
 };
 const OF_JOB = {
   why: 'while the Job runs, Services with these labels send clients to its pod, which is not a server, and PodDisruptionBudgets count it',
-  fix: 'use different labels in the pod template of the Job',
+  fix: 'use different labels in the pod template of the Job; if the Job already exists, the API server rejects this change, so delete it first, and make sure that it is safe to run again',
 };
 
 /**
@@ -69,34 +75,19 @@ export const workloadSelectorOverlap: Rule = {
       const runs = (other: Workload) => foreign(other) && !isParked(other) && !isHook(other);
       const bothRun = set.spec.replicas !== 0 && found.some(runs);
       const workloads = firstFew(found, bothRun ? runs : foreign).map(title);
-      if (bothRun && found.every((other) => !runs(other) || hasSameImage(set, other))) {
-        const { why, fix } = found.some((other) => runs(other) && other.object.kind === 'Job')
-          ? OF_JOB
-          : OF_ALTERNATIVE;
-        report({
-          object,
-          set,
-          subjects: { workloads },
-          path: ['spec', 'selector'],
-          severity: 'warning',
-          message: explained(`${shown(selector)} also matches the pods of ${abridged(workloads)}`, why),
-          fix,
-        });
-        continue;
-      }
-      if (workloads.length > 0) {
-        report({
-          object,
-          set,
-          subjects: { workloads },
-          path: ['spec', 'selector'],
-          // The overlap only does harm while both run, so it is milder for Helm hooks and workloads that are scaled to
-          // 0.
-          severity: bothRun ? 'error' : found.some((other) => foreign(other) && isHook(other)) ? 'warning' : 'info',
-          message: explained(`${shown(selector)} also matches the pods of ${abridged(workloads)}`, BREAKS),
-          fix: FIX,
-        });
-      }
+      if (workloads.length === 0) continue;
+      const { severity, why, fix } = bothRun
+        ? ofRunning(set, found.length > MANY ? undefined : found.filter(runs))
+        : ofResting(firstFew(found, (other) => foreign(other) && isHook(other)));
+      report({
+        object,
+        set,
+        subjects: { workloads },
+        path: ['spec', 'selector'],
+        severity,
+        message: explained(`${shown(selector)} also matches the pods of ${abridged(workloads)}`, why),
+        fix,
+      });
     }
     for (const object of ['Deployment', 'ReplicaSet', 'ReplicationController', 'DaemonSet', 'Job'].flatMap((kind) =>
       all.ofKind(kind),
@@ -118,6 +109,7 @@ export const workloadSelectorOverlap: Rule = {
         object,
         path: ['spec', 'selector'],
         set: overlapped[0].set,
+        severity: overlapped.every(({ set }) => !runsPods(set!)) ? 'info' : 'error',
         subjects: { workloads },
         message: explained(`${shown(selector)} also matches the pods of ${abridged(workloads)}`, BREAKS),
         fix: FIX,
@@ -125,3 +117,35 @@ export const workloadSelectorOverlap: Rule = {
     }
   },
 };
+
+interface Verdict {
+  readonly severity: Severity;
+  readonly why: string;
+  readonly fix: string;
+}
+
+/** The overlap only does harm while both run, so it is milder for Helm hooks and workloads that are scaled to 0. */
+function ofResting(hooks: readonly Workload[]): Verdict {
+  if (hooks.length === 0) return { severity: 'info', why: BREAKS, fix: FIX };
+  return { severity: 'warning', why: BREAKS, fix: hooks.every(isJob) ? OF_JOB.fix : FIX };
+}
+
+function ofRunning(set: SetView, others: readonly Workload[] | undefined): Verdict {
+  if (others === undefined) return { severity: 'error', why: BREAKS, fix: FIX };
+  const advice = others.every(isJob) ? OF_JOB : { why: BREAKS, fix: FIX };
+  if (!isDeclared(set) && !others.some((other) => isCoveredTogether(set, other))) {
+    // A Job adopts only pods with its own UID, and a StatefulSet only pods with its own name.
+    const mayAdopt = others.some((other) => !isJob(other) && other.set === undefined);
+    return mayAdopt ? { ...advice, severity: 'warning' } : { ...advice, severity: 'info', why: NOTHING_SHARED };
+  }
+  if (others.every((other) => hasSameImage(set, other))) {
+    return { ...(others.some(isJob) ? OF_JOB : OF_ALTERNATIVE), severity: 'warning' };
+  }
+  return { ...advice, severity: others.every(isJob) && !hasNamedMembers(set) ? 'warning' : 'error' };
+}
+
+/** Whether an object acts on the pods of both. `pdb-not-for-rollouts` judges a PodDisruptionBudget of two StatefulSets. */
+function isCoveredTogether({ autoscaler, services, budgets }: SetView, { labels, set }: Workload): boolean {
+  if (autoscaler !== undefined || services.some(({ spec }) => mapSelects(spec.selector, labels))) return true;
+  return set === undefined && budgets.some(({ spec }) => selects(spec.selector, labels));
+}

@@ -1,4 +1,4 @@
-import { toParallel } from './to-parallel';
+import { WRITE_PARALLEL, toParallel } from './to-parallel';
 import { entrypointWaits, initWaits } from '../../model/objects/init-wait';
 import { shown } from '../../model/values/json';
 import { explained } from '../../text/message';
@@ -21,7 +21,7 @@ export const initWaitsForHigherOrdinal: Rule = {
           `init container ${shown(view.container.name)} ${certain ? 'waits' : 'may wait'} for ${pod}, which OrderedReady creates only when ${first} is ready`,
           `${first} runs this init container first, so ${certain ? 'neither pod ever starts' : 'neither pod starts unless the init container stops waiting'}`,
         ),
-        fix: 'write podManagementPolicy: Parallel, or make each pod wait only for the pod with the next lower ordinal',
+        fix: `make each pod wait only for the pod with the next lower ordinal, or ${WRITE_PARALLEL}`,
         correction: toParallel(set),
       });
     }
@@ -35,7 +35,7 @@ export const initWaitsForHigherOrdinal: Rule = {
           `the command of container ${shown(view.container.name)} waits for ${pod}, which OrderedReady creates only when ${first} is ready`,
           `if ${first} becomes ready only after that wait, neither pod ever becomes ready`,
         ),
-        fix: 'write podManagementPolicy: Parallel, or make each pod wait only for the pod with the next lower ordinal',
+        fix: `make each pod wait only for the pod with the next lower ordinal, or ${WRITE_PARALLEL}`,
         correction: toParallel(set),
       });
     }

@@ -1,6 +1,7 @@
 import { rolls } from '../../model/objects/update-strategy';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
+import { BY_RECREATING } from '../safe-fixes';
 
 export const minReadySecondsParallel: Rule = {
   id: 'min-ready-seconds-parallel',
@@ -17,7 +18,7 @@ export const minReadySecondsParallel: Rule = {
         `minReadySeconds is ${seconds}, but Kubernetes 1.${minor} ignores it in rolling updates of a Parallel StatefulSet`,
         'the next pod is replaced as soon as the previous one is ready',
       ),
-      fix: 'write podManagementPolicy: OrderedReady, target Kubernetes 1.34 or later, or make the readiness probe fail until the member has caught up',
+      fix: `target Kubernetes 1.34 or later, make the readiness probe fail until the member has caught up, or write podManagementPolicy: OrderedReady; ${BY_RECREATING}`,
       correction: { set: { podManagementPolicy: 'OrderedReady' } },
     });
   },

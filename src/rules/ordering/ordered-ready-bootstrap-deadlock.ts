@@ -1,4 +1,4 @@
-import { hidesUnreadyPods, toParallel } from './to-parallel';
+import { WRITE_PARALLEL, hidesUnreadyPods, toParallel } from './to-parallel';
 import { initWaits, probeWaits } from '../../model/objects/init-wait';
 import { peerDependency } from '../../model/objects/needs-members';
 import { hasProbe } from '../../model/objects/probes';
@@ -7,8 +7,6 @@ import { ordered } from '../../model/objects/update-strategy';
 import { map, shown } from '../../model/values/json';
 import { explained } from '../../text/message';
 import type { Problem, Rule } from '../rule';
-
-const PARALLEL = 'write podManagementPolicy: Parallel before the first apply, because the field is immutable';
 
 export const orderedReadyBootstrapDeadlock: Rule = {
   id: 'ordered-ready-bootstrap-deadlock',
@@ -28,7 +26,7 @@ export const orderedReadyBootstrapDeadlock: Rule = {
             ? `${set.podName(set.start)} never becomes ready, so the StatefulSet never starts`
             : `if readiness depends on that check, ${set.podName(set.start)} never becomes ready`,
         ),
-        fix: 'write podManagementPolicy: Parallel before the first apply, or make the probe check only its own pod',
+        fix: `make the probe check only its own pod, or ${WRITE_PARALLEL}`,
         correction: toParallel(set),
       });
     }
@@ -46,7 +44,7 @@ function ofDeclaration({ podName, start, replicas }: SetView): DeadlockProblem {
       `the ${replicas} members are declared to bootstrap together, but OrderedReady creates ${podName(start + 1)} only when ${podName(start)} is ready`,
       `${podName(start)} waits for members that do not exist yet, so the StatefulSet never starts, and cannot recover from a full outage`,
     ),
-    fix: PARALLEL,
+    fix: WRITE_PARALLEL,
     correction: { set: { podManagementPolicy: 'Parallel' } },
   };
 }
@@ -72,7 +70,7 @@ function ofServer(set: SetView): DeadlockProblem | undefined {
           ? `the first start may succeed, but after a full outage ${podName(start)} waits for pods that are never created`
           : `${podName(start)} never becomes ready, so the StatefulSet never starts, and cannot recover from a full outage`,
       ),
-      fix: PARALLEL,
+      fix: WRITE_PARALLEL,
       correction: toParallel(set),
     };
   }
@@ -85,7 +83,7 @@ function ofServer(set: SetView): DeadlockProblem | undefined {
       `${title} serves nothing until enough of its ${replicas} members have found each other, but ${order}${hidden ? `, and Service ${name} hides members that are not ready` : ''}`,
       'a pod that does not become ready keeps all later pods from starting',
     ),
-    fix: `write podManagementPolicy: Parallel before the first apply${hidden ? `, and publishNotReadyAddresses: true on Service ${name}` : ''}`,
+    fix: hidden ? `write publishNotReadyAddresses: true on Service ${name}, and ${WRITE_PARALLEL}` : WRITE_PARALLEL,
     correction: toParallel(set),
   };
 }

@@ -1,4 +1,5 @@
 import { majority, tolerated } from '../../model/identity/quorum';
+import { isWorker } from '../../model/objects/purpose';
 import { MAX_UNAVAILABLE, partition, rolls } from '../../model/objects/update-strategy';
 import { explained } from '../../text/message';
 import { SPEC } from '../constraints/rows';
@@ -18,10 +19,11 @@ export const parallelUpdateAtOnce: Rule = {
     if (minor < MAX_UNAVAILABLE || !set.parallel || !rolls(set) || typeof seconds !== 'number' || seconds <= 0) return;
     const taken = replicas - partition(set);
     if (taken < 2 || (quorum && taken <= tolerated(replicas))) return;
+    const withoutQuorum = isWorker(set) ? 'info' : 'warning';
     report({
       object,
       path: ['spec', 'minReadySeconds'],
-      severity: quorum ? undefined : 'warning',
+      severity: quorum ? 'error' : withoutQuorum,
       message: explained(
         `minReadySeconds is ${seconds}, and when the template of a Parallel StatefulSet changes, Kubernetes 1.${minor} immediately deletes every pod that has been ready for less than that, which soon after a start is ${taken} of ${replicas} pods`,
         `neither maxUnavailable nor a PodDisruptionBudget prevents this${quorum ? `, and the quorum needs ${majority(replicas)}` : ''}`,

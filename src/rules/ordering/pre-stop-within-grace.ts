@@ -1,23 +1,30 @@
 import { integer } from '../../model/objects/scale';
 import { type Json, isSet, list, map, shown } from '../../model/values/json';
-import { causing, withPrefix } from '../../text/message';
+import { causing, explained, withPrefix } from '../../text/message';
 import type { Rule, Problem } from '../rule';
 
 /** The first minor version that accepts a sleep of 0 seconds (feature gate PodLifecycleSleepActionAllowZero). */
 const ZERO = 33;
+/** Commands that tell the server to shut down, such as the lame duck mode of NATS. */
+const STOPS_FIRST = /(?:\bp?kill(?:all)?|[\s=](?:shutdown|stop|quit|ldm))(?=[\s;&="']|$)/i;
+
 const UNITS: Record<string, number> = { s: 1, m: 60, h: 3600, d: 86400 };
 
 /**
  * The longest literal `sleep` in a command, in seconds. Sleeps are not summed, as they may be in different branches.
  */
 function sleepOf(command: unknown): number {
-  const script = list(command)
-    .map((part) => (typeof part === 'object' ? '' : String(part)))
-    .join(' ');
+  const script = scriptOf(command);
   return Math.max(
     0,
     ...[...script.matchAll(/\bsleep +([0-9]+(?:\.[0-9]+)?)([smhd]?)\b/g)].map((m) => Number(m[1]) * UNITS[m[2] || 's']),
   );
+}
+
+function scriptOf(command: unknown): string {
+  return list(command)
+    .map((part) => (typeof part === 'object' ? '' : String(part)))
+    .join(' ');
 }
 
 /** The seconds of a hook's `sleep` handler, which default to 0; undefined if it has no such handler. */
@@ -30,7 +37,7 @@ function problem(
   preStop: Json,
   grace: number,
   minor: number,
-): Pick<Problem, 'message' | 'fix' | 'rejected'> | undefined {
+): Pick<Problem, 'message' | 'fix' | 'rejected' | 'severity'> | undefined {
   const hasOtherHandler = ['exec', 'httpGet', 'tcpSocket'].some((handler) => isSet(preStop[handler]));
   const native = minor < 30 && hasOtherHandler ? undefined : nativeSleep(preStop);
   if (native !== undefined && minor < 30) {
@@ -57,6 +64,16 @@ function problem(
     return { message: `preStop sleeps ${seconds} seconds, which is negative`, fix, rejected: validatesTemplates };
   }
   if (seconds < grace) return undefined;
+  if (STOPS_FIRST.test(scriptOf(map(preStop.exec).command).split(/\bsleep\b/)[0])) {
+    return {
+      severity: 'info',
+      message: explained(
+        `preStop seems to stop the server, and then sleeps ${seconds} seconds`,
+        `the hook ends with the server, which is killed only if it needs more than ${grace} seconds`,
+      ),
+      fix,
+    };
+  }
   return {
     message: causing(
       `preStop sleeps ${seconds} seconds, but the pod has only ${grace} seconds to stop`,
@@ -88,6 +105,7 @@ export const preStopWithinGrace: Rule = {
         message: withPrefix(`container ${shown(container.name)}: `, found.message),
         fix: found.fix,
         rejected: found.rejected,
+        severity: found.severity,
       });
     }
   },

@@ -1,3 +1,5 @@
+import { classOfClaim } from '../../model/objects/completion/volume-binding';
+import { isFromCdk8s } from '../../model/objects/declared';
 import { SYNC_WAVE, type SyncStep, isLater, isOrderedForArgoCd, syncStepOf } from '../../model/objects/sync-waves';
 import { type Wait, type WaitReason, waitsAmong } from '../../model/objects/waits';
 import { addNew } from '../../model/values/collections';
@@ -28,7 +30,7 @@ export const syncWaveOrder: Rule = {
   source:
     'argoproj/gitops-engine pkg/sync/sync_context.go (Sync) and pkg/health, as in Argo CD v3.2.11; e2e/gitops/sync-waves.ts',
   dependsOn: ['StatefulSet', 'Service', 'ConfigMap', 'Secret'].map((kind) => `${kind}.metadata.annotations`),
-  all: (all, report) => {
+  all: (all, report, { closedWorld }) => {
     if (!all.objects.some(isOrderedForArgoCd)) return;
     const sets = new Map(all.sets.map((set) => [set.object, set]));
     // An object usually waits for several of the same wave, and one change ends all these waits.
@@ -38,8 +40,11 @@ export const syncWaveOrder: Rule = {
       const [other] = awaited.filter((each) => syncStepOf(each) !== undefined);
       const [relation, outcome] = WORDS[reason];
       const set = sets.get(object) ?? sets.get(other);
+      // A StorageClass that is not in the manifests may bind the PVC at once.
+      const isUncertain = reason === 'consumer' && !classOfClaim(all, object) && !closedWorld && !isFromCdk8s(object);
       report({
         object,
+        severity: isUncertain ? 'info' : 'warning',
         set,
         related: other,
         path: SYNC_WAVE in map(object.metadata?.annotations) ? ['metadata', 'annotations', SYNC_WAVE] : ['metadata'],

@@ -1,3 +1,5 @@
+import { hasNamedMembers, isPodNameUnused, isWorker } from '../../model/objects/purpose';
+import { hasStorage } from '../../model/objects/volumes';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
 
@@ -9,9 +11,12 @@ export const terminationGraceZero: Rule = {
   set: (set, report) => {
     const seconds = set.pod.terminationGracePeriodSeconds;
     if (typeof seconds !== 'number' || seconds > 0) return;
+    const mayBeNamed = hasNamedMembers(set) || !(isWorker(set) || isPodNameUnused(set));
     report({
       object: set.object,
       path: set.podPath('terminationGracePeriodSeconds'),
+      // Two pods with the same name do no certain harm if they share neither data nor a DNS name.
+      severity: hasStorage(set) || mayBeNamed ? 'error' : 'warning',
       message:
         seconds < 0
           ? causing(

@@ -26,7 +26,7 @@ export const envNameUnique: Rule = {
               `container ${shown(container.name)} has ${name} twice${first.meaning === meaning ? '' : ' with different values'}`,
               'the last one wins, and kubectl apply merges environment variables by name, so it may drop either at the next change',
             ),
-            fix: `remove either env[${first.i}] or env[${i}]`,
+            fix: `remove ${first.meaning === meaning ? `either env[${first.i}] or env[${i}]` : `env[${first.i}], whose value is not used`}; if the StatefulSet already exists, make this change with kubectl replace, because kubectl apply removes both until the next apply`,
           });
         });
     }

@@ -1,5 +1,7 @@
+import { isDeclared } from '../../model/objects/declared';
 import { shown, text } from '../../model/values/json';
 import { COPYING_PAGE, classThatCopies } from '../../software/copying';
+import { isHelperImage } from '../../software/helpers';
 import { DOCKER_HUB, parseImage } from '../../software/image';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
@@ -21,6 +23,8 @@ export const imageBitnamiLegacy: Rule = {
       report({
         object: set.object,
         path: [...path, 'image'],
+        // Nobody writes bitnamilegacy by accident, and a helper holds no data and serves no clients.
+        severity: owner === 'bitnamilegacy' && isHelperImage(container.image) && !isDeclared(set) ? 'info' : 'warning',
         message:
           owner === 'bitnami'
             ? causing(

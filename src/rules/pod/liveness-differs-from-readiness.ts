@@ -1,7 +1,9 @@
+import { isDeclared } from '../../model/objects/declared';
 import { keepsData } from '../../model/objects/keeps-data';
 import { asks } from '../../model/objects/needs-members';
 import { peerNames } from '../../model/objects/peer-names';
 import { HANDLERS, hasProbe, secondsUntilKilled, probesOf } from '../../model/objects/probes';
+import { runsDatabase } from '../../model/objects/purpose';
 import { most } from '../../model/objects/scale';
 import { votingServer } from '../../model/objects/server-conditions';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
@@ -11,7 +13,7 @@ import { NO_SERVER } from '../../software/helpers';
 import type { OwnCheck } from '../../software/software';
 import { explained } from '../../text/message';
 import { isMembership } from '../identity/peer-list-complete';
-import type { Rule } from '../rule';
+import type { Rule, Severity } from '../rule';
 
 /** Probe commands that check only the local process, or have "live" in their name. They pass without other members. */
 const OF_ITSELF = anyOf(/\bping\b|ping_|live/, () => true);
@@ -37,22 +39,50 @@ export const livenessDiffersFromReadiness: Rule = {
       // Even a server without peers may fail the probe while it recovers its data.
       const recovery = !port && !AT_ONCE.test(command) && !waitsForRecovery(set, holder) && keepsData(set, holder);
       if (!want && !recovery) continue;
+      const { severity, why, fix } = want ? ofMembers(want) : ofSlowStart(set, holder);
       report({
         object: set.object,
         path: [...holder.path, 'livenessProbe'],
+        severity,
         message: explained(
           `livenessProbe of container ${shown(holder.container.name)} runs the same check as its readinessProbe`,
-          want
-            ? `when a member cannot serve without the others (${want}), the kubelet restarts it, and soon all the members`
-            : 'the server cannot answer during crash recovery, so the kubelet keeps killing it before the recovery is done',
+          why,
         ),
-        fix: want
-          ? 'make livenessProbe check only that the process responds, or leave livenessProbe out'
-          : 'add a startupProbe that allows enough time for the longest recovery, or leave livenessProbe out',
+        fix,
       });
     }
   },
 };
+
+interface Verdict {
+  readonly severity: Severity;
+  readonly why: string;
+  readonly fix: string;
+}
+
+function ofMembers(want: string): Verdict {
+  return {
+    severity: 'warning',
+    why: `when a member cannot serve without the others (${want}), the kubelet restarts it, and soon all the members`,
+    fix: 'make livenessProbe check only that the process responds, or leave livenessProbe out',
+  };
+}
+
+/** A database starts more slowly as its data grows. Most other applications do not. */
+function ofSlowStart(set: SetView, holder: ContainerView): Verdict {
+  if (set.all.serverIn(holder.container)?.software.recovery) {
+    return {
+      severity: 'warning',
+      why: 'the server cannot answer during crash recovery, so the kubelet keeps killing it before the recovery is done',
+      fix: 'add a startupProbe that allows enough time for the longest recovery, or leave livenessProbe out',
+    };
+  }
+  return {
+    severity: runsDatabase(set, holder) || isDeclared(set) ? 'warning' : 'info',
+    why: 'if a start takes longer than the probe allows, the kubelet keeps killing the container before it is ready',
+    fix: 'add a startupProbe that allows enough time for the slowest start, or leave livenessProbe out',
+  };
+}
 
 /** Whether a startup probe, or the delay and the retries of the liveness probe, leave the server time to recover. */
 function waitsForRecovery(set: SetView, holder: ContainerView): boolean {

@@ -1,13 +1,16 @@
+import { isDeclared } from '../../model/objects/declared';
 import { claimNames, mountsOf } from '../../model/objects/mounts';
 import { isListed, mayNeedMajority, startsTogether } from '../../model/objects/needs-members';
 import { hasProbe } from '../../model/objects/probes';
+import { isWorker } from '../../model/objects/purpose';
 import { most } from '../../model/objects/scale';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
-import { ordered } from '../../model/objects/update-strategy';
+import { ordered, rolls } from '../../model/objects/update-strategy';
 import { list, map, shown, text } from '../../model/values/json';
 import { WEB_SERVER } from '../../software/helpers';
 import { explained } from '../../text/message';
 import type { Rule } from '../rule';
+import { BY_RECREATING } from '../safe-fixes';
 
 export const readinessProbePresent: Rule = {
   id: 'readiness-probe-present',
@@ -19,16 +22,17 @@ export const readinessProbePresent: Rule = {
       ({ container }) => set.all.serverIn(container)?.software.atOnce === undefined,
     );
     if (open.length === 0 || !isWaitedFor(set)) return;
-    const outcome =
-      most(set) > 1
-        ? 'a rolling update takes the next pod down before this one can serve'
-        : 'Services send connections to it before it can serve';
+    const isRolled = most(set) > 1 && rolls(set);
+    const outcome = isRolled
+      ? 'a rolling update takes the next pod down before this one can serve'
+      : 'Services send connections to it before it can serve';
+    // Until a single pod can serve, its clients fail with or without a probe.
+    const matters = most(set) > 1 && !isWorker(set) && (isRolled || isDeclared(set) || hasServiceForReadyPods(set));
     for (const holder of open) {
       report({
         object: set.object,
         path: [...holder.path, 'readinessProbe'],
-        // Only info for a single pod: until it can serve, its clients fail with or without a probe.
-        severity: most(set) > 1 && !isWebServer(holder) ? 'warning' : 'info',
+        severity: matters && !isWebServer(holder) ? 'warning' : 'info',
         message: explained(
           `container ${shown(holder.container.name)} has no readiness probe, so it counts as ready once started`,
           outcome,
@@ -66,7 +70,7 @@ function advice(set: SetView, holder: ContainerView): string {
   }
   const parallel = `write podManagementPolicy: Parallel before the first apply${publish ? `, and ${publish}` : ''}, and only then add a readinessProbe`;
   if (together) {
-    return `${parallel}: the members need each other to start, and under OrderedReady ${first} would wait for pods that are never created`;
+    return `${parallel}: the members need each other to start, and under OrderedReady ${first} would wait for pods that are never created; ${BY_RECREATING}`;
   }
   return (
     `${parallel}: after all pods were down, ${first} may need the others to serve, and OrderedReady would never create them; ` +
@@ -100,6 +104,10 @@ function isWebServer({ container }: ContainerView): boolean {
     list(container.command).length === 0 &&
     list(container.args).length === 0
   );
+}
+
+function hasServiceForReadyPods({ services }: SetView): boolean {
+  return services.some(({ spec }) => spec.publishNotReadyAddresses !== true);
 }
 
 function hasPorts({ container }: ContainerView): boolean {

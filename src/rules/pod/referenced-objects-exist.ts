@@ -97,7 +97,10 @@ function faultOf(reference: RequiredObject, set: SetView, { closedWorld }: Targe
     () => true,
     (other) => shown(namespaceOf(other)),
   );
-  return { what: `is in namespace ${elsewhere}, not in ${shown(set.namespace)}` };
+  return {
+    what: `is in namespace ${elsewhere}, not in ${shown(set.namespace)}`,
+    outcome: closedWorld ? undefined : `unless something else creates it there, ${outcome(reference)}`,
+  };
 }
 
 function outcome({ kind }: RequiredObject): string {

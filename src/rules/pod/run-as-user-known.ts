@@ -1,3 +1,5 @@
+import { leftToOpenShift } from './assigned-users';
+import { assignsUsers } from '../../model/objects/completion/platform';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
 import { type Json, shown, text } from '../../model/values/json';
 import type { Recognised } from '../../software';
@@ -16,13 +18,13 @@ interface RejectedContainer {
 
 export const runAsUserKnown: Rule = {
   id: 'run-as-user-known',
-  // Only a warning: OpenShift and admission policies add a runAsUser to pods that have none.
+  // Only a warning: an admission policy may add a runAsUser to pods that have none.
   severity: 'warning',
   title: 'a container with runAsNonRoot has a numeric user ID from its image or from runAsUser',
   source:
     'kubernetes v1.28.15 pkg/kubelet/kuberuntime/security_context_others.go (verifyRunAsNonRoot): CreateContainerConfigError; ' +
     'users of images: src/software, each with its source',
-  set: (set, report) => {
+  set: (set, report, { platform }) => {
     const refused =
       set.pod.os?.name === 'windows' ? [] : set.containers.flatMap((holder) => refusal(set, holder) ?? []);
     // If all containers can run as the same user, suggest a single runAsUser on the pod.
@@ -30,13 +32,17 @@ export const runAsUserKnown: Rule = {
     const shared =
       refused.length === set.containers.length && servers.every(({ user }) => user.runAs === servers[0].user.runAs);
     for (const { holder, image, software, user } of shared ? [...servers, ...refused].slice(0, 1) : refused) {
+      const path = [...(shared ? set.podPath() : holder.path), 'securityContext', 'runAsUser'];
+      if (assignsUsers(set, platform)) {
+        return report({ object: set.object, path, ...leftToOpenShift(set, 'runAsUser') });
+      }
       report({
         object: set.object,
-        path: [...(shared ? set.podPath() : holder.path), 'securityContext', 'runAsUser'],
+        path,
         severity: software.original ? 'warning' : 'info',
         message: causing(
           `container ${shown(holder.container.name)} must not run as root (runAsNonRoot), has no runAsUser, and image ${shown(image)} ${software.original ? 'starts' : `starts, if it is a copy of the ${software.id} image,`} as ${user.start === 'root' ? 'root' : `${shown(user.start)}, a user name that the kubelet cannot verify as non-root`}`,
-          'the kubelet does not start it',
+          'the kubelet does not start it, unless the cluster assigns a user, as OpenShift does',
         ),
         ...fixOf(image, software, user),
       });

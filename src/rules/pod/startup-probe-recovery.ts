@@ -1,10 +1,12 @@
 import { USUAL_RECOVERY, asksTheSame } from './liveness-differs-from-readiness';
 import { commandLine } from '../../model/objects/container-inputs';
+import { isDeclared } from '../../model/objects/declared';
 import { keepsData } from '../../model/objects/keeps-data';
 import { asks } from '../../model/objects/needs-members';
 import { hasProbe, secondsUntilKilled } from '../../model/objects/probes';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
-import { map, text, shown } from '../../model/values/json';
+import { list, map, shown, text } from '../../model/values/json';
+import { SOFTWARE } from '../../software';
 import { SENTINEL, WEB_SERVER, isHelperImage } from '../../software/helpers';
 import { explained } from '../../text/message';
 import { CONTAINER } from '../constraints/rows';
@@ -75,9 +77,15 @@ function checkStartupProbe(set: SetView, holder: ContainerView, report: Report):
   if (server?.atOnce || WEB_SERVER.test(image) || isHelperImage(image)) return;
   if (commandLine(holder).some(({ word }) => SENTINEL.test(word))) return;
   const needed = server?.recovery?.seconds ?? USUAL_RECOVERY;
+  const command = list(map(probe.exec).command).join(' ');
+  const answersWhileLoading = SOFTWARE.some(({ ownChecks }) =>
+    ownChecks?.some((check) => check.withoutDelay && check.command.test(command)),
+  );
+  const startsQuickly = answersWhileLoading || (sidecar && server === undefined);
   report({
     object: set.object,
     path: [...path, 'startupProbe'],
+    severity: startsQuickly && !isDeclared(set) ? 'info' : 'warning',
     message: explained(
       `startupProbe of container ${shown(container.name)} gives up after ${limitSeconds} s, because it tolerates failures no longer than a probe with the default settings`,
       'the kubelet kills a container that starts more slowly, so the pod may restart forever',

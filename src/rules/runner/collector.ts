@@ -3,8 +3,11 @@ import { docsUrl } from './docs-url';
 import { RefusedFields } from './refused-fields';
 import { PROVED_MINORS } from './target';
 import { type RuleResult, runRule } from './versions';
+import { loweredWithoutPods } from './without-pods';
 import { IGNORE_ANNOTATION } from '../../model/identity/labels';
 import { acknowledged } from '../../model/objects/acknowledged';
+import { isEncrypted, replacedBeforeApply } from '../../model/objects/completion/replaced-values';
+import { isFromCdk8s } from '../../model/objects/declared';
 import { ObjectSet, namespaceOf } from '../../model/objects/object-set';
 import type { SetView } from '../../model/objects/set-view';
 import { Json, formatPath, text, valueAt } from '../../model/values/json';
@@ -43,9 +46,11 @@ export class Collector {
     for (const [rule, problems] of ofConstraints) for (const result of problems) this.refuse(rule, result);
     for (const rule of rules) {
       if (isConstraint(rule)) {
-        ofConstraints.get(rule)?.forEach((result) => this.report(rule, result));
+        ofConstraints.get(rule)?.forEach((result) => this.report(rule, withWayForExisting(result)));
       } else {
-        for (const result of runRule(rule, all, this.target)) if (this.isKnown(rule, result)) this.report(rule, result);
+        for (const result of runRule(rule, all, this.target)) {
+          if (this.isKnown(rule, result)) this.report(rule, loweredWithoutPods(rule, result, this.target));
+        }
       }
     }
     return this.found;
@@ -80,10 +85,30 @@ export class Collector {
   }
 
   private report(rule: Rule, result: RuleResult): void {
+    if (isAboutReplacedValue(rule, result)) return;
     const reason = reasonFor(rule, result);
     if (result.rejected || !reason) this.found.push(judged(rule, result));
     if (result.rejected && reason) this.found.push(uselessAcknowledgement(rule, result, this.target));
   }
+}
+
+/** Older API servers accept an invalid volume claim template. Its pods never start, and it cannot be corrected in place. */
+function withWayForExisting(result: RuleResult): RuleResult {
+  const { problem, rejected, severity } = result;
+  const isInClaimTemplate = problem.object.kind === 'StatefulSet' && problem.path[1] === 'volumeClaimTemplates';
+  // The error has kept a construct from being synthesized, so its StatefulSet does not exist.
+  if (rejected || severity !== 'error' || !isInClaimTemplate || isFromCdk8s(problem.object)) return result;
+  const fix = `${problem.fix}; if the StatefulSet already exists, the API server rejects this change, so delete it and create it again`;
+  return { ...result, problem: { ...problem, fix } };
+}
+
+/** Whether a problem rests on a value that never reaches the API server. The rest of a longer text is still checked. */
+function isAboutReplacedValue(rule: Rule, { problem, rejected }: RuleResult): boolean {
+  if (isForeign(rule.id)) return false;
+  // A file in a ConfigMap is rarely one placeholder, and it can be too long to search for each of its findings.
+  if (problem.object?.kind === 'ConfigMap' && problem.path[0] === 'data' && !isEncrypted(problem.object)) return false;
+  const replaced = replacedBeforeApply(problem.object, problem.path);
+  return replaced === 'all' || (replaced === 'part' && (rejected || isConstraint(rule)));
 }
 
 /** The reason with which the object or its StatefulSet acknowledges the rule. */

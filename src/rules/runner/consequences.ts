@@ -172,6 +172,12 @@ const CHAINS: readonly Chain[] = [
     effects: ['unknown-field'],
     follows: (cause, effect) => effect.path === `${cause.path}.sleep`,
   },
+  // One hint about the platform covers the user and the group.
+  {
+    cause: 'run-as-user-known',
+    effects: ['fs-group-set'],
+    follows: (_, effect) => effect.severity === 'info' && effect.subjects?.isLeftToPlatform === true,
+  },
   // Both rules report a kind that the API does not have.
   { cause: 'api-version-served', effects: ['stateful-set-kind'], follows: sameField },
   { cause: 'partition-below-replicas', effects: ['partition-is-offset'] },

@@ -1,4 +1,5 @@
 import { PROVED_MINORS } from './target';
+import type { Platform } from '../../model/objects/completion/platform';
 import type { ObjectSet } from '../../model/objects/object-set';
 import type { SetView } from '../../model/objects/set-view';
 import { formatPath } from '../../model/values/json';
@@ -46,12 +47,14 @@ export function runRule(rule: Rule, all: ObjectSet, target: Target): readonly Ru
 class Probe implements Target {
   public readonly clusterDomain: string;
   public readonly closedWorld?: boolean;
+  public readonly platform?: Platform;
   public asked = false;
   private version = 0;
 
-  constructor({ clusterDomain, closedWorld }: Target) {
+  constructor({ clusterDomain, closedWorld, platform }: Target) {
     this.clusterDomain = clusterDomain;
     this.closedWorld = closedWorld;
+    this.platform = platform;
   }
 
   public get minor(): number {

@@ -1,8 +1,16 @@
-import { volatileData } from '../../model/paths/volatile-data';
+import { variablesOf } from '../../model/objects/container-inputs';
+import { isSinglePod } from '../../model/objects/purpose';
+import type { ContainerView, SetView } from '../../model/objects/set-view';
+import { type VolatileData, volatileData } from '../../model/paths/volatile-data';
 import { BEFORE_DELETING } from '../../model/values/argo-cd-tracking';
 import { shown } from '../../model/values/json';
+import { APPLICATIONS } from '../../software/catalogs/applications';
+import { parseImage } from '../../software/image';
 import { causing } from '../../text/message';
-import type { Rule } from '../rule';
+import type { Rule, Severity } from '../rule';
+
+/** Variables that point an application to a database outside the pod. */
+const EXTERNAL_DATABASE = /(^|_)(DB|DATABASE)_(URL|HOST|ADDR|URL_HOST)$/;
 
 const OUTCOME = {
   emptyDir: 'the data is deleted together with the pod, which happens in every rolling update',
@@ -17,13 +25,12 @@ export const dataPathEphemeral: Rule = {
   source:
     'kubernetes.io/docs/concepts/storage/ephemeral-volumes: the pod owns the claim; emptyDir is deleted with the pod',
   set: (set, report) => {
-    for (const { mount, directory, source, certain } of volatileData(set)) {
+    for (const data of volatileData(set)) {
+      const { mount, directory, source, certain } = data;
       report({
         object: set.object,
         path: [...mount.path, 'mountPath'],
-        // Only a warning if there are volume claim templates, which suggests a deliberate layout, or if the path may
-        // belong to another program.
-        severity: set.claims.length > 0 || !certain ? 'warning' : 'error',
+        severity: severityFor(set, data),
         message: causing(
           `${directory}, where ${certain ? 'the server keeps its data' : 'a server usually keeps its data'}, is on ${source} volume ${shown(mount.name)}`,
           OUTCOME[source],
@@ -36,3 +43,18 @@ export const dataPathEphemeral: Rule = {
     }
   },
 };
+
+function severityFor(set: SetView, { mount, source, certain }: VolatileData): Severity {
+  if (!certain) return usesExternalDatabase(set, mount.holder) ? 'info' : 'warning';
+  // Volume claim templates suggest a deliberate layout, and a single pod may never leave its node.
+  return set.claims.length > 0 || (source === 'hostPath' && isSinglePod(set)) ? 'warning' : 'error';
+}
+
+/** Whether an application that is known to have no data directory, such as Keycloak, is given a database. */
+function usesExternalDatabase(set: SetView, holder: ContainerView): boolean {
+  const name = parseImage(set.all.knownImageIn(holder.container)).repository.split('/').at(-1);
+  const hasNoDirectory = APPLICATIONS.some(
+    ({ images, data }) => !data && images.some((image) => image.endsWith(`/${name}`)),
+  );
+  return hasNoDirectory && variablesOf(set, holder).some((variable) => EXTERNAL_DATABASE.test(variable.name));
+}

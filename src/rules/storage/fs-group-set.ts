@@ -1,9 +1,12 @@
+import { assignsUsers } from '../../model/objects/completion/platform';
 import { securityField } from '../../model/objects/file-access';
 import { claimsByName, mountsOf, onWindows } from '../../model/objects/mounts';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
+import { writesNothing } from '../../model/paths/written-paths';
 import { map, shown, text } from '../../model/values/json';
 import { nonRootUserOf } from '../../software/catalogs/image-users';
 import { explained } from '../../text/message';
+import { leftToOpenShift } from '../pod/assigned-users';
 import type { Rule } from '../rule';
 
 export const fsGroupSet: Rule = {
@@ -12,7 +15,7 @@ export const fsGroupSet: Rule = {
   title: 'a pod that writes to a PVC as a non-root user sets fsGroup',
   source:
     'kubernetes.io/docs/tasks/configure-pod-container/security-context: a fresh volume belongs to root; users of images: src/software, each with its source',
-  set: (set, report) => {
+  set: (set, report, { platform }) => {
     if (Number.isInteger(map(set.pod.securityContext).fsGroup) || onWindows(set)) return;
     const claims = claimsByName(set);
     const written = (holder: ContainerView) =>
@@ -26,20 +29,26 @@ export const fsGroupSet: Rule = {
     const handedOver = new Set(
       set.containers.filter((holder) => holder.init && !holder.sidecar && !nonRoot(set, holder)).flatMap(written),
     );
-    for (const holder of set.containers) {
-      const name = nonRoot(set, holder) ? written(holder).find((claim) => !handedOver.has(claim)) : undefined;
-      if (name === undefined) continue;
-      report({
-        object: set.object,
-        path: set.podPath('securityContext', 'fsGroup'),
-        message: explained(
-          `container ${shown(holder.container.name)} writes to volume ${shown(name)} as ${userOf(set, holder)} without fsGroup`,
-          'a new volume belongs to root, so the container cannot write to it',
-        ),
-        fix: 'set securityContext.fsGroup to the group of the server, and fsGroupChangePolicy: OnRootMismatch so that pods with large volumes start quickly',
-      });
-      return;
-    }
+    const writers = set.containers.flatMap((holder) => {
+      const volume = nonRoot(set, holder) ? written(holder).find((claim) => !handedOver.has(claim)) : undefined;
+      return volume === undefined ? [] : { holder, volume };
+    });
+    if (writers.length === 0) return;
+    const at = { object: set.object, path: set.podPath('securityContext', 'fsGroup') };
+    if (assignsUsers(set, platform)) return report({ ...at, ...leftToOpenShift(set, 'fsGroup') });
+    const active = writers.find(({ holder }) => !writesNothing(set, holder));
+    const { holder, volume } = active ?? writers[0];
+    report({
+      ...at,
+      severity: active ? 'warning' : 'info',
+      message: explained(
+        `container ${shown(holder.container.name)} mounts volume ${shown(volume)} as ${userOf(set, holder)} without fsGroup`,
+        active
+          ? 'if only root can write to a new volume, as on most block storage, the container cannot write to it'
+          : 'its settings turn persistence off, so this matters only if you turn it on',
+      ),
+      fix: 'set securityContext.fsGroup to the group of the server, and fsGroupChangePolicy: OnRootMismatch so that pods with large volumes start quickly; on OpenShift, which rejects a fixed group, write platform: openshift in the settings instead',
+    });
   },
 };
 

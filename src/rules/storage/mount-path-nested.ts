@@ -25,7 +25,7 @@ export const mountPathNested: Rule = {
             `volume ${shown(name)} is mounted at ${shown(at)}, inside volume ${shown(outer.name)} at ${shown(outer.at)}`,
             'the outer volume is never empty, and its backups do not include the inner volume',
           ),
-          fix: 'mount the two volumes side by side, and configure the server to use both directories',
+          fix: 'mount the two volumes side by side, and configure the server to use both directories in the same change, so that it still finds existing data',
         });
       }
     }

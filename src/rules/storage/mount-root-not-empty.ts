@@ -1,5 +1,7 @@
+import { isDirectoryVolume } from '../../model/objects/completion/volume-binding';
 import { containerConfig } from '../../model/objects/container-config';
 import { type DataPlace, dataPlaces, lastingVolumes } from '../../model/objects/data-place';
+import { isDeclared } from '../../model/objects/declared';
 import { mountsOf, normalPath } from '../../model/objects/mounts';
 import { literalsOf } from '../../model/objects/peer-names';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
@@ -39,6 +41,7 @@ export const mountRootNotEmpty: Rule = {
         report({
           object: set.object,
           path: [...path, 'mountPath'],
+          severity: isDirectoryVolume(set, name) && !isDeclared(set) ? 'info' : 'warning',
           message: explained(
             `volume ${shown(name)} is mounted at ${variable ?? 'the data directory'} ${directory}`,
             `a new ext4 volume contains lost+found, and ${says}, so a pod never starts on such a volume`,

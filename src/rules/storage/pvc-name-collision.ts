@@ -2,6 +2,7 @@ import { claimName } from '../../model/identity/names';
 import { claimOwners } from '../../model/objects/claim-names';
 import { explained } from '../../text/message';
 import type { Rule } from '../rule';
+import { BY_COPYING } from '../safe-fixes';
 
 export const pvcNameCollision: Rule = {
   id: 'pvc-name-collision',
@@ -22,7 +23,7 @@ export const pvcNameCollision: Rule = {
             `volume claim template "${claim}" of StatefulSet "${set.name}" and "${other.claim}" of StatefulSet "${other.set.name}" both create the PVC ${claimName(claim, set.name, Math.max(owner.first, other.first))}`,
             'both pods write to the same volume, without an error or event',
           ),
-          fix: 'rename one of the volume claim templates before the first apply',
+          fix: `rename one of the volume claim templates; ${BY_COPYING}`,
         });
       });
     }

@@ -53,7 +53,7 @@ export const pvcPreexisting: Rule = {
           `${prefix}-${ordinal} is the PVC of pod ${ordinal} of StatefulSet "${owner.set.name}", which uses it unchanged`,
           `it does not get the ${differing.map(({ path }) => path[path.length - 1]).join(', ')} of volume claim template ${shown(owner.claim)}`,
         ),
-        fix: `write the same spec as in volume claim template ${owner.claim}, or acknowledge that this PVC is different`,
+        fix: `write the same spec as in volume claim template ${owner.claim}, or acknowledge that this PVC is different; if it already exists, the API server rejects any of these changes except a larger size`,
       });
     }
   },

@@ -1,3 +1,4 @@
+import { storesData } from '../../model/objects/purpose';
 import { BEFORE_DELETING } from '../../model/values/argo-cd-tracking';
 import { map } from '../../model/values/json';
 import { causing } from '../../text/message';
@@ -13,6 +14,7 @@ export const pvcWhenDeletedDelete: Rule = {
     report({
       object: set.object,
       path: ['spec', 'persistentVolumeClaimRetentionPolicy', 'whenDeleted'],
+      severity: storesData(set) ? 'warning' : 'info',
       message: causing(
         'whenDeleted is Delete',
         'deleting the StatefulSet deletes the data of all pods, and to change any immutable field you have to delete the StatefulSet and create it again',

@@ -1,3 +1,4 @@
+import { storesData } from '../../model/objects/purpose';
 import { map } from '../../model/values/json';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
@@ -9,10 +10,11 @@ export const pvcWhenScaledDelete: Rule = {
   source: 'kubernetes v1.28.15 pkg/controller/statefulset/stateful_set_utils.go L310',
   set: (set, report) => {
     if (map(set.spec.persistentVolumeClaimRetentionPolicy).whenScaled !== 'Delete' || set.claims.length === 0) return;
+    const severity = set.autoscaler ? 'error' : 'warning';
     report({
       object: set.object,
       path: ['spec', 'persistentVolumeClaimRetentionPolicy', 'whenScaled'],
-      severity: set.autoscaler ? 'error' : 'warning',
+      severity: storesData(set) ? severity : 'info',
       message: causing(
         'whenScaled is Delete',
         `scaling down, changing ordinals.start or dropping the replicas field deletes the data of the pods that are removed${set.autoscaler ? ', and the HorizontalPodAutoscaler scales this StatefulSet down automatically' : ''}`,

@@ -1,10 +1,15 @@
+import { isDeclared } from '../../model/objects/declared';
+import { keepsData } from '../../model/objects/keeps-data';
 import { claimNames, mountsOf } from '../../model/objects/mounts';
+import { storesData } from '../../model/objects/purpose';
 import { most } from '../../model/objects/scale';
 import type { SetView } from '../../model/objects/set-view';
 import { spreadsItself } from '../../model/objects/spread-terms';
+import { dataPaths } from '../../model/paths/data-paths';
 import { type Json, list, map, shown, text } from '../../model/values/json';
 import { explained } from '../../text/message';
 import type { Rule } from '../rule';
+import { BY_COPYING } from '../safe-fixes';
 
 const HOSTNAME = 'kubernetes.io/hostname';
 
@@ -27,10 +32,11 @@ export const sharedClaimInTemplate: Rule = {
       const reached =
         modes.some((mode) => mode === 'ReadWriteMany' || mode === 'ReadOnlyMany') || (!alone && staysOnOneNode(set));
       if (reads && reached) return;
+      const severity = reads || reached ? 'warning' : 'error';
       report({
         object: set.object,
         path: set.podPath('volumes', i, 'persistentVolumeClaim'),
-        severity: reads || reached ? 'warning' : 'error',
+        severity: modes.includes('ReadWriteMany') && isSharedOnPurpose(set, volume) ? 'info' : severity,
         message: explained(
           `all ${members} pods mount the same PVC ${shown(claim.claimName)}`,
           reached
@@ -39,11 +45,18 @@ export const sharedClaimInTemplate: Rule = {
               ? 'it is ReadWriteOncePod, so one pod starts and the others never do'
               : 'if it is ReadWriteMany they all write to the same directory, and otherwise pods on other nodes never start',
         ),
-        fix: 'declare it in volumeClaimTemplates, so that every pod gets its own volume',
+        fix: `declare it in volumeClaimTemplates, so that every pod gets its own volume; ${BY_COPYING}`,
       });
     });
   },
 };
+
+/** Whether workers exchange files there, or the pods keep their own data on other volumes. */
+function isSharedOnPurpose(set: SetView, volume: Json): boolean {
+  const directories = set.containers.flatMap((holder) => dataPaths(set, holder));
+  if (isDeclared(set) || directories.some(({ landing }) => landing.mount?.name === volume.name)) return false;
+  return !storesData(set) || set.containers.some((holder) => keepsData(set, holder));
+}
 
 function onlyRead(set: SetView, volume: Json): boolean {
   const mounts = set.containers.flatMap(mountsOf).filter(({ name }) => name === volume.name);

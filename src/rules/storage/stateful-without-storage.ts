@@ -9,6 +9,7 @@ import { shown } from '../../model/values/json';
 import { SOFTWARE } from '../../software';
 import { causing } from '../../text/message';
 import type { Problem, Rule } from '../rule';
+import { BY_COPYING } from '../safe-fixes';
 
 /** Matches a replication directive, such as `replicaof`, in a configuration file, a script or an option. */
 const COPIES = new RegExp(
@@ -41,7 +42,7 @@ export const statefulWithoutStorage: Rule = {
           `there are no volumeClaimTemplates, and the replicas copy all their data from ${master}`,
           'a master that is replaced starts empty, and every replica then drops its own data to match it',
         ),
-        fix: 'add a volume claim template for the data directory; acknowledge this only if you can afford to lose all data at once',
+        fix: `add a volume claim template for the data directory; ${BY_COPYING}; acknowledge this only if you can afford to lose all data at once`,
       });
     }
     if (volatileData(set).length > 0) return;
@@ -55,7 +56,7 @@ export const statefulWithoutStorage: Rule = {
         'there are no volumeClaimTemplates',
         'the pods keep their names after a restart but lose what they wrote',
       ),
-      fix: 'add a volume claim template for the data directory, or acknowledge that the pods store no data',
+      fix: `acknowledge that the pods store no data, or add a volume claim template for the data directory; ${BY_COPYING}`,
     });
   },
 };

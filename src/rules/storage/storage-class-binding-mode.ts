@@ -1,3 +1,4 @@
+import { isSinglePod } from '../../model/objects/purpose';
 import { list, map, shown, text } from '../../model/values/json';
 import { explained } from '../../text/message';
 import type { Rule } from '../rule';
@@ -16,11 +17,12 @@ export const storageClassBindingMode: Rule = {
       report({
         object: set.object,
         path: ['spec', 'volumeClaimTemplates', i, 'spec', 'storageClassName'],
+        severity: isSinglePod(set) ? 'info' : 'warning',
         message: explained(
           `StorageClass ${shown(name)} binds volumes immediately (volumeBindingMode ${shown(found.volumeBindingMode ?? 'Immediate')}), before the scheduler chooses a node`,
           'a volume in the wrong zone leaves its pod Pending forever',
         ),
-        fix: `set volumeBindingMode: WaitForFirstConsumer in StorageClass ${name} (you have to delete and recreate it), or use a StorageClass that has this mode`,
+        fix: `set volumeBindingMode: WaitForFirstConsumer in StorageClass ${name} (you have to delete and recreate it), or for a new StatefulSet use a StorageClass that has this mode`,
       });
     });
   },

@@ -1,6 +1,7 @@
 import { map, shown } from '../../model/values/json';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
+import { BY_RECREATING } from '../safe-fixes';
 
 /** The minor versions that added `volumeAttributesClassName`, and that stopped dropping it by default. */
 const KNOWN = 29;
@@ -24,7 +25,7 @@ export const vctAttributesClassGated: Rule = {
           `volume claim template ${shown(set.claimNameAt(i))} has volumeAttributesClassName ${shown(name)}, but Kubernetes 1.${minor} silently drops that field from every PVC unless the feature gate VolumeAttributesClass is on`,
           'the volumes get only the settings of their StorageClass',
         ),
-        fix: `remove the field, or target Kubernetes 1.${KEPT} or later`,
+        fix: `target Kubernetes 1.${KEPT} or later, or remove the field; ${BY_RECREATING}`,
       });
     });
   },

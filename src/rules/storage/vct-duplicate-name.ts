@@ -1,6 +1,7 @@
 import { shown } from '../../model/values/json';
 import { explained } from '../../text/message';
 import type { Rule } from '../rule';
+import { BY_COPYING } from '../safe-fixes';
 
 export const vctDuplicateName: Rule = {
   id: 'vct-duplicate-name',
@@ -19,7 +20,7 @@ export const vctDuplicateName: Rule = {
             `two volume claim templates are named ${shown(name)}`,
             'the API server accepts both, but the controller creates only one PVC, with the size, class and modes of the last template',
           ),
-          fix: 'give each volume claim template a unique name before the first apply, because they cannot be changed later',
+          fix: `give each volume claim template a unique name; ${BY_COPYING}`,
         });
       }
       seen.add(name);

@@ -2,6 +2,7 @@ import { list, map, shown, text } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { CLAIM } from '../constraints/rows';
 import type { Rule, Severity } from '../rule';
+import { BY_RECREATING } from '../safe-fixes';
 
 // Kubernetes adds this finalizer to every PVC anyway.
 const PROTECTION = 'kubernetes.io/pvc-protection';
@@ -24,7 +25,7 @@ export const vctMetadataOwner: Rule = {
             `volume claim template ${shown(set.claimNameAt(i))} has ${field} ${shown(value)}`,
             outcome,
           ),
-          fix: `remove ${field}`,
+          fix: `remove ${field}; ${BY_RECREATING}`,
           severity,
         });
       if (list(ownerReferences).length > 0) {

@@ -21,7 +21,7 @@ export const vctShadowsVolume: Rule = {
           `volume ${shown(volume.name)} has the same name as a volume claim template`,
           'the controller replaces the volume with the PVC, so no container sees the contents of the volume',
         ),
-        fix: `rename the volume (and its mounts), or remove it if you mean to use the volume claim template ${volume.name}`,
+        fix: `remove the volume if you mean to use the volume claim template ${volume.name}, or rename it and its mounts; if the StatefulSet is already running, a renamed mount no longer shows the data on the PVC`,
       });
     });
   },

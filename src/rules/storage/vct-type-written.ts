@@ -21,7 +21,7 @@ export const vctTypeWritten: Rule = {
       oneOf: `StatefulSet ${shown(set.name)}`,
       message: explained(
         `volume claim template ${shown(set.claimNameAt(i))} has no ${missing.join(' and no ')}`,
-        'the API server adds them, so the live object differs from the manifest and Argo CD always shows the StatefulSet as OutOfSync',
+        'the API server adds them, so the live object differs from the manifest and Argo CD can show the StatefulSet as OutOfSync, above all with server-side apply',
       ),
       fix: 'write apiVersion: v1 and kind: PersistentVolumeClaim above its metadata; this is safe on a running StatefulSet',
     });

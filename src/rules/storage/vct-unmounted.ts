@@ -23,7 +23,7 @@ export const vctUnmounted: Rule = {
         path: ['spec', 'volumeClaimTemplates', i, 'metadata', 'name'],
         message: explained(
           `no container mounts volume claim template ${shown(name)}`,
-          'every pod gets a volume that costs money and ties it to a zone, but writes its data to the container file system, which is lost on a restart',
+          'every pod gets a volume that costs money and ties it to a zone, and any data that is meant for it is written elsewhere, where a restart may lose it',
         ),
         fix: `mount ${name} at the data directory in volumeMounts (first copy out any data that running pods have there), or remove the volume claim template before the first apply, because the field is immutable`,
       });

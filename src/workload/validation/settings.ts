@@ -1,11 +1,12 @@
 import { IConstruct } from 'constructs';
 import { DEFAULT_CLUSTER_DOMAIN } from '../../model/identity/names';
+import { PLATFORM_CHOICES, isPlatform } from '../../model/objects/completion/platform';
 import { Target } from '../../rules/rule';
 import { parseDomain, parseMinor, versionsOf } from '../../rules/runner/target';
 import { ClusterContext } from '../cluster-context';
 import { resolvedValue } from '../synth/tokens';
 
-/** The target cluster's version and domain, and any problems with the values that the user gave. */
+/** The target cluster's version, domain and platform, and any problems with the values that the user gave. */
 export interface ClusterSettings {
   readonly target: Target;
   readonly problems: ReadonlyArray<{
@@ -23,14 +24,15 @@ export function settings(scope: IConstruct, version: string | undefined, domain:
   const wantedVersion = resolvedValue(version ?? scope.node.tryGetContext(ClusterContext.KUBERNETES_VERSION));
   const wantedDomain =
     resolvedValue(domain ?? scope.node.tryGetContext(ClusterContext.CLUSTER_DOMAIN)) ?? DEFAULT_CLUSTER_DOMAIN;
-  const key = `${typeof wantedVersion} ${wantedVersion} ${typeof wantedDomain} ${wantedDomain}`;
+  const platform: unknown = scope.node.tryGetContext(ClusterContext.PLATFORM) ?? undefined;
+  const key = `${typeof wantedVersion} ${wantedVersion} ${typeof wantedDomain} ${wantedDomain} ${platform}`;
   let known = shared.get(key);
-  if (!known) shared.set(key, (known = read(wantedVersion, wantedDomain)));
+  if (!known) shared.set(key, (known = read(wantedVersion, wantedDomain, platform)));
   return known;
 }
 
 /** Parses the settings. The caller caches the result, so that constructs can be grouped by the identity of `target`. */
-function read(wantedVersion: unknown, wantedDomain: unknown): ClusterSettings {
+function read(wantedVersion: unknown, wantedDomain: unknown, wantedPlatform: unknown): ClusterSettings {
   const problems = [];
   const minor = wantedVersion === undefined ? undefined : parseMinor(wantedVersion);
   if (wantedVersion !== undefined && minor === undefined) {
@@ -50,5 +52,17 @@ function read(wantedVersion: unknown, wantedDomain: unknown): ClusterSettings {
       fix: "write the kubelet's --cluster-domain, for example cluster.local",
     });
   }
-  return { target: { ...versionsOf(minor), clusterDomain: clusterDomain ?? DEFAULT_CLUSTER_DOMAIN }, problems };
+  const platform = isPlatform(wantedPlatform) ? wantedPlatform : undefined;
+  if (platform !== wantedPlatform) {
+    problems.push({
+      field: 'platform',
+      value: JSON.stringify(wantedPlatform),
+      breaks: 'the rules cannot tell whether the cluster assigns users to pods',
+      fix: PLATFORM_CHOICES,
+    });
+  }
+  return {
+    target: { ...versionsOf(minor), clusterDomain: clusterDomain ?? DEFAULT_CLUSTER_DOMAIN, platform },
+    problems,
+  };
 }

@@ -1,8 +1,10 @@
 import type { DeclarationProblem } from './problem';
+import { assignsUsers } from '../../model/objects/completion/platform';
 import { ObjectSet } from '../../model/objects/object-set';
 import { SetView } from '../../model/objects/set-view';
 import { type Json, shown, text } from '../../model/values/json';
 import { needsUserOfImage, runAsUserKnown } from '../../rules/pod/run-as-user-known';
+import type { Target } from '../../rules/rule';
 import { nonRootUserOf } from '../../software/catalogs/image-users';
 import type { StatedImages } from '../../software/stated/stated-images';
 import { manualPage } from '../../text/manual';
@@ -11,8 +13,13 @@ import { manualPage } from '../../text/manual';
  * Warns if our default `runAsNonRoot` relies on the user of an image that we do not know. The rule itself is silent
  * about such images, because whoever writes `runAsNonRoot` into a manifest has usually looked at the image.
  */
-export function unknownUserProblems(statefulSet: Json, stated: StatedImages): DeclarationProblem[] {
-  const set = new SetView(statefulSet, new ObjectSet([]));
+export function unknownUserProblems(
+  statefulSet: Json,
+  stated: StatedImages,
+  { platform }: Target,
+): DeclarationProblem[] {
+  const set = new SetView(statefulSet, new ObjectSet([statefulSet]));
+  if (assignsUsers(set, platform)) return [];
   const images = set.containers
     .filter((holder) => needsUserOfImage(set, holder))
     .flatMap(({ container }) => text(container.image) || []);

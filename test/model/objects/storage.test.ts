@@ -10,8 +10,8 @@ import {
   onWindows,
   usedVolumes,
 } from '../../../src/model/objects/mounts';
-import { beginsEmpty, isForLocalCluster } from '../../../src/model/objects/nothing-to-lose';
 import { ObjectSet } from '../../../src/model/objects/object-set';
+import { beginsEmpty, isForLocalCluster } from '../../../src/model/objects/purpose';
 import { storageClassOf } from '../../../src/model/objects/storage-class';
 import { volatileData } from '../../../src/model/paths/volatile-data';
 import { validSet, ValidSet } from '../../rules/harness';

@@ -18,6 +18,9 @@ import {
 } from '../../../src/rules/constraints/volumes';
 import { afterChange, findings, validSet, ValidSet } from '../harness';
 
+const IF_IT_EXISTS =
+  'if the StatefulSet already exists, the API server rejects this change, so delete it and create it again';
+
 describe('mount-options-valid', () => {
   const AT = 'spec.template.spec.containers[0].volumeMounts[0]';
   const of = (mount: any, minor = 28, securityContext: any = {}) =>
@@ -214,7 +217,9 @@ describe('vct-access-mode-value', () => {
       afterChange(vctAccessModeValue, ({ claim }) => {
         claim.spec.accessModes = ['ReadWriteOnce', 'RWO'];
       }),
-    ).toMatchObject([{ path: 'spec.volumeClaimTemplates[0].spec.accessModes[1]', fix: 'write ReadWriteOnce' }]);
+    ).toMatchObject([
+      { path: 'spec.volumeClaimTemplates[0].spec.accessModes[1]', fix: `write ReadWriteOnce; ${IF_IT_EXISTS}` },
+    ]);
   });
 
   test('reports an unknown access mode, even one named like the JavaScript method toString, and lists the valid modes', () => {
@@ -222,7 +227,9 @@ describe('vct-access-mode-value', () => {
       afterChange(vctAccessModeValue, ({ claim }) => {
         claim.spec.accessModes = ['ReadWriteTwice', 'toString'];
       }).map(({ fix }) => fix),
-    ).toEqual(Array(2).fill('write one of ReadWriteOnce, ReadOnlyMany, ReadWriteMany, ReadWriteOncePod'));
+    ).toEqual(
+      Array(2).fill(`write one of ReadWriteOnce, ReadOnlyMany, ReadWriteMany, ReadWriteOncePod; ${IF_IT_EXISTS}`),
+    );
   });
 
   test('accepts each of the four access modes', () => {
@@ -246,7 +253,7 @@ describe('vct-access-modes', () => {
     expect(afterChange(vctAccessModes, change)).toMatchObject([
       {
         path: 'spec.volumeClaimTemplates[0].spec.accessModes',
-        fix: 'write accessModes: [ReadWriteOnce]',
+        fix: `write accessModes: [ReadWriteOnce]; ${IF_IT_EXISTS}`,
         acknowledgeable: true,
       },
     ]);
@@ -300,13 +307,13 @@ describe('vct-data-source', () => {
 
   test('reports a VolumeSnapshot dataSource without apiGroup, and suggests the group', () => {
     expect(from({ kind: 'VolumeSnapshot', name: 'x' })).toMatchObject([
-      { fix: 'write apiGroup: snapshot.storage.k8s.io' },
+      { fix: `write apiGroup: snapshot.storage.k8s.io; ${IF_IT_EXISTS}` },
     ]);
   });
 
   test('reports a PVC dataSource without a name', () => {
     expect(from({ kind: 'PersistentVolumeClaim', name: '' })).toMatchObject([
-      { path: 'spec.volumeClaimTemplates[0].spec.dataSource.name', fix: 'name the object to copy' },
+      { path: 'spec.volumeClaimTemplates[0].spec.dataSource.name', fix: `name the object to copy; ${IF_IT_EXISTS}` },
     ]);
   });
 

@@ -264,13 +264,13 @@ describe('pdb-not-for-rollouts', () => {
     return set;
   };
 
-  test('warns that a PodDisruptionBudget shared by two StatefulSets limits only evictions, not their rolling updates', () => {
+  test('notes that a PodDisruptionBudget shared by two StatefulSets limits only evictions, not their rolling updates', () => {
     const [finding, ...others] = afterChange(pdbNotForRollouts, ({ objects }) => {
       second(objects);
     });
     expect(others).toEqual([]);
     expect(finding).toMatchObject({
-      severity: 'warning',
+      severity: 'info',
       kind: 'PodDisruptionBudget',
       path: 'spec.selector',
       acknowledgeable: true,
@@ -324,7 +324,7 @@ describe('pdb-percent-rounding', () => {
     const [finding, ...others] = budget({ minAvailable: '50%' });
     expect(others).toEqual([]);
     expect(finding).toMatchObject({
-      severity: 'warning',
+      severity: 'info',
       kind: 'PodDisruptionBudget',
       path: 'spec.minAvailable',
       acknowledgeable: true,
@@ -672,7 +672,7 @@ describe('quorum-size', () => {
         severity: 'info',
         message:
           '4 members tolerate the loss of 1, and so do 3: the extra member can fail too, but adds no fault tolerance',
-        fix: 'run 3 or 5 members',
+        fix: 'run 3 or 5 members; if the cluster is already running, see node_modules/cdk8s-stateful/docs/guides/data-hazards.md#change-the-members',
       }),
     ]);
   });

@@ -53,7 +53,9 @@ describe('governing-service-exists', () => {
       'Service "web" is not in the manifests, and the headless Service that selects the pods is "web-headless"; ' +
         'the pods run, but no per-pod DNS name resolves',
     );
-    expect(finding.fix).toBe('write serviceName: web-headless before the first apply, or rename the Service to web');
+    expect(finding.fix).toBe(
+      'write serviceName: web-headless; if the StatefulSet already exists, the API server rejects this change, so add a copy of that Service with the name web instead',
+    );
     const client = (image: string) =>
       afterChange(governingServiceExists, ({ service, container }) => {
         service.metadata.name = 'web-client';
@@ -251,7 +253,7 @@ describe('governing-service-headless', () => {
         set.spec.replicas = 1;
         container.args = args;
       }).map(({ severity }) => severity);
-    expect([single([]), single(['--host=web-0.web'])]).toEqual([['info'], ['error']]);
+    expect([single([]), single(['--host=web-0.web'])]).toEqual([['info'], ['warning']]);
   });
 });
 
@@ -427,7 +429,7 @@ describe('headless-port-remap', () => {
     expect(others).toEqual([]);
     expect(finding).toMatchObject({
       ruleId: 'headless-port-remap',
-      severity: 'warning',
+      severity: 'info',
       path: 'spec.ports[0].targetPort',
       kind: 'Service',
     });

@@ -436,7 +436,7 @@ describe('network-policy-selects-pods', () => {
         message:
           'podSelector requires {"tier":"data"}, which the pods of StatefulSet "web" do not have, and it matches no other pods in the manifests; ' +
           'the policy applies to no pod, so it neither blocks nor allows any traffic',
-        fix: 'copy the labels of the StatefulSet: podSelector: { matchLabels: {"app":"web"} }',
+        fix: 'copy the labels of the StatefulSet: podSelector: { matchLabels: {"app":"web"} }; if the pods are already running, first check that the policy allows all their connections',
       },
     ]);
   });

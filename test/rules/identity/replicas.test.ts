@@ -22,14 +22,14 @@ describe('autoscaler-target-exists', () => {
     expect([TARGET, { ...TARGET, kind: 'Deployment', name: 'api' }].flatMap((target) => found(target))).toEqual([]);
   });
 
-  test('reports an autoscaler whose target StatefulSet does not exist, and suggests the one that does', () => {
+  test('reports an autoscaler whose target StatefulSet does not exist, and does not point it at one with another name', () => {
     expect(found({ ...TARGET, name: 'website' })).toMatchObject([
       {
         severity: 'warning',
         kind: 'HorizontalPodAutoscaler',
         name: 'scaler',
         path: 'spec.scaleTargetRef.name',
-        fix: 'write name: web, if that is what you meant, or add the StatefulSet to the manifests',
+        fix: 'write the name of the StatefulSet, or add it to the manifests',
         message:
           'StatefulSet "website" is not in the manifests; the autoscaler never changes the number or the size of its pods',
       },

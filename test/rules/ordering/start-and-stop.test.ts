@@ -244,7 +244,7 @@ describe('ordered-ready-bootstrap-deadlock', () => {
     expect(finding).toMatchObject({ severity: 'error', path: 'spec.podManagementPolicy', acknowledgeable: true });
     expect(finding.message).toContain('OrderedReady creates web-1 only when web-0 is ready');
     expect(finding.fix).toBe(
-      'write podManagementPolicy: Parallel before the first apply, because the field is immutable',
+      'write podManagementPolicy: Parallel; if the StatefulSet already exists, the API server rejects this change, so follow the steps that cdk8s-stateful diff --steps prints for it',
     );
   });
 
@@ -355,7 +355,7 @@ describe('ordered-ready-bootstrap-deadlock', () => {
         message:
           'readinessProbe of container "web" succeeds only when etcd serves requests, which needs more than one of its 3 members, but OrderedReady creates web-1 only when web-0 is ready; ' +
           'web-0 never becomes ready, so the StatefulSet never starts, and cannot recover from a full outage',
-        fix: 'write podManagementPolicy: Parallel before the first apply, because the field is immutable',
+        fix: 'write podManagementPolicy: Parallel; if the StatefulSet already exists, the API server rejects this change, so follow the steps that cdk8s-stateful diff --steps prints for it',
       },
     ]);
     expect([
@@ -381,10 +381,14 @@ describe('ordered-ready-bootstrap-deadlock', () => {
         message:
           'MinIO serves nothing until enough of its 3 members have found each other, but OrderedReady creates web-1 only when web-0 is ready, ' +
           'and Service "web" hides members that are not ready; a pod that does not become ready keeps all later pods from starting',
-        fix: 'write podManagementPolicy: Parallel before the first apply, and publishNotReadyAddresses: true on Service "web"',
+        fix: 'write publishNotReadyAddresses: true on Service "web", and write podManagementPolicy: Parallel; if the StatefulSet already exists, the API server rejects this change, so follow the steps that cdk8s-stateful diff --steps prints for it',
       },
     ]);
-    expect(minio(true)).toMatchObject([{ fix: 'write podManagementPolicy: Parallel before the first apply' }]);
+    expect(minio(true)).toMatchObject([
+      {
+        fix: 'write podManagementPolicy: Parallel; if the StatefulSet already exists, the API server rejects this change, so follow the steps that cdk8s-stateful diff --steps prints for it',
+      },
+    ]);
     // One suggested line would be only half of the fix.
     expect(minio(false)).toMatchObject([{ correction: undefined }]);
     expect(minio(true)).toMatchObject([{ correction: { set: { podManagementPolicy: 'Parallel' } } }]);

@@ -433,8 +433,10 @@ describe('revision-history-zero', () => {
       set.spec.revisionHistoryLimit = 0;
     });
     expect(others).toEqual([]);
-    expect(finding).toMatchObject({ severity: 'warning', path: 'spec.revisionHistoryLimit', acknowledgeable: true });
-    expect(finding.fix).toBe('write revisionHistoryLimit: 2 or more, or leave it out for the default of 10');
+    expect(finding).toMatchObject({ severity: 'info', path: 'spec.revisionHistoryLimit', acknowledgeable: true });
+    expect(finding.fix).toBe(
+      'write revisionHistoryLimit: 2 or more, or leave it out for the default of 10; if the StatefulSet already exists, keep its value until you run Kubernetes 1.33, because older API servers reject the change',
+    );
   });
 
   test('accepts a revisionHistoryLimit that is 1, unset or null', () => {

@@ -28,7 +28,7 @@ describe('env-name-unique', () => {
     expect(finding).toMatchObject({
       severity: 'warning',
       path: 'spec.template.spec.containers[0].env[2].name',
-      fix: 'remove either env[0] or env[2]',
+      fix: 'remove env[0], whose value is not used; if the StatefulSet already exists, make this change with kubectl replace, because kubectl apply removes both until the next apply',
     });
     expect(finding.message).toContain('has A twice with different values: the last one wins');
     expect(found({ name: 'A', value: '1' }, { name: 'A', value: '1' })[0].message).toContain(
@@ -339,7 +339,8 @@ describe('referenced-objects-exist', () => {
       given({}, [object('ServiceAccount', 'web', undefined, 'stage')], { serviceAccountName: 'web' }),
     ).toMatchObject([
       {
-        message: 'ServiceAccount "web" is in namespace "stage", not in "prod"; no pod can be created',
+        message:
+          'ServiceAccount "web" is in namespace "stage", not in "prod"; unless something else creates it there, no pod can be created',
         path: 'spec.template.spec.serviceAccountName',
       },
     ]);

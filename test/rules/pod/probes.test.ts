@@ -16,7 +16,7 @@ describe('liveness-differs-from-readiness', () => {
       afterChange(livenessDiffersFromReadiness, ({ container }) => {
         container.livenessProbe = { failureThreshold: 9, httpGet: { port: 'http', path: '/' } };
       }),
-    ).toMatchObject([{ severity: 'warning', path: 'spec.template.spec.containers[0].livenessProbe' }]);
+    ).toMatchObject([{ severity: 'info', path: 'spec.template.spec.containers[0].livenessProbe' }]);
   });
 
   test('accepts probes with different paths or handlers, and ignores probes without a handler', () => {
@@ -60,19 +60,19 @@ describe('liveness-differs-from-readiness', () => {
     }).map(({ message }) => message.split('; ')[1]);
   const OTHERS =
     'when a member cannot serve without the others (no quorum, no leader), the kubelet restarts it, and soon all the members';
-  const RECOVERY =
-    'the server cannot answer during crash recovery, so the kubelet keeps killing it before the recovery is done';
+  const SLOW_START =
+    'if a start takes longer than the probe allows, the kubelet keeps killing the container before it is ready';
   const http = { httpGet: { path: '/ready', port: 80 } };
   const command = (...words: string[]) => ({ exec: { command: words } });
 
-  test('warns that identical probes would kill a single replica during crash recovery, unless it has a startup probe or no data', () => {
+  test('says that identical probes would kill a single replica that starts slowly, unless it has a startup probe or no data', () => {
     expect([
       same(http),
       same(http, 1),
       same(http, 1, { startupProbe: http }),
       same(http, 1, { volumeMounts: [] }),
-    ]).toEqual([[OTHERS], [RECOVERY], [], []]);
-    expect(same(command('pg_isready', '-U', 'postgres'))).toEqual([RECOVERY]);
+    ]).toEqual([[OTHERS], [SLOW_START], [], []]);
+    expect(same(command('pg_isready', '-U', 'postgres'))).toEqual([SLOW_START]);
   });
 
   test.each([
@@ -403,7 +403,7 @@ describe('readiness-probe-present', () => {
     }).map(({ fix }) => fix);
 
   const TOGETHER =
-    'and only then add a readinessProbe: the members need each other to start, and under OrderedReady web-0 would wait for pods that are never created';
+    'and only then add a readinessProbe: the members need each other to start, and under OrderedReady web-0 would wait for pods that are never created; if the StatefulSet already exists, the API server rejects this change, so follow the steps that cdk8s-stateful diff --steps prints for it';
 
   test('suggests a probe that the first pod can pass alone when the policy is OrderedReady', () => {
     expect(advised(() => undefined)).toEqual([

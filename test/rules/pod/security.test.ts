@@ -375,7 +375,7 @@ describe('run-as-user-known', () => {
         severity: 'warning',
         path: 'spec.template.spec.securityContext.runAsUser',
         message:
-          'container "web" must not run as root (runAsNonRoot), has no runAsUser, and image "redis:8" starts as root: the kubelet does not start it',
+          'container "web" must not run as root (runAsNonRoot), has no runAsUser, and image "redis:8" starts as root: the kubelet does not start it, unless the cluster assigns a user, as OpenShift does',
         fix: 'write runAsUser: 999',
         acknowledgeable: true,
       },

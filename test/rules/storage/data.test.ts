@@ -309,14 +309,14 @@ describe('shared-claim-in-template', () => {
     expect(shared({}, inRendering(['ReadWriteOnce']))).toMatchObject([{ severity: 'error' }]);
   });
 
-  test('only warns if the shared PVC is mounted read-only or is ReadWriteMany', () => {
+  test('only warns if the shared PVC is mounted read-only, and gives an info if it is ReadWriteMany beside a claim template', () => {
     expect(shared({ readOnly: true })).toMatchObject([{ severity: 'warning' }]);
     expect(
       shared({}, ({ container }) => {
         container.volumeMounts[1].readOnly = true;
       }),
     ).toMatchObject([{ severity: 'warning' }]);
-    expect(shared({}, inRendering(['ReadWriteMany']))).toMatchObject([{ severity: 'warning' }]);
+    expect(shared({}, inRendering(['ReadWriteMany']))).toMatchObject([{ severity: 'info' }]);
   });
 
   test('accepts a read-only ReadOnlyMany PVC, a single replica, and a volume that a claim template replaces', () => {
@@ -482,7 +482,7 @@ describe('stateful-without-storage', () => {
           message:
             'there are no volumeClaimTemplates, and the replicas copy all their data from web-0.web.prod.svc.cluster.local: a master that is replaced starts empty, and ' +
             'every replica then drops its own data to match it',
-          fix: 'add a volume claim template for the data directory; acknowledge this only if you can afford to lose all data at once',
+          fix: 'add a volume claim template for the data directory; if the StatefulSet already exists, the API server rejects this change, so copy the data out first, then delete the StatefulSet and create it again; acknowledge this only if you can afford to lose all data at once',
         },
       ]);
     });

@@ -1,10 +1,14 @@
 import type { Build } from './builds';
 import { type Resource, UNKNOWN } from './resource';
 import { compatibleGroups } from './variants';
+import { isSinglePod } from '../../../model/objects/purpose';
+import { most } from '../../../model/objects/scale';
 import { append, groupBy } from '../../../model/values/collections';
 import { type Json, isSet, text, valueAt } from '../../../model/values/json';
+import { messageFields, messageOf } from '../../../rules/details';
 import { type Judged, RULES } from '../../../rules/engine';
 import { type Rule, SEVERITIES, type Severity, isConstraint, isForeign } from '../../../rules/rule';
+import { withPrefix } from '../../../text/message';
 import { stableField } from '../baseline';
 import { joinOmitted } from '../namespaces';
 
@@ -44,6 +48,8 @@ export type RunRules = (objects: readonly Json[], rules: readonly Rule[]) => Jud
 interface BuiltFinding {
   readonly judged: Judged;
   readonly involved: readonly Resource[];
+  /** Whether a patch, a component or a plugin that is not in the input may correct the mistake. */
+  readonly isDoubtful?: boolean;
 }
 
 /** Decides which findings in Kustomize sources still hold once the sources are built. */
@@ -80,7 +86,9 @@ export class BuiltSources {
    */
   holding(found: readonly Judged[], run: RunRules, writtenOf: (object: Json) => Json): Judged[] {
     const built = this.findings(found, run, writtenOf);
-    return found.filter((each) => !this.order.has(writtenOf(each.object)) || built.has(this.keyOf(each, writtenOf)));
+    const holds = (each: Judged): boolean =>
+      (built.get(this.keyOf(each, writtenOf)) ?? []).some(({ isDoubtful }) => !isDoubtful);
+    return found.filter((each) => !this.order.has(writtenOf(each.object)) || holds(each));
   }
 
   /** Like `holding`, but with the wording and severity of the build. The findings of custom rules are always kept. */
@@ -108,7 +116,11 @@ export class BuiltSources {
           (each) => resources.get(each) ?? [],
         );
         const key = this.keyOf(judged, (object) => resources.get(object)?.written);
-        if (this.isCertain({ judged, involved })) append(byKey, key, { judged, involved });
+        if (this.isCertain({ judged, involved })) {
+          append(byKey, key, { judged, involved });
+        } else if (involved.some(({ isUncertain }) => isUncertain)) {
+          append(byKey, key, { judged: asDoubtful(judged), involved, isDoubtful: true });
+        }
       }
     };
     // The constraints always run, because they keep the other rules away from values that are not known.
@@ -173,12 +185,32 @@ function rankOf({ finding }: Judged): number {
 
 /**
  * Takes the wording from the build, because that of the sources may name an assumed namespace or an object of another
- * variant. The finding keeps its place, by which baselines and suppressions know it, and its severity never rises.
+ * variant. The finding keeps its place, by which baselines and suppressions know it, and a build does not raise it.
  */
-function reworded(written: Judged, { judged: built, involved }: BuiltFinding): Judged {
+function reworded(written: Judged, { judged: built, involved, isDoubtful }: BuiltFinding): Judged {
+  if (isDoubtful) return asDoubtful(written);
   const hasOtherWords = involved.some(({ formerNames, hasUnknownValue }) => formerNames.length > 0 || hasUnknownValue);
-  if (rankOf(built) > rankOf(written)) return written;
+  if (rankOf(built) > rankOf(written) && !wasLoweredForReplicas(written, built)) return written;
   if (hasOtherWords) return { ...written, finding: { ...written.finding, severity: built.finding.severity } };
   const { namespace, name, path } = written.finding;
   return { ...written, finding: { ...built.finding, namespace, name, path } };
+}
+
+/** Whether a finding is milder in the sources only because they have one pod or none, while the build has more. */
+function wasLoweredForReplicas({ set, finding }: Judged, built: Judged): boolean {
+  if (set === undefined || built.set === undefined || !isSinglePod(set) || most(built.set) <= most(set)) return false;
+  // For one pod, that rule reports another mistake in the same field.
+  if (finding.ruleId === 'member-setting-shared') return false;
+  return built.finding.severity === 'error' || finding.subjects?.isWithoutPods === true;
+}
+
+function asDoubtful(judged: Judged): Judged {
+  const message = withPrefix(
+    'unless a part of the kustomization that was not read corrects it, ',
+    messageOf(judged.finding),
+  );
+  return {
+    ...judged,
+    finding: { ...judged.finding, ...messageFields(message), severity: 'info', acknowledgeable: true },
+  };
 }

@@ -1,0 +1,33 @@
+import { type FieldPath, type Json, map, text, valueAt } from '../../values/json';
+
+const ENCRYPTED = /ENC\[AES256_GCM,data:[^\]]*\]/;
+
+/** @see argoproj-labs/argocd-vault-plugin pkg/kube/util.go@0377241 (genericReplacement) */
+const VAULT_PATH = /<path:[^#<>]+#[^<>]+>/;
+/** With this annotation, argocd-vault-plugin replaces anything in angle brackets. */
+const VAULT_ANNOTATION = 'avp.kubernetes.io/path';
+const VAULT_KEY = /<[^<>\n]+>/;
+/** Argo CD passes the variables of an Application to its plugins with these prefixes. */
+const PLUGIN_VARIABLE = /\$\{?ARGOCD_(ENV|APP)_\w+\}?/;
+
+/** A reference of helmfile/vals, such as `ref+vault://kv/db#/password`. */
+const VALS_REFERENCE = /\bref\+\w+:\/\/\S+/;
+
+/** Whether SOPS has encrypted an object. Decrypting it also removes the field `sops`. */
+export function isEncrypted(object: Json): boolean {
+  const { mac, version } = map(object?.sops);
+  return mac !== undefined || version !== undefined;
+}
+
+/** How much of a field's value SOPS or a plugin of Argo CD replaces before the object is applied. */
+export function replacedBeforeApply(object: Json, path: FieldPath): 'all' | 'part' | 'nothing' {
+  const value = text(valueAt(object, path)) ?? '';
+  const [placeholder] = placeholdersOf(object).flatMap((pattern) => pattern.exec(value)?.[0] ?? []);
+  if (placeholder === undefined) return 'nothing';
+  return placeholder === value.trim() ? 'all' : 'part';
+}
+
+function placeholdersOf(object: Json): RegExp[] {
+  const ofVault = VAULT_ANNOTATION in map(object?.metadata?.annotations) ? VAULT_KEY : VAULT_PATH;
+  return [ofVault, PLUGIN_VARIABLE, VALS_REFERENCE, ...(isEncrypted(object) ? [ENCRYPTED] : [])];
+}

@@ -1,0 +1,54 @@
+// Parts of fixes that keep them safe for an app that is already running.
+import { isOperatorLabel } from '../model/objects/completion/operator-workloads';
+import { namesOfUsers, usersOfHost } from '../model/objects/host-users';
+import { isSimilarName } from '../model/objects/misspelt-names';
+import { type ObjectSet, namespaceOf } from '../model/objects/object-set';
+import type { SetView } from '../model/objects/set-view';
+import { requiredLabels, workloadsOf } from '../model/objects/workloads';
+import { type Json, inFull, map, text } from '../model/values/json';
+
+/** Follows a fix that changes an immutable field of a StatefulSet, for which `diff` has manual steps. */
+export const BY_RECREATING =
+  'if the StatefulSet already exists, the API server rejects this change, so follow the steps that cdk8s-stateful diff --steps prints for it';
+
+/** Follows a fix that changes the volume claim templates in a way that leaves the data behind. */
+export const BY_COPYING =
+  'if the StatefulSet already exists, the API server rejects this change, so copy the data out first, then delete the StatefulSet and create it again';
+
+/** Follows a fix that changes `clusterIP`. */
+export const BY_RECREATING_SERVICE =
+  'if the Service already exists, delete and recreate it, because the field is immutable';
+
+/** The labels that select the pods of a StatefulSet, ready to paste. */
+export function labelsToPaste({ selector, templateLabels }: SetView): string {
+  return inFull(map(selector).matchLabels ?? templateLabels);
+}
+
+/**
+ * The fix for a selector that matches no pod. It points the object at the StatefulSet only if no other pods can be
+ * meant, because a wrong guess would send clients to another server, or take a policy off its pods.
+ */
+export function selectorFix(object: Json, selector: Json, set: SetView, ifCertain: string): string {
+  if (!mayMeanOthers(object, selector, set)) return ifCertain;
+  return `select the labels of the pods that this ${object.kind} is meant for, or remove it if they no longer exist`;
+}
+
+function mayMeanOthers(object: Json, selector: Json, set: SetView): boolean {
+  const required = requiredLabels(selector);
+  if (required.some(([key]) => isOperatorLabel(key))) return true;
+  if (object.metadata?.name === set.name) return false;
+  // A selector that resembles none of the labels is probably for a workload outside the manifests.
+  const values = Object.values(set.templateLabels).map(String);
+  const resembles = ([, value]: readonly [string, string]): boolean => values.some((own) => isSimilarName(value, own));
+  if (required.length > 0 && !required.some(resembles)) return true;
+  const matchLabels = Object.fromEntries(required.filter(([key, value]) => set.templateLabels[key] === value));
+  return (
+    workloadsOf(set.all).firstSelectedBy(set.namespace, { matchLabels }, (other) => other.set !== set) !== undefined
+  );
+}
+
+/** Names the objects that use a Service, at the end of a fix that renames, recreates or redirects it. */
+export function andItsUsers(all: ObjectSet, service: Json): string {
+  const users = usersOfHost(all, namespaceOf(service), text(service.metadata?.name) ?? '');
+  return users.length === 0 ? '' : `; this affects ${namesOfUsers(users)}, where the Service is used`;
+}
