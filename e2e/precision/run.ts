@@ -1,4 +1,5 @@
 // The part `precision`: how many errors and warnings of `check` are worth a change, on apps that their owners run.
+import { readFileSync } from 'fs';
 import { parseArgs } from 'util';
 import { type Reported, compare, failuresOf } from './counting';
 import { type RenderedApp, renderedApps } from './rendered-apps';
@@ -6,6 +7,7 @@ import { reportOf } from './report';
 import { SAMPLES, type Sample, type Severity, repositoriesOf } from './repositories';
 import type { Finding } from '../../src';
 import { runCheck } from '../../src/cli/run-check';
+import { type AppliedFixes, unannouncedRisks } from '../../test/check/applied-fixes';
 
 /** The samples that may guide work on the rules. The other one shows whether that work holds for other apps. */
 const OPEN_SAMPLES: readonly Sample[] = SAMPLES.filter((sample) => sample !== 'set-aside');
@@ -13,6 +15,7 @@ const OPEN_SAMPLES: readonly Sample[] = SAMPLES.filter((sample) => sample !== 's
 interface Checked {
   readonly findings: readonly Reported[];
   readonly statefulSets: number;
+  readonly fixes: AppliedFixes;
 }
 
 async function check({ repository, name, file }: RenderedApp): Promise<Checked> {
@@ -29,7 +32,7 @@ async function check({ repository, name, file }: RenderedApp): Promise<Checked> 
     message: finding.message,
     fix: finding.fix,
   }));
-  return { findings, statefulSets: report.summary.statefulSets };
+  return { findings, statefulSets: report.summary.statefulSets, fixes: unannouncedRisks(readFileSync(file, 'utf8')) };
 }
 
 /** Prints one report for the samples together, and returns the reasons to fail. */
@@ -50,7 +53,10 @@ async function measure(samples: readonly Sample[], isVerbose: boolean): Promise<
   const origin = `${repositories.length} repositories (${organizations} of organizations)`;
   console.log(`# ${title}: ${origin}, ${apps.length} apps, ${statefulSets} StatefulSets\n`);
   console.log(reportOf(comparison, isVerbose));
-  return failuresOf(comparison).map((failure) => `${title}: ${failure}`);
+  const risks = apps.flatMap(({ fixes }) => fixes.risks);
+  const applied = apps.reduce((sum, { fixes }) => sum + fixes.applied, 0);
+  console.log(`Of ${applied} suggested edits, diff stops ${risks.length} whose fix does not say so.\n`);
+  return [...failuresOf(comparison), ...risks].map((failure) => `${title}: ${failure}`);
 }
 
 function parseSamples(list: string): readonly Sample[] {

@@ -9,6 +9,7 @@ import { DNS_RULES } from '../../src/rules/dns';
 import type { Rule } from '../../src/rules/rule';
 import { judge } from '../../src/rules/runner/run';
 import { PROVED_MINORS } from '../../src/rules/runner/target';
+import { unannouncedRisks } from '../check/applied-fixes';
 
 /** Pages about cluster DNS are held to more by the tests of their rules. */
 const withPage = RULES.filter((rule) => pages().includes(rule.id) && !DNS_RULES.includes(rule)).map(
@@ -28,6 +29,10 @@ describe.each(withPage)('the documentation page of the rule %s', (id, rule) => {
     const own = found.filter(({ ruleId }) => ruleId === id);
     expect(findings(rule, [...incorrect.objects], minor, clusterDomain)).toEqual(own);
     if (!differs(rule, 'severity')) expect(own.map(({ severity }) => severity)).toEqual(own.map(() => rule.severity));
+  });
+
+  test('suggests no edit that diff would stop, unless the fix says what to do for an existing object', () => {
+    expect(unannouncedRisks(incorrect.yaml, { minor, clusterDomain }).risks).toEqual([]);
   });
 
   test('has a correct example that no rule reports', () => {
