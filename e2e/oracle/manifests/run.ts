@@ -8,6 +8,7 @@ import { PageBlock, pagesIn, readBlocks } from './page-blocks';
 import { proveChanges } from './prove-changes';
 import { proveEvictions } from './prove-evictions';
 import { mutantsOf, proveFields, relatedMutants } from './prove-fields';
+import { proveFixes } from './prove-fixes';
 import { proveImmutable } from './prove-immutable';
 import { provePages } from './prove-pages';
 import { proveProcedures } from './prove-procedures';
@@ -36,6 +37,7 @@ const PART_NAMES = [
   'standards',
   'changes',
   'immutable',
+  'fixes',
   'evictions',
   'protection',
   'snapshots',
@@ -91,6 +93,7 @@ const PARTS: ReadonlyMap<string, (options: Options) => Promise<Part[]>> = new Ma
   ['standards', standardParts],
   ['changes', changeParts],
   ['immutable', immutableParts],
+  ['fixes', fixParts],
   ['evictions', evictionParts],
   ['protection', protectionParts],
   ['snapshots', snapshotParts],
@@ -227,6 +230,11 @@ function immutableParts({ kubernetes: versions }: Options): Promise<Part[]> {
   return Promise.all(
     versions.map((version) => attempt(`immutable fields, Kubernetes ${version}`, () => proveImmutable(version))),
   );
+}
+
+/** Tests what the fixes say about objects that already exist. */
+function fixParts({ kubernetes: versions }: Options): Promise<Part[]> {
+  return Promise.all(versions.map((version) => attempt(`fixes, Kubernetes ${version}`, () => proveFixes(version))));
 }
 
 /** Tests which evictions a PodDisruptionBudget allows. */
