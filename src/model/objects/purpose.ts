@@ -1,13 +1,12 @@
 // What a StatefulSet does, as far as the manifests show it. Our own constructs are assumed to do everything.
 import { serversIn } from './cluster-members';
 import { isDeclared } from './declared';
-import { namespaceOf } from './object-set';
-import { most } from './scale';
 import { usersOfHost } from './host-users';
 import { namesNeeded } from './names-used';
-import { OTHER_DATABASES, WEB_SERVER, isHelperImage } from '../../software/helpers';
+import { namespaceOf } from './object-set';
 import { isParked } from './other-workloads';
 import { oncePerInput } from './per-container';
+import { most } from './scale';
 import { meets } from './server-conditions';
 import type { ServiceView } from './services';
 import type { ContainerView, SetView } from './set-view';
@@ -15,6 +14,7 @@ import { storageClassOf } from './storage-class';
 import { hasStorage } from './volumes';
 import { type Workload, workloadsOf } from './workloads';
 import { SOFTWARE } from '../../software';
+import { OTHER_DATABASES, WEB_SERVER, isHelperImage } from '../../software/helpers';
 import { parseImage } from '../../software/image';
 import type { SoftwareFacts } from '../../software/software';
 import { type Json, list, map, text } from '../values/json';
