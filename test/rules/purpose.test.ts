@@ -294,6 +294,15 @@ test.each<[string, string, string, Change[]]>([
     'a host in a file',
     [remapped, withObject('v1', 'ConfigMap', 'app', { data: { 'app.yaml': 'db:\n  host: web\n  port: 80' } })],
   ],
+  [
+    'service-host-namespace',
+    'nothing',
+    'the target of an alias',
+    [
+      clientOf('db.data.svc'),
+      withObject('v1', 'Service', 'db', { spec: { type: 'ExternalName', externalName: 'db.data.svc.cluster.local' } }),
+    ],
+  ],
   ['pdb-not-for-rollouts', 'warning', 'two StatefulSets with voters', [twoQuorums]],
 ])('%s gives %s for %s', (id, severity, _, changes) => {
   expect(severityAfter(id, changes)).toBe(severity);

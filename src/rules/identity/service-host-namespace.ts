@@ -75,6 +75,8 @@ function hostsOf({ literal, called = '' }: Literal): ServiceHost[] {
 function otherNamespaceOf({ service, namespace }: ServiceHost, nearest: string, all: ObjectSet): string | undefined {
   if (all.find('Service', namespace, service) || all.find('Service', '', service)) return undefined;
   const found = all.find('Service', nearest, service) ?? all.findAnywhere('Service', service)[0];
+  // An alias shows that the real Service is somewhere else.
+  if (found?.spec?.type === 'ExternalName') return undefined;
   return found && namespaceOf(found);
 }
 
