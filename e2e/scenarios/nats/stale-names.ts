@@ -3,12 +3,13 @@ import { Scenario } from '../scenario';
 import { staleNames } from '../servers/stale-names';
 import { faultScenario } from '../servers/suite';
 
-const fault = staleNames({ prepare: addStream });
+/** NATS itself accepts a route from any server with the same cluster name and password. */
+const fault = staleNames({ prepare: addStream, twinPassword: 'another-password' });
 
 export const natsStaleNames: Scenario = {
   ...faultScenario({ ...NATS_DRIVER, faults: [fault] }, [fault.name]),
   name: 'nats-stale-names',
-  description: `NATS keeps every acknowledged message when ${fault.title}`,
+  description: `NATS keeps every acknowledged message when ${fault.title} that has another password`,
   system: 'NATS',
   slow: true,
 };

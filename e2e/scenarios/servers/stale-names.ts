@@ -8,7 +8,7 @@ import { otherNamespace } from '../namespaces';
 import { nodeNames } from '../nodes';
 import { Pod } from '../pod';
 
-/** All servers of this fault have the same password and no TLS, so that no failed login keeps them apart. */
+/** By default, all servers have the same password and no TLS, so that no failed login keeps them apart. */
 const PROPS: Partial<TrialProps> = { tls: undefined, metrics: undefined, backup: undefined };
 const [FIRST, SECOND, LAST] = [0, 1, 2];
 const NEIGHBOR = 'neighbor';
@@ -18,6 +18,8 @@ const SECONDS_MISLED = 12;
 export interface StaleNamesOptions {
   /** Whether the other members reach the first one through a Service with a fixed address, and ask no pod by name. */
   readonly followersUseService?: boolean;
+  /** The password of the server in the other namespace, for a class that needs it to tell the two apart. */
+  readonly twinPassword?: string;
   /** Creates what the writer needs in a new server. */
   prepare?(trial: Trial): Promise<unknown>;
 }
@@ -52,7 +54,7 @@ async function misleadMembers(trial: Trial, twin: Trial, options: StaleNamesOpti
   await driver.whenFormed?.(trial);
   // Without their first member, the others stay empty and say so.
   twin.onlyMembers = [SECOND, LAST];
-  await twin.create(PROPS);
+  await twin.create(PROPS, options.twinPassword);
 
   await returnEmptyAndAlone(trial, FIRST, async () => {
     context.step('the names lead to empty members of another server in the same namespace');

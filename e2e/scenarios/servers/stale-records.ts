@@ -1,3 +1,4 @@
+import { whileDropping } from './dropped-packets';
 import type { Trial } from './trial';
 import { runTool } from '../../build/cached-folder';
 import { Pod } from '../pod';
@@ -20,12 +21,17 @@ export async function whileNamesLeadTo(
     addressType: 'IPv4',
     endpoints: strangers.map(({ ordinal, address }) => ({ hostname: trial.podName(ordinal), addresses: [address] })),
   };
-  await client.apply([slice]);
-  try {
-    await action();
-  } finally {
-    await client.delete(await client.pathOf(slice));
-  }
+  // The writer uses these names too, and a write that the other server confirmed would count as lost.
+  const { status } = await client.get(trial.context.path(`pods/${trial.writer.pod}`));
+  const fromWriter = strangers.map(({ address }) => ({ source: status.podIP, destination: address }));
+  await whileDropping(fromWriter, async () => {
+    await client.apply([slice]);
+    try {
+      await action();
+    } finally {
+      await client.delete(await client.pathOf(slice));
+    }
+  });
 }
 
 /**

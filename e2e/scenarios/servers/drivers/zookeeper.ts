@@ -27,6 +27,7 @@ const WRITER = `if [ -n "$ZOOKEEPER_PASSWORD" ]; then
 ${pageBlock(PAGE, 'client')}
 echo 'Wrong { org.apache.zookeeper.server.auth.DigestLoginModule required username="app" password="wrong"; };' >> "$jaas"
 fi
+[ -n "$ZOOKEEPER_CA_FILE" ] || CLIENT_JVMFLAGS="$CLIENT_JVMFLAGS -Dzookeeper.client.secure=false"
 exec java -Xmx64m -Dsun.net.inetaddr.ttl=2 $CLIENT_JVMFLAGS -cp '/conf:/opt/client:/opt/zookeeper/*' Client`;
 
 /** Gives the client more CPU. With the usual request, its handshakes time out on a busy machine. */
