@@ -15,16 +15,21 @@ settings=("$@")
 export PGHOST=$PRIVATE
 rm -rf "$NEW"
 
-# init_folder ARGUMENT...: runs initdb. initdb needs a user name, so nss_wrapper supplies one if the platform has
-# assigned a user ID without a name.
+# with_user_name COMMAND...: initdb and the single-user mode need a user name, so nss_wrapper supplies one if the
+# platform has assigned a user ID without a name.
 # See https://github.com/docker-library/postgres/blob/6edb0a8c4def/docker-entrypoint.sh#L68
-init_folder() (
+with_user_name() (
   if ! id -un &> /dev/null; then
     export LD_PRELOAD=libnss_wrapper.so NSS_WRAPPER_PASSWD=$PGHOST/passwd NSS_WRAPPER_GROUP=/etc/group
     echo "postgres:x:$(id -u):$(id -g)::/:/bin/false" > "$NSS_WRAPPER_PASSWD"
   fi
-  initdb --username=postgres --auth=reject --encoding=UTF8 --no-instructions "$@" > /dev/null
+  "$@"
 )
+
+# init_folder ARGUMENT...
+init_folder() {
+  with_user_name initdb --username=postgres --auth=reject --encoding=UTF8 --no-instructions "$@" > /dev/null
+}
 
 # copy HOST ARGUMENT...
 copy() {
@@ -42,7 +47,7 @@ wait_as_empty() {
   init_folder --pgdata="$folder" --no-sync --wal-segsize=1 "${options[@]}"
   # is_empty recognizes this member by the role. The only access rule is for that role, which may not log in.
   role=$(empty_role "$POD_NAME")
-  echo "CREATE ROLE $role NOLOGIN" | postgres --single -D "$folder" "${small[@]}" --exit_on_error=on --log_checkpoints=off postgres > /dev/null
+  echo "CREATE ROLE $role NOLOGIN" | with_user_name postgres --single -D "$folder" "${small[@]}" --exit_on_error=on --log_checkpoints=off postgres > /dev/null
   echo "host postgres $role all trust" > "$folder/pg_hba.conf"
   postgres -D "$folder" --port="$(empty_port "$POD_NAME")" '--listen_addresses=*' --unix_socket_directories= \
     "${small[@]}" --lc_messages=C --log_min_messages=panic &

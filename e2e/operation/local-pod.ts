@@ -21,6 +21,8 @@ export interface LocalImage {
   readonly install: () => string;
   /** Writes the files that the image would bring, and returns the variables that it would set. */
   readonly prepare: (pod: LocalPod) => Record<string, string>;
+  /** The user ID of the pod's processes. By default, they have one with a name on this machine. */
+  readonly userId?: number;
 }
 
 /** Renders a chart. The server in it must be called `db`. */
@@ -39,6 +41,7 @@ export function addressOf(ordinal: number): string {
 export class LocalPod {
   public readonly name: string;
   private readonly variables: Record<string, string>;
+  private readonly asUser: readonly string[];
   private readonly running = new Map<string, RunningProcess>();
 
   public constructor(
@@ -48,6 +51,7 @@ export class LocalPod {
     public readonly ordinal = 0,
   ) {
     this.name = `db-${ordinal}`;
+    this.asUser = image.userId === undefined ? NOT_ROOT : ['unshare', `--map-user=${image.userId}`, '--map-group=1'];
     for (const folder of [...FOLDERS, 'bin']) mkdirSync(this.file(folder), { recursive: true });
     for (const mount of ['scripts', 'databases']) {
       const files = objects.find(({ kind, metadata }) => kind === 'ConfigMap' && metadata.name === `db-${mount}`);
@@ -103,12 +107,12 @@ export class LocalPod {
 
   /** Runs a command as `kubectl exec` does. */
   public exec(command: readonly string[], container = this.containers[0]): Promise<Outcome> {
-    return execute([...NOT_ROOT, ...command.map((word) => this.moved(word))], this.environment(container));
+    return execute([...this.asUser, ...command.map((word) => this.moved(word))], this.environment(container));
   }
 
   /** Starts a command that keeps running. `name` is for its log. */
   public spawn(name: string, command: readonly string[], container = this.containers[0]): RunningProcess {
-    const words = [...NOT_ROOT, ...command.map((word) => this.moved(word))];
+    const words = [...this.asUser, ...command.map((word) => this.moved(word))];
     const options = { env: this.environment(container), graceSeconds: 0 };
     return this.run.processes.start(`${this.name}-${name}`, 'env', words, options);
   }

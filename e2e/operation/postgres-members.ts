@@ -2,20 +2,32 @@ import { doesNotMatch, match, strictEqual } from 'assert';
 import { existsSync, rmSync } from 'fs';
 import type { Case } from './case';
 import { IMAGES, SINGLE } from './images';
-import { LocalPod, addressOf, render } from './local-pod';
+import { type LocalImage, LocalPod, addressOf, render } from './local-pod';
 import { startAll } from './redis-members';
 import { Postgres } from '../../src';
+import { installPackages } from '../cluster/debian-packages';
 import { succeeded } from '../databases/postgres';
 import { Run } from '../process/run';
 import { waitFor } from '../process/wait';
+import { NSS_WRAPPER } from '../scenarios/postgres/images';
 
 const DATA = 'var/lib/postgresql/data/pgdata';
 
+/** The user has no entry in /etc/passwd, as in the Alpine images and on OpenShift. */
+const WITH_NAMELESS_USER: LocalImage = {
+  ...IMAGES.postgres,
+  userId: 54321,
+  install: () => {
+    if (!existsSync(NSS_WRAPPER)) installPackages(['libnss-wrapper']);
+    return IMAGES.postgres.install();
+  },
+};
+
 /** A primary and its standby. The same ordinal has the same address in every namespace, as after a stale DNS answer. */
-function members(run: Run, namespace: string): LocalPod[] {
+function members(run: Run, namespace: string, image = IMAGES.postgres): LocalPod[] {
   const props = { ...SINGLE, replicas: 2, version: '17.10-trixie' };
   const objects = render((chart) => new Postgres(chart, 'db', props), namespace);
-  return [0, 1].map((ordinal) => new LocalPod(run, IMAGES.postgres, objects, ordinal));
+  return [0, 1].map((ordinal) => new LocalPod(run, image, objects, ordinal));
 }
 
 async function sql(pod: LocalPod, statement: string): Promise<string> {
@@ -105,5 +117,10 @@ export const MEMBER_CASES: readonly Case[] = [
     title: 'Postgres lets nobody log in at the port of an empty standby',
     image: IMAGES.postgres,
     test: refuseLogins,
+  },
+  {
+    title: 'Postgres starts and replicates with a user ID that has no name',
+    image: WITH_NAMELESS_USER,
+    test: (run) => store(members(run, 'prod', WITH_NAMELESS_USER), 'ours'),
   },
 ];

@@ -42,7 +42,7 @@ const DEBIAN_PROGRAMS = [
 ].map((name) => `/usr/bin/${name}`);
 const ENTRY_POINT = resolve(__dirname, '..', '..', 'images', 'postgres', 'docker-entrypoint.sh');
 const EXPORTER = '/usr/bin/prometheus-postgres-exporter';
-const NSS_WRAPPER = `/usr/lib/${process.arch === 'arm64' ? 'aarch64' : 'x86_64'}-linux-gnu/libnss_wrapper.so`;
+export const NSS_WRAPPER = `/usr/lib/${process.arch === 'arm64' ? 'aarch64' : 'x86_64'}-linux-gnu/libnss_wrapper.so`;
 
 export const POSTGRES_PACKAGES: ReadonlyMap<string, string> = new Map([
   [EXPORTER, 'prometheus-postgres-exporter'],

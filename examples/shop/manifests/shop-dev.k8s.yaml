@@ -240,13 +240,16 @@ data:
     settings=("$@")
     export PGHOST=$PRIVATE
     rm -rf "$NEW"
-    init_folder() (
+    with_user_name() (
       if ! id -un &> /dev/null; then
         export LD_PRELOAD=libnss_wrapper.so NSS_WRAPPER_PASSWD=$PGHOST/passwd NSS_WRAPPER_GROUP=/etc/group
         echo "postgres:x:$(id -u):$(id -g)::/:/bin/false" > "$NSS_WRAPPER_PASSWD"
       fi
-      initdb --username=postgres --auth=reject --encoding=UTF8 --no-instructions "$@" > /dev/null
+      "$@"
     )
+    init_folder() {
+      with_user_name initdb --username=postgres --auth=reject --encoding=UTF8 --no-instructions "$@" > /dev/null
+    }
     copy() {
       rm -rf "$NEW"
       PGPASSWORD=$(replication_password) pg_basebackup --dbname="$(login "$1" replication)" --no-password --pgdata="$NEW" --checkpoint=fast "${@:2}"
@@ -256,7 +259,7 @@ data:
       if is_at_least 16; then options=(--set=huge_pages=off); fi
       init_folder --pgdata="$folder" --no-sync --wal-segsize=1 "${options[@]}"
       role=$(empty_role "$POD_NAME")
-      echo "CREATE ROLE $role NOLOGIN" | postgres --single -D "$folder" "${small[@]}" --exit_on_error=on --log_checkpoints=off postgres > /dev/null
+      echo "CREATE ROLE $role NOLOGIN" | with_user_name postgres --single -D "$folder" "${small[@]}" --exit_on_error=on --log_checkpoints=off postgres > /dev/null
       echo "host postgres $role all trust" > "$folder/pg_hba.conf"
       postgres -D "$folder" --port="$(empty_port "$POD_NAME")" '--listen_addresses=*' --unix_socket_directories= \
         "${small[@]}" --lc_messages=C --log_min_messages=panic &
