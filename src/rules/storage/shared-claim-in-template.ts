@@ -19,7 +19,7 @@ export const sharedClaimInTemplate: Rule = {
   title: 'the pod template of a StatefulSet with several replicas does not mount a shared PersistentVolumeClaim',
   source:
     'kubernetes v1.36.3 pkg/controller/volume/attachdetach/reconciler/reconciler.go L396; paperclipinc/openclaw#328',
-  set: (set, report, { closedWorld }) => {
+  set: (set, report) => {
     const members = most(set);
     if (members <= 1) return;
     const claims = claimNames(set);
@@ -32,9 +32,7 @@ export const sharedClaimInTemplate: Rule = {
       const reached =
         modes.some((mode) => mode === 'ReadWriteMany' || mode === 'ReadOnlyMany') || (!alone && staysOnOneNode(set));
       if (reads && reached) return;
-      // Beside PVCs of their own, a PVC that is not in the manifests may well be a shared file system.
-      const mayBeReached = modes.length === 0 && !closedWorld && isSharedOnPurpose(set, volume);
-      const severity = reads || reached || mayBeReached ? 'warning' : 'error';
+      const severity = reads || reached ? 'warning' : 'error';
       report({
         object: set.object,
         path: set.podPath('volumes', i, 'persistentVolumeClaim'),

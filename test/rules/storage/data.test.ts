@@ -302,9 +302,8 @@ describe('shared-claim-in-template', () => {
     expect([28, 34, 36].flatMap((minor) => findings(sharedClaimInTemplate, validSet().objects, minor))).toEqual([]);
   });
 
-  test('reports one PVC in the pod template that three replicas would share, as a warning if it is unknown and they also have their own', () => {
-    expect(shared()).toMatchObject([{ severity: 'warning' }]);
-    expect(shared({}, ({ set }) => delete set.spec.volumeClaimTemplates)).toMatchObject([
+  test('reports one PVC in the pod template that three replicas would share', () => {
+    expect(shared()).toMatchObject([
       { severity: 'error', path: 'spec.template.spec.volumes[0].persistentVolumeClaim' },
     ]);
     expect(shared({}, inRendering(['ReadWriteOnce']))).toMatchObject([{ severity: 'error' }]);
