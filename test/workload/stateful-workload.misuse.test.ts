@@ -183,7 +183,8 @@ describe('security', () => {
     const { chart: scope } = db({ isolate: true });
     const policies = Testing.synth(scope).filter((o) => o.kind === 'NetworkPolicy');
     expect(policies.map((p) => p.metadata.name)).toEqual(['db']);
-    expect(policies[0].spec.egress).toHaveLength(2);
+    const firstPorts = policies[0].spec.egress.map(({ ports }: any) => ports?.[0].port);
+    expect(firstPorts).toEqual([undefined, 53, 5353, 8053]);
   });
 });
 
