@@ -56,6 +56,8 @@ jobs:
             root: true
           - part: settings
             root: true
+          - part: network-policies
+            root: true
           - part: recovery
             root: true
           - part: postgres-copies
@@ -104,6 +106,7 @@ jobs:
           - upgrades
           - startup
           - settings
+          - network-policies
           - appendfsync
           - recovery
           - backup-choice
