@@ -312,3 +312,5 @@ spec:
   egress:
     - to: [{ podSelector: { matchLabels: { app.kubernetes.io/name: db } } }]
       ports: [{ port: 53, protocol: UDP }]
+    - to: [{ namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: openshift-dns } } }]
+      ports: [{ port: 5353, protocol: UDP }]
