@@ -74,14 +74,12 @@ copy_primary() {
 
 # state_without_login POD ERROR: prints the state of a member at whose port 5432 the login has failed with ERROR.
 state_without_login() {
-  local port
-  port=$(empty_port "$1")
-  if ! pg_isready --quiet --timeout=3 --host="$1.$MEMBER_DOMAIN" --port="$port"; then
-    echo "silent (no answer at port $port, where it listens if it is empty; at port 5432: $2)"
+  if ! has_listener "$1"; then
+    echo "silent (no answer at port $(empty_port "$1"), where it listens if it is empty; at port 5432: $2)"
   elif is_empty "$1"; then
     echo empty
   else
-    echo "silent (an empty member answers, but does not prove that it is $1. Either DNS still leads to another pod, or $1 runs the scripts of cdk8s-stateful 0.7.0 or earlier. If this lasts, delete the pod $1, but not its PVC)"
+    echo "silent ($(why_unproven "$1"))"
   fi
 }
 

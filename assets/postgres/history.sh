@@ -100,8 +100,25 @@ is_empty() {
   [[ $refusal == *"role \"$role\" is not permitted to log in"* ]]
 }
 
+# has_listener POD: succeeds if any pod answers at the name and port where that member listens while it has no data.
+has_listener() {
+  pg_isready --quiet --timeout=3 --host="$1.$MEMBER_DOMAIN" --port="$(empty_port "$1")"
+}
+
+# why_unproven POD
+why_unproven() {
+  echo "an empty member answers, but does not prove that it is $1. Either DNS still leads to another pod, or $1 runs the scripts of cdk8s-stateful 0.7.0 or earlier. If this lasts, delete the pod $1, but not its PVC"
+}
+
+# A file keeps the message from being repeated, because this runs in a subshell.
 compare_with() {
-  compare "$POD_NAME" "$1" 2> /dev/null || if is_empty "$1"; then echo empty; fi
+  if compare "$POD_NAME" "$1" 2> /dev/null || ! has_listener "$1"; then return 0; fi
+  if is_empty "$1"; then
+    echo empty
+  elif [ ! -e "$RUN/unproven-$1" ]; then
+    touch "$RUN/unproven-$1"
+    echo "The state of $1 is unknown: $(why_unproven "$1")." >&2
+  fi
 }
 
 set_aside() {

@@ -87,6 +87,20 @@ async function loseDiskBeside(run: Run, stranger: 'empty' | 'with data', reason:
   }
 }
 
+async function restartBesideEmptyStranger(run: Run): Promise<void> {
+  const otherRun = new Run();
+  try {
+    const [primary, standby] = members(run, 'prod');
+    await store([primary, standby], 'ours');
+    members(otherRun, 'staging')[1].start();
+    await startUntil(primary, /The state of db-1 is unknown: .* delete the pod db-1, but not its PVC/);
+    await primary.untilReady();
+    strictEqual(await sql(primary, 'TABLE words'), 'ours');
+  } finally {
+    await otherRun.stop();
+  }
+}
+
 async function refuseLogins(run: Run): Promise<void> {
   const [primary, standby] = members(run, 'prod');
   const inPrimary = (line: string) => primary.exec(['bash', '-c', `. /scripts/lib.sh; . /scripts/history.sh; ${line}`]);
@@ -112,6 +126,11 @@ export const MEMBER_CASES: readonly Case[] = [
     title: 'Postgres neither copies nor changes a standby from another namespace that has the same name and password',
     image: IMAGES.postgres,
     test: (run) => loseDiskBeside(run, 'with data', /its DNS name leads to another pod/),
+  },
+  {
+    title: 'Postgres names the pod to restart while a primary with data waits for an empty member without a proof',
+    image: IMAGES.postgres,
+    test: restartBesideEmptyStranger,
   },
   {
     title: 'Postgres lets nobody log in at the port of an empty standby',
