@@ -907,14 +907,12 @@ data:
       done
     }
     state_without_login() {
-      local port
-      port=$(empty_port "$1")
-      if ! pg_isready --quiet --timeout=3 --host="$1.$MEMBER_DOMAIN" --port="$port"; then
-        echo "silent (no answer at port $port, where it listens if it is empty; at port 5432: $2)"
+      if ! has_listener "$1"; then
+        echo "silent (no answer at port $(empty_port "$1"), where it listens if it is empty; at port 5432: $2)"
       elif is_empty "$1"; then
         echo empty
       else
-        echo "silent (an empty member answers, but does not prove that it is $1. Either DNS still leads to another pod, or $1 runs the scripts of cdk8s-stateful 0.7.0 or earlier. If this lasts, delete the pod $1, but not its PVC)"
+        echo "silent ($(why_unproven "$1"))"
       fi
     }
     state_of() {
@@ -1248,8 +1246,20 @@ data:
         --dbname="host=$1.$MEMBER_DOMAIN port=$(empty_port "$1") user=$role dbname=postgres sslmode=disable connect_timeout=3") || true
       [[ $refusal == *"role \"$role\" is not permitted to log in"* ]]
     }
+    has_listener() {
+      pg_isready --quiet --timeout=3 --host="$1.$MEMBER_DOMAIN" --port="$(empty_port "$1")"
+    }
+    why_unproven() {
+      echo "an empty member answers, but does not prove that it is $1. Either DNS still leads to another pod, or $1 runs the scripts of cdk8s-stateful 0.7.0 or earlier. If this lasts, delete the pod $1, but not its PVC"
+    }
     compare_with() {
-      compare "$POD_NAME" "$1" 2> /dev/null || if is_empty "$1"; then echo empty; fi
+      if compare "$POD_NAME" "$1" 2> /dev/null || ! has_listener "$1"; then return 0; fi
+      if is_empty "$1"; then
+        echo empty
+      elif [ ! -e "$RUN/unproven-$1" ]; then
+        touch "$RUN/unproven-$1"
+        echo "The state of $1 is unknown: $(why_unproven "$1")." >&2
+      fi
     }
     set_aside() {
       inspect "$1" --command="COPY (SELECT WHERE false) TO '$OTHER_HISTORY'"
