@@ -2,23 +2,25 @@ import { type Short, rendering } from './short-set';
 import { compare } from '../../src/diff/engine/compare';
 
 const POSTGRES = { image: 'postgres:16.4', at: '/var/lib/postgresql/data' };
+/** The home directory of a container that runs as root and does not set HOME. */
+const DEFAULT_HOME = '/root';
 const home = (HOME: string): Short => ({ at: `${HOME}/.app`, env: { HOME } });
 
 test.each<[string, string, Short, Short]>([
-  ['the mount moves together with HOME', 'review', home('/root'), home('/home/app')],
-  ['the mount moves into a HOME that was not set before', 'review', { at: '/root/.app' }, home('/srv')],
-  ['the mount moves and HOME stays', 'hazard', home('/root'), { at: '/home/app/.app' }],
-  ['the mount moves to another place within a new HOME', 'hazard', home('/root'), { ...home('/srv'), at: '/srv/app' }],
+  ['the mount moves together with HOME', 'review', home('/old'), home('/home/app')],
+  ['the mount moves into a HOME that was not set before', 'review', { at: home(DEFAULT_HOME).at }, home('/srv')],
+  ['the mount moves and HOME stays', 'hazard', home('/old'), { at: '/home/app/.app' }],
+  ['the mount moves to another place within a new HOME', 'hazard', home('/old'), { ...home('/srv'), at: '/srv/app' }],
   [
     'the mount moves with HOME and gets a subPath',
     'hazard',
-    home('/root'),
+    home('/old'),
     { ...home('/srv'), mount: { subPath: 'a' } },
   ],
   [
     'the mount moves with HOME, but an option names the old path',
     'hazard',
-    { ...home('/root'), args: ['--models=/root/.app'] },
+    { ...home('/old'), args: ['--models=/old/.app'] },
     home('/srv'),
   ],
   [
