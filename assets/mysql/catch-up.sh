@@ -8,7 +8,7 @@ set -uo pipefail
 copy_again() {
   local own primary error
   own=$(client --execute="SELECT $EXECUTED") || return
-  # There is no row if a stale DNS record leads to another pod.
+  # There is no row if a stale DNS record leads to another pod. The prefix tells that apart from a primary without transactions.
   primary=$(ask "$PRIMARY_HOST" "SELECT CONCAT('has:', $EXECUTED) WHERE @@report_host = '$PRIMARY_HOST'") && [ -n "$primary" ] || return
   if ! contains "${primary#has:}" "$own"; then
     report "This replica has transactions that the primary lacks, so it keeps its data. To discard the replica's data, delete its PVC and its pod."
