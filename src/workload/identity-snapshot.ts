@@ -2,6 +2,7 @@ import { IConstruct } from 'constructs';
 import { identityTables, tableText } from './output/identity-table';
 import { blocksText } from './output/snapshot-block';
 import type { CheckedConstruct } from './synth/checked-construct';
+import { hasInventedName } from './synth/invented-names';
 import { Registry } from './synth/registry';
 import { blocksBelow } from './synth/snapshot-scope';
 
@@ -21,7 +22,8 @@ export class IdentitySnapshot {
    * does not change with images, container resources, or labels that select nothing.
    *
    * @param scope an app, a chart or any other construct
-   * @throws if the scope has no StatefulSet and no `CoreDnsPatch`, because such a test could never fail
+   * @throws if the scope has no StatefulSet and no `CoreDnsPatch`, because such a test could never fail; and with
+   * the errors of the synth if a workload in the snapshot has no valid name
    */
   public static complete(scope: IConstruct): IdentitySnapshot {
     const blocks = blocksBelow(scope);
@@ -32,7 +34,7 @@ export class IdentitySnapshot {
           'pass the app or the chart that contains them, after they have been added',
       );
     }
-    return new IdentitySnapshot(blocksText(blocks), blocks);
+    return new IdentitySnapshot(scope, blocksText(blocks), blocks);
   }
 
   /**
@@ -51,13 +53,16 @@ export class IdentitySnapshot {
         construct._target.clusterDomain,
       );
     const tables = Registry.of(scope).below(scope).flatMap(byDomain);
-    return new IdentitySnapshot(tableText(tables), tables);
+    return new IdentitySnapshot(scope, tableText(tables), tables);
   }
 
   private constructor(
+    scope: IConstruct,
     private readonly formatted: string,
     private readonly entries: readonly object[],
-  ) {}
+  ) {
+    if (hasInventedName(scope, formatted)) Registry.of(scope).throwErrors();
+  }
 
   /** The snapshot as plain text, with a block for each StatefulSet and a line for each of its pods. */
   public get text(): string {

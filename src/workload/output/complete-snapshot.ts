@@ -109,7 +109,7 @@ function autoscalerFacts(set: SetView, table: IdentityTable): Fact[] {
       ),
     ];
   }
-  if (set.replicasWritten || set.autoscaler === undefined) return [];
-  const range = `${set.replicas} to ${set.autoscaler.spec?.maxReplicas}`;
+  if (set.replicasWritten || set.scaler === undefined) return [];
+  const range = `${set.replicas} to ${set.scaler.max}`;
   return [fact('autoscaled', `${range} replicas; the budget, orders and pods are for the minimum`)];
 }

@@ -1,6 +1,7 @@
 import type { IConstruct } from 'constructs';
 import { hasLabelCharacters } from '../../model/identity/dns-names';
 import { nameFromId } from '../../model/identity/names';
+import { inventedName } from '../synth/invented-names';
 import type { DeclarationProblem } from '../validation/problem';
 
 /** The ids that the inner construct of a wrapper usually has. They say nothing about what it runs. */
@@ -50,6 +51,6 @@ export function serverName(
 }
 
 /** A valid name that no other workload has, so that the error about the name stays the only one. */
-function substituteName({ addr }: IConstruct['node']): string {
-  return `unnamed-${addr.slice(-6)}`;
+function substituteName(node: IConstruct['node']): string {
+  return inventedName({ node }, `unnamed-${node.addr.slice(-6)}`);
 }

@@ -137,9 +137,19 @@ export class Registry {
     const fresh = this.verdict.isFor(this.synth.pass);
     if (again && fresh) this.print(known);
     if ((again && !fresh) || !this.verdict.holdsForObject(known, object)) this.judge();
+    this.throwKnownErrors();
+    return this.verdict.known!.rendered.get(object);
+  }
+
+  /** Throws the errors that a synth would report now, if there are any. */
+  public throwErrors(): void {
+    this.verdict.judge();
+    this.throwKnownErrors();
+  }
+
+  private throwKnownErrors(): void {
     const errors = this.refusals.lines();
     if (errors.length > 0) throw new Error(`Validation failed with the following errors:\n  ${errors.join('\n  ')}`);
-    return this.verdict.known!.rendered.get(object);
   }
 
   /** Runs the rules and prints new warnings. An error ends the current synth. */

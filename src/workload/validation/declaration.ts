@@ -23,6 +23,7 @@ import { singleReplica } from '../parts/budget';
 import { NamespaceToken, tokenProblems } from '../parts/resolved-props';
 import { ServicePort } from '../renderers/service';
 import type { StatefulWorkloadProps } from '../stateful-workload-props';
+import { inventedName } from '../synth/invented-names';
 import { resolvedValue } from '../synth/tokens';
 
 interface WorkloadToCheck extends IConstruct, WorkloadWithMaps {
@@ -94,7 +95,7 @@ export class Declaration {
       message: `expected a string as the name, got ${describeArgument(known)}`,
       fix: 'write the name as a string',
     });
-    return `${call}-${this.nameless++}`;
+    return inventedName(this.owner, `${call}-${this.nameless++}`);
   }
 
   /** Accepts the findings of a rule, and records the reason in an annotation on the StatefulSet. */
