@@ -1,12 +1,12 @@
-import type { Platform } from '../model/objects/completion/platform';
-import type { Correction } from '../model/values/correction';
-import type { Message } from '../text/message';
 import type { Constraint } from './fields/constraint';
 import type { ShapeMismatch } from './fields/walk';
+import type { Platform } from '../model/objects/completion/platform';
 import type { ObjectSet } from '../model/objects/object-set';
 import type { SetView } from '../model/objects/set-view';
+import type { Correction } from '../model/values/correction';
 import type { FieldPath, Json } from '../model/values/json';
 import type { Subjects } from '../model/values/subjects';
+import type { Message } from '../text/message';
 
 export type Severity = 'error' | 'warning' | 'info';
 
@@ -145,6 +145,13 @@ export const TOKEN_NOT_MOUNTED = 'token-not-mounted';
 /** Reported for labels, annotations and variables without a value. */
 export const ENTRY_WITHOUT_VALUE = 'entry-without-value';
 
+/** The result of `self()` is in a place where the kubelet does not expand it. */
+export const SELF_UNEXPANDED = 'self-unexpanded';
+/** `addPodFile()` has an override for a pod that does not exist. */
+export const POD_FILE_UNUSED = 'pod-file-unused';
+/** The ConfigMap of `addPodFile()` is too large. */
+export const POD_FILES_SIZE = 'pod-files-size';
+
 /** The result of `selfShell()` is in a place where no shell expands it. */
 export const SELF_SHELL_UNEXPANDED = 'self-shell-unexpanded';
 
@@ -210,6 +217,9 @@ export const OF_DECLARATIONS: readonly string[] = [
   TOKEN_NOT_MOUNTED,
   ENTRY_WITHOUT_VALUE,
   SELF_SHELL_UNEXPANDED,
+  SELF_UNEXPANDED,
+  POD_FILE_UNUSED,
+  POD_FILES_SIZE,
   POD_METADATA_IGNORED,
   SOFTWARE_EMPTY_MEMBER,
   SOFTWARE_CRASH_LOSS,

@@ -359,7 +359,7 @@ export class StatefulIdentity {
    * @throws if the template contains something that the kubelet cannot fill in; `StatefulWorkload.identity` reports this during the synth instead
    */
   public self(template: string): string {
-    this._watch?.own();
+    this._watch?.ownByKubelet();
     return this._fill(template, ownByEnv(this._names, POD_NAME_ENV, this.ordinalEnv), 'self');
   }
 
@@ -373,8 +373,9 @@ export class StatefulIdentity {
    * @throws if the template contains something that a shell cannot fill in; `StatefulWorkload.identity` reports this during the synth instead
    */
   public selfShell(template: string): string {
-    this._watch?.ownInShell();
-    return this._fill(template, ownByShell(this._names, POD_NAME_ENV), 'selfShell');
+    const result = this._fill(template, ownByShell(this._names, POD_NAME_ENV), 'selfShell');
+    this._watch?.ownInShell(result);
+    return result;
   }
 
   /**

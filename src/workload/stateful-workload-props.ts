@@ -14,7 +14,11 @@ import { UpdatePolicy } from './update-policy';
 
 /** The smallest and the largest number of replicas that an autoscaler may choose. */
 export interface ReplicaRange {
-  /** Minimum number of pods, an integer of at least 1. PodDisruptionBudgets and peer lists are computed from it. */
+  /**
+   * Minimum number of pods. PodDisruptionBudgets and peer lists are computed from it.
+   *
+   * It can be 0 if KEDA scales a workload whose pods are independent. They are then computed for one pod.
+   */
   readonly min: number;
   /** Maximum number of pods, an integer of at least `min`. You can get the names of all pods up to this number. */
   readonly max: number;
@@ -66,8 +70,8 @@ export interface StatefulWorkloadProps extends kplus.AbstractPodProps {
   /**
    * Lets an autoscaler choose the number of pods.
    *
-   * `spec.replicas` is then omitted, so you must add a HorizontalPodAutoscaler. Without one, the StatefulSet runs a
-   * single pod.
+   * `spec.replicas` is then omitted, so you must add a HorizontalPodAutoscaler or a ScaledObject of KEDA. Without
+   * one, the StatefulSet runs a single pod.
    *
    * @default - a fixed number
    */
@@ -459,4 +463,37 @@ export interface ContainerExtrasOptions {
    * @default - chosen by the container runtime
    */
   readonly seLinuxOptions?: SeLinuxOptions;
+}
+
+/** A different text for the file of one pod. */
+export interface PodFileOverride {
+  /** Ordinal of the pod. */
+  readonly ordinal: number;
+  /** The text for this pod. It can have the same placeholders as the text for the other pods. */
+  readonly template: string;
+}
+
+/** Options for `StatefulWorkload.addPodFile`. */
+export interface PodFileOptions {
+  /**
+   * Different texts for single pods, for example for the primary.
+   *
+   * @default - all pods get the same template
+   */
+  readonly overrides?: PodFileOverride[];
+
+  /**
+   * The containers that get the file.
+   *
+   * @default - all containers and init containers
+   */
+  readonly containers?: kplus.Container[];
+
+  /**
+   * Placeholders that stay as they are, because they mean something to your server. For example, `['{id}']` keeps the
+   * route `/users/{id}`.
+   *
+   * @default - all placeholders are replaced
+   */
+  readonly literals?: string[];
 }

@@ -16,6 +16,7 @@ import { growClaims } from './parts/grown-claims';
 import { ignoredOptions } from './parts/ignored-options';
 import { MemberClaims } from './parts/member-claims';
 import { ordinalCases } from './parts/ordinal-cases';
+import { PodFiles } from './parts/pod-files';
 import { podProblems } from './parts/pod-parts';
 import { resolvedProps } from './parts/resolved-props';
 import { restoreClaims } from './parts/restored-claims';
@@ -37,7 +38,12 @@ import {
   PeerServicesOptions,
 } from './service-options';
 import { StatefulIdentity } from './stateful-identity';
-import { ByOrdinalOptions, ContainerExtrasOptions, StatefulWorkloadProps } from './stateful-workload-props';
+import {
+  ByOrdinalOptions,
+  ContainerExtrasOptions,
+  PodFileOptions,
+  StatefulWorkloadProps,
+} from './stateful-workload-props';
 import { declaredEntries, plain } from './synth/plain';
 import { Make, PlainObject } from './synth/plain-object';
 import { Registry } from './synth/registry';
@@ -48,6 +54,7 @@ import { claimsElsewhere } from './validation/claims-elsewhere';
 import { Declaration } from './validation/declaration';
 import type { DefaultNamespaceUse } from './validation/default-namespace';
 import { labelProblems } from './validation/label-problems';
+import { ownNameProblems } from './validation/own-name-places';
 import type { DeclarationProblem, SynthCheck } from './validation/problem';
 import { fewestReplicas, wholeSeconds } from './validation/scale-problems';
 import { scaleTarget } from './validation/scale-targets';
@@ -77,7 +84,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   public readonly statefulSet: ApiObject;
   /** The PodDisruptionBudget, or undefined with `Disruption.none()`. */
   public readonly budget?: ApiObject;
-  /** Number of pods: `replicas`, or the minimum number if the workload is autoscaled. */
+  /** Number of pods: `replicas`, or the minimum number if the workload is autoscaled, which is 1 if it can scale to zero. */
   public readonly replicas: number;
   /** @internal */
   public readonly _objects: PlainObject[] = [];
@@ -367,7 +374,8 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   /**
    * Returns a string that contains the pod's own name, for example its address.
    *
-   * Use it in `command`, `args` and `env`. No shell is needed, because the kubelet expands `$(POD_NAME)`.
+   * Use it in `command`, `args` and `env`. No shell is needed, because the kubelet expands `$(POD_NAME)`. For a file,
+   * use `addPodFile()`. For a probe or a hook, run a shell and use `selfShell()`.
    *
    * @param template for example `https://{fqdn}:2380`
    */
@@ -387,6 +395,28 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    */
   public selfShell(template: string): string {
     return this.identity.selfShell(template);
+  }
+
+  /**
+   * Gives each pod its own read-only file, for example a configuration file with the pod's ID and address.
+   *
+   * The placeholders of `StatefulIdentity.peers`, such as `{name}`, `{fqdn}` and `{ordinal+1}`, are replaced during the
+   * synth. All other text stays as it is, including other braces, `${name}` and `{{name}}`. The files are stored in the
+   * ConfigMap `<statefulset>-pod-files`, so do not put passwords in them.
+   *
+   * A changed template or override restarts all pods. Scaling restarts none, unless it changes the template, as it does
+   * with `peers()`. There are files only for `replicas` or `autoscale.max` pods, so do not scale beyond that by hand.
+   *
+   * @param path absolute path of the file in the containers
+   * @param template text of the file, for example `node.id={ordinal}`
+   * @param options different texts for single pods, and the containers that get the file
+   */
+  public addPodFile(path: string, template: string, options: PodFileOptions = {}): void {
+    const files = (this.declaredPod.files ??= new PodFiles(this, (...object) => this.object(...object)));
+    this.declaration.report(...files.add({ ...options, path, template }));
+    this.declaration.use.own();
+    this.declaration.use.derived('the list of files that addPodFile() renders', false);
+    this.registry.changed();
   }
 
   /**
@@ -570,7 +600,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
     const exposed = this.containers.length === 0 ? [] : this.setServices.problems();
     const { parts } = pod;
     pod.inspectScripts();
-    const put = [...podProblems(parts), ...claimsElsewhere(this, parts.claims)];
+    const put = [...podProblems(parts), ...claimsElsewhere(this, parts.claims), ...(pod.files?.problems() ?? [])];
     return this.declaration.findings(this.setServices.recordPorts(), this.hasAutoscaler, [
       ...put,
       ...exposed,
@@ -594,6 +624,11 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
     // A role that is bound to the default ServiceAccount is meant for other pods, not for those of a server class.
     const needsNoApi = this._inServerClass && serviceAccount === undefined;
     return isOurDefault && !needsNoApi ? this.declaration.open(unusableRoleProblems(statefulSet, permissions)) : [];
+  }
+
+  /** @internal */
+  public _ownNameProblems(statefulSet: any, chart: ObjectSet): readonly Finding[] {
+    return this.declaration.open(ownNameProblems(statefulSet, chart, this.declaration.use));
   }
 
   /** @internal */
@@ -714,7 +749,10 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   private spec(): kube.StatefulSetSpec {
     const { props } = this;
     const { labels: podLabels, annotations: said } = plain(declaredEntries(this.podMetadata), true, true) ?? {};
-    const annotations = compact({ ...said, [labels.CONFIG_HASH_ANNOTATION]: this.configuration.hash() });
+    const annotations = compact({
+      ...said,
+      [labels.CONFIG_HASH_ANNOTATION]: this.configuration.hash(this.declaredPod.files?.hashed()),
+    });
     return statefulSetSpec({
       replicas: this.hasAutoscaler ? undefined : (props.replicas ?? this.replicas),
       start: props.ordinalsStart ?? 0,

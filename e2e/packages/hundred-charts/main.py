@@ -1,7 +1,7 @@
 # The same app as main.ts: 100 charts with a set each, one of whose warnings is due in every chart.
 from cdk8s import App, Chart, Size
 from cdk8s_plus_28 import ContainerPort
-from cdk8s_stateful import Corrections, StatefulWorkload
+from cdk8s_stateful import Corrections, PodFileOverride, StatefulWorkload
 
 app = App()
 for i in range(100):
@@ -14,4 +14,5 @@ for i in range(100):
         ports=[ContainerPort(name="redis", number=6379)],
     )
     redis.claim("data", storage=Size.gibibytes(5)).mount(server, "/data")
+    redis.add_pod_file("/etc/role", "replica {name}", overrides=[PodFileOverride(ordinal=0, template="primary {fqdn}")], containers=[server])
 app.synth()

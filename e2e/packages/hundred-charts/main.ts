@@ -16,5 +16,9 @@ for (let i = 0; i < 100; i++) {
     ports: [{ name: 'redis', number: 6379 }],
   });
   redis.claim('data', { storage: Size.gibibytes(5) }).mount(server, '/data');
+  redis.addPodFile('/etc/role', 'replica {name}', {
+    overrides: [{ ordinal: 0, template: 'primary {fqdn}' }],
+    containers: [server],
+  });
 }
 app.synth();

@@ -1,7 +1,7 @@
 import type { SetView } from '../../model/objects/set-view';
 import type { Json } from '../../model/values/json';
 import { compareData } from '../data';
-import { hasOtherConfiguration } from '../data/configuration';
+import { hasOtherConfiguration, mergedPods, pairsByPod } from '../data/configuration';
 import { dataFoldersOf, deletedData, mayDelete } from '../data/deleted-data';
 import { judgeRestart } from '../data/ephemeral';
 import { comparedContainers, runningContainers } from '../data/servers';
@@ -15,10 +15,10 @@ export function judgeData(old: Json, next: Json, renderings: Renderings, results
   if (old.kind !== 'StatefulSet' && next.kind !== 'StatefulSet') return [];
   const { before, after, live, settings } = renderings;
   const options = { live, appliedBy: settings.appliedBy };
-  const [oldSet, newSet] = [before.viewOf(old), after.viewOf(next)];
-  const { hazards, concerns } = compareData(oldSet, newSet, options);
-  results.addConcerns(next, concerns);
-  return [...hazards, ...judgeCommands(oldSet, newSet, renderings)];
+  const pairs = pairsByPod(before.viewOf(old), after.viewOf(next));
+  const outcomes = pairs.map((pair) => compareData(...pair, options));
+  results.addConcerns(next, mergedPods(outcomes.map(({ concerns }) => concerns)));
+  return mergedPods(pairs.map((pair, i) => [...outcomes[i].hazards, ...judgeCommands(...pair, renderings)]));
 }
 
 /** Returns a hazard for each new command of the pods that deletes their data. */

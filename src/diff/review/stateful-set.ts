@@ -8,6 +8,7 @@ import type { SelectedLabels } from './selected-labels';
 import { type SetSide, type SetUpdate, podSpecOf } from './set-update';
 import { CLASS_ANNOTATION } from '../../model/identity/labels';
 import { type Json, map, text } from '../../model/values/json';
+import { mergedPods, pairsByPod } from '../data/configuration';
 import { membersOf } from '../data/members';
 import { keepsData } from '../data/volumes';
 import { changedKeys, isSame } from '../engine/differences';
@@ -50,7 +51,7 @@ export function reviewSet(update: SetUpdate, selected: SelectedLabels): Concern[
     to: newTemplate.metadata,
   };
   return [
-    ...(podChanges || update.isReconfigured ? reviewContainers(update) : []),
+    ...(podChanges || update.isReconfigured ? reviewContainersOfEachPod(update) : []),
     ...(podChanges ? reviewPodFields(update) : []),
     ...reviewMetadata(podMetadata, selected),
     ...reviewDownwardLabels(update),
@@ -58,6 +59,14 @@ export function reviewSet(update: SetUpdate, selected: SelectedLabels): Concern[
     ...classifyFields(SET_FIELDS, old.spec, next.spec, 'spec.', ['spec']),
     ...reviewScaleUp(update),
   ];
+}
+
+function reviewContainersOfEachPod(update: SetUpdate): Concern[] {
+  const { old, next } = update;
+  const byPod = pairsByPod(old.view, next.view).map(([from, to]) =>
+    reviewContainers({ ...update, old: { ...old, view: from }, next: { ...next, view: to } }),
+  );
+  return mergedPods(byPod);
 }
 
 function reviewPodFields({ old, next }: SetUpdate): Concern[] {

@@ -117,3 +117,16 @@ export function clientServiceName(set: string): string {
 export function protectionName(set: string, namespace: string): string {
   return `${set}.${namespace}.deletion-protection`;
 }
+
+/** The name of the volume with the files that differ between pods. */
+export const POD_FILES_VOLUME = 'pod-files';
+
+/** The name of the ConfigMap with the files that differ between pods. */
+export function podFilesName(set: string): string {
+  return `${set}-${POD_FILES_VOLUME}`;
+}
+
+/** The key of one pod's file in that ConfigMap, such as `db-0_etc_db.conf` for `/etc/db.conf`. */
+export function podFileKey(pod: string, path: string): string {
+  return pod + path.replace(/[^\w.-]/g, '_');
+}

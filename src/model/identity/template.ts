@@ -62,6 +62,19 @@ export function fill(template: string, placeholders: Placeholders): string {
   });
 }
 
+/**
+ * Fills in the text of a file. `${name}`, `%{name}` and `{{name}}` belong to the program that reads the file, and are left as written.
+ *
+ * @param literals further placeholders to leave as written
+ */
+export function fillFile(template: string, placeholders: Placeholders, literals: readonly string[] = []): string {
+  return template.replace(PLACEHOLDER, (text: string, _word: string, _offset: string, at: number) => {
+    const [before, after] = [template[at - 1], template[at + text.length]];
+    const isOfProgram = before === '$' || before === '%' || (before === '{' && after === '}');
+    return isOfProgram || literals.includes(text) ? text : fill(text, placeholders);
+  });
+}
+
 /** Placeholder values for a member whose ordinal is known at synth time. */
 export function knownMember(names: Names, ordinal: number): Placeholders {
   const name = podName(names.set, ordinal);

@@ -15,8 +15,10 @@ export interface IdentityWatch {
   derived(what: string, bootstrap: boolean): void;
   /** Called when a string needs the pod's own name at run time. */
   own(): void;
+  /** Called when a string needs the kubelet to expand the pod's name or ordinal. */
+  ownByKubelet(): void;
   /** Called when a string needs a shell to expand the pod's name or ordinal. */
-  ownInShell(): void;
+  ownInShell(result: string): void;
   /** Called when the name of a peer Service is requested. */
   peer(what: string): void;
   /** Called when the DNS names for a certificate are requested. */

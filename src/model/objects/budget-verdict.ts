@@ -1,5 +1,5 @@
 import type { BudgetView } from './budget-view';
-import { fewest } from './scale';
+import { fewest, scalesToZero } from './scale';
 import { needsMajority, voterCount } from './server-conditions';
 import type { SetView } from './set-view';
 import { majority, tolerated } from '../identity/quorum';
@@ -49,10 +49,10 @@ export function verdictOn({
   const allowed = allowedDisruptions(desired, pods);
   const common = { pods, desired, allowed, value, path: ['spec', field], written: `${field} is ${shown(value)}` };
   if (allowed === 0) {
-    const scaling = typeof min === 'number' ? sets.find((set) => set.autoscaler !== undefined) : undefined;
+    const scaling = typeof min === 'number' ? sets.find((set) => set.scaler !== undefined) : undefined;
     return { ...common, outcome: scaling ? 'minimum' : 'never', set: scaling ?? sets[0] };
   }
-  if (pods === 1) return { ...common, outcome: 'single', set: sets[0] };
+  if (pods === 1) return { ...common, outcome: scalesToZero(sets[0]) ? 'fits' : 'single', set: sets[0] };
   // No PodDisruptionBudget suits two voters, so two are reported only if the StatefulSet declares a quorum.
   const lost = sets.find(
     (set) =>
@@ -65,7 +65,7 @@ export function verdictOn({
 /** Whether a PodDisruptionBudget covers exactly one pod at all times, and lets a drain evict that pod while it is ready. */
 export function coversOneEvictablePod(budget: BudgetView): boolean {
   const verdict = verdictOn(budget);
-  return verdict?.outcome === 'single' && budget.sets.every((set) => set.autoscaler === undefined);
+  return verdict?.outcome === 'single' && budget.sets.every((set) => set.scaler === undefined);
 }
 
 /** Whether a PodDisruptionBudget lets a drain evict its only pod while that pod is ready, but not while it is broken. */

@@ -1,6 +1,7 @@
 import { type DataEntry, type ConfigReference, entriesAt, referencesIn } from './config-sources';
-import { type MountView, mountsOf, normalPath } from './mounts';
+import { type MountView, isWithin, mountsOf, normalPath } from './mounts';
 import { oncePerContainer } from './per-container';
+import { subPathOfPod } from './pod-files';
 import { PodView } from './pod-view';
 import type { ContainerView, SetView } from './set-view';
 import { withoutComments } from '../values/config-entries';
@@ -105,10 +106,17 @@ export function hasUnknownVariables(set: SetView, { container }: ContainerView, 
 /** The files of a mount; undefined unless the manifests show them. */
 export function filesOf(set: SetView, mount: MountView): MountedFile[] | undefined {
   const volume = volumeOf(set, mount);
-  const isSameInAllPods = Boolean(volume?.configMap) && !mount.mount.subPathExpr;
-  if (!isSameInAllPods && !(set instanceof PodView)) return undefined;
+  const { subPathExpr } = mount.mount;
+  const isOfKnownPod = subPathExpr && set.object.kind === 'StatefulSet' && !set.all.isForErrors;
+  const ownPath = isOfKnownPod ? subPathOfPod(set, mount, set.fileOrdinal) : undefined;
+  const isReadByRules = Boolean(volume?.configMap) && (!subPathExpr || ownPath !== undefined);
+  if (!isReadByRules && !(set instanceof PodView)) return undefined;
   const readable = referencesIn(volume).filter((reference) => entriesAt(set, reference));
-  return readable.length === 0 ? undefined : readable.flatMap((reference) => filesFrom(set, reference, mount));
+  if (readable.length === 0) return undefined;
+  if (ownPath === undefined) return readable.flatMap((reference) => filesFrom(set, reference, mount));
+  const files = readable.flatMap((reference) => filesAt(ownPath, set, reference, mount));
+  // One rule reports the missing file, and the others draw no conclusions from it.
+  return files.length === 0 ? undefined : files;
 }
 
 export const mountedFiles = oncePerContainer((set, holder): readonly MountedFile[] => {
@@ -137,9 +145,25 @@ function filesFrom(
     const file = items.size > 0 ? items.get(key) : key;
     if (file === undefined || (mount.subPath && mount.subPath !== file)) return [];
     const name = normalPath(mount.subPath ? at : `${at}/${file}`);
-    const { content, object, path, secret } = entry;
-    return [{ name, value: settingsIn(entry), content, object, path, origin, secret }];
+    return [fileOf(entry, name, origin)];
   });
+}
+
+/** The file or directory at one path of a volume. Its key is looked up, because there may be one for each of many pods. */
+function filesAt(subPath: string, set: SetView, reference: ConfigReference, mount: MountView): MountedFile[] {
+  const listed = list(reference.fields.items).map(map);
+  const items = listed.length > 0 ? listed : [{ key: subPath, path: subPath }];
+  return items.flatMap(({ key, path }) => {
+    const entry = isWithin(String(path), subPath) ? entriesAt(set, reference)?.get(key) : undefined;
+    if (entry === undefined) return [];
+    const below = normalPath(String(path)).slice(normalPath(subPath).length);
+    return [fileOf(entry, normalPath(`${mount.at ?? ''}/${below}`), mount.path)];
+  });
+}
+
+function fileOf(entry: DataEntry, name: string, origin: FieldPath): MountedFile {
+  const { content, object, path, secret } = entry;
+  return { name, value: settingsIn(entry), content, object, path, origin, secret };
 }
 
 const stripped = new WeakMap<DataEntry, string>();

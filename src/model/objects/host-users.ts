@@ -3,11 +3,10 @@ import { isCustomResource } from './made-objects';
 import { type ObjectSet, namespaceOf } from './object-set';
 import { type Literal, literalsOf } from './peer-names';
 import { oncePerInput } from './per-container';
-import { integer } from './scale';
 import { otherPodTemplates } from './workloads';
 import { append } from '../values/collections';
 import { withoutComments } from '../values/config-entries';
-import { type Json, map, shown, text, textsIn } from '../values/json';
+import { type Json, integer, map, shown, text, textsIn } from '../values/json';
 import { abridged } from '../values/up-to-three';
 
 /** An object that connects or routes to a Service or to a pod by its name. */

@@ -1,10 +1,11 @@
+import { type Autoscaler, autoscalerIn } from './autoscalers';
 import { LabelIndex, SelectorIndex } from './selector-index';
 import { SetView } from './set-view';
 import type { Server } from '../../software';
 import { CERTAIN, type Recognition, withStatedFacts } from '../../software/recognition';
 import { NO_STATED_IMAGES, type StatedFacts, type StatedImages } from '../../software/stated/stated-images';
 import { append } from '../values/collections';
-import { type Json, map, text } from '../values/json';
+import { type Json, text } from '../values/json';
 import { mapSelects, selects } from '../values/selector';
 
 /** The number of objects that a message lists, plus one to detect that there are more. */
@@ -12,13 +13,15 @@ const A_FEW = 4;
 
 /** All objects that are checked together. Lazily built indexes keep every rule linear in the number of objects. */
 export class ObjectSet {
+  /** Whether to ignore the facts that justify at most a warning: the range of a ScaledObject, and each pod's own files. */
+  readonly isForErrors: boolean = false;
   private ofKinds?: ReadonlyMap<string, readonly Json[]>;
   private ofNames?: ReadonlyMap<string, Json>;
   private ofSets?: readonly SetView[];
   private servicesBy?: SelectorIndex<Json>;
   private budgetsBy?: SelectorIndex<Json>;
   private setsBy?: LabelIndex<SetView>;
-  private autoscalers?: Map<string, Json>;
+  private autoscalers?: Map<string, Autoscaler>;
   private named?: Map<string, Json[]>;
   private readonly recognition: Recognition;
 
@@ -121,14 +124,14 @@ export class ObjectSet {
       .filter((set) => mapSelects(selector, set.templateLabels));
   }
 
-  autoscalerOf(kind: string, namespace: string, name: string): Json | undefined {
+  /** The autoscaler of one kind that targets a StatefulSet. */
+  autoscalerOf(kind: Autoscaler['kind'], namespace: string, name: string): Autoscaler | undefined {
     this.autoscalers ??= new Map(
-      this.ofKind('HorizontalPodAutoscaler').map((hpa) => {
-        const target = map(hpa.spec?.scaleTargetRef);
-        return [nameKey(String(target.kind), namespaceOf(hpa), String(target.name)), hpa];
-      }),
+      [...this.ofKind('HorizontalPodAutoscaler'), ...this.ofKind('ScaledObject')]
+        .flatMap((object) => autoscalerIn(object) ?? [])
+        .map((each) => [nameKey(each.kind, namespaceOf(each.object), each.target), each]),
     );
-    return this.autoscalers.get(nameKey(kind, namespace, name));
+    return this.autoscalers.size === 0 ? undefined : this.autoscalers.get(nameKey(kind, namespace, name));
   }
 
   private get byKind(): ReadonlyMap<string, readonly Json[]> {

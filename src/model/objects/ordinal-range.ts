@@ -8,9 +8,8 @@ export interface OrdinalRange {
 
 /** Undefined if the manifests do not specify the number of replicas, or the StatefulSet is scaled to zero. */
 export function ordinalRange(set: SetView): OrdinalRange | undefined {
-  const { autoscaler, start } = set;
-  if (!set.replicasWritten && !autoscaler && !set.range) return undefined;
-  const max = autoscaler?.spec?.maxReplicas ?? set.range?.[1];
-  const count = Math.max(set.replicas, Number.isInteger(max) ? max : 0);
+  const { scaler, start } = set;
+  if (!set.replicasWritten && !scaler && !set.range) return undefined;
+  const count = Math.max(set.replicas, scaler?.max ?? set.range?.[1] ?? 0);
   return count > 0 ? { first: start, last: start + count - 1 } : undefined;
 }

@@ -7,6 +7,9 @@ import { text } from '../values/json';
  * Secrets. `diff` compares the values of one pod, so this view also reads Secrets and fills in the pod's name.
  */
 export class PodView extends SetView {
+  readonly ordinal: number;
+  private readonly ordinalOfFiles: number;
+
   /**
    * @param other the same StatefulSet on the other side of the diff. A ConfigMap or Secret that exists on only one side
    * counts as unchanged.
@@ -14,9 +17,16 @@ export class PodView extends SetView {
   constructor(
     set: SetView,
     readonly other: SetView,
-    readonly ordinal = 0,
+    ordinal?: number,
   ) {
     super(set.object, set.all);
+    // By default, names are those of pod 0 whatever the start ordinal is, because hazard ids contain them.
+    this.ordinal = ordinal ?? 0;
+    this.ordinalOfFiles = ordinal ?? set.fileOrdinal;
+  }
+
+  get fileOrdinal(): number {
+    return this.ordinalOfFiles;
   }
 
   /** The value of a `fieldRef`. Hazard ids contain these strings, including the placeholders in angle brackets. */

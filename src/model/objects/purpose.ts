@@ -32,18 +32,17 @@ const DATA_SETTING = /(data|database|db|sqlite|state|storage)[-_.]?(dir|path|fol
 
 /** False if a StatefulSet is scaled to zero, and nothing in the manifests scales it up. */
 export function runsPods(set: SetView): boolean {
-  if (set.spec.replicas !== 0 || set.autoscaler !== undefined || isDeclared(set)) return true;
-  return scaledByKeda(set.all).has(`${set.namespace}/${set.name}`);
+  return set.spec.replicas !== 0 || set.scaler !== undefined || isDeclared(set) || mostWithKeda(set) > 0;
 }
 
-const scaledByKeda = oncePerInput(
-  (all): ReadonlySet<string> =>
-    new Set(all.ofKind('ScaledObject').map((each) => `${namespaceOf(each)}/${text(each.spec?.scaleTargetRef?.name)}`)),
-);
+/** A ScaledObject justifies no new error, but it always keeps an error from being lowered. So this does not use `scaler`. */
+function mostWithKeda({ all, namespace, name }: SetView): number {
+  return all.autoscalerOf('ScaledObject', namespace, name)?.max ?? 0;
+}
 
 /** Whether a StatefulSet never has more than one pod, so that there is nothing to spread, prefer or discover. */
 export function isSinglePod(set: SetView): boolean {
-  return most(set) < 2 && !isDeclared(set) && !scaledByKeda(set.all).has(`${set.namespace}/${set.name}`);
+  return most(set) < 2 && !isDeclared(set) && mostWithKeda(set) < 2;
 }
 
 /** Whether the pods only work through tasks: no client connects to them, and they do not name each other. */

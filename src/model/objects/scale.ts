@@ -1,19 +1,17 @@
 import type { SetView } from './set-view';
-import { map } from '../values/json';
 
-/** The minimum size of a StatefulSet: its autoscaler's `minReplicas`, or else its `replicas`. */
+/** The minimum size of a StatefulSet while it is not idle: the minimum of its autoscaler, or else its `replicas`. */
 export function fewest(set: SetView): number {
-  const autoscaler = set.autoscaler;
-  return autoscaler === undefined ? set.replicas : (integer(map(autoscaler.spec).minReplicas) ?? 1);
+  return set.scaler?.activeMin ?? set.replicas;
 }
 
-/** The maximum size of a StatefulSet: its autoscaler's `maxReplicas`, or else its `replicas`. */
+/** The maximum size of a StatefulSet: the maximum of its autoscaler, or else its `replicas`. */
 export function most(set: SetView): number {
-  const autoscaler = set.autoscaler;
-  if (autoscaler !== undefined) return integer(map(autoscaler.spec).maxReplicas) ?? set.replicas;
+  if (set.scaler !== undefined) return set.scaler.max ?? set.replicas;
   return set.replicasWritten ? set.replicas : (set.range?.[1] ?? set.replicas);
 }
 
-export function integer(value: unknown): number | undefined {
-  return Number.isInteger(value) ? (value as number) : undefined;
+/** Whether an autoscaler is meant to remove all pods while there is no work. */
+export function scalesToZero({ scaler, range }: SetView): boolean {
+  return scaler?.min === 0 || range?.[0] === 0;
 }

@@ -1,3 +1,4 @@
+import { type Autoscaler, isMadeByKeda } from './autoscalers';
 import type { ObjectSet } from './object-set';
 import { BOOTSTRAP_ANNOTATION, MEMBERS_ANNOTATION, QUORUM, REPLICAS_ANNOTATION } from '../identity/labels';
 import { claimName, podName } from '../identity/names';
@@ -17,7 +18,7 @@ interface Related {
   readonly service: Json | undefined;
   readonly services: readonly Json[];
   readonly budgets: readonly Json[];
-  readonly autoscaler: Json | undefined;
+  readonly scaler: Autoscaler | undefined;
 }
 
 const TEMPLATE: FieldPath = ['spec', 'template'];
@@ -80,8 +81,7 @@ export class SetView {
    */
   get replicas(): number {
     if (Number.isInteger(this.spec.replicas)) return this.spec.replicas;
-    const min = this.autoscaler ? (this.autoscaler.spec?.minReplicas ?? 1) : (this.range?.[0] ?? 1);
-    return Number.isInteger(min) ? min : 1;
+    return this.scaler?.activeMin ?? Math.max(this.range?.[0] ?? 1, 1);
   }
 
   /** The annotated minimum and maximum replicas. The autoscaler itself need not be in the manifests. */
@@ -118,9 +118,19 @@ export class SetView {
     return this.related.budgets;
   }
 
-  /** The HorizontalPodAutoscaler that targets this StatefulSet. */
+  /** The HorizontalPodAutoscaler or ScaledObject that targets this StatefulSet. */
+  get scaler(): Autoscaler | undefined {
+    return this.related.scaler;
+  }
+
+  /** The manifest of the HorizontalPodAutoscaler, which custom rules read. To find out how a StatefulSet scales, use `scaler`. */
   get autoscaler(): Json | undefined {
-    return this.related.autoscaler;
+    return this.all.autoscalerOf('HorizontalPodAutoscaler', this.namespace, this.name)?.object;
+  }
+
+  /** The ordinal of the pod whose files are read where `subPathExpr` gives each pod its own. */
+  get fileOrdinal(): number {
+    return this.start;
   }
 
   /** Whether an annotation declares that a majority of the members must stay available. */
@@ -151,7 +161,7 @@ export class SetView {
       service: this.serviceName === undefined ? undefined : this.all.find('Service', this.namespace, this.serviceName),
       services: this.all.servicesSelecting(this.namespace, this.templateLabels),
       budgets: this.all.budgetsSelecting(this.namespace, this.templateLabels),
-      autoscaler: this.all.autoscalerOf('StatefulSet', this.namespace, this.name),
+      scaler: scalerOf(this),
     });
   }
 
@@ -164,4 +174,10 @@ export class SetView {
   claimNameAt(index: number): string {
     return text(this.claims[index]?.metadata?.name) ?? '';
   }
+}
+
+function scalerOf({ all, namespace, name }: SetView): Autoscaler | undefined {
+  const horizontal = all.autoscalerOf('HorizontalPodAutoscaler', namespace, name);
+  if (all.isForErrors || (horizontal && !isMadeByKeda(horizontal))) return horizontal;
+  return all.autoscalerOf('ScaledObject', namespace, name) ?? horizontal;
 }

@@ -1,8 +1,7 @@
-import { integer } from './scale';
 import { needsMajority, voterCount } from './server-conditions';
 import type { SetView } from './set-view';
 import { tolerated } from '../identity/quorum';
-import { map } from '../values/json';
+import { integer, map } from '../values/json';
 
 /** The first minor version that enables `maxUnavailable` by default (gate MaxUnavailableStatefulSet). */
 export const MAX_UNAVAILABLE = 37;

@@ -100,7 +100,7 @@ function isReportedAtMount(
 
 /** Whether the StatefulSet has a single pod that is pinned to one node, so that a hostPath volume keeps its data. */
 function isPinned(set: SetView): boolean {
-  if (set.autoscaler || set.replicas > 1) return false;
+  if (set.scaler || set.replicas > 1) return false;
   const HOSTNAME = 'kubernetes.io/hostname';
   if (set.pod.nodeName || map(set.pod.nodeSelector)[HOSTNAME] !== undefined) return true;
   const required = map(map(set.pod.affinity).nodeAffinity).requiredDuringSchedulingIgnoredDuringExecution;

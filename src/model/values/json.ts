@@ -74,3 +74,8 @@ export function formatPath(path: ReadonlyArray<string | number>): string {
 export function valueAt(root: Json, path: FieldPath): Json {
   return path.reduce((value, key) => value?.[key], root);
 }
+
+/** The value if it is a whole number, and otherwise undefined. */
+export function integer(value: unknown): number | undefined {
+  return Number.isInteger(value) ? (value as number) : undefined;
+}

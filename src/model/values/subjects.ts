@@ -12,6 +12,8 @@ export interface Subjects {
   readonly isLeftToPlatform?: boolean;
   /** Whether the finding is an info only because the StatefulSet is scaled to zero. */
   readonly isWithoutPods?: boolean;
+  /** Whether the finding is about the mount of a ConfigMap or Secret. */
+  readonly isFileMount?: boolean;
   /** A PVC of another workload, with the path of that workload's construct. */
   readonly foreignClaim?: { readonly name: string; readonly owner: string };
   /** The paths of the constructs that made two conflicting objects. */

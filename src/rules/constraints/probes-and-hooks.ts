@@ -11,8 +11,7 @@ import {
   setFields,
 } from './rows';
 import { HANDLERS } from '../../model/objects/probes';
-import { integer } from '../../model/objects/scale';
-import { type Json, shown } from '../../model/values/json';
+import { type Json, integer, shown } from '../../model/values/json';
 import { isPortName, isPortNumber, portNames } from '../../model/values/ports';
 import type { OfValue, FieldContext, ValueRow } from '../fields/constraint';
 import { SIDECARS } from '../fields/container';

@@ -3,6 +3,7 @@ import { isDnsLabel } from '../../model/identity/dns-names';
 import { ephemeralClaimName } from '../../model/identity/names';
 import { isInReplacedVolume, onWindows } from '../../model/objects/mounts';
 import type { SetView } from '../../model/objects/set-view';
+import { kindOfVolume } from '../../model/objects/volumes';
 import { type Json, isSet, shown, text } from '../../model/values/json';
 import { isBelow } from '../../model/values/paths';
 import { causing } from '../../text/message';
@@ -67,10 +68,12 @@ export const mountSubpathRelative = constraintRule({
       field: `${MOUNT}.subPath`,
       accepts: (path) => !/\$\([^)]+\)/.test(path),
       rejected: false,
-      message: (path) =>
+      message: (path, { parent, set }) =>
         causing(
           `subPath ${shown(path)} is taken literally`,
-          'variables are not expanded here, so every pod uses a directory with exactly that name',
+          set && kindOfVolume(set, parent.name) === 'files'
+            ? 'variables are not expanded here, so no pod gets its file'
+            : 'variables are not expanded here, so every pod uses a directory with exactly that name',
         ),
       fix: (path) => `write subPathExpr: ${path}`,
       correction: { key: 'subPathExpr' },

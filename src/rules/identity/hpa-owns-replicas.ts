@@ -1,5 +1,5 @@
+import { isMadeByKeda } from '../../model/objects/autoscalers';
 import { isDeclared } from '../../model/objects/declared';
-import { map } from '../../model/values/json';
 import { manualPage } from '../../text/manual';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
@@ -8,24 +8,27 @@ export const hpaOwnsReplicas: Rule = {
   id: 'hpa-owns-replicas',
   severity: 'warning',
   title:
-    'a StatefulSet with a HorizontalPodAutoscaler omits spec.replicas, and the autoscaler stays within the declared range',
+    'a StatefulSet with a HorizontalPodAutoscaler or a ScaledObject omits spec.replicas, and the autoscaler stays within the declared range',
   source:
     'kubernetes v1.28.15 pkg/controller/podautoscaler/horizontal.go: it writes the scale; an apply of the manifest writes it back',
   set: (set, report) => {
-    const { object, autoscaler, replicasWritten, replicas, range, quorum } = set;
-    if (!autoscaler) return;
-    const { minReplicas = 1, maxReplicas } = map(autoscaler.spec);
-    const name = `HorizontalPodAutoscaler "${autoscaler.metadata?.name}"`;
+    const { object, scaler, replicasWritten, replicas, range, quorum } = set;
+    if (!scaler) return;
+    const { min: minReplicas, max: maxReplicas = minReplicas, title: name } = scaler;
+    const isKeda = scaler.kind === 'ScaledObject';
+    const highest = isKeda ? 'warning' : 'error';
     if (replicasWritten) {
       report({
         object,
         path: ['spec', 'replicas'],
         // An error if resetting replicas can break a quorum, or in a construct, which has the `autoscale` prop for
         // this.
-        severity: quorum || isDeclared(set) ? 'error' : 'warning',
+        severity: quorum || isDeclared(set) ? highest : 'warning',
         message: causing(
           `replicas is ${replicas}, and ${name} also changes it`,
-          'every apply of this manifest resets it, which stops or starts pods',
+          quorum && isKeda
+            ? `it scales a cluster that needs a quorum between ${minReplicas} and ${maxReplicas} members, and every apply of this manifest resets the number`
+            : 'every apply of this manifest resets it, which stops or starts pods',
         ),
         fix:
           'leave spec.replicas out, or remove the autoscaler; if the StatefulSet already exists, an apply without the field can scale it to 1, ' +
@@ -35,18 +38,28 @@ export const hpaOwnsReplicas: Rule = {
       report({
         object,
         path: ['metadata', 'annotations', 'cdk8s-stateful.dev/replicas'],
-        severity: 'error',
+        severity: highest,
         message: causing(
           `the StatefulSet is declared for ${range[0]} to ${range[1]} replicas, but ${name} scales from ${minReplicas} to ${maxReplicas}`,
           'the PodDisruptionBudget, peer lists and certificates were derived from the declared range',
         ),
         fix: `declare autoscale: { min: ${minReplicas}, max: ${maxReplicas} }, or keep the autoscaler within the range`,
       });
+    } else if (range?.[0] === 0 && minReplicas > 0 && !isKeda && !isMadeByKeda(scaler)) {
+      report({
+        object,
+        path: ['metadata', 'annotations', 'cdk8s-stateful.dev/replicas'],
+        message: causing(
+          `the StatefulSet is declared for 0 to ${range[1]} replicas, but ${name} keeps at least ${minReplicas}`,
+          'the StatefulSet is never scaled to zero',
+        ),
+        fix: `declare autoscale: { min: ${minReplicas}, max: ${range[1]} }, or scale with a ScaledObject of KEDA instead`,
+      });
     } else if (quorum && !range) {
       report({
         object,
         path: ['spec', 'replicas'],
-        severity: 'error',
+        severity: highest,
         message: causing(
           `${name} changes the number of members in a cluster that needs a quorum`,
           'the peer lists and the size of the quorum are fixed in this manifest',

@@ -3,6 +3,7 @@ import { type AgreedValue, agreedValueOf, needsShellParser, startsPlainly } from
 import { type ContainerConfig, containerConfig } from '../../model/objects/container-config';
 import { type ContainerInput, commandLine, variablesOf } from '../../model/objects/container-inputs';
 import { keepsData } from '../../model/objects/keeps-data';
+import { PodFilesView, ordinalsWithFiles, podFileMounts } from '../../model/objects/pod-files';
 import { most } from '../../model/objects/scale';
 import { meets, valuesOf } from '../../model/objects/server-conditions';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
@@ -48,6 +49,10 @@ function faultOf(
       (ofPodAddress(set, holder, own, setting) ?? (hasNoScript ? ofList(set, holder, own, setting) : undefined));
     return alone && meets(set, own) ? { problem: alone, isWarning: true } : undefined;
   }
+  if (setting && podFileMounts(set).some(({ path }) => path === setting.origin)) {
+    const repeated = ofPodFiles(config, own, setting);
+    return repeated && meets(set, own) ? { problem: repeated, isWarning: true } : undefined;
+  }
   const problem = setting ? ofValue(set, holder, own, setting, hasNoScript) : ofNothing(set, holder, own);
   if (problem) {
     const isWarning = own.bearable === true || setting?.indirection === 'more';
@@ -56,6 +61,34 @@ function faultOf(
   if (!setting || !startsPlainly(config)) return undefined;
   const warning = ofList(set, holder, own, setting) ?? ofAddresses(set, holder, own, setting);
   return warning && { problem: warning, isWarning: true };
+}
+
+/** Reports a value that the files of two pods have in common. The run for the first pod compares all of them. */
+function ofPodFiles(
+  { set, holder }: ContainerConfig,
+  own: OwnSetting,
+  { name }: AgreedValue,
+): SharedSettingProblem | undefined {
+  if (set.fileOrdinal !== set.start) return undefined;
+  const firstWith = new Map<string, number>();
+  for (const ordinal of ordinalsWithFiles(set)) {
+    const pod = new PodFilesView(set, ordinal);
+    const setting = agreedValueOf(containerConfig(pod, pod.containers[set.containers.indexOf(holder)]), own);
+    if (!setting?.value || own.free?.test(setting.value) || !isConstant(setting.value, [])) continue;
+    const { value, object, path } = setting;
+    const earlier = firstWith.get(value);
+    if (earlier !== undefined) {
+      const what = `${name} is ${shown(value)} in the files of both ${set.podName(earlier)} and ${set.podName(ordinal)}`;
+      return {
+        object,
+        path,
+        message: explained(what, own.shared),
+        fix: 'write a different value in the file of each pod, before that pod first starts',
+      };
+    }
+    firstWith.set(value, ordinal);
+  }
+  return undefined;
 }
 
 /**

@@ -26,7 +26,7 @@ export const peerListComplete: Rule = {
     'etcd.io/docs/v3.5/op-guide/clustering (static: "--initial-cluster" is the whole cluster); zookeeper.apache.org/doc/r3.9.3/zookeeperStarted.html (server.N)',
   set: (set, report) => {
     // Skip StatefulSets without a fixed number of replicas, and constructs, which may list fewer members on purpose.
-    if (!set.replicasWritten || set.autoscaler || set.range || mayBeDeclared(set)) return;
+    if (!set.replicasWritten || set.scaler || set.range || mayBeDeclared(set)) return;
     const short = lists(set).filter(([, ordinals]) => isTooShort(set, ordinals));
     for (const [first, ordinals] of short) {
       const absent = missing(set, ordinals);

@@ -65,7 +65,7 @@ function reportUnknownSets(all: ObjectSet, report: Report): void {
  */
 function gap(set: SetView, ordinals: ReadonlySet<number>, report: Report): void {
   // A construct creates a Service for every pod, so a gap there comes from a patch and not from scaling up.
-  if (ordinals.size < 2 || mayBeDeclared(set) || set.autoscaler || set.range || !set.replicasWritten) return;
+  if (ordinals.size < 2 || mayBeDeclared(set) || set.scaler || set.range || !set.replicasWritten) return;
   let ordinal = set.start;
   while (ordinals.has(ordinal)) ordinal++;
   if (ordinal > set.last) return;

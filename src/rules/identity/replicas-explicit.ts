@@ -7,8 +7,8 @@ export const replicasExplicit: Rule = {
   severity: 'info',
   title: 'spec.replicas is set, unless an autoscaler manages it',
   source: 'kubernetes v1.28.15 pkg/apis/apps/v1/defaults.go L144',
-  set: ({ object, replicasWritten, autoscaler, range }, report) => {
-    if (replicasWritten || autoscaler || range) return;
+  set: ({ object, replicasWritten, scaler, range }, report) => {
+    if (replicasWritten || scaler || range) return;
     report({
       object,
       path: ['spec', 'replicas'],

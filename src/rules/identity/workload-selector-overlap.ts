@@ -145,7 +145,7 @@ function ofRunning(set: SetView, others: readonly Workload[] | undefined): Verdi
 }
 
 /** Whether an object acts on the pods of both. `pdb-not-for-rollouts` judges a PodDisruptionBudget of two StatefulSets. */
-function isCoveredTogether({ autoscaler, services, budgets }: SetView, { labels, set }: Workload): boolean {
-  if (autoscaler !== undefined || services.some(({ spec }) => mapSelects(spec.selector, labels))) return true;
+function isCoveredTogether({ scaler, services, budgets }: SetView, { labels, set }: Workload): boolean {
+  if (scaler !== undefined || services.some(({ spec }) => mapSelects(spec.selector, labels))) return true;
   return set === undefined && budgets.some(({ spec }) => selects(spec.selector, labels));
 }

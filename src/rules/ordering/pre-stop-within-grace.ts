@@ -1,5 +1,4 @@
-import { integer } from '../../model/objects/scale';
-import { type Json, isSet, list, map, shown } from '../../model/values/json';
+import { type Json, integer, isSet, list, map, shown } from '../../model/values/json';
 import { causing, explained, withPrefix } from '../../text/message';
 import type { Rule, Problem } from '../rule';
 

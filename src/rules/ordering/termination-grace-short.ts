@@ -1,5 +1,5 @@
 import { keepsData } from '../../model/objects/keeps-data';
-import { integer } from '../../model/objects/scale';
+import { integer } from '../../model/values/json';
 import { explained } from '../../text/message';
 import type { Rule } from '../rule';
 

@@ -1,3 +1,4 @@
+import { problemsOfOtherPods } from './other-pods';
 import { PROVED_MINORS } from './target';
 import type { Platform } from '../../model/objects/completion/platform';
 import type { ObjectSet } from '../../model/objects/object-set';
@@ -85,6 +86,7 @@ function ask(rule: Rule, all: ObjectSet, target: Target, minor = target.minor): 
   };
   rule.all?.(all, report, target);
   if (rule.set) for (set of all.sets) rule.set(set, report, target);
+  problemsOfOtherPods(rule, all, target).forEach(report);
   return found;
 }
 

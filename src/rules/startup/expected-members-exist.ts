@@ -1,10 +1,10 @@
 import { joinsOthers, serversIn } from '../../model/objects/cluster-members';
 import type { Value } from '../../model/objects/container-inputs';
 import { type ObjectSet, namespaceOf } from '../../model/objects/object-set';
-import { integer, most } from '../../model/objects/scale';
+import { most } from '../../model/objects/scale';
 import { meets } from '../../model/objects/server-conditions';
 import { type ServerConfig, serverConfigs } from '../../model/objects/server-config';
-import { type Json, map } from '../../model/values/json';
+import { type Json, integer, map } from '../../model/values/json';
 import type { MemberCount } from '../../software/startup';
 import { explained } from '../../text/message';
 import { SETTINGS, SPEC } from '../constraints/rows';

@@ -11,6 +11,7 @@ import { memoryUnitPlausible } from './memory-unit-plausible';
 import { namedFileMounted } from './named-file-mounted';
 import { networkPolicyAdmitsPeers } from './network-policy-admits-peers';
 import { peerNameLevels } from './peer-name-levels';
+import { podFileExists } from './pod-file-exists';
 import { probeSchemeMatches } from './probe-scheme-matches';
 import { requiredSettingPresent } from './required-setting-present';
 import { settingRemoved } from './setting-removed';
@@ -23,6 +24,7 @@ export const STARTUP_RULES: readonly Rule[] = [
   memoryFitsLimit,
   writtenPathWritable,
   namedFileMounted,
+  podFileExists,
   keyFileMode,
   listenAddressReachable,
   probeSchemeMatches,

@@ -10,14 +10,14 @@ export const pvcWhenScaledDelete: Rule = {
   source: 'kubernetes v1.28.15 pkg/controller/statefulset/stateful_set_utils.go L310',
   set: (set, report) => {
     if (map(set.spec.persistentVolumeClaimRetentionPolicy).whenScaled !== 'Delete' || set.claims.length === 0) return;
-    const severity = set.autoscaler ? 'error' : 'warning';
+    const severity = set.scaler ? 'error' : 'warning';
     report({
       object: set.object,
       path: ['spec', 'persistentVolumeClaimRetentionPolicy', 'whenScaled'],
       severity: storesData(set) ? severity : 'info',
       message: causing(
         'whenScaled is Delete',
-        `scaling down, changing ordinals.start or dropping the replicas field deletes the data of the pods that are removed${set.autoscaler ? ', and the HorizontalPodAutoscaler scales this StatefulSet down automatically' : ''}`,
+        `scaling down, changing ordinals.start or dropping the replicas field deletes the data of the pods that are removed${set.scaler ? `, and the ${set.scaler.kind} scales this StatefulSet down automatically` : ''}`,
       ),
       fix: 'write whenScaled: Retain, and delete the PVCs of removed pods by hand',
     });

@@ -10,13 +10,13 @@ import { type VolumeContent, roomFor } from './helper-sizes';
 import { splitDigest } from './pinned-version';
 import { TokenValues } from './token-values';
 import { userText } from './user-text';
-import { configMapWarnings } from './validation/config-map-size';
 import { mirrorWarnings } from './validation/image-warnings';
 import { namespaceCheck } from './validation/placement-warnings';
 import { OWN_WORKLOAD_PROPS, digestProblems, serverProblems } from './validation/server-problems';
 import { tokenChecks } from './validation/token-warnings';
 import { CLASS_ANNOTATION, NEVER_SUBSTITUTED, VERSION_ANNOTATION } from '../../model/identity/labels';
 import { serviceFqdn } from '../../model/identity/names';
+import { CONFIG_MAP_SIZE } from '../../rules/rule';
 import { parseImage } from '../../software/image';
 import { Corrections } from '../../workload/corrections';
 import { fullImageName, inMirror, pinned } from '../../workload/defaults/images';
@@ -28,6 +28,7 @@ import type * as kube from '../../workload/renderers/kubernetes';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 import type { StatefulWorkloadProps } from '../../workload/stateful-workload-props';
 import { containsToken } from '../../workload/synth/tokens';
+import { configMapWarnings } from '../../workload/validation/config-map-size';
 import type { DeclarationProblem } from '../../workload/validation/problem';
 import { Endpoint } from '../endpoint';
 
@@ -222,7 +223,9 @@ export class ServerSet {
     });
     withDefaultMetadata(object, this.defaults);
     if (kind === 'ConfigMap') {
-      this.report(...configMapWarnings({ apiVersion, kind, metadata: object.metadata.toJson(), ...body }));
+      this.report(
+        ...configMapWarnings(CONFIG_MAP_SIZE, { apiVersion, kind, metadata: object.metadata.toJson(), ...body }),
+      );
     }
     return object;
   }

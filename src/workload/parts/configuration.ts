@@ -33,15 +33,18 @@ export class Configuration {
   /**
    * A hash of the current data of all tracked objects, or undefined if there are none. The objects are sorted by name,
    * so the order of the calls does not matter, but swapping the data of two objects does. Metadata is not hashed.
+   *
+   * @param podFiles the templates of `addPodFile()`
    */
-  public hash(): string | undefined {
-    if (this.objects.size === 0) return undefined;
+  public hash(podFiles: string = ''): string | undefined {
+    if (this.objects.size === 0 && podFiles === '') return undefined;
     const place = ({ kind, metadata: { namespace = '' }, name }: ApiObject) => JSON.stringify([kind, namespace, name]);
     const ordered = [...this.objects]
       .map((object) => ({ object, place: place(object) }))
       .sort((a, b) => (a.place < b.place ? -1 : 1));
     return createHash('sha256')
       .update(JSON.stringify(ordered.map(({ object }) => DATA[object.kind](rendered(object)))))
+      .update(podFiles)
       .digest('hex')
       .slice(0, 32);
   }

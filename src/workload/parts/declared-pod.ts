@@ -3,6 +3,7 @@ import { inApiSpelling } from './api-spelling';
 import { Braces } from './braces';
 import type { ChosenCorrections } from './chosen-corrections';
 import { claimProblems, duplicateClaim, usableOptions } from './claim-options';
+import type { PodFiles } from './pod-files';
 import { type PodParts, podProblems } from './pod-parts';
 import { ContainerToRender, podSpec } from './pod-template';
 import { tolerantly, withoutLimits } from './tolerant-container';
@@ -35,6 +36,8 @@ export class DeclaredPod {
   /** The default `appProtocol` of each port name, for Services that do not set their own. */
   public readonly usualAppProtocols: Record<string, string> = {};
   public readonly braces: Braces;
+  /** Undefined until `addPodFile()` is called. */
+  public files?: PodFiles;
   /** Ports that members use among themselves and that no container has to declare. Only the headless Service publishes them. */
   public readonly memberPorts: ServicePort[] = [];
   private readonly claims = new Map<string, ClaimTemplate>();
@@ -126,7 +129,8 @@ export class DeclaredPod {
   /** The pod spec as it is in the manifest. */
   public spec(): kube.PodSpec {
     const { owner } = this;
-    const spec = withPlatformDefaults(this.declaredSpec(), {
+    const declared = this.declaredSpec();
+    const spec = withPlatformDefaults(this.files?.mountedIn(declared) ?? declared, {
       scope: owner,
       defaults: owner._defaults,
       roomOf: owner._roomOf,

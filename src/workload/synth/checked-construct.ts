@@ -24,6 +24,8 @@ export interface CheckedConstruct extends IConstruct {
   _autoscalerProblems?(scaled: ReadonlySet<string>): readonly Finding[];
   /** Problems that depend on the chart's role bindings. Only workloads implement it. @internal */
   _tokenProblems?(statefulSet: any, permissions: ObjectSet): readonly Finding[];
+  /** Results of `self()` and `selfShell()` that nothing expands. Only workloads implement it. @internal */
+  _ownNameProblems?(statefulSet: any, chart: ObjectSet): readonly Finding[];
   /** Problems that come from a user or a namespace that the declaration leaves open. Only workloads implement it. @internal */
   _omissionProblems?(statefulSet: any, inDefault: NamespaceCheck, images: StatedImages): readonly Finding[];
 }

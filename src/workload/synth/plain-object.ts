@@ -5,7 +5,7 @@ import { equalsAsJson, same } from './plain-equality';
 import { Registry } from './registry';
 import { maskedPatch } from '../../model/secrets';
 
-/** Creates an API object that belongs to the workload. `body` returns its `spec`. */
+/** Creates an API object that belongs to the workload. `body` returns its `spec`, or the `data` of a ConfigMap. */
 export type Make = (
   id: string,
   apiVersion: string,
@@ -33,7 +33,7 @@ export class PlainObject extends ApiObject {
     metadata: ApiObjectMetadata,
     private readonly body: () => object,
   ) {
-    super(scope, id, { apiVersion, kind, metadata, spec: Lazy.any({ produce: body }) });
+    super(scope, id, { apiVersion, kind, metadata, [bodyField(kind)]: Lazy.any({ produce: body }) });
     this.registry = Registry.of(this);
     if (kind === 'Service') Object.defineProperty(this, 'ports', PORTS);
   }
@@ -62,7 +62,7 @@ export class PlainObject extends ApiObject {
       apiVersion: this.apiVersion,
       kind: this.kind,
       metadata: this.metadata.toJson(),
-      spec: plain(this.body(), sorted),
+      [bodyField(this.kind)]: plain(this.body(), sorted),
     };
     return this.ops.reduce((patched, op) => this.patched(patched, op), json);
   }
@@ -74,7 +74,7 @@ export class PlainObject extends ApiObject {
    */
   public _isUnchanged(known: any): boolean {
     if (this.ops.length > 0 || App.of(this).resolvers.length > BUILT_IN_RESOLVERS) return same(known, this._render());
-    return equalsAsJson(known.spec, this.body()) && same(known.metadata, this.metadata.toJson());
+    return equalsAsJson(known[bodyField(this.kind)], this.body()) && same(known.metadata, this.metadata.toJson());
   }
 
   private patched(json: any, op: JsonPatch): any {
@@ -89,6 +89,10 @@ export class PlainObject extends ApiObject {
 }
 
 const BUILT_IN_RESOLVERS = 3;
+
+function bodyField(kind: string): string {
+  return kind === 'ConfigMap' ? 'data' : 'spec';
+}
 
 /**
  * A `ports` getter that throws a helpful error if untyped code passes one of our Services to cdk8s-plus. All Services

@@ -33,9 +33,11 @@ const BY_RULE: Readonly<Record<string, PropAdvice>> = {
   },
   'parallel-update-at-once': { write: 'no minReady, or updatePolicy: UpdatePolicy.rolling({ fromOrdinal })' },
   'member-setting-shared': {
-    write: 'self() of the workload, which gives each pod its own name or ordinal; selfShell() in a script',
+    write:
+      'self() of the workload, which gives each pod its own name or ordinal; selfShell() in a script, or a placeholder in addPodFile()',
   },
   'network-policy-admits-clients': { write: 'clients of addNetworkPolicy(), which also replaces isolate' },
+  'pod-file-exists': { write: 'addPodFile(), which writes a file for each pod' },
   'readiness-probe-present': { write: 'readiness of addContainer()' },
   'vct-unmounted': { write: 'mount() on the result of claim()' },
 };
@@ -145,7 +147,8 @@ export function adviceOn(finding: DetailedFinding, declarer: Declarer): string {
   return parts.map((part) => `; ${part}`).join('');
 }
 
-function byField({ kind, path }: DetailedFinding, fields: ByField): PropAdvice | undefined {
+function byField({ kind, path, subjects }: DetailedFinding, fields: ByField): PropAdvice | undefined {
+  if (subjects?.isFileMount) return { write: 'container.mount()' };
   for (const [of, pattern, write] of fields) {
     const found = of === kind ? pattern.exec(path) : null;
     if (found) return { write: write.replace('$1', found[1] ?? '') };

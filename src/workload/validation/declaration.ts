@@ -145,7 +145,7 @@ export class Declaration {
     ];
   }
 
-  /** The warning for a workload that sets `autoscale` but has no HorizontalPodAutoscaler. */
+  /** The warning for a workload that sets `autoscale` but has no autoscaler. */
   public unscaled(): Finding[] {
     const { autoscale } = this.props;
     return !autoscale
@@ -157,9 +157,9 @@ export class Declaration {
             acknowledgeable: true,
             field: 'autoscale',
             message:
-              `${autoscale.min} to ${autoscale.max} replicas are declared, but no HorizontalPodAutoscaler in the chart targets the StatefulSet: ` +
+              `${autoscale.min} to ${autoscale.max} replicas are declared, but no HorizontalPodAutoscaler or ScaledObject in the chart targets the StatefulSet: ` +
               'spec.replicas is omitted, so the StatefulSet starts with 1 replica and stays at 1',
-            fix: `add a HorizontalPodAutoscaler that targets the workload; or, if it is created elsewhere, acknowledge('${AUTOSCALER_MISSING}', '<where>')`,
+            fix: `add ${autoscale.min === 0 ? '' : 'a HorizontalPodAutoscaler that targets the workload, or '}a ScaledObject of KEDA whose scaleTargetRef has its name and kind: StatefulSet; or, if it is created elsewhere, acknowledge('${AUTOSCALER_MISSING}', '<where>')`,
           },
         ]);
   }

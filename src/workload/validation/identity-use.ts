@@ -16,6 +16,10 @@ export class IdentityUse implements IdentityWatch {
   public ownIdentity = false;
   /** Whether `selfShell()` was called. */
   public inShell = false;
+  /** What `selfShell()` has returned. Users also write `${POD_NAME}` themselves, for servers that expand it. */
+  public readonly shellResults = new Set<string>();
+  /** Whether `self()` was called. */
+  public byKubelet = false;
   /** The places of the pod, as it was last rendered, in which no shell expands the result of `selfShell()`. */
   public unexpanded: readonly DeclarationProblem[] = [];
   /** Descriptions of the calls and templates that refer to peer Services, which may not exist. */
@@ -40,8 +44,14 @@ export class IdentityUse implements IdentityWatch {
     this.once('own', () => (this.ownIdentity = true));
   }
 
-  public ownInShell(): void {
+  public ownByKubelet(): void {
     this.own();
+    this.once('kubelet', () => (this.byKubelet = true));
+  }
+
+  public ownInShell(result: string): void {
+    this.own();
+    this.shellResults.add(result);
     this.once('shell', () => (this.inShell = true));
   }
 

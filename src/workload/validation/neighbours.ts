@@ -16,6 +16,7 @@ const PLAIN = new Set([
   'Service',
   'PodDisruptionBudget',
   'HorizontalPodAutoscaler',
+  'ScaledObject',
   'NetworkPolicy',
   'PersistentVolumeClaim',
   'StorageClass',

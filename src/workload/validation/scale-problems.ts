@@ -8,13 +8,16 @@ import type { ReplicaRange, StatefulWorkloadProps } from '../stateful-workload-p
 export function scaleProblems(props: StatefulWorkloadProps, members: Members): DeclarationProblem[] {
   return [
     ...rangeProblems(props),
+    ...zeroProblems(props, members),
     ...bootstrapProblems(props, members),
     ...updateProblems(props),
     ...durationProblems(props),
   ];
 }
 
+/** The lowest number of pods while the workload is not idle. */
 export function fewestReplicas({ autoscale, replicas }: StatefulWorkloadProps): number {
+  if (autoscale?.min === 0) return 1;
   return autoscale?.min ?? replicas ?? 1;
 }
 
@@ -28,7 +31,7 @@ function whole(value: number, least: number): boolean {
 }
 
 function isRange({ min, max }: ReplicaRange): boolean {
-  return whole(min, 1) && whole(max, min) && max <= MAX_ORDINAL;
+  return whole(min, 0) && whole(max, Math.max(min, 1)) && max <= MAX_ORDINAL;
 }
 
 function rangeProblems({ autoscale, replicas }: StatefulWorkloadProps): DeclarationProblem[] {
@@ -46,10 +49,24 @@ function rangeProblems({ autoscale, replicas }: StatefulWorkloadProps): Declarat
       ruleId: 'replicas-or-autoscale',
       field: 'autoscale',
       message: `{ min: ${autoscale.min}, max: ${autoscale.max} } is not a valid range of replicas`,
-      fix: 'write integers, with min at least 1 and max at least min',
+      fix: 'write integers, with min at least 0, and max at least 1 and at least min',
     });
   }
   return found;
+}
+
+function zeroProblems({ autoscale }: StatefulWorkloadProps, members: Members): DeclarationProblem[] {
+  const needEachOther = members.decidesByMajority || members.followPrimary || members.bootstrapTogether;
+  if (autoscale?.min !== 0 || !needEachOther) return [];
+  return [
+    {
+      ruleId: 'replicas-or-autoscale',
+      field: 'autoscale.min',
+      message:
+        'min is 0, but members says that the pods form a cluster: the autoscaler would stop all members, and later start only one of them',
+      fix: 'write the lowest number of members that the cluster needs, or leave out members if the pods are independent',
+    },
+  ];
 }
 
 function bootstrapProblems(props: StatefulWorkloadProps, { bootstrapSize }: Members): DeclarationProblem[] {

@@ -1,12 +1,13 @@
 import { DEFAULT_NAMESPACE } from '../../model/identity/names';
+import { autoscalerIn } from '../../model/objects/autoscalers';
 import { resolvedValue } from '../synth/tokens';
 
-/** `namespace/name` of every StatefulSet that a HorizontalPodAutoscaler among the objects targets. */
+/** `namespace/name` of every StatefulSet that an autoscaler among the objects targets. */
 export function scaleTargets(objects: readonly any[]): ReadonlySet<string> {
   const found = new Set<string>();
-  for (const { kind, metadata, spec } of objects) {
-    const target = kind === 'HorizontalPodAutoscaler' ? spec?.scaleTargetRef : undefined;
-    if (target?.kind === 'StatefulSet') found.add(scaleTarget(metadata?.namespace, target.name));
+  for (const object of objects) {
+    const scaler = autoscalerIn(object);
+    if (scaler) found.add(scaleTarget(object.metadata?.namespace, scaler.target));
   }
   return found;
 }

@@ -6,8 +6,8 @@ import type * as kube from '../renderers/kubernetes';
 import { scriptIndex } from '../renderers/without-braces';
 
 /** What `selfShell()` writes for the pod's name, and for its ordinal. */
-const OWN_NAME = `\${${POD_NAME_ENV}}`;
-const OWN_ORDINAL = `\${${POD_NAME_ENV}##*-}`;
+export const OWN_NAME = `\${${POD_NAME_ENV}}`;
+export const OWN_ORDINAL = `\${${POD_NAME_ENV}##*-}`;
 /** Matches a script that runs its arguments or variables as shell code. */
 const EVALUATES = /\beval\b|-c "\$/;
 const SCRIPT_OPTION = /^-[a-z]*c$/;

@@ -10,7 +10,10 @@ import { AlreadyReported, declared } from './problem';
 import { scaleTargets } from './scale-targets';
 import { statedImagesOf } from './stated-images';
 import { isClusterDns } from '../../model/objects/cluster-dns-config';
+import { ObjectSet } from '../../model/objects/object-set';
+import { kindOfVolume } from '../../model/objects/volumes';
 import { Secrets } from '../../model/secrets';
+import { valueAt } from '../../model/values/json';
 import { type DetailedFinding, messageFields, messageOf } from '../../rules/details';
 import { RULES, budgetsOver, identityOf, judge } from '../../rules/engine';
 import { Finding } from '../../rules/finding';
@@ -68,6 +71,7 @@ export function judgeCharts(all: readonly CheckedConstruct[]): SynthVerdict {
       findings.get(construct)!.push(...(construct._autoscalerProblems?.(scaled) ?? []));
     }
     addTokenProblems(ours, others, findings);
+    addOwnNameProblems(ours, others, findings);
     judgeChart({ constructs, ours, others, rulesReported, images }, findings);
   }
   addOmissionProblems(sets, new DefaultNamespaceUse(rendered, appObjects), findings);
@@ -91,6 +95,13 @@ function addTokenProblems(ours: RenderedChart, others: readonly Neighbour[], fin
   for (const [json, { construct }] of ours.origins) {
     if (json.kind !== 'StatefulSet') continue;
     findings.get(construct)!.push(...(construct._tokenProblems?.(json, permissions) ?? []));
+  }
+}
+
+function addOwnNameProblems(ours: RenderedChart, others: readonly Neighbour[], findings: Findings): void {
+  const all = new ObjectSet([...ours.origins.keys(), ...others.map(({ json }) => json)]);
+  for (const [json, { construct }] of ours.origins) {
+    if (json.kind === 'StatefulSet') findings.get(construct)!.push(...(construct._ownNameProblems?.(json, all) ?? []));
   }
 }
 
@@ -202,15 +213,19 @@ function targets(constructs: readonly CheckedConstruct[]): Set<Target> {
 }
 
 /** Adds the declaration to a finding. If two objects are at fault, the message names both declarations. */
-function located(
-  { finding, object, related }: Judged,
-  constructPath: string,
-  pathOf: (json: any) => string | undefined,
-): DetailedFinding {
+function located(judged: Judged, constructPath: string, pathOf: (json: any) => string | undefined): DetailedFinding {
+  const { finding, object, related } = judged;
+  if (isFileMount(judged)) return { ...finding, subjects: { ...finding.subjects, isFileMount: true }, constructPath };
   if (!related) return { ...finding, constructPath };
   const declaredBy = [pathOf(related) ?? '', pathOf(object) ?? ''] as const;
   const message = withSuffix(messageOf(finding), ` (declared by ${declaredBy.join(' and ')})`);
   return { ...finding, ...messageFields(message), subjects: { ...finding.subjects, declaredBy }, constructPath };
+}
+
+function isFileMount({ set, object, path }: Judged): boolean {
+  const at = path.indexOf('volumeMounts');
+  if (at < 0 || set === undefined) return false;
+  return kindOfVolume(set, valueAt(object, path.slice(0, at + 2))?.name) === 'files';
 }
 
 function unrendered(construct: CheckedConstruct, object: JudgedObject, error: Error): Finding {

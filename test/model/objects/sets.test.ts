@@ -9,7 +9,7 @@ import { identityOf, namespaceOf, ObjectSet } from '../../../src/model/objects/o
 import { ordinalRange } from '../../../src/model/objects/ordinal-range';
 import { isHook, isIndependent, isParked, isTestOnlyHook, title } from '../../../src/model/objects/other-workloads';
 import { RequiredObject } from '../../../src/model/objects/references';
-import { fewest, integer, most } from '../../../src/model/objects/scale';
+import { fewest, most } from '../../../src/model/objects/scale';
 import { LabelIndex, SelectorIndex } from '../../../src/model/objects/selector-index';
 import {
   isMaxUnavailable,
@@ -20,6 +20,7 @@ import {
   takesQuorum,
 } from '../../../src/model/objects/update-strategy';
 import { cleaned, workloadsOf } from '../../../src/model/objects/workloads';
+import { integer } from '../../../src/model/values/json';
 import { selects } from '../../../src/model/values/selector';
 import { pdbPresent } from '../../../src/rules/disruption/pdb-present';
 import { spreadPresent } from '../../../src/rules/disruption/spread-present';
@@ -432,10 +433,10 @@ describe('looking up objects in a set of manifests', () => {
       scaleTargetRef: { kind: 'StatefulSet', name: 'web' },
     });
     const all = new ObjectSet([hpa]);
-    expect([all.autoscalerOf('StatefulSet', 'prod', 'web'), all.autoscalerOf('StatefulSet', 'prod', 'db')]).toEqual([
-      hpa,
-      undefined,
-    ]);
+    expect([
+      all.autoscalerOf('HorizontalPodAutoscaler', 'prod', 'web')?.object,
+      all.autoscalerOf('HorizontalPodAutoscaler', 'prod', 'db'),
+    ]).toEqual([hpa, undefined]);
   });
 
   test('treats a missing namespace, or one that is not a string, as the empty string', () => {

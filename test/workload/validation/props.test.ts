@@ -47,7 +47,7 @@ describe('the props of a StatefulWorkload', () => {
     expect(ruleIds(db({ replicas: 3, autoscale: { min: 1, max: 3 } }).workload)).toContain('replicas-or-autoscale');
     expect(
       [
-        { min: 0, max: 3 },
+        { min: -1, max: 3 },
         { min: 3, max: 2 },
       ].map((autoscale) => ruleIds(db({ replicas: undefined, autoscale }).workload).includes('replicas-or-autoscale')),
     ).toEqual([true, true]);
@@ -252,7 +252,8 @@ describe('validating replicas, ordinals and durations', () => {
   test.each([
     [1.5, 2.5],
     [1, 2.5],
-    [0, 3],
+    [-1, 3],
+    [0, 0],
     [NaN, 3],
     [4, 3],
     [1, Infinity],
@@ -263,7 +264,7 @@ describe('validating replicas, ordinals and durations', () => {
         'replicas-or-autoscale',
         'autoscale',
         `{ min: ${min}, max: ${max} } is not a valid range of replicas`,
-        'write integers, with min at least 1 and max at least min',
+        'write integers, with min at least 0, and max at least 1 and at least min',
       ],
     ]);
   });

@@ -512,7 +512,7 @@ describe('the warning that a workload with the autoscale prop has no autoscaler'
   const missing = [
     [
       'autoscaler-missing',
-      '3 to 5 replicas are declared, but no HorizontalPodAutoscaler in the chart targets the StatefulSet: ' +
+      '3 to 5 replicas are declared, but no HorizontalPodAutoscaler or ScaledObject in the chart targets the StatefulSet: ' +
         'spec.replicas is omitted, so the StatefulSet starts with 1 replica and stays at 1',
     ],
   ];

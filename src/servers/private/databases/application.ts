@@ -3,11 +3,11 @@ import { databaseWords, ownerOptionProblems, rightsWords } from './owner-options
 import { DASH_IN_VARIABLE } from '../../../model/identity/added-databases';
 import { NEVER_SUBSTITUTED } from '../../../model/identity/labels';
 import { Corrections } from '../../../workload/corrections';
+import { MOST_DATA_BYTES } from '../../../workload/validation/config-map-size';
 import type { DeclarationProblem } from '../../../workload/validation/problem';
 import type { Credentials } from '../../credentials';
 import type { SqlServerProps } from '../../sql-server-props';
 import type { ServerSet } from '../server-set';
-import { MOST_DATA_BYTES } from '../validation/config-map-size';
 
 /** Where containers find the files of `initScripts`. */
 export const INIT_SCRIPTS = '/init-scripts';

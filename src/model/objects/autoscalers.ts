@@ -1,0 +1,53 @@
+import { type Json, integer, list, map, shown, text } from '../values/json';
+
+/** An object that chooses the number of replicas of a StatefulSet. */
+export interface Autoscaler {
+  readonly object: Json;
+  readonly kind: 'HorizontalPodAutoscaler' | 'ScaledObject';
+  /** Its kind and name, for messages. */
+  readonly title: string;
+  /** The name of the StatefulSet, which is in the same namespace. */
+  readonly target: string;
+  /** The lowest number of replicas, which can be 0. */
+  readonly min: number;
+  /** The lowest number of replicas while the StatefulSet is not idle. */
+  readonly activeMin: number;
+  /** The field that sets `activeMin`. */
+  readonly minField: string;
+  /** Undefined if the manifest has no valid maximum. */
+  readonly max?: number;
+}
+
+/**
+ * KEDA's default for `maxReplicaCount`. The default for `minReplicaCount` is 0.
+ *
+ * @see kedacore/keda 8b4f083ca apis/keda/v1alpha1/scaledobject_types.go L97, pkg/scaling/executor/scale_scaledobjects.go L58
+ */
+const KEDA_MAX = 100;
+
+/** Describes a HorizontalPodAutoscaler or a ScaledObject of KEDA. Undefined unless the object scales a StatefulSet. */
+export function autoscalerIn(object: Json): Autoscaler | undefined {
+  const { scaleTargetRef, ...spec } = map(object.spec);
+  if (scaleTargetRef?.kind !== 'StatefulSet') return undefined;
+  const { kind } = object;
+  const title = `${kind} ${shown(text(object.metadata?.name) ?? '')}`;
+  const common = { object, kind, title, target: String(scaleTargetRef.name) };
+  if (kind === 'HorizontalPodAutoscaler') {
+    const min = integer(spec.minReplicas) ?? 1;
+    return { ...common, min, activeMin: min, minField: 'minReplicas', max: integer(spec.maxReplicas) };
+  }
+  if (kind !== 'ScaledObject' || !text(object.apiVersion)?.startsWith('keda.sh/')) return undefined;
+  const stated = integer(spec.minReplicaCount) ?? 0;
+  return {
+    ...common,
+    min: integer(spec.idleReplicaCount) ?? stated,
+    activeMin: Math.max(stated, 1),
+    minField: 'minReplicaCount',
+    max: integer(spec.maxReplicaCount ?? KEDA_MAX),
+  };
+}
+
+/** Whether KEDA has created a HorizontalPodAutoscaler. Objects from a cluster include it beside its ScaledObject. */
+export function isMadeByKeda({ object }: Autoscaler): boolean {
+  return list(object.metadata?.ownerReferences).some((owner) => owner?.kind === 'ScaledObject');
+}

@@ -1,0 +1,153 @@
+import { Size, Testing } from 'cdk8s';
+import * as fc from 'fast-check';
+import { type PodFileOptions, StatefulWorkload, type StatefulWorkloadProps } from '../../src';
+import { readConfig } from '../../src/check/engine/config';
+import { compare } from '../../src/diff/engine/compare';
+import { fillFile } from '../../src/model/identity/template';
+import { chart, db, pod, refusal, rendered, ruleIds, set } from '../support';
+
+function withFile(template: string, props: StatefulWorkloadProps = {}, options?: PodFileOptions) {
+  const made = db(props);
+  made.workload.addPodFile('/etc/db.conf', template, options);
+  return made;
+}
+
+const files = (...args: Parameters<typeof withFile>) =>
+  rendered(withFile(...args).chart)['ConfigMap/db-pod-files'].data;
+const podTemplate = (...args: Parameters<typeof withFile>) => set(withFile(...args).chart).spec.template;
+const override = (ordinal: number, template: string): PodFileOptions => ({ overrides: [{ ordinal, template }] });
+
+describe('addPodFile()', () => {
+  test('writes a file for each pod from the start ordinal to the maximum of autoscale', () => {
+    const props = { replicas: undefined, autoscale: { min: 2, max: 3 }, ordinalsStart: 5 };
+    expect(files('id={ordinal+1} {host}', props, override(6, 'primary {name}'))).toEqual({
+      'db-5_etc_db.conf': 'id=6 db-5.db',
+      'db-6_etc_db.conf': 'primary db-6',
+      'db-7_etc_db.conf': 'id=8 db-7.db',
+    });
+  });
+
+  test('mounts the file in the chosen containers, and lists the ConfigMap before the StatefulSet', () => {
+    const { workload, container, chart: scope } = db();
+    workload.addContainer({ name: 'other', image: 'other:1' });
+    workload.addPodFile('/etc/db.conf', 'id={ordinal}', { containers: [container] });
+    expect(pod(scope).containers.map(({ volumeMounts }: any) => volumeMounts?.at(-1))).toEqual([
+      { name: 'pod-files', mountPath: '/etc/db.conf', subPathExpr: '$(POD_NAME)_etc_db.conf', readOnly: true },
+      undefined,
+    ]);
+    expect(
+      Testing.synth(scope)
+        .map(({ kind }) => kind)
+        .join(),
+    ).toMatch(/ConfigMap.*StatefulSet/);
+  });
+
+  test.each([
+    ['{"node":{"id":{ordinal}}}', '{"node":{"id":0}}'],
+    ['a: {}\nb: {word}\nc: {name: {name}}', 'a: {}\nb: {word}\nc: {name: db-0}'],
+    ['${name} %{host} {{name}} $& /users/{id}', '${name} %{host} {{name}} $& /users/{id}'],
+  ])('turns %j into %j', (template, expected) => {
+    expect(files(template, {}, { literals: ['{id}'] })['db-0_etc_db.conf']).toBe(expected);
+  });
+
+  test('leaves any JSON without placeholders as it is', () => {
+    fc.assert(
+      fc.property(fc.json(), (json) => {
+        expect(fillFile(json, { value: () => 'filled', reason: () => '' })).toBe(json);
+      }),
+    );
+  });
+
+  test('keeps the pod template when the StatefulSet is scaled', () => {
+    expect(podTemplate('id={ordinal}', { replicas: 5 })).toEqual(podTemplate('id={ordinal}'));
+  });
+
+  test.each<[string, Parameters<typeof withFile>]>([
+    ['template', ['peer={fqdn}']],
+    ['override', ['host={fqdn}', {}, override(2, 'none')]],
+    ['cluster domain', ['host={fqdn}', { clusterDomain: 'example.org' }]],
+  ])('changes the pod template after a change of the %s', (_, args) => {
+    expect(podTemplate(...args)).not.toEqual(podTemplate('host={fqdn}'));
+  });
+
+  test.each<[string, Parameters<StatefulWorkload['addPodFile']>]>([
+    ['is not the absolute path of a file', ['b.conf', 'x']],
+    ['is not the absolute path of a file', ['/etc/{name}.conf', 'x']],
+    ['which was added before', ['/etc/db.conf', 'x']],
+    ['has no pod with ordinal 3', ['/b', 'x', override(3, 'y')]],
+    ['expected a string as the template', ['/b', undefined as any]],
+    ['containers is empty', ['/b', 'x', { containers: [] }]],
+    ['no peer Services are declared', ['/b', '{peerFqdn}']],
+    ['keep only the lines that differ between pods', ['/b', 'a = b\n'.repeat(60_000)]],
+  ])('fails the synth with "%s" (case %#)', (message, args) => {
+    const { workload, chart: scope } = withFile('x');
+    workload.addPodFile(...args);
+    expect(refusal(scope)).toContain(message);
+  });
+
+  test('warns if the ConfigMap is too large for a client-side apply', () => {
+    expect(ruleIds(withFile('a = b\n'.repeat(15_000)).workload, 'warning')).toContain('pod-files-size');
+  });
+});
+
+describe('the files of single pods', () => {
+  const config = (name: string, folder = '/data') =>
+    `server_name: ${name}\njetstream {\n  store_dir: ${folder}\n  max_file_store: 100MB\n}\ncluster {\n  name: a\n  port: 6222\n  routes: ["nats://db-1.db:6222", "nats://db-2.db:6222"]\n}\n`;
+
+  function nats(template: string, options?: PodFileOptions, replicas = 3) {
+    const scope = chart();
+    const workload = new StatefulWorkload(scope, 'db', { replicas, runAs: 1000, ordinalsStart: 1 });
+    const main = workload.addContainer({
+      image: 'nats:2.11.1',
+      args: ['--config', '/etc/nats.conf'],
+      portNumber: 4222,
+    });
+    workload.claim('data', { storage: Size.gibibytes(1) }).mount(main, '/data');
+    workload.addPodFile('/etc/nats.conf', template, options);
+    return { workload, objects: () => Testing.synth(scope) };
+  }
+
+  test.each<[string, Parameters<typeof nats>, string[]]>([
+    ['different names', [config('{name}')], []],
+    ['one name for all pods', [config('same')], ['warning member-setting-shared']],
+    [
+      'an override with the name of another pod',
+      [config('{name}'), override(3, config('db-2'))],
+      ['warning member-setting-shared'],
+    ],
+    ['data beside the PVC in all pods', [config('{name}', '/srv')], ['warning data-off-claim']],
+    [
+      'data beside the PVC in the last pod',
+      [config('{name}'), override(3, config('{name}', '/srv'))],
+      ['warning data-off-claim'],
+    ],
+  ])('are read by the rules, with %s', (_, args, expected) => {
+    const found = nats(...args).workload.findings.filter(({ ruleId }) =>
+      /^(member-setting|data-|pod-file)/.test(ruleId),
+    );
+    expect(found.map(({ severity, ruleId }) => `${severity} ${ruleId}`)).toEqual(expected);
+  });
+
+  test.each<[string, Parameters<typeof nats>, string[]]>([
+    ['a scale-up', [config('{name}'), {}, 5], []],
+    [
+      'a new name of the last pod',
+      [config('{name}'), override(3, config('other'))],
+      ['db-3_etc_nats.conf', 'diff-stored-setting'],
+    ],
+    [
+      'moved data of one pod',
+      [config('{name}'), override(2, config('{name}', '/data/new'))],
+      ['db-2_etc_nats.conf', 'diff-data-moved'],
+    ],
+  ])('are compared by diff, after %s', (_, args, expected) => {
+    const { changes, notJudged } = compare(nats(config('{name}')).objects(), nats(...args).objects(), {
+      minor: 37,
+      settings: readConfig('settings.yaml', ''),
+    });
+    const found = JSON.stringify([changes, notJudged]).match(
+      /diff-stored-setting|diff-data-moved|(?<=key )db-\d_etc_nats\.conf/g,
+    );
+    expect([...new Set(found)].sort()).toEqual(expected);
+  });
+});
