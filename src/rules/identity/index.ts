@@ -18,6 +18,7 @@ import { headlessTargetPortExists } from './headless-target-port-exists';
 import { hostNetworkIdentity } from './host-network-identity';
 import { hpaOwnsReplicas } from './hpa-owns-replicas';
 import { memberSettingShared } from './member-setting-shared';
+import { monitorScrapesOnce } from './monitor-scrapes-once';
 import { namespaceExplicit } from './namespace-explicit';
 import { networkPolicyAdmitsClients } from './network-policy-admits-clients';
 import { networkPolicyAdmitsHelpers } from './network-policy-admits-helpers';
@@ -40,7 +41,6 @@ import { podIndexLabelMinVersion } from './pod-index-label-min-version';
 import { publishNotReadyAddresses } from './publish-not-ready-addresses';
 import { replicasExplicit } from './replicas-explicit';
 import { replicasZero } from './replicas-zero';
-import type { Rule } from '../rule';
 import { selectorLabelsStable } from './selector-labels-stable';
 import { selectorMatchesTemplate } from './selector-matches-template';
 import { selectorNotEmpty } from './selector-not-empty';
@@ -69,6 +69,7 @@ import {
 } from '../constraints/service';
 import { ordinalsNonnegative, serviceNameLabel, stsNameDnsLabel, stsNameMax52 } from '../constraints/stateful-set';
 import { integerFields, textFields } from '../constraints/types';
+import type { Rule } from '../rule';
 
 export const IDENTITY_RULES: readonly Rule[] = [
   statefulSetKind,
@@ -140,6 +141,7 @@ export const IDENTITY_RULES: readonly Rule[] = [
   objectNameValid,
   hpaOwnsReplicas,
   autoscalerTargetExists,
+  monitorScrapesOnce,
   integerFields,
   textFields,
   replicasZero,

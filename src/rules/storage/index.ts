@@ -15,7 +15,6 @@ import { pvcNameCollision } from './pvc-name-collision';
 import { pvcPreexisting } from './pvc-preexisting';
 import { pvcWhenDeletedDelete } from './pvc-when-deleted-delete';
 import { pvcWhenScaledDelete } from './pvc-when-scaled-delete';
-import type { Rule } from '../rule';
 import { sharedClaimInTemplate } from './shared-claim-in-template';
 import { statefulWithoutStorage } from './stateful-without-storage';
 import { storageClassBindingMode } from './storage-class-binding-mode';
@@ -26,6 +25,7 @@ import { vctMetadataOwner } from './vct-metadata-owner';
 import { vctShadowsVolume } from './vct-shadows-volume';
 import { vctTypeWritten } from './vct-type-written';
 import { vctUnmounted } from './vct-unmounted';
+import { volumeClaimRef } from './volume-claim-ref';
 import { volumeDeviceValid } from './volume-device-valid';
 import { volumeFitsClaim } from './volume-fits-claim';
 import { volumeNameUnique } from './volume-name-unique';
@@ -42,6 +42,7 @@ import {
 import { vctMetadataLabelsValid } from '../constraints/labels';
 import { pvcRetentionValues } from '../constraints/stateful-set';
 import { mountPathAbsolute, mountSubpathRelative, volumeValid, mountOptionsValid } from '../constraints/volumes';
+import type { Rule } from '../rule';
 
 export const STORAGE_RULES: readonly Rule[] = [
   mountVolumeExists,
@@ -64,6 +65,7 @@ export const STORAGE_RULES: readonly Rule[] = [
   pvcNameCollision,
   pvcPreexisting,
   volumeFitsClaim,
+  volumeClaimRef,
   mountPathUnique,
   mountPathUniqueNormalised,
   mountPathAbsolute,

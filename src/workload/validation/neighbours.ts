@@ -17,6 +17,8 @@ const PLAIN = new Set([
   'PodDisruptionBudget',
   'HorizontalPodAutoscaler',
   'ScaledObject',
+  'ServiceMonitor',
+  'PersistentVolume',
   'NetworkPolicy',
   'PersistentVolumeClaim',
   'StorageClass',

@@ -26,6 +26,7 @@ const MISSES_COMPANION = new Set([
   'discovery-permitted',
   'governing-service-exists',
   'governing-service-namespace',
+  'monitor-scrapes-once',
   'network-policy-admits-clients',
   'network-policy-admits-helpers',
   'network-policy-admits-members',
@@ -33,6 +34,7 @@ const MISSES_COMPANION = new Set([
   'pdb-present',
   'peer-service-exists',
   'replicas-explicit',
+  'volume-claim-ref',
 ]);
 /** The rules that look at a single value. */
 const CONSTRAINTS = new Set(RULES.filter(isConstraint).map(({ id }) => id));
