@@ -24,6 +24,7 @@ import { memcachedCache } from './memcached/cache';
 import { mongoDbReplicaSet } from './mongodb/replica-set';
 import { mariaDbReplication } from './mysql/mariadb';
 import { NAMED } from './named/servers';
+import { podFiles } from './nats/pod-files';
 import { natsStaleNames } from './nats/stale-names';
 import { natsStreams } from './nats/streams';
 import { prometheusArticle } from './prometheus/article';
@@ -72,6 +73,7 @@ export const SYSTEMS: readonly Scenario[] = [
   prometheusReplicas,
   natsStreams,
   natsStaleNames,
+  podFiles,
   prometheusUpkeep,
   memcachedCache,
   clientsPostgres,

@@ -9,6 +9,7 @@ import { drainEveryNode } from './drain-every-node';
 import { nodeLost } from './node-lost';
 import { onDelete } from './on-delete';
 import { orderedStart } from './ordered-start';
+import { ownNameExpansion } from './own-name-expansion';
 import { parallelStart } from './parallel-start';
 import { peerServices } from './peer-services';
 import { podKilled } from './pod-killed';
@@ -32,6 +33,7 @@ export const SCENARIOS: readonly Scenario[] = [
   budget,
   dnsNames,
   dnsBeforeReady,
+  ownNameExpansion,
   bootstrapDeadlock,
   podSecurity,
   peerServices,

@@ -7,7 +7,7 @@ import { busybox } from '../../images/library';
 import { everySecond } from '../servers/driver';
 import type { Driver, Trial } from '../servers/trial';
 
-const VERSION = '2.14.5';
+export const VERSION = '2.14.5';
 export const NATS_BOX = 'natsio/nats-box:0.19.7';
 
 function withShell(name: string, path: string, file: string): Image {
