@@ -224,12 +224,12 @@ project.addTask('bench:checker', {
 });
 project.addTask('test:all', {
   description: 'Run the checks that `npm test` leaves out, all of them or the named parts; --help lists the parts',
-  exec: script('e2e/all/run.ts'),
+  exec: script('e2e/harness/all/run.ts'),
   receiveArgs: true,
 });
 project.addTask('corpus:fetch', {
   description: 'Fetch the public manifests, policies and histories that some parts of test:all read',
-  exec: script('e2e/corpus/run.ts'),
+  exec: script('e2e/harness/corpus/run.ts'),
   receiveArgs: true,
 });
 const allTests = addScheduledTests(project.github!, WORKFLOW_NODE);
@@ -250,13 +250,13 @@ unbump.reset();
 // projen skips `bump` after a commit named "chore(release):", but the workflow always reads its files.
 project.tryFindObjectFile('.projen/tasks.json')!.addDeletionOverride('tasks.bump.condition');
 // projen would compare with whatever a registry has under our name.
-project.tasks.tryFind('compat')!.reset(script('e2e/release/compat.ts'));
+project.tasks.tryFind('compat')!.reset(script('e2e/package/release/compat.ts'));
 project.addTask('test:packages', {
   description: 'Test the files in dist/ that a release publishes, without packing them again',
   steps: [
-    { exec: script('e2e/release/same-tarball.ts') },
-    { exec: `${script('e2e/packages/user-start/run.ts')} tarball --packed` },
-    { exec: `${script('e2e/packages/python.ts')} --packed` },
+    { exec: script('e2e/package/release/same-tarball.ts') },
+    { exec: `${script('e2e/package/user-start/run.ts')} tarball --packed` },
+    { exec: `${script('e2e/package/python.ts')} --packed` },
   ],
 });
 publishTestedFiles(project.github!);
@@ -270,13 +270,17 @@ const real = (name: string, file: string, description: string) =>
   project.addTask(name, { description, exec: script(file), receiveArgs: true });
 real(
   'e2e:up',
-  'e2e/cluster/up.ts',
+  'e2e/harness/cluster/up.ts',
   'Start a whole Kubernetes, three nodes for each scenario at once; needs root, Linux and Go',
 );
-real('e2e:down', 'e2e/cluster/down.ts', 'End the cluster that e2e:up has started');
-real('e2e:kubectl', 'e2e/cluster/kubectl.ts', 'kubectl in the cluster that e2e:up has started');
+real('e2e:down', 'e2e/harness/cluster/down.ts', 'End the cluster that e2e:up has started');
+real('e2e:kubectl', 'e2e/harness/cluster/kubectl.ts', 'kubectl in the cluster that e2e:up has started');
 real('test:e2e', 'e2e/scenarios/run.ts', 'Run the scenarios on a whole Kubernetes, or on that of E2E_KUBECONFIG');
-real('test:smoke', 'e2e/smoke/run.ts', 'Run every server class with its default image on the cluster of --kubeconfig');
+real(
+  'test:smoke',
+  'e2e/servers/smoke/run.ts',
+  'Run every server class with its default image on the cluster of --kubeconfig',
+);
 
 project.tasks.tryFind('docgen')!.exec(script('scripts/docs/api-page.ts'));
 project.addTask('package:plus-33', {

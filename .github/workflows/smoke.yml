@@ -13,11 +13,11 @@ on:
       - src/software/**
       - src/workload/**
       - docs/software/**
-      - e2e/build/**
-      - e2e/control-plane/**
-      - e2e/process/**
+      - e2e/harness/build/**
+      - e2e/harness/control-plane/**
+      - e2e/harness/process/**
       - e2e/scenarios/**
-      - e2e/smoke/**
+      - e2e/servers/smoke/**
       - package-lock.json
       - projenrc/server-classes.ts
       - .github/workflows/smoke.yml
@@ -30,11 +30,11 @@ on:
       - src/software/**
       - src/workload/**
       - docs/software/**
-      - e2e/build/**
-      - e2e/control-plane/**
-      - e2e/process/**
+      - e2e/harness/build/**
+      - e2e/harness/control-plane/**
+      - e2e/harness/process/**
       - e2e/scenarios/**
-      - e2e/smoke/**
+      - e2e/servers/smoke/**
       - package-lock.json
       - projenrc/server-classes.ts
       - .github/workflows/smoke.yml

@@ -1,8 +1,8 @@
 import { execFileSync, spawnSync } from 'child_process';
 import { mkdirSync, writeFileSync } from 'fs';
 import { join, resolve } from 'path';
-import { goBinary } from '../../e2e/build/go-binary';
-import { KUBE_SCORE } from '../../e2e/build/programs';
+import { goBinary } from '../../e2e/harness/build/go-binary';
+import { KUBE_SCORE } from '../../e2e/harness/build/programs';
 
 const ROOT = resolve(__dirname, '..', '..');
 const FILE = join(ROOT, 'node_modules', '.cache', 'bench-checker', 'default.yaml');

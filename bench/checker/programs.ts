@@ -2,8 +2,8 @@ import { spawn } from 'child_process';
 import { closeSync, existsSync, mkdirSync, openSync, readFileSync, rmSync, statSync, writeFileSync } from 'fs';
 import { join, resolve } from 'path';
 import { schemas } from './schemas';
-import { goBinary } from '../../e2e/build/go-binary';
-import { KUBECONFORM, KUBE_SCORE } from '../../e2e/build/programs';
+import { goBinary } from '../../e2e/harness/build/go-binary';
+import { KUBECONFORM, KUBE_SCORE } from '../../e2e/harness/build/programs';
 
 const ROOT = resolve(__dirname, '..', '..');
 const OURS = join(ROOT, 'bin', 'cdk8s-stateful');

@@ -1,7 +1,7 @@
 import { spawnSync } from 'child_process';
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'fs';
 import { join, resolve } from 'path';
-import { KUBERNETES_VERSIONS } from '../../e2e/build/programs';
+import { KUBERNETES_VERSIONS } from '../../e2e/harness/build/programs';
 
 const ROOT = resolve(__dirname, '..', '..');
 const [, NEWEST] = KUBERNETES_VERSIONS;
@@ -53,7 +53,7 @@ function files(): Map<string, unknown> {
 /** Folder of the sources of Kubernetes, which are there since its programs were built of them, or are fetched. */
 function sources(): string {
   const { status, stdout, stderr } = spawnSync('go', ['mod', 'download', '-json', 'k8s.io/kubernetes'], {
-    cwd: join(ROOT, 'e2e', 'go', `kubernetes-${NEWEST}`),
+    cwd: join(ROOT, 'e2e/harness/go', `kubernetes-${NEWEST}`),
     encoding: 'utf8',
   });
   if (status !== 0) throw new Error(`the sources of Kubernetes ${NEWEST} cannot be fetched:\n${stderr}`);

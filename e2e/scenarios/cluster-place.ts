@@ -6,10 +6,10 @@ import { everyDefault } from './platform-defaults';
 import { Place } from './runner';
 import { Scenario } from './scenario';
 import type { PlatformDefaultsOptions } from '../../src';
-import { NODE_SELECTOR } from '../cluster/nodes';
-import { ApiClient } from '../control-plane/api-client';
-import { isGone } from '../control-plane/api-error';
-import { waitFor, within } from '../process/wait';
+import { NODE_SELECTOR } from '../harness/cluster/nodes';
+import { ApiClient } from '../harness/control-plane/api-client';
+import { isGone } from '../harness/control-plane/api-error';
+import { waitFor, within } from '../harness/process/wait';
 
 /** Seconds until a namespace is empty and gone on a busy machine. */
 const LIMIT = 300;

@@ -4,9 +4,9 @@ import { Kubectl } from './kubectl';
 import { Measured } from './result';
 import { PlatformDefaults } from '../../src/workload/platform-defaults';
 import type { PlatformDefaultsOptions } from '../../src/workload/platform-defaults-options';
-import { ApiClient } from '../control-plane/api-client';
-import { KubernetesObject } from '../control-plane/resource-paths';
-import { Ended, waitFor } from '../process/wait';
+import { ApiClient } from '../harness/control-plane/api-client';
+import { KubernetesObject } from '../harness/control-plane/resource-paths';
+import { Ended, waitFor } from '../harness/process/wait';
 
 /** The pods did not start, perhaps because the machine is busy. Only this error makes the runner retry a scenario. */
 export class NotStarted extends Error {}

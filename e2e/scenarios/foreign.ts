@@ -1,6 +1,6 @@
 import { Scenario } from './scenario';
-import { KubernetesObject } from '../control-plane/resource-paths';
-import { qualifiedName } from '../images/image';
+import { KubernetesObject } from '../harness/control-plane/resource-paths';
+import { qualifiedName } from '../harness/images/image';
 
 /** One node for each member of the smallest quorum. */
 const NODES = 3;

@@ -2,8 +2,8 @@ import { ChildProcess, ExecFileException, execFile, spawn } from 'child_process'
 import { dirname } from 'path';
 import { createInterface } from 'readline';
 import { promisify } from 'util';
-import { guardGroup } from '../process/guard';
-import { within } from '../process/wait';
+import { guardGroup } from '../harness/process/guard';
+import { within } from '../harness/process/wait';
 
 /** A command that failed. The message has the end of what it printed. */
 export class CommandFailed extends Error {}

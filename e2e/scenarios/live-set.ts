@@ -3,8 +3,8 @@ import { DATA } from './member-set';
 import { Pod, podOf } from './pod';
 import { PodHistory } from './pod-history';
 import { StatefulIdentity, StatefulWorkload } from '../../src';
-import { ApiError } from '../control-plane/api-error';
-import { KubernetesObject } from '../control-plane/resource-paths';
+import { ApiError } from '../harness/control-plane/api-error';
+import { KubernetesObject } from '../harness/control-plane/resource-paths';
 
 /** Seconds until a server has started, on a machine that is busy with other things. */
 const POD = 120;

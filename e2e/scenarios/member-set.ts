@@ -1,7 +1,7 @@
 import { Chart, Duration, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { StatefulWorkload, StatefulWorkloadProps } from '../../src';
-import { BUSYBOX } from '../images/library';
+import { BUSYBOX } from '../harness/images/library';
 
 /** The HTTP port on which each member serves its pod name. */
 export const PORT = 8080;

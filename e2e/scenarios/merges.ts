@@ -1,7 +1,7 @@
 import { Chart } from 'cdk8s';
 import { Context } from './context';
-import { isGone } from '../control-plane/api-error';
-import { KubernetesObject } from '../control-plane/resource-paths';
+import { isGone } from '../harness/control-plane/api-error';
+import { KubernetesObject } from '../harness/control-plane/resource-paths';
 
 const keyOf = ({ kind, metadata }: KubernetesObject) => `${kind}/${metadata.name}`;
 

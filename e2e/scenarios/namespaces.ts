@@ -1,5 +1,5 @@
 import { Context } from './context';
-import { isGone } from '../control-plane/api-error';
+import { isGone } from '../harness/control-plane/api-error';
 
 /** Seconds until a namespace is empty and gone on a busy machine. */
 const LIMIT = 300;

@@ -1,11 +1,11 @@
 import { join } from 'path';
 import { Context } from './context';
-import { LostNode } from '../cluster/node/lost-node';
-import { GROUP_LABEL } from '../cluster/nodes';
-import { ApiClient } from '../control-plane/api-client';
-import { isReady } from '../control-plane/pod-status';
-import { KubernetesObject } from '../control-plane/resource-paths';
-import { waitFor } from '../process/wait';
+import { LostNode } from '../harness/cluster/node/lost-node';
+import { GROUP_LABEL } from '../harness/cluster/nodes';
+import { ApiClient } from '../harness/control-plane/api-client';
+import { isReady } from '../harness/control-plane/pod-status';
+import { KubernetesObject } from '../harness/control-plane/resource-paths';
+import { waitFor } from '../harness/process/wait';
 
 /** Seconds that a drain may take. A PodDisruptionBudget can force it to evict the pods one at a time. */
 const LIMIT = 180;

@@ -1,5 +1,5 @@
 import { dirname, join } from 'path';
-import { ClusterState } from '../cluster/cluster-state';
+import { ClusterState } from '../harness/cluster/cluster-state';
 
 /** The environment variable that passes the cluster's state to the process inside the cluster's network. */
 export const INSIDE = 'CDK8S_STATEFUL_E2E_CLUSTER';

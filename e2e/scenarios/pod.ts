@@ -1,5 +1,5 @@
-import { isReady } from '../control-plane/pod-status';
-import { KubernetesObject } from '../control-plane/resource-paths';
+import { isReady } from '../harness/control-plane/pod-status';
+import { KubernetesObject } from '../harness/control-plane/resource-paths';
 
 /** The fields of a StatefulSet's pod that scenarios use. */
 export interface Pod {

@@ -4,7 +4,7 @@ import { stringify } from 'yaml';
 import { Context, Rendered } from './context';
 import { compare } from '../../src/diff/engine/compare';
 import { DEFAULT_TARGET } from '../../src/rules/runner/target';
-import { PrivateFolder } from '../process/private-folder';
+import { PrivateFolder } from '../harness/process/private-folder';
 
 /** Runs the manual steps that `diff` prints for a change of the manifests, and asserts the check of each step. */
 export async function followProcedure(context: Context, old: Rendered<unknown>, now: Rendered<unknown>): Promise<void> {

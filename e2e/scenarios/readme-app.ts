@@ -7,10 +7,10 @@ import { startRendered } from './example';
 import { LiveSet } from './live-set';
 import { Scenario } from './scenario';
 import { StatefulWorkload } from '../../src';
-import { codeBlocksOf, declareContainerGuide } from '../build/container-guide';
-import { declareProgram, readmeProgram } from '../build/readme-program';
-import { Image } from '../images/image';
-import { busybox, staticBusybox } from '../images/library';
+import { codeBlocksOf, declareContainerGuide } from '../harness/build/container-guide';
+import { declareProgram, readmeProgram } from '../harness/build/readme-program';
+import { Image } from '../harness/images/image';
+import { busybox, staticBusybox } from '../harness/images/library';
 
 const ALERTMANAGER = '/usr/bin/prometheus-alertmanager';
 const AMTOOL = '/usr/bin/amtool';

@@ -12,15 +12,15 @@ import { report, Run, summary } from './result';
 import { runAll } from './runner';
 import { Scenario } from './scenario';
 import { bringImages } from './scenario-images';
-import { kubernetesBinary } from '../build/kubernetes-binary';
 import { SuiteOptions, faultScenarios } from './servers/suite';
-import { ClusterState } from '../cluster/cluster-state';
-import { GROUP_LABEL } from '../cluster/nodes';
-import { THIS_MACHINE } from '../cluster/requirements';
-import { ApiClient } from '../control-plane/api-client';
-import { imageArchive } from '../images/archive';
-import { logsFolder, pruneLogs } from '../process/logs';
-import { stopOnSignals } from '../process/on-signal';
+import { kubernetesBinary } from '../harness/build/kubernetes-binary';
+import { ClusterState } from '../harness/cluster/cluster-state';
+import { GROUP_LABEL } from '../harness/cluster/nodes';
+import { THIS_MACHINE } from '../harness/cluster/requirements';
+import { ApiClient } from '../harness/control-plane/api-client';
+import { imageArchive } from '../harness/images/archive';
+import { logsFolder, pruneLogs } from '../harness/process/logs';
+import { stopOnSignals } from '../harness/process/on-signal';
 
 export interface RunOptions extends Choice, SuiteOptions {
   /** The file to which the results are written. */

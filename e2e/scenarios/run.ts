@@ -1,19 +1,19 @@
-import '../build/own-sources';
+import '../harness/build/own-sources';
 import { Command, InvalidArgumentError, Option } from 'commander';
 import { choose } from './choice';
 import { INSIDE, ourCluster } from './our-cluster';
 import { exitCode, exitWith } from './result';
 import { RunOptions, candidates, runScenarios } from './run-scenarios';
 import { makeImages, writeImages } from './scenario-images';
-import { ClusterVersion } from '../build/programs';
-import { Cluster } from '../cluster/cluster';
-import { ClusterState, runningCluster } from '../cluster/cluster-state';
-import { kubernetesOption, versionOf } from '../cluster/cluster-version';
-import { entering } from '../cluster/entering';
-import { GROUPS } from '../cluster/nodes';
-import { prepare } from '../cluster/prepare';
-import { RunInside, thisCommand } from '../process/inside';
-import { stopOnSignals } from '../process/on-signal';
+import { ClusterVersion } from '../harness/build/programs';
+import { Cluster } from '../harness/cluster/cluster';
+import { ClusterState, runningCluster } from '../harness/cluster/cluster-state';
+import { kubernetesOption, versionOf } from '../harness/cluster/cluster-version';
+import { entering } from '../harness/cluster/entering';
+import { GROUPS } from '../harness/cluster/nodes';
+import { prepare } from '../harness/cluster/prepare';
+import { RunInside, thisCommand } from '../harness/process/inside';
+import { stopOnSignals } from '../harness/process/on-signal';
 
 // Runs the scenarios on the cluster of E2E_KUBECONFIG if that is set, or else on the cluster of `npm run e2e:up`.
 // Without either, it starts a temporary cluster.

@@ -5,11 +5,11 @@ import { Authority } from './servers/authority';
 import { Bucket, BucketCredentials, S3BucketOptions } from '../../src';
 import { RCLONE } from '../../src/servers/private/backups/bucket-steps';
 import { BUSYBOX } from '../../src/servers/private/containers';
-import { condaPackages } from '../build/conda-packages';
-import { KubernetesObject } from '../control-plane/resource-paths';
-import { Image } from '../images/image';
-import { busybox } from '../images/library';
-import { PrivateFolder } from '../process/private-folder';
+import { condaPackages } from '../harness/build/conda-packages';
+import { KubernetesObject } from '../harness/control-plane/resource-paths';
+import { Image } from '../harness/images/image';
+import { busybox } from '../harness/images/library';
+import { PrivateFolder } from '../harness/process/private-folder';
 
 const SEAWEEDFS = 'chrislusf/seaweedfs:4.18';
 /**

@@ -1,14 +1,14 @@
 import { copyFileSync, existsSync, mkdirSync, readFileSync, rmSync, statfsSync, writeFileSync } from 'fs';
 import { dirname, join } from 'path';
 import { Scenario } from './scenario';
-import { runTool } from '../build/cached-folder';
-import { NodeGroup } from '../cluster/cluster-state';
-import { installPackages } from '../cluster/debian-packages';
-import { imagesOf, importImage, removeImages } from '../cluster/node/ctr';
-import { missingPackages, THIS_MACHINE } from '../cluster/requirements';
-import { imageArchive } from '../images/archive';
-import { Image } from '../images/image';
-import { busybox } from '../images/library';
+import { runTool } from '../harness/build/cached-folder';
+import { NodeGroup } from '../harness/cluster/cluster-state';
+import { installPackages } from '../harness/cluster/debian-packages';
+import { imagesOf, importImage, removeImages } from '../harness/cluster/node/ctr';
+import { missingPackages, THIS_MACHINE } from '../harness/cluster/requirements';
+import { imageArchive } from '../harness/images/archive';
+import { Image } from '../harness/images/image';
+import { busybox } from '../harness/images/library';
 
 /**
  * With less free disk space than this, a node gives up the images of earlier scenarios. Each node has its own packed and

@@ -1,5 +1,5 @@
 import { Context } from './context';
-import { Image } from '../images/image';
+import { Image } from '../harness/images/image';
 
 /** A test with real pods, which runs in its own namespace. */
 export interface Scenario {

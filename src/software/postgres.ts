@@ -341,7 +341,7 @@ function upgrades(): Upgrades {
         outcome:
           'the server does not start while a logical replication slot exists; ' +
           'first drop those that pg_replication_slots lists, with pg_drop_replication_slot()',
-        source: 'e2e/operation/postgres-image.ts',
+        source: 'e2e/servers/operation/postgres-image.ts',
       },
       {
         what: 'max_connections',

@@ -1,4 +1,4 @@
-import { PLACES } from '../../e2e/corpus/places';
+import { PLACES } from '../../e2e/harness/corpus/places';
 
 /**
  * A file or folder of the corpus, which holds the manifests that are not ours to commit.

@@ -1,4 +1,4 @@
-// Updates of objects with immutable fields. e2e/oracle sends the same updates to real API servers.
+// Updates of objects with immutable fields. e2e/linter/oracle sends the same updates to real API servers.
 import type { Json } from '../../src/model/values/json';
 
 /** The description, the old and the new object, and the path that diff calls rejected; undefined if it is accepted. */

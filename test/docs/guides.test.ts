@@ -4,13 +4,14 @@ import { tmpdir } from 'os';
 import { delimiter, join } from 'path';
 import * as cdk8s from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
+import { PodDefaults, StatefulWorkload } from 'cdk8s-stateful';
 import { Command } from 'commander';
 import * as ts from 'typescript';
 import { parse, parseAllDocuments } from 'yaml';
+import { reviewsGuide } from '../../e2e/harness/tables/harmless-table';
 import { SCENARIOS } from '../../e2e/scenarios/cases';
 import { DRIVERS } from '../../e2e/scenarios/servers/drivers';
 import { faultsOf } from '../../e2e/scenarios/servers/faults';
-import { reviewsGuide } from '../../e2e/tables/harmless-table';
 import { PARTS } from '../../projenrc/test-parts';
 import { addCheck } from '../../src/cli/check';
 import { addDiff } from '../../src/cli/diff';
@@ -18,7 +19,6 @@ import { MARKER } from '../../src/diff/reports/markdown';
 import { RULES } from '../../src/rules';
 import { manifest } from '../check/manifests';
 import { compiled } from '../compiled';
-import { PodDefaults, StatefulWorkload } from 'cdk8s-stateful';
 
 describe('the examples in the guide to adopting a StatefulSet', () => {
   const GUIDE = readFileSync(join(__dirname, '../../docs/guides/adopting-by-hand.md'), 'utf8');
@@ -73,7 +73,7 @@ describe('the examples in the guide to adopting a StatefulSet', () => {
   });
 });
 
-test('the guide to reviewing changes lists the changes that diff treats as harmless, with their reasons (to update it, run e2e/tables/harmless-table.ts)', () => {
+test('the guide to reviewing changes lists the changes that diff treats as harmless, with their reasons (to update it, run e2e/harness/tables/harmless-table.ts)', () => {
   const [path, text] = reviewsGuide();
   expect(readFileSync(path, 'utf8')).toBe(text);
 });

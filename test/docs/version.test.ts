@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'fs';
 import { join } from 'path';
-import { commitOf, RELEASES } from '../../e2e/release/releases';
+import { commitOf, RELEASES } from '../../e2e/package/release/releases';
 import { releaseFiles } from '../../scripts/build/release-files';
 
 const ROOT = join(__dirname, '../..');
@@ -42,7 +42,7 @@ test.each([
 test('the list of releases gives the commit of each earlier version', () => {
   expect(RELEASES.slice(0, 7)).toEqual(['0.1.0', '0.2.0', '0.3.0', '0.4.0', '0.5.0', '0.6.0', '0.7.0']);
   expect(commitOf('0.3.0')).toBe('94690f5');
-  expect(() => commitOf('0.0.1')).toThrow('e2e/release/releases.ts lists no release 0.0.1');
+  expect(() => commitOf('0.0.1')).toThrow('e2e/package/release/releases.ts lists no release 0.0.1');
 });
 
 test('the README, the changelog and the guides do not contain the commit hash of any release', () => {

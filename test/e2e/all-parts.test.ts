@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'fs';
 import { join } from 'path';
-import { chooseParts } from '../../e2e/all/choose';
+import { chooseParts } from '../../e2e/harness/all/choose';
 import { PARTS, Part } from '../../projenrc/test-parts';
 
 const ROOT = join(__dirname, '../..');
@@ -43,7 +43,7 @@ describe('the command line of npm run test:all', () => {
 describe('the test suites of npm run test:all', () => {
   test('refer only to script files that exist', () => {
     const scripts = PARTS.flatMap(({ commands }) => commands.flat()).filter((word) => word.endsWith('.ts'));
-    expect(scripts).toContain('e2e/release/compat.ts');
+    expect(scripts).toContain('e2e/package/release/compat.ts');
     expect(scripts.filter((file) => !existsSync(join(ROOT, file)))).toEqual([]);
   });
 

@@ -11,20 +11,20 @@ import {
   thisKeeper,
   writeStarting,
   writeState,
-} from '../../e2e/cluster/cluster-state';
-import { kubernetesOption, versionOf } from '../../e2e/cluster/cluster-version';
-import { takeBackPolicy, writePolicy } from '../../e2e/cluster/debian-packages';
-import { entering } from '../../e2e/cluster/entering';
-import { isReleased, localVolume, storageClass, wantedOn } from '../../e2e/cluster/local-volume';
-import { cniConfig } from '../../e2e/cluster/node/cni-config';
-import { containerdConfig } from '../../e2e/cluster/node/containerd-config';
-import { kubeletConfig } from '../../e2e/cluster/node/kubelet-config';
-import { familyOf, LostNode } from '../../e2e/cluster/node/lost-node';
-import { MOST_GROUPS, nodePlans } from '../../e2e/cluster/nodes';
-import { Provisioner } from '../../e2e/cluster/provisioner';
-import { Machine, missingPackages, obstacles, refusal } from '../../e2e/cluster/requirements';
-import { ApiError } from '../../e2e/control-plane/api-error';
-import { waitFor } from '../../e2e/process/wait';
+} from '../../e2e/harness/cluster/cluster-state';
+import { kubernetesOption, versionOf } from '../../e2e/harness/cluster/cluster-version';
+import { takeBackPolicy, writePolicy } from '../../e2e/harness/cluster/debian-packages';
+import { entering } from '../../e2e/harness/cluster/entering';
+import { isReleased, localVolume, storageClass, wantedOn } from '../../e2e/harness/cluster/local-volume';
+import { cniConfig } from '../../e2e/harness/cluster/node/cni-config';
+import { containerdConfig } from '../../e2e/harness/cluster/node/containerd-config';
+import { kubeletConfig } from '../../e2e/harness/cluster/node/kubelet-config';
+import { familyOf, LostNode } from '../../e2e/harness/cluster/node/lost-node';
+import { MOST_GROUPS, nodePlans } from '../../e2e/harness/cluster/nodes';
+import { Provisioner } from '../../e2e/harness/cluster/provisioner';
+import { Machine, missingPackages, obstacles, refusal } from '../../e2e/harness/cluster/requirements';
+import { ApiError } from '../../e2e/harness/control-plane/api-error';
+import { waitFor } from '../../e2e/harness/process/wait';
 
 describe('the recorded state of the test cluster', () => {
   const folder = mkdtempSync(join(tmpdir(), 'cdk8s-stateful-state-'));

@@ -5,16 +5,22 @@ import { AddressInfo, Socket } from 'net';
 import { join } from 'path';
 import { PassThrough } from 'stream';
 import * as fc from 'fast-check';
-import { ADMIN, kubeconfig, kubelet, SCHEDULER, signingKey, Tokens } from '../../e2e/control-plane/access';
-import { API_SERVER, KUBERNETES_SERVICE, NODE, podAddress, SERVICE_CIDR } from '../../e2e/control-plane/addresses';
-import { ApiClient, warningsOf } from '../../e2e/control-plane/api-client';
-import { ApiError, isGone } from '../../e2e/control-plane/api-error';
-import { ControlPlane } from '../../e2e/control-plane/control-plane';
-import { Follow } from '../../e2e/control-plane/follow';
-import { isReady } from '../../e2e/control-plane/pod-status';
-import { KubernetesObject, ResourcePaths } from '../../e2e/control-plane/resource-paths';
-import { ScriptedKubelet } from '../../e2e/control-plane/scripted-kubelet';
-import { pause, waitFor } from '../../e2e/process/wait';
+import { ADMIN, kubeconfig, kubelet, SCHEDULER, signingKey, Tokens } from '../../e2e/harness/control-plane/access';
+import {
+  API_SERVER,
+  KUBERNETES_SERVICE,
+  NODE,
+  podAddress,
+  SERVICE_CIDR,
+} from '../../e2e/harness/control-plane/addresses';
+import { ApiClient, warningsOf } from '../../e2e/harness/control-plane/api-client';
+import { ApiError, isGone } from '../../e2e/harness/control-plane/api-error';
+import { ControlPlane } from '../../e2e/harness/control-plane/control-plane';
+import { Follow } from '../../e2e/harness/control-plane/follow';
+import { isReady } from '../../e2e/harness/control-plane/pod-status';
+import { KubernetesObject, ResourcePaths } from '../../e2e/harness/control-plane/resource-paths';
+import { ScriptedKubelet } from '../../e2e/harness/control-plane/scripted-kubelet';
+import { pause, waitFor } from '../../e2e/harness/process/wait';
 import { compiled } from '../compiled';
 
 describe('credentials for the test control plane', () => {
@@ -194,7 +200,7 @@ describe('watching objects in the e2e tests', () => {
 
   test('does not keep the process alive after a scenario fails', async () => {
     const source = `
-    const { ApiClient } = require('./e2e/control-plane/api-client');
+    const { ApiClient } = require('./e2e/harness/control-plane/api-client');
     const { Context } = require('./e2e/scenarios/context');
     const { PodHistory } = require('./e2e/scenarios/pod-history');
     const { runAll } = require('./e2e/scenarios/runner');

@@ -3,11 +3,11 @@ import { mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSyn
 import { tmpdir } from 'os';
 import { dirname, join } from 'path';
 import { pathToFileURL } from 'url';
-import { fetchCommits, fetchFiles, fetchHistories } from '../../e2e/corpus/fetch';
-import { Places } from '../../e2e/corpus/places';
-import { Revision, SOURCES, Source, fileNames } from '../../e2e/corpus/sources';
-import { Checkout } from '../../e2e/precision/render/checkout';
-import { joinFiles } from '../../e2e/precision/render/plain-files';
+import { fetchCommits, fetchFiles, fetchHistories } from '../../e2e/harness/corpus/fetch';
+import { Places } from '../../e2e/harness/corpus/places';
+import { Revision, SOURCES, Source, fileNames } from '../../e2e/harness/corpus/sources';
+import { Checkout } from '../../e2e/linter/precision/render/checkout';
+import { joinFiles } from '../../e2e/linter/precision/render/plain-files';
 
 let work: string;
 beforeEach(() => (work = mkdtempSync(join(tmpdir(), 'corpus-'))));

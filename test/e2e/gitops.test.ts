@@ -2,14 +2,14 @@ import { execFileSync } from 'child_process';
 import { mkdtempSync, rmSync } from 'fs';
 import { tmpdir } from 'os';
 import { join } from 'path';
-import { application, isSettled } from '../../e2e/gitops/argo-cd';
-import { claimCases, HAPPENINGS, judged } from '../../e2e/gitops/claim-cases';
-import { examples } from '../../e2e/gitops/examples';
-import { fate, uids } from '../../e2e/gitops/fate';
-import { lastWritten } from '../../e2e/gitops/flux';
-import { assertLoopbackAlone } from '../../e2e/gitops/loopback-alone';
-import { Repository } from '../../e2e/gitops/repository';
-import { failed, result, summary, table } from '../../e2e/gitops/result';
+import { application, isSettled } from '../../e2e/workload/gitops/argo-cd';
+import { claimCases, HAPPENINGS, judged } from '../../e2e/workload/gitops/claim-cases';
+import { examples } from '../../e2e/workload/gitops/examples';
+import { fate, uids } from '../../e2e/workload/gitops/fate';
+import { lastWritten } from '../../e2e/workload/gitops/flux';
+import { assertLoopbackAlone } from '../../e2e/workload/gitops/loopback-alone';
+import { Repository } from '../../e2e/workload/gitops/repository';
+import { failed, result, summary, table } from '../../e2e/workload/gitops/result';
 
 describe('the Argo CD driver of the GitOps tests', () => {
   const synced = { sync: { status: 'Synced', revision: 'abc' }, operationState: { phase: 'Succeeded' } };

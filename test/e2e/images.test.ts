@@ -3,12 +3,12 @@ import { createHash } from 'crypto';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'fs';
 import { tmpdir } from 'os';
 import { join } from 'path';
-import { CLUSTER_VERSIONS, KUBERNETES_VERSIONS, kubernetes } from '../../e2e/build/programs';
-import { unfinished } from '../../e2e/build/unfinished';
-import { imageArchive } from '../../e2e/images/archive';
-import { Image, imageConfig, qualifiedName } from '../../e2e/images/image';
-import { coreDnsOf } from '../../e2e/images/library';
-import { librariesIn } from '../../e2e/images/shared-libraries';
+import { CLUSTER_VERSIONS, KUBERNETES_VERSIONS, kubernetes } from '../../e2e/harness/build/programs';
+import { unfinished } from '../../e2e/harness/build/unfinished';
+import { imageArchive } from '../../e2e/harness/images/archive';
+import { Image, imageConfig, qualifiedName } from '../../e2e/harness/images/image';
+import { coreDnsOf } from '../../e2e/harness/images/library';
+import { librariesIn } from '../../e2e/harness/images/shared-libraries';
 import { bundledCoreDns } from '../../src/dns/advice/bundled-coredns';
 import { RCLONE } from '../../src/software/catalogs/helper-images';
 
@@ -142,26 +142,26 @@ describe('the versions of the programs that the e2e tests build', () => {
     expect(CLUSTER_VERSIONS.map(coreDnsOf)).toEqual(['1.15.0', '1.10.1']);
     expect(bundledCoreDns('kubeadm', 28)!.join('.')).toBe('1.10.1');
     for (const version of CLUSTER_VERSIONS) {
-      expect(readFileSync(join(root, `e2e/cluster/manifests/coredns-${version}.yaml`), 'utf8')).toContain(
+      expect(readFileSync(join(root, `e2e/harness/cluster/manifests/coredns-${version}.yaml`), 'utf8')).toContain(
         `image: registry.k8s.io/coredns/coredns:v${coreDnsOf(version)}\n`,
       );
     }
   });
 
   test('the reduced build of rclone has the same version as the default image', () => {
-    const goModule = readFileSync(join(root, 'e2e/go/rclone/go.mod'), 'utf8');
+    const goModule = readFileSync(join(root, 'e2e/harness/go/rclone/go.mod'), 'utf8');
     expect(goModule).toContain(`github.com/rclone/rclone v${RCLONE.split(':')[1]}\n`);
   });
 
   test('the kubelet and kubectl of each Kubernetes version match the release that its go.mod pins', () => {
     for (const version of KUBERNETES_VERSIONS) {
       const [, release] = /^(?:require |\t)k8s\.io\/kubernetes v(\S+)$/m.exec(
-        readFileSync(join(root, `e2e/go/kubernetes-${version}/go.mod`), 'utf8'),
+        readFileSync(join(root, `e2e/harness/go/kubernetes-${version}/go.mod`), 'utf8'),
       )!;
       expect(kubernetes('kubelet', version).variables).toMatchObject({
         'k8s.io/component-base/version.gitVersion': `v${release}`,
       });
-      expect(readFileSync(join(root, `e2e/go/kubectl-${version}/go.mod`), 'utf8')).toContain(
+      expect(readFileSync(join(root, `e2e/harness/go/kubectl-${version}/go.mod`), 'utf8')).toContain(
         `k8s.io/kubectl v${release.replace(/^1/, '0')}\n`,
       );
     }

@@ -1,4 +1,4 @@
-import { podsOf } from '../../e2e/release/pods';
+import { podsOf } from '../../e2e/package/release/pods';
 
 const AGE = { name: 'OVERDUE_AFTER_MINUTES', value: '1860' };
 const NOTES = { name: 'notes', mountPath: '/notes' };

@@ -2,8 +2,8 @@ import { readFileSync } from 'fs';
 import { join } from 'path';
 import { App, Chart } from 'cdk8s';
 import { usualProps } from '../../e2e/scenarios/servers/usual-props';
-import { MEMCACHED, REDIS_CACHE } from '../../e2e/smoke/caches';
-import * as drivers from '../../e2e/smoke/drivers';
+import { MEMCACHED, REDIS_CACHE } from '../../e2e/servers/smoke/caches';
+import * as drivers from '../../e2e/servers/smoke/drivers';
 import * as library from '../../src';
 
 const newChart = () => new Chart(new App(), 'chart', { namespace: 'smoke' });

@@ -1,9 +1,9 @@
 import { App, Chart } from 'cdk8s';
 import { usualProps } from '../../e2e/scenarios/servers/usual-props';
 import { Writer } from '../../e2e/scenarios/servers/writer';
-import { parseClasses } from '../../e2e/smoke/classes';
-import * as drivers from '../../e2e/smoke/drivers';
-import { checkCluster, serverOf } from '../../e2e/smoke/requirements';
+import { parseClasses } from '../../e2e/servers/smoke/classes';
+import * as drivers from '../../e2e/servers/smoke/drivers';
+import { checkCluster, serverOf } from '../../e2e/servers/smoke/requirements';
 import { SERVER_CLASSES } from '../../projenrc/server-classes';
 import * as library from '../../src';
 

@@ -1,11 +1,11 @@
 import { readFileSync } from 'fs';
 import { join } from 'path';
-import { TOOLS } from '../../e2e/gitops/tools';
-import { diffPicture } from '../../e2e/tables/diff-picture';
-import { dnsGuide, measuredChart, measuredTable, readRun } from '../../e2e/tables/dns-table';
-import { claimsTable, gitOpsGuide, growthGuide } from '../../e2e/tables/gitops-table';
-import { Guide, withSection } from '../../e2e/tables/guide-section';
-import { coreList, systemsList, testingPage } from '../../e2e/tables/scenario-lists';
+import { diffPicture } from '../../e2e/harness/tables/diff-picture';
+import { dnsGuide, measuredChart, measuredTable, readRun } from '../../e2e/harness/tables/dns-table';
+import { claimsTable, gitOpsGuide, growthGuide } from '../../e2e/harness/tables/gitops-table';
+import { Guide, withSection } from '../../e2e/harness/tables/guide-section';
+import { coreList, systemsList, testingPage } from '../../e2e/harness/tables/scenario-lists';
+import { TOOLS } from '../../e2e/workload/gitops/tools';
 
 const read = (file: string) => readFileSync(join(__dirname, '../..', file), 'utf8');
 
@@ -41,7 +41,7 @@ describe('the generated lists of e2e scenarios', () => {
     { name: 'named-etcd', description: 'etcd keeps its keys', system: 'etcd' },
   ];
 
-  test('the page about testing lists the current scenarios (to update it, run e2e/tables/scenario-lists.ts)', () => {
+  test('the page about testing lists the current scenarios (to update it, run e2e/harness/tables/scenario-lists.ts)', () => {
     expectCommitted(testingPage());
   });
 
@@ -78,7 +78,7 @@ describe('the generated table of DNS measurements', () => {
     results,
   });
 
-  test('is up to date in the guide (to update it, run e2e/tables/dns-table.ts)', () => {
+  test('is up to date in the guide (to update it, run e2e/harness/tables/dns-table.ts)', () => {
     expectCommitted(dnsGuide(readRun(read('docs/measured/dns.json'))));
   });
 
@@ -152,7 +152,7 @@ describe('the generated table of DNS measurements', () => {
 });
 
 describe('the generated tables of GitOps results', () => {
-  test('are up to date in the guides (to update them, run e2e/tables/gitops-table.ts)', () => {
+  test('are up to date in the guides (to update them, run e2e/harness/tables/gitops-table.ts)', () => {
     expectCommitted(gitOpsGuide());
     expectCommitted(growthGuide());
   });

@@ -5,12 +5,12 @@ import { createServer } from 'net';
 import { tmpdir } from 'os';
 import { join } from 'path';
 import { killAfterGuarding } from './killed-process';
-import { RunInside } from '../../e2e/process/inside';
-import { pruneLogs } from '../../e2e/process/logs';
-import { freePort } from '../../e2e/process/ports';
-import { Processes } from '../../e2e/process/processes';
-import { Run } from '../../e2e/process/run';
-import { Ended, twice, WaitedTooLong, waitFor, within } from '../../e2e/process/wait';
+import { RunInside } from '../../e2e/harness/process/inside';
+import { pruneLogs } from '../../e2e/harness/process/logs';
+import { freePort } from '../../e2e/harness/process/ports';
+import { Processes } from '../../e2e/harness/process/processes';
+import { Run } from '../../e2e/harness/process/run';
+import { Ended, twice, WaitedTooLong, waitFor, within } from '../../e2e/harness/process/wait';
 import { compiled } from '../compiled';
 
 const ROOT = join(__dirname, '../..');
@@ -24,7 +24,7 @@ describe('the cleanup guard of the e2e tests', () => {
       { stdio: 'ignore' },
     );
     const ended = new Promise((resolve) => writer.once('exit', resolve));
-    await killAfterGuarding(`require('./e2e/process/guard').guardFolder(${JSON.stringify(folder)})`);
+    await killAfterGuarding(`require('./e2e/harness/process/guard').guardFolder(${JSON.stringify(folder)})`);
     await ended;
     await waitFor('the folder to be gone', 10, () => !existsSync(folder));
   }, 40_000);
@@ -77,7 +77,7 @@ describe('signal handling in the e2e tests', () => {
   /** A process that takes its time to stop, and is asked to by signals. */
   function asked(stop: string, signals: number): Promise<{ code: number | null; said: string }> {
     const source = `
-    const { stopOnSignals } = require('./e2e/process/on-signal');
+    const { stopOnSignals } = require('./e2e/harness/process/on-signal');
     stopOnSignals(() => ${stop});
     setInterval(() => undefined, 1000);
     console.log('ready');`;
@@ -129,7 +129,7 @@ describe('allocating ports for the e2e tests', () => {
       jest.spyOn(Math, 'random').mockImplementation(() => draws.shift()!);
       let fresh = freePort;
       jest.isolateModules(() => {
-        ({ freePort: fresh } = jest.requireActual('../../e2e/process/ports'));
+        ({ freePort: fresh } = jest.requireActual('../../e2e/harness/process/ports'));
       });
       return fresh();
     };
@@ -191,9 +191,9 @@ describe('the process manager of the e2e tests', () => {
     ended: Promise<void>;
   }> {
     const source = `
-    const { PrivateFolder } = require('./e2e/process/private-folder');
-    const { Processes } = require('./e2e/process/processes');
-    const { exitOnSignals } = require('./e2e/process/on-signal');
+    const { PrivateFolder } = require('./e2e/harness/process/private-folder');
+    const { Processes } = require('./e2e/harness/process/processes');
+    const { exitOnSignals } = require('./e2e/harness/process/on-signal');
     const { readFileSync } = require('fs');
     exitOnSignals();
     const own = new PrivateFolder();
@@ -388,7 +388,7 @@ describe('progress messages of the e2e tests', () => {
   /** What a process says that does something for a while, and nothing else. */
   function said(seconds: number): string {
     const source = `
-    const { stillWorking } = require('./e2e/process/still-working');
+    const { stillWorking } = require('./e2e/harness/process/still-working');
     const work = stillWorking('building etcd', 1);
     require('child_process').spawnSync('sleep', ['${seconds}']);
     work.stop();`;

@@ -1,4 +1,4 @@
-/** Options of a cache that CoreDNS 1.15.0 refuses; e2e/oracle/corefile/rule-variants.ts starts it with each. */
+/** Options of a cache that CoreDNS 1.15.0 refuses; e2e/dns/corefile/rule-variants.ts starts it with each. */
 export const REFUSED: readonly string[] = [
   'denial',
   'denial x',

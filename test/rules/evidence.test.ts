@@ -1,6 +1,6 @@
 // Rules that go by what the manifests show of a server, and stay silent or mild without it.
 import { findings, parse } from './harness';
-import { manifestsOf } from '../../e2e/startup/cases';
+import { manifestsOf } from '../../e2e/linter/startup/cases';
 import { RULES } from '../../src/rules';
 
 const rule = (id: string) => RULES.find((each) => each.id === id)!;

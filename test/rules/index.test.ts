@@ -2,8 +2,8 @@ import { readdirSync } from 'fs';
 import { join } from 'path';
 import { parse, validSet } from './harness';
 import { page } from './page';
-import { claimOf } from '../../e2e/oracle/corefile/page-claim';
-import { claimsOf } from '../../e2e/oracle/manifests/server-claim';
+import { claimOf } from '../../e2e/dns/corefile/page-claim';
+import { claimsOf } from '../../e2e/linter/oracle/manifests/server-claim';
 import { pages, readPage, SECTIONS, withRule } from '../../scripts/docs/rule-page';
 import { RULES } from '../../src/rules';
 import { DNS_RULES } from '../../src/rules/dns';
@@ -168,7 +168,7 @@ describe('the documentation pages of the rules', () => {
 
   test('parsing the stated outcome of a CoreDNS example throws if the end-to-end tests cannot verify that sentence', () => {
     expect(() => claimOf('CoreDNS 1.15.0 starts and is fine')).toThrow(
-      'nothing proves "CoreDNS 1.15.0 starts and is fine": write one of the sentences of e2e/oracle/corefile/page-claim.ts',
+      'nothing proves "CoreDNS 1.15.0 starts and is fine": write one of the sentences of e2e/dns/corefile/page-claim.ts',
     );
   });
 });

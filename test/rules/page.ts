@@ -1,5 +1,5 @@
 import { findings, parse } from './harness';
-import { withUsualStatement } from '../../e2e/oracle/manifests/page-blocks';
+import { withUsualStatement } from '../../e2e/linter/oracle/manifests/page-blocks';
 import { readPage, SECTIONS } from '../../scripts/docs/rule-page';
 import { RULES } from '../../src/rules';
 import type { Finding } from '../../src/rules/finding';

@@ -1,8 +1,8 @@
 import { findings } from './harness';
 import { page } from './page';
 import { PAGE_EXCEPTIONS } from './page-exceptions';
-import { VERSIONS_BETWEEN } from '../../e2e/build/programs';
-import { claimsOf } from '../../e2e/oracle/manifests/server-claim';
+import { VERSIONS_BETWEEN } from '../../e2e/harness/build/programs';
+import { claimsOf } from '../../e2e/linter/oracle/manifests/server-claim';
 import { differs, pages } from '../../scripts/docs/rule-page';
 import { RULES } from '../../src/rules';
 import { DNS_RULES } from '../../src/rules/dns';

@@ -1,5 +1,5 @@
 import { page } from './page';
-import { fieldAt, placesOf, shownField, withValue } from '../../e2e/oracle/manifests/fields/field-path';
+import { fieldAt, placesOf, shownField, withValue } from '../../e2e/linter/oracle/manifests/fields/field-path';
 import { RULES } from '../../src/rules';
 import { type Rule, isConstraint } from '../../src/rules/rule';
 import { judge } from '../../src/rules/runner/run';

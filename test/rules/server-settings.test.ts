@@ -1,5 +1,5 @@
 import { findings } from './harness';
-import { type Sketch, manifestsOf } from '../../e2e/startup/cases';
+import { type Sketch, manifestsOf } from '../../e2e/linter/startup/cases';
 import { destructiveSetting } from '../../src/rules/startup/destructive-setting';
 import { settingRemoved } from '../../src/rules/startup/setting-removed';
 

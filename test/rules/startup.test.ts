@@ -2,7 +2,7 @@ import * as kplus from 'cdk8s-plus-28';
 import * as fc from 'fast-check';
 import { stringify } from 'yaml';
 import { afterChange, findings, parse, validSet } from './harness';
-import { manifestsOf, startupCases } from '../../e2e/startup/cases';
+import { manifestsOf, startupCases } from '../../e2e/linter/startup/cases';
 import { ManifestChecker } from '../../src';
 import { configEntries } from '../../src/model/values/config-entries';
 import { RULES } from '../../src/rules';

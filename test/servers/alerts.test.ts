@@ -5,7 +5,7 @@ import { Corrections, Credentials, Disruption, Metrics, Postgres, ZooKeeper } fr
 import { longestPause } from '../../src/servers/private/longest-pause';
 import { chart, rendered } from '../support';
 
-// What the rules do with real series is tested with promtool, in e2e/alerts.
+// What the rules do with real series is tested with promtool, in e2e/servers/alerts.
 
 const COMMON = {
   corrections: Corrections.V1,

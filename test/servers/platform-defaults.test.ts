@@ -2,7 +2,7 @@ import { Chart, Cron, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { Construct } from 'constructs';
 import { rendered } from './support';
-import { COMPANY_DEFAULTS, DIGEST, declareKafkaWithZones, everyServer } from '../../e2e/policies/every-server';
+import { COMPANY_DEFAULTS, DIGEST, declareKafkaWithZones, everyServer } from '../../e2e/servers/policies/every-server';
 import {
   Bucket,
   BucketCredentials,

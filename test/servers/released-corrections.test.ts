@@ -1,9 +1,9 @@
 import { Testing } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { V1_CLASSES, V2_CLASSES, releasedPods } from './released/corrected';
-import { podsOf } from '../../e2e/release/pods';
-import { v1Declarations } from '../../e2e/release/v1-declarations';
-import { v2Declarations } from '../../e2e/release/v2-declarations';
+import { podsOf } from '../../e2e/package/release/pods';
+import { v1Declarations } from '../../e2e/package/release/v1-declarations';
+import { v2Declarations } from '../../e2e/package/release/v2-declarations';
 import * as library from '../../src';
 
 /** The clients of each declaration, which cdk8s-plus renders. */

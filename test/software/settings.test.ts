@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import { edgeValues, valueFor } from '../../e2e/settings/values';
+import { edgeValues, valueFor } from '../../e2e/linter/settings/values';
 import { knownSettings } from '../../src/servers/private/validation/known-settings';
 import { misspeltOf, settingMistake } from '../../src/servers/private/validation/setting-mistakes';
 import { SOFTWARE } from '../../src/software';

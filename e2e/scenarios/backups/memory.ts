@@ -1,7 +1,7 @@
 import { ok } from 'assert';
 import { BackupFixture } from './fixture';
 import { NAME, PSQL } from './subjects';
-import { BUSYBOX } from '../../images/library';
+import { BUSYBOX } from '../../harness/images/library';
 import { runCronJob } from '../jobs';
 import { S3Server } from '../s3';
 

@@ -6,7 +6,7 @@ import { flatMemory } from './memory';
 import { RECOVERY } from './recovery';
 import { ETCD, MYSQL, NAME, POSTGRES, PSQL, REDIS, Subject } from './subjects';
 import { Corrections, Credentials, Postgres, RestoreSource } from '../../../src';
-import { isGone } from '../../control-plane/api-error';
+import { isGone } from '../../harness/control-plane/api-error';
 import { passCronJob } from '../jobs';
 import { LiveSet } from '../live-set';
 import { otherNamespace } from '../namespaces';

@@ -1,7 +1,7 @@
 import { Chart } from 'cdk8s';
 import { BackupProps, DataServerProps, Etcd, MariaDb, MySql, Postgres, Redis, StatefulServer } from '../../../src';
-import { Image } from '../../images/image';
-import { staticBusybox } from '../../images/library';
+import { Image } from '../../harness/images/image';
+import { staticBusybox } from '../../harness/images/library';
 import * as etcd from '../etcd/images';
 import { VERSION as MARIADB_VERSION, mariaDbImage } from '../mariadb/images';
 import { VERSION as MYSQL_VERSION, mySqlImage } from '../mysql/mysql';

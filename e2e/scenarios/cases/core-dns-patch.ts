@@ -1,7 +1,7 @@
 import { strictEqual } from 'assert';
 import { Chart } from 'cdk8s';
 import { CoreDnsPatch, StatefulWorkload } from '../../../src';
-import { Endpoints } from '../../dns/endpoints';
+import { Endpoints } from '../../dns/delays/endpoints';
 import { Context, Rendered } from '../context';
 import { dnsOf, keepAnswers, patchCoreDns } from '../core-dns';
 import { LiveSet } from '../live-set';

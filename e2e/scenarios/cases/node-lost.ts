@@ -1,10 +1,10 @@
 import { strictEqual } from 'assert';
 import { join } from 'path';
-import { runningContainersOf } from '../../cluster/node/ctr';
-import { LostNode } from '../../cluster/node/lost-node';
-import { isReady } from '../../control-plane/pod-status';
-import { KubernetesObject } from '../../control-plane/resource-paths';
-import { BUSYBOX } from '../../images/library';
+import { runningContainersOf } from '../../harness/cluster/node/ctr';
+import { LostNode } from '../../harness/cluster/node/lost-node';
+import { isReady } from '../../harness/control-plane/pod-status';
+import { KubernetesObject } from '../../harness/control-plane/resource-paths';
+import { BUSYBOX } from '../../harness/images/library';
 import { RESTRICTED } from '../client-pod';
 import { Context } from '../context';
 import { LiveSet } from '../live-set';

@@ -2,7 +2,7 @@ import { deepStrictEqual } from 'assert';
 import { Chart, Duration, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { Disruption, StatefulWorkload } from '../../../src';
-import { BUSYBOX } from '../../images/library';
+import { BUSYBOX } from '../../harness/images/library';
 import { LiveSet } from '../live-set';
 import { Scenario } from '../scenario';
 

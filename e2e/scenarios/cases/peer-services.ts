@@ -1,8 +1,8 @@
 import { strictEqual } from 'assert';
 import * as kplus from 'cdk8s-plus-28';
 import { PodIdentity } from '../../../src';
-import { Endpoints } from '../../dns/endpoints';
-import { BUSYBOX } from '../../images/library';
+import { Endpoints } from '../../dns/delays/endpoints';
+import { BUSYBOX } from '../../harness/images/library';
 import { RESTRICTED } from '../client-pod';
 import { LiveSet } from '../live-set';
 import { memberSet, PORT } from '../member-set';

@@ -1,6 +1,6 @@
 import { rejects } from 'assert';
 import { stringify } from 'yaml';
-import { BUSYBOX } from '../../images/library';
+import { BUSYBOX } from '../../harness/images/library';
 import { LiveSet } from '../live-set';
 import { memberSet } from '../member-set';
 import { Scenario } from '../scenario';

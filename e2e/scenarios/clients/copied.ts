@@ -5,7 +5,7 @@ import { SERVER_PROPS, ClientFixture, URL_PASSWORD, kubeClient, secret } from '.
 import { MANUAL, makeVolume } from './hand-made';
 import { Corrections, Postgres, RestoreSource } from '../../../src';
 import { BUSYBOX } from '../../../src/servers/private/containers';
-import { busybox } from '../../images/library';
+import { busybox } from '../../harness/images/library';
 import { Context } from '../context';
 import { LEAP_DAY } from '../leap-day';
 import { LiveSet } from '../live-set';

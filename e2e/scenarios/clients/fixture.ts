@@ -1,8 +1,8 @@
 import { Chart, Cron, Duration, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { Corrections, Credentials, StatefulServer, Tls } from '../../../src';
-import { KubernetesObject } from '../../control-plane/resource-paths';
-import { PrivateFolder } from '../../process/private-folder';
+import { KubernetesObject } from '../../harness/control-plane/resource-paths';
+import { PrivateFolder } from '../../harness/process/private-folder';
 import { RESTRICTED } from '../client-pod';
 import { Context } from '../context';
 import { Pod, podOf } from '../pod';

@@ -1,6 +1,6 @@
 import { chownSync, mkdirSync } from 'fs';
 import { basename } from 'path';
-import { PrivateFolder } from '../../process/private-folder';
+import { PrivateFolder } from '../../harness/process/private-folder';
 import { Context } from '../context';
 
 /** No StorageClass has this name, so nothing provisions a volume for it. */

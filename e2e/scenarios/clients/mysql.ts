@@ -3,7 +3,7 @@ import { Chart } from 'cdk8s';
 import { SERVER_PROPS, ClientFixture, URL_PASSWORD, client, secret } from './fixture';
 import { MySql } from '../../../src';
 import { BUSYBOX } from '../../../src/servers/private/containers';
-import { busybox, staticBusybox } from '../../images/library';
+import { busybox, staticBusybox } from '../../harness/images/library';
 import { Context } from '../context';
 import { VERSION, mySqlImage } from '../mysql/mysql';
 import { Scenario } from '../scenario';

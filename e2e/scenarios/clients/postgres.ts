@@ -4,7 +4,7 @@ import { Chart, Size } from 'cdk8s';
 import { SERVER_PROPS, ClientFixture, URL_PASSWORD, client, secret } from './fixture';
 import { Corrections, Credentials, Postgres, Redis } from '../../../src';
 import { BUSYBOX } from '../../../src/servers/private/containers';
-import { busybox } from '../../images/library';
+import { busybox } from '../../harness/images/library';
 import { Context } from '../context';
 import { POSTGRES_PACKAGES, serverImage } from '../postgres/images';
 import { VERSIONS, serverImage as redisImage } from '../redis/images';

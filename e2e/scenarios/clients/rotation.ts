@@ -13,8 +13,8 @@ import {
   StatefulWorkloadProps,
 } from '../../../src';
 import { BUSYBOX } from '../../../src/servers/private/containers';
-import { Image } from '../../images/image';
-import { busybox, staticBusybox } from '../../images/library';
+import { Image } from '../../harness/images/image';
+import { busybox, staticBusybox } from '../../harness/images/library';
 import { Context } from '../context';
 import { passCronJob, runCronJob } from '../jobs';
 import { LEAP_DAY } from '../leap-day';

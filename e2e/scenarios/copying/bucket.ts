@@ -1,6 +1,6 @@
 import { CopyFixture } from './fixture';
 import { BucketCredentials, Redis, RestoreSource } from '../../../src';
-import { likeAlpine } from '../../images/alpine';
+import { likeAlpine } from '../../harness/images/alpine';
 import { BackupFixture } from '../backups/fixture';
 import { NAME, REDIS, Subject } from '../backups/subjects';
 import { whenForgotten } from '../lookup';

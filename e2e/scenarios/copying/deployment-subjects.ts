@@ -1,6 +1,6 @@
 import { OldDatabase, guideCode } from './deployment-apps';
-import { Image } from '../../images/image';
-import { staticBusybox } from '../../images/library';
+import { Image } from '../../harness/images/image';
+import { staticBusybox } from '../../harness/images/library';
 import { OLD_IMAGE, VERSION as MARIADB_VERSION, mariaDbImage, oldMariaDbImage } from '../mariadb/images';
 import { EXAMPLE_PROGRAMS } from '../mysql/mariadb';
 import { EARLIER_BUILD, VERSION as MYSQL_VERSION, mySqlImage } from '../mysql/mysql';

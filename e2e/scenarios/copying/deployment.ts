@@ -4,7 +4,7 @@ import { addClient, addOldDatabase, declareCode, guideCode, withoutLine } from '
 import { PASSWORDS, REDIS, SUBJECTS, Subject } from './deployment-subjects';
 import { CopyFixture, transferImage } from './fixture';
 import { ManifestDiff } from '../../../src';
-import { KubernetesObject } from '../../control-plane/resource-paths';
+import { KubernetesObject } from '../../harness/control-plane/resource-paths';
 import { Context } from '../context';
 import { Scenario } from '../scenario';
 import { createSecret } from '../secrets';

@@ -2,7 +2,7 @@ import { match, rejects, strictEqual } from 'assert';
 import { Chart } from 'cdk8s';
 import { SMALL_SERVER, CopyFixture, credentials, transferImage } from './fixture';
 import { MySql, MySqlProps, RestoreSource, Tls } from '../../../src';
-import { staticBusybox } from '../../images/library';
+import { staticBusybox } from '../../harness/images/library';
 import { VERSION, mySqlImage } from '../mysql/mysql';
 import { Scenario } from '../scenario';
 

@@ -3,7 +3,7 @@ import { Chart } from 'cdk8s';
 import { SMALL_SERVER, CopyFixture, credentials, transferImage } from './fixture';
 import { psql } from './old-postgres';
 import { Postgres, PostgresProps, RestoreSource, Tls } from '../../../src';
-import { likeAlpine } from '../../images/alpine';
+import { likeAlpine } from '../../harness/images/alpine';
 import { MAJOR_VERSIONS, POSTGRES_PACKAGES, serverImage } from '../postgres/images';
 import { Scenario } from '../scenario';
 import { usualProps } from '../servers/usual-props';

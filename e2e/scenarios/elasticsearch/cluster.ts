@@ -1,7 +1,7 @@
 import { deepStrictEqual, notStrictEqual, strictEqual } from 'assert';
 import { elasticsearchImage } from './image';
 import { ElasticsearchChart } from '../../../examples/elasticsearch/main';
-import { JAVA_PACKAGES } from '../../build/java-libraries';
+import { JAVA_PACKAGES } from '../../harness/build/java-libraries';
 import { showLess, showScale } from '../columns';
 import { loseDisk } from '../disk';
 import { example, startExample } from '../example';

@@ -1,12 +1,12 @@
 import { cpSync, readFileSync, readdirSync, writeFileSync } from 'fs';
 import { join, resolve } from 'path';
-import { cachedFolder, runTool } from '../../build/cached-folder';
-import { javaLibraries } from '../../build/java-libraries';
-import { Image } from '../../images/image';
-import { java } from '../../images/java';
+import { cachedFolder, runTool } from '../../harness/build/cached-folder';
+import { javaLibraries } from '../../harness/build/java-libraries';
+import { Image } from '../../harness/images/image';
+import { java } from '../../harness/images/java';
 
 const HOME = '/usr/share/elasticsearch';
-const LAUNCHER = resolve(__dirname, '..', '..', 'images', 'elasticsearch', 'Launcher.java');
+const LAUNCHER = resolve(__dirname, '../../harness/images/elasticsearch/Launcher.java');
 const MODULE = 'modules/transport-netty4';
 const DESCRIPTOR = `name=transport-netty4
 description=network

@@ -1,7 +1,7 @@
-import { goBinary } from '../../build/go-binary';
-import { EARLIER_ETCD, ETCD, ETCDCTL, ETCDUTL } from '../../build/programs';
-import { Image } from '../../images/image';
-import { FLOCK_FILE, busybox } from '../../images/library';
+import { goBinary } from '../../harness/build/go-binary';
+import { EARLIER_ETCD, ETCD, ETCDCTL, ETCDUTL } from '../../harness/build/programs';
+import { Image } from '../../harness/images/image';
+import { FLOCK_FILE, busybox } from '../../harness/images/library';
 
 export const VERSION = '3.6.16';
 export const EARLIER_VERSION = '3.6.15';

@@ -1,7 +1,7 @@
 import { strictEqual } from 'assert';
 import { OF_ETCD } from './etcd';
 import { EtcdChart } from '../../../examples/etcd/main';
-import { BUSYBOX } from '../../images/library';
+import { BUSYBOX } from '../../harness/images/library';
 import { startClient } from '../client-pod';
 import { Context } from '../context';
 import { dnsPatchFor, keepAnswers, patchCoreDns } from '../core-dns';

@@ -1,10 +1,10 @@
 import { join, resolve } from 'path';
-import { condaPackages } from '../../build/conda-packages';
-import { condaPrograms } from '../../images/conda';
-import { DEFAULT_TEXTS, Image } from '../../images/image';
+import { condaPackages } from '../../harness/build/conda-packages';
+import { condaPrograms } from '../../harness/images/conda';
+import { DEFAULT_TEXTS, Image } from '../../harness/images/image';
 
 const VERSION = '1.25.5';
-const START = resolve(__dirname, '..', '..', 'images', 'gitea', 'start.sh');
+const START = resolve(__dirname, '../../harness/images/gitea/start.sh');
 
 export const GITEA_IMAGE = `example.com/gitea:${VERSION}`;
 export const GITEA_USER = 1000;

@@ -14,7 +14,7 @@ import {
   RestoreSource,
   WhenEmpty,
 } from '../../../src';
-import { isReady } from '../../control-plane/pod-status';
+import { isReady } from '../../harness/control-plane/pod-status';
 import { Context } from '../context';
 import { logOf } from '../jobs';
 import { LEAP_DAY } from '../leap-day';

@@ -1,8 +1,8 @@
 import { readFileSync, readdirSync } from 'fs';
 import { machine } from 'os';
 import { join } from 'path';
-import { Image } from '../../images/image';
-import { busybox } from '../../images/library';
+import { Image } from '../../harness/images/image';
+import { busybox } from '../../harness/images/library';
 
 export const IMAGE = 'example.com/glusterfs:10.3';
 const LIBRARIES = `/usr/lib/${machine()}-linux-gnu`;

@@ -3,7 +3,7 @@ import { setTimeout } from 'timers/promises';
 import { Chart, Size } from 'cdk8s';
 import { ProcessorTime, loadBetween, processorTime } from './processor-time';
 import { Corrections, Credentials, MySql, Postgres, Redis, StatefulServer } from '../../../src';
-import { staticBusybox } from '../../images/library';
+import { staticBusybox } from '../../harness/images/library';
 import { Context } from '../context';
 import { LiveSet } from '../live-set';
 import { VERSION as MYSQL_VERSION, mySqlImage } from '../mysql/mysql';

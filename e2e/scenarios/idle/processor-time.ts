@@ -1,6 +1,6 @@
 import { existsSync, readFileSync, readdirSync } from 'fs';
 import { join } from 'path';
-import { CGROUPS } from '../../cluster/namespaces';
+import { CGROUPS } from '../../harness/cluster/namespaces';
 
 /** The unit of the times in /proc, which Linux fixes on all common architectures. */
 const TICKS_PER_SECOND = 100;

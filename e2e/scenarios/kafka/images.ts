@@ -1,8 +1,8 @@
 import { resolve } from 'path';
 import { CURL } from '../../../src/servers/private/zone';
-import { JAVA_PACKAGES, javaLibraries } from '../../build/java-libraries';
-import { Image } from '../../images/image';
-import { busybox } from '../../images/library';
+import { JAVA_PACKAGES, javaLibraries } from '../../harness/build/java-libraries';
+import { Image } from '../../harness/images/image';
+import { busybox } from '../../harness/images/library';
 
 export const PACKAGES: ReadonlyMap<string, string> = new Map([
   ...JAVA_PACKAGES,
@@ -19,7 +19,7 @@ function withShell(name: string, programs: Image['programs']): Image {
 export function clientImage(): Image {
   return withShell('kafka-client:1', {
     '/usr/bin/kcat': '/usr/bin/kcat',
-    '/usr/bin/client': resolve(__dirname, '..', '..', 'images', 'kafka', 'client.sh'),
+    '/usr/bin/client': resolve(__dirname, '../../harness/images/kafka/client.sh'),
   });
 }
 

@@ -1,12 +1,12 @@
 import { resolve } from 'path';
-import { JAVA_PACKAGES, javaLibraries } from '../../build/java-libraries';
-import { Image } from '../../images/image';
-import { java } from '../../images/java';
-import { busybox } from '../../images/library';
+import { JAVA_PACKAGES, javaLibraries } from '../../harness/build/java-libraries';
+import { Image } from '../../harness/images/image';
+import { java } from '../../harness/images/java';
+import { busybox } from '../../harness/images/library';
 import { Scenario } from '../scenario';
 
 export const VERSION = '4.3.1';
-const SCRIPT = resolve(__dirname, '..', '..', 'images', 'kafka', 'kafka-class.sh');
+const SCRIPT = resolve(__dirname, '../../harness/images/kafka/kafka-class.sh');
 export const COMMANDS = [
   'server-start',
   'storage',

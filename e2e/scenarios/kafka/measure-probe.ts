@@ -7,7 +7,7 @@ import { AddressInfo, createServer } from 'net';
 import { join, resolve } from 'path';
 import { promisify } from 'util';
 import { median } from '../../../bench/median';
-import { PrivateFolder } from '../../process/private-folder';
+import { PrivateFolder } from '../../harness/process/private-folder';
 
 const SCRIPTS = process.argv[2] ?? resolve(__dirname, '..', '..', '..', 'assets', 'kafka');
 const BROKERS = [0, 1, 2];

@@ -1,11 +1,11 @@
 import { resolve } from 'path';
-import { Image } from '../../images/image';
-import { mariaDbRoot } from '../../images/mariadb/debian';
+import { Image } from '../../harness/images/image';
+import { mariaDbRoot } from '../../harness/images/mariadb/debian';
 import { exampleImage } from '../mysql/mariadb';
 
 /** The tag of the image. Debian serves only its newest build of this release line. */
 export const VERSION = '11.8';
-const ENTRY_POINT = resolve(__dirname, '..', '..', 'images', 'mariadb', 'docker-entrypoint.sh');
+const ENTRY_POINT = resolve(__dirname, '../../harness/images/mariadb/docker-entrypoint.sh');
 
 /** The image of the class, with Debian 13's build. */
 export function mariaDbImage(): Image {

@@ -1,8 +1,8 @@
 import { deepStrictEqual, ok, strictEqual } from 'assert';
 import { Size } from 'cdk8s';
 import { Memcached, Software, StatefulWorkload } from '../../../src';
-import { Image } from '../../images/image';
-import { busybox } from '../../images/library';
+import { Image } from '../../harness/images/image';
+import { busybox } from '../../harness/images/library';
 import { showDrain, showKill } from '../columns';
 import { Context } from '../context';
 import { startRendered } from '../example';

@@ -1,10 +1,10 @@
 import { resolve } from 'path';
-import { condaPackages } from '../../build/conda-packages';
-import { npmPackages } from '../../build/npm-packages';
-import { condaPrograms } from '../../images/conda';
-import { DEFAULT_TEXTS, Image } from '../../images/image';
+import { condaPackages } from '../../harness/build/conda-packages';
+import { npmPackages } from '../../harness/build/npm-packages';
+import { condaPrograms } from '../../harness/images/conda';
+import { DEFAULT_TEXTS, Image } from '../../harness/images/image';
 
-const SHELL = resolve(__dirname, '..', '..', 'images', 'mongodb', 'mongosh.sh');
+const SHELL = resolve(__dirname, '../../harness/images/mongodb/mongosh.sh');
 
 /** The image that the example names, with conda-forge's build of that version and the variable of the published one. */
 export function mongoDbImage(): Image {

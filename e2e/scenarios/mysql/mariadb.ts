@@ -1,7 +1,7 @@
 import { deepStrictEqual, match, strictEqual } from 'assert';
 import { MariaDbChart } from '../../../examples/mariadb/main';
-import { Image } from '../../images/image';
-import { busybox } from '../../images/library';
+import { Image } from '../../harness/images/image';
+import { busybox } from '../../harness/images/library';
 import { showScale } from '../columns';
 import { Context } from '../context';
 import { loseDisk } from '../disk';

@@ -1,9 +1,9 @@
 import { join, resolve } from 'path';
-import { condaPackages } from '../../build/conda-packages';
-import { goBinary } from '../../build/go-binary';
-import { MYSQLD_EXPORTER } from '../../build/programs';
-import { condaPrograms } from '../../images/conda';
-import { DEFAULT_TEXTS, Image } from '../../images/image';
+import { condaPackages } from '../../harness/build/conda-packages';
+import { goBinary } from '../../harness/build/go-binary';
+import { MYSQLD_EXPORTER } from '../../harness/build/programs';
+import { condaPrograms } from '../../harness/images/conda';
+import { DEFAULT_TEXTS, Image } from '../../harness/images/image';
 
 /** The tag that `Software.MYSQL` names. */
 export const VERSION = '8.4.10';
@@ -11,7 +11,7 @@ export const VERSION = '8.4.10';
 export const EARLIER_BUILD = '8.4.0';
 const LATER_BUILD = '8.4.2';
 const PLUGINS = ['component_reference_cache', 'component_validate_password', 'mysql_clone', 'semisync_source'];
-const ENTRY_POINT = resolve(__dirname, '..', '..', 'images', 'mysql', 'docker-entrypoint.sh');
+const ENTRY_POINT = resolve(__dirname, '../../harness/images/mysql/docker-entrypoint.sh');
 /** The paths of the published image. */
 const settings = (pluginFolder: string) => `[mysqld]
 plugin-dir=${pluginFolder}

@@ -2,7 +2,7 @@ import { match } from 'assert';
 import { startNamed } from './declaration';
 import { showDisruptions } from './disruptions';
 import { Software } from '../../../src';
-import { JAVA_PACKAGES } from '../../build/java-libraries';
+import { JAVA_PACKAGES } from '../../harness/build/java-libraries';
 import { showScale } from '../columns';
 import { Scenario } from '../scenario';
 import { zooKeeperImage } from '../zookeeper/images';

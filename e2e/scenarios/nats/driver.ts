@@ -1,9 +1,9 @@
 import { match } from 'assert';
 import { Nats } from '../../../src';
-import { goBinary } from '../../build/go-binary';
-import { NATS_CLI, NATS_SERVER } from '../../build/programs';
-import { Image } from '../../images/image';
-import { busybox } from '../../images/library';
+import { goBinary } from '../../harness/build/go-binary';
+import { NATS_CLI, NATS_SERVER } from '../../harness/build/programs';
+import { Image } from '../../harness/images/image';
+import { busybox } from '../../harness/images/library';
 import { everySecond } from '../servers/driver';
 import type { Driver, Trial } from '../servers/trial';
 

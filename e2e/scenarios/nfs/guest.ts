@@ -1,7 +1,7 @@
 import { basename } from 'path';
 import { Kernel, guestKernel } from './kernel';
-import { Image } from '../../images/image';
-import { busybox } from '../../images/library';
+import { Image } from '../../harness/images/image';
+import { busybox } from '../../harness/images/library';
 
 export const QEMU = '/usr/bin/qemu-system-x86_64';
 /** Addresses of the benchmarking range, in a network that no node has. */

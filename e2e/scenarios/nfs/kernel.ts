@@ -1,6 +1,6 @@
 import { mkdirSync, readdirSync, rmSync } from 'fs';
 import { join } from 'path';
-import { cachedFolder, runTool } from '../../build/cached-folder';
+import { cachedFolder, runTool } from '../../harness/build/cached-folder';
 
 /** Debian's package that depends on its current kernel for virtual machines. */
 const META_PACKAGE = 'linux-image-cloud-amd64';

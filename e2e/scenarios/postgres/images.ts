@@ -1,10 +1,10 @@
 import { readdirSync } from 'fs';
 import { dirname, join, resolve } from 'path';
-import { runTool } from '../../build/cached-folder';
-import { condaPackages } from '../../build/conda-packages';
-import { condaPrograms } from '../../images/conda';
-import { DEFAULT_TEXTS, Image } from '../../images/image';
-import { DEBIAN_MAJOR, DEBIAN_VARIABLES, postgresRoot } from '../../images/postgres/debian';
+import { runTool } from '../../harness/build/cached-folder';
+import { condaPackages } from '../../harness/build/conda-packages';
+import { condaPrograms } from '../../harness/images/conda';
+import { DEFAULT_TEXTS, Image } from '../../harness/images/image';
+import { DEBIAN_MAJOR, DEBIAN_VARIABLES, postgresRoot } from '../../harness/images/postgres/debian';
 
 /**
  * The tag under which the tests run each major version. The image for 17 contains Debian's current build, which may be
@@ -40,7 +40,7 @@ const DEBIAN_PROGRAMS = [
   'sync',
   'timeout',
 ].map((name) => `/usr/bin/${name}`);
-const ENTRY_POINT = resolve(__dirname, '..', '..', 'images', 'postgres', 'docker-entrypoint.sh');
+const ENTRY_POINT = resolve(__dirname, '../../harness/images/postgres/docker-entrypoint.sh');
 const EXPORTER = '/usr/bin/prometheus-postgres-exporter';
 export const NSS_WRAPPER = `/usr/lib/${process.arch === 'arm64' ? 'aarch64' : 'x86_64'}-linux-gnu/libnss_wrapper.so`;
 

@@ -1,6 +1,6 @@
 import { gzipSync } from 'zlib';
 import { stringify } from 'yaml';
-import { KubernetesObject } from '../../control-plane/resource-paths';
+import { KubernetesObject } from '../../harness/control-plane/resource-paths';
 
 export const NAMESPACE = 'kubesphere-monitoring-system';
 export const RULE_FILES = 'prometheus-k8s-rulefiles-0';

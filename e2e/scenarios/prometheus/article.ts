@@ -11,7 +11,7 @@ import {
   tellVersions,
 } from './prometheus';
 import { PrometheusArticleChart } from '../../../examples/prometheus-article/main';
-import { BUSYBOX } from '../../images/library';
+import { BUSYBOX } from '../../harness/images/library';
 import { showDrain, showKill, showScale, showUpdate } from '../columns';
 import { Context } from '../context';
 import { example, startRendered } from '../example';

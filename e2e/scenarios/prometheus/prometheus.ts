@@ -1,7 +1,7 @@
-import { goBinary } from '../../build/go-binary';
-import { CONFIGMAP_RELOAD, CONFIG_RELOADER, CONFIG_RELOADER_VERSION, PROMETHEUS } from '../../build/programs';
-import { Image } from '../../images/image';
-import { busybox } from '../../images/library';
+import { goBinary } from '../../harness/build/go-binary';
+import { CONFIGMAP_RELOAD, CONFIG_RELOADER, CONFIG_RELOADER_VERSION, PROMETHEUS } from '../../harness/build/programs';
+import { Image } from '../../harness/images/image';
+import { busybox } from '../../harness/images/library';
 import { Context } from '../context';
 
 /** The default configuration of the published image, which scrapes only itself. */

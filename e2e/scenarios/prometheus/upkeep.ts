@@ -3,7 +3,7 @@ import { join } from 'path';
 import { Duration, Size } from 'cdk8s';
 import { ask, prometheusImage, query } from './prometheus';
 import { Corrections, Prometheus, Software, StatefulWorkload } from '../../../src';
-import { signalContainersOf } from '../../cluster/node/ctr';
+import { signalContainersOf } from '../../harness/cluster/node/ctr';
 import { Context } from '../context';
 import { startRendered } from '../example';
 import { nodeFolder } from '../our-cluster';

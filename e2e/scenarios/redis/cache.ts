@@ -3,7 +3,7 @@ import { Chart, Size } from 'cdk8s';
 import { VERSIONS, exporterImage, serverImage } from './images';
 import { parseInfo } from './redis';
 import { Credentials, Metrics, Redis, RedisCacheProps, RedisEngine, Tls } from '../../../src';
-import { PrivateFolder } from '../../process/private-folder';
+import { PrivateFolder } from '../../harness/process/private-folder';
 import { Context } from '../context';
 import { LiveSet } from '../live-set';
 import { whenScraped } from '../metrics';

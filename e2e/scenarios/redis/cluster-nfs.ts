@@ -3,7 +3,7 @@ import { join } from 'path';
 import { clusterImage, everyShard, growAndShrink } from './cluster';
 import { info, redis } from './redis';
 import { RedisClusterNfsChart } from '../../../examples/redis-cluster-nfs/main';
-import { signalContainersOf } from '../../cluster/node/ctr';
+import { signalContainersOf } from '../../harness/cluster/node/ctr';
 import { showDrain } from '../columns';
 import { Context } from '../context';
 import { example, startExample } from '../example';

@@ -2,7 +2,7 @@ import { deepStrictEqual, match, ok, strictEqual } from 'assert';
 import { serverImage } from './images';
 import { info, parseInfo, redis } from './redis';
 import { RedisClusterChart } from '../../../examples/redis-cluster/main';
-import { Image } from '../../images/image';
+import { Image } from '../../harness/images/image';
 import { showDrain, showLess, showUpdate } from '../columns';
 import { Context } from '../context';
 import { example, startRendered, withReplicas } from '../example';

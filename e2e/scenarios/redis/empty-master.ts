@@ -1,7 +1,7 @@
 import { strictEqual } from 'assert';
 import { redis, REDIS_PACKAGES, redisImage } from './redis';
 import { RedisReplicationChart } from '../../../examples/redis-replication/main';
-import { KubernetesObject } from '../../control-plane/resource-paths';
+import { KubernetesObject } from '../../harness/control-plane/resource-paths';
 import { example } from '../example';
 import { LiveSet } from '../live-set';
 import { Scenario } from '../scenario';

@@ -1,15 +1,15 @@
 import { resolve } from 'path';
-import { condaPackages } from '../../build/conda-packages';
-import { goBinary } from '../../build/go-binary';
-import { REDIS_EXPORTER } from '../../build/programs';
-import { condaPrograms } from '../../images/conda';
-import { DEFAULT_TEXTS, Image } from '../../images/image';
+import { condaPackages } from '../../harness/build/conda-packages';
+import { goBinary } from '../../harness/build/go-binary';
+import { REDIS_EXPORTER } from '../../harness/build/programs';
+import { condaPrograms } from '../../harness/images/conda';
+import { DEFAULT_TEXTS, Image } from '../../harness/images/image';
 
 export const VERSIONS = { redis: '8.8.0', valkey: '9.1.0' };
 /** conda-forge has no earlier patch release of the versions above, so these are from the previous minor release. */
 export const EARLIER_VERSIONS = { redis: '8.6.2', valkey: '9.0.3' };
 const REPOSITORIES = { redis: 'redis', valkey: 'valkey/valkey' };
-const ENTRY_POINT = resolve(__dirname, '..', '..', 'images', 'redis', 'docker-entrypoint.sh');
+const ENTRY_POINT = resolve(__dirname, '../../harness/images/redis/docker-entrypoint.sh');
 
 /** conda-forge's build, with the user, the shell and the awk of the published Debian image. It has no modules. */
 export function serverImage(engine: 'redis' | 'valkey', version = VERSIONS[engine]): Image {

@@ -1,8 +1,8 @@
 import { deepStrictEqual, strictEqual } from 'assert';
 import { redis, REDIS_PACKAGES, redisImage } from './redis';
 import { Check } from '../../../src/check/engine/check';
-import { KubernetesObject } from '../../control-plane/resource-paths';
-import { Image } from '../../images/image';
+import { KubernetesObject } from '../../harness/control-plane/resource-paths';
+import { Image } from '../../harness/images/image';
 import { Context } from '../context';
 import { Pod, podOf } from '../pod';
 import { Scenario } from '../scenario';

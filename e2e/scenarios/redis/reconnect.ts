@@ -1,7 +1,7 @@
 import { strictEqual } from 'assert';
 import { info, redis, REDIS_PACKAGES, redisImage } from './redis';
 import { RedisReplicationChart } from '../../../examples/redis-replication/main';
-import { Endpoints } from '../../dns/endpoints';
+import { Endpoints } from '../../dns/delays/endpoints';
 import { Context } from '../context';
 import { dnsPatchFor, keepAnswers, patchCoreDns } from '../core-dns';
 import { example, startRendered } from '../example';

@@ -3,11 +3,11 @@ import { writeFileSync } from 'fs';
 import { parse } from 'yaml';
 import { claim, whenReady } from './misplaced-paths';
 import { redis, REDIS_PACKAGES, redisImage } from './redis';
-import { KubernetesObject } from '../../control-plane/resource-paths';
-import { DEFAULT_TEXTS, Image } from '../../images/image';
-import { Run } from '../../process/run';
-import { buildCommand, runCommand } from '../../registry/command';
-import { LocalRegistry, REGISTRY_PACKAGES, craneFolder } from '../../registry/local-registry';
+import { KubernetesObject } from '../../harness/control-plane/resource-paths';
+import { DEFAULT_TEXTS, Image } from '../../harness/images/image';
+import { Run } from '../../harness/process/run';
+import { buildCommand, runCommand } from '../../linter/registry/command';
+import { LocalRegistry, REGISTRY_PACKAGES, craneFolder } from '../../linter/registry/local-registry';
 import { Context } from '../context';
 import { Scenario } from '../scenario';
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'fs';
-import { runTool } from '../../build/cached-folder';
-import { PrivateFolder } from '../../process/private-folder';
+import { runTool } from '../../harness/build/cached-folder';
+import { PrivateFolder } from '../../harness/process/private-folder';
 
 /** A new certificate authority, as docs/guides/tls.md makes one. */
 export class Authority {

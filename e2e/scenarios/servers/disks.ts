@@ -1,8 +1,8 @@
 import { appendFileSync, readdirSync, rmSync, statSync, statfsSync } from 'fs';
 import { join } from 'path';
-import { runTool } from '../../build/cached-folder';
-import { containerdPid } from '../../cluster/node/lost-node';
-import type { PrivateFolder } from '../../process/private-folder';
+import { runTool } from '../../harness/build/cached-folder';
+import { containerdPid } from '../../harness/cluster/node/lost-node';
+import type { PrivateFolder } from '../../harness/process/private-folder';
 import type { Context } from '../context';
 import { nodeFolder } from '../our-cluster';
 

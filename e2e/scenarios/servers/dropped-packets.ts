@@ -1,4 +1,4 @@
-import { runTool } from '../../build/cached-folder';
+import { runTool } from '../../harness/build/cached-folder';
 
 /** The packets from one pod to another, by their addresses. */
 export interface Traffic {

@@ -11,7 +11,7 @@ import { staleNames } from './stale-names';
 import { Driver, Fault, HARD_PASSWORD, PATIENCE, Trial } from './trial';
 import { UPDATE_FAULTS } from './update-faults';
 import { RestoreSource } from '../../../src';
-import { KubernetesObject } from '../../control-plane/resource-paths';
+import { KubernetesObject } from '../../harness/control-plane/resource-paths';
 import { whenScraped } from '../metrics';
 import { cordon, drain, uncordon } from '../nodes';
 import { Pod } from '../pod';

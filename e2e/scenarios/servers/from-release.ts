@@ -9,7 +9,7 @@ import {
   RestoreSource,
   WhenEmpty,
 } from '../../../src';
-import { releasedLibrary } from '../../release/released-sources';
+import { releasedLibrary } from '../../package/release/released-sources';
 import { passCronJob } from '../jobs';
 import { otherNamespace } from '../namespaces';
 import { restart } from '../rollout';

@@ -1,5 +1,5 @@
 import type { Fault, Trial } from './trial';
-import { releasedLibrary } from '../../release/released-sources';
+import { releasedLibrary } from '../../package/release/released-sources';
 
 /** The last release whose empty members do not prove who they are. */
 const RELEASE = '0.7.0';

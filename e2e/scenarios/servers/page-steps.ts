@@ -2,7 +2,7 @@ import { deepStrictEqual } from 'assert';
 import { writeFileSync } from 'fs';
 import { Yaml } from 'cdk8s';
 import { SOFTWARE_PAGE, filledIn, pageBlock, softwareBlockName } from './page-commands';
-import { PrivateFolder } from '../../process/private-folder';
+import { PrivateFolder } from '../../harness/process/private-folder';
 import { Context, Rendered } from '../context';
 import { LiveSet } from '../live-set';
 import { whenUpdated } from '../rollout';

@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, readFileSync, rmdirSync, writeFileSync } from 'fs';
 import { join, resolve } from 'path';
-import { waitFor } from '../../process/wait';
+import { waitFor } from '../../harness/process/wait';
 
 const FOLDER = resolve(__dirname, '..', '..', '..', 'docs', 'measured', 'servers');
 /** How long to wait for other runs, each of which renders all servers once while it has the lock. */

@@ -4,7 +4,7 @@ import { backUp, backupWith } from './from-release';
 import { faultScenario } from './suite';
 import type { Fault, Trial } from './trial';
 import { WhenEmpty } from '../../../src';
-import { releasedLibrary } from '../../release/released-sources';
+import { releasedLibrary } from '../../package/release/released-sources';
 import { otherNamespace } from '../namespaces';
 import { S3Server, s3Images } from '../s3';
 import { Scenario } from '../scenario';

@@ -1,6 +1,6 @@
 import { whileDropping } from './dropped-packets';
 import type { Trial } from './trial';
-import { runTool } from '../../build/cached-folder';
+import { runTool } from '../../harness/build/cached-folder';
 import { Pod } from '../pod';
 
 /**

@@ -12,11 +12,11 @@ import { SOFTWARE_PAGE, filledIn, pageBlock, softwareBlockName } from './page-co
 import { usualProps } from './usual-props';
 import { Writer } from './writer';
 import * as thisCheckout from '../../../src';
-import { signalContainersOf } from '../../cluster/node/ctr';
-import { isGone } from '../../control-plane/api-error';
-import { KubernetesObject } from '../../control-plane/resource-paths';
-import { PrivateFolder } from '../../process/private-folder';
-import type { Library } from '../../release/server-declarations';
+import { signalContainersOf } from '../../harness/cluster/node/ctr';
+import { isGone } from '../../harness/control-plane/api-error';
+import { KubernetesObject } from '../../harness/control-plane/resource-paths';
+import { PrivateFolder } from '../../harness/process/private-folder';
+import type { Library } from '../../package/release/server-declarations';
 import { Context, Rendered } from '../context';
 import { LiveSet } from '../live-set';
 import { nodeFolder } from '../our-cluster';

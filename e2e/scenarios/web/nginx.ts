@@ -1,5 +1,5 @@
-import { Image } from '../../images/image';
-import { busybox } from '../../images/library';
+import { Image } from '../../harness/images/image';
+import { busybox } from '../../harness/images/library';
 import { Context } from '../context';
 
 export const NGINX_PACKAGES: ReadonlyMap<string, string> = new Map([['/usr/sbin/nginx', 'nginx']]);

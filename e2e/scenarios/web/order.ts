@@ -1,7 +1,7 @@
 import { deepStrictEqual, match, notStrictEqual, strictEqual } from 'assert';
 import { eachHasItsPage, NGINX_PACKAGES, nginxImage, nginxVersion, page, PORT, writePage } from './nginx';
 import { WebChart } from '../../../examples/web/main';
-import { BUSYBOX } from '../../images/library';
+import { BUSYBOX } from '../../harness/images/library';
 import { startClient } from '../client-pod';
 import { showDrain, showKill, showScale, showUpdate } from '../columns';
 import { Context } from '../context';

@@ -2,7 +2,7 @@ import { deepStrictEqual } from 'assert';
 import { NGINX_PACKAGES, nginxImage } from './nginx';
 import { WebChart } from '../../../examples/web/main';
 import { UpdatePolicy } from '../../../src';
-import { KubernetesObject } from '../../control-plane/resource-paths';
+import { KubernetesObject } from '../../harness/control-plane/resource-paths';
 import { Context } from '../context';
 import { example, startExample } from '../example';
 import { LiveSet } from '../live-set';

@@ -1,14 +1,14 @@
 import { readFileSync } from 'fs';
 import { join, resolve } from 'path';
-import { cachedFolder, runTool } from '../../build/cached-folder';
-import { javaLibraries } from '../../build/java-libraries';
-import { Image } from '../../images/image';
-import { java } from '../../images/java';
-import { busybox } from '../../images/library';
+import { cachedFolder, runTool } from '../../harness/build/cached-folder';
+import { javaLibraries } from '../../harness/build/java-libraries';
+import { Image } from '../../harness/images/image';
+import { java } from '../../harness/images/java';
+import { busybox } from '../../harness/images/library';
 
 export const VERSION = '3.9.5';
-const SCRIPTS = resolve(__dirname, '..', '..', 'images', 'zookeeper');
-const CLIENT = resolve(__dirname, '..', '..', 'java', 'zookeeper', 'Client.java');
+const SCRIPTS = resolve(__dirname, '../../harness/images/zookeeper');
+const CLIENT = resolve(__dirname, '../../harness/java/zookeeper/Client.java');
 
 /** A logging configuration that writes to the console, as that of the release does. */
 const logging = (level: string) => `<configuration>

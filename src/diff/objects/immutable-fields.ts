@@ -15,7 +15,7 @@ export interface ImmutableChange {
 }
 
 /**
- * The top-level fields that can never change, with their defaults, by API group and kind. e2e/oracle sends a change of
+ * The top-level fields that can never change, with their defaults, by API group and kind. e2e/linter/oracle sends a change of
  * each to real API servers.
  */
 const IMMUTABLE: ReadonlyMap<string, Readonly<Record<string, Json>>> = new Map(

@@ -17,7 +17,7 @@ export interface Step {
   readonly prints: string;
 }
 
-/** Steps that update a StatefulSet and keep its data. e2e/oracle runs each kind of procedure and its rollback. */
+/** Steps that update a StatefulSet and keep its data. e2e/linter/oracle runs each kind of procedure and its rollback. */
 export interface ManualSteps {
   /** The rule ids of the changes that need these steps. */
   readonly ruleIds: readonly string[];

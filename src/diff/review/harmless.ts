@@ -1,6 +1,6 @@
 /**
  * The changes that are known to be harmless, each with its reason. Every other change that reaches a StatefulSet is a hazard or is listed for
- * review. Add an entry only if its reason holds for any software, and never to make a report shorter. e2e/tables/harmless-table.ts writes it into the manual.
+ * review. Add an entry only if its reason holds for any software, and never to make a report shorter. e2e/harness/tables/harmless-table.ts writes it into the manual.
  */
 export const HARMLESS = {
   sameResult: {

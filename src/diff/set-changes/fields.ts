@@ -9,7 +9,7 @@ import { type Difference, differences, isSame } from '../engine/differences';
 import { refusals, selectorMismatch } from '../engine/refusals';
 import { replacedPods } from '../engine/restarts';
 
-/** The rule ids of the immutable fields. The tests in e2e/oracle send each such change to real API servers. */
+/** The rule ids of the immutable fields. The tests in e2e/linter/oracle send each such change to real API servers. */
 const IMMUTABLE_FIELD_RULES: Readonly<Record<string, string>> = {
   serviceName: 'diff-service-name',
   selector: 'diff-selector',

@@ -47,7 +47,7 @@ const TAKEN_OVER = new Set([
 const OWN = new Set(['ttl', 'pods', 'fallthrough']);
 /**
  * These plugins cover only the server blocks that list them. Without `ready`, a pod is ready before it listens. Without
- * `prometheus`, requests are not counted. See e2e/oracle/corefile/monitored-block.ts.
+ * `prometheus`, requests are not counted. See e2e/dns/corefile/monitored-block.ts.
  */
 const MONITORING = new Set(['ready', 'prometheus']);
 /** The monitoring plugins in the default Corefiles of AKS, k3s, DigitalOcean and Gardener. */

@@ -25,7 +25,7 @@ const ALL_CLIENTS = ['*', '0.0.0.0/0'];
 /**
  * The plugins that can take queries from the kubernetes plugin. CoreDNS runs plugins in the order of its plugin.cfg,
  * wherever they are written, so those that come later there, such as `forward` and `file`, are harmless.
- * e2e/oracle/corefile/plugin-behaviour.ts compares this table with CoreDNS.
+ * e2e/dns/corefile/plugin-behaviour.ts compares this table with CoreDNS.
  */
 const INTERCEPTORS: ReadonlyMap<string, Interceptor> = new Map<string, Interceptor>([
   [

@@ -28,7 +28,7 @@ export const syncWaveOrder: Rule = {
   severity: 'warning',
   title: 'no object waits for another that Argo CD applies only in a later wave',
   source:
-    'argoproj/gitops-engine pkg/sync/sync_context.go (Sync) and pkg/health, as in Argo CD v3.2.11; e2e/gitops/sync-waves.ts',
+    'argoproj/gitops-engine pkg/sync/sync_context.go (Sync) and pkg/health, as in Argo CD v3.2.11; e2e/workload/gitops/sync-waves.ts',
   dependsOn: ['StatefulSet', 'Service', 'ConfigMap', 'Secret'].map((kind) => `${kind}.metadata.annotations`),
   all: (all, report, { closedWorld }) => {
     if (!all.objects.some(isOrderedForArgoCd)) return;

@@ -1,7 +1,7 @@
 import type { SettingPatterns, ManualSection, Sign, StoredSetting, VersionLimit } from './upgrades';
 import { type VersionTest, olderMinor } from './version';
 
-/** The `source` of facts that the tests in e2e/upgrades verify with the real server. */
+/** The `source` of facts that the tests in e2e/linter/upgrades verify with the real server. */
 export const UPGRADE_TEST = 'npm run test:all -- upgrades';
 
 /** Use as `matches` to limit a fact to the server classes, or as `unless` to exclude them. */

@@ -1,13 +1,30 @@
-import { besideSet, exampleSets, generatedSets, KINDS, wholeSet } from '../../../e2e/oracle/manifests/fields/bases';
-import { combinations } from '../../../e2e/oracle/manifests/fields/combinations';
-import { compare } from '../../../e2e/oracle/manifests/fields/compare';
-import { edits } from '../../../e2e/oracle/manifests/fields/edits';
-import { fieldAt, placesOf, shownField, valueAt, withValue } from '../../../e2e/oracle/manifests/fields/field-path';
-import { madeByController } from '../../../e2e/oracle/manifests/fields/made-by-controller';
-import { chanceMistakes, eachMistake, placesByField, withChanges } from '../../../e2e/oracle/manifests/fields/mutants';
-import { shapes, strictSet } from '../../../e2e/oracle/manifests/fields/pod-shapes';
-import { randomOf } from '../../../e2e/oracle/manifests/fields/random';
-import { Reads } from '../../../e2e/oracle/manifests/fields/reads';
+import {
+  besideSet,
+  exampleSets,
+  generatedSets,
+  KINDS,
+  wholeSet,
+} from '../../../e2e/linter/oracle/manifests/fields/bases';
+import { combinations } from '../../../e2e/linter/oracle/manifests/fields/combinations';
+import { compare } from '../../../e2e/linter/oracle/manifests/fields/compare';
+import { edits } from '../../../e2e/linter/oracle/manifests/fields/edits';
+import {
+  fieldAt,
+  placesOf,
+  shownField,
+  valueAt,
+  withValue,
+} from '../../../e2e/linter/oracle/manifests/fields/field-path';
+import { madeByController } from '../../../e2e/linter/oracle/manifests/fields/made-by-controller';
+import {
+  chanceMistakes,
+  eachMistake,
+  placesByField,
+  withChanges,
+} from '../../../e2e/linter/oracle/manifests/fields/mutants';
+import { shapes, strictSet } from '../../../e2e/linter/oracle/manifests/fields/pod-shapes';
+import { randomOf } from '../../../e2e/linter/oracle/manifests/fields/random';
+import { Reads } from '../../../e2e/linter/oracle/manifests/fields/reads';
 import {
   chanceRelations,
   mutantOf,
@@ -16,10 +33,10 @@ import {
   relationsOf,
   twins,
   unions,
-} from '../../../e2e/oracle/manifests/fields/relations';
-import { SETTINGS } from '../../../e2e/oracle/manifests/fields/settings';
-import { MEMBERS } from '../../../e2e/oracle/manifests/fields/unions';
-import { strangeFields, typeAt, unknownIn } from '../../../e2e/oracle/manifests/fields/unknown';
+} from '../../../e2e/linter/oracle/manifests/fields/relations';
+import { SETTINGS } from '../../../e2e/linter/oracle/manifests/fields/settings';
+import { MEMBERS } from '../../../e2e/linter/oracle/manifests/fields/unions';
+import { strangeFields, typeAt, unknownIn } from '../../../e2e/linter/oracle/manifests/fields/unknown';
 import { RULES } from '../../../src/rules';
 import { judge } from '../../../src/rules/runner/run';
 

@@ -1,22 +1,26 @@
-import { adviceTrials, advised, exampleTexts, withoutTexts } from '../../../e2e/oracle/corefile/advised-texts';
-import { onlyNew } from '../../../e2e/oracle/corefile/trials';
-import { settleBesides } from '../../../e2e/oracle/manifests/besides';
-import { at, pathOf } from '../../../e2e/oracle/manifests/forms/fields';
-import { isolated } from '../../../e2e/oracle/manifests/isolated';
+import { adviceTrials, advised, exampleTexts, withoutTexts } from '../../../e2e/dns/corefile/advised-texts';
+import { onlyNew } from '../../../e2e/dns/corefile/trials';
+import { settleBesides } from '../../../e2e/linter/oracle/manifests/besides';
+import { at, pathOf } from '../../../e2e/linter/oracle/manifests/forms/fields';
+import { isolated } from '../../../e2e/linter/oracle/manifests/isolated';
 import {
   differenceOfUnread,
   KNOWN_DIFFERENCES,
   knownDifference,
   PROVED_ELSEWHERE,
   UNREADABLE,
-} from '../../../e2e/oracle/manifests/known-differences';
-import { blocksOf, objectsOf } from '../../../e2e/oracle/manifests/page-blocks';
-import { isReady, wantedPods } from '../../../e2e/oracle/manifests/pods';
-import { contradiction, isErrorInDroppedField, isCopiedNodePort } from '../../../e2e/oracle/manifests/prove-changes';
-import { updates } from '../../../e2e/oracle/manifests/prove-restarts';
-import { casesOf, namespaceOf, reasonsIn } from '../../../e2e/oracle/manifests/prove-standards';
-import { renderedSets } from '../../../e2e/oracle/manifests/rendering/rendered-sets';
-import { claimsOf } from '../../../e2e/oracle/manifests/server-claim';
+} from '../../../e2e/linter/oracle/manifests/known-differences';
+import { blocksOf, objectsOf } from '../../../e2e/linter/oracle/manifests/page-blocks';
+import { isReady, wantedPods } from '../../../e2e/linter/oracle/manifests/pods';
+import {
+  contradiction,
+  isErrorInDroppedField,
+  isCopiedNodePort,
+} from '../../../e2e/linter/oracle/manifests/prove-changes';
+import { updates } from '../../../e2e/linter/oracle/manifests/prove-restarts';
+import { casesOf, namespaceOf, reasonsIn } from '../../../e2e/linter/oracle/manifests/prove-standards';
+import { renderedSets } from '../../../e2e/linter/oracle/manifests/rendering/rendered-sets';
+import { claimsOf } from '../../../e2e/linter/oracle/manifests/server-claim';
 import { compare } from '../../../src/diff/engine/compare';
 import { platformOf } from '../../../src/dns/advice/platforms';
 import { patchCache } from '../../../src/model/corefile/edit';
@@ -668,11 +672,11 @@ describe("parsing a rule page's statement about what Kubernetes does", () => {
     ['Kubernetes 1.27 rejects it: no', 'nothing proves "Kubernetes 1.27 rejects it: no"'],
     [
       'Kubernetes dislikes it',
-      'nothing proves "Kubernetes dislikes it": write one of the sentences of e2e/oracle/manifests/server-claim.ts',
+      'nothing proves "Kubernetes dislikes it": write one of the sentences of e2e/linter/oracle/manifests/server-claim.ts',
     ],
     [
       'Kubernetes accepts it and runs its pods, but all is lost',
-      'nothing proves "all is lost": write one of the forms of e2e/oracle/manifests/forms',
+      'nothing proves "all is lost": write one of the forms of e2e/linter/oracle/manifests/forms',
     ],
     ['Kubernetes accepts it\nKubernetes 1.28 rejects it: no', 'Kubernetes 1.28 has two verdicts'],
     ['Kubernetes 1.28 then: every pod can be evicted at once', 'comes before the verdict of Kubernetes 1.28'],

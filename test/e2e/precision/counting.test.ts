@@ -7,9 +7,9 @@ import {
   retentionGoal,
   tallyCauses,
   tallyFindings,
-} from '../../../e2e/precision/counting';
-import { reportOf } from '../../../e2e/precision/report';
-import type { Severity, Verdict } from '../../../e2e/precision/repositories';
+} from '../../../e2e/linter/precision/counting';
+import { reportOf } from '../../../e2e/linter/precision/report';
+import type { Severity, Verdict } from '../../../e2e/linter/precision/repositories';
 
 const SUBJECT = { repository: 'a/infra', app: 'shop', rule: 'pdb-present', object: 'StatefulSet/db' };
 
@@ -32,7 +32,7 @@ function findingsFor(labels: readonly RepositoryLabel[]): Reported[] {
 describe('comparing findings with labels', () => {
   test.each(['repository', 'app', 'rule', 'object', 'path'])('fails if the only label has another %s', (field) => {
     const comparison = compare([finding()], [label({ [field]: 'other', label: 'unwanted' })]);
-    expect(failuresOf(comparison)).toEqual(['some findings have no label; see e2e/precision/README.md']);
+    expect(failuresOf(comparison)).toEqual(['some findings have no label; see e2e/linter/precision/README.md']);
   });
 
   test('lets a label cover no more findings than its count', () => {

@@ -1,5 +1,5 @@
-import { selfContained } from '../../../e2e/precision/render/kustomize';
-import { renderTemplate } from '../../../e2e/precision/render/openshift-template';
+import { selfContained } from '../../../e2e/linter/precision/render/kustomize';
+import { renderTemplate } from '../../../e2e/linter/precision/render/openshift-template';
 
 describe('a kustomization from a public repository', () => {
   test.each([

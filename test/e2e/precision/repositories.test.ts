@@ -1,4 +1,4 @@
-import { SAMPLES, SEVERITIES, VERDICTS, repositoriesOf } from '../../../e2e/precision/repositories';
+import { SAMPLES, SEVERITIES, VERDICTS, repositoriesOf } from '../../../e2e/linter/precision/repositories';
 
 describe('the labelled repositories', () => {
   const repositories = repositoriesOf(SAMPLES);

@@ -2,8 +2,8 @@ import { chmodSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from 'os';
 import { join } from 'path';
 import { parseAllDocuments } from 'yaml';
-import { ApiError } from '../../../e2e/control-plane/api-error';
-import { waitFor } from '../../../e2e/process/wait';
+import { ApiError } from '../../../e2e/harness/control-plane/api-error';
+import { waitFor } from '../../../e2e/harness/process/wait';
 import { ClusterPlace } from '../../../e2e/scenarios/cluster-place';
 import { coreDnsVersionIn, keepsNothing, olderCorefile, whyNoDnsChange } from '../../../e2e/scenarios/core-dns';
 import { lacks, whyLeft } from '../../../e2e/scenarios/foreign';
@@ -158,7 +158,7 @@ describe('CoreDNS in the e2e scenarios', () => {
   /** The Corefile as kubeadm of a version writes it, of our own cluster. */
   function corefileOf(version: string): string {
     const text = readFileSync(
-      join(__dirname, '..', '..', '..', 'e2e', 'cluster', 'manifests', `coredns-${version}.yaml`),
+      join(__dirname, '../../../e2e/harness/cluster/manifests', `coredns-${version}.yaml`),
       'utf8',
     );
     return parseAllDocuments(text)

@@ -1,15 +1,15 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmdirSync } from 'fs';
 import { join } from 'path';
 import { ApiObject, Chart, JsonPatch } from 'cdk8s';
-import { PrivateFolder } from '../../../e2e/process/private-folder';
-import { pause } from '../../../e2e/process/wait';
+import { PrivateFolder } from '../../../e2e/harness/process/private-folder';
+import { pause } from '../../../e2e/harness/process/wait';
+import { controlRows, faultsPage, faultsTable, noteInSentences } from '../../../e2e/harness/tables/faults-table';
 import { DRIVERS } from '../../../e2e/scenarios/servers/drivers';
 import { longestPause } from '../../../e2e/scenarios/servers/pause';
 import { FaultRecord, FaultRecords } from '../../../e2e/scenarios/servers/records';
 import { serverHash } from '../../../e2e/scenarios/servers/server-hash';
 import { Driver } from '../../../e2e/scenarios/servers/trial';
 import { usualProps } from '../../../e2e/scenarios/servers/usual-props';
-import { controlRows, faultsPage, faultsTable, noteInSentences } from '../../../e2e/tables/faults-table';
 import * as containers from '../../../src/servers/private/containers';
 
 // swc makes exports read-only, so a spy needs a copy of the module.
@@ -149,7 +149,7 @@ describe("the hash that detects outdated results of a server's fault tests", () 
 });
 
 describe('the page with the results of the fault tests', () => {
-  test('the committed page is what e2e/tables/faults-table.ts writes', () => {
+  test('the committed page is what e2e/harness/tables/faults-table.ts writes', () => {
     expect(readFileSync(join(ROOT, 'docs/measured/faults.md'), 'utf8')).toBe(faultsPage());
   });
 

@@ -1,6 +1,6 @@
 import { spawnSync } from 'child_process';
 import { writeFileSync } from 'fs';
-import { PrivateFolder } from '../../../e2e/process/private-folder';
+import { PrivateFolder } from '../../../e2e/harness/process/private-folder';
 import { Context, NotStarted } from '../../../e2e/scenarios/context';
 import { writeRelay } from '../../../e2e/scenarios/nfs/relay';
 

@@ -1,4 +1,4 @@
-import { pause, waitFor } from '../../../e2e/process/wait';
+import { pause, waitFor } from '../../../e2e/harness/process/wait';
 import { Context, NotStarted } from '../../../e2e/scenarios/context';
 import { parseMembers, Writer } from '../../../e2e/scenarios/etcd/etcd';
 import { votersIn } from '../../../e2e/scenarios/kafka/kafka';

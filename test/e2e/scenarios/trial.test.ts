@@ -1,9 +1,9 @@
-import { waitFor } from '../../../e2e/process/wait';
+import { waitFor } from '../../../e2e/harness/process/wait';
 import type { Context } from '../../../e2e/scenarios/context';
 import { Driver, Trial } from '../../../e2e/scenarios/servers/trial';
 
 // These would start OpenSSL and a process that guards the folder.
-jest.mock('../../../e2e/process/private-folder');
+jest.mock('../../../e2e/harness/process/private-folder');
 jest.mock('../../../e2e/scenarios/servers/authority');
 
 /** Whether a member is found to wait for help, if the StatefulSet is complete or not at each successive look. */

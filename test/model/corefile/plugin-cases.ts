@@ -1,4 +1,4 @@
-// e2e/oracle/corefile/plugin-behaviour.ts tries every case of this file in CoreDNS 1.15.0.
+// e2e/dns/corefile/plugin-behaviour.ts tries every case of this file in CoreDNS 1.15.0.
 
 /** A line for each plugin that a server block may have only once. */
 export const ONLY_ONCE: Readonly<Record<string, string>> = {

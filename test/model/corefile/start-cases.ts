@@ -1,4 +1,4 @@
-/** Lines of a server block with which CoreDNS 1.15.0 does not start; e2e/oracle/corefile/start-problems.ts starts it with each. */
+/** Lines of a server block with which CoreDNS 1.15.0 does not start; e2e/dns/corefile/start-problems.ts starts it with each. */
 export const STOPPING: readonly string[] = [
   // The name of a plugin.
   'chache 30',

@@ -1,4 +1,4 @@
-import { type Sketch, manifestsOf } from '../../../e2e/startup/cases';
+import { type Sketch, manifestsOf } from '../../../e2e/linter/startup/cases';
 import { dataDeletedAtStart } from '../../../src/rules/storage/data-deleted-at-start';
 import { findings } from '../harness';
 

@@ -1,4 +1,4 @@
-import { type Sketch, manifestsOf } from '../../../e2e/startup/cases';
+import { type Sketch, manifestsOf } from '../../../e2e/linter/startup/cases';
 import { dataOffClaim } from '../../../src/rules/storage/data-off-claim';
 import { mountRootNotEmpty } from '../../../src/rules/storage/mount-root-not-empty';
 import { findings } from '../harness';

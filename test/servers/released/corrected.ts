@@ -20,7 +20,7 @@ export const V1_CLASSES = [
 export const V2_CLASSES = [...V1_CLASSES, 'MariaDb'];
 
 /**
- * The pods of some declarations of e2e/release/v1-declarations.ts or v2-declarations.ts, by the name of the declaration.
+ * The pods of some declarations of e2e/package/release/v1-declarations.ts or v2-declarations.ts, by the name of the declaration.
  * `compat` compares all of them.
  */
 export function releasedPods(folder: string, className: string): Record<string, unknown> {

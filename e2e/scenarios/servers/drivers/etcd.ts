@@ -2,7 +2,7 @@ import { deepStrictEqual, match, notStrictEqual, rejects, strictEqual } from 'as
 import { readFileSync, writeFileSync } from 'fs';
 import * as kplus from 'cdk8s-plus-28';
 import { Credentials, Members, Software, StatefulWorkload } from '../../../../src';
-import { staticBusybox } from '../../../images/library';
+import { staticBusybox } from '../../../harness/images/library';
 import { parseMembers } from '../../etcd/etcd';
 import { EARLIER_VERSION, VERSION, clientImage, earlierImage, serverImage } from '../../etcd/images';
 import { wordsIn } from '../../ledger';

@@ -4,7 +4,7 @@ import { Chart } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { withOneMember } from './single';
 import { Credentials, Postgres, PostgresProps, RestoreSource, Software, StatefulWorkload } from '../../../../src';
-import type { Library } from '../../../release/server-declarations';
+import type { Library } from '../../../package/release/server-declarations';
 import { wordsIn } from '../../ledger';
 import { cordon, uncordon } from '../../nodes';
 import { POSTGRES_PACKAGES, exporterImage, serverImage } from '../../postgres/images';

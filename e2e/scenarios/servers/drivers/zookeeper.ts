@@ -4,7 +4,7 @@ import { join } from 'path';
 import { ApiObject, JsonPatch, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { Credentials, Members, Software, StatefulWorkload, Tls } from '../../../../src';
-import { JAVA_PACKAGES } from '../../../build/java-libraries';
+import { JAVA_PACKAGES } from '../../../harness/build/java-libraries';
 import { cordon, uncordon } from '../../nodes';
 import { followProcedure } from '../../printed-procedure';
 import { VERSION, clientImage, zooKeeperImage } from '../../zookeeper/images';

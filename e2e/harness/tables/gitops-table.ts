@@ -1,0 +1,53 @@
+// Writes what the cases of `npm run test:all -- gitops` assert into docs/guides/gitops.md and docs/guides/growing-a-volume.md.
+import { Guide, guideWith, markdownTable } from './guide-section';
+import { bringFiles } from '../../../scripts/owned-files';
+import { claimCases, HAPPENINGS, Promised } from '../../workload/gitops/claim-cases';
+import { Delivery, GROWTH_CASES } from '../../workload/gitops/growth';
+import { TOOLS } from '../../workload/gitops/tools';
+
+const COMMAND = 'npx ts-node -T -P e2e/tsconfig.json e2e/harness/tables/gitops-table.ts';
+
+/** What each tool does to the PVCs and pods of a StatefulSet, with or without `untracked: true`. */
+export function claimsTable(untracked: boolean): string {
+  const title = untracked ? 'With `untracked: true`' : 'With the default labels';
+  const rows = HAPPENINGS.map((happening) => {
+    const cells = TOOLS.map(({ tracksByLabel }) => {
+      const found = claimCases(tracksByLabel).find(
+        (each) => each.happening === happening && each.untracked === untracked,
+      );
+      return inWords(found!.promised);
+    });
+    return [`The ${happening.what}`, ...cells];
+  });
+  return markdownTable([title, ...TOOLS.map(({ column }) => column)], rows);
+}
+
+function inWords({ claims, pods }: Promised): string {
+  const ofClaims = claims === 'kept' ? 'PVCs kept' : `**PVCs ${claims}**`;
+  return pods === undefined ? ofClaims : `${ofClaims}, pods ${pods}`;
+}
+
+export function gitOpsGuide(): Guide {
+  return guideWith('gitops.md', 'generated', [claimsTable(false), claimsTable(true)].join('\n'));
+}
+
+const OUTCOMES = {
+  grown: 'PVCs grow',
+  kept: 'PVCs kept',
+  refused: 'sync fails, PVCs kept',
+  deleted: '**PVCs deleted**',
+};
+
+/** What each tool does to the PVCs that `growTo` renders. */
+export function growthGuide(): Guide {
+  const deliveries: Delivery[] = ['Argo CD', 'Flux', 'kubectl'];
+  const rows = GROWTH_CASES.map(({ what, under, outcome }) => [
+    what,
+    ...deliveries.map((delivery) => (under.includes(delivery) ? OUTCOMES[outcome] : '')),
+  ]);
+  return guideWith('growing-a-volume.md', 'generated', markdownTable(['What happens', ...deliveries], rows));
+}
+
+if (require.main === module) {
+  process.exitCode = bringFiles([gitOpsGuide(), growthGuide()], COMMAND, process.argv.includes('--check'));
+}

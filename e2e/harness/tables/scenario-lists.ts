@@ -1,0 +1,38 @@
+// Writes the lists of scenarios into docs/contributing/testing.md.
+import '../build/own-sources';
+import { Guide, guideWith, markdownTable, withSection } from './guide-section';
+import { bringFiles } from '../../../scripts/owned-files';
+import { SCENARIOS } from '../../scenarios/cases';
+import { Scenario } from '../../scenarios/scenario';
+
+const COMMAND = 'npx ts-node -T -P e2e/tsconfig.json e2e/harness/tables/scenario-lists.ts';
+
+type Listed = Pick<Scenario, 'name' | 'description' | 'system'>;
+
+/** The scenarios that run no real server. */
+export function coreList(scenarios: readonly Listed[]): string {
+  const core = scenarios.filter(({ system }) => system === undefined);
+  return markdownTable(
+    ['Scenario', 'What it asserts'],
+    core.map(({ name, description }) => [`\`${name}\``, description]),
+  );
+}
+
+/** The scenarios that run a real server, grouped by system. */
+export function systemsList(scenarios: readonly Listed[]): string {
+  const systems = [...new Set(scenarios.flatMap(({ system }) => system ?? []))];
+  const rowsOf = (system: string) =>
+    scenarios
+      .filter((scenario) => scenario.system === system)
+      .map(({ name, description }) => [system, `\`${name}\``, description]);
+  return markdownTable(['System', 'Scenario', 'What it asserts'], systems.flatMap(rowsOf));
+}
+
+export function testingPage(): Guide {
+  const [path, text] = guideWith('../contributing/testing.md', 'generated core', coreList(SCENARIOS));
+  return [path, withSection(text, 'generated servers', systemsList(SCENARIOS))];
+}
+
+if (require.main === module) {
+  process.exitCode = bringFiles([testingPage()], COMMAND, process.argv.includes('--check'));
+}

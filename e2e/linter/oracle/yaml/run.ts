@@ -1,0 +1,158 @@
+/**
+ * Compares our YAML parser with kubectl's. The inputs are the texts in `texts.ts`, random scalars, and slightly damaged
+ * manifests of the examples. `--write` records kubectl's results for the texts in `test/model/yaml/kubectl.json`.
+ *
+ * If both parsers accept an input, they must read the same value. At most one in fifty damaged manifests may be
+ * rejected by only one of them. `--seed N` repeats the same scalars and the same damage.
+ */
+import { readFileSync, writeFileSync } from 'fs';
+import { join, resolve } from 'path';
+import { parseArgs } from 'util';
+import * as fc from 'fast-check';
+import { Reading, kubectl } from './kubectl';
+import { ours } from './ours';
+import { FILES, TEXTS } from './texts';
+import { exampleManifests } from '../../../../scripts/docs/example-folders';
+
+const ROOT = resolve(__dirname, '../../../..');
+const RECORD = join(ROOT, 'test/model/yaml/kubectl.json');
+const SCALARS = 20_000;
+const DAMAGED = 5_000;
+const TOLERATED = DAMAGED / 50;
+
+type Difference = 'none' | 'value' | 'refused by us' | 'refused by kubectl';
+
+function difference(mine: Reading, theirs: Reading): Difference {
+  if (mine.error !== undefined && theirs.error !== undefined) return 'none';
+  if (mine.error !== undefined) return 'refused by us';
+  if (theirs.error !== undefined) return 'refused by kubectl';
+  return canonical(mine) === canonical(theirs) ? 'none' : 'value';
+}
+
+/**
+ * Converts to JSON with sorted keys. Runs of white space are collapsed, because it does not matter to a rule how a
+ * damaged string is folded.
+ */
+function canonical(reading: Reading): string {
+  const sorted = (value: any): unknown => {
+    if (typeof value === 'string') return value.replace(/\s+/g, ' ');
+    const isMapping = value !== null && typeof value === 'object' && !Array.isArray(value);
+    return isMapping ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1))) : value;
+  };
+  return JSON.stringify(reading, (_, value) => sorted(value));
+}
+
+function compare(name: string, texts: readonly (string | Buffer)[]): Record<Difference, number> {
+  const counts: Record<Difference, number> = { 'none': 0, 'value': 0, 'refused by us': 0, 'refused by kubectl': 0 };
+  const theirs = kubectl(texts);
+  texts.forEach((text, i) => {
+    const mine = ours(text);
+    const found = difference(mine, theirs[i]);
+    if (found !== 'none' && counts[found]++ < 3) {
+      const [a, b] = [mine, theirs[i]].map(canonical);
+      const from = Math.max(0, [...a].findIndex((char, at) => char !== b[at]) - 60);
+      console.log(
+        `${name}, ${found}: ${JSON.stringify(text.toString().slice(0, 100))}\n  ours    ${a.slice(from, from + 200)}\n  kubectl ${b.slice(from, from + 200)}`,
+      );
+    } else if (found === 'none') {
+      counts.none++;
+    }
+  });
+  console.log(
+    `${name}: ${texts.length} texts, ${Object.entries(counts)
+      .map(([key, count]) => `${key} ${count}`)
+      .join(', ')}`,
+  );
+  return counts;
+}
+
+/**
+ * Two differences are left out, because neither occurs in manifests. In a flow collection, YAML 1.1 and 1.2 disagree
+ * about ":" and "-" at the edges of a word, and Go writes a key such as 98E6 as 9.8e+07.
+ */
+const scalar = fc
+  .string({ unit: fc.constantFrom(...'0123456789+-._eExXobnNyYtTfF~:'), minLength: 1, maxLength: 8 })
+  .filter((text) => !text.endsWith(':'));
+const inFlow = scalar.filter((text) => !text.includes(':') && text !== '-');
+const entry = fc.oneof(
+  scalar.map((text) => `a: ${text}\n`),
+  scalar.map((text) => `- ${text}\n`),
+  inFlow.map((text) => `x: {a: ${text}}\n`),
+);
+
+const PIECES = [
+  '\t',
+  '  ',
+  '\n',
+  ':',
+  '- ',
+  '{',
+  '}',
+  '[',
+  ']',
+  '"',
+  "'",
+  '#',
+  '&a',
+  '*a',
+  '<<: ',
+  '|',
+  '>',
+  '!',
+  '%',
+  '@',
+  '`',
+  '---\n',
+  '? ',
+  ',',
+  '\r\n',
+  'é',
+  '\u2028',
+  ': ',
+  ' #',
+];
+
+function damaged(): fc.Arbitrary<string> {
+  const manifests = exampleManifests().map((file) => readFileSync(file, 'utf8'));
+  const damage = fc.tuple(fc.noBias(fc.nat(1_000_000)), fc.constantFrom(...PIECES), fc.nat(3));
+  const apply = (text: string, damages: ReadonlyArray<readonly [number, string, number]>) =>
+    damages.reduce((now, [where, piece, gone]) => {
+      const at = where % now.length;
+      return now.slice(0, at) + piece + now.slice(at + gone);
+    }, text);
+  return fc
+    .tuple(fc.constantFrom(...manifests), fc.array(damage, { minLength: 1, maxLength: 3 }))
+    .map(([text, damages]) => apply(text, damages));
+}
+
+function main({ write, seed }: { readonly write: boolean; readonly seed: number }): number {
+  console.log(`seed ${seed}`);
+  const texts = Object.values(TEXTS);
+  if (write) {
+    const given = [...Object.entries(TEXTS), ...Object.entries(FILES)];
+    const readings = kubectl(given.map(([, file]) => file));
+    const record = given.map(([name, file], i) => ({
+      name,
+      ...(typeof file === 'string' ? { text: file } : { base64: file.toString('base64') }),
+      documents: readings[i].documents,
+      refused: readings[i].error !== undefined,
+    }));
+    writeFileSync(RECORD, `${JSON.stringify(record, undefined, 2)}\n`);
+    console.log(`written: ${record.length} readings`);
+  }
+  const written = compare('texts', texts);
+  const files = compare('files', Object.values(FILES));
+  const scalars = compare('scalars', fc.sample(entry, { numRuns: SCALARS, seed }));
+  const manifests = compare('damaged manifests', fc.sample(damaged(), { numRuns: DAMAGED, seed }));
+  const apart = (counts: Record<Difference, number>) =>
+    counts.value + counts['refused by us'] + counts['refused by kubectl'];
+  const failed =
+    apart(written) > 0 || apart(files) > 0 || apart(scalars) > 0 || manifests.value > 0 || apart(manifests) > TOLERATED;
+  console.log(failed ? 'FAILED' : 'agreed');
+  return failed ? 1 : 0;
+}
+
+const {
+  values: { write, seed },
+} = parseArgs({ options: { write: { type: 'boolean', default: false }, seed: { type: 'string' } } });
+process.exitCode = main({ write, seed: Number(seed ?? Math.floor(Math.random() * 2 ** 31)) });

@@ -1,6 +1,0 @@
-import { KUBERNETES_VERSIONS, KubernetesVersion } from '../../build/programs';
-
-/** The Kubernetes versions against which the rules and their pages are tested. */
-export const VERSIONS = KUBERNETES_VERSIONS;
-
-export type Version = KubernetesVersion;

@@ -1,0 +1,59 @@
+import { OVERDUE_ENV } from '../../../src/model/identity/backups';
+import { APP_COMPONENT, BIND_BACKUP_COMPONENT } from '../../../src/model/identity/labels';
+
+/** The part of an object that decides its pods; undefined if it has none. */
+function podDefinition({ kind, spec }: any, released: any): unknown {
+  // Compare the whole spec, because most other fields of a StatefulSet are immutable.
+  if (kind === 'StatefulSet' || kind === 'Pod') return spec;
+  if (kind === 'CronJob') return withoutLaterInputs(withoutScriptNames(spec.jobTemplate.spec.template), released);
+  // This Job ends at once, and a changed template gives it another name, so nothing restarts.
+  if (kind === 'Job' && spec.template.metadata?.labels?.[APP_COMPONENT] === BIND_BACKUP_COMPONENT) return undefined;
+  return spec?.template;
+}
+
+/** The pod of a trial restore lists the files of the scripts' ConfigMap, to which a correction of the scripts may add one. */
+function withoutScriptNames(template: any): unknown {
+  const volumes = template.spec.volumes?.map((volume: any) => {
+    if (volume.name !== 'member-scripts') return volume;
+    const renamed = volume.configMap.items.filter(({ key, path }: any) => key !== path);
+    return { ...volume, configMap: { ...volume.configMap, items: renamed } };
+  });
+  return volumes ? { ...template, spec: { ...template.spec, volumes } } : template;
+}
+
+/**
+ * The scripts of two steps have gained an input since their first release: the dump reads the pod's notes, and a trial
+ * restore gets the age at which a backup is overdue. A changed CronJob restarts nothing, so each input is ignored if the
+ * released template lacks it.
+ */
+function withoutLaterInputs(template: any, released: any): unknown {
+  const isAge = ({ name }: any) => name === OVERDUE_ENV;
+  const isNotes = ({ mountPath }: any) => mountPath === '/notes';
+  const initContainers = template.spec.initContainers?.map((step: any) => {
+    const old = released?.spec.initContainers?.find(({ name }: any) => name === step.name);
+    if (old?.name === 'fetch' && !old.env?.some(isAge)) {
+      return { ...step, env: step.env.filter((variable: any) => !isAge(variable)) };
+    }
+    if (old?.name === 'dump' && !old.volumeMounts?.some(isNotes)) {
+      return { ...step, volumeMounts: step.volumeMounts.filter((mount: any) => !isNotes(mount)) };
+    }
+    return step;
+  });
+  return initContainers ? { ...template, spec: { ...template.spec, initContainers } } : template;
+}
+
+/**
+ * What a later release must render unchanged, by the namespace, kind and name of each object that has pods.
+ *
+ * @param released the pods of the release with which the result is compared
+ */
+export function podsOf(objects: readonly any[], released: Record<string, unknown> = {}): Record<string, unknown> {
+  const pods: Record<string, unknown> = {};
+  for (const object of objects) {
+    const { namespace = '', name } = object.metadata ?? {};
+    const key = `${object.kind} ${namespace}/${name}`;
+    const definition = podDefinition(object, released[key]);
+    if (definition !== undefined) pods[key] = definition;
+  }
+  return pods;
+}

@@ -1,0 +1,18 @@
+/** The commit of each released version, oldest first. */
+const COMMITS: ReadonlyMap<string, string> = new Map([
+  ['0.1.0', 'a3968a9'],
+  ['0.2.0', '8ab16c8'],
+  ['0.3.0', '94690f5'],
+  ['0.4.0', '0f03f7d0'],
+  ['0.5.0', 'b489fdb7'],
+  ['0.6.0', '78e1deeb'],
+  ['0.7.0', '35728974'],
+]);
+
+export const RELEASES: readonly string[] = [...COMMITS.keys()];
+
+export function commitOf(release: string): string {
+  const commit = COMMITS.get(release);
+  if (commit === undefined) throw new Error(`e2e/package/release/releases.ts lists no release ${release}`);
+  return commit;
+}

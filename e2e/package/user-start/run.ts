@@ -1,0 +1,183 @@
+/**
+ * Tests a user's first steps with each way to install the package. Each runs in its own folder, and without a network
+ * after the install.
+ *
+ * - `readme` runs the commands of the README in a clone. With `--fresh`, that clone is also installed, tested and
+ *   built, which takes minutes.
+ * - `tarball` installs into the app of `cdk8s init typescript-app` and synthesizes it with cdk8s-cli. `main.ts` is the
+ *   README's quick start, or the file named by USER_START_MAIN. The app's own test must pass.
+ * - `oldest` does the same with the oldest versions that package.json allows.
+ * - `plus-33` installs cdk8s-stateful-33 into the unchanged app, and expects the same bytes.
+ * - `nodes` installs into an empty folder, and runs with Node 20, 22 and 24.
+ * - `git` installs into an empty folder from the repository.
+ * - `platform` sets up `examples/platform-template` in an empty folder with the commands of its README.
+ *
+ * Arguments choose among these by name. `--keep` leaves the temporary directory in place.
+ * `--packed` takes the tarball in dist/js instead of packing one.
+ */
+import * as fs from 'node:fs';
+import * as os from 'node:os';
+import * as path from 'node:path';
+import {
+  NO_UPGRADE_CHECK,
+  Versions,
+  createApp,
+  current,
+  expectSet,
+  install,
+  manifests,
+  ours,
+  passOwnTest,
+} from './apps';
+import { startFromGit, startOnEveryNode } from './empty-folder';
+import { pack, packNext, repository } from './packages';
+import { startPlatform } from './platform';
+import { MINUTE, ROOT, expect, killRunning, offline, run, succeed } from './processes';
+import { startByReadme } from './readme';
+import { packedFile } from '../release/packed-files';
+
+const NAME = 'cdk8s-stateful';
+const PLUS = 'cdk8s-plus-28';
+const PLUS_NEXT = 'cdk8s-plus-33';
+const RULE = 'sts-name-max-52';
+const DECLARATION = /(new (?:\w+\.)?StatefulWorkload\(\s*\w+,\s*)'([^']+)'/;
+const TOO_LONG = 'a'.repeat(53);
+
+interface Quickstart {
+  readonly source: string;
+  /** Path of the construct: `chart/set`. */
+  readonly chart: string;
+  readonly set: string;
+}
+
+function quickstart(): Quickstart {
+  const other = process.env.USER_START_MAIN;
+  const readme = () =>
+    /<!-- quick-start -->\s*```ts\n([\s\S]*?)```/.exec(fs.readFileSync(path.join(ROOT, 'README.md'), 'utf8'))?.[1];
+  const source = other ? fs.readFileSync(other, 'utf8') : readme();
+  expect(source !== undefined, 'README.md has no ```ts block right after <!-- quick-start -->');
+  const set = DECLARATION.exec(source)?.[2];
+  const chart = /new \w+\(app, '([^']+)'/.exec(source)?.[1];
+  expect(set !== undefined && chart !== undefined, 'the quick start declares no StatefulWorkload in a chart of `app`');
+  return { source, chart, set };
+}
+
+const synth = () => offline(['npx', 'cdk8s', 'synth', NO_UPGRADE_CHECK]);
+
+/** What is installed into the app of `cdk8s init`. */
+interface Installed {
+  readonly tarball: string;
+  readonly name: string;
+  readonly plus: string;
+  readonly versions: Versions;
+}
+
+/** Runs the quick start in the app of `cdk8s init`, and returns the manifests that it wrote. */
+async function startInTemplate(app: string, { tarball, name, plus, versions }: Installed): Promise<string> {
+  const { source, set } = quickstart();
+  createApp(app, tarball, name, versions);
+  await install(app);
+  fs.rmSync(path.join(app, 'dist'), { recursive: true, force: true });
+  fs.writeFileSync(
+    path.join(app, 'main.ts'),
+    source.replaceAll(`'${PLUS}'`, `'${plus}'`).replaceAll(`'${NAME}'`, `'${name}'`),
+  );
+  await succeed(app, synth(), 3 * MINUTE);
+  await expectSet(app, set);
+  // Compiling also checks the types against the oldest peer dependencies and the other cdk8s-plus version.
+  await succeed(app, offline(['npm', 'run', 'compile']), 3 * MINUTE);
+  // Test named imports from an ES module, because Node.js finds those names by scanning the source of the package's
+  // entry point.
+  fs.writeFileSync(
+    path.join(app, 'names.mjs'),
+    `import { StatefulWorkload, ClaimTemplate } from '${name}';\nconsole.log(StatefulWorkload.name, ClaimTemplate.name);\n`,
+  );
+  const output = await succeed(app, ['node', 'names.mjs'], MINUTE);
+  expect(output.trim() === 'StatefulWorkload ClaimTemplate', 'the names are not those of the classes', output);
+  return [...manifests(app).values()].join('---\n');
+}
+
+async function refuse(app: string): Promise<void> {
+  const { source, chart } = quickstart();
+  const before = manifests(app).size;
+  fs.writeFileSync(path.join(app, 'main.ts'), source.replace(DECLARATION, `$1'${TOO_LONG}'`));
+  const { code, output } = await run(app, synth(), 3 * MINUTE);
+  expect(code !== 0 && code !== null, `cdk8s synth exited with ${code}`, output);
+  for (const text of [RULE, `[${chart}/${TOO_LONG}]`]) {
+    expect(output.includes(text), `the refusal does not name ${text}`, output);
+  }
+  const line = output.split('\n').find((l) => l.includes(RULE));
+  console.log(`  exit code ${code}; ${line?.trim()}`);
+  expect(before > 0 && manifests(app).size === 0, 'a refused synth left manifests in dist/');
+}
+
+/** The oldest versions that the peer ranges admit. */
+function oldest(): Versions {
+  return Object.fromEntries(
+    Object.entries(ours().peerDependencies).map(([name, range]) => [name, range.replace('^', '')]),
+  );
+}
+
+async function main(args: readonly string[]): Promise<number> {
+  const work = fs.mkdtempSync(path.join(os.tmpdir(), 'user-start-'));
+  const app = path.join(work, 'app');
+  const cleanUp = () =>
+    args.includes('--keep') ? console.log(`kept ${work}`) : fs.rmSync(work, { recursive: true, force: true });
+  for (const signal of ['SIGINT', 'SIGTERM'] as const) {
+    process.once(signal, () => {
+      killRunning();
+      cleanUp();
+      process.exit(1);
+    });
+  }
+
+  const failed: string[] = [];
+  const chosen = args.filter((arg) => !arg.startsWith('--'));
+  const step = async (name: string, title: string, action: () => Promise<void>): Promise<void> => {
+    if (chosen.length > 0 && !chosen.includes(name)) return;
+    const start = performance.now();
+    console.log(`${name}: ${title}`);
+    try {
+      await action();
+      console.log(`  ${Math.round((performance.now() - start) / 1000)} s`);
+    } catch (e) {
+      failed.push(name);
+      console.error(`FAILED: ${name}: ${title}\n${(e as Error).message}`);
+    }
+  };
+
+  const tarball = args.includes('--packed') ? packedFile('tarball') : await pack(work);
+  const published = { tarball, name: NAME, plus: PLUS };
+  let text: string | undefined;
+  await step('readme', 'the commands of the README, in a clone', () =>
+    startByReadme(path.join(work, 'readme'), args.includes('--fresh') ? undefined : tarball),
+  );
+  await step('tarball', 'the quick start in the app of cdk8s init', async () => {
+    text = await startInTemplate(app, { ...published, versions: current(PLUS) });
+    if (!process.env.USER_START_MAIN) await passOwnTest(app);
+    await refuse(app);
+  });
+  await step('oldest', 'the same with the oldest peers', async () => {
+    const same = await startInTemplate(app, { ...published, versions: oldest() });
+    expect(text === undefined || text === same, 'the oldest peers render other bytes', same);
+  });
+  await step('plus-33', 'cdk8s-stateful-33 in the app as cdk8s init gives it', async () => {
+    const same = await startInTemplate(app, {
+      tarball: await packNext(work),
+      name: `${NAME}-33`,
+      plus: PLUS_NEXT,
+      versions: current(PLUS_NEXT),
+    });
+    expect(text === undefined || text === same, 'cdk8s-plus-33 renders other bytes', same);
+  });
+  await step('nodes', 'an empty folder, on each line of Node', () => startOnEveryNode(work, tarball));
+  await step('git', 'an empty folder, from the repository', async () => startFromGit(work, await repository(work)));
+  await step('platform', 'the platform template, by its README', () =>
+    startPlatform(path.join(work, 'platform'), tarball),
+  );
+  cleanUp();
+  console.log(failed.length === 0 ? 'all passed' : `failed: ${failed.join(', ')}`);
+  return failed.length === 0 ? 0 : 1;
+}
+
+void main(process.argv.slice(2)).then((code) => (process.exitCode = code));

@@ -1,0 +1,96 @@
+/**
+ * Generates sequences of backups, losses, rollbacks and merges, runs them with the real scripts and rclone against a
+ * store on loopback, and compares each step with a model.
+ *
+ *   --count N      the number of sequences
+ *   --seed N       another seed gives other sequences
+ *   --steps A,B    takes only these kinds of steps
+ *   --at-once N    runs this many sequences at the same time
+ *   --release V    uses the scripts of a released version
+ *   --replay JSON  runs one sequence that a failure has printed
+ */
+import { parseArgs } from 'util';
+import * as fc from 'fast-check';
+import { Machine } from './machine';
+import { REGRESSIONS } from './regressions';
+import { Action, STEP_KINDS, Sequence, Step, sequences } from './steps';
+import { World } from './world';
+import * as current from '../../../src';
+import { releasedLibrary } from '../../package/release/released-sources';
+import { Store } from '../buckets/store';
+
+type Test = readonly [name: string, sequence: Sequence];
+
+const { values: options } = parseArgs({
+  options: {
+    'count': { type: 'string', default: '500' },
+    'seed': { type: 'string', default: '1' },
+    'steps': { type: 'string', default: STEP_KINDS.join() },
+    'at-once': { type: 'string', default: '2' },
+    'release': { type: 'string' },
+    'replay': { type: 'string' },
+  },
+});
+const library = options.release ? releasedLibrary(options.release) : current;
+const counts = new Map<string, number>();
+
+function count(what: string): void {
+  counts.set(what, (counts.get(what) ?? 0) + 1);
+}
+
+function chosenTests(): Test[] {
+  if (options.replay) return [['the given sequence', JSON.parse(options.replay)]];
+  const kinds = options.steps.split(',') as Action['kind'][];
+  const seed = Number(options.seed);
+  const generated = fc.sample(sequences(kinds), { numRuns: Number(options.count), seed, unbiased: true });
+  const named = generated.map((sequence, index): Test => [`sequence ${index + 1} of the seed ${seed}`, sequence]);
+  return [...Object.entries(REGRESSIONS), ...named];
+}
+
+/** Shrinking would run hundreds of slow sequences, so a failure prints the steps up to the one that has failed instead. */
+async function runTest(machine: Machine, [name, sequence]: Test): Promise<void> {
+  const store = await Store.start({ objectLock: sequence.objectLock });
+  const world = new World(library, machine, store, sequence, count);
+  const steps: Step[] = [];
+  try {
+    for (const step of sequence.steps) {
+      steps.push(step);
+      await world.take(step);
+      count('steps');
+    }
+    console.log(`ok      ${name}`);
+    count('passed');
+  } catch (error) {
+    console.log(`FAILED  ${name}\n${(error as Error).message}\nThe bucket has:\n${world.files.join('\n')}`);
+    console.log(`Repeat it with --replay '${JSON.stringify({ ...sequence, steps })}'`);
+    count('failed');
+  } finally {
+    await machine.reset();
+    store.stop();
+  }
+}
+
+/** Takes tests from the queue until it is empty. */
+async function workOn(queue: Test[]): Promise<void> {
+  const machine = new Machine();
+  try {
+    for (let test = queue.shift(); test; test = queue.shift()) await runTest(machine, test);
+  } finally {
+    machine.remove();
+  }
+}
+
+async function main(): Promise<void> {
+  const queue = chosenTests();
+  await Promise.all(Array.from({ length: Number(options['at-once']) }, () => workOn(queue)));
+  const { passed = 0, failed = 0, ...events } = Object.fromEntries(counts);
+  console.log(
+    Object.entries(events)
+      .map(([what, times]) => `${times} ${what}`)
+      .join(', '),
+  );
+  console.log(`${passed} passed, ${failed} failed`);
+  process.exitCode = passed > 0 && failed === 0 ? 0 : 1;
+}
+
+void main();

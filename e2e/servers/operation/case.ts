@@ -1,0 +1,10 @@
+import type { LocalImage } from './local-pod';
+import type { Run } from '../../harness/process/run';
+
+export interface Case {
+  /** A sentence that states the behaviour, and begins with the name of the server. */
+  readonly title: string;
+  readonly image: LocalImage;
+  /** Throws if the server behaves differently. */
+  readonly test: (run: Run) => Promise<void>;
+}

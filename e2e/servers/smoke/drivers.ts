@@ -1,0 +1,121 @@
+// The drivers of the fault suite, with clients that need only the programs of published images.
+import { ApiObject, JsonPatch } from 'cdk8s';
+import * as kplus from 'cdk8s-plus-28';
+import { advisedVersion } from './versions';
+import { STATIC_BUSYBOX, asset, literal } from '../../../src/servers/private/containers';
+import { RESTRICTED } from '../../scenarios/client-pod';
+import { VERSION as ETCD_VERSION } from '../../scenarios/etcd/images';
+import { KAFKA_WRITER, readKafka } from '../../scenarios/kafka/bundled-client';
+import { VERSION as KAFKA_VERSION } from '../../scenarios/kafka/kafka';
+import { NATS_BOX, NATS_DRIVER, addStream } from '../../scenarios/nats/driver';
+import { DRIVERS } from '../../scenarios/servers/drivers';
+import { KAFKA_DRIVER, KAFKA_SETTINGS, declareKafka } from '../../scenarios/servers/drivers/kafka';
+import { Driver, Trial } from '../../scenarios/servers/trial';
+import { ZOOKEEPER_WRITER, readZooKeeper } from '../../scenarios/zookeeper/bundled-client';
+import { VERSION as ZOOKEEPER_VERSION } from '../../scenarios/zookeeper/images';
+
+export interface SmokeDriver extends Driver {
+  /** The published image in which `writer` runs. */
+  readonly clientImage: string;
+  /** Creates what the client writes to, once the members are ready. */
+  prepareWrites?(trial: Trial): Promise<void>;
+}
+
+const POD = '/spec/template/spec';
+
+function faultDriver(id: string): Driver {
+  return DRIVERS.find((driver) => driver.id === id)!;
+}
+
+/**
+ * Runs the server and its client in the advised version, where the fault suite declares another one. Our own cluster
+ * cannot pull that image, so it gets the fault suite's build, which is the driver's first image, under the advised tag.
+ */
+function inAdvisedVersion(driver: Driver, className: string, repository: string): SmokeDriver {
+  const version = advisedVersion(className);
+  const image = `${repository}:${version}`;
+  return {
+    ...driver,
+    clientImage: image,
+    images: () => {
+      const [server, ...helpers] = driver.images();
+      return [{ ...server, name: image }, ...helpers];
+    },
+    declare: (chart, name, props, library) => driver.declare(chart, name, { version, ...props }, library),
+  };
+}
+
+function withClientPatches(driver: SmokeDriver, ...patches: JsonPatch[]): SmokeDriver {
+  return {
+    ...driver,
+    declare: (...args) => {
+      const server = driver.declare(...args);
+      const connect = (client: kplus.AbstractPod) => {
+        server.connect(client);
+        ApiObject.of(client).addJsonPatch(...patches);
+      };
+      return { workload: server.workload, connect, tlsNames: () => server.tlsNames() };
+    },
+  };
+}
+
+/** The image of etcd has no shell, so the client gets BusyBox in the same way as the members. */
+function addShell(): JsonPatch[] {
+  const installer = {
+    name: 'shell',
+    image: STATIC_BUSYBOX,
+    command: ['sh', '-c', literal(asset('etcd/shell.sh')), 'shell.sh', '/shell'],
+    volumeMounts: [{ name: 'shell', mountPath: '/shell' }],
+    securityContext: { ...RESTRICTED.pod, ...RESTRICTED.container },
+  };
+  return [
+    JsonPatch.add(`${POD}/initContainers`, [installer]),
+    JsonPatch.add(`${POD}/volumes/-`, { name: 'shell', emptyDir: {} }),
+    JsonPatch.add(`${POD}/containers/0/volumeMounts/-`, { name: 'shell', mountPath: '/bin' }),
+  ];
+}
+
+export const POSTGRES = inAdvisedVersion(faultDriver('postgres'), 'Postgres', 'postgres');
+
+export const MYSQL = inAdvisedVersion(faultDriver('mysql'), 'MySql', 'mysql');
+
+export const MARIADB = inAdvisedVersion({ ...faultDriver('mariadb-single'), title: 'MariaDB' }, 'MariaDb', 'mariadb');
+
+export const REDIS = inAdvisedVersion(faultDriver('redis'), 'Redis', 'redis');
+
+export const ETCD = withClientPatches(
+  { ...faultDriver('etcd'), clientImage: `gcr.io/etcd-development/etcd:v${ETCD_VERSION}` },
+  ...addShell(),
+);
+
+export const KAFKA: SmokeDriver = {
+  ...KAFKA_DRIVER,
+  clientImage: `apache/kafka:${KAFKA_VERSION}`,
+  writer: KAFKA_WRITER,
+  read: readKafka,
+  // The first broker has the metrics of the topic only while it leads the partition.
+  metrics: [/^kafka_server_replicamanager_underreplicatedpartitions 0/m],
+  declare: declareKafka({
+    settings: { ...KAFKA_SETTINGS, 'num.partitions': '1' },
+    // These props would create a ClusterRole and load balancers, which are outside the namespace.
+    rackFromZone: false,
+    external: undefined,
+  }),
+};
+
+export const ZOOKEEPER = withClientPatches(
+  {
+    ...faultDriver('zookeeper'),
+    clientImage: `zookeeper:${ZOOKEEPER_VERSION}`,
+    writer: ZOOKEEPER_WRITER,
+    read: readZooKeeper,
+  },
+  // With the fault suite's larger request, the client and the members would not fit on a node with two CPUs.
+  JsonPatch.add(`${POD}/containers/0/resources/requests/cpu`, kplus.k8s.Quantity.fromString('300m')),
+);
+
+export const NATS = withClientPatches(
+  { ...NATS_DRIVER, clientImage: NATS_BOX, prepareWrites: addStream },
+  // The published image starts in /root, which the client's user cannot read.
+  JsonPatch.add(`${POD}/containers/0/workingDir`, '/tmp'),
+);

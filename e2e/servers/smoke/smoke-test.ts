@@ -1,0 +1,15 @@
+import { Corrections } from '../../../src';
+import { Context } from '../../scenarios/context';
+import { schedulableNodes } from '../../scenarios/nodes';
+import { Scenario } from '../../scenarios/scenario';
+
+/** The test of one class. Only our own cluster uses `images` and `packages`, because other clusters pull the images. */
+export type SmokeTest = Omit<Scenario, 'name'>;
+
+export const NEWEST_CORRECTIONS = Object.values(Corrections).at(-1)!;
+
+/** The hostname label of the node for the client pod. In some clouds, the label differs from the node's name. */
+export async function clientNode(context: Context): Promise<string> {
+  const [node] = await schedulableNodes(context);
+  return node.metadata.labels!['kubernetes.io/hostname'];
+}

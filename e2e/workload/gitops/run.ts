@@ -1,0 +1,212 @@
+import { Command, Option } from 'commander';
+import { APPS, WAITING_CLASS } from './apps';
+import { ClaimCase, claimCases } from './claim-cases';
+import { CLUSTER_DNS, keepsClusterDns } from './cluster-dns';
+import { Example, examples, staysSynced } from './examples';
+import { GROWTH_CASES, GrowthRun, growthRuns, runGrowth } from './growth';
+import {
+  ADDED_DATABASES,
+  addsDatabases,
+  becomesHealthy,
+  LATER_APPLIES,
+  prepareForApps,
+  survivesLaterApplies,
+} from './health';
+import { HealthyApp } from './healthy-app';
+import { assertLoopbackAlone, CUT_OFF, withLoopbackAlone } from './loopback-alone';
+import { procedureNamed, runProcedure } from './procedures';
+import { Named, Result, summary, table, ToolRun } from './result';
+import { runClaimCases } from './run-claim-cases';
+import { runWaveCase, WAVE_CASES, WaveCase } from './sync-waves';
+import { Tool, TOOLS } from './tools';
+import { goBinary, goSources } from '../../harness/build/go-binary';
+import { kubernetesBinary } from '../../harness/build/kubernetes-binary';
+import { ETCD, KUBERNETES_VERSIONS, KubernetesVersion, VERSIONS_BETWEEN } from '../../harness/build/programs';
+import { installPackages } from '../../harness/cluster/debian-packages';
+import { missingPackages, THIS_MACHINE } from '../../harness/cluster/requirements';
+import { ControlPlane } from '../../harness/control-plane/control-plane';
+import { ScriptedKubelet } from '../../harness/control-plane/scripted-kubelet';
+import { RunInside, thisCommand } from '../../harness/process/inside';
+import { exitOnSignals, stopOnSignals } from '../../harness/process/on-signal';
+import { Case, casesOn, CLASS } from '../../linter/procedures/cases';
+import { Volumes } from '../../linter/procedures/volumes';
+
+const PACKAGES: ReadonlyMap<string, string> = new Map([
+  ['redis-server', 'redis-server'],
+  ['git', 'git'],
+  ['unshare', 'util-linux'],
+  ['ip', 'iproute2'],
+]);
+/** The timeout in seconds for all cases of one tool. Each wait also has its own timeout. */
+const LIMIT = 1800;
+
+interface Options {
+  readonly only?: readonly string[];
+  readonly tools?: readonly string[];
+  readonly kubernetes: KubernetesVersion;
+}
+
+function toolsOf({ tools }: Options): Tool[] {
+  return TOOLS.filter(({ id }) => tools?.includes(id) ?? true);
+}
+
+/** Downloads and builds everything that needs a network, and then runs the same command again without one. */
+async function runCutOff(tools: readonly Tool[], version: KubernetesVersion): Promise<number> {
+  if (THIS_MACHINE.platform !== 'linux') {
+    throw new Error(
+      `Linux is needed here, and this is ${THIS_MACHINE.platform}: the controllers run in a network namespace`,
+    );
+  }
+  installPackages(missingPackages(THIS_MACHINE, PACKAGES));
+  for (const { program, sources } of tools) {
+    for (const each of [ETCD, program]) goBinary(each);
+    for (const command of ['kube-apiserver', 'kube-controller-manager', 'kubectl'] as const) {
+      kubernetesBinary(command, version);
+    }
+    goSources(program, sources);
+  }
+  const inside = new RunInside(withLoopbackAlone(thisCommand()), {
+    env: { [CUT_OFF]: 'true' },
+    what: 'the run without a network',
+    limit: LIMIT * tools.length,
+  });
+  stopOnSignals(() => inside.stop());
+  return inside.ended;
+}
+
+/** The cases that `--only` selects. */
+interface Chosen {
+  readonly claims: readonly ClaimCase[];
+  readonly manifests: readonly Example[];
+  readonly clusterDns: boolean;
+  readonly procedures: readonly Case[];
+  readonly apps: readonly HealthyApp[];
+  readonly laterApplies: boolean;
+  readonly growth: readonly GrowthRun[];
+  readonly addedDatabases: boolean;
+  readonly waves: readonly WaveCase[];
+}
+
+function choose(tool: Tool, version: KubernetesVersion, only: readonly string[]): Chosen {
+  const [claims, manifests, procedures] = [claimCases(tool.tracksByLabel), examples(), casesOn(version)];
+  const names = [
+    ...claims,
+    CLUSTER_DNS,
+    ...manifests,
+    ...procedures.map(procedureNamed),
+    ...APPS,
+    LATER_APPLIES,
+    ...GROWTH_CASES,
+    ADDED_DATABASES,
+    ...WAVE_CASES,
+  ].map(({ name }) => name);
+  const unknown = only.find((text) => !names.some((name) => name.includes(text)));
+  if (unknown !== undefined) throw new Error(`no case holds "${unknown}" in its name: ${names.join(', ')}`);
+  const wanted = ({ name }: Named) => only.some((text) => name.includes(text));
+  return {
+    claims: claims.filter(wanted),
+    manifests: manifests.filter(wanted),
+    clusterDns: wanted(CLUSTER_DNS),
+    procedures: procedures.filter((each) => wanted(procedureNamed(each))),
+    apps: APPS.filter(wanted),
+    laterApplies: wanted(LATER_APPLIES),
+    growth: growthRuns(tool).filter(wanted),
+    addedDatabases: wanted(ADDED_DATABASES),
+    waves: tool.family === 'Argo CD' ? WAVE_CASES.filter(wanted) : [],
+  };
+}
+
+/** Prints a result as soon as its case ends, because the table comes minutes later. */
+function printed(result: Result): Result {
+  console.error(`  ${result.name}: ${result.why ?? result.seen}`);
+  return result;
+}
+
+/** Each tool gets its own control plane, because Argo CD looks for its labels in the whole cluster. */
+async function runUnder(
+  tool: Tool,
+  version: KubernetesVersion,
+  { claims, manifests, clusterDns, procedures, apps, laterApplies, growth, addedDatabases, waves }: Chosen,
+): Promise<ToolRun> {
+  const start = performance.now();
+  const [binary, sources] = [goBinary(tool.program), goSources(tool.program, tool.sources)];
+  const plane = await ControlPlane.start({ version });
+  try {
+    const kubelet = await ScriptedKubelet.start(plane);
+    const volumes = await Volumes.start(plane.client, CLASS);
+    await prepareForApps(plane);
+    const controller = await tool.start(plane, binary, sources);
+    const results = (await runClaimCases(plane, controller, claims)).map(printed);
+    results.push(
+      ...(await Promise.all(procedures.map((each) => runProcedure(plane, tool, controller, each).then(printed)))),
+    );
+    results.push(
+      ...(await Promise.all([
+        ...manifests.map((each) => staysSynced(controller, each).then(printed)),
+        ...(clusterDns ? [keepsClusterDns(plane, controller).then(printed)] : []),
+      ])),
+    );
+    // The default StorageClass is created only now, because the PVCs of the cases above would get it too.
+    const waitingVolumes = await Volumes.start(plane.client, WAITING_CLASS, true);
+    results.push(
+      ...(await Promise.all([
+        ...apps.map((each) => becomesHealthy(plane, tool, controller, each).then(printed)),
+        ...(laterApplies ? [survivesLaterApplies(plane, controller).then(printed)] : []),
+        ...(addedDatabases ? [addsDatabases(plane, controller).then(printed)] : []),
+      ])),
+    );
+    results.push(...(await Promise.all(growth.map((each) => runGrowth(plane, controller, each).then(printed)))));
+    results.push(
+      ...(await Promise.all(waves.map((each) => runWaveCase(plane, kubelet, controller, each).then(printed)))),
+    );
+    waitingVolumes.stop();
+    volumes.stop();
+    await kubelet.stop();
+    if (results.some(({ passed }) => !passed)) console.error(`all logs: ${plane.folder.keepLogs()}`);
+    const seconds = Math.round((performance.now() - start) / 1000);
+    // The name of a Go module's folder ends with its version.
+    return {
+      tool: `${tool.title} ${sources.split('@v').pop()}`,
+      kubernetes: plane.gitVersion,
+      seconds,
+      results,
+    };
+  } catch (error) {
+    throw new Error(`${(error as Error).message}\nall logs: ${plane.folder.keepLogs()}`);
+  } finally {
+    await plane.stop();
+  }
+}
+
+async function runHere(tools: readonly Tool[], { kubernetes: version, only = [''] }: Options): Promise<number> {
+  exitOnSignals();
+  assertLoopbackAlone();
+  const results: Result[] = [];
+  for (const tool of tools) {
+    const run = await runUnder(tool, version, choose(tool, version, only));
+    console.log(`${run.tool} on Kubernetes ${run.kubernetes}; ${run.seconds} s\n\n${table(run.results)}\n`);
+    results.push(...run.results);
+  }
+  console.log(summary(results));
+  return results.every(({ passed }) => passed) ? 0 : 1;
+}
+
+const options: Options = new Command('test:all gitops')
+  .description('Holds what is said of sets and their claims under GitOps against real controllers, without a network.')
+  .option('--only <texts...>', 'run the cases that hold one of these texts in their names')
+  .addOption(new Option('--tools <ids...>', 'run under these tools alone').choices(TOOLS.map(({ id }) => id)))
+  .addOption(
+    new Option('--kubernetes <version>', 'of the control plane')
+      .choices([...KUBERNETES_VERSIONS, ...VERSIONS_BETWEEN])
+      .default('1.34'),
+  )
+  .parse()
+  .opts();
+(process.env[CUT_OFF] ? runHere(toolsOf(options), options) : runCutOff(toolsOf(options), options.kubernetes)).then(
+  (code) => process.exit(code),
+  (error) => {
+    console.error(`error: ${error.message}`);
+    console.log('0 passed, 1 failed');
+    process.exit(1);
+  },
+);
