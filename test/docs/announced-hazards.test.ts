@@ -157,14 +157,14 @@ const PROCEDURES: readonly Procedure[] = [
     hazards: [[], [], ['diff-sts-removed']],
   },
   {
-    page: 'app-database.md',
+    page: 'copying.md',
     title: 'a move',
-    announcement: 'Then remove the old server',
+    announcement: 'If the old server is in your manifests',
     states: replacement({}),
     hazards: [[], [], ['diff-sts-removed']],
   },
   {
-    page: 'lost-disk.md',
+    page: 'recovery.md',
     title: 'a restore into a second server',
     announcement: 'remove the first one',
     states: [

@@ -1,39 +1,29 @@
-import { readFileSync } from 'fs';
-import { join } from 'path';
-import { App, Testing } from 'cdk8s';
+import { App, Chart, Testing } from 'cdk8s';
 import { ModuleKind, ScriptTarget, transpile } from 'typescript';
+import { asStatements, backupWith, chartWith, exampleOf, serverWith } from './examples';
 import { ManifestDiff, StatefulServer } from '../../src';
 import { serverNamed } from '../../src/cli/templates';
 import { chartModule } from '../../src/cli/templates/example';
 
 const PAGES = ['redis', 'postgres', 'mysql', 'etcd', 'kafka', 'zookeeper', 'nats', 'prometheus', 'memcached'];
 
-function textOf(page: string): string {
-  return readFileSync(join(__dirname, '../../docs', `${page}.md`), 'utf8');
-}
-
-/** The first example on a page, or below one of its headings, without the lines that synthesize an app. */
-function exampleOf(page: string, heading = ''): string {
-  const text = textOf(page);
-  const [, code] = /^ *```ts\n([\s\S]*?)^ *```$/m.exec(text.slice(text.indexOf(heading)))!;
-  return code.split('\nconst app = ')[0];
-}
-
-/** The class `MyChart` that a program exports. */
-function chartOf(code: string): any {
+/** Runs a program that exports the class `MyChart`, or a shorter example. */
+function chartOf(code: string): Chart {
+  if (!code.includes('class MyChart')) return chartWith(asStatements(code));
   const script = transpile(code, { module: ModuleKind.CommonJS, target: ScriptTarget.ES2022 });
-  const exported: { MyChart?: unknown } = {};
+  const exported: { MyChart?: typeof Chart } = {};
   const load = (name: string) => jest.requireActual(name === 'cdk8s-stateful' ? '../../src' : name);
   new Function('exports', 'require', script)(exported, load);
-  return exported.MyChart;
+  return new exported.MyChart!(new App(), 'my-app');
 }
 
 /** The objects of an example, and the warnings of each of its servers. */
-function synthesized(page: string, heading?: string) {
-  const MyChart = chartOf(exampleOf(page, heading));
-  const chart = new MyChart(new App(), 'chart');
+function synthesized(code: string) {
+  const chart = chartOf(code);
   const objects = Testing.synth(chart);
-  const servers: StatefulServer[] = chart.node.findAll().filter((each: unknown) => each instanceof StatefulServer);
+  const servers: StatefulServer[] = chart.node
+    .findAll()
+    .filter((each): each is StatefulServer => each instanceof StatefulServer);
   return {
     ofKind: (wanted: string) => objects.filter(({ kind }) => kind === wanted),
     warnings: servers.map(({ workload }) => workload.findings.filter(({ severity }) => severity !== 'info')),
@@ -42,11 +32,7 @@ function synthesized(page: string, heading?: string) {
 
 /** The hazards that `diff` reports between the charts of two programs. */
 function hazardsBetween(before: string, after: string) {
-  const [old, next] = [before, after].map((code) => {
-    const app = new App();
-    new (chartOf(code))(app, 'my-app');
-    return app.synthYaml();
-  });
+  const [old, next] = [before, after].map((code) => App.of(chartOf(code)).synthYaml());
   const { changes } = new ManifestDiff().compareYaml(old, next);
   return changes.filter(({ effect }) => effect === 'hazard' || effect === 'rejected');
 }
@@ -54,20 +40,34 @@ function hazardsBetween(before: string, after: string) {
 test.each([
   ['guides/servers', ''],
   ['guides/alerts', ''],
-  ['guides/databases-and-users', ''],
   ['guides/backups', '## Back up to a bucket'],
-  ['guides/backups', '## Restore\n'],
-  ['guides/recovery', '## Restore automatically'],
+  ['guides/copying', ''],
+  ['guides/growing-a-volume', ''],
+  ['guides/recovery', '## Restore with `restoreFrom`'],
   ['guides/recovery', '## Roll back\n'],
 ])('the example in %s.md under the heading %j synthesizes without a warning', (page, heading) => {
-  expect(synthesized(page, heading).warnings).toEqual([[]]);
+  expect(synthesized(exampleOf(page, heading)).warnings).toEqual([[]]);
+});
+
+test.each([
+  ['databases-and-users', 'CronJob', 'orders-databases'],
+  ['network-policies', 'NetworkPolicy', 'orders-bucket-egress'],
+  ['snapshots', 'PersistentVolumeClaim', 'data-orders-0'],
+])('the call in %s.md gives a server the %s %s, without a warning', (page, kind, name) => {
+  const { ofKind, warnings } = synthesized(serverWith(backupWith()) + exampleOf(`guides/${page}`));
+  expect(ofKind(kind).map(({ metadata }) => metadata.name)).toContain(name);
+  expect(warnings).toEqual([[]]);
+});
+
+test('the guide to a major upgrade declares two servers without a warning', () => {
+  expect(synthesized(exampleOf('guides/major-version')).warnings).toEqual([[], []]);
 });
 
 describe('the guide to a first database', () => {
   const PAGE = 'guides/app-database';
 
   test('has a program that synthesizes without a warning', () => {
-    expect(synthesized(PAGE).warnings).toEqual([[], []]);
+    expect(synthesized(exampleOf(PAGE)).warnings).toEqual([[], []]);
   });
 
   test('has a program that can replace the one that init writes without diff reporting a data hazard', () => {
@@ -75,33 +75,35 @@ describe('the guide to a first database', () => {
   });
 });
 
-test('the guide to recovery shows the exact annotation that diff requires to accept the rollback in its example', () => {
-  const PAGE = 'guides/recovery';
-  const hazards = hazardsBetween(exampleOf(PAGE), exampleOf(PAGE, '## Roll back\n'));
-  expect(hazards.map(({ acceptAnnotation }) => acceptAnnotation)).toEqual([
-    'accept.cdk8s-stateful.dev/diff-rollback-c657c801: "<reason>"',
-  ]);
-  expect(textOf(PAGE)).toContain("'accept.cdk8s-stateful.dev/diff-rollback-c657c801'");
-});
+describe('the rollback in the guide to recovery', () => {
+  const rollback = backupWith(exampleOf('guides/recovery', '## Roll back\n'));
 
-test('the example in the guide to data hazards has an annotation that makes diff accept its rollback', () => {
-  const after = exampleOf('guides/data-hazards');
-  const before = after.replace(/rollBackTo: .*/, '').replace(/annotations: .*/, '');
-  expect(hazardsBetween(before, after).map(({ accepted }) => accepted)).toEqual(['the migration deleted orders']);
+  test('is a hazard for which diff prints an annotation', () => {
+    const hazards = hazardsBetween(serverWith(backupWith()), serverWith(rollback));
+    expect(hazards.map(({ acceptAnnotation }) => acceptAnnotation)).toEqual([
+      'accept.cdk8s-stateful.dev/diff-rollback-c657c801: "<reason>"',
+    ]);
+  });
+
+  test('is accepted by the annotation in the guide to data hazards', () => {
+    const hazards = hazardsBetween(serverWith(backupWith()), serverWith(rollback + exampleOf('guides/data-hazards')));
+    expect(hazards.map(({ accepted }) => accepted)).toEqual(['the migration deleted orders']);
+  });
 });
 
 test.each(PAGES)('the first example in %s.md synthesizes without a warning', (page) => {
-  expect(synthesized(`software/${page}`).warnings).toEqual([[]]);
+  expect(synthesized(exampleOf(`software/${page}`)).warnings).toEqual([[]]);
 });
 
 test('the wrapper construct in the guide to servers can be used twice, and names each server after its team', () => {
-  const { ofKind, warnings } = synthesized('guides/servers', '## Names');
+  const uses = "for (const team of ['shop', 'billing']) new TeamDatabase(chart, team, { team });";
+  const { ofKind, warnings } = synthesized(exampleOf('guides/servers', '## Names') + uses);
   expect(ofKind('StatefulSet').map(({ metadata }) => metadata.name)).toEqual(['shop-db', 'billing-db']);
   expect(warnings).toEqual([[], []]);
 });
 
 test("the manually created PersistentVolume in the guide to servers is reserved for the server's PVC, and matches its class, size and access modes", () => {
-  const { ofKind, warnings } = synthesized('guides/servers', '## Volumes made by hand');
+  const { ofKind, warnings } = synthesized(exampleOf('guides/servers', '## Volumes made by hand'));
   const [{ metadata: set, spec }] = ofKind('StatefulSet');
   const [{ metadata: claim, spec: wanted }] = spec.volumeClaimTemplates;
   expect(ofKind('PersistentVolume')[0].spec).toMatchObject({
@@ -117,21 +119,25 @@ describe('the guide to platform defaults', () => {
   const PAGE = 'guides/platform-defaults';
 
   test('has a first example that gets no warning and pulls the backup image from the mirror', () => {
-    const { ofKind, warnings } = synthesized(PAGE);
+    const backup = 'backup: { schedule: Cron.daily(), verify: Cron.weekly(), storage: Size.gibibytes(50) },';
+    const { ofKind, warnings } = synthesized(exampleOf(PAGE) + serverWith(backup));
     const [{ image }] = ofKind('CronJob')[0].spec.jobTemplate.spec.template.spec.containers;
-    expect(image).toBe('registry.acme.example/mirror/library/postgres:17-trixie');
+    expect(image).toBe('registry.acme.example/mirror/library/postgres:17.11-trixie');
     expect(warnings).toEqual([[]]);
   });
 
   test('puts the scripts of a server into the same Argo CD sync wave as its StatefulSet', () => {
-    const { ofKind, warnings } = synthesized(PAGE, '### Put a server into one sync wave');
+    const { ofKind, warnings } = synthesized(
+      exampleOf(PAGE, '### Put a server into one sync wave') + serverWith('', 'early'),
+    );
     const objects = [...ofKind('ConfigMap'), ...ofKind('StatefulSet')];
     expect(objects.map(({ metadata }) => metadata.annotations['argocd.argoproj.io/sync-wave'])).toEqual(['-1', '-1']);
     expect(warnings).toEqual([[]]);
   });
 
   test('adds defaults to an existing server without changing its volume claim template', () => {
-    const [{ spec }] = synthesized(PAGE, '\n## Add defaults to running servers').ofKind('StatefulSet');
+    const defaults = exampleOf(PAGE, '\n## Add defaults to running servers');
+    const [{ spec }] = synthesized(defaults + serverWith('', 'existing')).ofKind('StatefulSet');
     const [claim] = spec.volumeClaimTemplates;
     expect([claim.metadata, claim.spec.storageClassName]).toEqual([{ name: 'data' }, undefined]);
   });

@@ -3,6 +3,7 @@ import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync
 import { join } from 'path';
 import { stripVTControlCharacters } from 'util';
 import { PythonVisitor, translateTypeScript } from 'jsii-rosetta';
+import { asStatements } from './examples';
 
 const ROOT = join(__dirname, '../..');
 /** Declares what the snippets name that do not import it, for their translation too. */
@@ -32,7 +33,7 @@ function snippets(): Snippet[] {
     return [...text.matchAll(/^ *```ts\n([\s\S]*?)^ *```$/gm)].map((m) => ({
       file,
       line: text.slice(0, m.index).split('\n').length,
-      code: m[1],
+      code: asStatements(m[1]),
     }));
   });
   const documented = files('src', /\.ts$/).flatMap((file) => {

@@ -1,6 +1,6 @@
-// Writes the table and the chart of measured delays into the guide about cluster DNS. The data comes from
+// Writes the measured delays into docs/measured/dns.md and the chart of the DNS guide. The data comes from
 // docs/measured/dns.json, which `npm run test:all -- dns --json docs/measured/dns.json` writes. With --check, nothing
-// is written, and it fails if the data is not from a complete, passing run or if the guide is out of date.
+// is written, and it fails if the data is not from a complete, passing run or if a file is out of date.
 import { readFileSync } from 'fs';
 import { resolve } from 'path';
 import { ChartRow, dnsChart } from './dns-chart';
@@ -142,7 +142,7 @@ export function measuredChart({ coreDns, results }: DnsRun): string {
 }
 
 export function dnsGuide(run: DnsRun): Guide {
-  return guideWith('cluster-dns.md', 'measured', measuredTable(run));
+  return guideWith('../measured/dns.md', 'measured', measuredTable(run));
 }
 
 if (require.main === module) {

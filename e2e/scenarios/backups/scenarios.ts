@@ -104,7 +104,10 @@ const recreatedEmpty = scenario(
     await fixture.loseNamespace();
     await fixture.apply({ restoreFrom: RestoreSource.fromBucket(s3.bucket()) });
     await fixture.whenDownloadSays(/The newest of each are:\n.*\n.*\n/);
-    match(await fixture.runPage('restore-log'), new RegExp(`${good} \\(\\d+ bytes\\)\n${empty} `));
+    match(
+      await fixture.runPage('restore-log', '../guides/recovery.md'),
+      new RegExp(`${good} \\(\\d+ bytes\\)\n${empty} `),
+    );
     strictEqual(await fixture.isReady(), false);
     await fixture.start({ restoreFrom: RestoreSource.fromBucket(s3.bucket(), { file: good }) });
     await fixture.assertWords('first');

@@ -94,11 +94,12 @@ function blocksIn(file: string): Block[] {
     matches(file, new RegExp(`\\b${callee}\\(\\s*(?:'(\\S+\\.md)'|PAGE),\\s*'([\\w-]+)'`, 'g')).map(
       ([page, name]): Block => [folder + (page ?? pageOf(file)), name],
     );
+  const otherPages = new Map(matches(file, /\brunPage\('([\w-]+)', '(\S+\.md)'/g).map(([name, page]) => [name, page]));
   const ofSoftware = [...namesIn(file, 'runSoftwarePage'), ...matches(file, /\.(migrate)\(/g).flat()];
   return [
     ...withPage('pageBlock', ''),
     ...withPage('runPage', '../guides/'),
-    ...namesIn(file, 'runPage|page\\.run|rescue').map((name): Block => [pageOf(file), name]),
+    ...namesIn(file, 'runPage|page\\.run|rescue').map((name): Block => [otherPages.get(name) ?? pageOf(file), name]),
     ...ofSoftware.map((name) => onSoftwarePage(pageOf(file), name)),
     ...matches(file, /\bfollowReadme\(\s*context,\s*'([\w-]+)',\s*'([\w-]+)'/g).map(([example, name]): Block => [
       `../../examples/${example}/README.md`,
