@@ -29,6 +29,15 @@ test('the changelog and the lock file have the version of the package', () => {
   expect(JSON.parse(read('package-lock.json')).version).toBe(VERSION);
 });
 
+test('each release in the changelog begins with its upgrade steps, followed by what a user will notice', () => {
+  const [, ...releases] = read('CHANGELOG.md').split(/^## \d.*\n\n/m);
+  expect(releases.length).toBeGreaterThan(4);
+  for (const notes of releases) {
+    expect(notes).toMatch(/^### Upgrading from /);
+    expect(notes.match(/^### .*/gm)?.[1]).toBe('### What you will notice');
+  }
+});
+
 test.each([
   'docs/guides/installing.md',
   'docs/guides/languages.md',
