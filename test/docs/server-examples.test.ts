@@ -102,8 +102,12 @@ test('the wrapper construct in the guide to servers can be used twice, and names
   expect(warnings).toEqual([[], []]);
 });
 
-test("the manually created PersistentVolume in the guide to servers is reserved for the server's PVC, and matches its class, size and access modes", () => {
-  const { ofKind, warnings } = synthesized(exampleOf('guides/servers', '## Volumes made by hand'));
+test("the manually created PersistentVolume in the guide to volumes is reserved for the server's PVC, and matches its class, size and access modes", () => {
+  const volumes = exampleOf('guides/nodes-and-volumes', '## Volumes made by hand').replace(
+    /^workload\.claim.*/,
+    'const { workload } = db;',
+  );
+  const { ofKind, warnings } = synthesized(serverWith("replicas: 3, storageClassName: 'manual',") + volumes);
   const [{ metadata: set, spec }] = ofKind('StatefulSet');
   const [{ metadata: claim, spec: wanted }] = spec.volumeClaimTemplates;
   expect(ofKind('PersistentVolume')[0].spec).toMatchObject({
