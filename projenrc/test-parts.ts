@@ -25,9 +25,19 @@ export interface Part {
   readonly reads?: Collection;
 }
 
+/** The parts that test one area of the project. A part can be in several groups. */
+export interface Group {
+  readonly name: string;
+  readonly about: string;
+  readonly parts: readonly string[];
+}
+
+/** Without a terminal, node:test prints TAP on Node 20 and 22, which is hard to read in a log. */
+const TS_NODE = ['node', '--test-reporter=spec', 'node_modules/ts-node/dist/bin.js'];
+
 function script(file: string, ...args: string[]): CommandLine {
   const [folder] = file.split('/');
-  return ['ts-node', '-T', '-P', `${folder}/tsconfig.json`, file, ...args];
+  return [...TS_NODE, '-T', '-P', `${folder}/tsconfig.json`, file, ...args];
 }
 
 function jestIn(folder: string): CommandLine {
@@ -357,4 +367,88 @@ export const PARTS: readonly Part[] = [
     commands: [script('e2e/scenarios/run.ts', '--all', '--kubernetes', '1.28')],
     needs: ['root', 'cgroup v1'],
   },
+];
+
+export const GROUPS: readonly Group[] = [
+  {
+    name: 'workload',
+    about: 'StatefulWorkload, its names and adopt',
+    parts: [
+      'compat',
+      'plus-next',
+      'plus-next-rest',
+      'plus-lines',
+      'benchmarks',
+      'adopt',
+      'network-policies',
+      'gitops',
+      'scenarios',
+      'old-cluster',
+    ],
+  },
+  {
+    name: 'servers',
+    about: 'the server classes and their scripts',
+    parts: [
+      'policies',
+      'compat',
+      'server-scripts',
+      'tools',
+      'plus-lines',
+      'databases',
+      'operation',
+      'buckets',
+      'cert-manager',
+      'alerts',
+      'network-policies',
+      'appendfsync',
+      'recovery',
+      'backup-choice',
+      'postgres-copies',
+      'restore-speed',
+      'smoke',
+      'faults',
+    ],
+  },
+  { name: 'cluster-dns', about: 'Corefiles and the advice for CoreDNS', parts: ['corefile', 'dns', 'old-versions'] },
+  {
+    name: 'linter',
+    about: 'the rules, check and diff',
+    parts: [
+      'linux',
+      'published',
+      'corpus',
+      'validation',
+      'pipes',
+      'yaml',
+      'oracle',
+      'history',
+      'precision',
+      'upgrades',
+      'startup',
+      'settings',
+      'gitops',
+      'images',
+      'old-versions',
+    ],
+  },
+  {
+    name: 'package',
+    about: 'the package as users install it',
+    parts: [
+      'workflows',
+      'compat',
+      'server-scripts',
+      'user-start',
+      'templates',
+      'validation',
+      'pipes',
+      'tools',
+      'plus-next',
+      'plus-next-rest',
+      'plus-lines',
+      'python',
+    ],
+  },
+  { name: 'harness', about: 'the processes and cgroups of the slow tests', parts: ['linux', 'cgroups'] },
 ];

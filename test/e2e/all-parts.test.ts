@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'fs';
 import { join } from 'path';
 import { chooseParts } from '../../e2e/harness/all/choose';
-import { PARTS, Part } from '../../projenrc/test-parts';
+import { GROUPS, PARTS, Part } from '../../projenrc/test-parts';
 
 const ROOT = join(__dirname, '../..');
 
@@ -10,8 +10,9 @@ describe('the command line of npm run test:all', () => {
     { name: 'dns', about: '', minutes: 1, commands: [['run-dns']] },
     { name: 'oracle', about: '', minutes: 1, commands: [['run-oracle', '--all']] },
   ];
+  const groups = [{ name: 'linter', about: '', parts: ['oracle', 'dns'] }];
   const commands = (...args: string[]) =>
-    chooseParts(parts, args).flatMap((part) => part.commands.map((words) => words.join(' ')));
+    chooseParts(parts, groups, args).flatMap((part) => part.commands.map((words) => words.join(' ')));
 
   test('runs every test suite if none is named', () => {
     expect(commands()).toEqual(['run-dns', 'run-oracle --all']);
@@ -21,16 +22,26 @@ describe('the command line of npm run test:all', () => {
     expect(commands('oracle', 'dns')).toEqual(['run-oracle --all', 'run-dns']);
   });
 
+  test('runs the test suites of a group', () => {
+    expect(commands('linter')).toEqual(['run-oracle --all', 'run-dns']);
+  });
+
+  test('runs a test suite once if its group is named too', () => {
+    expect(commands('dns', 'linter')).toEqual(['run-dns', 'run-oracle --all']);
+  });
+
   test('passes options, and any arguments after "--", on to the named test suite', () => {
     expect(commands('oracle', '--parts', 'dns')).toEqual(['run-oracle --all --parts dns']);
     expect(commands('dns', '--', 'oracle')).toEqual(['run-dns oracle']);
   });
 
   test('refuses an unknown test suite and lists those that exist', () => {
-    expect(() => commands('dns', 'orcale')).toThrow('there is no part "orcale"; choose from dns, oracle');
+    expect(() => commands('dns', 'orcale')).toThrow(
+      'there is no group or part "orcale"; choose from linter, dns, oracle',
+    );
   });
 
-  test.each([[['--seed', '1']], [['dns', 'oracle', '--seed', '1']]])(
+  test.each([[['--seed', '1']], [['linter', '--seed', '1']], [['dns', 'oracle', '--seed', '1']]])(
     'refuses the arguments %j, because options require exactly one named test suite',
     (args) => {
       expect(() => commands(...args)).toThrow(
@@ -47,8 +58,16 @@ describe('the test suites of npm run test:all', () => {
     expect(scripts.filter((file) => !existsSync(join(ROOT, file)))).toEqual([]);
   });
 
-  test('are all in the table of CONTRIBUTING.md', () => {
+  test('are all in a group, and the groups list nothing else', () => {
+    expect(new Set(GROUPS.flatMap(({ parts }) => parts))).toEqual(new Set(PARTS.map(({ name }) => name)));
+  });
+
+  test('are not hidden by a group with the same name', () => {
+    expect(PARTS.filter((part) => GROUPS.some(({ name }) => name === part.name))).toEqual([]);
+  });
+
+  test('have their groups in the table of CONTRIBUTING.md', () => {
     const text = readFileSync(join(ROOT, 'CONTRIBUTING.md'), 'utf8');
-    expect(PARTS.map(({ name }) => name).filter((name) => !text.includes(`\`${name}\``))).toEqual([]);
+    expect(GROUPS.map(({ name }) => name).filter((name) => !text.includes(`\`${name}\``))).toEqual([]);
   });
 });

@@ -1,20 +1,24 @@
-import { Part } from '../../../projenrc/test-parts';
+import { Group, Part } from '../../../projenrc/test-parts';
 
 /**
- * The parts that a command line asks for: those that it names, or all. Everything from the first option on is passed to
- * the part, as in `oracle --count 100`. A `--` goes before arguments that are not options, as in `adopt -- helm`.
+ * The parts that a command line asks for: those that it names or whose group it names, or else all. Everything from the
+ * first option on is passed to the part, as in `oracle --count 100`. A `--` goes before arguments that are not options,
+ * as in `adopt -- helm`.
  *
  * @throws if a name is unknown, or if arguments are given for more than one part
  */
-export function chooseParts(all: readonly Part[], args: readonly string[]): Part[] {
+export function chooseParts(all: readonly Part[], groups: readonly Group[], args: readonly string[]): Part[] {
   const firstOption = args.findIndex((arg) => arg.startsWith('-'));
-  const names = firstOption < 0 ? args : args.slice(0, firstOption);
-  const passedOn = args.slice(names.length).filter((arg) => arg !== '--');
+  const words = firstOption < 0 ? args : args.slice(0, firstOption);
+  const passedOn = args.slice(words.length).filter((arg) => arg !== '--');
+  const partsOf = (word: string) => groups.find(({ name }) => name === word)?.parts ?? [word];
+  const names = [...new Set(words.flatMap(partsOf))];
 
   const known = all.map(({ name }) => name);
   const unknown = names.filter((name) => !known.includes(name));
   if (unknown.length > 0) {
-    throw new Error(`there is no part "${unknown.join('", "')}"; choose from ${known.join(', ')}`);
+    const choices = [...groups.map(({ name }) => name), ...known];
+    throw new Error(`there is no group or part "${unknown.join('", "')}"; choose from ${choices.join(', ')}`);
   }
   if (passedOn.length > 0 && names.length !== 1) {
     throw new Error(`"${passedOn.join(' ')}" can be passed to one part only; write the name of that part before it`);

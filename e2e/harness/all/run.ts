@@ -1,26 +1,33 @@
-// `npm run test:all`: runs the checks that `npm test` leaves out, all of them or the parts that are named.
+// `npm run test:all`: runs the checks that `npm test` leaves out, all of them or the groups and parts that are named.
 import { spawnSync } from 'child_process';
 import { resolve } from 'path';
 import { chooseParts } from './choose';
-import { CommandLine, PARTS, Part } from '../../../projenrc/test-parts';
+import { CommandLine, GROUPS, PARTS, Part } from '../../../projenrc/test-parts';
 
 const ROOT = resolve(__dirname, '../../..');
 /** Compiles the package unless it is newer than its sources. */
 const BUILD: CommandLine = ['node', 'scripts/build/prepare.js'];
 const NAME_WIDTH = Math.max(...PARTS.map(({ name }) => name.length));
 
-function durationOf(minutes: number): string {
-  return minutes < 1 ? '<1 min' : `${minutes} min`;
+function printRow(name: string, minutes: number, about: string): void {
+  const duration = minutes < 1 ? '<1 min' : `${minutes} min`;
+  console.log(`${name.padEnd(NAME_WIDTH)}  ${duration.padStart(7)}  ${about}`);
 }
 
 function printHelp(): void {
-  console.log('Usage: npm run test:all [-- PART...]\n       npm run test:all -- PART [--] ARGUMENTS OF THAT PART\n');
-  console.log('The times are for two cores, once the programs of a part are installed.\n');
+  console.log(
+    'Usage: npm run test:all [-- GROUP|PART...]\n       npm run test:all -- PART [--] ARGUMENTS OF THAT PART\n',
+  );
+  console.log('The times are for two cores, once the programs of a part are installed.\n\nGroups:');
+  for (const { name, about, parts } of GROUPS) {
+    const minutes = chooseParts(PARTS, GROUPS, [name]).reduce((sum, part) => sum + part.minutes, 0);
+    printRow(name, Math.round(minutes), `${about}: ${parts.join(', ')}`);
+  }
+  console.log('\nParts:');
   for (const { name, about, minutes, needs = [], reads } of PARTS) {
     const needed = reads ? [...needs, `npm run corpus:fetch -- ${reads}`] : needs;
-    const duration = durationOf(minutes).padStart(7);
     const remark = needed.length > 0 ? ` (needs ${needed.join(' and ')})` : '';
-    console.log(`${name.padEnd(NAME_WIDTH)}  ${duration}  ${about}${remark}`);
+    printRow(name, minutes, about + remark);
   }
 }
 
@@ -56,7 +63,7 @@ function runParts(parts: readonly Part[]): number {
 try {
   const args = process.argv.slice(2);
   if (['--help', '-h'].includes(args[0])) printHelp();
-  else process.exitCode = runParts(chooseParts(PARTS, args));
+  else process.exitCode = runParts(chooseParts(PARTS, GROUPS, args));
 } catch (error) {
   console.error(`error: ${(error as Error).message}`);
   process.exitCode = 2;
