@@ -5,12 +5,10 @@ import type { Container, Variables } from './manifests';
 import { runTool } from '../../harness/build/cached-folder';
 import { goBinary } from '../../harness/build/go-binary';
 import { SMALL_RCLONE } from '../../harness/build/programs';
+import { withLocalPaths } from '../../harness/pod/paths';
+import { Outcome } from '../../harness/process/execute';
 import { PrivateFolder } from '../../harness/process/private-folder';
-import type { Outcome } from '../databases/local-server';
 
-/** The mounts that the scripts name. Here they are folders below `$POD`. */
-const MOUNTS = /(?<![\w./-])\/(notes|cluster|recovery|receipt|bucket-keys)\b/g;
-const SCRIPTS = /(?<![\w./-])\/scripts\//g;
 const PATH_VARIABLES = ['BACKUP_FILE', 'RECOVERY', 'VOLUME', 'DATA'];
 const LONGEST_COMMAND_MS = 120_000;
 
@@ -66,8 +64,8 @@ export class Machine {
   /** Installs the scripts that are not there yet. Their text does not depend on the props. */
   public install(scripts: Variables): void {
     for (const [name, text] of Object.entries({ ...scripts, ...DATABASE })) {
-      const moved = text.replace(MOUNTS, '$POD/$1').replace(SCRIPTS, `${this.scripts}/`);
-      if (!existsSync(join(this.scripts, name))) writeFileSync(join(this.scripts, name), moved, { mode: 0o755 });
+      const file = join(this.scripts, name);
+      if (!existsSync(file)) writeFileSync(file, this.localized(text, '$POD'), { mode: 0o755 });
     }
   }
 
@@ -84,7 +82,7 @@ export class Machine {
   public start(pod: string, { command, variables }: Container): Started {
     const moved = PATH_VARIABLES.filter((name) => name in variables).map((name) => [name, pod + variables[name]]);
     const env = { ...variables, ...Object.fromEntries(moved), POD: pod, CLOCK: this.clock, PATH: this.tools };
-    const [program, ...args] = command.map((word) => word.replace(SCRIPTS, `${this.scripts}/`));
+    const [program, ...args] = command.map((word) => this.localized(word, pod));
     const child = spawn(program, args, { env: { ...env, HOME: pod, TMPDIR: pod }, detached: true, stdio: 'pipe' });
     let output = '';
     for (const stream of [child.stdout, child.stderr]) stream.on('data', (text) => (output += text));
@@ -114,6 +112,11 @@ export class Machine {
 
   public remove(): void {
     this.folder.remove();
+  }
+
+  /** A run has thousands of pods, so they share one copy of the scripts. */
+  private localized(text: string, pod: string): string {
+    return withLocalPaths(text, this.folder.path, (folder) => (folder === '/scripts' ? this.scripts : pod + folder));
   }
 
   private newFolder(name: string): string {

@@ -9,6 +9,7 @@
  *   --release V    uses the scripts of a released version
  *   --replay JSON  runs one sequence that a failure has printed
  */
+import { after, describe } from 'node:test';
 import { parseArgs } from 'util';
 import * as fc from 'fast-check';
 import { Machine } from './machine';
@@ -16,6 +17,7 @@ import { REGRESSIONS } from './regressions';
 import { Action, STEP_KINDS, Sequence, Step, sequences } from './steps';
 import { World } from './world';
 import * as current from '../../../src';
+import { slowTest } from '../../harness/slow-test';
 import { releasedLibrary } from '../../package/release/released-sources';
 import { Store } from '../buckets/store';
 
@@ -48,7 +50,7 @@ function chosenTests(): Test[] {
 }
 
 /** Shrinking would run hundreds of slow sequences, so a failure prints the steps up to the one that has failed instead. */
-async function runTest(machine: Machine, [name, sequence]: Test): Promise<void> {
+async function runTest(machine: Machine, sequence: Sequence): Promise<void> {
   const store = await Store.start({ objectLock: sequence.objectLock });
   const world = new World(library, machine, store, sequence, count);
   const steps: Step[] = [];
@@ -58,39 +60,26 @@ async function runTest(machine: Machine, [name, sequence]: Test): Promise<void> 
       await world.take(step);
       count('steps');
     }
-    console.log(`ok      ${name}`);
-    count('passed');
   } catch (error) {
-    console.log(`FAILED  ${name}\n${(error as Error).message}\nThe bucket has:\n${world.files.join('\n')}`);
-    console.log(`Repeat it with --replay '${JSON.stringify({ ...sequence, steps })}'`);
-    count('failed');
+    const replay = `Repeat it with --replay '${JSON.stringify({ ...sequence, steps })}'`;
+    throw new Error([(error as Error).message, 'The bucket has:', ...world.files, replay].join('\n'));
   } finally {
     await machine.reset();
     store.stop();
   }
 }
 
-/** Takes tests from the queue until it is empty. */
-async function workOn(queue: Test[]): Promise<void> {
-  const machine = new Machine();
-  try {
-    for (let test = queue.shift(); test; test = queue.shift()) await runTest(machine, test);
-  } finally {
-    machine.remove();
+void describe('a server restores what the model expects', { concurrency: Number(options['at-once']) }, () => {
+  const idleMachines: Machine[] = [];
+  after(() => {
+    for (const machine of idleMachines) machine.remove();
+    console.log(Array.from(counts, ([what, times]) => `${times} ${what}`).join(', '));
+  });
+
+  for (const [name, sequence] of chosenTests()) {
+    slowTest(name, async () => {
+      const machine = idleMachines.pop() ?? new Machine();
+      await runTest(machine, sequence).finally(() => idleMachines.push(machine));
+    });
   }
-}
-
-async function main(): Promise<void> {
-  const queue = chosenTests();
-  await Promise.all(Array.from({ length: Number(options['at-once']) }, () => workOn(queue)));
-  const { passed = 0, failed = 0, ...events } = Object.fromEntries(counts);
-  console.log(
-    Object.entries(events)
-      .map(([what, times]) => `${times} ${what}`)
-      .join(', '),
-  );
-  console.log(`${passed} passed, ${failed} failed`);
-  process.exitCode = passed > 0 && failed === 0 ? 0 : 1;
-}
-
-void main();
+});

@@ -4,11 +4,10 @@ import { dirname, join } from 'path';
 import type { Machine, Started } from './machine';
 import type { Container, Manifests, Variables } from './manifests';
 import type { Interruption, JobStep } from './steps';
+import { Outcome, succeeded } from '../../harness/process/execute';
 import { freePort } from '../../harness/process/ports';
 import { waitFor } from '../../harness/process/wait';
 import type { Store } from '../buckets/store';
-import type { Outcome } from '../databases/local-server';
-import { succeeded } from '../databases/postgres';
 
 const DATA = '/data/database';
 const RESTORE_FILE = 'restore.rdb';

@@ -2,39 +2,40 @@
 // the quirks of various providers.
 import { deepStrictEqual, doesNotMatch, match, notStrictEqual, ok, strictEqual } from 'assert';
 import { randomBytes } from 'crypto';
-import { existsSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from 'fs';
+import { existsSync, readFileSync, readdirSync, writeFileSync } from 'fs';
 import { basename, join } from 'path';
 import { Store, StoreOptions } from './store';
 import { RCLONE } from '../../../src/servers/private/backups/bucket-steps';
 import { condaPackages } from '../../harness/build/conda-packages';
-import { PrivateFolder } from '../../harness/process/private-folder';
-import { Outcome, execute } from '../databases/local-server';
+import { LocalPod } from '../../harness/pod/local-pod';
+import { Variables } from '../../harness/pod/rendered';
+import { Outcome } from '../../harness/process/execute';
+import { Run } from '../../harness/process/run';
+import { selectTests, slowTest } from '../../harness/slow-test';
 
 const ASSETS = join(__dirname, '../../../assets');
 const BACKUP = randomBytes(6 * 1024 * 1024);
 const IN_PARTS = { RCLONE_S3_UPLOAD_CUTOFF: '5Mi' };
 
 /** The files of a pod that has made a backup. */
-class Pod {
-  public readonly folder = new PrivateFolder();
-  public readonly downloaded = this.folder.file('downloaded');
-  private readonly backup = this.folder.file('db-20260101T000000Z.sql.gz');
+class Pod extends LocalPod {
+  public readonly downloaded = this.file('downloaded');
+  private readonly backup = this.file('db-20260101T000000Z.sql.gz');
 
-  public constructor(public readonly store: Store) {
-    for (const mount of ['scripts', 'notes', 'cluster', 'bin']) mkdirSync(this.folder.file(mount));
+  public constructor(
+    run: Run,
+    public readonly store: Store,
+  ) {
+    super(run, 'backup', { programs: join(condaPackages(`rclone=${RCLONE.split(':')[1]}`), 'bin') });
     for (const script of [...readdirSync(join(ASSETS, 'bucket')).map((name) => `bucket/${name}`), 'trial/overdue.sh']) {
-      const text = readFileSync(join(ASSETS, script), 'utf8');
-      const moved = text.replace(/(?<=[ =])\/(scripts|notes|cluster)\//g, `${this.folder.path}/$1/`);
-      writeFileSync(this.folder.file('scripts', basename(script)), moved);
+      this.write(`scripts/${basename(script)}`, readFileSync(join(ASSETS, script), 'utf8'));
     }
-    writeFileSync(this.folder.file('cluster', 'ca.crt'), 'authority');
+    this.write('cluster/ca.crt', 'authority');
     writeFileSync(this.backup, BACKUP);
   }
 
-  public step(args: readonly string[], variables: NodeJS.ProcessEnv = {}): Promise<Outcome> {
-    const rclone = join(condaPackages(`rclone=${RCLONE.split(':')[1]}`), 'bin');
-    return execute(['busybox', 'sh', this.folder.file('scripts', 'bucket.sh'), ...args], {
-      PATH: `${this.folder.file('bin')}:${rclone}:${process.env.PATH}`,
+  public step(args: readonly string[], variables: Variables = {}): Promise<Outcome> {
+    const usual = {
       BUCKET: 'backups',
       NAMESPACE: 'prod',
       SERVER: 'db',
@@ -46,11 +47,11 @@ class Pod {
       RCLONE_S3_USE_UNSIGNED_PAYLOAD: 'true',
       RCLONE_S3_ACCESS_KEY_ID: 'key',
       RCLONE_S3_SECRET_ACCESS_KEY: 'secret',
-      ...variables,
-    });
+    };
+    return this.exec(['busybox', 'sh', '/scripts/bucket.sh', ...args], { variables: { ...usual, ...variables } });
   }
 
-  public async succeed(args: readonly string[], variables?: NodeJS.ProcessEnv): Promise<string> {
+  public async succeed(args: readonly string[], variables?: Variables): Promise<string> {
     const outcome = await this.step(args, variables);
     ok(outcome.ok, outcome.output);
     return outcome.output;
@@ -59,7 +60,7 @@ class Pod {
 
 const UPLOAD = ['upload', 'sql.gz'];
 
-async function comesBackChecked(pod: Pod, variables?: NodeJS.ProcessEnv): Promise<void> {
+async function comesBackChecked(pod: Pod, variables?: Variables): Promise<void> {
   await pod.succeed(UPLOAD, variables);
   const [{ body }] = pod.store.objects.values();
   body[0] ^= 1;
@@ -72,7 +73,7 @@ async function comesBackChecked(pod: Pod, variables?: NodeJS.ProcessEnv): Promis
   strictEqual(pod.store.objects.size, 2);
 }
 
-async function uploadFails(pod: Pod, variables?: NodeJS.ProcessEnv): Promise<void> {
+async function uploadFails(pod: Pod, variables?: Variables): Promise<void> {
   const outcome = await pod.step(UPLOAD, variables);
   strictEqual(outcome.ok, false);
   match(outcome.output, /BadDigest|differs from the file that was sent/);
@@ -82,7 +83,7 @@ async function uploadFails(pod: Pod, variables?: NodeJS.ProcessEnv): Promise<voi
 /** A stand-in for rclone prints its provider, so that nothing is sent to these hosts. */
 async function providerOf(pod: Pod, endpoint: string, provider = 'Other'): Promise<string> {
   const standIn = '#!/bin/sh\necho "$RCLONE_S3_PROVIDER" >&2\nexit 1\n';
-  writeFileSync(pod.folder.file('bin', 'rclone'), standIn, { mode: 0o755 });
+  pod.write('bin/rclone', standIn);
   const { output } = await pod.step(['download'], { RCLONE_S3_ENDPOINT: endpoint, RCLONE_S3_PROVIDER: provider });
   return output.split('\n')[0];
 }
@@ -159,20 +160,11 @@ const CASES: ReadonlyArray<readonly [description: string, StoreOptions, (pod: Po
   ],
 ];
 
-async function main(): Promise<void> {
-  for (const [description, options, check] of CASES) {
-    const pod = new Pod(await Store.start(options));
-    try {
-      await check(pod);
-      console.log(`ok      ${description}`);
-    } catch (error) {
-      console.log(`FAILED  ${description}\n${(error as Error).message}`);
-      process.exitCode = 1;
-    } finally {
-      pod.store.stop();
-      pod.folder.remove();
-    }
-  }
+selectTests(process.argv.slice(2));
+for (const [description, options, check] of CASES) {
+  slowTest(description, async (run, context) => {
+    const store = await Store.start(options);
+    context.after(() => store.stop());
+    await check(new Pod(run, store));
+  });
 }
-
-void main();

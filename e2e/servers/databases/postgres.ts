@@ -1,11 +1,12 @@
-import { doesNotMatch, match, ok, strictEqual } from 'assert';
+import { doesNotMatch, match, strictEqual } from 'assert';
 import { writeFileSync } from 'fs';
 import { join } from 'path';
 import { Chart } from 'cdk8s';
-import { ADMIN_PASSWORD, LocalServer, Outcome, execute, secret } from './local-server';
+import { ADMIN_PASSWORD, LocalServer, secret } from './local-server';
 import { Postgres, SqlServerProps } from '../../../src';
 import { runTool } from '../../harness/build/cached-folder';
 import { condaPackages } from '../../harness/build/conda-packages';
+import { Outcome, execute, succeeded } from '../../harness/process/execute';
 import { freePort } from '../../harness/process/ports';
 import type { RunningProcess } from '../../harness/process/processes';
 import type { Run } from '../../harness/process/run';
@@ -54,11 +55,6 @@ export class LocalPostgres extends LocalServer<Postgres> {
     this.process = this.run.processes.start(`postgres-${this.port}`, 'env', command, { graceSeconds: 0 });
     await waitFor('Postgres to start', 120, () => this.asAdministrator('postgres', 'SELECT 1'), 500);
   }
-}
-
-export function succeeded({ ok: hasSucceeded, output }: Outcome): string {
-  ok(hasSucceeded, output);
-  return output;
 }
 
 function usual(db: Postgres): void {

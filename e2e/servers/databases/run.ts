@@ -10,6 +10,7 @@
  * Arguments choose among `mysql`, versions of Postgres, `mysql-copies`, `mysql-copies:<part of a title>`, `backups`, and
  * `backups:<postgres, mysql, mariadb or redis>`.
  */
+import { describe } from 'node:test';
 import { backupCases } from './backups/cases';
 import { ENGINES } from './backups/engines';
 import { BackedUpServer } from './backups/server';
@@ -17,64 +18,32 @@ import { LocalMySql, MYSQL_CASES } from './mysql';
 import { copyCases } from './mysql-copies/cases';
 import { LocalPostgres, POSTGRES_CASES } from './postgres';
 import { Run } from '../../harness/process/run';
+import { shared, slowTest } from '../../harness/slow-test';
 
 /** Postgres 16 changed the privileges of roles, so versions before and after it are tested. */
 const SERVERS = ['15.18', '16.14', '17.10', '18.6', 'mysql', 'mysql-copies', 'backups'];
 
-/** @returns how many have failed */
-async function runCases<T>(title: string, server: T, cases: Readonly<Record<string, (server: T) => Promise<void>>>) {
-  let failed = 0;
-  for (const [name, run] of Object.entries(cases)) {
-    try {
-      await run(server);
-      console.log(`ok      ${title}: ${name}`);
-    } catch (error) {
-      failed++;
-      console.log(`FAILED  ${title}: ${name}\n${(error as Error).message}`);
-    }
-  }
-  return failed;
+type Cases<T> = Readonly<Record<string, (server: T) => Promise<void>>>;
+
+/** The cases share one server, and run in their order. */
+function testsWith<T>(title: string, start: (run: Run) => Promise<T>, cases: Cases<T>): void {
+  void describe(title, () => {
+    const server = shared(start);
+    for (const [name, test] of Object.entries(cases)) slowTest(name, async () => test(await server()));
+  });
 }
 
-/** @returns how many have failed */
-async function runBackupCases(engines: readonly string[]): Promise<number> {
-  let failed = 0;
-  for (const name of engines) {
-    const run = new Run();
-    try {
-      const server = await BackedUpServer.start(run, ENGINES[name]);
-      failed += await runCases(`Backup of ${server.engine.title}`, server, backupCases(server));
-    } finally {
-      await run.stop();
+for (const argument of process.argv.length > 2 ? process.argv.slice(2) : SERVERS) {
+  const [kind, choice] = argument.split(':');
+  if (kind === 'mysql-copies') {
+    for (const [name, test] of Object.entries(copyCases(choice))) slowTest(`Copy: ${name}`, test);
+  } else if (kind === 'backups') {
+    for (const engine of choice ? [ENGINES[choice]] : Object.values(ENGINES)) {
+      testsWith(`Backup of ${engine.title}`, (run) => BackedUpServer.start(run, engine), backupCases(engine));
     }
+  } else if (kind === 'mysql') {
+    testsWith('MySQL', (run) => LocalMySql.start(run), MYSQL_CASES);
+  } else {
+    testsWith(`Postgres ${argument}`, (run) => LocalPostgres.start(run, argument), POSTGRES_CASES);
   }
-  return failed;
 }
-
-async function main(servers: readonly string[]): Promise<number> {
-  let failed = 0;
-  for (const server of servers) {
-    const [name, title] = server.split(':');
-    if (name === 'mysql-copies') {
-      failed += await runCases('Copy', undefined, copyCases(title));
-      continue;
-    }
-    if (name === 'backups') {
-      failed += await runBackupCases(title ? [title] : Object.keys(ENGINES));
-      continue;
-    }
-    const run = new Run();
-    try {
-      failed +=
-        server === 'mysql'
-          ? await runCases('MySQL', await LocalMySql.start(run), MYSQL_CASES)
-          : await runCases(`Postgres ${server}`, await LocalPostgres.start(run, server), POSTGRES_CASES);
-    } finally {
-      await run.stop();
-    }
-  }
-  console.log(failed === 0 ? 'all passed' : `${failed} failed`);
-  return failed === 0 ? 0 : 1;
-}
-
-void main(process.argv.length > 2 ? process.argv.slice(2) : SERVERS).then((code) => (process.exitCode = code));

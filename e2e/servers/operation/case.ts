@@ -1,4 +1,4 @@
-import type { LocalImage } from './local-pod';
+import type { LocalImage } from './member';
 import type { Run } from '../../harness/process/run';
 
 export interface Case {

@@ -2,12 +2,13 @@ import { match, strictEqual } from 'assert';
 import { Chart, Size } from 'cdk8s';
 import type { Case } from './case';
 import { IMAGES, SINGLE } from './images';
-import { LocalImage, LocalPod, render } from './local-pod';
+import { LocalImage, Member } from './member';
 import { MariaDb, MySql, Postgres, Redis, RedisEngine } from '../../../src';
+import { render } from '../../harness/pod/rendered';
+import { succeeded } from '../../harness/process/execute';
 import type { RunningProcess } from '../../harness/process/processes';
 import type { Run } from '../../harness/process/run';
 import { waitFor } from '../../harness/process/wait';
-import { succeeded } from '../databases/postgres';
 
 interface Server {
   readonly name: string;
@@ -88,7 +89,7 @@ const SERVERS: readonly Server[] = [
 ];
 
 /** Takes every connection, and takes it again when a script has given one back. Stop the result to free them. */
-async function exhaust(pod: LocalPod, { idleClient, shortClient }: Server): Promise<RunningProcess> {
+async function exhaust(pod: Member, { idleClient, shortClient }: Server): Promise<RunningProcess> {
   const script = `for _ in $(seq ${IDLE_CLIENTS}); do while :; do ${idleClient}; sleep 1; done & done; wait`;
   const clients = pod.spawn('clients', ['sh', '-c', script]);
   let refusals = 0;
@@ -97,25 +98,25 @@ async function exhaust(pod: LocalPod, { idleClient, shortClient }: Server): Prom
   return clients;
 }
 
-async function untilAnswering(pod: LocalPod, { shortClient }: Server): Promise<void> {
+async function untilAnswering(pod: Member, { shortClient }: Server): Promise<void> {
   const answers = async () => succeeded(await pod.exec(['sh', '-c', shortClient])) !== undefined;
   await waitFor('the server to answer', 300, answers, 500);
 }
 
-async function restart(pod: LocalPod, clients: RunningProcess): Promise<void> {
+async function restart(pod: Member, clients: RunningProcess): Promise<void> {
   await clients.stop();
   await pod.kill();
   pod.start();
 }
 
-async function assertNotReady(pod: LocalPod): Promise<void> {
+async function assertNotReady(pod: Member): Promise<void> {
   const { ok, output } = await pod.probe();
   strictEqual(ok, false);
   match(output, /The server has no free connection/);
 }
 
 async function repeatsLastVerdict(run: Run, server: Server): Promise<void> {
-  const pod = new LocalPod(run, server.image, render(server.declare));
+  const pod = new Member(run, server.image, render(server.declare));
   pod.start();
   await pod.untilReady();
   let clients = await exhaust(pod, server);

@@ -1,6 +1,6 @@
 import { dirname, join } from 'path';
 import { Size } from 'cdk8s';
-import { LocalImage, addressOf } from './local-pod';
+import { LocalImage, addressOf } from './member';
 import { Corrections } from '../../../src';
 import { condaPackages } from '../../harness/build/conda-packages';
 import { linkFirstPlace } from '../../linter/settings/postgres';

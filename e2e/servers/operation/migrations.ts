@@ -3,12 +3,12 @@ import { existsSync } from 'fs';
 import { Chart, Cron, Size } from 'cdk8s';
 import type { Case } from './case';
 import { IMAGES, SINGLE } from './images';
-import { LocalImage, LocalPod, render } from './local-pod';
+import { LocalImage, Member } from './member';
 import { MariaDb, MySql, Postgres } from '../../../src';
+import { render } from '../../harness/pod/rendered';
+import { Outcome, succeeded } from '../../harness/process/execute';
 import type { Run } from '../../harness/process/run';
 import { waitFor } from '../../harness/process/wait';
-import type { Outcome } from '../databases/local-server';
-import { succeeded } from '../databases/postgres';
 
 const PROPS = { ...SINGLE, backup: { schedule: Cron.daily(), verify: Cron.weekly(), storage: Size.gibibytes(1) } };
 
@@ -25,8 +25,8 @@ head -c 8000000 > /dev/null; touch /notes/paused
 until [ -e /notes/continue ]; do sleep 0.2; done; cat > /dev/null
 `;
 
-async function startServer(run: Run, image: LocalImage, declare: (chart: Chart) => unknown): Promise<LocalPod> {
-  const pod = new LocalPod(run, image, render(declare));
+async function startServer(run: Run, image: LocalImage, declare: (chart: Chart) => unknown): Promise<Member> {
+  const pod = new Member(run, image, render(declare));
   pod.write('bin/gzip', PAUSING_GZIP);
   pod.start();
   await pod.untilReady();
@@ -34,7 +34,7 @@ async function startServer(run: Run, image: LocalImage, declare: (chart: Chart) 
 }
 
 /** Runs `migrate` while the backup is in the middle of the large table, and returns the outcome of the backup. */
-async function duringBackup(pod: LocalPod, migrate: () => Promise<void>): Promise<Outcome> {
+async function duringBackup(pod: Member, migrate: () => Promise<void>): Promise<Outcome> {
   const backup = pod.runBackup();
   try {
     await waitFor('the backup to reach the large table', 120, () => existsSync(pod.file('notes/paused')));
@@ -60,7 +60,7 @@ async function postgresLocksAllTables(run: Run): Promise<void> {
   succeeded(await migrate());
 }
 
-async function mysqlLocksOneTable(pod: LocalPod, client: string): Promise<void> {
+async function mysqlLocksOneTable(pod: Member, client: string): Promise<void> {
   const sql = (statements: string) => pod.exec([client, '-uroot', '-e', statements]);
   const migrate = (table: string) => sql(`SET lock_wait_timeout = 5; ALTER TABLE shop.${table} ADD note text, FORCE`);
   succeeded(await sql(`CREATE DATABASE shop; USE shop; ${TABLES}`));

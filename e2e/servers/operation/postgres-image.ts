@@ -2,37 +2,38 @@ import { deepStrictEqual, doesNotMatch, match, rejects, strictEqual } from 'asse
 import { existsSync } from 'fs';
 import type { Case } from './case';
 import { IMAGES, SINGLE } from './images';
-import { LocalPod, render } from './local-pod';
+import { Member } from './member';
 import { Postgres } from '../../../src';
+import { render } from '../../harness/pod/rendered';
+import { succeeded } from '../../harness/process/execute';
 import type { Run } from '../../harness/process/run';
 import { waitFor } from '../../harness/process/wait';
 import { secret } from '../databases/local-server';
-import { succeeded } from '../databases/postgres';
 
 /** Makes the databases look as if an image with another Debian release had created them. */
 const AGE_COLLATIONS = "UPDATE pg_database SET datcollversion = '1.0' WHERE datallowconn";
 const TABLE = "CREATE TABLE names (name text PRIMARY KEY); INSERT INTO names VALUES ('Ada')";
 const SERVER_WARNING = /has a collation version mismatch/g;
 
-async function sql(pod: LocalPod, database: string, statement: string): Promise<string> {
+async function sql(pod: Member, database: string, statement: string): Promise<string> {
   const psql = `psql -XAtq -v ON_ERROR_STOP=1 -d "$0" -c "$1" 2> /notes/errors || { cat /notes/errors; exit 1; }`;
   return succeeded(await pod.exec(['sh', '-c', psql, database, statement]));
 }
 
 /** A server with the declared database `shop`, whose Job has not run yet. */
-async function startServer(run: Run, settings = {}): Promise<LocalPod> {
+async function startServer(run: Run, settings = {}): Promise<Member> {
   const objects = render((chart) => {
     const db = new Postgres(chart, 'db', { ...SINGLE, version: '17.10-trixie', settings });
     db.addDatabase('shop', { ...secret('shop'), extensions: ['pg_trgm', 'citext'] });
   });
-  const pod = new LocalPod(run, IMAGES.postgres, objects);
+  const pod = new Member(run, IMAGES.postgres, objects);
   pod.start();
   await pod.untilReady();
   return pod;
 }
 
 /** Restarts the server, and returns a function that gives what it has logged since. */
-async function restart(pod: LocalPod): Promise<() => string> {
+async function restart(pod: Member): Promise<() => string> {
   await pod.kill();
   const { length } = pod.log;
   pod.start();
@@ -46,7 +47,7 @@ function databasesToRepair(log: string): string[] {
   );
 }
 
-async function assertQuietProbes(pod: LocalPod): Promise<void> {
+async function assertQuietProbes(pod: Member): Promise<void> {
   const warnings = () => pod.log.match(SERVER_WARNING)?.length;
   const probesAreQuiet = async () => {
     const before = warnings();

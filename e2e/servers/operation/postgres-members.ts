@@ -2,14 +2,15 @@ import { doesNotMatch, match, strictEqual } from 'assert';
 import { existsSync, rmSync } from 'fs';
 import type { Case } from './case';
 import { IMAGES, SINGLE } from './images';
-import { type LocalImage, LocalPod, addressOf, render } from './local-pod';
+import { type LocalImage, Member, addressOf } from './member';
 import { startAll } from './redis-members';
 import { Postgres } from '../../../src';
 import { installPackages } from '../../harness/cluster/debian-packages';
+import { render } from '../../harness/pod/rendered';
+import { succeeded } from '../../harness/process/execute';
 import { Run } from '../../harness/process/run';
 import { waitFor } from '../../harness/process/wait';
 import { NSS_WRAPPER } from '../../scenarios/postgres/images';
-import { succeeded } from '../databases/postgres';
 
 const DATA = 'var/lib/postgresql/data/pgdata';
 
@@ -24,18 +25,18 @@ const WITH_NAMELESS_USER: LocalImage = {
 };
 
 /** A primary and its standby. The same ordinal has the same address in every namespace, as after a stale DNS answer. */
-function members(run: Run, namespace: string, image = IMAGES.postgres): LocalPod[] {
+function members(run: Run, namespace: string, image = IMAGES.postgres): Member[] {
   const props = { ...SINGLE, replicas: 2, version: '17.10-trixie' };
   const objects = render((chart) => new Postgres(chart, 'db', props), namespace);
-  return [0, 1].map((ordinal) => new LocalPod(run, image, objects, ordinal));
+  return [0, 1].map((ordinal) => new Member(run, image, objects, ordinal));
 }
 
-async function sql(pod: LocalPod, statement: string): Promise<string> {
+async function sql(pod: Member, statement: string): Promise<string> {
   return succeeded(await pod.exec(['psql', '-XAtq', '--command', statement]));
 }
 
 /** Starts the members, stores a word, and stops them once the standby has it. */
-async function store(pods: readonly LocalPod[], word: string): Promise<void> {
+async function store(pods: readonly Member[], word: string): Promise<void> {
   await startAll(pods);
   await sql(pods[0], `CREATE TABLE words AS SELECT '${word}' AS word`);
   await waitFor('the standby to have the word', 60, () => sql(pods[1], 'TABLE words'), 500);
@@ -43,13 +44,13 @@ async function store(pods: readonly LocalPod[], word: string): Promise<void> {
 }
 
 /** The children of Postgres have their own process groups, so killing the container's group would not end them at once. */
-async function stop(pod: LocalPod): Promise<void> {
+async function stop(pod: Member): Promise<void> {
   await pod.exec(['pg_ctl', 'stop', '--mode=fast']);
   await pod.kill();
 }
 
 /** Starts a member, and waits until it logs a line. */
-async function startUntil(pod: LocalPod, line: RegExp): Promise<void> {
+async function startUntil(pod: Member, line: RegExp): Promise<void> {
   const { length } = pod.log;
   pod.start();
   const hasLogged = () => {

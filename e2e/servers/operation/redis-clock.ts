@@ -3,7 +3,7 @@ import { appendFileSync, readFileSync, readdirSync } from 'fs';
 import { join } from 'path';
 import type { Case } from './case';
 import { IMAGES } from './images';
-import type { LocalPod } from './local-pod';
+import type { Member } from './member';
 import { ask, clockOf, redisMembers, startAll } from './redis-members';
 import type { Run } from '../../harness/process/run';
 import { waitFor } from '../../harness/process/wait';
@@ -11,7 +11,7 @@ import { waitFor } from '../../harness/process/wait';
 const TICKS_OF_A_DAY = 86_400;
 
 /** Lets an hour pass in a second, and notes each finished `sleep` in a file, so that a test can wait for rounds of the scripts. */
-function hurry(pod: LocalPod): void {
+function hurry(pod: Member): void {
   const script = [
     '#!/bin/sh',
     'if [ "$1" = 3600 ]; then /bin/sleep 1; else /bin/sleep "$1"; fi',
@@ -20,25 +20,25 @@ function hurry(pod: LocalPod): void {
   pod.write('bin/sleep', `${script.join('\n')}\n`);
 }
 
-async function waitForRounds(pod: LocalPod, seconds: number, rounds: number): Promise<void> {
+async function waitForRounds(pod: Member, seconds: number, rounds: number): Promise<void> {
   const count = () => readFileSync(pod.file(`notes/slept-${seconds}`), 'utf8').length;
   const before = await waitFor('a first round', 60, count);
   await waitFor(`${rounds} rounds`, 120, () => count() >= before + rounds);
 }
 
-function logsOf(pod: LocalPod): string[] {
+function logsOf(pod: Member): string[] {
   const folder = pod.file('data/appendonlydir');
   return readdirSync(folder)
     .filter((name) => name.endsWith('.incr.aof'))
     .map((name) => join(folder, name));
 }
 
-function ticksInLog(pod: LocalPod): number {
+function ticksInLog(pod: Member): number {
   return logsOf(pod).flatMap((file) => readFileSync(file, 'latin1').match(/^--now /gm) ?? []).length;
 }
 
 /** Repeats the last tick in the log of a stopped member, as if the member had been idle for a day. */
-function addDayOfTicks(pod: LocalPod): void {
+function addDayOfTicks(pod: Member): void {
   const file = logsOf(pod).at(-1)!;
   const commands = readFileSync(file, 'latin1').split(/(?=\*4\r\n\$8\r\nfunction)/i);
   const tick = commands.filter((command) => /--now \S+\r\n$/.test(command)).at(-1)!;
@@ -46,7 +46,7 @@ function addDayOfTicks(pod: LocalPod): void {
 }
 
 /** Starts the members, writes a key, and restarts the primary with the ticks of a day in its log. */
-async function afterIdleDay(pods: readonly LocalPod[]): Promise<LocalPod> {
+async function afterIdleDay(pods: readonly Member[]): Promise<Member> {
   const [primary] = pods;
   pods.forEach(hurry);
   await startAll(pods);

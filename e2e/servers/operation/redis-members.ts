@@ -1,26 +1,27 @@
 import { IMAGES, SINGLE } from './images';
-import { LocalPod, render } from './local-pod';
+import { Member } from './member';
 import { Redis, RedisProps } from '../../../src';
+import { render } from '../../harness/pod/rendered';
+import { succeeded } from '../../harness/process/execute';
 import type { Run } from '../../harness/process/run';
-import { succeeded } from '../databases/postgres';
 
 /** The members of a Redis server, which have not started yet. */
-export function redisMembers(run: Run, props: Partial<RedisProps> & { readonly replicas: number }): LocalPod[] {
+export function redisMembers(run: Run, props: Partial<RedisProps> & { readonly replicas: number }): Member[] {
   const objects = render((chart) => new Redis(chart, 'db', { ...SINGLE, version: '8.8.0', ...props }));
-  return Array.from({ length: props.replicas }, (_, ordinal) => new LocalPod(run, IMAGES.redis, objects, ordinal));
+  return Array.from({ length: props.replicas }, (_, ordinal) => new Member(run, IMAGES.redis, objects, ordinal));
 }
 
-export async function startAll(pods: readonly LocalPod[]): Promise<void> {
+export async function startAll(pods: readonly Member[]): Promise<void> {
   for (const pod of pods) pod.start();
   for (const pod of pods) await pod.untilReady();
 }
 
 /** Sends a command to the server of a member, and returns its answer. */
-export async function ask(pod: LocalPod, ...command: string[]): Promise<string> {
+export async function ask(pod: Member, ...command: string[]): Promise<string> {
   return succeeded(await pod.exec(['redis-cli', '-e', '-s', '/run/redis/redis.sock', ...command]));
 }
 
 /** The last tick of the clock that a member has stored. */
-export async function clockOf(pod: LocalPod): Promise<number> {
+export async function clockOf(pod: Member): Promise<number> {
   return Number(/^--now \w+:(\d+)/m.exec(await ask(pod, 'function', 'list', 'withcode'))?.[1] ?? 0);
 }

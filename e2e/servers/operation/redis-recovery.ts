@@ -2,14 +2,14 @@ import { deepStrictEqual, match, strictEqual } from 'assert';
 import { cpSync, existsSync, rmSync } from 'fs';
 import type { Case } from './case';
 import { IMAGES } from './images';
-import type { LocalPod } from './local-pod';
+import type { Member } from './member';
 import { ask, clockOf, redisMembers, startAll } from './redis-members';
+import { succeeded } from '../../harness/process/execute';
 import type { Run } from '../../harness/process/run';
 import { waitFor } from '../../harness/process/wait';
-import { succeeded } from '../databases/postgres';
 
 /** Restarts all members, the primary with a disk that lacks the key `new`. Returns when the primary asks what to do. */
-async function returnWithOlderDisk(run: Run, pods: readonly LocalPod[]): Promise<void> {
+async function returnWithOlderDisk(run: Run, pods: readonly Member[]): Promise<void> {
   const [primary, ...replicas] = pods;
   const [log, copy] = [primary.file('data/appendonlydir'), run.folder.file('older-disk')];
   await startAll(pods);
@@ -28,13 +28,13 @@ async function returnWithOlderDisk(run: Run, pods: readonly LocalPod[]): Promise
 }
 
 /** The primary that the Sentinel of a member names. */
-async function namedPrimary(pod: LocalPod): Promise<string> {
+async function namedPrimary(pod: Member): Promise<string> {
   const command = ['redis-cli', '-s', '/run/redis/sentinel.sock', 'sentinel', 'get-master-addr-by-name', 'db'];
   return succeeded(await pod.exec(command)).split('-peer.')[0];
 }
 
 /** Holds recover.sh at the end of its download, until the returned function is called. */
-function holdDownload(pod: LocalPod): () => void {
+function holdDownload(pod: Member): () => void {
   const script = [
     '#!/bin/sh',
     'case $1 in recovered.rdb) touch /notes/downloaded; until [ -e /notes/continue ]; do sleep 0.2; done ;; esac',
@@ -44,7 +44,7 @@ function holdDownload(pod: LocalPod): () => void {
   return () => pod.write('notes/continue', '');
 }
 
-async function assertOnePrimary(pods: readonly LocalPod[], expected: string): Promise<void> {
+async function assertOnePrimary(pods: readonly Member[], expected: string): Promise<void> {
   for (const pod of pods) await pod.untilReady();
   const primaries: string[] = [];
   for (const pod of pods) if ((await ask(pod, 'role')).startsWith('master')) primaries.push(pod.name);

@@ -2,12 +2,12 @@
  * Tests what the scripts of a member do during everyday operation. The real servers run as plain processes, in a network
  * namespace that has only a loopback interface.
  *
- * An argument selects the cases whose title contains it.
+ * Arguments choose tests by a part of their names.
  */
 import { writeFileSync } from 'fs';
 import type { Case } from './case';
 import { CONNECTION_CASES } from './connections';
-import { addressOf } from './local-pod';
+import { addressOf } from './member';
 import { MIGRATION_CASES } from './migrations';
 import { IMAGE_CASES } from './postgres-image';
 import { MEMBER_CASES } from './postgres-members';
@@ -15,8 +15,7 @@ import { CLOCK_CASES } from './redis-clock';
 import { RECOVERY_CASES } from './redis-recovery';
 import { runTool } from '../../harness/build/cached-folder';
 import { RunInside, thisCommand } from '../../harness/process/inside';
-import { PrivateFolder } from '../../harness/process/private-folder';
-import { Run } from '../../harness/process/run';
+import { isSelected, selectTests, shared, slowTest } from '../../harness/slow-test';
 import { assertLoopbackAlone, withLoopbackAlone } from '../../workload/gitops/loopback-alone';
 
 const CASES: readonly Case[] = [
@@ -39,39 +38,26 @@ function hosts(): string {
   return ['127.0.0.1 localhost', ...lines, ''].join('\n');
 }
 
-async function passes({ title, test }: Case): Promise<boolean> {
-  const run = new Run();
-  try {
-    await test(run);
-    console.log(`ok      ${title}`);
-    return true;
-  } catch (error) {
-    console.log(`FAILED  ${title}\n${(error as Error).message}\nThe logs are in ${run.folder.keepLogs()}`);
-    return false;
-  } finally {
-    await run.stop();
+function declareTests(): void {
+  assertLoopbackAlone();
+  const mountHosts = shared(({ folder }) => {
+    writeFileSync(folder.file('hosts'), hosts());
+    runTool('mount', '--bind', folder.file('hosts'), '/etc/hosts');
+  });
+  for (const { title, test } of CASES) {
+    slowTest(title, async (run) => {
+      await mountHosts();
+      await test(run);
+    });
   }
 }
 
-async function runCases(cases: readonly Case[]): Promise<number> {
-  assertLoopbackAlone();
-  const folder = new PrivateFolder();
-  writeFileSync(folder.file('hosts'), hosts());
-  runTool('mount', '--bind', folder.file('hosts'), '/etc/hosts');
-  let failed = 0;
-  for (const each of cases) if (!(await passes(each))) failed++;
-  folder.remove();
-  console.log(failed === 0 ? 'all passed' : `${failed} failed`);
-  return failed === 0 ? 0 : 1;
-}
-
-function main(part = ''): Promise<number> {
-  const cases = CASES.filter(({ title }) => title.includes(part));
-  if (cases.length === 0) throw new Error(`no case has "${part}" in its title`);
-  if (process.env[INSIDE]) return runCases(cases);
-  for (const { image } of cases) image.install();
+async function runWithoutNetwork(): Promise<void> {
+  for (const { image } of CASES.filter(({ title }) => isSelected(title))) image.install();
   const command = withLoopbackAlone(['unshare', '--mount', ...thisCommand()]);
-  return new RunInside(command, { env: { [INSIDE]: 'true' }, what: 'the cases', limit: 3600 }).ended;
+  process.exitCode = await new RunInside(command, { env: { [INSIDE]: 'true' }, what: 'the cases', limit: 3600 }).ended;
 }
 
-void main(process.argv[2]).then((code) => (process.exitCode = code));
+selectTests(process.argv.slice(2));
+if (process.env[INSIDE]) declareTests();
+else void runWithoutNetwork();

@@ -11,6 +11,7 @@ import { condaPackages } from '../../harness/build/conda-packages';
 import { PLACES } from '../../harness/corpus/places';
 import { SOURCES, fileNames } from '../../harness/corpus/sources';
 import { PrivateFolder } from '../../harness/process/private-folder';
+import { slowTest } from '../../harness/slow-test';
 
 const POLICIES = fileNames(SOURCES.policies);
 
@@ -67,7 +68,7 @@ function policiesOf(verdicts: readonly Verdict[]): string[] {
   return [...new Set(verdicts.map(({ policy }) => policy))].sort();
 }
 
-function main(): void {
+slowTest('every server class passes the admission policies with PlatformDefaults', (_run, context) => {
   const policyFiles = POLICIES.map((name) => PLACES.corpusPath('policies', name));
   const verdicts = judge(policyFiles, {
     defaults: everyServer(COMPANY_DEFAULTS).toJson(),
@@ -100,9 +101,7 @@ function main(): void {
 
   const passed = about('defaults').filter(({ result }) => result === 'pass');
   const objects = new Set(passed.map(({ resources: [{ kind, name }] }) => `${kind} ${name}`));
-  console.log(
+  context.diagnostic(
     `${POLICIES.length} policies: ${passed.length} checks of ${objects.size} objects have passed, and none has failed`,
   );
-}
-
-main();
+});

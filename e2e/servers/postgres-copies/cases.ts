@@ -2,8 +2,8 @@ import { deepStrictEqual, doesNotMatch, match, strictEqual } from 'assert';
 import { factsOf, unlistedChanges } from './facts';
 import { LOGIN, NewServer, OldServer, PASSWORD, Fixture, fromServer } from './servers';
 import { EVENT_TRIGGER } from './sources';
+import { succeeded } from '../../harness/process/execute';
 import { waitFor } from '../../harness/process/wait';
-import { succeeded } from '../databases/postgres';
 
 const SHOP = { database: { name: 'shop', ...LOGIN } };
 const LOCALE = `SELECT datlocprovider, datcollate, pg_encoding_to_char(encoding) FROM pg_database WHERE datname = current_database()`;

@@ -3,10 +3,10 @@ import { dirname, join } from 'path';
 import { runTool } from '../../harness/build/cached-folder';
 import { condaPackages } from '../../harness/build/conda-packages';
 import { DEBIAN_MAJOR, DEBIAN_VARIABLES, postgresRootWithExtensions } from '../../harness/images/postgres/debian';
+import { Outcome, execute } from '../../harness/process/execute';
 import type { RunningProcess } from '../../harness/process/processes';
 import type { Run } from '../../harness/process/run';
 import { MAJOR_VERSIONS } from '../../scenarios/postgres/images';
-import { Outcome, execute } from '../databases/local-server';
 
 export type Major = keyof typeof MAJOR_VERSIONS;
 export type Variables = Readonly<Record<string, string>>;

@@ -1,7 +1,7 @@
 import { doesNotMatch, match, strictEqual } from 'assert';
 import { mkdirSync } from 'fs';
 import { Fixture, NewServer, PASSWORD } from './servers';
-import { succeeded } from '../databases/postgres';
+import { succeeded } from '../../harness/process/execute';
 
 type Cases = Readonly<Record<string, (fixture: Fixture) => Promise<void>>>;
 

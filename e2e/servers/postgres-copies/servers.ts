@@ -4,13 +4,14 @@ import { dirname, join } from 'path';
 import { App, Chart, Cron, Size } from 'cdk8s';
 import { Container, Major, Variables } from './container';
 import { Corrections, Postgres, PostgresProps, RestoreSource, SourceServerOptions } from '../../../src';
+import { commandOf, configMapData, containersIn } from '../../harness/pod/rendered';
+import { Outcome, succeeded } from '../../harness/process/execute';
 import { freePort } from '../../harness/process/ports';
 import type { RunningProcess } from '../../harness/process/processes';
 import type { Run } from '../../harness/process/run';
 import { waitFor } from '../../harness/process/wait';
 import { MAJOR_VERSIONS } from '../../scenarios/postgres/images';
-import { Outcome, secret } from '../databases/local-server';
-import { succeeded } from '../databases/postgres';
+import { secret } from '../databases/local-server';
 
 const PSQL = ['psql', '-XAtqw', '-v', 'ON_ERROR_STOP=1'];
 /** Where a container writes a dump or a backup. */
@@ -153,9 +154,7 @@ export class NewServer extends Server {
 
   /** The data of the ConfigMap `db-<suffix>`. */
   public configMap(suffix: string): Variables {
-    return (
-      this.objects.find(({ kind, metadata }) => kind === 'ConfigMap' && metadata.name === `db-${suffix}`)?.data ?? {}
-    );
+    return configMapData(this.objects, suffix);
   }
 
   /** Starts the server without waiting for it. */
@@ -234,13 +233,11 @@ export class NewServer extends Server {
 
   /** The container whose command begins with these words. */
   public rendered(...words: string[]): { command: string[]; variables: Variables } {
-    const pods = this.objects.map(({ spec }) => (spec?.jobTemplate?.spec ?? spec)?.template?.spec ?? {});
-    const containers = pods.flatMap((pod) => [...(pod.initContainers ?? []), ...(pod.containers ?? [])]);
-    const container = containers.find(({ command }) => words.every((word, i) => command?.[i] === word));
+    const container = containersIn(this.objects).find(({ command }) => words.every((word, i) => command?.[i] === word));
     ok(container, `no container runs ${words.join(' ')}`);
-    const values = container.env.map(({ name, value }: any) => [name, value ?? PASSWORD]);
+    const values = container.env!.map(({ name, value }) => [name, value ?? PASSWORD]);
     const variables = { ...Object.fromEntries(values), POD_NAME: 'db-0', POD_ORDINAL: '0', PRIMARY_HOST: '127.0.0.1' };
-    return { command: [...container.command, ...(container.args ?? [])], variables };
+    return { command: commandOf(container), variables };
   }
 
   /** Puts a file of this machine where the next start loads it. */

@@ -1,8 +1,8 @@
 import { deepStrictEqual, match, ok, rejects, strictEqual } from 'assert';
 import { RecoveryFixture, VOLUME } from './fixture';
 import { RestoreSource, WhenEmpty } from '../../../src';
+import { succeeded } from '../../harness/process/execute';
 import { waitFor } from '../../harness/process/wait';
-import { succeeded } from '../databases/postgres';
 
 /** The dump of this constraint does not load, because one function calls the other without its schema. */
 const UNLOADABLE = `CREATE FUNCTION fold(text) RETURNS text IMMUTABLE LANGUAGE sql AS 'SELECT lower($1)';

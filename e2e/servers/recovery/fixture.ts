@@ -7,13 +7,13 @@ import { RCLONE } from '../../../src/software/catalogs/helper-images';
 import { runTool } from '../../harness/build/cached-folder';
 import { condaPackages } from '../../harness/build/conda-packages';
 import { DEBIAN_MAJOR } from '../../harness/images/postgres/debian';
+import { succeeded } from '../../harness/process/execute';
 import { freePort } from '../../harness/process/ports';
 import type { RunningProcess } from '../../harness/process/processes';
 import type { Run } from '../../harness/process/run';
 import { waitFor } from '../../harness/process/wait';
 import { filledIn, pageBlock } from '../../scenarios/servers/page-commands';
 import { Store } from '../buckets/store';
-import { succeeded } from '../databases/postgres';
 import type { Container, Variables } from '../postgres-copies/container';
 import { NewServer, PASSWORD, Program } from '../postgres-copies/servers';
 

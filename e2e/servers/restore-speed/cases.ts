@@ -1,14 +1,14 @@
 // Tests the settings with which Postgres loads a backup, and the flush that must follow the load. The arguments are
 // versions of Postgres.
 import { deepStrictEqual, doesNotMatch, match, strictEqual } from 'assert';
-import { mkdirSync, readFileSync, writeFileSync } from 'fs';
+import { readFileSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import { gzipSync } from 'zlib';
 import { Member } from './member';
 import { condaPackages } from '../../harness/build/conda-packages';
-import { exitOnSignals } from '../../harness/process/on-signal';
 import { Run } from '../../harness/process/run';
 import { waitFor } from '../../harness/process/wait';
+import { slowTest } from '../../harness/slow-test';
 
 const VERSIONS = ['15.18', '17.10', '18.6'];
 const MEBIBYTE = 1024 * 1024;
@@ -56,7 +56,7 @@ const CASES: Readonly<Record<string, (newMember: NewMember, major: number) => Pr
       'on\non\non\nreplica',
     );
     standby.shell(
-      `pg_basebackup -h ${primary.root}/run -D "$PGDATA" --checkpoint=fast --write-recovery-conf --no-sync`,
+      `pg_basebackup -h ${primary.root}/var/run/postgresql -D "$PGDATA" --checkpoint=fast --write-recovery-conf --no-sync`,
     );
     await standby.start(...own);
     primary.sql('INSERT INTO orders VALUES (0)');
@@ -73,18 +73,17 @@ const CASES: Readonly<Record<string, (newMember: NewMember, major: number) => Pr
 
   "the loader stays within the container's memory and the volume's free space": async (newMember) => {
     const member = newMember(DUMP);
-    writeFileSync(join(member.root, 'cgroup', 'memory.max'), `${256 * MEBIBYTE}\n`);
-    mkdirSync(join(member.root, 'bin'));
+    writeFileSync(join(member.root, 'sys/fs/cgroup/memory.max'), `${256 * MEBIBYTE}\n`);
     const df = '#!/bin/sh\necho Filesystem Size Used Available\necho volume 1000 200 800\n';
     writeFileSync(join(member.root, 'bin', 'df'), df, { mode: 0o755 });
-    member.fill('--maintenance_work_mem=2GB --max_wal_size=100GB', 'PATH=$PWD/bin:$PATH');
+    member.fill('--maintenance_work_mem=2GB --max_wal_size=100GB');
     await member.start();
     deepStrictEqual(loaderSettings(member, 'maintenance_work_mem', 'max_wal_size'), ['32MB', '80MB']);
   },
 
   "the loader keeps the user's maintenance_work_mem if the container has room for it": async (newMember) => {
     const member = newMember(DUMP);
-    writeFileSync(join(member.root, 'cgroup', 'memory.max'), `${1024 * MEBIBYTE}\n`);
+    writeFileSync(join(member.root, 'sys/fs/cgroup/memory.max'), `${1024 * MEBIBYTE}\n`);
     member.fill('--maintenance_work_mem=256MB');
     await member.start();
     deepStrictEqual(loaderSettings(member, 'maintenance_work_mem'), ['256MB']);
@@ -112,35 +111,19 @@ const CASES: Readonly<Record<string, (newMember: NewMember, major: number) => Pr
   },
 };
 
-async function passes(version: string, name: string): Promise<boolean> {
-  const run = new Run();
+function membersIn(run: Run, version: string): NewMember {
   let members = 0;
-  const newMember: NewMember = (dump) => {
+  return (dump) => {
     const member = new Member(run, `member-${members++}`, version);
     if (dump === undefined) return member;
     writeFileSync(join(member.root, 'dump'), gzipSync(dump));
     member.receive(join(member.root, 'dump'));
     return member;
   };
-  try {
-    await CASES[name](newMember, parseInt(version, 10));
-    console.log(`ok      Postgres ${version}: ${name}`);
-    return true;
-  } catch (error) {
-    console.log(`FAILED  Postgres ${version}: ${name}\n${(error as Error).message}`);
-    return false;
-  } finally {
-    await run.stop();
-  }
 }
 
-async function main(versions: readonly string[]): Promise<void> {
-  for (const version of versions) {
-    for (const name of Object.keys(CASES)) {
-      if (!(await passes(version, name))) process.exitCode = 1;
-    }
+for (const version of process.argv.length > 2 ? process.argv.slice(2) : VERSIONS) {
+  for (const [name, test] of Object.entries(CASES)) {
+    slowTest(`Postgres ${version}: ${name}`, (run) => test(membersIn(run, version), parseInt(version, 10)));
   }
 }
-
-exitOnSignals();
-void main(process.argv.length > 2 ? process.argv.slice(2) : VERSIONS);

@@ -1,9 +1,11 @@
 import { execFileSync } from 'child_process';
 import { mkdirSync, rmSync, symlinkSync, writeFileSync } from 'fs';
 import { join } from 'path';
-import { App, Chart, Size } from 'cdk8s';
+import { Size } from 'cdk8s';
 import { Corrections, Credentials, Postgres } from '../../../src';
 import { condaPackages } from '../../harness/build/conda-packages';
+import { LocalPod } from '../../harness/pod/local-pod';
+import { render } from '../../harness/pod/rendered';
 import type { RunningProcess } from '../../harness/process/processes';
 import type { Run } from '../../harness/process/run';
 import { waitFor } from '../../harness/process/wait';
@@ -24,22 +26,22 @@ export class Member {
   ) {
     const installed = condaPackages(`postgresql=${version}`);
     linkFirstPlace(installed);
-    this.root = run.folder.file(name);
+    const pod = new LocalPod(run, name, { programs: join(installed, 'bin') }).apply(objectsOf(version));
+    this.root = pod.file('');
     this.data = join(this.root, 'volume', 'pgdata');
-    for (const folder of ['scripts', 'volume', 'cgroup', 'run/private']) {
+    for (const folder of ['volume', 'var/run/postgresql/private']) {
       mkdirSync(join(this.root, folder), { recursive: true });
     }
     this.variables = {
-      PATH: `${installed}/bin:${process.env.PATH}`,
+      ...pod.variables,
       LC_ALL: 'C',
       PG_MAJOR: version.split('.')[0],
       PGDATA: this.data,
-      PGHOST: join(this.root, 'run'),
+      PGHOST: pod.file('var/run/postgresql'),
       PGUSER: 'postgres',
       POD_NAME: 'db-0',
       FIRST_POD: 'db-0',
     };
-    this.writeScripts(version);
     writeFileSync(join(this.root, 'pg_hba.conf'), 'local all all trust\nlocal replication all trust\n');
   }
 
@@ -91,23 +93,10 @@ export class Member {
   public remove(): void {
     rmSync(this.root, { recursive: true });
   }
+}
 
-  private writeScripts(version: string): void {
-    const chart = new Chart(new App(), 'chart', { namespace: 'prod' });
-    new Postgres(chart, 'db', {
-      version,
-      corrections: Corrections.V2,
-      storage: Size.gibibytes(1),
-      credentials: Credentials.none('only sockets'),
-    });
-    const { data } = chart.toJson().find(({ metadata }) => metadata.name === 'db-scripts');
-    for (const [name, text] of Object.entries<string>(data)) {
-      const moved = text
-        .replaceAll('/scripts/', `${this.root}/scripts/`)
-        .replaceAll('/var/run/postgresql', `${this.root}/run`)
-        .replaceAll('/sys/fs/cgroup/', `${this.root}/cgroup/`)
-        .replaceAll('/usr/lib/postgresql/', `${this.root}/absent/`);
-      writeFileSync(join(this.root, 'scripts', name), moved, { mode: 0o755 });
-    }
-  }
+function objectsOf(version: string): any[] {
+  const credentials = Credentials.none('only sockets');
+  const props = { version, corrections: Corrections.V2, storage: Size.gibibytes(1), credentials };
+  return render((chart) => new Postgres(chart, 'db', props));
 }

@@ -1,8 +1,8 @@
 import { readFileSync } from 'fs';
 import { RoundTrip, linesMatching } from './round-trip';
 import { DEBIAN_MAJOR } from '../../harness/images/postgres/debian';
+import { succeeded } from '../../harness/process/execute';
 import type { Run } from '../../harness/process/run';
-import { succeeded } from '../databases/postgres';
 import { factsOf } from '../postgres-copies/facts';
 import { Fixture, NewServer } from '../postgres-copies/servers';
 

@@ -1,5 +1,5 @@
 import { doesNotMatch, match, ok } from 'assert';
-import { ENGINES, MARKER } from './engines';
+import { ENGINES, Engine, MARKER } from './engines';
 import { BackedUpServer, PATIENCE } from './server';
 import { freePort } from '../../../harness/process/ports';
 import type { RunningProcess } from '../../../harness/process/processes';
@@ -79,7 +79,7 @@ const REDIS_CASES: Readonly<Record<string, Case>> = {
 };
 
 /** The cases for this server. Each leaves it running with free connections, even if it fails. */
-export function backupCases({ engine }: BackedUpServer): Record<string, Case> {
+export function backupCases(engine: Engine): Record<string, Case> {
   const cases = { ...CASES, ...(engine === ENGINES.redis && REDIS_CASES) };
   const withCleanUp = (run: Case) => (server: BackedUpServer) =>
     run(server).finally(() => server.closeSessions().then(() => server.start()));

@@ -1,18 +1,18 @@
-import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'fs';
-import { join } from 'path';
+import { mkdtempSync, readFileSync } from 'fs';
 import { gunzipSync } from 'zlib';
-import { App, Chart, Cron } from 'cdk8s';
+import { Cron } from 'cdk8s';
 import { Commands, Engine, HOST } from './engines';
 import { Bucket, BucketCredentials, WhenEmpty } from '../../../../src';
+import { LocalPod } from '../../../harness/pod/local-pod';
+import { RenderedContainer, commandOf, containersIn, render } from '../../../harness/pod/rendered';
+import { execute, succeeded } from '../../../harness/process/execute';
 import { freePort } from '../../../harness/process/ports';
 import type { RunningProcess } from '../../../harness/process/processes';
 import type { Run } from '../../../harness/process/run';
 import { waitFor } from '../../../harness/process/wait';
-import { ADMIN_PASSWORD, execute } from '../local-server';
-import { succeeded } from '../postgres';
+import { ADMIN_PASSWORD } from '../local-server';
 
 export const PATIENCE = 180;
-const MOUNTS = /\/(scripts|databases|notes)\//g;
 
 /** A server that runs as a plain process on loopback, and can be stopped or left without free connections. */
 export class BackedUpServer {
@@ -69,11 +69,17 @@ export class BackedUpServer {
   }
 
   /** @param password what the administrator's Secret contains */
-  public newPod(password = ADMIN_PASSWORD): LocalPod {
-    return new LocalPod(mkdtempSync(this.run.folder.file('pod-')), this, password);
+  public newPod(password = ADMIN_PASSWORD): BackupPod {
+    const bucket = Bucket.s3({ name: 'unused', region: 'none', credentials: BucketCredentials.fromSecretName('s3') });
+    const backup = { schedule: Cron.daily(), verify: Cron.weekly(), bucket, whenEmpty: WhenEmpty.restoreNewest() };
+    const pod = new BackupPod(this.run, `pod-${this.started++}`, {
+      variables: { ...this.commands.variables, PRIMARY_HOST: HOST },
+      passwordOf: (secret) => (secret === 'admin' ? password : 'another value'),
+    });
+    return pod.apply(render((chart) => this.engine.declare(chart, backup)));
   }
 
-  public launch([program, ...args]: readonly string[], variables: Record<string, string>): RunningProcess {
+  private launch([program, ...args]: readonly string[], variables: Record<string, string>): RunningProcess {
     const options = { env: { ...variables, ...this.commands.variables }, dialogue: true, graceSeconds: PATIENCE };
     return this.run.processes.start(`${this.engine.title}-${this.started++}`, program, args, options);
   }
@@ -83,34 +89,11 @@ export class BackedUpServer {
   }
 }
 
-/** Runs the rendered containers of the server's CronJobs. Local folders stand in for their mounts. */
-export class LocalPod {
-  private readonly containers: any[];
-
-  public constructor(
-    private readonly folder: string,
-    private readonly server: BackedUpServer,
-    private readonly password: string,
-  ) {
-    const chart = new Chart(new App(), 'chart', { namespace: 'prod' });
-    const bucket = Bucket.s3({ name: 'unused', region: 'none', credentials: BucketCredentials.fromSecretName('s3') });
-    const schedules = { schedule: Cron.daily(), verify: Cron.weekly() };
-    server.engine.declare(chart, { ...schedules, bucket, whenEmpty: WhenEmpty.restoreNewest() });
-    const objects = chart.toJson();
-    const pods = objects.filter(({ kind }) => kind === 'CronJob').map(({ spec }) => spec.jobTemplate.spec.template);
-    this.containers = pods.flatMap(({ spec }) => [...(spec.initContainers ?? []), ...spec.containers]);
-    for (const mount of ['scripts', 'databases', 'notes']) {
-      mkdirSync(join(folder, mount));
-      const files = objects.find(({ kind, metadata }) => kind === 'ConfigMap' && metadata.name === `db-${mount}`);
-      for (const [name, text] of Object.entries<string>(files?.data ?? {})) {
-        writeFileSync(join(folder, mount, name), this.moved(text), { mode: 0o755 });
-      }
-    }
-  }
-
+/** Runs the containers of the server's CronJobs. */
+class BackupPod extends LocalPod {
   /** The content of the backup that the container `dump` has written. */
   public get backup(): string {
-    const bytes = readFileSync(this.backupFile);
+    const bytes = readFileSync(this.file('backup'));
     return (bytes[0] === 0x1f ? gunzipSync(bytes) : bytes).toString('latin1');
   }
 
@@ -118,23 +101,13 @@ export class LocalPod {
     return this.containers.some(({ name }) => name === container);
   }
 
-  public start(container: string): RunningProcess {
-    const { command, args = [], env } = this.containers.find(({ name }) => name === container);
-    const values = env.map(({ name, value, valueFrom }: any) => [name, value ?? this.secret(valueFrom.secretKeyRef)]);
-    const words = [...command, ...args].map((word) => this.moved(word).replace(/^db-read\..*/, HOST));
-    const variables = { ...Object.fromEntries(values), PRIMARY_HOST: HOST, BACKUP_FILE: this.backupFile };
-    return this.server.launch(words, variables);
+  public start(name: string): RunningProcess {
+    const container = this.containers.find((each) => each.name === name)!;
+    const command = commandOf(container).map((word) => word.replace(/^db-read\..*/, HOST));
+    return this.spawn(name, command, { container, variables: { BACKUP_FILE: this.file('backup') } });
   }
 
-  private get backupFile(): string {
-    return join(this.folder, 'backup');
-  }
-
-  private secret(reference?: { name: string }): string {
-    return reference?.name === 'admin' ? this.password : 'another value';
-  }
-
-  private moved(text: string): string {
-    return text.replace(MOUNTS, `${this.folder}/$1/`);
+  private get containers(): RenderedContainer[] {
+    return containersIn(this.objects.filter(({ kind }) => kind === 'CronJob'));
   }
 }

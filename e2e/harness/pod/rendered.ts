@@ -1,0 +1,38 @@
+import { App, Chart } from 'cdk8s';
+
+export type Variables = Readonly<Record<string, string>>;
+
+interface EnvVar {
+  readonly name: string;
+  readonly value?: string;
+  readonly valueFrom?: { readonly secretKeyRef?: { readonly name: string } };
+}
+
+export interface RenderedContainer {
+  readonly name: string;
+  readonly command?: readonly string[];
+  readonly args?: readonly string[];
+  readonly env?: readonly EnvVar[];
+}
+
+/** Renders a chart. The server in it must be called `db`. */
+export function render(declare: (chart: Chart) => unknown, namespace = 'prod'): any[] {
+  const chart = new Chart(new App(), 'chart', { namespace });
+  declare(chart);
+  return chart.toJson();
+}
+
+/** The init containers and the containers of all workloads among the objects. */
+export function containersIn(objects: readonly any[]): RenderedContainer[] {
+  const pods = objects.map(({ spec }) => (spec?.jobTemplate?.spec ?? spec)?.template?.spec ?? {});
+  return pods.flatMap(({ initContainers = [], containers = [] }) => [...initContainers, ...containers]);
+}
+
+export function commandOf({ command = [], args = [] }: RenderedContainer): string[] {
+  return [...command, ...args];
+}
+
+/** The data of the ConfigMap `db-<suffix>`, which is empty if there is no such ConfigMap. */
+export function configMapData(objects: readonly any[], suffix: string): Variables {
+  return objects.find(({ kind, metadata }) => kind === 'ConfigMap' && metadata.name === `db-${suffix}`)?.data ?? {};
+}

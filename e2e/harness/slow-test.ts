@@ -1,0 +1,75 @@
+// What the slow tests add to node:test. docs/contributing/slow-tests.md shows how to use it.
+import { readdirSync } from 'fs';
+import { TestContext, after, test } from 'node:test';
+import { setImmediate } from 'timers/promises';
+import { exitOnSignals } from './process/on-signal';
+import { Run } from './process/run';
+
+let selection: readonly string[] = [];
+const declaredNames: string[] = [];
+
+/** Limits the run to the tests whose names contain one of these texts. Call it before the first `slowTest()`. */
+export function selectTests(texts: readonly string[]): void {
+  selection = texts;
+}
+
+export function isSelected(name: string): boolean {
+  return selection.length === 0 || selection.some((text) => name.includes(text));
+}
+
+/** Declares a test with its own temporary folder and processes, which are removed when it ends. */
+export function slowTest(name: string, body: (run: Run, context: TestContext) => unknown): void {
+  if (declaredNames.length === 0) {
+    exitOnSignals();
+    process.nextTick(refuseUnknownSelection);
+  }
+  declaredNames.push(name);
+  if (!isSelected(name)) return;
+
+  void test(name, async (context) => {
+    // Many tests block the event loop, so the reporter first gets a turn to print the previous result.
+    await setImmediate();
+    const run = new Run();
+    try {
+      await body(run, context);
+    } catch (error) {
+      const hasLogs = readdirSync(run.folder.file('logs')).length > 0;
+      if (hasLogs) context.diagnostic(`The logs are in ${run.folder.keepLogs()}`);
+      throw error;
+    } finally {
+      await run.stop();
+    }
+  });
+}
+
+/**
+ * Declares something that several tests use, such as a server. It starts when the first test asks for it, and stops
+ * after the enclosing `describe()`, or after the last test of the file.
+ *
+ * @param stop releases whatever is not a process or a file of the run
+ */
+export function shared<T>(start: (run: Run) => T | Promise<T>, stop?: (value: T) => unknown): () => Promise<T> {
+  let run: Run | undefined;
+  let started: Promise<T> | undefined;
+  after(async () => {
+    try {
+      // If the start has failed, the tests have already reported that.
+      await started?.then(stop, () => undefined);
+    } finally {
+      await run?.stop();
+    }
+  });
+  return () => {
+    run ??= new Run();
+    started ??= Promise.resolve(run).then(start);
+    return started;
+  };
+}
+
+/** Without this, a misspelled name would run nothing and pass. */
+function refuseUnknownSelection(): void {
+  const unknown = selection.find((text) => !declaredNames.some((name) => name.includes(text)));
+  if (unknown === undefined) return;
+  console.error(`error: no test has "${unknown}" in its name; the tests are:\n${declaredNames.join('\n')}`);
+  process.exit(2);
+}
