@@ -1,7 +1,7 @@
 import { deepStrictEqual, ok } from 'assert';
 import type { TrialProps } from './driver';
 import { recover, stopAndLoseDisk } from './lost-disk';
-import { whileCountingConnections, whileNamesLeadTo } from './stale-records';
+import { whileCountingConnections, whileNamesLeadTo, whileWriterAvoids } from './stale-records';
 import { Fault, Trial, withOnlyMembers } from './trial';
 import { LiveSet } from '../live-set';
 import { otherNamespace } from '../namespaces';
@@ -56,7 +56,7 @@ async function misleadMembers(trial: Trial, twin: Trial, options: StaleNamesOpti
   twin.onlyMembers = [SECOND, LAST];
   await twin.create(PROPS, options.twinPassword);
 
-  await returnEmptyAndAlone(trial, FIRST, async () => {
+  await returnEmptyAndAlone(trial, twin, FIRST, async () => {
     context.step('the names lead to empty members of another server in the same namespace');
     await withEmptyNeighbor(trial, (neighbor) => assertWaits(trial, FIRST, neighbor));
     context.step('the names lead to empty members of a server with the same name');
@@ -71,7 +71,7 @@ async function misleadMembers(trial: Trial, twin: Trial, options: StaleNamesOpti
   });
   if (!options.followersUseService) {
     context.step('the last member loses its disk, and the names lead to that server again');
-    await returnEmptyAndAlone(trial, LAST, () => assertWaits(trial, LAST, twin.set));
+    await returnEmptyAndAlone(trial, twin, LAST, () => assertWaits(trial, LAST, twin.set));
   }
 
   await twin.verify();
@@ -80,15 +80,22 @@ async function misleadMembers(trial: Trial, twin: Trial, options: StaleNamesOpti
 }
 
 /** Runs a member on an empty disk while all others are down. Then starts the others, and reads the data back. */
-async function returnEmptyAndAlone(trial: Trial, ordinal: number, meanwhile: () => Promise<void>): Promise<void> {
+async function returnEmptyAndAlone(
+  trial: Trial,
+  twin: Trial,
+  ordinal: number,
+  meanwhile: () => Promise<void>,
+): Promise<void> {
   await stopAndLoseDisk(trial, ordinal);
   trial.onlyMembers = [ordinal];
   await trial.apply();
-  await meanwhile();
-  trial.onlyMembers = undefined;
-  await trial.apply();
-  await recover(trial, ordinal);
-  await trial.verify();
+  await whileWriterAvoids(trial, await standIns(trial, twin.set, ordinal), async () => {
+    await meanwhile();
+    trial.onlyMembers = undefined;
+    await trial.apply();
+    await recover(trial, ordinal);
+    await trial.verify();
+  });
 }
 
 async function withEmptyNeighbor(trial: Trial, action: (neighbor: LiveSet) => Promise<void>): Promise<void> {
@@ -105,16 +112,23 @@ async function withEmptyNeighbor(trial: Trial, action: (neighbor: LiveSet) => Pr
   }
 }
 
+function withAddress(trial: Trial, set: LiveSet, ordinal: number): Promise<Pod> {
+  return trial.until('a pod to get its address', async () => {
+    const pod = await set.pod(ordinal);
+    return Boolean(pod.address) && pod;
+  });
+}
+
+/** The pods of a foreign server to which the names of all members but one will lead. */
+function standIns(trial: Trial, foreign: LiveSet, except: number): Promise<Pod[]> {
+  const others = trial.ordinals.filter((ordinal) => ordinal !== except);
+  return Promise.all(others.map((ordinal) => withAddress(trial, foreign, ordinal)));
+}
+
 /** Lets the names of the other members lead to a foreign server, whose answers must not end the member's wait. */
 async function assertWaits(trial: Trial, ordinal: number, foreign: LiveSet): Promise<void> {
-  const withAddress = (set: LiveSet, wanted: number) =>
-    trial.until('a pod to get its address', async () => {
-      const pod = await set.pod(wanted);
-      return Boolean(pod.address) && pod;
-    });
-  const member = await withAddress(trial.set, ordinal);
-  const strangers: Pod[] = [];
-  for (const other of trial.ordinals) if (other !== ordinal) strangers.push(await withAddress(foreign, other));
+  const member = await withAddress(trial, trial.set, ordinal);
+  const strangers = await standIns(trial, foreign, ordinal);
   // The first member asks all others, but a replica asks only its primary.
   const asked = ordinal === FIRST ? strangers : strangers.slice(0, 1);
   const isReady = async () => (await trial.set.pod(ordinal)).ready;

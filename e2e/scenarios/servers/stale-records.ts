@@ -21,17 +21,26 @@ export async function whileNamesLeadTo(
     addressType: 'IPv4',
     endpoints: strangers.map(({ ordinal, address }) => ({ hostname: trial.podName(ordinal), addresses: [address] })),
   };
-  // The writer uses these names too, and a write that the other server confirmed would count as lost.
-  const { status } = await client.get(trial.context.path(`pods/${trial.writer.pod}`));
+  await client.apply([slice]);
+  try {
+    await action();
+  } finally {
+    await client.delete(await client.pathOf(slice));
+  }
+}
+
+/**
+ * The writer uses the members' names too, and a write that another server confirmed would count as lost. The writer
+ * can keep trying a stale address after `whileNamesLeadTo()` has ended, so the action must last until the members are back.
+ */
+export async function whileWriterAvoids(
+  trial: Trial,
+  strangers: readonly Pod[],
+  action: () => Promise<void>,
+): Promise<void> {
+  const { status } = await trial.context.client.get(trial.context.path(`pods/${trial.writer.pod}`));
   const fromWriter = strangers.map(({ address }) => ({ source: status.podIP, destination: address }));
-  await whileDropping(fromWriter, async () => {
-    await client.apply([slice]);
-    try {
-      await action();
-    } finally {
-      await client.delete(await client.pathOf(slice));
-    }
-  });
+  await whileDropping(fromWriter, action);
 }
 
 /**
