@@ -21,6 +21,8 @@ const READ_LATER = new Set(['command', 'args', 'env', 'annotations']);
 export function isPlaceholder(ruleId: string, object: Json, path: FieldPath): boolean {
   const value = path.reduce<Json>((at, key) => at?.[key], object);
   if (typeof value !== 'string' || isForeign(ruleId) || path.some((key) => READ_LATER.has(String(key)))) return false;
+  // The kubelet expands this form.
+  if (path.at(-1) === 'subPathExpr' && /^\$\(\w+\)$/.test(value)) return false;
   const isOne = [WITHIN, WHOLE, ASKING].some((sign) => sign.test(value));
   return path[0] === 'data' ? object.kind === 'Secret' && (isOne || OF_BYTES.test(value)) : isOne;
 }

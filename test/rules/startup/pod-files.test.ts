@@ -1,3 +1,5 @@
+import { ManifestChecker } from '../../../src';
+import { validSet } from '../harness';
 import { type Change, autoscalerFor, inContainer, inPod, inSpec, severityAfter, withObject } from '../situations';
 
 const fromField = (fieldPath: string): Change =>
@@ -26,4 +28,10 @@ test.each<[string, string, Change]>([
   ['warning', 'a projected Secret lacks a key', volume({ projected: { sources: [{ secret: { name: 'files' } }] } })],
 ])('pod-file-exists gives %s if %s', (expected, _, change) => {
   expect(severityAfter('pod-file-exists', [...FILES, change])).toBe(expected);
+});
+
+test('check does not take a subPathExpr that is a single variable for a placeholder', () => {
+  const valid = validSet();
+  for (const change of [...FILES, inSpec({ ordinals: { start: 1 } })]) change(valid);
+  expect(new ManifestChecker().checkObjects(valid.objects).map(({ ruleId }) => ruleId)).toContain('pod-file-exists');
 });
