@@ -23,6 +23,8 @@ export const rabbitmq: SoftwareFacts = {
   id: 'rabbitmq',
   title: 'RabbitMQ',
   images: ['rabbitmq'],
+  // See rabbitmq.com/docs/configure, on environment variable interpolation.
+  expandedFiles: /\/(rabbitmq|conf\.d\/[^/]+)\.conf$/,
   bitnami: {
     own: [
       OWN_NAME,

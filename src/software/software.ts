@@ -248,6 +248,8 @@ export interface SoftwareFacts {
   readonly founders?: Founders;
   readonly startup?: Startup;
   readonly own?: readonly OwnSetting[];
+  /** The paths of the files in which the server itself expands `$(NAME)`. */
+  readonly expandedFiles?: RegExp;
   readonly misreads?: readonly Misread[];
   readonly ownChecks?: readonly OwnCheck[];
   readonly recovery?: Recovery;

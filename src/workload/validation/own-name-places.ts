@@ -1,7 +1,7 @@
 // The scenario own-name-expansion shows what a real kubelet does with the pod's name in each of these places.
 import type { IdentityUse } from './identity-use';
 import type { DeclarationProblem } from './problem';
-import { OWN_NAME, OWN_ORDINAL } from './unexpanded';
+import { IN_ACTION, OWN_NAME, OWN_ORDINAL } from './unexpanded';
 import { POD_NAME_ENV, POD_NAME_LABEL, POD_ORDINAL_ENV } from '../../model/identity/labels';
 import { isShell } from '../../model/objects/container-commands';
 import { commandLine, mountedFiles, variablesOf } from '../../model/objects/container-inputs';
@@ -17,21 +17,26 @@ import { SELF_SHELL_UNEXPANDED, SELF_UNEXPANDED } from '../../rules/rule';
 
 /** Matches what `self()` writes, unless a second dollar sign escapes it. */
 const OF_SELF = new RegExp(`(?<!\\$)\\$\\((?:${POD_NAME_ENV}|${POD_ORDINAL_ENV})\\)`);
-/** Matches a script that edits a text where it has one of our variables. */
+/** Matches a command that edits a text where it has one of our variables. */
 const EDITS = new RegExp(
   `(?:\\b(?:sed|g?awk|perl|replace(?:All)?)\\b|\\$\\{\\w+/)[^]{0,1000}(?:${POD_NAME_ENV}|${POD_ORDINAL_ENV})`,
 );
 /** The option with which the reloaders of Prometheus and Thanos expand `$(NAME)` in a file. */
 const RELOADER = /config-envsubst-file/;
 
+/** envsubst, and the option with which Grafana's servers expand `${NAME}` in their configuration. */
+const EXPANDS_VARIABLES = /envsubst|config\.expand-env(?!=false)/;
+/** One command of a script. A separator within quotes, or after a backslash, does not end it. */
+const COMMAND = /(?:'[^']*'|"[^"]*"|\\[^]|[^;&\n])+/g;
+
 const IN_FILE =
   'give each pod its own file with addPodFile(path, template), and write placeholders such as {name} directly in the template';
 const IN_VARIABLE = 'set the variable in envVariables with EnvValue.fromValue() and self()';
 const IN_SCRIPT = 'use selfShell() in place of self()';
-const IN_COMMAND =
-  "run a shell and use selfShell(), as in ['sh', '-c', 'exec tool ' + workload.selfShell('--node={name}')]";
+const IN_SECRET =
+  'move that line to args or to addPodFile(), but keep passwords in the Secret, because addPodFile() writes a ConfigMap';
 
-/** A string of the manifests that the kubelet passes on without the pod's name. */
+/** A string of the manifests in which the pod's name may stay unexpanded. */
 interface Place {
   readonly field: string;
   readonly text: string;
@@ -42,6 +47,8 @@ interface Place {
   readonly isInput?: boolean;
   /** Whether a shell reads the string, or `unexpandedInPod()` checks that one does. */
   readonly isForShell?: boolean;
+  /** Whether the kubelet or the server expands the result of `self()` here. */
+  readonly expandsSelf?: boolean;
 }
 
 /** Warns about results of `self()` and `selfShell()` in files, probes, hooks and other places where nothing expands them. */
@@ -65,8 +72,8 @@ export function ownNameProblems(statefulSet: Json, chart: ObjectSet, use: Identi
 
 function ofSelf(place: Place, scripts: readonly string[]): DeclarationProblem[] {
   const reference = OF_SELF.exec(place.text)?.[0];
-  if (reference === undefined) return [];
-  if (place.isInput && scripts.some((script) => EDITS.test(script) || RELOADER.test(script))) return [];
+  if (reference === undefined || place.expandsSelf) return [];
+  if (place.isInput && scripts.some((script) => editsOwnName(script) || RELOADER.test(script))) return [];
   const message = `the result of self() is in ${place.title}, where the kubelet does not replace ${reference} with the pod's own value`;
   return [warning(SELF_UNEXPANDED, place, message)];
 }
@@ -86,13 +93,18 @@ function ofSelfShell(
   return [warning(SELF_SHELL_UNEXPANDED, place, message)];
 }
 
+function editsOwnName(script: string): boolean {
+  return script.match(COMMAND)?.some((command) => EDITS.test(command)) ?? false;
+}
+
 /** envsubst and some servers expand a plain variable, but only a shell can take the ordinal from it. */
 function isReplaced(reference: string, scripts: readonly string[], { all, containers }: SetView): boolean {
-  if (scripts.some((script) => EDITS.test(script) || /\beval\b/.test(script))) return true;
+  if (scripts.some((script) => editsOwnName(script) || /\beval\b/.test(script))) return true;
   const expandsItself = ({ container }: ContainerView): boolean =>
     all.serverIn(container)?.software.own?.some(({ expands }) => expands) ?? false;
   return (
-    reference === OWN_NAME && (scripts.some((script) => script.includes('envsubst')) || containers.some(expandsItself))
+    reference === OWN_NAME &&
+    (scripts.some((script) => EXPANDS_VARIABLES.test(script)) || containers.some(expandsItself))
   );
 }
 
@@ -114,15 +126,18 @@ function scriptsOf(pod: PodView): string[] {
 }
 
 function filesIn(pod: PodView, holder: ContainerView, scripts: readonly string[]): Place[] {
+  const expandedFiles = pod.all.serverIn(holder.container)?.software.expandedFiles;
   return mountedFiles(pod, holder)
     .filter(({ value }) => value.includes(POD_NAME_ENV) || value.includes(POD_ORDINAL_ENV))
     .map((file) => {
       const isForShell = isScript(file) || scripts.some((script) => runsInShell(script, file.name));
+      const inFile = file.object.kind === 'Secret' ? IN_SECRET : IN_FILE;
       return {
         field: `file ${JSON.stringify(file.name)}`,
         text: file.value,
         title: `a ${isForShell ? 'script' : 'file'} of ${file.object.kind} ${shown(file.object.metadata?.name)}`,
-        fix: isForShell ? IN_SCRIPT : IN_FILE,
+        fix: isForShell ? IN_SCRIPT : inFile,
+        expandsSelf: expandedFiles?.test(file.name),
         isInput: true,
         isForShell,
       };
@@ -158,13 +173,26 @@ function fieldsIn(holder: ContainerView): Place[] {
       field: fieldOf(holder, name),
       text: action.exec && !isHook ? withWrittenValues(written, holder) : written,
       title: isHook ? 'a lifecycle hook' : 'a probe',
-      fix: IN_COMMAND,
+      fix: IN_ACTION,
       isForShell: action.exec !== undefined,
-      isInput: isHook && EDITS.test(written),
+      isInput: isHook && editsOwnName(written),
     };
   });
   const fix = 'use the same path in all pods, and choose the directory of each pod with subPathExpr and self()';
-  return [...inActions, { field: fieldOf(holder, 'paths'), text: paths, title: 'workingDir or a mount path', fix }];
+  const inSubPaths: Place = {
+    field: fieldOf(holder, 'subPathExpr'),
+    text: mountsOf(holder)
+      .map(({ mount }) => mount.subPathExpr)
+      .join(' '),
+    title: 'subPathExpr',
+    fix: 'use self() in place of selfShell(); if the pods already have data in that directory, move it first',
+    expandsSelf: true,
+  };
+  return [
+    ...inActions,
+    inSubPaths,
+    { field: fieldOf(holder, 'paths'), text: paths, title: 'workingDir or a mount path', fix },
+  ];
 }
 
 /** In the command of a probe, the kubelet replaces a variable with its value as it is written in the manifest. */

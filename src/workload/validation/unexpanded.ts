@@ -8,12 +8,19 @@ import { scriptIndex } from '../renderers/without-braces';
 /** What `selfShell()` writes for the pod's name, and for its ordinal. */
 export const OWN_NAME = `\${${POD_NAME_ENV}}`;
 export const OWN_ORDINAL = `\${${POD_NAME_ENV}##*-}`;
+/** The way to use the pod's name in a probe or a hook, where `self()` does not work. */
+export const IN_ACTION =
+  "run a shell and use selfShell(), as in ['sh', '-c', 'exec tool ' + workload.selfShell('--node={name}')]";
 /** Matches a script that runs its arguments or variables as shell code. */
 const EVALUATES = /\beval\b|-c "\$/;
 const SCRIPT_OPTION = /^-[a-z]*c$/;
 
 /** Warns if a word of a command holds the result of `selfShell()`, although no shell reads that word as a script. */
-export function unexpandedInCommand(words: readonly unknown[], field: string): DeclarationProblem[] {
+export function unexpandedInCommand(
+  words: readonly unknown[],
+  field: string,
+  fixOfName?: string,
+): DeclarationProblem[] {
   const texts = words.map(String);
   const script = scriptIndex(texts);
   if (script >= 0 && EVALUATES.test(texts[script])) return [];
@@ -23,7 +30,7 @@ export function unexpandedInCommand(words: readonly unknown[], field: string): D
   const literal = texts.find(
     (word, at) => [OWN_NAME, OWN_ORDINAL].some((own) => word.includes(own)) && !mayBeScript(word, at),
   );
-  return literal === undefined ? [] : [warning(field, literal)];
+  return literal === undefined ? [] : [warning(field, literal, fixOfName)];
 }
 
 /** Checks the commands, probes, hooks and variables of every container. */
@@ -48,7 +55,7 @@ export function unexpandedInPod({ containers, initContainers = [] }: kube.PodSpe
     return [
       ...unexpandedInCommand([...command, ...args], field('command')),
       ...Object.entries(actions).flatMap(([part, action]) =>
-        unexpandedInCommand(action?.exec?.command ?? [], field(part)),
+        unexpandedInCommand(action?.exec?.command ?? [], field(part), IN_ACTION),
       ),
       ...variables.map((variable) => warning(field(`env.${variable.name}`), variable.value!)),
     ];
@@ -56,7 +63,7 @@ export function unexpandedInPod({ containers, initContainers = [] }: kube.PodSpe
 }
 
 /** The message quotes only our own expression, because the rest of the text may be a secret. */
-function warning(field: string, text: string): DeclarationProblem {
+function warning(field: string, text: string, fixOfName = 'use self() in place of selfShell()'): DeclarationProblem {
   const isOrdinal = text.includes(OWN_ORDINAL);
   return {
     ruleId: SELF_SHELL_UNEXPANDED,
@@ -68,6 +75,6 @@ function warning(field: string, text: string): DeclarationProblem {
       `in place of the pod's ${isOrdinal ? 'ordinal' : 'name'}`,
     fix: isOrdinal
       ? `start the program from a script, as in ${shellForm('{ordinal+1}')}; this form also works as a command of byOrdinal()`
-      : 'use self() in place of selfShell()',
+      : fixOfName,
   };
 }

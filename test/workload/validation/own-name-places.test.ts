@@ -60,6 +60,23 @@ test.each<[string, number, number, Place]>([
   ],
   ['the path of a probe', 1, 1, (text) => ({ liveness: kplus.Probe.fromHttpGet(`/${text}`) })],
   ['a hook', 1, 1, (text) => ({ lifecycle: { preStop: kplus.Handler.fromCommand(['leave', text]) } })],
+  ['a file beside an unrelated awk', 1, 1, inFile('db.conf', "awk '{ print; }' /proc/meminfo; exec db $POD_NAME")],
+  [
+    'a file in which sed replaces it second',
+    0,
+    0,
+    inFile('db.conf', 'sed "s/a/b/; s/..POD_NAME./$HOSTNAME/" /config/db.conf'),
+  ],
+  ['a file that Loki expands', 1, 0, inFile('loki.yaml', 'exec loki -config.expand-env=true')],
+  ['rabbitmq.conf', 0, 1, (...args) => ({ ...inFile('rabbitmq.conf')(...args), image: 'rabbitmq:4.1.0' })],
+  [
+    'subPathExpr',
+    0,
+    1,
+    (subPathExpr, workload) => ({
+      volumeMounts: [{ path: '/logs', subPathExpr, volume: kplus.Volume.fromEmptyDir(workload, 'Logs', 'logs') }],
+    }),
+  ],
   ['workingDir', 1, 1, (text) => ({ workingDir: `/${text}` })],
 ])('in %s, self() gets %d warnings and selfShell() gets %d', (_, ofSelf, ofShell, place) => {
   expect([warnings('self', place), warnings('selfShell', place)]).toEqual([ofSelf, ofShell]);
@@ -70,4 +87,17 @@ test('the error for self() in the subPath of a ConfigMap names container.mount()
   const volume = kplus.Volume.fromConfigMap(scope, 'Volume', new kplus.ConfigMap(scope, 'Config'));
   container.mount('/etc/db.conf', volume, { subPath: workload.self('{name}.conf') });
   expect(refusal(scope)).toMatch(/no pod gets its file.*in your code: container\.mount\(\)/);
+});
+
+test('the advice for a hook and for the file of a Secret names forms that are right there', () => {
+  const { workload } = db();
+  const secret = new kplus.Secret(workload, 'Login', { stringData: { 'login.conf': workload.self('user={name}') } });
+  const lifecycle = { preStop: kplus.Handler.fromCommand(['leave', workload.selfShell('{name}')]) };
+  workload
+    .addContainer({ name: 'other', image: 'other:1', lifecycle })
+    .mount('/login', kplus.Volume.fromSecret(workload, 'Volume', secret));
+  expect(workload.findings.filter(({ ruleId }) => ruleId.startsWith('self-')).map(({ fix }) => fix)).toEqual([
+    expect.stringContaining('run a shell and use selfShell()'),
+    expect.stringContaining('keep passwords in the Secret'),
+  ]);
 });
