@@ -107,11 +107,15 @@ export const vctVolumeMode = constraintRule({
   ],
 });
 
-/** Whether `storageClassName: ""` looks intended: the PVC selects its volume, or a PersistentVolume has no class. */
+/** Whether `storageClassName: ""` looks intended: the PVC selects its volume, or a PersistentVolume has no class or is reserved for it. */
 function hasStaticVolumes({ parent, set }: FieldContext): boolean {
+  const index = set!.claims.findIndex((claim) => claim?.spec === parent);
+  const firstClaim = set!.claimName(set!.claimNameAt(index), set!.start);
   return (
     Boolean(parent.selector || parent.volumeName) ||
-    set!.all.ofKind('PersistentVolume').some((volume) => !volume.spec?.storageClassName)
+    set!.all
+      .ofKind('PersistentVolume')
+      .some(({ spec }) => !spec?.storageClassName || spec.claimRef?.name === firstClaim)
   );
 }
 

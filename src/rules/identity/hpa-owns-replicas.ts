@@ -1,5 +1,6 @@
-import { isMadeByKeda } from '../../model/objects/autoscalers';
+import { type Autoscaler, isMadeByKeda } from '../../model/objects/autoscalers';
 import { isDeclared } from '../../model/objects/declared';
+import type { SetView } from '../../model/objects/set-view';
 import { manualPage } from '../../text/manual';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
@@ -17,6 +18,18 @@ export const hpaOwnsReplicas: Rule = {
     const { min: minReplicas, max: maxReplicas = minReplicas, title: name } = scaler;
     const isKeda = scaler.kind === 'ScaledObject';
     const highest = isKeda ? 'warning' : 'error';
+    const second = isKeda ? undefined : set.all.autoscalerOf('ScaledObject', set.namespace, set.name);
+    if (second && !isMadeByKeda(scaler) && !takesOver(second, scaler)) {
+      report({
+        object: second.object,
+        path: ['spec', 'scaleTargetRef'],
+        message: causing(
+          `${name} scales the same StatefulSet`,
+          'two autoscalers cannot both choose its number of replicas',
+        ),
+        fix: 'keep only one of them',
+      });
+    }
     if (replicasWritten) {
       report({
         object,
@@ -43,7 +56,7 @@ export const hpaOwnsReplicas: Rule = {
           `the StatefulSet is declared for ${range[0]} to ${range[1]} replicas, but ${name} scales from ${minReplicas} to ${maxReplicas}`,
           'the PodDisruptionBudget, peer lists and certificates were derived from the declared range',
         ),
-        fix: `declare autoscale: { min: ${minReplicas}, max: ${maxReplicas} }, or keep the autoscaler within the range`,
+        fix: fixOfRange(set, scaler),
       });
     } else if (range?.[0] === 0 && minReplicas > 0 && !isKeda && !isMadeByKeda(scaler)) {
       report({
@@ -69,3 +82,16 @@ export const hpaOwnsReplicas: Rule = {
     }
   },
 };
+
+/** A ScaledObject can name the HorizontalPodAutoscaler that it manages. */
+function takesOver(keda: Autoscaler, horizontal: Autoscaler): boolean {
+  return keda.object.spec.advanced?.horizontalPodAutoscalerConfig?.name === horizontal.object.metadata?.name;
+}
+
+function fixOfRange({ quorum, bootstrapTogether, range }: SetView, { min, max = min }: Autoscaler): string {
+  const keep = 'keep the autoscaler within the range';
+  const declare = `declare autoscale: { min: ${min}, max: ${max} }`;
+  if (min > 0 || range?.[0] === 0) return `${declare}, or ${keep}`;
+  if (quorum || bootstrapTogether) return keep;
+  return `${keep}; or, if the pods are independent and have no peer list, ${declare}`;
+}

@@ -97,10 +97,15 @@ function scrapedTwice(monitor: Json, selected: readonly Json[], all: ObjectSet):
 }
 
 function keepsAllTargets({ relabelings, metricRelabelings }: Json): boolean {
-  const mergesTargets = (step: Json): boolean => MAY_DROP.test(String(step.action)) || step.targetLabel === 'service';
   const filtersByService = ({ sourceLabels }: Json): boolean =>
     list(sourceLabels).some((label) => label === 'service' || label === 'job');
   return !list(relabelings).map(map).some(mergesTargets) && !list(metricRelabelings).map(map).some(filtersByService);
+}
+
+function mergesTargets({ action, regex, targetLabel }: Json): boolean {
+  const dropsListedLabels = /^labeldrop$/i.test(String(action)) && /^[\w|()]+$/.test(String(regex ?? ''));
+  if (dropsListedLabels) return /\bservice\b/.test(String(regex));
+  return MAY_DROP.test(String(action)) || targetLabel === 'service';
 }
 
 /** The StatefulSets of which a Service selects all pods, or one by its name. */

@@ -151,6 +151,8 @@ const CHAINS: readonly Chain[] = [
   { cause: 'integer-fields', effects: ['peer-list-empty'], follows: ofReplicas },
   { cause: 'ordinals-nonnegative', effects: ['peer-list-empty'], follows: ofReplicas },
   { cause: 'replicas-or-autoscale', effects: ['pdb-single-replica', 'peer-list-empty', 'autoscaler-missing'] },
+  // The autoscaler is at fault, so its minimum is no reason to remove the PodDisruptionBudget.
+  { cause: 'hpa-owns-replicas', effects: ['pdb-single-replica'] },
   // The more specific finding is kept, because it says why the pod needs the API token.
   { cause: 'discovery-permitted', effects: ['token-not-mounted'] },
   // The autoscaler seems to be missing only because it names the wrong target.

@@ -6,7 +6,7 @@ import type { ObjectSet } from '../../model/objects/object-set';
 import { ordinalRange } from '../../model/objects/ordinal-range';
 import type { SetView } from '../../model/objects/set-view';
 import { storageClassOf } from '../../model/objects/storage-class';
-import { append } from '../../model/values/collections';
+import { addNew, append } from '../../model/values/collections';
 import { type Json, map, shown } from '../../model/values/json';
 import { abridged } from '../../model/values/up-to-three';
 import { explained } from '../../text/message';
@@ -42,6 +42,10 @@ class Volumes {
   readonly free = new Map<string, Json[]>();
   /** The volumes that are reserved for a PVC which nothing in the manifests creates, by StorageClass. */
   readonly stray = new Map<string, Json[]>();
+  /** The same volumes, by the namespace of that PVC. A reserved volume is bound whatever its class is. */
+  readonly strayByNamespace = new Map<string, Json[]>();
+  /** The volumes that are reserved and not bound yet, by the name of the PVC without its ordinal. */
+  readonly byPrefix = new Map<string, Json[]>();
   readonly classes = new Set<string>();
   private readonly reserved = new Set<string>();
 
@@ -57,8 +61,11 @@ class Volumes {
       // A StatefulSet without a namespace can be applied to any.
       const namespaces = namespace ? [String(namespace), ''] : [];
       for (const each of namespaces) this.reserved.add(claimKey(each, name));
-      const isInUse = uid || namespaces.some((each) => isCreated(all, each, String(name)));
-      if (!isInUse) append(this.stray, storageClass, volume);
+      if (uid) continue;
+      for (const each of namespaces) append(this.byPrefix, claimKey(each, prefixOf(String(name))), volume);
+      if (namespaces.some((each) => isCreated(all, each, String(name)))) continue;
+      append(this.stray, storageClass, volume);
+      for (const each of namespaces) append(this.strayByNamespace, each, volume);
     }
   }
 
@@ -70,10 +77,13 @@ class Volumes {
   }
 }
 
+function prefixOf(claim: string): string {
+  return /^(.*)-(?:0|[1-9]\d*)$/.exec(claim)?.[1] ?? '';
+}
+
 function isCreated(all: ObjectSet, namespace: string, claim: string): boolean {
-  const prefix = /^(.*)-(?:0|[1-9]\d*)$/.exec(claim)?.[1] ?? '';
   return (
-    claimOwners(all).has(claimKey(namespace, prefix)) ||
+    claimOwners(all).has(claimKey(namespace, prefixOf(claim))) ||
     all.find('PersistentVolumeClaim', namespace, claim) !== undefined
   );
 }
@@ -82,7 +92,7 @@ function problemOf(set: SetView, index: number, volumes: Volumes): Problem | und
   const template = set.claims[index];
   const storageClass = storageClassOf(template);
   const range = ordinalRange(set) ?? { first: set.start, last: set.last };
-  if (!volumes.classes.has(storageClass ?? '') || template.spec?.volumeName) return undefined;
+  if (template.spec?.volumeName) return undefined;
   const pods = ordinals(range.first, Math.min(range.last - range.first + 1, MOST_PODS));
   const claims = pods.map((ordinal) => set.claimName(set.claimNameAt(index), ordinal));
   const unserved = claims.filter((claim) => !volumes.hasOneFor(set, claim));
@@ -94,10 +104,17 @@ function problemOf(set: SetView, index: number, volumes: Volumes): Problem | und
   const outcome = isStatic
     ? 'stays Pending, as does its pod'
     : 'stays Pending, or gets a new and empty volume if its StorageClass can create one';
-  const strays = (volumes.stray.get(storageClass ?? '') ?? []).slice(0, MOST_CANDIDATES);
-  const mistyped = mistypedAmong(strays, unserved, set, unserved.length < claims.length);
+  const ofClass = volumes.stray.get(storageClass ?? '') ?? [];
+  const ofNamespace = volumes.strayByNamespace.get(set.namespace) ?? [];
+  const ofTemplate = volumes.byPrefix.get(claimKey(set.namespace, prefixOf(claims[0]))) ?? [];
+  const hasSiblings = unserved.length < claims.length;
+  const mistyped =
+    mistypedAmong(ofClass, unserved, set, { hasSiblings, isOnlyCandidate: true }) ??
+    mistypedAmong(ofNamespace, unserved, set, { isOnlyCandidate: set.claims.length === 1 }) ??
+    surplusAmong(ofTemplate, claims, unserved[0]);
   if (mistyped) return ofMistyped(set, mistyped, outcome);
-  if (!isStatic) return undefined;
+  const listsVolumes = ofTemplate.length > 0 || volumes.classes.has(storageClass ?? '');
+  if (!isStatic || !listsVolumes) return undefined;
   return {
     object: set.object,
     set,
@@ -114,32 +131,54 @@ function problemOf(set: SetView, index: number, volumes: Volumes): Problem | und
 interface Mistyped {
   readonly volume: Json;
   readonly claim: string;
+  /** Whether another volume is reserved for the same PVC. */
+  readonly isSecond?: boolean;
 }
 
-/** @param hasSiblings whether other PVCs of the same template have their volumes */
+/** Finds a volume that is reserved for an ordinal without a pod, or for a PVC that already has one. */
+function surplusAmong(volumes: readonly Json[], claims: readonly string[], unserved: string): Mistyped | undefined {
+  const created = new Set(claims);
+  const served = new Set<string>();
+  for (const volume of volumes) {
+    const { name } = volume.spec.claimRef;
+    if (!created.has(name)) return { volume, claim: unserved };
+    if (!addNew(served, name)) return { volume, claim: unserved, isSecond: true };
+  }
+  return undefined;
+}
+
+/** What suggests that a volume is meant for a template, although the names differ by more than a typo. */
+interface Hints {
+  /** Whether other PVCs of the same template have their volumes. */
+  readonly hasSiblings?: boolean;
+  /** Whether the template has the class of the volume, or is the only template. */
+  readonly isOnlyCandidate: boolean;
+}
+
 function mistypedAmong(
   strays: readonly Json[],
   claims: readonly string[],
   set: SetView,
-  hasSiblings: boolean,
+  hints: Hints,
 ): Mistyped | undefined {
   const sortedWords = (name: string): string => name.split('-').sort().join();
   const ordinalIn = (name: string): number => Number(/\d+$/.exec(name)?.[0]);
   const byOrdinal = new Map(claims.map((claim) => [ordinalIn(claim), claim]));
-  for (const volume of strays) {
+  for (const volume of strays.slice(0, MOST_CANDIDATES)) {
     const { namespace } = volume.spec.claimRef;
     const name = String(volume.spec.claimRef.name);
     const claim = byOrdinal.get(ordinalIn(name));
     if (claim === undefined) continue;
     const isInNamespace = set.namespace === '' || namespace === set.namespace;
-    const isAlike =
-      sortedWords(name) === sortedWords(claim) || isSimilarName(name, claim) || name === set.podName(ordinalIn(name));
-    if (name === claim || (isInNamespace && (isAlike || hasSiblings))) return { volume, claim };
+    const isAlike = sortedWords(name) === sortedWords(claim) || isSimilarName(name, claim);
+    const namesPod = `-${name}`.endsWith(`-${set.podName(ordinalIn(name))}`);
+    const isHinted = hints.hasSiblings || (hints.isOnlyCandidate && namesPod);
+    if (name === claim || (isInNamespace && (isAlike || isHinted))) return { volume, claim };
   }
   return undefined;
 }
 
-function ofMistyped(set: SetView, { volume, claim }: Mistyped, outcome: string): Problem {
+function ofMistyped(set: SetView, { volume, claim, isSecond }: Mistyped, outcome: string): Problem {
   const { namespace, name } = volume.spec.claimRef;
   const place = namespace ? `in namespace ${shown(namespace)}` : 'without a namespace';
   const wanted = name === claim ? 'the namespace of the StatefulSet' : `name: ${claim}`;
@@ -148,7 +187,7 @@ function ofMistyped(set: SetView, { volume, claim }: Mistyped, outcome: string):
     set,
     path: ['spec', 'claimRef'],
     message: explained(
-      `claimRef reserves the volume for the PVC ${shown(name)} ${place}, which nothing in the manifests creates`,
+      `claimRef reserves the volume for the PVC ${shown(name)} ${place}, which ${isSecond ? 'already has another volume' : 'nothing in the manifests creates'}`,
       `no volume is reserved for the PVC ${shown(claim)} of StatefulSet ${shown(set.name)}, which ${outcome}`,
     ),
     fix: `if the volume is meant for that PVC and is not bound yet, write ${wanted} in claimRef; a PVC that is already bound keeps its volume`,

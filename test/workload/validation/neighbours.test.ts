@@ -31,6 +31,7 @@ describe('an autoscaler', () => {
     ['KEDA has its default maximum', range(2), keda(2), [OWNS]],
     ['KEDA idles below the range', range(2), keda(2, 5, { idleReplicaCount: 0 }), [OWNS]],
     ['KEDA scales a fixed quorum', { members }, keda(3, 10), [OWNS]],
+    ['KEDA scales a quorum down to one', { members }, keda(1, 10), [OWNS]],
     ['KEDA scales a quorum down to two', { members }, keda(2, 10), [OWNS, 'warning pdb-quorum']],
     [
       'KEDA targets a Deployment by default',
@@ -41,6 +42,17 @@ describe('an autoscaler', () => {
     ['a HorizontalPodAutoscaler never reaches zero', range(0), hpa, [OWNS]],
   ])('gives the right findings if %s', (_, props, scaler, expected) => {
     expect(beside(db(props), scaler)).toEqual(expected);
+  });
+
+  test('gets a warning if there is a second one', () => {
+    const horizontal = { ...hpa, spec: { ...hpa.spec, minReplicas: 2 } };
+    expect(beside(db(range(2)), horizontal, keda(2, 5))).toEqual([OWNS]);
+  });
+
+  test('that scales a quorum to zero is not met with the advice to declare that', () => {
+    const made = db({ ...range(3), members });
+    beside(made, keda(0, 5));
+    expect(mistakes(made.workload).map(({ fix }) => fix)).toEqual(['keep the autoscaler within the range']);
   });
 
   test.each([members, Members.primary()])('may not scale members to zero (case %#)', (each) => {
@@ -58,6 +70,16 @@ test.each<[string, { untracked?: boolean; client?: boolean; endpoint?: object; s
   ],
   ['another namespace', { spec: { namespaceSelector: { matchNames: ['other'] } } }, []],
   ['two Services, and drops targets', { endpoint: { relabelings: [{ action: 'drop' }] } }, []],
+  [
+    'two Services, and drops the label service',
+    { endpoint: { relabelings: [{ action: 'labeldrop', regex: 'job|service' }] } },
+    [],
+  ],
+  [
+    'two Services, and drops another label',
+    { endpoint: { relabelings: [{ action: 'labeldrop', regex: 'container' }] } },
+    ['the selector matches the Services'],
+  ],
   ['two Services without its port', { endpoint: { port: 'other' } }, []],
   ['only labels of the pods', { untracked: true }, ['the selector matches the pods']],
 ])(
@@ -100,4 +122,25 @@ test.each<[string, string, boolean]>([
       };
     });
   expect(beside(made, ...volumes)).toEqual(warns ? ['warning volume-claim-ref'] : []);
+});
+
+test.each<[string | undefined, string, string[]]>([
+  ['', 'logs-db-0 logs-db-1 logs-db-2', []],
+  ['manual', 'logs-db-0 logs-db-1 logs-db-2 logs-db-3', []],
+  [undefined, 'files-web-0 files-web-1', []],
+  ['', 'logs-db-0 logs-db-1', ['warning volume-claim-ref']],
+  ['manual', 'logs-db-1 logs-db-2 logs-db-3', ['warning volume-claim-ref']],
+  ['manual', 'logs-db-0 logs-db-0 logs-db-0', ['warning volume-claim-ref']],
+  ['manual', 'storage-db-0 storage-db-1 storage-db-2', ['warning volume-claim-ref']],
+  [undefined, 'db-logs-0 db-logs-1 db-logs-2', ['warning volume-claim-ref']],
+])('PVCs of the class %j and volumes of the class manual for %s give %j', (storageClassName, claims, expected) => {
+  const made = db();
+  made.workload.claim('logs', { storage: Size.gibibytes(1), storageClassName }).mount(made.container, '/logs');
+  const common = { storageClassName: 'manual', capacity: { storage: '1Gi' }, accessModes: ['ReadWriteOnce'] };
+  const volumes = claims.split(' ').map((name): Manifest => ({
+    apiVersion: 'v1',
+    kind: 'PersistentVolume',
+    spec: { ...common, claimRef: { namespace: 'prod', name } },
+  }));
+  expect(beside(made, ...volumes)).toEqual(expected);
 });
