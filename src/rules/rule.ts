@@ -149,6 +149,8 @@ export const ENTRY_WITHOUT_VALUE = 'entry-without-value';
 export const SELF_UNEXPANDED = 'self-unexpanded';
 /** `addPodFile()` has an override for a pod that does not exist. */
 export const POD_FILE_UNUSED = 'pod-file-unused';
+/** A template of `addPodFile()` has a mistyped placeholder. */
+export const POD_FILE_PLACEHOLDER = 'pod-file-placeholder';
 /** The ConfigMap of `addPodFile()` is too large. */
 export const POD_FILES_SIZE = 'pod-files-size';
 
@@ -219,6 +221,7 @@ export const OF_DECLARATIONS: readonly string[] = [
   SELF_SHELL_UNEXPANDED,
   SELF_UNEXPANDED,
   POD_FILE_UNUSED,
+  POD_FILE_PLACEHOLDER,
   POD_FILES_SIZE,
   POD_METADATA_IGNORED,
   SOFTWARE_EMPTY_MEMBER,

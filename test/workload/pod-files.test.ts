@@ -74,7 +74,7 @@ describe('addPodFile()', () => {
     ['is not the absolute path of a file', ['b.conf', 'x']],
     ['is not the absolute path of a file', ['/etc/{name}.conf', 'x']],
     ['which was added before', ['/etc/db.conf', 'x']],
-    ['has no pod with ordinal 3', ['/b', 'x', override(3, 'y')]],
+
     ['expected a string as the template', ['/b', undefined as any]],
     ['containers is empty', ['/b', 'x', { containers: [] }]],
     ['no peer Services are declared', ['/b', '{peerFqdn}']],
@@ -83,6 +83,16 @@ describe('addPodFile()', () => {
     const { workload, chart: scope } = withFile('x');
     workload.addPodFile(...args);
     expect(refusal(scope)).toContain(message);
+  });
+
+  test.each<[string, string[], Parameters<typeof withFile>]>([
+    ['an override without a pod', ['pod-file-unused'], ['x', {}, override(3, 'y')]],
+    ['an override of a stopped StatefulSet', [], ['x', { replicas: 0 }, override(0, 'y')]],
+    ['swapped letters', ['pod-file-placeholder'], ['{fqnd}']],
+    ['spaces in an offset', ['pod-file-placeholder'], ['{ordinal + 1}']],
+    ['other words in braces', [], ['{post} {names} ${ordinals} {fqdns}', {}, { literals: ['{fqdns}'] }]],
+  ])('answers %s with the warnings %j', (_, expected, args) => {
+    expect(ruleIds(withFile(...args).workload, 'warning').filter((id) => id.startsWith('pod-file'))).toEqual(expected);
   });
 
   test('warns if the ConfigMap is too large for a client-side apply', () => {
@@ -149,5 +159,20 @@ describe('the files of single pods', () => {
       /diff-stored-setting|diff-data-moved|(?<=key )db-\d_etc_nats\.conf/g,
     );
     expect([...new Set(found)].sort()).toEqual(expected);
+  });
+
+  test('are named as the cause of a hazard that only one pod has', () => {
+    const moved = nats(config('{name}'), override(3, config('{name}', '/data/new')));
+    const { changes, detailsOf } = compare(nats(config('{name}')).objects(), moved.objects(), {
+      minor: 37,
+      settings: readConfig('settings.yaml', ''),
+    });
+    const { causes } = detailsOf(changes.find(({ ruleId }) => ruleId === 'diff-data-moved')!);
+    expect(causes.map(({ place }) => place.path)).toEqual([['data', 'db-3_etc_nats.conf']]);
+  });
+
+  test('are what the fix changes if only one pod has a mistake', () => {
+    const { findings } = nats(config('{name}'), override(3, config('{name}', '/srv'))).workload;
+    expect(findings.find(({ ruleId }) => ruleId === 'data-off-claim')?.fix).toContain('correct the files of that pod');
   });
 });

@@ -8,10 +8,12 @@ import type { Pair } from './pairs';
 import type { Renderings } from './renderings';
 import { Sets } from './sets';
 import { stableField } from '../../check/engine/baseline';
+import { PodFilesView } from '../../model/objects/pod-files';
+import type { SetView } from '../../model/objects/set-view';
 import { valueAt } from '../../model/secrets/in-objects';
 import { type FieldPath, type Json, isMap } from '../../model/values/json';
 import { RULES, judge } from '../../rules/engine';
-import { referencesOf } from '../data/configuration';
+import { pairsByPod, referencesOf } from '../data/configuration';
 import { fileKindOf } from '../review/files';
 
 /** Tests whether a hazard still occurs when these objects replace the new manifests. */
@@ -34,8 +36,9 @@ export class Causes {
 
   /** @param object the object in the new manifests that has the hazard */
   of(object: Json, hazard: FieldChange): Edit[] {
-    const test = this.testFor(object, hazard);
-    if (test === undefined || this.searchesLeft-- <= 0) return [];
+    const test = this.searchesLeft > 0 ? this.testFor(object, hazard) : undefined;
+    if (test === undefined) return [];
+    this.searchesLeft--;
     const pairs = this.pairsAround(object);
     const objectsWith = (replaced?: Pair, replacement?: Json): Json[] =>
       pairs.flatMap((pair) => (pair === replaced ? replacement : pair.next) ?? []);
@@ -58,10 +61,17 @@ export class Causes {
     }
     const old = this.renderings.predecessorOf(object);
     if (object.kind !== 'StatefulSet' || old === undefined) return undefined;
+    const hasHazard = (from: SetView, to: SetView): boolean =>
+      compareData(from, to, { live }).hazards.some(
+        (other) => other.ruleId === ruleId && isSame(other.identity, identity),
+      );
+    const [first, ...others] = pairsByPod(before.viewOf(old), after.viewOf(object));
+    // The hazard may come from the files of another pod than the first.
+    const isOfFirst = others.length === 0 || hasHazard(...first);
+    const [otherPod] = isOfFirst ? [] : (others.find((pair) => hasHazard(...pair)) ?? []);
     return (objects) => {
-      const set = objects.find(({ kind }) => kind === 'StatefulSet');
-      const { hazards } = compareData(before.viewOf(old), new Sets(objects, settings.images).viewOf(set), { live });
-      return hazards.some((other) => other.ruleId === ruleId && isSame(other.identity, identity));
+      const set = new Sets(objects, settings.images).viewOf(objects.find(({ kind }) => kind === 'StatefulSet'));
+      return otherPod ? hasHazard(otherPod, new PodFilesView(set, otherPod.fileOrdinal)) : hasHazard(first[0], set);
     };
   }
 

@@ -1,5 +1,6 @@
 import { Names, hostFqdn, peerFqdn, peerServiceName, podName, serviceFqdn, shortNames } from './names';
 import { stableId, stableUuid } from './stable-id';
+import { differsBySlip } from '../../text/nearest';
 
 /** A placeholder: `{fqdn}`, `{ordinal}`, `{ordinal+1}`; other braces stay as they are. */
 const PLACEHOLDER = /\{([a-zA-Z]+)([+-]\d+)?\}/g;
@@ -69,10 +70,27 @@ export function fill(template: string, placeholders: Placeholders): string {
  */
 export function fillFile(template: string, placeholders: Placeholders, literals: readonly string[] = []): string {
   return template.replace(PLACEHOLDER, (text: string, _word: string, _offset: string, at: number) => {
-    const [before, after] = [template[at - 1], template[at + text.length]];
-    const isOfProgram = before === '$' || before === '%' || (before === '{' && after === '}');
-    return isOfProgram || literals.includes(text) ? text : fill(text, placeholders);
+    return isOfProgram(template, at, text) || literals.includes(text) ? text : fill(text, placeholders);
   });
+}
+
+function isOfProgram(template: string, at: number, text: string): boolean {
+  const [before, after] = [template[at - 1], template[at + text.length]];
+  return before === '$' || before === '%' || (before === '{' && after === '}');
+}
+
+/** Ordinary words such as `{post}` and `{names}` are too close to the other placeholders to be taken for typos. */
+const DISTINCTIVE: readonly string[] = ['fqdn', 'ordinal', 'serviceFqdn', 'peerFqdn'];
+
+/** The texts in a file that are almost a placeholder, each with the placeholder that was probably meant. */
+export function mistypedPlaceholders(template: string): Map<string, string> {
+  const found = new Map<string, string>();
+  for (const { 0: text, 1: word, 2: offset = '', index } of template.matchAll(/\{([a-zA-Z]+)( ?[+-] ?\d+)?\}/g)) {
+    const similar = DISTINCTIVE.find((each) => each === word || differsBySlip(each, word));
+    const meant = `{${similar}${offset.replace(/ /g, '')}}`;
+    if (similar && meant !== text && !isOfProgram(template, index, text)) found.set(text, meant);
+  }
+  return found;
 }
 
 /** Placeholder values for a member whose ordinal is known at synth time. */

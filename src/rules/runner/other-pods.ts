@@ -47,5 +47,10 @@ function withPodName(problem: Problem, pod: SetView): Problem {
   return {
     ...problem,
     message: withSuffix(problem.message, ` (with the files of pod ${pod.podName(pod.fileOrdinal)})`),
+    // The rule's own fix may change the pod template, which is right for the earlier pods.
+    ...(problem.object === pod.object && {
+      fix: 'correct the files of that pod, because a change of the pod template also affects the others; if the pod already has data, move it first',
+      correction: undefined,
+    }),
   };
 }

@@ -3,10 +3,16 @@ import type * as kplus from 'cdk8s-plus-28';
 import { describeArgument } from '../../io/describe-argument';
 import { POD_NAME_ENV } from '../../model/identity/labels';
 import { POD_FILES_VOLUME, podFileKey, podFilesName, podName } from '../../model/identity/names';
-import { type Placeholders, fillFile, knownMember, peerPlaceholder } from '../../model/identity/template';
+import {
+  type Placeholders,
+  fillFile,
+  knownMember,
+  mistypedPlaceholders,
+  peerPlaceholder,
+} from '../../model/identity/template';
 import { normalPath } from '../../model/objects/mounts';
 import { addNew } from '../../model/values/collections';
-import { POD_FILES_SIZE, POD_FILE_UNUSED } from '../../rules/rule';
+import { POD_FILES_SIZE, POD_FILE_PLACEHOLDER, POD_FILE_UNUSED } from '../../rules/rule';
 import type * as kube from '../renderers/kubernetes';
 import type { StatefulIdentity } from '../stateful-identity';
 import type { PodFileOptions } from '../stateful-workload-props';
@@ -68,7 +74,7 @@ export class PodFiles {
   }
 
   public problems(): DeclarationProblem[] {
-    return [...this.files.flatMap((file) => [...this.problemsOf(file)]), ...this.sizeProblems()];
+    return [...this.files.flatMap((file) => [...this.problemsOf(file), ...typosIn(file)]), ...this.sizeProblems()];
   }
 
   /**
@@ -160,9 +166,10 @@ export class PodFiles {
           message: `ordinal ${ordinal} has two overrides, so one of them would be ignored`,
           fix: 'keep one of them',
         };
-      } else if (!identity._has(ordinal)) {
+      } else if (!identity._has(ordinal) && identity._possible.length > 0) {
         yield {
           ruleId: POD_FILE_UNUSED,
+          severity: 'warning',
           acknowledgeable: true,
           field,
           message: `the StatefulSet has no pod with ordinal ${ordinal}, so no pod would get that override`,
@@ -195,6 +202,19 @@ export class PodFiles {
       },
     ];
   }
+}
+
+function typosIn(file: PodFile): DeclarationProblem[] {
+  const templates = [file, ...(file.overrides ?? [])].map(({ template }) => textOf(template));
+  const typos = [...mistypedPlaceholders(templates.join('\n'))].filter(([text]) => !file.literals?.includes(text));
+  return typos.map(([text, meant]) => ({
+    ruleId: POD_FILE_PLACEHOLDER,
+    severity: 'warning',
+    acknowledgeable: true,
+    field: callOf(file),
+    message: `${text} is not a placeholder, so every pod gets it as it is written`,
+    fix: `write ${meant}, or list ${text} in literals`,
+  }));
 }
 
 function callOf({ path }: PodFile): string {
