@@ -38,6 +38,7 @@ const BY_RULE: Readonly<Record<string, PropAdvice>> = {
   },
   'network-policy-admits-clients': { write: 'clients of addNetworkPolicy(), which also replaces isolate' },
   'pod-file-exists': { write: 'addPodFile(), which writes a file for each pod' },
+  'run-as-non-root': { write: 'runAs, or securityContext: { ensureNonRoot: false } for a container that needs root' },
   'readiness-probe-present': { write: 'readiness of addContainer()' },
   'vct-unmounted': { write: 'mount() on the result of claim()' },
 };
