@@ -8,6 +8,7 @@ import { type ChangesReport, totalsOf } from '../../src/diff/reports/report';
 import { scriptOf } from '../../src/diff/reports/script';
 import { textChanges } from '../../src/diff/reports/text';
 import { valuesOf } from '../../src/diff/reports/values';
+import { formatField } from '../../src/diff/engine/field';
 
 describe('the json report of diff', () => {
   test('is one object with the changes and their positions, the restart forecasts and the notes', () => {
@@ -132,7 +133,7 @@ describe('the sections of a diff report', () => {
   test('list rejected changes before harmless ones', () => {
     const [part] = partsIn(compared({ 'db:1.2.3': 'db:1.2.4', 'serviceName: db': 'serviceName: other' }));
     expect([part.owner.name, part.forecast?.restarts]).toEqual(['db', 'none']);
-    expect(part.entries.map(({ level, rows }) => `${level} ${rows[0].field}`)).toEqual([
+    expect(part.entries.map(({ level, rows }) => `${level} ${formatField(rows[0].field)}`)).toEqual([
       'rejected spec.serviceName',
       'harmless container db, image',
     ]);

@@ -7,6 +7,7 @@ import type { SetView } from '../../model/objects/set-view';
 import { addNew } from '../../model/values/collections';
 import { type Json, list } from '../../model/values/json';
 import { isSame } from '../engine/differences';
+import { type Field, formatField } from '../engine/field';
 
 export function referencesOf(set: SetView): ConfigReference[] {
   const ofContainers = set.containers.flatMap(({ container }) => [
@@ -18,7 +19,6 @@ export function referencesOf(set: SetView): ConfigReference[] {
 
 /** The old and the new version of a ConfigMap or Secret that both the old and the new pods refer to. */
 interface SharedConfiguration {
-  readonly title: string;
   readonly from?: Json;
   readonly to?: Json;
 }
@@ -29,7 +29,7 @@ export function sharedConfiguration(old: SetView, next: SetView): SharedConfigur
     .filter(({ kind, name }) => used.delete(`${kind} ${name}`))
     .map(({ kind, name }) => {
       const [from, to] = [old, next].map((set) => set.all.find(kind, set.namespace, name));
-      return { title: `${kind} ${name}`, from, to };
+      return { from, to };
     });
 }
 
@@ -67,12 +67,12 @@ function ownFilesOf(set: SetView, other: SetView): string[][] {
 }
 
 /** Joins the results for the pairs of `pairsByPod()`, and leaves out those that an earlier pod has given. */
-export function mergedPods<T extends { readonly message: string; readonly field?: string }>(
+export function mergedPods<T extends { readonly message: string; readonly field?: Field }>(
   results: ReadonlyArray<readonly T[]>,
 ): T[] {
   const [first, ...others] = results;
   if (others.length === 0) return [...first];
-  const keyOf = ({ field, message }: T): string => `${field} ${message}`;
+  const keyOf = ({ field, message }: T): string => `${field && formatField(field)} ${message}`;
   const known = new Set(first.map(keyOf));
   return [...first, ...others.flat().filter((each) => addNew(known, keyOf(each)))];
 }

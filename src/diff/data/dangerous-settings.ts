@@ -4,6 +4,7 @@ import { dataMounts } from './volumes';
 import type { Value } from '../../model/objects/container-inputs';
 import type { DestructiveSetting, RemovedSettings } from '../../software/upgrades/upgrades';
 import { isBefore } from '../../software/upgrades/version';
+import { containerField } from '../engine/field';
 
 /** Reports settings that the new version of a server no longer has, unless the old container already had the same problem. */
 export function compareRemovedSettings(old: ComparedContainer, next: ComparedContainer, outcome: DataOutcome): void {
@@ -31,7 +32,7 @@ export function compareDestructiveSettings(
     const message = `${next.release!.software.title}: ${fact.what}: ${fact.outcome}`;
     const source = old.unreadSource(next) ?? next.unreadSource(old);
     if (source !== undefined) {
-      outcome.review(`container ${next.name}`, `${message}; ${source} is not in the manifests and may override this`);
+      outcome.review(containerField(next.name), `${message}; ${source} is not in the manifests and may override this`);
     } else {
       const path = fact.names === undefined ? next.holder.path : next.ownValuesOf(fact.names)[0].origin;
       outcome.hazard('diff-destructive-setting', path, message, { what: fact.id, values: [] });

@@ -13,6 +13,7 @@ import { isEphemeral, missesVolumes } from '../../model/paths/landing';
 import { list } from '../../model/values/json';
 import { NO_SERVER_PROGRAM, TOOL_PROGRAM } from '../../software/helpers';
 import { applicationOf } from '../../software/recognition';
+import { type Field, containerField, itemIn } from '../engine/field';
 
 const RULE = 'diff-data-ephemeral';
 /** The rule of `check` that users acknowledge when they mean their data to be disposable. */
@@ -153,7 +154,7 @@ function meansNoVolume({ object }: SetView): boolean {
 
 function reviewLoss(container: ComparedContainer, lost: LostDirectory, title: string, outcome: DataOutcome): void {
   outcome.review(
-    lost.mount === undefined ? `container ${container.name}, volumeMounts` : fieldOf(container, lost.mount),
+    lost.mount === undefined ? containerField(container.name, 'volumeMounts') : fieldOf(container, lost.mount),
     `each pod that restarts starts empty, ${reasonFor(lost)}; make sure that what ${title} writes there is only a cache, or also exists elsewhere`,
   );
 }
@@ -214,6 +215,6 @@ function hasClaimBelow(container: ComparedContainer, directory: string): boolean
   return mounts(container).some(({ at, keptBy }) => keptBy !== undefined && at.startsWith(`${directory}/`));
 }
 
-function fieldOf({ name }: ComparedContainer, { at }: Mount): string {
-  return `container ${name}, mount ${at}`;
+function fieldOf({ name }: ComparedContainer, { at }: Mount): Field {
+  return itemIn(containerField(name), 'mount', at);
 }

@@ -14,6 +14,7 @@ import { VERSION_ANNOTATION } from '../../model/identity/labels';
 import type { SetView } from '../../model/objects/set-view';
 import { type Json, list, map } from '../../model/values/json';
 import { isSame } from '../engine/differences';
+import { objectField } from '../engine/field';
 
 export interface DataOptions {
   /** Whether the old objects were read from a cluster. */
@@ -83,10 +84,10 @@ function reportRemovedServer(container: ComparedContainer, next: SetView, outcom
  * side counts only if it was read from a cluster, because otherwise it is already reported as removed.
  */
 function noteOneSidedConfiguration(old: SetView, next: SetView, live: boolean, outcome: DataOutcome): void {
-  for (const { title, from, to } of sharedConfiguration(old, next)) {
+  for (const { from, to } of sharedConfiguration(old, next)) {
     if (from === undefined ? to === undefined : to !== undefined || !live) continue;
     outcome.review(
-      title,
+      objectField(from ?? to),
       from
         ? 'is only in the old manifests, but the pods still use it; make sure that it stays in the cluster with the same values'
         : 'is only in the new manifests; make sure that it has the same values as the one that the pods use now',

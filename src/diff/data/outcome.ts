@@ -1,6 +1,7 @@
 import type { FieldPath } from '../../model/values/json';
 import { type FieldChange, hazard } from '../engine/change';
 import type { Concern } from '../review/concern';
+import type { Field } from '../engine/field';
 
 /** Collects the hazards and concerns about the data of one StatefulSet. */
 export class DataOutcome {
@@ -8,7 +9,7 @@ export class DataOutcome {
   readonly concerns: Concern[] = [];
 
   /** Records a change whose effect on the data the manifests do not show. See `Concern` for the parameters. */
-  review(field: string, message: string, path?: FieldPath, risk?: string): void {
+  review(field: Field, message: string, path?: FieldPath, risk?: string): void {
     this.concerns.push({ topic: 'data', field, message, path, risk });
   }
 

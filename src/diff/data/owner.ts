@@ -5,6 +5,7 @@ import { list, map } from '../../model/values/json';
 import { BITNAMI_USER } from '../../software';
 import type { StatedFacts } from '../../software/stated/stated-images';
 import { shortName } from '../../software/upgrades';
+import { containerField } from '../engine/field';
 
 const ROOT = 0;
 
@@ -21,7 +22,7 @@ export function compareOwners(old: ComparedContainer, next: ComparedContainer, o
     const isMirror = runAsUser(old) === runAsUser(next) && shortName(old.image) === shortName(next.image);
     if (!isMirror) {
       outcome.review(
-        `container ${next.name}, ${userField(next).at(-1)}`,
+        containerField(next.name, String(userField(next).at(-1))),
         `container "${next.name}" may no longer be able to write its files: ` +
           `the user that ${owner === undefined ? old.image : next.image} runs as is not known`,
         userField(next),

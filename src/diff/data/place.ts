@@ -17,6 +17,7 @@ import { claimNames, normalPath } from '../../model/objects/mounts';
 import { BESIDE_DATA } from '../../software/helpers';
 import type { DataDirectory, SettingNames } from '../../software/software';
 import type { Release } from '../../software/upgrades';
+import { containerField, itemIn } from '../engine/field';
 
 const RULE = 'diff-data-moved';
 /** Names of settings that say where unknown software keeps its data. */
@@ -83,7 +84,7 @@ class DataDirectories {
         continue;
       }
       this.outcome.review(
-        `container ${next.name}, mount ${mount.at}`,
+        itemIn(containerField(next.name), 'mount', mount.at),
         `container "${next.name}" may have data in ${mount.at}: ${mount.title} now hides that directory of ${outer.title}`,
         mount.path,
       );
@@ -110,7 +111,7 @@ class DataDirectories {
     if (isHidden || [...before, ...after].some(({ unknown }) => unknown)) {
       if (before[0]?.value !== after[0].value) {
         this.outcome.review(
-          `container ${next.name}, ${after[0].name || before[0]?.name || 'volumeMounts'}`,
+          containerField(next.name, after[0].name || before[0]?.name || 'volumeMounts'),
           `the data directory of container "${next.name}" may change, but the manifests do not show its value`,
         );
       }
@@ -160,7 +161,7 @@ class DataDirectories {
     const elsewhere = mounts(next).find((each) => isSameLocation(each, mount));
     if (elsewhere && [...paths.values()].some(({ value }) => mountOf(next, value) === elsewhere)) {
       this.outcome.review(
-        `container ${next.name}, mount ${elsewhere.at}`,
+        itemIn(containerField(next.name), 'mount', elsewhere.at),
         `the mount of ${mount.title} moves from ${mount.at} to ${elsewhere.at}, which a new setting points to; ` +
           'check that the data was in that directory',
         elsewhere.path,
@@ -181,7 +182,7 @@ class DataDirectories {
       name !== 'HOME' && mountOf(old, value) === mount && mountOf(next, value) !== moved;
     if ([...namedPaths(next).values()].some(namesOldPlace) || (moved.readOnly && !mount.readOnly)) return false;
     this.outcome.review(
-      `container ${next.name}, mount ${moved.at}`,
+      itemIn(containerField(next.name), 'mount', moved.at),
       `the mount of ${mount.title} moves from ${mount.at} to ${moved.at}, together with HOME; ` +
         'check that the program finds its data through HOME, and has not stored the old path',
       moved.path,
@@ -216,7 +217,7 @@ class DataDirectories {
     );
     if (mover && proposed.keptBy) {
       outcome.review(
-        `container ${next.name}, ${directory.name || 'volumeMounts'}`,
+        containerField(next.name, directory.name || 'volumeMounts'),
         `container "${next.name}" looks for its data in a different location; check that init container "${mover.name}" moves it there`,
       );
       return;

@@ -7,6 +7,7 @@ import { parseImage } from '../../software/image';
 import { type Release, shortName } from '../../software/upgrades';
 import { releaseLineOf } from '../../software/upgrades/release-line';
 import { olderMinor, olderPatch, otherMajor, otherMinor, versionOf } from '../../software/upgrades/version';
+import { containerField } from '../engine/field';
 
 /** The reason why the new image cannot open the data or, if `uncertain`, might not be able to. */
 interface Objection {
@@ -21,7 +22,7 @@ interface Objection {
 export function comparePrograms(old: ComparedContainer, next: ComparedContainer, outcome: DataOutcome): void {
   if (next.release?.overruled !== undefined) {
     outcome.review(
-      `container ${next.name}, image`,
+      containerField(next.name, 'image'),
       `${next.image} may not work in pods that are configured for version ${next.release.overruled}; ` +
         'the data hazards are based on the image tag',
       [...next.holder.path, 'image'],
@@ -46,7 +47,7 @@ function report(
 ): void {
   if (objection === undefined) return;
   if (objection.uncertain) {
-    outcome.review(`container ${next.name}, image`, objection.message, [...next.holder.path, 'image'], objection.risk);
+    outcome.review(containerField(next.name, 'image'), objection.message, [...next.holder.path, 'image'], objection.risk);
   } else {
     const path =
       old.image === next.image ? ['metadata', 'annotations', VERSION_ANNOTATION] : [...next.holder.path, 'image'];

@@ -7,6 +7,7 @@ import type { Value } from '../../model/objects/container-inputs';
 import { shown } from '../../model/values/json';
 import type { StoredSetting } from '../../software/upgrades/upgrades';
 import { generatedValueHint } from '../engine/generated-secrets';
+import { containerField, itemIn } from '../engine/field';
 
 const RULE = 'diff-stored-setting';
 /** Variables that software of any kind tends to store at its first start. */
@@ -36,7 +37,7 @@ export function compareStored(
   );
   for (const variable of changed) {
     outcome.review(
-      `container ${next.name}, variable ${variable.name}`,
+      itemIn(containerField(next.name), 'variable', variable.name),
       `${next.image} may have stored the old value of ${variable.name} with its data`,
       variable.origin,
     );
@@ -65,7 +66,7 @@ function compareSetting(
   if (!old.meets({ matches: fact.matches }) || !next.meets({ unless: fact.unless })) return;
   const setting = proposed?.name || previous?.name || '';
   const subject = `${next.release!.software.title}: ${fact.what}${setting === '' || setting.endsWith(fact.what) ? '' : ` (${setting})`}`;
-  const field = `container ${next.name}, ${setting || fact.what}`;
+  const field = containerField(next.name, setting || fact.what);
   if (!proposed) {
     if (fact.betweenMembers) {
       outcome.review(

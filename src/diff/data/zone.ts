@@ -20,7 +20,7 @@ export function compareZones(old: SetView, next: SetView, outcome: DataOutcome):
     const isNarrowed = lost !== undefined || (namedIn(after)?.length === 1 && isSpread(old, label));
     if (!isNarrowed || (what === 'node' && !hasLocalVolumes(old))) {
       outcome.review(
-        field,
+        { path: [field] },
         `the pods are now restricted to certain ${what}s, and the manifests do not show whether their volumes are available there`,
         next.podPath(field),
       );

@@ -15,6 +15,7 @@ import { withScriptFields } from '../reports/script-fields';
 import { changeWithoutSecrets, remarksWithoutSecrets } from '../reports/without-secrets';
 import { withoutValues } from '../reports/without-values';
 import { reviewKustomizations } from '../review/kustomize';
+import { describedField } from './field';
 
 /** The largest number of pods that a Kubernetes cluster is designed for. */
 export const PODS_OF_A_CLUSTER = 150_000;
@@ -109,7 +110,8 @@ function compareRenderings(
   };
 }
 
-function asReview({ namespace, name, ...concern }: NotJudged): Review {
+function asReview({ namespace, name, topic, field, message }: NotJudged): Review {
+const concern = { topic, field: describedField(field), message };
   return { kind: 'StatefulSet', namespace, name, concern, places: [], isListed: true };
 }
 

@@ -12,6 +12,7 @@ import { type Json, map } from '../../model/values/json';
 import { COPYING_PAGE } from '../../software/copying';
 import { changedPaths, listed } from '../review/concern';
 import { reviewMetadata } from '../review/metadata';
+import { formatField } from './field';
 
 /** The number of objects that one side must lack before it is suspected of being incomplete, or that are named as a group. */
 const MANY = 3;
@@ -140,15 +141,15 @@ function whatChanges(
 ): string[] {
   if (old === undefined || next === undefined) return [old === undefined ? 'added' : 'removed'];
   const [from, to] = [oldStored, newStored].map((stored) => withoutMetadata(stored, isPodReviewed));
-  const metadata = (kind: string, prefix: string, metadataOf: (stored: Json) => Json): string[] =>
-    reviewMetadata({ kind, prefix, from: metadataOf(oldStored), to: metadataOf(newStored) }, selectedLabels).map(
-      ({ field }) => field,
+  const metadata = (kind: string, metadataOf: (stored: Json) => Json, isPodTemplate = false): string[] =>
+    reviewMetadata({ kind, isPodTemplate, from: metadataOf(oldStored), to: metadataOf(newStored) }, selectedLabels).map(
+      ({ field }) => formatField(field),
     );
   const fields = [
     ...changedPaths(from, to, MOST_FIELDS),
-    ...metadata(next.kind, '', (stored) => stored.metadata),
-    ...metadata('Job', '', (stored) => stored.spec?.jobTemplate?.metadata),
-    ...metadata('Pod', 'pod ', ({ spec }) => (spec?.jobTemplate?.spec ?? spec)?.template?.metadata),
+    ...metadata(next.kind, (stored) => stored.metadata),
+    ...metadata('Job', (stored) => stored.spec?.jobTemplate?.metadata),
+    ...metadata('Pod', ({ spec }) => (spec?.jobTemplate?.spec ?? spec)?.template?.metadata, true),
   ];
   return [...new Set(fields)];
 }

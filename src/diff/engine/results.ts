@@ -14,6 +14,7 @@ import { type Json, formatPath } from '../../model/values/json';
 import { containersIn } from '../review/class-server';
 import type { Concern } from '../review/concern';
 import { podSpecIn } from '../review/users';
+import { formatField } from './field';
 
 /** Collects what the steps of a comparison find. */
 export class Results {
@@ -97,7 +98,8 @@ export class Results {
   /** Lists changes of a StatefulSet for review, unless their fields already have a more specific report. */
   addConcerns(set: Json, concerns: readonly Concern[]): void {
     for (const concern of concerns) {
-      const { topic, field, message, path } = concern;
+      const { topic, message, path } = concern;
+const field = formatField(concern.field);
       const covered = this.coveredIn(set);
       const isAboutData = topic === 'data';
       const review = this.reviewOf(set, concern);

@@ -14,12 +14,12 @@ import { hazard, none, ofWholeObject } from '../engine/change';
 import { changedKeys, isSame } from '../engine/differences';
 import { isLive, lastApplied } from '../engine/kept';
 import type { ObjectChange } from '../engine/object-changes';
-import { nameOf } from '../engine/object-names';
 import type { Renderings } from '../engine/renderings';
 import type { Results } from '../engine/results';
 import { type Concern, inObject } from '../review/concern';
 import { fileKindOf } from '../review/files';
 import { reviewMetadata } from '../review/metadata';
+import { fieldIn, itemIn, objectField } from '../engine/field';
 
 const COMPARE_WITH_LIVE = `${manualPage('guides/cluster-dns.md')}#review-a-change`;
 const RISKS = {
@@ -202,7 +202,7 @@ function reviewKeys(change: ObjectChange, isRejected: boolean, results: Results)
     const risk = old === undefined ? RISKS.added : isOnlyLive ? RISKS.onlyLive : RISKS.changed;
     // The braces of a rejected Corefile may be what is wrong with it, so they are shown.
     const file = isCorefile ? (isRejected ? 'settings' : 'corefile') : fileKindOf(place, to ?? from ?? '');
-    const field = `ConfigMap ${nameOf(next)}, key ${key}`;
+    const field = itemIn(objectField(next), 'key', key);
     results.addConcerns(next, [
       { topic: 'network', field, message: `${what}; ${risk}`, risk, values: { from, to, place, file } },
     ]);
@@ -211,20 +211,20 @@ function reviewKeys(change: ObjectChange, isRejected: boolean, results: Results)
 
 function reviewOtherFields({ next, oldStored, newStored }: ObjectChange, { selectedLabels }: Renderings): Concern[] {
   if (oldStored === undefined) return [];
-  const prefix = `ConfigMap ${nameOf(next)}, `;
+  const owner = objectField(next);
   const annotations = { ...map(oldStored.metadata.annotations) };
   // Adding our annotations only protects the ConfigMap.
   for (const key of PROTECTING.filter((each) => annotations[each] === undefined)) {
     if (newStored.metadata.annotations?.[key] !== undefined) annotations[key] = newStored.metadata.annotations[key];
   }
   const from = { ...oldStored.metadata, annotations };
-  const metadata = reviewMetadata({ kind: 'ConfigMap', prefix, from, to: newStored.metadata }, selectedLabels);
+  const metadata = reviewMetadata({ kind: 'ConfigMap', owner, from, to: newStored.metadata }, selectedLabels);
   const others = ['binaryData', 'immutable'].filter((field) => !isSame(oldStored[field], newStored[field]));
   return [
     ...inObject(next, metadata),
     ...others.map((field): Concern => ({
       topic: 'network',
-      field: prefix + field,
+      field: fieldIn(owner, field),
       message: `changes; ${RISKS.changed}`,
     })),
   ];

@@ -14,6 +14,7 @@ import { nameOf } from '../engine/object-names';
 import { groupOf } from '../engine/pairs';
 import type { Renderings } from '../engine/renderings';
 import type { Results } from '../engine/results';
+import { objectField } from '../engine/field';
 
 const RULE_ID = 'diff-database-removed';
 const WAY_OUT = `keep it until its data has been copied, as described in ${COPYING_PAGE}`;
@@ -119,7 +120,7 @@ function whatRemovalDoes(old: Json, isLeftAlone: boolean, isTakenOver: boolean):
 }
 
 function review(old: Json, message: string, results: Results): void {
-  results.addConcerns(old, [{ topic: 'data', field: `${old.kind} ${nameOf(old)}`, message }]);
+  results.addConcerns(old, [{ topic: 'data', field: objectField(old), message }]);
   results.markReported(old);
 }
 

@@ -8,6 +8,7 @@ import { hazard, ofWholeObject } from '../engine/change';
 import { isSame } from '../engine/differences';
 import type { Renderings } from '../engine/renderings';
 import type { Results } from '../engine/results';
+import { describedField } from '../engine/field';
 
 /** The consequence of changing an `enabled` value from true to false. */
 interface Loss {
@@ -57,7 +58,7 @@ function reportRelease(object: Json, release: ChartRelease, old: Switches, resul
       results.add(object, { ...ofWholeObject(verdict), ...(path && { path, before: path, from, to }), identity });
     } else {
       const message = `${conditionOf(from, to)}, ${chart} ${loss.outcome}; render it with the old and the new values, and compare those`;
-      results.addConcerns(object, [{ topic: 'data', field: `value ${field}`, path, message }]);
+      results.addConcerns(object, [{ topic: 'data', field: describedField(`value ${field}`), path, message }]);
     }
   }
 }

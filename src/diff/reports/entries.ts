@@ -1,7 +1,7 @@
 import type { ReportEntry, Gist, EntryLevel, EntryOwner } from './entry';
 import { ownPartEntries } from './own-part-entries';
 import { reviewEntries } from './review-entries';
-import { type ReportRow, type Rows, nameOfPlace } from './rows';
+import type { ReportRow, Rows } from './rows';
 import { ShownFields } from './shown-fields';
 import { shortenDigests } from './values';
 import type { Secrets } from '../../model/secrets';
@@ -12,6 +12,8 @@ import type { ChangeDetails, Comparison } from '../engine/comparison';
 import { isSame } from '../engine/differences';
 import type { ChangePlace, Edit } from '../engine/edit';
 import { listed } from '../review/concern';
+import { fieldAt, isInPodTemplate } from './field-name';
+import { type Field, describedField, formatField, isInContainer } from '../engine/field';
 
 /** Rules that are about the restart of the pods, whichever fields cause it. */
 const ABOUT_RESTART = new Set(['diff-template', 'diff-partition-left']);
@@ -112,7 +114,7 @@ class Sorting {
   private rowsOf(change: Change, level: EntryLevel): ReportRow[] {
     const place = this.comparison.placeOf(change)!;
     if (this.isAboutRestart(change)) {
-      return [{ ...this.rows.at(place, 'the pod template'), values: this.changesOfTemplate(change) }];
+      return [{ ...this.rows.at(place, describedField('the pod template')), values: this.changesOfTemplate(change) }];
     }
     if (level === 'warning' && change.kind === 'StatefulSet' && change.path === '') return [];
     const edits = this.editsOf(change).filter((edit) => level !== 'warning' || !this.shown.has(edit.place));
@@ -125,12 +127,12 @@ class Sorting {
     if (this.templateChanges === undefined) {
       this.templateChanges = new Map();
       for (const each of this.comparison.changes) {
-        const isInTemplate = each.kind === 'StatefulSet' && /^spec\.template\.\w+\./.test(each.path);
+        const isInTemplate = each.kind === 'StatefulSet' && isInPodTemplate(this.comparison.placeOf(each)!.path);
         if (isInTemplate) append(this.templateChanges, `${each.namespace}/${each.name}`, each);
       }
     }
     const fields = (this.templateChanges.get(`${namespace}/${name}`) ?? []).map((each) =>
-      nameOfPlace(this.comparison.placeOf(each)!).replace(/^(.*container [^,]+), (.*)/, '$2 of $1'),
+      inSentence(fieldAt(this.comparison.placeOf(each)!)),
     );
     if (fields.length === 0) return 'changed';
     return this.secrets.hideInMessage(`changes in ${listed([...new Set(fields)], MOST_CAUSES)}`);
@@ -178,6 +180,12 @@ class Sorting {
   }
 }
 
+/** Names a field without the comma after its container, so that it fits into a list: `image of container db`. */
+function inSentence(field: Field): string {
+  const { object, container, ...rest } = field;
+  return isInContainer(field) ? `${formatField(rest)} of ${formatField({ object, container })}` : formatField(field);
+}
+
 /** The way out comes first, because it is all that most readers need. */
 function withFix({ fix, message }: Change): string {
   return fix === undefined ? message : `${fix}; otherwise ${message}`;
@@ -191,16 +199,17 @@ function levelOf({ effect, accepted }: Change): EntryLevel {
 function gistOf(place: ChangePlace, { values }: ReportRow): Gist {
   const { object, path } = place;
   const named = (text: string): Gist => ({ text, hasValues: false });
-  if (path.length === 0) return named(`new ${nameOfPlace(place)}`);
+  if (path.length === 0) return named(`new ${formatField(fieldAt(place))}`);
   if (path.includes('metadata')) return named(path.includes('annotations') ? 'annotations' : 'labels');
   const last = String(path.at(-1));
   if (last === 'image') return { text: `image ${withoutCommonRepository(values)}`, hasValues: true };
   if (last === 'replicas' || last === 'storage') return { text: `${last} ${values}`, hasValues: true };
   if (object.kind === 'ConfigMap') return named(`cache options or comments in ${last}`);
   if (object.kind !== 'StatefulSet') return named(object.kind);
-  const isInContainer = path.length > 5 && /ontainers$/.test(String(path[3]));
-  const field = String(path[1] !== 'template' ? path[1] : path[isInContainer ? 5 : 3]);
-  if (field === 'env') return named(/variable [^,]+/.exec(nameOfPlace(place))?.[0] ?? 'variables');
+const changed = fieldAt(place);
+if (changed.item?.kind === 'variable') return named(formatField({ item: changed.item }));
+const field = String(path[1] !== 'template' ? path[1] : path[isInContainer(changed) ? 5 : 3]);
+if (field === 'env') return named('variables');
   return named(field.endsWith('Probe') ? 'probes' : field);
 }
 

@@ -20,6 +20,7 @@ import { MANUAL_STEPS, scriptOf } from './script';
 import { counted, subject } from '../../check/reports/report';
 import { oneLine } from '../../text/printable';
 import type { Procedure } from '../procedures';
+import { formatField } from '../engine/field';
 
 /** An invisible marker by which a CI workflow finds the pull request comment to update. */
 export const MARKER = '<!-- cdk8s-stateful diff -->';
@@ -108,7 +109,7 @@ class MarkdownPage {
 function headingOf(part: ReportPart, isRepeated: boolean, report: ChangesReport): string {
   const others = part.sameChanges.map((other) => code(subject(other).slice(other.kind.length + 1)));
   const also = others.length === 0 ? '' : `; the same changes apply to ${few(others, MOST_ITEMS, report).join(', ')}`;
-  return named(subject(part.owner)) + (isRepeated ? '' : plain(restartsOf(part))) + also;
+  return named(part.owner) + (isRepeated ? '' : plain(restartsOf(part))) + also;
 }
 
 function itemsOf(part: ReportPart, entries: readonly ReportEntry[], report: ChangesReport): string[] {
@@ -137,15 +138,16 @@ function item(entry: ReportEntry, report: ChangesReport): string {
 
 function row({ location, field, values, repeats }: ReportRow, report: ChangesReport): string {
   const { file, line } = location();
+const name = code(cut(formatField(field)));
   if (repeats !== undefined) {
     const changes = few(
       repeats.map((each) => repeat(each, report)),
       MOST_ITEMS,
       report,
     ).join('; ');
-    return `${code(cut(field))}: ${changes}${file === undefined ? '' : ` (first in ${code(`${file}:${line}`)})`}`;
+    return `${name}: ${changes}${file === undefined ? '' : ` (first in ${code(`${file}:${line}`)})`}`;
   }
-  const change = values === '' ? code(cut(field)) : `${code(cut(field))}: ${code(values)}`;
+  const change = values === '' ? name : `${name}: ${code(values)}`;
   return file === undefined ? change : `${change} (${code(`${file}:${line}`)})`;
 }
 
@@ -177,9 +179,8 @@ function acceptance(parts: readonly ReportPart[]): string[] {
 }
 
 /** Formats a title such as `Service db` with the kind as text and the name as code. */
-function named(title: string): string {
-  const [kind, ...name] = title.split(' ');
-  return `${plain(kind)} ${code(name.join(' '))}`;
+function named(object: EntryOwner): string {
+return `${plain(object.kind)} ${code(subject({ ...object, kind: '' }))}`;
 }
 
 function script(procedure: Procedure): string {

@@ -6,6 +6,7 @@ import { append } from '../../model/values/collections';
 import type { Json } from '../../model/values/json';
 import type { OwnPart } from '../engine/comparison';
 import { nameOf } from '../engine/object-names';
+import { describedField } from '../engine/field';
 
 const COUNTED: ReadonlyArray<OwnPart['kind']> = ['script', 'setting'];
 
@@ -16,7 +17,7 @@ export function ownPartEntries(parts: readonly OwnPart[], rows: Rows): ReportEnt
   return [...bySet].map(([set, own]) => ({
     owner: { kind: 'StatefulSet', namespace: namespaceOf(set), name: nameOf(set) },
     level: 'built-in',
-    rows: own.map((part) => ({ ...rows.at(part.places[0], titleOf(part)), values: part.change })),
+    rows: own.map((part) => ({ ...rows.at(part.places[0], describedField(titleOf(part))), values: part.change })),
     message: summaryOf(own),
   }));
 }

@@ -3,6 +3,7 @@ import type { ReportRow } from './rows';
 import { subject } from '../../check/reports/report';
 import { append } from '../../model/values/collections';
 import type { Forecast } from '../engine/comparison';
+import { type Field, describedField, formatField, isWholeObject } from '../engine/field';
 
 /** The report entries of one StatefulSet and its related objects, or of an object that belongs to no StatefulSet. */
 export interface ReportPart {
@@ -113,11 +114,11 @@ export function joined(entries: readonly ReportEntry[]): ReportEntry[] {
 /** The heading already names the object. Under a StatefulSet the name stays, because other objects are listed there too. */
 function withoutOwnName(entry: ReportEntry): ReportEntry {
   if (entry.owner.kind === 'StatefulSet') return entry;
-  const title = `${entry.owner.kind} ${entry.owner.name}`;
-  const shortened = (field: string): string => {
-    if (field === title) return 'this object';
-    return field.startsWith(`${title}, `) ? field.slice(title.length + 2) : field;
-  };
+const shortened = (field: Field): Field => {
+const { object, ...inObject } = field;
+if (object?.kind !== entry.owner.kind || object.name !== entry.owner.name) return field;
+return isWholeObject(field) ? describedField('this object') : inObject;
+};
   return { ...entry, rows: entry.rows.map((row) => ({ ...row, field: shortened(row.field) })) };
 }
 
@@ -130,7 +131,7 @@ function signature({ owner, forecast, entries }: ReportPart): string {
     level,
     message,
     remarks,
-    rows.map(({ field, values, lines }) => [field, values, lines]),
+    rows.map(({ field, values, lines }) => [formatField(field), values, lines]),
   ]);
   const text = JSON.stringify([owner.kind, forecast?.restarts, forecast?.mayRestart, shown]);
   const accepts = entries.filter(isStopping).flatMap(({ accept }) => accept ?? []);

@@ -1,6 +1,7 @@
 import type { EntryOwner } from './entry';
 import type { ReportRow } from './rows';
 import { append, groupBy } from '../../model/values/collections';
+import { type Field, formatField, isInContainer, isWholeObject } from '../engine/field';
 
 /** Where a change is made. */
 export interface Place {
@@ -20,23 +21,26 @@ export interface PlacedRow {
   readonly place: Place;
 }
 
-/** The parts with which the name of a field may begin, as in `CronJob db-backup, container dump, resources`. */
-const OBJECT = /^([A-Z]\w+) ([^\s,]+), /;
-const CONTAINER = /^(?:init )?container ([^\s,]+), /;
-const VOLUME = /^volumes\[([^\]]+)\]/;
-
 export function placed(row: ReportRow, owner: EntryOwner): PlacedRow {
-  const [objectPart = '', kind = owner.kind, name = owner.name] = OBJECT.exec(row.field) ?? [];
-  const inObject = row.field.slice(objectPart.length);
-  const [containerPart = '', container] = CONTAINER.exec(inObject) ?? [];
-  const field = inObject.slice(containerPart.length);
-  const item = container ?? VOLUME.exec(field)?.[1] ?? '';
+  const { object, ...inObject } = row.field;
+  // If a whole object changes, it is the field, and its StatefulSet is the place.
+  const isInOtherObject = object?.name !== undefined && !isWholeObject(row.field);
+  const { kind, name = '' } = isInOtherObject ? object : owner;
+  const { item, field } = splitOffItem(isInOtherObject ? inObject : row.field);
   return {
     row,
-    field: row.general?.field ?? field.replace(VOLUME, 'volumes[…]'),
+    field: row.general?.field ?? formatField(field),
     values: row.general?.values ?? row.values,
     place: { object: { kind, namespace: owner.namespace, name }, item, detail: row.general?.detail ?? '' },
   };
+}
+
+/** Takes the name of the container or volume out of a field. */
+function splitOffItem(field: Field): { readonly item: string; readonly field: Field } {
+  if (isInContainer(field)) return { item: field.container!.name, field: { ...field, container: undefined } };
+  const [list, volume, ...rest] = field.path ?? [];
+  if (list !== 'volumes' || typeof volume !== 'object') return { item: '', field };
+  return { item: volume.subscript, field: { ...field, path: [list, { subscript: '…' }, ...rest] } };
 }
 
 /**

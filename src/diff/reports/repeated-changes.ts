@@ -5,6 +5,7 @@ import { type PlacedRow, hasSeveralNamespaces, namesOfPlaces, placed } from './p
 import type { ChangesReport } from './report';
 import type { ReportRow } from './rows';
 import { groupBy } from '../../model/values/collections';
+import { describedField, formatField } from '../engine/field';
 
 /** A change that is made in fewer places is easier to read if it is written out for each. */
 const MANY_PLACES = 3;
@@ -105,14 +106,14 @@ function rowWithPlaces(occurrences: readonly Occurrence[], withNamespaces: boole
     const places = same.map(({ place }) => place);
     return { values: same[0].values, places: namesOfPlaces(places, withNamespaces) };
   });
-  return { location: row.location, field, values: row.values, lines: [], repeats };
+  return { location: row.location, field: describedField(field), values: row.values, lines: [], repeats };
 }
 
 /** Puts the rows that have the same list of several places together, and keeps that list only in the first. */
 function withoutRepeatedPlaces(rows: readonly ReportRow[]): ReportRow[] {
   const byPlaces = groupBy(rows, (row) => {
     const places = row.repeats?.length === 1 ? row.repeats[0].places : [];
-    return JSON.stringify(places.length > 1 ? places : row.field);
+    return JSON.stringify(places.length > 1 ? places : formatField(row.field));
   });
   const withoutPlaces = (row: ReportRow): ReportRow => ({ ...row, repeats: [{ ...row.repeats![0], places: [] }] });
   return [...byPlaces.values()].flatMap(([first, ...others]) => [first, ...others.map(withoutPlaces)]);

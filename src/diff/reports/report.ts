@@ -1,4 +1,4 @@
-import type { ReportEntry, EntryLevel } from './entry';
+import type { ReportEntry, EntryLevel, EntryOwner } from './entry';
 import type { ReportPart } from './parts';
 import { hasSeveralNamespaces, shortNameOf } from './places';
 import type { ReportRow } from './rows';
@@ -142,7 +142,7 @@ export function cut(text: string): string {
 /** The lines that the user copies to accept hazards, and where to put them. */
 export interface AcceptLines {
   /** The object to annotate with the lines; undefined if they belong in the settings file. */
-  readonly object?: string;
+  readonly object?: EntryOwner;
   readonly lines: readonly string[];
 }
 
@@ -157,6 +157,7 @@ export function acceptLinesOf(parts: readonly ReportPart[]): {
 } {
   const hazards = parts.flatMap(({ entries }) => entries).filter(({ accept }) => accept !== undefined);
   const byObject = new Map<string, string[]>();
+  const objects = new Map(hazards.map(({ accept }) => [subject(accept!.object), accept!.object]));
   for (const { accept, ruleId } of hazards) {
     const line = accept!.annotation ?? accept!.setting!;
     // The hazard id of a new `check` finding does not contain the rule's name, so add the name as a YAML comment.
@@ -165,7 +166,7 @@ export function acceptLinesOf(parts: readonly ReportPart[]): {
   }
   // List the annotations last, because the `alternative` sentence that follows them refers to them.
   const sorted = [...byObject].sort(([a], [b]) => Number(a !== '') - Number(b !== ''));
-  const groups = sorted.map(([object, lines]) => ({ object: object || undefined, lines: [...new Set(lines)] }));
+  const groups = sorted.map(([title, lines]) => ({ object: objects.get(title), lines: [...new Set(lines)] }));
   const annotations = hazards.filter(({ accept }) => accept!.annotation !== undefined);
   const onlyAnnotations = new Set(annotations.filter(({ accept }) => !accept!.setting).map(({ ruleId }) => ruleId));
   if (annotations.every(({ accept }) => !accept!.setting)) return { groups };
@@ -178,17 +179,4 @@ export function sharedLines(rows: readonly ReportRow[]): ReportRow[][] {
   const isShort = (row: ReportRow): boolean => row.added !== undefined && row.lines.length === 0;
   const additions = rows.filter(isShort);
   return [...rows.filter((row) => !isShort(row)).map((row) => [row]), ...(additions.length > 0 ? [additions] : [])];
-}
-
-/**
- * Shortens a field name by the parts that it shares with the previous one: `container db, variable B (from ConfigMap
- * c)` becomes `B` after `container db, variable A (from ConfigMap c)`.
- */
-export function fieldAfter(previous: string | undefined, field: string): string {
-  const ownerOf = (name: string): string => /^(.*, )?variable |^.*, /.exec(name)?.[0] ?? '';
-  const owner = ownerOf(field);
-  // After a field of a container, a shortened field of the pod would seem to belong to that container.
-  if (previous === undefined || (owner !== '' && owner !== ownerOf(previous))) return field;
-  const source = / \(from .*\)$/.exec(field)?.[0] ?? '';
-  return field.slice(owner.length, previous.endsWith(source) ? field.length - source.length : undefined);
 }

@@ -10,6 +10,7 @@ import type { Review } from '../engine/comparison';
 import { isSame } from '../engine/differences';
 import type { ChangePlace, Edit } from '../engine/edit';
 import { type FileUse, type GeneralChange, listed } from '../review/concern';
+import { type Field, formatField, isInContainer } from '../engine/field';
 
 interface ReviewEntryContext {
   /** The edits that the hazard entries already show. */
@@ -77,7 +78,8 @@ function merged(reviews: readonly Review[]): MergedReview[] {
   const result: MergedReview[] = [];
   const files = new Map<string, MergedReview>();
   for (const review of reviews) {
-    const { field, path, uses } = review.concern;
+    const { path, uses } = review.concern;
+const field = formatField(review.concern.field);
     const known = uses && files.get(field);
     if (known) {
       known.uses.push(...uses());
@@ -103,13 +105,9 @@ function entryOf(
   const isShown = hasNoLinesLeft || (places.length > 0 && shown.has(places[0]));
   if (isShown && !KEPT_BESIDE_HAZARD.includes(concern.topic)) return [];
 
-  const owner = `container ${review.onlyContainer}, `;
-  const shortField =
-    concern.field.startsWith(owner) && concern.field !== `${owner}name`
-      ? concern.field.slice(owner.length)
-      : concern.field;
+const shortField = withoutOnlyContainer(concern.field, review.onlyContainer);
   const hasValues = edit !== undefined && !isShown;
-  const field = hasValues && edit.place.path.length === 0 ? undefined : shortField + usersOf(uses);
+  const field = hasValues && edit.place.path.length === 0 ? undefined : { ...shortField, users: usersOf(uses) };
   const isOfHazard = (place: ChangePlace): boolean => !KEPT_BESIDE_HAZARD.includes(concern.topic) && shown.has(place);
   const ownRows = hasValues
     ? rows.of(edit, field, isOfHazard)
@@ -136,6 +134,13 @@ function entryOf(
   ];
 }
 
+/** A pod's only container needs no mention, except before `name`, which alone would be unclear. */
+function withoutOnlyContainer(field: Field, onlyContainer: string | undefined): Field {
+  const { container, ...rest } = field;
+  if (field.object !== undefined || !isInContainer(field) || isSame(field.path, ['name'])) return field;
+  return container!.name === onlyContainer && !container!.isInit ? rest : field;
+}
+
 function withoutSecrets({ field, values, risk, detail }: GeneralChange, secrets: Secrets): GeneralChange {
   const shown = (message: string): string => shortenDigests(secrets.hideInFinding({ message }).message);
   return { field: shown(field), values: shown(values), risk: shown(risk), detail: shown(detail) };
@@ -152,15 +157,15 @@ function withoutLinesOfHazards(edit: Edit, hazardsInFiles: ReadonlyMap<unknown, 
   return { ...edit, to: edit.file === undefined ? edit.from : ofHazard.from, file: edit.file ?? ofHazard.file };
 }
 
-function rowWithoutValues(field: string, place: ChangePlace | undefined, { rows }: ReviewEntryContext): ReportRow {
+function rowWithoutValues(field: Field, place: ChangePlace | undefined, { rows }: ReviewEntryContext): ReportRow {
   return rows.at(place ?? { object: {}, path: [] }, field);
 }
 
-function usersOf(uses: readonly FileUse[]): string {
-  if (uses.length === 0) return '';
+function usersOf(uses: readonly FileUse[]): string | undefined {
+  if (uses.length === 0) return undefined;
   const runners = uses.filter(({ failure }) => failure !== undefined);
   const users = [...new Set((runners.length > 0 ? runners : uses).map(({ user }) => user))];
-  return ` (${runners.length > 0 ? 'run by' : 'mounted in'} ${listed(users, 3)})`;
+  return `${runners.length > 0 ? 'run by' : 'mounted in'} ${listed(users, 3)}`;
 }
 
 function failureOf(uses: readonly FileUse[], { to }: Edit): string | undefined {

@@ -7,7 +7,7 @@ import {
   changedSettingLines,
 } from './changed-lines';
 import { linesWithChangedSecrets } from './changed-secrets';
-import { fieldName, nameOfItem, withItemNames } from './field-name';
+import { fieldAt, innerField, withHiddenWords } from './field-name';
 import { shortenDigests, summary, summaryOfVolume, valuesOf, withoutCommonItems } from './values';
 import { changesSecret } from './without-secrets';
 import { type ManifestField, HIDDEN, type Secrets } from '../../model/secrets';
@@ -17,12 +17,13 @@ import { differences, isSame } from '../engine/differences';
 import type { ChangePlace, Edit } from '../engine/edit';
 import type { FileLocation, Locations } from '../engine/locations';
 import type { GeneralChange } from '../review/concern';
+import type { Field } from '../engine/field';
 
 /** A changed field as a report shows it, without secrets. */
 export interface ReportRow {
   /** Computed on demand, because finding a location means parsing the object's YAML again. */
   readonly location: () => FileLocation;
-  readonly field: string;
+  readonly field: Field;
   /** The old and the new value. Empty if there are none, or if `lines` shows them. */
   readonly values: string;
   readonly lines: readonly ChangedLine[];
@@ -63,10 +64,10 @@ export class Rows {
    *
    * @param isShown whether another entry already has the row of a field
    */
-  of(edit: Edit, field = nameOfPlace(edit.place), isShown?: (place: ChangePlace) => boolean): ReportRow[] {
-    const row = (name: string, shown: Shown, written = edit): ReportRow => ({
+  of(edit: Edit, field = fieldAt(edit.place), isShown?: (place: ChangePlace) => boolean): ReportRow[] {
+    const row = (name: Field, shown: Shown, written = edit): ReportRow => ({
       location: () => this.locations.ofChangedLine(written),
-      field: this.secrets.hideInMessage(name),
+      field: this.withoutSecrets(name),
       ...shown,
     });
     if (edit.file !== undefined) return [row(field, this.ofFile(edit))];
@@ -78,7 +79,7 @@ export class Rows {
     if (parts.length === 0) return [row(field, shownValues(from, to, secretChanges))];
     return parts.flatMap((part, i) => {
       const [value, path] = part.to === undefined ? [from, part.before] : [to, part.path];
-      const name = joinedNames(field, withItemNames(value, path));
+      const name = innerField(field, value, path);
       const place = { ...edit.place, path: [...edit.place.path, ...path] };
       if (part.to !== undefined && isShown?.(place)) return [];
       // Use the location of the whole edit if this part is not in the manifest, such as a default or a derived value.
@@ -96,10 +97,14 @@ export class Rows {
   }
 
   /** A row that names a field without showing values. */
-  at(place: ChangePlace, field = nameOfPlace(place)): ReportRow {
+  at(place: ChangePlace, field = fieldAt(place)): ReportRow {
     const location = () => this.locations.of({ place });
-    return { location, field: this.secrets.hideInMessage(field), values: '', lines: [] };
+    return { location, field: this.withoutSecrets(field), values: '', lines: [] };
   }
+
+private withoutSecrets(field: Field): Field {
+return withHiddenWords(field, (text) => this.secrets.hideInMessage(text));
+}
 
   private ofFile(edit: Edit): Shown {
     const known = this.ofFiles.get(edit.place.object) ?? [];
@@ -233,23 +238,4 @@ function noteOnHidden(lines: readonly ChangedLine[], secretChanges: boolean): st
   );
   const showsOtherChange = !isSame(removed, added) || lines.some(({ sign }) => sign === '~');
   return showsOtherChange ? 'a hidden part changed too' : 'a hidden part changed';
-}
-
-/** Appends an inner path to a field name, without repeating a part such as `args` in `container db, args`. */
-function joinedNames(field: string, inner: string): string {
-  if (inner === '') return field;
-  const [, owner] = /^(.*, |)(?:command|args|command and args)$/.exec(field) ?? [];
-  if (owner !== undefined && /^(command|args)/.test(inner)) return owner + inner;
-  if (/^\w+ [^\s,]+$/.test(field)) return `${field}, ${inner}`;
-  return inner.startsWith('[') ? field + inner : `${field}.${inner}`;
-}
-
-/** A field's name in a report. It starts with the object's name, except for a StatefulSet, which the heading names. */
-export function nameOfPlace(place: ChangePlace): string {
-  const { object, path } = place;
-  const title = `${object.kind} ${nameOfItem(object) ?? ''}`.trim();
-  if (path.length === 0) return title;
-  const isKey = path.length === 2 && ['data', 'stringData', 'binaryData'].includes(String(path[0]));
-  const field = isKey ? `key ${path[1]}` : fieldName(place);
-  return object.kind === 'StatefulSet' ? field : `${title}, ${field}`;
 }

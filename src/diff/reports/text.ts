@@ -10,7 +10,6 @@ import {
   acceptLinesOf,
   builtInLine,
   cut,
-  fieldAfter,
   harmlessLines,
   inPlaces,
   restartsOf,
@@ -24,6 +23,8 @@ import { subject } from '../../check/reports/report';
 import { wrapped } from '../../text/columns';
 import { logged, oneLine } from '../../text/printable';
 import type { Procedure } from '../procedures';
+import { fieldAfter } from './field-name';
+import { formatField } from '../engine/field';
 
 const COLOURS: Readonly<Record<EntryLevel | ChangedLine['sign'] | 'bold' | 'dim', string>> = {
   'rejected': '31',
@@ -134,7 +135,7 @@ class ChangesPage {
     return [
       ...this.prose(`${HOW_TO_ACCEPT}.`, ''),
       ...groups.flatMap(({ object, lines }) => [
-        ...this.prose(`In ${object === undefined ? SETTINGS : `the annotations of ${object}`}:`, ''),
+        ...this.prose(`In ${object === undefined ? SETTINGS : `the annotations of ${subject(object)}`}:`, ''),
         ...lines.map((line) => logged(INDENT + oneLine(line))),
       ]),
       ...(alternative === undefined ? [] : this.prose(alternative, '')),
@@ -234,7 +235,8 @@ function textOf(rows: readonly ReportRow[], hasLocations: boolean): string {
     );
     return `new: ${additions.join(', ')}`;
   }
-  const [{ field, values, location, repeats }] = rows;
+  const [{ values, location, repeats }] = rows;
+const field = formatField(rows[0].field);
   if (repeats !== undefined) {
     return `${field}: ${repeats.map((each) => `${each.values} ${inPlaces(each.places)}`.trimStart()).join('; ')}`;
   }

@@ -18,6 +18,8 @@ import type { Accept, Change, NotJudged } from '../engine/change';
 import type { ComparedTexts, PlacedChange } from '../engine/compared-texts';
 import type { Forecast } from '../engine/comparison';
 import type { Procedure } from '../procedures';
+import { withHiddenWords } from './field-name';
+import { formatField } from '../engine/field';
 
 /** The words with which reports name a field. */
 const FIELD_WORDS: ReadonlySet<string> = new Set(
@@ -150,7 +152,9 @@ class ValueFilter {
 
   private entries(entries: readonly ReportEntry[]): ReportEntry[] {
     for (const entry of attemptSecondRun(() => this.blank?.entries()) ?? []) {
-      this.safe.add([entry, entry.message.split(CLAUSE_END)], entry.owner.name);
+      // A field is safe as a whole. Its parts alone must not make other texts count as safe.
+const rows = entry.rows.map((row) => ({ ...row, field: formatField(row.field) }));
+this.safe.add([{ ...entry, rows }, entry.message.split(CLAUSE_END)], entry.owner.name);
     }
     return entries.map((entry) => this.entry(entry));
   }
@@ -178,7 +182,7 @@ class ValueFilter {
     return {
       ...this.safe.data(others),
       location,
-      field: this.safe.name(field, FIELD_WORDS),
+      field: withHiddenWords(field, (text) => this.safe.name(text, FIELD_WORDS)),
       values: lines.length > 0 ? `${HIDDEN} (${countsOf(lines)})` : (safeVersion(values) ?? general),
       lines: [],
       hints: hints?.flatMap((hint) => safeVersion(hint) ?? []),

@@ -5,6 +5,7 @@ import { FETCH_CONTAINER } from '../../model/identity/backups';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
 import { type FieldPath, type Json, list, map } from '../../model/values/json';
 import type { OwnPart } from '../engine/comparison';
+import { describedField } from '../engine/field';
 
 /** The variable with the folder in which the server and the container that fetches its backups leave each other notes. */
 const NOTES_VARIABLE = 'RECOVERY';
@@ -19,7 +20,7 @@ export function reviewAddedBucket({ addedBucket }: ClassServer): Concern[] {
   const risk =
     'backups now go to this bucket; check that it exists, that the credentials can write to it, and that no other cluster uses the same prefix';
   const values = { from: undefined, to, place, variable: 'BUCKET' };
-  return [{ topic: 'settings', field: 'backup.bucket', message: `is added; ${risk}`, risk, values }];
+  return [{ topic: 'settings', field: describedField('backup.bucket'), message: `is added; ${risk}`, risk, values }];
 }
 
 /** The container with which a server reads its new bucket, with its volumes and with the folder that it shares with the server. */

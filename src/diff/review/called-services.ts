@@ -6,6 +6,7 @@ import { referencesOf, scalar } from '../data/configuration';
 import { changedKeys } from '../engine/differences';
 import type { ObjectChange } from '../engine/object-changes';
 import { nameOf } from '../engine/object-names';
+import { objectField } from '../engine/field';
 
 /** A name is taken for a host if it stands in a URL, has a port or `.svc`, or is the value of a setting that is named like an address. */
 const HOSTS = [
@@ -73,7 +74,7 @@ export function reviewCalledService({ old, next, oldStored, newStored }: ObjectC
   const concern = (what: string): Concern[] => [
     {
       topic: 'network',
-      field: `Service ${nameOf(old)}`,
+      field: objectField(old),
       message: `${what}; the settings of the pods use it as a host name, so the pods may no longer reach what is behind it`,
       covers: [{ object: next ?? old, path: next === undefined ? [] : ['spec'] }],
     },

@@ -6,6 +6,7 @@ import { type Json, list } from '../../model/values/json';
 import { normalScript, significantTokens } from '../../model/values/shell-script';
 import { dataMounts } from '../data/volumes';
 import { isSame } from '../engine/differences';
+import { fieldIn } from '../engine/field';
 
 /** Matches the name of an option. It does not match a word such as `-pSecret`, which includes a value. */
 const OPTION = /^(?:--[A-Za-z][\w.-]*(?==|$)|-[A-Za-z][\w.-]*(?==)|-[A-Za-z]$|-[a-z]+(?:[.-][a-z]+)+$)/;
@@ -31,7 +32,7 @@ export function reviewCommand(old: ContainerSide, next: ContainerSide): Concern[
   );
 
   const fields = ['command', 'args'].filter((field) => !isSame(old.container[field], next.container[field]));
-  const field = `${next.title}, ${fields.join(' and ')}`;
+  const field = fieldIn(next.field, fields.join(' and '));
   const names = changed.filter((name) => name !== '');
   const where = changed.length === 0 ? 'the order, grouping or spacing of its arguments' : listed(names);
   const what = where === '' ? 'changes' : `changes in ${where}`;

@@ -3,12 +3,12 @@ import { type FieldPath, type Json, formatPath, list, shown } from '../../model/
 import type { Topic } from '../engine/change';
 import { changedKeys, differences, isSame } from '../engine/differences';
 import type { ChangePlace, Edit } from '../engine/edit';
+import { type Field, fieldIn } from '../engine/field';
 
 /** A change that is neither a known hazard nor known to be harmless. */
 export interface Concern {
   readonly topic: Topic;
-  /** A readable name of the field or key, such as `container db, resources.limits.memory`. */
-  readonly field: string;
+  readonly field: Field;
   /** Says how the field changes and what could go wrong. It never contains a value that may be secret. */
   readonly message: string;
   /**
@@ -48,7 +48,7 @@ export interface FileUse {
 
 /** A field with different values. A value is undefined if the field is not set. */
 export interface ChangedValue {
-  readonly field: string;
+  readonly field: Field;
   readonly path?: FieldPath;
   readonly from: Json;
   readonly to: Json;
@@ -87,12 +87,12 @@ const unknownField = review('other', 'diff does not know what this field does');
 /**
  * Classifies each field in which two mappings differ. A field without a classifier is listed for review.
  *
- * @param prefix the text before each field name, such as `container db, `
+ * @param parent the field whose values the mappings are
  */
-export function classifyFields(classes: Classes, old: Json, next: Json, prefix: string, path?: FieldPath): Concern[] {
+export function classifyFields(classes: Classes, old: Json, next: Json, parent: Field, path?: FieldPath): Concern[] {
   return changedKeys(old, next).flatMap((key) => {
     const classify = Object.hasOwn(classes, key) ? classes[key] : unknownField;
-    return classify({ field: prefix + key, path: path && [...path, key], from: old?.[key], to: next?.[key] });
+    return classify({ field: fieldIn(parent, key), path: path && [...path, key], from: old?.[key], to: next?.[key] });
   });
 }
 

@@ -27,6 +27,7 @@ import { isHelper } from '../data/servers';
 import { dataMounts } from '../data/volumes';
 import { isSame } from '../engine/differences';
 import type { ChangePlace } from '../engine/edit';
+import { fieldIn, formatField } from '../engine/field';
 
 const declaredPorts = ports('Services, probes and peers may still use its old number or name');
 const restart = review('rollout', 'the container is started or restarted at different times, and may block the pod');
@@ -88,7 +89,7 @@ function pairContainers(
 ): Map<ContainerSide, ContainerSide> {
   const predecessors = new Map<ContainerSide, ContainerSide>();
   const unpaired = new Set(before);
-  const byTitle = ({ title }: ContainerSide): string => title;
+  const byTitle = ({ field }: ContainerSide): string => formatField(field);
   const byImage = ({ isInit, container }: ContainerSide): string => `${isInit} ${shortName(String(container.image))}`;
   for (const keyOf of [byTitle, byImage]) {
     for (const next of after.filter((each) => !predecessors.has(each))) {
@@ -109,7 +110,6 @@ function serverIn({ isInit, config, container }: ContainerSide): SoftwareFacts |
 }
 
 function reviewContainer(old: ContainerSide, next: ContainerSide, update: SetUpdate): Concern[] {
-  const prefix = `${next.title}, `;
   const differs = (...fields: string[]): boolean =>
     fields.some((field) => !isSame(old.container[field], next.container[field]));
   // Reading variables and files is the expensive part, so it is done only if something that they come from has changed.
@@ -124,8 +124,8 @@ function reviewContainer(old: ContainerSide, next: ContainerSide, update: SetUpd
     ...(differs('env', 'envFrom') || update.isReconfigured ? reviewVariables(old, next, update) : []),
     ...(hasOtherMounts || update.isReconfigured ? reviewFiles(old, next, update) : []),
     ...(hasOtherMounts ? reviewMounts(old, next) : []),
-    ...(hasOtherSecurity ? reviewContainerSecurity(old, next, prefix, next.path) : []),
-    ...classifyFields(fields, old.container, next.container, prefix, next.path),
+    ...(hasOtherSecurity ? reviewContainerSecurity(old, next, next.field, next.path) : []),
+    ...classifyFields(fields, old.container, next.container, next.field, next.path),
   ].map((concern) => (differs('name') ? { ...concern, covers: [old.placeOf(), next.placeOf()] } : concern));
 }
 
@@ -153,7 +153,7 @@ function reviewPullPolicy(old: ContainerSide, next: ContainerSide): Concern[] {
   return review(
     'version',
     risk,
-  )({ field: `${next.title}, imagePullPolicy`, path: [...next.path, 'imagePullPolicy'], from, to });
+  )({ field: fieldIn(next.field, 'imagePullPolicy'), path: [...next.path, 'imagePullPolicy'], from, to });
 }
 
 function reviewAdded(added: ContainerSide): Concern {
@@ -163,7 +163,7 @@ function reviewAdded(added: ContainerSide): Concern {
       ? `it runs a new command with write access to the data on volume ${volumes.join(', ')}`
       : `if it fails, the pod does not ${added.isInit ? 'start' : 'become ready'}`;
   const values = { from: undefined, to: added.container, place: added.placeOf() };
-  return { topic: 'command', field: added.title, message: `is added; ${risk}`, risk, values, covers: volumesOf(added) };
+  return { topic: 'command', field: added.field, message: `is added; ${risk}`, risk, values, covers: volumesOf(added) };
 }
 
 function reviewRemoved(removed: ContainerSide): Concern {
@@ -173,7 +173,7 @@ function reviewRemoved(removed: ContainerSide): Concern {
   const values = { from: removed.container, to: undefined, place: removed.placeOf() };
   return {
     topic: 'command',
-    field: removed.title,
+    field: removed.field,
     message: `is removed; ${risk}`,
     risk,
     values,
@@ -195,5 +195,5 @@ function reviewInitOrder(
     .map((next) => before.indexOf(predecessors.get(next)!));
   if (oldPositions.every((position, i) => i === 0 || oldPositions[i - 1] < position)) return [];
   const message = 'run in a different order; one may depend on what another has prepared';
-  return [{ topic: 'command', field: 'initContainers', message, path: after[0].path.slice(0, -1) }];
+  return [{ topic: 'command', field: { path: ['initContainers'] }, message, path: after[0].path.slice(0, -1) }];
 }

@@ -8,6 +8,7 @@ import type { Pair } from '../engine/pairs';
 import type { Renderings } from '../engine/renderings';
 import type { Results } from '../engine/results';
 import { isRenamed } from '../objects/renamed';
+import { describedField } from '../engine/field';
 
 const KINDS = new Set(['ValidatingAdmissionPolicy', 'ValidatingAdmissionPolicyBinding']);
 const RISK = 'a mistaken kubectl delete or a prune can then delete the StatefulSet, its PVCs and its namespace';
@@ -43,5 +44,5 @@ function stopsProtecting({ old, next }: Pair): boolean {
 
 function concernAbout(objects: readonly Json[]): Concern {
   const covers = objects.map((object) => ({ object, path: [] }));
-  return { topic: 'data', field: 'deletionProtection', message: `is turned off; ${RISK}`, covers };
+  return { topic: 'data', field: describedField('deletionProtection'), message: `is turned off; ${RISK}`, covers };
 }

@@ -8,6 +8,7 @@ import type { MountedFile } from '../../model/objects/container-inputs';
 import { isScript } from '../../model/objects/container-scripts';
 import type { SetView } from '../../model/objects/set-view';
 import { type Json, list } from '../../model/values/json';
+import { formatField } from '../engine/field';
 
 interface Runner {
   readonly title: string;
@@ -16,7 +17,8 @@ interface Runner {
 }
 
 /** The commands, probes and hooks that run a file, directly or indirectly, followed by the container that mounts it. */
-export function usesOf(file: MountedFile, { title, container, config, isInit }: ContainerSide): FileUse[] {
+export function usesOf(file: MountedFile, { field, container, config, isInit }: ContainerSide): FileUse[] {
+const title = formatField(field);
   if (!isScript(file)) return [{ user: title }];
   const callers = callersOf(file, config.mountedFiles);
   const uses = runnersIn(container, isInit)

@@ -13,6 +13,7 @@ import { dataMounts, mountOf } from '../data/volumes';
 import type { Topic } from '../engine/change';
 import { isSame } from '../engine/differences';
 import type { ChangePlace, FileKind } from '../engine/edit';
+import { itemIn, objectField } from '../engine/field';
 
 const SHELL_SHEBANG = /^#!.*\b(ba|da|a|k|z)?sh\b/;
 /**
@@ -111,7 +112,7 @@ function reviewFile(
 ): Concern[] {
   const file = (to ?? from)!;
   const key = String(file.path.at(-1));
-  const field = `${file.object.kind} ${file.object.metadata?.name}, key ${key}`;
+  const field = itemIn(objectField(file.object), 'key', key);
   if (from?.content === to?.content) return harmless('sameResult');
   const what = from === undefined ? 'is added' : to === undefined ? 'is removed' : 'changes';
   const concern = (topic: Topic, change: string, ownRisk: string): Concern[] => {

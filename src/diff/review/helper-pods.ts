@@ -7,9 +7,9 @@ import { EPHEMERAL_STORAGE } from '../../model/objects/ephemeral-storage';
 import { type FieldPath, type Json, list, map } from '../../model/values/json';
 import { BUSYBOX, RCLONE } from '../../software/catalogs/helper-images';
 import { changedKeys, isSame } from '../engine/differences';
-import { nameOf } from '../engine/object-names';
 import type { Pair } from '../engine/pairs';
 import { isLarger } from '../engine/quantity';
+import { type Field, containerField, itemIn, objectField } from '../engine/field';
 
 const RISKS = {
   foreign: "it runs with access to the server's backups or data, and the pod fails if it does",
@@ -83,7 +83,7 @@ class HelperComparison implements HelperReview {
     }
     for (const [name, old] of before) {
       if (this.isReplacedByBucket(old)) this.hasOwnChanges = true;
-      else this.review(`container ${name}`, ['containers'], old, undefined, RISKS.removed);
+      else this.review(containerField(name), ['containers'], old, undefined, RISKS.removed);
     }
     if (this.oldPod !== undefined) this.comparePods();
   }
@@ -97,7 +97,7 @@ class HelperComparison implements HelperReview {
       this.oldPod && list(container.command).some((word) => /^\d+$/.test(word) && !oldWords.has(word));
     const mayKeepFewer = hasNewNumber && !(this.server.addedBucket && this.keepsAsMany(container.command));
     if (!isPlain || mayKeepFewer || !this.runsShippedScript(container) || !this.isKnownImage(container.image)) {
-      return this.review(`container ${container.name}`, path, undefined, container, RISKS.foreign);
+      return this.review(containerField(container.name), path, undefined, container, RISKS.foreign);
     }
     this.hasOwnChanges = true;
     this.compareVariables({}, container, path);
@@ -120,7 +120,7 @@ class HelperComparison implements HelperReview {
         this.hasOwnChanges = true;
       } else {
         const risk = keepChange < 0 ? RISKS.keep : isOwn ? RISKS.other : RISKS.foreign;
-        this.review(`container ${next.name}, ${key}`, [...path, key], from, to, risk);
+        this.review(containerField(next.name, key), [...path, key], from, to, risk);
       }
     }
   }
@@ -143,7 +143,7 @@ class HelperComparison implements HelperReview {
         this.hasOwnChanges = true;
       } else {
         const risk = OF_BUCKET.test(name) ? RISKS.bucket : RISKS.other;
-        this.review(`container ${next.name}, variable ${name}`, [...path, 'env'], from, to, risk, name);
+        this.review(itemIn(containerField(next.name), 'variable', name), [...path, 'env'], from, to, risk, name);
       }
     }
   }
@@ -210,7 +210,7 @@ class HelperComparison implements HelperReview {
       const gainsScratch = key === 'volumes' && this.onlyGainsScratch(from, to);
       const isPreference = key === 'affinity' && [from, to].every(onlyPrefers);
       if (isAsMembers || gainsScratch || isPreference || this.comesWithBucket(key, to)) this.hasOwnChanges = true;
-      else this.review(key, [key], from, to, RISKS.other);
+      else this.review({ path: [key] }, [key], from, to, RISKS.other);
     }
   }
 
@@ -249,7 +249,7 @@ class HelperComparison implements HelperReview {
     return [...ofMembers, ...ofPod].includes(image) || isPinnedHelperImage(image);
   }
 
-  private review(field: string, path: FieldPath, from: Json, to: Json, risk: string, variable?: string): void {
+  private review(field: Field, path: FieldPath, from: Json, to: Json, risk: string, variable?: string): void {
     // A field that only the live object has may be a default that the cluster added, so it does not count as removed.
     if (this.live && to === undefined && variable === undefined && risk !== RISKS.removed) return;
     const { next } = this.helper;
@@ -258,7 +258,7 @@ class HelperComparison implements HelperReview {
     const what = variable === undefined ? describeChange(from, to) : 'changes';
     this.concerns.push({
       topic: risk === RISKS.foreign ? 'command' : 'settings',
-      field: `${next.kind} ${nameOf(next)}, ${field}`,
+      field: { ...objectField(next), ...field },
       message: `${what}; ${risk}`,
       risk,
       values: { from: path.at(-1) === 'resources' ? withGroupsOf(to, from) : from, to, variable, place },

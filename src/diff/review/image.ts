@@ -5,6 +5,7 @@ import { DOCKER_HUB, parseImage } from '../../software/image';
 import { versionOf } from '../../software/upgrades/version';
 import { STEP_RISKS, imageStep } from '../data/image-step';
 import { dataMounts } from '../data/volumes';
+import { fieldIn } from '../engine/field';
 
 /** Reviews a changed image. If the data comparison reports the same image, its result replaces this concern. */
 export function reviewImage(old: ContainerSide, next: ContainerSide): Concern[] {
@@ -12,7 +13,7 @@ export function reviewImage(old: ContainerSide, next: ContainerSide): Concern[] 
   const concern = (risk: string): Concern[] => [
     {
       topic: 'version',
-      field: `${next.title}, image`,
+      field: fieldIn(next.field, 'image'),
       path: [...next.path, 'image'],
       message: `changes from ${from} to ${to}; ${risk}`,
       risk,

@@ -1,4 +1,4 @@
-import { type Concern, listed } from './concern';
+import { listed } from './concern';
 import {
   type Kustomization,
   kustomizationsIn,
@@ -19,6 +19,9 @@ const RISK =
   'diff does not run Kustomize, so it cannot tell what this does to the pods; compare the output of kustomize build';
 /** Kustomization fields that do not affect the output, or that are compared separately as lists of paths. */
 const COMPARED_ELSEWHERE = ['apiVersion', 'kind', 'metadata', 'resources', 'bases', 'components'];
+
+/** A change to review, whose `field` is the name of a file. */
+type FileConcern = Pick<NotJudged, 'topic' | 'field' | 'message'>;
 
 /** Lists the changed kustomizations and patches for the StatefulSets that they may affect. */
 export function reviewKustomizations(
@@ -43,7 +46,7 @@ export function reviewKustomizations(
     });
 }
 
-function reviewFields(folder: string, old: Tree, next: Tree): Concern[] {
+function reviewFields(folder: string, old: Tree, next: Tree): FileConcern[] {
   const [from, to] = [old, next].map((tree) => tree.kustomizations.get(folder));
   // Ignore a resource whose file is added or removed too, because its objects are already reported.
   const [oldResources, newResources] = [old, next].map((tree) =>
@@ -61,9 +64,9 @@ function reviewFields(folder: string, old: Tree, next: Tree): Concern[] {
   return [{ topic: 'other', field: (to ?? from)!.source.file, message: `${what}; ${RISK}` }];
 }
 
-function reviewPatches(folder: string, old: Tree, next: Tree): Concern[] {
+function reviewPatches(folder: string, old: Tree, next: Tree): FileConcern[] {
   const linesOf = ({ text }: Source): string[] => text.split(/\r?\n/).filter((line) => !/^\s*(#|$)/.test(line));
-  return next.patchesOf(folder).flatMap((path): Concern[] => {
+  return next.patchesOf(folder).flatMap((path): FileConcern[] => {
     const [from, to] = [old.files.get(path), next.files.get(path)];
     if (from === undefined || to === undefined || isSame(linesOf(from), linesOf(to))) return [];
     return [{ topic: 'other', field: to.file, message: `this patch changes; ${RISK}` }];

@@ -4,6 +4,7 @@ import type { SelectedLabels } from './selected-labels';
 import { type FieldPath, type Json, map } from '../../model/values/json';
 import { changedKeys } from '../engine/differences';
 import { nameOf } from '../engine/object-names';
+import { type Field, itemIn } from '../engine/field';
 
 /** Labels that admission, sidecar injection or another controller reads, without a selector in the manifests. */
 const CONTROLLING_LABEL = new RegExp(
@@ -35,8 +36,9 @@ const APPLYING_ANNOTATION = /^(helm\.sh|argocd\.argoproj\.io|kustomize\.toolkit\
 export interface MetadataChange {
   /** The kind of the object, or `Pod` for a pod template. */
   readonly kind: string;
-  /** The text before the name of a label or annotation in a report, such as `Service db, `. */
-  readonly prefix: string;
+  /** The object, if a report must name it before the label or annotation. */
+readonly owner?: Field;
+readonly isPodTemplate?: boolean;
   /**
    * The path of the metadata in its object.
    *
@@ -57,7 +59,7 @@ export function reviewMetadata(change: MetadataChange, selected: SelectedLabels)
 }
 
 function reviewLabel(key: string, change: MetadataChange, selected: SelectedLabels): Concern[] {
-  const { kind, prefix, path = ['metadata'], from, to } = change;
+  const { kind, owner = {}, isPodTemplate, path = ['metadata'], from, to } = change;
   const versions = [map(from?.labels), map(to?.labels)];
   const values = versions.map((labels) => labels[key]);
   const selector = selected.selectorOf(kind, key, versions);
@@ -66,11 +68,13 @@ function reviewLabel(key: string, change: MetadataChange, selected: SelectedLabe
     selector === undefined
       ? 'an admission controller, a sidecar injector or another controller reads it, and may reject or change the pods'
       : `${selector.kind} ${nameOf(selector)} uses it in a selector, and may now match different objects or none`;
-  const label = { field: `${prefix}label ${key}`, path: [...path, 'labels', key], from: values[0], to: values[1] };
+  const field = itemIn(owner, isPodTemplate ? 'pod label' : 'label', key);
+const label = { field, path: [...path, 'labels', key], from: values[0], to: values[1] };
   return review('metadata', risk)(label);
 }
 
-function reviewAnnotation(key: string, { prefix, path = ['metadata'], from, to }: MetadataChange): Concern[] {
+function reviewAnnotation(key: string, change: MetadataChange): Concern[] {
+const { owner = {}, isPodTemplate, path = ['metadata'], from, to } = change;
   const isOfController = /sidecar/.test(key) || (CONTROLLING_LABEL.test(key) && !/checksum/.test(key));
   if (DESCRIBING_ANNOTATION.test(key) && !isOfController) return harmless('description');
   const [old, next] = [map(from?.annotations)[key], map(to?.annotations)[key]];
@@ -81,7 +85,7 @@ function reviewAnnotation(key: string, { prefix, path = ['metadata'], from, to }
   return [
     {
       topic: 'metadata',
-      field: `${prefix}annotation ${key}`,
+      field: itemIn(owner, isPodTemplate ? 'pod annotation' : 'annotation', key),
       path: [...path, 'annotations', key],
       message: `${what}; ${risk}`,
       risk,

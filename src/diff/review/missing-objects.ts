@@ -10,6 +10,7 @@ import type { Topic } from '../engine/change';
 import type { Renderings } from '../engine/renderings';
 import type { Results } from '../engine/results';
 import type { Sets } from '../engine/sets';
+import { type Field, itemIn } from '../engine/field';
 
 const TOPICS: Partial<Record<RequiredObject['kind'], Topic>> = {
   ConfigMap: 'settings',
@@ -78,14 +79,15 @@ function objectIn({ all }: Sets, { kind, name }: RequiredObject, { namespace }: 
 
 /** @param isKnown whether the object itself is known to exist, so that only its keys are in doubt */
 function concernAbout(references: readonly RequiredObject[], set: Json, isKnown: boolean): Concern {
-  const [{ kind, path }] = references;
+  const [{ kind, name, path }] = references;
+const owner: Field = { object: { kind, name } };
   const keys = [...new Set(references.flatMap((reference) => reference.keys))];
-  const namedKeys = `${keys.length === 1 ? 'key' : 'keys'} ${listed(keys)}`;
+  const noun = keys.length === 1 ? 'key' : 'keys';
   const [what, it] = isKnown && keys.length > 1 ? ['are', 'they are'] : ['is', 'it is'];
-  const withKeys = isKnown || keys.length === 0 ? '' : ` with the ${namedKeys}`;
+  const withKeys = isKnown || keys.length === 0 ? '' : ` with the ${noun} ${listed(keys)}`;
   return {
     topic: TOPICS[kind]!,
-    field: titleOf(references[0]) + (isKnown ? `, ${namedKeys}` : ''),
+    field: isKnown ? itemIn(owner, noun, listed(keys)) : owner,
     message: `${what} needed now, but missing from the manifests; the new pods do not start unless ${it} in the cluster${withKeys}`,
     location: { object: set, path },
   };

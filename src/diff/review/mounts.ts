@@ -6,6 +6,7 @@ import { normalPath } from '../../model/objects/mounts';
 import { type FieldPath, type Json, list, map, shown } from '../../model/values/json';
 import { changedKeys, differences, isSame } from '../engine/differences';
 import type { ChangePlace } from '../engine/edit';
+import { type Field, itemIn } from '../engine/field';
 
 /** A mount together with its volume. */
 interface MountedVolume {
@@ -32,7 +33,7 @@ export function reviewMounts(old: ContainerSide, next: ContainerSide): Concern[]
     .filter((at) => !left.has(at))
     .flatMap((at) => {
       const [from, to] = [before.get(at), after.get(at)];
-      const field = `${next.title}, mount ${at}`;
+      const field = itemIn(next.field, 'mount', at);
       const covers = [...placesOf(from, old), ...placesOf(to, next)];
       const concern = (message: string): Concern => ({ topic: 'volumes', field, path: to?.path, message, covers });
       const oldPath = moves.get(at);
@@ -91,7 +92,7 @@ export function placeOfVolume(name: string, { pod, config: { set } }: ContainerS
   return index < 0 ? [] : [{ object: set.object, path: set.podPath('volumes', index) }];
 }
 
-function reviewOptions(from: MountedVolume, to: MountedVolume, field: string): Concern[] {
+function reviewOptions(from: MountedVolume, to: MountedVolume, field: Field): Concern[] {
   return changedKeys(from.options, to.options).flatMap((key): Concern[] => {
     if (key === 'readOnly' && to.options.readOnly !== true) return harmless('moreAccess');
     // The kubelet always mounts ConfigMaps and Secrets read-only.
@@ -103,7 +104,7 @@ function reviewOptions(from: MountedVolume, to: MountedVolume, field: string): C
   });
 }
 
-function reviewSource(from: MountedVolume, to: MountedVolume, field: string, at: string): Concern[] {
+function reviewSource(from: MountedVolume, to: MountedVolume, field: Field, at: string): Concern[] {
   const [oldType, newType] = [from, to].map(({ source }) => Object.keys(source).join());
   if (oldType !== newType) {
     const message = `the volume changes from ${oldType} to ${newType}; the container finds different files or none`;

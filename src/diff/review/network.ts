@@ -9,6 +9,7 @@ import { type Json, list, map } from '../../model/values/json';
 import { isSame } from '../engine/differences';
 import { nameOf } from '../engine/object-names';
 import { meaningOf } from '../engine/spellings';
+import type { Field } from '../engine/field';
 
 /** A rule of a NetworkPolicy. An empty list allows everything. */
 interface NetworkRule {
@@ -44,7 +45,7 @@ export function helpersWithOtherRules(before: ObjectSet, after: ObjectSet): Map<
 /** Compares what all NetworkPolicies together allow. A policy that selects several of the pods is listed once. */
 export function reviewNetworkAccess(pairs: readonly PodsPair[]): Concern[] {
   const concerns = pairs.flatMap(reviewPods);
-  return concerns.filter((concern) => concern === concerns.find(({ field }) => field === concern.field));
+  return concerns.filter((concern) => concern === concerns.find(({ field }) => isSame(field, concern.field)));
 }
 
 function reviewPods([old, next]: PodsPair): Concern[] {
@@ -62,7 +63,7 @@ function reviewPods([old, next]: PodsPair): Concern[] {
       : 'no longer allows all the traffic that it allowed before';
     const isHelper = next.object.kind !== 'StatefulSet';
     const risk = isHelper ? `${next.object.kind} ${next.name} may lose a connection that it needs` : RISKS[direction];
-    const field = `NetworkPolicy ${listed(names)}, spec.${direction}`;
+    const field: Field = { object: { kind: 'NetworkPolicy', name: listed(names) }, path: ['spec', direction] };
     const [from, to] = [oldPolicies, newPolicies].map((policies) =>
       policies.length === 0 ? undefined : policies.flatMap((policy) => list(map(policy.spec)[direction])),
     );

@@ -18,6 +18,7 @@ import { nameOf } from '../engine/object-names';
 import type { Pair } from '../engine/pairs';
 import type { Renderings } from '../engine/renderings';
 import type { Results } from '../engine/results';
+import { itemIn, objectField } from '../engine/field';
 
 type UnassignedPart = Omit<OwnPart, 'set'>;
 
@@ -98,7 +99,7 @@ function reviewDatabaseScripts(server: ClassServer, parts: readonly UnassignedPa
     .map((key) => {
       const [from, to] = [old, next].map(({ data }) => map(data)[key]);
       const place = { object: to === undefined ? old : next, path: ['data', key] };
-      const field = `ConfigMap ${nameOf(next)}, key ${key}`;
+      const field = itemIn(objectField(next), 'key', key);
       const values = { from, to, place, file: fileKindOf(place, String(to ?? from)) };
       return { topic: 'command', field, message: `the script changes; ${risk}`, risk, values };
     });

@@ -5,6 +5,7 @@ import { accountOf, roleBindingsOf } from '../../model/objects/permissions';
 import type { SetView } from '../../model/objects/set-view';
 import { type Json, list, map } from '../../model/values/json';
 import { nameOf } from '../engine/object-names';
+import { describedField } from '../engine/field';
 
 const ANY = '*';
 
@@ -26,7 +27,7 @@ export function reviewPermissions(old: SetView, next: SetView): Concern[] {
   return [
     {
       topic: 'privileges',
-      field: listed([...new Set(lost.map(({ grantedBy }) => grantedBy))]),
+      field: describedField(listed([...new Set(lost.map(({ grantedBy }) => grantedBy))])),
       message: `ServiceAccount ${accountOf(next)} loses ${listed(titles)}; the pods may no longer find their peers or elect a leader`,
     },
   ];

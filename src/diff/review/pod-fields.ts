@@ -3,6 +3,7 @@ import { harmless } from './harmless';
 import { classifyResources } from './resources';
 import { type Json, list, map } from '../../model/values/json';
 import { changedKeys, isSame } from '../engine/differences';
+import { fieldIn } from '../engine/field';
 
 const PREFERRED = 'preferredDuringSchedulingIgnoredDuringExecution';
 
@@ -30,7 +31,7 @@ const classifyAffinity: Classifier = ({ field, path, from, to }) =>
   changedKeys(from, to).flatMap((kind) => {
     const [old, next] = [from, to].map((affinity) => requiredPart(map(affinity)[kind]));
     if (isSame(old, next)) return harmless('preference');
-    return placement({ field: `${field}.${kind}`, path, from: old, to: next });
+    return placement({ field: fieldIn(field, kind), path, from: old, to: next });
   });
 
 function requiredPart(affinity: Json): Json {

@@ -33,7 +33,7 @@ function probe(failure: string, classifyRemoval: Classifier): Classifier {
   return (change) => {
     if (change.to === undefined) return classifyRemoval(change);
     if (change.from === undefined) return review('probes', `if it fails, ${failure}`)(change);
-    return classifyFields(fields, change.from, change.to, `${change.field}.`, change.path);
+    return classifyFields(fields, change.from, change.to, change.field, change.path);
   };
 }
 

@@ -4,6 +4,7 @@ import { type Json, map } from '../../model/values/json';
 import type { SoftwareFacts } from '../../software/software';
 import { changedKeys } from '../engine/differences';
 import { amountOf } from '../engine/quantity';
+import { fieldIn } from '../engine/field';
 
 const LIMIT_RISKS: Readonly<Record<string, string>> = {
   'memory': 'the container is killed if it needs more, even in a recovery',
@@ -34,7 +35,7 @@ export function classifyResources({ field, path, from, to }: ChangedValue, serve
     },
     withDefaultRequests(from),
     withDefaultRequests(to),
-    `${field}.`,
+    field,
     path,
   );
 }
@@ -51,7 +52,7 @@ interface ChangedAmount extends ChangedValue {
 function amountsOf({ field, path, from, to }: ChangedValue): ChangedAmount[] {
   return changedKeys(from, to).map((resource) => ({
     resource,
-    field: `${field}.${resource}`,
+    field: fieldIn(field, resource),
     path: path && [...path, resource],
     from: map(from)[resource],
     to: map(to)[resource],

@@ -1,6 +1,7 @@
 import { type Classes, type Classifier, type Concern, classifyFields, review } from './concern';
 import { harmless } from './harmless';
 import { type FieldPath, type Json, isMap, map } from '../../model/values/json';
+import { type Field, fieldIn } from '../engine/field';
 
 const confinement = review('privileges', 'the container may be denied system calls or files that it uses');
 
@@ -96,23 +97,23 @@ const POD_CONTEXT: FieldPath = ['spec', 'template', 'spec', 'securityContext'];
 export function reviewPodSecurity(from: Json, to: Json, image?: string): Concern[] {
   const [old, next] = [from, to].map((context) => withoutDefaults(pick(context, (key) => !(key in INHERITED_FIELDS))));
   const fields = { ...POD_SECURITY_FIELDS, ...(image !== undefined && { fsGroup: classifyFsGroup(image) }) };
-  return classifyFields(fields, old, next, 'securityContext.', POD_CONTEXT);
+  return classifyFields(fields, old, next, { path: ['securityContext'] }, POD_CONTEXT);
 }
 
 /** Compares the values that are in effect, so a field may move between the pod and the container. */
 export function reviewContainerSecurity(
   old: ContainerInPod,
   next: ContainerInPod,
-  prefix: string,
+  field: Field,
   path: FieldPath,
 ): Concern[] {
   const isOwn = (key: string): boolean =>
     [old, next].some(({ container }) => map(container.securityContext)[key] !== undefined);
-  const compare = (isWanted: (key: string) => boolean, fieldPrefix: string, contextPath: FieldPath): Concern[] => {
+  const compare = (isWanted: (key: string) => boolean, owner: Field, contextPath: FieldPath): Concern[] => {
     const [from, to] = [old, next].map((side) => pick(effectiveContext(side), isWanted));
-    return classifyFields(CONTAINER_SECURITY_FIELDS, from, to, `${fieldPrefix}securityContext.`, contextPath);
+    return classifyFields(CONTAINER_SECURITY_FIELDS, from, to, fieldIn(owner, 'securityContext'), contextPath);
   };
-  return [...compare(isOwn, prefix, [...path, 'securityContext']), ...compare((key) => !isOwn(key), '', POD_CONTEXT)];
+  return [...compare(isOwn, field, [...path, 'securityContext']), ...compare((key) => !isOwn(key), {}, POD_CONTEXT)];
 }
 
 function effectiveContext({ pod, container }: ContainerInPod): Json {

@@ -4,6 +4,7 @@ import { type FieldPath, type Json, list, map } from '../../model/values/json';
 import { ComparedContainer } from '../data/compared-container';
 import { comparedContainers } from '../data/servers';
 import type { ChangePlace } from '../engine/edit';
+import type { Field } from '../engine/field';
 
 /** A StatefulSet in the old or the new manifests. */
 export interface SetSide {
@@ -24,8 +25,8 @@ export interface SetUpdate {
 
 /** A container in the old or the new manifests. */
 export class ContainerSide {
-  /** The container's name in reports, for example `init container prepare`. */
-  readonly title: string;
+  /** The whole container as a field of a report. */
+  readonly field: Field;
   readonly isInit: boolean;
   private knownConfig?: ComparedContainer;
 
@@ -41,7 +42,7 @@ export class ContainerSide {
     private readonly otherSet: SetView,
   ) {
     this.isInit = path.at(-2) === 'initContainers';
-    this.title = `${this.isInit ? 'init container' : 'container'} ${String(container.name)}`;
+    this.field = { container: { name: String(container.name), isInit: this.isInit } };
   }
 
   /** Whether it is the first container, which by convention is the server. */

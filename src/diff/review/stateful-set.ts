@@ -12,6 +12,7 @@ import { mergedPods, pairsByPod } from '../data/configuration';
 import { membersOf } from '../data/members';
 import { keepsData } from '../data/volumes';
 import { changedKeys, isSame } from '../engine/differences';
+import { describedField } from '../engine/field';
 
 /** The classifier for fields that need no review, because every change to them is rejected or is a hazard. */
 const alwaysStopped = comparedElsewhere;
@@ -45,7 +46,7 @@ export function reviewSet(update: SetUpdate, selected: SelectedLabels): Concern[
   const podChanges = !isSame(oldTemplate.spec, newTemplate.spec);
   const podMetadata = {
     kind: 'Pod',
-    prefix: 'pod ',
+    isPodTemplate: true,
     path: ['spec', 'template', 'metadata'],
     from: oldTemplate.metadata,
     to: newTemplate.metadata,
@@ -55,8 +56,8 @@ export function reviewSet(update: SetUpdate, selected: SelectedLabels): Concern[
     ...(podChanges ? reviewPodFields(update) : []),
     ...reviewMetadata(podMetadata, selected),
     ...reviewDownwardLabels(update),
-    ...reviewMetadata({ kind: 'StatefulSet', prefix: '', from: old.metadata, to: next.metadata }, selected),
-    ...classifyFields(SET_FIELDS, old.spec, next.spec, 'spec.', ['spec']),
+    ...reviewMetadata({ kind: 'StatefulSet', from: old.metadata, to: next.metadata }, selected),
+    ...classifyFields(SET_FIELDS, old.spec, next.spec, { path: ['spec'] }, ['spec']),
     ...reviewScaleUp(update),
   ];
 }
@@ -76,7 +77,7 @@ function reviewPodFields({ old, next }: SetUpdate): Concern[] {
     { ...POD_FIELDS, securityContext },
     withoutAlias(old),
     withoutAlias(next),
-    '',
+    {},
     next.view.podPath(),
   );
 }
@@ -100,7 +101,7 @@ function reviewDownwardLabels({ old, next }: SetUpdate): Concern[] {
     .filter(({ fieldPath }) => pod.includes(fieldPath))
     .map(({ group, key, fieldPath }) => ({
       topic: 'settings',
-      field: `pod ${fieldPath}`,
+      field: describedField(`pod ${fieldPath}`),
       path: ['spec', 'template', 'metadata', group, key],
       message: `changes; ${risk}`,
       risk,
@@ -119,5 +120,6 @@ function reviewScaleUp({ old, next }: SetUpdate): Concern[] {
     next.view.claims.length > 0
       ? 'the new pods start with empty volumes; unless they copy the data, clients get different answers from different pods'
       : 'several pods then write to the same volume, or cannot attach it';
-  return review('rollout', risk)({ field: 'spec.replicas', path: ['spec', 'replicas'], from, to });
+  const path = ['spec', 'replicas'];
+return review('rollout', risk)({ field: { path }, path, from, to });
 }

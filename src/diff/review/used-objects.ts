@@ -19,7 +19,7 @@ import type { Topic } from '../engine/change';
 import { isSame } from '../engine/differences';
 import type { Edit } from '../engine/edit';
 import type { ObjectChange } from '../engine/object-changes';
-import { nameOf } from '../engine/object-names';
+import { type Field, fieldIn, objectField } from '../engine/field';
 
 const exposure = review('network', 'clients may no longer reach the pods, or the pods may be exposed to new clients');
 
@@ -78,26 +78,25 @@ const HARMLESS_IF_ADDED = new Set([
 export function reviewUsedObject(change: ObjectChange, selected: SelectedLabels, isPolicyHarmless: boolean): Concern[] {
   const { old, next, oldStored, newStored } = change;
   const { kind } = next ?? old;
-  const title = `${kind} ${nameOf(next ?? old)}`;
-  if (next === undefined) return reviewRemoval(old, title);
-  if (RUNS_PODS.has(kind)) return reviewOtherWorkload(change, title);
+  const owner = objectField(next ?? old);
+  if (next === undefined) return reviewRemoval(old, owner);
+  if (RUNS_PODS.has(kind)) return reviewOtherWorkload(change, owner);
   if (old === undefined && HARMLESS_IF_ADDED.has(kind) && !isExposed(next)) return harmless('moreAccess');
 
-  const prefix = `${title}, `;
   const metadata = inObject(
     next,
-    reviewMetadata({ kind, prefix, from: oldStored?.metadata, to: newStored.metadata }, selected),
+    reviewMetadata({ kind, owner, from: oldStored?.metadata, to: newStored.metadata }, selected),
   );
   if (old === undefined) {
     return kind === 'Namespace'
       ? metadata
-      : [concernOf(next, title, 'is added', { from: undefined, to: newStored.spec })];
+      : [concernOf(next, owner, 'is added', { from: undefined, to: newStored.spec })];
   }
   if (kind === 'Service') {
-    return [...inObject(next, reviewService(oldStored.spec, newStored.spec, prefix)), ...metadata];
+    return [...inObject(next, reviewService(oldStored.spec, newStored.spec, owner)), ...metadata];
   }
 
-  if (kind === 'ConfigMap' || kind === 'Secret') return [...reviewKeyHolder(change, prefix), ...metadata];
+  if (kind === 'ConfigMap' || kind === 'Secret') return [...reviewKeyHolder(change, owner), ...metadata];
 
   const [from, to] = [contentOf(oldStored, old), contentOf(newStored, old)];
   const paths = changedPaths(from, to);
@@ -106,31 +105,31 @@ export function reviewUsedObject(change: ObjectChange, selected: SelectedLabels,
   }
   return paths.length === 0
     ? metadata
-    : [concernOf(next, prefix + listed(paths), 'changes', { from, to }), ...metadata];
+    : [concernOf(next, fieldIn(owner, listed(paths)), 'changes', { from, to }), ...metadata];
 }
 
-function reviewRemoval(old: Json, title: string): Concern[] {
+function reviewRemoval(old: Json, owner: Field): Concern[] {
   const { kind } = old;
   if (RUNS_PODS.has(kind)) {
-    return [{ topic: 'command', field: title, message: 'is removed; its work on the data stops, such as backups' }];
+    return [{ topic: 'command', field: owner, message: 'is removed; its work on the data stops, such as backups' }];
   }
   const message = 'is removed; the pods, their clients or your operations may still depend on it';
-  return [{ topic: riskOf(kind).topic, field: title, message, covers: [{ object: old, path: [] }] }];
+  return [{ topic: riskOf(kind).topic, field: owner, message, covers: [{ object: old, path: [] }] }];
 }
 
 function isExposed({ kind, spec }: Json): boolean {
   return kind === 'Service' && ['NodePort', 'LoadBalancer'].includes(spec?.type);
 }
 
-function reviewService(from: Json, to: Json, prefix: string): Concern[] {
+function reviewService(from: Json, to: Json, owner: Field): Concern[] {
   const otherFields = Object.fromEntries(Object.keys({ ...from, ...to }).map((field) => [field, exposure]));
-  return classifyFields({ ...otherFields, ...SERVICE_FIELDS }, from, to, `${prefix}spec.`, ['spec']);
+  return classifyFields({ ...otherFields, ...SERVICE_FIELDS }, from, to, fieldIn(owner, 'spec'), ['spec']);
 }
 
 /** Reviews what the containers do not see of a ConfigMap or Secret. Its immutable fields are reported elsewhere. */
-function reviewKeyHolder({ next, oldStored, newStored }: ObjectChange, prefix: string): Concern[] {
+function reviewKeyHolder({ next, oldStored, newStored }: ObjectChange, owner: Field): Concern[] {
   const concern = (field: string, message: string): Concern[] => [
-    { topic: riskOf(next.kind).topic, field: prefix + field, message, covers: [{ object: next, path: [] }] },
+    { topic: riskOf(next.kind).topic, field: fieldIn(owner, field), message, covers: [{ object: next, path: [] }] },
   ];
   const isFrozenNow = newStored.immutable === true && oldStored.immutable !== true;
   const isPullSecret = String(newStored.type).includes('docker');
@@ -143,7 +142,7 @@ function reviewKeyHolder({ next, oldStored, newStored }: ObjectChange, prefix: s
 }
 
 /** Reviews another workload that mounts a PVC of the StatefulSet. */
-function reviewOtherWorkload({ old, next }: ObjectChange, title: string): Concern[] {
+function reviewOtherWorkload({ old, next }: ObjectChange, owner: Field): Concern[] {
   const commandsOf = (workload: Json): Json[] => {
     const { containers, initContainers, volumes, securityContext } = podSpecIn(workload);
     const commands = [...list(initContainers), ...list(containers)]
@@ -155,7 +154,7 @@ function reviewOtherWorkload({ old, next }: ObjectChange, title: string): Concer
   const risk = 'it mounts a PVC of these pods, and runs a new command on their data';
   const message = `${old === undefined ? 'is added' : 'changes'}; ${risk}`;
   const values = { from: old && podSpecIn(old), to: podSpecIn(next), place: { object: next, path: [] } };
-  return [{ topic: 'command', field: title, message, risk, values }];
+  return [{ topic: 'command', field: owner, message, risk, values }];
 }
 
 /** The fields of an object that no other step compares. */
@@ -168,7 +167,7 @@ function contentOf(stored: Json, old: Json): Json {
   return content;
 }
 
-function concernOf(object: Json, field: string, what: string, content: Pick<Edit, 'from' | 'to'>): Concern {
+function concernOf(object: Json, field: Field, what: string, content: Pick<Edit, 'from' | 'to'>): Concern {
   const { topic, risk } = riskOf(object.kind);
   const place = { object, path: [] };
   const concern = { topic, field, message: `${what}; ${risk}`, covers: [place] };

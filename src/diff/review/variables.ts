@@ -8,6 +8,7 @@ import { valueAt } from '../../model/secrets/in-objects';
 import { type Json, list } from '../../model/values/json';
 import { isSame } from '../engine/differences';
 import type { ChangePlace, Edit } from '../engine/edit';
+import { fieldIn, itemIn } from '../engine/field';
 
 export const CREDENTIAL_RISK =
   'if it is a key or password, the server may have stored the old one or encrypted its data with it, and clients and peers may still use it';
@@ -70,7 +71,7 @@ function reviewVariable(
   return [
     {
       topic: isCredential ? 'credentials' : 'settings',
-      field: `${next.title}, variable ${name}${source ? ` (from ${source})` : ''}`,
+      field: itemIn(next.field, 'variable', name, source),
       // Variables from one `envFrom` all have the same path, so the path cannot identify this concern.
       path: isImported ? undefined : to?.origin,
       message: `${whatHappens(from, to)}; ${risk}`,
@@ -131,5 +132,5 @@ function reviewUnreadSources(old: ContainerSide, next: ContainerSide): Concern[]
   const changed = [...from, ...to].filter((name) => from.includes(name) !== to.includes(name));
   const what = changed.length === 0 ? 'changes its order' : `gains or loses ${listed(changed)}`;
   const message = `${what}; the manifests do not show its environment variables, so any setting or password may change`;
-  return [{ topic: 'settings', field: `${next.title}, envFrom`, message, covers: [next.placeOf('envFrom')] }];
+  return [{ topic: 'settings', field: fieldIn(next.field, 'envFrom'), message, covers: [next.placeOf('envFrom')] }];
 }
