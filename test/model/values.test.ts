@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { isDnsLabel, isDnsSubdomain, isLetterLabel, labelFault } from '../../src/model/identity/dns-names';
 import { tolerated } from '../../src/model/identity/quorum';
 import { allowedDisruptions, desiredHealthy, isBudgetValue } from '../../src/model/values/budget-arithmetic';
-import { distance } from '../../src/model/values/distance';
+import { distance } from '../../src/text/distance';
 import { formatPath, list, map, shown, text } from '../../src/model/values/json';
 import { labelKeysFault } from '../../src/model/values/label-keys';
 import { badAnnotations, badLabels, isLabelValue, isQualifiedName } from '../../src/model/values/label-syntax';

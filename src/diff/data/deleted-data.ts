@@ -11,8 +11,7 @@ import type { SetView } from '../../model/objects/set-view';
 import { dataPaths } from '../../model/paths/data-paths';
 import { deletesDirectory } from '../../model/paths/deleted-paths';
 import { type Deletion, deletionsIn } from '../../model/paths/deletions';
-import { valueAt } from '../../model/secrets/in-objects';
-import { textsIn } from '../../model/values/json';
+import { textsIn, valueAt } from '../../model/values/json';
 import { DISPOSABLE_PATH } from '../../software/helpers';
 import { applicationOf } from '../../software/recognition';
 import { type FieldChange, hazard } from '../engine/change';
@@ -73,7 +72,7 @@ export function deletedData(
   shippedScripts: ShippedScripts,
 ): FieldChange[] {
   const isShipped = ({ object, path }: CommandWord): boolean =>
-    object.kind === 'ConfigMap' && [...shippedScripts(String(path[1])).values()].includes(valueAt({ object, path }));
+    object.kind === 'ConfigMap' && [...shippedScripts(String(path[1])).values()].includes(valueAt(object, path));
   const hazards = new Map<string, FieldChange>();
   for (const folder of folders) {
     const losses = lossesOf(folder, after).filter(({ deletion }) => !isShipped(deletion.source));
@@ -166,11 +165,11 @@ function hazardOf(loss: Loss, { server, volume, folder }: DataFolder): FieldChan
 /** An edit that adds the line of the command to its script, or else the whole command line. */
 function editOf({ source: { object, path }, words, repetition }: Deletion): Edit {
   const place = { object, path };
-  const written = String(valueAt(place));
+  const written = String(valueAt(place.object, place.path));
   const isFile = path.length === 2;
   if (!isFile && !/\s/.test(written)) {
     const command = { object, path: path.slice(0, -1) };
-    return { from: undefined, to: valueAt(command), place: command };
+    return { from: undefined, to: valueAt(command.object, command.path), place: command };
   }
   const kind = isFile ? fileKindOf(place, written) : 'script';
   const lines = linesOf(written);

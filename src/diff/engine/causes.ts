@@ -10,8 +10,7 @@ import { Sets } from './sets';
 import { stableField } from '../../check/engine/baseline';
 import { PodFilesView } from '../../model/objects/pod-files';
 import type { SetView } from '../../model/objects/set-view';
-import { valueAt } from '../../model/secrets/in-objects';
-import { type FieldPath, type Json, isMap } from '../../model/values/json';
+import { type FieldPath, type Json, isMap, valueAt } from '../../model/values/json';
 import { RULES, judge } from '../../rules/engine';
 import { pairsByPod, referencesOf } from '../data/configuration';
 import { fileKindOf } from '../review/files';
@@ -137,10 +136,10 @@ function smallestPartOfFile(edit: Edit, cures: (text: string) => boolean): Edit 
 
 /** The new object with one difference reverted. */
 function takenBack({ path, before, from, to }: Difference, old: Json, next: Json): Json {
-  const oldValue = from === undefined ? undefined : valueAt({ object: old, path: before });
+  const oldValue = from === undefined ? undefined : valueAt(old, before);
   const isRemovedItem = to === undefined && typeof before.at(-1) === 'number';
   if (!isRemovedItem) return withValue(next, path, oldValue);
-  const items: Json[] = [...valueAt({ object: next, path })];
+  const items: Json[] = [...valueAt(next, path)];
   items.splice(Number(before.at(-1)), 0, oldValue);
   return withValue(next, path, items);
 }

@@ -1,5 +1,4 @@
-import { valueAt } from '../../model/secrets/in-objects';
-import { type FieldPath, type Json, map } from '../../model/values/json';
+import { type FieldPath, type Json, map, valueAt } from '../../model/values/json';
 import { changedKeys, differences, isSame } from '../engine/differences';
 import { isLive, lastApplied } from '../engine/kept';
 import { type Pair, groupOf } from '../engine/pairs';
@@ -70,7 +69,7 @@ export function immutableChanges(pair: Pair): ImmutableChange[] {
 
 /** Whether only the live object has a field. An apply removes it only if an earlier manifest had it. */
 function isLeftInPlace(path: FieldPath, { old, next }: Pair): boolean {
-  return isLive(old) && [next, lastApplied(old)].every((object) => valueAt({ object, path }) === undefined);
+  return isLive(old) && [next, lastApplied(old)].every((object) => valueAt(object, path) === undefined);
 }
 
 function fieldsOfVolume(old: Json, next: Json): ImmutableChange[] {

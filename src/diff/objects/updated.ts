@@ -4,7 +4,7 @@ import { reportOldPodsCutOff } from './old-pods';
 import { isRenamed, reportRenamed } from './renamed';
 import { judgeSet, transitionOf } from './stateful-set';
 import { type Update, updateOf } from './update';
-import type { FieldPath, Json } from '../../model/values/json';
+import { type FieldPath, type Json, valueAt } from '../../model/values/json';
 import { type FieldChange, needsManualSteps } from '../engine/change';
 import { isSame } from '../engine/differences';
 import type { Renderings } from '../engine/renderings';
@@ -81,10 +81,6 @@ export function withWrittenValues(fieldChange: FieldChange, { old, next }: Updat
     from: isScalar(from) ? (from ?? fieldChange.from) : fieldChange.from,
     to: isScalar(to) ? (to ?? fieldChange.to) : fieldChange.to,
   };
-}
-
-function valueAt(object: Json, path: FieldPath): unknown {
-  return path.reduce<Json>((value, key) => value?.[key], object);
 }
 
 function isScalar(value: unknown): boolean {

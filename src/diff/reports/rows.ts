@@ -11,13 +11,13 @@ import { fieldAt, innerField, withHiddenWords } from './field-name';
 import { shortenDigests, summary, summaryOfVolume, valuesOf, withoutCommonItems } from './values';
 import { changesSecret } from './without-secrets';
 import { type ManifestField, HIDDEN, type Secrets } from '../../model/secrets';
-import { valueAt } from '../../model/secrets/in-objects';
-import { type Json, isMap, list } from '../../model/values/json';
+import { type Json, isMap, list, valueAt } from '../../model/values/json';
 import { differences, isSame } from '../engine/differences';
 import type { ChangePlace, Edit } from '../engine/edit';
 import type { FileLocation, Locations } from '../engine/locations';
 import type { GeneralChange } from '../review/concern';
 import type { Field } from '../engine/field';
+import { isShell } from '../../model/values/shell-script';
 
 /** A changed field as a report shows it, without secrets. */
 export interface ReportRow {
@@ -83,7 +83,7 @@ export class Rows {
       const place = { ...edit.place, path: [...edit.place.path, ...path] };
       if (part.to !== undefined && isShown?.(place)) return [];
       // Use the location of the whole edit if this part is not in the manifest, such as a default or a derived value.
-      const written = part.to !== undefined && valueAt(place) !== undefined ? { ...part, place } : edit;
+      const written = part.to !== undefined && valueAt(place.object, place.path) !== undefined ? { ...part, place } : edit;
       const isNewVolume = part.from === undefined && place.path.at(-2) === 'volumes';
       if (isNewVolume) {
         const source = summaryOfVolume(part.to);
@@ -225,10 +225,10 @@ function risksOfCommand({ from, to }: Pick<Edit, 'from' | 'to'>, isCommand: bool
 /** What a command line runs, as a script: its program, and the script of `sh -c SCRIPT`. */
 function scriptIn(words: readonly string[], isCommand: boolean): string {
   const option = words.findIndex((word) => /^-[a-z]*c$/.test(word));
-  const isShell = option === 0 || words.slice(0, option).some((word) => /(^|\/)(ba|da|a|k|z)?sh$/.test(word));
+  const runsShell = option === 0 || words.slice(0, option).some(isShell);
   // Only a bare name or a standard bin directory implies the image. Other programs may come from a volume.
   const isOfImage = isCommand && /^((\/usr(\/local)?)?\/s?bin\/)?[\w.-]+$/.test(words[0] ?? '');
-  return [isOfImage ? words[0] : '', option >= 0 && isShell ? (words[option + 1] ?? '') : ''].join('\n');
+  return [isOfImage ? words[0] : '', option >= 0 && runsShell ? (words[option + 1] ?? '') : ''].join('\n');
 }
 
 function noteOnHidden(lines: readonly ChangedLine[], secretChanges: boolean): string {

@@ -3,7 +3,7 @@ import { harmless } from './harmless';
 import type { ContainerSide } from './set-update';
 import { isLogSetting } from './variables';
 import { type Json, list } from '../../model/values/json';
-import { normalScript, significantTokens } from '../../model/values/shell-script';
+import { normalScript, significantTokens, isShell } from '../../model/values/shell-script';
 import { dataMounts } from '../data/volumes';
 import { isSame } from '../engine/differences';
 import { fieldIn } from '../engine/field';
@@ -12,7 +12,6 @@ import { fieldIn } from '../engine/field';
 const OPTION = /^(?:--[A-Za-z][\w.-]*(?==|$)|-[A-Za-z][\w.-]*(?==)|-[A-Za-z]$|-[a-z]+(?:[.-][a-z]+)+$)/;
 /** Options whose value is a setting of its own, as in `postgres -c work_mem=8MB`. */
 const CARRIES_SETTING = /^-[cE]$/;
-const SHELL = /(^|\/)(ba|da|a|k|z)?sh$/;
 /** The option of a shell that takes a script, alone or with others, as in `-ec`. */
 const TAKES_SCRIPT = /^-[a-z]*c[a-z]*$/;
 const ONE_WORD = /^(["']?)\w[\w.,:=*-]*\1$/;
@@ -68,7 +67,7 @@ function partsOf(container: Json): CommandPart[] {
 
 /** The position of the script in a command line such as `bash -ec SCRIPT`, or -1. */
 function indexOfScript(elements: readonly string[]): number {
-  const shell = elements.findIndex((element) => SHELL.test(element));
+  const shell = elements.findIndex(isShell);
   if (shell < 0) return -1;
   const isOperand = (element: string, i: number): boolean =>
     i > shell && !element.startsWith('-') && !/^-[a-z]*o$/.test(elements[i - 1]);

@@ -4,8 +4,7 @@ import type { ContainerSide, SetUpdate } from './set-update';
 import { entriesAt } from '../../model/objects/config-sources';
 import type { Value } from '../../model/objects/container-inputs';
 import { HIDDEN, isSecretName } from '../../model/secrets';
-import { valueAt } from '../../model/secrets/in-objects';
-import { type Json, list } from '../../model/values/json';
+import { type Json, list, valueAt } from '../../model/values/json';
 import { isSame } from '../engine/differences';
 import type { ChangePlace, Edit } from '../engine/edit';
 import { fieldIn, itemIn } from '../engine/field';
@@ -106,7 +105,7 @@ function shownValues(from: Value | undefined, to: Value | undefined): Pick<Edit,
       return { [`${reference.kind === 'Secret' ? 'secret' : 'configMap'}KeyRef`]: reference.fields };
     }
     if (isSecret) return HIDDEN;
-    return reference === undefined ? (valueAt({ object, path }) ?? '') : value;
+    return reference === undefined ? (valueAt(object, path) ?? '') : value;
   };
   const [old, next] = [written(from), written(to)];
   return isSame(old, next) && isSecret ? { from: HIDDEN, to: HIDDEN } : { from: old, to: next };

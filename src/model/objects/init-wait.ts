@@ -3,7 +3,7 @@ import type { ContainerView, SetView } from './set-view';
 import { ordered } from './update-strategy';
 import { SOFTWARE } from '../../software';
 import { type FieldPath, list, map, text } from '../values/json';
-import { type Block, type Command, type ScriptItem, commandsOf, leaves, single } from '../values/shell-script';
+import { type Block, type Command, type ScriptItem, commandsOf, leaves, single, isShell } from '../values/shell-script';
 
 /** A container that waits for a higher ordinal, which OrderedReady does not create until the waiting pod is ready. */
 export interface WaitForPod {
@@ -129,7 +129,7 @@ function asksByVariable({ container }: ContainerView, words: readonly string[]):
 
 /** Parses the script after `sh -c`, or else treats the words as a single command. */
 function scriptOf(words: readonly string[]): InitScript {
-  const shell = words.findIndex((word) => /(^|\/)(ba|da|a|k|z)?sh$/.test(word));
+  const shell = words.findIndex(isShell);
   const option = shell === -1 ? -1 : optionOf(words, shell + 1);
   if (option === -1 || words[option + 1] === undefined) return { commands: single(words), errexit: false };
   const options = words.slice(shell + 1, option + 1);

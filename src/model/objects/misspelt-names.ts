@@ -2,7 +2,7 @@ import { type ObjectSet, namespaceOf } from './object-set';
 import { type RequiredObject, referencesOf } from './references';
 import type { SetView } from './set-view';
 import { append } from '../values/collections';
-import { distance } from '../values/distance';
+import { distance } from '../../text/distance';
 import { map, text } from '../values/json';
 
 /** The names of objects that no StatefulSet refers to, indexed by keys that similar names share. */

@@ -6,7 +6,7 @@ import { isLiteral, isOrdinaryValue, isSecretName, isSecretSetting, isValueKey }
 import { namesIdentifier, withRandomTokens } from './random-tokens';
 import { HIDDEN, Span, hideSpans, merged, within } from './spans';
 import { passwordsOfPairs } from './user-pairs';
-import { FieldPath, Json, list } from '../values/json';
+import { FieldPath, Json, list, valueAt } from '../values/json';
 
 /** A secret in a manifest: the whole value of the field, or a part of it. */
 export interface FoundSecret {
@@ -86,7 +86,7 @@ export function masked(value: Json, field?: ManifestField, more: (text: string) 
   visit(copy.value, contextAt(field), ['value'], (text, spans, path, context) => {
     const all = [...spansToHide(text, spans, context), ...more(text)];
     if (all.length > 0) {
-      valueAt({ object: copy, path: path.slice(0, -1) })[path[path.length - 1]] = hideSpans(text, all);
+      valueAt(copy, path.slice(0, -1))[path[path.length - 1]] = hideSpans(text, all);
     }
   });
   return copy.value;
@@ -98,10 +98,6 @@ export function maskedPatch(operation: Json): Json {
   const mayBeSecret =
     isScalar(operation.value) && (/\/(?:env|args|command|httpHeaders)\//.test(path) || isSecretName(path));
   return { ...operation, value: mayBeSecret ? HIDDEN : masked(operation.value) };
-}
-
-export function valueAt({ object, path }: ManifestField): Json {
-  return path.reduce<Json>((at, key) => at?.[key], object);
 }
 
 function contextAt(field: ManifestField | undefined): ValueContext {

@@ -1,10 +1,10 @@
 // Reports hide whatever may be a secret. A warning that a manifest holds a password needs more evidence than that.
-import { type FoundSecret, locatedSecretsIn, valueAt } from './in-objects';
+import { type FoundSecret, locatedSecretsIn } from './in-objects';
 import { isLogin, spansOfLogins } from './in-settings';
 import { spansInText } from './in-text';
 import { isChecksum } from './names';
 import type { Span } from './spans';
-import type { FieldPath, Json } from '../values/json';
+import { type FieldPath, type Json, valueAt } from '../values/json';
 
 /** Placeholders, such as `__PASSWORD__`, that are replaced before the server reads the value. */
 const PLACEHOLDER =
@@ -44,7 +44,7 @@ export function literalPasswordsIn(object: Json, secretNames: ReadonlySet<string
 
 /** The key of a field, or the name of the variable that it is the value of. */
 function nameOf(object: Json, path: FieldPath): string {
-  return String(path.at(-1) === 'value' ? valueAt({ object, path: path.slice(0, -1) }).name : path.at(-1));
+  return String(path.at(-1) === 'value' ? valueAt(object, path.slice(0, -1)).name : path.at(-1));
 }
 
 function standsForPassword(value: string): boolean {

@@ -1,12 +1,12 @@
 import { spansInCredentials } from './credential-files';
 import { QUOTATION, quotedPieces, wholeWords } from './fragments';
-import { ManifestField, masked, secretsIn, valueAt } from './in-objects';
+import { ManifestField, masked, secretsIn } from './in-objects';
 import { spansInText } from './in-text';
 import { KnownValues } from './known-values';
 import { withRandomTokens } from './random-tokens';
 import { HIDDEN, Span, hideSpans, merged } from './spans';
 import { mapParts } from '../../text/message';
-import { Json, shown } from '../values/json';
+import { Json, shown, valueAt } from '../values/json';
 
 /** The fields of a finding that may quote a manifest. Other fields identify the finding, for example in a baseline. */
 const SENTENCES = ['message', 'fix'];
@@ -105,14 +105,14 @@ export class Secrets {
   /** If a message quotes the field's whole list or mapping as JSON, replaces it with a masked copy. */
   private hideInJson(message: string, field: ManifestField): string {
     if (!/\{"|\["/.test(message)) return message;
-    const value = valueAt(field);
+    const value = valueAt(field.object, field.path);
     return message.replace(shown(value), () => shown(this.hideInValue(value, field)));
   }
 }
 
 /** The secrets that are the value of a field, a part of it, or one of its items. */
 export function secretsAt(field: ManifestField): string[] {
-  const value = valueAt(field);
+  const value = valueAt(field.object, field.path);
   const near = value !== null && typeof value === 'object' ? withoutNested(value) : value;
   return secretsIn(near, field).map((secret) => secret.value);
 }

@@ -1,6 +1,6 @@
 import { KNOWN } from './known';
 import { isEncrypted } from '../../model/objects/completion/replaced-values';
-import { distance } from '../../model/values/distance';
+import { distance } from '../../text/distance';
 import type { FieldPath, Json } from '../../model/values/json';
 
 /** A field that the API server of a version does not know. */

@@ -1,5 +1,5 @@
 import { groupBy, uniqueBy } from '../../model/values/collections';
-import { distance } from '../../model/values/distance';
+import { distance } from '../../text/distance';
 import { shown, text } from '../../model/values/json';
 import type { DetailedFinding as Finding } from '../details';
 

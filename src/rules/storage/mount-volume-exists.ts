@@ -1,5 +1,5 @@
 import { claimNames, devicesOf, mountsOf } from '../../model/objects/mounts';
-import { distance } from '../../model/values/distance';
+import { distance } from '../../text/distance';
 import { shown } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { CLAIM, POD } from '../constraints/rows';
