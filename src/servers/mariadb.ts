@@ -11,7 +11,7 @@ import { warning } from './private/validation/warning';
 import { SqlServerProps } from './sql-server-props';
 import { StatefulServer } from './stateful-server';
 import { IMAGE_MISMATCH } from '../rules/rule';
-import { parseImage } from '../software/image';
+import { parseImageProp } from '../software/image';
 import { mariadb } from '../software/mariadb';
 import { manualPage } from '../text/manual';
 import { Corrections } from '../workload/corrections';
@@ -113,12 +113,10 @@ function* replicaProblems({ replicas = 1 }: MariaDbProps): Iterable<DeclarationP
 
 /** @see 11.8-ubi/docker.cnf of MariaDB/mariadb-docker, which moves the socket out of the folder that the exporter shares */
 function* ubiWarnings(props: MariaDbProps, image: string): Iterable<DeclarationProblem> {
-  // An image that is a token has no text yet.
-  if (typeof image !== 'string') return;
-  const { tag } = parseImage(image);
+const tag = parseImageProp(image)?.tag ?? '';
   if (!props.metrics || !/-ubi\d*$/.test(tag)) return;
   yield warning(IMAGE_MISMATCH, {
-    field: props.image !== undefined && parseImage(props.image).tag !== '' ? 'image' : 'version',
+    field: parseImageProp(props.image)?.tag ? 'image' : 'version',
     message: `the image with the tag ${tag} has its socket in /run/mariadb, where the exporter cannot reach it, so there would be no metrics of the database`,
     fix: `use the tag ${tag.replace(/-ubi\d*$/, '')}, or remove metrics`,
   });

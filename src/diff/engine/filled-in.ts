@@ -2,7 +2,7 @@ import { amountOf, written } from './quantity';
 import { needsTwoClusterIps } from '../../model/objects/services';
 import { type Json, isMap, list, map } from '../../model/values/json';
 import { KnownField, fieldsOf } from '../../rules/fields/known-fields';
-import { parseImage } from '../../software/image';
+import { parseImage, isValidImage } from '../../software/image';
 
 type FieldsToFill = Record<string, any>;
 
@@ -245,12 +245,6 @@ function container(found: FieldsToFill): void {
   })(found);
 }
 
-/** @see github.com/distribution/reference v0.6.0 regexp.go, normalize.go L57, reference.go L209 */
-const REFERENCE =
-  /^(?:[a-zA-Z0-9][a-zA-Z0-9.-]*(?::[0-9]+)?\/)?[a-z0-9]+(?:(?:[._]|__|-+)[a-z0-9]+)*(?:\/[a-z0-9]+(?:(?:[._]|__|-+)[a-z0-9]+)*)*(?::\w[\w.-]{0,127})?(?:@[\w+.-]+:[0-9a-fA-F]{32,})?$/;
-const IMAGE_ID = /^[a-f0-9]{64}$/;
-const LONGEST_PATH = 255;
-
 /**
  * The default imagePullPolicy. An image without tag or digest means `latest`, and an invalid reference has no tag.
  *
@@ -258,8 +252,8 @@ const LONGEST_PATH = 255;
  */
 function pullPolicy(value: unknown): string {
   const image = String(value ?? '');
-  const { repository, tag, digest } = parseImage(image);
-  if (!REFERENCE.test(image) || IMAGE_ID.test(image) || repository.length > LONGEST_PATH) return 'IfNotPresent';
+  const { tag, digest } = parseImage(image);
+  if (!isValidImage(image)) return 'IfNotPresent';
   return tag === 'latest' || (tag === '' && digest === '') ? 'Always' : 'IfNotPresent';
 }
 

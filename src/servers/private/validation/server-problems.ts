@@ -4,7 +4,7 @@ import { settingWarnings } from './setting-warnings';
 import { numbersOf, versionProblems, versionWarnings } from './version-problems';
 import { warning } from './warning';
 import { DISRUPTION_TWICE } from '../../../rules/rule';
-import { DOCKER_HUB, parseImage } from '../../../software/image';
+import { DOCKER_HUB, parseImage, parseImageProp } from '../../../software/image';
 import { IMAGE_DIGEST, REGISTRY, TOKEN_AS_REGISTRY } from '../../../workload/defaults/images';
 import type { StatefulWorkloadProps } from '../../../workload/stateful-workload-props';
 import { containsToken, isToken } from '../../../workload/synth/tokens';
@@ -44,7 +44,7 @@ export function* digestProblems(
   { software: { serverClass } }: ServerDefinition,
 ): Iterable<DeclarationProblem> {
   if (digest === undefined) return;
-  const own = typeof image === 'string' ? parseImage(image) : undefined;
+  const own = parseImageProp(image);
   if (!IMAGE_DIGEST.test(digest)) {
     yield {
       field: 'version',
@@ -70,7 +70,7 @@ function* imageProblems(
   { image, registry, arbitraryUser }: AnyServerProps,
   { software: { title, serverClass }, needsItsUser }: ServerDefinition,
 ): Iterable<DeclarationProblem> {
-  if (typeof image === 'string' && /(^|\/)bitnami\w*\//.test(parseImage(image).repository)) {
+  if (/(^|\/)bitnami\w*\//.test(parseImageProp(image)?.repository ?? '')) {
     yield {
       field: 'image',
       message: `${image} has different paths and a different entrypoint from those that this class uses`,

@@ -9,6 +9,7 @@ import type { Bucket } from '../../bucket';
 import { placeProblems } from '../backups/bucket-problems';
 import type { AnyServerProps, ServerDefinition } from '../definition';
 import type { TokenValues } from '../token-values';
+import { text } from '../../../model/values/json';
 
 interface ServerWithTokens {
   readonly props: AnyServerProps;
@@ -35,9 +36,9 @@ export function tokenChecks(set: ServerWithTokens): SynthCheck[] {
 }
 
 function* imageTokenWarnings({ props, definition, tokens }: ServerWithTokens): Iterable<DeclarationProblem> {
-  const image = tokens.valueOf(props.image);
+  const image = text(tokens.valueOf(props.image));
   const field = 'image';
-  if (typeof image !== 'string') return;
+  if (image === undefined) return;
   if (isSingleToken(image)) {
     yield warning(TOKEN_UNUSABLE, {
       field,
@@ -54,8 +55,8 @@ function* imageTokenWarnings({ props, definition, tokens }: ServerWithTokens): I
 }
 
 function* digestWarnings({ image: token, defaults, tokens }: ServerWithTokens): Iterable<DeclarationProblem> {
-  const image = tokens.valueOf(token);
-  if (typeof image !== 'string' || image.includes('@')) return;
+  const image = text(tokens.valueOf(token));
+  if (image === undefined || image.includes('@')) return;
   if (defaults.imageDigests?.[fullImageName(image)] === undefined) return;
   yield warning(TOKEN_UNUSABLE, {
     field: 'image',
