@@ -24,15 +24,17 @@ const hasVariable = ({ envVariables = {} }: ServerOptions, pattern: RegExp) =>
 const moveTo = (name: string, heading: string) =>
   `migrate to the ${name} class by following ${manualPage(`guides/software-prop.md#${heading}`)}`;
 
-/**
- * Whether the user raised both Memcached's cache (64 MiB by default) and the container's memory (128 MiB), or neither.
- */
+const DEFAULT_CACHE_MIB = 64;
+const DEFAULT_MEMORY_MIB = 128;
+
+/** Whether the user raised both Memcached's cache and the container's memory, or neither. */
 function cacheFitsMemory({ args = [], resources }: ServerOptions): boolean {
-  const cache = Number(/(?:^| )(?:-m|--memory-limit)[= ]?(\d+)/.exec(args.join(' '))?.[1] ?? 64);
-  const memory =
-    (resources?.memory?.request ?? resources?.memory?.limit)?.toMebibytes({ rounding: SizeRoundingBehavior.FLOOR }) ??
-    128;
-  return cache > 64 === memory > 128;
+  const cache = /(?:^| )(?:-m|--memory-limit)[= ]?(\d+)/.exec(args.join(' '))?.[1];
+  const memory = resources?.memory?.request ?? resources?.memory?.limit;
+  const memoryMib = memory?.toMebibytes({ rounding: SizeRoundingBehavior.FLOOR });
+  const isCacheRaised = cache !== undefined && Number(cache) > DEFAULT_CACHE_MIB;
+  const isMemoryRaised = memoryMib !== undefined && memoryMib > DEFAULT_MEMORY_MIB;
+  return isCacheRaised === isMemoryRaised;
 }
 
 const FAULTS: Partial<Record<Software, readonly RecipeFault[]>> = {
