@@ -31,7 +31,7 @@ const TOP_LEVEL: AllowedImports = {
   diff: [...FOUNDATION, 'io', 'check'],
   adopt: [...FOUNDATION, 'workload', 'check', 'diff', 'index.ts'],
   // The commands import no construct, so that only `adopt` pays for loading cdk8s.
-  cli: [...FOUNDATION, 'io', 'dns/advice', ...CHECK_LOGIC, ...DIFF_LOGIC, 'adopt/index.ts'],
+  cli: [...FOUNDATION, 'io', 'dns/advice', ...CHECK_LOGIC, ...DIFF_LOGIC, 'diff/pipeline', 'adopt/index.ts'],
 };
 
 /** These subfolders are pure, and may import less than the folder that contains them. */
@@ -52,6 +52,8 @@ const PURE_SUBFOLDERS: AllowedImports = {
   'cli/registry': ['text', 'software', 'model'],
   ...eachImports(CHECK_LOGIC, ['text', 'model', 'rules']),
   ...eachImports(DIFF_LOGIC, [...FOUNDATION, ...CHECK_LOGIC, 'diff/manifest-change.ts']),
+  // It runs the steps of a comparison in order, and none of them imports it.
+  'diff/pipeline': [...FOUNDATION, ...CHECK_LOGIC, ...DIFF_LOGIC],
 };
 
 const FORBIDDEN_IMPORTS = [

@@ -2,7 +2,7 @@ import { ok, strictEqual } from 'assert';
 import { writeFileSync } from 'fs';
 import { stringify } from 'yaml';
 import { Context, Rendered } from './context';
-import { compare } from '../../src/diff/engine/compare';
+import { compare } from '../../src/diff/pipeline/compare';
 import { DEFAULT_TARGET } from '../../src/rules/runner/target';
 import { PrivateFolder } from '../harness/process/private-folder';
 

@@ -1,7 +1,7 @@
 import { essentials, omit } from './essentials';
 import { PatchOperation, patchesBetween } from './patches';
 import { keyOf, titleOf } from './selection';
-import { compare } from '../diff/engine/compare';
+import { compare } from '../diff/pipeline/compare';
 import { IGNORE_ANNOTATION, REPLICAS_ANNOTATION } from '../model/identity/labels';
 import { Json, formatPath } from '../model/values/json';
 import { compact } from '../workload/renderers/json';

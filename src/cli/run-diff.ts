@@ -14,7 +14,7 @@ import {
   isAppliedBy,
   needsManualSteps,
   problemsOf,
-} from '../diff/engine';
+} from '../diff/pipeline';
 import { assetsNamed } from '../io/assets';
 import { findConfig } from '../io/config-file';
 import { screenOf } from '../io/screen';

@@ -3,7 +3,7 @@ import { corpusPath } from './corpus';
 import { REPORTS } from '../../src/check/engine';
 import { runCheck } from '../../src/cli/run-check';
 import { runDiff } from '../../src/cli/run-diff';
-import { CHANGE_REPORTS } from '../../src/diff/engine';
+import { CHANGE_REPORTS } from '../../src/diff/pipeline';
 import { PLANTED, allReports, objectsIn, planted, yamlOf } from '../model/secrets/planting';
 
 /** The reports of both commands in all formats. */

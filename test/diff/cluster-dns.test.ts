@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import { compareTexts } from '../../src/diff/engine/compare-texts';
+import { compareTexts } from '../../src/diff/pipeline/compare-texts';
 import { CHANGE_REPORTS } from '../../src/diff/reports';
 import { kept } from '../../src/dns/advice/delivery/gitops';
 import { patchCache } from '../../src/model/corefile/edit';

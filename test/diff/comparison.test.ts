@@ -1,6 +1,6 @@
 import { Texts } from '../../src/check/engine/texts';
-import { compare } from '../../src/diff/engine/compare';
-import { compareTexts } from '../../src/diff/engine/compare-texts';
+import { compare } from '../../src/diff/pipeline/compare';
+import { compareTexts } from '../../src/diff/pipeline/compare-texts';
 import { differences, isSame } from '../../src/diff/engine/differences';
 import { paired } from '../../src/diff/engine/pairs';
 import { Sets } from '../../src/diff/engine/sets';

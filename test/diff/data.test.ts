@@ -3,7 +3,7 @@ import { type Short, renderingOfAnyImage as rendering } from './short-set';
 import { ManifestAssertions, ManifestDiff } from '../../src';
 import { readConfig } from '../../src/check/engine/config';
 import { needsManualSteps } from '../../src/diff/engine/change';
-import { compare } from '../../src/diff/engine/compare';
+import { compare } from '../../src/diff/pipeline/compare';
 import { SOFTWARE } from '../../src/software';
 import { UPGRADES } from '../../src/software/upgrades';
 

@@ -1,4 +1,4 @@
-import { compare } from '../../src/diff/engine/compare';
+import { compare } from '../../src/diff/pipeline/compare';
 import { filledIn } from '../../src/diff/engine/filled-in';
 import { isLive, withAllocated, withKept } from '../../src/diff/engine/kept';
 import { amountOf, written } from '../../src/diff/engine/quantity';

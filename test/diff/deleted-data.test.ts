@@ -2,8 +2,8 @@ import * as fc from 'fast-check';
 import { stringify } from 'yaml';
 import { type Short, rendering } from './short-set';
 import { Texts } from '../../src/check/engine/texts';
-import { compare } from '../../src/diff/engine/compare';
-import { compareTexts } from '../../src/diff/engine/compare-texts';
+import { compare } from '../../src/diff/pipeline/compare';
+import { compareTexts } from '../../src/diff/pipeline/compare-texts';
 import { textChanges } from '../../src/diff/reports/text';
 
 const VOLUME = '/var/lib/postgresql/data';

@@ -1,7 +1,7 @@
 import { Size } from 'cdk8s';
 import { parseAllDocuments, stringify } from 'yaml';
 import { ClaimOptions, ManifestDiff, StatefulWorkloadProps } from '../../src';
-import { compare } from '../../src/diff/engine/compare';
+import { compare } from '../../src/diff/pipeline/compare';
 import { chart, db, yaml } from '../support';
 
 interface Declared {

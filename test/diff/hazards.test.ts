@@ -3,7 +3,7 @@ import { type Short, rendering, renderingOfAnyImage } from './short-set';
 import { ManifestDiff } from '../../src';
 import { readConfig } from '../../src/check/engine/config';
 import { needsManualSteps } from '../../src/diff/engine/change';
-import { compare } from '../../src/diff/engine/compare';
+import { compare } from '../../src/diff/pipeline/compare';
 import { durationOf, sizeOf } from '../../src/software/upgrades/retention';
 
 /** The hazards, without errors of `check`, which such short manifests have plenty of. */

@@ -1,6 +1,6 @@
 import { object } from './other-objects';
 import { type Short, rendering } from './short-set';
-import { compare } from '../../src/diff/engine/compare';
+import { compare } from '../../src/diff/pipeline/compare';
 
 const entriesOf = (old: object[], next: object[]) =>
   compare(old, next, { minor: 37 }).notJudged.filter(({ message }) => message.includes('missing from the manifests'));

@@ -1,5 +1,5 @@
 import { type Short, rendering } from './short-set';
-import { compare } from '../../src/diff/engine/compare';
+import { compare } from '../../src/diff/pipeline/compare';
 
 const POSTGRES = { image: 'postgres:16.4', at: '/var/lib/postgresql/data' };
 /** The home directory of a container that runs as root and does not set HOME. */

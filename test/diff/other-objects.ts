@@ -1,5 +1,5 @@
 import { type Short, rendering } from './short-set';
-import { compare } from '../../src/diff/engine/compare';
+import { compare } from '../../src/diff/pipeline/compare';
 
 export const object = (apiVersion: string, kind: string, name: string, spec: object = {}, metadata: object = {}) => ({
   apiVersion,

@@ -8,7 +8,7 @@ import {
   type PostgresProps,
   RestoreSource,
 } from '../../src';
-import { compareTexts } from '../../src/diff/engine/compare-texts';
+import { compareTexts } from '../../src/diff/pipeline/compare-texts';
 import { textChanges } from '../../src/diff/reports/text';
 import { assetsNamed } from '../../src/io/assets';
 import { rendered } from '../servers/support';

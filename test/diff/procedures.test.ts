@@ -1,6 +1,6 @@
 import { spawnSync } from 'child_process';
 import { claim, commandsOf, quorum, set, template, wayOf } from './procedures/sets';
-import { compare } from '../../src/diff/engine/compare';
+import { compare } from '../../src/diff/pipeline/compare';
 import { quoted } from '../../src/diff/procedures/shell';
 
 describe('the manual steps for a changed volume claim template', () => {

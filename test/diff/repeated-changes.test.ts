@@ -14,7 +14,7 @@ import {
   StatefulWorkload,
   WhenEmpty,
 } from '../../src';
-import { compareTexts } from '../../src/diff/engine/compare-texts';
+import { compareTexts } from '../../src/diff/pipeline/compare-texts';
 import { markdownChanges } from '../../src/diff/reports/markdown';
 import type { ChangesReport } from '../../src/diff/reports/report';
 import { textChanges } from '../../src/diff/reports/text';

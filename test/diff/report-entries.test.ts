@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { stringify } from 'yaml';
 import { type Short, rendering } from './short-set';
 import { Texts } from '../../src/check/engine/texts';
-import { compareTexts } from '../../src/diff/engine/compare-texts';
+import { compareTexts } from '../../src/diff/pipeline/compare-texts';
 import { hunksOf } from '../../src/diff/engine/line-differences';
 import { hintsOn, newlyCalledPrograms, risksOfScript } from '../../src/diff/reports/called-programs';
 import { changedScriptLines, changedSettingLines } from '../../src/diff/reports/changed-lines';

@@ -1,8 +1,8 @@
 import { compared as comparedTexts } from './reports/compared';
 import { type Short, rendering } from './short-set';
 import { needsManualSteps } from '../../src/diff/engine/change';
-import { compare } from '../../src/diff/engine/compare';
-import { compareTexts } from '../../src/diff/engine/compare-texts';
+import { compare } from '../../src/diff/pipeline/compare';
+import { compareTexts } from '../../src/diff/pipeline/compare-texts';
 import { markdownChanges } from '../../src/diff/reports/markdown';
 import { textChanges } from '../../src/diff/reports/text';
 import { valuesOf } from '../../src/diff/reports/values';

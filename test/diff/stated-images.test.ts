@@ -1,7 +1,7 @@
 import { type Short, rendering } from './short-set';
 import { readConfig } from '../../src/check/engine/config';
 import { needsManualSteps } from '../../src/diff/engine/change';
-import { compare } from '../../src/diff/engine/compare';
+import { compare } from '../../src/diff/pipeline/compare';
 
 const APP = 'example.org/db';
 const tagged = (tag: string): Short => ({ image: `${APP}:${tag}` });

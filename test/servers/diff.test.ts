@@ -17,7 +17,7 @@ import {
   ZooKeeper,
 } from '../../src';
 import { Texts } from '../../src/check/engine/texts';
-import { compareTexts } from '../../src/diff/engine/compare-texts';
+import { compareTexts } from '../../src/diff/pipeline/compare-texts';
 import { jsonChanges } from '../../src/diff/reports/json';
 
 type Declare = (chart: Chart) => unknown;

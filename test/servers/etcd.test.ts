@@ -21,7 +21,7 @@ import {
   StatefulWorkload,
   Tls,
 } from '../../src';
-import { compare } from '../../src/diff/engine/compare';
+import { compare } from '../../src/diff/pipeline/compare';
 
 const USUAL = {
   version: '3.6.16',

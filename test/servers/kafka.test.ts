@@ -18,7 +18,7 @@ import {
   StatefulWorkload,
   Tls,
 } from '../../src';
-import { compare } from '../../src/diff/engine/compare';
+import { compare } from '../../src/diff/pipeline/compare';
 
 const USUAL = {
   version: '4.3.1',

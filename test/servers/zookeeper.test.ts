@@ -14,7 +14,7 @@ import {
   ZooKeeper,
   ZooKeeperProps,
 } from '../../src';
-import { compare } from '../../src/diff/engine/compare';
+import { compare } from '../../src/diff/pipeline/compare';
 
 const USUAL = {
   version: '3.9.5',

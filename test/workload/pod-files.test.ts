@@ -2,7 +2,7 @@ import { Size, Testing } from 'cdk8s';
 import * as fc from 'fast-check';
 import { type PodFileOptions, StatefulWorkload, type StatefulWorkloadProps } from '../../src';
 import { readConfig } from '../../src/check/engine/config';
-import { compare } from '../../src/diff/engine/compare';
+import { compare } from '../../src/diff/pipeline/compare';
 import { fillFile } from '../../src/model/identity/template';
 import { chart, db, pod, refusal, rendered, ruleIds, set } from '../support';
 

@@ -4,7 +4,7 @@ import { App } from 'cdk8s';
 import { Guide } from './guide-section';
 import { bringFiles } from '../../../scripts/owned-files';
 import { DEFAULT_SETTINGS, Texts } from '../../../src/check/engine';
-import { CHANGE_REPORTS, compareTexts } from '../../../src/diff/engine';
+import { CHANGE_REPORTS, compareTexts } from '../../../src/diff/pipeline';
 import { assetsNamed } from '../../../src/io/assets';
 import { xml } from '../../../src/text/printable';
 import { declareProgram, readmeProgram } from '../build/readme-program';

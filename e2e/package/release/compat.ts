@@ -13,7 +13,7 @@ import { commitOf, RELEASES } from './releases';
 import { Library, serverDeclarations } from './server-declarations';
 import { v1Declarations } from './v1-declarations';
 import { v2Declarations } from './v2-declarations';
-import { compareTexts } from '../../../src/diff/engine/compare-texts';
+import { compareTexts } from '../../../src/diff/pipeline/compare-texts';
 import { assetsNamed } from '../../../src/io/assets';
 import { cachedFolder, runTool } from '../../harness/build/cached-folder';
 

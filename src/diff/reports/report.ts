@@ -4,7 +4,7 @@ import { hasSeveralNamespaces, shortNameOf } from './places';
 import type { ReportRow } from './rows';
 import { counted, subject } from '../../check/reports/report';
 import { append, groupBy } from '../../model/values/collections';
-import type { ComparedTexts } from '../engine/compare-texts';
+import type { ComparedTexts } from '../engine/compared-texts';
 import { byPodName } from '../engine/restarts';
 
 const LONGEST_TEXT = 1000;

@@ -1,4 +1,4 @@
-import { compare } from '../../../src/diff/engine/compare';
+import { compare } from '../../../src/diff/pipeline/compare';
 import type { Procedure } from '../../../src/diff/procedures';
 
 const LABELS = { app: 'db' };

@@ -1,5 +1,5 @@
 import { Texts } from '../../../src/check/engine/texts';
-import { compareTexts } from '../../../src/diff/engine/compare-texts';
+import { compareTexts } from '../../../src/diff/pipeline/compare-texts';
 import type { ChangesReport } from '../../../src/diff/reports/report';
 import { manifestWithClaim } from '../../check/manifests';
 

@@ -21,7 +21,7 @@ import { updates } from '../../../e2e/linter/oracle/manifests/prove-restarts';
 import { casesOf, namespaceOf, reasonsIn } from '../../../e2e/linter/oracle/manifests/prove-standards';
 import { renderedSets } from '../../../e2e/linter/oracle/manifests/rendering/rendered-sets';
 import { claimsOf } from '../../../e2e/linter/oracle/manifests/server-claim';
-import { compare } from '../../../src/diff/engine/compare';
+import { compare } from '../../../src/diff/pipeline/compare';
 import { platformOf } from '../../../src/dns/advice/platforms';
 import { patchCache } from '../../../src/model/corefile/edit';
 import { RULES } from '../../../src/rules';

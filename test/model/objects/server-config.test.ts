@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import { compare } from '../../../src/diff/engine/compare';
+import { compare } from '../../../src/diff/pipeline/compare';
 import { agreedValueOf } from '../../../src/model/objects/agreed-value';
 import { ObjectSet } from '../../../src/model/objects/object-set';
 import { serverConfigs } from '../../../src/model/objects/server-config';

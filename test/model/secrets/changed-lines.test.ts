@@ -1,4 +1,4 @@
-import { CHANGE_REPORTS, compareTexts } from '../../../src/diff/engine';
+import { CHANGE_REPORTS, compareTexts } from '../../../src/diff/pipeline';
 import { type Short, rendering } from '../../diff/short-set';
 
 /** They are short and have no digit, so only their place says that they are passwords. */

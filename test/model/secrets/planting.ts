@@ -1,7 +1,7 @@
 import { parseAllDocuments, stringify } from 'yaml';
 import { ManifestAssertions, ManifestChecker, ManifestDiff } from '../../../src';
 import { Check, DEFAULT_SETTINGS, REPORTS } from '../../../src/check/engine';
-import { CHANGE_REPORTS, Texts, compareTexts, problemsOf } from '../../../src/diff/engine';
+import { CHANGE_REPORTS, Texts, compareTexts, problemsOf } from '../../../src/diff/pipeline';
 
 /** Finds any piece of a planted value, in either case, and the planted numbers. No report has these by itself. */
 export const PLANTED = /.{0,80}(?:[qxzj]{4}|73519).{0,40}/i;

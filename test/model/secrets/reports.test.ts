@@ -4,7 +4,7 @@ import * as fc from 'fast-check';
 import { stringify } from 'yaml';
 import { ManifestAssertions, ManifestChecker, ManifestDiff, StatefulWorkload } from '../../../src';
 import { Check, REPORTS } from '../../../src/check/engine';
-import { CHANGE_REPORTS, Texts, compareTexts } from '../../../src/diff/engine';
+import { CHANGE_REPORTS, Texts, compareTexts } from '../../../src/diff/pipeline';
 import { Secrets } from '../../../src/model/secrets';
 import { db as workloadOfThree } from '../../support';
 

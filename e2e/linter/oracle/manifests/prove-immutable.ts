@@ -1,6 +1,6 @@
 import { writeFileSync } from 'fs';
 import { Version } from './versions';
-import { compare } from '../../../../src/diff/engine/compare';
+import { compare } from '../../../../src/diff/pipeline/compare';
 import type { Json } from '../../../../src/model/values/json';
 import { UPDATE_CASES, storageClass } from '../../../../test/diff/immutable-cases';
 import { ControlPlane } from '../../../harness/control-plane/control-plane';

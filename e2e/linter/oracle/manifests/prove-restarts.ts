@@ -3,7 +3,7 @@ import { ensureNamespace } from './ensure';
 import { randomOf, some } from './fields/random';
 import { isReady, wantedPods } from './pods';
 import { Version } from './versions';
-import { compare } from '../../../../src/diff/engine/compare';
+import { compare } from '../../../../src/diff/pipeline/compare';
 import { Follow } from '../../../harness/control-plane/follow';
 import { KubernetesObject } from '../../../harness/control-plane/resource-paths';
 import { pause, waitFor } from '../../../harness/process/wait';

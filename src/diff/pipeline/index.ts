@@ -1,7 +1,7 @@
-export { needsManualSteps, type Change } from './change';
+export { needsManualSteps, type Change } from '../engine/change';
 export { compareTexts, type ComparedTexts } from './compare-texts';
 export { CHANGE_REPORTS } from '../reports';
-export { problemsOf, type ProblemOptions } from './text-problems';
+export { problemsOf, type ProblemOptions } from '../engine/text-problems';
 export { hintsOn } from '../reports/called-programs';
 export { APPLIED_BY_CHOICES, isAppliedBy } from '../../check/engine/applied-by';
 export { imagesOfProp } from '../../check/engine/image-props';

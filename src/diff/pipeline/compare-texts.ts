@@ -1,8 +1,8 @@
-import type { Change, NotJudged } from './change';
+import type { Change, NotJudged } from '../engine/change';
 import { compare } from './compare';
-import type { ComparedTexts, PlacedChange } from './compared-texts';
-import type { Review, ShippedScripts } from './comparison';
-import { Locations } from './locations';
+import type { ComparedTexts, PlacedChange } from '../engine/compared-texts';
+import type { Review, ShippedScripts } from '../engine/comparison';
+import { Locations } from '../engine/locations';
 import { BlankCopies } from '../../check/engine/hiding/blank-copies';
 import { attemptSecondRun, withoutQuotingErrors } from '../../check/engine/hiding/safe-texts';
 import type { Settings } from '../../check/engine/settings';
@@ -15,7 +15,7 @@ import { withScriptFields } from '../reports/script-fields';
 import { changeWithoutSecrets, remarksWithoutSecrets } from '../reports/without-secrets';
 import { withoutValues } from '../reports/without-values';
 import { reviewKustomizations } from '../review/kustomize';
-import { describedField } from './field';
+import { describedField } from '../engine/field';
 
 /** The largest number of pods that a Kubernetes cluster is designed for. */
 export const PODS_OF_A_CLUSTER = 150_000;

@@ -1,9 +1,9 @@
-import { hazard, none, ofWholeObject } from './change';
-import type { CompareOptions, Comparison } from './comparison';
-import { isSame } from './differences';
-import { notices, unfetchedKindsOf } from './notices';
-import { Renderings } from './renderings';
-import { Results } from './results';
+import { hazard, none, ofWholeObject } from '../engine/change';
+import type { CompareOptions, Comparison } from '../engine/comparison';
+import { isSame } from '../engine/differences';
+import { notices, unfetchedKindsOf } from '../engine/notices';
+import { Renderings } from '../engine/renderings';
+import { Results } from '../engine/results';
 import type { Json } from '../../model/values/json';
 import { restartingTogether } from '../data/members';
 import { reportAdded } from '../objects/added';
