@@ -1,8 +1,10 @@
 import * as cdk8s from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import * as library from '..';
+import { getPath } from '@dprint/typescript';
+import { Formatter, createFromBuffer } from '@dprint/formatter';
+import { readFileSync } from 'fs';
 import { Code, code, joined, source } from './code/code';
-import { format } from './code/format';
 
 /** A statement at the top level of the program. */
 export interface TopLevelStatement {
@@ -66,4 +68,18 @@ export class Program {
     const MyChart = load(...imported.map(([, value]) => value));
     return new MyChart(new cdk8s.App(), this.chartName);
   }
+}
+
+let formatter: Formatter | undefined;
+
+/** Formats TypeScript in the style of the apps that `cdk8s init` creates. */
+function format(text: string): string {
+  if (formatter === undefined) {
+    formatter = createFromBuffer(readFileSync(getPath()));
+    formatter.setConfig(
+      { lineWidth: 120, indentWidth: 2, newLineKind: 'lf' },
+      { 'quoteStyle': 'preferSingle', 'module.sortImportDeclarations': 'maintain' },
+    );
+  }
+  return formatter.formatText({ filePath: 'main.ts', fileText: text });
 }

@@ -4,7 +4,6 @@ import { Construct } from 'constructs';
 import { requests } from './private/containers';
 import type { ServerDefinition } from './private/definition';
 import { dataMountOf } from './private/facts';
-import { hasRemoteTargets } from './private/prometheus-targets';
 import { ServerSet } from './private/server-set';
 import { blockedEgress } from './private/validation/policy-warnings';
 import { settingWarnings } from './private/validation/setting-warnings';
@@ -14,6 +13,7 @@ import { prometheus } from '../software/prometheus';
 import { Corrections } from '../workload/corrections';
 import { Members } from '../workload/members';
 import type { DeclarationProblem } from '../workload/validation/problem';
+import { type Json, list, map } from '../model/values/json';
 
 /** Properties for `Prometheus`. */
 export interface PrometheusProps extends StatefulServerProps, StorageProps {
@@ -221,4 +221,19 @@ function* shapeProblems({ config = {}, ruleGroups }: PrometheusProps): Iterable<
 function flag(name: string, value: string): string {
   if (value === 'true') return `--${name}`;
   return value === 'false' ? `--no-${name}` : `--${name}=${value}`;
+}
+
+const OWN_POD = /^(\w+:\/\/)?(localhost|127\.0\.0\.1|\[::1\])([:/]|$)/;
+
+/** Whether a `prometheus.yml` makes Prometheus connect to anything outside its own pod. */
+function hasRemoteTargets(config: Json = {}): boolean {
+  const jobs = [...list(config.scrape_configs), ...list(map(config.alerting).alertmanagers)].map(map);
+  const discovers = jobs.some((job) => Object.keys(job).some((key) => key.endsWith('_sd_configs')));
+  const addresses = [
+    ...jobs.flatMap((job) => list(job.static_configs)).flatMap((group) => list(map(group).targets)),
+    ...[...list(config.remote_write), ...list(config.remote_read)].map((storage) => map(storage).url),
+  ];
+  return (
+    discovers || list(config.scrape_config_files).length > 0 || addresses.some((address) => !OWN_POD.test(address))
+  );
 }

@@ -2,13 +2,13 @@ import { manifest } from './manifests';
 import { Check } from '../../src/check/engine/check';
 import { load } from '../../src/check/engine/load';
 import { made, named } from '../../src/check/engine/made-finding';
-import { wantsMoreNodes } from '../../src/check/engine/one-node';
 import { PositionFinder } from '../../src/check/engine/place';
 import { DEFAULT_SETTINGS } from '../../src/check/engine/settings';
 import { Lines } from '../../src/check/engine/source';
 import { summaryOf, withBaseline } from '../../src/check/engine/summary';
 import { versionNotice } from '../../src/check/engine/version-notice';
 import { Finding } from '../../src/rules/finding';
+import { wantsMoreNodes } from '../../src/check/engine/suppressions';
 
 describe('a finding', () => {
   test('identifies its object by kind, namespace and name, even if those fields are malformed', () => {

@@ -1,9 +1,8 @@
 import { oncePerChart } from '../../src/check/engine/chart-templates';
 import { Check } from '../../src/check/engine/check';
-import { withoutNotes } from '../../src/check/engine/helm-output';
 import { kustomized } from '../../src/check/engine/kustomization';
 import { addLabels, labelsOf } from '../../src/check/engine/kustomize-labels';
-import { load } from '../../src/check/engine/load';
+import { load, withoutNotes } from '../../src/check/engine/load';
 import { isTemplated, templateProblem } from '../../src/check/engine/template-text';
 import { partsOf } from '../../src/text/message';
 

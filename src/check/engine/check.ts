@@ -19,12 +19,11 @@ import type { Source } from './source';
 import { type Unchecked, summaryOf } from './summary';
 import { Suppressor } from './suppressions';
 import { Texts } from './texts';
-import { isUnrendered } from './unrendered';
 import { unseenCauses } from './unseen-causes';
 import { versionNotice } from './version-notice';
 import type { ManifestField } from '../../model/secrets';
 import { append } from '../../model/values/collections';
-import type { FieldPath, Json } from '../../model/values/json';
+import { type FieldPath, type Json, text } from '../../model/values/json';
 import type { InputProblem } from '../../model/yaml/input-problem';
 import { type Judged, RULES, firstOfMany, judgeEach, withoutConsequences } from '../../rules/engine';
 import type { Finding } from '../../rules/finding';
@@ -260,4 +259,18 @@ export class Check {
       (a, b) => place(a) - place(b) || (a.line ?? 0) - (b.line ?? 0) || (a.column ?? 0) - (b.column ?? 0),
     );
   }
+}
+
+/** The kinds from which another program renders manifests, with their API groups. Old Templates have only `v1`. */
+const GROUPS: ReadonlyMap<string, readonly string[]> = new Map([
+  ['HelmRelease', ['helm.toolkit.fluxcd.io', 'helm.fluxcd.io']],
+  ['HelmChart', ['helm.cattle.io']],
+  ['Application', ['argoproj.io']],
+  ['ApplicationSet', ['argoproj.io']],
+  ['Template', ['template.openshift.io', 'v1']],
+]);
+
+/** Whether an object stands for manifests that no rule can see. */
+function isUnrendered({ apiVersion, kind }: Json): boolean {
+  return GROUPS.get(kind)?.includes((text(apiVersion) ?? '').split('/')[0]) === true;
 }

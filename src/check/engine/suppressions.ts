@@ -1,5 +1,4 @@
 import picomatch from 'picomatch';
-import { wantsMoreNodes } from './one-node';
 import { SettingPlace, Settings, Suppression } from './settings';
 import { append } from '../../model/values/collections';
 import { messageFields } from '../../rules/details';
@@ -102,4 +101,15 @@ function matcher(
     same(namespace, finding.namespace) &&
     same(name, finding.name) &&
     (file === undefined || pathsOf(finding.file ?? '').some((path) => matches(path)));
+}
+
+/** Rules whose advice needs several nodes. */
+const OF_NODES: ReadonlySet<string> = new Set(['pdb-present', 'spread-present']);
+/** Matches paths that suggest a local cluster, such as `minikube/` or `kind/`, but not a `by-kind/` folder. */
+const OWN_MACHINE =
+  /(^|[^a-z0-9])(minikube|microk8s|k3d|docker-desktop)([^a-z0-9]|$)|(^|\/|(?<!by)[-_.])kind(\/|\.ya?ml$)/i;
+
+/** Whether the fix for a finding needs several nodes, although the file's path suggests a single-node cluster. */
+export function wantsMoreNodes({ ruleId, file }: Finding): boolean {
+  return file !== undefined && OF_NODES.has(ruleId) && OWN_MACHINE.test(file);
 }

@@ -3,9 +3,10 @@ import { CLASS_ANNOTATION, VERSION_ANNOTATION } from '../../model/identity/label
 import type { PodView } from '../../model/objects/pod-view';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
 import { type Json, list, map, text } from '../../model/values/json';
-import type { Release } from '../../software/upgrades';
+import { type Release, releaseOf } from '../../software/upgrades';
 import { type ClassContainer, classServerOf, releaseOfClass } from '../../software/upgrades/class-release';
-import { releaseWithStatedFacts } from '../../software/upgrades/stated-release';
+import { withStatedPaths } from '../../software/stated/server';
+import { type StatedImages } from '../../software/stated/stated-images';
 
 /** The server that a container runs, and its version. */
 export function releaseIn(pod: PodView, { container }: ContainerView): Release | undefined {
@@ -26,4 +27,20 @@ function classServerIn({ annotations }: SetView, container: Json): ClassContaine
     hasVariable: (wanted) =>
       variables.some(({ name, value }) => wanted === name || wanted === `${scalar(name)}=${scalar(value)}`),
   });
+}
+
+/**
+ * Like `releaseOf()`, with what the user has stated. A stated data directory makes any image count as a known server.
+ *
+ * @param other the same container's image on the other side of the diff
+ */
+function releaseWithStatedFacts(image: string, other: string, images: StatedImages): Release | undefined {
+  const facts = images.of(image);
+  if (facts === undefined) return releaseOf(image);
+  const known = releaseOf(images.knownAs(image, other));
+  const server = withStatedPaths(known, image, facts);
+  if (server === undefined) return undefined;
+  if (known === undefined) return { ...server, upgrades: { versions: [] }, isOwn: true, hidesVersion: true };
+  const release = { ...known, ...server };
+  return images.shareStatedVersion(image, other) ? { ...release, version: undefined, hidesVersion: true } : release;
 }

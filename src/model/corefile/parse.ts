@@ -10,10 +10,8 @@ import {
   Snippet,
 } from './cst';
 import { Cursor } from './cursor';
-import { patternProblem } from './import-pattern';
 import { Lexed, tokenise, Token } from './lexer';
 import { optionBlock } from './option-block';
-import { problem, unbalanced } from './problem';
 import { withDomain } from './template-words';
 
 /** CoreDNS's limit on snippet imports, which turns a circular import into an error instead of an endless loop. */
@@ -225,4 +223,50 @@ class Parser {
 /** Parses a Corefile as CoreDNS does. Syntax errors are returned in `errors`, not thrown. */
 export function parse(source: string, reading: CoreDnsContext = {}): Corefile {
   return new Parser(source, reading).parse();
+}
+
+const SEVERAL_WILDCARDS = /\*.*\*|\?.*\?|\[.*\]|\].*\[/s;
+/** The part of a pattern before the first `*`. CoreDNS checks its syntax regardless of which files exist. */
+const HEAD = /^(?:[^\\*]|\\.)*\\?/s;
+/** Each path segment is a separate pattern, so a backslash cannot escape a `/`. */
+const WELL_FORMED = /^(?:[^\\[]|\\[^/])*$/s;
+
+/** Normalizes a relative pattern as a path join does: `a/../b` becomes `b`. Absolute patterns are unchanged. */
+function joined(pattern: string): string {
+  if (pattern.startsWith('/')) return pattern;
+  const parts: string[] = [];
+  for (const part of pattern.split('/')) {
+    if (part === '..') parts.pop();
+    else if (part !== '' && part !== '.') parts.push(part);
+  }
+  return parts.join('/');
+}
+
+/** The error that CoreDNS reports for an invalid import pattern, or undefined if the pattern is valid. */
+export function patternProblem(pattern: string): string | undefined {
+  const path = joined(pattern);
+  if (SEVERAL_WILDCARDS.test(path)) return `Glob pattern may only contain one wildcard (*), but has others: ${pattern}`;
+  if (!WELL_FORMED.test(HEAD.exec(path)![0])) return `Failed to use import pattern ${pattern}: syntax error in pattern`;
+  return undefined;
+}
+
+const START = { line: 1, column: 1, start: 0 };
+
+/** Creates a problem at a token, or at the start of the file if no token is given. */
+export function problem(code: ProblemCode, message: string, at: Token | undefined): CorefileProblem {
+  const { line, column, start } = at ?? START;
+  return { code, message, line, column, offset: start };
+}
+
+/** Finds an unpaired brace by counting the braces of all tokens, regardless of the grammar. */
+export function unbalanced(tokens: readonly Token[]): CorefileProblem | undefined {
+  const open: Token[] = [];
+  for (const token of tokens) {
+    if (token.text === '{') open.push(token);
+    if (token.text === '}' && open.pop() === undefined) {
+      return problem('unbalanced-braces', 'this "}" closes nothing', token);
+    }
+  }
+  const last = open.pop();
+  return last && problem('unbalanced-braces', 'nothing closes this "{"', last);
 }

@@ -1,12 +1,22 @@
 import { BY_RECREATING } from '../safe-fixes';
 import { CLAIM, among, claimAt, constraintRule, isFilled } from './rows';
 import { isDnsLabel, isDnsSubdomain } from '../../model/identity/dns-names';
-import { ACCESS_MODES, SHORT_MODES } from '../../model/values/access-modes';
 import { type Json, isSet, map, shown, text } from '../../model/values/json';
 import { parseQuantity } from '../../model/values/quantity';
 import { explained, causing } from '../../text/message';
 import type { Fault, FieldContext } from '../fields/constraint';
 import { since } from '../rule';
+
+/** The values of `accessModes`. */
+const ACCESS_MODES: readonly string[] = ['ReadWriteOnce', 'ReadOnlyMany', 'ReadWriteMany', 'ReadWriteOncePod'];
+
+/** The abbreviations of access modes that kubectl prints, and that users copy into manifests. */
+const SHORT_MODES: Readonly<Record<string, string>> = {
+  RWO: 'ReadWriteOnce',
+  ROX: 'ReadOnlyMany',
+  RWX: 'ReadWriteMany',
+  RWOP: 'ReadWriteOncePod',
+};
 
 const MODES = `${CLAIM}.spec.accessModes`;
 const NO_CLAIMS = 'its PVCs are rejected and no pod starts';

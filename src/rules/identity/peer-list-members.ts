@@ -1,5 +1,4 @@
 import { isOperatorWorkload } from '../../model/objects/completion/operator-workloads';
-import { governed } from '../../model/objects/governing-names';
 import { type ObjectSet, namespaceOf } from '../../model/objects/object-set';
 import { ordinalRange } from '../../model/objects/ordinal-range';
 import { type OwnName, ownNames } from '../../model/objects/own-names';
@@ -190,4 +189,23 @@ function faultOf(pod: PodName, of: SetView, set: SetView | undefined, isService:
         fix: `use only ordinals ${range.first} to ${range.last}`,
         of,
       };
+}
+
+/** The StatefulSets in the manifests, indexed by the two names that occur in their pods' DNS names. */
+interface Governed {
+  /** StatefulSets by `namespace/name`. */
+  readonly byName: ReadonlyMap<string, SetView>;
+  /** The first StatefulSet for each `namespace/serviceName`. */
+  readonly governing: ReadonlyMap<string, SetView>;
+}
+
+function governed(all: ObjectSet): Governed {
+  const byName = new Map<string, SetView>();
+  const governing = new Map<string, SetView>();
+  for (const set of all.sets) {
+    byName.set(`${set.namespace}/${set.name}`, set);
+    const key = `${set.namespace}/${set.serviceName}`;
+    if (set.serviceName !== undefined && !governing.has(key)) governing.set(key, set);
+  }
+  return { byName, governing };
 }

@@ -2,12 +2,10 @@ import { basename } from 'path';
 import { ApiObject, ApiObjectMetadata, JsonPatch } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { Construct } from 'constructs';
-import { restoreScripts } from './backups/restore-scripts';
 import { SCRIPTS, TLS, renderedAsset } from './containers';
 import type { Access, AnyServerProps, ServerDefinition } from './definition';
 import { userOf } from './facts';
 import { type VolumeContent, roomFor } from './helper-sizes';
-import { splitDigest } from './pinned-version';
 import { TokenValues } from './token-values';
 import { userText } from './user-text';
 import { mirrorWarnings } from './validation/image-warnings';
@@ -406,4 +404,30 @@ function withDefaults(props: AnyServerProps, { registry, storageClassName }: Def
     storageClassName: props.storageClassName ?? storageClassName,
     backup: backup && { ...backup, storageClassName: backup.storageClassName ?? storageClassName },
   };
+}
+
+/** The files of assets/ that a server with `restoreFrom` needs besides its own. */
+function restoreScripts({ restoreFrom }: AnyServerProps, { sourceScript }: ServerDefinition): string[] {
+  // Always included, because a pod that was created before the corrections were chosen still runs this script.
+  const transfer = 'common/restore-transfer.sh';
+  if (sourceScript === undefined) return [transfer];
+  return [
+    transfer,
+    'restore/restore-once.sh',
+    ...(restoreFrom?._source.server ? ['restore/copy.sh', 'restore/get.sh', sourceScript] : []),
+  ];
+}
+
+/** The props of a server, with the digest of `version` taken out of it. */
+interface PinnedProps {
+  readonly props: AnyServerProps;
+  /** The part of `version` after `@`, if any. */
+  readonly digest?: string;
+}
+
+/** Renovate pins a version as `17.10@sha256:…`. Only the name of the image needs that digest. */
+function splitDigest(props: AnyServerProps): PinnedProps {
+  const at = typeof props.version === 'string' ? props.version.indexOf('@') : -1;
+  if (at < 0) return { props };
+  return { props: { ...props, version: props.version.slice(0, at) }, digest: props.version.slice(at + 1) };
 }

@@ -3,9 +3,8 @@ import type { IConstruct } from 'constructs';
 import { type CheckedConstruct, isDnsPatch } from './checked-construct';
 import { currentManifest } from './current-manifest';
 import { groupBy } from '../../model/values/collections';
-import type { Json } from '../../model/values/json';
+import { type Json, isMap, list, text } from '../../model/values/json';
 import { DESCRIBED_KINDS, RELATED_KINDS, completeBlocks, dnsPatchBlock } from '../output/complete-snapshot';
-import { isListKind, listedObjects } from '../output/listed-objects';
 import type { SnapshotBlock } from '../output/snapshot-block';
 import { settings } from '../validation/settings';
 
@@ -49,4 +48,17 @@ function manifestsAmong(constructs: readonly IConstruct[], kinds: readonly strin
 function clusterDomainOf(statefulSet: ApiObject): string {
   const owner = statefulSet.node.scope as Partial<CheckedConstruct>;
   return (owner._target ?? settings(statefulSet, undefined, undefined).target).clusterDomain;
+}
+
+/** Whether a kind is `List`, as `kubectl get` writes it, or a typed list such as `StatefulSetList`. */
+function isListKind(kind: unknown): boolean {
+  return text(kind)?.endsWith('List') ?? false;
+}
+
+/** The objects in a list, including those of nested lists. The items of a typed list may leave out their kind. */
+function listedObjects({ apiVersion, kind, items }: Json): Json[] {
+  const inherited = { apiVersion, kind: kind.slice(0, -'List'.length) };
+  return list(items)
+    .filter(isMap)
+    .flatMap((item) => (isListKind(item.kind) ? listedObjects(item) : [{ ...inherited, ...item }]));
 }
