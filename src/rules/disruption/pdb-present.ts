@@ -1,7 +1,7 @@
 import { budgetViews } from '../../model/objects/budget-view';
 import { beginsEmpty, isForLocalCluster, isWorker } from '../../model/objects/purpose';
 import { fewest } from '../../model/objects/scale';
-import { splitsWork } from '../../model/objects/shards';
+import { splitsWork } from '../readers/shards';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
 

@@ -1,5 +1,5 @@
 import { most } from '../../model/objects/scale';
-import { antiAffinityTerms, spreadsItself } from '../../model/objects/spread-terms';
+import { antiAffinityTerms, spreadsItself } from '../readers/spread-terms';
 import { shown } from '../../model/values/json';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';

@@ -1,5 +1,5 @@
 import { isSinglePod, isWorker } from '../../model/objects/purpose';
-import { antiAffinityTerms, spreadConstraints } from '../../model/objects/spread-terms';
+import { antiAffinityTerms, spreadConstraints } from '../readers/spread-terms';
 import { list } from '../../model/values/json';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';

@@ -10,7 +10,7 @@ import {
   isSelector,
   spreadConstraints,
   spreadsItself,
-} from '../../model/objects/spread-terms';
+} from '../readers/spread-terms';
 import { cleaned, requiredLabels, workloadsOf } from '../../model/objects/workloads';
 import { list, shown } from '../../model/values/json';
 import { selects } from '../../model/values/selector';

@@ -1,6 +1,6 @@
 import type { Corefile, ServerBlock } from '../../model/corefile/cst';
 import type { Token } from '../../model/corefile/lexer';
-import { gluedBrace, overCorefiles } from '../../model/objects/corefiles';
+import { gluedBrace, overCorefiles } from '../readers/corefiles';
 import { shown } from '../../model/values/json';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';

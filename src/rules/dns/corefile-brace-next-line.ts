@@ -1,5 +1,5 @@
 import { REFUSING_NEXT_LINE } from '../../model/corefile/start-problem';
-import { openedOnNextLine, overCorefiles } from '../../model/objects/corefiles';
+import { openedOnNextLine, overCorefiles } from '../readers/corefiles';
 import type { Rule } from '../rule';
 
 export const corefileBraceNextLine: Rule = {

@@ -1,7 +1,7 @@
 import type { ServerBlock } from '../../model/corefile/cst';
 import { directives } from '../../model/corefile/server-block';
-import { corefileViews, problemAt } from '../../model/objects/corefiles';
-import { ImportingCorefile } from '../../model/objects/custom-imports';
+import { corefileViews, problemAt } from '../readers/corefiles';
+import { ImportingCorefile } from '../readers/custom-imports';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
 

@@ -1,7 +1,7 @@
 import { CACHE_ARGUMENTS } from '../../model/corefile/cache-arguments';
 import { integer } from '../../model/corefile/cache-options';
 import { hasVariable } from '../../model/corefile/zone';
-import { overCorefiles, parsedCaches } from '../../model/objects/corefiles';
+import { overCorefiles, parsedCaches } from '../readers/corefiles';
 import { shown } from '../../model/values/json';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';

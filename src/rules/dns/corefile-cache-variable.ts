@@ -1,5 +1,5 @@
 import { hasVariable } from '../../model/corefile/zone';
-import { overCorefiles, parsedCaches } from '../../model/objects/corefiles';
+import { overCorefiles, parsedCaches } from '../readers/corefiles';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
 

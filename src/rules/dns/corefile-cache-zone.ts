@@ -2,7 +2,7 @@ import { integer } from '../../model/corefile/cache-options';
 import type { Directive } from '../../model/corefile/cst';
 import type { Token } from '../../model/corefile/lexer';
 import { hasVariable } from '../../model/corefile/zone';
-import { overCorefiles, parsedCaches } from '../../model/objects/corefiles';
+import { overCorefiles, parsedCaches } from '../readers/corefiles';
 import { shown } from '../../model/values/json';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';

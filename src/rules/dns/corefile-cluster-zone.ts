@@ -1,7 +1,7 @@
 import type { Corefile, Directive, ServerBlock } from '../../model/corefile/cst';
 import { answering, blockZones, directives } from '../../model/corefile/server-block';
 import { covers, hasVariable, zoneOf } from '../../model/corefile/zone';
-import { type CorefileView, corefileViews, problemAt } from '../../model/objects/corefiles';
+import { type CorefileView, corefileViews, problemAt } from '../readers/corefiles';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
 

@@ -1,6 +1,6 @@
 import { gluedBraces } from './corefile-brace-glued';
 import { hasVariable } from '../../model/corefile/zone';
-import { overCorefiles } from '../../model/objects/corefiles';
+import { overCorefiles } from '../readers/corefiles';
 import { shown } from '../../model/values/json';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';

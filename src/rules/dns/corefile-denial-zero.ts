@@ -1,5 +1,5 @@
 import { integer } from '../../model/corefile/cache-options';
-import { overCorefiles, parsedCaches } from '../../model/objects/corefiles';
+import { overCorefiles, parsedCaches } from '../readers/corefiles';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
 

@@ -1,6 +1,6 @@
 import { CacheKind, cacheOptions } from '../../model/corefile/cache-options';
 import { zoneOf } from '../../model/corefile/zone';
-import { isWithin, overCorefiles, parsedCaches } from '../../model/objects/corefiles';
+import { isWithin, overCorefiles, parsedCaches } from '../readers/corefiles';
 import type { Rule } from '../rule';
 
 const KINDS: readonly CacheKind[] = ['success', 'denial'];

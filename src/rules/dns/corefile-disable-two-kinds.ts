@@ -1,4 +1,4 @@
-import { overCorefiles, parsedCaches } from '../../model/objects/corefiles';
+import { overCorefiles, parsedCaches } from '../readers/corefiles';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
 

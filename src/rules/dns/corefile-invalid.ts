@@ -1,5 +1,5 @@
 import type { ProblemCode } from '../../model/corefile/cst';
-import { corefileViews, problemAt } from '../../model/objects/corefiles';
+import { corefileViews, problemAt } from '../readers/corefiles';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
 

@@ -1,4 +1,4 @@
-import { overCorefiles } from '../../model/objects/corefiles';
+import { overCorefiles } from '../readers/corefiles';
 import { shown } from '../../model/values/json';
 import type { Rule } from '../rule';
 

@@ -1,7 +1,7 @@
 import type { Option } from '../../model/corefile/cst';
 import type { Token } from '../../model/corefile/lexer';
 import { startProblems } from '../../model/corefile/start-problem';
-import { closedOnOptionLine, overCorefiles } from '../../model/objects/corefiles';
+import { closedOnOptionLine, overCorefiles } from '../readers/corefiles';
 import { type Message, causing, explained, withPrefix } from '../../text/message';
 import type { Rule } from '../rule';
 

@@ -1,5 +1,5 @@
 import { ONCE, uniquePart } from '../../model/corefile/start-problem';
-import { overCorefiles } from '../../model/objects/corefiles';
+import { overCorefiles } from '../readers/corefiles';
 import { addNew } from '../../model/values/collections';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';

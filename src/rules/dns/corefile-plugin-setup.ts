@@ -1,6 +1,6 @@
 import { gluedBraces } from './corefile-brace-glued';
 import { foreignPlugins, StartProblem, startProblems } from '../../model/corefile/start-problem';
-import { overCorefiles } from '../../model/objects/corefiles';
+import { overCorefiles } from '../readers/corefiles';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
 

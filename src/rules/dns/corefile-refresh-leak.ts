@@ -1,5 +1,5 @@
 import { cacheOptions } from '../../model/corefile/cache-options';
-import { isWithin, overCorefiles, parsedCaches } from '../../model/objects/corefiles';
+import { isWithin, overCorefiles, parsedCaches } from '../readers/corefiles';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
 

@@ -1,5 +1,5 @@
 import type { Token } from '../../model/corefile/lexer';
-import { type CorefileView, corefileViews, problemAt } from '../../model/objects/corefiles';
+import { type CorefileView, corefileViews, problemAt } from '../readers/corefiles';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
 

@@ -2,7 +2,7 @@ import { cacheOptions, integer } from '../../model/corefile/cache-options';
 import type { Directive, ServerBlock } from '../../model/corefile/cst';
 import { blockZones, directives } from '../../model/corefile/server-block';
 import { zoneOf } from '../../model/corefile/zone';
-import { isWithin, overCorefiles, parsedCaches } from '../../model/objects/corefiles';
+import { isWithin, overCorefiles, parsedCaches } from '../readers/corefiles';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
 

@@ -1,5 +1,5 @@
 import { gluedBraces } from './corefile-brace-glued';
-import { corefileViews, problemAt } from '../../model/objects/corefiles';
+import { corefileViews, problemAt } from '../readers/corefiles';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
 

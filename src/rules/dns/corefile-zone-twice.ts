@@ -1,6 +1,6 @@
 import { sharesZones } from '../../model/corefile/server-block';
 import { hasVariable, keyAddress } from '../../model/corefile/zone';
-import { type CorefileView, corefileViews, problemAt } from '../../model/objects/corefiles';
+import { type CorefileView, corefileViews, problemAt } from '../readers/corefiles';
 import { shown } from '../../model/values/json';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';

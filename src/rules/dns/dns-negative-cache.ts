@@ -1,6 +1,6 @@
 import { caching } from '../../model/corefile/caching';
 import { DEFAULT_NAMESPACE, hostFqdn } from '../../model/identity/names';
-import { corefileViews } from '../../model/objects/corefiles';
+import { corefileViews } from '../readers/corefiles';
 import { peerNames } from '../../model/objects/peer-names';
 import type { SetView } from '../../model/objects/set-view';
 import { shown } from '../../model/values/json';

@@ -9,7 +9,7 @@ import { STORAGE_CLASS } from './storage-class';
 import type { ShapeMismatch } from './walk';
 import { isClusterDns } from '../../model/objects/cluster-dns-config';
 import type { ObjectSet } from '../../model/objects/object-set';
-import { owningSet } from '../../model/objects/owning-set';
+import { owningSet } from '../readers/owning-set';
 import { type Json, formatPath, shown } from '../../model/values/json';
 
 /** The kinds whose fields are validated. */

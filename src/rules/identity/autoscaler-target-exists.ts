@@ -1,6 +1,6 @@
 import { setsByNamespace } from '../../model/objects/budget-view';
 import { isOperatorWorkload } from '../../model/objects/completion/operator-workloads';
-import { isSimilarName } from '../../model/objects/misspelt-names';
+import { isSimilarName } from '../readers/misspelt-names';
 import { namespaceOf, type ObjectSet } from '../../model/objects/object-set';
 import type { SetView } from '../../model/objects/set-view';
 import type { Correction } from '../../model/values/correction';

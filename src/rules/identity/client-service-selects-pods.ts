@@ -1,5 +1,5 @@
 import { selectsOperatorPods } from '../../model/objects/completion/operator-workloads';
-import { intendedSet } from '../../model/objects/intended-set';
+import { intendedSet } from '../readers/intended-set';
 import { namespaceOf, type ObjectSet } from '../../model/objects/object-set';
 import { serviceViews } from '../../model/objects/services';
 import type { SetView } from '../../model/objects/set-view';

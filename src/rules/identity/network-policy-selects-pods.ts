@@ -1,5 +1,5 @@
 import { selectsOperatorPods } from '../../model/objects/completion/operator-workloads';
-import { intendedSet } from '../../model/objects/intended-set';
+import { intendedSet } from '../readers/intended-set';
 import { namespaceOf } from '../../model/objects/object-set';
 import { workloadsOf } from '../../model/objects/workloads';
 import { type Json, list, map, shown, text } from '../../model/values/json';

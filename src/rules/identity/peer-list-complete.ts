@@ -1,5 +1,5 @@
 import { mayBeDeclared } from '../../model/objects/declared';
-import { hostsIn, ordinalOfHost } from '../../model/objects/listed-hosts';
+import { hostsIn, ordinalOfHost } from '../readers/listed-hosts';
 import {
   type PodName,
   MEMBERSHIP,

@@ -1,5 +1,5 @@
 import { isDeclared } from '../../model/objects/declared';
-import { ownNames } from '../../model/objects/own-names';
+import { ownNames } from '../readers/own-names';
 import { type PeerName, asWritten, peerNames, peerServiceNames, placeOf } from '../../model/objects/peer-names';
 import type { SetView } from '../../model/objects/set-view';
 import { addNew } from '../../model/values/collections';

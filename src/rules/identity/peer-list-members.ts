@@ -1,7 +1,7 @@
 import { isOperatorWorkload } from '../../model/objects/completion/operator-workloads';
 import { type ObjectSet, namespaceOf } from '../../model/objects/object-set';
 import { ordinalRange } from '../../model/objects/ordinal-range';
-import { type OwnName, ownNames } from '../../model/objects/own-names';
+import { type OwnName, ownNames } from '../readers/own-names';
 import {
   type PeerName,
   type PodName,
@@ -12,7 +12,7 @@ import {
   placeOf,
   podNames,
 } from '../../model/objects/peer-names';
-import { PEER_PORT_NAME } from '../../model/objects/peer-ports';
+import { PEER_PORT_NAME } from '../readers/peer-ports';
 import { isSinglePod } from '../../model/objects/purpose';
 import type { SetView } from '../../model/objects/set-view';
 import { addNew } from '../../model/values/collections';

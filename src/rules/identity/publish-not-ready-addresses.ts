@@ -1,4 +1,4 @@
-import { peerDependency } from '../../model/objects/needs-members';
+import { peerDependency } from '../readers/needs-members';
 import { peerNames } from '../../model/objects/peer-names';
 import { hasProbe } from '../../model/objects/probes';
 import { valuesOf } from '../../model/objects/server-conditions';

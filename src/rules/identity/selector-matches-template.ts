@@ -1,4 +1,4 @@
-import { IF_KUSTOMIZED, isUnlabelled } from '../../model/objects/unlabelled';
+import { IF_KUSTOMIZED, isUnlabelled } from '../readers/unlabelled';
 import { cleaned } from '../../model/objects/workloads';
 import { inFull, shown } from '../../model/values/json';
 import { isEmptySelector, selects } from '../../model/values/selector';

@@ -1,5 +1,5 @@
 import { isBeta } from './api-version-served';
-import { IF_KUSTOMIZED, isUnlabelled } from '../../model/objects/unlabelled';
+import { IF_KUSTOMIZED, isUnlabelled } from '../readers/unlabelled';
 import { cleaned } from '../../model/objects/workloads';
 import { inFull, stated, text } from '../../model/values/json';
 import { isEmptySelector } from '../../model/values/selector';

@@ -1,5 +1,5 @@
 import { type ObjectSet, namespaceOf } from '../../model/objects/object-set';
-import { ownNames } from '../../model/objects/own-names';
+import { ownNames } from '../readers/own-names';
 import {
   type Literal,
   NO_HOSTS,

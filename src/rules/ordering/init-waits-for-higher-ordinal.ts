@@ -1,5 +1,5 @@
 import { WRITE_PARALLEL, toParallel } from './to-parallel';
-import { entrypointWaits, initWaits } from '../../model/objects/init-wait';
+import { entrypointWaits, initWaits } from '../readers/init-wait';
 import { shown } from '../../model/values/json';
 import { explained } from '../../text/message';
 import type { Rule } from '../rule';

@@ -1,6 +1,6 @@
 import { WRITE_PARALLEL, hidesUnreadyPods, toParallel } from './to-parallel';
-import { initWaits, probeWaits } from '../../model/objects/init-wait';
-import { peerDependency } from '../../model/objects/needs-members';
+import { initWaits, probeWaits } from '../readers/init-wait';
+import { peerDependency } from '../readers/needs-members';
 import { hasProbe } from '../../model/objects/probes';
 import type { SetView } from '../../model/objects/set-view';
 import { ordered } from '../../model/objects/update-strategy';

@@ -1,5 +1,5 @@
 import { isInReplacedVolume } from '../../model/objects/mounts';
-import { owningSet } from '../../model/objects/owning-set';
+import { owningSet } from '../readers/owning-set';
 import type { FieldPath } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { describeMismatch } from '../fields/kinds';

@@ -1,6 +1,6 @@
 import { isDeclared } from '../../model/objects/declared';
 import { keepsData } from '../../model/objects/keeps-data';
-import { asks } from '../../model/objects/needs-members';
+import { asks } from '../readers/needs-members';
 import { peerNames } from '../../model/objects/peer-names';
 import { HANDLERS, hasProbe, secondsUntilKilled, probesOf } from '../../model/objects/probes';
 import { runsDatabase } from '../../model/objects/purpose';

@@ -1,5 +1,5 @@
 import { keepsData } from '../../model/objects/keeps-data';
-import { POD_RESOURCES } from '../../model/objects/pod-resources';
+import { POD_RESOURCES } from '../readers/pod-resources';
 import type { SetView } from '../../model/objects/set-view';
 import { type Json, list, map, shown, text } from '../../model/values/json';
 import { SOFTWARE } from '../../software';

@@ -1,6 +1,6 @@
 import { isDeclared } from '../../model/objects/declared';
 import { claimNames, mountsOf } from '../../model/objects/mounts';
-import { isListed, mayNeedMajority, startsTogether } from '../../model/objects/needs-members';
+import { isListed, mayNeedMajority, startsTogether } from '../readers/needs-members';
 import { hasProbe } from '../../model/objects/probes';
 import { isWorker } from '../../model/objects/purpose';
 import { most } from '../../model/objects/scale';

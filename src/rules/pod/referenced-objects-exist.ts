@@ -1,7 +1,7 @@
 import { isDnsSubdomain } from '../../model/identity/dns-names';
 import { mayBeDeclared } from '../../model/objects/declared';
 import { isCreatedElsewhere } from '../../model/objects/made-objects';
-import { intendedName } from '../../model/objects/misspelt-names';
+import { intendedName } from '../readers/misspelt-names';
 import { namespaceOf } from '../../model/objects/object-set';
 import { type RequiredObject, referencesOf } from '../../model/objects/references';
 import type { SetView } from '../../model/objects/set-view';

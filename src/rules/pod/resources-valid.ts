@@ -1,4 +1,4 @@
-import { ofPod, POD_RESOURCES } from '../../model/objects/pod-resources';
+import { ofPod, POD_RESOURCES } from '../readers/pod-resources';
 import type { SetView } from '../../model/objects/set-view';
 import { map, shown } from '../../model/values/json';
 import { isResourceOfContainer } from '../../model/values/resource-names';

@@ -2,7 +2,7 @@ import { USUAL_RECOVERY, asksTheSame } from './liveness-differs-from-readiness';
 import { commandLine } from '../../model/objects/container-inputs';
 import { isDeclared } from '../../model/objects/declared';
 import { keepsData } from '../../model/objects/keeps-data';
-import { asks } from '../../model/objects/needs-members';
+import { asks } from '../readers/needs-members';
 import { hasProbe, secondsUntilKilled } from '../../model/objects/probes';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
 import { list, map, shown, text } from '../../model/values/json';

@@ -2,7 +2,7 @@ import { RefusedFields } from './refused-fields';
 import { PROVED_MINORS } from './target';
 import { type RuleResult, mergeVersions, withVerdict } from './versions';
 import type { ObjectSet } from '../../model/objects/object-set';
-import { owningSet } from '../../model/objects/owning-set';
+import { owningSet } from '../readers/owning-set';
 import { append } from '../../model/values/collections';
 import type { Json } from '../../model/values/json';
 import { withReason } from '../../text/message';

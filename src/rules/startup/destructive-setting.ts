@@ -3,7 +3,7 @@ import type { Value } from '../../model/objects/container-inputs';
 import { mountsOf } from '../../model/objects/mounts';
 import { most } from '../../model/objects/scale';
 import { type ServerConfig, serverConfigs } from '../../model/objects/server-config';
-import { startValues } from '../../model/objects/start-settings';
+import { startValues } from '../readers/start-settings';
 import { volumesOf } from '../../model/objects/volumes';
 import { shown } from '../../model/values/json';
 import { upgradesOf } from '../../software/upgrades/built';

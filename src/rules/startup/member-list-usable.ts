@@ -1,4 +1,4 @@
-import { hostsIn, ordinalOfHost } from '../../model/objects/listed-hosts';
+import { hostsIn, ordinalOfHost } from '../readers/listed-hosts';
 import { most } from '../../model/objects/scale';
 import { type ServerConfig, serverConfigs } from '../../model/objects/server-config';
 import type { SetView } from '../../model/objects/set-view';

@@ -1,4 +1,4 @@
-import { type MemberHost, memberHosts } from '../../model/objects/member-hosts';
+import { type MemberHost, memberHosts } from '../readers/member-hosts';
 import { placeOf } from '../../model/objects/peer-names';
 import { most } from '../../model/objects/scale';
 import type { SetView } from '../../model/objects/set-view';

@@ -4,7 +4,7 @@ import { bindingsOf } from '../../model/objects/listeners';
 import { most } from '../../model/objects/scale';
 import { meets } from '../../model/objects/server-conditions';
 import { type ServerConfig, serverConfigs } from '../../model/objects/server-config';
-import { startsEmpty } from '../../model/objects/starts-empty';
+import { startsEmpty } from '../readers/starts-empty';
 import { uniqueBy } from '../../model/values/collections';
 import { shown } from '../../model/values/json';
 import { parseImage } from '../../software/image';

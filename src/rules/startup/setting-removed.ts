@@ -1,7 +1,7 @@
 import { isOption } from '../../model/objects/command-options';
 import type { Value } from '../../model/objects/container-inputs';
 import { type ServerConfig, serverConfigs } from '../../model/objects/server-config';
-import { fileEntries, startOptions } from '../../model/objects/start-settings';
+import { fileEntries, startOptions } from '../readers/start-settings';
 import { runsServer } from '../../model/paths/server-role';
 import { shown } from '../../model/values/json';
 import { parseImage } from '../../software/image';

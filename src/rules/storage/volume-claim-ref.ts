@@ -1,7 +1,7 @@
 import { ordinals } from '../../model/identity/ordinals';
 import { claimKey, claimOwners } from '../../model/objects/claim-names';
 import { classOfClaim } from '../../model/objects/completion/volume-binding';
-import { isSimilarName } from '../../model/objects/misspelt-names';
+import { isSimilarName } from '../readers/misspelt-names';
 import type { ObjectSet } from '../../model/objects/object-set';
 import { ordinalRange } from '../../model/objects/ordinal-range';
 import type { SetView } from '../../model/objects/set-view';

@@ -1,10 +1,10 @@
 import * as fc from 'fast-check';
 import { corefileRole, isClusterDns, isClusterDnsName } from '../../../src/model/objects/cluster-dns-config';
-import { corefileViews } from '../../../src/model/objects/corefiles';
+import { corefileViews } from '../../../src/rules/readers/corefiles';
 import { namesNeeded } from '../../../src/model/objects/names-used';
 import { closing, letsMembersThrough, letsNamesResolve } from '../../../src/model/objects/network-policies';
 import { ObjectSet } from '../../../src/model/objects/object-set';
-import { ownNames } from '../../../src/model/objects/own-names';
+import { ownNames } from '../../../src/rules/readers/own-names';
 import { namespaceOfName, peerNames, peerServiceNames, podNames } from '../../../src/model/objects/peer-names';
 import { serviceViews } from '../../../src/model/objects/services';
 import { RULES } from '../../../src/rules';

@@ -1,8 +1,8 @@
 import { namedPort } from '../../../src/model/objects/container-ports';
-import { entrypointWaits, initWaits, probeWaits } from '../../../src/model/objects/init-wait';
-import { peerDependency } from '../../../src/model/objects/needs-members';
+import { entrypointWaits, initWaits, probeWaits } from '../../../src/rules/readers/init-wait';
+import { peerDependency } from '../../../src/rules/readers/needs-members';
 import { ObjectSet } from '../../../src/model/objects/object-set';
-import { POD_RESOURCES } from '../../../src/model/objects/pod-resources';
+import { POD_RESOURCES } from '../../../src/rules/readers/pod-resources';
 import { hasProbe, probesOf } from '../../../src/model/objects/probes';
 import { referencesOf } from '../../../src/model/objects/references';
 import {
@@ -10,7 +10,7 @@ import {
   isSelector,
   spreadConstraints,
   spreadsItself,
-} from '../../../src/model/objects/spread-terms';
+} from '../../../src/rules/readers/spread-terms';
 import { resourcesValid } from '../../../src/rules/pod/resources-valid';
 import { afterChange, validSet } from '../../rules/harness';
 

@@ -1,7 +1,7 @@
-import { type Literal, type PeerName, isIncomplete, literalsOf } from './peer-names';
-import type { SetView } from './set-view';
-import { hasFinalDot } from '../values/final-dot';
-import { type Json, list, map, text } from '../values/json';
+import { type Literal, type PeerName, isIncomplete, literalsOf } from '../../model/objects/peer-names';
+import type { SetView } from '../../model/objects/set-view';
+import { hasFinalDot } from '../../model/values/final-dot';
+import { type Json, list, map, text } from '../../model/values/json';
 
 /** A DNS name that a pod builds from its own name: `$(POD_NAME).<service>`, or the shell equivalent. */
 export interface OwnName extends Omit<PeerName, 'ordinal'> {

@@ -1,4 +1,4 @@
-import type { SetView } from './set-view';
+import type { SetView } from '../../model/objects/set-view';
 
 /** Typical names of ports for traffic between members. */
 export const PEER_PORT_NAME =

@@ -1,8 +1,8 @@
-import type { SetView } from './set-view';
-import { cleaned } from './workloads';
-import { CONTROLLER_LABELS } from '../identity/labels';
-import { type FieldPath, type Json, list, map } from '../values/json';
-import { selects } from '../values/selector';
+import type { SetView } from '../../model/objects/set-view';
+import { cleaned } from '../../model/objects/workloads';
+import { CONTROLLER_LABELS } from '../../model/identity/labels';
+import { type FieldPath, type Json, list, map } from '../../model/values/json';
+import { selects } from '../../model/values/selector';
 
 /** A topology spread constraint or an anti-affinity term of a pod template. */
 export interface SpreadTerm {

@@ -1,7 +1,7 @@
 import type { CorefileView } from './corefiles';
-import type { Import, ServerBlock } from '../corefile/cst';
-import { parse } from '../corefile/parse';
-import { DNS_PODS_ON_OTHER_PORTS } from '../identity/dns-pods';
+import type { Import, ServerBlock } from '../../model/corefile/cst';
+import { parse } from '../../model/corefile/parse';
+import { DNS_PODS_ON_OTHER_PORTS } from '../../model/identity/dns-pods';
 
 /**
  * What the Corefiles of AKS, k3s, DigitalOcean and Gardener have in common. Gardener uses the port 8053 and the others

@@ -1,14 +1,14 @@
 // Finds the settings that a server gets at every start, as opposed to those that a script keeps for a special occasion.
-import { isOption, optionsOf } from './command-options';
-import { withoutWrappers } from './command-wrappers';
-import { type ContainerCommand, baseName } from './container-commands';
-import { type Value, valueAt } from './container-inputs';
-import { assignmentsIn, exportsAssignments } from './container-scripts';
-import type { ServerConfig } from './server-config';
+import { isOption, optionsOf } from '../../model/objects/command-options';
+import { withoutWrappers } from '../../model/objects/command-wrappers';
+import { type ContainerCommand, baseName } from '../../model/objects/container-commands';
+import { type Value, valueAt } from '../../model/objects/container-inputs';
+import { assignmentsIn, exportsAssignments } from '../../model/objects/container-scripts';
+import type { ServerConfig } from '../../model/objects/server-config';
 import type { SettingNames } from '../../software/fact';
-import { configEntries } from '../values/config-entries';
-import { endsScript, guardsOf } from '../values/shell-conditions';
-import type { Command } from '../values/shell-script';
+import { configEntries } from '../../model/values/config-entries';
+import { endsScript, guardsOf } from '../../model/values/shell-conditions';
+import type { Command } from '../../model/values/shell-script';
 
 /** The variables and the program from which a script gets the name of its pod, or a part of that name. */
 const POD_NAME_SOURCES = ['HOSTNAME', 'hostname', 'BASH_REMATCH'];

@@ -1,9 +1,9 @@
-import { type ContainerCommand, baseName, containerCommands } from './container-commands';
-import { type DataPlace, dataPlaces } from './data-place';
-import { type MountView, claimsByName, isWithin, mountsOf } from './mounts';
-import type { ServerConfig } from './server-config';
-import type { SetView } from './set-view';
-import { type Json, map, text } from '../values/json';
+import { type ContainerCommand, baseName, containerCommands } from '../../model/objects/container-commands';
+import { type DataPlace, dataPlaces } from '../../model/objects/data-place';
+import { type MountView, claimsByName, isWithin, mountsOf } from '../../model/objects/mounts';
+import type { ServerConfig } from '../../model/objects/server-config';
+import type { SetView } from '../../model/objects/set-view';
+import { type Json, map, text } from '../../model/values/json';
 
 /** Programs and assignments that put no data on a volume. */
 const WRITES_NO_DATA = /^(chown|chmod|chgrp|mkdir|rm|rmdir|sysctl|ulimit|echo|set|export|sleep|true|\w+=.*)$/;

@@ -1,5 +1,5 @@
-import type { SetView } from './set-view';
-import { map } from '../values/json';
+import type { SetView } from '../../model/objects/set-view';
+import { map } from '../../model/values/json';
 
 /** Appended to fixes that tell the user to add labels. */
 export const IF_KUSTOMIZED =

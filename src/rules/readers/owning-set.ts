@@ -1,9 +1,9 @@
-import { budgetViews } from './budget-view';
-import type { ObjectSet } from './object-set';
-import { referencesOf } from './references';
-import { serviceViews } from './services';
-import type { SetView } from './set-view';
-import type { Json } from '../values/json';
+import { budgetViews } from '../../model/objects/budget-view';
+import type { ObjectSet } from '../../model/objects/object-set';
+import { referencesOf } from '../../model/objects/references';
+import { serviceViews } from '../../model/objects/services';
+import type { SetView } from '../../model/objects/set-view';
+import type { Json } from '../../model/values/json';
 
 type Owned = readonly [object: Json, set: SetView | undefined];
 

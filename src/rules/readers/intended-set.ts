@@ -1,9 +1,9 @@
 import { isTypoOf } from './misspelt-names';
-import type { ObjectSet } from './object-set';
-import type { SetView } from './set-view';
-import { CONTROLLER_LABELS } from '../identity/labels';
-import { map } from '../values/json';
-import type { Labels } from '../values/selector';
+import type { ObjectSet } from '../../model/objects/object-set';
+import type { SetView } from '../../model/objects/set-view';
+import { CONTROLLER_LABELS } from '../../model/identity/labels';
+import { map } from '../../model/values/json';
+import type { Labels } from '../../model/values/selector';
 
 /** Label keys that many workloads of an application share, so a match on them does not identify a workload. */
 const SHARED =

@@ -1,9 +1,9 @@
-import { environmentOf } from './container-commands';
-import { variablesOf } from './container-inputs';
-import { type Literal, NO_HOSTS, namedTexts } from './peer-names';
-import { most } from './scale';
-import { type ServerConfig, serverConfigs } from './server-config';
-import type { ContainerView, SetView } from './set-view';
+import { environmentOf } from '../../model/objects/container-commands';
+import { variablesOf } from '../../model/objects/container-inputs';
+import { type Literal, NO_HOSTS, namedTexts } from '../../model/objects/peer-names';
+import { most } from '../../model/objects/scale';
+import { type ServerConfig, serverConfigs } from '../../model/objects/server-config';
+import type { ContainerView, SetView } from '../../model/objects/set-view';
 
 /** A host name whose first label is a pod of the StatefulSet. The rest of the name may be wrong. */
 export interface MemberHost extends Pick<Literal, 'object' | 'path'> {

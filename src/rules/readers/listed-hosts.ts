@@ -1,4 +1,4 @@
-import type { SetView } from './set-view';
+import type { SetView } from '../../model/objects/set-view';
 
 /** The hosts in entries such as `0@host:9093`, `name=http://host:2380` and `server.1=host:2888:3888;2181`. */
 export function hostsIn(list: string): string[] {

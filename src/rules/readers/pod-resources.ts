@@ -1,7 +1,7 @@
-import type { SetView } from './set-view';
-import { type Json, list, map, shown } from '../values/json';
-import { isHugepages, isResourceOfPod } from '../values/resource-names';
-import { amountOf, type ReportResourceFault, holder } from '../values/resource-pairs';
+import type { SetView } from '../../model/objects/set-view';
+import { type Json, list, map, shown } from '../../model/values/json';
+import { isHugepages, isResourceOfPod } from '../../model/values/resource-names';
+import { amountOf, type ReportResourceFault, holder } from '../../model/values/resource-pairs';
 
 /** The first minor version that accepts pod-level `resources` (gate PodLevelResources). Older versions drop them. */
 export const POD_RESOURCES = 34;
