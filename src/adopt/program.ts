@@ -1,9 +1,9 @@
+import { readFileSync } from 'fs';
+import { Formatter, createFromBuffer } from '@dprint/formatter';
+import { getPath } from '@dprint/typescript';
 import * as cdk8s from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import * as library from '..';
-import { getPath } from '@dprint/typescript';
-import { Formatter, createFromBuffer } from '@dprint/formatter';
-import { readFileSync } from 'fs';
 import { Code, code, joined, source } from './code/code';
 
 /** A statement at the top level of the program. */

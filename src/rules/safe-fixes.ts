@@ -1,7 +1,7 @@
 // Parts of fixes that keep them safe for an app that is already running.
+import { isSimilarName } from './readers/misspelt-names';
 import { isOperatorLabel } from '../model/objects/completion/operator-workloads';
 import { namesOfUsers, usersOfHost } from '../model/objects/host-users';
-import { isSimilarName } from './readers/misspelt-names';
 import { type ObjectSet, namespaceOf } from '../model/objects/object-set';
 import type { SetView } from '../model/objects/set-view';
 import { requiredLabels, workloadsOf } from '../model/objects/workloads';

@@ -113,7 +113,7 @@ function* replicaProblems({ replicas = 1 }: MariaDbProps): Iterable<DeclarationP
 
 /** @see 11.8-ubi/docker.cnf of MariaDB/mariadb-docker, which moves the socket out of the folder that the exporter shares */
 function* ubiWarnings(props: MariaDbProps, image: string): Iterable<DeclarationProblem> {
-const tag = parseImageProp(image)?.tag ?? '';
+  const tag = parseImageProp(image)?.tag ?? '';
   if (!props.metrics || !/-ubi\d*$/.test(tag)) return;
   yield warning(IMAGE_MISMATCH, {
     field: parseImageProp(props.image)?.tag ? 'image' : 'version',

@@ -9,11 +9,11 @@ import { blockedEgress } from './private/validation/policy-warnings';
 import { settingWarnings } from './private/validation/setting-warnings';
 import { StatefulServerProps, StorageProps } from './server-props';
 import { StatefulServer } from './stateful-server';
+import { type Json, list, map } from '../model/values/json';
 import { prometheus } from '../software/prometheus';
 import { Corrections } from '../workload/corrections';
 import { Members } from '../workload/members';
 import type { DeclarationProblem } from '../workload/validation/problem';
-import { type Json, list, map } from '../model/values/json';
 
 /** Properties for `Prometheus`. */
 export interface PrometheusProps extends StatefulServerProps, StorageProps {
@@ -210,8 +210,8 @@ function* shapeProblems({ config = {}, ruleGroups }: PrometheusProps): Iterable<
     'config.alerting.alert_relabel_configs': config.alerting?.alert_relabel_configs,
     ruleGroups,
   };
-  for (const [field, list] of Object.entries(lists)) {
-    if (list !== undefined && !Array.isArray(list)) {
+  for (const [field, items] of Object.entries(lists)) {
+    if (items !== undefined && !Array.isArray(items)) {
       yield { field, message: 'expected a list', fix: 'write the entries as [...], or leave it out' };
     }
   }

@@ -17,7 +17,8 @@ export const glusterfs: SoftwareFacts = {
   data: [
     {
       directory: '/var/lib/glusterd',
-      source: 'gluster/gluster-containers CentOS/Dockerfile; run of 10.3: a member that loses this directory forgets its peers',
+      source:
+        'gluster/gluster-containers CentOS/Dockerfile; run of 10.3: a member that loses this directory forgets its peers',
     },
   ],
   peerPorts: [24007],

@@ -6,9 +6,9 @@ import { PositionFinder } from '../../src/check/engine/place';
 import { DEFAULT_SETTINGS } from '../../src/check/engine/settings';
 import { Lines } from '../../src/check/engine/source';
 import { summaryOf, withBaseline } from '../../src/check/engine/summary';
+import { wantsMoreNodes } from '../../src/check/engine/suppressions';
 import { versionNotice } from '../../src/check/engine/version-notice';
 import { Finding } from '../../src/rules/finding';
-import { wantsMoreNodes } from '../../src/check/engine/suppressions';
 
 describe('a finding', () => {
   test('identifies its object by kind, namespace and name, even if those fields are malformed', () => {

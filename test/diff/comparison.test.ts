@@ -1,10 +1,10 @@
 import { Texts } from '../../src/check/engine/texts';
-import { compare } from '../../src/diff/pipeline/compare';
-import { compareTexts } from '../../src/diff/pipeline/compare-texts';
 import { differences, isSame } from '../../src/diff/engine/differences';
 import { paired } from '../../src/diff/engine/pairs';
 import { Sets } from '../../src/diff/engine/sets';
 import { problemsOf } from '../../src/diff/engine/text-problems';
+import { compare } from '../../src/diff/pipeline/compare';
+import { compareTexts } from '../../src/diff/pipeline/compare-texts';
 import { manifest } from '../check/manifests';
 
 describe('comparing two sets of files', () => {

@@ -1,7 +1,7 @@
-import { compare } from '../../src/diff/pipeline/compare';
 import { filledIn } from '../../src/diff/engine/filled-in';
 import { isLive, withAllocated, withKept } from '../../src/diff/engine/kept';
 import { amountOf, written } from '../../src/diff/engine/quantity';
+import { compare } from '../../src/diff/pipeline/compare';
 
 describe('filling in the defaults of the API server', () => {
   const rendered = {

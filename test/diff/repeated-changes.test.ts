@@ -15,11 +15,11 @@ import {
   WhenEmpty,
 } from '../../src';
 import { compareTexts } from '../../src/diff/pipeline/compare-texts';
+import { fieldAfter } from '../../src/diff/reports/field-name';
 import { markdownChanges } from '../../src/diff/reports/markdown';
 import type { ChangesReport } from '../../src/diff/reports/report';
 import { textChanges } from '../../src/diff/reports/text';
 import { assetsNamed } from '../../src/io/assets';
-import { fieldAfter } from '../../src/diff/reports/field-name';
 
 function reportOf(old: object[], next: object[], more: Partial<ChangesReport> = {}): ChangesReport {
   const compared = compareTexts({ loaded: [], bare: old }, { loaded: [], bare: next }, 37, undefined, assetsNamed);
@@ -254,8 +254,8 @@ test('the report does not shorten the new volume of a helper pod so that it seem
     pod.volumes.push({ name: 'host', hostPath: { path: '/mnt' } });
   });
   const object = { kind: 'CronJob', name: 'db-backup' };
-const ofContainer = { object, container: { name: 'prune' }, path: ['workingDir'] };
-expect(fieldAfter(ofContainer, { object, path: ['volumes', { subscript: 'host' }] })).toBe(
+  const ofContainer = { object, container: { name: 'prune' }, path: ['workingDir'] };
+  expect(fieldAfter(ofContainer, { object, path: ['volumes', { subscript: 'host' }] })).toBe(
     'CronJob db-backup, volumes[host]',
   );
   expect(textChanges(reportOf(shop({}), next, { width: 500 }))).toMatch(

@@ -1,5 +1,6 @@
 import { compared } from './reports/compared';
 import { needsManualSteps } from '../../src/diff/engine/change';
+import { formatField } from '../../src/diff/engine/field';
 import type { ReportEntry } from '../../src/diff/reports/entry';
 import { jsonChanges } from '../../src/diff/reports/json';
 import { markdownChanges, MARKER } from '../../src/diff/reports/markdown';
@@ -8,7 +9,6 @@ import { type ChangesReport, totalsOf } from '../../src/diff/reports/report';
 import { scriptOf } from '../../src/diff/reports/script';
 import { textChanges } from '../../src/diff/reports/text';
 import { valuesOf } from '../../src/diff/reports/values';
-import { formatField } from '../../src/diff/engine/field';
 
 describe('the json report of diff', () => {
   test('is one object with the changes and their positions, the restart forecasts and the notes', () => {

@@ -2,7 +2,6 @@ import * as fc from 'fast-check';
 import { isDnsLabel, isDnsSubdomain, isLetterLabel, labelFault } from '../../src/model/identity/dns-names';
 import { tolerated } from '../../src/model/identity/quorum';
 import { allowedDisruptions, desiredHealthy, isBudgetValue } from '../../src/model/values/budget-arithmetic';
-import { distance } from '../../src/text/distance';
 import { formatPath, list, map, shown, text } from '../../src/model/values/json';
 import { labelKeysFault } from '../../src/model/values/label-keys';
 import { badAnnotations, badLabels, isLabelValue, isQualifiedName } from '../../src/model/values/label-syntax';
@@ -22,6 +21,7 @@ import { labelFaults, selectorFaults } from '../../src/model/values/selector-fau
 import { commandsOf, single } from '../../src/model/values/shell-script';
 import { hasEmptyPart, unfilledPart } from '../../src/model/values/unfilled-text';
 import { upToThree } from '../../src/model/values/up-to-three';
+import { distance } from '../../src/text/distance';
 
 describe('the arithmetic of a PodDisruptionBudget', () => {
   /** What a budget does to a quorum of so many members. */

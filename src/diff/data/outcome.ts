@@ -1,7 +1,7 @@
 import type { FieldPath } from '../../model/values/json';
 import { type FieldChange, hazard } from '../engine/change';
-import type { Concern } from '../review/concern';
 import type { Field } from '../engine/field';
+import type { Concern } from '../review/concern';
 
 /** Collects the hazards and concerns about the data of one StatefulSet. */
 export class DataOutcome {

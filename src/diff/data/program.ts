@@ -47,7 +47,12 @@ function report(
 ): void {
   if (objection === undefined) return;
   if (objection.uncertain) {
-    outcome.review(containerField(next.name, 'image'), objection.message, [...next.holder.path, 'image'], objection.risk);
+    outcome.review(
+      containerField(next.name, 'image'),
+      objection.message,
+      [...next.holder.path, 'image'],
+      objection.risk,
+    );
   } else {
     const path =
       old.image === next.image ? ['metadata', 'annotations', VERSION_ANNOTATION] : [...next.holder.path, 'image'];

@@ -3,10 +3,10 @@ import { CLASS_ANNOTATION, VERSION_ANNOTATION } from '../../model/identity/label
 import type { PodView } from '../../model/objects/pod-view';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
 import { type Json, list, map, text } from '../../model/values/json';
-import { type Release, releaseOf } from '../../software/upgrades';
-import { type ClassContainer, classServerOf, releaseOfClass } from '../../software/upgrades/class-release';
 import { withStatedPaths } from '../../software/stated/server';
 import { type StatedImages } from '../../software/stated/stated-images';
+import { type Release, releaseOf } from '../../software/upgrades';
+import { type ClassContainer, classServerOf, releaseOfClass } from '../../software/upgrades/class-release';
 
 /** The server that a container runs, and its version. */
 export function releaseIn(pod: PodView, { container }: ContainerView): Release | undefined {

@@ -6,8 +6,8 @@ import type { AppliedBy } from '../../check/engine/applied-by';
 import type { Value } from '../../model/objects/container-inputs';
 import { shown } from '../../model/values/json';
 import type { StoredSetting } from '../../software/upgrades/upgrades';
-import { generatedValueHint } from '../engine/generated-secrets';
 import { containerField, itemIn } from '../engine/field';
+import { generatedValueHint } from '../engine/generated-secrets';
 
 const RULE = 'diff-stored-setting';
 /** Variables that software of any kind tends to store at its first start. */

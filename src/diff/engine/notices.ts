@@ -1,5 +1,6 @@
 import { changedClients } from './connected-clients';
 import { replacedByClass } from './copy-advice';
+import { formatField } from './field';
 import type { ObjectChange } from './object-changes';
 import { kindOf } from './pairs';
 import type { Renderings } from './renderings';
@@ -12,7 +13,6 @@ import { type Json, map } from '../../model/values/json';
 import { COPYING_PAGE } from '../../software/copying';
 import { changedPaths, listed } from '../review/concern';
 import { reviewMetadata } from '../review/metadata';
-import { formatField } from './field';
 
 /** The number of objects that one side must lack before it is suspected of being incomplete, or that are named as a group. */
 const MANY = 3;

@@ -3,6 +3,7 @@ import { Causes } from './causes';
 import { type Change, type FieldChange, type NotJudged, needsManualSteps } from './change';
 import type { ChangeDetails, Comparison, Forecast, OwnPart, Review } from './comparison';
 import type { ChangePlace } from './edit';
+import { formatField } from './field';
 import { NewErrors } from './new-errors';
 import { nameOf } from './object-names';
 import { ProcedureList } from './procedure-list';
@@ -14,7 +15,6 @@ import { type Json, formatPath } from '../../model/values/json';
 import { containersIn } from '../review/class-server';
 import type { Concern } from '../review/concern';
 import { podSpecIn } from '../review/users';
-import { formatField } from './field';
 
 /** Collects what the steps of a comparison find. */
 export class Results {
@@ -99,7 +99,7 @@ export class Results {
   addConcerns(set: Json, concerns: readonly Concern[]): void {
     for (const concern of concerns) {
       const { topic, message, path } = concern;
-const field = formatField(concern.field);
+      const field = formatField(concern.field);
       const covered = this.coveredIn(set);
       const isAboutData = topic === 'data';
       const review = this.reviewOf(set, concern);

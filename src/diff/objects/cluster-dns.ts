@@ -12,6 +12,7 @@ import { type Json, map, text } from '../../model/values/json';
 import { manualPage } from '../../text/manual';
 import { hazard, none, ofWholeObject } from '../engine/change';
 import { changedKeys, isSame } from '../engine/differences';
+import { fieldIn, itemIn, objectField } from '../engine/field';
 import { isLive, lastApplied } from '../engine/kept';
 import type { ObjectChange } from '../engine/object-changes';
 import type { Renderings } from '../engine/renderings';
@@ -19,7 +20,6 @@ import type { Results } from '../engine/results';
 import { type Concern, inObject } from '../review/concern';
 import { fileKindOf } from '../review/files';
 import { reviewMetadata } from '../review/metadata';
-import { fieldIn, itemIn, objectField } from '../engine/field';
 
 const COMPARE_WITH_LIVE = `${manualPage('guides/cluster-dns.md')}#review-a-change`;
 const RISKS = {

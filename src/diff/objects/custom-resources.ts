@@ -10,11 +10,11 @@ import { dataOfChart } from '../../software/catalogs/charts';
 import { type Operator, operatorOf } from '../../software/catalogs/operators';
 import { COPYING_PAGE } from '../../software/copying';
 import { hazard, ofWholeObject } from '../engine/change';
+import { objectField } from '../engine/field';
 import { nameOf } from '../engine/object-names';
 import { groupOf } from '../engine/pairs';
 import type { Renderings } from '../engine/renderings';
 import type { Results } from '../engine/results';
-import { objectField } from '../engine/field';
 
 const RULE_ID = 'diff-database-removed';
 const WAY_OUT = `keep it until its data has been copied, as described in ${COPYING_PAGE}`;

@@ -6,9 +6,9 @@ import { dataOfChart, isBundledByAnyChart, serverOfChart } from '../../software/
 import { COPYING_PAGE } from '../../software/copying';
 import { hazard, ofWholeObject } from '../engine/change';
 import { isSame } from '../engine/differences';
+import { describedField } from '../engine/field';
 import type { Renderings } from '../engine/renderings';
 import type { Results } from '../engine/results';
-import { describedField } from '../engine/field';
 
 /** The consequence of changing an `enabled` value from true to false. */
 interface Loss {

@@ -4,7 +4,7 @@ import { reportOldPodsCutOff } from './old-pods';
 import { isRenamed, reportRenamed } from './renamed';
 import { judgeSet, transitionOf } from './stateful-set';
 import { type Update, updateOf } from './update';
-import { type FieldPath, type Json, valueAt } from '../../model/values/json';
+import { type Json, valueAt } from '../../model/values/json';
 import { type FieldChange, needsManualSteps } from '../engine/change';
 import { isSame } from '../engine/differences';
 import type { Renderings } from '../engine/renderings';

@@ -1,21 +1,21 @@
-import type { Change, NotJudged } from '../engine/change';
 import { compare } from './compare';
-import type { ComparedTexts, PlacedChange } from '../engine/compared-texts';
-import type { Review, ShippedScripts } from '../engine/comparison';
-import { Locations } from '../engine/locations';
 import { BlankCopies } from '../../check/engine/hiding/blank-copies';
 import { attemptSecondRun, withoutQuotingErrors } from '../../check/engine/hiding/safe-texts';
 import type { Settings } from '../../check/engine/settings';
 import type { Texts } from '../../check/engine/texts';
 import { Secrets } from '../../model/secrets';
 import type { Json } from '../../model/values/json';
+import type { Change, NotJudged } from '../engine/change';
+import type { ComparedTexts, PlacedChange } from '../engine/compared-texts';
+import type { Review, ShippedScripts } from '../engine/comparison';
+import { describedField } from '../engine/field';
+import { Locations } from '../engine/locations';
 import { entriesOf } from '../reports/entries';
 import { Rows } from '../reports/rows';
 import { withScriptFields } from '../reports/script-fields';
 import { changeWithoutSecrets, remarksWithoutSecrets } from '../reports/without-secrets';
 import { withoutValues } from '../reports/without-values';
 import { reviewKustomizations } from '../review/kustomize';
-import { describedField } from '../engine/field';
 
 /** The largest number of pods that a Kubernetes cluster is designed for. */
 export const PODS_OF_A_CLUSTER = 150_000;
@@ -111,7 +111,7 @@ function compareRenderings(
 }
 
 function asReview({ namespace, name, topic, field, message }: NotJudged): Review {
-const concern = { topic, field: describedField(field), message };
+  const concern = { topic, field: describedField(field), message };
   return { kind: 'StatefulSet', namespace, name, concern, places: [], isListed: true };
 }
 

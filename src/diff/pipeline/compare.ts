@@ -1,11 +1,11 @@
+import type { Json } from '../../model/values/json';
+import { restartingTogether } from '../data/members';
 import { hazard, none, ofWholeObject } from '../engine/change';
 import type { CompareOptions, Comparison } from '../engine/comparison';
 import { isSame } from '../engine/differences';
 import { notices, unfetchedKindsOf } from '../engine/notices';
 import { Renderings } from '../engine/renderings';
 import { Results } from '../engine/results';
-import type { Json } from '../../model/values/json';
-import { restartingTogether } from '../data/members';
 import { reportAdded } from '../objects/added';
 import { reportClusterDns } from '../objects/cluster-dns';
 import { reportRemovedCustomResources } from '../objects/custom-resources';

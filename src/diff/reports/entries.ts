@@ -1,4 +1,5 @@
 import type { ReportEntry, Gist, EntryLevel, EntryOwner } from './entry';
+import { fieldAt, isInPodTemplate } from './field-name';
 import { ownPartEntries } from './own-part-entries';
 import { reviewEntries } from './review-entries';
 import type { ReportRow, Rows } from './rows';
@@ -11,9 +12,8 @@ import type { Change } from '../engine/change';
 import type { ChangeDetails, Comparison } from '../engine/comparison';
 import { isSame } from '../engine/differences';
 import type { ChangePlace, Edit } from '../engine/edit';
-import { listed } from '../review/concern';
-import { fieldAt, isInPodTemplate } from './field-name';
 import { type Field, describedField, formatField, isInContainer } from '../engine/field';
+import { listed } from '../review/concern';
 
 /** Rules that are about the restart of the pods, whichever fields cause it. */
 const ABOUT_RESTART = new Set(['diff-template', 'diff-partition-left']);
@@ -206,10 +206,10 @@ function gistOf(place: ChangePlace, { values }: ReportRow): Gist {
   if (last === 'replicas' || last === 'storage') return { text: `${last} ${values}`, hasValues: true };
   if (object.kind === 'ConfigMap') return named(`cache options or comments in ${last}`);
   if (object.kind !== 'StatefulSet') return named(object.kind);
-const changed = fieldAt(place);
-if (changed.item?.kind === 'variable') return named(formatField({ item: changed.item }));
-const field = String(path[1] !== 'template' ? path[1] : path[isInContainer(changed) ? 5 : 3]);
-if (field === 'env') return named('variables');
+  const changed = fieldAt(place);
+  if (changed.item?.kind === 'variable') return named(formatField({ item: changed.item }));
+  const field = String(path[1] !== 'template' ? path[1] : path[isInContainer(changed) ? 5 : 3]);
+  if (field === 'env') return named('variables');
   return named(field.endsWith('Probe') ? 'probes' : field);
 }
 

@@ -1,7 +1,16 @@
 // Names the fields of a report's rows.
 import { type FieldPath, type Json, isMap, text } from '../../model/values/json';
 import type { ChangePlace } from '../engine/edit';
-import { type Field, type FieldStep, describedField, fieldIn, formatField, formatSteps, hasPath, itemIn } from '../engine/field';
+import {
+  type Field,
+  type FieldStep,
+  describedField,
+  fieldIn,
+  formatField,
+  formatSteps,
+  hasPath,
+  itemIn,
+} from '../engine/field';
 
 const KEY_HOLDERS: readonly unknown[] = ['data', 'stringData', 'binaryData'];
 const COMMAND_LINE: readonly unknown[] = ['command', 'args'];
@@ -19,7 +28,7 @@ export function fieldAt(place: ChangePlace): Field {
 
 /** Whether a path leads to a field in the metadata or the spec of a pod template. */
 export function isInPodTemplate(path: FieldPath): boolean {
-return path[0] === 'spec' && path[1] === 'template' && path.length > 3;
+  return path[0] === 'spec' && path[1] === 'template' && path.length > 3;
 }
 
 function withinObject({ object, path }: ChangePlace): Field {

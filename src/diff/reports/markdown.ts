@@ -19,8 +19,8 @@ import type { Repeat, ReportRow } from './rows';
 import { MANUAL_STEPS, scriptOf } from './script';
 import { counted, subject } from '../../check/reports/report';
 import { oneLine } from '../../text/printable';
-import type { Procedure } from '../procedures';
 import { formatField } from '../engine/field';
+import type { Procedure } from '../procedures';
 
 /** An invisible marker by which a CI workflow finds the pull request comment to update. */
 export const MARKER = '<!-- cdk8s-stateful diff -->';
@@ -138,7 +138,7 @@ function item(entry: ReportEntry, report: ChangesReport): string {
 
 function row({ location, field, values, repeats }: ReportRow, report: ChangesReport): string {
   const { file, line } = location();
-const name = code(cut(formatField(field)));
+  const name = code(cut(formatField(field)));
   if (repeats !== undefined) {
     const changes = few(
       repeats.map((each) => repeat(each, report)),
@@ -180,7 +180,7 @@ function acceptance(parts: readonly ReportPart[]): string[] {
 
 /** Formats a title such as `Service db` with the kind as text and the name as code. */
 function named(object: EntryOwner): string {
-return `${plain(object.kind)} ${code(subject({ ...object, kind: '' }))}`;
+  return `${plain(object.kind)} ${code(subject({ ...object, kind: '' }))}`;
 }
 
 function script(procedure: Procedure): string {

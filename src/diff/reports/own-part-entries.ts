@@ -5,8 +5,8 @@ import { namespaceOf } from '../../model/objects/object-set';
 import { append } from '../../model/values/collections';
 import type { Json } from '../../model/values/json';
 import type { OwnPart } from '../engine/comparison';
-import { nameOf } from '../engine/object-names';
 import { describedField } from '../engine/field';
+import { nameOf } from '../engine/object-names';
 
 const COUNTED: ReadonlyArray<OwnPart['kind']> = ['script', 'setting'];
 

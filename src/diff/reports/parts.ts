@@ -114,11 +114,11 @@ export function joined(entries: readonly ReportEntry[]): ReportEntry[] {
 /** The heading already names the object. Under a StatefulSet the name stays, because other objects are listed there too. */
 function withoutOwnName(entry: ReportEntry): ReportEntry {
   if (entry.owner.kind === 'StatefulSet') return entry;
-const shortened = (field: Field): Field => {
-const { object, ...inObject } = field;
-if (object?.kind !== entry.owner.kind || object.name !== entry.owner.name) return field;
-return isWholeObject(field) ? describedField('this object') : inObject;
-};
+  const shortened = (field: Field): Field => {
+    const { object, ...inObject } = field;
+    if (object?.kind !== entry.owner.kind || object.name !== entry.owner.name) return field;
+    return isWholeObject(field) ? describedField('this object') : inObject;
+  };
   return { ...entry, rows: entry.rows.map((row) => ({ ...row, field: shortened(row.field) })) };
 }
 

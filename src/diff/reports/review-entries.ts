@@ -9,8 +9,8 @@ import type { Topic } from '../engine/change';
 import type { Review } from '../engine/comparison';
 import { isSame } from '../engine/differences';
 import type { ChangePlace, Edit } from '../engine/edit';
-import { type FileUse, type GeneralChange, listed } from '../review/concern';
 import { type Field, formatField, isInContainer } from '../engine/field';
+import { type FileUse, type GeneralChange, listed } from '../review/concern';
 
 interface ReviewEntryContext {
   /** The edits that the hazard entries already show. */
@@ -79,7 +79,7 @@ function merged(reviews: readonly Review[]): MergedReview[] {
   const files = new Map<string, MergedReview>();
   for (const review of reviews) {
     const { path, uses } = review.concern;
-const field = formatField(review.concern.field);
+    const field = formatField(review.concern.field);
     const known = uses && files.get(field);
     if (known) {
       known.uses.push(...uses());
@@ -105,7 +105,7 @@ function entryOf(
   const isShown = hasNoLinesLeft || (places.length > 0 && shown.has(places[0]));
   if (isShown && !KEPT_BESIDE_HAZARD.includes(concern.topic)) return [];
 
-const shortField = withoutOnlyContainer(concern.field, review.onlyContainer);
+  const shortField = withoutOnlyContainer(concern.field, review.onlyContainer);
   const hasValues = edit !== undefined && !isShown;
   const field = hasValues && edit.place.path.length === 0 ? undefined : { ...shortField, users: usersOf(uses) };
   const isOfHazard = (place: ChangePlace): boolean => !KEPT_BESIDE_HAZARD.includes(concern.topic) && shown.has(place);

@@ -12,12 +12,12 @@ import { shortenDigests, summary, summaryOfVolume, valuesOf, withoutCommonItems 
 import { changesSecret } from './without-secrets';
 import { type ManifestField, HIDDEN, type Secrets } from '../../model/secrets';
 import { type Json, isMap, list, valueAt } from '../../model/values/json';
+import { isShell } from '../../model/values/shell-script';
 import { differences, isSame } from '../engine/differences';
 import type { ChangePlace, Edit } from '../engine/edit';
+import type { Field } from '../engine/field';
 import type { FileLocation, Locations } from '../engine/locations';
 import type { GeneralChange } from '../review/concern';
-import type { Field } from '../engine/field';
-import { isShell } from '../../model/values/shell-script';
 
 /** A changed field as a report shows it, without secrets. */
 export interface ReportRow {
@@ -83,7 +83,8 @@ export class Rows {
       const place = { ...edit.place, path: [...edit.place.path, ...path] };
       if (part.to !== undefined && isShown?.(place)) return [];
       // Use the location of the whole edit if this part is not in the manifest, such as a default or a derived value.
-      const written = part.to !== undefined && valueAt(place.object, place.path) !== undefined ? { ...part, place } : edit;
+      const written =
+        part.to !== undefined && valueAt(place.object, place.path) !== undefined ? { ...part, place } : edit;
       const isNewVolume = part.from === undefined && place.path.at(-2) === 'volumes';
       if (isNewVolume) {
         const source = summaryOfVolume(part.to);
@@ -102,9 +103,9 @@ export class Rows {
     return { location, field: this.withoutSecrets(field), values: '', lines: [] };
   }
 
-private withoutSecrets(field: Field): Field {
-return withHiddenWords(field, (text) => this.secrets.hideInMessage(text));
-}
+  private withoutSecrets(field: Field): Field {
+    return withHiddenWords(field, (text) => this.secrets.hideInMessage(text));
+  }
 
   private ofFile(edit: Edit): Shown {
     const known = this.ofFiles.get(edit.place.object) ?? [];

@@ -236,7 +236,7 @@ function textOf(rows: readonly ReportRow[], hasLocations: boolean): string {
     return `new: ${additions.join(', ')}`;
   }
   const [{ values, location, repeats }] = rows;
-const field = formatField(rows[0].field);
+  const field = formatField(rows[0].field);
   if (repeats !== undefined) {
     return `${field}: ${repeats.map((each) => `${each.values} ${inPlaces(each.places)}`.trimStart()).join('; ')}`;
   }

@@ -153,8 +153,8 @@ class ValueFilter {
   private entries(entries: readonly ReportEntry[]): ReportEntry[] {
     for (const entry of attemptSecondRun(() => this.blank?.entries()) ?? []) {
       // A field is safe as a whole. Its parts alone must not make other texts count as safe.
-const rows = entry.rows.map((row) => ({ ...row, field: formatField(row.field) }));
-this.safe.add([{ ...entry, rows }, entry.message.split(CLAUSE_END)], entry.owner.name);
+      const rows = entry.rows.map((row) => ({ ...row, field: formatField(row.field) }));
+      this.safe.add([{ ...entry, rows }, entry.message.split(CLAUSE_END)], entry.owner.name);
     }
     return entries.map((entry) => this.entry(entry));
   }

@@ -4,9 +4,9 @@ import { append } from '../../model/values/collections';
 import { type Json, list, map } from '../../model/values/json';
 import { referencesOf, scalar } from '../data/configuration';
 import { changedKeys } from '../engine/differences';
+import { objectField } from '../engine/field';
 import type { ObjectChange } from '../engine/object-changes';
 import { nameOf } from '../engine/object-names';
-import { objectField } from '../engine/field';
 
 /** A name is taken for a host if it stands in a URL, has a port or `.svc`, or is the value of a setting that is named like an address. */
 const HOSTS = [

@@ -3,12 +3,12 @@ import { protectionName } from '../../model/identity/names';
 import { append } from '../../model/values/collections';
 import { type Json, list } from '../../model/values/json';
 import { isSame } from '../engine/differences';
+import { describedField } from '../engine/field';
 import { nameOf } from '../engine/object-names';
 import type { Pair } from '../engine/pairs';
 import type { Renderings } from '../engine/renderings';
 import type { Results } from '../engine/results';
 import { isRenamed } from '../objects/renamed';
-import { describedField } from '../engine/field';
 
 const KINDS = new Set(['ValidatingAdmissionPolicy', 'ValidatingAdmissionPolicyBinding']);
 const RISK = 'a mistaken kubectl delete or a prune can then delete the StatefulSet, its PVCs and its namespace';

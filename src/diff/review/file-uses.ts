@@ -18,7 +18,7 @@ interface Runner {
 
 /** The commands, probes and hooks that run a file, directly or indirectly, followed by the container that mounts it. */
 export function usesOf(file: MountedFile, { field, container, config, isInit }: ContainerSide): FileUse[] {
-const title = formatField(field);
+  const title = formatField(field);
   if (!isScript(file)) return [{ user: title }];
   const callers = callersOf(file, config.mountedFiles);
   const uses = runnersIn(container, isInit)

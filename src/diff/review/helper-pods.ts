@@ -7,9 +7,9 @@ import { EPHEMERAL_STORAGE } from '../../model/objects/ephemeral-storage';
 import { type FieldPath, type Json, list, map } from '../../model/values/json';
 import { BUSYBOX, RCLONE } from '../../software/catalogs/helper-images';
 import { changedKeys, isSame } from '../engine/differences';
+import { type Field, containerField, itemIn, objectField } from '../engine/field';
 import type { Pair } from '../engine/pairs';
 import { isLarger } from '../engine/quantity';
-import { type Field, containerField, itemIn, objectField } from '../engine/field';
 
 const RISKS = {
   foreign: "it runs with access to the server's backups or data, and the pod fails if it does",

@@ -3,8 +3,8 @@ import { harmless } from './harmless';
 import type { SelectedLabels } from './selected-labels';
 import { type FieldPath, type Json, map } from '../../model/values/json';
 import { changedKeys } from '../engine/differences';
-import { nameOf } from '../engine/object-names';
 import { type Field, itemIn } from '../engine/field';
+import { nameOf } from '../engine/object-names';
 
 /** Labels that admission, sidecar injection or another controller reads, without a selector in the manifests. */
 const CONTROLLING_LABEL = new RegExp(
@@ -37,8 +37,8 @@ export interface MetadataChange {
   /** The kind of the object, or `Pod` for a pod template. */
   readonly kind: string;
   /** The object, if a report must name it before the label or annotation. */
-readonly owner?: Field;
-readonly isPodTemplate?: boolean;
+  readonly owner?: Field;
+  readonly isPodTemplate?: boolean;
   /**
    * The path of the metadata in its object.
    *
@@ -69,12 +69,12 @@ function reviewLabel(key: string, change: MetadataChange, selected: SelectedLabe
       ? 'an admission controller, a sidecar injector or another controller reads it, and may reject or change the pods'
       : `${selector.kind} ${nameOf(selector)} uses it in a selector, and may now match different objects or none`;
   const field = itemIn(owner, isPodTemplate ? 'pod label' : 'label', key);
-const label = { field, path: [...path, 'labels', key], from: values[0], to: values[1] };
+  const label = { field, path: [...path, 'labels', key], from: values[0], to: values[1] };
   return review('metadata', risk)(label);
 }
 
 function reviewAnnotation(key: string, change: MetadataChange): Concern[] {
-const { owner = {}, isPodTemplate, path = ['metadata'], from, to } = change;
+  const { owner = {}, isPodTemplate, path = ['metadata'], from, to } = change;
   const isOfController = /sidecar/.test(key) || (CONTROLLING_LABEL.test(key) && !/checksum/.test(key));
   if (DESCRIBING_ANNOTATION.test(key) && !isOfController) return harmless('description');
   const [old, next] = [map(from?.annotations)[key], map(to?.annotations)[key]];

@@ -7,10 +7,10 @@ import type { SetView } from '../../model/objects/set-view';
 import { append } from '../../model/values/collections';
 import type { Json } from '../../model/values/json';
 import type { Topic } from '../engine/change';
+import { type Field, itemIn } from '../engine/field';
 import type { Renderings } from '../engine/renderings';
 import type { Results } from '../engine/results';
 import type { Sets } from '../engine/sets';
-import { type Field, itemIn } from '../engine/field';
 
 const TOPICS: Partial<Record<RequiredObject['kind'], Topic>> = {
   ConfigMap: 'settings',
@@ -80,7 +80,7 @@ function objectIn({ all }: Sets, { kind, name }: RequiredObject, { namespace }: 
 /** @param isKnown whether the object itself is known to exist, so that only its keys are in doubt */
 function concernAbout(references: readonly RequiredObject[], set: Json, isKnown: boolean): Concern {
   const [{ kind, name, path }] = references;
-const owner: Field = { object: { kind, name } };
+  const owner: Field = { object: { kind, name } };
   const keys = [...new Set(references.flatMap((reference) => reference.keys))];
   const noun = keys.length === 1 ? 'key' : 'keys';
   const [what, it] = isKnown && keys.length > 1 ? ['are', 'they are'] : ['is', 'it is'];

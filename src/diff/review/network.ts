@@ -7,9 +7,9 @@ import type { ObjectSet } from '../../model/objects/object-set';
 import type { SetView } from '../../model/objects/set-view';
 import { type Json, list, map } from '../../model/values/json';
 import { isSame } from '../engine/differences';
+import type { Field } from '../engine/field';
 import { nameOf } from '../engine/object-names';
 import { meaningOf } from '../engine/spellings';
-import type { Field } from '../engine/field';
 
 /** A rule of a NetworkPolicy. An empty list allows everything. */
 interface NetworkRule {

@@ -12,13 +12,13 @@ import { type Json, list, map } from '../../model/values/json';
 import type { OwnPart } from '../engine/comparison';
 import { changedKeys, isSame } from '../engine/differences';
 import type { ChangePlace } from '../engine/edit';
+import { itemIn, objectField } from '../engine/field';
 import { linesOf } from '../engine/line-differences';
 import { isHashedJob } from '../engine/notices';
 import { nameOf } from '../engine/object-names';
 import type { Pair } from '../engine/pairs';
 import type { Renderings } from '../engine/renderings';
 import type { Results } from '../engine/results';
-import { itemIn, objectField } from '../engine/field';
 
 type UnassignedPart = Omit<OwnPart, 'set'>;
 

@@ -4,8 +4,8 @@ import { namespaceOf } from '../../model/objects/object-set';
 import { accountOf, roleBindingsOf } from '../../model/objects/permissions';
 import type { SetView } from '../../model/objects/set-view';
 import { type Json, list, map } from '../../model/values/json';
-import { nameOf } from '../engine/object-names';
 import { describedField } from '../engine/field';
+import { nameOf } from '../engine/object-names';
 
 const ANY = '*';
 

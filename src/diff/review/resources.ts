@@ -3,8 +3,8 @@ import { harmless } from './harmless';
 import { type Json, map } from '../../model/values/json';
 import type { SoftwareFacts } from '../../software/software';
 import { changedKeys } from '../engine/differences';
-import { amountOf } from '../engine/quantity';
 import { fieldIn } from '../engine/field';
+import { amountOf } from '../engine/quantity';
 
 const LIMIT_RISKS: Readonly<Record<string, string>> = {
   'memory': 'the container is killed if it needs more, even in a recovery',

@@ -121,5 +121,5 @@ function reviewScaleUp({ old, next }: SetUpdate): Concern[] {
       ? 'the new pods start with empty volumes; unless they copy the data, clients get different answers from different pods'
       : 'several pods then write to the same volume, or cannot attach it';
   const path = ['spec', 'replicas'];
-return review('rollout', risk)({ field: { path }, path, from, to });
+  return review('rollout', risk)({ field: { path }, path, from, to });
 }

@@ -18,8 +18,8 @@ import { type Json, list, map } from '../../model/values/json';
 import type { Topic } from '../engine/change';
 import { isSame } from '../engine/differences';
 import type { Edit } from '../engine/edit';
-import type { ObjectChange } from '../engine/object-changes';
 import { type Field, fieldIn, objectField } from '../engine/field';
+import type { ObjectChange } from '../engine/object-changes';
 
 const exposure = review('network', 'clients may no longer reach the pods, or the pods may be exposed to new clients');
 

@@ -1,8 +1,8 @@
 import { budgetViews } from '../../model/objects/budget-view';
 import { beginsEmpty, isForLocalCluster, isWorker } from '../../model/objects/purpose';
 import { fewest } from '../../model/objects/scale';
-import { splitsWork } from '../readers/shards';
 import { causing } from '../../text/message';
+import { splitsWork } from '../readers/shards';
 import type { Rule } from '../rule';
 
 export const pdbPresent: Rule = {

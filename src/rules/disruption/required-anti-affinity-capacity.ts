@@ -1,7 +1,7 @@
 import { most } from '../../model/objects/scale';
-import { antiAffinityTerms, spreadsItself } from '../readers/spread-terms';
 import { shown } from '../../model/values/json';
 import { causing } from '../../text/message';
+import { antiAffinityTerms, spreadsItself } from '../readers/spread-terms';
 import type { Rule } from '../rule';
 
 export const requiredAntiAffinityCapacity: Rule = {

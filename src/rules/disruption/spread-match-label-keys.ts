@@ -1,7 +1,7 @@
 import { isSinglePod, isWorker } from '../../model/objects/purpose';
-import { antiAffinityTerms, spreadConstraints } from '../readers/spread-terms';
 import { list } from '../../model/values/json';
 import { causing } from '../../text/message';
+import { antiAffinityTerms, spreadConstraints } from '../readers/spread-terms';
 import type { Rule } from '../rule';
 
 export const spreadMatchLabelKeys: Rule = {

@@ -2,9 +2,9 @@ import { takesNodePort } from '../../model/objects/container-ports';
 import { isDeclared } from '../../model/objects/declared';
 import { beginsEmpty, isForLocalCluster, isWorker } from '../../model/objects/purpose';
 import { fewest } from '../../model/objects/scale';
+import { causing } from '../../text/message';
 import { splitsWork } from '../readers/shards';
 import { antiAffinityTerms, spreadConstraints } from '../readers/spread-terms';
-import { causing } from '../../text/message';
 import type { Rule } from '../rule';
 
 export const spreadPresent: Rule = {

@@ -4,6 +4,11 @@ import type { ObjectSet } from '../../model/objects/object-set';
 import { hasNamedMembers, isSinglePod } from '../../model/objects/purpose';
 import { most } from '../../model/objects/scale';
 import type { SetView } from '../../model/objects/set-view';
+import { cleaned, requiredLabels, workloadsOf } from '../../model/objects/workloads';
+import { list, shown } from '../../model/values/json';
+import { selects } from '../../model/values/selector';
+import { causing } from '../../text/message';
+import { POD } from '../constraints/rows';
 import {
   type SpreadTerm,
   antiAffinityTerms,
@@ -11,11 +16,6 @@ import {
   spreadConstraints,
   spreadsItself,
 } from '../readers/spread-terms';
-import { cleaned, requiredLabels, workloadsOf } from '../../model/objects/workloads';
-import { list, shown } from '../../model/values/json';
-import { selects } from '../../model/values/selector';
-import { causing } from '../../text/message';
-import { POD } from '../constraints/rows';
 import type { Problem, Rule } from '../rule';
 import { labelsToPaste } from '../safe-fixes';
 

@@ -1,8 +1,8 @@
 import type { Corefile, ServerBlock } from '../../model/corefile/cst';
 import type { Token } from '../../model/corefile/lexer';
-import { gluedBrace, overCorefiles } from '../readers/corefiles';
 import { shown } from '../../model/values/json';
 import { causing } from '../../text/message';
+import { gluedBrace, overCorefiles } from '../readers/corefiles';
 import type { Rule } from '../rule';
 
 /** A token that ends in `{` without a space, such as `cache{`, and whether CoreDNS fails to start because of it. */

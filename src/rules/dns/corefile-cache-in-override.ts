@@ -1,8 +1,8 @@
 import type { ServerBlock } from '../../model/corefile/cst';
 import { directives } from '../../model/corefile/server-block';
+import { causing } from '../../text/message';
 import { corefileViews, problemAt } from '../readers/corefiles';
 import { ImportingCorefile } from '../readers/custom-imports';
-import { causing } from '../../text/message';
 import type { Rule } from '../rule';
 
 export const corefileCacheInOverride: Rule = {

@@ -1,9 +1,9 @@
 import { CACHE_ARGUMENTS } from '../../model/corefile/cache-arguments';
 import { integer } from '../../model/corefile/cache-options';
 import { hasVariable } from '../../model/corefile/zone';
-import { overCorefiles, parsedCaches } from '../readers/corefiles';
 import { shown } from '../../model/values/json';
 import { causing } from '../../text/message';
+import { overCorefiles, parsedCaches } from '../readers/corefiles';
 import type { Rule } from '../rule';
 
 export const corefileCacheOption: Rule = {

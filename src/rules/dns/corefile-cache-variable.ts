@@ -1,6 +1,6 @@
 import { hasVariable } from '../../model/corefile/zone';
-import { overCorefiles, parsedCaches } from '../readers/corefiles';
 import { causing } from '../../text/message';
+import { overCorefiles, parsedCaches } from '../readers/corefiles';
 import type { Rule } from '../rule';
 
 export const corefileCacheVariable: Rule = {

@@ -2,9 +2,9 @@ import { integer } from '../../model/corefile/cache-options';
 import type { Directive } from '../../model/corefile/cst';
 import type { Token } from '../../model/corefile/lexer';
 import { hasVariable } from '../../model/corefile/zone';
-import { overCorefiles, parsedCaches } from '../readers/corefiles';
 import { shown } from '../../model/values/json';
 import { causing } from '../../text/message';
+import { overCorefiles, parsedCaches } from '../readers/corefiles';
 import type { Rule } from '../rule';
 
 /** The first argument of `cache` that CoreDNS reads as a zone but that was probably not meant as one, such as `30s`. */

@@ -1,8 +1,8 @@
 import type { Corefile, Directive, ServerBlock } from '../../model/corefile/cst';
 import { answering, blockZones, directives } from '../../model/corefile/server-block';
 import { covers, hasVariable, zoneOf } from '../../model/corefile/zone';
-import { type CorefileView, corefileViews, problemAt } from '../readers/corefiles';
 import { causing } from '../../text/message';
+import { type CorefileView, corefileViews, problemAt } from '../readers/corefiles';
 import type { Rule } from '../rule';
 
 /** ConfigMaps of node-local DNS caches. They forward to the cluster DNS, and so need no kubernetes plugin. */

@@ -2,11 +2,11 @@ import type { ServerBlock } from '../../model/corefile/cst';
 import { directives, sharesZones } from '../../model/corefile/server-block';
 import { uniquePart } from '../../model/corefile/start-problem';
 import { keyAddress } from '../../model/corefile/zone';
-import { type CorefileView, corefileViews, problemAt } from '../readers/corefiles';
-import { ImportingCorefile } from '../readers/custom-imports';
 import { uniqueBy } from '../../model/values/collections';
 import { shown } from '../../model/values/json';
 import { causing } from '../../text/message';
+import { type CorefileView, corefileViews, problemAt } from '../readers/corefiles';
+import { ImportingCorefile } from '../readers/custom-imports';
 import type { Problem, Report, Rule } from '../rule';
 
 /** Where each plugin of a server block is written. */

@@ -1,8 +1,8 @@
 import { gluedBraces } from './corefile-brace-glued';
 import { hasVariable } from '../../model/corefile/zone';
-import { overCorefiles } from '../readers/corefiles';
 import { shown } from '../../model/values/json';
 import { causing } from '../../text/message';
+import { overCorefiles } from '../readers/corefiles';
 import type { Rule } from '../rule';
 
 export const corefileCustomSuffix: Rule = {

@@ -1,6 +1,6 @@
 import { integer } from '../../model/corefile/cache-options';
-import { overCorefiles, parsedCaches } from '../readers/corefiles';
 import { causing } from '../../text/message';
+import { overCorefiles, parsedCaches } from '../readers/corefiles';
 import type { Rule } from '../rule';
 
 export const corefileDenialZero: Rule = {

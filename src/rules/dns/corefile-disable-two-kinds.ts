@@ -1,5 +1,5 @@
-import { overCorefiles, parsedCaches } from '../readers/corefiles';
 import { causing } from '../../text/message';
+import { overCorefiles, parsedCaches } from '../readers/corefiles';
 import type { Rule } from '../rule';
 
 const KINDS = ['success', 'denial'];

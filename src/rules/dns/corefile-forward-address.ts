@@ -1,9 +1,9 @@
 import type { Directive } from '../../model/corefile/cst';
 import type { Token } from '../../model/corefile/lexer';
 import { directives } from '../../model/corefile/server-block';
-import { type Remark, overCorefiles } from '../readers/corefiles';
 import { shown } from '../../model/values/json';
 import { causing } from '../../text/message';
+import { type Remark, overCorefiles } from '../readers/corefiles';
 import type { Rule } from '../rule';
 
 const EXITS = 'CoreDNS exits at its next start';

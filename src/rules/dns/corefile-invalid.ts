@@ -1,6 +1,6 @@
 import type { ProblemCode } from '../../model/corefile/cst';
-import { corefileViews, problemAt } from '../readers/corefiles';
 import { causing } from '../../text/message';
+import { corefileViews, problemAt } from '../readers/corefiles';
 import type { Rule } from '../rule';
 
 const FIXES: Partial<Record<ProblemCode, string>> = {

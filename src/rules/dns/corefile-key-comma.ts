@@ -1,5 +1,5 @@
-import { overCorefiles } from '../readers/corefiles';
 import { shown } from '../../model/values/json';
+import { overCorefiles } from '../readers/corefiles';
 import type { Rule } from '../rule';
 
 export const corefileKeyComma: Rule = {

@@ -3,10 +3,10 @@ import { interceptions } from '../../model/corefile/interception';
 import { blockZones, directives, sharesZones } from '../../model/corefile/server-block';
 import { hasForeignPlugin } from '../../model/corefile/start-problem';
 import { ROOT, covers, hasVariable, keyAddress, keyZone, zoneOf } from '../../model/corefile/zone';
-import { type CorefileView, type Say, corefileViews, overCorefiles } from '../readers/corefiles';
-import { ImportingCorefile } from '../readers/custom-imports';
 import { shown } from '../../model/values/json';
 import { causing } from '../../text/message';
+import { type CorefileView, type Say, corefileViews, overCorefiles } from '../readers/corefiles';
+import { ImportingCorefile } from '../readers/custom-imports';
 import type { Rule } from '../rule';
 
 const OUTAGE = 'the names of these Services and their pods no longer resolve';

@@ -1,8 +1,8 @@
 import type { Option } from '../../model/corefile/cst';
 import type { Token } from '../../model/corefile/lexer';
 import { startProblems } from '../../model/corefile/start-problem';
-import { closedOnOptionLine, overCorefiles } from '../readers/corefiles';
 import { type Message, causing, explained, withPrefix } from '../../text/message';
+import { closedOnOptionLine, overCorefiles } from '../readers/corefiles';
 import type { Rule } from '../rule';
 
 /**

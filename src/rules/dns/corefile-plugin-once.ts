@@ -1,7 +1,7 @@
 import { ONCE, uniquePart } from '../../model/corefile/start-problem';
-import { overCorefiles } from '../readers/corefiles';
 import { addNew } from '../../model/values/collections';
 import { causing } from '../../text/message';
+import { overCorefiles } from '../readers/corefiles';
 import type { Rule } from '../rule';
 
 export const corefilePluginOnce: Rule = {

@@ -1,7 +1,7 @@
 import { gluedBraces } from './corefile-brace-glued';
 import { foreignPlugins, StartProblem, startProblems } from '../../model/corefile/start-problem';
-import { overCorefiles } from '../readers/corefiles';
 import { causing } from '../../text/message';
+import { overCorefiles } from '../readers/corefiles';
 import type { Rule } from '../rule';
 
 /** The start problems that this rule covers. */

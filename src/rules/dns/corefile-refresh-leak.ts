@@ -1,6 +1,6 @@
 import { cacheOptions } from '../../model/corefile/cache-options';
-import { isWithin, overCorefiles, parsedCaches } from '../readers/corefiles';
 import { causing } from '../../text/message';
+import { isWithin, overCorefiles, parsedCaches } from '../readers/corefiles';
 import type { Rule } from '../rule';
 
 export const corefileRefreshLeak: Rule = {

@@ -1,6 +1,6 @@
 import type { Token } from '../../model/corefile/lexer';
-import { type CorefileView, corefileViews, problemAt } from '../readers/corefiles';
 import { causing } from '../../text/message';
+import { type CorefileView, corefileViews, problemAt } from '../readers/corefiles';
 import type { Rule } from '../rule';
 
 const START = { line: 1, column: 1 };

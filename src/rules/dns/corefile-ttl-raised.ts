@@ -2,8 +2,8 @@ import { cacheOptions, integer } from '../../model/corefile/cache-options';
 import type { Directive, ServerBlock } from '../../model/corefile/cst';
 import { blockZones, directives } from '../../model/corefile/server-block';
 import { zoneOf } from '../../model/corefile/zone';
-import { isWithin, overCorefiles, parsedCaches } from '../readers/corefiles';
 import { causing } from '../../text/message';
+import { isWithin, overCorefiles, parsedCaches } from '../readers/corefiles';
 import type { Rule } from '../rule';
 
 /** The zones of the kubernetes plugin without the reverse zones, which hold no names that peers wait for. */

@@ -1,6 +1,6 @@
 import { gluedBraces } from './corefile-brace-glued';
-import { corefileViews, problemAt } from '../readers/corefiles';
 import { causing } from '../../text/message';
+import { corefileViews, problemAt } from '../readers/corefiles';
 import type { Rule } from '../rule';
 
 export const corefileUnpaired: Rule = {

@@ -1,8 +1,8 @@
 import { sharesZones } from '../../model/corefile/server-block';
 import { hasVariable, keyAddress } from '../../model/corefile/zone';
-import { type CorefileView, corefileViews, problemAt } from '../readers/corefiles';
 import { shown } from '../../model/values/json';
 import { causing } from '../../text/message';
+import { type CorefileView, corefileViews, problemAt } from '../readers/corefiles';
 import type { Rule } from '../rule';
 
 /** Groups the files that CoreDNS reads as one: a Corefile and the `.server` files it imports from coredns-custom. */

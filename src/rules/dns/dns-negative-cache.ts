@@ -1,11 +1,11 @@
 import { caching } from '../../model/corefile/caching';
 import { DEFAULT_NAMESPACE, hostFqdn } from '../../model/identity/names';
-import { corefileViews } from '../readers/corefiles';
 import { peerNames } from '../../model/objects/peer-names';
 import type { SetView } from '../../model/objects/set-view';
 import { shown } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { SPEC } from '../constraints/rows';
+import { corefileViews } from '../readers/corefiles';
 import type { Rule } from '../rule';
 
 /** The minimum number of seconds for which CoreDNS caches an answer, unless caching is disabled for the name. */

@@ -9,8 +9,8 @@ import { STORAGE_CLASS } from './storage-class';
 import type { ShapeMismatch } from './walk';
 import { isClusterDns } from '../../model/objects/cluster-dns-config';
 import type { ObjectSet } from '../../model/objects/object-set';
-import { owningSet } from '../readers/owning-set';
 import { type Json, formatPath, shown } from '../../model/values/json';
+import { owningSet } from '../readers/owning-set';
 
 /** The kinds whose fields are validated. */
 export const KINDS: ReadonlyArray<readonly [kind: string, shape: Struct, version?: string]> = [

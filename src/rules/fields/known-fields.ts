@@ -1,7 +1,7 @@
 import { KNOWN } from './known';
 import { isEncrypted } from '../../model/objects/completion/replaced-values';
-import { distance } from '../../text/distance';
 import type { FieldPath, Json } from '../../model/values/json';
+import { distance } from '../../text/distance';
 
 /** A field that the API server of a version does not know. */
 export interface UnknownField {

@@ -1,11 +1,11 @@
 import { setsByNamespace } from '../../model/objects/budget-view';
 import { isOperatorWorkload } from '../../model/objects/completion/operator-workloads';
-import { isSimilarName } from '../readers/misspelt-names';
 import { namespaceOf, type ObjectSet } from '../../model/objects/object-set';
 import type { SetView } from '../../model/objects/set-view';
 import type { Correction } from '../../model/values/correction';
 import { type FieldPath, type Json, map, shown, text } from '../../model/values/json';
 import { explained } from '../../text/message';
+import { isSimilarName } from '../readers/misspelt-names';
 import type { Rule } from '../rule';
 
 /** Autoscaler kinds, each with its API group, the field that names its target, and the target's default kind. */

@@ -1,11 +1,11 @@
 import { selectsOperatorPods } from '../../model/objects/completion/operator-workloads';
-import { intendedSet } from '../readers/intended-set';
 import { namespaceOf, type ObjectSet } from '../../model/objects/object-set';
 import { serviceViews } from '../../model/objects/services';
 import type { SetView } from '../../model/objects/set-view';
 import { workloadsOf } from '../../model/objects/workloads';
 import { type Json, map, shown, text } from '../../model/values/json';
 import { explained } from '../../text/message';
+import { intendedSet } from '../readers/intended-set';
 import type { Rule } from '../rule';
 import { labelsToPaste, selectorFix } from '../safe-fixes';
 

@@ -1,12 +1,12 @@
 import { isDeclared } from '../../model/objects/declared';
 import { closing, letsOthersIn, type Listening, nameMembers } from '../../model/objects/network-policies';
 import { textsOf } from '../../model/objects/peer-names';
-import { PEER_PORT_NAME, peerPortsOf } from '../readers/peer-ports';
 import { type ServiceView, serviceViews } from '../../model/objects/services';
 import type { SetView } from '../../model/objects/set-view';
 import { type Json, list, map, shown, text } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { CONTAINER } from '../constraints/rows';
+import { PEER_PORT_NAME, peerPortsOf } from '../readers/peer-ports';
 import type { Rule } from '../rule';
 
 export const networkPolicyAdmitsClients: Rule = {

@@ -1,11 +1,11 @@
 import { closing, letsMembersThrough, letsNamesResolve, type Listening } from '../../model/objects/network-policies';
-import { ownNames } from '../readers/own-names';
 import { NAME, namedTexts, peerNames } from '../../model/objects/peer-names';
-import { PEER_PORT_NAME, peerPortsOf } from '../readers/peer-ports';
 import { most } from '../../model/objects/scale';
 import type { SetView } from '../../model/objects/set-view';
 import { type Json, list, map, shown, text } from '../../model/values/json';
 import { type Message, explained } from '../../text/message';
+import { ownNames } from '../readers/own-names';
+import { PEER_PORT_NAME, peerPortsOf } from '../readers/peer-ports';
 import type { Rule } from '../rule';
 import { labelsToPaste } from '../safe-fixes';
 

@@ -1,9 +1,9 @@
 import { selectsOperatorPods } from '../../model/objects/completion/operator-workloads';
-import { intendedSet } from '../readers/intended-set';
 import { namespaceOf } from '../../model/objects/object-set';
 import { workloadsOf } from '../../model/objects/workloads';
 import { type Json, list, map, shown, text } from '../../model/values/json';
 import { explained } from '../../text/message';
+import { intendedSet } from '../readers/intended-set';
 import type { Rule } from '../rule';
 import { labelsToPaste, selectorFix } from '../safe-fixes';
 

@@ -1,5 +1,4 @@
 import { mayBeDeclared } from '../../model/objects/declared';
-import { hostsIn, ordinalOfHost } from '../readers/listed-hosts';
 import {
   type PodName,
   MEMBERSHIP,
@@ -13,6 +12,7 @@ import { type ServerConfig, serverConfigs } from '../../model/objects/server-con
 import type { SetView } from '../../model/objects/set-view';
 import { shown } from '../../model/values/json';
 import { causing } from '../../text/message';
+import { hostsIn, ordinalOfHost } from '../readers/listed-hosts';
 import type { Problem, Rule } from '../rule';
 
 /** Matches settings, such as seed lists, that need to name only some of the members. */

@@ -1,10 +1,10 @@
 import { isDeclared } from '../../model/objects/declared';
-import { ownNames } from '../readers/own-names';
 import { type PeerName, asWritten, peerNames, peerServiceNames, placeOf } from '../../model/objects/peer-names';
 import type { SetView } from '../../model/objects/set-view';
 import { addNew } from '../../model/values/collections';
 import { shown } from '../../model/values/json';
 import { explained } from '../../text/message';
+import { ownNames } from '../readers/own-names';
 import type { Problem, Rule } from '../rule';
 
 type Peer = Omit<PeerName, 'ordinal'>;

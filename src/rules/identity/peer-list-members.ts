@@ -1,7 +1,6 @@
 import { isOperatorWorkload } from '../../model/objects/completion/operator-workloads';
 import { type ObjectSet, namespaceOf } from '../../model/objects/object-set';
 import { ordinalRange } from '../../model/objects/ordinal-range';
-import { type OwnName, ownNames } from '../readers/own-names';
 import {
   type PeerName,
   type PodName,
@@ -12,7 +11,6 @@ import {
   placeOf,
   podNames,
 } from '../../model/objects/peer-names';
-import { PEER_PORT_NAME } from '../readers/peer-ports';
 import { isSinglePod } from '../../model/objects/purpose';
 import type { SetView } from '../../model/objects/set-view';
 import { addNew } from '../../model/values/collections';
@@ -20,6 +18,8 @@ import type { Correction } from '../../model/values/correction';
 import { shown } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { SPEC } from '../constraints/rows';
+import { type OwnName, ownNames } from '../readers/own-names';
+import { PEER_PORT_NAME } from '../readers/peer-ports';
 import type { Rule, Severity } from '../rule';
 
 export const peerListMembers: Rule = {

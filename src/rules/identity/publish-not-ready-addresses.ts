@@ -1,10 +1,10 @@
-import { peerDependency } from '../readers/needs-members';
 import { peerNames } from '../../model/objects/peer-names';
 import { hasProbe } from '../../model/objects/probes';
 import { valuesOf } from '../../model/objects/server-conditions';
 import type { SetView } from '../../model/objects/set-view';
 import { type Json, map, shown, stated } from '../../model/values/json';
 import { explained } from '../../text/message';
+import { peerDependency } from '../readers/needs-members';
 import type { Rule } from '../rule';
 
 export const publishNotReadyAddresses: Rule = {

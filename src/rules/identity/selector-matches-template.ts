@@ -1,10 +1,10 @@
-import { IF_KUSTOMIZED, isUnlabelled } from '../readers/unlabelled';
 import { cleaned } from '../../model/objects/workloads';
 import { inFull, shown } from '../../model/values/json';
 import { isEmptySelector, selects } from '../../model/values/selector';
 import { selectorFaults } from '../../model/values/selector-faults';
 import { explained } from '../../text/message';
 import { SPEC } from '../constraints/rows';
+import { IF_KUSTOMIZED, isUnlabelled } from '../readers/unlabelled';
 import { ALWAYS, type Rule } from '../rule';
 
 export const selectorMatchesTemplate: Rule = {

@@ -1,10 +1,10 @@
 import { isBeta } from './api-version-served';
-import { IF_KUSTOMIZED, isUnlabelled } from '../readers/unlabelled';
 import { cleaned } from '../../model/objects/workloads';
 import { inFull, stated, text } from '../../model/values/json';
 import { isEmptySelector } from '../../model/values/selector';
 import { explained } from '../../text/message';
 import { SPEC } from '../constraints/rows';
+import { IF_KUSTOMIZED, isUnlabelled } from '../readers/unlabelled';
 import { ALWAYS, type Rule } from '../rule';
 
 export const selectorNotEmpty: Rule = {

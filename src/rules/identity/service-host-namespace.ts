@@ -1,5 +1,4 @@
 import { type ObjectSet, namespaceOf } from '../../model/objects/object-set';
-import { ownNames } from '../readers/own-names';
 import {
   type Literal,
   NO_HOSTS,
@@ -15,6 +14,7 @@ import { otherPodTemplates } from '../../model/objects/workloads';
 import { addNew } from '../../model/values/collections';
 import { shown } from '../../model/values/json';
 import { explained } from '../../text/message';
+import { ownNames } from '../readers/own-names';
 import type { Problem, Rule } from '../rule';
 
 export const serviceHostNamespace: Rule = {

@@ -1,7 +1,7 @@
 import { WRITE_PARALLEL, toParallel } from './to-parallel';
-import { entrypointWaits, initWaits } from '../readers/init-wait';
 import { shown } from '../../model/values/json';
 import { explained } from '../../text/message';
+import { entrypointWaits, initWaits } from '../readers/init-wait';
 import type { Rule } from '../rule';
 
 export const initWaitsForHigherOrdinal: Rule = {

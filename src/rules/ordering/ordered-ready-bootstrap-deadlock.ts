@@ -1,11 +1,11 @@
 import { WRITE_PARALLEL, hidesUnreadyPods, toParallel } from './to-parallel';
-import { initWaits, probeWaits } from '../readers/init-wait';
-import { peerDependency } from '../readers/needs-members';
 import { hasProbe } from '../../model/objects/probes';
 import type { SetView } from '../../model/objects/set-view';
 import { ordered } from '../../model/objects/update-strategy';
 import { map, shown } from '../../model/values/json';
 import { explained } from '../../text/message';
+import { initWaits, probeWaits } from '../readers/init-wait';
+import { peerDependency } from '../readers/needs-members';
 import type { Problem, Rule } from '../rule';
 
 export const orderedReadyBootstrapDeadlock: Rule = {

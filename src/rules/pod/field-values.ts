@@ -1,10 +1,10 @@
 import { isInReplacedVolume } from '../../model/objects/mounts';
-import { owningSet } from '../readers/owning-set';
 import type { FieldPath } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { describeMismatch } from '../fields/kinds';
 import { NO_NETWORK_SYSCTL } from '../fields/stateful-set';
 import type { ShapeMismatch } from '../fields/walk';
+import { owningSet } from '../readers/owning-set';
 import { Rule, since } from '../rule';
 
 /**

@@ -1,6 +1,5 @@
 import { isDeclared } from '../../model/objects/declared';
 import { keepsData } from '../../model/objects/keeps-data';
-import { asks } from '../readers/needs-members';
 import { peerNames } from '../../model/objects/peer-names';
 import { HANDLERS, hasProbe, secondsUntilKilled, probesOf } from '../../model/objects/probes';
 import { runsDatabase } from '../../model/objects/purpose';
@@ -13,6 +12,7 @@ import { NO_SERVER } from '../../software/helpers';
 import type { OwnCheck } from '../../software/software';
 import { explained } from '../../text/message';
 import { isMembership } from '../identity/peer-list-complete';
+import { asks } from '../readers/needs-members';
 import type { Rule, Severity } from '../rule';
 
 /** Probe commands that check only the local process, or have "live" in their name. They pass without other members. */

@@ -1,11 +1,11 @@
 import { keepsData } from '../../model/objects/keeps-data';
-import { POD_RESOURCES } from '../readers/pod-resources';
 import type { SetView } from '../../model/objects/set-view';
 import { type Json, list, map, shown, text } from '../../model/values/json';
 import { SOFTWARE } from '../../software';
 import { OTHER_DATABASES } from '../../software/helpers';
 import { parseImage } from '../../software/image';
 import { causing } from '../../text/message';
+import { POD_RESOURCES } from '../readers/pod-resources';
 import type { Rule } from '../rule';
 
 /** Image name patterns of servers that depend heavily on memory, for caches, indexes or heaps. */

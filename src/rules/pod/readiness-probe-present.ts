@@ -1,6 +1,5 @@
 import { isDeclared } from '../../model/objects/declared';
 import { claimNames, mountsOf } from '../../model/objects/mounts';
-import { isListed, mayNeedMajority, startsTogether } from '../readers/needs-members';
 import { hasProbe } from '../../model/objects/probes';
 import { isWorker } from '../../model/objects/purpose';
 import { most } from '../../model/objects/scale';
@@ -9,6 +8,7 @@ import { ordered, rolls } from '../../model/objects/update-strategy';
 import { list, map, shown, text } from '../../model/values/json';
 import { WEB_SERVER } from '../../software/helpers';
 import { explained } from '../../text/message';
+import { isListed, mayNeedMajority, startsTogether } from '../readers/needs-members';
 import type { Rule } from '../rule';
 import { BY_RECREATING } from '../safe-fixes';
 

@@ -1,7 +1,6 @@
 import { isDnsSubdomain } from '../../model/identity/dns-names';
 import { mayBeDeclared } from '../../model/objects/declared';
 import { isCreatedElsewhere } from '../../model/objects/made-objects';
-import { intendedName } from '../readers/misspelt-names';
 import { namespaceOf } from '../../model/objects/object-set';
 import { type RequiredObject, referencesOf } from '../../model/objects/references';
 import type { SetView } from '../../model/objects/set-view';
@@ -9,6 +8,7 @@ import { type Json, map, shown } from '../../model/values/json';
 import { upToThree } from '../../model/values/up-to-three';
 import { explained } from '../../text/message';
 import { CONTAINER } from '../constraints/rows';
+import { intendedName } from '../readers/misspelt-names';
 import type { Rule, Target } from '../rule';
 
 export const referencedObjectsExist: Rule = {

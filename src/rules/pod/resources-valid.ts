@@ -1,9 +1,9 @@
-import { ofPod, POD_RESOURCES } from '../readers/pod-resources';
 import type { SetView } from '../../model/objects/set-view';
 import { map, shown } from '../../model/values/json';
 import { isResourceOfContainer } from '../../model/values/resource-names';
 import { amountOf, type ReportResourceFault, holder } from '../../model/values/resource-pairs';
 import { explained } from '../../text/message';
+import { ofPod, POD_RESOURCES } from '../readers/pod-resources';
 import { type Rule, since } from '../rule';
 
 export const resourcesValid: Rule = {

@@ -2,7 +2,6 @@ import { USUAL_RECOVERY, asksTheSame } from './liveness-differs-from-readiness';
 import { commandLine } from '../../model/objects/container-inputs';
 import { isDeclared } from '../../model/objects/declared';
 import { keepsData } from '../../model/objects/keeps-data';
-import { asks } from '../readers/needs-members';
 import { hasProbe, secondsUntilKilled } from '../../model/objects/probes';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
 import { list, map, shown, text } from '../../model/values/json';
@@ -10,6 +9,7 @@ import { SOFTWARE } from '../../software';
 import { SENTINEL, WEB_SERVER, isHelperImage } from '../../software/helpers';
 import { explained } from '../../text/message';
 import { CONTAINER } from '../constraints/rows';
+import { asks } from '../readers/needs-members';
 import type { Report, Rule } from '../rule';
 
 /** For how many seconds a probe with the default period and threshold tolerates failures. */

@@ -1,13 +1,13 @@
-import { corefileRole, CorefileRole, isClusterDns } from '../../model/objects/cluster-dns-config';
-import { namespaceOf, type ObjectSet } from '../../model/objects/object-set';
-import { type Message, withPrefix } from '../../text/message';
 import { closedOnOptionLine, gluedBrace, openedOnNextLine } from '../../model/corefile/braces';
 import type { Corefile, Directive, CorefileProblem, ServerBlock } from '../../model/corefile/cst';
 import { parse } from '../../model/corefile/parse';
 import { directives } from '../../model/corefile/server-block';
 import { ROOT } from '../../model/corefile/zone';
+import { corefileRole, CorefileRole, isClusterDns } from '../../model/objects/cluster-dns-config';
+import { namespaceOf, type ObjectSet } from '../../model/objects/object-set';
 import { addNew } from '../../model/values/collections';
 import { type FieldPath, type Json, map, text } from '../../model/values/json';
+import { type Message, withPrefix } from '../../text/message';
 
 export { closedOnOptionLine, gluedBrace, openedOnNextLine };
 

@@ -1,9 +1,17 @@
 import { hasProbe } from '../../model/objects/probes';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
 import { ordered } from '../../model/objects/update-strategy';
-import { SOFTWARE } from '../../software';
 import { type FieldPath, list, map, text } from '../../model/values/json';
-import { type Block, type Command, type ScriptItem, commandsOf, leaves, single, isShell } from '../../model/values/shell-script';
+import {
+  type Block,
+  type Command,
+  type ScriptItem,
+  commandsOf,
+  leaves,
+  single,
+  isShell,
+} from '../../model/values/shell-script';
+import { SOFTWARE } from '../../software';
 
 /** A container that waits for a higher ordinal, which OrderedReady does not create until the waiting pod is ready. */
 export interface WaitForPod {

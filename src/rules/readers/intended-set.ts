@@ -1,7 +1,7 @@
 import { isTypoOf } from './misspelt-names';
+import { CONTROLLER_LABELS } from '../../model/identity/labels';
 import type { ObjectSet } from '../../model/objects/object-set';
 import type { SetView } from '../../model/objects/set-view';
-import { CONTROLLER_LABELS } from '../../model/identity/labels';
 import { map } from '../../model/values/json';
 import type { Labels } from '../../model/values/selector';
 

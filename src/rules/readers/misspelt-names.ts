@@ -2,8 +2,8 @@ import { type ObjectSet, namespaceOf } from '../../model/objects/object-set';
 import { type RequiredObject, referencesOf } from '../../model/objects/references';
 import type { SetView } from '../../model/objects/set-view';
 import { append } from '../../model/values/collections';
-import { distance } from '../../text/distance';
 import { map, text } from '../../model/values/json';
+import { distance } from '../../text/distance';
 
 /** The names of objects that no StatefulSet refers to, indexed by keys that similar names share. */
 type UnusedNameIndex = ReadonlyMap<string, string[]>;

@@ -3,10 +3,10 @@ import { peerNames } from '../../model/objects/peer-names';
 import { type ProbeKind, hasProbe } from '../../model/objects/probes';
 import { meets } from '../../model/objects/server-conditions';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
+import { type Json, list, map, text } from '../../model/values/json';
 import { SOFTWARE } from '../../software';
 import { parseImage } from '../../software/image';
 import type { ProbeTarget, SoftwareFacts } from '../../software/software';
-import { type Json, list, map, text } from '../../model/values/json';
 
 /** A known server whose members cannot serve until other members are running. */
 export interface PeerDependency {

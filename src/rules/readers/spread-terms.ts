@@ -1,6 +1,6 @@
+import { CONTROLLER_LABELS } from '../../model/identity/labels';
 import type { SetView } from '../../model/objects/set-view';
 import { cleaned } from '../../model/objects/workloads';
-import { CONTROLLER_LABELS } from '../../model/identity/labels';
 import { type FieldPath, type Json, list, map } from '../../model/values/json';
 import { selects } from '../../model/values/selector';
 

@@ -5,10 +5,10 @@ import { type ContainerCommand, baseName } from '../../model/objects/container-c
 import { type Value, valueAt } from '../../model/objects/container-inputs';
 import { assignmentsIn, exportsAssignments } from '../../model/objects/container-scripts';
 import type { ServerConfig } from '../../model/objects/server-config';
-import type { SettingNames } from '../../software/fact';
 import { configEntries } from '../../model/values/config-entries';
 import { endsScript, guardsOf } from '../../model/values/shell-conditions';
 import type { Command } from '../../model/values/shell-script';
+import type { SettingNames } from '../../software/fact';
 
 /** The variables and the program from which a script gets the name of its pod, or a part of that name. */
 const POD_NAME_SOURCES = ['HOSTNAME', 'hostname', 'BASH_REMATCH'];

@@ -1,6 +1,6 @@
 import { groupBy, uniqueBy } from '../../model/values/collections';
-import { distance } from '../../text/distance';
 import { shown, text } from '../../model/values/json';
+import { distance } from '../../text/distance';
 import type { DetailedFinding as Finding } from '../details';
 
 /** A rule, and the rules that may report the same mistake on another object or field. */

@@ -2,7 +2,6 @@ import { RefusedFields } from './refused-fields';
 import { PROVED_MINORS } from './target';
 import { type RuleResult, mergeVersions, withVerdict } from './versions';
 import type { ObjectSet } from '../../model/objects/object-set';
-import { owningSet } from '../readers/owning-set';
 import { append } from '../../model/values/collections';
 import type { Json } from '../../model/values/json';
 import { withReason } from '../../text/message';
@@ -10,6 +9,7 @@ import { type Constraint, ConstraintTree, type Fault, pathsOf } from '../fields/
 import { KINDS, eachDescribed } from '../fields/kinds';
 import type { Struct } from '../fields/shape';
 import { type WalkListener, Walk } from '../fields/walk';
+import { owningSet } from '../readers/owning-set';
 import type { Problem, Rule, Target } from '../rule';
 
 const [FIRST] = PROVED_MINORS;

@@ -3,13 +3,13 @@ import type { Value } from '../../model/objects/container-inputs';
 import { mountsOf } from '../../model/objects/mounts';
 import { most } from '../../model/objects/scale';
 import { type ServerConfig, serverConfigs } from '../../model/objects/server-config';
-import { startValues } from '../readers/start-settings';
 import { volumesOf } from '../../model/objects/volumes';
 import { shown } from '../../model/values/json';
 import { upgradesOf } from '../../software/upgrades/built';
 import type { DestructiveSetting } from '../../software/upgrades/upgrades';
 import { explained } from '../../text/message';
 import { SETTINGS } from '../constraints/rows';
+import { startValues } from '../readers/start-settings';
 import type { Rule } from '../rule';
 
 export const destructiveSetting: Rule = {

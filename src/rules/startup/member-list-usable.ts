@@ -1,10 +1,10 @@
-import { hostsIn, ordinalOfHost } from '../readers/listed-hosts';
 import { most } from '../../model/objects/scale';
 import { type ServerConfig, serverConfigs } from '../../model/objects/server-config';
 import type { SetView } from '../../model/objects/set-view';
 import { shown, text } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { SETTINGS, SPEC } from '../constraints/rows';
+import { hostsIn, ordinalOfHost } from '../readers/listed-hosts';
 import type { Report, Rule } from '../rule';
 
 const LOOPBACK = /^(localhost|127\.\d+\.\d+\.\d+|0\.0\.0\.0)$/;

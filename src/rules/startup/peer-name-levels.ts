@@ -1,10 +1,10 @@
-import { type MemberHost, memberHosts } from '../readers/member-hosts';
 import { placeOf } from '../../model/objects/peer-names';
 import { most } from '../../model/objects/scale';
 import type { SetView } from '../../model/objects/set-view';
 import { map, shown } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { SETTINGS, SPEC } from '../constraints/rows';
+import { type MemberHost, memberHosts } from '../readers/member-hosts';
 import type { Rule } from '../rule';
 
 export const peerNameLevels: Rule = {

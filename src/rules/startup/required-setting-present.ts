@@ -4,13 +4,13 @@ import { bindingsOf } from '../../model/objects/listeners';
 import { most } from '../../model/objects/scale';
 import { meets } from '../../model/objects/server-conditions';
 import { type ServerConfig, serverConfigs } from '../../model/objects/server-config';
-import { startsEmpty } from '../readers/starts-empty';
 import { uniqueBy } from '../../model/values/collections';
 import { shown } from '../../model/values/json';
 import { parseImage } from '../../software/image';
 import type { Present, Requirement } from '../../software/requirements';
 import { explained } from '../../text/message';
 import { SETTINGS } from '../constraints/rows';
+import { startsEmpty } from '../readers/starts-empty';
 import type { Rule } from '../rule';
 
 export const requiredSettingPresent: Rule = {

@@ -1,7 +1,6 @@
 import { isOption } from '../../model/objects/command-options';
 import type { Value } from '../../model/objects/container-inputs';
 import { type ServerConfig, serverConfigs } from '../../model/objects/server-config';
-import { fileEntries, startOptions } from '../readers/start-settings';
 import { runsServer } from '../../model/paths/server-role';
 import { shown } from '../../model/values/json';
 import { parseImage } from '../../software/image';
@@ -10,6 +9,7 @@ import type { RemovedSettings, SettingPatterns } from '../../software/upgrades/u
 import { isAtLeast, versionOf } from '../../software/upgrades/version';
 import { explained } from '../../text/message';
 import { SETTINGS } from '../constraints/rows';
+import { fileEntries, startOptions } from '../readers/start-settings';
 import type { Rule } from '../rule';
 
 /** The sections of an option file that every version of a server reads. Others are for clients or for one version. */

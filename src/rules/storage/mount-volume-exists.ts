@@ -1,6 +1,6 @@
 import { claimNames, devicesOf, mountsOf } from '../../model/objects/mounts';
-import { distance } from '../../text/distance';
 import { shown } from '../../model/values/json';
+import { distance } from '../../text/distance';
 import { explained } from '../../text/message';
 import { CLAIM, POD } from '../constraints/rows';
 import { type Problem, Rule, since } from '../rule';

@@ -4,10 +4,10 @@ import { claimNames, mountsOf } from '../../model/objects/mounts';
 import { storesData } from '../../model/objects/purpose';
 import { most } from '../../model/objects/scale';
 import type { SetView } from '../../model/objects/set-view';
-import { spreadsItself } from '../readers/spread-terms';
 import { dataPaths } from '../../model/paths/data-paths';
 import { type Json, list, map, shown, text } from '../../model/values/json';
 import { explained } from '../../text/message';
+import { spreadsItself } from '../readers/spread-terms';
 import type { Rule } from '../rule';
 import { BY_COPYING } from '../safe-fixes';
 

@@ -1,7 +1,6 @@
 import { ordinals } from '../../model/identity/ordinals';
 import { claimKey, claimOwners } from '../../model/objects/claim-names';
 import { classOfClaim } from '../../model/objects/completion/volume-binding';
-import { isSimilarName } from '../readers/misspelt-names';
 import type { ObjectSet } from '../../model/objects/object-set';
 import { ordinalRange } from '../../model/objects/ordinal-range';
 import type { SetView } from '../../model/objects/set-view';
@@ -11,6 +10,7 @@ import { type Json, map, shown } from '../../model/values/json';
 import { abridged } from '../../model/values/up-to-three';
 import { explained } from '../../text/message';
 import { CLAIM, SPEC } from '../constraints/rows';
+import { isSimilarName } from '../readers/misspelt-names';
 import type { Problem, Rule } from '../rule';
 
 /** The most volumes that are compared with the name of a PVC, and the most pods whose PVCs are looked up. */

@@ -1,14 +1,14 @@
 import * as fc from 'fast-check';
 import { corefileRole, isClusterDns, isClusterDnsName } from '../../../src/model/objects/cluster-dns-config';
-import { corefileViews } from '../../../src/rules/readers/corefiles';
 import { namesNeeded } from '../../../src/model/objects/names-used';
 import { closing, letsMembersThrough, letsNamesResolve } from '../../../src/model/objects/network-policies';
 import { ObjectSet } from '../../../src/model/objects/object-set';
-import { ownNames } from '../../../src/rules/readers/own-names';
 import { namespaceOfName, peerNames, peerServiceNames, podNames } from '../../../src/model/objects/peer-names';
 import { serviceViews } from '../../../src/model/objects/services';
 import { RULES } from '../../../src/rules';
 import { DNS_RULES } from '../../../src/rules/dns';
+import { corefileViews } from '../../../src/rules/readers/corefiles';
+import { ownNames } from '../../../src/rules/readers/own-names';
 import { judge } from '../../../src/rules/runner/run';
 import { markAsDeclared, parse, validSet, ValidSet } from '../../rules/harness';
 import { configMap, corefile } from '../../rules/page';

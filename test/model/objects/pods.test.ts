@@ -1,17 +1,17 @@
 import { namedPort } from '../../../src/model/objects/container-ports';
-import { entrypointWaits, initWaits, probeWaits } from '../../../src/rules/readers/init-wait';
-import { peerDependency } from '../../../src/rules/readers/needs-members';
 import { ObjectSet } from '../../../src/model/objects/object-set';
-import { POD_RESOURCES } from '../../../src/rules/readers/pod-resources';
 import { hasProbe, probesOf } from '../../../src/model/objects/probes';
 import { referencesOf } from '../../../src/model/objects/references';
+import { resourcesValid } from '../../../src/rules/pod/resources-valid';
+import { entrypointWaits, initWaits, probeWaits } from '../../../src/rules/readers/init-wait';
+import { peerDependency } from '../../../src/rules/readers/needs-members';
+import { POD_RESOURCES } from '../../../src/rules/readers/pod-resources';
 import {
   antiAffinityTerms,
   isSelector,
   spreadConstraints,
   spreadsItself,
 } from '../../../src/rules/readers/spread-terms';
-import { resourcesValid } from '../../../src/rules/pod/resources-valid';
 import { afterChange, validSet } from '../../rules/harness';
 
 describe('detecting a pod that waits for a later pod under OrderedReady', () => {

@@ -2,9 +2,7 @@ import { acknowledged } from '../../../src/model/objects/acknowledged';
 import { betterBudget, verdictOn } from '../../../src/model/objects/budget-verdict';
 import { budgetViews, setsByNamespace } from '../../../src/model/objects/budget-view';
 import { isDeclared } from '../../../src/model/objects/declared';
-import { intendedSet } from '../../../src/rules/readers/intended-set';
 import { isCreatedElsewhere } from '../../../src/model/objects/made-objects';
-import { intendedName, isSimilarName, isTypoOf } from '../../../src/rules/readers/misspelt-names';
 import { identityOf, namespaceOf, ObjectSet } from '../../../src/model/objects/object-set';
 import { ordinalRange } from '../../../src/model/objects/ordinal-range';
 import { isHook, isIndependent, isParked, isTestOnlyHook, title } from '../../../src/model/objects/other-workloads';
@@ -24,6 +22,8 @@ import { integer } from '../../../src/model/values/json';
 import { selects } from '../../../src/model/values/selector';
 import { pdbPresent } from '../../../src/rules/disruption/pdb-present';
 import { spreadPresent } from '../../../src/rules/disruption/spread-present';
+import { intendedSet } from '../../../src/rules/readers/intended-set';
+import { intendedName, isSimilarName, isTypoOf } from '../../../src/rules/readers/misspelt-names';
 import { afterChange, parse, validSet } from '../../rules/harness';
 import { db, rendered } from '../../support';
 

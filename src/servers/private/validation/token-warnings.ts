@@ -1,6 +1,7 @@
 import { imageWarnings } from './image-warnings';
 import { numbersOf } from './version-problems';
 import { warning } from './warning';
+import { text } from '../../../model/values/json';
 import { TOKEN_UNUSABLE } from '../../../rules/rule';
 import { fullImageName } from '../../../workload/defaults/images';
 import { containsToken, isSingleToken, isTextWithToken } from '../../../workload/synth/tokens';
@@ -9,7 +10,6 @@ import type { Bucket } from '../../bucket';
 import { placeProblems } from '../backups/bucket-problems';
 import type { AnyServerProps, ServerDefinition } from '../definition';
 import type { TokenValues } from '../token-values';
-import { text } from '../../../model/values/json';
 
 interface ServerWithTokens {
   readonly props: AnyServerProps;
