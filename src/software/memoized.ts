@@ -12,3 +12,16 @@ export function memoized<T>(compute: (text: string) => T, most = MOST): (text: s
     return results.get(text)!;
   };
 }
+
+/** Shorter texts are quick to search, and so many that they would push the scripts out of the cache. */
+const SHORTEST_FILE = 200;
+const MOST_FILES = 500;
+
+/**
+ * Memoizes a search of a text that may be a whole script or configuration file. The servers of an app, and their old
+ * and new manifests, mostly have the same scripts.
+ */
+export function memoizedForFiles<T>(search: (text: string) => T): (text: string) => T {
+  const searchOnce = memoized(search, MOST_FILES);
+  return (text) => (text.length < SHORTEST_FILE ? search(text) : searchOnce(text));
+}

@@ -160,7 +160,7 @@ function spansToHide(text: string, spans: readonly Span[], { name = '' }: ValueC
   return all !== spans && namesIdentifier(name) && !/\s/.test(text.trim()) ? spans : all;
 }
 
-function spansOf(text: string, { secretBy, spans = [], name = '', isVariable }: ValueContext): Span[] {
+function spansOf(text: string, { secretBy, spans = [], name = '', isVariable }: ValueContext): readonly Span[] {
   if (text === '') return [];
   const isSecretByName = secretBy !== undefined && isLiteral(text) && !isOrdinaryValue(name, text);
   if (secretBy === 'data' || secretBy === 'entry' || isSecretByName) {

@@ -7,6 +7,7 @@ import { withRandomTokens } from './random-tokens';
 import { Span, endOf, hideSpans, merged } from './spans';
 import { namesUsers, pairAt } from './user-pairs';
 import { columnOfKey, enclosedAt, lineAt, scalarAt, unlessOrdinary, valuesAfter, wordAt } from './value-extent';
+import { memoizedForFiles } from '../../software/memoized';
 
 const TOKEN_PREFIX = /gh[pousr]_|github_pat_|glpat-|xox[abprs]-|sk_live_|hvs\.|AKIA|eyJ/;
 /** Matches a plain name, path or image reference. Most values are one of these and need no further search. */
@@ -48,7 +49,7 @@ const STRING_BELOW = /\\?\r?\n[ \t]*(?=["'].*["'][,;]?[ \t]*$)|\\\r?\n[ \t]*/my;
 const NEXT_SETTING = /[;,&]? (?=[A-Za-z][a-z]{2,}[\w.-]*=[^=\s])|[;,&](?=[A-Za-z][a-z]{2,}[\w. -]{0,40}=[^=\s])/;
 
 /** Finds the secrets in `text` that can be recognized by a name, a command or their format. */
-export function spansInText(text: string): Span[] {
+export const spansInText = memoizedForFiles((text: string): readonly Span[] => {
   if (ONE_NAME.test(text) && !TOKEN_PREFIX.test(text)) return [];
   return merged([
     ...spansInCommand(text),
@@ -62,7 +63,7 @@ export function spansInText(text: string): Span[] {
       isSecretName(match[1]) ? unlessOrdinary(match[1], text, wordAt(text, endOf(match))) : undefined,
     ),
   ]);
-}
+});
 
 /** A script, a configuration file or a URL without its secrets. */
 export function hideInText(text: string): string {

@@ -1,6 +1,7 @@
 // Finds words that look randomly generated. That is weak evidence, so they are hidden but not reported as passwords.
 import { BACKUP_STAMP } from './plain-values';
 import { type Span, endOf, hideSpans, merged } from './spans';
+import { memoizedForFiles } from '../../software/memoized';
 
 /** The shortest token. Helm charts generate passwords of ten letters and digits. */
 const SHORTEST = 10;
@@ -41,7 +42,7 @@ export function withRandomTokens(text: string, found: readonly Span[]): readonly
   return tokens.length === 0 ? found : merged([...found, ...tokens]);
 }
 
-function randomTokensIn(text: string): Span[] {
+const randomTokensIn = memoizedForFiles((text: string): readonly Span[] => {
   const spans: Span[] = [];
   for (const match of text.matchAll(WORD)) {
     for (const token of tokensOfWord(match[0], match.index!)) {
@@ -49,7 +50,7 @@ function randomTokensIn(text: string): Span[] {
     }
   }
   return spans;
-}
+});
 
 /** The random tokens in a word: either the whole word, as with Base64, or parts of it, as in a URL. */
 function tokensOfWord(word: string, start: number): Span[] {

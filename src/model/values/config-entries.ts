@@ -1,3 +1,5 @@
+import { memoizedForFiles } from '../../software/memoized';
+
 /** A setting in a configuration file. */
 export interface ConfigEntry {
   /** The dotted path of the setting through sections and blocks. In XML, the name of the element. */
@@ -34,9 +36,9 @@ const QUOTED_OR_COMMENT = new RegExp(`(${QUOTED_VALUE.source})|${COMMENT.source}
 /** A key and the beginning of its value, such as `requirepass Xk` in `requirepass Xk{9f`. */
 const INSIDE_VALUE = /^\s*[\w.-]+[ \t:=]+[^\s:="'[]\S*$/;
 
-export function withoutComments(file: string): string {
+export const withoutComments = memoizedForFiles((file: string): string => {
   return file.replace(QUOTED_OR_COMMENT, '$1');
-}
+});
 
 /** Whether an entry has this name in any section or block. `data` is not the name of `node.data: true`. */
 export function isCalled({ key, ownKey }: ConfigEntry, name: string): boolean {

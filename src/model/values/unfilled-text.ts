@@ -1,4 +1,5 @@
 import { parseImage } from '../../software/image';
+import { memoizedForFiles } from '../../software/memoized';
 
 /** The role of a string, which determines where a word such as `undefined` is suspicious. */
 export type TextKind = 'image' | 'name' | 'argument' | 'text';
@@ -38,6 +39,7 @@ const IN_TAG = new RegExp(`(?<=^v?|[-._]v?|[0-9])(?:${MISSING})(?=$|[-._])`);
 /** An image reference with an empty part next to a separator. Other characters, or two `@`, indicate a template. */
 const EMPTY_PART = /^(?!\w+:\/\/)(?!.*@.*@)(?=[\w./:@+-]+$)(?:[/:@.-]|.*(?:[/:@.-][/:]|[/:@](?:[@.-]|$)))/;
 
+const markIn = memoizedForFiles((value) => (MARKED.exec(value) ?? HOST.exec(value))?.[0]);
 const isMissing = (part: string) => new RegExp(`^(?:${MISSING})$`).test(part);
 
 /**
@@ -46,8 +48,8 @@ const isMissing = (part: string) => new RegExp(`^(?:${MISSING})$`).test(part);
  */
 export function unfilledPart(value: string, kind: TextKind): string | undefined {
   if (!SUSPECT.test(value)) return undefined;
-  const marked = MARKED.exec(value) ?? HOST.exec(value);
-  if (marked) return marked[0];
+  const marked = markIn(value);
+  if (marked !== undefined) return marked;
   if (kind === 'image') return TEMPLATE.exec(value)?.[0] ?? inImage(value);
   if (kind === 'name') return isMissing(value) ? value : value.split(/[-.]/).find((part) => part === 'undefined');
   const pointer = kind === 'argument' ? value.match(POINTER)?.find(isAddress) : undefined;
