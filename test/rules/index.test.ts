@@ -121,7 +121,7 @@ function places(value: any, path: Array<string | number> = []): Array<Array<stri
 }
 
 test('no rule reports a valid StatefulSet on any of the Kubernetes versions tested', () => {
-  for (const minor of [25, 28, 33, 34, 35, 36, 37]) {
+  for (const minor of [25, 28, 31, 33, 34, 35, 36, 37]) {
     expect(judge(validSet().objects, RULES, { ...target, minor })).toEqual([]);
   }
 });

@@ -20,10 +20,6 @@ import { allAfterChange } from '../all-rules';
 import { afterChange, findings, validSet, ValidSet } from '../harness';
 
 describe('container-image-present', () => {
-  test('accepts a valid StatefulSet on old and new Kubernetes versions', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(containerImagePresent, validSet().objects, minor))).toEqual([]);
-  });
-
   test.each([undefined, '', null])('reports a container whose image is %p', (image) => {
     const change = ({ container }: ValidSet) => {
       container.image = image;
@@ -64,10 +60,6 @@ describe('container-image-present', () => {
 });
 
 describe('container-name-valid', () => {
-  test('accepts a valid StatefulSet on old and new Kubernetes versions', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(containerNameValid, validSet().objects, minor))).toEqual([]);
-  });
-
   test.each(['Web', 'we.b', 'w'.repeat(64), '', undefined])('reports the invalid container name %p', (name) => {
     const change = ({ container }: ValidSet) => {
       container.name = name;
@@ -102,10 +94,6 @@ describe('container-port-valid', () => {
     ({ container }: ValidSet) => {
       container.ports = given;
     };
-
-  test('accepts a valid StatefulSet on old and new Kubernetes versions', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(containerPortValid, validSet().objects, minor))).toEqual([]);
-  });
 
   test.each([
     [0, true],
@@ -188,10 +176,6 @@ describe('container-port-valid', () => {
 });
 
 describe('container-present', () => {
-  test('accepts a valid StatefulSet on old and new Kubernetes versions', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(containerPresent, validSet().objects, minor))).toEqual([]);
-  });
-
   test.each([undefined, null, []])('reports a pod template whose containers field is %p', (containers) => {
     const change = ({ pod }: ValidSet) => {
       pod.containers = containers;
@@ -226,10 +210,6 @@ describe('env-name-valid', () => {
       },
       minor,
     );
-
-  test('accepts a valid StatefulSet on old and new Kubernetes versions', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(envNameValid, validSet().objects, minor))).toEqual([]);
-  });
 
   test.each(['1ST', 'a b', 'a$'])(
     'reports the environment variable name %s before Kubernetes 1.32, and accepts it from 1.32 on',
@@ -410,10 +390,6 @@ describe('lifecycle-valid', () => {
 });
 
 describe('liveness-success-threshold', () => {
-  test('accepts a valid StatefulSet on old and new Kubernetes versions', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(livenessSuccessThreshold, validSet().objects, minor))).toEqual([]);
-  });
-
   test.each(['livenessProbe', 'startupProbe'])('reports successThreshold: 2 in a %s', (kind) => {
     const change = ({ container }: ValidSet) => {
       container[kind] = { exec: {}, successThreshold: 2 };
@@ -450,10 +426,6 @@ describe('probe-fields-valid', () => {
       container.readinessProbe = probe;
     };
   const AT = 'spec.template.spec.containers[0].readinessProbe';
-
-  test('accepts a valid StatefulSet on old and new Kubernetes versions', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(probeFieldsValid, validSet().objects, minor))).toEqual([]);
-  });
 
   test('reports a probe with no handler, and one with two', () => {
     expect(afterChange(probeFieldsValid, readiness({ periodSeconds: 5 }))).toMatchObject([
@@ -544,10 +516,6 @@ describe('quantity-valid', () => {
     };
   const AT = 'spec.template.spec.containers[0].resources';
 
-  test('accepts a valid StatefulSet on old and new Kubernetes versions', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(quantityValid, validSet().objects, minor))).toEqual([]);
-  });
-
   test('reports a request or limit that is not a valid quantity, such as 512MB', () => {
     expect(
       afterChange(quantityValid, resources({ requests: { memory: '512MB' }, limits: { cpu: 'two' } })),
@@ -637,10 +605,6 @@ describe('security-context-valid', () => {
       s.container.securityContext = securityContext;
       Object.assign(s.pod, pod);
     }, minor);
-
-  test('accepts a valid StatefulSet on old and new Kubernetes versions', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(securityContextValid, validSet().objects, minor))).toEqual([]);
-  });
 
   test('reports allowPrivilegeEscalation: false together with privileged or CAP_SYS_ADMIN', () => {
     expect(own({ allowPrivilegeEscalation: false, privileged: true }, {}, 28)).toMatchObject([

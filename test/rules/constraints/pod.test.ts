@@ -293,10 +293,6 @@ describe('pod-security-ids', () => {
 });
 
 describe('restart-policy-always', () => {
-  test('accepts a valid StatefulSet on old and new Kubernetes versions', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(restartPolicyAlways, validSet().objects, minor))).toEqual([]);
-  });
-
   test('reports restartPolicy: OnFailure and activeDeadlineSeconds, which the API server rejects in a StatefulSet', () => {
     expect(
       afterChange(restartPolicyAlways, ({ pod }) => {
@@ -471,10 +467,6 @@ describe('template-hostname-override', () => {
 });
 
 describe('template-labels-valid', () => {
-  test('accepts a valid StatefulSet on old and new Kubernetes versions', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(templateLabelsValid, validSet().objects, minor))).toEqual([]);
-  });
-
   test.each([
     ['-app', 'x'],
     ['a/b/c', 'x'],
@@ -513,10 +505,6 @@ describe('template-labels-valid', () => {
 });
 
 describe('template-node-name', () => {
-  test('accepts a valid StatefulSet on old and new Kubernetes versions', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(templateNodeName, validSet().objects, minor))).toEqual([]);
-  });
-
   test('reports nodeName in the pod template', () => {
     expect(
       afterChange(templateNodeName, ({ pod }) => {

@@ -20,10 +20,6 @@ import { selectorMatchesTemplate } from '../../../src/rules/identity/selector-ma
 import { afterChange, findings, validSet, ValidSet } from '../harness';
 
 describe('annotation-keys-valid', () => {
-  test('accepts a valid StatefulSet on old and new Kubernetes versions', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(annotationKeysValid, validSet().objects, minor))).toEqual([]);
-  });
-
   test.each(['a b', 'a/b/c', '', '/a', 'x/', 'a'.repeat(64)])(
     'reports the invalid annotation key %p on a StatefulSet',
     (key) => {
@@ -130,10 +126,6 @@ describe('max-unavailable-valid', () => {
 });
 
 describe('min-ready-seconds-nonnegative', () => {
-  test('accepts a valid StatefulSet with its Service and PodDisruptionBudget', () => {
-    expect(findings(minReadySecondsNonnegative, validSet().objects)).toEqual([]);
-  });
-
   test('reports a negative minReadySeconds, which the API server rejects', () => {
     const [finding, ...others] = afterChange(minReadySecondsNonnegative, ({ set }) => {
       set.spec.minReadySeconds = -1;
@@ -203,10 +195,6 @@ describe('ordinals-nonnegative', () => {
 });
 
 describe('pdb-api-version', () => {
-  test('accepts a valid StatefulSet with its Service and PodDisruptionBudget', () => {
-    expect(findings(pdbApiVersion, validSet().objects)).toEqual([]);
-  });
-
   const version = (apiVersion: any) =>
     afterChange(pdbApiVersion, ({ budget }) => {
       budget.apiVersion = apiVersion;
@@ -236,10 +224,6 @@ describe('pdb-api-version', () => {
 });
 
 describe('pdb-one-field', () => {
-  test('accepts a valid StatefulSet with its Service and PodDisruptionBudget', () => {
-    expect(findings(pdbOneField, validSet().objects)).toEqual([]);
-  });
-
   const fields = (given: any) =>
     afterChange(pdbOneField, ({ budget }) => {
       Object.assign(budget.spec, given);
@@ -266,10 +250,6 @@ describe('pdb-one-field', () => {
 });
 
 describe('pdb-unhealthy-policy-value', () => {
-  test('accepts a valid StatefulSet with its Service and PodDisruptionBudget', () => {
-    expect(findings(pdbUnhealthyPolicyValue, validSet().objects)).toEqual([]);
-  });
-
   const policy = (unhealthyPodEvictionPolicy: any) =>
     afterChange(pdbUnhealthyPolicyValue, ({ budget }) => {
       Object.assign(budget.spec, { unhealthyPodEvictionPolicy });
@@ -299,10 +279,6 @@ describe('pdb-unhealthy-policy-value', () => {
 });
 
 describe('pdb-value-format', () => {
-  test('accepts a valid StatefulSet with its Service and PodDisruptionBudget', () => {
-    expect(findings(pdbValueFormat, validSet().objects)).toEqual([]);
-  });
-
   const value = (maxUnavailable: any) =>
     afterChange(pdbValueFormat, ({ budget }) => {
       budget.spec.maxUnavailable = maxUnavailable;
@@ -341,10 +317,6 @@ describe('pdb-value-format', () => {
 });
 
 describe('pod-management-policy-valid', () => {
-  test('accepts a valid StatefulSet with its Service and PodDisruptionBudget', () => {
-    expect(findings(podManagementPolicyValid, validSet().objects)).toEqual([]);
-  });
-
   test('accepts a podManagementPolicy that is OrderedReady, Parallel, empty or missing', () => {
     for (const policy of [undefined, null, '', 'OrderedReady', 'Parallel']) {
       expect(
@@ -369,10 +341,6 @@ describe('pod-management-policy-valid', () => {
 });
 
 describe('revision-history-nonnegative', () => {
-  test('accepts a valid StatefulSet with its Service and PodDisruptionBudget', () => {
-    expect(findings(revisionHistoryNonnegative, validSet().objects)).toEqual([]);
-  });
-
   test('reports a negative revisionHistoryLimit, which crashes kube-controller-manager 1.28', () => {
     const [finding, ...others] = afterChange(revisionHistoryNonnegative, ({ set }) => {
       set.spec.revisionHistoryLimit = -1;
@@ -411,10 +379,6 @@ describe('revision-history-nonnegative', () => {
 
 describe('selector-valid', () => {
   const WRONG = { matchExpressions: [{ key: 'app', operator: 'Equals', values: ['web'] }] };
-
-  test('accepts a valid StatefulSet with its Service and PodDisruptionBudget', () => {
-    expect(findings(selectorValid, validSet().objects)).toEqual([]);
-  });
 
   test('reports an unknown operator in the selector of a StatefulSet', () => {
     const [finding, ...others] = afterChange(selectorValid, ({ set }) => {
@@ -582,10 +546,6 @@ describe('sts-name-max-52', () => {
 });
 
 describe('update-strategy-valid', () => {
-  test('accepts a valid StatefulSet with its Service and PodDisruptionBudget', () => {
-    expect(findings(updateStrategyValid, validSet().objects)).toEqual([]);
-  });
-
   const strategy = (updateStrategy: any) =>
     afterChange(updateStrategyValid, ({ set }) => {
       set.spec.updateStrategy = updateStrategy;

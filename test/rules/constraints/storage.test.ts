@@ -33,10 +33,6 @@ describe('mount-options-valid', () => {
       minor,
     );
 
-  test('accepts a valid StatefulSet on old and new Kubernetes versions', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(mountOptionsValid, validSet().objects, minor))).toEqual([]);
-  });
-
   test('reports mountPropagation: Bidirectional in a container that is not privileged', () => {
     expect(of({ mountPropagation: 'Bidirectional' })).toMatchObject([
       { path: `${AT}.mountPropagation`, acknowledgeable: true },
@@ -60,10 +56,6 @@ describe('mount-options-valid', () => {
 });
 
 describe('mount-path-absolute', () => {
-  test('accepts a valid StatefulSet on old and new Kubernetes versions', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(mountPathAbsolute, validSet().objects, minor))).toEqual([]);
-  });
-
   test.each(['data', './d', 'C:\\data'])(
     'reports the mountPath %s, which is not absolute although the API server accepts it',
     (mountPath) => {
@@ -124,10 +116,6 @@ describe('mount-path-absolute', () => {
 });
 
 describe('mount-subpath-relative', () => {
-  test('accepts a valid StatefulSet on old and new Kubernetes versions', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(mountSubpathRelative, validSet().objects, minor))).toEqual([]);
-  });
-
   test.each(['/x', '../x', 'a/../b', '..'])('reports the subPath %s, which is absolute or contains ".."', (subPath) => {
     const change = ({ container }: ValidSet) => {
       container.volumeMounts[0].subPath = subPath;
@@ -168,10 +156,6 @@ describe('mount-subpath-relative', () => {
 });
 
 describe('pvc-retention-values', () => {
-  test('accepts a valid StatefulSet on old and new Kubernetes versions', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(pvcRetentionValues, validSet().objects, minor))).toEqual([]);
-  });
-
   test('reports retention policy values other than Retain and Delete, such as "delete" in lower case', () => {
     expect(
       afterChange(pvcRetentionValues, ({ set }) => {
@@ -208,10 +192,6 @@ describe('pvc-retention-values', () => {
 });
 
 describe('vct-access-mode-value', () => {
-  test('accepts a valid StatefulSet on old and new Kubernetes versions', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(vctAccessModeValue, validSet().objects, minor))).toEqual([]);
-  });
-
   test('reports the abbreviation RWO and suggests ReadWriteOnce', () => {
     expect(
       afterChange(vctAccessModeValue, ({ claim }) => {
@@ -242,10 +222,6 @@ describe('vct-access-mode-value', () => {
 });
 
 describe('vct-access-modes', () => {
-  test('accepts a valid StatefulSet on old and new Kubernetes versions', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(vctAccessModes, validSet().objects, minor))).toEqual([]);
-  });
-
   test.each([undefined, null, []])('reports a volume claim template whose accessModes is %p', (modes) => {
     const change = ({ claim }: ValidSet) => {
       claim.spec.accessModes = modes;
@@ -332,10 +308,6 @@ describe('vct-data-source', () => {
 });
 
 describe('vct-metadata-labels-valid', () => {
-  test('accepts a valid StatefulSet on old and new Kubernetes versions', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(vctMetadataLabelsValid, validSet().objects, minor))).toEqual([]);
-  });
-
   test('reports a label value with a space on a volume claim template, which the API server does not validate', () => {
     expect(
       afterChange(
@@ -390,10 +362,6 @@ describe('vct-metadata-labels-valid', () => {
 });
 
 describe('vct-name-label', () => {
-  test('accepts a valid StatefulSet on old and new Kubernetes versions', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(vctNameLabel, validSet().objects, minor))).toEqual([]);
-  });
-
   test('a name of 63 characters is accepted', () => {
     expect(
       afterChange(vctNameLabel, ({ claim }) => {
@@ -417,10 +385,6 @@ describe('vct-name-label', () => {
 });
 
 describe('vct-rwop-exclusive', () => {
-  test('accepts a valid StatefulSet on old and new Kubernetes versions', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(vctRwopExclusive, validSet().objects, minor))).toEqual([]);
-  });
-
   test('reports ReadWriteOncePod together with another access mode', () => {
     expect(
       afterChange(vctRwopExclusive, ({ claim }) => {
@@ -444,10 +408,6 @@ describe('vct-rwop-exclusive', () => {
 });
 
 describe('vct-storage-class-name', () => {
-  test('accepts a valid StatefulSet on old and new Kubernetes versions', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(vctStorageClassName, validSet().objects, minor))).toEqual([]);
-  });
-
   test('accepts a storageClassName that is valid or null', () => {
     expect(
       afterChange(vctStorageClassName, ({ claim }) => {
@@ -500,10 +460,6 @@ describe('vct-storage-class-name', () => {
 });
 
 describe('vct-storage-request', () => {
-  test('accepts a valid StatefulSet on old and new Kubernetes versions', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(vctStorageRequest, validSet().objects, minor))).toEqual([]);
-  });
-
   test.each(['1Gi', '0.5Ti', '1e9', 1073741824, ' 5G '])('accepts a storage request of %p', (storage) => {
     expect(
       afterChange(vctStorageRequest, ({ claim }) => {

@@ -12,10 +12,6 @@ import { quorumSize } from '../../../src/rules/disruption/quorum-size';
 import { afterChange, findings, markAsDeclared, validSet } from '../harness';
 
 describe('pdb-counts-ready', () => {
-  test('accepts a valid StatefulSet with its Service and PodDisruptionBudget', () => {
-    expect(findings(pdbCountsReady, validSet().objects)).toEqual([]);
-  });
-
   test('reports minReadySeconds with a PodDisruptionBudget as info, because a node drain does not wait for it', () => {
     const [finding, ...others] = afterChange(pdbCountsReady, ({ set }) => {
       set.spec.minReadySeconds = 30;
@@ -57,10 +53,6 @@ describe('pdb-counts-ready', () => {
 });
 
 describe('pdb-hpa', () => {
-  test('accepts a valid StatefulSet with its Service and PodDisruptionBudget', () => {
-    expect(findings(pdbHpa, validSet().objects)).toEqual([]);
-  });
-
   const autoscaler = (minReplicas: any) => ({
     apiVersion: 'autoscaling/v2',
     kind: 'HorizontalPodAutoscaler',
@@ -113,10 +105,6 @@ describe('pdb-hpa', () => {
 });
 
 describe('pdb-never-evictable', () => {
-  test('accepts a valid StatefulSet with its Service and PodDisruptionBudget', () => {
-    expect(findings(pdbNeverEvictable, validSet().objects)).toEqual([]);
-  });
-
   const budget = (given: any, replicas: any = 3, members = 'independent') =>
     afterChange(pdbNeverEvictable, (s) => {
       delete s.budget.spec.maxUnavailable;
@@ -204,10 +192,6 @@ describe('pdb-never-evictable', () => {
 });
 
 describe('pdb-no-protection', () => {
-  test('accepts a valid StatefulSet with its Service and PodDisruptionBudget', () => {
-    expect(findings(pdbNoProtection, validSet().objects)).toEqual([]);
-  });
-
   const budget = (given: any, replicas: any = 3, members = 'independent') =>
     afterChange(pdbNoProtection, (s) => {
       delete s.budget.spec.maxUnavailable;
@@ -252,10 +236,6 @@ describe('pdb-no-protection', () => {
 });
 
 describe('pdb-not-for-rollouts', () => {
-  test('accepts a valid StatefulSet with its Service and PodDisruptionBudget', () => {
-    expect(findings(pdbNotForRollouts, validSet().objects)).toEqual([]);
-  });
-
   const second = (objects: any[], change: (set: any) => void = () => {}) => {
     const set = JSON.parse(JSON.stringify(objects[1]));
     set.metadata.name = 'other';
@@ -308,10 +288,6 @@ describe('pdb-not-for-rollouts', () => {
 });
 
 describe('pdb-percent-rounding', () => {
-  test('accepts a valid StatefulSet with its Service and PodDisruptionBudget', () => {
-    expect(findings(pdbPercentRounding, validSet().objects)).toEqual([]);
-  });
-
   const budget = (given: any, replicas: any = 3, members = 'independent') =>
     afterChange(pdbPercentRounding, (s) => {
       delete s.budget.spec.maxUnavailable;
@@ -372,10 +348,6 @@ describe('pdb-percent-rounding', () => {
 });
 
 describe('pdb-quorum', () => {
-  test('accepts a valid StatefulSet with its Service and PodDisruptionBudget', () => {
-    expect(findings(pdbQuorum, validSet().objects)).toEqual([]);
-  });
-
   const budget = (given: any, replicas: any = 3, members = 'independent') =>
     afterChange(pdbQuorum, (s) => {
       delete s.budget.spec.maxUnavailable;
@@ -451,10 +423,6 @@ describe('pdb-quorum', () => {
 });
 
 describe('pdb-single-replica', () => {
-  test('accepts a valid StatefulSet with its Service and PodDisruptionBudget', () => {
-    expect(findings(pdbSingleReplica, validSet().objects)).toEqual([]);
-  });
-
   const budget = (given: any, replicas: any = 3, members = 'independent') =>
     afterChange(pdbSingleReplica, (s) => {
       delete s.budget.spec.maxUnavailable;
@@ -502,10 +470,6 @@ describe('pdb-single-replica', () => {
 });
 
 describe('pdb-some-field', () => {
-  test('accepts a valid StatefulSet with its Service and PodDisruptionBudget', () => {
-    expect(findings(pdbSomeField, validSet().objects)).toEqual([]);
-  });
-
   test('reports a PodDisruptionBudget with neither minAvailable nor maxUnavailable, which blocks every eviction', () => {
     const [finding, ...others] = afterChange(pdbSomeField, ({ budget }) => {
       delete budget.spec.maxUnavailable;
@@ -559,10 +523,6 @@ describe('pdb-some-field', () => {
 });
 
 describe('pdb-unhealthy-policy', () => {
-  test('accepts a valid StatefulSet with its Service and PodDisruptionBudget', () => {
-    expect(findings(pdbUnhealthyPolicy, validSet().objects)).toEqual([]);
-  });
-
   test('reports a missing unhealthyPodEvictionPolicy as info, because the default can block node drains', () => {
     const [finding, ...others] = afterChange(pdbUnhealthyPolicy, ({ budget }) => {
       delete budget.spec.unhealthyPodEvictionPolicy;

@@ -17,10 +17,6 @@ const workload = (kind: string, labels: any, namespace = 'prod') => ({
 });
 
 describe('pdb-namespace', () => {
-  test('accepts a valid StatefulSet with its Service and PodDisruptionBudget', () => {
-    expect(findings(pdbNamespace, validSet().objects)).toEqual([]);
-  });
-
   test('reports a PodDisruptionBudget in a different namespace from the pods that it is meant to select', () => {
     const [finding, ...others] = afterChange(pdbNamespace, ({ budget }) => {
       budget.metadata.namespace = 'staging';
@@ -107,10 +103,6 @@ describe('pdb-namespace', () => {
 });
 
 describe('pdb-overlap', () => {
-  test('accepts a valid StatefulSet with its Service and PodDisruptionBudget', () => {
-    expect(findings(pdbOverlap, validSet().objects)).toEqual([]);
-  });
-
   const another = (change: (budget: any) => void = () => {}) =>
     afterChange(pdbOverlap, ({ budget, objects }) => {
       const copy = JSON.parse(JSON.stringify(budget));
@@ -194,10 +186,6 @@ describe('pdb-overlap', () => {
 });
 
 describe('pdb-present', () => {
-  test('accepts a valid StatefulSet with its Service and PodDisruptionBudget', () => {
-    expect(findings(pdbPresent, validSet().objects)).toEqual([]);
-  });
-
   const autoscaler = (minReplicas: any) => ({
     apiVersion: 'autoscaling/v2',
     kind: 'HorizontalPodAutoscaler',
@@ -308,10 +296,6 @@ describe('pdb-present', () => {
 });
 
 describe('pdb-selector-empty', () => {
-  test('accepts a valid StatefulSet with its Service and PodDisruptionBudget', () => {
-    expect(findings(pdbSelectorEmpty, validSet().objects)).toEqual([]);
-  });
-
   const selector = (given: any) =>
     afterChange(pdbSelectorEmpty, ({ budget }) => {
       budget.spec.selector = given;
@@ -353,10 +337,6 @@ describe('pdb-selector-empty', () => {
 });
 
 describe('pdb-selector-exact', () => {
-  test('accepts a valid StatefulSet with its Service and PodDisruptionBudget', () => {
-    expect(findings(pdbSelectorExact, validSet().objects)).toEqual([]);
-  });
-
   test('reports a PodDisruptionBudget that selects the pods of both a StatefulSet and a Deployment', () => {
     const [finding, ...others] = afterChange(pdbSelectorExact, ({ objects }) => {
       objects.push(workload('Deployment', { app: 'web', tier: 'front' }));
@@ -448,10 +428,6 @@ describe('pdb-selector-exact', () => {
 });
 
 describe('pdb-selector-matches', () => {
-  test('accepts a valid StatefulSet with its Service and PodDisruptionBudget', () => {
-    expect(findings(pdbSelectorMatches, validSet().objects)).toEqual([]);
-  });
-
   const selector = (given: any, ...more: any[]) =>
     afterChange(pdbSelectorMatches, ({ budget, objects }) => {
       budget.spec.selector = given;
@@ -547,10 +523,6 @@ describe('pdb-selector-matches', () => {
 });
 
 describe('pdb-selector-null', () => {
-  test('accepts a valid StatefulSet with its Service and PodDisruptionBudget', () => {
-    expect(findings(pdbSelectorNull, validSet().objects)).toEqual([]);
-  });
-
   const selector = (given: any) =>
     afterChange(pdbSelectorNull, ({ budget }) => {
       budget.spec.selector = given;
@@ -597,10 +569,6 @@ describe('pdb-selector-null', () => {
 });
 
 describe('pdb-unmanaged-pods', () => {
-  test('accepts a valid StatefulSet with its Service and PodDisruptionBudget', () => {
-    expect(findings(pdbUnmanagedPods, validSet().objects)).toEqual([]);
-  });
-
   const pod = (metadata: any = {}) => ({
     apiVersion: 'v1',
     kind: 'Pod',

@@ -3,13 +3,9 @@ import { spreadMatchLabelKeys } from '../../../src/rules/disruption/spread-match
 import { spreadPresent } from '../../../src/rules/disruption/spread-present';
 import { spreadSelectorSelf } from '../../../src/rules/disruption/spread-selector-self';
 import { judge } from '../../../src/rules/runner/run';
-import { afterChange, findings, validSet } from '../harness';
+import { afterChange, validSet } from '../harness';
 
 describe('required-anti-affinity-capacity', () => {
-  test('accepts a valid StatefulSet with its Service and PodDisruptionBudget', () => {
-    expect(findings(requiredAntiAffinityCapacity, validSet().objects)).toEqual([]);
-  });
-
   const anti = (term: any, change: (set: any) => void = () => {}) =>
     afterChange(requiredAntiAffinityCapacity, ({ pod, set }) => {
       pod.affinity = { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [term] } };
@@ -48,10 +44,6 @@ describe('required-anti-affinity-capacity', () => {
 });
 
 describe('spread-match-label-keys', () => {
-  test('accepts a valid StatefulSet with its Service and PodDisruptionBudget', () => {
-    expect(findings(spreadMatchLabelKeys, validSet().objects)).toEqual([]);
-  });
-
   const keys = (matchLabelKeys: any) =>
     afterChange(spreadMatchLabelKeys, ({ pod }) => {
       pod.topologySpreadConstraints[0].matchLabelKeys = matchLabelKeys;
@@ -88,10 +80,6 @@ describe('spread-match-label-keys', () => {
 });
 
 describe('spread-present', () => {
-  test('accepts a valid StatefulSet with its Service and PodDisruptionBudget', () => {
-    expect(findings(spreadPresent, validSet().objects)).toEqual([]);
-  });
-
   test('reports three replicas with neither a topology spread constraint nor pod anti-affinity', () => {
     const [finding, ...others] = afterChange(spreadPresent, ({ pod }) => {
       delete pod.topologySpreadConstraints;
@@ -194,10 +182,6 @@ describe('spread-present', () => {
 });
 
 describe('spread-selector-self', () => {
-  test('accepts a valid StatefulSet with its Service and PodDisruptionBudget', () => {
-    expect(findings(spreadSelectorSelf, validSet().objects)).toEqual([]);
-  });
-
   const constraint = (labelSelector: any) =>
     afterChange(spreadSelectorSelf, ({ pod }) => {
       pod.topologySpreadConstraints[0].labelSelector = labelSelector;

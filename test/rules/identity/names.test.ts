@@ -177,10 +177,6 @@ describe('bare-pod-name-collision', () => {
       change(s);
     });
 
-  test('accepts a valid StatefulSet with its Service and PodDisruptionBudget', () => {
-    expect(findings(barePodNameCollision, validSet().objects)).toEqual([]);
-  });
-
   test('reports a standalone Pod that has the name of a pod of the StatefulSet', () => {
     const [finding, ...others] = withPod({ name: 'web-2' });
     expect(others).toEqual([]);
@@ -461,10 +457,6 @@ describe('object-name-valid', () => {
     expect(findings(objectNameValid, [namespace])).toMatchObject([
       { fix: 'write at most 63 lower-case letters, digits and inner hyphens' },
     ]);
-  });
-
-  test('accepts a valid StatefulSet on old and new Kubernetes versions', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(objectNameValid, validSet().objects, minor))).toEqual([]);
   });
 
   test('reports a NetworkPolicy whose name is not a DNS subdomain, which the API server rejects', () => {

@@ -80,10 +80,6 @@ describe('selector-labels-stable', () => {
       Object.assign(set.spec.template.metadata.labels, labels);
     });
 
-  test('accepts a valid StatefulSet with its Service and PodDisruptionBudget', () => {
-    expect(findings(selectorLabelsStable, validSet().objects)).toEqual([]);
-  });
-
   test.each([
     ['app.kubernetes.io/version', '1.2'],
     ['app.kubernetes.io/version', '16'],

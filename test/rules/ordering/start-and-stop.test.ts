@@ -3,13 +3,9 @@ import { orderedReadyBootstrapDeadlock } from '../../../src/rules/ordering/order
 import { preStopWithinGrace } from '../../../src/rules/ordering/pre-stop-within-grace';
 import { terminationGraceShort } from '../../../src/rules/ordering/termination-grace-short';
 import { terminationGraceZero } from '../../../src/rules/ordering/termination-grace-zero';
-import { afterChange, findings, validSet } from '../harness';
+import { afterChange } from '../harness';
 
 describe('init-waits-for-higher-ordinal', () => {
-  test('accepts a valid StatefulSet with its Service and PodDisruptionBudget', () => {
-    expect(findings(initWaitsForHigherOrdinal, validSet().objects)).toEqual([]);
-  });
-
   const waiting = (script: string, change: (set: any) => void = () => {}) =>
     afterChange(initWaitsForHigherOrdinal, ({ set, pod }) => {
       pod.initContainers = [{ name: 'wait', command: ['sh', '-c'], args: [script] }];
@@ -228,10 +224,6 @@ describe('init-waits-for-higher-ordinal', () => {
 });
 
 describe('ordered-ready-bootstrap-deadlock', () => {
-  test('accepts a valid StatefulSet with its Service and PodDisruptionBudget', () => {
-    expect(findings(orderedReadyBootstrapDeadlock, validSet().objects)).toEqual([]);
-  });
-
   const together = (change: (spec: any) => void = () => {}) =>
     afterChange(orderedReadyBootstrapDeadlock, ({ set }) => {
       set.metadata.annotations = { 'cdk8s-stateful.dev/bootstrap': 'together' };
@@ -400,10 +392,6 @@ describe('ordered-ready-bootstrap-deadlock', () => {
 });
 
 describe('pre-stop-within-grace', () => {
-  test('accepts a valid StatefulSet with its Service and PodDisruptionBudget', () => {
-    expect(findings(preStopWithinGrace, validSet().objects)).toEqual([]);
-  });
-
   const preStop = (hook: any, minor = 28, grace?: number) =>
     afterChange(
       preStopWithinGrace,
@@ -516,10 +504,6 @@ describe('termination-grace-short', () => {
 });
 
 describe('termination-grace-zero', () => {
-  test('accepts a valid StatefulSet with its Service and PodDisruptionBudget', () => {
-    expect(findings(terminationGraceZero, validSet().objects)).toEqual([]);
-  });
-
   const grace = (seconds: any) =>
     afterChange(terminationGraceZero, ({ pod }) => {
       pod.terminationGracePeriodSeconds = seconds;

@@ -7,13 +7,9 @@ import { parallelUpdateDropsQuorum } from '../../../src/rules/ordering/parallel-
 import { partitionBelowReplicas } from '../../../src/rules/ordering/partition-below-replicas';
 import { partitionIsOffset } from '../../../src/rules/ordering/partition-is-offset';
 import { revisionHistoryZero } from '../../../src/rules/ordering/revision-history-zero';
-import { afterChange, findings, validSet } from '../harness';
+import { afterChange } from '../harness';
 
 describe('max-unavailable-gated', () => {
-  test('accepts a valid StatefulSet with its Service and PodDisruptionBudget', () => {
-    expect(findings(maxUnavailableGated, validSet().objects)).toEqual([]);
-  });
-
   const gated = (maxUnavailable: any, minor = 28, quorum = false, replicas = 4) =>
     afterChange(
       maxUnavailableGated,
@@ -71,10 +67,6 @@ describe('max-unavailable-gated', () => {
 });
 
 describe('max-unavailable-quorum', () => {
-  test('accepts a valid StatefulSet with its Service and PodDisruptionBudget', () => {
-    expect(findings(maxUnavailableQuorum, validSet().objects)).toEqual([]);
-  });
-
   const quorum = (maxUnavailable: any, replicas = 3, minor = 36, members = 'quorum') =>
     afterChange(
       maxUnavailableQuorum,
@@ -115,10 +107,6 @@ describe('max-unavailable-quorum', () => {
 });
 
 describe('min-ready-seconds-parallel', () => {
-  test('accepts a valid StatefulSet with its Service and PodDisruptionBudget', () => {
-    expect(findings(minReadySecondsParallel, validSet().objects)).toEqual([]);
-  });
-
   const parallel = (minReadySeconds: any, minor = 28, change: (spec: any) => void = () => {}) =>
     afterChange(
       minReadySecondsParallel,
@@ -157,10 +145,6 @@ describe('min-ready-seconds-parallel', () => {
 });
 
 describe('on-delete-manual', () => {
-  test('accepts a valid StatefulSet with its Service and PodDisruptionBudget', () => {
-    expect(findings(onDeleteManual, validSet().objects)).toEqual([]);
-  });
-
   test('reports the OnDelete strategy as info, because someone has to delete the pods to update them', () => {
     const [finding, ...others] = afterChange(onDeleteManual, ({ set }) => {
       set.spec.updateStrategy = { type: 'OnDelete' };
@@ -179,10 +163,6 @@ describe('on-delete-manual', () => {
 });
 
 describe('parallel-update-at-once', () => {
-  test('accepts a valid StatefulSet with its Service and PodDisruptionBudget', () => {
-    expect(findings(parallelUpdateAtOnce, validSet().objects, 37)).toEqual([]);
-  });
-
   const parallel = (change: (spec: any) => void = () => {}, members = 'quorum', minor = 37) =>
     afterChange(
       parallelUpdateAtOnce,
@@ -251,10 +231,6 @@ describe('parallel-update-at-once', () => {
 });
 
 describe('parallel-update-drops-quorum', () => {
-  test('accepts a valid StatefulSet with its Service and PodDisruptionBudget', () => {
-    expect(findings(parallelUpdateDropsQuorum, validSet().objects)).toEqual([]);
-  });
-
   const quorum = (change: (spec: any) => void = () => {}, minor = 28) =>
     afterChange(
       parallelUpdateDropsQuorum,
@@ -320,10 +296,6 @@ describe('parallel-update-drops-quorum', () => {
 });
 
 describe('partition-below-replicas', () => {
-  test('accepts a valid StatefulSet with its Service and PodDisruptionBudget', () => {
-    expect(findings(partitionBelowReplicas, validSet().objects)).toEqual([]);
-  });
-
   const partition = (value: any, change: (s: any) => void = () => {}) =>
     afterChange(partitionBelowReplicas, (s) => {
       s.set.spec.updateStrategy.rollingUpdate = { partition: value };
@@ -387,10 +359,6 @@ describe('partition-below-replicas', () => {
 });
 
 describe('partition-is-offset', () => {
-  test('accepts a valid StatefulSet with its Service and PodDisruptionBudget', () => {
-    expect(findings(partitionIsOffset, validSet().objects)).toEqual([]);
-  });
-
   const partition = (value: number, start: number) =>
     afterChange(partitionIsOffset, ({ set }) => {
       set.spec.updateStrategy.rollingUpdate = { partition: value };
@@ -424,10 +392,6 @@ describe('partition-is-offset', () => {
 });
 
 describe('revision-history-zero', () => {
-  test('accepts a valid StatefulSet with its Service and PodDisruptionBudget', () => {
-    expect(findings(revisionHistoryZero, validSet().objects)).toEqual([]);
-  });
-
   test('reports revisionHistoryLimit: 0, which leaves nothing to roll back to', () => {
     const [finding, ...others] = afterChange(revisionHistoryZero, ({ set }) => {
       set.spec.revisionHistoryLimit = 0;

@@ -61,10 +61,6 @@ describe('host-port-unique', () => {
       pod.hostNetwork = hostNetwork;
     };
 
-  test('accepts a valid StatefulSet on old and new Kubernetes versions', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(hostPortUnique, validSet().objects, minor))).toEqual([]);
-  });
-
   test('reports a hostPort that is used twice, in one container or in two', () => {
     expect(
       afterChange(
@@ -226,10 +222,6 @@ describe('priority-from-class', () => {
       },
       36,
     ).map(({ path }) => path);
-
-  test('accepts a valid StatefulSet on old and new Kubernetes versions', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(priorityFromClass, validSet().objects, minor))).toEqual([]);
-  });
 
   test('reports a non-default priority or preemptionPolicy in a pod without a PriorityClass', () => {
     expect(of({ priority: 1000 })).toEqual([`${POD}.priority`]);
@@ -517,10 +509,6 @@ describe('resources-valid', () => {
       minor,
     );
 
-  test('accepts a valid StatefulSet on old and new Kubernetes versions', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(resourcesValid, validSet().objects, minor))).toEqual([]);
-  });
-
   test('reports a "storage" limit on a container, and suggests ephemeral-storage', () => {
     expect(container({ limits: { storage: '1Gi' } })).toMatchObject([
       {
@@ -685,10 +673,6 @@ describe('template-annotations-valid', () => {
       },
       minor,
     );
-
-  test('accepts a valid StatefulSet on old and new Kubernetes versions', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(templateAnnotationsValid, validSet().objects, minor))).toEqual([]);
-  });
 
   test('reports an AppArmor annotation for a nonexistent container, or with an invalid profile', () => {
     expect(of({ 'container.apparmor.security.beta.kubernetes.io/db': 'unconfined' })).toMatchObject([

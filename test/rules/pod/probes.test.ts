@@ -5,12 +5,6 @@ import { startupProbeRecovery } from '../../../src/rules/pod/startup-probe-recov
 import { afterChange, findings, validSet, ValidSet } from '../harness';
 
 describe('liveness-differs-from-readiness', () => {
-  test('accepts a valid StatefulSet on old and new Kubernetes versions', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(livenessDiffersFromReadiness, validSet().objects, minor))).toEqual(
-      [],
-    );
-  });
-
   test('reports a liveness probe with the same handler as the readiness probe, whatever its thresholds and key order', () => {
     expect(
       afterChange(livenessDiffersFromReadiness, ({ container }) => {
@@ -112,10 +106,6 @@ describe('liveness-differs-from-readiness', () => {
 });
 
 describe('probe-port-exists', () => {
-  test('accepts a valid StatefulSet on old and new Kubernetes versions', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(probePortExists, validSet().objects, minor))).toEqual([]);
-  });
-
   test('reports a probe on a named port that the container does not declare', () => {
     const [finding, ...others] = afterChange(probePortExists, ({ container }) => {
       container.readinessProbe.httpGet.port = 'web';
@@ -250,10 +240,6 @@ describe('probe-port-exists', () => {
 });
 
 describe('readiness-probe-present', () => {
-  test('accepts a valid StatefulSet on old and new Kubernetes versions', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(readinessProbePresent, validSet().objects, minor))).toEqual([]);
-  });
-
   test('reports a container that stores data and has no readiness probe', () => {
     expect(
       afterChange(readinessProbePresent, ({ container }) => {

@@ -12,10 +12,6 @@ describe('image-bitnami-legacy', () => {
       container.image = name;
     });
 
-  test('accepts a valid StatefulSet on old and new Kubernetes versions', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(imageBitnamiLegacy, validSet().objects, minor))).toEqual([]);
-  });
-
   test.each([
     'bitnami/redis:7.2',
     'docker.io/bitnami/redis:7.2.4-debian-12-r0',
@@ -131,10 +127,6 @@ describe('psa-baseline', () => {
       minor,
     );
 
-  test('accepts a valid StatefulSet on old and new Kubernetes versions', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(psaBaseline, validSet().objects, minor))).toEqual([]);
-  });
-
   test('accepts a StatefulSet without any securityContext', () => {
     expect(
       [28, 36].flatMap((minor) =>
@@ -192,10 +184,6 @@ describe('psa-restricted', () => {
       });
       change(s);
     });
-
-  test('accepts a valid StatefulSet on old and new Kubernetes versions', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(psaRestricted, validSet().objects, minor))).toEqual([]);
-  });
 
   test('accepts a valid StatefulSet in a namespace that enforces the restricted standard', () => {
     expect(restricted(() => undefined)).toEqual([]);
@@ -301,10 +289,6 @@ describe('run-as-non-root', () => {
       },
       36,
     );
-
-  test('accepts a valid StatefulSet on old and new Kubernetes versions', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(runAsNonRoot, validSet().objects, minor))).toEqual([]);
-  });
 
   test('reports runAsNonRoot together with runAsUser: 0, whether each is set on the pod or the container', () => {
     expect(of({ runAsNonRoot: true }, { runAsUser: 0 })).toMatchObject([

@@ -64,10 +64,6 @@ describe('pvc-name-collision', () => {
     },
   });
 
-  test('accepts a valid StatefulSet on old and new Kubernetes versions', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(pvcNameCollision, validSet().objects, minor))).toEqual([]);
-  });
-
   test('reports two StatefulSets whose volume claim templates produce the same PVC name', () => {
     const [finding, ...others] = findings(pvcNameCollision, [set('a-b', ['data']), set('b', ['log', 'data-a'])]);
     expect(others).toEqual([]);
@@ -132,10 +128,6 @@ describe('pvc-preexisting', () => {
     spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1024Mi' } }, ...spec },
   });
 
-  test('accepts a valid StatefulSet on old and new Kubernetes versions', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(pvcPreexisting, validSet().objects, minor))).toEqual([]);
-  });
-
   test("reports a pod's PVC in the manifests that differs from the volume claim template, and names the fields", () => {
     const [finding, ...others] = afterChange(pvcPreexisting, ({ objects }) => {
       objects.push(
@@ -198,10 +190,6 @@ describe('pvc-preexisting', () => {
 });
 
 describe('pvc-when-deleted-delete', () => {
-  test('accepts a valid StatefulSet on old and new Kubernetes versions', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(pvcWhenDeletedDelete, validSet().objects, minor))).toEqual([]);
-  });
-
   test('warns of whenDeleted: Delete', () => {
     expect(
       afterChange(pvcWhenDeletedDelete, ({ set }) => {
@@ -241,10 +229,6 @@ describe('pvc-when-scaled-delete', () => {
     kind: 'HorizontalPodAutoscaler',
     metadata: { name: 'web', namespace },
     spec: { scaleTargetRef: { apiVersion: 'apps/v1', kind: 'StatefulSet', name: 'web' }, maxReplicas: 5 },
-  });
-
-  test('accepts a valid StatefulSet on old and new Kubernetes versions', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(pvcWhenScaledDelete, validSet().objects, minor))).toEqual([]);
   });
 
   test('warns of whenScaled: Delete', () => {
@@ -290,10 +274,6 @@ describe('storage-class-binding-mode', () => {
       change(s);
     });
 
-  test('accepts a valid StatefulSet on old and new Kubernetes versions', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(storageClassBindingMode, validSet().objects, minor))).toEqual([]);
-  });
-
   test.each(['Immediate', undefined])(
     'reports a StorageClass whose volumeBindingMode is %p when the pods have topology spread constraints',
     (mode) => {
@@ -337,10 +317,6 @@ describe('vct-attributes-class-gated', () => {
       minor,
     );
 
-  test('accepts a valid StatefulSet on old and new Kubernetes versions', () => {
-    expect([28, 31, 36].flatMap((minor) => findings(vctAttributesClassGated, validSet().objects, minor))).toEqual([]);
-  });
-
   test('reports volumeAttributesClassName on a Kubernetes version that drops it from PVCs', () => {
     const [finding, ...others] = named('gold', 31);
     expect(others).toEqual([]);
@@ -365,10 +341,6 @@ describe('vct-attributes-class-gated', () => {
 });
 
 describe('vct-duplicate-name', () => {
-  test('accepts a valid StatefulSet on old and new Kubernetes versions', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(vctDuplicateName, validSet().objects, minor))).toEqual([]);
-  });
-
   test('reports the second of two volume claim templates with the same name', () => {
     expect(
       afterChange(vctDuplicateName, ({ set, claim }) => {
@@ -387,10 +359,6 @@ describe('vct-duplicate-name', () => {
 });
 
 describe('vct-labels-stable', () => {
-  test('accepts a valid StatefulSet on old and new Kubernetes versions', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(vctLabelsStable, validSet().objects, minor))).toEqual([]);
-  });
-
   test.each([
     'helm.sh/chart',
     'chart',
@@ -442,10 +410,6 @@ describe('vct-labels-stable', () => {
 });
 
 describe('vct-metadata-owner', () => {
-  test('accepts a valid StatefulSet on old and new Kubernetes versions', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(vctMetadataOwner, validSet().objects, minor))).toEqual([]);
-  });
-
   test('reports ownerReferences, finalizers and a different namespace on a volume claim template', () => {
     expect(
       afterChange(vctMetadataOwner, ({ claim }) => {
@@ -485,10 +449,6 @@ describe('vct-metadata-owner', () => {
 });
 
 describe('vct-shadows-volume', () => {
-  test('accepts a valid StatefulSet on old and new Kubernetes versions', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(vctShadowsVolume, validSet().objects, minor))).toEqual([]);
-  });
-
   test('reports a pod volume that has the same name as a volume claim template', () => {
     expect(
       afterChange(vctShadowsVolume, ({ pod }) => {
@@ -567,10 +527,6 @@ describe('vct-type-written', () => {
 });
 
 describe('vct-unmounted', () => {
-  test('accepts a valid StatefulSet on old and new Kubernetes versions', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(vctUnmounted, validSet().objects, minor))).toEqual([]);
-  });
-
   test('reports a volume claim template that no container mounts', () => {
     expect(
       afterChange(vctUnmounted, ({ container }) => {

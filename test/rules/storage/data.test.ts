@@ -147,10 +147,6 @@ describe('data-path-ephemeral', () => {
     },
   );
 
-  test('accepts a valid StatefulSet on old and new Kubernetes versions', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(dataPathEphemeral, validSet().objects, minor))).toEqual([]);
-  });
-
   test.each([
     ['/var/lib/postgresql/data', 'postgres:17'],
     ['/data/db/', 'percona/percona-server-mongodb:7.0'],
@@ -227,10 +223,6 @@ describe('data-path-ephemeral', () => {
 });
 
 describe('fs-group-set', () => {
-  test('accepts a valid StatefulSet on old and new Kubernetes versions', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(fsGroupSet, validSet().objects, minor))).toEqual([]);
-  });
-
   test('reports a non-root pod that writes to a PVC without fsGroup', () => {
     expect(
       afterChange(fsGroupSet, ({ pod }) => {
@@ -297,10 +289,6 @@ describe('shared-claim-in-template', () => {
         spec: { accessModes },
       });
     };
-
-  test('accepts a valid StatefulSet on old and new Kubernetes versions', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(sharedClaimInTemplate, validSet().objects, minor))).toEqual([]);
-  });
 
   test('reports one PVC in the pod template that three replicas would share', () => {
     expect(shared()).toMatchObject([
@@ -425,10 +413,6 @@ describe('shared-claim-in-template', () => {
 });
 
 describe('stateful-without-storage', () => {
-  test('accepts a valid StatefulSet on old and new Kubernetes versions', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(statefulWithoutStorage, validSet().objects, minor))).toEqual([]);
-  });
-
   test('reports a StatefulSet without persistent storage as info', () => {
     expect(
       afterChange(statefulWithoutStorage, ({ set, pod }) => {

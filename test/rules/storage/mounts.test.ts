@@ -10,10 +10,6 @@ import { volumeNameUnique } from '../../../src/rules/storage/volume-name-unique'
 import { afterChange, findings, validSet, ValidSet } from '../harness';
 
 describe('block-mode-device', () => {
-  test('accepts a valid StatefulSet on old and new Kubernetes versions', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(blockModeDevice, validSet().objects, minor))).toEqual([]);
-  });
-
   test('reports a Block volume claim template that is used in volumeMounts', () => {
     expect(
       afterChange(blockModeDevice, ({ claim }) => {
@@ -54,10 +50,6 @@ describe('mount-path-nested', () => {
       ];
     });
 
-  test('accepts a valid StatefulSet on old and new Kubernetes versions', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(mountPathNested, validSet().objects, minor))).toEqual([]);
-  });
-
   test('reports a PVC that is mounted inside another PVC, whatever the order of the mounts', () => {
     expect(two('/d', '/d/x/wal')).toMatchObject([
       { severity: 'warning', path: 'spec.template.spec.containers[0].volumeMounts[1].mountPath' },
@@ -75,10 +67,6 @@ describe('mount-path-nested', () => {
 });
 
 describe('mount-path-unique-normalised', () => {
-  test('accepts a valid StatefulSet on old and new Kubernetes versions', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(mountPathUniqueNormalised, validSet().objects, minor))).toEqual([]);
-  });
-
   test('reports mounts at /d and /d/, which the API server accepts although they are the same directory', () => {
     expect(
       afterChange(
@@ -112,10 +100,6 @@ describe('mount-path-unique-normalised', () => {
 });
 
 describe('mount-path-unique', () => {
-  test('accepts a valid StatefulSet on old and new Kubernetes versions', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(mountPathUnique, validSet().objects, minor))).toEqual([]);
-  });
-
   test('reports the second of two volume mounts with the same mountPath', () => {
     const change = ({ container }: ValidSet) => {
       container.volumeMounts = [
@@ -147,10 +131,6 @@ describe('mount-root-not-empty', () => {
       container.env = env;
       Object.assign(container.volumeMounts[0], { mountPath: '/var/lib/postgresql/data', ...mount });
     });
-
-  test('accepts a valid StatefulSet on old and new Kubernetes versions', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(mountRootNotEmpty, validSet().objects, minor))).toEqual([]);
-  });
 
   test.each([
     'postgres',
@@ -202,10 +182,6 @@ describe('mount-root-not-empty', () => {
 });
 
 describe('mount-volume-exists', () => {
-  test('accepts a valid StatefulSet on old and new Kubernetes versions', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(mountVolumeExists, validSet().objects, minor))).toEqual([]);
-  });
-
   test('accepts mounts and devices that name a volume or a volume claim template, also in sidecars', () => {
     expect(
       afterChange(mountVolumeExists, ({ pod, container }) => {
@@ -252,10 +228,6 @@ describe('projected-sources-valid', () => {
       },
       minor,
     );
-
-  test('accepts a valid StatefulSet on old and new Kubernetes versions', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(projectedSourcesValid, validSet().objects, minor))).toEqual([]);
-  });
 
   test('reports a file path that is written twice, by two sources or by one', () => {
     expect(of([{ configMap: file('x') }, { secret: file('x') }])).toMatchObject([
@@ -459,10 +431,6 @@ describe('volume-device-valid', () => {
 });
 
 describe('volume-name-unique', () => {
-  test('accepts a valid StatefulSet on old and new Kubernetes versions', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(volumeNameUnique, validSet().objects, minor))).toEqual([]);
-  });
-
   test('reports the second of two volumes with the same name', () => {
     const change = ({ pod }: ValidSet) => {
       pod.volumes = [
