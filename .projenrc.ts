@@ -327,12 +327,14 @@ project.addTask('lint', {
   ],
 });
 project.testTask.reset(script('scripts/test/run.ts'), { receiveArgs: true });
-// Coverage takes a third of the tests' time, so only the build measures it. projen locks that task, hence the patch.
+// `npm test` is meant to be quick, so the build adds all cases, coverage and `lint`. projen locks that task, hence the patch.
 project
   .tryFindObjectFile('.projen/tasks.json')!
   .patch(
     JsonPatch.test('/tasks/build/steps/4/spawn', 'test'),
     JsonPatch.add('/tasks/build/steps/4/args', ['--coverage']),
+    JsonPatch.add('/tasks/build/steps/4', { spawn: 'lint' }),
+    JsonPatch.add('/tasks/build/env', { ALL_CASES: '1' }),
   );
 
 // `lint` checks the types, so the tests only need them removed, which swc does much faster than ts-jest.

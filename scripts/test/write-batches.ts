@@ -1,13 +1,14 @@
 import { execFileSync } from 'child_process';
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'fs';
+import { availableParallelism } from 'os';
 import { join, posix, relative, resolve, sep } from 'path';
 import { batchText, inBatches, TestFile } from './batches';
 
 const ROOT = resolve(__dirname, '../..');
-/** With fewer batches, the last one would keep one core busy while the others are idle. */
-const BATCH_COUNT = 16;
+/** Each further batch loads the library again and searches the servers' scripts again, but every core needs one. */
+const BATCH_COUNT = Math.max(4, availableParallelism());
 
-const JEST = join(ROOT, 'node_modules/jest/bin/jest.js');
+export const JEST = join(ROOT, 'node_modules/jest/bin/jest.js');
 
 /** The test files that Jest would run with these arguments. */
 export function testFiles(selection: readonly string[] = []): TestFile[] {
@@ -36,5 +37,6 @@ export function batchedTests(name: string, files: readonly TestFile[]): string[]
     writeFileSync(join(ROOT, file), batchText(paths, posix.relative(folder, '.')));
     return file;
   });
-  return [...alone, ...batches].map((path) => `--testMatch=<rootDir>/${path}`);
+  const matches = [...alone, ...batches].map((path) => `--testMatch=<rootDir>/${path}`);
+  return [`--testSequencer=${join(__dirname, 'batches-first.js')}`, ...matches];
 }

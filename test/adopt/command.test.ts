@@ -11,6 +11,7 @@ import * as library from '../../src';
 import { disproofs } from '../../src/adopt/proof';
 import { provideTarball } from '../../src/cli/tarball';
 import { ran } from '../cli/terminal';
+import { sampleSize, sampledTest } from '../sample';
 import { renderedToday } from '../servers/released';
 
 const folder = mkdtempSync(join(tmpdir(), 'adopt-'));
@@ -77,7 +78,7 @@ describe('a database in a Deployment', () => {
     expect(err).toContain(SECTION);
   });
 
-  test.each([
+  sampledTest.each([
     ['postgres:15', true],
     ['mysql:8.4', true],
     ['mariadb:10.11', true],
@@ -142,7 +143,7 @@ test.each<[string, any[]]>([
   },
 );
 
-test.each<[string, string, string | undefined]>([
+sampledTest.each<[string, string, string | undefined]>([
   ['`${db.fqdn(1)}.:5432`', 'db-1.db.prod.svc.cluster.local.:5432', 'prod'],
   ['args: [db.fqdn(1)]', 'db-1.db.default.svc.cluster.local', undefined],
   ["args: ['db-1.db.prod.svc.cluster.local.example']", 'db-1.db.prod.svc.cluster.local.example', 'prod'],
@@ -410,7 +411,7 @@ test('the generated code reproduces any string in a value or a key exactly, and 
         custom.metadata.name,
       ]);
     }),
-    { numRuns: 20, endOnFailure: true },
+    { numRuns: sampleSize(20), endOnFailure: true },
   );
 });
 

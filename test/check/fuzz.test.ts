@@ -7,6 +7,7 @@ import { Check } from '../../src/check/engine/check';
 import { readConfig, ConfigError } from '../../src/check/engine/config';
 import { REPORTS } from '../../src/check/reports';
 import { decode } from '../../src/model/yaml/decode';
+import { sampleSize, sampledTest } from '../sample';
 
 const NASTY = join(__dirname, 'nasty');
 const MANIFESTS = [manifest(), ...exampleManifests().map((file) => readFileSync(file, 'utf8'))];
@@ -100,7 +101,7 @@ test.each(readdirSync(NASTY))('check does not crash on the malformed file %s', (
 const SET =
   'kind: StatefulSet, apiVersion: apps/v1, metadata: {name: a, namespace: default}, spec: {serviceName: a, selector: {matchLabels: {a: b}}}';
 
-test.each([
+sampledTest.each([
   ['20,000 brackets', `kind: StatefulSet\nspec: ${'['.repeat(20_000)}\n`],
   [
     'mappings that are nested 450 deep',
@@ -114,7 +115,7 @@ test.each([
 ])('check does not crash on %s', (_, text) => survive(text));
 
 test('check does not crash on randomly damaged manifests', () => {
-  fc.assert(fc.property(damaged, survive), { numRuns: 400 });
+  fc.assert(fc.property(damaged, survive), { numRuns: sampleSize(400) });
 });
 
 test('check does not crash on a value of the wrong type anywhere in a manifest', () => {
@@ -140,7 +141,7 @@ test('check does not crash on a value of the wrong type anywhere in a manifest',
     fc.property(fc.nat(lines.length - 1), junk, (at, value) => {
       survive(lines.map((line, i) => (i === at ? line.replace(/: .*$|:$/, `: ${value}`) : line)).join('\n'));
     }),
-    { numRuns: 300 },
+    { numRuns: sampleSize(300) },
   );
 });
 
@@ -150,7 +151,7 @@ test('check does not crash on random text', () => {
       fc.array(fc.oneof(fc.constantFrom(...PIECES), fc.string({ unit: 'grapheme' }))).map((parts) => parts.join('')),
       survive,
     ),
-    { numRuns: 300 },
+    { numRuns: sampleSize(300) },
   );
 });
 
@@ -160,7 +161,7 @@ test('random bytes are either rejected as not being text or checked without a cr
       const text = decode(bytes);
       if (typeof text === 'string') survive(text);
     }),
-    { numRuns: 300 },
+    { numRuns: sampleSize(300) },
   );
 });
 
@@ -173,6 +174,6 @@ test('a randomly damaged settings file is either read or rejected with a ConfigE
         expect(error).toBeInstanceOf(ConfigError);
       }
     }),
-    { numRuns: 300 },
+    { numRuns: sampleSize(300) },
   );
 });

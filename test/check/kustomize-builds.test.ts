@@ -1,6 +1,7 @@
 import { manifest, manifestWithClaim } from './manifests';
 import { Check } from '../../src/check/engine/check';
 import type { Finding } from '../../src/rules/finding';
+import { sample, sampledTest } from '../sample';
 
 type Files = Record<string, string>;
 
@@ -35,7 +36,7 @@ const UNTAGGED = manifestWithClaim({ 'example.org/db:1.2.3': 'postgres' });
 const TYPO = manifest({ 'clusterIP: None': 'clusterIP: none' });
 
 describe('a finding in Kustomize sources', () => {
-  test.each([
+  sampledTest.each([
     ['pdb-never-evictable', 'replicas: [{name: db, count: 5}]', BLOCKED],
     ['pdb-never-evictable', 'components: [scale]', BLOCKED],
     ['pdb-never-evictable', merge('spec: {replicas: 5}'), BLOCKED],
@@ -148,7 +149,7 @@ describe('a finding in Kustomize sources', () => {
   test('stays if a field of the kustomization has a value of the wrong type', () => {
     const fields =
       'namespace namePrefix labels commonLabels patches patchesStrategicMerge patchesJson6902 images replicas replacements vars transformers components configMapGenerator';
-    for (const field of fields.split(' ')) {
+    for (const field of sample(fields.split(' '), 2)) {
       for (const value of [
         'null',
         '3',

@@ -7,6 +7,7 @@ import { sides } from '../../src/cli/diff-sides';
 import { gitInputs } from '../../src/cli/git-files';
 import { DiffArguments, runDiff } from '../../src/cli/run-diff';
 import { manifest, manifestWithClaim } from '../check/manifests';
+import { sampledTest } from '../sample';
 
 describe('the diff command', () => {
   test('lists every option, the exit codes and examples in its help', async () => {
@@ -330,7 +331,7 @@ describe('running diff', () => {
       const writeAll = (files: Record<string, string>) =>
         Object.entries(files).forEach(([name, text]) => writeFileSync(`${folder}/app/${name}`, text));
 
-      test.each<[string, Record<string, string>, string[]]>([
+      sampledTest.each<[string, Record<string, string>, string[]]>([
         [
           'a new namespace',
           { 'kustomization.yaml': `${KUSTOMIZATION}namespace: b\n` },

@@ -1,6 +1,7 @@
 import { execFileSync } from 'child_process';
 import { diff, useEmptyDirectory, write } from './repository';
 import { manifest, manifestWithClaim } from '../check/manifests';
+import { sampledTest } from '../sample';
 
 function commit(files: Record<string, string>): void {
   write(files);
@@ -14,7 +15,7 @@ describe('diff --git', () => {
   useEmptyDirectory();
   const GIT = { git: 'HEAD', paths: ['.'] };
 
-  test.each([
+  sampledTest.each([
     'kind: Job\nspec: [\n',
     'kind: {{ .kind }}\nspec: {}\n',
     'apiVersion: v1\nmetadata: {name: a}\ndata: {}\n',

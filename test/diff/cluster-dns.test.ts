@@ -4,6 +4,7 @@ import { CHANGE_REPORTS } from '../../src/diff/reports';
 import { kept } from '../../src/dns/advice/delivery/gitops';
 import { patchCache } from '../../src/model/corefile/edit';
 import * as inObjects from '../../src/model/secrets/in-objects';
+import { sampleSize } from '../sample';
 
 // swc makes exports read-only, so a spy needs a copy of the module.
 jest.mock('../../src/model/secrets/in-objects', () => ({
@@ -108,7 +109,7 @@ describe('a changed Corefile', () => {
         expect(text).not.toBe(main(cache) + STUB);
         expect(outcome([coredns(main(cache) + STUB)], [coredns(text)])).toEqual([]);
       }),
-      { numRuns: 30 },
+      { numRuns: sampleSize(30) },
     );
   });
 

@@ -6,6 +6,7 @@ import { needsManualSteps } from '../../src/diff/engine/change';
 import { compare } from '../../src/diff/pipeline/compare';
 import { SOFTWARE } from '../../src/software';
 import { UPGRADES } from '../../src/software/upgrades';
+import { sampleSize, sampledTest } from '../sample';
 
 const compared = (old: Short, now: Short, settings = '') =>
   compare(rendering(old), rendering({ ...old, ...now }), {
@@ -31,7 +32,7 @@ function verdict(old: Short, now: Short): string {
 }
 
 const table = (rows: Array<[what: string, expected: string, old: Short, now: Short]>) =>
-  test.each(rows)('when %s, diff classifies the change as "%s"', (_, expected, old, now) => {
+  sampledTest.each(rows)('when %s, diff classifies the change as "%s"', (_, expected, old, now) => {
     expect(verdict(old, now)).toBe(expected);
   });
 
@@ -756,7 +757,7 @@ describe('diff and settings that a server stores with its data:', () => {
         );
         expect(stoppers(old, now).includes('hazard diff-stored-setting')).toBe(suffix !== '');
       }),
-      { numRuns: 40 },
+      { numRuns: sampleSize(40) },
     );
   });
 });
@@ -972,7 +973,7 @@ describe('diff and the mistakes that a change introduces:', () => {
           compared(etcd(3), { replicas: 2, container: { [field]: value }, pod: { [field]: value } }),
         ).not.toThrow();
       }),
-      { numRuns: 60 },
+      { numRuns: sampleSize(60) },
     );
   });
 });

@@ -5,6 +5,7 @@ import { Texts } from '../../src/check/engine/texts';
 import { compare } from '../../src/diff/pipeline/compare';
 import { compareTexts } from '../../src/diff/pipeline/compare-texts';
 import { textChanges } from '../../src/diff/reports/text';
+import { sampleSize, sampledTest } from '../sample';
 
 const VOLUME = '/var/lib/postgresql/data';
 const DATA = `${VOLUME}/pgdata`;
@@ -52,7 +53,7 @@ function reportOf(old: object[], next: object[]): string {
 }
 
 describe('a new command in the script of a Postgres container', () => {
-  test.each([
+  sampledTest.each([
     `rm -rf ${DATA}`,
     `rm -r -f -- ${DATA}/`,
     `/bin/rm --recursive ${VOLUME}`,
@@ -84,7 +85,7 @@ describe('a new command in the script of a Postgres container', () => {
     expect(countIn(running(script))).toBe(1);
   });
 
-  test.each([
+  sampledTest.each([
     `rm -rf ${VOLUME}/lost+found`,
     'rm -rf "$PGDATA/lost+found"',
     'rm -f "$PGDATA/postmaster.pid"',
@@ -146,6 +147,7 @@ describe('a new command in the script of a Postgres container', () => {
       fc.property(fc.array(word, { maxLength: 12 }), (words) => {
         expect(countIn(running(`rm -rf $PGDATA\n${words.join(' ')}`))).toBeGreaterThan(0);
       }),
+      { numRuns: sampleSize(100) },
     );
   });
 });

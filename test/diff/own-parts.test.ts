@@ -11,6 +11,7 @@ import {
 import { compareTexts } from '../../src/diff/pipeline/compare-texts';
 import { textChanges } from '../../src/diff/reports/text';
 import { assetsNamed } from '../../src/io/assets';
+import { sampledTest } from '../sample';
 import { rendered } from '../servers/support';
 
 const credentials = Credentials.fromSecretName('password');
@@ -86,7 +87,7 @@ describe('diff, given the scripts and helper pods that a server class generates,
     },
   );
 
-  test.each<[string, () => any[]]>([
+  sampledTest.each<[string, () => any[]]>([
     ['more backups are kept', () => postgres(backup(30))],
     ['the helper pods follow the server to a patch release', () => postgres({ version: '17.11' })],
     ['a database is added', () => postgres({}, ['shop', 'blog'])],
@@ -106,7 +107,7 @@ describe('adding a backup bucket', () => {
   const ON_PVC = { schedule: Cron.daily(), storage: Size.gibibytes(5), verify: Cron.weekly() };
   const { bucket } = backup().backup;
 
-  test.each<[string, Partial<PostgresProps>, Partial<PostgresProps>]>([
+  sampledTest.each<[string, Partial<PostgresProps>, Partial<PostgresProps>]>([
     ['had no backups', { backup: undefined }, {}],
     ['keeps its PVC for backups', { backup: ON_PVC }, { backup: { ...ON_PVC, bucket } }],
     ['keeps more backups from now on', { backup: ON_PVC }, { backup: { ...ON_PVC, bucket, keep: 30 } }],
@@ -129,7 +130,7 @@ describe('adding a backup bucket', () => {
 
   const withFetch = (edit: (container: any) => unknown) =>
     edited('StatefulSet', 'db', ({ spec }) => edit(spec.template.spec.containers.at(-1)));
-  test.each<[string, () => any[], string]>([
+  sampledTest.each<[string, () => any[], string]>([
     ['a lower number of backups to keep', () => postgres(backup(2)), 'CronJob db-backup, container prune, command'],
     [
       'an unexpected image in a built-in container',
@@ -151,7 +152,7 @@ describe('adding a backup bucket', () => {
   });
 });
 
-test.each<[string, () => any[], string]>([
+sampledTest.each<[string, () => any[], string]>([
   ['an edited built-in script', () => withLine('db-scripts', 'start.sh'), 'ConfigMap db-scripts, key start.sh'],
   [
     'an edited script for setting up databases',

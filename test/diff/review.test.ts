@@ -12,6 +12,7 @@ import { probeFields } from '../../src/diff/review/probes';
 import { CONTAINER_SECURITY_FIELDS, POD_SECURITY_FIELDS } from '../../src/diff/review/security';
 import { SET_FIELDS } from '../../src/diff/review/stateful-set';
 import { fieldsOf } from '../../src/rules/fields/known-fields';
+import { sample, sampledTest } from '../sample';
 
 const object = (kind: string, name: string, fields: object = {}, metadata: object = {}, apiVersion = 'v1') => ({
   apiVersion,
@@ -77,8 +78,8 @@ describe("diff's classification of Kubernetes fields as harmless or not", () => 
   test('never reports one changed field both for review and as harmless, and shows the values of every field to review', () => {
     const faults = (type: string, wrap: (example: any) => Short, skipped: readonly string[]): string[] => {
       const lower = new Map(examplesOf(type, 1));
-      return [...examplesOf(type, 2)]
-        .filter(([path]) => !skipped.includes(path.split('.')[0]))
+      const examples = [...examplesOf(type, 2)].filter(([path]) => !skipped.includes(path.split('.')[0]));
+      return sample(examples, 15)
         .filter(([path, higher]) => {
           const [old, next] = [higher, lower.get(path)].map((example) => ({
             loaded: [],
@@ -259,7 +260,7 @@ describe('changes to a StatefulSet that need review', () => {
     expect(listed(old, next)).toEqual([field]);
   });
 
-  test.each<[string, Short, Short]>([
+  sampledTest.each<[string, Short, Short]>([
     ['raising a resource limit', memory('1000Mi'), memory('1Gi')],
     ['adding a resource request', {}, container({ resources: { requests: { memory: '1Gi' } } })],
     [

@@ -9,6 +9,7 @@ import { RULES } from '../../src/rules';
 import { DNS_RULES } from '../../src/rules/dns';
 import type { Rule } from '../../src/rules/rule';
 import { judge } from '../../src/rules/runner/run';
+import { sample } from '../sample';
 
 const target = { minor: 28, clusterDomain: 'cluster.local' };
 
@@ -204,7 +205,8 @@ test('no rule throws when any field of a manifest is replaced by null or a value
   const failures: string[] = [];
   const base = parse(FULL);
   const rules = readers(base);
-  for (const place of places(base).filter((path) => path.length > 1)) {
+  const fields = places(base).filter((path) => path.length > 1);
+  for (const place of sample(fields, 30)) {
     for (const junk of JUNK) {
       const objects = base.map((object, i) => (`${i}` === place[0] ? JSON.parse(JSON.stringify(object)) : object));
       const parent = place.slice(0, -1).reduce((value: any, key) => value[key], objects);

@@ -10,6 +10,7 @@ import type { Rule } from '../../src/rules/rule';
 import { judge } from '../../src/rules/runner/run';
 import { PROVED_MINORS } from '../../src/rules/runner/target';
 import { unannouncedRisks } from '../check/applied-fixes';
+import { sample } from '../sample';
 
 /** Pages about cluster DNS are held to more by the tests of their rules. */
 const withPage = RULES.filter((rule) => pages().includes(rule.id) && !DNS_RULES.includes(rule)).map(
@@ -19,7 +20,7 @@ const withPage = RULES.filter((rule) => pages().includes(rule.id) && !DNS_RULES.
 const VERSIONS = PROVED_MINORS.map((minor) => `1.${minor}`);
 const NEXT_VERSIONS = [VERSIONS[0], `1.${PROVED_MINORS[1] + 1}`];
 
-describe.each(withPage)('the documentation page of the rule %s', (id, rule) => {
+describe.each(sample(withPage, 25))('the documentation page of the rule %s', (id, rule) => {
   const { incorrect, correct } = page(id);
   const { others = [], minor = 28, clusterDomain = 'cluster.local' } = PAGE_EXCEPTIONS.get(id) ?? {};
 

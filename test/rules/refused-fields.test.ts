@@ -3,6 +3,7 @@ import { fieldAt, placesOf, shownField, withValue } from '../../e2e/linter/oracl
 import { RULES } from '../../src/rules';
 import { type Rule, isConstraint } from '../../src/rules/rule';
 import { judge } from '../../src/rules/runner/run';
+import { sample } from '../sample';
 
 const CONSTRAINTS = RULES.filter(isConstraint);
 /** Without these nobody can tell what an object belongs to, so it may be reported as missing. */
@@ -36,7 +37,8 @@ function misleadingFields(rule: Rule): string[] {
 }
 
 test('a field value that is reported as rejected by the API server causes no follow-up findings from other rules', () => {
-  const misled = RULES.filter((rule) => !isConstraint(rule)).flatMap((rule) =>
+  const relations = RULES.filter((rule) => !isConstraint(rule));
+  const misled = sample(relations, 10).flatMap((rule) =>
     [...new Set(misleadingFields(rule))].map((field) => `${rule.id}: ${field}`),
   );
   expect(misled).toEqual([]);

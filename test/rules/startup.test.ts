@@ -7,13 +7,14 @@ import { ManifestChecker } from '../../src';
 import { configEntries } from '../../src/model/values/config-entries';
 import { RULES } from '../../src/rules';
 import { STARTUP_RULES } from '../../src/rules/startup';
+import { sampledTest } from '../sample';
 import { chart, db, ruleIds } from '../support';
 
 const rule = (id: string) => RULES.find((each) => each.id === id)!;
 const messages = (id: string, objects: any[]) => findings(rule(id), objects).map(({ message }) => message);
 const sketch = (yaml: string, name?: string) => manifestsOf(parse(`{ ${yaml} }`)[0], name);
 
-test.each(startupCases())(
+sampledTest.each(startupCases())(
   '$rule warns about $title, and accepts the corrected manifests',
   ({ rule: id, broken, fixed, says }) => {
     expect(findings(rule(id), manifestsOf(broken))).toMatchObject([

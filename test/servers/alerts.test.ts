@@ -3,6 +3,7 @@ import { join } from 'path';
 import { Cron, Duration, Size } from 'cdk8s';
 import { Corrections, Credentials, Disruption, Metrics, Postgres, ZooKeeper } from '../../src';
 import { longestPause } from '../../src/servers/private/longest-pause';
+import { sampleSize, sampledTest } from '../sample';
 import { chart, rendered } from '../support';
 
 // What the rules do with real series is tested with promtool, in e2e/servers/alerts.
@@ -82,7 +83,7 @@ describe('the Prometheus alerts of a server', () => {
 describe('the longest gap between two runs of a cron schedule', () => {
   const [HOUR, DAY] = [60, 24 * 60];
 
-  test.each([
+  sampledTest.each([
     ['* * * * *', 1],
     ['*/25 * * * *', 25],
     ['5/20 * * * *', 20],
@@ -103,11 +104,11 @@ describe('the longest gap between two runs of a cron schedule', () => {
     expect(longestPause(schedule)).toBe(minutes);
   });
 
-  test('matches a minute-by-minute simulation of two weeks for 50 generated weekly schedules', () => {
+  test('matches a minute-by-minute simulation of two weeks for generated weekly schedules', () => {
     let seed = 35;
     const random = (below: number) => (seed = (seed * 48271) % 2147483647) % below;
     const someOf = (count: number) => Array.from({ length: 1 + random(3) }, () => random(count));
-    for (let round = 0; round < 50; round++) {
+    for (let round = 0; round < sampleSize(50); round++) {
       const [minutes, hours, weekDays] = [someOf(60), someOf(24), someOf(7)];
       let [last, longest] = [Infinity, 0];
       for (let at = 0; at < 14 * DAY; at++) {

@@ -1,5 +1,6 @@
 import { spawnSync } from 'child_process';
 import { join } from 'path';
+import { sampleSize } from '../sample';
 
 const SCRIPT = join(__dirname, '../../assets/bucket/bucket-files.sh');
 const [OURS, OTHER_DATABASE, OTHER_CLUSTER] = ['0e000001-0e000001', '0e000002-0e000001', '0e000001-0e000002'];
@@ -94,10 +95,10 @@ describe('pruning the backups in a bucket', () => {
     expect(deleted([backup(1), backup(2)], backup(3), 1)).toEqual([]);
   });
 
-  test("deletes only this server's backups in 40 generated listings, and never the newest ones or the last verified one", () => {
+  test("deletes only this server's backups in generated listings, and never the newest ones or the last verified one", () => {
     let seed = 35;
     const below = (limit: number) => (seed = (seed * 48271) % 2147483647) % limit;
-    for (let round = 0; round < 40; round++) {
+    for (let round = 0; round < sampleSize(40); round++) {
       const names = Array.from({ length: 12 }, (_, i) =>
         backup(i + 1, [OURS, OURS, OTHER_DATABASE, OTHER_CLUSTER][below(4)]),
       );

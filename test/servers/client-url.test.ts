@@ -14,6 +14,7 @@ import {
   StatefulWorkload,
   Tls,
 } from '../../src';
+import { sampledTest } from '../sample';
 
 const BASE = {
   corrections: Corrections.V1,
@@ -63,7 +64,7 @@ describe('the url option of connect()', () => {
   const DB = 'db-primary.prod.svc.cluster.local';
   const CACHE = 'cache-primary.prod.svc.cluster.local:6379';
 
-  test.each<[string, Declare]>([
+  sampledTest.each<[string, Declare]>([
     [`postgresql://shop:$(PGPASSWORD)@${DB}:5432/shop?sslmode=disable`, postgres()],
     [
       `postgresql://postgres:$(PGPASSWORD)@${DB}:5432/postgres?sslmode=verify-full&sslrootcert=/etc/db-ca/ca.crt`,
@@ -182,7 +183,7 @@ describe('the init container that checks whether a password fits into a URL', ()
     expect(check({}, { PASSWORD: "azAZ09-._~=!*'()" })).toMatchObject({ status: 0, stderr: '' });
   });
 
-  test.each([...'@/%# +?:&$\\"[é\n'])(
+  sampledTest.each([...'@/%# +?:&$\\"[é\n'])(
     'fails for a password that contains %j, without printing the password',
     (character) => {
       const { status, stderr } = check({}, { PASSWORD: `hunter2${character}` });
@@ -192,7 +193,7 @@ describe('the init container that checks whether a password fits into a URL', ()
     },
   );
 
-  test.each<[string, string, number]>([
+  sampledTest.each<[string, string, number]>([
     ['@/%# é\\n\n', '%40%2f%25%23%20%C3%A9%5Cn%0A', 0],
     ['%41a', '%2541a', 0],
     ['plain', 'plain', 0],

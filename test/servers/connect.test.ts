@@ -12,6 +12,7 @@ import {
   StatefulServer,
   Tls,
 } from '../../src';
+import { sampledTest } from '../sample';
 
 const HOST = 'db-primary.prod.svc.cluster.local';
 const SHOP = { credentials: Credentials.fromSecretName('shop') };
@@ -109,7 +110,7 @@ describe('the variables option of connect()', () => {
     expect([variablesOf(containers[0]), initContainers]).toEqual([{ JDBC }, undefined]);
   });
 
-  test.each<[string, ServerName, ConnectOptions]>([
+  sampledTest.each<[string, ServerName, ConnectOptions]>([
     ['prefix has no effect together with variables', 'Postgres', { prefix: 'DB_', variables: {} }],
     ['the URL is named in both url and variables.url', 'Postgres', { url: 'A', variables: { url: 'B' } }],
     ['variables has no property username; choose from host,', 'Postgres', { variables: { username: 'U' } as any }],
@@ -153,7 +154,7 @@ describe('connect() with a plain ApiObject as the client', () => {
     return { pod, admitted: object('NetworkPolicy').spec.ingress.at(-1) };
   }
 
-  test.each<[string, (chart: Chart) => unknown]>([
+  sampledTest.each<[string, (chart: Chart) => unknown]>([
     ['KubeDeployment', kubeDeployment],
     [
       'KubeCronJob',

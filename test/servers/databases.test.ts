@@ -11,6 +11,7 @@ import {
   RestoreSource,
   Tls,
 } from '../../src';
+import { sampledTest } from '../sample';
 
 const secret = (name: string) => ({ credentials: Credentials.fromSecretName(name) });
 const BASE = { corrections: Corrections.V1, storage: Size.gibibytes(5), ...secret('admin') };
@@ -183,7 +184,7 @@ test('addDatabase() on MySQL creates a Job with the MySQL scripts, and refuses e
   expect(() => mySql({ extensions: ['citext'] })).toThrow('only Postgres has extensions');
 });
 
-test.each<[string, (db: Postgres) => unknown, Partial<PostgresProps>?, string?]>([
+sampledTest.each<[string, (db: Postgres) => unknown, Partial<PostgresProps>?, string?]>([
   ['"Shop; DROP" is not a name', (db) => db.addDatabase('Shop; DROP', secret('a'))],
   ['"-shop" is not a name', (db) => db.addDatabase('-shop', secret('a'))],
   ['the name Postgres is reserved', (db) => db.addDatabase('Postgres', secret('a'))],

@@ -1,5 +1,6 @@
 import { RELEASED, OWN_IMAGE, releasedSet, renderedToday } from './released';
 import { Credentials, ManifestDiff, Tls } from '../../src';
+import { sampledTest } from '../sample';
 
 const NEXT_IMAGE = 'registry.example.com/db:2026.3';
 const CLASS = 'cdk8s-stateful.dev/class';
@@ -40,7 +41,7 @@ function expectHarmless(old: any[], now: any[]): void {
 
 describe('diff for a server class with a custom image whose name reveals neither software nor version', () => {
   describe.each([OWN_IMAGE, NEXT_IMAGE])('when the new image is %s', (image) => {
-    test.each([
+    sampledTest.each([
       ['postgres', '17.10', '18.6', 'Postgres 18.6 cannot open data written by 17.10'],
       ['postgres', '18.6', '17.10', 'Postgres 17.10 cannot open data written by 18.6'],
       ['redis', '8.8.0', '8.4.0', 'Redis 8.4.0 would have to open data written by 8.8.0'],
@@ -50,7 +51,7 @@ describe('diff for a server class with a custom image whose name reveals neither
     });
 
     // These classes run one release line, so another one can come only from another release of the library.
-    test.each([
+    sampledTest.each([
       ['etcd', '3.4.30', 'etcd 3.6.16 would have to open data written by 3.4.30'],
       ['kafka', '4.4.0', 'Kafka 4.3.1 would have to open data written by 4.4.0'],
       ['mysql', '9.7.0', 'MySQL 8.4.10 would have to open data written by 9.7.0'],
@@ -63,7 +64,7 @@ describe('diff for a server class with a custom image whose name reveals neither
       },
     );
 
-    test.each([
+    sampledTest.each([
       ['etcd', '3.6.17'],
       ['kafka', '4.3.2'],
       ['memcached', '1.6.46'],
@@ -113,7 +114,7 @@ describe('diff for a server class with a custom image whose name reveals neither
     ['has the class and version annotations', today],
     ['comes from a release without the class and version annotations', released],
   ])('when the old StatefulSet %s', (_, old) => {
-    test.each([
+    sampledTest.each([
       ['etcd', OPEN, /^etcd: authentication/],
       ['kafka', { settings: { 'min.insync.replicas': '1' } }, /^Kafka: min.insync.replicas/],
       ['mysql', TLS, /^MySQL: TLS between members/],
@@ -158,16 +159,19 @@ describe('a custom image that changes while the declared version stays the same'
 });
 
 describe('diff for a StatefulSet from a release without the class and version annotations', () => {
-  test.each(RELEASED)('reports neither a hazard nor a restart when %s gains or loses the annotations', (name) => {
-    for (const [old, now] of [
-      [released(name), today(name)],
-      [today(name), released(name)],
-    ]) {
-      const { changes, notes } = compared(old, now);
-      expect(new Set(changes.map(({ effect }) => effect))).toEqual(new Set(['none']));
-      expect(notes).toEqual([]);
-    }
-  });
+  sampledTest.each(RELEASED)(
+    'reports neither a hazard nor a restart when %s gains or loses the annotations',
+    (name) => {
+      for (const [old, now] of [
+        [released(name), today(name)],
+        [today(name), released(name)],
+      ]) {
+        const { changes, notes } = compared(old, now);
+        expect(new Set(changes.map(({ effect }) => effect))).toEqual(new Set(['none']));
+        expect(notes).toEqual([]);
+      }
+    },
+  );
 
   test('reports a hazard between Postgres 17 and 18 in both directions, reading the major version from the pod template', () => {
     expect(compared(released('postgres'), postgres('18.6')).subjects).toEqual([
@@ -214,7 +218,7 @@ describe('diff for a StatefulSet from a release without the class and version an
 });
 
 describe('when an image tag disagrees with the version annotation, diff', () => {
-  test.each([
+  sampledTest.each([
     ['postgres', '18.6'],
     ['postgres', '16.4'],
     ['registry.example.com/postgres', '18.6'],
@@ -228,7 +232,7 @@ describe('when an image tag disagrees with the version annotation, diff', () => 
     ]);
   });
 
-  test.each([
+  sampledTest.each([
     ['3', '4'],
     ['2026.2', '2027.1'],
     ['17.10', '2027.1'],

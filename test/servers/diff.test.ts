@@ -19,6 +19,7 @@ import {
 import { Texts } from '../../src/check/engine/texts';
 import { compareTexts } from '../../src/diff/pipeline/compare-texts';
 import { jsonChanges } from '../../src/diff/reports/json';
+import { sampledTest } from '../sample';
 
 type Declare = (chart: Chart) => unknown;
 
@@ -60,7 +61,7 @@ const hazardLines = (old: Declare, now: Declare) =>
     .filter(({ level }) => level === 'hazard')
     .map(({ message }) => message);
 
-test.each<[string, string, string, Declare, Declare]>([
+sampledTest.each<[string, string, string, Declare, Declare]>([
   ['enabling TLS for Kafka', 'software/kafka.md', 'switch-credentials-or-tls', kafka(), kafka(TLS)],
   ['adding a password to Kafka', 'software/kafka.md', 'switch-credentials-or-tls', kafka(OPEN), kafka()],
   ['changing the password of Kafka', 'software/kafka.md', 'change-the-password', kafka(), kafka({}, 'second-password')],

@@ -1,5 +1,6 @@
 import { SERVER_NAMES, ServerName, renderedServer } from './every-class';
 import { ManifestChecker, ManifestDiff } from '../../src';
+import { sampledTest } from '../sample';
 
 const [A, B] = ['a', 'b'].map((digit) => `sha256:${digit.repeat(64)}`);
 const PINNED: Record<ServerName, [version: string, image: string]> = {
@@ -16,7 +17,7 @@ const PINNED: Record<ServerName, [version: string, image: string]> = {
   Memcached: ['1.6.45', 'docker.io/library/memcached:1.6.45'],
 };
 
-test.each(SERVER_NAMES)('a digest in the version of %s changes nothing but the name of its image', (name) => {
+sampledTest.each(SERVER_NAMES)('a digest in the version of %s changes nothing but the name of its image', (name) => {
   const [version, image] = PINNED[name];
   const { server, yaml, pod } = renderedServer(name, { version: `${version}@${A}` });
   expect(pod.containers[0].image).toBe(`${image}@${A}`);
@@ -46,7 +47,7 @@ test.each<[ServerName, object, string]>([
   },
 );
 
-test.each<[ServerName, string, string, string[]]>([
+sampledTest.each<[ServerName, string, string, string[]]>([
   ['Postgres', '17.10', `17.10@${A}`, []],
   ['Postgres', `17.10@${A}`, `17.10@${B}`, []],
   ['Postgres', `17.9@${A}`, `17.10@${B}`, []],

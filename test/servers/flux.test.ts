@@ -3,6 +3,7 @@ import { parse } from 'yaml';
 import { RELEASED, renderedToday } from './released';
 import { rendered } from './support';
 import { Corrections, Credentials, ManifestDiff, Postgres, PostgresProps } from '../../src';
+import { sampledTest } from '../sample';
 
 const SUBSTITUTE = 'kustomize.toolkit.fluxcd.io/substitute';
 const V1 = { corrections: Corrections.V1 };
@@ -22,7 +23,7 @@ const faultsOf = (props: Partial<PostgresProps>) =>
     .server.workload.findings.map(({ message }) => message)
     .join();
 
-test.each(RELEASED)(
+sampledTest.each(RELEASED)(
   'the objects of %s either turn Flux substitution off or have no text that Flux would substitute',
   (name) => {
     const open = renderedToday(name).objects.filter(
@@ -56,7 +57,7 @@ describe('a dollar sign in a setting', () => {
       .pod.containers[0].args.find((each: string) => each.startsWith('--cluster_name='))
       .slice('--cluster_name='.length);
 
-  test.each([
+  sampledTest.each([
     ['db.${DOMAIN}', 'db.${DOMAIN}', 'db.$${DOMAIN}'],
     ['"$user", a$', '"$user", a$', '"$$user", a$$'],
     ['$(POD_NAME)', '$$(POD_NAME)', '$$(POD_NAME)'],

@@ -1,9 +1,10 @@
 import { Cron, Size } from 'cdk8s';
 import { SERVER_NAMES, ServerName, warningsOf } from './every-class';
 import { Metrics, RestoreSource } from '../../src';
+import { sampledTest } from '../sample';
 
 describe('an image that does not match the server class or its version', () => {
-  test.each<[ServerName, string, string]>([
+  sampledTest.each<[ServerName, string, string]>([
     [
       'MySql',
       'mariadb:11.8',
@@ -42,7 +43,7 @@ describe('an image that does not match the server class or its version', () => {
     ]);
   });
 
-  test.each<[ServerName, string]>([
+  sampledTest.each<[ServerName, string]>([
     ['Postgres', 'pgvector/pgvector:pg17'],
     ['Postgres', 'postgis/postgis:17-3.5'],
     ['Postgres', 'timescale/timescaledb:2.22.0-pg17'],
@@ -59,11 +60,14 @@ describe('an image that does not match the server class or its version', () => {
     expect(warningsOf(name, { image })).toEqual([]);
   });
 
-  test.each(SERVER_NAMES)('%s gives no warning for a private image with its own naming or tagging scheme', (name) => {
-    const own = `registry.example.com/${name.toLowerCase()}`;
-    const images = ['registry.example.com/db:2026.2', `${own}:2026.2`, `${own}:1.0.3`, `${own}:stable`];
-    expect(images.flatMap((image) => warningsOf(name, { image }))).toEqual([]);
-  });
+  sampledTest.each(SERVER_NAMES)(
+    '%s gives no warning for a private image with its own naming or tagging scheme',
+    (name) => {
+      const own = `registry.example.com/${name.toLowerCase()}`;
+      const images = ['registry.example.com/db:2026.2', `${own}:2026.2`, `${own}:1.0.3`, `${own}:stable`];
+      expect(images.flatMap((image) => warningsOf(name, { image }))).toEqual([]);
+    },
+  );
 
   test('the warning can be acknowledged', () => {
     const workload = { acknowledge: { 'server-image-mismatch': 'our build of Valkey has kept its old name' } };

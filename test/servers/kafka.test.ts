@@ -19,6 +19,7 @@ import {
   Tls,
 } from '../../src';
 import { compare } from '../../src/diff/pipeline/compare';
+import { sampleSize, sampledTest } from '../sample';
 
 const USUAL = {
   version: '4.3.1',
@@ -40,7 +41,7 @@ const hazards = (old: { yaml: string }, now: { yaml: string }) =>
     .changes.filter(({ effect }) => effect === 'hazard' || effect === 'rejected')
     .map(({ message }) => message);
 
-test.each<[string, Partial<KafkaProps>]>([
+sampledTest.each<[string, Partial<KafkaProps>]>([
   ['the defaults', {}],
   ['every option', EVERYTHING],
   ['four brokers', { ...EVERYTHING, replicas: 4 }],
@@ -241,7 +242,7 @@ test("Kafka's heap is half of its memory request, and the settings prop override
   ]);
 });
 
-test.each([
+sampledTest.each([
   'log.dirs',
   'metadata.log.dir',
   'node.id',
@@ -260,7 +261,7 @@ test.each([
   expect(() => kafka({ settings: { [name]: 'x' } })).toThrow(`${name} cannot be set here`);
 });
 
-test.each<[Partial<KafkaProps>, string]>([
+sampledTest.each<[Partial<KafkaProps>, string]>([
   [{ version: '3.9.1' }, 'cannot run Kafka 3.9.1'],
   [{ controllers: 2 }, '2 of 3 members cannot be the controllers'],
   [{ controllers: 5 }, '5 of 3 members cannot be the controllers: each controller needs its own pod'],
@@ -358,7 +359,7 @@ test('the probe parses any generated Kafka Metadata response, and fails on a tru
         expect(read(bytes.slice(0, -1)).status).toBe(1);
       },
     ),
-    { seed: 1, numRuns: 25 },
+    { seed: 1, numRuns: sampleSize(25) },
   );
 });
 
@@ -399,7 +400,7 @@ describe('diff', () => {
     expect(commands.join('\n')).toMatch(/leave 4[^]*--replicas=4[^]*forget 4[^]*leave 3[^]*--replicas=3[^]*forget 3/);
   });
 
-  test.each<[string, Partial<KafkaProps>, string]>([
+  sampledTest.each<[string, Partial<KafkaProps>, string]>([
     ['a downgrade', { image: 'example.com/apache/kafka:4.2.0' }, 'downgrade'],
     ['changing the volume size', { storage: Size.gibibytes(30) }, 'volumeClaimTemplates'],
     ['enabling TLS', { tls: EVERYTHING.tls }, 'the protocol between members'],

@@ -15,6 +15,7 @@ import {
   RestoreSource,
   Tls,
 } from '../../src';
+import { sampledTest } from '../sample';
 
 const mariadb = (props: Partial<MariaDbProps> = {}) => renderedServer('MariaDb', props);
 const DATABASE = { name: 'shop', credentials: Credentials.fromSecretName('shop-password') };
@@ -27,7 +28,7 @@ const EVERYTHING = {
   restoreFrom: RestoreSource.fromServer({ host: 'old', credentials: Credentials.fromSecretName('old') }),
 };
 
-test.each<[string, Partial<MariaDbProps>]>([
+sampledTest.each<[string, Partial<MariaDbProps>]>([
   ['the defaults', {}],
   ['no corrections prop', { corrections: undefined }],
   ['every option', EVERYTHING],
@@ -145,7 +146,7 @@ describe('diff', () => {
     },
   );
 
-  test.each<[string, Partial<MariaDbProps>, Partial<MariaDbProps>]>([
+  sampledTest.each<[string, Partial<MariaDbProps>, Partial<MariaDbProps>]>([
     ['11.4', { version: '11.8.8' }, { version: '11.4.12' }],
     ['newer than the versions', { version: '11.8.8' }, { version: '12.3.2' }],
     ['a new, empty database', { database: DATABASE }, { database: { ...DATABASE, name: 'store' } }],

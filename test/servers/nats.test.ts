@@ -13,6 +13,7 @@ import {
   StatefulWorkload,
   Tls,
 } from '../../src';
+import { sampledTest } from '../sample';
 
 const USUAL = {
   version: '2.14.5',
@@ -176,7 +177,7 @@ describe('diff for NATS', () => {
     expect(hazards(byName(), nats(OPEN))).toEqual([]);
   });
 
-  test.each<[string, Partial<NatsProps>, Partial<NatsProps>]>([
+  sampledTest.each<[string, Partial<NatsProps>, Partial<NatsProps>]>([
     ['changing the volume size', {}, { storage: Size.gibibytes(20) }],
     ['a downgrade to a version that cannot read the streams', {}, { image: 'example.com/library/nats:2.9.10-alpine' }],
     ['scaling a single server up to a cluster', ALONE, {}],

@@ -13,6 +13,7 @@ import {
   RestoreSource,
   Tls,
 } from '../../src';
+import { sampledTest } from '../sample';
 
 const REQUIRED = { version: '17.10', storage: Size.gibibytes(5), credentials: Credentials.fromSecretName('admin') };
 const SHOP = { name: 'shop', credentials: Credentials.fromSecretName('app') };
@@ -42,7 +43,7 @@ function clientVariables(props: Partial<PostgresProps>): Record<string, string> 
   return variablesOf(object('Deployment').spec.template.spec.containers[0]);
 }
 
-test.each<[string, Partial<PostgresProps>]>([
+sampledTest.each<[string, Partial<PostgresProps>]>([
   ['the defaults', {}],
   ['every option', EVERYTHING],
   ['Postgres 18 from ordinal 5', { ...EVERYTHING, version: '18.6-trixie', workload: { ordinalsStart: 5 } }],
@@ -123,7 +124,7 @@ test('Postgres init scripts are rendered unchanged into a ConfigMap, and editing
   expect(second.pod).toEqual(first.pod);
 });
 
-test.each<[Partial<PostgresProps>, string]>([
+sampledTest.each<[Partial<PostgresProps>, string]>([
   [{ version: '14.18' }, 'cannot run Postgres 14.18'],
   [{ version: 'latest' }, 'not a Postgres version number'],
   [{ settings: { FSYNC: 'off' } }, 'can damage the whole database'],
@@ -154,7 +155,7 @@ test.each<[Partial<PostgresProps>, string]>([
 );
 
 describe('diff', () => {
-  test.each<[string, Partial<PostgresProps>, RegExp]>([
+  sampledTest.each<[string, Partial<PostgresProps>, RegExp]>([
     ['a major version upgrade', { version: '18.6' }, /each major version has its own data format/],
     ['a switch to the Alpine image', { version: '17.10-alpine', workload: { runAs: 70 } }, /sort text differently/],
     ['enabling TLS', { tls: Tls.fromIssuer('ca') }, /TLS between members/],
@@ -182,7 +183,7 @@ describe('diff', () => {
     expect(changes.map(({ effect }) => effect)).toContain('rejected');
   });
 
-  test.each<Partial<PostgresProps>>([
+  sampledTest.each<Partial<PostgresProps>>([
     { version: '17.11' },
     { replicas: 5 },
     { settings: { max_connections: '50' } },

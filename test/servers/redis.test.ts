@@ -15,6 +15,7 @@ import {
   RestoreSource,
   Tls,
 } from '../../src';
+import { sampledTest } from '../sample';
 
 const redis = (props: Partial<RedisProps> = {}) =>
   rendered(
@@ -33,7 +34,7 @@ const EVERYTHING = {
   restoreFrom: RestoreSource.fromClaim('redis-backup'),
 };
 
-test.each<[string, Partial<RedisProps>]>([
+sampledTest.each<[string, Partial<RedisProps>]>([
   ['the defaults', {}],
   ['every option', EVERYTHING],
   ['five Sentinels', { ...EVERYTHING, sentinel: {}, replicas: 5 }],
@@ -135,7 +136,7 @@ test('the error for Sentinel with two members does not mention bootstrapSize, wh
   );
 });
 
-test.each<[string, Partial<RedisProps>, Partial<RedisProps>, string]>([
+sampledTest.each<[string, Partial<RedisProps>, Partial<RedisProps>, string]>([
   ['adding TLS', {}, { tls: Tls.fromIssuer('ca') }, 'TLS between members'],
   [
     'removing TLS from a server with Sentinel',

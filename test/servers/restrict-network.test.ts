@@ -13,6 +13,7 @@ import {
   StatefulServer,
   WhenEmpty,
 } from '../../src';
+import { sample, sampledTest } from '../sample';
 import { TO_OTHER_DNS_PODS } from '../workload/dns-egress';
 
 const RULE = 'network-policy-admits-helpers';
@@ -112,7 +113,7 @@ const WITH_BACKUPS: Array<[ServerName, number]> = [
 ];
 
 describe('restrictNetwork() under a default-deny policy', () => {
-  describe.each(WITH_BACKUPS)('for %s', (name, port) => {
+  describe.each(sample(WITH_BACKUPS, 2))('for %s', (name, port) => {
     const ofDatabases = port === 6379 ? {} : { 'db-databases': ['DNS', `db:${port}`] };
 
     test('allows each pod only its own connections, with backups and a restore from a bucket', () => {
@@ -169,7 +170,7 @@ describe('restrictNetwork() under a default-deny policy', () => {
     expect(warningsIn(result)).toEqual([]);
   });
 
-  test.each([
+  sampledTest.each([
     ['https://s3.example.com:9000/path', undefined, ['bucket:9000']],
     ['https://s3.example.com', undefined, ['bucket:443']],
     ['http://minio.storage', [9000, 8080], ['bucket:8080', 'bucket:9000']],
@@ -185,7 +186,7 @@ describe('restrictNetwork() under a default-deny policy', () => {
     expect(reachable(objects)['db-backup']).toEqual(['DNS', 'db:5432']);
   });
 
-  test.each(SERVER_NAMES)('lets the members of %s reach each other and DNS', (name) => {
+  sampledTest.each(SERVER_NAMES)('lets the members of %s reach each other and DNS', (name) => {
     expect(reachable(restricted(name, {}).objects).db).toEqual(['DNS', 'db']);
   });
 });
@@ -238,7 +239,7 @@ describe('restrictNetwork()', () => {
     expect(JSON.stringify(new ManifestDiff().compareYaml(before, after).notJudged ?? [])).not.toContain('egress');
   });
 
-  test.each<[string, object, object, string]>([
+  sampledTest.each<[string, object, object, string]>([
     [
       'without the addresses of the bucket',
       inBucket(),
@@ -281,25 +282,28 @@ describe(RULE, () => {
     return /"db-backup" reach (.*?)[,:;.] /.exec(warningsIn(result).join('\n'))?.[1];
   }
 
-  test.each(WITH_BACKUPS)('names every pod of %s that a default-deny policy cuts off, also in check', (name, port) => {
-    const props = { ...inBucket(), restoreFrom: RestoreSource.fromServer({ host: 'old', credentials: login }) };
-    const result = renderedServer(name, props, (server, chart) => {
-      denyAll(chart);
-      addDatabase(server);
-    });
-    const expected = [
-      `CronJob "db-backup" reach DNS or port ${port} of StatefulSet "db" or the bucket`,
-      ...(port === 6379 ? [] : [`CronJob "db-databases" reach DNS or port ${port} of StatefulSet "db"`]),
-      'CronJob "db-verify" reach DNS or the bucket',
-      'Deployment "db-restore" reach DNS or the server that they copy',
-      'StatefulSet "db" reach DNS or port 8080 of Deployment "db-restore"',
-      'StatefulSet "db" reach DNS or the bucket',
-    ];
-    const subjects = (messages: string[]) => messages.map((text) => /the pods of (.*?)[,:;.] /.exec(text)![1]).sort();
-    expect(subjects(warningsIn(result))).toEqual(expected);
-    const findings = new ManifestChecker().checkYaml(result.yaml).filter(({ ruleId }) => ruleId === RULE);
-    expect(subjects(findings.map(({ message }) => message))).toEqual(expected);
-  });
+  sampledTest.each(WITH_BACKUPS)(
+    'names every pod of %s that a default-deny policy cuts off, also in check',
+    (name, port) => {
+      const props = { ...inBucket(), restoreFrom: RestoreSource.fromServer({ host: 'old', credentials: login }) };
+      const result = renderedServer(name, props, (server, chart) => {
+        denyAll(chart);
+        addDatabase(server);
+      });
+      const expected = [
+        `CronJob "db-backup" reach DNS or port ${port} of StatefulSet "db" or the bucket`,
+        ...(port === 6379 ? [] : [`CronJob "db-databases" reach DNS or port ${port} of StatefulSet "db"`]),
+        'CronJob "db-verify" reach DNS or the bucket',
+        'Deployment "db-restore" reach DNS or the server that they copy',
+        'StatefulSet "db" reach DNS or port 8080 of Deployment "db-restore"',
+        'StatefulSet "db" reach DNS or the bucket',
+      ];
+      const subjects = (messages: string[]) => messages.map((text) => /the pods of (.*?)[,:;.] /.exec(text)![1]).sort();
+      expect(subjects(warningsIn(result))).toEqual(expected);
+      const findings = new ManifestChecker().checkYaml(result.yaml).filter(({ ruleId }) => ruleId === RULE);
+      expect(subjects(findings.map(({ message }) => message))).toEqual(expected);
+    },
+  );
 
   test('warns about the helpers although the members have their own policy with the bucket', () => {
     const result = renderedServer('Postgres', inBucket(), (server, chart) => {
@@ -322,7 +326,7 @@ describe(RULE, () => {
     expect(warningsIn(declare(true))).toEqual([]);
   });
 
-  test.each<[string, string | undefined, kplus.k8s.NetworkPolicyEgressRule[], string | undefined]>([
+  sampledTest.each<[string, string | undefined, kplus.k8s.NetworkPolicyEgressRule[], string | undefined]>([
     ['everything', undefined, [{}], undefined],
     ['DNS, the namespace and port 443', undefined, [DNS, NAMESPACE, onPort(443)], undefined],
     ['every address', undefined, [toBlock('0.0.0.0/0')], undefined],
@@ -375,7 +379,7 @@ describe(RULE, () => {
       return findings.map(({ message, fix }) => `${message}; ${fix}`);
     }
 
-    test.each<[string, object, object, string]>([
+    sampledTest.each<[string, object, object, string]>([
       ['a short name', copyOf('old'), {}, 'restoreSourcePorts'],
       ['a name with its namespace', copyOf('old.prod'), {}, 'restoreSourcePorts'],
       ['a full name and a port', copyOf('old.prod.svc.cluster.local', 80), {}, 'restoreSourcePorts'],
@@ -389,7 +393,7 @@ describe(RULE, () => {
       expect(findingsWith(props, service, { [option]: [9000] })).toEqual([]);
     });
 
-    test.each<[string, string, object]>([
+    sampledTest.each<[string, string, object]>([
       ['is headless', 'old', { clusterIP: 'None' }],
       ['has no selector', 'old', { selector: undefined }],
       ['keeps the port that is used', 'old', { ports: [{ port: 5432 }] }],

@@ -1,5 +1,6 @@
 import { Cron, Size } from 'cdk8s';
 import { ServerName, warningsOf } from './every-class';
+import { sampledTest } from '../sample';
 
 type Case = [name: ServerName, setting: string, value: string];
 
@@ -34,7 +35,7 @@ describe('a setting value that the server cannot parse', () => {
     expect(about(given)).toEqual([warning]);
   });
 
-  test.each<[Case, string]>([
+  sampledTest.each<[Case, string]>([
     [['Postgres', 'work_mem', '64mb'], '64MB'],
     [['Postgres', 'max_wal_size', '1.5Gi'], '1536MB'],
     [['Postgres', 'checkpoint_timeout', '15m'], '15min'],
@@ -64,7 +65,7 @@ describe('a setting value that the server cannot parse', () => {
 });
 
 describe('a setting name that the server does not know', () => {
-  test.each<[Case, string]>([
+  sampledTest.each<[Case, string]>([
     [['Postgres', 'max_conections', '200'], 'write max_connections'],
     [['Postgres', 'maxConnections', '200'], 'write max_connections'],
     [['Postgres', 'wal_keep_segments', '8'], 'leave it out, or write a name from its manual'],
@@ -80,7 +81,7 @@ describe('a setting name that the server does not know', () => {
   });
 });
 
-test.each<Case>([
+sampledTest.each<Case>([
   ['Postgres', 'pg_stat_statements.max', '10000'],
   ['Postgres', 'TimeZone', 'Europe/Berlin'],
   ['Postgres', 'shared_buffers', '${SIZE}'],
@@ -103,7 +104,7 @@ test.each<Case>([
 });
 
 describe('a custom image or a version whose settings are not all known', () => {
-  test.each<[Case, object]>([
+  sampledTest.each<[Case, object]>([
     [['Postgres', 'a_new_setting', 'on'], { image: 'example.com/db:1' }],
     [['Redis', 'a-new-setting', 'yes'], { version: '8.10.0' }],
     [['Redis', 'maxmemory-policy', 'allkeys-lrx'], { version: '8.10.0' }],

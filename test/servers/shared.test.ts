@@ -2,6 +2,7 @@ import { Chart, Cron, Duration, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { rendered, variablesOf } from './support';
 import { ConnectOptions, Credentials, Metrics, Postgres, Redis, RedisProps, RestoreSource, Tls } from '../../src';
+import { sampledTest } from '../sample';
 
 const BASE = { version: '8.8.0', storage: Size.gibibytes(5), credentials: Credentials.fromSecretName('login') };
 const BACKUP = { schedule: Cron.daily(), storage: Size.gibibytes(20) };
@@ -26,7 +27,7 @@ test.each([
 );
 
 describe('the props that all server classes share', () => {
-  test.each<[Partial<RedisProps>, string]>([
+  sampledTest.each<[Partial<RedisProps>, string]>([
     [{ version: 'latest' }, '"latest" is not a Redis version number'],
     [{ version: undefined }, 'undefined is not a Redis version number'],
     [{ version: 'v8.8.0' }, "begins with a v; write '8.8.0'"],

@@ -17,6 +17,7 @@ import {
   Postgres,
   Redis,
 } from '../../src';
+import { sampledTest } from '../sample';
 
 const PROPS = {
   corrections: Corrections.V2,
@@ -125,7 +126,7 @@ describe.each<[ClassName, string, string]>([
     expect(log).toContain('docs/guides/passwords.md#if-the-secret-has-already-changed');
   });
 
-  test.each([
+  sampledTest.each([
     'certificate verify failed',
     'SSL connection error: error:0A000086:SSL routines::certificate verify failed',
     'server certificate for "a" does not match host name "b"',
@@ -135,7 +136,7 @@ describe.each<[ClassName, string, string]>([
     expect(podOf(className, ON_CLAIM, 'db-backup')('dump')).toEqual({ status: 1, log: `${reason}\n` });
   });
 
-  test.each([
+  sampledTest.each([
     'connection to server at "db-primary.certificates.svc.cluster.local" (10.0.0.7), port 5432 failed',
     "Can't connect to server on 'db.certificate.svc.cluster.local' (115)",
     'Could not connect to Redis at certificate-primary.prod.svc.cluster.local:6379: Connection refused',
@@ -177,7 +178,7 @@ describe('the age at which a trial restore finds a backup overdue', () => {
     return { trial, alert: `${Number(/> (\d+)/.exec(expr)![1]) / 60}` };
   }
 
-  test.each(CLASS_NAMES)('is 31 hours for the daily backups of %s, as in the alert', (className) => {
+  sampledTest.each(CLASS_NAMES)('is 31 hours for the daily backups of %s, as in the alert', (className) => {
     expect(limits(className, ON_CLAIM)).toEqual({ trial: '1860', alert: '1860' });
     expect(limits(className, IN_BUCKET)).toEqual({ trial: '1860', alert: '1860' });
   });
@@ -211,12 +212,15 @@ describe('diff', () => {
     return objects;
   }
 
-  test.each(CLASS_NAMES)('asks for no review when the CronJobs of %s gain the age and the notes', (className) => {
-    for (const backup of [ON_CLAIM, IN_BUCKET]) {
-      const before = withoutAgeAndNotes(objectsOf(className, backup));
-      expect(fieldsToReview(before, objectsOf(className, backup))).toEqual([]);
-    }
-  });
+  sampledTest.each(CLASS_NAMES)(
+    'asks for no review when the CronJobs of %s gain the age and the notes',
+    (className) => {
+      for (const backup of [ON_CLAIM, IN_BUCKET]) {
+        const before = withoutAgeAndNotes(objectsOf(className, backup));
+        expect(fieldsToReview(before, objectsOf(className, backup))).toEqual([]);
+      }
+    },
+  );
 
   test('asks for a review if the age is no longer checked', () => {
     const after = withoutAgeAndNotes(objectsOf('Postgres', ON_CLAIM));

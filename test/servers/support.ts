@@ -1,12 +1,12 @@
 import { App, Chart } from 'cdk8s';
-import { parseAllDocuments } from 'yaml';
+import { loadAll } from 'js-yaml';
 
 /** Synthesizes a chart in the namespace prod. */
 export function rendered<T>(declare: (chart: Chart) => T) {
   const app = new App();
   const server = declare(new Chart(app, 'chart', { namespace: 'prod' }));
   const yaml = app.synthYaml();
-  const objects: any[] = parseAllDocuments(yaml).map((document) => document.toJS());
+  const objects: any[] = loadAll(yaml);
   const object = (kind: string, name?: string) =>
     objects.find((each) => each.kind === kind && (name === undefined || each.metadata.name === name));
   return { server, yaml, objects, object, pod: object('StatefulSet').spec.template.spec };

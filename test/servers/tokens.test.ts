@@ -11,6 +11,7 @@ import {
   type StatefulServer,
   Tls,
 } from '../../src';
+import { sample, sampledTest } from '../sample';
 
 const TOKEN = '${Token[TOKEN.12]}';
 const NOT_DEPLOYED = 'Failed fetching value for output aws/Name: Error: Command failed: node\nno such stack\n';
@@ -67,7 +68,7 @@ const asDefault = (option: string): Props => {
 };
 
 describe('a token as the image of a server', () => {
-  describe.each(SERVER_NAMES)('%s', (name) => {
+  describe.each(sample(SERVER_NAMES, 2))('%s', (name) => {
     test.each(['example.com/ours:one', 'example.com/ours'])('renders the same objects as %s does', (image) => {
       const { objects } = synth(asImage, { value: image, name });
       expect(resolved(asImage, image, name).objects).toEqual(objects);
@@ -128,7 +129,7 @@ describe('a token as the image of a server', () => {
 });
 
 describe('an app with a resolver', () => {
-  test.each<[string, string, Props]>([
+  sampledTest.each<[string, string, Props]>([
     ["a bucket's name", 'acme', asBucketName],
     ['the name of a bucket to restore from', 'acme', asRestoredBucket],
     ['the name of both buckets', 'acme', (...given) => ({ ...asBucketName(...given), ...asRestoredBucket(...given) })],

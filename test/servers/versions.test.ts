@@ -1,8 +1,9 @@
 import { ServerName, renderedServer, warningsOf } from './every-class';
 import { ManifestDiff } from '../../src';
+import { sampledTest } from '../sample';
 
 describe('a short version tag, such as 17 or 8.4', () => {
-  test.each<[ServerName, object, string]>([
+  sampledTest.each<[ServerName, object, string]>([
     ['Postgres', { version: '17-trixie' }, 'docker.io/library/postgres:17-trixie'],
     ['Postgres', { version: '16-alpine' }, 'docker.io/library/postgres:16-alpine'],
     ['Postgres', { version: '17-3.5', image: 'postgis/postgis' }, 'postgis/postgis:17-3.5'],
@@ -112,7 +113,7 @@ describe('a release line that is newer than the tested ones', () => {
     ]);
   });
 
-  test.each(STEPS)(
+  sampledTest.each(STEPS)(
     'upgrading %s from %s to %s gets a warning in the synth and a hazard in diff',
     (name, from, to, line) => {
       expect(warningsOf(name, { version: to })).toEqual([expect.stringMatching(/^server-version-untested: /)]);

@@ -1,5 +1,6 @@
 import { Check } from '../../src/check/engine/check';
 import { validSet } from '../rules/harness';
+import { sampledTest } from '../sample';
 
 /** A set `db` of three pods. All other fields are those of its container. */
 interface Setup {
@@ -180,7 +181,7 @@ test('check reports a separate discovery Service of Elasticsearch unless it sets
   expect([said(false), said(true)]).toMatchObject([[{ name: 'discovery' }], []]);
 });
 
-test.each<[string, string, string, Setup]>([
+sampledTest.each<[string, string, string, Setup]>([
   [
     'mongo:8.0',
     '/data',
@@ -349,7 +350,7 @@ test('MySQL may use the root of a volume as its data directory if it ignores los
   ).toEqual(['warning', '']);
 });
 
-test.each<[string, string, string, (value: string) => Setup]>([
+sampledTest.each<[string, string, string, (value: string) => Setup]>([
   ['bitnami/kafka:3.9', '0', '-1', (value) => ({ env: { KAFKA_CFG_BROKER_ID: value } })],
   [
     'bitnami/kafka:3.9',
@@ -481,7 +482,7 @@ test("if a member's name refers to a variable that is defined later in env, the 
   ]);
 });
 
-test.each<[string, (count: number) => Setup]>([
+sampledTest.each<[string, (count: number) => Setup]>([
   [MINIO, (count) => ({ args: ['server', ...members('http://db-%.db/data', count)] })],
   [MINIO, (count) => ({ args: ['server', '--console-address', ':9001', ...members('http://db-%.db/data', count)] })],
   [MINIO, (count) => ({ command: sh(`minio server --console-address ":9001" http://db-{0...${count - 1}}.db/data`) })],
@@ -527,7 +528,7 @@ test.each<[string, (count: number) => Setup]>([
   ]);
 });
 
-test.each<[string, Setup, Setup]>([
+sampledTest.each<[string, Setup, Setup]>([
   ['bitnami/etcd:3.5', { env: CLUSTER }, {}],
   ['zookeeper:3.9', { env: { ZOO_SERVERS: ENSEMBLE } }, { env: { ZOO_SERVERS: `${ENSEMBLE}:observer` } }],
   ['bitnami/kafka:3.9', { env: VOTERS }, { env: { KAFKA_CFG_PROCESS_ROLES: 'broker' } }],

@@ -8,6 +8,7 @@ import { REDIS_SETTINGS } from '../../src/software/settings/known-redis';
 import { VALKEY_SETTINGS } from '../../src/software/settings/known-valkey';
 import { settingsIn, tableOf } from '../../src/software/settings/table';
 import { versionOf } from '../../src/software/upgrades/version';
+import { sample } from '../sample';
 
 const TABLES = Object.entries({ postgres: POSTGRES_SETTINGS, redis: REDIS_SETTINGS, valkey: VALKEY_SETTINGS });
 const VERSIONS = TABLES.flatMap(([id, { versions }]) => versions.map((version) => [id, version] as const));
@@ -24,7 +25,7 @@ test.each(TABLES)('the table of known settings of %s covers the version that the
   expect(knownSettings(id, versionOf(example)!)!.isSameLine).toBe(true);
 });
 
-describe.each(VERSIONS)('checking the settings of %s %s', (id, version) => {
+describe.each(sample(VERSIONS, 2))('checking the settings of %s %s', (id, version) => {
   const settings = [...knownSettings(id, versionOf(version)!)!.settings.values()];
   const written = fc
     .constantFrom(...settings.filter(({ kind }) => kind !== 'text'))

@@ -21,6 +21,7 @@ import {
 } from '../../src';
 import { type FieldPath, type Json, formatPath, valueAt } from '../../src/model/values/json';
 import { VALID, validSet } from '../rules/harness';
+import { sampleSize } from '../sample';
 import { chart, db } from '../support';
 
 const textOf = (scope: Chart) => IdentitySnapshot.complete(scope).text;
@@ -423,7 +424,7 @@ describe('the complete identity snapshot compared with diff', () => {
           }
           expect(snapshotOf(after)).toBe(snapshotOf(base));
         }),
-        { numRuns: 10 },
+        { numRuns: sampleSize(10) },
       );
     });
   });

@@ -2,6 +2,7 @@ import { Chart, Size, Testing, Yaml } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { Construct } from 'constructs';
 import * as fc from 'fast-check';
+import { sampleSize } from '../sample';
 import { chart, db, refusal, ruleIds } from '../support';
 import { build, Declaration, declarations, render, madeValid } from './arbitraries/declaration';
 import {
@@ -26,7 +27,7 @@ describe('for any valid generated StatefulWorkload', () => {
   const invariant = (check: (rendered: ReturnType<typeof render>, d: ReturnType<typeof madeValid>) => void) => () =>
     fc.assert(
       fc.property(declarations.map(madeValid), (d) => check(once(d), d)),
-      { numRuns: 60 },
+      { numRuns: sampleSize(60) },
     );
 
   test(
@@ -154,7 +155,7 @@ describe('for any valid generated StatefulWorkload', () => {
         build(chart, d);
         expect(Yaml.stringify(...Testing.synth(chart))).toBe(Yaml.stringify(...Testing.synth(chart)));
       }),
-      { numRuns: 30 },
+      { numRuns: sampleSize(30) },
     );
   });
 
@@ -172,7 +173,7 @@ describe('for any valid generated StatefulWorkload', () => {
         };
         expect(at(chartId, path)).toBe(at('test', []));
       }),
-      { numRuns: 40 },
+      { numRuns: sampleSize(40) },
     );
   });
 });
@@ -207,7 +208,7 @@ describe('for any valid generated StatefulWorkload with peer Services', () => {
   const invariant = (check: (rendered: ReturnType<typeof render>, d: Declaration) => void) => () =>
     fc.assert(
       fc.property(withPeers, (d) => check(once(d), d)),
-      { numRuns: 50 },
+      { numRuns: sampleSize(50) },
     );
 
   test(
@@ -264,7 +265,7 @@ describe('for any valid generated StatefulWorkload with peer Services', () => {
         expect(large.slice(0, small.length)).toEqual(small);
         expect(large.length - small.length).toBe(more);
       }),
-      { numRuns: 30 },
+      { numRuns: sampleSize(30) },
     );
   });
 

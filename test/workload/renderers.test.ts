@@ -16,6 +16,7 @@ import {
 } from '../../src/workload/renderers/service';
 import { spreadConstraints } from '../../src/workload/renderers/spread';
 import { statefulSetSpec } from '../../src/workload/renderers/stateful-set';
+import { sampleSize } from '../sample';
 
 describe('the shell command that byOrdinal() renders', () => {
   const run = (pod: string, args: string[] = []) => {
@@ -75,7 +76,7 @@ describe('the shell command that byOrdinal() renders', () => {
           expect(out.split('\0').slice(0, -1)).toEqual(words);
         },
       ),
-      { numRuns: 30 },
+      { numRuns: sampleSize(30) },
     );
   });
 });

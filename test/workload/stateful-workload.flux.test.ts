@@ -9,6 +9,7 @@ import {
   StatefulWorkload,
   StatefulWorkloadProps,
 } from '../../src';
+import { sampledTest } from '../sample';
 import { rendered } from '../servers/support';
 
 const V1 = { corrections: Corrections.V1 };
@@ -93,7 +94,7 @@ describe('selfShell()', () => {
   ];
 
   describe.each(['sh', 'bash'])('with %s as the shell', (shell) => {
-    test.each(SCRIPTS)(
+    sampledTest.each(SCRIPTS)(
       'the script %j prints the same output with and without Corrections.V1, which avoids the ${...} that Flux would substitute',
       (script, expected) => {
         const container: Container = (set) => ({ command: [shell, '-ec'], args: [set.selfShell(script)] });
@@ -184,7 +185,7 @@ describe('when Corrections.V1 rewrites ${VAR} as $VAR in generated scripts', () 
     ],
   ];
 
-  test.each(CONTAINERS)(
+  sampledTest.each(CONTAINERS)(
     'check gives %s the same findings as without the correction, and diff reports only a rolling restart',
     (_, container) => {
       const [released, corrected] = [{}, V1].map((props) => yamlOf(container, props));
@@ -248,7 +249,7 @@ describe('a StatefulWorkload with the software prop and Corrections.V1', () => {
     expect(statefulSet.toJson().metadata.annotations['kustomize.toolkit.fluxcd.io/substitute']).toBe('disabled');
   });
 
-  test.each(Object.values(Software))(
+  sampledTest.each(Object.values(Software))(
     'keeps the pod template of %s, and turns Flux substitution off only if the template has ${...}',
     (software) => {
       const [released, corrected] = [{}, V1].map((props) => bySoftware(software, props).object('StatefulSet'));

@@ -5,6 +5,7 @@ import { basename, join } from 'path';
 import { Entry, StandIn, tar } from './stand-in';
 import { readConfig } from '../../../src/check/engine';
 import { compiled } from '../../compiled';
+import { sampledTest } from '../../sample';
 import { Ran, ran } from '../terminal';
 
 const APP = 'registry.invalid/team/app';
@@ -74,7 +75,7 @@ describe('images', () => {
     });
   });
 
-  test.each([
+  sampledTest.each([
     ['app:staff', { user: 'app', runAs: 10001 }, true],
     ['1000:1000', { user: 1000, runAs: 1000 }, false],
     ['1000:app', { user: 1000, runAs: 1000 }, false],
@@ -89,7 +90,7 @@ describe('images', () => {
     expect(crane.calls.includes(`export -- ${APP}`)).toBe(downloads);
   });
 
-  test.each<[string, string, Entry[]]>([
+  sampledTest.each<[string, string, Entry[]]>([
     ['the image starts as root. Likely users: 10001 ("app").', '', [PASSWD]],
     ['the image starts as root. It has no /etc/passwd.', '', []],
     ['the image starts as root. It has no user for a server.', '', [{ ...PASSWD, text: '_apt:x:42:0::/:' }]],
@@ -163,7 +164,7 @@ describe('/etc/passwd', () => {
     expect(out).not.toContain('10001');
   });
 
-  test.each<[string, Buffer, string]>([
+  sampledTest.each<[string, Buffer, string]>([
     ['it leads through more than 4 links', tar({ path: 'etc/passwd', symbolicLink: 'passwd' }), ''],
     ['/etc/passwd is larger than 1 MiB', tar({ ...PASSWD, text: 'x'.repeat(2 ** 20 + 1) }), ''],
     ['the layers are not a tar archive', Buffer.alloc(600, 'x'), ''],
@@ -251,7 +252,7 @@ describe('an image with facts', () => {
   const settings = (facts: string) => `--config ${crane.file(`images: {${APP}: {${facts}}}`)}`;
   const whatDiffers = (result: Ran) => linesOf(result, 'warning').map((line) => line.split(/: |;/)[2]);
 
-  test.each<[string, string, object, string[]]>([
+  sampledTest.each<[string, string, object, string[]]>([
     ['postgres:17', '', { Volumes: { [`${DATA}/`]: {}, '/var/log': {} } }, []],
     ['bitnami/redis:8', '', { User: '1001' }, []],
     ['redis:7.4', '', { Volumes: { '/data': {} } }, []],
@@ -373,7 +374,7 @@ describe('failures', () => {
 describe('text from an image or a registry', () => {
   const HOSTILE = 'x\u001b[2J\nevil: true\r\u0085\u2028\u202e\n::error::y ##[error]z';
 
-  test.each([
+  sampledTest.each([
     'no',
     'null',
     '1e3',

@@ -25,6 +25,7 @@ import { yamlText } from '../../../src/dns/advice/yaml-text';
 import { parse } from '../../../src/model/corefile/parse';
 import { corefiles, soup } from '../../model/corefile/arbitraries';
 import { corefile, kubeadm, platforms } from '../../model/corefile/corefiles';
+import { sampleSize } from '../../sample';
 
 describe('reading the current Corefile', () => {
   const TEXT = kubeadm('cache 30');
@@ -393,7 +394,7 @@ describe('writing a Corefile as YAML', () => {
       fc.property(fc.oneof(corefiles, soup, fc.string({ unit: 'binary' })), (text) => {
         expect(back(text)).toEqual(config(text));
       }),
-      { numRuns: 1000 },
+      { numRuns: sampleSize(1000) },
     );
   });
 

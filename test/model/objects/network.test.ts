@@ -12,6 +12,7 @@ import { ownNames } from '../../../src/rules/readers/own-names';
 import { judge } from '../../../src/rules/runner/run';
 import { markAsDeclared, parse, validSet, ValidSet } from '../../rules/harness';
 import { configMap, corefile } from '../../rules/page';
+import { sampleSize } from '../../sample';
 import { corefiles, soup } from '../corefile/arbitraries';
 import { corefile as ofPlatform, platforms } from '../corefile/corefiles';
 
@@ -127,7 +128,7 @@ describe('checking the Corefiles in ConfigMaps', () => {
           expect(finding.message).toMatch(/^line [1-9]\d*, column [1-9]\d*: /);
         }
       }),
-      { numRuns: 500 },
+      { numRuns: sampleSize(500) },
     );
   });
 

@@ -13,6 +13,7 @@ import {
   spreadsItself,
 } from '../../../src/rules/readers/spread-terms';
 import { afterChange, validSet } from '../../rules/harness';
+import { sampledTest } from '../../sample';
 
 describe('detecting a pod that waits for a later pod under OrderedReady', () => {
   function waits(script: string, change: (s: any) => void = () => undefined) {
@@ -101,7 +102,7 @@ describe('detecting a pod that waits for a later pod under OrderedReady', () => 
     ]);
   });
 
-  test.each([
+  sampledTest.each([
     'until ',
     'for i in 1 ',
     'until nslookup web-1; do :; done; ',

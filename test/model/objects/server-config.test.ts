@@ -7,6 +7,7 @@ import { memberSettingShared } from '../../../src/rules/identity/member-setting-
 import type { Rule } from '../../../src/rules/rule';
 import { dataOffClaim } from '../../../src/rules/storage/data-off-claim';
 import { findings, validSet } from '../../rules/harness';
+import { sampleSize } from '../../sample';
 
 /** The fields of a container, and the files that it has in /etc/server. */
 interface Given {
@@ -108,7 +109,7 @@ describe('a data directory that is set by a flag, a variable, a script or a file
         expect(severities(dataOffClaim, given(each, name, `/data/${below}`))).toEqual([]);
         expect(severities(dataOffClaim, given(each, name, `/srv/${below}`))).toEqual(['warning']);
       }),
-      { numRuns: 150 },
+      { numRuns: sampleSize(150) },
     );
   });
 
@@ -124,7 +125,7 @@ describe('a data directory that is set by a flag, a variable, a script or a file
         expect(accepted(one, other, '/srv')).toEqual(asFlags);
         expect(accepted(one, other, `/data/${below}`)).toEqual([]);
       }),
-      { numRuns: 60 },
+      { numRuns: sampleSize(60) },
     );
   });
 });

@@ -1,5 +1,6 @@
 import { CHANGE_REPORTS, compareTexts } from '../../../src/diff/pipeline';
 import { type Short, rendering } from '../../diff/short-set';
+import { sampledTest } from '../../sample';
 
 /** They are short and have no digit, so only their place says that they are passwords. */
 const [OLD, NEW] = ['Qxzj-one', 'Qxzj-two'];
@@ -158,7 +159,7 @@ function reportsOf(...renderings: [object[], object[]]): string {
     .join('\n');
 }
 
-test.each(PLACES)('no report of diff prints a password that is added, changed or removed in %j', (_, plant) => {
+sampledTest.each(PLACES)('no report of diff prints a password that is added, changed or removed in %j', (_, plant) => {
   const [old, next] = [OLD, NEW].map((password) => plant((text) => text.replaceAll('§', password)));
   const besideAnother = plant((text) => `${text.replaceAll('§', NEW)} `);
   const without = rendering({});

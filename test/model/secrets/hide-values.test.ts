@@ -9,6 +9,7 @@ import { foreignRules } from '../../../src/check/engine/foreign-rules';
 import { withoutValues } from '../../../src/diff/reports/without-values';
 import type { ManifestRule } from '../../../src/rules/manifest-rule';
 import { ran } from '../../cli/terminal';
+import { sample, sampleSize, sampledTest } from '../../sample';
 
 const ROOT = join(__dirname, '../../..');
 const MANIFESTS = readFileSync(join(ROOT, 'test/fixtures/values-everywhere.yaml'), 'utf8');
@@ -62,7 +63,7 @@ describe('with hideValues', () => {
         const [old, next] = [yamlOf(planted(OBJECTS, inOld)), change(yamlOf(planted(OBJECTS, inNew)))];
         expect(PLANTED.exec(allReports(old, next))?.[0]).toBeUndefined();
       }),
-      { numRuns: 25, endOnFailure: true },
+      { numRuns: sampleSize(25), endOnFailure: true },
     );
   });
 
@@ -73,7 +74,7 @@ describe('with hideValues', () => {
     );
     expect(examples.length).toBeGreaterThan(100);
     const samples = fc.sample(ways, examples.length);
-    const leaks = examples.flatMap((example, i) => {
+    const leaks = sample([...examples.entries()], 10).flatMap(([i, example]) => {
       const reports = checkReports(yamlOf(planted(objectsIn(example), samples[i])));
       return PLANTED.exec(Object.values(reports).join('\n'))?.[0] ?? [];
     });
@@ -97,7 +98,7 @@ describe('with hideValues', () => {
         const next = [...lines.slice(0, at), line, ...added, ...lines.slice(at + 1)].join('\n');
         expect(PLANTED.exec(allReports(MANIFESTS, next))?.[0]).toBeUndefined();
       }),
-      { numRuns: 60, endOnFailure: true },
+      { numRuns: sampleSize(60), endOnFailure: true },
     );
   });
 
@@ -107,11 +108,11 @@ describe('with hideValues', () => {
         const next = change(yamlOf(planted(OBJECTS, inNew))) + end;
         expect(PLANTED.exec(apiOutput(MANIFESTS, next))?.[0]).toBeUndefined();
       }),
-      { numRuns: 6, endOnFailure: true },
+      { numRuns: sampleSize(6), endOnFailure: true },
     );
   });
 
-  test.each([
+  sampledTest.each([
     ['the command of a probe', '[pg_isready, -U, app]', '[qxzj, -U, app]'],
     ['a changed line of a Corefile', 'forward . 10.0.0.1', 'forward . qxzj'],
     ['the zone of a Corefile', 'example.com:53', 'qxzj.com:53'],

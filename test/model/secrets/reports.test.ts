@@ -6,6 +6,7 @@ import { ManifestAssertions, ManifestChecker, ManifestDiff, StatefulWorkload } f
 import { Check, REPORTS } from '../../../src/check/engine';
 import { CHANGE_REPORTS, Texts, compareTexts } from '../../../src/diff/pipeline';
 import { Secrets } from '../../../src/model/secrets';
+import { sampleSize, sampledTest } from '../../sample';
 import { db as workloadOfThree } from '../../support';
 
 /** No report has three of the letters in a row that the passwords are made of, so a piece of one is found too. */
@@ -179,12 +180,12 @@ function allOutput(old: string, now: string): string {
   ].join('\n');
 }
 
-test.each(PLACES)('no output of check or diff leaks any part of a password in %s', (_, password, plant) => {
+sampledTest.each(PLACES)('no output of check or diff leaks any part of a password in %s', (_, password, plant) => {
   fc.assert(
     fc.property(password, password, layout, fc.constantFrom('db', 'renamed'), (old, now, write, name) => {
       expect(PIECE.exec(allOutput(write(objects(plant(old))), write(objects(plant(now), name))))?.[0]).toBeUndefined();
     }),
-    { numRuns: 8, endOnFailure: true },
+    { numRuns: sampleSize(8), endOnFailure: true },
   );
 });
 
@@ -194,7 +195,7 @@ test('the output of check and diff does show the value of an environment variabl
   );
 });
 
-test.each([
+sampledTest.each([
   '*QXZJ',
   '*QXZ,JJJ',
   '@QXZJ',

@@ -8,6 +8,7 @@ import { Locator } from '../../../src/model/yaml/locate';
 import { readDocument } from '../../../src/model/yaml/read-document';
 import { explained } from '../../../src/text/message';
 import { manifest } from '../../check/manifests';
+import { sample } from '../../sample';
 
 describe('splitting a file into YAML documents', () => {
   const texts = (text: string) => [...documents(text)].map((chunk) => chunk.text);
@@ -85,10 +86,12 @@ describe('reading a Kubernetes List', () => {
     return run.run();
   };
 
-  test.each([
+  const INDENTS = [
     ['', 'dashes at the edge'],
     ['  ', 'indented dashes'],
-  ])(
+  ];
+
+  test.each(sample(INDENTS, 1))(
     'splits a List of more than a megabyte into its items, and still reports the right line and column (items indented by %j: %s)',
     (indent) => {
       const text = list(indent, 'clusterIP: 10.0.0.7');
