@@ -1,4 +1,5 @@
 import { Chart, Size } from 'cdk8s';
+import { Construct } from 'constructs';
 import { rendered } from './support';
 import {
   Corrections,
@@ -10,6 +11,7 @@ import {
   MySql,
   Nats,
   Postgres,
+  PostgresProps,
   Prometheus,
   Redis,
   RedisEngine,
@@ -37,9 +39,13 @@ export type ServerName = keyof typeof CLASSES;
 export const SERVER_NAMES = Object.keys(CLASSES) as ServerName[];
 
 /** Declares a server with the props that it requires and these. */
-export function declaredServer(chart: Chart, name: ServerName, props: object, id = 'db'): StatefulServer {
+export function declaredServer(scope: Construct, name: ServerName, props: object, id = 'db'): StatefulServer {
   const [Class, required] = CLASSES[name];
-  return new Class(chart, id, { ...required, corrections: Corrections.V2, ...props } as any);
+  return new Class(scope, id, { ...required, corrections: Corrections.V2, ...props } as any);
+}
+
+export function declaredPostgres(scope: Construct, props: Partial<PostgresProps> = {}, id = 'db'): Postgres {
+  return declaredServer(scope, 'Postgres', props, id) as Postgres;
 }
 
 /** Synthesizes a server with the props that it requires and these. */

@@ -1,23 +1,15 @@
-import { Size } from 'cdk8s';
 import { parse } from 'yaml';
+import { declaredPostgres } from './every-class';
 import { RELEASED, renderedToday } from './released';
 import { rendered } from './support';
-import { Corrections, Credentials, ManifestDiff, Postgres, PostgresProps } from '../../src';
+import { Corrections, ManifestDiff, PostgresProps } from '../../src';
 import { sampledTest } from '../sample';
 
 const SUBSTITUTE = 'kustomize.toolkit.fluxcd.io/substitute';
 const V1 = { corrections: Corrections.V1 };
 
 const postgres = (props: Partial<PostgresProps>) =>
-  rendered(
-    (chart) =>
-      new Postgres(chart, 'orders', {
-        version: '17.10',
-        storage: Size.gibibytes(1),
-        credentials: Credentials.fromSecretName('password'),
-        ...props,
-      }),
-  );
+  rendered((chart) => declaredPostgres(chart, { version: '17.10', corrections: undefined, ...props }, 'orders'));
 const faultsOf = (props: Partial<PostgresProps>) =>
   postgres(props)
     .server.workload.findings.map(({ message }) => message)

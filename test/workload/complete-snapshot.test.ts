@@ -8,20 +8,18 @@ import {
   ClaimRetention,
   ClusterContext,
   CoreDnsPatch,
-  Corrections,
-  Credentials,
   DnsPlatform,
   DnsScope,
   IdentitySnapshot,
   ManifestDiff,
   Members,
-  Postgres,
   StatefulWorkload,
   UpdatePolicy,
 } from '../../src';
 import { type FieldPath, type Json, formatPath, valueAt } from '../../src/model/values/json';
 import { VALID, validSet } from '../rules/harness';
 import { sampleSize } from '../sample';
+import { declaredPostgres } from '../servers/every-class';
 import { chart, db } from '../support';
 
 const textOf = (scope: Chart) => IdentitySnapshot.complete(scope).text;
@@ -271,12 +269,9 @@ describe('the complete identity snapshot compared with diff', () => {
 
   function postgres(): Json[] {
     const scope = chart();
-    new Postgres(scope, 'db', {
-      version: '17.11-trixie',
-      corrections: Corrections.V2,
+    declaredPostgres(scope, {
       replicas: 2,
       storage: Size.gibibytes(10),
-      credentials: Credentials.fromSecretName('password'),
       backup: { schedule: Cron.daily(), verify: Cron.weekly(), storage: Size.gibibytes(20) },
     });
     // Comparing the scripts would take most of the time.

@@ -1,24 +1,16 @@
 import { ApiObject, Chart, Cron, Size, Testing } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
-import { CoreDnsPatch, Corrections, Credentials, DnsPlatform, ManifestChecker, Postgres } from '../../../src';
+import { CoreDnsPatch, Credentials, DnsPlatform, ManifestChecker, Postgres } from '../../../src';
 import { namespaceExplicit } from '../../../src/rules/identity/namespace-explicit';
 import { serviceHostNamespace } from '../../../src/rules/identity/service-host-namespace';
+import { declaredPostgres } from '../../servers/every-class';
 import { chart, db, refusal, ruleIds } from '../../support';
 import { afterChange, findings, type ValidSet } from '../harness';
 
 const withoutNamespace = () => new Chart(Testing.app(), 'test');
 
 function postgres(scope: Chart, replicas: number, more: object = {}): Postgres {
-  const credentials = Credentials.fromSecretName('password');
-  const storage = Size.gibibytes(1);
-  return new Postgres(scope, 'db', {
-    version: '17.11-trixie',
-    corrections: Corrections.V2,
-    replicas,
-    storage,
-    credentials,
-    ...more,
-  });
+  return declaredPostgres(scope, { replicas, ...more });
 }
 
 function connectClient(server: Postgres, scope: Chart): void {

@@ -1,8 +1,9 @@
 import { ApiObject, Cron, Size, Testing } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { Construct } from 'constructs';
-import { Corrections, Credentials, PlatformDefaults, Postgres } from '../../../src';
+import { Credentials, PlatformDefaults, Postgres } from '../../../src';
 import { syncWaveOrder } from '../../../src/rules/ordering/sync-wave-order';
+import { declaredPostgres } from '../../servers/every-class';
 import { chart, db } from '../../support';
 import { afterChange, findings, type ValidSet } from '../harness';
 
@@ -187,12 +188,8 @@ describe('a PVC in an earlier Argo CD sync wave than its pods', () => {
 describe('the check of Argo CD sync waves during a synth', () => {
   function postgres(scope: Construct, annotations?: Record<string, string>): Postgres {
     const credentials = Credentials.fromSecretName('password');
-    const server = new Postgres(scope, 'db', {
-      version: '17.11-trixie',
-      corrections: Corrections.V2,
+    const server = declaredPostgres(scope, {
       replicas: 2,
-      storage: Size.gibibytes(1),
-      credentials,
       backup: { schedule: Cron.daily(), verify: Cron.weekly(), storage: Size.gibibytes(2) },
       workload: { metadata: { annotations } },
     });
