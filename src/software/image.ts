@@ -1,4 +1,4 @@
-import { memoized } from './memoized';
+import { memoized } from '../text/memoized';
 
 /** The values of `registry` that mean Docker Hub. */
 export const DOCKER_HUB = ['', 'docker.io', 'index.docker.io', 'registry-1.docker.io'];

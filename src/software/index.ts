@@ -15,7 +15,6 @@ import { kafka } from './kafka';
 import { loki } from './loki';
 import { mariadb } from './mariadb';
 import { memcached } from './memcached';
-import { memoized } from './memoized';
 import { minio } from './minio';
 import { mongo } from './mongo';
 import { mysql } from './mysql';
@@ -32,6 +31,7 @@ import type { ImageUser, SoftwareFacts, Tagged } from './software';
 import { valkey } from './valkey';
 import { vault } from './vault';
 import { zookeeper } from './zookeeper';
+import { memoized } from '../text/memoized';
 
 /** Every server that is known. */
 export const SOFTWARE: readonly SoftwareFacts[] = [

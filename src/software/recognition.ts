@@ -3,10 +3,10 @@ import { APPLICATIONS, type Application } from './catalogs/applications';
 import { vendorImageOf, vendorServerOf } from './catalogs/vendors';
 import { type ImageName, parseImage } from './image';
 import { ImageIndex, type IndexedImage, flatName } from './image-index';
-import { memoized } from './memoized';
 import type { SoftwareFacts } from './software';
 import { withStatedPaths, withVolumesAsData } from './stated/server';
 import type { StatedImages } from './stated/stated-images';
+import { memoized } from '../text/memoized';
 
 /** A way to tell which server an image holds. */
 export interface Recognition {

@@ -1,7 +1,7 @@
 import { type TextOrigin, commandLine, mountedFiles, placeOf, variablesOf } from './container-inputs';
 import { oncePerContainer } from './per-container';
 import type { ContainerView, SetView } from './set-view';
-import { memoized } from '../../software/memoized';
+import { memoized } from '../../text/memoized';
 import { type Command, type ScriptItem, commandsOf } from '../values/shell-script';
 
 /** A word of a command, or a whole script, and where it is written. */

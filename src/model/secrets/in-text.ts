@@ -7,7 +7,7 @@ import { withRandomTokens } from './random-tokens';
 import { Span, endOf, hideSpans, merged } from './spans';
 import { namesUsers, pairAt } from './user-pairs';
 import { columnOfKey, enclosedAt, lineAt, scalarAt, unlessOrdinary, valuesAfter, wordAt } from './value-extent';
-import { memoizedForFiles } from '../../software/memoized';
+import { memoizedForFiles } from '../../text/memoized';
 
 const TOKEN_PREFIX = /gh[pousr]_|github_pat_|glpat-|xox[abprs]-|sk_live_|hvs\.|AKIA|eyJ/;
 /** Matches a plain name, path or image reference. Most values are one of these and need no further search. */

@@ -1,7 +1,7 @@
 // Finds words that look randomly generated. That is weak evidence, so they are hidden but not reported as passwords.
 import { BACKUP_STAMP } from './plain-values';
 import { type Span, endOf, hideSpans, merged } from './spans';
-import { memoizedForFiles } from '../../software/memoized';
+import { memoizedForFiles } from '../../text/memoized';
 
 /** The shortest token. Helm charts generate passwords of ten letters and digits. */
 const SHORTEST = 10;

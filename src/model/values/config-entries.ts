@@ -1,4 +1,4 @@
-import { memoizedForFiles } from '../../software/memoized';
+import { memoizedForFiles } from '../../text/memoized';
 
 /** A setting in a configuration file. */
 export interface ConfigEntry {

@@ -1,5 +1,5 @@
 import { map, shown } from './json';
-import { memoized } from '../../software/memoized';
+import { memoized } from '../../text/memoized';
 import { isDnsSubdomain } from '../identity/dns-names';
 import { MAX_LABEL } from '../identity/names';
 

@@ -1,5 +1,5 @@
 import { parseImage } from '../../software/image';
-import { memoizedForFiles } from '../../software/memoized';
+import { memoizedForFiles } from '../../text/memoized';
 
 /** The role of a string, which determines where a word such as `undefined` is suspicious. */
 export type TextKind = 'image' | 'name' | 'argument' | 'text';

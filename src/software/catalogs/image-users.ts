@@ -1,8 +1,8 @@
 // The users that images start as, from all tables.
 import { BITNAMI_NAME, BITNAMI_USER, type Recognised, factFor, serverOf, softwareOf } from '..';
 import { dataOfChart } from './charts';
+import { memoized } from '../../text/memoized';
 import { parseImage } from '../image';
-import { memoized } from '../memoized';
 import { applicationOf, isPublishedName, usualNameOf } from '../recognition';
 import { vendorImageOf } from './vendors';
 import { type StatedImages, repositoryKey } from '../stated/stated-images';

@@ -1,7 +1,7 @@
 // Other vendors' images of the servers that we know. Only their user and their data directory are known.
 import { BITNAMI_USER, SOFTWARE, type Server } from '..';
+import { memoized } from '../../text/memoized';
 import { parseImage } from '../image';
-import { memoized } from '../memoized';
 import type { DataDirectory, Sourced } from '../software';
 
 export interface VendorImage extends Sourced {

@@ -1,5 +1,5 @@
+import { memoized } from '../../text/memoized';
 import { DOCKER_HUB, parseImage } from '../image';
-import { memoized } from '../memoized';
 
 /** What a user has stated about an image. A fact that was not stated is absent. */
 export interface StatedFacts {

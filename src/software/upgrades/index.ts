@@ -1,8 +1,8 @@
 import { SOFTWARE, type Server, serverOf } from '..';
 import type { Upgrades } from './upgrades';
 import { type Version, versionOf } from './version';
+import { memoized } from '../../text/memoized';
 import { parseImage } from '../image';
-import { memoized } from '../memoized';
 
 /** The upgrade facts of each server, by server id. */
 export const UPGRADES: Readonly<Record<string, Upgrades>> = Object.fromEntries(

@@ -1,10 +1,10 @@
 import { postgresSettings, redisSettings, valkeySettings } from './on-demand-tables';
-import { memoized } from '../../../software/memoized';
 import { readPostgresValue } from '../../../software/settings/postgres-values';
 import { readRedisValue } from '../../../software/settings/redis-values';
 import type { KnownSetting, ValueReader } from '../../../software/settings/setting';
 import { type SettingsTable, settingsIn } from '../../../software/settings/table';
 import { type Version, isBefore, versionOf } from '../../../software/upgrades/version';
+import { memoized } from '../../../text/memoized';
 
 interface SettingsSource {
   readonly loadTable: () => SettingsTable;
