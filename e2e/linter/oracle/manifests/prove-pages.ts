@@ -6,12 +6,20 @@ import { claimsOf, ServerClaim } from './server-claim';
 import { isLonely, proveClaim } from './verdicts';
 import { Version, VERSIONS } from './versions';
 import { VERSIONS_BETWEEN } from '../../../harness/build/programs';
+import { define, schemaless } from '../../../workload/gitops/set-up';
 import { atATime } from '../at-a-time';
 import { Progress } from '../progress';
 import { Part } from '../tally';
 
 /** How many examples run at once on one API server. They mostly wait for controllers. */
 const AT_A_TIME = 24;
+
+const MONITORING = 'monitoring.coreos.com';
+/** The custom resources that the pages use. Their fields are not validated. */
+const MONITORS = [
+  schemaless(MONITORING, 'ServiceMonitor', 'servicemonitors'),
+  schemaless(MONITORING, 'PodMonitor', 'podmonitors'),
+];
 
 interface Trial {
   readonly block: PageBlock;
@@ -71,6 +79,7 @@ export async function provePages(blocks: readonly PageBlock[], version: Version)
 async function onCluster(version: Version, work: (cluster: Cluster) => Promise<void>): Promise<void> {
   const cluster = await Cluster.start(version);
   try {
+    await define(cluster.plane, `${MONITORING}/v1`, MONITORS);
     await work(cluster);
   } finally {
     await cluster.stop();
