@@ -144,6 +144,12 @@ export const PARTS: readonly Part[] = [
     commands: [script('e2e/package/tools/aws-cdk.ts'), script('e2e/package/tools/renovate.ts')],
   },
   {
+    name: 'projen-library',
+    about: "a library around StatefulWorkload builds with projen and the guide's options",
+    minutes: 3,
+    commands: [script('e2e/package/tools/projen-library.ts')],
+  },
+  {
     name: 'plus-next',
     about: 'the same sources and snapshots with the cdk8s-plus of cdk8s init',
     minutes: 1,
@@ -444,6 +450,7 @@ export const GROUPS: readonly Group[] = [
       'validation',
       'pipes',
       'tools',
+      'projen-library',
       'plus-next',
       'plus-next-rest',
       'plus-lines',

@@ -86,6 +86,7 @@ jobs:
           - validation
           - pipes
           - tools
+          - projen-library
           - plus-next
           - plus-next-rest
           - plus-lines
