@@ -2,13 +2,16 @@
  * Runs `check` on the output of real Helm and Kustomize. Then it runs every command of the guide to CI and of the
  * pre-commit hook, in a repository that has the files that they name.
  */
+import { strictEqual } from 'node:assert';
 import { spawnSync } from 'node:child_process';
 import * as fs from 'node:fs';
-import * as os from 'node:os';
 import * as path from 'node:path';
+import { after, describe } from 'node:test';
 import { parse } from 'yaml';
+import { workFolder } from './user-start';
 import { manifest } from '../../test/check/manifests';
 import { helmBinary, kustomizeBinary } from '../harness/build/renderers';
+import { slowTest } from '../harness/slow-test';
 
 const ROOT = path.resolve(__dirname, '../..');
 const OURS = path.join(ROOT, 'bin', 'cdk8s-stateful');
@@ -19,8 +22,7 @@ interface Outcome {
   readonly output: string;
 }
 
-let folder: string;
-let failed = 0;
+const folder = workFolder('pipes');
 
 function write(file: string, text: string): void {
   fs.mkdirSync(path.join(folder, file, '..'), { recursive: true });
@@ -42,19 +44,16 @@ function bash(line: string): Outcome {
   return { code: status, output: stdout + stderr };
 }
 
+/** Declares a test of a command line. The tests share the repository, and run in their order. */
 function expect(title: string, line: string, code: number, ...texts: readonly (string | RegExp)[]): void {
-  const found = bash(line);
-  const missing = texts.filter((text) =>
-    typeof text === 'string' ? !found.output.includes(text) : !text.test(found.output),
-  );
-  const passed = found.code === code && missing.length === 0;
-  if (!passed) failed++;
-  console.log(`${passed ? 'passed' : 'FAILED'}  ${title}: ${line}`);
-  if (!passed) {
-    console.log(
-      `  exit code ${found.code}, not ${code}; without ${missing.join(', ') || 'nothing'}\n${found.output.slice(0, 2000)}`,
+  slowTest(`${title}: ${line}`, () => {
+    const found = bash(line);
+    const missing = texts.filter((text) =>
+      typeof text === 'string' ? !found.output.includes(text) : !text.test(found.output),
     );
-  }
+    strictEqual(found.code, code, `the exit code is ${found.code}, not ${code}\n${found.output}`);
+    strictEqual(missing.length, 0, `the output lacks ${missing.join(', ')}\n${found.output}`);
+  });
 }
 
 /** Creates the manifests, the chart and the overlays that the guides name, and puts the programs on the PATH. */
@@ -104,99 +103,90 @@ function commands(file: string): string[] {
   });
 }
 
-function main(): number {
-  folder = fs.mkdtempSync(path.join(os.tmpdir(), 'pipes-'));
-  try {
-    prepare();
-    expect(
-      'a branch to compare with',
-      'git init -qb main && git add dist && git -c user.name=test -c user.email=test@example.com commit -qm first',
-      0,
-    );
-    expect(
-      'a sound chart',
-      'helm template r chart -n shop | npx cdk8s-stateful check -',
-      0,
-      '0 errors',
-      '1 StatefulSet among 2 objects',
-    );
-    expect(
-      'a chart with values that break it',
-      'helm template r chart --set headless=false | npx cdk8s-stateful check -',
-      1,
-      'error governing-service-headless Service default/r-db:',
-      'clusterIP: 10.0.0.7',
-    );
-    expect(
-      'the chart itself is a template',
-      'npx cdk8s-stateful check chart',
-      2,
-      'chart/templates/db.yaml:4:9 error yaml-template',
-      'helm template RELEASE chart | cdk8s-stateful check -',
-    );
-    expect('a renderer that fails', 'helm template r gone | npx cdk8s-stateful check -', 2, 'stdin is empty');
-    expect(
-      'an overlay keeps the Service of its set',
-      'kustomize build overlays/prod | npx cdk8s-stateful check - --closed-world --min-severity error',
-      0,
-      '0 errors',
-    );
-    expect(
-      'an overlay that breaks it',
-      'cd overlays/prod && kustomize edit add patch --kind Service --patch \'[{"op":"replace","path":"/spec/clusterIP","value":"10.0.0.7"}]\' && cd ../.. && kustomize build overlays/prod | npx cdk8s-stateful check -',
-      1,
-      'error governing-service-headless Service shop/prod-db',
-    );
-    write('overlays/prod/kustomization.yaml', 'resources: [../../base]\n');
-    write(
-      'twice/x.yaml',
-      'apiVersion: v1\nkind: Service\nmetadata: {name: a}\nspec: {type: ClusterIP, type: NodePort, ports: [{port: 1}]}\n',
-    );
-    write('twice/kustomization.yaml', 'resources: [x.yaml]\n');
-    expect(
-      'Kustomize refuses a key that appears twice, as our finding says',
-      'kustomize build twice',
-      1,
-      'already defined',
-    );
-    expect(
-      'and so do we say',
-      'npx cdk8s-stateful check twice/x.yaml',
-      0,
-      'yaml-duplicate-key',
-      'Kustomize rejects the file',
-    );
+prepare();
+expect(
+  'a branch to compare with',
+  'git init -qb main && git add dist && git -c user.name=test -c user.email=test@example.com commit -qm first',
+  0,
+);
+expect(
+  'a sound chart',
+  'helm template r chart -n shop | npx cdk8s-stateful check -',
+  0,
+  '0 errors',
+  '1 StatefulSet among 2 objects',
+);
+expect(
+  'a chart with values that break it',
+  'helm template r chart --set headless=false | npx cdk8s-stateful check -',
+  1,
+  'error governing-service-headless Service default/r-db:',
+  'clusterIP: 10.0.0.7',
+);
+expect(
+  'the chart itself is a template',
+  'npx cdk8s-stateful check chart',
+  2,
+  'chart/templates/db.yaml:4:9 error yaml-template',
+  'helm template RELEASE chart | cdk8s-stateful check -',
+);
+expect('a renderer that fails', 'helm template r gone | npx cdk8s-stateful check -', 2, 'stdin is empty');
+expect(
+  'an overlay keeps the Service of its set',
+  'kustomize build overlays/prod | npx cdk8s-stateful check - --closed-world --min-severity error',
+  0,
+  '0 errors',
+);
+void describe('with a patch in the overlay', () => {
+  after(() => write('overlays/prod/kustomization.yaml', 'resources: [../../base]\n'));
+  expect(
+    'an overlay that breaks it',
+    'cd overlays/prod && kustomize edit add patch --kind Service --patch \'[{"op":"replace","path":"/spec/clusterIP","value":"10.0.0.7"}]\' && cd ../.. && kustomize build overlays/prod | npx cdk8s-stateful check -',
+    1,
+    'error governing-service-headless Service shop/prod-db',
+  );
+});
+write(
+  'twice/x.yaml',
+  'apiVersion: v1\nkind: Service\nmetadata: {name: a}\nspec: {type: ClusterIP, type: NodePort, ports: [{port: 1}]}\n',
+);
+write('twice/kustomization.yaml', 'resources: [x.yaml]\n');
+expect(
+  'Kustomize refuses a key that appears twice, as our finding says',
+  'kustomize build twice',
+  1,
+  'already defined',
+);
+expect(
+  'and so do we say',
+  'npx cdk8s-stateful check twice/x.yaml',
+  0,
+  'yaml-duplicate-key',
+  'Kustomize rejects the file',
+);
 
-    for (const guide of GUIDES) for (const line of commands(guide)) expect(guide, line, 0);
-    expect(
-      'the baseline of the guides',
-      'npx cdk8s-stateful check deploy',
-      0,
-      /0 errors, 0 warnings, 0 infos: .*; \d+ more findings? in the baseline/,
-    );
-    expect(
-      'SARIF is JSON',
-      "node -e \"const {runs:[{results}]} = JSON.parse(require('fs').readFileSync('findings.sarif')); if (!results.every(r => r.locations[0].physicalLocation.artifactLocation.uri.startsWith('deploy/'))) process.exit(1)\"",
-      0,
-    );
-    expect(
-      'JUnit is XML with a failure for each error',
-      'sed -i s/None/10.0.0.7/ deploy/service.yaml; npx cdk8s-stateful check deploy --format junit',
-      1,
-      /<testsuites [^>]*failures="1"/,
-    );
-    const [{ entry }] = parse(fs.readFileSync(path.join(ROOT, '.pre-commit-hooks.yaml'), 'utf8'));
-    expect(
-      'the pre-commit hook',
-      `${entry} deploy/set.yaml deploy/service.yaml`,
-      1,
-      'deploy/service.yaml:8:14 error governing-service-headless',
-    );
-  } finally {
-    fs.rmSync(folder, { recursive: true, force: true });
-  }
-  console.log(failed === 0 ? 'all passed' : `${failed} failed`);
-  return failed === 0 ? 0 : 1;
-}
-
-process.exitCode = main();
+for (const guide of GUIDES) for (const line of commands(guide)) expect(guide, line, 0);
+expect(
+  'the baseline of the guides',
+  'npx cdk8s-stateful check deploy',
+  0,
+  /0 errors, 0 warnings, 0 infos: .*; \d+ more findings? in the baseline/,
+);
+expect(
+  'SARIF is JSON',
+  "node -e \"const {runs:[{results}]} = JSON.parse(require('fs').readFileSync('findings.sarif')); if (!results.every(r => r.locations[0].physicalLocation.artifactLocation.uri.startsWith('deploy/'))) process.exit(1)\"",
+  0,
+);
+expect(
+  'JUnit is XML with a failure for each error',
+  'sed -i s/None/10.0.0.7/ deploy/service.yaml; npx cdk8s-stateful check deploy --format junit',
+  1,
+  /<testsuites [^>]*failures="1"/,
+);
+const [{ entry }] = parse(fs.readFileSync(path.join(ROOT, '.pre-commit-hooks.yaml'), 'utf8'));
+expect(
+  'the pre-commit hook',
+  `${entry} deploy/set.yaml deploy/service.yaml`,
+  1,
+  'deploy/service.yaml:8:14 error governing-service-headless',
+);

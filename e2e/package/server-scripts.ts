@@ -12,6 +12,7 @@ import { SERVERS, TemplateServer, declaration } from '../../src/cli/templates';
 import { asset, renderedAsset } from '../../src/io/assets';
 import { runTool } from '../harness/build/cached-folder';
 import { linterBinary, shfmtBinary } from '../harness/build/linters';
+import { shared, slowTest } from '../harness/slow-test';
 
 const ROOT = resolve(__dirname, '..', '..');
 const SCRIPTS = readdirSync(join(ROOT, 'assets'), { recursive: true, encoding: 'utf8' }).filter((path) =>
@@ -42,20 +43,28 @@ function compareRenderedScripts(): void {
   for (const path of SCRIPTS) {
     ok(programOf(renderedAsset(path)) === programOf(asset(path)), `assets/${path} is rendered as another program`);
   }
-  console.log(`shfmt reads the same program from each of ${SCRIPTS.length} scripts and from its rendered form`);
 }
 
-async function check(folder: string): Promise<void> {
-  runTool('tar', '-xzf', await pack(folder), '-C', folder);
-  const unpacked = join(folder, 'package');
+// Inside the checkout, where the package finds its peers.
+mkdirSync(join(ROOT, '.cache'), { recursive: true });
+const work = mkdtempSync(join(ROOT, '.cache', 'packed-'));
+process.once('exit', () => rmSync(work, { recursive: true }));
+const unpackedPackage = shared(async () => {
+  runTool('tar', '-xzf', await pack(work), '-C', work);
+  return join(work, 'package');
+});
+
+slowTest(`shellcheck passes ${SCRIPTS.length} scripts`, async () => {
+  const unpacked = await unpackedPackage();
   // SC1091: /scripts/lib.sh exists only in a pod.
   runTool(linterBinary('shellcheck'), '--exclude=SC1091', ...SCRIPTS.map((path) => join(unpacked, 'assets', path)));
-  console.log(`shellcheck passes ${SCRIPTS.length} scripts`);
-  compareRenderedScripts();
+});
 
-  const library = createRequire(__filename)(unpacked);
-  for (const server of SERVERS) {
-    const scripts = scriptsOf(server, library);
+slowTest('shfmt reads the same program from each script and from its rendered form', compareRenderedScripts);
+
+for (const server of SERVERS) {
+  slowTest(`${server.title} renders its scripts from the package`, async () => {
+    const scripts = scriptsOf(server, createRequire(__filename)(await unpackedPackage()));
     const own = SCRIPTS.filter((path) => path.startsWith(`${server.id}/`));
     strictEqual(
       scripts.length > 0,
@@ -68,16 +77,5 @@ async function check(folder: string): Promise<void> {
         `${name} of ${server.title} is no file of assets/`,
       );
     }
-    console.log(`${server.title} renders ${scripts.length} of them`);
-  }
-}
-
-// Inside the checkout, where the package finds its peers.
-mkdirSync(join(ROOT, '.cache'), { recursive: true });
-const work = mkdtempSync(join(ROOT, '.cache', 'packed-'));
-check(work)
-  .finally(() => rmSync(work, { recursive: true }))
-  .catch((error) => {
-    console.error(`error: ${error.message}`);
-    process.exitCode = 1;
   });
+}

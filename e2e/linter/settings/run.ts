@@ -1,4 +1,5 @@
 // Compares the warnings about `settings` with the answers of the real servers: run.ts [SERVER...] [--seed N] [--count N]
+import { ok } from 'assert';
 import { spawnSync } from 'child_process';
 import { parseArgs } from 'util';
 import type { Program } from './program';
@@ -7,8 +8,7 @@ import { SIZE_CASES, compareSizes } from './sizes';
 import { compareWithTable } from './tables';
 import { JAVA_PACKAGES } from '../../harness/build/java-libraries';
 import { installPackages } from '../../harness/cluster/debian-packages';
-import { exitOnSignals } from '../../harness/process/on-signal';
-import { Run } from '../../harness/process/run';
+import { slowTest } from '../../harness/slow-test';
 
 /** The programs that a server needs from Debian, each with its package. */
 const PACKAGES: Readonly<Record<string, ReadonlyMap<string, string>>> = {
@@ -17,38 +17,27 @@ const PACKAGES: Readonly<Record<string, ReadonlyMap<string, string>>> = {
   memcached: new Map([['memcached', 'memcached']]),
 };
 
-async function main(): Promise<number> {
-  const { values, positionals } = parseArgs({
-    options: { seed: { type: 'string', default: '1' }, count: { type: 'string', default: '1000' } },
-    allowPositionals: true,
-  });
-  const sample = { seed: Number(values.seed), numRuns: Number(values.count) };
-  const ids = chosen([...IDS, ...Object.keys(SIZE_CASES)], positionals);
-  const missing = ids.flatMap((id) => [...(PACKAGES[id] ?? [])]).filter(([name]) => spawnSync('which', [name]).status);
-  if (missing.length > 0) installPackages(missing.map(([, name]) => name));
+const { values, positionals } = parseArgs({
+  options: { seed: { type: 'string', default: '1' }, count: { type: 'string', default: '1000' } },
+  allowPositionals: true,
+});
+const sample = { seed: Number(values.seed), numRuns: Number(values.count) };
+const ids = chosen([...IDS, ...Object.keys(SIZE_CASES)], positionals);
+const missing = ids.flatMap((id) => [...(PACKAGES[id] ?? [])]).filter(([name]) => spawnSync('which', [name]).status);
+if (missing.length > 0) installPackages(missing.map(([, name]) => name));
 
-  const run = new Run();
-  let differences = 0;
-  for (const id of ids) {
-    const found =
-      id in SIZE_CASES
-        ? await compareSizes(id, run)
-        : VERSIONS[id as Program['id']].flatMap((version) =>
-            compareWithTable(programOf(id as Program['id'], version, run), sample),
-          );
-    for (const difference of new Set(found)) console.log(`FAILED ${difference}`);
-    differences += found.length;
-  }
-  await run.stop();
-  console.log(differences === 0 ? 'all passed' : `${differences} failed`);
-  return differences === 0 ? 0 : 1;
+function expectNone(differences: readonly string[]): void {
+  ok(differences.length === 0, [...new Set(differences)].join('\n'));
 }
 
-exitOnSignals();
-main().then(
-  (status) => process.exit(status),
-  (error: Error) => {
-    console.error(error.message);
-    process.exit(1);
-  },
-);
+for (const id of ids) {
+  if (id in SIZE_CASES) {
+    slowTest(`the warnings about sizes agree with ${id}`, async (run) => expectNone(await compareSizes(id, run)));
+    continue;
+  }
+  for (const version of VERSIONS[id as Program['id']]) {
+    slowTest(`the warnings about settings agree with ${id} ${version}`, (run) => {
+      expectNone(compareWithTable(programOf(id as Program['id'], version, run), sample));
+    });
+  }
+}

@@ -1,4 +1,5 @@
 // Starts real servers with the mistakes of cases.yaml, and with their fixes. Needs root. Arguments choose cases by a part of "rule: title".
+import { ok } from 'assert';
 import { spawnSync } from 'child_process';
 import { randomBytes } from 'crypto';
 import { mkdirSync, writeFileSync } from 'fs';
@@ -11,6 +12,7 @@ import { kubernetesBinary } from '../../harness/build/kubernetes-binary';
 import { ETCD } from '../../harness/build/programs';
 import { ControlPlane } from '../../harness/control-plane/control-plane';
 import { Run } from '../../harness/process/run';
+import { isSelected, selectTests, shared, slowTest } from '../../harness/slow-test';
 
 /** Set in the network namespace of the run. */
 const INSIDE = 'CDK8S_STATEFUL_STARTUP';
@@ -22,24 +24,21 @@ const TOKEN_FOLDER = '/var/run/secrets/kubernetes.io/serviceaccount';
 const nameOf = ({ rule, title }: StartupCase) => `${rule}: ${title}`;
 const needsApi = ({ rule }: StartupCase) => rule === 'discovery-permitted';
 
-async function main(): Promise<number> {
-  const chosen = process.argv.slice(2);
-  const cases = startupCases().filter(
-    (each) => each.shows && (chosen.length === 0 || chosen.some((part) => nameOf(each).includes(part))),
-  );
-  if (cases.length === 0) throw new Error(`no case that can be run has ${chosen.join(' or ')} in its name`);
+function main(): void {
   if (process.getuid?.() !== 0) throw new Error('mounts, users and memory limits need root');
-  if (!process.env[INSIDE]) return runWithoutNetwork(cases);
+  selectTests(process.argv.slice(2));
+  const cases = startupCases().filter(({ shows }) => shows);
+  if (process.env[INSIDE]) declareTests(cases);
+  else process.exitCode = runWithoutNetwork(cases.filter((each) => isSelected(nameOf(each))));
+}
 
-  const run = new Run();
-  try {
+function declareTests(cases: readonly StartupCase[]): void {
+  const runWithKeys = shared((run) => {
     writeKeys(run.folder.file('keys'));
-    let passed = 0;
-    for (const each of cases) passed += Number(await holds(run, each));
-    console.log(`${passed} of ${cases.length} cases hold`);
-    return passed === cases.length ? 0 : 1;
-  } finally {
-    await run.stop();
+    return run;
+  });
+  for (const each of cases) {
+    slowTest(nameOf(each), async (_run, context) => context.diagnostic(await prove(await runWithKeys(), each)));
   }
 }
 
@@ -78,20 +77,16 @@ function writeKeys(folder: string): void {
   writeFileSync(`${folder}/key`, randomBytes(16).toString('hex'));
 }
 
-async function holds(run: Run, each: StartupCase): Promise<boolean> {
+/** Starts the server with the mistake and with its fix, and returns how the mistake has shown itself. */
+async function prove(run: Run, each: StartupCase): Promise<string> {
   const start = (sketch: Sketch) => (needsApi(each) ? withApiServer(run, sketch) : outcomeOf(run, sketch, each.client));
   const symptomOf = ({ state, log }: Outcome) => new RegExp(each.shows!, 'i').exec(`${state}\n${log}`)?.[0];
   const broken = await start(each.broken);
   const fixed = await start(each.fixed);
   const fails = symptomOf(broken) !== undefined && broken.state !== READY;
-  const works = fixed.state === READY;
-  const seen = new Set([broken.state, symptomOf(broken)]);
-  console.log(
-    `${fails && works ? 'ok    ' : 'FAILED'} ${nameOf(each)}: ${[...seen].join(', ')}; with the fix: ${fixed.state}`,
-  );
-  if (!fails) console.log(broken.log.slice(-1500));
-  if (!works) console.log(fixed.log.slice(-1500));
-  return fails && works;
+  ok(fails, `the mistake should show ${each.shows}, but the result is: ${broken.state}\n${broken.log.slice(-1500)}`);
+  ok(fixed.state === READY, `with the fix, the result is: ${fixed.state}\n${fixed.log.slice(-1500)}`);
+  return [...new Set([broken.state, symptomOf(broken)])].join(', ');
 }
 
 /** Runs RabbitMQ with the identity of its ServiceAccount against an API server that has the roles of the sketch. */
@@ -117,10 +112,4 @@ async function withApiServer(run: Run, sketch: Sketch): Promise<Outcome> {
   }
 }
 
-main().then(
-  (status) => process.exit(status),
-  (error) => {
-    console.error(error.message);
-    process.exit(1);
-  },
-);
+main();

@@ -1,6 +1,7 @@
 import assert from 'assert';
 import { execFileSync } from 'child_process';
 import { rmSync } from 'fs';
+import { describe } from 'node:test';
 import { Pod } from './pod';
 import { type Case, type Server, type Spec, manifestOf } from './server';
 import { SERVERS } from './servers';
@@ -10,6 +11,7 @@ import { DEFAULT_TARGET } from '../../../src/rules/runner/target';
 import { freePort } from '../../harness/process/ports';
 import { Run } from '../../harness/process/run';
 import { Ended, waitFor } from '../../harness/process/wait';
+import { shared, slowTest } from '../../harness/slow-test';
 
 const SECONDS = 240;
 const EVERY = 500;
@@ -121,32 +123,21 @@ class Trial {
   }
 }
 
-async function main(names: readonly string[]): Promise<void> {
-  assert(process.getuid?.() === 0, 'this needs root on Linux, to mount claims and to change users');
-  assert(
-    names.every((name) => name in SERVERS),
-    `name any of ${Object.keys(SERVERS).join(', ')}`,
-  );
-  const run = new Run();
-  for (const name of names.length > 0 ? names : Object.keys(SERVERS)) {
+const names = process.argv.slice(2);
+assert(process.getuid?.() === 0, 'this needs root on Linux, to mount claims and to change users');
+assert(
+  names.every((name) => name in SERVERS),
+  `name any of ${Object.keys(SERVERS).join(', ')}`,
+);
+for (const name of names.length > 0 ? names : Object.keys(SERVERS)) {
+  void describe(name, async () => {
     const server = SERVERS[name](await freePort(), await freePort());
-    const trial = new Trial(run, server, name);
+    const trial = shared((run) => new Trial(run, server, name));
     for (const change of server.cases) {
-      try {
-        await trial.prove(change);
-        console.log(
-          `ok     ${name}, ${change.what}: ${change.hazard ? `${change.hazard[0]}, and the data cannot be read` : 'no hazard, and the data is there'}`,
-        );
-      } catch (error) {
-        console.log(`FAILED ${name}, ${change.what}: ${(error as Error).message}`);
-        process.exitCode = 1;
-      }
+      const expected = change.hazard
+        ? `${change.hazard[0]}, and the data cannot be read`
+        : 'no hazard, and the data is there';
+      slowTest(`${change.what}: ${expected}`, async () => (await trial()).prove(change));
     }
-  }
-  await run.stop();
+  });
 }
-
-main(process.argv.slice(2)).catch((error) => {
-  console.error(error.message);
-  process.exit(1);
-});

@@ -16,6 +16,7 @@ import { v2Declarations } from './v2-declarations';
 import { compareTexts } from '../../../src/diff/pipeline/compare-texts';
 import { assetsNamed } from '../../../src/io/assets';
 import { cachedFolder, runTool } from '../../harness/build/cached-folder';
+import { selectTests, slowTest } from '../../harness/slow-test';
 
 /** For each release with the server classes: the programs that its users could write. */
 const PROGRAMS: Readonly<Record<string, readonly Program[]>> = {
@@ -140,17 +141,26 @@ function compareSnapshots(release: string): string {
 
 ok(existsSync(join(ROOT, '.jsii')), 'there is no compiled package: run npx projen compile');
 rmSync(WORK, { recursive: true, force: true });
-try {
-  for (const release of RELEASES) {
+process.once('exit', () => rmSync(WORK, { recursive: true, force: true }));
+selectTests(process.argv.slice(2));
+
+for (const release of RELEASES) {
+  slowTest(`${release}: the API is compatible`, () => {
     // Few releases have such a file, and jsii-diff does without one that is missing.
     const exceptions = join(__dirname, `${release}.compatignore`);
-    const folder = compiled(release);
-    runTool(bin('jsii-diff'), '--error-on=all', '--ignore-file', exceptions, folder, ROOT);
-    console.log(`${release}: the API is compatible`);
-    console.log(`${release}: its examples render the same ${compareExamples(release)} pod templates`);
-    if (release in PROGRAMS) console.log(`${release}: ${compareClasses(release, PROGRAMS[release])}`);
-    if (hasCompleteSnapshots(release)) console.log(`${release}: ${compareSnapshots(release)}`);
+    runTool(bin('jsii-diff'), '--error-on=all', '--ignore-file', exceptions, compiled(release), ROOT);
+  });
+  slowTest(`${release}: its examples render the same pod templates`, (_run, context) => {
+    context.diagnostic(`${compareExamples(release)} pod templates`);
+  });
+  if (release in PROGRAMS) {
+    slowTest(`${release}: the server classes render the same pod templates`, (_run, context) => {
+      context.diagnostic(compareClasses(release, PROGRAMS[release]));
+    });
   }
-} finally {
-  rmSync(WORK, { recursive: true, force: true });
+  if (hasCompleteSnapshots(release)) {
+    slowTest(`${release}: the complete snapshots are the same`, (_run, context) => {
+      context.diagnostic(compareSnapshots(release));
+    });
+  }
 }

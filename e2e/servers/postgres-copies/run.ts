@@ -11,7 +11,7 @@ import { LOAD_CASES, VECTOR_CASES } from './loads';
 import type { Fixture } from './servers';
 import { SOURCES } from './sources';
 import { DEBIAN_MAJOR } from '../../harness/images/postgres/debian';
-import { Run } from '../../harness/process/run';
+import { selectTests, slowTest } from '../../harness/slow-test';
 
 /** The version that Debian has, the oldest one, and an upgrade over all of them. */
 const VERSIONS = ['17:17', '15:15', '15:18'];
@@ -24,33 +24,12 @@ function testsFor(isDebian: boolean): Test[] {
   return [...judged, ...Object.entries({ ...CASES, ...LOAD_CASES, ...(isDebian && VECTOR_CASES) })];
 }
 
-async function passes([name, test]: Test, oldMajor: Major, newMajor: Major): Promise<boolean> {
-  const run = new Run();
-  try {
-    await test({ run, oldMajor, newMajor });
-    console.log(`ok      ${oldMajor} to ${newMajor}: ${name}`);
-    return true;
-  } catch (error) {
-    console.log(`FAILED  ${oldMajor} to ${newMajor}: ${name}\n${(error as Error).message}`);
-    return false;
-  } finally {
-    await run.stop();
+const options = { versions: { type: 'string', multiple: true } } as const;
+const { values, positionals } = parseArgs({ options, allowPositionals: true });
+selectTests(positionals);
+for (const versions of values.versions ?? VERSIONS) {
+  const [oldMajor, newMajor] = versions.split(':').map(Number) as Major[];
+  for (const [name, test] of testsFor(oldMajor === DEBIAN_MAJOR && newMajor === DEBIAN_MAJOR)) {
+    slowTest(`${oldMajor} to ${newMajor}: ${name}`, (run) => test({ run, oldMajor, newMajor }));
   }
 }
-
-async function main(): Promise<number> {
-  const options = { versions: { type: 'string', multiple: true } } as const;
-  const { values, positionals } = parseArgs({ options, allowPositionals: true });
-  const isChosen = ([name]: Test) => positionals.length === 0 || positionals.some((part) => name.includes(part));
-  const results: boolean[] = [];
-  for (const versions of values.versions ?? VERSIONS) {
-    const [oldMajor, newMajor] = versions.split(':').map(Number) as Major[];
-    const tests = testsFor(oldMajor === DEBIAN_MAJOR && newMajor === DEBIAN_MAJOR).filter(isChosen);
-    for (const test of tests) results.push(await passes(test, oldMajor, newMajor));
-  }
-  const passed = results.filter(Boolean).length;
-  console.log(`${passed} of ${results.length} passed`);
-  return passed > 0 && passed === results.length ? 0 : 1;
-}
-
-void main().then((code) => (process.exitCode = code));

@@ -24,25 +24,9 @@ import { DNS_RULES } from '../../../../src/rules/dns';
 import { goBinary } from '../../../harness/build/go-binary';
 import { kubernetesBinary } from '../../../harness/build/kubernetes-binary';
 import { ETCD, VERSIONS_BETWEEN } from '../../../harness/build/programs';
-import { exitOnSignals } from '../../../harness/process/on-signal';
-import { summary, table } from '../table';
+import { comparisonTest } from '../comparison-test';
 import { Part } from '../tally';
 
-const PART_NAMES = [
-  'pages',
-  'rendering',
-  'unknown',
-  'fields',
-  'relations',
-  'standards',
-  'changes',
-  'immutable',
-  'fixes',
-  'evictions',
-  'protection',
-  'snapshots',
-  'procedures',
-];
 const PAGES = relative(process.cwd(), resolve(__dirname, '../../../../docs/rules'));
 
 const DEFAULT_COUNT = 12_000;
@@ -60,7 +44,7 @@ interface Options {
   readonly parts: readonly string[];
 }
 
-/** Runs a part, and reports it as failed if it throws, so that the other parts still run. */
+/** Runs a part, and reports it as failed if it throws, so that the other versions still finish. */
 async function attempt(name: string, part: () => Promise<Part>): Promise<Part> {
   try {
     return await part();
@@ -100,17 +84,15 @@ const PARTS: ReadonlyMap<string, (options: Options) => Promise<Part[]>> = new Ma
   ['procedures', procedureParts],
 ]);
 
-async function partsOf(options: Options): Promise<Part[]> {
+const PART_NAMES = [...PARTS.keys()];
+
+function buildPrograms(options: Options): void {
   goBinary(ETCD);
   for (const version of options.kubernetes) {
     for (const command of ['kube-apiserver', 'kube-controller-manager', 'kubectl'] as const) {
       kubernetesBinary(command, version);
     }
   }
-  const wanted = options.only ? ['pages'] : options.parts;
-  const parts: Part[] = [];
-  for (const name of wanted) parts.push(...(await PARTS.get(name)!(options)));
-  return parts;
 }
 
 async function pageParts(options: Options): Promise<Part[]> {
@@ -281,7 +263,7 @@ function positive(text: string): number {
   return Number(text);
 }
 
-async function main(): Promise<void> {
+function main(): void {
   const options = new Command('test:all oracle')
     .option('--pages <folder>', 'where the pages are', PAGES)
     .option('--only <id...>', 'these rules alone')
@@ -302,23 +284,14 @@ async function main(): Promise<void> {
     .option('--fields', 'list the fields in which mistakes are made')
     .parse()
     .opts<Options>();
-  const start = performance.now();
-  const parts = await partsOf(options).catch((error: Error): Part[] => [
-    { name: 'building', passed: 0, failed: 1, detail: 'nothing was run', failures: [error.message] },
-  ]);
-  for (const { name, failures } of parts) for (const failure of failures) console.log(`${name}: ${failure}\n`);
-  for (const { name, reason, proof } of options.only ||
-  !options.parts.some((part) => part === 'fields' || part === 'relations')
-    ? []
-    : [...KNOWN_DIFFERENCES, UNREADABLE]) {
-    console.log(`known: ${name}: ${reason}; ${proof}\n`);
+  buildPrograms(options);
+  const wanted = options.only ? ['pages'] : options.parts;
+  if (wanted.includes('fields') || wanted.includes('relations')) {
+    for (const { name, reason, proof } of [...KNOWN_DIFFERENCES, UNREADABLE]) {
+      console.log(`known: ${name}: ${reason}; ${proof}\n`);
+    }
   }
-  console.log(`${table(parts)}\n\n${Math.round((performance.now() - start) / 1000)} s\n${summary(parts)}`);
-  process.exitCode = parts.every(({ failed }) => failed === 0) ? 0 : 1;
+  for (const name of wanted) comparisonTest(name, () => PARTS.get(name)!(options));
 }
 
-exitOnSignals();
-void main().catch((error: Error) => {
-  console.error(error.message);
-  process.exitCode = 1;
-});
+main();
