@@ -7,6 +7,7 @@ import { compilePrograms, forgetPrograms } from './programs';
 import { RELEASE } from './release';
 import { adoptStyles } from './styles';
 import { ControlPlane } from '../../harness/control-plane/control-plane';
+import { selectTests, shared, slowTest } from '../../harness/slow-test';
 
 const PARTS = ['helm', 'styles', 'corpus', 'cost'];
 
@@ -26,31 +27,24 @@ function measureCost(): void {
   assert.ok(many / few < 15, 'the cost is not linear');
 }
 
-async function main(parts: readonly string[]): Promise<void> {
-  assert.ok(
-    parts.every((part) => PARTS.includes(part)),
-    `the parts are ${PARTS.join(', ')}`,
-  );
-  // Missing files are reported before anything slow starts.
-  const files = parts.includes('corpus') ? corpusFiles() : [];
-  if (parts.includes('cost')) measureCost();
-  if (parts.every((part) => part === 'cost')) return;
-  const plane = await ControlPlane.start({
-    version: '1.34',
-    managerFlags: ['--kube-api-qps=200', '--kube-api-burst=400'],
-  });
-  forgetPrograms();
-  try {
-    if (parts.includes('helm')) await leaveHelm(plane);
-    if (parts.includes('styles')) await adoptStyles(plane);
-    if (parts.includes('corpus')) await adoptCorpus(plane, files);
-  } finally {
-    await plane.stop();
-  }
-  if (parts.includes('styles') || parts.includes('corpus')) compilePrograms();
-}
+const parts = process.argv.length > 2 ? process.argv.slice(2) : PARTS;
+assert.ok(
+  parts.every((part) => PARTS.includes(part)),
+  `the parts are ${PARTS.join(', ')}`,
+);
+// Missing files are reported before anything slow starts.
+const files = parts.includes('corpus') ? corpusFiles() : [];
+const controlPlane = shared(
+  () => {
+    forgetPrograms();
+    return ControlPlane.start({ version: '1.34', managerFlags: ['--kube-api-qps=200', '--kube-api-burst=400'] });
+  },
+  (plane) => plane.stop(),
+);
 
-main(process.argv.length > 2 ? process.argv.slice(2) : PARTS).catch((error) => {
-  console.error(error);
-  process.exitCode = 1;
-});
+selectTests(parts);
+slowTest('cost: the time grows linearly with the number of StatefulSets', measureCost);
+slowTest('helm: an adopted StatefulSet can leave its Helm release', async () => leaveHelm(await controlPlane()));
+slowTest('styles: each way to write a StatefulSet keeps its revision', async () => adoptStyles(await controlPlane()));
+slowTest('corpus: published StatefulSets keep their revision', async () => adoptCorpus(await controlPlane(), files));
+slowTest('the programs of styles and corpus compile', compilePrograms);
