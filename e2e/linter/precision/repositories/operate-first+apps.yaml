@@ -232,3 +232,9 @@ labels:
     label: useful
     cause: sealed-pods
     why: Vault is unsealed by hand inside the pods, so its client Services needlessly send requests to sealed pods after each restart.
+  - app: observatorium
+    rule: monitor-scrapes-once
+    object: ServiceMonitor/observatorium-thanos-receive
+    label: useful
+    cause: scraped-twice
+    why: The common labels make both Services match, so every series is stored under two jobs, and nothing suggests that this is deliberate.
