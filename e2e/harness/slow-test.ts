@@ -51,19 +51,26 @@ export function slowTest(name: string, body: (run: Run, context: TestContext) =>
 export function shared<T>(start: (run: Run) => T | Promise<T>, stop?: (value: T) => unknown): () => Promise<T> {
   let run: Run | undefined;
   let started: Promise<T> | undefined;
-  after(async () => {
+  const release = async (): Promise<void> => {
     try {
       // If the start has failed, the tests have already reported that.
       await started?.then(stop, () => undefined);
     } finally {
       await run?.stop();
     }
-  });
+  };
+  after(() => release().catch(failRun));
   return () => {
     run ??= new Run();
     started ??= Promise.resolve(run).then(start);
     return started;
   };
+}
+
+/** If a top-level `after()` throws, Node 20 prints nothing, skips the later hooks and exits with 0. */
+function failRun(error: unknown): void {
+  console.error(error);
+  process.exitCode = 1;
 }
 
 /** Without this, a misspelled name would run nothing and pass. */
