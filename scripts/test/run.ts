@@ -1,4 +1,4 @@
-// `npm test`: runs Jest in batches, with a sample of the slow cases. Any argument except --coverage turns both off.
+// `npm test`: runs Jest in batches, with a sample of the slow cases. With arguments, it runs all cases.
 import { spawnSync } from 'child_process';
 import { resolve } from 'path';
 import { JEST, batchedTests, testFiles } from './write-batches';
@@ -6,7 +6,7 @@ import { JEST, batchedTests, testFiles } from './write-batches';
 const args = process.argv.slice(2);
 const runsEveryFile = args.every((arg) => arg === '--coverage');
 const batches = runsEveryFile ? batchedTests('batches', testFiles()) : [];
-const ALL_CASES = process.env.ALL_CASES ?? (runsEveryFile ? '0' : '1');
+const ALL_CASES = process.env.ALL_CASES ?? (args.length === 0 ? '0' : '1');
 
 const { status, error } = spawnSync(process.execPath, [JEST, '--ci', ...args, ...batches], {
   cwd: resolve(__dirname, '../..'),

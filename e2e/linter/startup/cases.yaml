@@ -1,4 +1,4 @@
-# Mistakes by rule, each with the keys that its fix replaces (see cases.ts). `npm test` checks the findings of all of them;
+# Mistakes by rule, each with the keys that its fix replaces (see cases.ts). `ALL_CASES=1 npm test` checks the findings of all of them;
 # `npm run test:all -- startup` runs those that have `shows` with the real server.
 
 env-reference-defined:
