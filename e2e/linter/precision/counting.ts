@@ -112,8 +112,9 @@ export function failuresOf(comparison: Comparison): string[] {
     ({ isMet }) => !isMet,
   );
   const failures = missed.map(({ title }) => `fewer than ${title}`);
-  if (comparison.unlabelled.length > 0)
+  if (comparison.unlabelled.length > 0) {
     failures.push('some findings have no label; see e2e/linter/precision/README.md');
+  }
   return failures;
 }
 

@@ -1,6 +1,5 @@
 import { Names, hostFqdn, peerFqdn, peerServiceName, podName, serviceFqdn, shortNames } from './names';
 import { stableId, stableUuid } from './stable-id';
-import { differsBySlip } from '../../text/nearest';
 
 /** A placeholder: `{fqdn}`, `{ordinal}`, `{ordinal+1}`; other braces stay as they are. */
 const PLACEHOLDER = /\{([a-zA-Z]+)([+-]\d+)?\}/g;
@@ -83,10 +82,13 @@ function isOfProgram(template: string, at: number, text: string): boolean {
 const DISTINCTIVE: readonly string[] = ['fqdn', 'ordinal', 'serviceFqdn', 'peerFqdn'];
 
 /** The texts in a file that are almost a placeholder, each with the placeholder that was probably meant. */
-export function mistypedPlaceholders(template: string): Map<string, string> {
+export function mistypedPlaceholders(
+  template: string,
+  isTypo: (word: string, other: string) => boolean,
+): Map<string, string> {
   const found = new Map<string, string>();
   for (const { 0: text, 1: word, 2: offset = '', index } of template.matchAll(/\{([a-zA-Z]+)( ?[+-] ?\d+)?\}/g)) {
-    const similar = DISTINCTIVE.find((each) => each === word || differsBySlip(each, word));
+    const similar = DISTINCTIVE.find((each) => each === word || isTypo(each, word));
     const meant = `{${similar}${offset.replace(/ /g, '')}}`;
     if (similar && meant !== text && !isOfProgram(template, index, text)) found.set(text, meant);
   }

@@ -13,6 +13,7 @@ import {
 import { normalPath } from '../../model/objects/mounts';
 import { addNew } from '../../model/values/collections';
 import { POD_FILES_SIZE, POD_FILE_PLACEHOLDER, POD_FILE_UNUSED } from '../../rules/rule';
+import { differsBySlip } from '../../text/nearest';
 import type * as kube from '../renderers/kubernetes';
 import type { StatefulIdentity } from '../stateful-identity';
 import type { PodFileOptions } from '../stateful-workload-props';
@@ -206,7 +207,9 @@ export class PodFiles {
 
 function typosIn(file: PodFile): DeclarationProblem[] {
   const templates = [file, ...(file.overrides ?? [])].map(({ template }) => textOf(template));
-  const typos = [...mistypedPlaceholders(templates.join('\n'))].filter(([text]) => !file.literals?.includes(text));
+  const typos = [...mistypedPlaceholders(templates.join('\n'), differsBySlip)].filter(
+    ([text]) => !file.literals?.includes(text),
+  );
   return typos.map(([text, meant]) => ({
     ruleId: POD_FILE_PLACEHOLDER,
     severity: 'warning',
