@@ -19,6 +19,7 @@ export const monitorScrapesOnce: Rule = {
   severity: 'warning',
   title: 'a ServiceMonitor that is meant for a StatefulSet reaches each of its pods through exactly one Service',
   source: 'prometheus-operator 6adcebc50 pkg/prometheus/promcfg.go (generateServiceMonitorConfig)',
+  dependsOn: ['Service.metadata.labels'],
   all: (all, report) => {
     const monitors = all.ofKind('ServiceMonitor').filter(isReadable);
     if (monitors.length === 0) return;
