@@ -5,11 +5,11 @@
  * `--packed` takes the wheel in dist/python instead of building one.
  */
 import * as fs from 'node:fs';
-import * as os from 'node:os';
 import * as path from 'node:path';
 import { transformSync } from 'esbuild';
 import { packedFile } from './release/packed-files';
-import { MINUTE, NO_UPGRADE_CHECK, expect, killRunning, run, succeed } from './user-start';
+import { MINUTE, NO_UPGRADE_CHECK, expect, run, succeed, workFolder } from './user-start';
+import { shared, slowTest } from '../harness/slow-test';
 
 const ROOT = path.resolve(__dirname, '../..');
 const EXAMPLE = path.join(ROOT, 'examples/python');
@@ -173,42 +173,27 @@ async function compareHundredCharts(work: string, interpreter: string): Promise<
   console.log(`  ${actual.manifests.size} manifests and ${actual.warnings.length} warnings are the same`);
 }
 
-async function main(args: readonly string[]): Promise<void> {
-  const keep = args.includes('--keep');
-  const work = fs.mkdtempSync(path.join(os.tmpdir(), 'python-'));
-  const cleanUp = () => (keep ? console.log(`kept ${work}`) : fs.rmSync(work, { recursive: true, force: true }));
-  for (const signal of ['SIGINT', 'SIGTERM'] as const) {
-    process.once(signal, () => {
-      killRunning();
-      cleanUp();
-      process.exit(1);
-    });
-  }
+function declareTests(work: string): void {
   const app = path.join(work, 'app');
-  try {
+  const python = shared(async () => {
     await findPython();
-    if (!args.includes('--packed')) await buildWheel();
-    console.log('pip installs the wheel');
-    const python = await install(app, packedFile('wheel'));
-    console.log('the app keeps its identities');
-    console.log(`  ${(await succeed(app, [python, '-m', 'pytest', '-q'], 2 * MINUTE)).trim().split('\n').at(-1)}`);
-    console.log('etcd and Redis are the bytes of TypeScript');
-    await compareExamples(app, python);
-    console.log('the programs of the guide and the package page run');
-    await runDocumentation(app, python);
-    console.log('an argument of a wrong type is named');
-    await refuseWrongTypes(app, python);
-    console.log('a server connects the Deployments of two lines of cdk8s-plus');
-    await connectOtherLines(app, python);
-    console.log('100 charts are written and judged as in TypeScript');
-    await compareHundredCharts(work, python);
-    console.log('all passed');
-  } finally {
-    cleanUp();
-  }
+    if (!process.argv.includes('--packed')) await buildWheel();
+    return install(app, packedFile('wheel'));
+  });
+
+  slowTest('pip installs the wheel', python);
+  slowTest('the app keeps its identities', async () =>
+    succeed(app, [await python(), '-m', 'pytest', '-q'], 2 * MINUTE),
+  );
+  slowTest('etcd and Redis are the bytes of TypeScript', async () => compareExamples(app, await python()));
+  slowTest('the programs of the guide and the package page run', async () => runDocumentation(app, await python()));
+  slowTest('an argument of a wrong type is named', async () => refuseWrongTypes(app, await python()));
+  slowTest('a server connects the Deployments of two lines of cdk8s-plus', async () => {
+    await connectOtherLines(app, await python());
+  });
+  slowTest('100 charts are written and judged as in TypeScript', async () => {
+    await compareHundredCharts(work, await python());
+  });
 }
 
-main(process.argv.slice(2)).catch((error) => {
-  console.error((error as Error).message);
-  process.exitCode = 1;
-});
+declareTests(workFolder('python'));

@@ -8,11 +8,11 @@
  * all of them, and `--keep` leaves the apps in place.
  */
 import * as fs from 'node:fs';
-import * as os from 'node:os';
 import * as path from 'node:path';
 import { expectGuardsToFail } from './template-guards';
-import { MINUTE, NO_UPGRADE_CHECK, expect, install, killRunning, offline, pack, run, succeed } from './user-start';
+import { MINUTE, NO_UPGRADE_CHECK, expect, install, offline, pack, run, succeed, workFolder } from './user-start';
 import { SERVERS } from '../../src/cli/templates';
+import { shared, slowTest } from '../harness/slow-test';
 
 const NAME = 'cdk8s-stateful';
 /** One server that needs no Secret, and one that does. */
@@ -68,39 +68,26 @@ async function build(app: string, compile: boolean): Promise<void> {
   expect(checked.startsWith('0 errors, 0 warnings, 0 infos: 1 StatefulSet'), 'check finds something', checked);
 }
 
-async function main(args: readonly string[]): Promise<void> {
+function declareTests(args: readonly string[]): void {
   const chosen = args.filter((arg) => !arg.startsWith('--'));
   const servers = args.includes('--all') ? SERVERS.map(({ id }) => id) : chosen.length > 0 ? chosen : USUAL;
-  const work = fs.mkdtempSync(path.join(os.tmpdir(), 'templates-'));
-  const cleanUp = () =>
-    args.includes('--keep') ? console.log(`kept ${work}`) : fs.rmSync(work, { recursive: true, force: true });
-  for (const signal of ['SIGINT', 'SIGTERM'] as const) {
-    process.once(signal, () => {
-      killRunning();
-      cleanUp();
-      process.exit(1);
-    });
-  }
-  try {
+  const work = workFolder('templates');
+  const installedCommand = shared(async () => {
     const command = path.join(work, 'command');
     await installCommand(command, await pack(work));
-    for (const [i, server] of servers.entries()) {
-      console.log(server);
+    return command;
+  });
+  for (const [i, server] of servers.entries()) {
+    slowTest(`the app of init ${server} passes the steps of its workflow`, async () => {
       const app = path.join(work, `my-${server}`);
-      await write(command, server, app);
+      await write(await installedCommand(), server, app);
       if (i === 0) await install(app);
       else fs.symlinkSync(path.join(work, `my-${servers[0]}`, 'node_modules'), path.join(app, 'node_modules'));
       await build(app, i === 0);
       const hasClaim = SERVERS.some(({ id, gibibytes }) => id === server && gibibytes !== undefined);
       if (i === 0 && hasClaim) await expectGuardsToFail(app);
-    }
-    console.log(`all passed: ${servers.join(', ')}`);
-  } finally {
-    cleanUp();
+    });
   }
 }
 
-main(process.argv.slice(2)).catch((error) => {
-  console.error((error as Error).message);
-  process.exitCode = 1;
-});
+declareTests(process.argv.slice(2));

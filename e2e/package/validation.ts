@@ -4,10 +4,10 @@
  * the app is synthesized as a Helm chart. `--keep` leaves the app in place.
  */
 import * as fs from 'node:fs';
-import * as os from 'node:os';
 import * as path from 'node:path';
 import { expectHelmCharts } from './helm-format';
-import { MINUTE, NO_UPGRADE_CHECK, createApp, expect, killRunning, pack, run, succeed } from './user-start';
+import { MINUTE, NO_UPGRADE_CHECK, createApp, expect, pack, run, succeed, workFolder } from './user-start';
+import { shared, slowTest } from '../harness/slow-test';
 
 /** An app that uses no construct of this library, like that of a new user. */
 const MAIN = `import { ApiObject, App, Chart } from 'cdk8s';
@@ -34,76 +34,60 @@ function write(app: string, clusterIP: string): void {
   fs.writeFileSync(path.join(app, 'main.ts'), MAIN.replace('CLUSTER_IP', JSON.stringify(clusterIP)));
 }
 
-async function main(keep: boolean): Promise<void> {
-  const work = fs.mkdtempSync(path.join(os.tmpdir(), 'validation-'));
+const installedApp = shared(async () => {
+  const work = workFolder('validation');
   const app = path.join(work, 'app');
-  const cleanUp = () => (keep ? console.log(`kept ${work}`) : fs.rmSync(work, { recursive: true, force: true }));
-  for (const signal of ['SIGINT', 'SIGTERM'] as const) {
-    process.once(signal, () => {
-      killRunning();
-      cleanUp();
-      process.exit(1);
-    });
-  }
-  try {
-    createApp(app, await pack(work));
-    await succeed(app, ['npm', 'install', '--no-audit', '--no-fund', '--prefer-offline'], 5 * MINUTE);
-    fs.appendFileSync(
-      path.join(app, 'cdk8s.yaml'),
-      [
-        'validations:',
-        '  - package: ./node_modules/cdk8s-stateful',
-        // Apps created before 0.5.0 have this version. cdk8s-cli does not check it if the package is given by its path.
-        '    version: 0.0.0',
-        '    class: ManifestValidation',
-        '    properties:',
-        "      kubernetesVersion: '1.31'",
-        '',
-      ].join('\n'),
-    );
-
-    console.log('a sound app passes, with its warnings in the report');
-    write(app, 'None');
-    const passed = await succeed(app, SYNTH, 3 * MINUTE);
-    for (const text of ['Performing validations', 'success', 'pdb-present (warning)', 'plain/set']) {
-      expect(passed.includes(text), `the report does not say ${text}`, passed);
-    }
-
-    console.log('an app with an error fails, and the report says where');
-    write(app, '10.0.0.7');
-    const refused = await run(app, SYNTH, 3 * MINUTE);
-    expect(refused.code !== 0, `cdk8s synth exited with ${refused.code}`, refused.output);
-    for (const text of [
-      `${RULE} (error)`,
-      'plain/service',
-      'Service spec.clusterIP (line ',
-      `/docs/rules/${RULE}.md`,
-    ]) {
-      expect(refused.output.includes(text), `the report does not say ${text}`, refused.output);
-    }
-    console.log(
-      refused.output
-        .split('\n')
-        .filter((line) => /\(error\)|spec\.clusterIP|Construct Path: plain\/service/.test(line))
-        .join('\n'),
-    );
-
-    console.log('the command finds the same in the manifests');
-    const checked = await run(app, ['npx', 'cdk8s-stateful', 'check', 'dist', '--min-severity', 'error'], MINUTE);
-    expect(
-      checked.code === 1 && checked.output.includes(`error ${RULE} Service prod/db-peers`),
-      `check exited with ${checked.code}`,
-      checked.output,
-    );
-
-    await expectHelmCharts(app);
-    console.log('all passed');
-  } finally {
-    cleanUp();
-  }
-}
-
-main(process.argv.includes('--keep')).catch((error) => {
-  console.error((error as Error).message);
-  process.exitCode = 1;
+  createApp(app, await pack(work));
+  await succeed(app, ['npm', 'install', '--no-audit', '--no-fund', '--prefer-offline'], 5 * MINUTE);
+  fs.appendFileSync(
+    path.join(app, 'cdk8s.yaml'),
+    [
+      'validations:',
+      '  - package: ./node_modules/cdk8s-stateful',
+      // Apps created before 0.5.0 have this version. cdk8s-cli does not check it if the package is given by its path.
+      '    version: 0.0.0',
+      '    class: ManifestValidation',
+      '    properties:',
+      "      kubernetesVersion: '1.31'",
+      '',
+    ].join('\n'),
+  );
+  return app;
 });
+
+slowTest('a sound app passes, with its warnings in the report', async () => {
+  const app = await installedApp();
+  write(app, 'None');
+  const passed = await succeed(app, SYNTH, 3 * MINUTE);
+  for (const text of ['Performing validations', 'success', 'pdb-present (warning)', 'plain/set']) {
+    expect(passed.includes(text), `the report does not say ${text}`, passed);
+  }
+});
+
+slowTest('an app with an error fails, and the report says where', async () => {
+  const app = await installedApp();
+  write(app, '10.0.0.7');
+  const refused = await run(app, SYNTH, 3 * MINUTE);
+  expect(refused.code !== 0, `cdk8s synth exited with ${refused.code}`, refused.output);
+  for (const text of [`${RULE} (error)`, 'plain/service', 'Service spec.clusterIP (line ', `/docs/rules/${RULE}.md`]) {
+    expect(refused.output.includes(text), `the report does not say ${text}`, refused.output);
+  }
+  console.log(
+    refused.output
+      .split('\n')
+      .filter((line) => /\(error\)|spec\.clusterIP|Construct Path: plain\/service/.test(line))
+      .join('\n'),
+  );
+});
+
+slowTest('the command finds the same in the manifests', async () => {
+  const app = await installedApp();
+  const checked = await run(app, ['npx', 'cdk8s-stateful', 'check', 'dist', '--min-severity', 'error'], MINUTE);
+  expect(
+    checked.code === 1 && checked.output.includes(`error ${RULE} Service prod/db-peers`),
+    `check exited with ${checked.code}`,
+    checked.output,
+  );
+});
+
+slowTest('the app can be synthesized as a Helm chart', async () => expectHelmCharts(await installedApp()));

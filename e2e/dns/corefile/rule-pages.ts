@@ -9,11 +9,10 @@ import { DNS_RULES } from '../../../src/rules/dns';
 import { CoreDns } from '../../harness/core-dns/core-dns';
 import { Answer } from '../../harness/core-dns/resolver';
 import { StubApi } from '../../harness/core-dns/stub-api';
-import { exitOnSignals } from '../../harness/process/on-signal';
 import { Run } from '../../harness/process/run';
 import { waitFor } from '../../harness/process/wait';
 import { atATime } from '../../linter/oracle/at-a-time';
-import { summary, table } from '../../linter/oracle/table';
+import { comparisonTest } from '../../linter/oracle/comparison-test';
 import { Part } from '../../linter/oracle/tally';
 
 const FOLDER = join(resolve(__dirname, '../../..'), 'docs/rules');
@@ -184,17 +183,8 @@ export async function provePages(run: Run, ids: readonly string[] = []): Promise
   };
 }
 
-async function main(ids: readonly string[]): Promise<void> {
-  exitOnSignals();
-  const run = new Run();
-  try {
-    const parts = [await provePages(run, ids), ...(ids.length === 0 ? [await proveVariants(run)] : [])];
-    for (const { failures } of parts) for (const failure of failures) console.log(failure);
-    console.log(`${table(parts)}\n\n${summary(parts)}`);
-    process.exitCode = parts.every(({ failed }) => failed === 0) ? 0 : 1;
-  } finally {
-    await run.stop();
-  }
+if (require.main === module) {
+  const ids = process.argv.slice(2);
+  comparisonTest('pages of rules', (run) => provePages(run, ids));
+  if (ids.length === 0) comparisonTest('rules and starts', proveVariants);
 }
-
-if (require.main === module) void main(process.argv.slice(2));

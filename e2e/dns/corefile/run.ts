@@ -15,9 +15,8 @@ import { startAll } from './starts';
 import { Trial, caseTrials, onlyNew, patchTrials } from './trials';
 import { goBinary } from '../../harness/build/go-binary';
 import { CoreDnsVersion, coreDns, coreDnsVersions } from '../../harness/build/programs';
-import { exitOnSignals } from '../../harness/process/on-signal';
 import { Run } from '../../harness/process/run';
-import { summary, table } from '../../linter/oracle/table';
+import { comparisonTest } from '../../linter/oracle/comparison-test';
 import { Part } from '../../linter/oracle/tally';
 
 const CURRENT = '1.15.0';
@@ -28,22 +27,8 @@ function positive(text: string): number {
   return Number(text);
 }
 
-/** Runs a part, and reports it as failed if it throws, so that the other parts still run. */
-async function attempt(name: string, part: () => Promise<Part | readonly Part[]>): Promise<Part[]> {
-  try {
-    return [await part()].flat();
-  } catch (error) {
-    return [{ name, passed: 0, failed: 1, detail: 'not run to its end', failures: [(error as Error).message] }];
-  }
-}
-
-async function compare(run: Run, count: number, seed: number): Promise<Part[]> {
-  const known = knownDirectives(goBinary(coreDns(CURRENT)));
-  const parser = new RealParser(run, goBinary({ module: 'e2e/dns/corefile/caddyfile', package: '.' }));
-  return [
-    ...(await attempt('texts read alike', () => compareReadings(parser, known, { count, seed }))),
-    ...(await attempt('edits read back', () => compareEdits(parser, { count, seed }))),
-  ];
+function realParser(run: Run): RealParser {
+  return new RealParser(run, goBinary({ module: 'e2e/dns/corefile/caddyfile', package: '.' }));
 }
 
 function ofVersions(trials: readonly Trial[], versions: readonly CoreDnsVersion[]): Trial[] {
@@ -69,45 +54,24 @@ async function startTexts(run: Run, versions: readonly CoreDnsVersion[]): Promis
   ];
 }
 
-async function start(run: Run, versions: readonly CoreDnsVersion[]): Promise<Part[]> {
-  return [
-    ...(await attempt('cases', () => startAll('cases', ofVersions(caseTrials(), versions), run))),
-    ...(await attempt('advised texts', () => startTexts(run, versions))),
-    ...(await attempt('problems at the start', () => proveStartProblems(run))),
-    ...(await attempt('behaviour of plugins', () => provePluginBehaviour(run))),
-    ...(await attempt('names that are searched', () => proveSearchedNames(run, versions))),
-    ...(await attempt('monitoring of a server block', () => proveMonitoredBlock(run, versions))),
-    ...(await attempt('pages of rules', () => provePages(run))),
-    ...(await attempt('rules and starts', () => proveVariants(run))),
-  ];
-}
+const { count, seed, oldVersions } = new Command('test:all corefile')
+  .option('--old-versions', 'also start older versions of CoreDNS')
+  .option('--count <number>', 'how many texts, and how many edits', positive, DEFAULT_COUNT)
+  .option('--seed <number>', 'what the texts are made from', positive, 1 + (Date.now() % 1e9))
+  .parse()
+  .opts<{ count: number; seed: number; oldVersions?: boolean }>();
+const chosenVersions = coreDnsVersions(oldVersions);
+for (const version of chosenVersions) goBinary(coreDns(version));
 
-async function partsOf(count: number, seed: number, versions: readonly CoreDnsVersion[]): Promise<Part[]> {
-  const run = new Run();
-  try {
-    for (const version of versions) goBinary(coreDns(version));
-    return [...(await compare(run, count, seed)), ...(await start(run, versions))];
-  } catch (error) {
-    return [
-      { name: 'building', passed: 0, failed: 1, detail: 'nothing was run', failures: [(error as Error).message] },
-    ];
-  } finally {
-    await run.stop();
-  }
-}
-
-async function main(): Promise<void> {
-  const { count, seed, oldVersions } = new Command('test:all corefile')
-    .option('--old-versions', 'also start older versions of CoreDNS')
-    .option('--count <number>', 'how many texts, and how many edits', positive, DEFAULT_COUNT)
-    .option('--seed <number>', 'what the texts are made from', positive, 1 + (Date.now() % 1e9))
-    .parse()
-    .opts<{ count: number; seed: number; oldVersions?: boolean }>();
-  const parts = await partsOf(count, seed, coreDnsVersions(oldVersions));
-  for (const { name, failures } of parts) for (const failure of failures) console.log(`${name}: ${failure}\n`);
-  console.log(`${table(parts)}\n\n${summary(parts)}`);
-  process.exitCode = parts.every(({ failed }) => failed === 0) ? 0 : 1;
-}
-
-exitOnSignals();
-void main();
+comparisonTest('texts read alike', (run) =>
+  compareReadings(realParser(run), knownDirectives(goBinary(coreDns(CURRENT))), { count, seed }),
+);
+comparisonTest('edits read back', (run) => compareEdits(realParser(run), { count, seed }));
+comparisonTest('cases', (run) => startAll('cases', ofVersions(caseTrials(), chosenVersions), run));
+comparisonTest('advised texts', (run) => startTexts(run, chosenVersions));
+comparisonTest('problems at the start', (run) => proveStartProblems(run));
+comparisonTest('behaviour of plugins', (run) => provePluginBehaviour(run));
+comparisonTest('names that are searched', (run) => proveSearchedNames(run, chosenVersions));
+comparisonTest('monitoring of a server block', (run) => proveMonitoredBlock(run, chosenVersions));
+comparisonTest('pages of rules', (run) => provePages(run));
+comparisonTest('rules and starts', (run) => proveVariants(run));

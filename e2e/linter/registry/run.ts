@@ -12,8 +12,7 @@ import { installPackages } from '../../harness/cluster/debian-packages';
 import { THIS_MACHINE, missingPackages } from '../../harness/cluster/requirements';
 import { Image } from '../../harness/images/image';
 import { freePort } from '../../harness/process/ports';
-import { Run } from '../../harness/process/run';
-import { exitWith } from '../../scenarios/result';
+import { shared, slowTest } from '../../harness/slow-test';
 
 const SECRET = 'a-token-in-a-variable';
 const PASSWD = 'root:x:0:0::/root:/bin/sh\nnobody:x:65534:65534::/:/bin/false\napp:x:10001:10002::/:/bin/false\n';
@@ -169,25 +168,11 @@ async function fill(registry: LocalRegistry, folder: string): Promise<void> {
   await registry.crane('index', 'append', '--manifest', arm, '--tag', name('team/arm-only:1'));
 }
 
-async function main(): Promise<number> {
+const filledSite = shared(async (run) => {
   installPackages(missingPackages(THIS_MACHINE, REGISTRY_PACKAGES));
-  const run = new Run();
-  try {
-    const site = new Site(await LocalRegistry.start(run, await freePort()), run.folder.path);
-    await fill(site.registry, site.folder);
-    let failed = 0;
-    for (const [title, test] of Object.entries(CASES)) {
-      console.log(title);
-      await test(site).catch((error: Error) => {
-        failed++;
-        console.log(`FAILED: ${error.message}\n`);
-      });
-    }
-    console.log(`${Object.keys(CASES).length - failed} passed, ${failed} failed`);
-    return failed === 0 ? 0 : 1;
-  } finally {
-    await run.stop();
-  }
-}
+  const site = new Site(await LocalRegistry.start(run, await freePort()), run.folder.path);
+  await fill(site.registry, site.folder);
+  return site;
+});
 
-exitWith(main());
+for (const [title, test] of Object.entries(CASES)) slowTest(title, async () => test(await filledSite()));

@@ -5,11 +5,11 @@
  */
 import { deepStrictEqual } from 'node:assert';
 import * as fs from 'node:fs';
-import * as os from 'node:os';
 import * as path from 'node:path';
 import { Yaml } from 'cdk8s';
+import { shared, slowTest } from '../../harness/slow-test';
 import { filledIn, pageBlock } from '../../scenarios/servers/page-commands';
-import { MINUTE, createApp, expect, install, killRunning, pack, run, succeed } from '../user-start';
+import { MINUTE, createApp, expect, install, pack, run, succeed, workFolder } from '../user-start';
 import { current } from '../user-start/apps';
 
 const OURS = 'cdk8s-plus-28';
@@ -57,19 +57,27 @@ async function installLine(app: string, tarball: string, versions: Readonly<Reco
   await install(app);
 }
 
-async function main(work: string): Promise<void> {
+const work = workFolder('plus-lines');
+const withOurLine = shared(async () => {
   const tarball = await pack(work);
   const usual = path.join(work, OURS);
   await installLine(usual, tarball, current(OURS));
   const expected = await synthesize(usual, OURS, 'servers', 'workload');
   const ofServers = expected.filter(({ metadata }: any) => metadata?.name !== 'queue');
+  return { tarball, expected, ofServers };
+});
 
-  for (const [line, version] of Object.entries(OTHER_LINES)) {
-    const app = path.join(work, line);
+for (const [line, version] of Object.entries(OTHER_LINES)) {
+  const app = path.join(work, line);
+
+  slowTest(`${line} ${version}: the server classes compile, and render the same objects`, async () => {
+    const { tarball, ofServers } = await withOurLine();
     await installLine(app, tarball, { [line]: version });
     deepStrictEqual(await synthesize(app, line, 'servers'), ofServers);
-    console.log(`${line} ${version}: the server classes compile, and render ${ofServers.length} objects alike`);
+  });
 
+  slowTest(`${line} ${version}: with the alias, so does StatefulWorkload`, async () => {
+    const { expected } = await withOurLine();
     if (line === 'cdk8s-plus-33') {
       writePrograms(app, line, ['workload']);
       const { output } = await run(app, COMPILE, 10 * MINUTE);
@@ -78,23 +86,5 @@ async function main(work: string): Promise<void> {
     const alias = filledIn(pageBlock('../guides/installing.md', 'alias'), '', { LINE: line });
     await succeed(app, ['sh', '-e', '-c', alias], 10 * MINUTE);
     deepStrictEqual(await synthesize(app, line, 'servers', 'workload'), expected);
-    console.log(`${line} ${version}: with the alias, so does StatefulWorkload`);
-  }
-  console.log('all passed');
-}
-
-const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'plus-lines-'));
-const cleanUp = () => fs.rmSync(folder, { recursive: true, force: true });
-for (const signal of ['SIGINT', 'SIGTERM'] as const) {
-  process.once(signal, () => {
-    killRunning();
-    cleanUp();
-    process.exit(1);
   });
 }
-main(folder)
-  .catch((error) => {
-    console.error((error as Error).message);
-    process.exitCode = 1;
-  })
-  .finally(cleanUp);

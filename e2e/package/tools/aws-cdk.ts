@@ -12,6 +12,7 @@ import { mockCloudFormation } from './cloudformation';
 import { Bucket, BucketCredentials, Corrections, Credentials, Postgres, RestoreSource } from '../../../src';
 import { SERVER_NAMES, type ServerName, declaredServer } from '../../../test/servers/every-class';
 import { cachedFolder, runTool } from '../../harness/build/cached-folder';
+import { shared, slowTest } from '../../harness/slow-test';
 
 const PACKAGES = ['aws-cdk-lib@2.278.0', 'constructs@10.5.1'];
 /** The resolver's package on PyPI contains its npm tarball, and is also available where a mirror of npm lacks it. */
@@ -137,44 +138,38 @@ function chartOfGuide(): Chart {
 const plainObjects = (name: ServerName, props: Props) => chartWith(name, props(OUTPUTS)).chart.toJson();
 const statefulSet = (objects: any[]) => objects.find(({ kind }) => kind === 'StatefulSet');
 
-function check(title: string, run: () => void): void {
-  run();
-  console.log(`passed  ${title}`);
+const cloudFormation = shared(() => mockCloudFormation({ deployed: OUTPUTS }));
+
+/** No test starts before the mock has replaced the AWS settings of this process. */
+function check(title: string, test: () => void): void {
+  slowTest(title, () => cloudFormation().then(test));
 }
 
-async function main(): Promise<void> {
-  await mockCloudFormation({ deployed: OUTPUTS });
-  for (const name of SERVER_NAMES) {
-    check(`the resolver gives ${name} its image`, () => {
-      const expected = { objects: plainObjects(name, withImage), warnings: [] };
-      assert.deepEqual(throughResolver('deployed', name, withImage), expected);
-    });
-  }
-  check('the resolver gives backups and a restore their bucket, and a repository gets the tag of the version', () => {
-    const expected = { objects: plainObjects('Postgres', withRestore), warnings: [] };
-    assert.deepEqual(throughResolver('deployed', 'Postgres', withRestore), expected);
-  });
-  check('the example of the guide gets its image and its bucket', () => {
-    const objects = chartOfGuide().toJson();
-    assert.equal(statefulSet(objects).spec.template.spec.containers[0].image, `${REPOSITORY}:17.11-trixie`);
-    assert.equal(objects.find(({ data }) => data?.BUCKET).data.BUCKET, 'acme-backups/production');
-  });
-  check('the synth only warns before the stack is deployed', () => {
-    assert.deepEqual(throughResolver('missing', 'Postgres', withBackups).warnings, ['image', 'backup.bucket.name']);
-  });
-  check('addCdk8sChart() applies the same objects as plain values give', () => {
-    assert.deepEqual(throughCluster(withBackups), { objects: plainObjects('Postgres', withBackups), warnings: [] });
-  });
-  check('addCdk8sChart() applies the same pods for a restore in every synth', () => {
-    const [first, second] = [throughCluster(withRestore), throughCluster(withRestore)];
-    assert.deepEqual(statefulSet(first.objects), statefulSet(second.objects));
-  });
-  check('addCdk8sChart() warns about an image that is a single token', () => {
-    assert.deepEqual(throughCluster(withImage).warnings, ['image']);
+for (const name of SERVER_NAMES) {
+  check(`the resolver gives ${name} its image`, () => {
+    const expected = { objects: plainObjects(name, withImage), warnings: [] };
+    assert.deepEqual(throughResolver('deployed', name, withImage), expected);
   });
 }
-
-main().catch((error) => {
-  console.error(error);
-  process.exitCode = 1;
+check('the resolver gives backups and a restore their bucket, and a repository gets the tag of the version', () => {
+  const expected = { objects: plainObjects('Postgres', withRestore), warnings: [] };
+  assert.deepEqual(throughResolver('deployed', 'Postgres', withRestore), expected);
+});
+check('the example of the guide gets its image and its bucket', () => {
+  const objects = chartOfGuide().toJson();
+  assert.equal(statefulSet(objects).spec.template.spec.containers[0].image, `${REPOSITORY}:17.11-trixie`);
+  assert.equal(objects.find(({ data }) => data?.BUCKET).data.BUCKET, 'acme-backups/production');
+});
+check('the synth only warns before the stack is deployed', () => {
+  assert.deepEqual(throughResolver('missing', 'Postgres', withBackups).warnings, ['image', 'backup.bucket.name']);
+});
+check('addCdk8sChart() applies the same objects as plain values give', () => {
+  assert.deepEqual(throughCluster(withBackups), { objects: plainObjects('Postgres', withBackups), warnings: [] });
+});
+check('addCdk8sChart() applies the same pods for a restore in every synth', () => {
+  const [first, second] = [throughCluster(withRestore), throughCluster(withRestore)];
+  assert.deepEqual(statefulSet(first.objects), statefulSet(second.objects));
+});
+check('addCdk8sChart() warns about an image that is a single token', () => {
+  assert.deepEqual(throughCluster(withImage).warnings, ['image']);
 });

@@ -12,6 +12,7 @@ import { RENOVATE_FILE, SERVERS, appFiles, serverNamed } from '../../../src/cli/
 import { type ServerName, renderedServer } from '../../../test/servers/every-class';
 import { condaPackages } from '../../harness/build/conda-packages';
 import { npmPackages } from '../../harness/build/npm-packages';
+import { shared, slowTest } from '../../harness/slow-test';
 import { MINUTE, offline, succeed } from '../user-start';
 
 /** Renovate needs a newer Node than this project. */
@@ -111,39 +112,44 @@ function expectHarmless(server: ServerName, from: string, to: string): void {
   assert.deepEqual([...concerns.map(({ message }) => message), ...notJudged], []);
 }
 
-async function main(): Promise<void> {
-  const offered = await updatesOf({
+const offeredUpdates = shared(() =>
+  updatesOf({
     ...Object.fromEntries(CASES.map(([, image, version], index) => [`${index}.ts`, declaration(image, version)])),
     ...Object.fromEntries(SERVERS.map(({ id }) => [`${id}.ts`, filesOfInit(id)['main.ts']])),
     'main.py': inPython('8.8.2'),
     'twice.ts': twice('8.8.2', '8.8.2'),
     'variable.ts': `// renovate: image=redis\nversion,\nother: '8.8.2',\n`,
     'compose.yaml': compose('8.8.2'),
-  });
-  for (const [index, [server, image, version, next]] of CASES.entries()) {
+  }),
+);
+
+for (const [index, [server, image, version, next]] of CASES.entries()) {
+  const name = `${server} ${version} gets ${next ?? 'no update'}`.replace(/(?<=sha256:\w{6})\w+/g, '…');
+  slowTest(name, async () => {
+    const offered = await offeredUpdates();
     const updates = offered(`${index}.ts`);
     assert.deepEqual(updates, next === undefined ? [] : [declaration(image, next)], `${version} gets ${updates}`);
     if (next !== undefined) expectHarmless(server, version, next);
-    console.log(`passed  ${server} ${version} gets ${next ?? 'no update'}`.replace(/(?<=sha256:\w{6})\w+/g, '…'));
-  }
+  });
+}
+
+slowTest('the main.ts of every app gets its patch release', async () => {
+  const offered = await offeredUpdates();
   for (const { id, repository, version } of SERVERS) {
     const [, , , next] = CASES.find(([, image, from]) => image === repository && from === version)!;
     assert.deepEqual(offered(`${id}.ts`), [filesOfInit(id)['main.ts'].replace(`'${version}'`, `'${next}'`)]);
   }
-  console.log('passed  the main.ts of every app gets its patch release');
+});
 
+slowTest('only the line after the comment changes, and other uses of an image keep their updates', async () => {
+  const offered = await offeredUpdates();
   assert.deepEqual(offered('main.py'), [inPython('8.8.3')]);
   assert.deepEqual(offered('twice.ts'), [twice('8.8.3', '8.8.2'), twice('8.8.2', '8.8.3')]);
   assert.deepEqual(offered('variable.ts'), []);
   assert.deepEqual(offered('compose.yaml'), [compose('8.10.0'), compose('9.0.0')]);
-  console.log('passed  only the line after the comment changes, and other uses of an image keep their updates');
+});
 
+slowTest('NATS does not get the digest of another variant', async () => {
   const withPins = await updatesOf({ 'nats.ts': declaration('nats', '2.14.5') }, 'docker:pinDigests');
   assert.deepEqual(withPins('nats.ts'), [declaration('nats', '2.14.6')]);
-  console.log('passed  NATS does not get the digest of another variant');
-}
-
-main().catch((error) => {
-  console.error(error);
-  process.exitCode = 1;
 });

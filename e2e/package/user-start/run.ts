@@ -16,7 +16,6 @@
  * `--packed` takes the tarball in dist/js instead of packing one.
  */
 import * as fs from 'node:fs';
-import * as os from 'node:os';
 import * as path from 'node:path';
 import {
   NO_UPGRADE_CHECK,
@@ -32,8 +31,10 @@ import {
 import { startFromGit, startOnEveryNode } from './empty-folder';
 import { pack, packNext, repository } from './packages';
 import { startPlatform } from './platform';
-import { MINUTE, ROOT, expect, killRunning, offline, run, succeed } from './processes';
+import { MINUTE, ROOT, expect, offline, run, succeed } from './processes';
 import { startByReadme } from './readme';
+import { workFolder } from './work-folder';
+import { selectTests, shared, slowTest } from '../../harness/slow-test';
 import { packedFile } from '../release/packed-files';
 
 const NAME = 'cdk8s-stateful';
@@ -118,50 +119,29 @@ function oldest(): Versions {
   );
 }
 
-async function main(args: readonly string[]): Promise<number> {
-  const work = fs.mkdtempSync(path.join(os.tmpdir(), 'user-start-'));
+function declareTests(args: readonly string[]): void {
+  const work = workFolder('user-start');
   const app = path.join(work, 'app');
-  const cleanUp = () =>
-    args.includes('--keep') ? console.log(`kept ${work}`) : fs.rmSync(work, { recursive: true, force: true });
-  for (const signal of ['SIGINT', 'SIGTERM'] as const) {
-    process.once(signal, () => {
-      killRunning();
-      cleanUp();
-      process.exit(1);
-    });
-  }
+  const tarball = shared(() => (args.includes('--packed') ? packedFile('tarball') : pack(work)));
+  const published = async (versions: Versions) => ({ tarball: await tarball(), name: NAME, plus: PLUS, versions });
 
-  const failed: string[] = [];
-  const chosen = args.filter((arg) => !arg.startsWith('--'));
-  const step = async (name: string, title: string, action: () => Promise<void>): Promise<void> => {
-    if (chosen.length > 0 && !chosen.includes(name)) return;
-    const start = performance.now();
-    console.log(`${name}: ${title}`);
-    try {
-      await action();
-      console.log(`  ${Math.round((performance.now() - start) / 1000)} s`);
-    } catch (e) {
-      failed.push(name);
-      console.error(`FAILED: ${name}: ${title}\n${(e as Error).message}`);
-    }
-  };
-
-  const tarball = args.includes('--packed') ? packedFile('tarball') : await pack(work);
-  const published = { tarball, name: NAME, plus: PLUS };
+  selectTests(args.filter((arg) => !arg.startsWith('--')).map((name) => `${name}:`));
   let text: string | undefined;
-  await step('readme', 'the commands of the README, in a clone', () =>
-    startByReadme(path.join(work, 'readme'), args.includes('--fresh') ? undefined : tarball),
+  slowTest('readme: the commands of the README, in a clone', async () =>
+    startByReadme(path.join(work, 'readme'), args.includes('--fresh') ? undefined : await tarball()),
   );
-  await step('tarball', 'the quick start in the app of cdk8s init', async () => {
-    text = await startInTemplate(app, { ...published, versions: current(PLUS) });
+  slowTest('tarball: the quick start in the app of cdk8s init', async () => {
+    text = await startInTemplate(app, await published(current(PLUS)));
     if (!process.env.USER_START_MAIN) await passOwnTest(app);
     await refuse(app);
   });
-  await step('oldest', 'the same with the oldest peers', async () => {
-    const same = await startInTemplate(app, { ...published, versions: oldest() });
+  slowTest('oldest: the same with the oldest peers', async () => {
+    const same = await startInTemplate(app, await published(oldest()));
     expect(text === undefined || text === same, 'the oldest peers render other bytes', same);
   });
-  await step('plus-33', 'cdk8s-stateful-33 in the app as cdk8s init gives it', async () => {
+  slowTest('plus-33: cdk8s-stateful-33 in the app as cdk8s init gives it', async () => {
+    // Packing the usual package also compiles the sources.
+    await tarball();
     const same = await startInTemplate(app, {
       tarball: await packNext(work),
       name: `${NAME}-33`,
@@ -170,14 +150,11 @@ async function main(args: readonly string[]): Promise<number> {
     });
     expect(text === undefined || text === same, 'cdk8s-plus-33 renders other bytes', same);
   });
-  await step('nodes', 'an empty folder, on each line of Node', () => startOnEveryNode(work, tarball));
-  await step('git', 'an empty folder, from the repository', async () => startFromGit(work, await repository(work)));
-  await step('platform', 'the platform template, by its README', () =>
-    startPlatform(path.join(work, 'platform'), tarball),
+  slowTest('nodes: an empty folder, on each line of Node', async () => startOnEveryNode(work, await tarball()));
+  slowTest('git: an empty folder, from the repository', async () => startFromGit(work, await repository(work)));
+  slowTest('platform: the platform template, by its README', async () =>
+    startPlatform(path.join(work, 'platform'), await tarball()),
   );
-  cleanUp();
-  console.log(failed.length === 0 ? 'all passed' : `failed: ${failed.join(', ')}`);
-  return failed.length === 0 ? 0 : 1;
 }
 
-void main(process.argv.slice(2)).then((code) => (process.exitCode = code));
+declareTests(process.argv.slice(2));

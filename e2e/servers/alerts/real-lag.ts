@@ -11,6 +11,8 @@ import { Run } from '../../harness/process/run';
 import { waitFor } from '../../harness/process/wait';
 import { linkFirstPlace, NOT_ROOT } from '../../linter/settings/postgres';
 
+type LagCase = Omit<AlertCase, 'description'>;
+
 /** The timeout in seconds. */
 const LIMIT = 120;
 export const POSTGRES_EXPORTER = 'prometheus-postgres-exporter';
@@ -26,7 +28,7 @@ interface Replication {
   readonly stall: () => Promise<unknown> | void;
 }
 
-export async function realPostgres(run: Run): Promise<AlertCase> {
+export async function realPostgres(run: Run): Promise<LagCase> {
   const installed = condaPackages('postgresql=17.10');
   linkFirstPlace(installed);
   const command = (program: string) => [...NOT_ROOT, join(installed, 'bin', program)];
@@ -57,10 +59,10 @@ export async function realPostgres(run: Run): Promise<AlertCase> {
       return waitFor('the pause', LIMIT, () => sql(standbyPort, 'SELECT pg_get_wal_replay_pause_state()') === 'paused');
     },
   });
-  return lagCase('standby of Postgres', postgres, series, { application_name: 'db-1' });
+  return lagCase(postgres, series, { application_name: 'db-1' });
 }
 
-export async function realRedis(run: Run): Promise<AlertCase> {
+export async function realRedis(run: Run): Promise<LagCase> {
   const bin = join(condaPackages('redis-server=8.8.0'), 'bin');
   const [primaryPort, replicaPort, exporterPort] = [await freePort(), await freePort(), await freePort()];
   const ask = (...args: string[]) => runTool(join(bin, 'redis-cli'), '-p', `${primaryPort}`, ...args);
@@ -83,7 +85,7 @@ export async function realRedis(run: Run): Promise<AlertCase> {
     isInSync: () => /state=online,offset=(\d+),[^]*master_repl_offset:\1\r/.test(ask('info', 'replication')),
     stall: () => replica.signal('SIGSTOP'),
   }).finally(() => replica.signal('SIGCONT'));
-  return lagCase('replica of Redis', redis, series, { pod: 'db-0', slave_ip: 'db-1' });
+  return lagCase(redis, series, { pod: 'db-0', slave_ip: 'db-1' });
 }
 
 /** Three scrapes, each held for 20 minutes: in sync, in sync after a write, and behind. */
@@ -113,9 +115,8 @@ async function scrape(port: number): Promise<Scrape> {
   );
 }
 
-function lagCase(replica: string, declare: AlertCase['declare'], scraped: Series, labels: object): AlertCase {
+function lagCase(declare: AlertCase['declare'], scraped: Series, labels: object): LagCase {
   return {
-    description: `a real ${replica} raises an alert once it has fallen behind, and none while it is idle or follows`,
     declare,
     series: { ...HEALTHY, ...scraped },
     firing: { '19m': [], '39m': [], '50m': [], '52m': [warning('ServerReplicaLagging', labels)] },

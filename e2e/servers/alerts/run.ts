@@ -12,8 +12,7 @@ import { helmBinary } from '../../harness/build/renderers';
 import { installPackages } from '../../harness/cluster/debian-packages';
 import { missingPackages, THIS_MACHINE } from '../../harness/cluster/requirements';
 import { KubernetesObject } from '../../harness/control-plane/resource-paths';
-import { exitOnSignals } from '../../harness/process/on-signal';
-import { Run } from '../../harness/process/run';
+import { selectTests, slowTest } from '../../harness/slow-test';
 
 /** Programs with their Debian packages. conda-forge's Prometheus has no promtool. */
 const PACKAGES = new Map([
@@ -35,42 +34,23 @@ function renderWithHelm(folder: string): void {
   runTool(helmBinary(), 'template', folder);
 }
 
-async function passes(description: string, check: () => unknown): Promise<boolean> {
-  try {
-    await check();
-    console.log(`passed: ${description}`);
-    return true;
-  } catch (error) {
-    console.log(`FAILED: ${description}\n${(error as Error).message}`);
-    return false;
-  }
+installPackages(missingPackages(THIS_MACHINE, PACKAGES));
+selectTests(process.argv.slice(2));
+
+for (const each of CASES) {
+  slowTest(each.description, ({ folder }) => runPromtool(folder.file('case'), ruleOf(each.declare), each));
 }
 
-async function main(): Promise<number> {
-  installPackages(missingPackages(THIS_MACHINE, PACKAGES));
-  const run = new Run();
-  try {
-    const cases = [...CASES, await realPostgres(run), await realRedis(run)];
-    const results = await Promise.all([
-      ...cases.map((each, index) =>
-        passes(each.description, () => runPromtool(run.folder.file(`case-${index}`), ruleOf(each.declare), each)),
-      ),
-      passes('Helm accepts the templates in the annotations', () => renderWithHelm(run.folder.file('chart'))),
-      passes('the CronJob counts a backup that the command of the guide starts', startBackupByHand),
-    ]);
-    const passed = results.filter(Boolean).length;
-    console.log(`${passed} passed, ${results.length - passed} failed`);
-    return passed === results.length ? 0 : 1;
-  } finally {
-    await run.stop();
-  }
+for (const [replica, measure] of Object.entries({
+  'standby of Postgres': realPostgres,
+  'replica of Redis': realRedis,
+})) {
+  const name = `a real ${replica} raises an alert once it has fallen behind, and none while it is idle or follows`;
+  slowTest(name, async (run) => {
+    const measured = await measure(run);
+    return runPromtool(run.folder.file('case'), ruleOf(measured.declare), measured);
+  });
 }
 
-exitOnSignals();
-main().then(
-  (status) => process.exit(status),
-  (error: Error) => {
-    console.error(`error: ${error.message}`);
-    process.exit(1);
-  },
-);
+slowTest('Helm accepts the templates in the annotations', ({ folder }) => renderWithHelm(folder.file('chart')));
+slowTest('the CronJob counts a backup that the command of the guide starts', startBackupByHand);

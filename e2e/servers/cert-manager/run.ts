@@ -13,6 +13,7 @@ import { Credentials, Metrics, Redis, StatefulWorkload, Tls } from '../../../src
 import { goSources } from '../../harness/build/go-binary';
 import { ControlPlane } from '../../harness/control-plane/control-plane';
 import { KubernetesObject } from '../../harness/control-plane/resource-paths';
+import { shared, slowTest } from '../../harness/slow-test';
 import { define, namespace } from '../../workload/gitops/set-up';
 
 function definition(module: string, path: string, file: string): KubernetesObject {
@@ -76,7 +77,7 @@ async function validateClass(plane: ControlPlane, tls: Tls, metrics: Metrics): P
   }
 }
 
-async function main(): Promise<void> {
+async function defineResources(plane: ControlPlane): Promise<void> {
   const certificates = definition(
     'e2e/harness/go/cert-manager',
     'github.com/cert-manager/cert-manager',
@@ -89,31 +90,35 @@ async function main(): Promise<void> {
       `example/prometheus-operator-crd/monitoring.coreos.com_${plural}.yaml`,
     ),
   );
-  const plane = await ControlPlane.start({ version: '1.34' });
-  try {
-    await define(plane, 'cert-manager.io/v1', [certificates]);
-    await define(plane, 'monitoring.coreos.com/v1', ofPrometheus);
-    console.log('the Certificate of the guide');
-    await validateGuide(plane);
-    console.log('the Certificate, the PodMonitor and the PrometheusRule of a class, without options and with all');
-    await validateClass(plane, Tls.fromIssuer('ca'), Metrics.podMonitor({ alerts: true }));
-    await validateClass(
-      plane,
-      Tls.fromIssuer('ca', {
-        kind: 'Issuer',
-        group: 'example.com',
-        dnsNames: ['redis.example.com'],
-        duration: Duration.days(30),
-      }),
-      Metrics.podMonitor({ labels: { release: 'main' }, interval: Duration.minutes(1), alerts: true }),
-    );
-  } finally {
-    await plane.stop();
-  }
-  console.log('3 passed, 0 failed');
+  await define(plane, 'cert-manager.io/v1', [certificates]);
+  await define(plane, 'monitoring.coreos.com/v1', ofPrometheus);
 }
 
-main().catch((error) => {
-  console.error(`error: ${error.message}`);
-  process.exitCode = 1;
+const emptyPlane = shared(
+  () => ControlPlane.start({ version: '1.34' }),
+  (plane) => plane.stop(),
+);
+const controlPlane = shared(async () => {
+  const plane = await emptyPlane();
+  await defineResources(plane);
+  return plane;
+});
+
+slowTest('the Certificate of the guide is valid', async () => validateGuide(await controlPlane()));
+
+slowTest('the Certificate, the PodMonitor and the PrometheusRule of a class are valid without options', async () => {
+  await validateClass(await controlPlane(), Tls.fromIssuer('ca'), Metrics.podMonitor({ alerts: true }));
+});
+
+slowTest('the Certificate, the PodMonitor and the PrometheusRule of a class are valid with all options', async () => {
+  await validateClass(
+    await controlPlane(),
+    Tls.fromIssuer('ca', {
+      kind: 'Issuer',
+      group: 'example.com',
+      dnsNames: ['redis.example.com'],
+      duration: Duration.days(30),
+    }),
+    Metrics.podMonitor({ labels: { release: 'main' }, interval: Duration.minutes(1), alerts: true }),
+  );
 });

@@ -5,6 +5,7 @@
  * If both parsers accept an input, they must read the same value. At most one in fifty damaged manifests may be
  * rejected by only one of them. `--seed N` repeats the same scalars and the same damage.
  */
+import { ok, strictEqual } from 'assert';
 import { readFileSync, writeFileSync } from 'fs';
 import { join, resolve } from 'path';
 import { parseArgs } from 'util';
@@ -13,6 +14,7 @@ import { Reading, kubectl } from './kubectl';
 import { ours } from './ours';
 import { FILES, TEXTS } from './texts';
 import { exampleManifests } from '../../../../scripts/docs/example-folders';
+import { slowTest } from '../../../harness/slow-test';
 
 const ROOT = resolve(__dirname, '../../../..');
 const RECORD = join(ROOT, 'test/model/yaml/kubectl.json');
@@ -125,34 +127,35 @@ function damaged(): fc.Arbitrary<string> {
     .map(([text, damages]) => apply(text, damages));
 }
 
-function main({ write, seed }: { readonly write: boolean; readonly seed: number }): number {
-  console.log(`seed ${seed}`);
-  const texts = Object.values(TEXTS);
-  if (write) {
-    const given = [...Object.entries(TEXTS), ...Object.entries(FILES)];
-    const readings = kubectl(given.map(([, file]) => file));
-    const record = given.map(([name, file], i) => ({
-      name,
-      ...(typeof file === 'string' ? { text: file } : { base64: file.toString('base64') }),
-      documents: readings[i].documents,
-      refused: readings[i].error !== undefined,
-    }));
-    writeFileSync(RECORD, `${JSON.stringify(record, undefined, 2)}\n`);
-    console.log(`written: ${record.length} readings`);
-  }
-  const written = compare('texts', texts);
-  const files = compare('files', Object.values(FILES));
-  const scalars = compare('scalars', fc.sample(entry, { numRuns: SCALARS, seed }));
-  const manifests = compare('damaged manifests', fc.sample(damaged(), { numRuns: DAMAGED, seed }));
-  const apart = (counts: Record<Difference, number>) =>
-    counts.value + counts['refused by us'] + counts['refused by kubectl'];
-  const failed =
-    apart(written) > 0 || apart(files) > 0 || apart(scalars) > 0 || manifests.value > 0 || apart(manifests) > TOLERATED;
-  console.log(failed ? 'FAILED' : 'agreed');
-  return failed ? 1 : 0;
+function recordReadings(): void {
+  const given = [...Object.entries(TEXTS), ...Object.entries(FILES)];
+  const readings = kubectl(given.map(([, file]) => file));
+  const record = given.map(([name, file], i) => ({
+    name,
+    ...(typeof file === 'string' ? { text: file } : { base64: file.toString('base64') }),
+    documents: readings[i].documents,
+    refused: readings[i].error !== undefined,
+  }));
+  writeFileSync(RECORD, `${JSON.stringify(record, undefined, 2)}\n`);
+  console.log(`written: ${record.length} readings`);
 }
 
-const {
-  values: { write, seed },
-} = parseArgs({ options: { write: { type: 'boolean', default: false }, seed: { type: 'string' } } });
-process.exitCode = main({ write, seed: Number(seed ?? Math.floor(Math.random() * 2 ** 31)) });
+function expectAgreement(counts: Record<Difference, number>, toleratedRefusals = 0): void {
+  strictEqual(counts.value, 0, `${counts.value} inputs are read as different values`);
+  const refusals = counts['refused by us'] + counts['refused by kubectl'];
+  ok(refusals <= toleratedRefusals, `${refusals} inputs are refused by only one parser`);
+}
+
+const { values: options } = parseArgs({ options: { write: { type: 'boolean' }, seed: { type: 'string' } } });
+const seed = Number(options.seed ?? Math.floor(Math.random() * 2 ** 31));
+console.log(`seed ${seed}`);
+if (options.write) recordReadings();
+
+slowTest('texts are read as kubectl reads them', () => expectAgreement(compare('texts', Object.values(TEXTS))));
+slowTest('files are read as kubectl reads them', () => expectAgreement(compare('files', Object.values(FILES))));
+slowTest('scalars are read as kubectl reads them', () => {
+  expectAgreement(compare('scalars', fc.sample(entry, { numRuns: SCALARS, seed })));
+});
+slowTest('damaged manifests are read as kubectl reads them, apart from a few refusals', () => {
+  expectAgreement(compare('damaged manifests', fc.sample(damaged(), { numRuns: DAMAGED, seed })), TOLERATED);
+});
