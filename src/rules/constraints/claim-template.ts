@@ -1,6 +1,7 @@
 import { BY_RECREATING } from '../safe-fixes';
 import { CLAIM, among, claimAt, constraintRule, isFilled } from './rows';
 import { isDnsLabel, isDnsSubdomain } from '../../model/identity/dns-names';
+import { oncePerInput } from '../../model/objects/per-container';
 import { type Json, isSet, map, shown, text } from '../../model/values/json';
 import { parseQuantity } from '../../model/values/quantity';
 import { explained, causing } from '../../text/message';
@@ -117,16 +118,20 @@ export const vctVolumeMode = constraintRule({
   ],
 });
 
+const staticVolumesIn = oncePerInput((all) => {
+  const volumes = all.ofKind('PersistentVolume');
+  return {
+    hasOneWithoutClass: volumes.some(({ spec }) => !spec?.storageClassName),
+    reservedClaims: new Set(volumes.map(({ spec }) => spec?.claimRef?.name)),
+  };
+});
+
 /** Whether `storageClassName: ""` looks intended: the PVC selects its volume, or a PersistentVolume has no class or is reserved for it. */
 function hasStaticVolumes({ parent, set }: FieldContext): boolean {
   const index = set!.claims.findIndex((claim) => claim?.spec === parent);
   const firstClaim = set!.claimName(set!.claimNameAt(index), set!.start);
-  return (
-    Boolean(parent.selector || parent.volumeName) ||
-    set!.all
-      .ofKind('PersistentVolume')
-      .some(({ spec }) => !spec?.storageClassName || spec.claimRef?.name === firstClaim)
-  );
+  const { hasOneWithoutClass, reservedClaims } = staticVolumesIn(set!.all);
+  return Boolean(parent.selector || parent.volumeName) || hasOneWithoutClass || reservedClaims.has(firstClaim);
 }
 
 export const vctStorageClassName = constraintRule({
