@@ -1,4 +1,5 @@
 // What the slow tests add to node:test. docs/contributing/slow-tests.md shows how to use it.
+import { fail } from 'assert';
 import { readdirSync } from 'fs';
 import { TestContext, after, test } from 'node:test';
 import { setImmediate } from 'timers/promises';
@@ -7,6 +8,8 @@ import { Run } from './process/run';
 
 let selection: readonly string[] = [];
 const declaredNames: string[] = [];
+/** The runs of the `shared()` servers that have started and not yet stopped. */
+const sharedRuns = new Set<Run>();
 
 /** Limits the run to the tests whose names contain one of these texts. Call it before the first `slowTest()`. */
 export function selectTests(texts: readonly string[]): void {
@@ -33,12 +36,28 @@ export function slowTest(name: string, body: (run: Run, context: TestContext) =>
     try {
       await body(run, context);
     } catch (error) {
-      const hasLogs = readdirSync(run.folder.file('logs')).length > 0;
-      if (hasLogs) context.diagnostic(`The logs are in ${run.folder.keepLogs()}`);
+      for (const each of [run, ...sharedRuns]) keepLogs(each, context);
       throw error;
     } finally {
       await run.stop();
     }
+  });
+}
+
+export interface FinishedCase {
+  readonly name: string;
+  /** What was observed or measured. */
+  readonly seen: string;
+  readonly passed: boolean;
+  /** Why the case failed. */
+  readonly why?: string;
+}
+
+/** Reports a result as a subtest. This is for cases that must run together, such as those that share a long wait. */
+export async function reportCase(context: TestContext, { name, seen, passed, why }: FinishedCase): Promise<void> {
+  await context.test(name, (subtest) => {
+    if (seen !== '') subtest.diagnostic(seen);
+    if (!passed) fail(why);
   });
 }
 
@@ -56,15 +75,22 @@ export function shared<T>(start: (run: Run) => T | Promise<T>, stop?: (value: T)
       // If the start has failed, the tests have already reported that.
       await started?.then(stop, () => undefined);
     } finally {
+      if (run) sharedRuns.delete(run);
       await run?.stop();
     }
   };
   after(() => release().catch(failRun));
   return () => {
     run ??= new Run();
+    sharedRuns.add(run);
     started ??= Promise.resolve(run).then(start);
     return started;
   };
+}
+
+function keepLogs({ folder }: Run, context: TestContext): void {
+  const hasLogs = readdirSync(folder.file('logs')).length > 0;
+  if (hasLogs) context.diagnostic(`The logs are in ${folder.keepLogs()}`);
 }
 
 /** If a top-level `after()` throws, Node 20 prints nothing, skips the later hooks and exits with 0. */

@@ -1,11 +1,11 @@
 import { spawnSync } from 'child_process';
-import { existsSync } from 'fs';
+import { existsSync, readFileSync, rmSync } from 'fs';
 import { join } from 'path';
 import { buildSync } from 'esbuild';
 
 /** Runs a file of slow tests in its own process, because node:test sets the exit code. */
 function runFile(source: string): { status: number | null; output: string; events: string[] } {
-  const contents = `import { selectTests, shared, slowTest } from './slow-test';
+  const contents = `import { reportCase, selectTests, shared, slowTest } from './slow-test';
     const event = (text) => console.error('event ' + text);
     ${source}`;
   const stdin = { contents, resolveDir: join(__dirname, '../../e2e/harness') };
@@ -35,6 +35,30 @@ describe('a file of slow tests', () => {
     const result = runFile(`
       slowTest('first', shared((run) => { run.processes.start('server', 'sleep', ['600']); throw new Error('no port'); }));`);
     expect(result).toMatchObject({ status: 1, output: expect.stringContaining('no port') });
+  });
+
+  test('keeps the logs of a shared server if a test fails', () => {
+    const { output } = runFile(`
+      const server = shared(({ folder }) => require('fs').writeFileSync(folder.file('logs', 'server.log'), 'disk full'));
+      slowTest('first', async () => { await server(); throw new Error('wrong'); });`);
+    const [, kept] = /The logs are in (.+)/.exec(output)!;
+    expect(readFileSync(join(kept, 'server.log'), 'utf8')).toBe('disk full');
+    rmSync(kept, { recursive: true });
+  });
+
+  test.each([
+    [0, true],
+    [1, false],
+  ])('reports all cases that ran together, and exits with %i if the first has passed: %s', (status, passed) => {
+    const result = runFile(`
+      slowTest('delays', (_, context) => Promise.all([
+        reportCase(context, { name: 'kubeadm', seen: 'after 30 s', passed: ${passed}, why: 'too late' }),
+        reportCase(context, { name: 'k3s', seen: 'after 1 s', passed: true }),
+      ]));`);
+    expect(result).toMatchObject({
+      status,
+      output: expect.stringMatching(/kubeadm[^]*after 30 s[^]*k3s[^]*after 1 s/),
+    });
   });
 
   test('refuses a selection that matches no test', () => {

@@ -46,6 +46,8 @@ export class NodeHeartbeat {
       // A failed renewal is harmless, because the next one follows in time.
       this.kubelet.patch(`${LEASES}/${this.node}`, { spec: { renewTime: microTime() } }).catch(() => undefined);
     }, EVERY * 1000);
+    // A test that fails before it has stopped its kubelet must still end.
+    this.timer.unref();
   }
 
   public stop(): void {
