@@ -64,10 +64,14 @@ slowTest('a sound app passes, with its warnings in the report', async () => {
   }
 });
 
-slowTest('an app with an error fails, and the report says where', async () => {
-  const app = await installedApp();
+/** Synthesizes the app with a Service that is not headless. */
+function synthesizeWithError(app: string): ReturnType<typeof run> {
   write(app, '10.0.0.7');
-  const refused = await run(app, SYNTH, 3 * MINUTE);
+  return run(app, SYNTH, 3 * MINUTE);
+}
+
+slowTest('an app with an error fails, and the report says where', async () => {
+  const refused = await synthesizeWithError(await installedApp());
   expect(refused.code !== 0, `cdk8s synth exited with ${refused.code}`, refused.output);
   for (const text of [`${RULE} (error)`, 'plain/service', 'Service spec.clusterIP (line ', `/docs/rules/${RULE}.md`]) {
     expect(refused.output.includes(text), `the report does not say ${text}`, refused.output);
@@ -82,6 +86,7 @@ slowTest('an app with an error fails, and the report says where', async () => {
 
 slowTest('the command finds the same in the manifests', async () => {
   const app = await installedApp();
+  await synthesizeWithError(app);
   const checked = await run(app, ['npx', 'cdk8s-stateful', 'check', 'dist', '--min-severity', 'error'], MINUTE);
   expect(
     checked.code === 1 && checked.output.includes(`error ${RULE} Service prod/db-peers`),

@@ -69,15 +69,17 @@ const withOurLine = shared(async () => {
 
 for (const [line, version] of Object.entries(OTHER_LINES)) {
   const app = path.join(work, line);
+  const installed = shared(async () => installLine(app, (await withOurLine()).tarball, { [line]: version }));
 
   slowTest(`${line} ${version}: the server classes compile, and render the same objects`, async () => {
-    const { tarball, ofServers } = await withOurLine();
-    await installLine(app, tarball, { [line]: version });
+    const { ofServers } = await withOurLine();
+    await installed();
     deepStrictEqual(await synthesize(app, line, 'servers'), ofServers);
   });
 
   slowTest(`${line} ${version}: with the alias, so does StatefulWorkload`, async () => {
     const { expected } = await withOurLine();
+    await installed();
     if (line === 'cdk8s-plus-33') {
       writePrograms(app, line, ['workload']);
       const { output } = await run(app, COMPILE, 10 * MINUTE);
