@@ -5,11 +5,13 @@
  * Only the tests that import cdk8s-plus, directly or not, can have another result, so only those run. By default, it
  * checks the types and runs the tests of rendering, which is quick. `--rest` runs the others. Other arguments are passed to jest.
  */
+import { strictEqual } from 'node:assert';
 import { spawnSync } from 'node:child_process';
 import * as fs from 'node:fs';
 import * as path from 'node:path';
 import type { TestFile } from '../../scripts/test/batches';
 import { batchedTests, testFiles } from '../../scripts/test/write-batches';
+import { slowTest } from '../harness/slow-test';
 
 const PUBLISHED = 'cdk8s-plus-28';
 const NEXT = 'cdk8s-plus-33';
@@ -68,31 +70,26 @@ function testsRendering({ path: file, text }: TestFile): boolean {
   return /^test\/(workload\/parts|examples)\//.test(file) || text.includes('.toMatchSnapshot(');
 }
 
-/** Ends the process at the first failure. */
-function step(title: string, bin: string, args: string[], minutes: number): void {
-  console.log(title);
+function expectSuccess(bin: string, args: string[], minutes: number): void {
   const { status, error } = spawnSync(process.execPath, [path.join(MODULES, bin), ...args], {
     cwd: ROOT,
     stdio: 'inherit',
     timeout: minutes * 60_000,
   });
-  if (status === 0) return;
-  console.error(`FAILED: ${title}${error ? `: ${error.message}` : ''}`);
-  process.exit(status ?? 1);
+  if (error) throw error;
+  strictEqual(status, 0, `${bin} exited with ${status}`);
 }
 
 const { version } = JSON.parse(fs.readFileSync(path.join(MODULES, NEXT, 'package.json'), 'utf8'));
-console.log(`${PUBLISHED} replaced by ${NEXT} ${version}`);
 const isRest = process.argv.includes('--rest');
 const forJest = process.argv.slice(2).filter((arg) => arg !== '--rest');
 const tests = testFiles(['--findRelatedTests', ...importing()]).filter((file) => testsRendering(file) !== isRest);
 if (!isRest) {
-  step('type-check src and test', '@typescript/native-preview/bin/tsgo', ['--noEmit', '-p', typecheckConfig()], 5);
+  slowTest(`src and test pass the type check with ${NEXT} ${version}`, () => {
+    expectSuccess('@typescript/native-preview/bin/tsgo', ['--noEmit', '-p', typecheckConfig()], 5);
+  });
 }
-step(
-  'test',
-  'jest/bin/jest.js',
-  ['--ci', '--config', jestConfig(), ...forJest, ...batchedTests('plus-next', tests)],
-  20,
-);
-console.log(`${tests.length} test files pass on ${NEXT} ${version}`);
+slowTest(`${tests.length} test files pass with ${NEXT} ${version}`, () => {
+  const args = ['--ci', '--config', jestConfig(), ...forJest, ...batchedTests('plus-next', tests)];
+  expectSuccess('jest/bin/jest.js', args, 20);
+});

@@ -4,7 +4,7 @@ import { added, AT_ONCE, FIVE_SECONDS, HALF_A_MINUTE, ONE_SECOND } from '../../e
 import { CASES, exampleCases, TOO_OLD, unmeasured } from '../../e2e/dns/delays/cases';
 import { DISABLE_BOTH, fixedDns } from '../../e2e/dns/delays/fix';
 import { ALL_KEPT } from '../../e2e/dns/delays/other-names';
-import { failed, judged, summary, table } from '../../e2e/dns/delays/result';
+import { asFinishedCase, failed, judged } from '../../e2e/dns/delays/result';
 import { lateSets } from '../../e2e/dns/delays/stateful-sets';
 import { StubUpstream } from '../../e2e/dns/delays/stub-upstream';
 import { applied } from '../../e2e/harness/core-dns/applied';
@@ -420,20 +420,25 @@ describe('judging a DNS measurement', () => {
     expect(added(ONE_SECOND, ONE_SECOND)).toEqual({ least: 0, most: 3 });
   });
 
-  test('prints an aligned table, with the reason below each failed row', () => {
+  test('reports the delays of each case, and why a case has failed', () => {
     const results = [
       judged(promise, measured),
       judged({ ...promise, fix: 'disable denial' }, { ...measured, newName: 12 }),
       failed(named, new Error('no answer')),
     ];
-    expect(`\n${table(results)}\n${summary(results)}\n`).toBe(`
-text     CoreDNS  fix             new name s  changed address s  bounds s        other names  verdict
-kubeadm  1.15.0   none                  0.50              29.90  <= 1; 20 to 31  kept         passed
-kubeadm  1.15.0   disable denial       12.00              29.90  <= 1; 20 to 31  kept         FAILED
-    new name: 12.00 s, and not <= 1
-kubeadm  1.15.0   none                     -                  -                               FAILED
-    no answer
-1 passed, 2 failed
-`);
+    expect(results.map(asFinishedCase)).toEqual([
+      {
+        name: 'kubeadm 1.15.0 none',
+        seen: 'new name: 0.50 s, changed address: 29.90 s, expected: <= 1; 20 to 31, other names: kept',
+        passed: true,
+      },
+      {
+        name: 'kubeadm 1.15.0 disable denial',
+        seen: 'new name: 12.00 s, changed address: 29.90 s, expected: <= 1; 20 to 31, other names: kept',
+        passed: false,
+        why: 'new name: 12.00 s, and not <= 1',
+      },
+      { name: 'kubeadm 1.15.0 none', seen: '', passed: false, why: 'no answer' },
+    ]);
   });
 });

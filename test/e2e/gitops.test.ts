@@ -9,7 +9,7 @@ import { fate, uids } from '../../e2e/workload/gitops/fate';
 import { lastWritten } from '../../e2e/workload/gitops/flux';
 import { assertLoopbackAlone } from '../../e2e/workload/gitops/loopback-alone';
 import { Repository } from '../../e2e/workload/gitops/repository';
-import { failed, result, summary, table } from '../../e2e/workload/gitops/result';
+import { failed, result } from '../../e2e/workload/gitops/result';
 
 describe('the Argo CD driver of the GitOps tests', () => {
   const synced = { sync: { status: 'Synced', revision: 'abc' }, operationState: { phase: 'Succeeded' } };
@@ -147,7 +147,7 @@ describe('the Git repository of the GitOps tests', () => {
 describe('the results of the GitOps tests', () => {
   const named = { name: 'out-untracked', subject: 'untracked: true', what: 'taken out of the repository' };
 
-  test('are printed as an aligned table, with the reason below each failed row', () => {
+  test('say what was seen, and why a case has failed', () => {
     const results = [
       result({ ...named, subject: 'default' }, 'claims deleted, pods deleted', []),
       result(named, 'claims deleted, pods deleted', [
@@ -156,14 +156,10 @@ describe('the results of the GitOps tests', () => {
       ]),
       failed(named, new Error('no answer')),
     ];
-    expect(`\n${table(results)}\n${summary(results)}\n`).toBe(`
-                 what happens to it           seen                          verdict
-default          taken out of the repository  claims deleted, pods deleted  passed
-untracked: true  taken out of the repository  claims deleted, pods deleted  FAILED
-    claims are deleted, and not kept; pods are deleted, and not kept
-untracked: true  taken out of the repository  -                             FAILED
-    no answer
-1 passed, 2 failed
-`);
+    expect(results.map(({ seen, passed, why }) => [seen, passed, why])).toEqual([
+      ['claims deleted, pods deleted', true, undefined],
+      ['claims deleted, pods deleted', false, 'claims are deleted, and not kept; pods are deleted, and not kept'],
+      ['-', false, 'no answer'],
+    ]);
   });
 });

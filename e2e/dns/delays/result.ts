@@ -1,8 +1,9 @@
 import { Bound, boundText, within } from './bound';
 import { Promised } from './dns-case';
 import { OtherNames, otherNamesText } from './other-names';
+import type { FinishedCase } from '../../harness/slow-test';
 
-/** One line of the table. */
+/** One line of the table in docs/measured/dns.md. */
 export interface Result {
   readonly text: string;
   readonly coreDns: string;
@@ -61,37 +62,12 @@ export function failed({ text, version, fix }: Named, error: Error): Result {
   return { text, coreDns: version, fix, bounds: '', others: '', passed: false, why: error.message };
 }
 
-const HEAD = ['text', 'CoreDNS', 'fix', 'new name s', 'changed address s', 'bounds s', 'other names', 'verdict'];
-/** The columns with numbers, which are aligned to the right. */
-const RIGHT = [3, 4];
-
-/** The results as an aligned table, with the reason below each failed row. */
-export function table(results: readonly Result[]): string {
-  const seconds = (value: number | undefined) => value?.toFixed(2) ?? '-';
-  const rows = results.map((row) => [
-    row.text,
-    row.coreDns,
-    row.fix,
-    seconds(row.newName),
-    seconds(row.changedAddress),
-    row.bounds,
-    row.others,
-    row.passed ? 'passed' : 'FAILED',
-  ]);
-  const widths = HEAD.map((title, at) => Math.max(title.length, ...rows.map((row) => row[at].length)));
-  const line = (cells: readonly string[]) =>
-    cells
-      .map((cell, at) => (RIGHT.includes(at) ? cell.padStart(widths[at]) : cell.padEnd(widths[at])))
-      .join('  ')
-      .trimEnd();
-  return [
-    line(HEAD),
-    ...rows.flatMap((row, at) => [line(row), ...(results[at].why ? [`    ${results[at].why}`] : [])]),
-  ].join('\n');
-}
-
-/** The line that counts the passed and failed cases. */
-export function summary(results: readonly Result[]): string {
-  const passed = results.filter((each) => each.passed).length;
-  return `${passed} passed, ${results.length - passed} failed`;
+export function asFinishedCase(result: Result): FinishedCase {
+  const { text, coreDns, fix, newName, changedAddress, bounds, others, passed, why } = result;
+  const seen: string[] = [];
+  if (newName !== undefined) seen.push(`new name: ${newName.toFixed(2)} s`);
+  if (changedAddress !== undefined) seen.push(`changed address: ${changedAddress.toFixed(2)} s`);
+  if (bounds !== '') seen.push(`expected: ${bounds}`);
+  if (others !== '') seen.push(`other names: ${others}`);
+  return { name: `${text} ${coreDns} ${fix}`, seen: seen.join(', '), passed, why };
 }

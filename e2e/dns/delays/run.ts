@@ -1,4 +1,5 @@
 import { readFileSync, writeFileSync } from 'fs';
+import type { TestContext } from 'node:test';
 import { availableParallelism, platform } from 'os';
 import { join } from 'path';
 import { Command, Option } from 'commander';
@@ -7,12 +8,12 @@ import { CASES, exampleCases, TOO_OLD } from './cases';
 import { DnsCase } from './dns-case';
 import { measureAll, Watched } from './measure';
 import { OWNERS_TEXT, ownersOfKeys } from './owners';
-import { failed, Result, summary, table } from './result';
+import { asFinishedCase, failed, Result } from './result';
 import { Session } from './session';
 import { lateSets, setOfManifest } from './stateful-sets';
 import { goBinary } from '../../harness/build/go-binary';
 import { CoreDnsVersion, coreDns, coreDnsVersions } from '../../harness/build/programs';
-import { exitOnSignals } from '../../harness/process/on-signal';
+import { reportCase, slowTest } from '../../harness/slow-test';
 
 const EXAMPLE = join(__dirname, '../../../examples/coredns-negative-cache');
 /** The StatefulSet whose names no fix targets, which shows the side effects of a fix. */
@@ -95,7 +96,7 @@ interface Options {
   readonly oldVersions?: boolean;
 }
 
-async function main({ json, only, oldVersions }: Options): Promise<void> {
+async function measureDelays(context: TestContext, { json, only, oldVersions }: Options): Promise<void> {
   if (platform() !== 'linux') {
     throw new Error(
       `Linux is needed here, and this is ${platform()}: the processes are ended by their groups, and addresses are those of its loopback`,
@@ -104,12 +105,11 @@ async function main({ json, only, oldVersions }: Options): Promise<void> {
   const start = performance.now();
   const versions = coreDnsVersions(oldVersions);
   const { kubernetes, results, owners } = await run(only, versions);
-  const all = [...results, ...owners];
   const seconds = Math.round((performance.now() - start) / 1000);
-  console.log(
-    `Kubernetes ${kubernetes}; seconds from the endpoint in the API to the first answer with its address; ${seconds} s in all\n`,
+  context.diagnostic(
+    `Kubernetes ${kubernetes}; a delay lasts from the endpoint in the API to the first answer with its address`,
   );
-  console.log(`${table(all)}\n`);
+  for (const result of [...results, ...owners]) await reportCase(context, asFinishedCase(result));
   if (json) {
     const machine = { node: process.version, cpus: availableParallelism() };
     writeFileSync(
@@ -117,19 +117,12 @@ async function main({ json, only, oldVersions }: Options): Promise<void> {
       `${JSON.stringify({ date: new Date().toISOString(), kubernetes, coreDns: versions, ...machine, seconds, results, owners }, undefined, 2)}\n`,
     );
   }
-  console.log(summary(all));
-  process.exitCode = all.every(({ passed }) => passed) ? 0 : 1;
 }
 
-exitOnSignals();
 const options = new Command('test:all dns')
   .description('Measures how long names of StatefulSets do not resolve, on a real control plane with real CoreDNS.')
   .addOption(new Option('--json <file>', 'write the results of all versions of CoreDNS').implies({ oldVersions: true }))
   .option('--old-versions', 'also run the cases of older versions of CoreDNS')
   .option('--only <text>', 'run the cases that hold this text')
   .parse();
-main(options.opts()).catch((error) => {
-  console.error(`error: ${error.message}`);
-  console.log('0 passed, 1 failed');
-  process.exitCode = 1;
-});
+slowTest('names resolve within the expected time', (_, context) => measureDelays(context, options.opts()));

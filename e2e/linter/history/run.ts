@@ -10,6 +10,7 @@ import { median } from '../../../bench/median';
 import { runDiff } from '../../../src/cli/run-diff';
 import { type Change, type NotJudged, needsManualSteps } from '../../../src/diff/engine/change';
 import { PLACES } from '../../harness/corpus/places';
+import { shared, slowTest } from '../../harness/slow-test';
 
 const MOST_FALSE_STOPS = 0.02;
 const FEWEST_CHANGES = 200;
@@ -93,7 +94,7 @@ function countOf(wanted: Outcome, results: readonly Result[]): number {
   return results.filter(({ outcome }) => outcome === wanted).length;
 }
 
-async function main(): Promise<void> {
+const allResults = shared(async (): Promise<Result[]> => {
   const { verbose = false } = parseArgs({ options: { verbose: { type: 'boolean' } } }).values;
   const runs: Array<[Repository, () => RealChange[]]> = [
     ...MANIFEST_REPOSITORIES.map((each): [Repository, () => RealChange[]] => [each, () => changesOfManifests(each)]),
@@ -106,21 +107,22 @@ async function main(): Promise<void> {
     all.push(...results);
   }
   console.log(summaryOf('total', all));
+  return all;
+});
 
-  const count = (outcome: Outcome): number => countOf(outcome, all);
-  assert(all.length >= FEWEST_CHANGES, `fewer than ${FEWEST_CHANGES} changes were compared`);
-  assert(count('input error') === 0, 'some changes ended in an input error');
-  assert(
-    count('stopped, no label') === 0,
-    'read each stop that has no label, and add it to e2e/linter/history/stops.ts',
-  );
-  assert(
-    count('stopped falsely') <= MOST_FALSE_STOPS * all.length,
-    'more than 2 % of the changes were stopped falsely',
-  );
-}
+slowTest(`diff reads at least ${FEWEST_CHANGES} real changes, and none ends in an input error`, async () => {
+  const all = await allResults();
+  assert(all.length >= FEWEST_CHANGES, `only ${all.length} changes were compared`);
+  assert(countOf('input error', all) === 0, 'some changes ended in an input error');
+});
 
-main().catch((error) => {
-  console.error(error.message);
-  process.exit(1);
+slowTest('every change that diff stops has a label', async () => {
+  const unlabelled = countOf('stopped, no label', await allResults());
+  assert(unlabelled === 0, 'read each stop that has no label, and add it to e2e/linter/history/stops.ts');
+});
+
+slowTest('diff falsely stops at most 2 % of the changes', async () => {
+  const all = await allResults();
+  const falseStops = countOf('stopped falsely', all);
+  assert(falseStops <= MOST_FALSE_STOPS * all.length, `${falseStops} of ${all.length} changes were stopped falsely`);
 });

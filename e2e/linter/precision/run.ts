@@ -1,4 +1,5 @@
 // The part `precision`: how many errors and warnings of `check` are worth a change, on apps that their owners run.
+import { ok } from 'assert';
 import { readFileSync } from 'fs';
 import { parseArgs } from 'util';
 import { type Reported, compare, failuresOf } from './counting';
@@ -8,6 +9,7 @@ import { SAMPLES, type Sample, type Severity, repositoriesOf } from './repositor
 import type { Finding } from '../../../src';
 import { runCheck } from '../../../src/cli/run-check';
 import { type AppliedFixes, unannouncedRisks } from '../../../test/check/applied-fixes';
+import { slowTest } from '../../harness/slow-test';
 
 /** The samples that may guide work on the rules. The other one shows whether that work holds for other apps. */
 const OPEN_SAMPLES: readonly Sample[] = SAMPLES.filter((sample) => sample !== 'set-aside');
@@ -37,7 +39,6 @@ async function check({ repository, name, file }: RenderedApp): Promise<Checked> 
 
 /** Prints one report for the samples together, and returns the reasons to fail. */
 async function measure(samples: readonly Sample[], isVerbose: boolean): Promise<string[]> {
-  if (samples.length === 0) return [];
   const title = samples.join(', ');
   const repositories = repositoriesOf(samples);
   if (repositories.length === 0) return [`${title}: there are no repositories`];
@@ -68,17 +69,18 @@ function parseSamples(list: string): readonly Sample[] {
   });
 }
 
-async function main(): Promise<void> {
+function declareTests(): void {
   const options = { samples: { type: 'string' }, verbose: { type: 'boolean' } } as const;
   const { samples = OPEN_SAMPLES.join(','), verbose = false } = parseArgs({ options }).values;
   const chosen = parseSamples(samples);
   const open = chosen.filter((sample) => OPEN_SAMPLES.includes(sample));
   const setAside = chosen.filter((sample) => !OPEN_SAMPLES.includes(sample));
-  const failures = [...(await measure(open, verbose)), ...(await measure(setAside, verbose))];
-  if (failures.length > 0) throw new Error(failures.join('\n'));
+  for (const group of [open, setAside].filter(({ length }) => length > 0)) {
+    slowTest(`the findings agree with their labels, and their fixes are safe: ${group.join(', ')}`, async () => {
+      const failures = await measure(group, verbose);
+      ok(failures.length === 0, failures.join('\n'));
+    });
+  }
 }
 
-main().catch((error) => {
-  console.error(error.message);
-  process.exitCode = 1;
-});
+declareTests();

@@ -1,6 +1,8 @@
 // Checks the GitHub workflows with actionlint.
 import { runTool } from '../../harness/build/cached-folder';
 import { linterBinary } from '../../harness/build/linters';
+import { slowTest } from '../../harness/slow-test';
 
-runTool(linterBinary('actionlint'), `-shellcheck=${linterBinary('shellcheck')}`);
-console.log('actionlint finds nothing in the workflows');
+slowTest('actionlint finds nothing in the workflows', () => {
+  runTool(linterBinary('actionlint'), `-shellcheck=${linterBinary('shellcheck')}`);
+});

@@ -5,9 +5,9 @@ import { join } from 'path';
 import { median } from '../../../bench/median';
 import { runTool } from '../../harness/build/cached-folder';
 import { condaPackages } from '../../harness/build/conda-packages';
-import { exitOnSignals } from '../../harness/process/on-signal';
 import { Run } from '../../harness/process/run';
 import { waitFor } from '../../harness/process/wait';
+import { slowTest } from '../../harness/slow-test';
 import { VERSIONS } from '../../scenarios/redis/images';
 
 /** The server syncs once for all commands that have arrived together, so the cost depends on the number of clients. */
@@ -59,22 +59,8 @@ function compare(tool: Tool, load: Load): string {
   return `-c ${load.clients}: everysec is ${median(ratios).toFixed(1)} times as fast as always (${range}); ${rate('everysec')} and ${rate('always')} writes a second`;
 }
 
-async function main(): Promise<void> {
-  const run = new Run();
-  try {
-    const tool = await startServer(run);
-    console.log(`Redis ${VERSIONS.redis}, SET of ${VALUE_BYTES} bytes, the median of ${ROUNDS} rounds`);
-    for (const load of LOADS) console.log(compare(tool, load));
-  } finally {
-    await run.stop();
-  }
-}
-
-exitOnSignals();
-main().then(
-  () => process.exit(0),
-  (error: Error) => {
-    console.error(error.message);
-    process.exit(1);
-  },
-);
+slowTest('redis-benchmark measures appendfsync always against everysec', async (run) => {
+  const tool = await startServer(run);
+  console.log(`Redis ${VERSIONS.redis}, SET of ${VALUE_BYTES} bytes, the median of ${ROUNDS} rounds`);
+  for (const load of LOADS) console.log(compare(tool, load));
+});

@@ -6,8 +6,8 @@ import { strictEqual } from 'assert';
 import { join } from 'path';
 import { Member } from './member';
 import { median } from '../../../bench/median';
-import { exitOnSignals } from '../../harness/process/on-signal';
 import { Run } from '../../harness/process/run';
+import { slowTest } from '../../harness/slow-test';
 
 const VERSION = '17.10';
 const GOAL = 0.85;
@@ -74,32 +74,18 @@ async function secondsOf(load: typeof loadBackup, member: Member, source: Source
   return seconds;
 }
 
-async function main(): Promise<void> {
-  const run = new Run();
-  try {
-    const source = await createSource(run);
-    console.log(`Postgres ${VERSION}, a database of ${source.size}`);
-    const ratios: number[] = [];
-    // The two take turns, so that a change of the machine's load hits both.
-    for (let round = 1; round <= ROUNDS; round++) {
-      const ours = await secondsOf(loadBackup, new Member(run, `ours-${round}`, VERSION), source);
-      const theirs = await secondsOf(loadArchive, new Member(run, `theirs-${round}`, VERSION), source);
-      ratios.push(ours / theirs);
-      console.log(`round ${round}: the member ${ours.toFixed(1)} s, pg_restore -j2 and ANALYZE ${theirs.toFixed(1)} s`);
-    }
-    ratios.sort((a, b) => a - b);
-    const range = `${ratios[0].toFixed(2)} to ${ratios[ROUNDS - 1].toFixed(2)}`;
-    console.log(`The median ratio is ${median(ratios).toFixed(2)} (${range}). The goal is at most ${GOAL}.`);
-  } finally {
-    await run.stop();
+slowTest('a member and pg_restore load the same data, and their times are compared', async (run) => {
+  const source = await createSource(run);
+  console.log(`Postgres ${VERSION}, a database of ${source.size}`);
+  const ratios: number[] = [];
+  // The two take turns, so that a change of the machine's load hits both.
+  for (let round = 1; round <= ROUNDS; round++) {
+    const ours = await secondsOf(loadBackup, new Member(run, `ours-${round}`, VERSION), source);
+    const theirs = await secondsOf(loadArchive, new Member(run, `theirs-${round}`, VERSION), source);
+    ratios.push(ours / theirs);
+    console.log(`round ${round}: the member ${ours.toFixed(1)} s, pg_restore -j2 and ANALYZE ${theirs.toFixed(1)} s`);
   }
-}
-
-exitOnSignals();
-main().then(
-  () => process.exit(0),
-  (error: Error) => {
-    console.error(error.message);
-    process.exit(1);
-  },
-);
+  ratios.sort((a, b) => a - b);
+  const range = `${ratios[0].toFixed(2)} to ${ratios[ROUNDS - 1].toFixed(2)}`;
+  console.log(`The median ratio is ${median(ratios).toFixed(2)} (${range}). The goal is at most ${GOAL}.`);
+});

@@ -1,3 +1,4 @@
+import type { TestContext } from 'node:test';
 import { Command, Option } from 'commander';
 import { APPS, WAITING_CLASS } from './apps';
 import { ClaimCase, claimCases } from './claim-cases';
@@ -15,7 +16,7 @@ import {
 import { HealthyApp } from './healthy-app';
 import { assertLoopbackAlone, CUT_OFF, withLoopbackAlone } from './loopback-alone';
 import { procedureNamed, runProcedure } from './procedures';
-import { Named, Result, summary, table, ToolRun } from './result';
+import { Named, Result } from './result';
 import { runClaimCases } from './run-claim-cases';
 import { runWaveCase, WAVE_CASES, WaveCase } from './sync-waves';
 import { Tool, TOOLS } from './tools';
@@ -27,7 +28,8 @@ import { missingPackages, THIS_MACHINE } from '../../harness/cluster/requirement
 import { ControlPlane } from '../../harness/control-plane/control-plane';
 import { ScriptedKubelet } from '../../harness/control-plane/scripted-kubelet';
 import { RunInside, thisCommand } from '../../harness/process/inside';
-import { exitOnSignals, stopOnSignals } from '../../harness/process/on-signal';
+import { stopOnSignals } from '../../harness/process/on-signal';
+import { reportCase, slowTest } from '../../harness/slow-test';
 import { Case, casesOn, CLASS } from '../../linter/procedures/cases';
 import { Volumes } from '../../linter/procedures/volumes';
 
@@ -51,7 +53,7 @@ function toolsOf({ tools }: Options): Tool[] {
 }
 
 /** Downloads and builds everything that needs a network, and then runs the same command again without one. */
-async function runCutOff(tools: readonly Tool[], version: KubernetesVersion): Promise<number> {
+async function runCutOff(tools: readonly Tool[], version: KubernetesVersion): Promise<void> {
   if (THIS_MACHINE.platform !== 'linux') {
     throw new Error(
       `Linux is needed here, and this is ${THIS_MACHINE.platform}: the controllers run in a network namespace`,
@@ -71,7 +73,7 @@ async function runCutOff(tools: readonly Tool[], version: KubernetesVersion): Pr
     limit: LIMIT * tools.length,
   });
   stopOnSignals(() => inside.stop());
-  return inside.ended;
+  process.exitCode = await inside.ended;
 }
 
 /** The cases that `--only` selects. */
@@ -116,61 +118,48 @@ function choose(tool: Tool, version: KubernetesVersion, only: readonly string[])
   };
 }
 
-/** Prints a result as soon as its case ends, because the table comes minutes later. */
-function printed(result: Result): Result {
-  console.error(`  ${result.name}: ${result.why ?? result.seen}`);
-  return result;
-}
-
 /** Each tool gets its own control plane, because Argo CD looks for its labels in the whole cluster. */
 async function runUnder(
+  context: TestContext,
   tool: Tool,
   version: KubernetesVersion,
   { claims, manifests, clusterDns, procedures, apps, laterApplies, growth, addedDatabases, waves }: Chosen,
-): Promise<ToolRun> {
-  const start = performance.now();
+): Promise<void> {
   const [binary, sources] = [goBinary(tool.program), goSources(tool.program, tool.sources)];
   const plane = await ControlPlane.start({ version });
+  // The name of a Go module's folder ends with its version.
+  context.diagnostic(`${tool.title} ${sources.split('@v').pop()} on Kubernetes ${plane.gitVersion}`);
+  let hasFailure = false;
+  const report = (result: Result): Promise<void> => {
+    hasFailure ||= !result.passed;
+    return reportCase(context, { ...result, name: `${result.name}: ${result.subject}, ${result.what}` });
+  };
+  const runTogether = (cases: Promise<Result>[]): Promise<unknown> =>
+    Promise.all(cases.map((each) => each.then(report)));
   try {
     const kubelet = await ScriptedKubelet.start(plane);
     const volumes = await Volumes.start(plane.client, CLASS);
     await prepareForApps(plane);
     const controller = await tool.start(plane, binary, sources);
-    const results = (await runClaimCases(plane, controller, claims)).map(printed);
-    results.push(
-      ...(await Promise.all(procedures.map((each) => runProcedure(plane, tool, controller, each).then(printed)))),
-    );
-    results.push(
-      ...(await Promise.all([
-        ...manifests.map((each) => staysSynced(controller, each).then(printed)),
-        ...(clusterDns ? [keepsClusterDns(plane, controller).then(printed)] : []),
-      ])),
-    );
+    for (const result of await runClaimCases(plane, controller, claims)) await report(result);
+    await runTogether(procedures.map((each) => runProcedure(plane, tool, controller, each)));
+    await runTogether([
+      ...manifests.map((each) => staysSynced(controller, each)),
+      ...(clusterDns ? [keepsClusterDns(plane, controller)] : []),
+    ]);
     // The default StorageClass is created only now, because the PVCs of the cases above would get it too.
     const waitingVolumes = await Volumes.start(plane.client, WAITING_CLASS, true);
-    results.push(
-      ...(await Promise.all([
-        ...apps.map((each) => becomesHealthy(plane, tool, controller, each).then(printed)),
-        ...(laterApplies ? [survivesLaterApplies(plane, controller).then(printed)] : []),
-        ...(addedDatabases ? [addsDatabases(plane, controller).then(printed)] : []),
-      ])),
-    );
-    results.push(...(await Promise.all(growth.map((each) => runGrowth(plane, controller, each).then(printed)))));
-    results.push(
-      ...(await Promise.all(waves.map((each) => runWaveCase(plane, kubelet, controller, each).then(printed)))),
-    );
+    await runTogether([
+      ...apps.map((each) => becomesHealthy(plane, tool, controller, each)),
+      ...(laterApplies ? [survivesLaterApplies(plane, controller)] : []),
+      ...(addedDatabases ? [addsDatabases(plane, controller)] : []),
+    ]);
+    await runTogether(growth.map((each) => runGrowth(plane, controller, each)));
+    await runTogether(waves.map((each) => runWaveCase(plane, kubelet, controller, each)));
     waitingVolumes.stop();
     volumes.stop();
     await kubelet.stop();
-    if (results.some(({ passed }) => !passed)) console.error(`all logs: ${plane.folder.keepLogs()}`);
-    const seconds = Math.round((performance.now() - start) / 1000);
-    // The name of a Go module's folder ends with its version.
-    return {
-      tool: `${tool.title} ${sources.split('@v').pop()}`,
-      kubernetes: plane.gitVersion,
-      seconds,
-      results,
-    };
+    if (hasFailure) context.diagnostic(`The logs are in ${plane.folder.keepLogs()}`);
   } catch (error) {
     throw new Error(`${(error as Error).message}\nall logs: ${plane.folder.keepLogs()}`);
   } finally {
@@ -178,17 +167,13 @@ async function runUnder(
   }
 }
 
-async function runHere(tools: readonly Tool[], { kubernetes: version, only = [''] }: Options): Promise<number> {
-  exitOnSignals();
+function declareTests(tools: readonly Tool[], { kubernetes: version, only = [''] }: Options): void {
   assertLoopbackAlone();
-  const results: Result[] = [];
   for (const tool of tools) {
-    const run = await runUnder(tool, version, choose(tool, version, only));
-    console.log(`${run.tool} on Kubernetes ${run.kubernetes}; ${run.seconds} s\n\n${table(run.results)}\n`);
-    results.push(...run.results);
+    slowTest(`StatefulSets and their PVCs behave as the guides say under ${tool.id}`, (_, context) =>
+      runUnder(context, tool, version, choose(tool, version, only)),
+    );
   }
-  console.log(summary(results));
-  return results.every(({ passed }) => passed) ? 0 : 1;
 }
 
 const options: Options = new Command('test:all gitops')
@@ -202,11 +187,5 @@ const options: Options = new Command('test:all gitops')
   )
   .parse()
   .opts();
-(process.env[CUT_OFF] ? runHere(toolsOf(options), options) : runCutOff(toolsOf(options), options.kubernetes)).then(
-  (code) => process.exit(code),
-  (error) => {
-    console.error(`error: ${error.message}`);
-    console.log('0 passed, 1 failed');
-    process.exit(1);
-  },
-);
+if (process.env[CUT_OFF]) declareTests(toolsOf(options), options);
+else void runCutOff(toolsOf(options), options.kubernetes);
