@@ -204,6 +204,8 @@ for (const event of ['prepare', 'prepack']) project.package.setScript(event, 'no
 
 // --- commands -------------------------------------------------------------------------------------------------
 const script = (file: string) => `ts-node -T -P ${file.split('/')[0]}/tsconfig.json ${file}`;
+// Without "$@", projen appends the arguments unquoted, and the shell splits them again.
+const scriptWithArgs = (file: string) => `${script(file)} "$@"`;
 project.compileTask.exec(script('scripts/build/bundle.ts'));
 const synth = project.addTask('synth', {
   description: 'Synthesize every example and print its identity table',
@@ -211,25 +213,25 @@ const synth = project.addTask('synth', {
 });
 // The examples use the package as it is published, which is built only if a source has changed.
 synth.exec('node scripts/build/prepare.js');
-synth.exec(script('scripts/docs/synth-examples.ts'), { receiveArgs: true });
+synth.exec(scriptWithArgs('scripts/docs/synth-examples.ts'), { receiveArgs: true });
 project.addTask('bench', {
   description: 'Compare with cdk8s-plus and raw objects; --check fails on a missed goal',
-  exec: 'ts-node -T -P bench/tsconfig.json bench/run.ts',
+  exec: scriptWithArgs('bench/run.ts'),
   receiveArgs: true,
 });
 project.addTask('bench:checker', {
   description: 'Compare check with kube-score and kubeconform; --check fails on a missed goal',
-  exec: 'ts-node -T -P bench/tsconfig.json bench/checker/run.ts',
+  exec: scriptWithArgs('bench/checker/run.ts'),
   receiveArgs: true,
 });
 project.addTask('test:all', {
-  description: 'Run the checks that `npm test` leaves out, all of them or the named parts; --help lists the parts',
-  exec: script('e2e/harness/all/run.ts'),
+  description: 'Run the checks that `npm test` leaves out, or only the named groups and parts; --help lists them',
+  exec: scriptWithArgs('e2e/harness/all/run.ts'),
   receiveArgs: true,
 });
 project.addTask('corpus:fetch', {
   description: 'Fetch the public manifests, policies and histories that some parts of test:all read',
-  exec: script('e2e/harness/corpus/run.ts'),
+  exec: scriptWithArgs('e2e/harness/corpus/run.ts'),
   receiveArgs: true,
 });
 const allTests = addScheduledTests(project.github!, WORKFLOW_NODE);
@@ -267,7 +269,7 @@ project.tasks.tryFind('package:python')!.prependExec('jsii-rosetta extract --str
 project.gitignore.exclude('/examples/python/.venv/', '__pycache__/', '.pytest_cache/');
 
 const real = (name: string, file: string, description: string) =>
-  project.addTask(name, { description, exec: script(file), receiveArgs: true });
+  project.addTask(name, { description, exec: scriptWithArgs(file), receiveArgs: true });
 real(
   'e2e:up',
   'e2e/harness/cluster/up.ts',
@@ -285,7 +287,7 @@ real(
 project.tasks.tryFind('docgen')!.exec(script('scripts/docs/api-page.ts'));
 project.addTask('package:plus-33', {
   description: 'Pack cdk8s-stateful-33, the same sources for apps with the cdk8s-plus of `cdk8s init`',
-  exec: script('scripts/build/package-plus-33.ts'),
+  exec: scriptWithArgs('scripts/build/package-plus-33.ts'),
   receiveArgs: true,
 });
 
@@ -326,7 +328,7 @@ project.addTask('lint', {
     { exec: `eslint --max-warnings=0 --cache --cache-location=.cache/eslint --ext=.ts ${SOURCES.join(' ')}` },
   ],
 });
-project.testTask.reset(script('scripts/test/run.ts'), { receiveArgs: true });
+project.testTask.reset(scriptWithArgs('scripts/test/run.ts'), { receiveArgs: true });
 // `npm test` is meant to be quick, so the build adds all cases, coverage and `lint`. projen locks that task, hence the patch.
 project
   .tryFindObjectFile('.projen/tasks.json')!
