@@ -1,5 +1,6 @@
 import { deepStrictEqual, match, strictEqual } from 'assert';
 import { cpSync, existsSync, rmSync } from 'fs';
+import { Duration } from 'cdk8s';
 import type { Case } from './case';
 import { IMAGES } from './images';
 import type { Member } from './member';
@@ -7,6 +8,9 @@ import { ask, clockOf, redisMembers, startAll } from './redis-members';
 import { succeeded } from '../../harness/process/execute';
 import type { Run } from '../../harness/process/run';
 import { waitFor } from '../../harness/process/wait';
+
+/** On a slow machine, Sentinels with the default of five seconds promote a replica while the primary is waiting. */
+const PATIENT_SENTINELS = { downAfter: Duration.minutes(10) };
 
 /** Restarts all members, the primary with a disk that lacks the key `new`. Returns when the primary asks what to do. */
 async function returnWithOlderDisk(run: Run, pods: readonly Member[]): Promise<void> {
@@ -91,6 +95,6 @@ async function donorFollowsAgain(run: Run, sentinel?: object): Promise<void> {
 export const RECOVERY_CASES: readonly Case[] = Object.entries({
   'Redis: recover.sh leaves a donor that the Sentinels have promoted as the primary': donorIsPromoted,
   'Redis: recover.sh makes the donor follow again if the Sentinels have not promoted it': (run: Run) =>
-    donorFollowsAgain(run, {}),
+    donorFollowsAgain(run, PATIENT_SENTINELS),
   'Redis: recover.sh makes the donor follow again if there are no Sentinels': donorFollowsAgain,
 }).map(([title, test]) => ({ title, image: IMAGES.redis, test }));
