@@ -77,12 +77,22 @@ function declareTests(args: readonly string[]): void {
     await installCommand(command, await pack(work));
     return command;
   });
+  const writeApp = async (server: string): Promise<string> => {
+    const app = path.join(work, `my-${server}`);
+    await write(await installedCommand(), server, app);
+    return app;
+  };
+  // All apps have the same dependencies, so only the first one installs them.
+  const firstApp = shared(async () => {
+    const app = await writeApp(servers[0]);
+    await install(app);
+    return app;
+  });
   for (const [i, server] of servers.entries()) {
     slowTest(`the app of init ${server} passes the steps of its workflow`, async () => {
-      const app = path.join(work, `my-${server}`);
-      await write(await installedCommand(), server, app);
-      if (i === 0) await install(app);
-      else fs.symlinkSync(path.join(work, `my-${servers[0]}`, 'node_modules'), path.join(app, 'node_modules'));
+      const installed = await firstApp();
+      const app = i === 0 ? installed : await writeApp(server);
+      if (i > 0) fs.symlinkSync(path.join(installed, 'node_modules'), path.join(app, 'node_modules'));
       await build(app, i === 0);
       const hasClaim = SERVERS.some(({ id, gibibytes }) => id === server && gibibytes !== undefined);
       if (i === 0 && hasClaim) await expectGuardsToFail(app);
