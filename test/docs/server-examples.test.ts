@@ -43,6 +43,7 @@ test.each([
   ['guides/backups', '## Back up to a bucket'],
   ['guides/copying', ''],
   ['guides/growing-a-volume', ''],
+  ['guides/renovate', ''],
   ['guides/recovery', '## Restore with `restoreFrom`'],
   ['guides/recovery', '## Roll back\n'],
 ])('the example in %s.md under the heading %j synthesizes without a warning', (page, heading) => {
