@@ -105,7 +105,9 @@ test.each<[string, Declare, Declare]>([
 ])(
   'the hazard that diff reports for %s does not link to the manual, which has no tested steps for that change',
   (_, old, now) => {
-    expect(new Set(hazardLines(old, now).map((line) => line.includes('the steps are in')))).toEqual(new Set([false]));
+    const lines = hazardLines(old, now);
+    expect(lines).not.toEqual([]);
+    expect(lines.filter((line) => line.includes('the steps are in'))).toEqual([]);
   },
 );
 

@@ -42,7 +42,7 @@ function withWarnings(app: App, charts: number) {
 /** How many warnings were printed, each time it is asked. */
 const warnings = () => stderr.splice(0).length;
 
-/** How often a synth computes a late value of the first of so many charts: more often for each further verdict. */
+/** Counts how often a synth of this many charts computes a lazy value of the first chart. Each further run of the rules adds to it. */
 function computed(charts: number): number {
   const app = appOnDisk();
   const [{ container }] = withWarnings(app, charts);
