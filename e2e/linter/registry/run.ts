@@ -127,7 +127,7 @@ const CASES: Readonly<Record<string, (site: Site) => Promise<void>>> = {
     writeFileSync(settings, (await site.images(paths)).stdout.replaceAll('REGISTRY', site.registry.host));
     const { status, stdout, stderr } = await site.images(paths, { args: ['--config', settings] });
     deepStrictEqual([status, stdout], [0, '']);
-    match(stderr, /no difference from the facts for 7 known images/);
+    match(stderr, /no difference from the facts for 8 known images/);
   },
   'a wrong password is reported': async (site) => {
     const { status, stdout, stderr } = await site.images(['team/named:1'], { password: 'not-the-password' });
