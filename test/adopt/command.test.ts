@@ -9,7 +9,7 @@ import { adopted, objectsIn } from '../../e2e/workload/adopt/adopted';
 import { RELEASE } from '../../e2e/workload/adopt/release';
 import * as library from '../../src';
 import { disproofs } from '../../src/adopt/proof';
-import { provideTarball } from '../../src/cli/tarball';
+import { provideTarball, tarballName } from '../../src/cli/tarball';
 import { ran } from '../cli/terminal';
 import { sampleSize, sampledTest } from '../sample';
 import { renderedToday } from '../servers/released';
@@ -355,6 +355,9 @@ test.each<[string, Change]>([
 
 test('adopt --out writes an app with a snapshot of the adopted StatefulSet, and never overwrites a file', async () => {
   const app = join(folder, 'my-app');
+  // If the tarball is missing, adopt packs the whole library, which takes seconds. Another test packs a small one.
+  mkdirSync(app);
+  writeFileSync(join(app, tarballName(jest.requireActual('../../package.json'))), '');
   expect((await adopt(undefined, `--out ${app}`)).status).toBe(0);
   expect(readFileSync(join(app, 'main.ts'), 'utf8')).toContain("new MyChart(app, 'my-app');");
   expect(readFileSync(join(app, '__snapshots__/main.test.ts.snap'), 'utf8')).toContain('data-db-0');

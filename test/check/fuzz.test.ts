@@ -92,7 +92,7 @@ suppressions:
 - {rule: pdb-present, reason: x, file: "**"}
 `;
 
-test.each(readdirSync(NASTY))('check does not crash on the malformed file %s', (file) => {
+sampledTest.each(readdirSync(NASTY))('check does not crash on the malformed file %s', (file) => {
   const text = decode(readFileSync(join(NASTY, file)));
   if (typeof text === 'string') survive(text);
   else expect(text.id).toBe('input-not-text');

@@ -43,6 +43,7 @@ describe('the cdk8s-stateful executable', () => {
   afterAll(() => rmSync(folder, { recursive: true }));
 
   const NODE = `"${process.execPath}" "${compiled("import './src/cli/main';")}"`;
+  const library = modules();
   const sh = (line: string, input = '') => {
     const { status, stdout, stderr } = spawnSync(
       'bash',
@@ -100,13 +101,13 @@ describe('the cdk8s-stateful executable', () => {
   }, 30_000);
 
   test('loads neither cdk8s nor the rules at startup', () => {
-    const probe = `require(${JSON.stringify(join(modules(), 'cli', 'main.js'))}); console.log(Object.keys(require.cache).filter((file) => /node_modules.(cdk8s|constructs)|src.rules/.test(file)).join())`;
+    const probe = `require(${JSON.stringify(join(library, 'cli', 'main.js'))}); console.log(Object.keys(require.cache).filter((file) => /node_modules.(cdk8s|constructs)|src.rules/.test(file)).join())`;
     const { stdout } = spawnSync(process.execPath, ['-e', probe], { cwd: ROOT, encoding: 'utf8' });
     expect(stdout).toBe('\n');
   }, 30_000);
 
   test('leaves check, diff and the DNS advisor unloaded when only the library is imported', () => {
-    const probe = `require(${JSON.stringify(join(modules(), 'index.js'))}); console.log(Object.keys(require.cache).join('\\n'))`;
+    const probe = `require(${JSON.stringify(join(library, 'index.js'))}); console.log(Object.keys(require.cache).join('\\n'))`;
     const loaded = spawnSync(process.execPath, ['-e', probe], { cwd: ROOT, encoding: 'utf8' }).stdout.split('\n');
     expect(loaded.filter((file) => file.endsWith('stateful-workload.js'))).toHaveLength(1);
     expect(loaded.filter((file) => /engine.index\.js|advise\.js|js-yaml|picomatch/.test(file))).toEqual([]);

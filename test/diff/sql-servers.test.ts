@@ -1,6 +1,7 @@
 import { Size } from 'cdk8s';
 import { Corrections, Credentials, ManifestDiff, MySql, Postgres, PostgresProps } from '../../src';
 import { rendered } from '../servers/support';
+import { sampledTest } from '../sample';
 
 const credentials = Credentials.fromSecretName('password');
 const BASE = { corrections: Corrections.V1, storage: Size.gibibytes(5), credentials };
@@ -102,7 +103,7 @@ describe('an update of Postgres', () => {
     expect(hazardsOf('17.10', '17.10-trixie')).toEqual([]);
   });
 
-  test.each([
+  sampledTest.each([
     ['logical', undefined],
     ['logical', 'replica'],
     ['LOGICAL', 'replica'],
@@ -112,7 +113,7 @@ describe('an update of Postgres', () => {
     ]);
   });
 
-  test.each([
+  sampledTest.each([
     [undefined, 'logical'],
     ['replica', undefined],
   ])('a change of wal_level from %s to %s endangers no slot', (from, to) => {

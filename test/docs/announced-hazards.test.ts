@@ -15,6 +15,7 @@ import {
   WhenEmpty,
 } from '../../src';
 import { ServerName, declaredServer } from '../servers/every-class';
+import { sampledTest } from '../sample';
 
 /** Declares the app as it is after one merge. */
 type State = (chart: Chart) => unknown;
@@ -224,7 +225,7 @@ const distinct = (values: readonly string[]) => [...new Set(values)].sort();
 const textOf = (page: string) => readFileSync(join(GUIDES, page), 'utf8');
 
 describe('the hazards that a guide announces', () => {
-  test.each(PROCEDURES)(
+  sampledTest.each(PROCEDURES)(
     'are those that diff reports for $title in $page',
     ({ page, announcement, states, hazards }) => {
       const renderings = states.map(objectsOf);
@@ -253,7 +254,7 @@ describe('changing whenEmpty, as recovery.md describes it', () => {
   ];
   const IDENTITY = BucketCredentials.fromServiceAccountName('backups');
 
-  test.each([
+  sampledTest.each([
     ['never restarts a server with keys', KEYS, undefined, [false, false, false, false]],
     [
       'restarts a server with a cloud identity when it begins to read the bucket',

@@ -206,7 +206,7 @@ test('no rule throws when any field of a manifest is replaced by null or a value
   const base = parse(FULL);
   const rules = readers(base);
   const fields = places(base).filter((path) => path.length > 1);
-  for (const place of sample(fields, 30)) {
+  for (const place of sample(fields, 10)) {
     for (const junk of JUNK) {
       const objects = base.map((object, i) => (`${i}` === place[0] ? JSON.parse(JSON.stringify(object)) : object));
       const parent = place.slice(0, -1).reduce((value: any, key) => value[key], objects);

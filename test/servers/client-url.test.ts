@@ -142,7 +142,7 @@ describe('the url option of connect()', () => {
     expect(client.findings.filter(({ path }) => path.includes('initContainers'))).toEqual([]);
   });
 
-  test.each<[string, Declare, ConnectOptions]>([
+  sampledTest.each<[string, Declare, ConnectOptions]>([
     ['URL is available only for SQL servers and for Redis without Sentinel', redis({ sentinel: {} }), { url: 'URL' }],
     ['URL is available only for SQL servers and for Redis without Sentinel', etcd, { url: 'URL' }],
     ['the url option must be the name of an environment variable', postgres(), { url: 'postgres://shop:hunter2@db' }],

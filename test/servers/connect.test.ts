@@ -41,7 +41,7 @@ describe('the variables option of connect()', () => {
     });
   });
 
-  test.each<[ServerName, string, string, string]>([
+  sampledTest.each<[ServerName, string, string, string]>([
     ['MySql', 'db-primary', '3306', 'root'],
     ['Redis', 'db-primary', '6379', 'default'],
     ['Etcd', 'db-client', '2379', 'root'],
@@ -100,7 +100,7 @@ describe('the variables option of connect()', () => {
     expect(given('Redis', TLS, { variables }).CA).toBe('/etc/db-ca/ca.crt');
   });
 
-  test.each<[string, ServerName, object]>([
+  sampledTest.each<[string, ServerName, object]>([
     [`jdbc:postgresql://${HOST}:5432/shop`, 'Postgres', {}],
     [`jdbc:postgresql://${HOST}:5432/shop?sslmode=verify-full&sslrootcert=/etc/db-ca/ca.crt`, 'Postgres', TLS],
     [`jdbc:mysql://${HOST}:3306/shop`, 'MySql', {}],
@@ -394,7 +394,7 @@ describe("a connection URL's password that is in a Secret of the same cdk8s app"
     },
   );
 
-  test.each(["azAZ09-._~=!*'()", '${PASSWORD}', '<path:shop#password>', 'ENC[AES256_GCM,data:a/b]'])(
+  sampledTest.each(["azAZ09-._~=!*'()", '${PASSWORD}', '<path:shop#password>', 'ENC[AES256_GCM,data:a/b]'])(
     'gets no warning if it is URL-safe or a placeholder, such as %s',
     (password) => expect(withSecret({ stringData: { password } })).toEqual([]),
   );

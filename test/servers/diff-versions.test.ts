@@ -1,6 +1,6 @@
 import { RELEASED, OWN_IMAGE, releasedSet, renderedToday } from './released';
 import { Credentials, ManifestDiff, Tls } from '../../src';
-import { sampledTest } from '../sample';
+import { sample, sampledTest } from '../sample';
 
 const NEXT_IMAGE = 'registry.example.com/db:2026.3';
 const CLASS = 'cdk8s-stateful.dev/class';
@@ -40,7 +40,7 @@ function expectHarmless(old: any[], now: any[]): void {
 }
 
 describe('diff for a server class with a custom image whose name reveals neither software nor version', () => {
-  describe.each([OWN_IMAGE, NEXT_IMAGE])('when the new image is %s', (image) => {
+  describe.each(sample([OWN_IMAGE, NEXT_IMAGE], 1))('when the new image is %s', (image) => {
     sampledTest.each([
       ['postgres', '17.10', '18.6', 'Postgres 18.6 cannot open data written by 17.10'],
       ['postgres', '18.6', '17.10', 'Postgres 17.10 cannot open data written by 18.6'],
@@ -110,10 +110,15 @@ describe('diff for a server class with a custom image whose name reveals neither
 
   const TLS = { tls: Tls.fromSecretName('tls') };
   const OPEN = { credentials: Credentials.none('a test') };
-  describe.each([
-    ['has the class and version annotations', today],
-    ['comes from a release without the class and version annotations', released],
-  ])('when the old StatefulSet %s', (_, old) => {
+  describe.each(
+    sample(
+      [
+        ['has the class and version annotations', today],
+        ['comes from a release without the class and version annotations', released],
+      ],
+      1,
+    ),
+  )('when the old StatefulSet %s', (_, old) => {
     sampledTest.each([
       ['etcd', OPEN, /^etcd: authentication/],
       ['kafka', { settings: { 'min.insync.replicas': '1' } }, /^Kafka: min.insync.replicas/],

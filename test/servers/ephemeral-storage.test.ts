@@ -2,6 +2,7 @@ import { Chart, Cron, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { ServerName, renderedServer } from './every-class';
 import { ManifestDiff, Metrics, PlatformDefaults, StatefulServer } from '../../src';
+import { sampledTest } from '../sample';
 
 const WITH_TRIALS: ServerName[] = ['Postgres', 'MySql', 'MariaDb', 'Redis'];
 const storage = Size.gibibytes(20);
@@ -31,7 +32,7 @@ function limitsOf(name: ServerName, props: object, cronJob = 'db-verify'): Recor
 }
 
 describe('the ephemeral storage of a trial restore', () => {
-  test.each(WITH_TRIALS)("of %s is the server's limit plus three volumes, and the request stays", (name) => {
+  sampledTest.each(WITH_TRIALS)("of %s is the server's limit plus three volumes, and the request stays", (name) => {
     expect(limitsOf(name, { storage, backup, resources: limited(1) })).toEqual({ restore: '1Gi to 61Gi' });
   });
 
@@ -45,7 +46,7 @@ describe('the ephemeral storage of a trial restore', () => {
     expect(limitsOf('Postgres', { storage, backup })).toEqual({});
   });
 
-  test.each<[string, object, string]>([
+  sampledTest.each<[string, object, string]>([
     ['its data is on a PVC', { scratchStorage: storage }, '1Gi'],
     ['verifyPod sets the limit', { verifyPod: { resources: limited(5) } }, '5Gi'],
   ])('is not raised if %s', (_, options, limit) => {
@@ -81,7 +82,7 @@ describe('the ephemeral storage of a trial restore', () => {
       expect(reviewed(asReleased)).toEqual([]);
     });
 
-    test.each<[string, (resources: any) => void]>([
+    sampledTest.each<[string, (resources: any) => void]>([
       ['it is lowered', ({ limits }) => (limits['ephemeral-storage'] = '100Gi')],
       ['it is new', ({ limits }) => delete limits['ephemeral-storage']],
       [
@@ -117,7 +118,7 @@ describe("the warning that a helper's limit caps the pod of a member", () => {
     ]);
   });
 
-  test.each(WITH_TRIALS)('is given for %s, until the server has a limit of its own', (name) => {
+  sampledTest.each(WITH_TRIALS)('is given for %s, until the server has a limit of its own', (name) => {
     expect(capped(name, withDefault(Size.mebibytes(50), { metrics }))).toHaveLength(1);
     expect(capped(name, withDefault(Size.mebibytes(50), { metrics, resources: limited(2) }))).toEqual([]);
   });

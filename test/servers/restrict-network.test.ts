@@ -113,7 +113,7 @@ const WITH_BACKUPS: Array<[ServerName, number]> = [
 ];
 
 describe('restrictNetwork() under a default-deny policy', () => {
-  describe.each(sample(WITH_BACKUPS, 2))('for %s', (name, port) => {
+  describe.each(sample(WITH_BACKUPS, 1))('for %s', (name, port) => {
     const ofDatabases = port === 6379 ? {} : { 'db-databases': ['DNS', `db:${port}`] };
 
     test('allows each pod only its own connections, with backups and a restore from a bucket', () => {

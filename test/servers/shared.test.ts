@@ -84,7 +84,7 @@ describe('the props that all server classes share', () => {
     expect(server({ backup: { ...BACKUP, schedule } }).object('CronJob').spec.schedule).toBe(schedule.expressionString),
   );
 
-  test.each(['UTC', 'Europe/Berlin', 'Asia/Kolkata', 'US/Pacific'])(
+  sampledTest.each(['UTC', 'Europe/Berlin', 'Asia/Kolkata', 'US/Pacific'])(
     'the backup time zone %s is rendered unchanged in the CronJob',
     (timeZone) => {
       expect(server({ backup: { ...BACKUP, timeZone } }).object('CronJob').spec.timeZone).toBe(timeZone);
@@ -108,7 +108,7 @@ describe('the props that all server classes share', () => {
     );
   });
 
-  test.each<[Partial<RedisProps>, string]>([
+  sampledTest.each<[Partial<RedisProps>, string]>([
     [{ version: '8.8.0-alpine' }, 'redis:8.8.0-alpine'],
     [{ image: 'example.com:5000/redis' }, 'example.com:5000/redis:8.8.0'],
     [{ image: 'redis:8.8.0-trixie' }, 'redis:8.8.0-trixie'],

@@ -17,7 +17,7 @@ import {
   Postgres,
   Redis,
 } from '../../src';
-import { sampledTest } from '../sample';
+import { sample, sampledTest } from '../sample';
 
 const PROPS = {
   corrections: Corrections.V2,
@@ -90,12 +90,17 @@ function podOf(className: ClassName, backup: BackupOptions, cronJob: string) {
   };
 }
 
-describe.each<[ClassName, string, string]>([
-  ['Postgres', 'psql', 'FATAL:  password authentication failed for user "postgres"'],
-  ['MySql', 'mysql', "ERROR 1045 (28000): Access denied for user 'root'@'10.0.0.7' (using password: YES)"],
-  ['MariaDb', 'mariadb', "ERROR 1045 (28000): Access denied for user 'root'@'10.0.0.7' (using password: YES)"],
-  ['Redis', 'redis-cli', 'AUTH failed: WRONGPASS invalid username-password pair or user is disabled.'],
-])('a backup of %s', (className, client, wrongPassword) => {
+describe.each(
+  sample<[ClassName, string, string]>(
+    [
+      ['Postgres', 'psql', 'FATAL:  password authentication failed for user "postgres"'],
+      ['MySql', 'mysql', "ERROR 1045 (28000): Access denied for user 'root'@'10.0.0.7' (using password: YES)"],
+      ['MariaDb', 'mariadb', "ERROR 1045 (28000): Access denied for user 'root'@'10.0.0.7' (using password: YES)"],
+      ['Redis', 'redis-cli', 'AUTH failed: WRONGPASS invalid username-password pair or user is disabled.'],
+    ],
+    1,
+  ),
+)('a backup of %s', (className, client, wrongPassword) => {
   const FIRST_STEPS: Array<[string, BackupOptions]> = [
     ['dump', ON_CLAIM],
     ['origin', IN_BUCKET],

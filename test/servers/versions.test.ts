@@ -20,7 +20,7 @@ describe('a short version tag, such as 17 or 8.4', () => {
     expect(warningsOf(name, props)).toEqual([]);
   });
 
-  test.each<[ServerName, string, string]>([
+  sampledTest.each<[ServerName, string, string]>([
     [
       'Kafka',
       '4.3',
@@ -66,7 +66,7 @@ describe('a short version tag, such as 17 or 8.4', () => {
 });
 
 describe('a Postgres tag that names no Linux distribution', () => {
-  test.each([
+  sampledTest.each([
     [{ version: '17' }, 'version: the tag 17', '17-trixie'],
     [{ version: '16.14', registry: 'example.com/mirror' }, 'version: the tag 16.14', '16-trixie'],
     [{ version: '17.10', image: 'postgres:17.10' }, 'image: the tag 17.10', '17-trixie'],
@@ -136,7 +136,7 @@ describe('a release line that is newer than the tested ones', () => {
     expect(hazardsOf('Kafka', '4.4.0', '4.4.1')).toEqual([]);
   });
 
-  test.each([
+  sampledTest.each([
     ['17-trixie', '18-trixie', 'Postgres 18 cannot open data written by 17'],
     ['18-trixie', '19-trixie', 'Postgres 19 cannot open data written by 18'],
   ])('diff reports Postgres from %s to %s as a hazard, and links to the upgrade guide', (from, to, start) => {

@@ -4,6 +4,7 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'fs';
 import { tmpdir } from 'os';
 import { join } from 'path';
 import { setTimeout } from 'timers/promises';
+import { sampledTest } from '../sample';
 
 const SCRIPT = join(__dirname, '../../assets/common/volume-lock.sh');
 
@@ -93,7 +94,7 @@ test('a script that executes itself again keeps the volume lock, and does not wa
   expect((await whenLogged(start(), 'Waiting')).log).not.toContain('started');
 });
 
-test.each([
+sampledTest.each([
   ['has VOLUME_IS_LOCKED', 'lock_volume "$VOLUME"', { VOLUME_IS_LOCKED: 'yes' }],
   ['uses a lock with another name', 'lock_volume "$VOLUME" sentinel', {}],
 ])("a second container that %s does not wait for the server's volume lock", async (_, lock, variables) => {
@@ -102,7 +103,7 @@ test.each([
 });
 
 // The first two are messages of util-linux, the others of BusyBox with glibc and with musl.
-test.each([
+sampledTest.each([
   'flock: 9: No locks available',
   'flock: 9: Function not implemented',
   'flock: Operation not supported',

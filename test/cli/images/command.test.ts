@@ -136,7 +136,7 @@ describe('images', () => {
 describe('/etc/passwd', () => {
   const MOVED = { ...PASSWD, path: 'usr/lib/passwd' };
 
-  test.each<[string, Entry[]]>([
+  sampledTest.each<[string, Entry[]]>([
     ['a relative link', [MOVED, { path: 'etc/passwd', symbolicLink: '../usr/lib/passwd' }]],
     ['an absolute link', [{ path: './etc/passwd', symbolicLink: '/usr/lib/passwd' }, MOVED]],
     ['a link in place of /etc', [MOVED, { path: 'etc', symbolicLink: 'usr/lib' }]],
@@ -147,7 +147,7 @@ describe('/etc/passwd', () => {
 
   const HARD_LINK = { path: 'etc/passwd', hardLink: 'usr/lib/passwd' };
 
-  test.each<[string, string, Entry[]]>([
+  sampledTest.each<[string, string, Entry[]]>([
     ['whose target a later layer may have replaced', 'app', [MOVED, HARD_LINK]],
     ['whose target is deleted', 'app', [HARD_LINK]],
     [
@@ -213,7 +213,7 @@ describe('an index', () => {
 describe('several images of one repository', () => {
   const [ONE, TWO] = [1, 2].map((user) => ({ user, runAs: user }));
 
-  test.each<[string, Record<string, number>, object]>([
+  sampledTest.each<[string, Record<string, number>, object]>([
     ['share an entry if they agree', { ':a': 1, ':b': 1, [`@${digest('1')}`]: 1 }, { [APP]: ONE }],
     [
       'get an entry each if they differ',
@@ -313,7 +313,7 @@ describe('failures', () => {
     ]);
   });
 
-  test.each([
+  sampledTest.each([
     ["the registry's answer is not JSON", '{"Env": TOKEN=secret'],
     ["the registry's answer is larger than 8 MiB", ' '.repeat(2 ** 23 + 1)],
     ['this is not a container image', '{"name":"a-helm-chart"}'],
@@ -324,7 +324,7 @@ describe('failures', () => {
     expect(linesOf(await images([APP]), 'error')).toEqual([`error: ${APP}: ${reason}`]);
   });
 
-  test.each([
+  sampledTest.each([
     '--insecure',
     '-',
     'app --verbose',
@@ -352,7 +352,7 @@ describe('failures', () => {
     ]);
   });
 
-  test.each([
+  sampledTest.each([
     ['--timeout 0', '--timeout 0 is not a number of seconds from 1 to 86400'],
     ['--timeout 2m', '--timeout 2m is not a number of seconds'],
     ['no-such-file.yaml', 'no-such-file.yaml: there is no such file or directory'],

@@ -39,10 +39,11 @@ import { MEMBERS } from '../../../e2e/linter/oracle/manifests/fields/unions';
 import { strangeFields, typeAt, unknownIn } from '../../../e2e/linter/oracle/manifests/fields/unknown';
 import { RULES } from '../../../src/rules';
 import { judge } from '../../../src/rules/runner/run';
+import { sampleSize } from '../../sample';
 
 describe('the base manifests that the field fuzzer mutates', () => {
   test.each([28, 36])('have no errors of their own on Kubernetes 1.%i', (minor) => {
-    const errors = [wholeSet(), besideSet(), ...exampleSets(), ...generatedSets(20, 7)]
+    const errors = [wholeSet(), besideSet(), ...exampleSets(), ...generatedSets(sampleSize(20), 7)]
       .flatMap((objects) => judge(objects, RULES, { minor, clusterDomain: 'cluster.local' }))
       .filter(({ finding }) => finding.severity === 'error')
       .map(({ finding }) => `${finding.ruleId} ${finding.name} ${finding.path}`);

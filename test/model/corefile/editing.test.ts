@@ -18,6 +18,7 @@ import {
 } from '../../../src/model/corefile/refusal';
 import { startProblems } from '../../../src/model/corefile/start-problem';
 import { verify } from '../../../src/model/corefile/verify';
+import { sampleSize } from '../../sample';
 
 describe('patching the cache directive of a Corefile', () => {
   function patched(cache: string, request: Partial<CacheRequest>) {
@@ -353,7 +354,7 @@ describe('editing a Corefile to stop the caching of a zone', () => {
   });
 
   describe('for any generated Corefile and request', () => {
-    const runs = { numRuns: 1000 };
+    const runs = { numRuns: sampleSize(1000) };
 
     test('changes nothing when it is applied a second time', () => {
       fc.assert(
@@ -453,7 +454,7 @@ describe('editing a Corefile to stop the caching of a zone', () => {
         }),
         { ...runs, numRuns: 2 * runs.numRuns },
       );
-      expect(edits).toBeGreaterThan(100);
+      expect(edits).toBeGreaterThan(sampleSize(100));
     });
   });
 });

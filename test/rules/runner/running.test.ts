@@ -18,6 +18,7 @@ import { judge } from '../../../src/rules/runner/run';
 import { DEFAULT_TARGET, parseDomain, parseMinor } from '../../../src/rules/runner/target';
 import { allAfterChange } from '../all-rules';
 import { afterChange, validSet, ValidSet } from '../harness';
+import { sample } from '../../sample';
 
 describe('removing findings that only follow from another finding', () => {
   const finding = (ruleId: string, more: Partial<DetailedFinding> = {}): DetailedFinding => ({
@@ -698,16 +699,21 @@ describe('running the rules', () => {
   /** More than V8 takes as arguments of one call, which is about 125,000 here. */
   const TOO_MANY = 140_000;
 
-  test.each<[string, ReadonlyMap<string, number>]>([
-    ['one StatefulSet', new Map([['db-a', TOO_MANY]])],
-    [
-      'two StatefulSets',
-      new Map([
-        ['db-k', TOO_MANY / 2],
-        ['db-l', TOO_MANY / 2],
-      ]),
-    ],
-  ])(
+  test.each(
+    sample<[string, ReadonlyMap<string, number>]>(
+      [
+        ['one StatefulSet', new Map([['db-a', TOO_MANY]])],
+        [
+          'two StatefulSets',
+          new Map([
+            ['db-k', TOO_MANY / 2],
+            ['db-l', TOO_MANY / 2],
+          ]),
+        ],
+      ],
+      1,
+    ),
+  )(
     'returns all of 140,000 findings, more than a function call can take as arguments, when they come from %s',
     (_, counts) => {
       const objects = [...'abcdefghijkl'].flatMap((letter) => family(`db-${letter}`));

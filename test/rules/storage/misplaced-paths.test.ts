@@ -6,6 +6,7 @@ import {
   type Mistake,
   pathFindings,
 } from './misplaced-paths';
+import { sample, sampleSize } from '../../sample';
 
 /** Images for which a mistake gets no finding. The test fails if it does get one, so that the list stays current. */
 interface Exception {
@@ -69,9 +70,10 @@ describe.each([
   ...FILE_MISTAKES.map((mistake) => ({ mistake, all: [...IMAGE_CASES, UNKNOWN_IMAGE] })),
 ])('if $mistake.name', ({ mistake, all }) => {
   const images = all.filter((image) => mistake.appliesTo?.(image) ?? true);
+  const tried = sample(images, sampleSize(images.length));
 
   test('every image gets exactly one error or warning, unless it is listed as an exception', () => {
-    const wrong = images.flatMap((image) => {
+    const wrong = tried.flatMap((image) => {
       const rules = reportingRules(image, mistake);
       const isRight = isExcepted(image, mistake)
         ? rules.length === 0
@@ -83,7 +85,7 @@ describe.each([
   });
 
   test('the correct twin gets no finding about its data or its files for any image', () => {
-    const found = images.flatMap((image) =>
+    const found = tried.flatMap((image) =>
       pathFindings(image, mistake.twin)
         .filter(({ path, message }) => !path.endsWith('readOnlyRootFilesystem') || message.includes('its data'))
         .map(({ message }) => `${image.image}: ${message}`),
