@@ -1,7 +1,7 @@
 import { Size } from 'cdk8s';
 import { Corrections, Credentials, ManifestDiff, MySql, Postgres, PostgresProps } from '../../src';
-import { rendered } from '../servers/support';
 import { sampledTest } from '../sample';
+import { rendered } from '../servers/support';
 
 const credentials = Credentials.fromSecretName('password');
 const BASE = { corrections: Corrections.V1, storage: Size.gibibytes(5), credentials };

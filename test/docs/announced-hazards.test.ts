@@ -14,8 +14,8 @@ import {
   RestoreSource,
   WhenEmpty,
 } from '../../src';
-import { ServerName, declaredServer } from '../servers/every-class';
 import { sampledTest } from '../sample';
+import { ServerName, declaredServer } from '../servers/every-class';
 
 /** Declares the app as it is after one merge. */
 type State = (chart: Chart) => unknown;

@@ -16,9 +16,9 @@ import { withoutConsequences } from '../../../src/rules/runner/consequences';
 import { docsUrl } from '../../../src/rules/runner/docs-url';
 import { judge } from '../../../src/rules/runner/run';
 import { DEFAULT_TARGET, parseDomain, parseMinor } from '../../../src/rules/runner/target';
+import { sample } from '../../sample';
 import { allAfterChange } from '../all-rules';
 import { afterChange, validSet, ValidSet } from '../harness';
-import { sample } from '../../sample';
 
 describe('removing findings that only follow from another finding', () => {
   const finding = (ruleId: string, more: Partial<DetailedFinding> = {}): DetailedFinding => ({
