@@ -6,10 +6,13 @@ import { needsManualSteps } from '../../src/diff/engine/change';
 import { compare } from '../../src/diff/pipeline/compare';
 import { durationOf, sizeOf } from '../../src/software/upgrades/retention';
 
-/** The hazards, without errors of `check`, which such short manifests have plenty of. */
+/** The findings of `check` that would repeat a hazard about a setting. */
+const ABOUT_SETTING = /^check finds a new warning, (setting-removed|destructive-setting):/;
+
+/** The hazards, without the other errors of `check`, which such short manifests have plenty of. */
 const hazardsOf = (old: object[], next: object[], settings = '') =>
   compare(old, next, { minor: 37, settings: readConfig('settings.yaml', settings) }).changes.filter(
-    (change) => needsManualSteps(change) && change.ruleId !== 'diff-new-error',
+    (change) => needsManualSteps(change) && (change.ruleId !== 'diff-new-error' || ABOUT_SETTING.test(change.message)),
   );
 const idsOf = (old: object[], next: object[], settings?: string) =>
   hazardsOf(old, next, settings).map(({ ruleId }) => ruleId);
@@ -348,6 +351,66 @@ describe('settings that can destroy data', () => {
     ['turning off fsync in Postgres', true, { image: 'postgres:17.1' }, { args: ['-c', 'fsync=off'] }],
     ['turning off JetStream in NATS', true, { image: 'nats:2.10.1', args: ['-js'] }, { args: [] }],
   ]);
+});
+
+describe('a setting that both diff and a rule of check know', () => {
+  const MYSQL: Short = { image: 'mysql:8.4', at: '/var/lib/mysql' };
+  const ETCD: Short = { image: 'quay.io/coreos/etcd:v3.6.1', replicas: 3 };
+  const OPTION_FILE: Short = { ...MYSQL, args: ['--defaults-file=/etc/server/server.conf'], file: '[mysqld]' };
+  const allIdsOf = (old: object[], next: object[]) =>
+    compare(old, next, { minor: 37 })
+      .changes.filter(needsManualSteps)
+      .map(({ ruleId }) => ruleId);
+
+  test.each<[what: string, ruleId: string, old: Short, next: Short]>([
+    ['a removed option', 'diff-setting-removed', { ...MYSQL, image: 'mysql:8.0', args: ['--skip-host-cache'] }, MYSQL],
+    ['a removed key in a ConfigMap', 'diff-setting-removed', OPTION_FILE, { file: '[mysqld]\nexpire_logs_days = 3' }],
+    [
+      'a removed variable',
+      'diff-setting-removed',
+      { image: 'rabbitmq:3.8', at: '/var/lib/rabbitmq', env: { RABBITMQ_VM_MEMORY_HIGH_WATERMARK: '0.5' } },
+      { image: 'rabbitmq:3.9' },
+    ],
+    [
+      'a removed option whose value is the next argument',
+      'diff-setting-removed',
+      { image: 'postgres:16.4', at: '/var/lib/postgresql/data' },
+      { args: ['-c', 'promote_trigger_file=/tmp/promote'] },
+    ],
+    [
+      'a destructive option',
+      'diff-destructive-setting',
+      { ...ETCD, args: ['etcd', '--data-dir=/data/etcd'] },
+      { args: ['etcd', '--data-dir=/data/etcd', '--force-new-cluster'] },
+    ],
+    [
+      'a destructive variable',
+      'diff-destructive-setting',
+      { ...ETCD, env: { ETCD_DATA_DIR: '/data/etcd' } },
+      { env: { ETCD_DATA_DIR: '/data/etcd', ETCD_FORCE_NEW_CLUSTER: 'true' } },
+    ],
+    [
+      'a destructive option in a script',
+      'diff-destructive-setting',
+      { ...ETCD, container: { command: ['sh', '-c', 'exec etcd --data-dir=/data/etcd'] } },
+      { container: { command: ['sh', '-c', 'exec etcd --data-dir=/data/etcd --force-new-cluster'] } },
+    ],
+    [
+      'turning off fsync',
+      'diff-destructive-setting',
+      { image: 'postgres:16.4', at: '/var/lib/postgresql/data' },
+      { args: ['-c', 'fsync=off'] },
+    ],
+  ])('%s gives only the hazard %s', (_, ruleId, old, next) => {
+    expect(allIdsOf(rendering(old), rendering({ ...old, ...next }))).toEqual([ruleId]);
+  });
+
+  test('the rule of check still stops a new StatefulSet, which has no old version to compare with', () => {
+    const { changes } = compare([], rendering({ ...MYSQL, args: ['--skip-host-cache'] }), { minor: 37 });
+    expect(changes.filter(needsManualSteps).map(({ message }) => message)).toContainEqual(
+      expect.stringContaining('check finds a new warning, setting-removed:'),
+    );
+  });
 });
 
 describe('changes to how long a server retains data', () => {

@@ -2,6 +2,8 @@ import type { ComparedContainer } from './compared-container';
 import type { DataOutcome } from './outcome';
 import { dataMounts } from './volumes';
 import type { Value } from '../../model/objects/container-inputs';
+import { destructiveSetting } from '../../rules/startup/destructive-setting';
+import { settingRemoved } from '../../rules/startup/setting-removed';
 import type { DestructiveSetting, RemovedSettings } from '../../software/upgrades/upgrades';
 import { isBefore } from '../../software/upgrades/version';
 import { containerField } from '../engine/field';
@@ -16,6 +18,7 @@ export function compareRemovedSettings(old: ComparedContainer, next: ComparedCon
         `${next.release!.software.title} ${fact.since} no longer supports ${nameOf(setting)}, ` +
         'so the server does not start; remove the setting, or replace it as the release notes describe';
       outcome.hazard('diff-setting-removed', setting.origin, message, { what: nameOf(setting), values: [fact.since] });
+      outcome.explained.push({ ruleId: settingRemoved.id, setting });
     }
   }
 }
@@ -36,6 +39,8 @@ export function compareDestructiveSettings(
     } else {
       const path = fact.names === undefined ? next.holder.path : next.ownValuesOf(fact.names)[0].origin;
       outcome.hazard('diff-destructive-setting', path, message, { what: fact.id, values: [] });
+      const settings = fact.names === undefined ? [] : next.writtenValuesOf(fact.names);
+      outcome.explained.push(...settings.map((setting) => ({ ruleId: destructiveSetting.id, setting })));
     }
   }
 }

@@ -1,3 +1,4 @@
+import type { TextOrigin } from '../../model/objects/container-inputs';
 import type { FieldPath } from '../../model/values/json';
 import { type FieldChange, hazard } from '../engine/change';
 import type { Field } from '../engine/field';
@@ -7,6 +8,8 @@ import type { Concern } from '../review/concern';
 export class DataOutcome {
   readonly hazards: FieldChange[] = [];
   readonly concerns: Concern[] = [];
+  /** The settings for which a rule of `check` would only repeat one of the hazards. */
+  readonly explained: Array<{ readonly ruleId: string; readonly setting: TextOrigin }> = [];
 
   /** Records a change whose effect on the data the manifests do not show. See `Concern` for the parameters. */
   review(field: Field, message: string, path?: FieldPath, risk?: string): void {

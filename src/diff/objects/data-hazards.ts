@@ -4,6 +4,7 @@ import { compareData } from '../data';
 import { hasOtherConfiguration, mergedPods, pairsByPod } from '../data/configuration';
 import { dataFoldersOf, deletedData, mayDelete } from '../data/deleted-data';
 import { judgeRestart } from '../data/ephemeral';
+import type { DataOutcome } from '../data/outcome';
 import { comparedContainers, runningContainers } from '../data/servers';
 import type { FieldChange } from '../engine/change';
 import { isSame } from '../engine/differences';
@@ -18,7 +19,17 @@ export function judgeData(old: Json, next: Json, renderings: Renderings, results
   const pairs = pairsByPod(before.viewOf(old), after.viewOf(next));
   const outcomes = pairs.map((pair) => compareData(...pair, options));
   results.addConcerns(next, mergedPods(outcomes.map(({ concerns }) => concerns)));
+  for (const outcome of outcomes) dropRepeatedErrors(outcome, renderings, results);
   return mergedPods(pairs.map((pair, i) => [...outcomes[i].hazards, ...judgeCommands(...pair, renderings)]));
+}
+
+/** One mistake must need only one acceptance. The finding of `check` may be in a ConfigMap of the StatefulSet. */
+function dropRepeatedErrors({ explained }: DataOutcome, { after }: Renderings, results: Results): void {
+  for (const { ruleId, setting } of explained) {
+    const isRepeated = ({ finding, path }: FieldChange): boolean =>
+      finding?.ruleId === ruleId && isSame(path, setting.path);
+    results.newErrors.drop(after.original(setting.object), isRepeated);
+  }
 }
 
 /** Returns a hazard for each new command of the pods that deletes their data. */
