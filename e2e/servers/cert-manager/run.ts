@@ -94,6 +94,7 @@ async function defineResources(plane: ControlPlane): Promise<void> {
   await define(plane, 'monitoring.coreos.com/v1', ofPrometheus);
 }
 
+// This is a separate step, so that the control plane is stopped even if its resources cannot be defined.
 const emptyPlane = shared(
   () => ControlPlane.start({ version: '1.34' }),
   (plane) => plane.stop(),

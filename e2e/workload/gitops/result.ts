@@ -1,3 +1,5 @@
+import type { FinishedCase } from '../../harness/slow-test';
+
 /** Identifies a case by its subject and by what is done to it. */
 export interface Named {
   /** The name of the case, for `--only`. */
@@ -6,13 +8,8 @@ export interface Named {
   readonly what: string;
 }
 
-export interface Result extends Named {
-  /** What was seen at the end: `claims kept, pods kept`. */
-  readonly seen: string;
-  readonly passed: boolean;
-  /** Why the case failed. */
-  readonly why?: string;
-}
+/** Its `seen` is the state at the end, such as `claims kept, pods kept`. */
+export type Result = Named & FinishedCase;
 
 /** @param wrong each difference from the expected outcome */
 export function result({ name, subject, what }: Named, seen: string, wrong: readonly string[]): Result {
