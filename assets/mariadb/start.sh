@@ -20,6 +20,18 @@ series_of_data() {
   series_of "$(cat "$DATA/mariadb_upgrade_info" "$DATA/mysql_upgrade_info" 2> /dev/null | tr -d '\0')"
 }
 
+# A clean stop deletes tc.log, and the next start fills a new one with zeros before it writes the header. If the disk is full by then,
+# every later start refuses the file. A file of nothing but zeros names no transaction, so nothing is lost with it.
+# See TC_LOG_MMAP::open() in https://github.com/MariaDB/server/blob/00467e136e50/sql/log.cc
+remove_blank_coordinator_log() {
+  local file=$DATA/tc.log other_bytes
+  [ -f "$file" ] || return 0
+  other_bytes=$(tr -d '\0' < "$file" | wc -c)
+  [ "$other_bytes" -eq 0 ] || return 0
+  echo "Removing $file, which has nothing but zeros and so holds no transaction. A start on a full disk leaves such a file."
+  rm "$file"
+}
+
 # upgrade_data OPTION...: mariadb-upgrade notes the new version last, so an interrupted upgrade is repeated.
 upgrade_data() {
   local old new
@@ -59,6 +71,7 @@ if [ -e "$VOLUME/mysql.ibd" ] || [ -e "$DATA/mysql.ibd" ]; then
 fi
 adopt_data_at_top ibdata1
 use_complete_directory
+remove_blank_coordinator_log
 recovery begin /scripts/load.sh "$@"
 if ! has_data; then
   # setup.sh runs in the background, so that this shell can handle SIGTERM meanwhile.

@@ -1,5 +1,5 @@
 import { ok, strictEqual } from 'assert';
-import { DiskCopy, SmallDisk } from './disks';
+import { DiskCopy, SHRINKS_BEFORE_START, SmallDisk } from './disks';
 import { spreadOverNodes } from './isolation-faults';
 import { Fault, PATIENCE, Trial } from './trial';
 import { cordon, uncordon } from '../nodes';
@@ -11,11 +11,32 @@ const WRITES_SINCE_COPY = 8;
 const SECONDS_WATCHED = 20;
 
 /**
- * The messages for a full disk: of the C library, Go and Java, of MySQL and MariaDB, and of a partial write in Redis.
+ * The messages for a full disk: of the C library, Go and Java, of MySQL and MariaDB, of a partial write in Redis, and
+ * of Kafka's start script.
  */
-const NO_SPACE = /no space left on device|disk is full|failed with error 28|short write while writing to the AOF/i;
+const NO_SPACE =
+  /no space left on device|disk is full|failed with error 28|short write while writing to the AOF|this disk has less than/i;
 
 const waitsWithOlderDisk = ({ olderDisk }: Trial['driver']) => olderDisk !== undefined;
+
+export const restartOnFullDisks: Fault = {
+  name: 'disk-full-restart',
+  title: 'all disks fill up, the members are stopped and started twice, and the disks are then enlarged',
+  appliesTo: ({ writeMuch }) => writeMuch !== undefined,
+  run: async (trial) => {
+    const disks = await fillDisks(trial);
+    for (const shrink of SHRINKS_BEFORE_START) {
+      await trial.stopAllGracefully();
+      for (const disk of disks) shrink(disk);
+      await trial.apply();
+      await trial.until('the members to start, or to log that a disk is full', async () => {
+        return (await trial.isComplete()) || hasMetFullDisk(trial);
+      });
+      await trial.hold(SECONDS_WATCHED);
+    }
+    for (const disk of disks) disk.grow();
+  },
+};
 
 /** The faults in which a volume is out of date, damaged or full. */
 export const DISK_FAULTS: readonly Fault[] = [
@@ -50,8 +71,9 @@ export const DISK_FAULTS: readonly Fault[] = [
     name: 'disk-full',
     title: 'all disks fill up, the members crash, and the disks are then enlarged',
     appliesTo: ({ writeMuch }) => writeMuch !== undefined,
-    run: fillDisks,
+    run: crashOnFullDisks,
   },
+  restartOnFullDisks,
 ];
 
 export async function whenCopyIsOld(trial: Trial): Promise<void> {
@@ -180,14 +202,19 @@ async function hasMetFullDisk(trial: Trial): Promise<boolean> {
   return logs.some((log) => NO_SPACE.test(log));
 }
 
-async function fillDisks(trial: Trial): Promise<void> {
+/** Leaves the members running on disks that have no room, once one of them has noticed. */
+async function fillDisks(trial: Trial): Promise<SmallDisk[]> {
   const disks = await moveToSmallDisks(trial);
-  const { ordinal } = await trial.leader();
   for (const disk of disks) await trial.context.eventually('a disk to be full', async () => disk.fill());
   await trial.driver.writeMuch!(trial).catch(() => undefined);
   await trial.until('a member to log that its disk is full', () => hasMetFullDisk(trial));
+  return disks;
+}
+
+async function crashOnFullDisks(trial: Trial): Promise<void> {
+  const disks = await fillDisks(trial);
   await trial.risking('disk-full', async () => trial.kill(...(await trial.set.pods())));
   await trial.hold(SECONDS_WATCHED);
   for (const disk of disks) disk.grow();
-  await trial.driver.after?.['disk-full']?.(trial, ordinal);
+  await trial.driver.after?.['disk-full']?.(trial, trial.ordinals[0]);
 }

@@ -7,6 +7,7 @@ import type { Context } from '../context';
 import { nodeFolder } from '../our-cluster';
 
 const ROOMY = '1g';
+const PAGE_BYTES = 4096;
 
 /** A server whose volumes a test changes. */
 export interface DiskOwner {
@@ -72,12 +73,21 @@ export class SmallDisk {
     return disk;
   }
 
+  /** The size at which the disk first became full. */
+  private firstFullBytes?: number;
+
   private constructor(private readonly volume: NodeVolume) {}
 
   /** Shrinks the file system to its used space plus `spareBytes`. Fails if the server writes more in the meantime. */
   public fill(spareBytes = 0): void {
-    const { blocks, bfree, bsize } = statfsSync(this.volume.folder);
-    this.mount('--options', `remount,size=${(blocks - bfree) * bsize + spareBytes}`);
+    const bytes = this.usedBytes() + spareBytes;
+    this.mount('--options', `remount,size=${bytes}`);
+    this.firstFullBytes ??= bytes;
+  }
+
+  /** Leaves a stopped server slightly less room than it had when the disk became full. */
+  public leaveTooLittle(): void {
+    this.fill(Math.max(0, this.firstFullBytes! - 2 * PAGE_BYTES - this.usedBytes()));
   }
 
   /** Enlarges the file system, as the expansion of a PVC would. */
@@ -85,11 +95,25 @@ export class SmallDisk {
     this.mount('--options', `remount,size=${size}`);
   }
 
+  private usedBytes(): number {
+    const { blocks, bfree, bsize } = statfsSync(this.volume.folder);
+    return (blocks - bfree) * bsize;
+  }
+
   private mount(...args: string[]): void {
     const { nodePid, path } = this.volume;
     runTool('nsenter', '--target', nodePid, '--mount', '--pid', 'mount', ...args, path);
   }
 }
+
+/**
+ * A server deletes its temporary files when it stops, and creates them again when it starts. On these two disks, the
+ * start fails at its first write, and then at one of its last.
+ */
+export const SHRINKS_BEFORE_START: readonly ((disk: SmallDisk) => void)[] = [
+  (disk) => disk.fill(),
+  (disk) => disk.leaveTooLittle(),
+];
 
 /** The most recently modified file below a folder whose path matches the pattern. */
 export function newestFile(folder: string, paths: RegExp): string {

@@ -171,10 +171,16 @@ export class Trial {
     await (this.driver.scale?.(this, replicas) ?? this.apply({ replicas }));
   }
 
-  /** Stops all members at once. `apply()` starts them again. */
+  /** Stops all members at once, and kills those that take more than seconds. `apply()` starts them again. */
   public async stopAll(): Promise<void> {
     await this.set.scale(0);
     await this.removePods();
+  }
+
+  /** Stops all members at once, and gives each its whole grace period, as `kubectl delete pod` does. */
+  public async stopAllGracefully(): Promise<void> {
+    await this.set.scale(0);
+    await this.removePods(this.server.workload.terminationGracePeriod!.toSeconds());
   }
 
   /** Deletes the StatefulSet, its pods and their PVCs. */
@@ -326,10 +332,10 @@ export class Trial {
   }
 
   /** Repeats the deletion, because the controller may create a pod before it sees that no pod is wanted. */
-  private async removePods(): Promise<void> {
+  private async removePods(gracePeriodSeconds = 3): Promise<void> {
     const { client } = this.context;
     await this.until('all members to be gone', async () => {
-      await client.delete(this.ofMembers('pods'), { gracePeriodSeconds: 3 });
+      await client.delete(this.ofMembers('pods'), { gracePeriodSeconds });
       return (await client.get(this.ofMembers('pods'))).items.length === 0;
     });
   }

@@ -7,6 +7,7 @@
 import { writeFileSync } from 'fs';
 import type { Case } from './case';
 import { CONNECTION_CASES } from './connections';
+import { START_CASES } from './mariadb-start';
 import { addressOf } from './member';
 import { MIGRATION_CASES } from './migrations';
 import { IMAGE_CASES } from './postgres-image';
@@ -23,6 +24,7 @@ const CASES: readonly Case[] = [
   ...MIGRATION_CASES,
   ...IMAGE_CASES,
   ...MEMBER_CASES,
+  ...START_CASES,
   ...CLOCK_CASES,
   ...RECOVERY_CASES,
 ];
