@@ -1,5 +1,5 @@
 import { doesNotMatch, match, strictEqual } from 'assert';
-import { existsSync, rmSync } from 'fs';
+import { cpSync, existsSync, rmSync } from 'fs';
 import type { Case } from './case';
 import { IMAGES, SINGLE } from './images';
 import { type LocalImage, Member, addressOf } from './member';
@@ -102,6 +102,43 @@ async function restartBesideEmptyStranger(run: Run): Promise<void> {
   }
 }
 
+/** The primary returns with a copy of its disk that lacks the second word. */
+async function returnWithOlderDisk(run: Run): Promise<void> {
+  const pods = members(run, 'prod');
+  const [primary, standby] = pods;
+  const copy = primary.file('copy');
+  await store(pods, 'first');
+  cpSync(primary.file(DATA), copy, { recursive: true });
+  await startAll(pods);
+  await sql(primary, "DROP EXTENSION plpgsql; UPDATE words SET word = 'second'");
+  await waitFor('the standby to have the word', 60, async () => (await sql(standby, 'TABLE words')) === 'second', 500);
+  await stop(primary);
+  rmSync(primary.file(DATA), { recursive: true });
+  cpSync(copy, primary.file(DATA), { recursive: true });
+
+  await startUntil(primary, /This primary takes no writes, because it lacks writes that these members have: db-1/);
+  strictEqual((await primary.probe()).ok, false);
+  strictEqual(await sql(standby, 'TABLE words'), 'second');
+}
+
+async function restartBesideStrangerWithData(run: Run): Promise<void> {
+  const otherRun = new Run();
+  try {
+    const [primary, standby] = members(run, 'prod');
+    const twins = members(otherRun, 'staging');
+    await store([primary, standby], 'ours');
+    await store(twins, 'theirs');
+    await startUntil(twins[1], /ready to accept read-only connections/);
+    await startUntil(primary, /This primary starts without an answer from db-1/);
+    strictEqual(
+      primary.log.match(/The state of db-1 is unknown: .*The DNS name of db-1 leads to another pod/g)?.length,
+      1,
+    );
+  } finally {
+    await otherRun.stop();
+  }
+}
+
 async function refuseLogins(run: Run): Promise<void> {
   const [primary, standby] = members(run, 'prod');
   const inPrimary = (line: string) => primary.exec(['bash', '-c', `. /scripts/lib.sh; . /scripts/history.sh; ${line}`]);
@@ -132,6 +169,16 @@ export const MEMBER_CASES: readonly Case[] = [
     title: 'Postgres names the pod to restart while a primary with data waits for an empty member without a proof',
     image: IMAGES.postgres,
     test: restartBesideEmptyStranger,
+  },
+  {
+    title: 'Postgres takes no writes on an older disk, even if PL/pgSQL has been dropped',
+    image: IMAGES.postgres,
+    test: returnWithOlderDisk,
+  },
+  {
+    title: 'Postgres logs once why it cannot compare its data with that of a standby',
+    image: IMAGES.postgres,
+    test: restartBesideStrangerWithData,
   },
   {
     title: 'Postgres lets nobody log in at the port of an empty standby',

@@ -1186,6 +1186,9 @@ data:
     standby_condition() {
       echo "(current_setting('cdk8s.member', true) = '$1' AND starts_with(current_setting('primary_conninfo'), 'host=$PRIMARY_HOST '))"
     }
+    standby_proof() {
+      echo "SELECT WHERE CAST(CASE WHEN $(standby_condition "$1") THEN 'false' ELSE 'The DNS name of $1 leads to another pod.' END AS boolean)"
+    }
     inspect() {
       local target only_scram='' proof=()
       if is_at_least 16; then only_scram=${POSTGRES_PASSWORD:+ require_auth=scram-sha-256}; fi
@@ -1194,7 +1197,7 @@ data:
         "$FIRST_POD") target=$(login "$PRIMARY_HOST" postgres)$only_scram ;;
         *)
           target=$(login "$1.$MEMBER_DOMAIN" postgres)$only_scram
-          proof=(--command="DO \$\$ BEGIN IF $(standby_condition "$1") IS NOT TRUE THEN RAISE 'The DNS name of $1 leads to another pod.'; END IF; END \$\$")
+          proof=(--command="$(standby_proof "$1")")
           ;;
       esac
       PGPASSWORD=${POSTGRES_PASSWORD:-} PGOPTIONS='-c statement_timeout=0' sql --dbname="$target dbname=postgres replication=database" "${proof[@]}" "${@:2}"
@@ -1252,13 +1255,22 @@ data:
     why_unproven() {
       echo "an empty member answers, but does not prove that it is $1. Either DNS still leads to another pod, or $1 runs the scripts of cdk8s-stateful 0.7.0 or earlier. If this lasts, delete the pod $1, but not its PVC"
     }
+    report_unknown() {
+      local file=$PRIVATE/unknown-$1
+      [ ! -e "$file" ] || [ "$(cat "$file")" != "$2" ] || return 0
+      echo "The state of $1 is unknown: $2" >&2
+      echo "$2" > "$file"
+    }
     compare_with() {
-      if compare "$POD_NAME" "$1" 2> /dev/null || ! has_listener "$1"; then return 0; fi
-      if is_empty "$1"; then
+      local output
+      if output=$(compare "$POD_NAME" "$1" 2>&1); then
+        echo "${output##*$'\n'}"
+      elif ! has_listener "$1"; then
+        report_unknown "$1" "${output:-it is still recovering.}"
+      elif is_empty "$1"; then
         echo empty
-      elif [ ! -e "$RUN/unproven-$1" ]; then
-        touch "$RUN/unproven-$1"
-        echo "The state of $1 is unknown: $(why_unproven "$1")." >&2
+      else
+        report_unknown "$1" "$(why_unproven "$1")."
       fi
     }
     set_aside() {
