@@ -16,6 +16,7 @@ import {
   StatefulWorkload,
 } from '../../src';
 import { manifestParts, objectsOf } from '../../src/diff/private/manifest-parts';
+import { renderedServer } from '../servers/every-class';
 
 const BROKEN = manifest({ 'clusterIP: None': 'clusterIP: 10.0.0.7' });
 
@@ -530,6 +531,13 @@ describe('the cdk8s plugin ManifestValidation', () => {
     const custom = { apiVersion: 'v1', kind: 'ConfigMap', metadata, data };
     const report = await validate({ 'a.k8s.yaml': `${manifest()}\n---\n${JSON.stringify(custom)}\n` });
     expect(report.toJson().violations.map(({ ruleName }) => ruleName)).toContain('corefile-custom-conflict (warning)');
+    expect(report.success).toBe(true);
+  });
+
+  test('only warns about a server that was moved to another namespace, which earlier releases accepted', async () => {
+    const { yaml } = renderedServer('Postgres', { replicas: 2 });
+    const report = await validate({ 'a.k8s.yaml': yaml.replaceAll('namespace: prod', 'namespace: staging') });
+    expect(report.toJson().violations.map(({ ruleName }) => ruleName)).toContain('service-host-namespace (warning)');
     expect(report.success).toBe(true);
   });
 

@@ -201,6 +201,18 @@ export function namespaceOf(object: Json): string {
   return text(object?.metadata?.namespace) ?? '';
 }
 
+const assumedMetadata = new WeakSet<Json>();
+
+/** Fills in the namespace that an object without one is probably applied to. */
+export function assumeNamespace(object: Json, namespace: string): void {
+  object.metadata = { ...object.metadata, namespace };
+  assumedMetadata.add(object.metadata);
+}
+
+export function hasAssumedNamespace(object: Json): boolean {
+  return assumedMetadata.has(object.metadata);
+}
+
 /** Cluster-scoped kinds. If a manifest gives such an object a namespace, the API server ignores it. */
 export const CLUSTER_SCOPED: ReadonlySet<string> = new Set([
   'Namespace',

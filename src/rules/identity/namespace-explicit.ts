@@ -37,3 +37,8 @@ export function assumedNamespace(service: string): { readonly message: Explanati
     fix: `give the chart the namespace that you deploy to, as in new Chart(app, id, { namespace: 'prod' }), even if that is '${DEFAULT_NAMESPACE}'`,
   };
 }
+
+/** The fix for a server class that was moved to this namespace after the synth. */
+export function chartForEachNamespace(namespace: string): string {
+  return `synthesize one chart for each namespace, as in new Chart(app, id, { namespace: ${shown(namespace)} }), instead of changing the namespace after the synth`;
+}

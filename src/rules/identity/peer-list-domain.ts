@@ -1,4 +1,5 @@
-import { isDeclared } from '../../model/objects/declared';
+import { chartForEachNamespace } from './namespace-explicit';
+import { isDeclared, isOfServerClass } from '../../model/objects/declared';
 import { type PeerName, asWritten, peerNames, peerServiceNames, placeOf } from '../../model/objects/peer-names';
 import type { SetView } from '../../model/objects/set-view';
 import { addNew } from '../../model/values/collections';
@@ -46,9 +47,12 @@ function wrongDomain(set: SetView, peer: Peer, clusterDomain: string): Fault | u
   const wrongPart = isElsewhere
     ? `namespace ${shown(namespace)}, but the StatefulSet is in ${shown(set.namespace)}`
     : `cluster domain ${shown(domain)}, but the cluster has ${shown(clusterDomain)}`;
+  const message = explained(`${shown(peer.name)} has ${wrongPart}`, 'the name does not resolve');
+  // The user of a server class has not written the name, and cannot change it.
+  if (isElsewhere && isOfServerClass(set)) return { isElsewhere, message, fix: chartForEachNamespace(set.namespace) };
   return {
     isElsewhere,
-    message: explained(`${shown(peer.name)} has ${wrongPart}`, 'the name does not resolve'),
+    message,
     ...(peer.isAbsolute ? fullName(peer, isElsewhere ? set.namespace : namespace, clusterDomain) : shortName(peer)),
   };
 }

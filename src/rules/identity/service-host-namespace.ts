@@ -1,3 +1,5 @@
+import { chartForEachNamespace } from './namespace-explicit';
+import { MovedServers, type StaleHost } from '../../model/objects/moved-servers';
 import { type ObjectSet, namespaceOf } from '../../model/objects/object-set';
 import {
   type Literal,
@@ -11,7 +13,7 @@ import {
 import { type ServiceHost, serviceHostsIn } from '../../model/objects/service-hosts';
 import type { SetView } from '../../model/objects/set-view';
 import { otherPodTemplates } from '../../model/objects/workloads';
-import { addNew } from '../../model/values/collections';
+import { addNew, uniqueBy } from '../../model/values/collections';
 import { shown } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { ownNames } from '../readers/own-names';
@@ -22,33 +24,70 @@ export const serviceHostNamespace: Rule = {
   severity: 'warning',
   title: 'a host name uses the namespace that its Service is in',
   source: 'kubernetes/dns docs/specification.md 2.3.1: the name of a Service is <service>.<ns>.svc.<zone>',
+  proof: 'in-use',
   all: (all, report) => {
     if (all.services.length === 0) return;
+    const moved = new MovedServers(all);
     // Workloads may share a ConfigMap, which is read only once.
     const read = new Set<Literal>();
     for (const workload of [...all.sets, ...otherPodTemplates(all)]) {
-      const reported = new Set<string>();
-      for (const literal of namedTexts(workload).filter((each) => addNew(read, each))) {
-        for (const host of hostsOf(literal)) {
-          const actual = otherNamespaceOf(host, workload.namespace, all);
-          if (actual === undefined || isPeerList(workload, literal) || !addNew(reported, host.name)) continue;
-          const isCertain = actual === workload.namespace || all.findAnywhere('Service', host.service).length === 1;
-          report({
-            object: literal.object,
-            set: workload.object.kind === 'StatefulSet' ? workload : undefined,
-            path: literal.path,
-            word: host.name,
-            message: explained(
-              `${shown(host.name)} has the namespace ${shown(host.namespace)}, but the Service ${shown(host.service)} is in ${shown(actual)}`,
-              'the name does not resolve, or leads to another installation',
-            ),
-            ...remedy(host, isCertain ? actual : undefined),
-          });
-        }
-      }
+      const unread = namedTexts(workload).filter((each) => addNew(read, each));
+      const problems = [...ofMovedServer(workload, moved), ...unread.flatMap((each) => ofText(each, workload))];
+      uniqueBy(problems, ({ word }) => word).forEach((problem) => report(problem));
     }
   },
 };
+
+function ofText(literal: Literal, workload: SetView): Problem[] {
+  const { all, namespace } = workload;
+  return hostsOf(literal).flatMap((host) => {
+    const actual = otherNamespaceOf(host, namespace, all);
+    if (actual === undefined || isPeerList(workload, literal)) return [];
+    const isCertain = actual === namespace || all.findAnywhere('Service', host.service).length === 1;
+    return {
+      object: literal.object,
+      set: workload.object.kind === 'StatefulSet' ? workload : undefined,
+      path: literal.path,
+      word: host.name,
+      message: explained(
+        `${shown(host.name)} has the namespace ${shown(host.namespace)}, but the Service ${shown(host.service)} is in ${shown(actual)}`,
+        'the name does not resolve, or leads to another installation',
+      ),
+      ...remedy(host, isCertain ? actual : undefined),
+    };
+  });
+}
+
+/** The hosts that the pods use come first, because each name is reported only once. */
+function ofMovedServer(pods: SetView, moved: MovedServers): Problem[] {
+  return moved
+    .staleHostsOf(pods)
+    .filter((each) => !isReportedAsPeerList(pods, each))
+    .sort((a, b) => Number(b.isUsed) - Number(a.isUsed))
+    .map((each) => ofStaleHost(each, pods, moved.serverOf(pods)!));
+}
+
+/** A server of the same name in the rendered namespace is no excuse: it is the one that the pods would connect to. */
+function ofStaleHost({ literal, host, isUsed }: StaleHost, pods: SetView, server: SetView): Problem {
+  const who = isUsed ? 'these pods' : 'clients that use this name, and any further members,';
+  return {
+    object: literal.object,
+    set: server,
+    path: literal.path,
+    word: host.name,
+    severity: isUsed ? 'error' : 'warning',
+    message: explained(
+      `${shown(host.name)} was rendered for the namespace ${shown(host.namespace)}, but the server is deployed in ${shown(pods.namespace)}`,
+      `${who} connect to the server in ${shown(host.namespace)}, or fail if there is none`,
+    ),
+    fix: chartForEachNamespace(pods.namespace),
+  };
+}
+
+/** `peer-list-domain` accepts the names of a StatefulSet that also exists in the other namespace. */
+function isReportedAsPeerList(pods: SetView, { literal, host }: StaleHost): boolean {
+  return isPeerList(pods, literal) && !pods.all.find('StatefulSet', host.namespace, pods.name);
+}
 
 /** @param namespace undefined if several Services could be meant */
 function remedy({ name, service }: ServiceHost, namespace: string | undefined): Pick<Problem, 'fix' | 'correction'> {

@@ -66,6 +66,7 @@ const ONLY_WARN_IN_SYNTH: ReadonlySet<string> = new Set([
   'corefile-forward-address',
   'corefile-kubernetes-reached',
   'file-mount-nested',
+  'service-host-namespace',
 ]);
 
 const isError = ({ finding }: SeverityCase): boolean => finding.severity === 'error';

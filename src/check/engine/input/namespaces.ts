@@ -1,4 +1,4 @@
-import { ObjectSet, namespaceOf } from '../../../model/objects/object-set';
+import { ObjectSet, assumeNamespace, namespaceOf } from '../../../model/objects/object-set';
 import { referencesOf } from '../../../model/objects/references';
 import { cleaned, otherPodTemplates, workloadsOf } from '../../../model/objects/workloads';
 import { type Json, text, list } from '../../../model/values/json';
@@ -26,7 +26,7 @@ export function joinOmitted(objects: readonly Json[]): ReadonlySet<Json> {
   for (const object of objects) {
     const { metadata, kind } = object;
     if (metadata === null || typeof metadata !== 'object' || metadata.namespace || CLUSTER_SCOPED.has(kind)) continue;
-    object.metadata = { ...metadata, namespace };
+    assumeNamespace(object, namespace);
     defaulted.add(object);
   }
   return defaulted;
