@@ -7,6 +7,7 @@ import type { ServerDefinition } from './private/definition';
 import { dataMountOf } from './private/facts';
 import { SHARED_SCRIPTS, addMySqlServer, refusedSettings, spellings } from './private/mysql-parts';
 import { ServerSet } from './private/server-set';
+import { timeZoneWarnings } from './private/validation/time-zone-warnings';
 import { warning } from './private/validation/warning';
 import { SqlServerProps } from './sql-server-props';
 import { StatefulServer } from './stateful-server';
@@ -85,6 +86,7 @@ export class MariaDb extends StatefulServer {
     const corrections = props.corrections === Corrections.V1 ? Corrections.V2 : (props.corrections ?? Corrections.V2);
     this._set = new ServerSet(this, { ...props, corrections, replicas: 1 }, DEFINITION);
     this._set.report(...replicaProblems(props), ...ubiWarnings(props, this._set.image));
+    this._set.report(...timeZoneWarnings('mariadb', this._set.props));
     this.databases = addMySqlServer(this._set, props, { longestUser: 80 });
   }
 

@@ -87,7 +87,7 @@ export class Postgres extends StatefulServer {
     // The image's data directory depends only on the major version.
     const volume = dataMountOf(postgres, `${parseInt(props.version, 10)}`);
     const set = (this._set = new ServerSet(this, props, definition(volume)));
-    set.report(...replicationProblems(set), ...timeZoneWarnings(set.props));
+    set.report(...replicationProblems(set), ...timeZoneWarnings('postgres', set.props));
     const application = addApplication(set, props, NAME_LIMITS, true);
     // A folder below the volume, which Postgres can own and rename.
     const data = `${volume}/pgdata`;

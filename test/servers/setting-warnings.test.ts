@@ -170,6 +170,38 @@ describe('a time zone in the settings of Postgres', () => {
   });
 });
 
+describe('the default time zone of MariaDB', () => {
+  const aboutZone = (zone: string, props: object = {}, name = 'default-time-zone') =>
+    about(['MariaDb', name, zone], props).filter((line) => !line.startsWith('server-image-'));
+
+  test('an old name that the Ubuntu image lacks gets a warning with the current name', () => {
+    expect(aboutZone('US/Eastern')).toEqual([
+      "the image with the tag 11.8.8 is based on Ubuntu noble, which lacks the old time zone name US/Eastern, so MariaDB does not start on a volume that this image has set up; write 'America/New_York'",
+    ]);
+  });
+
+  test.each<[string, string, object, string]>([
+    ['default_time_zone', 'asia/calcutta', {}, 'Asia/Kolkata'],
+    ['loose-default-time_zone', 'Europe/Kiev', {}, 'Europe/Kyiv'],
+    ['default-time-zone', 'Japan', { version: '11.4' }, 'Asia/Tokyo'],
+    ['default-time-zone', 'Japan', { version: '11.8.8-noble' }, 'Asia/Tokyo'],
+    ['default-time-zone', 'Japan', { image: 'mariadb:11.8.8' }, 'Asia/Tokyo'],
+  ])('%s: %s with %j gets the advice to write %s', (name, zone, props, current) => {
+    expect(aboutZone(zone, props, name)).toEqual([expect.stringContaining(`; write '${current}'`)]);
+  });
+
+  test.each<[string, object]>([
+    ['America/New_York', {}],
+    ['+02:00', {}],
+    ['SYSTEM', {}],
+    ['CET', {}],
+    ['US/Eastern', { version: '11.8.8-ubi9' }],
+    ['US/Eastern', { image: 'example.com/own-database:11.8.8' }],
+  ])('%s with %j gets no warning', (zone, props) => {
+    expect(aboutZone(zone, props)).toEqual([]);
+  });
+});
+
 describe('the memory of Redis during a backup', () => {
   const backup = { schedule: Cron.daily(), storage: Size.gibibytes(5) };
   const resources = { memory: { request: Size.mebibytes(256), limit: Size.mebibytes(256) } };

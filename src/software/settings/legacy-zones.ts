@@ -44,14 +44,41 @@ const LEGACY_ZONES = `
 /** For each major version, the first release whose tag without a distribution means trixie. See docker-library/postgres@176bc3c. */
 const FIRST_ON_TRIXIE: Readonly<Record<number, string>> = { 15: '15.13', 16: '16.9', 17: '17.5' };
 
-/** The current name of a legacy time zone, or undefined for any other value. Postgres ignores the case of these names. */
+/**
+ * The names above that Ubuntu 24.04 (noble) still has in its package tzdata.
+ *
+ * @see canonical/chisel-releases slices/tzdata.yaml and slices/tzdata-legacy.yaml@b76b010
+ */
+const KEPT_IN_NOBLE = /^(Asia\/Choibalsan|CET|EET|EST|HST|MET|MST|WET)$/i;
+
+/** What the official image of a server lacks. */
+export interface ZoneFacts {
+  readonly distribution: string;
+  /** Whether a tag is based on that distribution. */
+  readonly hasTag: (tag: string, version: Version) => boolean;
+  readonly keeps?: RegExp;
+  readonly consequence: string;
+}
+
+export const ZONE_FACTS = {
+  postgres: { distribution: 'Debian trixie', hasTag: isOnTrixie, consequence: 'Postgres does not start' },
+  // The names are copied into the system tables when a volume is set up, so a volume of another image may have them.
+  // See MariaDB/mariadb-docker 11.4/Dockerfile, 11.8/Dockerfile and 12.3/Dockerfile@1b6429b.
+  mariadb: {
+    distribution: 'Ubuntu noble',
+    hasTag: (tag, version) => (tag.includes('-') ? tag.endsWith('-noble') : !isBefore(version, '11.4')),
+    keeps: KEPT_IN_NOBLE,
+    consequence: 'MariaDB does not start on a volume that this image has set up',
+  },
+} satisfies Record<string, ZoneFacts>;
+
+/** The current name of a legacy time zone, or undefined for any other value. The servers ignore the case of these names. */
 export function currentZoneName(zone: string): string | undefined {
   const entry = LEGACY_ZONES.split(/\s+/).find((each) => each.toLowerCase().startsWith(`${zone.toLowerCase()}=`));
   return entry?.split('=')[1];
 }
 
-/** Whether a tag of the official image is based on trixie. */
-export function lacksLegacyZones(tag: string, version: Version): boolean {
+function isOnTrixie(tag: string, version: Version): boolean {
   if (tag.includes('-')) return tag.endsWith('-trixie');
   const first = FIRST_ON_TRIXIE[version[0]];
   return version.length === 1 || first === undefined || !isBefore(version, first);
