@@ -1,7 +1,7 @@
 import { readFileSync } from 'fs';
 import { join } from 'path';
 import { Cron, Duration, Size } from 'cdk8s';
-import { Corrections, Credentials, Disruption, Metrics, Postgres, ZooKeeper } from '../../src';
+import { Corrections, Credentials, Disruption, Metrics, Postgres, Redis, RedisEngine, ZooKeeper } from '../../src';
 import { longestPause } from '../../src/servers/private/longest-pause';
 import { sampleSize, sampledTest } from '../sample';
 import { chart, rendered } from '../support';
@@ -69,10 +69,26 @@ describe('the Prometheus alerts of a server', () => {
     );
   });
 
+  const LOG = 'min by (namespace, pod) (redis_aof_last_write_status{namespace="prod",pod=~"db-[0-9]+"}) == 0';
+  const SNAPSHOT = 'min by (namespace, pod) (redis_rdb_last_bgsave_status{namespace="prod",pod=~"db-[0-9]+"}) == 0';
+
+  test.each<[object, string]>([
+    [{ settings: { appendfsync: 'everysec' } }, LOG],
+    [{ version: '9.1.0', engine: RedisEngine.VALKEY }, LOG],
+    [{ settings: { save: '3600 1' } }, `${LOG}\nor ${SNAPSHOT}`],
+    [{ settings: { 'save': '3600 1', 'stop-writes-on-bgsave-error': 'no' } }, LOG],
+  ])('a Redis with %j has an alert for each failed write after which it refuses writes', (props, expr) => {
+    expect(alertsOf(ruleOf({ version: '8.8.0', ...props }, Redis)).ServerWritesFailing).toMatchObject({
+      expr,
+      labels: { severity: 'critical' },
+    });
+  });
+
   test('each alert links to its own section of the guide', () => {
     const page = readFileSync(join(__dirname, '../../docs/guides/alerts.md'), 'utf8');
-    const alerts = Object.values(alertsOf(ruleOf({ backup: { ...BACKUP, verify: Cron.weekly() } })));
-    expect(alerts).toHaveLength(8);
+    const backup = { ...BACKUP, verify: Cron.weekly() };
+    const alerts = Object.values(alertsOf(ruleOf({ version: '8.8.0', backup }, Redis)));
+    expect(alerts).toHaveLength(9);
     for (const { alert, annotations } of alerts) {
       expect(page).toContain(`\n## ${alert}\n`);
       expect(annotations.runbook_url.split('/docs/')[1]).toBe(`guides/alerts.md#${alert.toLowerCase()}`);

@@ -28,7 +28,9 @@ const COMMON = { ...WATCHED, corrections: Corrections.V1, storage: Size.gibibyte
 const BACKUP = { schedule: Cron.daily(), storage: Size.gibibytes(50), verify: Cron.weekly() };
 
 export const postgres = (chart: Chart) => new Postgres(chart, 'db', { ...COMMON, version: '17.10', backup: BACKUP });
-export const redis = (chart: Chart) => new Redis(chart, 'db', { ...COMMON, version: '8.8.0' });
+export const redisWith = (settings: Readonly<Record<string, string>>) => (chart: Chart) =>
+  new Redis(chart, 'db', { ...COMMON, version: '8.8.0', settings });
+export const redis = redisWith({});
 
 const HOUR = 3600;
 const PAGE = 'https://github.com/cdk8s-stateful/cdk8s-stateful/blob/main/docs/guides/alerts.md';

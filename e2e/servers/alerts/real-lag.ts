@@ -2,6 +2,7 @@
 import { join } from 'path';
 import { AlertCase, HEALTHY, postgres, redis, warning } from './cases';
 import { Series } from './promtool';
+import { LIMIT, heldFor20Minutes, scrape } from './scrapes';
 import { runTool } from '../../harness/build/cached-folder';
 import { condaPackages } from '../../harness/build/conda-packages';
 import { goBinary } from '../../harness/build/go-binary';
@@ -13,12 +14,7 @@ import { linkFirstPlace, NOT_ROOT } from '../../linter/settings/postgres';
 
 type LagCase = Omit<AlertCase, 'description'>;
 
-/** The timeout in seconds. */
-const LIMIT = 120;
 export const POSTGRES_EXPORTER = 'prometheus-postgres-exporter';
-
-/** The value of each series that an exporter serves, with the labels that the PodMonitor adds. */
-type Scrape = ReadonlyMap<string, number>;
 
 interface Replication {
   readonly exporterPort: number;
@@ -100,19 +96,7 @@ async function fallingBehind({ exporterPort, write, isInSync, stall }: Replicati
   await stall();
   write();
   scrapes.push(await scrape(exporterPort));
-  const held = (name: string) => scrapes.map((each) => (each.has(name) ? `${each.get(name)}x19` : '_x20')).join(' ');
-  return Object.fromEntries([...scrapes[2].keys()].map((name) => [name, held(name)]));
-}
-
-async function scrape(port: number): Promise<Scrape> {
-  const get = async () => (await fetch(`http://127.0.0.1:${port}/metrics`)).text();
-  const lines = (await waitFor('the exporter', LIMIT, get, 250)).matchAll(/^(\w+)(?:\{(.*)\})? ([\d.e+]+)$/gm);
-  return new Map(
-    [...lines].map(([, metric, labels = '', value]) => [
-      `${metric}{namespace="prod",pod="db-0",${labels}}`,
-      Number(value),
-    ]),
-  );
+  return heldFor20Minutes(scrapes);
 }
 
 function lagCase(declare: AlertCase['declare'], scraped: Series, labels: object): LagCase {

@@ -7,6 +7,7 @@ import { AlertCase, CASES, postgres } from './cases';
 import { startBackupByHand } from './manual-backup';
 import { runPromtool } from './promtool';
 import { POSTGRES_EXPORTER, realPostgres, realRedis } from './real-lag';
+import { FAILING_FILES, realFailedWrites } from './real-writes';
 import { runTool } from '../../harness/build/cached-folder';
 import { helmBinary } from '../../harness/build/renderers';
 import { installPackages } from '../../harness/cluster/debian-packages';
@@ -50,6 +51,16 @@ for (const [replica, measure] of Object.entries({
     const measured = await measure(run);
     return runPromtool(run.folder.file('case'), ruleOf(measured.declare), measured);
   });
+}
+
+for (const file of Object.keys(FAILING_FILES)) {
+  slowTest(
+    `a real Redis that cannot write its ${file} raises an alert for as long as it refuses writes`,
+    async (run) => {
+      const measured = await realFailedWrites(run, file);
+      return runPromtool(run.folder.file('case'), ruleOf(measured.declare), measured);
+    },
+  );
 }
 
 slowTest('Helm accepts the templates in the annotations', ({ folder }) => renderWithHelm(folder.file('chart')));

@@ -62,12 +62,13 @@ function addAlerts(set: ServerSet, labels: Record<string, string> | undefined): 
   );
 }
 
-function watched({ name, workload, definition, props: { backup } }: ServerSet): WatchedServer {
+function watched({ name, workload, definition, settings, props: { backup } }: ServerSet): WatchedServer {
   return {
     namespace: workload.identity.namespace,
     name,
     className: definition.software.serverClass.name,
     replicas: workload.replicas,
+    settings,
     claims: workload.identity.claims,
     backupClaim: backup?.storage && backupsName(name),
     readsBucket: workload.containers.some((container) => container.name === FETCH_CONTAINER),

@@ -10,6 +10,7 @@ export interface WatchedServer {
   /** The server class, such as `Postgres`. */
   readonly className: string;
   readonly replicas: number;
+  readonly settings: Readonly<Record<string, string>>;
   /** Names of the volume claim templates. */
   readonly claims: readonly string[];
   /** Name of the PVC with the backups, if there is one. */
@@ -61,6 +62,7 @@ export function alertRules(server: WatchedServer): object[] {
     ...(server.readsBucket ? [restored(server), rollbackFailed(server)] : []),
     ...volumeNearlyFull(server),
     memberMissing(server),
+    ...writesFailing(server),
     ...replicaLagging(server),
     metricsMissing(server),
   ];
@@ -157,8 +159,8 @@ function rollbackFailed(server: WatchedServer): Alert {
 }
 
 /** A metric of the container that restarts after a restore or a failed rollback. */
-function ofFetchContainer({ namespace, name }: WatchedServer, metric: string): string {
-  const labels = `{namespace="${namespace}",pod=~"${literal(name)}-[0-9]+",container="${FETCH_CONTAINER}"}`;
+function ofFetchContainer(server: WatchedServer, metric: string): string {
+  const labels = `{${ofMembers(server)},container="${FETCH_CONTAINER}"}`;
   return `last_over_time(kube_pod_container_${metric}${labels}[1h])`;
 }
 
@@ -184,9 +186,9 @@ function volumeNearlyFull(server: WatchedServer): Alert[] {
     );
     return `min by (namespace, persistentvolumeclaim) (100 - 100 * ${available} / ${capacity}) > ${FULL_PERCENT}`;
   };
-  const ofMembers = `=~"(${claims.map(literal).join('|')})-${literal(name)}-[0-9]+"`;
+  const claimsOfMembers = `=~"(${claims.map(literal).join('|')})-${literal(name)}-[0-9]+"`;
   const queries = [
-    ...(claims.length > 0 ? [isFull(ofMembers, (series) => series)] : []),
+    ...(claims.length > 0 ? [isFull(claimsOfMembers, (series) => series)] : []),
     // The kubelet reports a volume only while a pod has mounted it.
     ...(backupClaim ? [isFull(`="${backupClaim}"`, (series) => `last_over_time(${series}[1d])`)] : []),
   ];
@@ -218,13 +220,34 @@ function memberMissing(server: WatchedServer): Alert {
   };
 }
 
+/**
+ * Redis refuses all writes, but stays ready, while it cannot write its log or a scheduled snapshot. Only with
+ * `appendfsync always` does an error in the log end the server.
+ */
+function writesFailing(server: WatchedServer): Alert[] {
+  if (server.className !== 'Redis') return [];
+  const { save = '', 'stop-writes-on-bgsave-error': stopsWrites } = server.settings;
+  const needsSnapshots = /\d/.test(save) && stopsWrites?.toLowerCase() !== 'no';
+  const statuses = ['redis_aof_last_write_status', ...(needsSnapshots ? ['redis_rdb_last_bgsave_status'] : [])];
+  return [
+    {
+      name: 'ServerWritesFailing',
+      expr: statuses.map((status) => `min by (namespace, pod) (${status}{${ofMembers(server)}}) == 0`).join('\nor '),
+      for: '5m',
+      severity: 'critical',
+      summary: `${titleOf(server)} cannot write to its disk.`,
+      description: `The member ${valueOf('pod')} refuses writes. Its log has the reason.`,
+    },
+  ];
+}
+
 function replicaLagging(server: WatchedServer): Alert[] {
   const lag = REPLICA_LAG[server.className];
   if (!lag || server.replicas === 1) return [];
   return [
     {
       name: 'ServerReplicaLagging',
-      expr: lag.query(`namespace="${server.namespace}",pod=~"${literal(server.name)}-[0-9]+"`),
+      expr: lag.query(ofMembers(server)),
       for: '10m',
       severity: 'warning',
       summary: `A replica of ${titleOf(server)} is behind.`,
@@ -251,6 +274,10 @@ function metricsMissing(server: WatchedServer): Alert {
 
 function ofSet({ namespace, name }: WatchedServer): string {
   return `namespace="${namespace}",statefulset="${name}"`;
+}
+
+function ofMembers({ namespace, name }: WatchedServer): string {
+  return `namespace="${namespace}",pod=~"${literal(name)}-[0-9]+"`;
 }
 
 function titleOf({ namespace, name }: WatchedServer): string {
