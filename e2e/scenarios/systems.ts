@@ -5,6 +5,7 @@ import { clientsMySql } from './clients/mysql';
 import { clientsPostgres } from './clients/postgres';
 import { ROTATIONS } from './clients/rotation';
 import { COPYING } from './copying';
+import { DAMAGED_VOLUMES } from './damaged-volumes';
 import { elasticsearchCluster } from './elasticsearch/cluster';
 import { etcdDiskLost } from './etcd/disk-lost';
 import { etcdDrain } from './etcd/drain';
@@ -25,10 +26,12 @@ import { memcachedCache } from './memcached/cache';
 import { mongoDbReplicaSet } from './mongodb/replica-set';
 import { mariaDbReplication } from './mysql/mariadb';
 import { NAMED } from './named/servers';
+import { natsFullDisk } from './nats/full-disk';
 import { podFiles } from './nats/pod-files';
 import { natsStaleNames } from './nats/stale-names';
 import { natsStreams } from './nats/streams';
 import { prometheusArticle } from './prometheus/article';
+import { prometheusFullDisk } from './prometheus/full-disk';
 import { prometheusReplicas } from './prometheus/replicas';
 import { prometheusUpkeep } from './prometheus/upkeep';
 import { rabbitMqCluster } from './rabbitmq/cluster';
@@ -79,8 +82,10 @@ export const SYSTEMS: readonly Scenario[] = [
   prometheusReplicas,
   natsStreams,
   natsStaleNames,
+  natsFullDisk,
   podFiles,
   prometheusUpkeep,
+  prometheusFullDisk,
   memcachedCache,
   clientsPostgres,
   clientsCopied,
@@ -100,6 +105,7 @@ export const SYSTEMS: readonly Scenario[] = [
   ...NAMED,
   redisCache,
   ...REDIS_7,
+  ...DAMAGED_VOLUMES,
   ...IDLE_COST,
   ...BACKUPS,
   slowApply,

@@ -67,6 +67,8 @@ export const NATS_DRIVER: Driver = {
     const { tls_required: tls, cluster } = await monitor(trial, trial.podName(), 'varz');
     match(`${tls} ${cluster.tls_verify}`, /^true true$/);
   },
+  writeMuch: (trial) =>
+    trial.inClient('head -c 500000 /dev/zero | timeout 15 nats publish --force-stdin --count=4 numbers'),
   discardLog: async () => undefined,
   leader: (trial) =>
     trial
