@@ -4,66 +4,85 @@ import { type ObjectSet, hasAssumedNamespace } from './object-set';
 import { type Literal, namedTexts } from './peer-names';
 import { type ServiceHost, serviceHostsIn } from './service-hosts';
 import type { SetView } from './set-view';
-import { DATABASES_COMPONENT } from '../identity/added-databases';
-import { APP_COMPONENT, APP_PART_OF, SET_LABEL } from '../identity/labels';
-import { valueAt } from '../values/json';
+import { SET_LABEL } from '../identity/labels';
+import { type Json, text, valueAt } from '../values/json';
 
 /** The variables by which members reach each other. A single member connects to none of these hosts. */
-const OF_OTHER_MEMBERS: ReadonlySet<unknown> = new Set(['PRIMARY_HOST', 'FIRST_HOST', 'MEMBER_DOMAIN', 'DOMAIN']);
-/** The variables, and the words before the arguments, that have the other hosts of a server. */
-const ALWAYS_USED: ReadonlySet<unknown> = new Set([
-  'CONTROLLERS',
-  'ETCDCTL_ENDPOINTS',
-  'READY_MEMBERS',
-  '/scripts/backup.sh',
-  'fetch',
-]);
-/** The helper pods that connect to their server. A trial restore has the same variables, but does not use them. */
-const CONNECTING_ROLES: ReadonlySet<unknown> = new Set(['backup', 'restore', DATABASES_COMPONENT]);
+const MEMBER_VARIABLES: ReadonlySet<unknown> = new Set(['PRIMARY_HOST', 'FIRST_HOST', 'MEMBER_DOMAIN', 'DOMAIN']);
+/** The variables with hosts that a single member uses too. */
+const OTHER_VARIABLES: ReadonlySet<unknown> = new Set(['CONTROLLERS', 'ETCDCTL_ENDPOINTS', 'READY_MEMBERS']);
+/** The words that come before a host in a command: for a backup of Redis, and for the download of a restore. */
+const WORDS_BEFORE_HOST: ReadonlySet<unknown> = new Set(['/scripts/backup.sh', 'fetch']);
+/** A trial restore has the variables of a member, but does not connect to the server. */
+const TRIAL_SCRIPT = '/scripts/verify.sh';
 
 /** A host name that a server class has rendered for another namespace than its pods are in. */
 export interface StaleHost {
   readonly literal: Literal;
   readonly host: ServiceHost;
+  /** The StatefulSet of the server. */
+  readonly server: SetView;
   /** Whether the pods certainly connect to the host. */
   readonly isUsed: boolean;
 }
 
 /** Finds the pods of server classes that were moved to another namespace after the synth. */
 export class MovedServers {
-  /** The server classes, by their namespace and by the name in their labels, which a name prefix does not change. */
-  private readonly servers = new Map<string, SetView>();
+  /**
+   * All pods of a server mount its scripts, so their ConfigMap tells which server they belong to. Labels would not,
+   * because overlays often replace them.
+   */
+  private readonly byScripts = new Map<string, SetView>();
 
   constructor(all: ObjectSet) {
     for (const set of all.sets.filter(isOfServerClass)) {
-      this.servers.set(`${set.namespace}/${set.templateLabels[SET_LABEL] ?? set.name}`, set);
+      const scripts = scriptsOf(set);
+      if (scripts !== undefined) this.byScripts.set(scripts, set).set(`${set.namespace}/${scripts}`, set);
     }
-  }
-
-  /** The StatefulSet of the server class that these pods are members of, or work for. */
-  serverOf(pods: SetView): SetView | undefined {
-    if (pods.object.kind === 'StatefulSet') return isOfServerClass(pods) ? pods : undefined;
-    return this.servers.get(`${pods.namespace}/${pods.templateLabels[APP_PART_OF]}`);
   }
 
   /** Leaves out what the user has added, such as the source of a copy, which may be in any namespace. */
   staleHostsOf(pods: SetView): StaleHost[] {
     const server = this.serverOf(pods);
     if (server === undefined || pods.namespace === '' || hasAssumedNamespace(pods.object)) return [];
-    const isMember = pods === server;
-    if (!isMember && !CONNECTING_ROLES.has(pods.templateLabels[APP_COMPONENT])) return [];
-    return namedTexts(pods).flatMap((literal) => {
-      const isUsed = !isMember || server.replicas > 1 || !OF_OTHER_MEMBERS.has(literal.called);
-      return renderedHostsIn(literal, pods)
-        .filter(({ namespace }) => namespace !== pods.namespace)
-        .map((host) => ({ literal, host, isUsed }));
-    });
+    return namedTexts(pods).flatMap((literal) =>
+      renderedHostsIn(literal, pods)
+        .filter(({ namespace, service }) => namespace !== pods.namespace && isServiceOf(server, service))
+        .map((host) => ({ literal, host, server, isUsed: usesHosts(pods, literal) })),
+    );
+  }
+
+  private serverOf(pods: SetView): SetView | undefined {
+    if (pods.object.kind === 'StatefulSet') return isOfServerClass(pods) ? pods : undefined;
+    const scripts = this.byScripts.size > 0 ? scriptsOf(pods) : undefined;
+    if (scripts === undefined) return undefined;
+    return this.byScripts.get(`${pods.namespace}/${scripts}`) ?? this.byScripts.get(scripts);
   }
 }
 
+function scriptsOf({ volumes }: SetView): string | undefined {
+  const volume = volumes.find((each) => each?.name === 'scripts');
+  return text(valueAt(volume, ['configMap', 'name']));
+}
+
+function programOf(container: Json): string {
+  return text(valueAt(container, ['command', 0])) ?? '';
+}
+
+function usesHosts(pods: SetView, { called }: Literal): boolean {
+  if (pods.object.kind === 'StatefulSet') return pods.replicas > 1 || !MEMBER_VARIABLES.has(called);
+  return !pods.containers.some(({ container }) => programOf(container) === TRIAL_SCRIPT);
+}
+
+/** An overlay may have added a prefix or a suffix to the names of the objects, but not to the label or the host. */
+function isServiceOf({ name, serviceName = '', templateLabels }: SetView, service: string): boolean {
+  const renderedName = text(templateLabels[SET_LABEL]) ?? name;
+  return service === renderedName || service.startsWith(`${renderedName}-`) || serviceName.includes(service);
+}
+
 function renderedHostsIn(literal: Literal, pods: SetView): ServiceHost[] {
-  if (literal.object !== pods.object) return ownRecordsIn(literal, pods);
-  const isRendered = OF_OTHER_MEMBERS.has(literal.called) || ALWAYS_USED.has(literal.called);
+  if (literal.object !== pods.object) return ownRecordIn(literal, pods);
+  const isRendered = [MEMBER_VARIABLES, OTHER_VARIABLES, WORDS_BEFORE_HOST].some((names) => names.has(literal.called));
   return isRendered && !isInSidecarOfUser(literal, pods) ? serviceHostsIn(literal.literal) : [];
 }
 
@@ -71,13 +90,12 @@ function renderedHostsIn(literal: Literal, pods: SetView): ServiceHost[] {
 function isInSidecarOfUser({ path }: Literal, { object, containers }: SetView): boolean {
   if (object.kind !== 'StatefulSet') return false;
   const { container } = containers.find((each) => each.path.every((key, index) => path[index] === key))!;
-  return !String(valueAt(container, ['command', 0])).startsWith('/scripts/');
+  return !programOf(container).startsWith('/scripts/');
 }
 
-/** The configuration of Prometheus has the SRV record of its own pods. Further records are the user's. */
-function ownRecordsIn({ literal }: Literal, { serviceName }: SetView): ServiceHost[] {
-  const records = serviceHostsIn(literal).filter(
-    ({ name, service }) => service === serviceName && literal.includes(`._tcp.${name}`),
-  );
-  return records.length === 1 ? records : [];
+/** The first job of Prometheus has the SRV record of its own pods. Further records are the user's. */
+function ownRecordIn({ literal }: Literal, { serviceName = '' }: SetView): ServiceHost[] {
+  const isRecord = ({ name, service }: ServiceHost) =>
+    serviceName.includes(service) && literal.includes(`._tcp.${name}`);
+  return serviceHostsIn(literal).filter(isRecord).slice(0, 1);
 }

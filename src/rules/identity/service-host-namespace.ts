@@ -64,12 +64,12 @@ function ofMovedServer(pods: SetView, moved: MovedServers): Problem[] {
     .staleHostsOf(pods)
     .filter((each) => !isReportedAsPeerList(pods, each))
     .sort((a, b) => Number(b.isUsed) - Number(a.isUsed))
-    .map((each) => ofStaleHost(each, pods, moved.serverOf(pods)!));
+    .map((each) => ofStaleHost(each, pods));
 }
 
-/** A server of the same name in the rendered namespace is no excuse: it is the one that the pods would connect to. */
-function ofStaleHost({ literal, host, isUsed }: StaleHost, pods: SetView, server: SetView): Problem {
-  const who = isUsed ? 'these pods' : 'clients that use this name, and any further members,';
+/** This is reported even if the rendered namespace has such a server, because the pods would connect to it. */
+function ofStaleHost({ literal, host, server, isUsed }: StaleHost, pods: SetView): Problem {
+  const who = isUsed ? 'these pods' : 'pods that use this name';
   return {
     object: literal.object,
     set: server,

@@ -71,7 +71,30 @@ describe('a server class that is deployed in another namespace than it was rende
     expect(kindsWithErrors(moved(objects, 'staging-'))).toEqual(['CronJob', 'StatefulSet']);
   });
 
-  test('a single Postgres without Jobs connects to nobody, and only gets warnings', () => {
+  test.each(['app.kubernetes.io/part-of', 'app.kubernetes.io/component'])(
+    'its backups get an error even if an overlay has replaced the label %s',
+    (label) => {
+      const { objects, object } = renderedServer('Postgres', { replicas: 1, backup: BACKUP });
+      object('CronJob').spec.jobTemplate.spec.template.metadata.labels[label] = 'shop';
+      expect(kindsWithErrors(moved(objects))).toEqual(['CronJob']);
+    },
+  );
+
+  test('its backups get an error if only they were moved', () => {
+    const { objects, object } = renderedServer('Postgres', { replicas: 1, backup: BACKUP });
+    expect(kindsWithErrors([...objects, ...moved([object('CronJob')])])).toEqual(['CronJob']);
+  });
+
+  test('its trial restore connects to no server, and gets warnings with the same fix', () => {
+    const { objects } = renderedServer('Postgres', { replicas: 1, backup: { ...BACKUP, verify: Cron.weekly() } });
+    const found = aboutNamespaces(moved(objects)).filter(({ name }) => name === 'db-verify');
+    expect(found.map(({ severity, fix }) => [severity, fix])).toEqual([
+      ['warning', FIX],
+      ['warning', FIX],
+    ]);
+  });
+
+  test('a single Postgres without Jobs opens no connection, and only gets warnings', () => {
     const found = aboutNamespaces(moved(renderedServer('Postgres', { replicas: 1 }).objects));
     expect(found.map(({ severity, fix }) => [severity, fix])).toEqual([
       ['warning', FIX],
@@ -110,11 +133,20 @@ describe('a server class in its own namespace', () => {
     expect(aboutNamespaces([...original, ...Testing.synth(scope)])).toEqual([]);
   });
 
-  test('may be a Prometheus that also scrapes its namesake in another namespace', () => {
+  test('may have a variable of the same name as one of ours, with the host of another server', () => {
+    const scope = chart('staging');
+    const { container } = declaredPostgres(scope, { replicas: 2 });
+    container.env.addVariable('DOMAIN', kplus.EnvValue.fromValue('api.auth.svc.cluster.local'));
+    expect(aboutNamespaces(Testing.synth(scope))).toEqual([]);
+  });
+
+  test('may be a Prometheus that also scrapes its namesake in another namespace, until it is moved', () => {
     const scope = chart('staging');
     const job = { job_name: 'federate', dns_sd_configs: [{ names: ['_web._tcp.db.prod.svc.cluster.local'] }] };
     declaredServer(scope, 'Prometheus', { config: { scrape_configs: [job] } });
     expect(errorsOf(Testing.synth(scope))).toEqual([]);
+    const inQa = Testing.synth(scope).map((each) => ({ ...each, metadata: { ...each.metadata, namespace: 'qa' } }));
+    expect(errorsOf(inQa)).toMatchObject([{ message: expect.stringContaining('"db.staging.svc" was rendered') }]);
   });
 
   test('gets no error for a namespace that is only assumed from another workload', () => {
