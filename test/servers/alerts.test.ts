@@ -1,7 +1,17 @@
 import { readFileSync } from 'fs';
 import { join } from 'path';
 import { Cron, Duration, Size } from 'cdk8s';
-import { Corrections, Credentials, Disruption, Metrics, Postgres, Redis, RedisEngine, ZooKeeper } from '../../src';
+import {
+  Corrections,
+  Credentials,
+  Disruption,
+  Metrics,
+  Postgres,
+  Redis,
+  RedisCache,
+  RedisEngine,
+  ZooKeeper,
+} from '../../src';
 import { longestPause } from '../../src/servers/private/longest-pause';
 import { sampleSize, sampledTest } from '../sample';
 import { chart, rendered } from '../support';
@@ -82,6 +92,16 @@ describe('the Prometheus alerts of a server', () => {
       expr,
       labels: { severity: 'critical' },
     });
+  });
+
+  test('a RedisCache has no alert for failed writes, because it writes no files', () => {
+    const scope = chart();
+    const { credentials, metrics } = COMMON;
+    new RedisCache(scope, 'db', { version: '8.8.0', memory: Size.mebibytes(256), credentials, metrics });
+    expect(Object.keys(alertsOf(rendered(scope)['PrometheusRule/db']))).toEqual([
+      'ServerMemberMissing',
+      'ServerMetricsMissing',
+    ]);
   });
 
   test('each alert links to its own section of the guide', () => {

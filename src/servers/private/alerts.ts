@@ -225,7 +225,8 @@ function memberMissing(server: WatchedServer): Alert {
  * `appendfsync always` does an error in the log end the server.
  */
 function writesFailing(server: WatchedServer): Alert[] {
-  if (server.className !== 'Redis') return [];
+  // A RedisCache has no PVC, and writes no files.
+  if (server.className !== 'Redis' || server.claims.length === 0) return [];
   const { save = '', 'stop-writes-on-bgsave-error': stopsWrites } = server.settings;
   const needsSnapshots = /\d/.test(save) && stopsWrites?.toLowerCase() !== 'no';
   const statuses = ['redis_aof_last_write_status', ...(needsSnapshots ? ['redis_rdb_last_bgsave_status'] : [])];
