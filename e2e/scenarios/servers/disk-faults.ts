@@ -24,7 +24,8 @@ export const restartOnFullDisks: Fault = {
   title: 'all disks fill up, the members are stopped and started twice, and the disks are then enlarged',
   appliesTo: ({ writeMuch }) => writeMuch !== undefined,
   run: async (trial) => {
-    const disks = await fillDisks(trial);
+    const disks = await moveToSmallDisks(trial);
+    await fillDisks(trial, disks);
     for (const shrink of SHRINKS_BEFORE_START) {
       await trial.stopAllGracefully();
       for (const disk of disks) shrink(disk);
@@ -203,18 +204,18 @@ async function hasMetFullDisk(trial: Trial): Promise<boolean> {
 }
 
 /** Leaves the members running on disks that have no room, once one of them has noticed. */
-async function fillDisks(trial: Trial): Promise<SmallDisk[]> {
-  const disks = await moveToSmallDisks(trial);
+async function fillDisks(trial: Trial, disks: readonly SmallDisk[]): Promise<void> {
   for (const disk of disks) await trial.context.eventually('a disk to be full', async () => disk.fill());
   await trial.driver.writeMuch!(trial).catch(() => undefined);
   await trial.until('a member to log that its disk is full', () => hasMetFullDisk(trial));
-  return disks;
 }
 
 async function crashOnFullDisks(trial: Trial): Promise<void> {
-  const disks = await fillDisks(trial);
+  const disks = await moveToSmallDisks(trial);
+  const { ordinal } = await trial.leader();
+  await fillDisks(trial, disks);
   await trial.risking('disk-full', async () => trial.kill(...(await trial.set.pods())));
   await trial.hold(SECONDS_WATCHED);
   for (const disk of disks) disk.grow();
-  await trial.driver.after?.['disk-full']?.(trial, trial.ordinals[0]);
+  await trial.driver.after?.['disk-full']?.(trial, ordinal);
 }
