@@ -10,12 +10,19 @@ const WRITES_SINCE_COPY = 8;
 /** How long the test observes a member that waits for manual recovery. */
 const SECONDS_WATCHED = 20;
 
-/**
- * The messages for a full disk: of the C library, Go and Java, of MySQL and MariaDB, of a partial write in Redis, and
- * of Kafka's start script.
- */
-const NO_SPACE =
-  /no space left on device|disk is full|failed with error 28|short write while writing to the AOF|this disk has less than/i;
+/** The messages for a full disk. */
+const NO_SPACE = [
+  // The C library, Go and Java.
+  /no space left on device/i,
+  // MySQL and MariaDB.
+  /disk is full|failed with error 28/i,
+  // A partial write in Redis.
+  /short write while writing to the AOF/i,
+  // The start script of Kafka.
+  /This disk has less than/,
+  // dash, which runs the start script of Sentinel.
+  /echo: I\/O error/,
+];
 
 const waitsWithOlderDisk = ({ olderDisk }: Trial['driver']) => olderDisk !== undefined;
 
@@ -200,7 +207,7 @@ export async function moveToSmallDisks(trial: Trial): Promise<SmallDisk[]> {
 async function hasMetFullDisk(trial: Trial): Promise<boolean> {
   const pods = await trial.set.pods();
   const logs = await Promise.all(pods.flatMap(({ name }) => [trial.log(name), trial.log(name, { previous: true })]));
-  return logs.some((log) => NO_SPACE.test(log));
+  return logs.some((log) => NO_SPACE.some((message) => message.test(log)));
 }
 
 /** Leaves the members running on disks that have no room, once one of them has noticed. */
