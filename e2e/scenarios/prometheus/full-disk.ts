@@ -6,6 +6,7 @@ import { PrivateFolder } from '../../harness/process/private-folder';
 import { startRendered } from '../example';
 import { Scenario } from '../scenario';
 import { SHRINKS_BEFORE_START, SmallDisk } from '../servers/disks';
+import { PageSteps } from '../servers/page-steps';
 import { showStopOfAll } from '../stop-all';
 
 const POD = 'prometheus-0';
@@ -22,12 +23,13 @@ const PATIENCE = 360;
 export const prometheusFullDisk: Scenario = {
   name: 'prometheus-full-disk',
   description:
-    'Prometheus keeps its samples when its disk fills up, it is stopped and started twice, and the disk is then enlarged',
+    'Prometheus gets its samples back by the steps of its page when its disk fills up, it is stopped and started twice, and the disk is then enlarged',
   system: 'Prometheus',
   images: () => [prometheusImage(`quay.io/prometheus/prometheus:v${PROPS.version}`)],
   ours: true,
   slow: true,
   run: async (context) => {
+    const page = new PageSteps(context, 'prometheus.md');
     const folder = new PrivateFolder();
     context.atEnd(async () => folder.remove());
     const set = await startRendered(
@@ -63,6 +65,9 @@ export const prometheusFullDisk: Scenario = {
       await whenDiskIsFull();
     }
     disk.grow();
+    const [grown] = await set.whenComplete(PATIENCE);
+    await page.run('finish-repair');
+    await set.whenReplaced(grown, PATIENCE);
 
     const timeWithRoom = await timeOfSampleAfter(Date.now() / 1000);
     const storedWithRoom = await query(context, POD, 'up', timeWithRoom);
