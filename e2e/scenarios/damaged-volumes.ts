@@ -6,7 +6,6 @@ import { Scenario } from './scenario';
 import { crashAndChangeDisk } from './servers/disk-faults';
 import { newestFile } from './servers/disks';
 import { DRIVERS } from './servers/drivers';
-import { filledIn, pageBlock } from './servers/page-commands';
 import { faultScenario } from './servers/suite';
 import { Fault, Trial } from './servers/trial';
 import { runTool } from '../harness/build/cached-folder';
@@ -39,11 +38,12 @@ async function provideDevice(trial: Trial): Promise<string> {
   return device;
 }
 
-const deletePod = () => pageBlock(PAGE, 'remount');
-const scaleToZero = () => pageBlock(PAGE, 'stop-and-remount');
+type Steps = (trial: Trial) => Promise<unknown>;
+const deletePod: Steps = (trial) => trial.runPage('remount', { SERVER: trial.driver.name }, PAGE);
+const scaleToZero: Steps = (trial) => trial.runPage('stop-and-remount', { SERVER: trial.driver.name }, PAGE);
 
 /** @param symptom what the log of the pod shows until the volume is mounted again */
-function readOnlyVolume(symptom: RegExp, steps: () => string, settings?: Record<string, string>): Fault {
+function readOnlyVolume(symptom: RegExp, remount: Steps, settings?: Record<string, string>): Fault {
   return {
     name: 'read-only',
     title: 'its volume turns read-only after an I/O error, and is mounted again',
@@ -57,7 +57,7 @@ function readOnlyVolume(symptom: RegExp, steps: () => string, settings?: Record<
         writeFileSync(`/sys/fs/ext4/${basename(device)}/trigger_fs_error`, 'a test');
         await trial.until(`the log to show ${symptom}`, async () => symptom.test(await trial.log(pod.name)));
       });
-      await trial.shell(filledIn(steps(), trial.context.namespace, { SERVER: trial.driver.name }));
+      await remount(trial);
     },
   };
 }

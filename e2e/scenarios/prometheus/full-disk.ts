@@ -7,6 +7,7 @@ import { startRendered } from '../example';
 import { Scenario } from '../scenario';
 import { SHRINKS_BEFORE_START, SmallDisk } from '../servers/disks';
 import { PageSteps } from '../servers/page-steps';
+import { PATIENCE } from '../servers/trial';
 import { showStopOfAll } from '../stop-all';
 
 const POD = 'prometheus-0';
@@ -17,8 +18,6 @@ const PROPS = {
   storage: Size.gibibytes(20),
   config: { global: { scrape_interval: '2s' } },
 };
-/** Seconds for a pod to start or stop on a busy machine. */
-const PATIENCE = 360;
 
 export const prometheusFullDisk: Scenario = {
   name: 'prometheus-full-disk',

@@ -171,7 +171,7 @@ export class Trial {
     await (this.driver.scale?.(this, replicas) ?? this.apply({ replicas }));
   }
 
-  /** Stops all members at once, and kills those that take more than seconds. `apply()` starts them again. */
+  /** Stops all members at once, and kills those that still run after 3 seconds. `apply()` starts them again. */
   public async stopAll(): Promise<void> {
     await this.set.scale(0);
     await this.removePods();
