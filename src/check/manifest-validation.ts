@@ -16,7 +16,7 @@ import { withDecidedSeverity } from '../rules/runner/severity';
  * ```yaml
  * validations:
  *   - package: ./node_modules/cdk8s-stateful
- *     version: 0.9.0
+ *     version: 0.10.0
  *     class: ManifestValidation
  *     properties:
  *       kubernetesVersion: '1.31'

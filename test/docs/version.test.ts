@@ -49,7 +49,17 @@ test.each([
 });
 
 test('the list of releases gives the commit of each earlier version', () => {
-  expect(RELEASES.slice(0, 8)).toEqual(['0.1.0', '0.2.0', '0.3.0', '0.4.0', '0.5.0', '0.6.0', '0.7.0', '0.8.0']);
+  expect(RELEASES.slice(0, 9)).toEqual([
+    '0.1.0',
+    '0.2.0',
+    '0.3.0',
+    '0.4.0',
+    '0.5.0',
+    '0.6.0',
+    '0.7.0',
+    '0.8.0',
+    '0.9.0',
+  ]);
   expect(commitOf('0.3.0')).toBe('94690f5');
   expect(() => commitOf('0.0.1')).toThrow('e2e/package/release/releases.ts lists no release 0.0.1');
 });

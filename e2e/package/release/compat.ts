@@ -4,14 +4,16 @@ import { copyFileSync, existsSync, mkdirSync, readdirSync, rmSync, symlinkSync }
 import { createRequire, runMain } from 'module';
 import { join, resolve } from 'path';
 import { Yaml } from 'cdk8s';
+import { jobDeclarations } from './job-declarations';
 import { networkDeclarations } from './network-declarations';
 import { platformDeclarations } from './platform-declarations';
 import { podFileDeclarations } from './pod-file-declarations';
-import { podsOf } from './pods';
+import { jobNamesOf, podsOf } from './pods';
 import { Program, Rendering, releasedRenderings, renderingsOf, withoutWarnings } from './released-renderings';
 import { extract, releasedLibrary } from './released-sources';
 import { commitOf, RELEASES } from './releases';
 import { Library, serverDeclarations } from './server-declarations';
+import { expectBaselineToHold, expectHazardToStayAccepted } from './stored-files';
 import { v1Declarations } from './v1-declarations';
 import { v2Declarations } from './v2-declarations';
 import { compareTexts } from '../../../src/diff/pipeline/compare-texts';
@@ -34,9 +36,18 @@ const PROGRAMS: Readonly<Record<string, readonly Program[]>> = {
     networkDeclarations,
     podFileDeclarations,
   ],
+  '0.9.0': [
+    serverDeclarations,
+    v1Declarations,
+    v2Declarations,
+    platformDeclarations,
+    networkDeclarations,
+    podFileDeclarations,
+    jobDeclarations,
+  ],
 };
 /** The programs whose identity snapshots are compared too. */
-const WITH_SNAPSHOTS: readonly Program[] = [platformDeclarations, podFileDeclarations];
+const WITH_SNAPSHOTS: readonly Program[] = [platformDeclarations, podFileDeclarations, jobDeclarations];
 const hasCompleteSnapshots = (release: string) => RELEASES.indexOf(release) >= RELEASES.indexOf('0.6.0');
 const ROOT = resolve(__dirname, '../../..');
 /** The folder is inside this package, so that an example can import the compiled library by its name. */
@@ -113,6 +124,7 @@ function compareClasses(release: string, programs: readonly Program[]): string {
     const after = current[index].objects;
     const expected = podsOf(before);
     deepStrictEqual({ [name]: podsOf(after, expected) }, { [name]: expected });
+    deepStrictEqual({ [name]: jobNamesOf(after) }, { [name]: jobNamesOf(before) });
     if (release === RELEASES.at(-1)) deepStrictEqual({ [name]: fieldsToReview(before, after) }, { [name]: [] });
     templates += Object.keys(expected).length;
   }
@@ -178,3 +190,6 @@ for (const release of RELEASES) {
     });
   }
 }
+
+slowTest('0.9.0: its baseline of built overlays still holds', (run) => expectBaselineToHold(run.folder.path));
+slowTest('0.9.0: its accepted change of a Job is still accepted', (run) => expectHazardToStayAccepted(run.folder.path));

@@ -1,5 +1,5 @@
 import { OVERDUE_ENV } from '../../../src/model/identity/backups';
-import { APP_COMPONENT, BIND_BACKUP_COMPONENT } from '../../../src/model/identity/labels';
+import { APP_COMPONENT, BIND_BACKUP_COMPONENT, JOB_OF_LABEL } from '../../../src/model/identity/labels';
 
 /** The part of an object that decides its pods; undefined if it has none. */
 function podDefinition({ kind, spec }: any, released: any): unknown {
@@ -56,4 +56,10 @@ export function podsOf(objects: readonly any[], released: Record<string, unknown
     if (definition !== undefined) pods[key] = definition;
   }
   return pods;
+}
+
+/** The names of the Jobs of `addJob()`. Under another name, such a Job would run again. */
+export function jobNamesOf(objects: readonly any[]): string[] {
+  const jobs = objects.filter(({ kind, metadata }) => kind === 'Job' && metadata.labels?.[JOB_OF_LABEL]);
+  return jobs.map(({ metadata }) => metadata.name).sort();
 }

@@ -9,6 +9,7 @@ import {
   RestoreSource,
   WhenEmpty,
 } from '../../../src';
+import { JOB_OF_LABEL } from '../../../src/model/identity/labels';
 import { releasedLibrary } from '../../package/release/released-sources';
 import { passCronJob } from '../jobs';
 import { otherNamespace } from '../namespaces';
@@ -29,6 +30,8 @@ interface Release {
   readonly statesFacts?: boolean;
   /** Whether the program calls `addPodFile()`, and the server is later scaled to zero and back. */
   readonly hasPodFile?: boolean;
+  /** Whether the program calls `addJob()`. */
+  readonly hasJob?: boolean;
 }
 
 const TEAM = { 'example.com/team': 'shop' };
@@ -36,6 +39,7 @@ const TEAM = { 'example.com/team': 'shop' };
 const DEFAULTS: PlatformDefaultsOptions = { labels: TEAM, podLabels: TEAM, readOnlyRootFilesystem: true };
 
 const POD_FILE = { path: '/etc/member.conf', template: 'pod={name}\n' };
+const JOB = { command: ['sh', '-c', 'true'] };
 
 /** The releases with the server classes, oldest first. */
 const RELEASES: readonly Release[] = [
@@ -45,6 +49,7 @@ const RELEASES: readonly Release[] = [
   { version: '0.6.0', corrections: Corrections.V2, withBucket: true, defaults: DEFAULTS },
   { version: '0.7.0', corrections: Corrections.V2, withBucket: true, restrictsNetwork: true, statesFacts: true },
   { version: '0.8.0', corrections: Corrections.V2, withBucket: true, hasPodFile: true },
+  { version: '0.9.0', corrections: Corrections.V2, withBucket: true, hasJob: true },
 ];
 
 export const fromRelease: Fault = {
@@ -60,6 +65,7 @@ export const fromRelease: Fault = {
       trial.restrictsNetwork = release.restrictsNetwork ?? false;
       trial.imageFacts = release.statesFacts ? factsAbout(trial) : undefined;
       trial.podFile = release.hasPodFile ? POD_FILE : undefined;
+      trial.job = release.hasJob ? JOB : undefined;
       try {
         if (release.withBucket && trial.driver.hasBackups) await updateWithBucket(trial, release);
         else await update(trial, release);
@@ -68,6 +74,7 @@ export const fromRelease: Fault = {
         trial.restrictsNetwork = false;
         trial.imageFacts = undefined;
         trial.podFile = undefined;
+        trial.job = undefined;
       }
     }
   },
@@ -113,10 +120,13 @@ async function update(trial: Trial, release: Release, backup = usualProps(trial.
 
   const podIds = async () => (await trial.set.pods()).map(({ uid }) => uid);
   const released = await podIds();
+  const releasedJob = release.hasJob && (await completedJob(trial));
   trial.library = library;
   await trial.apply();
   await trial.verify();
   deepStrictEqual(await podIds(), released, 'the update of the library has replaced pods');
+  if (releasedJob)
+    strictEqual(await completedJob(trial), releasedJob, 'the update of the library has run the Job again');
   // The restart runs the current scripts in the released pod template, beside members that still run the old scripts.
   await restart(trial.context, trial.set, `${Date.now()}`);
   await trial.verify();
@@ -131,6 +141,18 @@ async function update(trial: Trial, release: Release, backup = usualProps(trial.
   await trial.verify();
   await trial.apply({ restoreFrom: undefined });
   await trial.verify();
+}
+
+/** Waits until the only Job of `addJob()` has completed, and returns its UID. */
+async function completedJob(trial: Trial): Promise<string> {
+  const { client } = trial.context;
+  const selector = encodeURIComponent(`${JOB_OF_LABEL}=${trial.driver.name}`);
+  const jobs = async () => (await client.get(`${trial.context.path('batch/v1/jobs')}?labelSelector=${selector}`)).items;
+  await trial.until('the Job to complete', async () => {
+    const found = await jobs();
+    return found.length === 1 && found[0].status.succeeded > 0;
+  });
+  return (await jobs())[0].metadata.uid;
 }
 
 /** Each new pod must find its data, and its own file. */

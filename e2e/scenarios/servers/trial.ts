@@ -58,6 +58,8 @@ export class Trial {
   public restrictsNetwork = false;
   /** A file that the program gives each pod with `addPodFile()`. */
   public podFile?: { readonly path: string; readonly template: string };
+  /** A Job that the program adds with `addJob()`. */
+  public job?: thisCheckout.JobOptions;
   /** When the test ended a fault that it had kept in place, in milliseconds. */
   public readonly releases: number[] = [];
   /** While this is set, `apply()` starts only these members. Their scripts still expect all of them. */
@@ -136,6 +138,7 @@ export class Trial {
       const server = this.driver.declare(chart, this.driver.name, { ...this.props, ...change }, this.library);
       server.connect(this.writer.declare(chart));
       if (this.podFile) server.workload.addPodFile(this.podFile.path, this.podFile.template);
+      if (this.job) server.workload.addJob('setup', this.job);
       if (this.restrictsNetwork) server.restrictNetwork?.({ bucket: [kplus.Namespaces.all(chart, 'bucket-peers')] });
       return server;
     });

@@ -1,0 +1,44 @@
+// Runs the compiled command on the baseline and the settings that release 0.9.0 has written for built overlays.
+import { deepStrictEqual } from 'assert';
+import { spawnSync } from 'child_process';
+import { cpSync, readFileSync, writeFileSync } from 'fs';
+import { delimiter, dirname, join, resolve } from 'path';
+import type { Json } from '../../../src/model/values/json';
+import { kustomizeBinary } from '../../harness/build/renderers';
+import { git } from '../../linter/kustomize/commands';
+
+const ROOT = resolve(__dirname, '../../..');
+const STORED = join(ROOT, 'test/fixtures/kustomize-0.9.0');
+
+function report(folder: string, ...args: string[]): { code: number | null; json: Json } {
+  const env = { ...process.env, PATH: `${dirname(kustomizeBinary())}${delimiter}${process.env.PATH}` };
+  const command = [join(ROOT, 'bin/cdk8s-stateful'), ...args, '.', '--require-build', '--format=json'];
+  const { status, stdout } = spawnSync(process.execPath, command, { cwd: folder, env, encoding: 'utf8' });
+  return { code: status, json: JSON.parse(stdout) };
+}
+
+function errorsOf({ findings }: Json): string[] {
+  return findings
+    .filter(({ severity }: Json) => severity === 'error')
+    .map((each: Json) => `${each.ruleId} ${each.builds}`);
+}
+
+export function expectBaselineToHold(folder: string): void {
+  cpSync(STORED, folder, { recursive: true });
+  git(folder, 'init', '--quiet');
+  const { code, json } = report(folder, 'check');
+  deepStrictEqual([code, errorsOf(json), json.summary.builds], [0, [], ['prod', 'staging']]);
+  deepStrictEqual(errorsOf(report(folder, 'check', '--no-baseline').json), ['mount-volume-exists staging']);
+}
+
+export function expectHazardToStayAccepted(folder: string): void {
+  cpSync(STORED, folder, { recursive: true });
+  git(folder, 'init', '--quiet');
+  git(folder, 'add', '--all');
+  git(folder, 'commit', '--quiet', '--message', 'old');
+  const job = join(folder, 'prod/migrate.yaml');
+  writeFileSync(job, readFileSync(job, 'utf8').replace('migrate:1.0', 'migrate:1.1'));
+  const { code, json } = report(folder, 'diff', '--git=HEAD');
+  const accepted = json.changes.flatMap((change: Json) => (change.accepted ? `${change.ruleId} ${change.name}` : []));
+  deepStrictEqual([code, accepted], [0, ['diff-job-exists prod-migrate']]);
+}
