@@ -1,7 +1,7 @@
-// Runs the compiled command on the baseline and the settings that release 0.9.0 has written for built overlays.
+// Runs the compiled command on the baseline and the accepted hazard that release 0.9.0 has written for built overlays.
 import { deepStrictEqual } from 'assert';
 import { spawnSync } from 'child_process';
-import { cpSync, readFileSync, writeFileSync } from 'fs';
+import { cpSync } from 'fs';
 import { delimiter, dirname, join, resolve } from 'path';
 import type { Json } from '../../../src/model/values/json';
 import { kustomizeBinary } from '../../harness/build/renderers';
@@ -36,8 +36,7 @@ export function expectHazardToStayAccepted(folder: string): void {
   git(folder, 'init', '--quiet');
   git(folder, 'add', '--all');
   git(folder, 'commit', '--quiet', '--message', 'old');
-  const job = join(folder, 'prod/migrate.yaml');
-  writeFileSync(job, readFileSync(job, 'utf8').replace('migrate:1.0', 'migrate:1.1'));
+  cpSync(join(folder, 'prod/migrate.next'), join(folder, 'prod/migrate.yaml'));
   const { code, json } = report(folder, 'diff', '--git=HEAD');
   const accepted = json.changes.flatMap((change: Json) => (change.accepted ? `${change.ruleId} ${change.name}` : []));
   deepStrictEqual([code, accepted], [0, ['diff-job-exists prod-migrate']]);
