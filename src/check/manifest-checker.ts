@@ -118,7 +118,7 @@ export class ManifestChecker {
         `checkYaml() was given ${describeArgument(file)} as the file name, which is not a string; leave it out, or pass a path`,
       );
     }
-    return this._checkFiles([[file ?? '-', text]]);
+    return this._checkFiles([[file ?? '-', text]]).findings;
   }
 
   /**
@@ -138,8 +138,12 @@ export class ManifestChecker {
   }
 
   /** Checks several files together. @internal */
-  public _checkFiles(texts: ReadonlyArray<readonly [file: string, text: string]>): Finding[] {
-    return this._judge(texts).findings.map(publicFindingOfCheck);
+  public _checkFiles(texts: ReadonlyArray<readonly [file: string, text: string]>): {
+    readonly findings: Finding[];
+    readonly unknownImages: readonly string[];
+  } {
+    const { findings, summary } = this._judge(texts);
+    return { findings: findings.map(publicFindingOfCheck), unknownImages: summary.unknownImages };
   }
 
   /** Checks files and objects together. `empty` lists the files that contained nothing. @internal */

@@ -6,6 +6,10 @@ import { loadModule } from '../io/module-file';
 import { append } from '../model/values/collections';
 import { Finding } from '../rules/finding';
 import { withDecidedSeverity } from '../rules/runner/severity';
+import { oneLine } from '../text/printable';
+
+/** cdk8s-cli does not wrap the lines of its summary. */
+const MOST_IMAGES = 3;
 
 /**
  * A validation plugin for cdk8s-cli that makes `cdk8s synth` check all manifests of your app, whichever constructs
@@ -55,7 +59,8 @@ export class ManifestValidation {
    * @param context the ValidationContext of cdk8s-cli, with the paths of the manifests and the report
    */
   public async validate(context: any): Promise<void> {
-    const all = this.checker._checkFiles(context.manifests.map((file: string) => [file, readText(file)]));
+    const texts = context.manifests.map((file: string) => [file, readText(file)]);
+    const { findings: all, unknownImages } = this.checker._checkFiles(texts);
     // Findings about a property go to stderr, because cdk8s-cli's report needs a manifest file for each entry.
     for (const { severity, ruleId, message, fix } of all.filter(({ file }) => file === undefined)) {
       process.stderr.write(`${severity} ${ruleId}: ${message}; ${fix}\n`);
@@ -68,6 +73,7 @@ export class ManifestValidation {
     context.report.submit(findings.some(({ severity }) => severity === 'error') ? 'failure' : 'success', {
       errors: count('error'),
       warnings: count('warning'),
+      ...(unknownImages.length > 0 && { 'unknown images': unknownImagesLine(unknownImages) }),
     });
   }
 }
@@ -85,6 +91,13 @@ function imagesOfSettingsFile(): ManifestCheckerProps['images'] {
     return undefined;
   }
   return checker().readImagesSection(file, text);
+}
+
+/** Without this line, a report that has no findings would look like a verdict on these images. */
+function unknownImagesLine(images: readonly string[]): string {
+  const left = images.length - MOST_IMAGES;
+  const rest = left > 0 ? ` and ${left} more` : '';
+  return `${images.slice(0, MOST_IMAGES).map(oneLine).join(', ')}${rest} (user, data directory and settings are not checked)`;
 }
 
 /** Groups the findings that have the same rule, severity, message and fix. */

@@ -553,6 +553,25 @@ describe('the cdk8s plugin ManifestValidation', () => {
     });
   });
 
+  test.each([
+    [['postgres:17'], undefined],
+    [['example.com/a:1'], 'example.com/a:1 (user, data directory and settings are not checked)'],
+    [
+      ['a:1', 'b:1', 'c:1', 'd:1', 'e:1'],
+      'a:1, b:1, c:1 and 2 more (user, data directory and settings are not checked)',
+    ],
+  ])('names those of the images %j that it does not know in its summary', async (images, line) => {
+    const containers = images.map((image, index) => ({ name: `server-${index}`, image }));
+    const set = {
+      apiVersion: 'apps/v1',
+      kind: 'StatefulSet',
+      metadata: { name: 'db' },
+      spec: { template: { spec: { containers } } },
+    };
+    const report = await validate({ 'a.k8s.yaml': JSON.stringify(set) });
+    expect(report.toJson().summary.metadata?.['unknown images']).toBe(line);
+  });
+
   test('fails the synth on an error of a custom rule, and adds no link if the rule has no page', async () => {
     const report = await validate(
       { 'a.k8s.yaml': manifest() },
