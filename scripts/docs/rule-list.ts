@@ -85,6 +85,8 @@ const OF_THE_DECLARATION: ReadonlyArray<
     true,
     'the `selector` of a client Service has a label that only its workload has',
   ],
+  ['client-group-ports', 'warning', true, 'each entry of `clientGroups` lists its `ports`'],
+  ['job-before-source', 'warning', true, 'no ConfigMap or Secret that a Job of `addJob()` reads depends on that Job'],
   [
     'pod-file-literals',
     'warning',

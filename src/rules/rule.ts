@@ -172,6 +172,12 @@ export const ENTRY_WITHOUT_VALUE = 'entry-without-value';
 /** The `selector` of a client Service has no label that only its workload has. */
 export const CLIENT_SELECTOR_REPLACED = 'client-selector-replaced';
 
+/** An entry of `clientGroups` has no `ports`, which JavaScript allows. */
+export const CLIENT_GROUP_PORTS = 'client-group-ports';
+
+/** A ConfigMap or Secret that a Job of `addJob()` reads has to be applied after that Job. */
+export const JOB_BEFORE_SOURCE = 'job-before-source';
+
 /** The result of `self()` is in a place where the kubelet does not expand it. */
 export const SELF_UNEXPANDED = 'self-unexpanded';
 /** `addPodFile()` has an override for a pod that does not exist. */
@@ -248,6 +254,8 @@ export const OF_DECLARATIONS: readonly string[] = [
   TOKEN_NOT_MOUNTED,
   ENTRY_WITHOUT_VALUE,
   CLIENT_SELECTOR_REPLACED,
+  CLIENT_GROUP_PORTS,
+  JOB_BEFORE_SOURCE,
   SELF_SHELL_UNEXPANDED,
   SELF_UNEXPANDED,
   POD_FILE_UNUSED,

@@ -112,6 +112,15 @@ describe('clientGroups of addNetworkPolicy()', () => {
     ]);
   });
 
+  test('warns if JavaScript code leaves out ports, and still opens every port', () => {
+    const { workload, chart } = db();
+    workload.addNetworkPolicy({ clientGroups: [{ clients: [kplus.Pods.all(chart, 'All')] } as any] });
+    expect(mistakes(workload)).toMatchObject([
+      { ruleId: 'client-group-ports', severity: 'warning', path: 'addNetworkPolicy("db").clientGroups[0]' },
+    ]);
+    expect(rendered(chart)['NetworkPolicy/db'].spec.ingress[1].ports).toEqual([{ port: 5432, protocol: 'TCP' }]);
+  });
+
   test('fails the synth if no container has one of the ports', () => {
     expect(refusal(withGroups(['sql'], ['http']))).toMatch(
       /clientGroups\[1\]\.ports.*no container has a port named "http"/s,

@@ -1,4 +1,4 @@
-import { ApiObject, type Chart, Size, Testing } from 'cdk8s';
+import { ApiObject, type Chart, JsonPatch, Size, Testing } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { type JobOptions, PlatformDefaults, StatefulWorkload } from '../../src';
 import { type WorkloadUnderTest, chart, db, mistakes, refusal } from '../support';
@@ -59,6 +59,55 @@ describe('the rules about pods', () => {
     workload.addJob('setup', { ...SETUP, ...missingKey(scope) });
     workload.acknowledge('referenced-objects-exist', 'an operator adds the key');
     expect(ruleIdsOf(workload)).toEqual([]);
+  });
+});
+
+describe('a Job with ttlSecondsAfterFinished', () => {
+  test.each([
+    [60, {}, ['setup-job-kept']],
+    [0, {}, ['setup-job-kept']],
+    [60, { 'argocd.argoproj.io/hook': 'PostSync' }, []],
+    [60, { 'helm.sh/hook': 'post-install' }, []],
+  ])('of %i and the annotations %j gets the warnings %j', (seconds, annotations, expected) => {
+    const { workload } = db();
+    const job = workload.addJob('setup', SETUP);
+    job.addJsonPatch(JsonPatch.add('/spec/ttlSecondsAfterFinished', seconds));
+    for (const [key, value] of Object.entries(annotations)) job.metadata.addAnnotation(key, value);
+    expect(ruleIdsOf(workload)).toEqual(expected);
+  });
+});
+
+describe('a Job whose command names no host', () => {
+  test.each([
+    ['argocd.argoproj.io/sync-wave', '1', ['sync-wave-order']],
+    ['argocd.argoproj.io/hook', 'PreSync', ['sync-wave-order']],
+    ['argocd.argoproj.io/sync-wave', '3', []],
+    ['argocd.argoproj.io/sync-wave', '4', []],
+  ])('with %s: %s, beside a StatefulSet in wave 3, gets the warnings %j', (key, value, expected) => {
+    const { workload } = db({ metadata: { annotations: { 'argocd.argoproj.io/sync-wave': '3' } } });
+    workload.addJob('setup', SETUP).metadata.addAnnotation(key, value);
+    expect(ruleIdsOf(workload)).toEqual(expected);
+  });
+});
+
+describe.each([
+  ['labels', 'podLabels', 'sidecar.istio.io/inject', 'false'],
+  ['annotations', 'podAnnotations', 'sidecar.istio.io/inject', 'false'],
+  ['labels', 'podLabels', 'kuma.io/sidecar-injection', 'disabled'],
+  ['annotations', 'podAnnotations', 'linkerd.io/inject', 'disabled'],
+  ['annotations', 'podAnnotations', 'consul.hashicorp.com/connect-inject', 'false'],
+])('if the %s of the members keep them out of a mesh, a Job (%s, %s)', (field, option, key, value) => {
+  function warningsOf(ofMembers: string, ofJob: object): string[] {
+    const { workload } = db({ podMetadata: { [field]: { [key]: ofMembers } } });
+    workload.addJob('setup', { ...SETUP, [option]: ofJob });
+    return ruleIdsOf(workload);
+  }
+
+  test('gets a warning only if it lacks that key', () => {
+    expect(warningsOf(value, {})).toEqual(['setup-job-outside-mesh']);
+    expect(warningsOf(value, { [key]: value })).toEqual([]);
+    expect(warningsOf(value, { [key]: 'enabled' })).toEqual([]);
+    expect(warningsOf('enabled', {})).toEqual([]);
   });
 });
 

@@ -1,11 +1,13 @@
 import { ApiObject, App, Chart, Duration, JsonPatch, Size, Testing } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
+import { Construct } from 'constructs';
 import {
   FastApp,
   type JobOptions,
   PlatformDefaults,
   ProjectedSource,
   ProjectedVolume,
+  type StatefulWorkload,
   type StatefulWorkloadProps,
 } from '../../src';
 import { type WorkloadUnderTest, chart, db, mistakes, refusal, rendered, set } from '../support';
@@ -148,6 +150,45 @@ test.each([
   const secret = new kplus.Secret(scope, 'Secret', { stringData: { b: '2' } });
   workload.addJob('setup', { ...SETUP, envFrom: [kplus.Env.fromConfigMap(config), kplus.Env.fromSecret(secret)] });
   expect(app.synthYaml().match(/(?<=^kind: )(ConfigMap|Secret|Job)$/gm)).toEqual(['ConfigMap', 'Secret', 'Job']);
+});
+
+describe.each([
+  ['App', App],
+  ['FastApp', FastApp],
+])('with an %s, a ConfigMap that the Job reads', (_, AppClass) => {
+  type Depend = (config: kplus.ConfigMap, workload: StatefulWorkload, job: ApiObject) => void;
+
+  function synthesize(depend: Depend) {
+    const app = new AppClass();
+    const { workload, chart: scope } = db({}, new Chart(app, 'test', { namespace: 'prod' }));
+    const config = new kplus.ConfigMap(new Construct(scope, 'Group'), 'Config', { data: { a: '1' } });
+    depend(config, workload, workload.addJob('setup', { ...SETUP, envFrom: [kplus.Env.fromConfigMap(config)] }));
+    const order = app.synthYaml().match(/(?<=^kind: )(ConfigMap|Job)$/gm);
+    return { order, warnings: mistakes(workload).map(({ ruleId }) => ruleId) };
+  }
+
+  test.each<[string, Depend]>([
+    ['it depends on the workload', (config, workload) => config.node.addDependency(workload)],
+    ['it depends on the Job', (config, _workload, job) => config.node.addDependency(job)],
+    ['its scope depends on the workload', (config, workload) => config.node.scope!.node.addDependency(workload)],
+    [
+      'it depends on the workload through another object',
+      (config, workload) => {
+        const account = new kplus.ServiceAccount(Chart.of(workload), 'Between');
+        account.node.addDependency(workload);
+        config.node.addDependency(account);
+      },
+    ],
+  ])('stays after the Job, with a warning, if %s', (_case, depend) => {
+    expect(synthesize(depend)).toEqual({ order: ['Job', 'ConfigMap'], warnings: ['job-before-source'] });
+  });
+
+  test('comes before the Job if it depends only on the StatefulSet', () => {
+    expect(synthesize((config, workload) => config.node.addDependency(workload.statefulSet))).toEqual({
+      order: ['ConfigMap', 'Job'],
+      warnings: [],
+    });
+  });
 });
 
 describe('the name of the Job', () => {

@@ -1,3 +1,4 @@
+import { addedJobsOf } from './added-jobs';
 import { claimKey, claimOwners } from './claim-names';
 import { classOfClaim } from './completion/volume-binding';
 import { type ObjectSet, namespaceOf } from './object-set';
@@ -16,10 +17,11 @@ import { type Json, list, map, text } from '../values/json';
  * - `start`: its pods cannot be created or started without the other object.
  * - `peers`: its pods look each other up through the other object, a Service.
  * - `connection`: a Job or an init container connects to the other object, a Service or the workload behind it.
+ * - `setup`: it is a Job of `addJob()`, and the other object is its StatefulSet.
  * - `class`: it is a PVC, and the other object is its StorageClass.
  * - `consumer`: it is a PVC, which may be bound only when a pod of the other object uses it.
  */
-export type WaitReason = 'start' | 'peers' | 'connection' | 'class' | 'consumer';
+export type WaitReason = 'start' | 'peers' | 'connection' | 'setup' | 'class' | 'consumer';
 
 /** An object that does not become healthy before one of some other objects exists. */
 export interface Wait {
@@ -46,6 +48,7 @@ export function waitsAmong(all: ObjectSet): Wait[] {
   const makers = secretMakers(all);
   const waits = [
     ...workloads.flatMap((workload) => [...startWaits(workload, makers), ...connectionWaits(workload)]),
+    ...setupWaits(all),
     ...all.sets.filter(startsPods).flatMap(peerWaits),
     ...claimWaits(all, workloads),
   ];
@@ -108,6 +111,13 @@ function connectionWaits(workload: SetView): Wait[] {
     if (servers.includes(object)) return [];
     return [servers, [service]].map((awaited) => ({ object, awaited, reason: 'connection' }));
   });
+}
+
+/** A Job of `addJob()` is for its workload, even if only a script or the image knows the host. */
+function setupWaits(all: ObjectSet): Wait[] {
+  return addedJobsOf(all)
+    .filter(({ pods }) => startsPods(pods))
+    .map(({ pods, set }) => ({ object: pods.object, awaited: present(set?.object), reason: 'setup' }));
 }
 
 function workloadsBehind(service: Json, all: ObjectSet): Json[] {

@@ -18,6 +18,7 @@ import {
   updateStrategyValid,
 } from '../constraints/stateful-set';
 import type { Rule } from '../rule';
+import { setupJobKept } from './setup-job-kept';
 import { syncWaveOrder } from './sync-wave-order';
 import { terminationGraceShort } from './termination-grace-short';
 import { terminationGraceZero } from './termination-grace-zero';
@@ -27,6 +28,7 @@ export const ORDERING_RULES: readonly Rule[] = [
   orderedReadyBootstrapDeadlock,
   initWaitsForHigherOrdinal,
   syncWaveOrder,
+  setupJobKept,
   parallelUpdateDropsQuorum,
   parallelUpdateAtOnce,
   minReadySecondsParallel,

@@ -16,6 +16,7 @@ const WORDS: Readonly<Record<WaitReason, readonly [relation: string, outcome: st
     'if the members need each other to become ready, the first sync never gets there',
   ],
   connection: ['connects to', 'if it needs an answer to finish, the first sync never gets there'],
+  setup: ['sets up', 'if it needs the server to finish, the first sync never gets there'],
   class: ['needs', 'it stays Pending, so the first sync never gets there'],
   consumer: [
     'is first used by',

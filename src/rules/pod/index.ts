@@ -20,6 +20,7 @@ import { runAsNonRoot } from './run-as-non-root';
 import { runAsUserKnown } from './run-as-user-known';
 import { serverStorageCapped } from './server-storage-capped';
 import { serviceLinksMisread } from './service-links-misread';
+import { setupJobOutsideMesh } from './setup-job-outside-mesh';
 import { startupProbeRecovery } from './startup-probe-recovery';
 import { templateAnnotationsValid } from './template-annotations-valid';
 import { unknownField } from './unknown-field';
@@ -74,6 +75,7 @@ export const POD_RULES: readonly Rule[] = [
   envNameUnique,
   envSourceValid,
   serviceLinksMisread,
+  setupJobOutsideMesh,
   quantityValid,
   resourcesValid,
   memoryRequestPresent,

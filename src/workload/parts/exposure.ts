@@ -1,6 +1,7 @@
 import * as kplus from 'cdk8s-plus-28';
+import { CLIENT_GROUP_PORTS } from '../../rules/rule';
 import { ServicePort } from '../renderers/service';
-import type { ClientServiceOptions } from '../service-options';
+import type { ClientGroup, ClientServiceOptions } from '../service-options';
 import { DeclarationProblem } from '../validation/problem';
 
 /** The container ports that a Service or NetworkPolicy refers to. They are checked once all containers are known. */
@@ -62,6 +63,21 @@ export function clientServiceProblems(
           fix: 'choose type LOAD_BALANCER, or NODE_PORT if you set only externalTrafficPolicy',
         },
       ];
+}
+
+/** Warns about a group without `ports`. The types require them, but JavaScript does not check that. */
+export function clientGroupProblems(call: string, groups: readonly ClientGroup[]): DeclarationProblem[] {
+  return [...groups.entries()]
+    .filter(([, { ports }]) => ports === undefined)
+    .map(([index]) => ({
+      ruleId: CLIENT_GROUP_PORTS,
+      severity: 'warning',
+      acknowledgeable: true,
+      field: `${call}.clientGroups[${index}]`,
+      message:
+        'the group has no ports, so its clients may use every port of the containers, including those that are meant for the members',
+      fix: 'list the names of the ports that these clients need in ports',
+    }));
 }
 
 /** The problem of a client Service that has the same name as the headless Service. */

@@ -1,6 +1,8 @@
+import type { ApiObject } from 'cdk8s';
 import { POD_NAME_ENV, POD_ORDINAL_ENV } from '../../model/identity/labels';
 import { JOB_HASH_LENGTH, MAX_LABEL, jobName } from '../../model/identity/names';
 import { normalPath } from '../../model/objects/mounts';
+import { JOB_BEFORE_SOURCE } from '../../rules/rule';
 import { ClaimTemplate } from '../claim-template';
 import type { JobOptions } from '../job-options';
 import type { JobPod } from '../renderers/job-pod';
@@ -30,6 +32,18 @@ export function jobProblems(job: DeclaredJob): DeclarationProblem[] {
     ...[...initContainers, ...containers].flatMap((container) => [...containerMistakes(container)]),
   ];
   return mistakes.map((mistake) => ({ field: `addJob(${JSON.stringify(job.name)})`, ...mistake }));
+}
+
+/** The warning about a ConfigMap or Secret that a Job reads, but that depends on the Job. */
+export function laterSourceProblem(job: string, { kind, name }: ApiObject): DeclarationProblem {
+  return {
+    ruleId: JOB_BEFORE_SOURCE,
+    severity: 'warning',
+    acknowledgeable: true,
+    field: `addJob(${JSON.stringify(job)})`,
+    message: `the Job reads the ${kind} ${JSON.stringify(name)}, which addDependency() puts after the Job, so kubectl applies the Job first, and it may complete with the old data`,
+    fix: 'remove that dependency, or depend on workload.statefulSet instead of the whole workload, which includes its Jobs',
+  };
 }
 
 function* nameMistakes({ set, name }: DeclaredJob): Iterable<Mistake> {

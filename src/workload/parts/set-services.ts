@@ -7,6 +7,7 @@ import {
   CLIENTS_WITHOUT_PORT,
   Exposure,
   PEERS_WITHOUT_PORT,
+  clientGroupProblems,
   clientServiceProblems,
   exposureProblems,
   governingName,
@@ -225,6 +226,7 @@ export class SetServices {
       missing: 'the NetworkPolicy would allow no traffic',
     };
     this.policies.push(options);
+    this.declaration.report(...clientGroupProblems(exposure.field, clientGroups));
     this.exposures.push(
       { ...exposure, list: 'clientPorts', ports: clientPorts },
       ...clientGroups.map(({ ports }, index) => ({ ...exposure, list: `clientGroups[${index}].ports`, ports })),

@@ -3,7 +3,7 @@ import * as kplus from 'cdk8s-plus-28';
 import { inApiSpelling } from './api-spelling';
 import { configurationHash } from './configuration';
 import { ENDLESS_RETRIES, HashedJob } from './hashed-job';
-import { jobProblems } from './job-problems';
+import { jobProblems, laterSourceProblem } from './job-problems';
 import { standaloneContainer } from './pod-template';
 import { tolerantly, withoutLimits } from './tolerant-container';
 import { APP_NAME, CONFIG_HASH_ANNOTATION, JOB_OF_LABEL } from '../../model/identity/labels';
@@ -19,6 +19,7 @@ import type { JobContainerOptions, JobOptions } from '../job-options';
 import { type JobPod, jobPodSpec, sourcesOf } from '../renderers/job-pod';
 import { compact } from '../renderers/json';
 import type * as kube from '../renderers/kubernetes';
+import { dependsOn } from '../synth/dependencies';
 import { attempt } from '../synth/plain';
 import { AppObjects } from '../validation/app-objects';
 import type { DeclarationProblem } from '../validation/problem';
@@ -85,12 +86,13 @@ export class WorkloadJob {
     const { name, options } = this;
     const pod = this.pod();
     this.configMaps = this.find(app, pod, 'ConfigMap');
-    this.listAfter([...this.configMaps, ...this.find(app, pod, 'Secret')]);
+    const ofOrder = this.listAfter([...this.configMaps, ...this.find(app, pod, 'Secret')]);
     const declaredLabels = { ...options.podLabels, ...this.ownLabels };
     const ofDefaults = helperSelectorCheck(owner, `the pod of the Job ${name}`, declaredLabels, this.podLabels());
     return [
       ...this.containers.flatMap(({ problems }) => problems),
       ...jobProblems({ set: owner.name, selector: owner.matchLabels, ownLabels: this.ownLabels, name, options, pod }),
+      ...ofOrder,
       ...(owner._defaults.podLabels ? ofDefaults(app) : []),
     ];
   }
@@ -171,9 +173,14 @@ export class WorkloadJob {
   /**
    * kubectl applies objects in their order, so a Job that came first could complete with the old data. A dependency on
    * another chart is left to the user, because it changes the names of the files.
+   *
+   * @returns a warning for each source that the user has put after the Job, where our dependency would be a cycle
    */
-  private listAfter(sources: readonly ApiObject[]): void {
-    this.object.addDependency(...sources.filter(({ chart }) => chart === this.object.chart));
+  private listAfter(sources: readonly ApiObject[]): DeclarationProblem[] {
+    const ofChart = sources.filter(({ chart }) => chart === this.object.chart);
+    const later = ofChart.filter((source) => dependsOn(source, this.object));
+    this.object.addDependency(...ofChart.filter((source) => !later.includes(source)));
+    return later.map((source) => laterSourceProblem(this.name, source));
   }
 
   private find(app: AppObjects, pod: JobPod, kind: 'ConfigMap' | 'Secret'): ApiObject[] {

@@ -121,6 +121,7 @@ const BY_FIELD: ByField = [
 
 /** The option of `addJob()` that sets a field of the Job. */
 const JOB_OPTIONS: ReadonlyArray<readonly [path: RegExp, option: string]> = [
+  [/^spec\.ttlSecondsAfterFinished/, 'the JSON patch on the result'],
   [/^spec\.template\.metadata\.labels/, 'podLabels'],
   [/^spec\.template\.metadata\.annotations/, 'podAnnotations'],
   [/\.(?:volumes|volumeMounts)\b/, 'volumeMounts'],

@@ -1,5 +1,6 @@
 import { ApiObject } from 'cdk8s';
 import { BIND_BACKUP_COMPONENT } from '../../../model/identity/labels';
+import { NO_MESH_PROXY } from '../../../model/objects/mesh-opt-outs';
 import type * as kube from '../../../workload/renderers/kubernetes';
 import { helperLabels } from '../helper-labels';
 import { ServerJob } from '../server-job';
@@ -7,12 +8,6 @@ import type { ServerSet } from '../server-set';
 
 /** With the requests of a large backup, the Job could stay Pending on a full cluster, and the whole app would wait for it. */
 const SMALL = { cpu: '50m', memory: '64Mi' };
-
-/** The proxy of a mesh can keep running after the container has ended, and then the Job never completes. */
-const NO_SIDECAR = {
-  labels: { 'sidecar.istio.io/inject': 'false', 'kuma.io/sidecar-injection': 'disabled' },
-  annotations: { 'linkerd.io/inject': 'disabled', 'consul.hashicorp.com/connect-inject': 'false' },
-};
 
 /**
  * The Job that gets the PVC of the backups bound. A storage class with `WaitForFirstConsumer` creates a volume only when a pod with the PVC is
@@ -38,9 +33,9 @@ function templateOf(set: ServerSet, cronJob: ApiObject): kube.PodTemplateSpec {
   const command = ['/bin/sh', '-c', 'exit 0'];
   return {
     metadata: {
-      labels: { ...metadata.labels, ...helperLabels(set, BIND_BACKUP_COMPONENT), ...NO_SIDECAR.labels },
+      labels: { ...metadata.labels, ...helperLabels(set, BIND_BACKUP_COMPONENT), ...NO_MESH_PROXY.labels },
       // The backup's annotations are not copied, because they may inject other sidecars.
-      annotations: { ...set.defaults.podAnnotations, ...NO_SIDECAR.annotations },
+      annotations: { ...set.defaults.podAnnotations, ...NO_MESH_PROXY.annotations },
     },
     spec: {
       ...spec,
