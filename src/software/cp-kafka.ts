@@ -93,6 +93,7 @@ function upgrades(): Upgrades {
   return {
     ...kafka.upgrades(),
     names: [],
+    distribution: 'Confluent Platform',
     versions: kafkaVersions('8', '7.3'),
     opens: { kafka: { source: KAFKA_UPGRADE } },
   };

@@ -69,6 +69,7 @@ export const cpZookeeper: SoftwareFacts = {
 function upgrades(): Upgrades {
   return {
     ...zookeeper.upgrades(),
+    distribution: 'Confluent Platform',
     versions: [needsSnapshot('5.4')],
     opens: { zookeeper: { source: RECONFIGURATION } },
     dropsRoot: undefined,

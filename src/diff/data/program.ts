@@ -3,6 +3,7 @@ import { STEP_RISKS, imageStep } from './image-step';
 import type { DataOutcome } from './outcome';
 import { pageFor } from './page';
 import { VERSION_ANNOTATION } from '../../model/identity/labels';
+import { ownVersionsOf } from '../../software/catalogs/own-versions';
 import { parseImage } from '../../software/image';
 import { type Release, shortName } from '../../software/upgrades';
 import { releaseLineOf } from '../../software/upgrades/release-line';
@@ -96,9 +97,25 @@ function objectionTo(old: ComparedContainer, next: ComparedContainer): Objection
   const [previous, proposed] = [old.release, next.release];
   if (!previous || !proposed || previous.hidesVersion || proposed.hidesVersion) return ofUnknown(old, next);
   if (previous.software.id !== proposed.software.id) return ofOtherServer(previous, proposed);
+  // Two releases of another product can only be compared by their own numbers.
+  const hasOnlyOwnVersions = [old, next].every(({ image, release }) => !release!.version && ownVersionsOf(image));
+  if (hasOnlyOwnVersions) return ofUnknown(old, next);
   const ofVersion = ofVersions(old, next, previous, proposed);
   if (ofVersion && !ofVersion.uncertain) return ofVersion;
-  return ofBuilds(old, next, previous, proposed) ?? ofVersion ?? ofUnchangedVersion(old, next);
+  return (
+    ofBuilds(old, next, previous, proposed) ?? ofVersion ?? ofExtension(old, next) ?? ofUnchangedVersion(old, next)
+  );
+}
+
+/** Detects an image that may have an older version of its extension than the one that the databases use. */
+function ofExtension(old: ComparedContainer, next: ComparedContainer): Objection | undefined {
+  const extension = ownVersionsOf(next.image)?.extension;
+  const [from, to] = [old, next].map(({ image }) => versionOf(parseImage(image).tag));
+  if (extension === undefined || to === undefined || (from !== undefined && !olderPatch(from, to))) return undefined;
+  return {
+    uncertain: true,
+    message: `${next.image} may have an older ${extension} than the databases use; compare its tag with extversion in pg_extension`,
+  };
 }
 
 /**
@@ -152,8 +169,10 @@ function ofUnknown(old: ComparedContainer, next: ComparedContainer): Objection |
   };
 }
 
-function titled({ software, version }: Release): string {
-  return [software.title, version?.join('.')].filter(Boolean).join(' ');
+/** The server's name with its version, as in `Postgres 17.2`. */
+export function titled({ software, upgrades: { distribution }, version }: Release): string {
+  if (version === undefined) return software.title;
+  return `${software.title} ${distribution === undefined ? '' : `of ${distribution} `}${version.join('.')}`;
 }
 
 function ofOtherServer(previous: Release, proposed: Release): Objection | undefined {
@@ -168,7 +187,7 @@ function ofOtherServer(previous: Release, proposed: Release): Objection | undefi
     if (known.step(previous.version, proposed.version)) return undefined;
   }
   return {
-    message: `${titled(proposed)} cannot open data written by ${titled(previous)}; copy the data into a new StatefulSet instead`,
+    message: `${titled(proposed)} cannot open data written by ${titled(previous)}; copy the data into a new server instead`,
   };
 }
 
@@ -221,9 +240,11 @@ function ofVersions(
 ): Objection | undefined {
   const [from, to] = [previous.version, proposed.version];
   if (!from || !to) {
+    const { image } = from ? next : old;
+    const what = ownVersionsOf(image) ? `does not show the version of ${proposed.software.title}` : 'has no version';
     return {
       uncertain: true,
-      message: `${next.image} may not be able to open data written by ${old.image}: the tag of ${from ? next.image : old.image} has no version`,
+      message: `${next.image} may not be able to open data written by ${old.image}: the tag of ${image} ${what}`,
     };
   }
   const step = `${titled(proposed)} would have to open data written by ${from.join('.')}`;

@@ -2,6 +2,7 @@ import { SOFTWARE, type Server, serverOf } from '..';
 import type { Upgrades } from './upgrades';
 import { type Version, versionOf } from './version';
 import { memoized } from '../../text/memoized';
+import { ownVersionsOf } from '../catalogs/own-versions';
 import { parseImage } from '../image';
 
 /** The upgrade facts of each server, by server id. */
@@ -52,9 +53,12 @@ export const releaseOf = memoized((image: string): Release | undefined => {
   const server = exact ?? serverOf(`${official ?? ''}:${tag}`);
   if (server === undefined) return undefined;
   const upgrades = UPGRADES[server.software.id];
-  const version =
-    (upgrades.versionedName && versionOf(name, upgrades.versionedName)) ??
-    versionOf(tag, upgrades.tag) ??
-    versionOf(tag);
+  const version = serverVersionIn(image, upgrades);
   return { ...server, upgrades, version, maker: isBitnami ? 'bitnami' : exact && 'official' };
 });
+
+function serverVersionIn(image: string, { versionedName, tag: inTag }: Upgrades): Version | undefined {
+  const { tag } = parseImage(image);
+  const named = (versionedName && versionOf(shortName(image), versionedName)) ?? (inTag && versionOf(tag, inTag));
+  return named ?? (ownVersionsOf(image) === undefined ? versionOf(tag) : undefined);
+}

@@ -191,6 +191,8 @@ export interface Upgrades {
   readonly versionedName?: RegExp;
   /** Captures the version from tags that do not begin with it. */
   readonly tag?: RegExp;
+  /** The distribution whose version the tags have, if the facts here use those numbers instead of the server's. */
+  readonly distribution?: string;
   /** Set if the second number of a version counts patches. */
   readonly noMinors?: true;
   /** Unsupported version changes. The first one that applies is reported. */
