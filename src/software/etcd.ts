@@ -282,6 +282,16 @@ function upgrades(): Upgrades {
         source: 'runs of etcd 3.6.16: "flag provided but not defined"',
       },
     ],
+    missingPrograms: [
+      {
+        since: '3.5.7',
+        programs: { sh: undefined, bash: undefined },
+        // Kubernetes builds its own image.
+        except: /k8s\.io\//,
+        source:
+          'etcd-io/etcd pull request 13556 (a distroless base image) and issue 19578; kcp-dev/helm-charts issue 94',
+      },
+    ],
     destructive: [
       {
         id: 'force-new-cluster',

@@ -130,6 +130,26 @@ function upgrades(): Upgrades {
     names: ['mariadb-galera'],
     versions: [noDowngrade('MariaDB documentation, Downgrading between Major Versions of MariaDB')],
     opens: { mysql: { step: (from) => isBefore(from, '8'), source: 'MariaDB issue MDEV-29254' } },
+    missingPrograms: [
+      {
+        since: '11.0',
+        programs: {
+          mysql: 'mariadb',
+          mysqladmin: 'mariadb-admin',
+          mysqlcheck: 'mariadb-check',
+          mysqld: 'mariadbd',
+          mysqld_safe: 'mariadbd-safe',
+          mysqldump: 'mariadb-dump',
+          mysqlshow: 'mariadb-show',
+          mysql_install_db: 'mariadb-install-db',
+          mysql_upgrade: 'mariadb-upgrade',
+        },
+        // The UBI variant is installed from other packages, which may bring the old names along.
+        except: /ubi/,
+        source:
+          'MariaDB/mariadb-docker 11.4/Dockerfile@1b6429b, which installs no compat package; its pull request 514, and its issues 497, 519 and 545',
+      },
+    ],
     layout: { bitnami: '/bitnami/mariadb/data' },
     dropsRoot: true,
     stored: [...MYSQL_STORED, CLASS_DATABASE],

@@ -211,6 +211,15 @@ function upgrades(): Upgrades {
         source: 'docker-library/mongo issue 643',
       },
     ],
+    missingPrograms: [
+      {
+        since: '6.0',
+        programs: { mongo: 'mongosh' },
+        inBitnami: true,
+        source: 'docker-library/mongo commit 9631e54 and issue 558; bitnami/containers issue 2062',
+      },
+      { before: '5.0', programs: { mongosh: 'mongo' }, source: 'docker-library/docs pull request 2183' },
+    ],
     disposable: [{ matches: /REPLICA_SET_MODE=arbiter/ }],
     copiedElsewhere: [{ matches: /REPLICA_SET_MODE=(secondary|hidden)/ }],
     layout: { bitnami: '/bitnami/mongodb/data/db' },

@@ -1,11 +1,12 @@
 import type { ComparedContainer } from './compared-container';
 import { hasOtherConfiguration, scalar, sharedConfiguration } from './configuration';
 import { compareDestructiveSettings, compareRemovedSettings } from './dangerous-settings';
+import { compareCalledPrograms } from './missing-programs';
 import { DataOutcome } from './outcome';
 import { compareOwners } from './owner';
 import { comparePlaces } from './place';
 import { comparePrograms, compareReleaseLines } from './program';
-import { runningContainers, serversAmong, successorOf } from './servers';
+import { comparedContainers, runningContainers, serversAmong, successorOf } from './servers';
 import { compareStored } from './stored';
 import { dataMounts, keepsData } from './volumes';
 import { compareZones } from './zone';
@@ -53,6 +54,11 @@ export function compareData(old: SetView, next: SetView, { live, appliedBy }: Da
     }
     compareStored(container, successor, outcome, appliedBy);
     compareDestructiveSettings(container, successor, outcome);
+  }
+  const oldContainers = comparedContainers(old, next);
+  for (const container of comparedContainers(next, old)) {
+    const predecessor = oldContainers.find(({ name }) => name === container.name);
+    compareCalledPrograms(predecessor, container, outcome);
   }
   if (keepsData(old)) compareZones(old, next, outcome);
   return outcome;

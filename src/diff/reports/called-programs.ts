@@ -1,6 +1,7 @@
-import { commandsOf } from '../../model/values/shell-script';
+import { baseName } from '../../model/objects/container-commands';
 import type { NotJudged } from '../engine/change';
 import { linesOf } from '../engine/line-differences';
+import { programsIn } from '../engine/program-calls';
 import { listed } from '../review/concern';
 
 /** Shell builtins, and programs that every image with a shell has. */
@@ -10,10 +11,6 @@ const ALWAYS_THERE = new Set(
     'mkdir mv printf pwd read readonly return rm sed set sh shift sleep sort source stat tail tee test touch tr trap true umask unset wait wc'
   ).split(' '),
 );
-/** Words that may precede the program's name in a command: wrappers, options, durations and assignments. */
-const BEFORE_PROGRAM = /^(exec|command|env|nohup|timeout|!|-.*|\d+s?|\w+\+?=[^]*)$/;
-const SUBSTITUTION = /\$\(([^()][^]*)\)/;
-const DEEPEST = 3;
 const INTERPRETER = /^#! *(?:\S*\/env +(?:-\S+ +)*)?(?:\S*\/)?(\S+)/;
 
 /** The changes that are likely to make the new version of a script fail. */
@@ -63,14 +60,6 @@ export function newlyCalledPrograms(from: string, to: string): string[] {
 
 function programsOf(script: string): string[] {
   const interpreter = INTERPRETER.exec(script)?.[1];
-  if (interpreter === undefined) return programsIn(script);
-  return [interpreter, ...(interpreter.endsWith('sh') ? programsIn(script) : [])];
-}
-
-function programsIn(script: string, depth = 0): string[] {
-  return (commandsOf(script) ?? []).flatMap(({ words }) => {
-    const program = words[0]?.startsWith('-') ? '' : (words.find((word) => !BEFORE_PROGRAM.test(word)) ?? '');
-    const inner = depth < DEEPEST ? words.flatMap((word) => SUBSTITUTION.exec(word)?.[1] ?? []) : [];
-    return [program.slice(program.lastIndexOf('/') + 1), ...inner.flatMap((each) => programsIn(each, depth + 1))];
-  });
+  const called = (interpreter ?? 'sh').endsWith('sh') ? programsIn(script).map(baseName) : [];
+  return interpreter === undefined ? called : [interpreter, ...called];
 }

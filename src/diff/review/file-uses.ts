@@ -1,20 +1,14 @@
 import { containersIn } from './class-server';
 import type { FileUse } from './concern';
-import { PROBE_FAILURES } from './probes';
+import { runnersIn } from './runners';
 import type { ContainerSide } from './set-update';
 import { podSpecIn } from './users';
 import { backupsName, trialRestoreName } from '../../model/identity/backups';
 import type { MountedFile } from '../../model/objects/container-inputs';
 import { isScript } from '../../model/objects/container-scripts';
 import type { SetView } from '../../model/objects/set-view';
-import { type Json, list } from '../../model/values/json';
+import { list } from '../../model/values/json';
 import { formatField } from '../engine/field';
-
-interface Runner {
-  readonly title: string;
-  readonly failure: string;
-  readonly words: Json;
-}
 
 /** The commands, probes and hooks that run a file, directly or indirectly, followed by the container that mounts it. */
 export function usesOf(file: MountedFile, { field, container, config, isInit }: ContainerSide): FileUse[] {
@@ -22,7 +16,7 @@ export function usesOf(file: MountedFile, { field, container, config, isInit }: 
   if (!isScript(file)) return [{ user: title }];
   const callers = callersOf(file, config.mountedFiles);
   const uses = runnersIn(container, isInit)
-    .filter(({ words }) => callers.some((script) => isNamedIn(script, list(words).join(' '))))
+    .filter(({ words }) => callers.some((script) => isNamedIn(script, words.join(' '))))
     .map((runner) => ({ user: `${runner.title} of ${title}`, failure: runner.failure }));
   return [...uses, ...usesByHelpers(callers, config.set), { user: title }];
 }
@@ -35,31 +29,6 @@ function usesByHelpers(callers: readonly MountedFile[], { all, namespace, name }
     const isRun = callers.some((script) => isNamedIn(script, words.join(' ')));
     return isRun ? [{ user: `CronJob ${cronJob}`, failure: 'its Jobs fail' }] : [];
   });
-}
-
-function runnersIn(container: Json, isInit: boolean): Runner[] {
-  const probe = (kind: keyof typeof PROBE_FAILURES): Runner => ({
-    title: `the ${kind} probe`,
-    failure: PROBE_FAILURES[kind],
-    words: container[`${kind}Probe`]?.exec?.command,
-  });
-  const hook = (name: string, failure: string): Runner => ({
-    title: `the ${name} hook`,
-    failure,
-    words: container.lifecycle?.[name]?.exec?.command,
-  });
-  return [
-    {
-      title: 'the command',
-      failure: `the ${isInit ? 'pod' : 'container'} does not start`,
-      words: [...list(container.command), ...list(container.args)],
-    },
-    probe('liveness'),
-    probe('startup'),
-    probe('readiness'),
-    hook('postStart', 'the container is killed'),
-    hook('preStop', 'the server is stopped without its preparation'),
-  ];
 }
 
 /** A script, and all scripts that call it directly or indirectly. */

@@ -78,6 +78,20 @@ export interface RemovedSettings extends Sourced {
   readonly officialOnly?: true;
 }
 
+/** Programs that the official image has only in some versions. */
+export interface MissingPrograms extends Sourced {
+  /** The first version without the programs. */
+  readonly since?: string;
+  /** The first version with the programs, if they are missing from the earlier ones. */
+  readonly before?: string;
+  /** The program to call instead, by the name of the missing one. It is undefined if the image has no such program. */
+  readonly programs: Readonly<Record<string, string | undefined>>;
+  /** Matches the official images for which this is not known. */
+  readonly except?: RegExp;
+  /** Set if Bitnami's image lacks the programs too. */
+  readonly inBitnami?: true;
+}
+
 /**
  * A setting that makes a server drop data or stop saving it. Switching it on is a hazard. `unless` is tested on the new
  * container.
@@ -210,6 +224,7 @@ export interface Upgrades {
   readonly mustOwn?: Sourced;
   readonly stored?: readonly StoredSetting[];
   readonly removed?: readonly RemovedSettings[];
+  readonly missingPrograms?: readonly MissingPrograms[];
   readonly destructive?: readonly DestructiveSetting[];
   /** Configurations in which the data directory holds nothing worth keeping, as for a cache. */
   readonly disposable?: readonly Configured[];
