@@ -8,13 +8,14 @@ import type { PatchOperation } from './patches';
 import { Packages, Program } from './program';
 import { disproofs, missingFrom } from './proof';
 import { Selection, isStatefulSet, keyOf, select, titleOf } from './selection';
-import { withSeverityOfCheck } from './severities';
+import { type CheckedInput, withSeverityOfCheck } from './severities';
 import { load } from '../check/engine/input/load';
+import { DEFAULT_SETTINGS, type Settings } from '../check/engine/settings/settings';
 import { DEFAULT_CLUSTER_DOMAIN } from '../model/identity/names';
 import { append } from '../model/values/collections';
 import type { Json } from '../model/values/json';
 import type { Finding } from '../rules/finding';
-import type { Severity, Target } from '../rules/rule';
+import type { Target } from '../rules/rule';
 import { IdentitySnapshot } from '../workload/identity-snapshot';
 import { StatefulWorkload } from '../workload/stateful-workload';
 import { judgeCharts } from '../workload/validation/verdict';
@@ -24,8 +25,9 @@ export interface AdoptOptions {
   readonly packages: Packages;
   /** Id of the chart, and so the name of the file that it writes. */
   readonly chartName: string;
-  /** Severity overrides from the settings file, by rule id. */
-  readonly severities?: ReadonlyMap<string, Severity>;
+  /** The settings that `check` would use, which decide the severities of the findings. */
+  readonly settings?: Settings;
+  readonly fileOf?: CheckedInput['fileOf'];
 }
 
 /** A generated program that has been verified to render the input objects. */
@@ -56,7 +58,9 @@ export class AdoptionError extends Error {
  *
  * @throws AdoptionError
  */
-export function adopt(input: readonly Json[], { target, packages, chartName, severities }: AdoptOptions): Adoption {
+export function adopt(input: readonly Json[], options: AdoptOptions): Adoption {
+  const { target, packages, chartName, settings = DEFAULT_SETTINGS, fileOf } = options;
+  const checked = { objects: input, settings: { ...settings, target }, fileOf };
   const selection = select(input);
   refuseFor([...selection.refusals, ...rejections(selection.kept, target)]);
   const objects = selection.kept.map(essentials);
@@ -93,7 +97,7 @@ export function adopt(input: readonly Json[], { target, packages, chartName, sev
       set: family.set,
       patches: objectsOf(family).flatMap((object) => patches.get(object)!),
     })),
-    findings: withSeverityOfCheck([...findings.values()].flat(), input, target, severities),
+    findings: withSeverityOfCheck([...findings.values()].flat(), checked),
     manifests,
     identities: IdentitySnapshot.complete(chart).text,
   };

@@ -9,6 +9,7 @@ import { oneLine } from '../text/printable';
 
 export interface ReadObjects {
   readonly objects: Json[];
+  readonly fileOf: (object: Json) => string | undefined;
   /** The findings about the input itself, such as invalid YAML, with their secrets hidden. */
   readonly findings: readonly Finding[];
 }
@@ -21,7 +22,8 @@ export async function readObjects(paths: readonly string[], cost?: MemoryCost): 
   const objects = texts.loaded.map(({ object }) => object);
   const secrets = new Secrets(objects);
   const findings = [...texts.findings(new PositionFinder())].map((finding) => secrets.hideInFinding(finding));
-  return { objects, findings };
+  const files = new Map(texts.loaded.map(({ object, source }) => [object, source.file]));
+  return { objects, fileOf: (object) => files.get(object), findings };
 }
 
 /** A finding about the input as one line. */

@@ -3,7 +3,7 @@ import { installedFrom, library } from './installed-from';
 import { ADOPTING } from './memory';
 import { present, writeNew } from './new-files';
 import { Exit, Terminal, report } from './output';
-import { inputLine, readObjects } from './read-objects';
+import { type ReadObjects, inputLine, readObjects } from './read-objects';
 import { fromFile, minorOf } from './settings-file';
 import { provideTarball, tarballName } from './tarball';
 import { Library, appName } from './templates';
@@ -13,6 +13,7 @@ import type * as adopting from '../adopt';
 import { DEFAULT_SETTINGS, Settings } from '../check/engine';
 import { isUnusable } from '../check/engine/input/input-rules';
 import { findConfig } from '../io/config-file';
+import { fileLocator } from '../io/project-path';
 import type { Json } from '../model/values/json';
 import type { Finding } from '../rules/finding';
 import { oneLine } from '../text/printable';
@@ -29,9 +30,9 @@ const NOT_WHAT_RUNS = ['input-kustomization', 'input-kind', 'input-without-objec
 
 /** Runs `adopt`, which prints the generated code or, with --out, writes a complete app. */
 export async function runAdopt(args: AdoptArguments, { out, err }: Pick<Terminal, 'out' | 'err'>): Promise<number> {
-  const { target, severities } = settingsOf(args);
+  const settings = { ...settingsOf(args), locate: fileLocator() };
   const ours = library();
-  const objects = await objectsIn(args.paths, err);
+  const { objects, fileOf } = await objectsIn(args.paths, err);
   const { AdoptionError, LEAVING_DEPLOYMENT_PAGE, adopt, isStatefulSet, summaryOf } = loadAdopt(ours);
   const sets = objects.filter(isStatefulSet);
   if (sets.length === 0) {
@@ -45,7 +46,8 @@ export async function runAdopt(args: AdoptArguments, { out, err }: Pick<Terminal
   const plus = Object.keys(ours.peerDependencies).find((peer) => peer.startsWith('cdk8s-plus'))!;
   let adoption: adopting.Adoption;
   try {
-    adoption = adopt(objects, { target, severities, chartName: name, packages: { library: ours.name, plus } });
+    const packages = { library: ours.name, plus };
+    adoption = adopt(objects, { target: settings.target, settings, fileOf, chartName: name, packages });
   } catch (error) {
     if (!(error instanceof AdoptionError)) throw error;
     err(`${report('refused', error.reasons)}Nothing was written.\n`);
@@ -93,8 +95,9 @@ function nameAfter(sets: readonly Json[]): string {
   return String((sets.length === 1 ? name : namespace) ?? '');
 }
 
-async function objectsIn(paths: readonly string[], err: Terminal['err']): Promise<Json[]> {
-  const { objects, findings } = await readObjects(paths, ADOPTING);
+async function objectsIn(paths: readonly string[], err: Terminal['err']): Promise<ReadObjects> {
+  const read = await readObjects(paths, ADOPTING);
+  const { findings } = read;
   const unusable = findings.filter((finding) => isUnusable(finding) || NOT_WHAT_RUNS.includes(finding.ruleId));
   if (unusable.length > 0) {
     throw new UsageError(unusable.map(unusableLine).join('\n'));
@@ -109,7 +112,7 @@ async function objectsIn(paths: readonly string[], err: Terminal['err']): Promis
       ),
     ),
   );
-  return objects;
+  return read;
 }
 
 function unusableLine(finding: Finding): string {

@@ -442,3 +442,12 @@ test('adopt reproduces the scripts that byOrdinal() and selfShell() render with 
   expect([status, err]).toEqual([0, expect.stringContaining('with no JSON patches. Applying it restarts no pod.')]);
   expect(rendered(out).find(({ kind }) => kind === 'StatefulSet').spec.template).toEqual(objects[0].spec.template);
 });
+
+test('adopt gives a finding the same severity as check if the path of the file names a local cluster', async () => {
+  mkdirSync(join(folder, 'kind'));
+  const file = join(folder, 'kind/db.json');
+  writeFileSync(file, JSON.stringify({ apiVersion: 'v1', kind: 'List', items: release() }));
+  const { findings } = JSON.parse((await ran(`check ${file} --format json`)).out);
+  expect(findings).toContainEqual(expect.objectContaining({ ruleId: 'spread-present', severity: 'info' }));
+  expect((await ran(`adopt ${file}`)).err).toContain('spread-present (info;');
+});
