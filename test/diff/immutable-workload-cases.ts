@@ -28,11 +28,11 @@ export const controller = (
   spec: { selector, template: { metadata: { labels }, spec: podSpec(image ? { image } : {}) } },
 });
 
-const pod = (container?: object): Json => ({
+const pod = (container?: object, more?: object): Json => ({
   apiVersion: 'v1',
   kind: 'Pod',
   metadata: { name: 'one' },
-  spec: podSpec(container, { serviceAccountName: 'pods' }),
+  spec: podSpec(container, { serviceAccountName: 'pods', ...more }),
 });
 
 const [A, B] = [{ matchLabels: { a: '1' } }, { matchLabels: { b: '2' } }];
@@ -85,6 +85,49 @@ const JOB_CASES: readonly UpdateCase[] = [
   ['another image of a suspended Job', job(suspended), job(suspended, newer), `${CONTAINER}.image`],
 ];
 
+const pulled = (imagePullPolicy: string) => pod({ imagePullPolicy });
+const tolerating = (...keys: string[]) => pod({}, { tolerations: keys.map((key) => ({ key, operator: 'Exists' })) });
+const evictedAfter = (tolerationSeconds: number) =>
+  pod({}, { tolerations: [{ key: 'a', operator: 'Exists', effect: 'NoExecute', tolerationSeconds }] });
+const deadline = (activeDeadlineSeconds: number) => pod({}, { activeDeadlineSeconds });
+const gated = (more?: object) => pod({}, { schedulingGates: [{ name: 'example.org/a' }], ...more });
+const onNodes = (...terms: string[][]) => ({
+  affinity: {
+    nodeAffinity: {
+      requiredDuringSchedulingIgnoredDuringExecution: {
+        nodeSelectorTerms: terms.map((keys) => ({
+          matchExpressions: keys.map((key) => ({ key, operator: 'Exists' })),
+        })),
+      },
+    },
+  },
+});
+const TERMS = 'spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms';
+
+const POD_CASES: readonly UpdateCase[] = [
+  ['another image of a Pod', pod(), pod(newer)],
+  ['the tag latest in a Pod', pod(), pod({ image: 'example.org/setup:latest' })],
+  ['a new variable of a Pod', pod(), pod(env('A')), 'spec.containers[0].env'],
+  ['another pull policy of a Pod', pulled('IfNotPresent'), pulled('Always'), 'spec.containers[0].imagePullPolicy'],
+  ['the default pull policy of a Pod, now written', pod(), pulled('IfNotPresent')],
+  ['a new toleration of a Pod', tolerating('a'), tolerating('b', 'a')],
+  ['a removed toleration of a Pod', tolerating('a'), pod(), 'spec.tolerations'],
+  ['a longer toleration of a Pod', evictedAfter(60), evictedAfter(600)],
+  ['a new deadline of a Pod', pod(), deadline(900)],
+  ['an earlier deadline of a Pod', deadline(900), deadline(800)],
+  ['a later deadline of a Pod', deadline(800), deadline(900), 'spec.activeDeadlineSeconds'],
+  ['a removed deadline of a Pod', deadline(900), pod(), 'spec.activeDeadlineSeconds'],
+  ['a removed scheduling gate of a Pod', gated(), pod()],
+  ['a new scheduling gate of a Pod', pod(), gated(), 'spec.schedulingGates'],
+  ['a node selector for a Pod', pod(), pod({}, onDisk), 'spec.nodeSelector'],
+  ['a node selector for a gated Pod', gated(), gated(onDisk)],
+  ['a node selector for a Pod that loses its gate', gated(), pod({}, onDisk)],
+  ['a removed node selector of a gated Pod', gated(onDisk), gated(), 'spec.nodeSelector'],
+  ['a node affinity for a gated Pod', gated(), gated(onNodes(['a']))],
+  ['a further requirement for the nodes of a gated Pod', gated(onNodes(['a'])), gated(onNodes(['a', 'b']))],
+  ['an alternative for the nodes of a gated Pod', gated(onNodes(['a'])), gated(onNodes(['a'], ['b'])), TERMS],
+];
+
 export const WORKLOAD_CASES: readonly UpdateCase[] = [
   ...JOB_CASES,
   ...['Deployment', 'DaemonSet', 'ReplicaSet'].flatMap((kind): UpdateCase[] => [
@@ -108,6 +151,5 @@ export const WORKLOAD_CASES: readonly UpdateCase[] = [
     ],
     [`another image and label of a ${kind}`, controller(kind, A), controller(kind, A, { a: '1' }, newer.image)],
   ]),
-  ['another image of a Pod', pod(), pod(newer)],
-  ['a new variable of a Pod', pod(), pod(env('A')), 'spec.containers[0].env'],
+  ...POD_CASES,
 ];

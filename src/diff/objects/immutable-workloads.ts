@@ -1,4 +1,5 @@
 import type { ImmutableChange } from './immutable-change';
+import { allowedUpdatesOfPod } from './pod-updates';
 import { type FieldPath, type Json, list, map, valueAt } from '../../model/values/json';
 import { differences, isSame } from '../engine/differences';
 import { filledPart } from '../engine/filled-in';
@@ -104,23 +105,15 @@ function withoutMutableWhileSuspended(pod: Json, minor: number): Json {
   return minor < RESOURCES_MUTABLE ? rest : withoutInContainers(rest, 'resources');
 }
 
-/**
- * An update of a pod may change little more than its images. Admission adds volumes and tolerations to a pod, so a live
- * pod is compared through the manifest that was last applied.
- */
+/** Admission adds volumes and tolerations to a pod, so a live pod is compared through the manifest that was last applied. */
 function fieldsOfPod({ old, next }: Pair, minor: number): ImmutableChange[] {
   const declared = isLive(old) ? lastApplied(old) : old;
   if (declared === undefined) return [];
-  const comparable = (spec: Json): Json => {
-    const pod = without(filledPart(spec, 'PodSpec', minor), 'tolerations', 'activeDeadlineSeconds', 'schedulingGates');
-    return withoutInContainers(pod, 'image', 'imagePullPolicy');
-  };
-  return changesAt(
-    ['spec'],
-    { old: declared, next },
-    comparable,
-    'the spec of a Pod is immutable, except for its images',
-  );
+  const [before, after] = [declared, next].map(({ spec }) => filledPart(spec, 'PodSpec', minor));
+  const comparable = (spec: Json): Json =>
+    withoutInContainers(without(filledPart(spec, 'PodSpec', minor), ...allowedUpdatesOfPod(before, after)), 'image');
+  const reason = 'the spec of a Pod is immutable, except for its images and a few additions';
+  return changesAt(['spec'], { old: declared, next }, comparable, reason);
 }
 
 /** The differences below a field, with the values as the manifests spell them. */
