@@ -20,8 +20,10 @@ import { reportServerBackups } from '../objects/server-backups';
 import { reportSqlServers } from '../objects/sql-servers';
 import { reportUnchanged, reportUpdated } from '../objects/updated';
 import { reviewUsedObjects } from '../review';
+import { reviewAddedJobs } from '../review/added-jobs';
 import { reviewDeletionProtection } from '../review/deletion-protection';
 import { reviewMissingObjects } from '../review/missing-objects';
+import { reviewOwnEndpoints } from '../review/own-endpoints';
 import { reportOwnParts } from '../review/own-parts';
 import { reviewUnrendered } from '../review/unrendered';
 
@@ -59,6 +61,8 @@ export function compare(before: readonly Json[], after: readonly Json[], options
   reportClusterDns(renderings, results);
   reportRemovedDependencies(renderings, results);
   reviewUsedObjects(renderings, results);
+  reviewAddedJobs(renderings, results);
+  reviewOwnEndpoints(renderings, results);
   reviewMissingObjects(renderings, results);
   reviewDeletionProtection(renderings, results);
   reportRemovedCustomResources(renderings, results);
