@@ -1,11 +1,11 @@
 import { realpathSync } from 'fs';
 import { basename, dirname, join, relative, resolve, sep } from 'path';
 import { attempt } from './attempt';
+import { isWithin } from '../io/files';
 
 /** The path of a file relative to a folder, with forward slashes; undefined if the file is outside the folder. */
 function within(folder: string, file: string): string | undefined {
-  const way = relative(folder, file);
-  return way === '..' || way.startsWith(`..${sep}`) || resolve(way) === way ? undefined : way.split(sep).join('/');
+  return isWithin(folder, file) ? relative(folder, file).split(sep).join('/') : undefined;
 }
 
 const real = (path: string) => attempt(() => realpathSync(path)).value ?? path;

@@ -46,7 +46,7 @@ export async function runDiff(args: DiffArguments, out: (text: string) => void):
   const options = { minor, settings, shippedScripts: assetsNamed };
   const compared =
     problems.length === 0
-      ? withUnrenderedChanges(compareBuilds(...groupsOf(both), options), built.unrendered)
+      ? withUnrenderedChanges(compareBuilds(...groupsOf(both), options, built.included), built.unrendered)
       : undefined;
   progress.clear();
   if (compared === undefined) throw new UsageError(problems.join('\n'));

@@ -143,3 +143,44 @@ test('removing a loose Secret that a build uses is a hazard', () => {
   const { changes } = compared(withLoose(`${NOTE}---\n${secret}`), withLoose(NOTE));
   expect(changes.filter(needsManualSteps)).toMatchObject([{ ruleId: 'diff-object-removed', builds: ['prod'] }]);
 });
+
+describe('a Secret that a StatefulSet needs', () => {
+  const userOf = (name: string): string =>
+    OLD.replace('ports:\n            -', `envFrom: [{secretRef: {name: ${name}}}]\n          ports:\n            -`);
+  const secret = (name: string): string =>
+    `---\napiVersion: v1\nkind: Secret\nmetadata: {name: ${name}, namespace: prod}\n`;
+  const hazardsOf = (old: Version, next: Version): string[] =>
+    compared(old, next)
+      .changes.filter(needsManualSteps)
+      .map(({ ruleId, name, builds }) => `${ruleId} ${name} ${builds}`);
+  const withoutSecret = (reference: string): Version => [
+    overlaid(userOf(reference)),
+    { prod: output(userOf(reference)) },
+  ];
+  const PREFIXED: Version = [
+    overlaid(userOf('auth') + secret('auth'), 'namePrefix: eu-'),
+    { prod: output(userOf('eu-auth') + secret('eu-auth')) },
+  ];
+  const generated = (name: string): Version => [
+    overlaid(userOf(name), `secretGenerator: [{name: ${name}}]`),
+    { prod: output(userOf(`${name}-7h2kbg5c4f`)) + secret(`${name}-7h2kbg5c4f`) },
+  ];
+
+  test('is missed after its removal, although the old build has renamed it', () => {
+    expect(hazardsOf(PREFIXED, withoutSecret('auth'))).toEqual(['diff-object-removed eu-auth prod']);
+    expect(hazardsOf(generated('auth'), withoutSecret('auth'))).toEqual(['diff-object-removed auth-7h2kbg5c4f prod']);
+  });
+
+  test('may be removed if the pods use another one from now on', () => {
+    expect(hazardsOf(PREFIXED, withoutSecret('login'))).toEqual([]);
+    expect(hazardsOf(generated('db-auth'), withoutSecret('auth'))).toEqual([]);
+  });
+
+  test('is only missed by the overlay that loses it, and not by another overlay of the same base', () => {
+    const files = { ...overlaid(userOf('auth')), 'dev/kustomization.yaml': 'resources: [../base]' };
+    const dev = output(userOf('auth'));
+    expect(hazardsOf([files, { prod: dev + secret('auth'), dev }], [files, { prod: dev, dev }])).toEqual([
+      'diff-object-removed auth prod',
+    ]);
+  });
+});

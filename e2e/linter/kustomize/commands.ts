@@ -30,6 +30,11 @@ export function diff(folder: string, args: Partial<DiffArguments> = {}): Promise
   return runIn(folder, args.format, (out) => runDiff({ paths: ['.'], git: 'HEAD', format: 'json', ...args }, out));
 }
 
+export function hazardsOf({ json }: Outcome): string[] {
+  const stopping = json.changes.filter(({ effect }: Json) => effect === 'hazard' || effect === 'rejected');
+  return stopping.map(({ ruleId, builds }: Json) => `${ruleId} ${builds}`);
+}
+
 export function kustomizeBuild(directory: string): string {
   return execFileSync(kustomizeBinary(), ['build', directory], {
     encoding: 'utf8',

@@ -2,18 +2,12 @@ import { deepStrictEqual, match, strictEqual } from 'assert';
 import { readdirSync, renameSync, rmSync, statSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import { App, BASE, type Files, overlay } from './app';
-import { type Outcome, diff, git, kustomizeBuild } from './commands';
-import type { Json } from '../../../src/model/values/json';
+import { diff, git, hazardsOf, kustomizeBuild } from './commands';
 import { slowTest } from '../../harness/slow-test';
 
 const tag = (version: string): string => `images: [{name: postgres, newTag: "${version}"}]`;
 const SECRET = 'apiVersion: v1\nkind: Secret\nmetadata: {name: auth}\nstringData: {password: hunter2}\n';
 const NOTE = 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: note}\n';
-
-function hazardsOf({ json }: Outcome): string[] {
-  const stopping = json.changes.filter(({ effect }: Json) => effect === 'hazard' || effect === 'rejected');
-  return stopping.map(({ ruleId, builds }: Json) => `${ruleId} ${builds}`);
-}
 
 /** The ways in which an overlay can choose the version of Postgres. */
 const VERSION_SOURCES: ReadonlyArray<readonly [string, (version: string) => Files]> = [

@@ -2,6 +2,7 @@
 import { declareChecks } from './checks';
 import { putKustomizeOnPath } from './commands';
 import { declareDiffs } from './diffs';
+import { declareIncludedOverlays } from './included';
 import { declareStrangers } from './strangers';
 import { selectTests } from '../../harness/slow-test';
 
@@ -9,4 +10,5 @@ selectTests(process.argv.slice(2));
 putKustomizeOnPath();
 declareChecks();
 declareDiffs();
+declareIncludedOverlays();
 declareStrangers();

@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'fs';
 import { availableParallelism, tmpdir } from 'os';
 import { isAbsolute, join, relative, sep } from 'path';
-import { type BuildableTree, DiskTree, contains } from './disk-tree';
+import { type BuildableTree, DiskTree } from './disk-tree';
 import { type BuildArguments, DEFAULT_BUILD_SECONDS } from './options';
 import { type Limits, type Program, findProgram, runBuild } from './program';
 import type { Outcome } from '../../check/engine/kustomize/builds';
@@ -14,6 +14,7 @@ import {
   TURNED_OFF,
   hindranceIn,
 } from '../../check/engine/kustomize/not-built';
+import { isWithin } from '../../io/files';
 import { list } from '../../model/values/json';
 import { attempt } from '../attempt';
 import { leavingNoProgram } from '../child-programs';
@@ -120,7 +121,7 @@ export class Builder {
     const wrapper = join(this.temporaryFolder(), `wrapper-${this.wrappers++}`);
     const way = relative(wrapper, directory).split(sep).join('/');
     // Kustomize refuses another drive, a directory above the wrapper, and two dots within a name.
-    const isRefused = isAbsolute(way) || contains(directory, wrapper) || /[^/]\.\.|\.\.[^/]/.test(way);
+    const isRefused = isAbsolute(way) || isWithin(directory, wrapper) || /[^/]\.\.|\.\.[^/]/.test(way);
     if (isRefused) return { directory, originPrefix: '.' };
     // These two fields only count in the outermost kustomization.
     const { sortOptions, buildMetadata } = top.value;

@@ -1,28 +1,21 @@
 // Builds the kustomizations of both sides of a comparison, and finds the changed files that could not be rendered.
-import { relative } from 'path';
 import type { Builder, Job } from './builder';
-import type { BuildableTree } from './disk-tree';
-import type { Texts } from '../../check/engine';
-import type { UnrenderedFile } from '../../check/engine/input/unrendered-files';
+import {
+  type Both,
+  type DiffSide,
+  type FileChange,
+  changedFilesOf,
+  changesOfSkippedFiles,
+  leadAlike,
+} from './changed-files';
 import type { Outcome } from '../../check/engine/kustomize/builds';
-import { valuesOf } from '../../check/engine/kustomize/documents';
-import { type Kustomization, linksFrom, reachedFrom } from '../../check/engine/kustomize/kustomization';
+import { type Kustomization, isComponent, linksFrom, reachedFrom } from '../../check/engine/kustomize/kustomization';
 import { type Hindrance, type NotBuilt, notBuilt } from '../../check/engine/kustomize/not-built';
 import { neededUnchanged } from '../../diff/builds/borrowed';
 import { pairGroups } from '../../diff/builds/group-pairs';
+import type { IncludedPair } from '../../diff/builds/hidden-changes';
 import type { UnrenderedChange } from '../../diff/builds/unrendered-changes';
-import { isSame } from '../../diff/engine/differences';
-import { uniqueBy } from '../../model/values/collections';
-
-/** The old or the new manifests. */
-export interface DiffSide {
-  readonly texts: Texts;
-  readonly tree: BuildableTree;
-  /** The path of a file or directory of the input, without the revision that its name may begin with. */
-  pathOf(name: string): string;
-  /** Turns the name of a directory into one that is the same on both sides. */
-  keyOf(name: string): string;
-}
+import { append, uniqueBy } from '../../model/values/collections';
 
 export interface BuiltSides {
   /** The changed kustomizations that were not built. */
@@ -30,29 +23,21 @@ export interface BuiltSides {
   readonly unrendered: readonly UnrenderedChange[];
   /** The number of kustomizations that were left out, because none of their files has changed. */
   readonly unchanged: number;
+  readonly included: readonly IncludedPair[];
 }
 
-type Both<T> = readonly [old: T, next: T];
-type FileChange = Pick<UnrenderedChange, 'file' | 'change'>;
-
-/** The old and the new version of a kustomization that no other one includes. */
+/** The old and the new version of a kustomization that is built on at least one side. */
 interface TopPair {
   readonly tops: Both<Kustomization | undefined>;
   readonly changes: readonly FileChange[];
-}
-
-/** A file that a build or a chart consists of. */
-interface InputFile {
-  readonly path: string;
-  /** Whether only its YAML values count, and not its comments or its layout. */
-  readonly isYaml?: boolean;
+  readonly isNeeded: boolean;
 }
 
 /** @param settle settles both sides. It is called again if unchanged kustomizations turn out to be needed. */
 export async function buildSides(sides: Both<DiffSide>, builder: Builder, settle: () => void): Promise<BuiltSides> {
+  buildFormerTops(sides);
   const pairs = pairTops(sides);
-  const hasChanged = ({ tops, changes }: TopPair): boolean => changes.length > 0 || !leadAlike(tops);
-  const [changed, unchanged] = [true, false].map((wanted) => pairs.filter((pair) => hasChanged(pair) === wanted));
+  const [changed, unchanged] = [true, false].map((wanted) => pairs.filter((pair) => pair.isNeeded === wanted));
   const record = ({ tops }: TopPair, outcomes: Both<Outcome | undefined>): void =>
     sides.forEach(({ texts }, i) => tops[i] && texts.builds().record(tops[i]!, outcomes[i]!));
 
@@ -77,6 +62,8 @@ export async function buildSides(sides: Both<DiffSide>, builder: Builder, settle
   neighbours.forEach((pair, i) => record(pair, [ofNeighbours[i], ofNeighbours[i]]));
   if (neighbours.length > 0) settle();
 
+  const built = changed.filter((pair) => !hindered.has(pair)).flatMap(({ tops }) => tops[1] ?? []);
+  const included = await buildIncluded(built, sides, builder);
   const ofKustomizations = [...hindered].flatMap(([{ changes }, { directory }]) =>
     changes.map((change): UnrenderedChange => ({ kind: 'Kustomization', name: directory, ...change })),
   );
@@ -84,6 +71,7 @@ export async function buildSides(sides: Both<DiffSide>, builder: Builder, settle
     notBuilt: [...hindered.values()],
     unrendered: uniqueBy([...ofKustomizations, ...changesOfSkippedFiles(sides)], ({ file }) => file),
     unchanged: unchanged.length - neighbours.length,
+    included,
   };
 }
 
@@ -96,89 +84,79 @@ export function groupsOf(sides: Both<DiffSide>): Parameters<typeof pairGroups> {
   return [before, after];
 }
 
+/** The kustomizations in the input of each side, by their keys. */
+function kustomizationsOf(sides: Both<DiffSide>): Array<Map<string, Kustomization>> {
+  return sides.map(
+    ({ texts, tree, keyOf }) =>
+      new Map(texts.builds(tree).kustomizations.inInput.map((each) => [keyOf(each.folder), each])),
+  );
+}
+
+/** A kustomization that one side builds may well be deployed on the other side too, where another one includes it. */
+function buildFormerTops(sides: Both<DiffSide>): void {
+  const [old, next] = kustomizationsOf(sides);
+  const [before, after] = sides.map(({ texts }) => texts.builds().kustomizations);
+  const [oldTops, newTops] = [before, after].map(({ tops }) => new Set(tops));
+  const [oldBases, newBases]: Kustomization[][] = [[], []];
+  for (const [key, from] of old) {
+    const to = next.get(key);
+    if (to === undefined || isComponent(from) || isComponent(to)) continue;
+    if (newTops.has(to) && !oldTops.has(from)) oldBases.push(from);
+    // If Flux or Argo CD has stopped naming it, its objects have really moved to the overlay.
+    if (oldTops.has(from) && !newTops.has(to) && !before.isApplied(from)) newBases.push(to);
+  }
+  before.buildBases(oldBases);
+  after.buildBases(newBases);
+}
+
 function pairTops(sides: Both<DiffSide>): TopPair[] {
   const [old, next] = sides.map(
-    ({ texts, tree, keyOf }) => new Map(texts.builds(tree).kustomizations.tops.map((top) => [keyOf(top.folder), top])),
+    ({ texts, keyOf }) => new Map(texts.builds().kustomizations.tops.map((top) => [keyOf(top.folder), top])),
   );
   return [...new Set([...next.keys(), ...old.keys()])].map((key) => {
     const tops = [old.get(key), next.get(key)] as const;
-    const [oldFiles, newFiles] = sides.map(({ tree }, i) => filesOf(tops[i], tree));
-    return { tops, changes: changesBetween([oldFiles, newFiles], sides) };
+    const changes = changedFilesOf(tops, sides, reachedFrom);
+    // A new overlay may take the place of its base, and is then compared with the build of that base.
+    const hasBecomeBase = sides[1].texts.builds().kustomizations.builtBases.has(tops[1]!);
+    return { tops, changes, isNeeded: changes.length > 0 || !leadAlike(tops) || hasBecomeBase };
   });
 }
 
-/** The files of a build, by their paths from its directory. Helm and plugins may read any file beside their settings. */
-function filesOf(top: Kustomization | undefined, tree: BuildableTree): Map<string, InputFile> {
-  if (top === undefined) return new Map();
-  const opaque = reachedFrom(top).filter(({ obstacles }) =>
-    obstacles.some(({ cause }) => cause === 'helm' || cause === 'plugin'),
+/** Builds the kustomizations of the input whose own files have changed, and that only these overlays have built so far. */
+async function buildIncluded(
+  overlays: readonly Kustomization[],
+  sides: Both<DiffSide>,
+  builder: Builder,
+): Promise<IncludedPair[]> {
+  const overlaysOf = new Map<Kustomization, string[]>();
+  for (const overlay of overlays) {
+    const bases = linksFrom(overlay).flatMap(({ role, kustomization }) => (role === 'resource' && kustomization) || []);
+    for (const base of new Set(bases)) append(overlaysOf, base, overlay.folder);
+  }
+  for (const top of sides[1].texts.builds().kustomizations.tops) overlaysOf.delete(top);
+  const [old, next] = kustomizationsOf(sides);
+  const changed = [...next]
+    .flatMap(([key, to]): Array<Both<Kustomization>> =>
+      old.has(key) && overlaysOf.has(to) ? [[old.get(key)!, to]] : [],
+    )
+    .filter((versions) => changedFilesOf(versions, sides, withComponents).length > 0);
+  const outcomes = await builder.build(
+    changed.flatMap((versions) => sides.map(({ tree }, i) => ({ top: versions[i], tree }))),
   );
-  const linked = linksFrom(top).flatMap(({ path, file, role }): InputFile[] =>
-    file === undefined ? [] : [{ path: path!, isYaml: role !== 'data' && role !== 'secret' }],
-  );
-  const files = [
-    ...opaque.flatMap(({ path }) => tree.filesBelow(path)).map((path) => ({ path })),
-    // A file that is also data keeps its comments.
-    ...linked.sort((a, b) => Number(b.isYaml) - Number(a.isYaml)),
-  ];
-  return new Map(files.map((file) => [relative(top.path, file.path), file]));
-}
-
-/** Whether each path in the two versions leads to the same place, which a changed symbolic link would alter. */
-function leadAlike(tops: Both<Kustomization | undefined>): boolean {
-  const [old, next] = tops.map((top) => top && linksFrom(top).map(({ path }) => path && relative(top.path, path)));
-  return isSame(old, next);
-}
-
-function changesBetween(
-  [old, next]: Both<ReadonlyMap<string, InputFile>>,
-  [before, after]: Both<DiffSide>,
-): FileChange[] {
-  return [...new Set([...next.keys(), ...old.keys()])].flatMap((key): FileChange[] => {
-    const [from, to] = [old.get(key), next.get(key)];
-    if (to === undefined) return [{ file: before.pathOf(before.tree.nameOf(from!.path)), change: 'removed' }];
-    const file = after.tree.nameOf(to.path);
-    if (from === undefined) return [{ file, change: 'added' }];
-    return hasSameContent(before.tree.bytes(from.path), after.tree.bytes(to.path), to)
-      ? []
-      : [{ file, change: 'changed' }];
+  return changed.flatMap((versions, index) => {
+    const [from, to] = sides.map(({ texts }, i) => {
+      const outcome = outcomes[2 * index + i];
+      return outcome === 'skipped' || isHindrance(outcome) ? undefined : texts.builds().groupOf(versions[i], outcome);
+    });
+    // What cannot be built alone is not deployed alone.
+    return from && to ? { old: from, next: to, overlays: overlaysOf.get(versions[1])! } : [];
   });
 }
 
-/** Git may change the line endings when it checks a file out. */
-function hasSameContent(old: Buffer | undefined, next: Buffer | undefined, { isYaml }: InputFile): boolean {
-  if (old === undefined || next === undefined) return false;
-  if (old.equals(next)) return true;
-  const [oldText, newText] = [old, next].map((bytes) => bytes.toString('latin1').replaceAll('\r\n', '\n'));
-  return oldText === newText || (isYaml === true && differOnlyInComments(oldText, newText));
-}
-
-/** Kustomize reads some scalars differently from kubectl, so equal values alone would not prove an equal build. */
-function differOnlyInComments(old: string, next: string): boolean {
-  const linesOf = (text: string): string[] => text.split('\n').filter((line) => !/^\s*(#|$)/.test(line));
-  if (!isSame(linesOf(old), linesOf(next))) return false;
-  const values = valuesOf(old);
-  return values !== undefined && isSame(values, valuesOf(next));
-}
-
-function changesOfSkippedFiles(sides: Both<DiffSide>): UnrenderedChange[] {
-  const [old, next] = sides.map(
-    ({ texts, keyOf }) => new Map([...new Set(texts.unrendered.values())].map((each) => [keyOf(each.path), each])),
-  );
-  return [...new Set([...next.keys(), ...old.keys()])].flatMap((key) => {
-    const [from, to] = [old.get(key), next.get(key)];
-    const name = to?.path ?? sides[0].pathOf(from!.path);
-    const kind = (to ?? from)!.kind === 'chart' ? 'Chart' : 'Encrypted file';
-    const files = [filesOfSkipped(from, sides[0].tree), filesOfSkipped(to, sides[1].tree)] as const;
-    return changesBetween(files, sides).map((change): UnrenderedChange => ({ kind, name, ...change }));
-  });
-}
-
-function filesOfSkipped(skipped: UnrenderedFile | undefined, tree: BuildableTree): Map<string, InputFile> {
-  const top = skipped && tree.locate(skipped.path);
-  if (top === undefined) return new Map();
-  const paths = skipped!.kind === 'chart' ? tree.filesBelow(top) : [top];
-  return new Map(paths.map((path) => [relative(top, path), { path }]));
+/** A kustomization with its components and the directories of its plugins, which are never built alone. */
+function withComponents(kustomization: Kustomization): Kustomization[] {
+  const parts = kustomization.links.flatMap(({ role, kustomization: part }) => (role !== 'resource' && part) || []);
+  return [kustomization, ...reachedFrom(...parts)];
 }
 
 function isHindrance(outcome: Outcome | undefined): outcome is Hindrance {

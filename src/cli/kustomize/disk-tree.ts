@@ -1,8 +1,9 @@
 import { readFileSync, readdirSync, realpathSync, statSync } from 'fs';
-import { isAbsolute, join, relative, resolve, sep } from 'path';
+import { join, relative, resolve } from 'path';
 import { decode } from '../../check/engine';
 import type { FileTree, TreeEntry } from '../../check/engine/kustomize/file-tree';
 import type { Kustomization } from '../../check/engine/kustomize/kustomization';
+import { isWithin } from '../../io/files';
 import { repositoryOf } from '../../io/project-path';
 import type { InputProblem } from '../../model/yaml/input-problem';
 import { attempt } from '../attempt';
@@ -66,7 +67,7 @@ export class DiskTree implements BuildableTree {
   isOutside(path: string): boolean {
     const roots = (this.known ??= rootsOf(this.limitedTo));
     const isIn = (root: string): boolean =>
-      contains(root, path) && !/(^|[\\/])\.git([\\/]|$)/i.test(relative(root, path));
+      isWithin(root, path) && !/(^|[\\/])\.git([\\/]|$)/i.test(relative(root, path));
     return roots.length > 0 && !roots.some(isIn);
   }
 }
@@ -76,17 +77,12 @@ export function textOf(bytes: Buffer | undefined): string | InputProblem {
   return { id: 'input-unreadable', message: 'the file cannot be read', fix: 'pass a file that exists and can be read' };
 }
 
-export function contains(directory: string, path: string): boolean {
-  const way = relative(directory, path);
-  return way !== '..' && !way.startsWith(`..${sep}`) && !isAbsolute(way);
-}
-
 /** The repositories that contain the arguments. If none does, there is no repository that a path could leave. */
 function rootsOf(args: readonly string[]): string[] {
   const current = repositoryOf(process.cwd());
   const paths = args.map((path) => resolve(path));
   // The repository of the working directory comes first, because an argument may be a link that leads out of it.
-  const roots = paths.map((path) => (current !== undefined && contains(current, path) ? current : repositoryOf(path)));
+  const roots = paths.map((path) => (current !== undefined && isWithin(current, path) ? current : repositoryOf(path)));
   if (roots.every((root) => root === undefined)) return [];
   return roots.map((root, i) => root ?? paths[i]).map((root) => attempt(() => realpathSync.native(root)).value ?? root);
 }

@@ -2,9 +2,10 @@ import { spawnSync } from 'child_process';
 import { createHash } from 'crypto';
 import { mkdirSync, symlinkSync, writeFileSync } from 'fs';
 import { dirname, join, parse, relative, resolve, sep } from 'path';
-import { type BuildableTree, type DiskTree, contains, textOf } from './disk-tree';
+import { type BuildableTree, type DiskTree, textOf } from './disk-tree';
 import type { TreeEntry } from '../../check/engine/kustomize/file-tree';
 import { type Kustomization, linksFrom } from '../../check/engine/kustomize/kustomization';
+import { isWithin } from '../../io/files';
 import { addNew } from '../../model/values/collections';
 import type { InputProblem } from '../../model/yaml/input-problem';
 import { git, gitName } from '../git-files';
@@ -45,7 +46,7 @@ export class GitTree implements BuildableTree {
     const path = this.follow(resolve(directory, written));
     if (path === undefined) return undefined;
     const { root, entries } = this.list();
-    if (!contains(root, path)) return this.disk.resolve(path, '.');
+    if (!isWithin(root, path)) return this.disk.resolve(path, '.');
     const type = entries.get(path)?.type;
     if (type === undefined && isData) return this.ignoredFileAt(path);
     return type === 'blob' || type === 'tree' ? { path, isDirectory: type === 'tree' } : undefined;
@@ -57,7 +58,7 @@ export class GitTree implements BuildableTree {
 
   bytes(path: string): Buffer | undefined {
     const { root, entries } = this.list();
-    if (!contains(root, path) || this.ignored.has(path)) return this.disk.bytes(path);
+    if (!isWithin(root, path) || this.ignored.has(path)) return this.disk.bytes(path);
     const entry = entries.get(path);
     if (entry?.type !== 'blob') return undefined;
     // Most files are unchanged, and reading one from disk is much faster than starting git.
@@ -107,7 +108,7 @@ export class GitTree implements BuildableTree {
   /** Resolves the symbolic links of the revision in a path; undefined if they form a loop. */
   private follow(path: string, depth = 0): string | undefined {
     const { root, entries } = this.list();
-    if (!contains(root, path)) return path;
+    if (!isWithin(root, path)) return path;
     const parts = relative(root, path).split(sep);
     for (let count = 1; count <= parts.length; count++) {
       const link = join(root, ...parts.slice(0, count));

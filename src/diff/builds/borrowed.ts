@@ -1,14 +1,13 @@
 // A StatefulSet may use objects of another build or of a loose file. They are added to its comparison, so that removing
 // its Secret there is still a hazard.
-import { type GroupPair, titleOf } from './group-pairs';
+import type { GroupPair } from './group-pairs';
 import type { LoadedObject } from '../../check/engine/input/load';
 import { type Kustomization, reachedFrom } from '../../check/engine/kustomize/kustomization';
-import { claimsOf, scopeOf } from '../../check/engine/kustomize/neighbours';
+import { type Member, Neighbourhood, scopeOf, titleOf } from '../../check/engine/kustomize/neighbourhood';
 import { namespaceOf } from '../../model/objects/object-set';
-import { append, groupBy } from '../../model/values/collections';
-import { type Json, textsIn } from '../../model/values/json';
-import { isSame } from '../engine/differences';
-import { nameOf } from '../engine/object-names';
+import { groupBy } from '../../model/values/collections';
+import { type Json, isSame, textsIn } from '../../model/values/json';
+import { keyOf, nameOf } from '../engine/object-names';
 import { productsOf } from '../engine/producers';
 
 /** The kinds that a StatefulSet refers to by name. */
@@ -17,23 +16,31 @@ const NAMED_KINDS = ['ConfigMap', 'Secret', 'PersistentVolumeClaim', 'ServiceAcc
 const SELECTING_KINDS = ['NetworkPolicy', 'PodDisruptionBudget'];
 
 /** One object of a group, in its old and its new version. */
-interface Offer {
+interface Loan {
   readonly lender: GroupPair;
   readonly old: readonly LoadedObject[];
   readonly next: readonly LoadedObject[];
 }
 
+/** A pair with the objects of both its versions. */
+interface Lender extends Member {
+  readonly pair: GroupPair;
+  readonly hasSets: boolean;
+  readonly loans: ReadonlyMap<string, Loan>;
+}
+
 /** Adds to each pair the objects of other pairs that its StatefulSets use. */
 export function withBorrowedObjects(pairs: readonly GroupPair[]): GroupPair[] {
   if (pairs.length < 2) return [...pairs];
-  const offers = new Offers(pairs);
-  return pairs.map((pair) => {
-    const namespaces = new Set(['', ...setsIn(objectsOf(pair)).map(namespaceOf)]);
-    const borrowed = offers
-      .for(pair, needsOf(objectsOf(pair)))
-      .filter((offer) => namespaces.has(scopeOf(objectOf(offer))));
+  const { lenders, neighbourhood } = neighbourhoodOf(pairs);
+  return lenders.map((borrower) => {
+    const { pair, objects } = borrower;
+    const scopes = neighbourhood.scopesAround(setsIn(objects));
+    const borrowed = loansFor(borrower, needsOf(objects), neighbourhood).filter((loan) =>
+      scopes.has(scopeOf(objectOf(loan))),
+    );
     // Of several variants of one object, none is known to be the right one, so the first is taken.
-    const byObject = groupBy(borrowed, (offer) => `${scopeOf(objectOf(offer))} ${titleOf(objectOf(offer))}`);
+    const byObject = groupBy(borrowed, (loan) => keyOf(objectOf(loan)));
     const chosen = [...byObject.values()].map(([first]) => first);
     return {
       ...pair,
@@ -50,17 +57,20 @@ export function withBorrowedObjects(pairs: readonly GroupPair[]): GroupPair[] {
 export function neededUnchanged(pairs: readonly GroupPair[]): Set<Kustomization> {
   const needed = new Set<Kustomization>();
   if (!pairs.some(isSkipped)) return needed;
-  const offers = new Offers(pairs);
-  for (const pair of pairs) {
+  const { lenders, neighbourhood } = neighbourhoodOf(pairs);
+  for (const borrower of lenders) {
+    const { pair } = borrower;
     if (isSkipped(pair)) {
       const namespaces = reachedFrom(pair.group.top!).flatMap(({ value }) => value.namespace ?? []);
       const needs = needsOf(pair.next, namespaces);
-      if (offers.for(pair, needs).some(isChanged)) needed.add(pair.group.top!);
+      if (loansFor(borrower, needs, neighbourhood).some(isChanged)) needed.add(pair.group.top!);
       continue;
     }
     const earlier = needsOf(pair.old);
     const added = [...needsOf(pair.next)].filter((need) => !earlier.has(need));
-    for (const { lender } of offers.for(pair, added)) if (isSkipped(lender)) needed.add(lender.group.top!);
+    for (const { lender } of loansFor(borrower, added, neighbourhood)) {
+      if (isSkipped(lender)) needed.add(lender.group.top!);
+    }
   }
   return needed;
 }
@@ -69,45 +79,28 @@ export function isSkipped({ group }: GroupPair): boolean {
   return group.kind === 'skipped';
 }
 
-class Offers {
-  private readonly byNeed = new Map<string, Offer[]>();
-  private readonly claims = new Map<GroupPair, readonly string[]>();
-
-  constructor(pairs: readonly GroupPair[]) {
-    for (const lender of pairs) {
-      this.claims.set(lender, claimsIn(lender));
-      // Nobody applies a file that its kustomization does not list.
-      if (lender.group.kind === 'unlisted') continue;
-      // The policies beside a StatefulSet are written for that one.
-      const hasSets = setsIn(objectsOf(lender)).length > 0;
-      const [old, next] = [lender.old, lender.next].map((objects) =>
-        groupBy(objects, ({ object }) => `${namespaceOf(object)} ${titleOf(object)}`),
-      );
-      for (const key of new Set([...next.keys(), ...old.keys()])) {
-        const offer = { lender, old: old.get(key) ?? [], next: next.get(key) ?? [] };
-        const met = objectsOf(offer).flatMap(({ object }) => needsMetBy(object, hasSets));
-        for (const need of new Set(met)) append(this.byNeed, need, offer);
-      }
-    }
-  }
-
-  /** The objects of other pairs that meet needs which the borrower does not meet itself. Its variants lend nothing. */
-  for(borrower: GroupPair, needs: Iterable<string>): Offer[] {
-    const claimed = new Set(this.claims.get(borrower));
-    const met = new Set(objectsOf(borrower).flatMap(({ object }) => needsMetBy(object, true)));
-    const isVariant = (lender: GroupPair): boolean => this.claims.get(lender)!.some((claim) => claimed.has(claim));
-    const offers = [...needs].flatMap((need) => (met.has(need) ? [] : (this.byNeed.get(need) ?? [])));
-    return [...new Set(offers)].filter(({ lender }) => lender !== borrower && !isVariant(lender));
-  }
+function neighbourhoodOf(pairs: readonly GroupPair[]): { lenders: Lender[]; neighbourhood: Neighbourhood<Lender> } {
+  const lenders = pairs.map(lenderOf);
+  // The policies beside a StatefulSet are written for that one.
+  return { lenders, neighbourhood: new Neighbourhood(lenders, (object, { hasSets }) => needsMetBy(object, hasSets)) };
 }
 
-/** Before it is built, a variant is only recognized by the names in its files. */
-function claimsIn(pair: GroupPair): string[] {
-  const objects = objectsOf(pair);
-  const sources = pair.next.flatMap(({ object, written, source }) =>
-    object.kind === 'StatefulSet' && written ? `${titleOf(written)} ${source.file}` : [],
-  );
-  return [...claimsOf({ objects }), ...sources];
+function lenderOf(pair: GroupPair): Lender {
+  const objects = [...pair.next, ...pair.old];
+  const [old, next] = [pair.old, pair.next].map((version) => groupBy(version, ({ object }) => keyOf(object)));
+  const loans = new Map<string, Loan>();
+  for (const key of [...next.keys(), ...old.keys()]) {
+    loans.set(key, { lender: pair, old: old.get(key) ?? [], next: next.get(key) ?? [] });
+  }
+  return { pair, kind: pair.group.kind, objects, hasSets: setsIn(objects).length > 0, loans };
+}
+
+/** The objects of other pairs that meet needs which the borrower does not meet itself. */
+function loansFor(borrower: Lender, needs: Iterable<string>, neighbourhood: Neighbourhood<Lender>): Loan[] {
+  const met = new Set(borrower.objects.flatMap(({ object }) => needsMetBy(object, true)));
+  const unmet = [...needs].filter((need) => !met.has(need));
+  const offers = neighbourhood.offeredTo([borrower], unmet);
+  return [...new Set(offers.flatMap(([{ loans }, objects]) => objects.map(({ object }) => loans.get(keyOf(object))!)))];
 }
 
 /** Any string in a StatefulSet may be the name of an object, so each counts as a need. */
@@ -129,16 +122,12 @@ function needsMetBy(object: Json, ignoresSelectors: boolean): string[] {
   return productsOf(object).map(({ name }) => `name ${name}`);
 }
 
-function isChanged({ lender, old, next }: Offer): boolean {
+function isChanged({ lender, old, next }: Loan): boolean {
   return !isSkipped(lender) && !isSame(old[0]?.object, next[0]?.object);
 }
 
-function objectsOf({ old, next }: Pick<Offer, 'old' | 'next'>): LoadedObject[] {
-  return [...next, ...old];
-}
-
-function objectOf(offer: Offer): Json {
-  return objectsOf(offer)[0].object;
+function objectOf({ old, next }: Loan): Json {
+  return (next[0] ?? old[0]).object;
 }
 
 function setsIn(objects: readonly LoadedObject[]): Json[] {

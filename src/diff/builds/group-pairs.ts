@@ -2,11 +2,10 @@
 import type { Group } from '../../check/engine/input/groups';
 import type { LoadedObject } from '../../check/engine/input/load';
 import { folderOf } from '../../check/engine/kustomize/file-tree';
+import { titleOf } from '../../check/engine/kustomize/neighbourhood';
 import { namespaceOf } from '../../model/objects/object-set';
 import { append, uniqueBy } from '../../model/values/collections';
-import type { Json } from '../../model/values/json';
-import { isSame } from '../engine/differences';
-import { nameOf } from '../engine/object-names';
+import { type Json, isSame } from '../../model/values/json';
 
 /** The groups of objects in the old or in the new manifests. */
 export interface Side {
@@ -25,6 +24,8 @@ export interface GroupPair {
   next: readonly LoadedObject[];
   /** Whether the kustomization is built alone on one side, and is only a base of another one on the other side. */
   readonly isBaseElsewhere?: boolean;
+  /** Whether it has become such a base. An overlay may then have taken its place, although it is still compared. */
+  readonly hasBecomeBase?: boolean;
   /** The key of the kustomization, if it is built alone on both sides. */
   readonly lastingTop?: string;
 }
@@ -45,11 +46,9 @@ export function pairGroups(before: Side, after: Side): GroupPair[] {
   const [old, next] = [before, after].map(byKey);
   const bases = new Set([before, after].flatMap(basesOf));
   const isBase = ({ top }: Group, { keyOf }: Side): boolean => top !== undefined && bases.has(keyOf(top.folder));
-  const [oldTops, newTops] = [before, after].map(
-    ({ groups, keyOf }) => new Set(groups.map(({ top }) => top && keyOf(top.folder))),
-  );
+  const [oldTops, newTops] = [before, after].map(({ groups, keyOf }) => new Set(topsOf(groups).map(keyOf)));
   const lastingTop = ({ top }: Group, { keyOf }: Side): string | undefined =>
-    [top && keyOf(top.folder)].find((key) => oldTops.has(key) && newTops.has(key));
+    (top ? [keyOf(top.folder)] : []).find((key) => oldTops.has(key) && newTops.has(key));
   const pairs = [...new Set([...next.keys(), ...old.keys()])].map((key): GroupPair => {
     const [group, side] = next.has(key) ? [next.get(key)!, after] : [old.get(key)!, before];
     return {
@@ -57,6 +56,7 @@ export function pairGroups(before: Side, after: Side): GroupPair[] {
       old: [...(old.get(key)?.objects ?? [])],
       next: next.get(key)?.objects ?? [],
       isBaseElsewhere: isBase(group, side),
+      hasBecomeBase: next.get(key)?.isBase,
       lastingTop: lastingTop(group, side),
     };
   });
@@ -70,20 +70,29 @@ function byKey({ groups, keyOf }: Side): Map<string, Group> {
   return new Map(groups.map((group) => [keyOfGroup(group), group]));
 }
 
+function topsOf(groups: readonly Group[]): string[] {
+  return groups.flatMap(({ top, isBase }) => (top === undefined || isBase ? [] : top.folder));
+}
+
 function basesOf({ groups, folders, keyOf }: Side): string[] {
-  const tops = new Set(groups.map(({ top }) => top?.folder));
+  const tops = new Set(topsOf(groups));
   return [...folders].filter((folder) => !tops.has(folder)).map(keyOf);
 }
 
 function followMoves(pairs: readonly GroupPair[]): void {
   const lost = new Map<string, Lost[]>();
   for (const from of pairs) {
-    for (const loaded of missingIn(from.next, from.old)) append(lost, titleOf(loaded.object), { loaded, from });
+    const objects = from.hasBecomeBase ? from.old : missingIn(from.next, from.old);
+    for (const loaded of objects) append(lost, titleOf(loaded.object), { loaded, from });
   }
   const added = pairs.filter((pair) => pair.old.length === 0 && !isLeftOver(pair));
   const found = pairs.map((pair) => [pair, predecessorsOf(missingIn(pair.old, pair.next), lost)] as const);
   const moves = new Map(found.map(([pair, arrivals]) => [pair, arrivals.filter((each) => !isDropped(each, pair))]));
   const moved = new Set([...moves.values()].flat().map(({ loaded }) => loaded));
+  for (const { old, next } of pairs.filter(({ hasBecomeBase }) => hasBecomeBase)) {
+    const gone = new Set(missingIn(next, old));
+    for (const loaded of old) if (!gone.has(loaded)) moved.delete(loaded);
+  }
   const heirs = heirsOf(moves);
   for (const [pair, arrivals] of found) {
     const predecessors = moves.get(pair)!.filter((each) => !isEnabled(each, pair));
@@ -178,8 +187,4 @@ function heirsOf(moves: ReadonlyMap<GroupPair, readonly Lost[]>): Map<GroupPair,
 function sharesSource(added: GroupPair, gone: GroupPair): boolean {
   const titles = new Set(gone.old.map(({ object, written = object }) => titleOf(written)));
   return added.next.some(({ object, written = object }) => titles.has(titleOf(written)));
-}
-
-export function titleOf(object: Json): string {
-  return `${object.kind} ${nameOf(object)}`;
 }

@@ -1,4 +1,6 @@
-import { type FieldPath, type Json, isMap, map, text } from '../../model/values/json';
+import { type FieldPath, type Json, isMap, isSame, map, text } from '../../model/values/json';
+
+export { isSame };
 
 /** A field that is not the same in two objects. */
 export interface Difference {
@@ -30,20 +32,6 @@ export function changedKeys(old: Json, next: Json): string[] {
   const oldFields = map(old);
   const addedKeys = Object.keys(map(next)).filter((key) => !Object.hasOwn(oldFields, key));
   return [...Object.keys(oldFields), ...addedKeys].filter((key) => !isSame(old?.[key], next?.[key]));
-}
-
-/** Whether two values are the same, whatever the order of their keys. */
-export function isSame(old: Json, next: Json): boolean {
-  if (Object.is(old, next)) return true;
-  if (Array.isArray(old) && Array.isArray(next)) {
-    return old.length === next.length && old.every((item, i) => isSame(item, next[i]));
-  }
-  if (!isMap(old) || !isMap(next)) return false;
-  const keys = Object.keys(old);
-  return (
-    keys.length === Object.keys(next).length &&
-    keys.every((key) => Object.hasOwn(next, key) && isSame(old[key], next[key]))
-  );
 }
 
 function ofLists(old: readonly Json[], next: readonly Json[], before: FieldPath, path: FieldPath): Difference[] {

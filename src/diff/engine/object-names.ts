@@ -1,9 +1,8 @@
+import { nameOf } from '../../model/objects/object-name';
 import { namespaceOf } from '../../model/objects/object-set';
-import { type Json, map, text } from '../../model/values/json';
+import type { Json } from '../../model/values/json';
 
-export function nameOf(object: Json): string {
-  return text(map(object?.metadata).name) ?? '';
-}
+export { nameOf };
 
 export function keyOf(object: Json): string {
   return `${object.kind}/${namespaceOf(object)}/${nameOf(object)}`;

@@ -85,10 +85,36 @@ function lostSourceOf({ kind, name }: RequiredObject, set: SetView, renderings: 
   if (kind === 'ServiceAccount' && name === 'default') return undefined;
   if (after.provider(kind, set.namespace, name) !== undefined || renderings.isGenerated(kind, name)) return undefined;
   const oldSet = renderings.predecessorOf(after.original(set.object));
-  const source = before.provider(kind, oldSet ? before.namespaceOf(oldSet) : set.namespace, name);
+  const namespace = oldSet ? before.namespaceOf(oldSet) : set.namespace;
+  const source = before.provider(kind, namespace, name);
+  if (source === undefined) return oldSet && lostRenamedSource({ kind, name }, oldSet, renderings);
   // An object that only gains or loses its namespace is paired with its successor.
-  const successor = source && renderings.successorOf(source);
+  const successor = renderings.successorOf(source);
   return successor?.kind === kind && nameOf(successor) === name ? undefined : source;
+}
+
+/**
+ * Kustomize renames a reference together with its object. Once the object is removed, the reference keeps the name that
+ * it has in its file, which may already have the prefix of a base.
+ */
+function lostRenamedSource(
+  { kind, name }: Pick<RequiredObject, 'kind' | 'name'>,
+  oldSet: Json,
+  renderings: Renderings,
+): Json | undefined {
+  const { before, kustomized } = renderings;
+  if (kustomized(oldSet)?.build === undefined) return undefined;
+  const view = before.viewOf(oldSet);
+  const oldNames = referencesOf(view).flatMap((reference) => (reference.kind === kind ? reference.name : []));
+  // The reference was already left to something outside the build.
+  if (oldNames.includes(name)) return undefined;
+  return oldNames
+    .filter((builtName) => builtName.includes(name))
+    .flatMap((builtName) => before.provider(kind, view.namespace, builtName) ?? [])
+    .find((source) => {
+      const writtenName = kustomized(source)?.writtenName;
+      return writtenName !== undefined && name.includes(writtenName) && renderings.successorOf(source) === undefined;
+    });
 }
 
 /** Whether an annotation protects the object from pruning. If `appliedBy` is unknown, any tool's annotation counts. */

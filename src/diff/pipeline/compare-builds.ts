@@ -3,30 +3,41 @@ import { shellWord } from '../../check/engine/kustomize/not-built';
 import { Secrets } from '../../model/secrets';
 import { isSkipped, withBorrowedObjects } from '../builds/borrowed';
 import { type Side, pairGroups } from '../builds/group-pairs';
+import { type IncludedPair, hiddenChanges } from '../builds/hidden-changes';
 import { merged } from '../builds/merged';
 import { AcceptanceLog } from '../engine/acceptance';
 import type { ComparedTexts } from '../engine/compared-texts';
 
 /** Compares each build, and the loose files, with the old version. */
-export function compareBuilds(before: Side, after: Side, options: TextOptions): ComparedTexts {
+export function compareBuilds(
+  before: Side,
+  after: Side,
+  options: TextOptions,
+  included: readonly IncludedPair[] = [],
+): ComparedTexts {
   const pairs = pairGroups(before, after);
   const [only] = pairs;
   if (pairs.length === 1 && only.group.top === undefined) {
     return compareRenderings({ loaded: only.old }, { loaded: only.next }, options);
   }
 
-  const objects = pairs.flatMap(({ old, next }) => [...old, ...next]).map(({ object }) => object);
+  const alone = included.map(({ old, next }) => ({ old: old.objects, next: next.objects }));
+  const objects = [...pairs, ...alone].flatMap(({ old, next }) => [...old, ...next]).map(({ object }) => object);
   const common = {
     ...options,
     secrets: new Secrets(objects),
     acceptances: new AcceptanceLog(options.settings?.acceptedHazards),
   };
-  const result = merged(
-    withBorrowedObjects(pairs.filter((pair) => !isSkipped(pair))).map(({ group, old, next }) => ({
-      build: group.top?.folder,
-      compared: compareRenderings({ loaded: old }, { loaded: next }, common),
-    })),
-  );
+  const builds = withBorrowedObjects(pairs.filter((pair) => !isSkipped(pair))).map(({ group, old, next }) => ({
+    build: group.top?.folder,
+    compared: compareRenderings({ loaded: old }, { loaded: next }, common),
+  }));
+  const comparedAlone = included.map(({ old, next, overlays }) => ({
+    build: next.folder!,
+    overlays,
+    compared: compareRenderings({ loaded: old.objects }, { loaded: next.objects }, common),
+  }));
+  const result = merged([...builds, ...hiddenChanges(comparedAlone, builds)]);
   const unchangedSets = pairs
     .filter(isSkipped)
     .flatMap(({ next }) => next.filter(({ object }) => object.kind === 'StatefulSet'));

@@ -79,3 +79,17 @@ export function valueAt(root: Json, path: FieldPath): Json {
 export function integer(value: unknown): number | undefined {
   return Number.isInteger(value) ? (value as number) : undefined;
 }
+
+/** Whether two values are the same, whatever the order of their keys. */
+export function isSame(old: Json, next: Json): boolean {
+  if (Object.is(old, next)) return true;
+  if (Array.isArray(old) && Array.isArray(next)) {
+    return old.length === next.length && old.every((item, i) => isSame(item, next[i]));
+  }
+  if (!isMap(old) || !isMap(next)) return false;
+  const keys = Object.keys(old);
+  return (
+    keys.length === Object.keys(next).length &&
+    keys.every((key) => Object.hasOwn(next, key) && isSame(old[key], next[key]))
+  );
+}

@@ -6,15 +6,18 @@ import type { Hindrance } from '../kustomize/not-built';
 /** Objects that are applied together, and are therefore judged together. */
 export interface Group {
   /**
-   * `loose` files belong to no kustomization. `unlisted` files are in the directory of one that does not list them.
+   * `loose` files belong to no kustomization. `unlisted` files are in or below the directory of one that does not list
+   * them, and no object of Flux or Argo CD applies them.
    * `skipped` is a kustomization that `diff` has not built, because none of its files has changed.
    */
   readonly kind: 'loose' | 'unlisted' | 'built' | 'not-built' | 'skipped';
   readonly objects: readonly LoadedObject[];
-  /** The directory that the objects come from; undefined for loose files. */
+  /** The directory that the objects come from; undefined for the loose files outside all kustomizations. */
   readonly folder?: string;
   /** The kustomization that was or was not built. */
   readonly top?: Kustomization;
+  /** Whether another kustomization includes it, so that `diff` only builds it because the other side does. */
+  readonly isBase?: boolean;
   readonly hindrance?: Hindrance;
 }
 

@@ -19,6 +19,8 @@ export interface LoadedObject {
   readonly object: Json;
   /** For an object of a kustomization, the object as its file has it; undefined if it is generated or downloaded. */
   readonly written?: Json;
+  /** For an object of a build, its name in its file or in its generator. */
+  readonly writtenName?: string;
   /** The directory of the kustomization whose output has the object. */
   readonly build?: string;
   /** Set for an object of a kustomization that was not built. */

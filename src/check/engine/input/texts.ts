@@ -85,7 +85,7 @@ export class Texts {
    */
   builds(tree?: FileTree): Builds {
     this.known ??= new Builds(
-      new Kustomizations(this.sources, tree ?? treeOfSources(this.sources)),
+      new Kustomizations(this.sources, this.loaded, tree ?? treeOfSources(this.sources)),
       this.contents,
       (file) => this.unrendered.get(file)?.kind === 'encrypted',
     );
@@ -128,7 +128,7 @@ export class Texts {
     const own = this.contents
       .filter(([source]) => kustomizations.reachedAs(source) === undefined && !this.unrendered.has(source.file))
       .map(([source, content]): Content => [source, this.manifestsIn(source, content)]);
-    this.groups = [...looseGroups(own, kustomizations.folders), ...builds.groups()];
+    this.groups = [...looseGroups(own, kustomizations), ...builds.groups()];
     this.loaded = this.groups.flatMap(({ objects }) => objects);
     this.problems = [...own.flatMap(([, { problems }]) => problems), ...builds.problems()];
     this.countDataFiles(builds);
@@ -201,15 +201,17 @@ export class Texts {
 }
 
 /** The files that no kustomization lists. Those in the directory of one are often old variants, so they are kept apart. */
-function looseGroups(contents: readonly Content[], kustomizationFolders: ReadonlySet<string>): Group[] {
-  const ownerOf = ([{ file }]: Content): string | undefined =>
-    kustomizationFolders.size === 0 || file === '-'
-      ? undefined
-      : foldersAbove(normal(file)).find((folder) => kustomizationFolders.has(folder));
+function looseGroups(contents: readonly Content[], kustomizations: Kustomizations): Group[] {
+  const { folders } = kustomizations;
+  const ownerOf = ([source]: Content): string | undefined => {
+    if (folders.size === 0 || source.file === '-') return undefined;
+    const above = foldersAbove(normal(source.file)).find((folder) => folders.has(folder));
+    return above && (kustomizations.appliedFolderOf(source, above) ?? above);
+  };
   return [...groupBy(contents, ownerOf)]
     .map(([folder, own]): Group => {
       const objects = own.flatMap(([, content]) => content.objects);
-      return { kind: folder === undefined ? 'loose' : 'unlisted', objects, folder };
+      return { kind: folder !== undefined && folders.has(folder) ? 'unlisted' : 'loose', objects, folder };
     })
     .filter(({ objects }) => objects.length > 0);
 }

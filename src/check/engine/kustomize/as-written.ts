@@ -1,10 +1,11 @@
 // The objects of a kustomization that was not built. They only get its labels, because a base often omits its selectors.
-import { type Kustomization, type Link, isComponent } from './kustomization';
+import { type Kustomization, type Link, generatedNamesOf, isComponent } from './kustomization';
 import { addLabels, labelsOf } from './labels';
 import type { Doubts, Gap } from './object-doubts';
 import type { BuildSources } from './output';
 import { type Patchable, isTarget, patchTargetsOf } from './patch-targets';
 import { itemsIn } from './references';
+import { nameOf } from '../../../model/objects/object-name';
 import { addNew, groupBy } from '../../../model/values/collections';
 import { type Json, list, map, text } from '../../../model/values/json';
 import type { LoadedObject } from '../input/load';
@@ -36,7 +37,7 @@ class Resource implements Doubts {
   ) {
     const object = { ...written.object };
     this.loaded = { ...written, object, written: written.object, doubts: this };
-    this.seen = { object, names: [text(object.metadata?.name) ?? ''], labels: map(object.metadata?.labels) };
+    this.seen = { object, names: [nameOf(object)], labels: map(object.metadata?.labels) };
   }
 
   passThrough(kustomization: Kustomization): void {
@@ -75,7 +76,7 @@ class Collector {
   /** @param earlier the resources that a component is applied to */
   collect(kustomization: Kustomization, earlier: readonly Resource[]): Resource[] {
     if (!addNew(this.entered, kustomization)) return [...earlier];
-    const { links, value, plugins } = kustomization;
+    const { links } = kustomization;
     const listed = links.filter(({ role }) => role === 'resource');
     const bases = listed.flatMap((link) => link.kustomization ?? []);
     const own = this.resourcesIn(listed);
@@ -90,10 +91,7 @@ class Collector {
     for (const resource of resources) for (const gap of ownGaps) resource.gaps.add(gap);
     this.gapsBelow.set(kustomization, [...new Set([...ofBases, ...ownGaps])]);
 
-    for (const entry of itemsIn(value, 'configMapGenerator', 'secretGenerator')) this.generatedNames.add(entry?.name);
-    for (const { kind, metadata } of plugins) {
-      if (/^(ConfigMap|Secret)Generator$/.test(kind)) this.generatedNames.add(metadata?.name);
-    }
+    for (const name of generatedNamesOf(kustomization)) this.generatedNames.add(name);
     for (const resource of resources) resource.passThrough(kustomization);
     return resources;
   }

@@ -9,7 +9,7 @@ import { inputRule } from '../input/input-rules';
 import { type LoadedObject, type LoadedSource, type Located, load } from '../input/load';
 import type { Source } from '../input/source';
 
-/** What has become of a kustomization that no other one includes. */
+/** What has become of a kustomization that is to be built. */
 export type Outcome = BuildOutput | Hindrance | 'skipped';
 
 interface Build {
@@ -47,7 +47,16 @@ export class Builds implements BuildSources {
   }
 
   groups(): Group[] {
-    return this.kustomizations.tops.flatMap((top) => this.buildOf(top).groups);
+    const { tops, builtBases } = this.kustomizations;
+    return tops.flatMap((top) => {
+      const { groups } = this.buildOf(top);
+      return builtBases.has(top) ? groups.map((group) => ({ ...group, isBase: true })) : groups;
+    });
+  }
+
+  /** The objects in the output for a kustomization that is not among the tops. */
+  groupOf(included: Kustomization, output: BuildOutput): Group {
+    return this.read(included, output).groups[0];
   }
 
   /** The problems in the files of the kustomizations, and in their output. */

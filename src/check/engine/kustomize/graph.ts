@@ -1,5 +1,6 @@
+import { AppliedFolders } from './applied-folders';
 import { pluginsIn, valuesOf } from './documents';
-import { type FileTree, type TreeEntry, folderOf } from './file-tree';
+import { type FileTree, type TreeEntry, folderOf, foldersAbove, normal } from './file-tree';
 import {
   FILE_NAMES,
   type Kustomization,
@@ -19,12 +20,17 @@ import {
   usesHelm,
 } from './references';
 import { type Json, isMap, map } from '../../../model/values/json';
+import type { LoadedObject } from '../input/load';
 import type { Source } from '../input/source';
 
 /** The kustomizations in the input, and everything that they reach. */
 export class Kustomizations {
-  /** The kustomizations of the input that no other one includes. */
-  readonly tops: readonly Kustomization[];
+  readonly inInput: readonly Kustomization[];
+  /** The kustomizations of the input that are built: those that no other one includes, or that Flux or Argo CD applies. */
+  tops: readonly Kustomization[];
+  /** The tops that are only built because the other side of a comparison builds them. */
+  readonly builtBases = new Set<Kustomization>();
+  private readonly applied: AppliedFolders;
   private readonly byPath = new Map<string, Kustomization>();
   private readonly files = new Map<string, Source>();
   /** The names of the input's files, by their paths in the tree. */
@@ -33,6 +39,7 @@ export class Kustomizations {
 
   constructor(
     sources: readonly Source[],
+    objects: readonly LoadedObject[],
     readonly tree: FileTree,
   ) {
     const found = sources.filter(isKustomizationFile);
@@ -42,11 +49,41 @@ export class Kustomizations {
       this.paths.set(file, path);
       if (!this.names.has(path)) this.names.set(path, file);
     }
-    const inInput = new Set(found.flatMap((source) => this.startAt(source) ?? []));
+    this.inInput = [...new Set(found.flatMap((source) => this.startAt(source) ?? []))];
     // These loops also visit the kustomizations that are found on the way.
     for (const each of this.byPath.values()) this.followReferences(each);
     for (const each of this.byPath.values()) this.followPlugins(each);
-    this.tops = topsAmong([...inInput]);
+    this.applied = new AppliedFolders([...this.paths.values()], tree);
+    for (const { object, source } of found.length > 0 ? objects : []) {
+      if (this.paths.has(source.file)) this.applied.add(object, this.paths.get(source.file)!);
+    }
+    const outermost = outermostAmong(this.inInput);
+    this.tops = this.inInput.filter((each) => outermost.has(each) || this.isApplied(each));
+  }
+
+  /** Whether an object of Flux or Argo CD in the input names a kustomization. */
+  isApplied(kustomization: Kustomization): boolean {
+    return !isComponent(kustomization) && this.applied.has(kustomization.path);
+  }
+
+  /** Adds these kustomizations to the tops, although others include them. */
+  buildBases(bases: readonly Kustomization[]): void {
+    for (const base of bases) this.builtBases.add(base);
+    const tops = new Set([...this.tops, ...bases]);
+    this.tops = this.inInput.filter((each) => tops.has(each));
+  }
+
+  /**
+   * The name of the directory from which Flux or Argo CD applies a file of the input.
+   *
+   * @param below the name of the nearest directory above the file that has a kustomization
+   */
+  appliedFolderOf({ file }: Source, below: string): string | undefined {
+    const names = foldersAbove(normal(file));
+    const paths = foldersAbove(this.paths.get(file) ?? file).slice(0, names.indexOf(below));
+    return names[
+      paths.findIndex((path, depth) => (depth === 0 ? this.applied.has(path) : this.applied.isRecursive(path)))
+    ];
   }
 
   /** The file that a kustomization reaches under the name of a file of the input. */
@@ -184,8 +221,8 @@ class ReachedFile implements Source {
   }
 }
 
-/** Of kustomizations that include each other in a circle, the first counts as a top. */
-function topsAmong(inInput: readonly Kustomization[]): Kustomization[] {
+/** Of kustomizations that include each other in a circle, the first counts as outermost. */
+function outermostAmong(inInput: readonly Kustomization[]): Set<Kustomization> {
   const includedBy = (all: readonly Kustomization[]): Set<Kustomization | undefined> =>
     new Set(reachedFrom(...all).flatMap(({ links }) => links.map(({ kustomization }) => kustomization)));
   // A component that nothing includes is never built, so it does not replace the build of its bases.
@@ -197,5 +234,5 @@ function topsAmong(inInput: readonly Kustomization[]): Kustomization[] {
     tops.add(each);
     for (const reached of reachedFrom(each)) covered.add(reached);
   }
-  return inInput.filter((each) => tops.has(each));
+  return tops;
 }

@@ -1,6 +1,6 @@
 import { valuesOf } from './documents';
 import { baseName } from './file-tree';
-import type { Reference } from './references';
+import { type Reference, itemsIn } from './references';
 import { type Json, isMap, text } from '../../../model/values/json';
 import type { Source } from '../input/source';
 
@@ -50,6 +50,16 @@ export function isKustomizationFile({ file, text: written }: Source): boolean {
 
 export function isComponent({ value }: Kustomization): boolean {
   return value.kind === 'Component';
+}
+
+/** The names that a kustomization's own generators give to ConfigMaps and Secrets. */
+export function generatedNamesOf({ value, plugins }: Kustomization): string[] {
+  const configured = plugins.filter(({ kind }) => /^(ConfigMap|Secret)Generator$/.test(kind));
+  const generators = [
+    ...itemsIn(value, 'configMapGenerator', 'secretGenerator'),
+    ...configured.map(({ metadata }) => metadata),
+  ];
+  return generators.flatMap((generator) => text(generator?.name) ?? []);
 }
 
 /** The kustomizations, and all that they include directly or indirectly. */

@@ -1,10 +1,11 @@
 // Each build is judged by itself. This drops the findings about missing objects that another build or a loose file has.
-import { CLUSTER_SCOPED, namespaceOf } from '../../../model/objects/object-set';
-import { append, groupBy, uniqueBy } from '../../../model/values/collections';
-import { type Json, formatPath, text } from '../../../model/values/json';
+import { Neighbourhood, scopeOf, titleOf } from './neighbourhood';
+import { namespaceOf } from '../../../model/objects/object-set';
+import { groupBy, uniqueBy } from '../../../model/values/collections';
+import { type Json, formatPath } from '../../../model/values/json';
 import { type Judged, RULES } from '../../../rules/engine';
 import type { Rule } from '../../../rules/rule';
-import type { Group } from '../input/groups';
+import { type Group, objectsOf } from '../input/groups';
 import { joinOmitted } from '../input/namespaces';
 
 /** Rules that conclude from the absence of a workload or of its configuration, which a chart or a generator may add. */
@@ -32,21 +33,9 @@ export const MISSES_COMPANION: ReadonlySet<string> = new Set([
   'service-host-namespace',
   'volume-claim-ref',
 ]);
-/** Two groups that have the same object of one of these kinds are variants of one app. */
-const DEFINING_KINDS = new Set(['StatefulSet', 'Deployment', 'DaemonSet', 'Service']);
 
 /** Runs rules with the user's settings. */
 export type RunRules = (objects: readonly Json[], rules: readonly Rule[]) => Judged[];
-
-/** What a group has in common with its variants: a workload or Service with the same name or source in one namespace. */
-export function claimsOf({ objects }: Pick<Group, 'objects'>): string[] {
-  return objects
-    .filter(({ object }) => DEFINING_KINDS.has(object.kind))
-    .flatMap(({ object, written = object, source }) => [
-      `${namespaceOf(object)} ${titleOf(object)}`,
-      `${namespaceOf(object)} ${titleOf(written)} ${source.file}`,
-    ]);
-}
 
 /**
  * Returns the findings that the objects of other groups resolve.
@@ -56,13 +45,14 @@ export function claimsOf({ objects }: Pick<Group, 'objects'>): string[] {
 export function resolvedByNeighbours(found: ReadonlyMap<Group, readonly Judged[]>, run: RunRules): Set<Judged> {
   const resolved = new Set<Judged>();
   if (found.size < 2) return resolved;
-  const neighbourhood = new Neighbourhood([...found.keys()]);
+  const neighbourhood = new Neighbourhood([...found.keys()], keysOf);
   const suspectsIn = (group: Group): Judged[] => found.get(group)!.filter(isAboutAbsence);
-  for (const members of neighbourhood.compatibleSets([...found.keys()].filter((each) => suspectsIn(each).length > 0))) {
-    const neighbours = neighbourhood.around(members);
+  const withSuspects = [...found.keys()].filter((each) => suspectsIn(each).length > 0);
+  for (const members of compatibleSets(withSuspects, neighbourhood)) {
+    const neighbours = objectsAround(members, neighbourhood);
     if (members.length === 1 && neighbours.length === 0) continue;
     const suspects = members.flatMap(suspectsIn);
-    const objects = [...members.flatMap((group) => group.objects.map(({ object }) => object)), ...neighbours];
+    const objects = [...members.flatMap(objectsOf), ...neighbours];
     for (const each of goneAmong(objects, suspects, run)) resolved.add(each);
   }
   return resolved;
@@ -85,77 +75,30 @@ function goneAmong(objects: readonly Json[], suspects: readonly Judged[], run: R
   return suspects.filter((each) => !remaining.has(keyOf(each)));
 }
 
-/** Finds the objects that a group may refer to. Only those of its namespaces count, which keeps the cost linear. */
-class Neighbourhood {
-  private readonly claims: ReadonlyMap<Group, readonly string[]>;
-  /** The objects of each group, by namespace. Cluster-scoped objects are under the empty namespace. */
-  private readonly byNamespace = new Map<string, Array<readonly [Group, Json[]]>>();
-  private readonly servicesByName = new Map<unknown, Array<Group['objects'][number]>>();
-
-  constructor(groups: readonly Group[]) {
-    this.claims = new Map(groups.map((group) => [group, claimsOf(group)]));
-    // Nobody applies a file that its kustomization does not list.
-    for (const group of groups.filter(({ kind }) => kind !== 'unlisted')) {
-      const objects = group.objects.map(({ object }) => object);
-      for (const [namespace, own] of groupBy(objects, scopeOf)) append(this.byNamespace, namespace, [group, own]);
-      for (const each of group.objects) {
-        if (each.object.kind === 'Service') append(this.servicesByName, each.object.metadata?.name, each);
-      }
-    }
-  }
-
-  /** Divides groups into sets that have the same namespaces and no variants, so that one run serves a whole set. */
-  compatibleSets(groups: readonly Group[]): Group[][] {
-    const sorted = [...groups].sort((a, b) => ((a.folder ?? '') < (b.folder ?? '') ? -1 : 1));
-    const keyOf = (group: Group): unknown =>
-      group.kind === 'unlisted' ? group : [...namespacesOf([group])].sort().join();
-    return [...groupBy(sorted, keyOf).values()].flatMap((alike) => {
-      const sets: Group[][] = [];
-      const firstFreeSet = new Map<string, number>();
-      for (const group of alike) {
-        const claims = this.claims.get(group)!;
-        const index = claims.reduce((highest, claim) => Math.max(highest, firstFreeSet.get(claim) ?? 0), 0);
-        (sets[index] ??= []).push(group);
-        for (const claim of claims) firstFreeSet.set(claim, index + 1);
-      }
-      return sets;
-    });
-  }
-
-  /** The objects of the groups that are neither members nor their variants. */
-  around(members: readonly Group[]): Json[] {
-    const own = new Set(members);
-    const claimed = new Set(members.flatMap((group) => this.claims.get(group)!));
-    const isNeighbour = (group: Group): boolean =>
-      !own.has(group) && !this.claims.get(group)!.some((claim) => claimed.has(claim));
-    // If only one namespace is stated anywhere, the objects without one are taken to be in it.
-    const stated = [...this.byNamespace.keys()].filter(Boolean);
-    const namespaces = new Set(['', ...(stated.length === 1 ? stated : namespacesOf(members))]);
-    const nearby = [...namespaces]
-      .flatMap((namespace) => this.byNamespace.get(namespace) ?? [])
-      .flatMap(([group, objects]) => (isNeighbour(group) ? objects : []));
-    return uniqueBy([...nearby, ...this.namesakesOfServices(members, namespaces)], (object) => object);
-  }
-
-  /** A host name in another namespace is right if a Service is there, unless that is the same app in another overlay. */
-  private namesakesOfServices(members: readonly Group[], namespaces: ReadonlySet<string>): Json[] {
-    const services = members.flatMap(({ objects }) => objects.filter(({ object }) => object.kind === 'Service'));
-    const sources = new Set(services.map(({ object, written = object }) => written));
-    return [...new Set(services.map(({ object }) => object.metadata?.name))]
-      .flatMap((name) => this.servicesByName.get(name) ?? [])
-      .filter(({ object, written = object }) => !sources.has(written) && !namespaces.has(namespaceOf(object)))
-      .map(({ object }) => object);
-  }
+function keysOf(object: Json): string[] {
+  return [`in ${scopeOf(object)}`, ...(object.kind === 'Service' ? [titleOf(object)] : [])];
 }
 
-function namespacesOf(groups: readonly Group[]): Set<string> {
-  return new Set(groups.flatMap(({ objects }) => objects.map(({ object }) => scopeOf(object))).filter(Boolean));
+/** Divides groups into sets that have the same namespaces and no variants, so that one run serves a whole set. */
+function compatibleSets(groups: readonly Group[], neighbourhood: Neighbourhood<Group>): Group[][] {
+  const sorted = [...groups].sort((a, b) => ((a.folder ?? '') < (b.folder ?? '') ? -1 : 1));
+  const keyOf = (group: Group): unknown =>
+    group.kind === 'unlisted' ? group : [...new Set(objectsOf(group).map(scopeOf))].filter(Boolean).sort().join();
+  return [...groupBy(sorted, keyOf).values()].flatMap((alike) => neighbourhood.withoutVariants(alike));
 }
 
-export function scopeOf(object: Json): string {
-  return CLUSTER_SCOPED.has(object.kind) ? '' : namespaceOf(object);
-}
+/** The objects of other groups that the members may refer to. */
+function objectsAround(members: readonly Group[], neighbourhood: Neighbourhood<Group>): Json[] {
+  const scopes = neighbourhood.scopesAround(members.flatMap(objectsOf));
+  const keys = [...scopes].map((scope) => `in ${scope}`);
+  const nearby = neighbourhood.offeredTo(members, keys).flatMap(([, objects]) => objects);
 
-function titleOf({ kind, metadata }: Json): string {
-  return `${text(kind)} ${text(metadata?.name)}`;
+  // A host name in another namespace is right if a Service is there, unless that is the same app in another overlay.
+  const services = members.flatMap(({ objects }) => objects.filter(({ object }) => object.kind === 'Service'));
+  const sources = new Set(services.map(({ object, written = object }) => written));
+  const namesakes = [...new Set(services.map(({ object }) => titleOf(object)))]
+    .flatMap((title) => neighbourhood.withKey(title))
+    .flatMap(([, objects]) => objects)
+    .filter(({ object, written = object }) => !sources.has(written) && !scopes.has(namespaceOf(object)));
+  return uniqueBy([...nearby, ...namesakes], ({ object }) => object).map(({ object }) => object);
 }

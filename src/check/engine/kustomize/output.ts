@@ -1,13 +1,15 @@
 // Reads the output of a build, and finds the source of each object in it.
 import { valuesOf } from './documents';
 import { normal } from './file-tree';
-import { type Kustomization, reachedFrom, resourceFilesOf } from './kustomization';
+import { type Kustomization, generatedNamesOf, reachedFrom, resourceFilesOf } from './kustomization';
+import { nameOf } from '../../../model/objects/object-name';
 import { groupBy } from '../../../model/values/collections';
 import { type Json, isMap, map, text } from '../../../model/values/json';
 import { type LoadedObject, type LoadedSource, load } from '../input/load';
 import type { Source } from '../input/source';
 
 const ORIGIN = 'config.kubernetes.io/origin';
+const HASH_SUFFIX = /-[a-z0-9]{10}$/;
 const NO_CHUNK = { start: 0, text: '' };
 
 /** What Kustomize has printed for a kustomization. */
@@ -36,6 +38,7 @@ export function readOutput(top: Kustomization, output: BuildOutput, sources: Bui
 
 class SourceFinder {
   private readonly indexes = new Map<Source | undefined, Candidates>();
+  private generatedNames?: ReadonlySet<string>;
   private renaming?: ReadonlyArray<readonly [kustomization: Json, files: ReadonlySet<Source>]>;
 
   constructor(
@@ -51,7 +54,17 @@ class SourceFinder {
     // A patch that replaces all annotations also removes the origin. All files of the build are searched then.
     const written = isLocal && configuredIn === undefined ? this.candidatesIn(file).sourceOf(object) : undefined;
     const place = written ?? { source: file ?? this.top.source, chunk: NO_CHUNK, path: [] };
-    return { ...place, object, written: written?.object, build: this.top.folder };
+    const writtenName = written === undefined ? this.generatorOf(nameOf(object)) : nameOf(written.object);
+    return { ...place, object, written: written?.object, writtenName, build: this.top.folder };
+  }
+
+  /** The name of the generator that has made an object. The object's own name ends with a hash, unless that is turned off. */
+  private generatorOf(builtName: string): string | undefined {
+    const names = (this.generatedNames ??= new Set(reachedFrom(this.top).flatMap(generatedNamesOf)));
+    if (names.size === 0) return undefined;
+    const likeliest = this.withoutAffixes(builtName.replace(HASH_SUFFIX, ''), undefined);
+    for (const name of namesFor(likeliest, builtName)) if (names.has(name)) return name;
+    return undefined;
   }
 
   private fileOf(origin: unknown): Source | undefined {
@@ -122,10 +135,6 @@ function* namesFor(likeliest: string, name: string): Generator<string> {
   for (let length = name.length; length >= shortest; length--) {
     for (let start = 0; start + length <= name.length; start++) yield name.slice(start, start + length);
   }
-}
-
-function nameOf(object: Json): string {
-  return text(object.metadata?.name) ?? '';
 }
 
 /** Removes the annotation that we have asked Kustomize for, and returns its content. */

@@ -1,4 +1,4 @@
-import { type FieldPath, type Json, isMap } from '../../../model/values/json';
+import { type FieldPath, type Json, isSame } from '../../../model/values/json';
 
 /**
  * The path in the source of a field of a built object; undefined if the build has changed the field. Kustomize does not
@@ -15,30 +15,22 @@ export function fieldInSource(built: Json, written: Json, path: FieldPath): Fiel
     inSource.push(key);
     [value, writtenValue] = [value?.[part], writtenValue?.[key]];
   }
-  return path.length === 0 || isEqual(value, writtenValue) ? inSource : undefined;
+  return path.length === 0 || isSame(value, writtenValue) ? inSource : undefined;
 }
 
 /** A patch may insert, remove and reorder the items of a list. */
 function indexInSource(items: Json, writtenItems: Json, index: number): number | undefined {
   if (!Array.isArray(items) || !Array.isArray(writtenItems)) return undefined;
   const item = items[index];
-  if (isEqual(item, writtenItems[index])) return index;
-  const equal = writtenItems.findIndex((each) => isEqual(each, item));
+  if (isSame(item, writtenItems[index])) return index;
+  const equal = writtenItems.findIndex((each) => isSame(each, item));
   if (equal >= 0) return equal;
-  const name = nameOf(item);
+  const name = nameOfItem(item);
   if (name === undefined) return items.length === writtenItems.length ? index : undefined;
-  const namesakes = writtenItems.flatMap((each, i) => (nameOf(each) === name ? i : []));
+  const namesakes = writtenItems.flatMap((each, i) => (nameOfItem(each) === name ? i : []));
   return namesakes.length === 1 ? namesakes[0] : undefined;
 }
 
-function nameOf(item: Json): unknown {
+function nameOfItem(item: Json): unknown {
   return item?.name ?? item?.metadata?.name;
-}
-
-/** Kustomize sorts the keys of its output. */
-function isEqual(a: Json, b: Json): boolean {
-  if (Array.isArray(a) && Array.isArray(b)) return a.length === b.length && a.every((item, i) => isEqual(item, b[i]));
-  if (!isMap(a) || !isMap(b)) return Object.is(a, b);
-  const keys = Object.keys(a);
-  return keys.length === Object.keys(b).length && keys.every((key) => Object.hasOwn(b, key) && isEqual(a[key], b[key]));
 }

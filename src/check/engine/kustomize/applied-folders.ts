@@ -1,0 +1,98 @@
+// Finds the directories that the Flux and Argo CD objects of the input apply.
+import { type FileTree, foldersAbove, normal } from './file-tree';
+import { type Json, list, map, text } from '../../../model/values/json';
+import { rendersManifests } from '../input/unrendered-objects';
+
+/** A directory, written from the root of a repository. In an ApplicationSet, `*` stands for any part of a name. */
+interface AppliedPath {
+  readonly path: string;
+  /** Whether the files in its subdirectories are applied too, if it has no kustomization file. */
+  readonly isRecursive: boolean;
+  readonly excluded?: readonly string[];
+}
+
+/** The placeholder of an ApplicationSet for a directory that its Git generator has found. */
+const FOUND_DIRECTORY = /^\{\{\s*(path|\.path\.path)\s*\}\}/;
+
+export class AppliedFolders {
+  private readonly folders = new Map<string, AppliedPath>();
+  private readonly roots = new Map<string, boolean>();
+  private known?: ReadonlySet<string>;
+
+  /** @param files the paths of the input's files in the tree */
+  constructor(
+    private readonly files: readonly string[],
+    private readonly tree: FileTree,
+  ) {}
+
+  /** Records the directories that an object applies. */
+  add(object: Json, file: string): void {
+    for (const applied of rendersManifests(object) ? appliedPathsIn(object) : []) {
+      for (const folder of this.foldersAt(applied, file)) {
+        if (!this.folders.get(folder)?.isRecursive) this.folders.set(folder, applied);
+      }
+    }
+  }
+
+  has(directory: string): boolean {
+    return this.folders.has(normal(directory));
+  }
+
+  isRecursive(directory: string): boolean {
+    return this.folders.get(normal(directory))?.isRecursive === true;
+  }
+
+  /** The input may be a copy of a repository, so the root is the outermost directory from which the path leads somewhere. */
+  private foldersAt({ path, excluded = [] }: AppliedPath, file: string): string[] {
+    // This path fits every directory, and usually means the root of another repository.
+    if (normal(path) === '.') return [];
+    for (const root of foldersAbove(file).reverse()) {
+      const matching = this.matching(root, path);
+      if (matching.length === 0 || !this.mayBeRoot(root)) continue;
+      const leftOut = new Set(excluded.flatMap((each) => this.matching(root, each)));
+      return matching.filter((folder) => !leftOut.has(folder));
+    }
+    return [];
+  }
+
+  private matching(root: string, path: string): string[] {
+    this.known ??= new Set(this.files.flatMap(foldersAbove));
+    const pattern = normal(`${root}/${path}`);
+    if (!pattern.includes('*')) return this.known.has(pattern) ? [pattern] : [];
+    const parts = pattern.split('/');
+    const fits = (names: readonly string[]): boolean =>
+      names.length === parts.length && names.every((name, i) => fitsPart(name, parts[i]));
+    return [...this.known].filter((folder) => fits(folder.split('/')));
+  }
+
+  private mayBeRoot(folder: string): boolean {
+    if (!this.roots.has(folder)) this.roots.set(folder, this.tree.resolve(folder, '.') !== 'outside');
+    return this.roots.get(folder)!;
+  }
+}
+
+function fitsPart(name: string, pattern: string): boolean {
+  const [start, end, ...others] = pattern.split('*');
+  return end === undefined ? name === start : others.length === 0 && name.startsWith(start) && name.endsWith(end);
+}
+
+function appliedPathsIn({ kind, spec }: Json): AppliedPath[] {
+  if (kind === 'Kustomization') return [{ path: text(spec?.path) ?? '.', isRecursive: true }];
+  if (kind === 'Application') return sourcesOf(spec);
+  if (kind !== 'ApplicationSet') return [];
+  const directories = list(spec?.generators).flatMap((generator) => list(generator?.git?.directories).map(map));
+  const [found, excluded] = [false, true].map((isExcluded) =>
+    directories.flatMap(({ path, exclude }) => ((exclude === true) === isExcluded && text(path)) || []),
+  );
+  return sourcesOf(spec?.template?.spec).flatMap((source) => {
+    if (!FOUND_DIRECTORY.test(source.path)) return source;
+    const pathIn = (directory: string): string => directory + source.path.replace(FOUND_DIRECTORY, '');
+    return found.map((directory) => ({ ...source, path: pathIn(directory), excluded: excluded.map(pathIn) }));
+  });
+}
+
+function sourcesOf(application: Json): AppliedPath[] {
+  return [application?.source, ...list(application?.sources)]
+    .map(map)
+    .map(({ path, directory }) => ({ path: text(path) ?? '.', isRecursive: directory?.recurse === true }));
+}

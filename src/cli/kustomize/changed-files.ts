@@ -1,0 +1,115 @@
+// Finds the files of a kustomization, a chart or an encrypted file that differ between the two sides of a comparison.
+import { relative } from 'path';
+import type { BuildableTree } from './disk-tree';
+import type { Texts } from '../../check/engine';
+import type { UnrenderedFile } from '../../check/engine/input/unrendered-files';
+import { valuesOf } from '../../check/engine/kustomize/documents';
+import { type Kustomization, linksFrom } from '../../check/engine/kustomize/kustomization';
+import type { UnrenderedChange } from '../../diff/builds/unrendered-changes';
+import { isSame } from '../../model/values/json';
+
+/** The old or the new manifests. */
+export interface DiffSide {
+  readonly texts: Texts;
+  readonly tree: BuildableTree;
+  /** The path of a file or directory of the input, without the revision that its name may begin with. */
+  pathOf(name: string): string;
+  /** Turns the name of a directory into one that is the same on both sides. */
+  keyOf(name: string): string;
+}
+
+export type Both<T> = readonly [old: T, next: T];
+export type FileChange = Pick<UnrenderedChange, 'file' | 'change'>;
+/** Chooses the kustomizations whose files count. */
+type PartsOf = (kustomization: Kustomization) => readonly Kustomization[];
+
+/** A file that a build or a chart consists of. */
+interface InputFile {
+  readonly path: string;
+  /** Whether only its YAML values count, and not its comments or its layout. */
+  readonly isYaml?: boolean;
+}
+
+export function changedFilesOf(
+  versions: Both<Kustomization | undefined>,
+  sides: Both<DiffSide>,
+  partsOf: PartsOf,
+): FileChange[] {
+  const [old, next] = sides.map(({ tree }, i) => filesOf(versions[i], tree, partsOf));
+  return changesBetween([old, next], sides);
+}
+
+/** The files of a build, by their paths from its directory. Helm and plugins may read any file beside their settings. */
+function filesOf(top: Kustomization | undefined, tree: BuildableTree, partsOf: PartsOf): Map<string, InputFile> {
+  if (top === undefined) return new Map();
+  const parts = partsOf(top);
+  const opaque = parts.filter(({ obstacles }) => obstacles.some(({ cause }) => cause === 'helm' || cause === 'plugin'));
+  const linked = parts
+    .flatMap(({ links }) => links)
+    .flatMap(({ path, file, role }): InputFile[] =>
+      file === undefined ? [] : [{ path: path!, isYaml: role !== 'data' && role !== 'secret' }],
+    );
+  const files = [
+    ...opaque.flatMap(({ path }) => tree.filesBelow(path)).map((path) => ({ path })),
+    // A file that is also data keeps its comments.
+    ...linked.sort((a, b) => Number(b.isYaml) - Number(a.isYaml)),
+  ];
+  return new Map(files.map((file) => [relative(top.path, file.path), file]));
+}
+
+/** Whether each path in the two versions leads to the same place, which a changed symbolic link would alter. */
+export function leadAlike(tops: Both<Kustomization | undefined>): boolean {
+  const [old, next] = tops.map((top) => top && linksFrom(top).map(({ path }) => path && relative(top.path, path)));
+  return isSame(old, next);
+}
+
+function changesBetween(
+  [old, next]: Both<ReadonlyMap<string, InputFile>>,
+  [before, after]: Both<DiffSide>,
+): FileChange[] {
+  return [...new Set([...next.keys(), ...old.keys()])].flatMap((key): FileChange[] => {
+    const [from, to] = [old.get(key), next.get(key)];
+    if (to === undefined) return [{ file: before.pathOf(before.tree.nameOf(from!.path)), change: 'removed' }];
+    const file = after.tree.nameOf(to.path);
+    if (from === undefined) return [{ file, change: 'added' }];
+    return hasSameContent(before.tree.bytes(from.path), after.tree.bytes(to.path), to)
+      ? []
+      : [{ file, change: 'changed' }];
+  });
+}
+
+/** Git may change the line endings when it checks a file out. */
+function hasSameContent(old: Buffer | undefined, next: Buffer | undefined, { isYaml }: InputFile): boolean {
+  if (old === undefined || next === undefined) return false;
+  if (old.equals(next)) return true;
+  const [oldText, newText] = [old, next].map((bytes) => bytes.toString('latin1').replaceAll('\r\n', '\n'));
+  return oldText === newText || (isYaml === true && differOnlyInComments(oldText, newText));
+}
+
+/** Kustomize reads some scalars differently from kubectl, so equal values alone would not prove an equal build. */
+function differOnlyInComments(old: string, next: string): boolean {
+  const linesOf = (text: string): string[] => text.split('\n').filter((line) => !/^\s*(#|$)/.test(line));
+  if (!isSame(linesOf(old), linesOf(next))) return false;
+  const values = valuesOf(old);
+  return values !== undefined && isSame(values, valuesOf(next));
+}
+
+export function changesOfSkippedFiles(sides: Both<DiffSide>): UnrenderedChange[] {
+  const [old, next] = sides.map(
+    ({ texts, keyOf }) => new Map([...new Set(texts.unrendered.values())].map((each) => [keyOf(each.path), each])),
+  );
+  return [...new Set([...next.keys(), ...old.keys()])].flatMap((key) => {
+    const [from, to] = [old.get(key), next.get(key)];
+    const name = to?.path ?? sides[0].pathOf(from!.path);
+    const kind = (to ?? from)!.kind === 'chart' ? 'Chart' : 'Encrypted file';
+    const files = [filesOfSkipped(from, sides[0].tree), filesOfSkipped(to, sides[1].tree)] as const;
+    return changesBetween(files, sides).map((change): UnrenderedChange => ({ kind, name, ...change }));
+  });
+}
+
+function filesOfSkipped(skipped: UnrenderedFile | undefined, tree: BuildableTree): Map<string, InputFile> {
+  const top = skipped && tree.locate(skipped.path);
+  if (top === undefined) return new Map();
+  const paths = skipped!.kind === 'chart' ? tree.filesBelow(top) : [top];
+  return new Map(paths.map((path) => [relative(top, path), { path }]));
+}

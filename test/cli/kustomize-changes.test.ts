@@ -1,0 +1,78 @@
+import { symlinkSync } from 'fs';
+import { diff, useEmptyDirectory, write } from './repository';
+import type { Json } from '../../src/model/values/json';
+import { manifest, manifestWithClaim } from '../check/manifests';
+
+type Files = Readonly<Record<string, string>>;
+
+const SMALL = manifestWithClaim().replace(/storage: \w+/, 'storage: 1Gi');
+const LARGE = SMALL.replace('storage: 1Gi', 'storage: 2Gi');
+const NOTE = 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: note, namespace: prod}\n';
+const flux = (path: string): string =>
+  `{apiVersion: kustomize.toolkit.fluxcd.io/v1, kind: Kustomization, metadata: {name: a}, spec: {path: ${path}}}`;
+
+function writeSides(old: Files, changed: Files): void {
+  for (const [name, text] of Object.entries(old)) write({ [`old/${name}`]: text });
+  for (const [name, text] of Object.entries({ ...old, ...changed })) write({ [`new/${name}`]: text });
+}
+
+async function stoppingChanges(): Promise<string[]> {
+  const { changes } = JSON.parse((await diff()).out);
+  return changes
+    .filter(({ effect }: Json) => effect === 'hazard' || effect === 'rejected')
+    .map(({ ruleId, builds }: Json) => `${ruleId} ${builds}`);
+}
+
+useEmptyDirectory();
+
+describe('a kustomization counts as changed', () => {
+  test('if two symbolic links swap their targets, although no file has changed', async () => {
+    const files = { 'app/kustomization.yaml': 'resources: [.db]\npatches: [{path: .unused}]' };
+    writeSides({ ...files, 'app/.small': SMALL, 'app/.large': LARGE }, {});
+    symlinkSync('.small', 'old/app/.db');
+    symlinkSync('.large', 'old/app/.unused');
+    symlinkSync('.large', 'new/app/.db');
+    symlinkSync('.small', 'new/app/.unused');
+    expect(await stoppingChanges()).toEqual(['diff-vct-size new/app']);
+  });
+
+  test.each([
+    ['configMapGenerator: [{name: a, files: [a.yaml]}]', ['new/a.yaml']],
+    ['secretGenerator: [{name: a, files: [a.yaml]}]', ['new/a.yaml']],
+    ['patches: [{path: a.yaml}]', []],
+  ])('for a new comment in the file of %s only if that file is data', async (field, reviewed) => {
+    const files = { 'kustomization.yaml': `resources: [db.yaml]\n${field}`, 'db.yaml': manifest(), 'a.yaml': NOTE };
+    writeSides(files, { 'a.yaml': `# A comment.\n${NOTE}` });
+    expect(JSON.parse((await diff()).out).notJudged.map((each: Json) => each.field)).toEqual(reviewed);
+  });
+});
+
+describe('a kustomization that a new overlay includes', () => {
+  const PROD = { 'prod/kustomization.yaml': 'resources: [db.yaml]', 'prod/db.yaml': SMALL };
+  const STAGING = { 'staging/kustomization.yaml': 'resources: [../prod]' };
+
+  test('is still compared by itself', async () => {
+    writeSides(PROD, { ...STAGING, 'prod/db.yaml': LARGE });
+    expect(await stoppingChanges()).toEqual(['diff-vct-size new/prod,new/staging']);
+  });
+
+  test('is no longer compared by itself if Flux applies the overlay in its place', async () => {
+    writeSides(
+      { ...PROD, 'flux.yaml': flux('./prod') },
+      { ...STAGING, 'flux.yaml': flux('./staging'), 'prod/db.yaml': LARGE },
+    );
+    expect(await stoppingChanges()).toEqual(['diff-vct-size new/staging']);
+  });
+});
+
+test('removing a needed Secret from a directory that Flux applies below a kustomization is a hazard', async () => {
+  const files = {
+    'db/kustomization.yaml': 'resources: [flux.yaml]',
+    'db/flux.yaml': flux('./db/secrets'),
+    'db/app/kustomization.yaml': 'resources: [db.yaml]',
+    'db/app/db.yaml': manifest({ 'db:1.2.3': 'db:1.2.3\n          envFrom: [{secretRef: {name: auth}}]' }),
+    'db/secrets/all.yaml': `${NOTE}---\n{apiVersion: v1, kind: Secret, metadata: {name: auth, namespace: prod}}`,
+  };
+  writeSides(files, { 'db/secrets/all.yaml': NOTE });
+  expect(await stoppingChanges()).toEqual(['diff-object-removed new/db/app']);
+});
