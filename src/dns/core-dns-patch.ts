@@ -193,6 +193,11 @@ export class CoreDnsPatch extends Construct {
     return this.text('helm-values');
   }
 
+  /** The fields to add to the configuration of k0s, as YAML. @throws if the change cannot be generated */
+  public get k0sConfig(): string | undefined {
+    return this.text('k0s');
+  }
+
   /** The fields to add to the cluster spec of kOps, as YAML. @throws if the change cannot be generated */
   public get kopsSpec(): string | undefined {
     return this.text('kops');

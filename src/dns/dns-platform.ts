@@ -229,6 +229,18 @@ export class DnsPlatform {
   }
 
   /**
+   * A k0s cluster. The change goes into `spec.network.coreDNS.patches` of the k0s configuration.
+   *
+   * That needs k0s 1.36.1 or later, so the synth fails with an older Kubernetes version.
+   *
+   * @param options the Kubernetes and CoreDNS versions, and NodeLocal DNSCache
+   * @see https://github.com/k0sproject/k0s/blob/main/docs/configuration.md#component-patches
+   */
+  public static k0s(options: DnsPlatformOptions = {}): DnsPlatform {
+    return new DnsPlatform('k0s', options);
+  }
+
+  /**
    * A kOps cluster. The change goes into `spec.kubeDNS.externalCoreFile` of the cluster spec.
    *
    * @param options the Kubernetes and CoreDNS versions, and NodeLocal DNSCache

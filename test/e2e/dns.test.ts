@@ -36,7 +36,7 @@ describe('simulating how a platform applies a DNS patch', () => {
     }
   });
 
-  test.each(['kubeadm', 'eks', 'rke2', 'helm', 'kops', 'kubespray', 'openshift', 'aks'])(
+  test.each(['kubeadm', 'eks', 'rke2', 'helm', 'kops', 'k0s', 'kubespray', 'openshift', 'aks'])(
     'on %s, every output format includes the Corefile for NodeLocal DNSCache',
     (id) => {
       const advice = adviceFor(id, FRONT);
@@ -288,6 +288,7 @@ describe('the test cases that measure DNS delays', () => {
       'RKE2: none; disable success + denial; disable denial; denial 9984 1',
       'CoreDNS Helm chart: none; disable success + denial',
       'kOps: none; disable success + denial',
+      'k0s: none; disable success + denial',
       'kubespray: none; disable success + denial',
       'OpenShift: none; operator, negativeTTL 1s',
       'AKS: none; server block without cache',

@@ -42,6 +42,7 @@ const MEASURED: Readonly<Record<string, Measured>> = {
   rke2: { ttl: 30, fixes: [DISABLE_BOTH, DISABLE_DENIAL, SHORT_DENIAL] },
   helm: { ttl: 30, fixes: [DISABLE_BOTH] },
   kops: { ttl: 30, fixes: [DISABLE_BOTH] },
+  k0s: { ttl: 30, fixes: [DISABLE_BOTH] },
   kubespray: { ttl: 5, fixes: [DISABLE_BOTH] },
   openshift: { ttl: 5, fixes: [OPERATOR] },
   aks: { ttl: 30, fixes: [OWN_SERVER_BLOCK] },

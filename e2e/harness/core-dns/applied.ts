@@ -102,6 +102,10 @@ const READERS: Readonly<Partial<Record<Format, Reader>>> = {
       ...(nodeLocalDNS && { [nodeLocalEdit!.name]: nodeLocalDNS.externalCoreFile }),
     };
   },
+  'k0s': ({ text }) => {
+    const [{ target, patch }] = parseYaml(text).spec.network.coreDNS.patches;
+    return { [target.name]: parseYaml(patch.content).data.Corefile };
+  },
   'kubespray': ({ text }, advice, current) => ({
     [MAIN]: withCacheBlock(parseYaml(text).coredns_default_zone_cache_block, advice, current),
   }),

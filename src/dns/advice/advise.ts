@@ -9,6 +9,7 @@ import {
   domainNotes,
   foreignNotes,
   nodeCacheNotes,
+  ownerNotes,
   platformNotes,
   probeNotes,
   restoredNotes,
@@ -94,6 +95,7 @@ function notes({ situation, file, nodeLocalFile, services }: Question, after: Wa
     ...probeNotes(situation.platform, file),
     ...configMapNotes(situation),
     ...restoredNotes(situation, file),
+    ...ownerNotes(situation),
     ...bundleNotes(situation, file),
     ...foreignNotes(file, nodeLocalFile),
   ];

@@ -6,6 +6,7 @@ import { dnsOperator } from './delivery/dns-operator';
 import { eksConfigurationValues } from './delivery/eks';
 import { helmChartConfig, helmValuesFile } from './delivery/helm';
 import { jsonPatch } from './delivery/json-patch';
+import { k0s } from './delivery/k0s';
 import { kops } from './delivery/kops';
 import { kubespray } from './delivery/kubespray';
 import { kustomize } from './delivery/kustomize';
@@ -29,6 +30,7 @@ export type Format =
   | 'helm-chart-config'
   | 'helm-values'
   | 'kops'
+  | 'k0s'
   | 'kubespray'
   | 'dns-operator';
 
@@ -40,6 +42,7 @@ const FORMATS: Readonly<Record<Delivery, readonly Format[]>> = {
   'helm-chart-config': ['helm-chart-config', 'helm-values', 'corefile'],
   'helm-values': ['helm-values', 'corefile'],
   'kops-cluster': ['kops', 'corefile'],
+  'k0s-config': ['k0s', 'corefile'],
   'kubespray-variable': ['kubespray', 'corefile'],
   'dns-operator': ['dns-operator'],
   'no-corefile': ['configmap'],
@@ -69,6 +72,7 @@ function main(advice: Advice, format: Format): Rendered | undefined {
   }
   if (negativeTtl !== undefined) return dnsOperator(negativeTtl);
   if (!edit) return undefined;
+  if (format === 'k0s') return k0s(edit);
   if (format === 'kubespray') return kubespray(edit, zones[0]);
   const chart = chartOf(platform.delivery, kubernetesDomains(parse(edit.text)));
   if (format === 'helm-chart-config') return helmChartConfig(edit, chart);

@@ -27,6 +27,7 @@ const NEEDS_TEXT: ReadonlySet<Delivery> = new Set<Delivery>([
   'helm-chart-config',
   'helm-values',
   'kops-cluster',
+  'k0s-config',
   'kubespray-variable',
 ]);
 
@@ -183,6 +184,18 @@ function platform({ situation: { platform: stated, current, nodeLocal, scope } }
   }
 }
 
+/** Refuses a version of the platform in which no change lasts. */
+function platformVersion({ situation: { platform: stated, kubernetesVersion } }: Question, refuse: Refuse): void {
+  const minor = kubernetesVersion === undefined ? undefined : kubernetesMinor(kubernetesVersion);
+  if (!stated.since || minor === undefined || minor >= stated.since.minor) return;
+  refuse(
+    'no-setting',
+    stated.title,
+    `version 1.${minor} has no setting for the Corefile, and can undo an edit of the ConfigMap`,
+    stated.since.fix,
+  );
+}
+
 /** Finds a zone that is still a Go or Jinja template expression, such as `{{ domain }}`. */
 function unfilled({ blocks }: Corefile): Token | undefined {
   const words = blocks.flatMap((block) => [
@@ -261,6 +274,7 @@ export function inputRefusals(question: Question): AdviceRefusal[] {
     ),
   );
   platform(question, refuse);
+  platformVersion(question, refuse);
   keys(question, refuse);
   refusals.push(
     ...gardenerRefusals(question.situation, question.nodeLocalFile),

@@ -151,6 +151,15 @@ export function restoredNotes({ platform, current }: Situation, file: Corefile |
   ];
 }
 
+/** Warns if the ConfigMap has the label of a platform that reverts edits, but another was selected. */
+export function ownerNotes({ platform, current }: Situation): string[] {
+  const labels = current?.metadata?.labels ?? {};
+  return PLATFORMS.filter(({ id, label }) => id !== platform.id && label !== undefined && label in labels).map(
+    ({ id, title, label }) =>
+      `the ConfigMap has the label ${label}, so ${title} manages it and can undo a direct change: choose the platform ${id}`,
+  );
+}
+
 /**
  * Warns if the Corefile has an option that is too new for the CoreDNS bundled with this Kubernetes version. This is not
  * an error, because the cluster may run a newer CoreDNS.

@@ -14,6 +14,8 @@ export type Delivery =
   | 'helm-values'
   /** `spec.kubeDNS` of a kOps cluster. */
   | 'kops-cluster'
+  /** `spec.network.coreDNS.patches` of a k0s configuration. */
+  | 'k0s-config'
   /** A variable of kubespray. */
   | 'kubespray-variable'
   /** `spec.cache` of OpenShift's DNS operator. */
@@ -57,6 +59,10 @@ export interface Platform {
   readonly live?: string;
   /** An extra step that the user must take after applying the object. */
   readonly apply?: string;
+  /** The first Kubernetes minor version with which the platform has this delivery method, and what to do before it. */
+  readonly since?: { readonly minor: number; readonly fix: string };
+  /** A label that the platform puts on the ConfigMap whose edits it reverts. */
+  readonly label?: string;
   /** Explains why the platform needs this delivery method, or why it cannot be changed. */
   readonly because: string;
   /** Caveats of the platform that are shown to the user. */

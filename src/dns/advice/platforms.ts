@@ -153,6 +153,26 @@ const values: Platform[] = [
   },
   {
     ...base,
+    id: 'k0s',
+    title: 'k0s',
+    delivery: 'k0s-config',
+    probes: { health: 'k0s', ready: 'k0s' },
+    label: 'k0s.k0sproject.io/stack',
+    since: {
+      minor: 36,
+      fix: 'upgrade to k0s 1.36.1 or later; or give each member its own Service (addPeerServices()); or run your own CoreDNS with --disable-components=coredns, and choose the platform self-managed',
+    },
+    because:
+      'k0s applies its own ConfigMap again, for example when an upgrade changes it, but accepts a patch for it in its configuration',
+    notes: [
+      'this needs k0s 1.36.1 or later, which calls such patches experimental',
+      'you then manage the whole Corefile, and no longer get the defaults of later k0s versions',
+    ],
+    source:
+      'k0sproject/k0s pkg/component/controller/coredns.go, pkg/applier/stack.go (Apply), internal/pkg/patches/patches.go, docs/configuration.md@dff90ce',
+  },
+  {
+    ...base,
     id: 'kubespray',
     title: 'kubespray',
     delivery: 'kubespray-variable',

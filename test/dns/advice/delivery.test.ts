@@ -50,7 +50,7 @@ describe('the output files of a DNS change', () => {
     expect(how('kubeadm')).toEqual(['the value of the key Corefile in ConfigMap kube-system/coredns']);
   });
 
-  test('come in exactly thirteen formats, such as configmap, json-patch and helm-values', () => {
+  test('come in exactly fourteen formats, such as configmap, json-patch and helm-values', () => {
     expect(ALL_FORMATS).toEqual([
       'configmap',
       'json-patch',
@@ -63,6 +63,7 @@ describe('the output files of a DNS change', () => {
       'helm-chart-config',
       'helm-values',
       'kops',
+      'k0s',
       'kubespray',
       'dns-operator',
     ]);
@@ -329,6 +330,34 @@ describe('the kOps output format', () => {
       nodeLocalDNS: { externalCoreFile: '# node-local-dns\n. {\n}\n' },
     });
     expect(spec(undefined, edit('x'))).toEqual({ nodeLocalDNS: { externalCoreFile: '# x\n. {\n}\n' } });
+  });
+});
+
+describe('k0s', () => {
+  test('gets the whole Corefile in a merge patch for its ConfigMap', () => {
+    const advice = adviceFor('k0s', { coreDnsVersion: '1.11.1', kubernetesVersion: '1.36' });
+    const [{ target, patch }] = parse(deliver(advice, 'k0s')[0].text).spec.network.coreDNS.patches;
+    expect([target, patch.type]).toEqual([
+      { kind: 'ConfigMap', name: 'coredns', namespace: 'kube-system' },
+      'MergePatch',
+    ]);
+    expect(parse(patch.content)).toEqual({ data: { Corefile: advice.edit!.text } });
+  });
+
+  test('is refused before 1.36, with other ways to go on', () => {
+    expect(adviceFor('k0s', { kubernetesVersion: 'v1.35.4+k0s' }).refusals).toMatchObject([
+      { code: 'no-setting', fix: expect.stringContaining('--disable-components=coredns') },
+    ]);
+  });
+
+  test.each([
+    ['self-managed', 1],
+    ['kubeadm', 1],
+    ['k0s', 0],
+  ])('is recognized by the label of its ConfigMap, so that the platform %s gets %i note', (id, count) => {
+    const metadata = { name: 'coredns', namespace: 'kube-system', labels: { 'k0s.k0sproject.io/stack': 'coredns' } };
+    const { notes } = adviceFor(id, { current: { ...text(DEFAULTS.k0s!), metadata } });
+    expect(notes.filter((note) => note.endsWith('choose the platform k0s'))).toHaveLength(count);
   });
 });
 

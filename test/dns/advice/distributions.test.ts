@@ -424,6 +424,7 @@ describe('the list of DNS platforms', () => {
       'rke2: helm-chart-config',
       'helm: helm-values',
       'kops: kops-cluster',
+      'k0s: k0s-config',
       'kubespray: kubespray-variable',
       'openshift: dns-operator',
       'aks: own-server-block',

@@ -30,6 +30,7 @@ export const DEFAULTS: Readonly<Record<string, string | undefined>> = {
   'rke2': corefile('RKE2', 'cache   30'),
   'helm': corefile('Helm chart', 'cache 30'),
   'kops': corefile('kOps', 'cache 30'),
+  'k0s': corefile('k0s', 'cache 30'),
   'kubespray': corefile('kubespray', 'cache 30'),
   'openshift': corefile('OpenShift', 'cache 900 {\n        denial 9984 30\n    }'),
   'aks': corefile('AKS', 'cache 30'),

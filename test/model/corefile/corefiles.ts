@@ -73,6 +73,23 @@ import /etc/coredns/custom/*.server
 }
 import custom/*.server
 `,
+  'k0s': `.:53 {
+    errors
+    health
+    ready
+    kubernetes cluster.local in-addr.arpa ip6.arpa {
+      pods insecure
+      ttl 30
+      fallthrough in-addr.arpa ip6.arpa
+    }
+    prometheus :9153
+    forward . /etc/resolv.conf
+    CACHE
+    loop
+    reload
+    loadbalance
+}
+`,
   'kOps': `.:53 {
     errors
     health {
