@@ -252,7 +252,12 @@ const OF_THE_DECLARATION: ReadonlyArray<
     true,
     'if the chart binds a role to the ServiceAccount of the pods, `automountServiceAccountToken` is set, because they get no API token by default',
   ],
-  ['self-shell-unexpanded', 'warning', true, 'the result of `selfShell()` is used only in shell scripts'],
+  [
+    'self-shell-unexpanded',
+    'warning',
+    true,
+    'the results of `selfShell()` and `otherPeers()` are used only where they are expanded',
+  ],
   ['entry-without-value', 'error', true, 'labels, annotations, node labels and environment variables have a value'],
   [
     'acknowledgement',

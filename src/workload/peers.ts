@@ -39,7 +39,7 @@ export class PeerSelection {
   }
 
   /**
-   * All members except one.
+   * All members except one. To leave out each pod from its own list, use `StatefulWorkload.otherPeers` instead.
    *
    * @param ordinal ordinal of the pod to leave out
    */

@@ -15,6 +15,7 @@ import {
   srvName,
 } from '../model/identity/names';
 import { ordinals } from '../model/identity/ordinals';
+import { type OtherPeers, otherPeersInShell } from '../model/identity/other-peers';
 import { stableId, stableUuid } from '../model/identity/stable-id';
 import {
   Placeholders,
@@ -331,6 +332,22 @@ export class StatefulIdentity {
   }
 
   /**
+   * Returns the list of members without the pod that reads it. For placeholders see `peers`.
+   *
+   * The result works in a POSIX shell script, outside single quotes, and in a template of `StatefulWorkload.addPodFile`.
+   *
+   * @param template entry for one member
+   * @param options separator and selection
+   */
+  public otherPeers(template: string, options: PeersOptions = {}): string {
+    const members = this.entries('otherPeers', template, options);
+    const peers = { members, separator: options.separator ?? ',' };
+    const result = otherPeersInShell(peers, POD_NAME_ENV);
+    this._watch?.otherPeers(result, peers);
+    return result;
+  }
+
+  /**
    * Returns the members as a list of strings. For placeholders see `peers`.
    *
    * @param template entry for one member
@@ -441,7 +458,11 @@ export class StatefulIdentity {
     );
   }
 
-  private list(field: string, rawTemplate: string, options: PeersOptions): string[] {
+  private list(field: string, template: string, options: PeersOptions): string[] {
+    return this.entries(field, template, options).map(({ entry }) => entry);
+  }
+
+  private entries(field: string, rawTemplate: string, options: PeersOptions): OtherPeers['members'] {
     const template = this.textOf(rawTemplate, field);
     const {
       pick,
@@ -471,9 +492,10 @@ export class StatefulIdentity {
     } else {
       for (const ordinal of named) this.expect(ordinal, field, otherwise);
     }
-    return pick(this.ordinals, this.bootstrapOrdinals).map((ordinal) =>
-      PodIdentity._of(this, ordinal)._format(template, field),
-    );
+    return pick(this.ordinals, this.bootstrapOrdinals).map((ordinal) => {
+      const pod = PodIdentity._of(this, ordinal);
+      return { pod: pod.name, entry: pod._format(template, field) };
+    });
   }
 
   /** Reports a template that is missing or not a string, and substitutes one so that the other checks can continue. */

@@ -376,6 +376,19 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   }
 
   /**
+   * Returns the list of members without the pod that reads it, for a server that stops trying once it has joined itself.
+   *
+   * Use it in a template of `addPodFile()`, or in a shell script outside single quotes. It does not work in plain `args`
+   * or `env`, because those are the same in all pods. With a single member, the list is empty.
+   *
+   * @param template entry for one member, with the placeholders of `peers()`
+   * @param options separator and selection
+   */
+  public otherPeers(template: string, options: PeersOptions = {}): string {
+    return this.identity.otherPeers(template, options);
+  }
+
+  /**
    * Returns a string that contains the pod's own name, for example its address.
    *
    * Use it in `command`, `args` and `env`. No shell is needed, because the kubelet expands `$(POD_NAME)`. For a file,

@@ -1,3 +1,5 @@
+import type { OtherPeers } from './other-peers';
+
 /** An invalid request for a name or address of a StatefulSet. */
 export interface IdentityProblem {
   readonly ruleId: string;
@@ -11,6 +13,8 @@ export interface IdentityProblem {
 
 /** Observes which names of a StatefulSet the user's code requests, since those names must stay valid. */
 export interface IdentityWatch {
+  /** The lists that `otherPeers()` was called for, by their text for a shell. */
+  readonly otherPeerLists: ReadonlyMap<string, OtherPeers>;
   /** Called when a string is derived from the number of members, or from the initial number if `bootstrap` is true. */
   derived(what: string, bootstrap: boolean): void;
   /** Called when a string needs the pod's own name at run time. */
@@ -19,6 +23,8 @@ export interface IdentityWatch {
   ownByKubelet(): void;
   /** Called when a string needs a shell to expand the pod's name or ordinal. */
   ownInShell(result: string): void;
+  /** Called when a list without the pod itself is requested. */
+  otherPeers(result: string, peers: OtherPeers): void;
   /** Called when the name of a peer Service is requested. */
   peer(what: string): void;
   /** Called when the DNS names for a certificate are requested. */

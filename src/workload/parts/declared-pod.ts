@@ -145,7 +145,7 @@ export class DeclaredPod {
   public inspectScripts(): void {
     try {
       const { use } = this.declaration;
-      if (use.inShell) use.unexpanded = unexpandedInPod(this.spec());
+      if (use.needsShell) use.unexpanded = unexpandedInPod(this.spec());
     } catch {
       // The same error is reported when the StatefulSet is rendered.
     }

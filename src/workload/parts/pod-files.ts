@@ -4,6 +4,7 @@ import { braceProblems } from './pod-file-braces';
 import { describeArgument } from '../../io/describe-argument';
 import { POD_NAME_ENV } from '../../model/identity/labels';
 import { POD_FILES_VOLUME, podFileKey, podFilesName, podName } from '../../model/identity/names';
+import { withOtherPeers } from '../../model/identity/other-peers';
 import { type Placeholders, fillFile, knownMember, peerPlaceholder } from '../../model/identity/template';
 import { normalPath } from '../../model/objects/mounts';
 import { addNew } from '../../model/values/collections';
@@ -152,7 +153,9 @@ export class PodFiles {
       if (peer !== undefined) identity._asksForPeers(`${peer} in ${callOf(file)}`);
       return member.value(word, offset);
     };
-    return fillFile(textOf(template), { ...member, value }, file.literals);
+    const lists = identity._watch?.otherPeerLists ?? [];
+    const text = withOtherPeers(textOf(template), lists, podName(identity.setName, ordinal));
+    return fillFile(text, { ...member, value }, file.literals);
   }
 
   /** No message quotes a template, because it may contain a password. */

@@ -1,15 +1,9 @@
 import { withoutBraces } from './without-braces';
+import { shellWord } from '../../text/shell-word';
 
 export interface OrdinalCommand {
   readonly ordinal: number;
   readonly command: readonly string[];
-}
-
-const SAFE = /^[A-Za-z0-9_@%+=:,./-]+$/;
-
-/** Quotes a string as one word for a POSIX shell. */
-export function shellWord(text: string): string {
-  return SAFE.test(text) ? text : `'${text.replace(/'/g, "'\\''")}'`;
 }
 
 /**

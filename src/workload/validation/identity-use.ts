@@ -1,4 +1,5 @@
 import { DeclarationProblem } from './problem';
+import type { OtherPeers } from '../../model/identity/other-peers';
 import { IdentityWatch, IdentityProblem } from '../../model/identity/watch';
 import { upToThree } from '../../model/values/up-to-three';
 import { PEER_SERVICES_UNUSED } from '../../rules/rule';
@@ -18,6 +19,7 @@ export class IdentityUse implements IdentityWatch {
   public inShell = false;
   /** What `selfShell()` has returned. Users also write `${POD_NAME}` themselves, for servers that expand it. */
   public readonly shellResults = new Set<string>();
+  public readonly otherPeerLists = new Map<string, OtherPeers>();
   /** Whether `self()` was called. */
   public byKubelet = false;
   /** The places of the pod, as it was last rendered, in which no shell expands the result of `selfShell()`. */
@@ -35,6 +37,11 @@ export class IdentityUse implements IdentityWatch {
     private readonly report: (problem: DeclarationProblem) => void,
     private readonly changed: () => void,
   ) {}
+
+  /** Whether `selfShell()` or `otherPeers()` was called. */
+  public get needsShell(): boolean {
+    return this.inShell || this.otherPeerLists.size > 0;
+  }
 
   public derived(what: string, bootstrap: boolean): void {
     this.once(`derived ${bootstrap} ${what}`, () => this.fromReplicas.push(what));
@@ -54,6 +61,11 @@ export class IdentityUse implements IdentityWatch {
     this.own();
     this.shellResults.add(result);
     this.once('shell', () => (this.inShell = true));
+  }
+
+  public otherPeers(result: string, peers: OtherPeers): void {
+    this.own();
+    this.once(`others ${result}`, () => this.otherPeerLists.set(result, peers));
   }
 
   public peer(what: string): void {

@@ -1,8 +1,9 @@
 // The scenario own-name-expansion shows what a real kubelet does with the pod's name in each of these places.
 import type { IdentityUse } from './identity-use';
 import type { DeclarationProblem } from './problem';
-import { IN_ACTION, OWN_NAME, OWN_ORDINAL } from './unexpanded';
+import { IN_ACTION, OWN_NAME, OWN_ORDINAL, otherPeersWarning } from './unexpanded';
 import { POD_NAME_ENV, POD_NAME_LABEL, POD_ORDINAL_ENV } from '../../model/identity/labels';
+import { OTHER_PEERS_START } from '../../model/identity/other-peers';
 import { isShell } from '../../model/objects/container-commands';
 import { commandLine, mountedFiles, variablesOf } from '../../model/objects/container-inputs';
 import { isScript } from '../../model/objects/container-scripts';
@@ -53,7 +54,7 @@ interface Place {
 
 /** Warns about results of `self()` and `selfShell()` in files, probes, hooks and other places where nothing expands them. */
 export function ownNameProblems(statefulSet: Json, chart: ObjectSet, use: IdentityUse): DeclarationProblem[] {
-  if (!use.byKubelet && !use.inShell) return [];
+  if (!use.byKubelet && !use.needsShell) return [];
   const set = new SetView(statefulSet, chart);
   const pods = [...new Set([set.start, ...ordinalsWithFiles(set)])].map((ordinal) => new PodView(set, set, ordinal));
   const scripts = scriptsOf(pods[0]);
@@ -65,6 +66,7 @@ export function ownNameProblems(statefulSet: Json, chart: ObjectSet, use: Identi
   const problems = places.flatMap((place) => [
     ...(use.byKubelet ? ofSelf(place, scripts) : []),
     ...ofSelfShell(place, scripts, use.shellResults, set),
+    ...(!place.isForShell && place.text.includes(OTHER_PEERS_START) ? [otherPeersWarning(place.field)] : []),
   ]);
   const reported = new Set<string>();
   return problems.filter(({ ruleId, field }) => addNew(reported, `${ruleId} ${field}`));

@@ -1,5 +1,6 @@
 import type { DeclarationProblem } from './problem';
 import { POD_NAME_ENV } from '../../model/identity/labels';
+import { OTHER_PEERS_START } from '../../model/identity/other-peers';
 import { shellForm } from '../../model/identity/template';
 import { SELF_SHELL_UNEXPANDED } from '../../rules/rule';
 import type * as kube from '../renderers/kubernetes';
@@ -28,7 +29,8 @@ export function unexpandedInCommand(
   const mayBeScript = (word: string, at: number): boolean =>
     at === script || (SCRIPT_OPTION.test(texts[at - 1] ?? '') && /\s/.test(word));
   const literal = texts.find(
-    (word, at) => [OWN_NAME, OWN_ORDINAL].some((own) => word.includes(own)) && !mayBeScript(word, at),
+    (word, at) =>
+      [OWN_NAME, OWN_ORDINAL, OTHER_PEERS_START].some((own) => word.includes(own)) && !mayBeScript(word, at),
   );
   return literal === undefined ? [] : [warning(field, literal, fixOfName)];
 }
@@ -51,7 +53,9 @@ export function unexpandedInPod({ containers, initContainers = [] }: kube.PodSpe
     const actions = { startup: startupProbe, readiness: readinessProbe, liveness: livenessProbe, postStart, preStop };
     // Some servers replace ${NAME} in their settings themselves, so only the ordinal counts in a variable.
     const isEvaluated = [...command, ...args].some((word) => EVALUATES.test(word));
-    const variables = isEvaluated ? [] : env.filter(({ value }) => String(value).includes(OWN_ORDINAL));
+    const needsShell = (value: unknown) =>
+      [OWN_ORDINAL, OTHER_PEERS_START].some((each) => String(value).includes(each));
+    const variables = isEvaluated ? [] : env.filter(({ value }) => needsShell(value));
     return [
       ...unexpandedInCommand([...command, ...args], field('command')),
       ...Object.entries(actions).flatMap(([part, action]) =>
@@ -62,8 +66,21 @@ export function unexpandedInPod({ containers, initContainers = [] }: kube.PodSpe
   });
 }
 
+export function otherPeersWarning(field: string): DeclarationProblem {
+  return {
+    ruleId: SELF_SHELL_UNEXPANDED,
+    severity: 'warning',
+    acknowledgeable: true,
+    field,
+    message:
+      'the result of otherPeers() is not part of a shell script or of addPodFile(), so the program gets shell code in place of the list',
+    fix: "put the setting into a file of addPodFile(), or start the program from a script, as in ['sh', '-c', 'exec server --join=' + workload.otherPeers('{fqdn}')]",
+  };
+}
+
 /** The message quotes only our own expression, because the rest of the text may be a secret. */
 function warning(field: string, text: string, fixOfName = 'use self() in place of selfShell()'): DeclarationProblem {
+  if (text.includes(OTHER_PEERS_START)) return otherPeersWarning(field);
   const isOrdinal = text.includes(OWN_ORDINAL);
   return {
     ruleId: SELF_SHELL_UNEXPANDED,
