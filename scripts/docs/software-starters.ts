@@ -66,6 +66,11 @@ const CHOICES: Readonly<Record<string, Choices>> = {
     ],
   },
   'neo4j': { tag: '5.26', secret: ['NEO4J_AUTH'] },
+  'nomad': {
+    tag: '1.11.3',
+    args: ['agent', '-server', '-bootstrap-expect=1', '-data-dir=/nomad/data'],
+    at: '/nomad/data',
+  },
   'opensearch': {
     tag: '3.6.0',
     variables: { 'discovery.type': 'single-node' },

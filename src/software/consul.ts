@@ -1,3 +1,4 @@
+import { ownService } from './requirements';
 import type { SoftwareFacts } from './software';
 import { SPLIT, peerTls } from './upgrades/common';
 import type { Upgrades } from './upgrades/upgrades';
@@ -49,6 +50,7 @@ export const consul: SoftwareFacts = {
   voters: { when: [SERVERS], few: true },
   together: {
     checks: [{ command: /\/v1\/status\/leader/ }],
+    api: { port: 8500, local: /^\/($|ui\b|v1\/(agent|status)\/)|[?&]stale\b/ },
     when: [SERVERS],
     source:
       'hashicorp/consul-k8s charts/consul/templates/server-statefulset.yaml: ready when there is a leader, and Parallel',
@@ -140,6 +142,17 @@ export const consul: SoftwareFacts = {
       ...MEMBER_LIST,
       onlyOne: { outcome: 'when that pod restarts, it has no other member to join and stays outside the cluster' },
       source: 'bitnami/charts issue 3626',
+    },
+    storedAddresses: {
+      ...SERVERS,
+      setting: { settings: ['-advertise'], keys: ['advertise_addr'] },
+      onlyAddresses: true,
+      unless: /peers\.json/,
+      file: 'its Raft configuration',
+      outcome:
+        'pods get new addresses, so a rolling update can leave the cluster without a leader for a minute or more',
+      fix: ownService('pass its IP address to -advertise'),
+      source: 'run of consul 1.7.3',
     },
   },
   upgrades,

@@ -83,6 +83,7 @@ export const elasticsearch: SoftwareFacts = {
   },
   together: {
     alone: /local=true/,
+    api: { port: 9200, local: /^\/(\?|$|_nodes\b)|[?&]local\b(?!=false)/ },
     when: [
       { listed: FOUNDERS },
       { matches: /minimum_master_nodes\W+[2-9]/, unless: ROLES },

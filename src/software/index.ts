@@ -21,6 +21,7 @@ import { mysql } from './mysql';
 import { nats } from './nats';
 import { neo4j } from './neo4j';
 import { nginx } from './nginx';
+import { nomad } from './nomad';
 import { opensearch } from './opensearch';
 import { postgres } from './postgres';
 import { prometheus } from './prometheus';
@@ -49,6 +50,7 @@ export const SOFTWARE: readonly SoftwareFacts[] = [
   cpKafka,
   etcd,
   consul,
+  nomad,
   vault,
   nats,
   minio,

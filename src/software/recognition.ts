@@ -17,7 +17,7 @@ export interface Recognition {
 }
 
 /** Recognizes only the images of which enough is known to report an error. */
-export const CERTAIN: Recognition = { serverOf, startupOf, vendorServerOf };
+export const CERTAIN: Recognition = { serverOf: forErrors(serverOf), startupOf: forErrors(startupOf), vendorServerOf };
 
 /** Also recognizes older names, likely copies, other builds and `APPLICATIONS`. These justify only a warning. */
 export const PRESUMED: Recognition = {
@@ -25,6 +25,13 @@ export const PRESUMED: Recognition = {
   startupOf: memoized((image) => startupOf(usualNameOf(image))),
   vendorServerOf,
 };
+
+function forErrors<T extends { readonly software: SoftwareFacts }>(find: (image: string) => T | undefined) {
+  return (image: string): T | undefined => {
+    const found = find(image);
+    return found?.software.onlyWarnings ? undefined : found;
+  };
+}
 
 /** Adds what a user has stated to the built-in facts. A VOLUME counts as data only where facts are presumed. */
 export function withStatedFacts(builtIn: Recognition, images: StatedImages): Recognition {
@@ -47,7 +54,7 @@ export function withStatedFacts(builtIn: Recognition, images: StatedImages): Rec
 
 /** Whether `PRESUMED` knows more about an image than `CERTAIN` does. */
 export function isPresumed(image: string): boolean {
-  return serverOf(image) === undefined && PRESUMED.serverOf(image) !== undefined;
+  return CERTAIN.serverOf(image) === undefined && PRESUMED.serverOf(image) !== undefined;
 }
 
 const SERVER_IMAGES = new ImageIndex(

@@ -55,10 +55,19 @@ export interface ProbeTarget {
 /** Which members decide on a write: a majority, the primary, the shards that own the key, or each on its own. */
 export type Decides = 'majority' | 'primary' | 'shards' | 'nobody';
 
+/** The HTTP API of a server, most of which needs the other members. */
+export interface ClusterApi {
+  readonly port: number;
+  /** The paths that a member answers by itself, if the request has no login. */
+  readonly local: RegExp;
+}
+
 /** Describes a server whose members cannot serve until other members are running. */
 export interface Together extends Sourced {
   /** Probe targets that fail until the other members are running. */
   readonly checks: readonly ProbeTarget[];
+  /** Any other request of a probe to this API may fail too, which justifies only a warning. */
+  readonly api?: ClusterApi;
   /** HTTP paths that a member answers even without the other members. */
   readonly alone?: RegExp;
   /**
@@ -211,6 +220,8 @@ export interface SoftwareFacts {
   readonly title: string;
   /** The official images as written in a manifest, without the tag and without `docker.io/library`. */
   readonly images: readonly string[];
+  /** Set if earlier releases did not know the server. Its facts then give no error, so that their synths still pass. */
+  readonly onlyWarnings?: true;
   /** Older names and other editions of the official image, which have the same user, paths and entry point. */
   readonly otherNames?: readonly string[];
   /** Names of third-party images that are built on the official one and use the same data directory. */

@@ -151,6 +151,68 @@ describe.each<[string, string, Setup, object, object]>([
   },
 );
 
+describe('a probe that sends another request to the API of a cluster, with OrderedReady', () => {
+  const FOUNDERS = { env: { 'cluster.initial_master_nodes': 'db-0,db-1,db-2' } };
+  const CONSUL = { args: ['agent', '-server', '-bootstrap-expect=3'] };
+  const OPENSEARCH = 'opensearchproject/opensearch:3.3.2';
+  const get = (port: number, path: string, httpHeaders?: object[]) => ({ httpGet: { port, path, httpHeaders } });
+
+  test.each<[string, object, string, Setup]>([
+    [OPENSEARCH, exec('curl -fsk -u "$LOGIN" https://localhost:9200'), 'warning', FOUNDERS],
+    [OPENSEARCH, exec('wget -qO- https://probe:$PASSWORD@localhost:9200/'), 'warning', FOUNDERS],
+    [OPENSEARCH, get(9200, '/', [{ name: 'Authorization', value: 'Basic eDp5' }]), 'warning', FOUNDERS],
+    [ES, get(9200, '/_cat/health'), 'warning', FOUNDERS],
+    ['hashicorp/consul:1.21', get(8500, '/v1/catalog/nodes'), 'warning', CONSUL],
+    [OPENSEARCH, exec('curl -sk -u "$LOGIN" https://localhost:9200'), '', FOUNDERS],
+    [OPENSEARCH, exec('curl -fsk -u "$LOGIN" https://localhost:9200 || true'), '', FOUNDERS],
+    [
+      OPENSEARCH,
+      exec('curl -fsk -u "$LOGIN" https://localhost:9200'),
+      '',
+      { env: { 'discovery.type': 'single-node' } },
+    ],
+    [OPENSEARCH, tcp(9200), '', FOUNDERS],
+    [ES, exec('curl -f http://localhost:9200/'), '', FOUNDERS],
+    [ES, get(9114, '/metrics'), '', FOUNDERS],
+    ['hashicorp/consul:1.21', get(8500, '/v1/agent/self'), '', CONSUL],
+  ])('of %s, %j, has the severity "%s"', (image, readinessProbe, expected, setup) => {
+    expect(severity('ordered-ready-bootstrap-deadlock', image, { ...setup, readinessProbe })).toBe(expected);
+  });
+});
+
+describe('the address that a Raft server advertises', () => {
+  const consul = (...args: string[]): [string, Setup] => [
+    'hashicorp/consul:1.21',
+    { at: '/consul/data', args: ['agent', '-server', '-bootstrap-expect=3', ...args] },
+  ];
+  const nomad = (address?: string): [string, Setup] => {
+    const advertise = address ? `advertise {\n  rpc = "${address}"\n  serf = "${address}"\n}\n` : '';
+    const text = `data_dir = "/mnt"\n${advertise}server {\n  enabled = true\n  bootstrap_expect = 3\n}\n`;
+    return ['hashicorp/nomad:1.11.3', { args: ['agent', '-config=/etc/server.hcl'], file: ['/etc/server.hcl', text] }];
+  };
+
+  test.each([
+    ['the default of Consul', 'warning', consul()],
+    ["the pod's IP address", 'warning', consul('-advertise=$(POD_IP)')],
+    ['that of an interface', 'warning', consul('-advertise={{ GetInterfaceIP "eth0" }}')],
+    ['the default of Nomad', 'warning', nomad()],
+    ["the pod's DNS name", 'warning', nomad('db-0.db.prod.svc.cluster.local:4647')],
+    ["the pod's host name", 'warning', nomad('db-0')],
+    ['the IP address of a Service', '', consul('-advertise=$(DB_0_PEER_SERVICE_HOST)')],
+    ['the name of a peer Service', '', nomad('db-0-peer.prod.svc.cluster.local')],
+    ['that of a peer Service in a namespace with the name of the headless Service', '', nomad('db-0-peer.db.svc')],
+    ['the short name of a peer Service', '', nomad('db-0-peer')],
+  ])('if it is %s, has the severity "%s"', (_address, expected, [image, setup]) => {
+    expect(severity('member-address-stable', image, setup)).toBe(expected);
+  });
+
+  test('the facts about Nomad give only a warning where those about Consul give an error', () => {
+    const [image, setup] = nomad();
+    const readinessProbe = http('/v1/agent/health?type=server');
+    expect(severity('ordered-ready-bootstrap-deadlock', image, { ...setup, readinessProbe })).toBe('warning');
+  });
+});
+
 test('Elasticsearch data nodes with separate masters, and single nodes, may use OrderedReady', () => {
   const said = (env: Setup['env']) =>
     severity('ordered-ready-bootstrap-deadlock', ES, { env, readinessProbe: http('/_cluster/health') });

@@ -59,6 +59,7 @@ function ofServer(set: SetView): DeadlockProblem | undefined {
     software: { title, together },
     view,
     probe,
+    doubtfulProbe,
     restartOnly,
   } = known;
   const order = `OrderedReady creates ${podName(start + 1)} only when ${podName(start)} is ready`;
@@ -70,6 +71,17 @@ function ofServer(set: SetView): DeadlockProblem | undefined {
         restartOnly
           ? `the first start may succeed, but after a full outage ${podName(start)} waits for pods that are never created`
           : `${podName(start)} never becomes ready, so the StatefulSet never starts, and cannot recover from a full outage`,
+      ),
+      fix: WRITE_PARALLEL,
+      correction: toParallel(set),
+    };
+  }
+  if (doubtfulProbe) {
+    return {
+      severity: 'warning',
+      message: explained(
+        `${doubtfulProbe} of container ${shown(view.container.name)} sends a request that ${title} may reject until more than one of its ${replicas} members is running, but ${order}`,
+        `if it does, ${podName(start)} never becomes ready${restartOnly ? ' after a full outage' : ''}, and the other pods are never created`,
       ),
       fix: WRITE_PARALLEL,
       correction: toParallel(set),

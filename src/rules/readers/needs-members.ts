@@ -1,3 +1,4 @@
+import { mayAskCluster } from './api-probes';
 import { entrypointWaits } from './init-wait';
 import { peerNames } from '../../model/objects/peer-names';
 import { type ProbeKind, hasProbe } from '../../model/objects/probes';
@@ -14,6 +15,8 @@ export interface PeerDependency {
   readonly view: ContainerView;
   /** The probe that fails until other members run, so that a single pod never becomes ready. */
   readonly probe?: ProbeKind;
+  /** A probe whose request may fail until other members run. */
+  readonly doubtfulProbe?: ProbeKind;
   /** Whether the first start may succeed, and only a restart of all pods needs the others. */
   readonly restartOnly: boolean;
 }
@@ -48,10 +51,11 @@ function find(set: SetView): PeerDependency | undefined {
     const { together } = software ?? {};
     const when = together?.when.find((condition) => meets(set, condition));
     if (!software || !together || !when) continue;
-    const probe = (['readinessProbe', 'startupProbe'] as const).find(
-      (kind) => hasProbe(view, kind) && together.checks.some((check) => asks(view.container, kind, check)),
-    );
-    return { software, view, probe, restartOnly: when.restartOnly === true };
+    const probes = (['readinessProbe', 'startupProbe'] as const).filter((kind) => hasProbe(view, kind));
+    const probe = probes.find((kind) => together.checks.some((check) => asks(view.container, kind, check)));
+    const { api } = together;
+    const doubtfulProbe = api && probes.find((kind) => mayAskCluster(view.container, kind, api));
+    return { software, view, probe, doubtfulProbe, restartOnly: when.restartOnly === true };
   }
   return undefined;
 }

@@ -5,11 +5,16 @@ import { mountHolding, mountsOf } from '../../model/objects/mounts';
 import { most } from '../../model/objects/scale';
 import { meets } from '../../model/objects/server-conditions';
 import { type ServerConfig, serverConfigs } from '../../model/objects/server-config';
+import type { SetView } from '../../model/objects/set-view';
 import { list, map, shown } from '../../model/values/json';
 import type { StoredAddresses } from '../../software/requirements';
 import { explained } from '../../text/message';
 import { CONTAINER, SETTINGS, SPEC } from '../constraints/rows';
 import type { Problem, Rule } from '../rule';
+
+/** A template of go-sockaddr, such as `{{ GetPrivateIP }}` or `{{ GetInterfaceIP "eth0" }}`. */
+const INTERFACE_TEMPLATE = /\{\{\s*Get\w*(IP|Interfaces)/;
+const OWN_NAME = /^\$[({]?(POD_NAME|HOSTNAME|hostname( -f)?)[)}]?$/;
 
 export const memberAddressStable: Rule = {
   id: 'member-address-stable',
@@ -38,7 +43,8 @@ export const memberAddressStable: Rule = {
           `${config.software.title} stores the IP addresses of the pods in ${stored.file}, on the volume ${shown(claim)}`,
           isAlone
             ? 'the pod gets a new address when it is replaced, so members that are added later cannot reach it'
-            : 'pods get new addresses, so after all of them have restarted, the members do not find each other again',
+            : (stored.outcome ??
+                'pods get new addresses, so after all of them have restarted, the members do not find each other again'),
         ),
         fix: stored.fix,
       });
@@ -59,21 +65,36 @@ function isFullyVisible(config: ServerConfig): boolean {
 /** The field that makes the server store its pod's IP address; undefined if the server stores a stable address. */
 function placeOfPodAddress(
   config: ServerConfig,
-  { setting }: StoredAddresses,
+  { setting, onlyAddresses }: StoredAddresses,
 ): Pick<Problem, 'object' | 'path'> | undefined {
   const { set, holder } = config;
   const variables = variablesOf(set, holder).filter(({ field }) => field === 'status.podIP');
+  const isSetByScript = (value: string) => {
+    const name = /^\$\{?(\w+)\}?$/.exec(value)?.[1];
+    return name !== undefined && meets(set, { matches: new RegExp(`\\b${name}=\\W+hostname -[iI]`) });
+  };
   const isPodAddress = (value: string) =>
-    /hostname -[iI]/.test(value) || variables.some(({ name }) => value.split(/\W+/).includes(name));
+    /hostname -[iI]/.test(value) ||
+    isSetByScript(value) ||
+    variables.some(({ name }) => value.split(/\W+/).includes(name));
+  const commandPlace = { object: set.object, path: [...holder.path, holder.container.args ? 'args' : 'command'] };
   if (setting) {
-    const value = config.valuesOf(setting)?.find((each) => isPodAddress(each.value));
+    const values = config.valuesOf(setting);
+    if (onlyAddresses && values?.length === 0) return commandPlace;
+    const value = values?.find((each) => isPodAddress(each.value) || (onlyAddresses && resolvesToPod(each.value, set)));
     return value && { object: value.object, path: value.path };
   }
   const announcesOther =
     variables.length === 0 && meets(set, { matches: /announce-ip/ }) && !meets(set, { matches: /hostname -[iI]/ });
-  return announcesOther
-    ? undefined
-    : { object: set.object, path: [...holder.path, holder.container.args ? 'args' : 'command'] };
+  return announcesOther ? undefined : commandPlace;
+}
+
+/** Whether a value is a pod's own name, with or without the headless Service, or a template for one of its interfaces. */
+function resolvesToPod(value: string, set: SetView): boolean {
+  if (INTERFACE_TEMPLATE.test(value)) return true;
+  const [host, service] = value.replace(/:\d+$/, '').split('.');
+  const isPodName = OWN_NAME.test(host) || /^(.+)-\d+$/.exec(host)?.[1] === set.name;
+  return isPodName && (service === undefined || service === set.spec.serviceName);
 }
 
 /** The persistent volume with the server's data directory, or the first one if a script chooses the directory. */

@@ -1,4 +1,5 @@
 import type { Condition, Setting, Sourced, Tagged } from '../fact';
+import { manualPage } from '../../text/manual';
 
 /** A setting that is present: an option, or a variable or key that is not empty. */
 export interface Present extends Setting {
@@ -50,9 +51,19 @@ export interface FixedMembers extends Condition, Sourced {
 export interface StoredAddresses extends Condition, Sourced {
   /** The setting whose value is stored. Without one, the server stores IP addresses whatever is set. */
   readonly setting?: Setting;
+  /** Set if the server stores the IP address of a name in `setting`, and that of its pod if `setting` is absent. */
+  readonly onlyAddresses?: true;
+  /** What happens when pods get new addresses, if the members do find each other again. */
+  readonly outcome?: string;
   /** The file in which the server stores the addresses. */
   readonly file: string;
   readonly fix: string;
+}
+
+/** The fix for a server that stores only IP addresses. `announce` says how to make it use that of the Service. */
+export function ownService(announce: string): string {
+  const page = manualPage('guides/peer-addresses.md#switch-a-running-cluster');
+  return `give each pod its own ClusterIP Service, as addPeerServices() does, and ${announce}; for a cluster that is already running, see ${page}`;
 }
 
 export const EXITS = 'it exits at every start';
