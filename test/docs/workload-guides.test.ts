@@ -2,6 +2,7 @@ import { readFileSync } from 'fs';
 import { join } from 'path';
 import { App, Chart, Testing } from 'cdk8s';
 import { codeBlocksOf, declareContainerGuide } from '../../e2e/harness/build/container-guide';
+import { declarePeerExample, peerExample, withPodAddresses } from '../../e2e/harness/build/peer-guide';
 import { declareProgram } from '../../scripts/declare-program';
 import { IdentitySnapshot, StatefulWorkload } from '../../src';
 
@@ -46,6 +47,17 @@ describe('the steps of the guide to containers', () => {
       ['check-config', undefined],
       ['disk-usage', 'Always'],
     ]);
+  });
+});
+
+describe.each(['consul', 'nomad'] as const)('the example of %s in the guide to stable addresses', (server) => {
+  test('synthesizes without a warning', () => {
+    expect(warningsOf(declarePeerExample(newChart(), server))).toEqual([]);
+  });
+
+  test('gets a warning without its peer Services', () => {
+    const workload = declarePeerExample(newChart(), server, withPodAddresses(peerExample(server)));
+    expect(warningsOf(workload).map(({ ruleId }) => ruleId)).toEqual(['member-address-stable']);
   });
 });
 

@@ -1,0 +1,25 @@
+import { compileFunction } from 'vm';
+import { Chart, Size } from 'cdk8s';
+import * as kplus from 'cdk8s-plus-28';
+import { codeBlocksOf } from './container-guide';
+import { Corrections, Members, StatefulWorkload, UpdatePolicy } from '../../../src';
+
+export type GuideServer = 'consul' | 'nomad';
+
+/** The example of a server in the guide to stable addresses. */
+export function peerExample(server: GuideServer): string {
+  return codeBlocksOf('peer-addresses.md').find((code) => code.startsWith(`const ${server} = `))!;
+}
+
+/** The same example as it would be without peer Services, so that each member announces the address of its pod. */
+export function withPodAddresses(example: string): string {
+  return example
+    .replace(/^\w+\.addPeerServices\(\);$/m, '')
+    .replace(/^address=.*$/m, () => 'address=$(hostname -i)')
+    .replaceAll('{peerFqdn}', '{fqdn}');
+}
+
+export function declarePeerExample(chart: Chart, server: GuideServer, code = peerExample(server)): StatefulWorkload {
+  const scope = { chart, kplus, Corrections, Members, Size, StatefulWorkload, UpdatePolicy };
+  return compileFunction(`${code}\nreturn ${server};`, Object.keys(scope))(...Object.values(scope));
+}
