@@ -1,19 +1,23 @@
 // Starts other programs so that they end with this process, together with the programs that they have started.
 import { ChildProcess, ChildProcessByStdio, spawn } from 'child_process';
-import type { Readable } from 'stream';
+import type { Readable, Writable } from 'stream';
 
 /** Outside Windows, each program gets a process group, so that its helpers can be ended with it. */
 const HAS_GROUPS = process.platform !== 'win32';
-const ENDING_SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT'] as const;
+export const ENDING_SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT'] as const;
 
 const running = new Set<ChildProcess>();
 
+/** @param input the program's whole standard input */
 export function startProgram(
   file: string,
   args: readonly string[],
   env: NodeJS.ProcessEnv,
-): ChildProcessByStdio<null, Readable, Readable> {
-  const child = spawn(file, args, { env, stdio: ['ignore', 'pipe', 'pipe'], detached: HAS_GROUPS });
+  input = '',
+): ChildProcessByStdio<Writable, Readable, Readable> {
+  const child = spawn(file, args, { env, detached: HAS_GROUPS });
+  // A program may end without reading its input. Its exit code then says whether that is a failure.
+  child.stdin.on('error', () => undefined).end(input);
   running.add(child);
   return child;
 }

@@ -7,6 +7,7 @@ import { assumedUserOf, differences } from './registry/comparison';
 import { type Crane, type ImageConfig, readAccounts, readConfig } from './registry/questions';
 import { type Answer, sectionOf } from './registry/section';
 import { wantedImages } from './registry/wanted-images';
+import { secondsOf } from './seconds';
 import { fromFile } from './settings-file';
 import { UsageError } from './usage-error';
 import { DEFAULT_SETTINGS, counted, isUnusable } from '../check/engine';
@@ -22,7 +23,6 @@ export interface ImagesArguments {
 
 /** The number of images that are asked for at the same time. */
 const AT_ONCE = 4;
-const LONGEST_TIMEOUT = 86_400;
 
 /** The result for one image. */
 interface Outcome {
@@ -35,7 +35,7 @@ interface Outcome {
 
 /** Runs `images`, which prints the settings for the images without facts, and returns the exit code. */
 export async function runImages(args: ImagesArguments, { out, err }: Pick<Terminal, 'out' | 'err'>): Promise<number> {
-  const seconds = secondsOf(args.timeout);
+  const seconds = secondsOf('--timeout', args.timeout);
   const { config = findConfig(process.cwd()) } = args;
   const { images: stated } = config === undefined ? DEFAULT_SETTINGS : fromFile(config, false);
   const { images, problems } = wantedImages(await objectsIn(args.paths, err));
@@ -57,14 +57,6 @@ export async function runImages(args: ImagesArguments, { out, err }: Pick<Termin
   if (agreeing.length > 0) note(`found no difference from the facts for ${counted(agreeing.length, 'known image')}`);
   err(report('warning', warnings) + report('error', errors));
   return errors.length + warnings.length > 0 ? Exit.REFUSED : Exit.DONE;
-}
-
-function secondsOf(timeout: string): number {
-  const seconds = /^\d+$/.test(timeout) ? Number(timeout) : 0;
-  if (seconds < 1 || seconds > LONGEST_TIMEOUT) {
-    throw new UsageError(`--timeout ${timeout} is not a number of seconds from 1 to ${LONGEST_TIMEOUT}`);
-  }
-  return seconds;
 }
 
 async function objectsIn(paths: readonly string[], err: Terminal['err']): Promise<Json[]> {

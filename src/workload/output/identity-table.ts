@@ -78,7 +78,7 @@ export function identityTable(set: SetView, namespace: string, domain: string): 
       ...(i < all.length ? {} : { scaled: true }),
     })),
     start: order(all, set.parallel, 'all at once', 'each when the one before is ready'),
-    update: updateOrder(set, all),
+    update: updateOrder(set),
     scaleDown: order([...all].reverse(), set.parallel, 'all surplus ones at once', 'each when the one before is gone'),
   };
 }
@@ -101,11 +101,18 @@ function strategy(set: SetView): string {
     : 'RollingUpdate';
 }
 
-function updateOrder(set: SetView, all: readonly number[]): string {
-  if (set.spec.updateStrategy?.type === 'OnDelete') return 'when a pod is deleted';
+/** The ordinals that an update replaces, in its order. Undefined with `OnDelete`, which replaces no pod by itself. */
+export function updatedOrdinals(set: SetView): number[] | undefined {
+  if (set.spec.updateStrategy?.type === 'OnDelete') return undefined;
   const partition = set.spec.updateStrategy?.rollingUpdate?.partition ?? 0;
-  const updated = [...all].reverse().filter((ordinal) => ordinal >= set.start + partition);
-  return order(updated, false, '', 'each when the one before is ready');
+  return ordinals(set.start, set.replicas)
+    .reverse()
+    .filter((ordinal) => ordinal >= set.start + partition);
+}
+
+function updateOrder(set: SetView): string {
+  const updated = updatedOrdinals(set);
+  return updated ? order(updated, false, '', 'each when the one before is ready') : 'when a pod is deleted';
 }
 
 function order(sequence: readonly number[], parallel: boolean, together: string, apart: string): string {
