@@ -17,6 +17,7 @@ const DIFF_FOLDERS = [
   'set-changes',
 ];
 const DIFF_LOGIC = DIFF_FOLDERS.map((folder) => `diff/${folder}`);
+const REHEARSAL_IMPORTS = [...FOUNDATION, ...CHECK_LOGIC, 'workload/output', 'diff/procedures/shell.ts'];
 
 /** Each folder imports only folders that come before it. `adopt` runs programs, so it may import the whole library. */
 const TOP_LEVEL: AllowedImports = {
@@ -32,10 +33,19 @@ const TOP_LEVEL: AllowedImports = {
   diff: [...FOUNDATION, 'io', 'check'],
   adopt: [...FOUNDATION, 'workload', 'check', 'diff', 'index.ts'],
   // The commands import no construct, so that only `adopt` pays for loading cdk8s.
-  cli: [...FOUNDATION, 'io', 'dns/advice', ...CHECK_LOGIC, ...DIFF_LOGIC, 'diff/pipeline', 'adopt/index.ts'],
+  cli: [
+    ...FOUNDATION,
+    'io',
+    'dns/advice',
+    ...CHECK_LOGIC,
+    ...DIFF_LOGIC,
+    'diff/pipeline',
+    'adopt/index.ts',
+    'rehearse',
+  ],
 };
 
-/** These subfolders are pure, and may import less than the folder that contains them. */
+/** These folders are pure. A subfolder among them may import less than the folder that contains it. */
 const PURE_SUBFOLDERS: AllowedImports = {
   'model/identity': [],
   'model/corefile': [],
@@ -57,6 +67,7 @@ const PURE_SUBFOLDERS: AllowedImports = {
   ],
   'workload/renderers': ['model/identity', 'model/values'],
   'workload/output': ['model'],
+  'rehearse': REHEARSAL_IMPORTS,
   'dns/advice': ['model/corefile', 'model/identity'],
   'cli/templates': ['text'],
   'cli/registry': ['text', 'software', 'model'],

@@ -6,6 +6,7 @@ import { addDiff } from './diff';
 import { addImages } from './images';
 import { addInit } from './init';
 import { Exit, Terminal, UNUSABLE_INPUT, report } from './output';
+import { addRehearse } from './rehearse';
 import { addRules } from './rules';
 import { packageVersion } from '../io/package';
 
@@ -31,6 +32,7 @@ export async function run(args: readonly string[], terminal: Terminal): Promise<
   addAdopt(program, terminal, ended);
   addCheck(program, terminal.out, ended);
   addDiff(program, terminal.out, ended);
+  addRehearse(program, terminal, ended);
   addImages(program, terminal, ended);
   addRules(program, terminal.out);
   const command = program

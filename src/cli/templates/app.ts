@@ -2,7 +2,7 @@ import { CDK8S_APP } from './cdk8s-app';
 import { NAMESPACE, chartModule, createSecretCommand } from './example';
 import { RENOVATE_CONFIG } from './renovate';
 import { type Template, type TemplateServer, isServer } from './server';
-import { workloadModule } from './workload';
+import { REHEARSE_SCRIPT, workloadModule } from './workload';
 import { manualPage } from '../../text/manual';
 
 /** The fields of this library's package.json that a generated app needs. */
@@ -110,12 +110,13 @@ function snapshot({ identities }: Template): string {
   ].join('\n');
 }
 
-function manifest({ name, library, from }: AppPlan): string {
+function manifest({ name, server, library, from }: AppPlan): string {
   const { devDependencies, ...rest } = JSON.parse(CDK8S_APP['package.json']);
   const dependencies = Object.fromEntries(
     Object.entries({ ...library.peerDependencies, [library.name]: from }).sort(([a], [b]) => (a < b ? -1 : 1)),
   );
-  return `${JSON.stringify({ ...rest, name, dependencies, devDependencies }, undefined, 2)}\n`;
+  const scripts = isServer(server) ? rest.scripts : { ...rest.scripts, rehearse: REHEARSE_SCRIPT };
+  return `${JSON.stringify({ ...rest, name, scripts, dependencies, devDependencies }, undefined, 2)}\n`;
 }
 
 /** The GitHub Actions workflow that docs/guides/ci.md shows. */
@@ -157,6 +158,9 @@ export function nextSteps({ name, server, from }: AppPlan): string {
     ],
     ['npm test', 'compares names, volumes and start order with the snapshot'],
     ['npm run synth', `checks the manifests and writes dist/${name}.k8s.yaml; commit that too`],
+    ...(isServer(server)
+      ? []
+      : [['npm run rehearse -- --context NAME', 'tries restarts on a throwaway cluster, such as kind'] as const]),
     [`kubectl create namespace ${NAMESPACE}`, 'if it does not exist yet'],
     ...(createSecret === undefined ? [] : [[createSecret, ''] as const]),
     ['kubectl apply -f dist/', `starts ${server.title}`],

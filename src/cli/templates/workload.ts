@@ -1,6 +1,13 @@
 import { NAMESPACE } from './example';
 import { manualPage } from '../../text/manual';
 
+const AMTOOL = 'amtool --alertmanager.url=http://localhost:9093';
+
+/** The app's script `rehearse`, which stores each word in a silence of Alertmanager. */
+export const REHEARSE_SCRIPT =
+  `cdk8s-stateful rehearse dist/ --write '${AMTOOL} silence add alertname=$WORD --author=test --comment=test'` +
+  ` --read '${AMTOOL} silence query'`;
+
 /** The chart of `init workload`, which is also the first program of the README. */
 export function workloadModule(packageName: string, plusName: string): string {
   return `import { App, Chart, Size } from 'cdk8s';

@@ -20,6 +20,9 @@ export const SET_LABEL = 'cdk8s-stateful.dev/set';
 /** On a Job of `addJob()` and its pod: the name of the StatefulSet. */
 export const JOB_OF_LABEL = 'cdk8s-stateful.dev/job-of';
 
+/** On the namespaces that `rehearse` has created: the id of that run. */
+export const REHEARSAL_LABEL = 'cdk8s-stateful.dev/rehearsal';
+
 /** Labels that select one StatefulSet's pods. They exclude versions and other values that change with a release. */
 export function selectorLabels(app: string, instance: string, key = APP_INSTANCE): Record<string, string> {
   return { [APP_NAME]: app, [key]: instance };

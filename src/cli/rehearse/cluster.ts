@@ -1,0 +1,99 @@
+import type { Kubectl, RunOptions } from './kubectl';
+import { ObjectSet } from '../../model/objects/object-set';
+import { groupBy } from '../../model/values/collections';
+import type { Json } from '../../model/values/json';
+import { LIVE_RESOURCES } from '../../rehearse/checks/live';
+import type { PodChange } from '../../rehearse/checks/order';
+import type { Ended } from '../../rehearse/checks/words';
+import { type ObjectName, nameOf } from '../../rehearse/names';
+import type { LogSource } from '../../rehearse/report/evidence';
+import { attempt } from '../attempt';
+
+/** More lines than a report shows, so that a secret of several lines is still recognized. */
+const LOG_LINES = 200;
+
+/** The operations of a rehearsal inside the namespaces that it has created. */
+export class Cluster {
+  /** @param signal interrupts every operation */
+  constructor(
+    private readonly kubectl: Kubectl,
+    private readonly namespaces: readonly string[],
+    readonly signal: AbortSignal,
+  ) {}
+
+  async read(resources: readonly string[] = LIVE_RESOURCES): Promise<ObjectSet> {
+    const objects: Json[] = [];
+    for (const namespace of this.namespaces) {
+      const list = await this.run(['get', resources.join(), `--namespace=${namespace}`, '--output=json']);
+      objects.push(...JSON.parse(list).items);
+    }
+    return new ObjectSet(objects);
+  }
+
+  /** Reports every change of a pod from now on, and returns the function that ends this. */
+  async watchPods(seconds: number, onChange: (change: PodChange) => void): Promise<() => void> {
+    const watches: string[] = [];
+    for (const namespace of this.namespaces) {
+      const pods = podsPath(namespace);
+      const { resourceVersion } = JSON.parse(await this.run(['get', `--raw=${pods}?limit=1`])).metadata;
+      watches.push(`--raw=${pods}?watch=true&resourceVersion=${resourceVersion}&timeoutSeconds=${seconds}`);
+    }
+    const stops = watches.map((watch) =>
+      this.kubectl.follow(['get', watch], (line) => {
+        // The last line is cut off if the connection ends.
+        const { value: change } = attempt((): PodChange => JSON.parse(line));
+        if (change) onChange(change);
+      }),
+    );
+    return () => stops.forEach((stop) => stop());
+  }
+
+  async apply(items: readonly Json[]): Promise<void> {
+    await this.run(['apply', '--filename=-'], { input: JSON.stringify({ apiVersion: 'v1', kind: 'List', items }) });
+  }
+
+  async patch({ namespace, name }: ObjectName, spec: Json): Promise<void> {
+    const patch = `--patch=${JSON.stringify({ spec })}`;
+    await this.run(['patch', `statefulsets.apps/${name}`, `--namespace=${namespace}`, '--type=merge', patch]);
+  }
+
+  /** Begins to delete the objects, without waiting for them to be gone. */
+  async delete(objects: readonly ObjectName[]): Promise<void> {
+    for (const [namespace, inNamespace] of groupBy(objects, (object) => object.namespace)) {
+      const names = inNamespace.map(({ kind, name }) => `${kind}/${name}`);
+      await this.run(['delete', ...names, `--namespace=${namespace}`, '--ignore-not-found', '--wait=false']);
+    }
+  }
+
+  /** `kubectl debug` cannot give the container the variables of another one in every version of kubectl. */
+  async addEphemeralContainer(pod: Json, container: Json): Promise<void> {
+    const { namespace, name } = nameOf(pod);
+    const ephemeralContainers = [...(pod.spec.ephemeralContainers ?? []), container];
+    const metadata = { ...pod.metadata, resourceVersion: undefined };
+    const input = JSON.stringify({ ...pod, metadata, spec: { ...pod.spec, ephemeralContainers } });
+    await this.run(['replace', `--raw=${podsPath(namespace)}/${name}/ephemeralcontainers`, '--filename=-'], { input });
+  }
+
+  exec(
+    { namespace, name }: ObjectName,
+    container: string,
+    command: readonly string[],
+    seconds: number,
+  ): Promise<Ended> {
+    const args = ['exec', `pod/${name}`, `--namespace=${namespace}`, `--container=${container}`, '--', ...command];
+    return this.kubectl.attempt(args, { seconds, signal: this.signal });
+  }
+
+  log({ namespace, pod, container, previous }: LogSource): Promise<string> {
+    const source = [`pod/${pod}`, `--namespace=${namespace}`, `--container=${container}`, `--previous=${previous}`];
+    return this.run(['logs', ...source, `--tail=${LOG_LINES}`]);
+  }
+
+  private run(args: readonly string[], options: RunOptions = {}): Promise<string> {
+    return this.kubectl.run(args, { ...options, signal: this.signal });
+  }
+}
+
+function podsPath(namespace: string): string {
+  return `/api/v1/namespaces/${namespace}/pods`;
+}

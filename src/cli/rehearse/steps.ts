@@ -1,0 +1,156 @@
+// What each step does to the StatefulSets. The checks that follow a step are the same for all of them.
+import { KubectlError } from './kubectl';
+import { StepEnded, type StepRun } from './step-run';
+import type { Json } from '../../model/values/json';
+import { liveObject } from '../../rehearse/checks/live';
+import type { Effect } from '../../rehearse/checks/outcome';
+import { absentPods, isOutdated, remainingPods, unreadChanges, unreadyPods } from '../../rehearse/checks/pending';
+import { enumerated, nameOf, titleOf } from '../../rehearse/names';
+import type { ExpectedSet } from '../../rehearse/plan/expected-set';
+import { changedJobs, changesNothing, prunedObjects } from '../../rehearse/plan/update';
+import type { Version } from '../../rehearse/plan/version';
+import type { StepId } from '../../rehearse/report/report';
+
+export interface Step {
+  readonly id: StepId;
+  /** What the cluster must run after the step. */
+  readonly version: Version;
+  /** Why the step is not run. */
+  readonly skipped?: string;
+  act(run: StepRun): Promise<void>;
+  effectOn(set: ExpectedSet): Effect;
+}
+
+/** The annotation that `kubectl rollout restart` changes. */
+const RESTARTED_AT = 'kubectl.kubernetes.io/restartedAt';
+
+export function stepsOf([first, next]: readonly Version[]): Step[] {
+  const steps = [firstStart(first), deleteFirstPod(first), rollingRestart(first), stopAndStart(first)];
+  return next ? [...steps, update(first, next)] : steps;
+}
+
+function firstStart(version: Version): Step {
+  return {
+    id: 'start',
+    version,
+    act: (run) => apply(run, version.applied.objects),
+    effectOn: ({ pods }) => ({ mayReplace: pods, order: 'start' }),
+  };
+}
+
+function deleteFirstPod(version: Version): Step {
+  const firstOf = ({ pods }: ExpectedSet) => pods.slice(0, 1);
+  return {
+    id: 'delete-first-pod',
+    version,
+    act: ({ cluster }) => cluster.delete(version.sets.flatMap(firstOf)),
+    effectOn: (set) => ({ mayReplace: firstOf(set) }),
+  };
+}
+
+function rollingRestart(version: Version): Step {
+  const restarted = version.sets.filter((set) => replacedByUpdate(set).mayReplace.length > 0);
+  return {
+    id: 'rolling-restart',
+    version,
+    skipped: restarted.length === 0 ? 'The partition keeps every pod from being replaced.' : undefined,
+    act: async (run) => {
+      const template = { metadata: { annotations: { [RESTARTED_AT]: new Date().toISOString() } } };
+      for (const set of restarted) await run.cluster.patch(set, { template });
+      await followUpdate(run);
+    },
+    effectOn: replacedByUpdate,
+  };
+}
+
+/** All pods stop at the same time, as they do when their nodes are shut down, and none starts before the last is gone. */
+function stopAndStart(version: Version): Step {
+  const { sets } = version;
+  return {
+    id: 'stop-and-start',
+    version,
+    act: async (run) => {
+      for (const set of sets) await run.cluster.patch(set, { replicas: 0, ...retention(set, 'Retain') });
+      await run.until((live) => unreadChanges(sets, live));
+      // On its own, the controller would stop one pod at a time, and wait forever for those that have lost their quorum.
+      await run.cluster.delete(sets.flatMap(({ pods }) => pods));
+      await run.until((live) => remainingPods(sets, live));
+      for (const set of sets) await run.cluster.patch(set, { replicas: set.pods.length, ...retention(set, 'Delete') });
+    },
+    effectOn: ({ pods }) => ({ mayReplace: pods, order: 'start' }),
+  };
+}
+
+/** A stop is not a scale-down, so a StatefulSet that deletes the PVCs of surplus pods must keep them meanwhile. */
+function retention({ view }: ExpectedSet, whenScaled: 'Retain' | 'Delete'): Json {
+  const deletesClaims = view.spec.persistentVolumeClaimRetentionPolicy?.whenScaled === 'Delete';
+  return deletesClaims ? { persistentVolumeClaimRetentionPolicy: { whenScaled } } : {};
+}
+
+function update(old: Version, next: Version): Step {
+  const existed = new Set(old.sets.map(titleOf));
+  return {
+    id: 'update',
+    version: next,
+    skipped: changesNothing(old, next) ? 'The second input has the same objects as the first.' : undefined,
+    act: async (run) => {
+      const jobs = changedJobs(old, next).map(nameOf);
+      await run.cluster.delete(jobs);
+      await run.until((live) =>
+        jobs.filter((job) => liveObject(live, job)).map((object) => ({ object, message: 'is being deleted' })),
+      );
+      await apply(run, next.applied.objects);
+
+      const pruned = prunedObjects(old, next).map(nameOf);
+      await run.cluster.delete(pruned);
+      if (pruned.length > 0)
+        run.notes.push(
+          `The second input lacks ${enumerated(pruned.map(titleOf))}, which the update therefore deleted.`,
+        );
+      await followUpdate(run);
+    },
+    effectOn: (set) => (existed.has(titleOf(set)) ? replacedByUpdate(set) : { mayReplace: set.pods, order: 'start' }),
+  };
+}
+
+function replacedByUpdate({ isOnDelete, pods, updatedPods }: ExpectedSet): Effect {
+  return isOnDelete ? { mayReplace: pods } : { mayReplace: updatedPods, order: 'update' };
+}
+
+/** Says which pods a partition holds back, and replaces those that the controller leaves to an administrator. */
+async function followUpdate(run: StepRun): Promise<void> {
+  const { sets } = run.version;
+  await run.until((live) => unreadChanges(sets, live));
+  for (const set of sets.filter(({ isOnDelete }) => !isOnDelete)) {
+    const held = set.pods.filter((pod) => !set.updatedPods.includes(pod)).map(({ name }) => name);
+    if (held.length > 0)
+      run.notes.push(`The partition of ${titleOf(set)} keeps ${enumerated(held)} from being replaced.`);
+  }
+  for (const set of sets.filter(({ isOnDelete }) => isOnDelete)) {
+    const outdated = set.pods.filter((pod) => isOutdated(pod, set, run.live)).reverse();
+    if (outdated.length > 0) run.notes.push(`${titleOf(set)} uses OnDelete, so its pods were deleted one at a time.`);
+    for (const pod of outdated) {
+      await run.until((live) => [...unreadyPods(set, live), ...absentPods(set, live)]);
+      await run.cluster.delete([pod]);
+    }
+  }
+}
+
+/** A rejection is a fault of the manifests, unless the cluster cannot be reached at all. */
+async function apply({ cluster }: StepRun, objects: readonly Json[]): Promise<void> {
+  try {
+    await cluster.apply(objects);
+  } catch (error) {
+    if (!(error instanceof KubectlError)) throw error;
+    await cluster.read();
+    throw new StepEnded('failed', {
+      message: 'the API server rejected the manifests',
+      output: { title: 'kubectl printed', text: withoutManifests(error.ended.stderr) },
+    });
+  }
+}
+
+/** kubectl repeats a rejected patch as a line of JSON, which can hold a whole Secret. */
+function withoutManifests(complaint: string): string {
+  return complaint.replace(/^\{.*\n?/gm, '');
+}

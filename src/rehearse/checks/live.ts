@@ -1,0 +1,71 @@
+// Reads the objects that the cluster has returned.
+import type { ObjectSet } from '../../model/objects/object-set';
+import { type Json, list } from '../../model/values/json';
+import type { ObjectName } from '../names';
+
+/** The resources that the checks read from each namespace. */
+export const LIVE_RESOURCES = [
+  'statefulsets.apps',
+  'pods',
+  'persistentvolumeclaims',
+  'jobs.batch',
+  'endpointslices.discovery.k8s.io',
+  'events',
+];
+
+/** Something that is not as the manifests declare it. */
+export interface Problem {
+  readonly object: ObjectName;
+  /** A sentence about the object that does not repeat its name, such as `is not ready`. It quotes no values. */
+  readonly message: string;
+  readonly fix?: string;
+  /** What a program has printed, which may contain secrets. */
+  readonly output?: { readonly title: string; readonly text: string };
+}
+
+export function liveObject(live: ObjectSet, { kind, namespace, name }: ObjectName): Json | undefined {
+  return live.find(kind, namespace, name);
+}
+
+export function conditionOf(object: Json, type: string): Json | undefined {
+  return list(object?.status?.conditions).find((condition) => condition.type === type);
+}
+
+export function hasCondition(object: Json, type: string): boolean {
+  return conditionOf(object, type)?.status === 'True';
+}
+
+export function isStopping(object: Json): boolean {
+  return Boolean(object?.metadata?.deletionTimestamp);
+}
+
+export function isReady(pod: Json): boolean {
+  return hasCondition(pod, 'Ready') && !isStopping(pod);
+}
+
+/** The statuses of a pod's init containers and containers. */
+export function containerStatuses(pod: Json): Json[] {
+  return [...list(pod.status?.initContainerStatuses), ...list(pod.status?.containerStatuses)];
+}
+
+export function claimNamesOf(pod: Json): string[] {
+  return list(pod.spec?.volumes).flatMap((volume) => volume.persistentVolumeClaim?.claimName ?? []);
+}
+
+/** The pods of a StatefulSet or a Job, the oldest first. */
+export function podsOf(live: ObjectSet, owner: ObjectName): Json[] {
+  const isOwner = ({ kind, name }: Json) => kind === owner.kind && name === owner.name;
+  return live
+    .ofKind('Pod')
+    .filter(({ metadata }) => metadata.namespace === owner.namespace && list(metadata.ownerReferences).some(isOwner))
+    .sort((a, b) => String(a.metadata.creationTimestamp).localeCompare(b.metadata.creationTimestamp));
+}
+
+/** The events of an object, the oldest first. An earlier pod of the same name has another uid. */
+export function eventsOf(live: ObjectSet, object: Json): Json[] {
+  const timeOf = (event: Json) => String(event.lastTimestamp ?? event.eventTime);
+  return live
+    .ofKind('Event')
+    .filter(({ involvedObject }) => involvedObject?.uid === object.metadata.uid)
+    .sort((a, b) => timeOf(a).localeCompare(timeOf(b)));
+}

@@ -1,0 +1,95 @@
+// Says what a step is still waiting for. A step goes on when these functions find nothing.
+import { type Problem, containerStatuses, hasCondition, isReady, isStopping, liveObject, podsOf } from './live';
+import { REVISION_LABEL } from '../../model/identity/labels';
+import type { ObjectSet } from '../../model/objects/object-set';
+import { type Json, list, map } from '../../model/values/json';
+import { mapSelects } from '../../model/values/selector';
+import { enumerated, nameOf } from '../names';
+import type { ExpectedPod, ExpectedSet } from '../plan/expected-set';
+import type { Version } from '../plan/version';
+
+const SERVICE_OF_SLICE = 'kubernetes.io/service-name';
+
+/** The first problem is the one that most likely holds up the others. */
+export function pendingIn({ sets, applied }: Version, live: ObjectSet): Problem[] {
+  return [
+    ...sets.flatMap((set) => unreadyPods(set, live)),
+    ...sets.flatMap((set) => absentPods(set, live)),
+    ...sets.flatMap((set) => unfinishedUpdate(set, live)),
+    ...sets.flatMap((set) => surplusPods(set, live)),
+    ...sets.flatMap((set) => absentEndpoints(set, live)),
+    ...applied.ofKind('Job').flatMap((job) => unfinishedJob(job, live)),
+  ];
+}
+
+export function remainingPods(sets: readonly ExpectedSet[], live: ObjectSet): Problem[] {
+  return sets.flatMap((set) => podsOf(live, set)).map((pod) => ({ object: nameOf(pod), message: 'has not stopped' }));
+}
+
+/** Until the controller has read a changed StatefulSet, its status describes the old one. */
+export function unreadChanges(sets: readonly ExpectedSet[], live: ObjectSet): Problem[] {
+  const isRead = (object: Json) =>
+    object !== undefined && object.status?.observedGeneration >= object.metadata.generation;
+  return sets
+    .filter((set) => !isRead(liveObject(live, set)))
+    .map((set) => ({ object: set, message: 'has not been read by its controller' }));
+}
+
+export function isOutdated(pod: ExpectedPod, set: ExpectedSet, live: ObjectSet): boolean {
+  const revision = liveObject(live, pod)?.metadata.labels?.[REVISION_LABEL];
+  return revision !== undefined && revision !== liveObject(live, set)?.status?.updateRevision;
+}
+
+export function unreadyPods({ pods }: Pick<ExpectedSet, 'pods'>, live: ObjectSet): Problem[] {
+  return pods.flatMap((object) => {
+    const pod = liveObject(live, object);
+    return pod === undefined || isReady(pod) ? [] : [{ object, message: whyUnready(pod) }];
+  });
+}
+
+export function absentPods({ pods }: Pick<ExpectedSet, 'pods'>, live: ObjectSet): Problem[] {
+  return pods.filter((pod) => !liveObject(live, pod)).map((object) => ({ object, message: 'has not been created' }));
+}
+
+function whyUnready(pod: Json): string {
+  if (isStopping(pod)) return 'is stopping';
+  if (!hasCondition(pod, 'PodScheduled')) return 'has not been scheduled to a node';
+  const unready = containerStatuses(pod).filter(({ ready }) => !ready);
+  const restarted = unready.filter(({ restartCount }) => restartCount > 0).map(({ name }) => name);
+  if (restarted.length > 0) return `is not ready, and has restarted its container ${enumerated(restarted)}`;
+  return pod.status?.phase === 'Pending' ? 'is starting' : 'is running, but not ready';
+}
+
+function unfinishedUpdate(set: ExpectedSet, live: ObjectSet): Problem[] {
+  const outdated = set.updatedPods.filter((pod) => isOutdated(pod, set, live));
+  return [...unreadChanges([set], live), ...outdated.map((object) => ({ object, message: 'has not been replaced' }))];
+}
+
+function surplusPods(set: ExpectedSet, live: ObjectSet): Problem[] {
+  const declared = new Set(set.pods.map(({ name }) => name));
+  return remainingPods([set], live).filter(({ object }) => !declared.has(object.name));
+}
+
+function absentEndpoints(set: ExpectedSet, live: ObjectSet): Problem[] {
+  return set.pods.flatMap((object) => {
+    const pod = liveObject(live, object);
+    if (pod === undefined) return [];
+    return set.services
+      .filter((service) => mapSelects(service.spec?.selector, map(pod.metadata.labels)) && !isIn(pod, service, live))
+      .map(({ metadata }) => ({ object, message: `is not a ready endpoint of the Service ${metadata.name}` }));
+  });
+}
+
+function isIn(pod: Json, { metadata: service }: Json, live: ObjectSet): boolean {
+  return live
+    .ofKind('EndpointSlice')
+    .filter(({ metadata }) => metadata.namespace === service.namespace)
+    .filter(({ metadata }) => metadata.labels?.[SERVICE_OF_SLICE] === service.name)
+    .flatMap(({ endpoints }) => list(endpoints))
+    .some(({ targetRef, conditions }) => targetRef?.uid === pod.metadata.uid && conditions?.ready !== false);
+}
+
+function unfinishedJob(job: Json, live: ObjectSet): Problem[] {
+  const object = nameOf(job);
+  return hasCondition(liveObject(live, object), 'Complete') ? [] : [{ object, message: 'has not completed' }];
+}

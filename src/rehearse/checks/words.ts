@@ -1,0 +1,114 @@
+// How the user's commands run in a pod, and what their output proves.
+import type { Problem } from './live';
+import { counted } from '../../check/reports/report';
+import { type Json, list, map } from '../../model/values/json';
+import type { ObjectName } from '../names';
+
+export const WORD_VARIABLE = 'WORD';
+export const EPHEMERAL_CONTAINER = 'rehearse';
+
+/** The shell prints this first. kubectl's exit code cannot tell a failed command from one that never began. */
+const SHELL_HAS_STARTED = 'rehearse: the shell has started\n';
+/** The exit codes of a shell for a program that it cannot run, and for one that it cannot find. */
+const NO_SUCH_PROGRAM = [126, 127];
+const NOBODY = 65534;
+
+/** How a program has ended. */
+export interface Ended {
+  /** Undefined if the program was stopped, for example at its time limit. */
+  readonly exitCode?: number;
+  readonly stdout: string;
+  readonly stderr: string;
+}
+
+export interface Answer extends Ended {
+  readonly hasStarted: boolean;
+}
+
+/** A word that a server has accepted. */
+export interface StoredWord {
+  readonly word: string;
+  /** The step after which it was written. */
+  readonly step: string;
+}
+
+/** Lower-case letters need no quoting in a shell, in SQL, in a URL or in a name. */
+export function wordOf(randomBytes: Uint8Array): string {
+  return [...randomBytes].map((byte) => String.fromCharCode('a'.charCodeAt(0) + (byte % 26))).join('');
+}
+
+/** @param word left out for the reading command, which could otherwise pass by printing it */
+export function shellCommand(command: string, word?: string): string[] {
+  const setWord = word === undefined ? '' : `export ${WORD_VARIABLE}=${word}; `;
+  return ['sh', '-c', `echo '${SHELL_HAS_STARTED.trim()}'; ${setWord}${command}`];
+}
+
+export function answerOf(ended: Ended): Answer {
+  const hasStarted = ended.stdout.startsWith(SHELL_HAS_STARTED);
+  return { ...ended, hasStarted, stdout: hasStarted ? ended.stdout.slice(SHELL_HAS_STARTED.length) : ended.stdout };
+}
+
+export function lacksProgram({ hasStarted, exitCode }: Answer): boolean {
+  return hasStarted && exitCode !== undefined && NO_SUCH_PROGRAM.includes(exitCode);
+}
+
+export function outputOf(option: string, { exitCode, stdout, stderr }: Answer): Problem['output'] {
+  const how = exitCode === undefined ? 'did not end in time' : `ended with exit code ${exitCode}`;
+  const text = [stdout.trim(), stderr.trim()].filter(Boolean).join('\n');
+  return { title: `The command of ${option} ${how}, and printed${text === '' ? ' nothing' : ''}`, text };
+}
+
+/** Undefined if the pod has printed every word. The exit code does not count. */
+export function missingWords(pod: ObjectName, words: readonly StoredWord[], answer: Answer): Problem | undefined {
+  const missing = words.filter(({ word }) => !answer.stdout.includes(word));
+  if (missing.length === 0) return undefined;
+  const share = words.length === 1 ? 'the word' : `${missing.length} of ${counted(words.length, 'word')}`;
+  const which = missing.map(({ word, step }) => `${word} (${step})`).join(', ');
+  return {
+    object: pod,
+    message: `does not print ${share} that the server had accepted: ${which}`,
+    fix: answer.exitCode === 0 ? causeOf(missing, words) : undefined,
+    output: outputOf('--read', answer),
+  };
+}
+
+function causeOf(missing: readonly StoredWord[], words: readonly StoredWord[]): string {
+  const printsNewest = !missing.includes(words.at(-1)!);
+  if (printsNewest) return 'the pod has lost data, so check that the server keeps all its data on a PVC';
+  if (words.length > 1) return 'check that the pod has joined the other members again';
+  return 'check that --write fails unless it has stored the word, that --read lists all words without being told them, and that the members have found each other';
+}
+
+/**
+ * A container for the commands, with the variables, the files and the security context of the server's container.
+ * It is in the server's pod, so neither a NetworkPolicy nor the Pod Security level has to allow anything more.
+ */
+export function ephemeralContainer(pod: Json, serverName: string, image: string): Json {
+  const server = [...list(pod.spec.containers), ...list(pod.spec.initContainers)].find(
+    ({ name }) => name === serverName,
+  );
+  const { runAsNonRoot, runAsUser } = { ...map(pod.spec.securityContext), ...map(server.securityContext) };
+  // The server's image may name a user, while the other image would run as root.
+  const needsUser = runAsNonRoot === true && runAsUser === undefined;
+  return {
+    name: EPHEMERAL_CONTAINER,
+    image,
+    // Without the trap, the pod would take its whole grace period to stop.
+    command: ['sh', '-c', 'trap exit TERM INT QUIT; while :; do sleep 3600 & wait; done'],
+    // An ephemeral container has no resources, and Kubernetes does not allow it a subPath.
+    env: list(server.env).filter(({ valueFrom }) => !valueFrom?.resourceFieldRef),
+    envFrom: server.envFrom,
+    volumeMounts: list(server.volumeMounts).filter(({ subPath, subPathExpr }) => !subPath && !subPathExpr),
+    securityContext: { ...server.securityContext, ...(needsUser && { runAsUser: NOBODY }) },
+  };
+}
+
+/** Says why the ephemeral container of a pod cannot run a command. Undefined if it can. */
+export function ephemeralState(pod: Json): 'absent' | 'starting' | 'unusable' | undefined {
+  const isOurs = ({ name }: Json) => name === EPHEMERAL_CONTAINER;
+  if (!list(pod.spec.ephemeralContainers).some(isOurs)) return 'absent';
+  const { running, terminated, waiting } = map(list(pod.status?.ephemeralContainerStatuses).find(isOurs)?.state);
+  if (running) return undefined;
+  const isHopeless = ['InvalidImageName', 'ImagePullBackOff', 'CreateContainerConfigError'].includes(waiting?.reason);
+  return terminated || isHopeless ? 'unusable' : 'starting';
+}

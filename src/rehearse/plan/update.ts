@@ -1,0 +1,31 @@
+// Decides what an update to the second input does, apart from applying its objects.
+import { isSameManifest } from './plan';
+import type { Version } from './version';
+import { NEVER_PRUNED } from '../../model/identity/labels';
+import { type Json, map } from '../../model/values/json';
+import { nameOf } from '../names';
+
+export function changesNothing(old: Version, next: Version): boolean {
+  const isUnchanged = (object: Json) => isSameManifest(object, counterpartIn(old, object));
+  return old.applied.objects.length === next.applied.objects.length && next.applied.objects.every(isUnchanged);
+}
+
+/** The template of a Job cannot be changed, so a changed Job is deleted and runs again. */
+export function changedJobs(old: Version, next: Version): Json[] {
+  return old.applied.ofKind('Job').filter((job) => {
+    const later = counterpartIn(next, job);
+    return later !== undefined && !isSameManifest(job.spec, later.spec);
+  });
+}
+
+/** The objects that a GitOps tool would delete, because the new version no longer has them. */
+export function prunedObjects(old: Version, next: Version): Json[] {
+  const isKept = ({ metadata }: Json) =>
+    Object.entries(NEVER_PRUNED).some(([key, value]) => map(metadata.annotations)[key] === value);
+  return old.applied.objects.filter((object) => counterpartIn(next, object) === undefined && !isKept(object));
+}
+
+function counterpartIn({ applied }: Version, object: Json): Json | undefined {
+  const { kind, namespace, name } = nameOf(object);
+  return applied.find(kind, namespace, name);
+}

@@ -1,0 +1,153 @@
+import { HEADLESS, cluster, event, livePod, object, planOf, statefulSet } from './fixtures';
+import { evidenceFor } from '../../src/rehearse/report/evidence';
+import { Quoting } from '../../src/rehearse/report/quoting';
+import { type Report, planSummary } from '../../src/rehearse/report/report';
+import { reportText } from '../../src/rehearse/report/text';
+
+const pod = (name: string) => ({ kind: 'Pod', namespace: 'prod', name });
+const NO_NOTES = { notes: [], restarts: [] };
+
+describe('the report of a rehearsal', () => {
+  const base = { version: 1, context: 'kind-test', remainingNamespaces: [], retainingStorageClasses: [] } as const;
+
+  test('says first that no data was checked, and ends with the steps and the result', () => {
+    const report: Report = {
+      ...base,
+      ...planSummary(planOf([statefulSet(), HEADLESS, object('CronJob', 'backup')])),
+      result: 'passed',
+      steps: [
+        {
+          step: 'start',
+          result: 'passed',
+          seconds: 130,
+          notes: [],
+          restarts: [{ namespace: 'prod', pod: 'db-1', container: 'server', count: 2 }],
+        },
+        {
+          step: 'rolling-restart',
+          result: 'skipped',
+          notes: ['The partition keeps every pod from being replaced.'],
+          restarts: [],
+        },
+      ],
+    };
+    expect(reportText(report))
+      .toBe(`No data was checked, and ready pods may have lost theirs. Pass --write and --read to check it.
+
+Left out:
+  Kinds that a rehearsal does not apply: CronJob prod/backup
+
+Notes on the step "first start":
+  The container server of db-1 restarted 2 times.
+Notes on the step "rolling restart":
+  The partition keeps every pod from being replaced.
+
+Step             Result   Time
+first start      passed   2 min 10 s
+rolling restart  skipped
+
+The rehearsal of prod/db passed, without the step "rolling restart".
+`);
+  });
+
+  test('names the step and the pod of a failure, and keeps a log from controlling the terminal or a CI job', () => {
+    const report: Report = {
+      ...base,
+      ...planSummary(planOf([statefulSet(), HEADLESS], { write: 'put $WORD', read: 'list' })),
+      result: 'failed',
+      remainingNamespaces: ['prod'],
+      steps: [
+        { step: 'start', result: 'passed', seconds: 9, words: 1, ...NO_NOTES },
+        { step: 'stop-and-start', result: 'failed', seconds: 300, ...NO_NOTES },
+        { step: 'update', result: 'not-run', ...NO_NOTES },
+      ],
+      failure: {
+        step: 'stop-and-start',
+        object: pod('db-1'),
+        message: 'is running, but not ready',
+        timedOut: true,
+        excerpts: [{ title: 'The end of the log', lines: ['no leader\u001b[2J', '::error::a'] }],
+      },
+    };
+    expect(reportText(report))
+      .toBe(`At the time limit of the step "stop of all pods", Pod prod/db-1 is running, but not ready.
+
+  The end of the log:
+    no leader\ufffd[2J
+    \ufffd:error::a
+
+The pods are still in the cluster. To delete them, run: kubectl --context kind-test delete namespace prod
+
+Step              Result   Time       Data
+first start       passed   9 s        every pod has 1 word
+stop of all pods  failed   5 min 0 s
+update            not run
+
+The rehearsal of prod/db failed in the step "stop of all pods".
+`);
+  });
+
+  test('names the StatefulSets whose data, readiness or DNS names were not checked', () => {
+    const cache = statefulSet({ name: 'cache', container: { readinessProbe: undefined } });
+    const parked = statefulSet({ name: 'old', spec: { replicas: 0 } });
+    const plan = planOf([statefulSet(), HEADLESS, cache, parked], {
+      write: 'put $WORD',
+      read: 'list',
+      statefulSet: 'db',
+    });
+    expect(planSummary(plan).notChecked).toEqual([
+      'No data was checked in StatefulSet prod/cache.',
+      'StatefulSet prod/cache has no readiness probe, so its pods count as ready once they run.',
+      'The manifests have no headless Service for StatefulSet prod/cache, so its pods have no DNS names.',
+      'StatefulSet prod/old has 0 replicas, so it was not tried.',
+    ]);
+  });
+});
+
+describe('the evidence of a failure', () => {
+  const { sets } = planOf([statefulSet()]).versions[0];
+
+  test('has the events of the pod, and the logs from before and after a restart', () => {
+    const restarted = livePod('db-0', { ready: false, container: { lastState: { terminated: {} } } });
+    const { events, logs } = evidenceFor(
+      pod('db-0'),
+      sets,
+      cluster([restarted], [event('db-0', 'Unhealthy'), event('other', 'Pulled')]),
+    );
+    expect(events.map(({ reason }) => reason)).toEqual(['Unhealthy']);
+    expect(logs.map(({ container, previous }) => `${container} ${previous}`)).toEqual(['server true', 'server false']);
+  });
+
+  test('has the events of the StatefulSet if the pod does not exist', () => {
+    const { events, logs } = evidenceFor(pod('db-0'), sets, cluster([], [event('db', 'FailedCreate')]));
+    expect([events.map(({ reason }) => reason), logs]).toEqual([['FailedCreate'], []]);
+  });
+});
+
+describe('a quoted log', () => {
+  const key = 'first line of a key\nsecond line of a key';
+  const secret = object('Secret', 'login', {
+    data: { a: Buffer.from('rose').toString('base64') },
+    stringData: { b: 'Xy7$kq-93Lm\n', key },
+  });
+
+  test.each([
+    ['login with rose failed', 'login with [hidden] failed'],
+    ['dsn=app:Xy7$kq-93Lm@db', 'dsn=app:[hidden]@db'],
+    ['got Xy7$\u001b[0mkq-93Lm', 'got [hidden]'],
+    [`key is ${key}`, 'key is [hidden]'],
+    ['connecting to postgres://app:unknown1@db/shop', 'connecting to postgres://app:[hidden]@db/shop'],
+    ['no leader was elected', 'no leader was elected'],
+  ])('shows %j as %j', (text, shown) => {
+    expect(new Quoting([secret], false).lastLines(text)).toEqual([shown]);
+  });
+
+  test('has only its last fifteen lines', () => {
+    const lines = new Quoting([], false).lastLines(Array.from({ length: 40 }, (_, i) => `line ${i}`).join('\n'));
+    expect([lines.length, lines[0]]).toEqual([15, 'line 25']);
+  });
+
+  test('shows nothing with --hide-values', () => {
+    expect(new Quoting([], true).lastLines('no leader\nwas elected')).toEqual(['[hidden]']);
+  });
+});
