@@ -27,6 +27,11 @@ export class Kubectl {
     private readonly kubeconfig: string,
   ) {}
 
+  /** The variables with which another program finds this kubectl and kubeconfig. */
+  public get environment(): NodeJS.ProcessEnv {
+    return { ...process.env, PATH: `${dirname(this.program)}:${process.env.PATH}`, KUBECONFIG: this.kubeconfig };
+  }
+
   /**
    * @param seconds the timeout, after which kubectl is killed
    * @param input the standard input
@@ -53,10 +58,9 @@ export class Kubectl {
 
   /** Runs shell commands with this kubectl and kubeconfig, and stops at the first command that fails. */
   public async shell(commands: string, folder: string, seconds: number): Promise<string> {
-    const env = { ...process.env, PATH: `${dirname(this.program)}:${process.env.PATH}`, KUBECONFIG: this.kubeconfig };
     const running = promisify(execFile)('bash', ['-e', '-o', 'pipefail', '-c', commands], {
       cwd: folder,
-      env,
+      env: this.environment,
       timeout: seconds * 1000,
     });
     running.child.stdin!.end();

@@ -15,7 +15,7 @@ import { busybox, staticBusybox } from '../harness/images/library';
 
 const ALERTMANAGER = '/usr/bin/prometheus-alertmanager';
 const AMTOOL = '/usr/bin/amtool';
-const PACKAGES = new Map([ALERTMANAGER, AMTOOL].map((program) => [program, 'prometheus-alertmanager']));
+export const PACKAGES = new Map([ALERTMANAGER, AMTOOL].map((program) => [program, 'prometheus-alertmanager']));
 const PODS = ['alerts-0', 'alerts-1', 'alerts-2'];
 const SILENCE = {
   matchers: [{ name: 'team', value: 'shop', isRegex: false }],
@@ -121,7 +121,7 @@ function startAlertmanagers(context: Context, program: string): Promise<LiveSet>
 }
 
 /** Debian's build, at the paths of the published image. */
-function alertmanagerImage(): Image {
+export function alertmanagerImage(): Image {
   const { programs, links } = busybox();
   return {
     name: /image: '(\S+alertmanager:\S+)'/.exec(readmeProgram())![1],

@@ -46,6 +46,7 @@ import { redisReplication } from './redis/replication';
 import { statedImage } from './redis/stated-image';
 import { redisUpkeep } from './redis/upkeep';
 import { REDIS_7 } from './redis/version-7';
+import { REHEARSED_SERVERS } from './rehearse/servers';
 import { Scenario } from './scenario';
 import { slowApply } from './servers/slow-apply';
 import { vaultCluster } from './vault/cluster';
@@ -99,6 +100,7 @@ export const SYSTEMS: readonly Scenario[] = [
   readmeApp,
   firstWorkloadGuide,
   containerGuide,
+  ...REHEARSED_SERVERS,
   giteaLifeCycle,
   giteaOnMariaDb,
   giteaOrdinaryYear,

@@ -21,6 +21,7 @@ import { scaleDownAndUp } from './scale-down-and-up';
 import { secondVolume } from './second-volume';
 import { setupJob } from './setup-job';
 import { volumeGuide } from './volume-guide';
+import { REHEARSALS } from '../rehearse/command';
 import { Scenario } from '../scenario';
 import { SYSTEMS } from '../systems';
 
@@ -49,5 +50,6 @@ export const SCENARIOS: readonly Scenario[] = [
   drainCrowdedNode,
   nodeLost,
   coreDnsPatch,
+  ...REHEARSALS,
   ...SYSTEMS,
 ];
