@@ -2,7 +2,7 @@ import { execFileSync, spawnSync } from 'child_process';
 import * as fc from 'fast-check';
 import { TO_OTHER_DNS_PODS } from './dns-egress';
 import { protectionName } from '../../src/model/identity/names';
-import { shellWord } from '../../src/text/shell-word';
+import { shellWord } from '../../src/model/identity/shell-word';
 import { byOrdinalCommand } from '../../src/workload/renderers/by-ordinal';
 import { claimTemplate, quantity } from '../../src/workload/renderers/claim-template';
 import { protectionBindingSpec, protectionPolicySpec } from '../../src/workload/renderers/deletion-protection';

@@ -125,8 +125,9 @@ async function update(trial: Trial, release: Release, backup = usualProps(trial.
   await trial.apply();
   await trial.verify();
   deepStrictEqual(await podIds(), released, 'the update of the library has replaced pods');
-  if (releasedJob)
+  if (releasedJob) {
     strictEqual(await completedJob(trial), releasedJob, 'the update of the library has run the Job again');
+  }
   // The restart runs the current scripts in the released pod template, beside members that still run the old scripts.
   await restart(trial.context, trial.set, `${Date.now()}`);
   await trial.verify();

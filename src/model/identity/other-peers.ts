@@ -1,5 +1,5 @@
 // A peer list without the pod that reads it. A script computes it at run time, and a file gets it during the synth.
-import { shellWord } from '../../text/shell-word';
+import { shellWord } from './shell-word';
 
 /** The entries of all members, from which each pod's list is made. */
 export interface OtherPeers {

@@ -1,5 +1,5 @@
-import type { Condition, Setting, Sourced, Tagged } from '../fact';
 import { manualPage } from '../../text/manual';
+import type { Condition, Setting, Sourced, Tagged } from '../fact';
 
 /** A setting that is present: an option, or a variable or key that is not empty. */
 export interface Present extends Setting {

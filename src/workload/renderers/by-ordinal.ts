@@ -1,5 +1,5 @@
 import { withoutBraces } from './without-braces';
-import { shellWord } from '../../text/shell-word';
+import { shellWord } from '../../model/identity/shell-word';
 
 export interface OrdinalCommand {
   readonly ordinal: number;
