@@ -1,5 +1,5 @@
 import type { BudgetView } from './budget-view';
-import { fewest, scalesToZero } from './scale';
+import { fewest, most, scalesToZero } from './scale';
 import { needsMajority, voterCount } from './server-conditions';
 import type { SetView } from './set-view';
 import { majority, tolerated } from '../identity/quorum';
@@ -11,7 +11,7 @@ import { type FieldPath, shown } from '../values/json';
  * The evictions that a PodDisruptionBudget allows. At most one rule reports each outcome.
  *
  * - `minimum`: none while an autoscaler is at its minimum.
- * - `never`: none at any time.
+ * - `never`: none at any time, not even at the maximum of an autoscaler.
  * - `single`: the only member.
  * - `quorum`: more members than the quorum tolerates.
  * - `nothing`: all members, so nothing is protected.
@@ -50,7 +50,10 @@ export function verdictOn({
   const common = { pods, desired, allowed, value, path: ['spec', field], written: `${field} is ${shown(value)}` };
   if (allowed === 0) {
     const scaling = typeof min === 'number' ? sets.find((set) => set.scaler !== undefined) : undefined;
-    return { ...common, outcome: scaling ? 'minimum' : 'never', set: scaling ?? sets[0] };
+    if (scaling === undefined) return { ...common, outcome: 'never', set: sets[0] };
+    const mostPods = sets.reduce((sum, set) => sum + mostPodsOf(set), 0);
+    if (mostPods > desired) return { ...common, outcome: 'minimum', set: scaling };
+    return { ...common, pods: mostPods, outcome: 'never', set: scaling };
   }
   if (pods === 1) return { ...common, outcome: scalesToZero(sets[0]) ? 'fits' : 'single', set: sets[0] };
   // No PodDisruptionBudget suits two voters, so two are reported only if the StatefulSet declares a quorum.
@@ -60,6 +63,12 @@ export function verdictOn({
   );
   if (lost) return { ...common, outcome: 'quorum', set: lost };
   return { ...common, outcome: allowed >= pods ? 'nothing' : 'fits', set: sets[0] };
+}
+
+/** An autoscaler without a valid maximum proves no limit. */
+function mostPodsOf(set: SetView): number {
+  const hasNoLimit = set.scaler !== undefined && set.scaler.max === undefined;
+  return hasNoLimit ? Infinity : Math.max(most(set), fewest(set), set.scaler?.paused ?? 0, 0);
 }
 
 /** Whether a PodDisruptionBudget covers exactly one pod at all times, and lets a drain evict that pod while it is ready. */

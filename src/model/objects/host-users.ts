@@ -66,7 +66,7 @@ const indexOf = oncePerInput((all): Index => {
     } else if (isCustomResource(object)) {
       addAddresses(
         index,
-        textsIn([object.spec]).map((literal) => ({ literal, object, path: [] })),
+        textsIn([object.spec]).map((literal) => ({ literal: withoutComments(literal), object, path: [] })),
       );
     }
   }

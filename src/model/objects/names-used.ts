@@ -5,6 +5,7 @@ import { NAME } from './peer-names';
 import { most } from './scale';
 import type { SetView } from './set-view';
 import { NAMELESS } from '../../software/helpers';
+import { withoutComments } from '../values/config-entries';
 import { list, map, text, textsIn } from '../values/json';
 
 /** The first pod DNS name found for each `namespace/<set>` and each `namespace/<set>.<service>`. */
@@ -58,7 +59,7 @@ function build(all: ObjectSet): PodNameIndex {
   for (const object of all.objects) {
     for (const literal of textsIn(object)) {
       if (!literal.includes('.')) continue;
-      for (const [name, owner, , service, rest] of literal.matchAll(NAME)) {
+      for (const [name, owner, , service, rest] of withoutComments(literal).matchAll(NAME)) {
         const [, namespace, svc] = rest.split('.');
         const full = svc === 'svc';
         // web-0.web.example.com is a host of another network.
@@ -94,7 +95,7 @@ function ownName(set: SetView, service: string | undefined): string | undefined 
       ...list(container.command),
       ...list(container.args),
     ]) {
-      const at = put(text(literal) ?? '', variables)
+      const at = put(withoutComments(text(literal) ?? ''), variables)
         .split(OWN)
         .slice(1)
         .find((rest) => follows(rest, service));

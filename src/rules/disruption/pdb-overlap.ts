@@ -1,4 +1,5 @@
 import { type BudgetView, budgetViews } from '../../model/objects/budget-view';
+import { runsPods } from '../../model/objects/purpose';
 import type { SetView } from '../../model/objects/set-view';
 import { uniqueBy } from '../../model/values/collections';
 import { shown } from '../../model/values/json';
@@ -33,12 +34,13 @@ export const pdbOverlap: Rule = {
       report({
         object: budgets[1].object,
         path: ['spec', 'selector'],
+        severity: runsPods(set) ? 'error' : 'info',
         message: causing(
           `PodDisruptionBudgets ${budgets
             .slice(0, 3)
             .map(({ name }) => shown(name))
             .join(', ')}${more} all select the pods of StatefulSet ${shown(set.name)}`,
-          'the API server fails every eviction of these pods with an internal error, so node drains hang',
+          `${runsPods(set) ? '' : 'once it is scaled up from 0, '}the API server fails every eviction of these pods with an internal error, so node drains hang`,
         ),
         fix: `keep only one PodDisruptionBudget for StatefulSet ${shown(set.name)}`,
         set,

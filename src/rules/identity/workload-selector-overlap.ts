@@ -5,12 +5,12 @@ import { hasNamedMembers, runsPods } from '../../model/objects/purpose';
 import type { SetView } from '../../model/objects/set-view';
 import { type Workload, cleaned, workloadsOf } from '../../model/objects/workloads';
 import { BEFORE_DELETING } from '../../model/values/argo-cd-tracking';
-import { type Json, list, map, shown, text } from '../../model/values/json';
+import { type Json, map, shown, text } from '../../model/values/json';
 import { isEmptySelector, mapSelects, selects } from '../../model/values/selector';
 import { abridged, firstFew } from '../../model/values/up-to-three';
-import { parseImage } from '../../software/image';
 import { manualPage } from '../../text/manual';
 import { explained } from '../../text/message';
+import { hasSameImage, isAlternative } from '../readers/alike-workloads';
 import { isServiceUsed, proofOfUse } from '../readers/uses';
 import type { Rule, Severity } from '../rule';
 
@@ -25,27 +25,13 @@ const MANY = 100;
 const NOTHING_SHARED =
   'no Service or autoscaler in the manifests covers the pods of both, but one with this selector would';
 const OF_ALTERNATIVE = {
-  why: 'both run the same image, so they look like alternatives; if both are applied, Services route to the pods of either, and PodDisruptionBudgets count them together',
+  why: 'both run the same image with the same command, so they look like alternatives; if both are applied, Services route to the pods of either, and PodDisruptionBudgets count them together',
   fix: `apply only one of the two; if you need both, ${FIX}`,
 };
 const OF_JOB = {
   why: 'while the Job runs, Services with these labels send clients to its pod, which is not a server, and PodDisruptionBudgets count it',
   fix: 'use different labels in the pod template of the Job; if the Job already exists, the API server rejects this change, so delete it first, and make sure that it is safe to run again',
 };
-
-/**
- * Whether a workload of another kind runs the StatefulSet's image, such as a Job that uses its tools or a leftover
- * alternative in the same folder. Always false for a construct, because all objects of an app are applied together.
- */
-function hasSameImage(set: SetView, { object, set: other }: Workload): boolean {
-  const first = (pod: Json) => parseImage(text(map(list(map(pod).containers)[0]).image) ?? '').repository;
-  return (
-    other === undefined &&
-    !isDeclared(set) &&
-    first(set.pod) !== '' &&
-    first(set.pod) === first(map(map(object.spec).template).spec)
-  );
-}
 
 export const workloadSelectorOverlap: Rule = {
   id: 'workload-selector-overlap',
@@ -141,8 +127,11 @@ function ofRunning(set: SetView, others: readonly Workload[] | undefined): Verdi
     const mayAdopt = others.some((other) => !isJob(other) && other.set === undefined);
     return mayAdopt ? { ...advice, severity: 'warning' } : { ...advice, severity: 'info', why: NOTHING_SHARED };
   }
+  if (others.every((other) => !isJob(other) && isAlternative(set, other))) {
+    return { ...OF_ALTERNATIVE, severity: 'warning' };
+  }
   if (others.every((other) => hasSameImage(set, other))) {
-    return { ...(others.some(isJob) ? OF_JOB : OF_ALTERNATIVE), severity: 'warning' };
+    return { ...(others.some(isJob) ? OF_JOB : advice), severity: 'warning' };
   }
   return { ...advice, severity: others.every(isJob) && !hasNamedMembers(set) ? 'warning' : 'error' };
 }

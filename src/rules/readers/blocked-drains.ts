@@ -4,6 +4,8 @@ import { type BudgetView, budgetViews, setsByNamespace } from '../../model/objec
 import { type ObjectSet, namespaceOf } from '../../model/objects/object-set';
 import { isHook, isParked } from '../../model/objects/other-workloads';
 import { fewest, most } from '../../model/objects/scale';
+import { oncePerInput } from '../../model/objects/per-container';
+import { runsPods } from '../../model/objects/purpose';
 import type { Workload } from '../../model/objects/workloads';
 import { desiredHealthy } from '../../model/values/budget-arithmetic';
 import { append } from '../../model/values/collections';
@@ -26,16 +28,13 @@ export class BlockedDrains {
   /** The budgets that select running pods, by namespace. */
   private readonly inNamespace = new Map<string, BudgetView[]>();
   private readonly byWorkload = new Map<Json, BudgetView[]>();
-  private readonly autoscaled: ReadonlySet<string>;
 
-  constructor(all: ObjectSet) {
+  constructor(private readonly all: ObjectSet) {
     this.sets = setsByNamespace(all);
     for (const budget of budgetViews(all)) {
       if (this.selectsRunningPods(budget)) append(this.inNamespace, budget.namespace, budget);
       for (const { object } of budget.others.filter(isRunning)) append(this.byWorkload, object, budget);
     }
-    const autoscalers = ['HorizontalPodAutoscaler', 'ScaledObject'].flatMap((kind) => all.ofKind(kind));
-    this.autoscaled = new Set(autoscalers.map((each) => `${namespaceOf(each)}/${each.spec?.scaleTargetRef?.name}`));
   }
 
   /** Undefined unless the manifests prove that drains hang. */
@@ -78,10 +77,10 @@ export class BlockedDrains {
     return counts.reduce((sum, count) => sum + count, 0);
   }
 
-  private replicasOf({ object, namespace }: Workload): number {
+  private replicasOf(workload: Workload): number {
+    const { object } = workload;
     if (object.kind === 'Pod') return 1;
-    const isFixed =
-      KINDS_WITH_REPLICAS.includes(object.kind) && !this.autoscaled.has(`${namespace}/${object.metadata?.name}`);
+    const isFixed = KINDS_WITH_REPLICAS.includes(object.kind) && !isAutoscaled(this.all, workload);
     return isFixed ? (integer(object.spec?.replicas ?? 1) ?? MANY_PODS) : MANY_PODS;
   }
 
@@ -91,6 +90,21 @@ export class BlockedDrains {
     if (everything) return this.inNamespace.get(namespace)?.find(isOther);
     return others.flatMap(({ object }) => this.byWorkload.get(object)?.find(isOther) ?? [])[0];
   }
+}
+
+/** Whether a PodDisruptionBudget selects workloads, but all of them are scaled to 0 and nothing scales them up. */
+export function selectsOnlyStoppedWorkloads({ sets, others }: BudgetView, all: ObjectSet): boolean {
+  const isStopped = (other: Workload): boolean => isParked(other) && !isAutoscaled(all, other);
+  return sets.length + others.length > 0 && !sets.some(runsPods) && others.every(isStopped);
+}
+
+const autoscaledNames = oncePerInput((all): ReadonlySet<string> => {
+  const autoscalers = ['HorizontalPodAutoscaler', 'ScaledObject'].flatMap((kind) => all.ofKind(kind));
+  return new Set(autoscalers.map((each) => `${namespaceOf(each)}/${each.spec?.scaleTargetRef?.name}`));
+});
+
+function isAutoscaled(all: ObjectSet, { object, namespace }: Workload): boolean {
+  return autoscaledNames(all).has(`${namespace}/${object.metadata?.name}`);
 }
 
 function isRunning(workload: Workload): boolean {

@@ -9,6 +9,9 @@ import { pdbSingleReplica } from '../../../src/rules/disruption/pdb-single-repli
 import { pdbSomeField } from '../../../src/rules/disruption/pdb-some-field';
 import { pdbUnhealthyPolicy } from '../../../src/rules/disruption/pdb-unhealthy-policy';
 import { quorumSize } from '../../../src/rules/disruption/quorum-size';
+import { judge } from '../../../src/rules/runner/run';
+import type { SeverityContext } from '../../../src/rules/runner/severity';
+import { DEFAULT_TARGET } from '../../../src/rules/runner/target';
 import { afterChange, findings, markAsDeclared, validSet } from '../harness';
 
 describe('pdb-counts-ready', () => {
@@ -79,6 +82,27 @@ describe('pdb-hpa', () => {
     expect(finding.message).toBe(
       'minAvailable is 3 and HorizontalPodAutoscaler "scale" can scale down to 3 pods: at that scale no pod can be evicted and node drains hang',
     );
+  });
+
+  test.each([
+    ['HorizontalPodAutoscaler', { minReplicas: 2, maxReplicas: 2 }, 2, ['pdb-never-evictable error']],
+    ['HorizontalPodAutoscaler', { minReplicas: 1, maxReplicas: 3 }, 3, ['pdb-never-evictable error']],
+    ['HorizontalPodAutoscaler', { minReplicas: 2, maxReplicas: 3 }, 2, ['pdb-hpa warning']],
+    ['HorizontalPodAutoscaler', { minReplicas: 2 }, 2, ['pdb-hpa warning']],
+    ['ScaledObject', { minReplicaCount: 0, maxReplicaCount: 1 }, 1, ['pdb-never-evictable error']],
+    ['ScaledObject', { minReplicaCount: 0 }, 1, ['pdb-hpa warning']],
+  ])('offers a higher minimum only if the maximum allows it: %s %j', (kind, range, minAvailable, expected) => {
+    const { set, budget, objects } = validSet();
+    const { metadata, spec } = autoscaler(1);
+    delete set.spec.replicas;
+    budget.spec = { selector: budget.spec.selector, minAvailable };
+    const apiVersion = kind === 'ScaledObject' ? 'keda.sh/v1alpha1' : 'autoscaling/v2';
+    objects.push({ apiVersion, kind, metadata, spec: { scaleTargetRef: spec.scaleTargetRef, ...range } });
+    const found = (context?: SeverityContext) =>
+      judge(objects, [pdbHpa, pdbNeverEvictable], DEFAULT_TARGET, undefined, context).map(({ finding }) => finding);
+    expect(found().map(({ ruleId, severity }) => `${ruleId} ${severity}`)).toEqual(expected);
+    // Release 0.9.0 only warned about these budgets, so a synth must still pass.
+    expect(found({ synth: 'constructs' }).map(({ severity }) => severity)).toEqual(['warning']);
   });
 
   test('compares minAvailable with the minReplicas of the autoscaler, even if spec.replicas is higher', () => {
@@ -482,6 +506,24 @@ describe('pdb-some-field', () => {
       acknowledgeable: true,
     });
     expect(finding.message).toContain('the PodDisruptionBudget blocks every eviction');
+  });
+
+  test.each([
+    ['StatefulSet', 0, false, 'info'],
+    ['StatefulSet', 0, true, 'error'],
+    ['Deployment', 0, false, 'info'],
+    ['Deployment', 0, true, 'error'],
+    ['Deployment', 1, false, 'error'],
+  ])('a budget over a %s with %d replicas (autoscaled: %s) is an %s', (kind, replicas, isScaled, severity) => {
+    const found = afterChange(pdbSomeField, ({ set, budget, objects }) => {
+      delete budget.spec.maxUnavailable;
+      set.kind = kind;
+      set.spec.replicas = replicas;
+      const spec = { scaleTargetRef: { kind, name: 'web' } };
+      if (isScaled)
+        objects.push({ apiVersion: 'keda.sh/v1alpha1', kind: 'ScaledObject', metadata: set.metadata, spec });
+    });
+    expect(found.map((finding) => finding.severity)).toEqual([severity]);
   });
 
   test('reports a null maxUnavailable, and a spec that is not an object', () => {

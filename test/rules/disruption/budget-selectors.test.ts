@@ -103,6 +103,14 @@ describe('pdb-namespace', () => {
 });
 
 describe('pdb-overlap', () => {
+  test('two budgets over a StatefulSet without pods block no drain, so they are an info', () => {
+    const found = afterChange(pdbOverlap, ({ set, budget, objects }) => {
+      set.spec.replicas = 0;
+      objects.push({ ...budget, metadata: { ...budget.metadata, name: 'second' } });
+    });
+    expect(found.map(({ severity }) => severity)).toEqual(['info']);
+  });
+
   const another = (change: (budget: any) => void = () => {}) =>
     afterChange(pdbOverlap, ({ budget, objects }) => {
       const copy = JSON.parse(JSON.stringify(budget));

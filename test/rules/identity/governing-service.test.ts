@@ -122,6 +122,26 @@ describe('governing-service-exists', () => {
 });
 
 describe('governing-service-headless', () => {
+  const POD = 'web-0.web.prod.svc.cluster.local';
+
+  test.each([
+    ['a file', `routes: [nats://${POD}:6222]`, undefined, 'warning'],
+    ['a comment with #', `port: 1\n# routes: [nats://${POD}:6222]`, undefined, 'info'],
+    ['a comment at the end of a line', `port: 1 # later ${POD}`, undefined, 'info'],
+    ['a comment with //', `port = 1\n  // peer = "${POD}"`, undefined, 'info'],
+    ['a comment with ;', `[a]\n; peer = ${POD}`, undefined, 'info'],
+    ['a script', '', 'serve --name $(hostname).web', 'warning'],
+    ['a comment of a script', '', `serve\n# --name $(hostname).web --peer ${POD}`, 'info'],
+  ])('judges the DNS name of a single pod in %s', (_, file, script, severity) => {
+    const found = afterChange(governingServiceHeadless, ({ set, service, container, objects }) => {
+      set.spec.replicas = 1;
+      delete service.spec.clusterIP;
+      container.args = script && [script];
+      objects.push({ apiVersion: 'v1', kind: 'ConfigMap', metadata: set.metadata, data: { file } });
+    });
+    expect(found.map((finding) => finding.severity)).toEqual([severity]);
+  });
+
   test('accepts a governing Service with clusterIP: None', () => {
     expect(findings(governingServiceHeadless, validSet().objects)).toEqual([]);
   });

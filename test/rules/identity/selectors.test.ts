@@ -617,6 +617,26 @@ describe('template-reserved-labels', () => {
 });
 
 describe('workload-selector-overlap', () => {
+  const server = { name: 'server', image: 'example.com/server:1', args: ['serve'], ports: [{ containerPort: 80 }] };
+  const tools = { name: 'tools', image: 'example.com/tools:1', args: ['unlock'] };
+
+  test.each([
+    ['runs the same server', [server], [server], true],
+    ['runs the same server with other options', [server], [{ ...server, args: ['serve', '--dev'] }], true],
+    ['runs the server without its sidecar', [tools, server], [server], true],
+    ['runs another command of the same image', [server], [{ ...server, args: ['work'] }], false],
+    ['runs another script', [{ ...server, args: ['sh', '-c', 'a'] }], [{ ...server, args: ['sh', '-c', 'b'] }], false],
+    ['shares only the image of a sidecar', [tools, server], [tools], false],
+  ])('decides whether a Deployment that %s is an alternative', (_, own, containers, isAlternative) => {
+    const [finding] = afterChange(workloadSelectorOverlap, ({ set, objects }) => {
+      const { selector, template } = set.spec;
+      template.spec.containers = own;
+      const spec = { selector, template: { ...template, spec: { containers } } };
+      objects.push({ apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'other', namespace: 'prod' }, spec });
+    });
+    expect([finding.severity, finding.fix.startsWith('apply only one')]).toEqual(['warning', isAlternative]);
+  });
+
   test('accepts a StatefulSet that is the only workload', () => {
     expect(findings(workloadSelectorOverlap, validSet().objects)).toEqual([]);
   });
