@@ -5,6 +5,7 @@ import { closingNotes, leadingNotes } from './unchecked';
 import { HIDDEN } from '../../model/secrets';
 import { messageOf, type DetailedFinding } from '../../rules/details';
 import type { Finding } from '../../rules/finding';
+import { SEVERITIES } from '../../rules/rule';
 import { blank, wrapped } from '../../text/columns';
 import { manualPage } from '../../text/manual';
 import { partsOf } from '../../text/message';
@@ -27,6 +28,8 @@ const NARROWEST = 40;
 const INDENT = '  ';
 /** How many further occurrences of the same finding are shown in a terminal. */
 const PLACES = 8;
+/** With the summary, more lines than this push the errors before them out of a small terminal. */
+const SCREEN_LINES = 12;
 const ABOUT_VERBOSE = 'run with --verbose to see why each info matters and how to fix it';
 
 /** Equivalent findings: the first is printed in full, the others with only their place and what differs. */
@@ -34,7 +37,12 @@ interface FindingGroup {
   readonly what: string;
   readonly why?: string;
   readonly first: Finding;
-  readonly others: Array<{ readonly finding: Finding; readonly what: string }>;
+  readonly others: Occurrence[];
+}
+
+interface Occurrence {
+  readonly finding: Finding;
+  readonly what: string;
 }
 
 /**
@@ -58,16 +66,26 @@ export function textReport(report: CheckReport): string {
   return `${[...opening, ...findingLines(report), total, ...notes].join('\n')}\n`;
 }
 
-/** An empty line follows each paragraph, and each run of infos. */
+/** Errors come first and infos last. An empty line follows each paragraph, and the infos. */
 function findingLines(report: CheckReport): string[] {
   const page = new FindingsPage(report);
-  const all = groups(report);
+  const all = groups(report).sort((a, b) => rankOf(a) - rankOf(b));
   const isBrief = (group: FindingGroup | undefined) => group?.first.severity === 'info' && !report.verbose;
-  const lines = all.flatMap((group, i) => {
+  const printed = all.map((group, i) => {
     if (!isBrief(group)) return [...page.paragraph(group), ''];
     return isBrief(all[i + 1]) ? page.brief(group) : [...page.brief(group), ''];
   });
-  return all.some(isBrief) ? [...lines, ABOUT_VERBOSE] : lines;
+  const errors = all.filter(({ first }) => first.severity === 'error');
+  const areErrorsOffScreen = report.width !== undefined && printed.slice(errors.length).flat().length > SCREEN_LINES;
+  return [
+    ...printed.flat(),
+    ...(areErrorsOffScreen ? page.reminder(errors) : []),
+    ...(all.some(isBrief) ? [ABOUT_VERBOSE] : []),
+  ];
+}
+
+function rankOf({ first }: FindingGroup): number {
+  return SEVERITIES.findIndex((severity) => severity === first.severity);
 }
 
 /** Names the images that lack facts, so that a report without findings is not taken as a verdict on them. */
@@ -161,12 +179,40 @@ class FindingsPage {
     ];
   }
 
-  /** One line for each occurrence, which is never wrapped. */
+  /** One line for each occurrence, which is never wrapped. A terminal gets only the places of mere repetitions. */
   brief({ first, what, others }: FindingGroup): string[] {
-    const shown = [{ finding: first, what }, ...this.shownOf(others)];
+    const isRepetition = (other: Occurrence): boolean =>
+      this.columns !== undefined && ofItself(other.what, other.finding.name) === ofItself(what, first.name);
+    const different = others.filter((other) => !isRepetition(other));
+    const shown = this.shownOf(different);
+    const lineOf = (each: Occurrence): string => this.head(each.finding, `: ${oneLine(each.what)}`);
     return [
-      ...shown.map((each) => this.head(each.finding, `: ${oneLine(each.what)}`)),
-      ...this.leftOut(others.length + 1 - shown.length),
+      lineOf({ finding: first, what }),
+      ...this.repetitions(others.filter(isRepetition)),
+      ...shown.map(lineOf),
+      ...this.leftOut(different.length - shown.length),
+    ];
+  }
+
+  private repetitions(others: readonly Occurrence[]): string[] {
+    if (others.length === 0) return [];
+    const places = others.map(({ finding }) => placeOf(finding).trimEnd());
+    return this.prose(`also at ${counted(others.length, 'more place')}: ${listed(places, PLACES)}`);
+  }
+
+  /** A terminal shows the end of a report, so the errors are named there again. */
+  reminder(errors: readonly FindingGroup[]): string[] {
+    if (errors.length === 0) return [];
+    const places = errors.map(({ first, others }) => {
+      const more = others.length === 0 ? '' : ` and ${counted(others.length, 'more place')}`;
+      return `${INDENT}${this.paint('error', logged(first.ruleId))} at ${placeOf(first).trimEnd()}${more}`;
+    });
+    const shown = places.length <= PLACES + 1 ? places : places.slice(0, PLACES);
+    return [
+      'the errors are explained at the top; --min-severity error prints only them:',
+      ...shown,
+      ...(shown.length < places.length ? [`${INDENT}… and ${places.length - shown.length} more`] : []),
+      '',
     ];
   }
 

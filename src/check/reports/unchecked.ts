@@ -3,7 +3,7 @@ import { groupBy } from '../../model/values/collections';
 import { oneLine } from '../../text/printable';
 import type { Summary } from '../engine/findings/summary';
 import { CHECK_STDIN } from '../engine/input/input-rules';
-import { type NotBuilt, wayOut } from '../engine/kustomize/not-built';
+import { type Cause, type NotBuilt, wayOut } from '../engine/kustomize/not-built';
 
 const OF_ARGO_CD = 'argocd app manifests APPLICATION';
 const OF_HELM = 'helm template RELEASE CHART --values FILE';
@@ -14,6 +14,15 @@ const RENDER_COMMANDS: Readonly<Record<string, string>> = {
   ApplicationSet: OF_ARGO_CD,
   Kustomization: 'flux build kustomization NAME --path DIRECTORY',
   Template: 'oc process --local -f FILE',
+};
+
+const SHARED_REASONS: Readonly<Partial<Record<Cause, string>>> = {
+  'address': 'they refer to remote addresses, and nothing is downloaded without your consent',
+  'outside': 'they lead to paths outside the repository',
+  'unknown-files': 'it is not certain which files or addresses Kustomize would load for them',
+  'plugin': 'they need plugins, and plugins are never run',
+  'helm': 'they need Helm, and charts are never rendered',
+  'encrypted': 'they list encrypted files',
 };
 
 /** A report names this many reasons, charts and encrypted files. */
@@ -37,24 +46,31 @@ export function closingNotes(summary: Summary): string[] {
 export function notBuiltNotes(notBuilt: readonly NotBuilt[], done: 'checked' | 'compared'): string[] {
   // A component that nothing includes is seldom a mistake, so it comes last.
   const sorted = [...notBuilt].sort((a, b) => Number(a.cause === 'component') - Number(b.cause === 'component'));
-  const byReason = [...groupBy(sorted, ({ reason }) => reason).values()];
-  const notes = byReason.slice(0, MOST).map((all) => {
-    const [{ cause, reason, directory }] = all;
-    const directories = listed(
-      all.map((each) => each.directory),
-      MOST,
-    );
+  return [...groupBy(sorted, ({ cause }) => cause)].map(([cause, all]) => {
     const what =
       all.length === 1
-        ? `the kustomization in ${directories} was not built, so its files were`
-        : `the kustomizations in ${directories} were not built, so their files were`;
-    const fix = wayOut(cause, all.length === 1 ? directory : 'DIRECTORY');
-    return oneLine(`${what} only ${done} as they are written: ${reason}; ${fix}`);
+        ? `the kustomization in ${directoriesOf(all)} was not built, so its files were`
+        : `the kustomizations in ${directoriesOf(all)} were not built, so their files were`;
+    const fix = wayOut(cause, all.length === 1 ? all[0].directory : 'DIRECTORY');
+    return oneLine(`${what} only ${done} as they are written: ${reasonsOf(cause, all)}; ${fix}`);
   });
-  const others = byReason.slice(MOST).flat();
-  if (others.length === 0) return notes;
-  const more = `${counted(others.length, 'more kustomization')} ${others.length === 1 ? 'was' : 'were'} not built`;
-  return [...notes, `${more}; --format json gives the reason for each`];
+}
+
+function directoriesOf(all: readonly NotBuilt[], most?: number): string {
+  return listed(
+    all.map(({ directory }) => directory),
+    most,
+  );
+}
+
+/** The reasons of one cause often differ only in the file that they name. */
+function reasonsOf(cause: Cause, all: readonly NotBuilt[]): string {
+  const byReason = [...groupBy(all, ({ reason }) => reason)];
+  if (byReason.length === 1) return all[0].reason;
+  const shared = SHARED_REASONS[cause];
+  if (shared !== undefined) return shared;
+  const shown = byReason.slice(0, MOST).map(([reason, own]) => `in ${directoriesOf(own, MOST)}, ${reason}`);
+  return [...shown, ...(byReason.length > MOST ? ['--format json gives the other reasons'] : [])].join('; ');
 }
 
 function unrenderedFilesNotes({ unrenderedFiles = [] }: Summary): string[] {
