@@ -1,5 +1,5 @@
 import { readFileSync } from 'fs';
-import { dirname, join } from 'path';
+import { dirname, join, resolve } from 'path';
 import { attempt } from './attempt';
 import { BaselineArguments, openBaseline } from './baseline-file';
 import { inputs } from './inputs';
@@ -104,9 +104,9 @@ async function buildKustomizations({ texts }: Check, paths: readonly string[], b
 
 /** Tells the check how each file was found, which decides whether it may hold the documents of other programs. */
 function withOrigins(check: Check, paths: readonly string[]): Pick<Check, 'add' | 'refuse'> {
-  const named = new Set(paths);
+  const named = new Set(paths.map((path) => resolve(path)));
   for (const path of paths) check.texts.nameFolder(path);
-  const originOf = (file: string): Source['origin'] => (named.has(file) ? 'argument' : 'directory');
+  const originOf = (file: string): Source['origin'] => (named.has(resolve(file)) ? 'argument' : 'directory');
   return {
     add: (source) => check.add(source.file === '-' ? source : { ...source, origin: originOf(source.file) }),
     refuse: (file, problem) => check.refuse(file, problem, originOf(file)),

@@ -314,10 +314,12 @@ describe('check, given a Kustomize directory,', () => {
   });
 
   test('checks a patch file as a complete manifest if the kustomization lists it under resources', () => {
-    const files = reported(judged('resources: [db.yaml, replicas.yaml]\n')).map((each) =>
-      each.replace(/:.* (error|info) .*/, ' $1'),
-    );
-    expect([...new Set(files)]).toEqual(['k8s/kustomization.yaml info', 'k8s/replicas.yaml error']);
+    const { findings } = judged('resources: [db.yaml, replicas.yaml]\n');
+    // It has neither a selector nor an image, so its errors are warnings.
+    expect(findings.find(({ ruleId }) => ruleId === 'selector-not-empty')).toMatchObject({
+      file: 'k8s/replicas.yaml',
+      severity: 'warning',
+    });
   });
 
   test('does not suggest kustomize build if the kustomization acknowledges that finding', () => {

@@ -319,7 +319,8 @@ describe('running check', () => {
         items: [{ apiVersion: 'apps/v1', kind: 'StatefulSet', metadata: { name: 'DB' } }],
       }),
     );
-    expect(ids((await run({ minSeverity: 'error' })).findings)).toEqual(
+    // The StatefulSet has neither a selector nor an image, so its own findings are warnings.
+    expect(ids((await run({ minSeverity: 'warning' })).findings)).toEqual(
       expect.arrayContaining(['input-kind', 'sts-name-dns-label']),
     );
   });

@@ -87,7 +87,11 @@ export class Check {
     const second = new Check({ ...this.settings, rules: undefined, hideValues: false });
     second.copiedGroups = this.groups().map((group) => ({
       ...group,
-      objects: group.objects.map(({ object, doubts }) => ({ ...withoutSource({ ...copies.of(object) }), doubts })),
+      objects: group.objects.map(({ object, doubts, source: { origin } }) => ({
+        ...withoutSource({ ...copies.of(object) }),
+        source: { ...NO_SOURCE.source, origin },
+        doubts,
+      })),
     }));
     const blank = attemptSecondRun(() => second.runWithoutMerging());
     return withoutValues(result, blank, copies.kept);

@@ -90,6 +90,8 @@ export interface CompareOptions {
    * @default - this comparison reports the acceptances that have no effect
    */
   readonly acceptances?: AcceptanceLog;
+  /** The old and the new objects in files that no overlay applies. */
+  readonly unused?: ReadonlySet<Json>;
   /** Returns the file that an object of the new manifests was read from. */
   readonly fileOf?: (object: Json) => string | undefined;
 }

@@ -14,9 +14,15 @@ interface Handled {
 /** The procedures of a comparison, each with the changes that it makes safe. */
 export class ProcedureList {
   private readonly handled = new Map<Procedure, Handled[]>();
+  private readonly optional = new Set<Procedure>();
 
   add(procedure: Procedure): void {
     this.handled.set(procedure, []);
+  }
+
+  /** Leaves a procedure out, unless some change needs it. */
+  makeOptional(procedure: Procedure): void {
+    this.optional.add(procedure);
   }
 
   /** Records that a procedure makes a change safe. */
@@ -29,6 +35,7 @@ export class ProcedureList {
    * known. The commands of a change get that precondition as a comment, because they have no other preconditions.
    */
   complete(changes: readonly Change[]): Procedure[] {
+    for (const each of this.optional) if (this.handled.get(each)?.length === 0) this.handled.delete(each);
     if (this.handled.size === 0) return [];
     const unsettled = changes.filter(isUnsettled);
     const hazardsOf = (procedure: Procedure): Change[] =>

@@ -24,6 +24,7 @@ export class Renderings {
   readonly before: Sets;
   readonly after: Sets;
   readonly kustomized: NonNullable<CompareOptions['kustomized']>;
+  readonly unused: ReadonlySet<Json>;
   readonly acceptances: CompareOptions['acceptances'];
   /** Whether the old objects were read from a cluster. */
   readonly live: boolean;
@@ -46,6 +47,7 @@ export class Renderings {
     this.settings = options.settings ?? DEFAULT_SETTINGS;
     this.fileOf = options.fileOf ?? (() => undefined);
     this.kustomized = options.kustomized ?? (() => undefined);
+    this.unused = options.unused ?? new Set();
     this.acceptances = options.acceptances;
     this.shippedScripts = options.shippedScripts ?? (() => new Map());
     this.paired = paired(before, after);

@@ -12,6 +12,7 @@ import { namespaceOf } from '../../model/objects/object-set';
 import type { SetView } from '../../model/objects/set-view';
 import { NO_TESTED_STEPS, type Obstacle, type Procedure, isObstacle } from '../procedures';
 import type { Renderings } from './renderings';
+import { asWarningIfUnapplied } from './unapplied-changes';
 import { type Json, formatPath } from '../../model/values/json';
 import { containersIn } from '../review/class-server';
 import type { Concern } from '../review/concern';
@@ -57,8 +58,11 @@ export class Results {
   }
 
   /** @param steps the object's manual steps, or why it has none; they are attached only to a change that needs them */
-  add(object: Json, fieldChange: FieldChange, steps: Procedure | Obstacle = NO_TESTED_STEPS): void {
+  add(object: Json, reported: FieldChange, steps: Procedure | Obstacle = NO_TESTED_STEPS): void {
     const procedure = isObstacle(steps) ? undefined : steps;
+    const warning = asWarningIfUnapplied(object, reported, this.renderings);
+    if (warning !== undefined && procedure !== undefined) this.procedures.makeOptional(procedure);
+    const fieldChange = warning ?? reported;
     const { ruleId, severity, effect, page, fix, path, from = null, to = null } = fieldChange;
     const needsSteps = procedure !== undefined && needsManualSteps(fieldChange) && procedure.ruleIds.includes(ruleId);
     const commands = needsSteps ? procedure.steps.map(({ command }) => command) : [];
@@ -93,7 +97,7 @@ export class Results {
     if (move) this.procedures.handles(move, change);
     this.places.set(change, { object, path });
     this.details.set(change, this.detailsOf({ object, path }, fieldChange));
-    if (ruleId === 'diff-kind-changed') this.reported.add(object);
+    if (ruleId === 'diff-kind-changed' || warning !== undefined) this.reported.add(object);
     if (effect === 'hazard' || effect === 'rejected') {
       this.reported.add(object);
       // A diff-template hazard is only about the restart, so the changed field still needs its review.

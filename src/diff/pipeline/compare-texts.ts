@@ -26,7 +26,10 @@ export interface Rendering {
   readonly bare?: readonly Json[];
 }
 
-export interface TextOptions extends Pick<CompareOptions, 'minor' | 'settings' | 'shippedScripts' | 'acceptances'> {
+export interface TextOptions extends Pick<
+  CompareOptions,
+  'minor' | 'settings' | 'shippedScripts' | 'acceptances' | 'unused'
+> {
   /** @default - the secrets of the compared objects */
   readonly secrets?: Secrets;
 }
@@ -48,10 +51,12 @@ export function compareRenderings(before: Rendering, after: Rendering, options: 
   if (!options.settings?.hideValues) return withValues(before, after, options);
 
   return withoutQuotingErrors(() => {
-    const copies = new BlankCopies([...objectsOf(before), ...objectsOf(after)]);
+    const originals = [...objectsOf(before), ...objectsOf(after)];
+    const copies = new BlankCopies(originals);
     const [old, next] = [before, after].map((rendering) => blankCopyOf(rendering, copies));
+    const unused = new Set([...objectsOf(old), ...objectsOf(next)].filter((_, i) => options.unused?.has(originals[i])));
     const blank = attemptSecondRun(() =>
-      withValues(old, next, { ...options, secrets: undefined, acceptances: undefined }),
+      withValues(old, next, { ...options, unused, secrets: undefined, acceptances: undefined }),
     );
     return withoutValues(withValues(before, after, options), blank, copies.kept);
   });

@@ -1,7 +1,7 @@
 import type { ObjectSet } from './object-set';
 import { LabelIndex } from './selector-index';
 import { SetView } from './set-view';
-import { type FieldPath, type Json, list, map } from '../values/json';
+import { type FieldPath, type Json, list, map, valueAt } from '../values/json';
 import { selects } from '../values/selector';
 
 /** A Pod, or an object with a pod template. */
@@ -91,6 +91,12 @@ export function otherPodTemplates(all: ObjectSet): SetView[] {
 /** A view of any workload. Only its pod template fields are meaningful. */
 export function podTemplateOf({ object, set }: Workload, all: ObjectSet): SetView {
   return set ?? new SetView(object, all, TEMPLATES[object.kind]);
+}
+
+/** The pod spec of a workload, which is empty if it has none. Undefined for other kinds. */
+export function podSpecOf(object: Json): Json | undefined {
+  if (!Object.hasOwn(TEMPLATES, object?.kind) && object?.kind !== 'StatefulSet') return undefined;
+  return map(valueAt(object, [...(TEMPLATES[object.kind] ?? TEMPLATE), 'spec']));
 }
 
 interface CleanSelector {

@@ -22,8 +22,14 @@ export interface Grounds {
   readonly mayFailApply?: boolean;
   /** The object belongs to a kustomization that was not built, and a patch or a plugin may change it. */
   readonly mayBeCorrected?: boolean;
+  /** The object is in a file that its kustomization does not list, or in a component that nothing includes. */
+  readonly isUnused?: boolean;
+  /** The object is a workload with neither a selector nor an image. */
+  readonly isPartial?: boolean;
   /** The finding is about placeholders, none of which would be an error if it were applied as it stands. */
   readonly isHarmlessPlaceholder?: boolean;
+  /** The finding is about the placeholders of an object whose name, such as `CHANGEME`, asks to be replaced. */
+  readonly isStarter?: boolean;
 }
 
 /** A finding with what its severity depends on. A finding about a file or a setting has no object. */
@@ -100,6 +106,22 @@ const NO_PODS: SeverityStep = {
   decide: (subject, { closedWorld }) => (!closedWorld && concernsOnlyAbsentPods(subject) ? 'info' : undefined),
 };
 
+const UNUSED_FILE: SeverityStep = {
+  name: 'unused-file',
+  reason: 'its kustomization does not list the file, or no kustomization includes its component',
+  remark: 'this matters only if the file is applied, and no overlay in the input uses it',
+  makesAcknowledgeable: true,
+  decide: (subject) => warningIf(isError(subject) && subject.grounds?.isUnused),
+};
+
+const PARTIAL_OBJECT: SeverityStep = {
+  name: 'partial-object',
+  reason: 'the workload has neither a selector nor an image',
+  remark: 'the workload has neither a selector nor an image, so it may be a patch for another object',
+  makesAcknowledgeable: true,
+  decide: (subject) => warningIf(isError(subject) && subject.grounds?.isPartial),
+};
+
 const UNBUILT_PATCH: SeverityStep = {
   name: 'unbuilt-patch',
   reason: 'the kustomization was not built, and it changes this object',
@@ -119,6 +141,12 @@ const HARMLESS_PLACEHOLDER: SeverityStep = {
   name: 'harmless-placeholder',
   reason: 'the placeholders would cause no error if they were not filled in',
   decide: ({ grounds }) => (grounds?.isHarmlessPlaceholder ? 'info' : undefined),
+};
+
+const STARTER: SeverityStep = {
+  name: 'starter',
+  reason: 'the name of the object asks to be replaced, so the file is probably a template to copy',
+  decide: (subject) => warningIf(isError(subject) && subject.grounds?.isStarter),
 };
 
 const LOCAL_CLUSTER: SeverityStep = {
@@ -144,8 +172,7 @@ const DECLARED_PORT: SeverityStep = {
 const EARLIER_SYNTH: SeverityStep = {
   name: 'earlier-synth',
   reason: 'a synth that passed with an earlier release must still pass',
-  decide: (subject, { synth }) =>
-    warningIf(synth !== undefined && isError(subject) && ONLY_WARN_IN_SYNTH.has(subject.finding.ruleId)),
+  decide: (subject, { synth }) => warningIf(synth !== undefined && isError(subject) && passedEarlierSynth(subject)),
 };
 
 /** Each step sees the severity that the steps before it have left. */
@@ -154,9 +181,12 @@ export const SEVERITY_STEPS: readonly SeverityStep[] = [
   SOME_VERSIONS,
   PRESUMED_FACTS,
   NO_PODS,
+  UNUSED_FILE,
+  PARTIAL_OBJECT,
   UNBUILT_PATCH,
   NO_PROOF,
   HARMLESS_PLACEHOLDER,
+  STARTER,
   LOCAL_CLUSTER,
   SETTINGS,
   DECLARED_PORT,
@@ -194,6 +224,12 @@ function afterStep<T extends SeverityCase>(step: SeverityStep, subject: T, conte
     severityChanges: [...(finding.severityChanges ?? []), change],
   };
   return { ...subject, finding: changed };
+}
+
+function passedEarlierSynth({ finding, object, set }: SeverityCase): boolean {
+  if (finding.ruleId !== 'pdb-never-evictable') return ONLY_WARN_IN_SYNTH.has(finding.ruleId);
+  // Up to 0.9.0, such a budget only got the warning of `pdb-hpa`, whatever the maximum of the autoscaler was.
+  return set?.scaler !== undefined && typeof object?.spec?.minAvailable === 'number';
 }
 
 /** Our constructs write what their props mean, so nothing about their objects is an assumption. */

@@ -2,7 +2,7 @@
 import { acknowledgementProblems } from './acknowledgements';
 import type { Alike, CheckedFinding } from './checked-finding';
 import { type FilePosition, made } from './made-finding';
-import { PLACEHOLDER, isPlaceholder, placeholderProblem } from './placeholders';
+import { PLACEHOLDER, isPlaceholder, isStarter, placeholderProblem } from './placeholders';
 import { groupBy } from '../../../model/values/collections';
 import { type FieldPath, type Json, shown } from '../../../model/values/json';
 import type { DetailedFinding } from '../../../rules/details';
@@ -14,6 +14,7 @@ import { type Group, objectsOf } from '../input/groups';
 import { inputRule } from '../input/input-rules';
 import type { LoadedObject } from '../input/load';
 import type { PositionFinder } from '../input/place';
+import { isPartial, unusedObjects } from '../input/unapplied';
 import { missesUnseenObject, withDoubtsAsGrounds } from '../kustomize/doubts';
 import { type RunRules, resolvedByNeighbours } from '../kustomize/neighbours';
 import { Origins } from '../kustomize/shared-findings';
@@ -60,13 +61,23 @@ function judgeGroups(groups: readonly Group[], custom: GuardedRules, { target, i
   return [...found].map(([group, ofGroup]) => {
     const doubts = new Map(group.objects.map((loaded) => [loaded.object, loaded.doubts]));
     const doubtsOf = (object: Json) => doubts.get(object);
+    const unused = unusedObjects([group]);
     const holding = ofGroup
       .filter((one) => !resolved.has(one) && !missesUnseenObject(one, doubtsOf))
-      .map((one) => withDoubtsAsGrounds(one, doubtsOf));
+      .map((one) => withUseAsGrounds(withDoubtsAsGrounds(one, doubtsOf), unused));
     // Sort by document, so that finding the positions parses each document at most once more.
     const order = new Map(objectsOf(group).map((object, i) => [object, i]));
     return holding.sort((a, b) => order.get(a.object)! - order.get(b.object)!);
   });
+}
+
+/** Tells the steps that decide the severity whether the objects of a finding are applied as they are written. */
+function withUseAsGrounds(judged: Judged, unused: ReadonlySet<Json>): Judged {
+  const { finding, object, set, grounds } = judged;
+  // What the API server rejects depends on one object alone.
+  const involved = finding.acknowledgeable && set !== undefined ? [object, set.object] : [object];
+  const use = { isUnused: involved.some((each) => unused.has(each)), isPartial: involved.some(isPartial) };
+  return use.isUnused || use.isPartial ? { ...judged, grounds: { ...grounds, ...use } } : judged;
 }
 
 class FindingMaker {
@@ -95,17 +106,23 @@ class FindingMaker {
 
   /** One finding takes the place of all findings about the placeholders of an object, such as `${NAME}`. */
   ofPlaceholders(replaced: readonly Judged[]): CheckedFinding {
-    const [{ object, path }] = replaced;
+    const [{ object, path, grounds: ofFirst }] = replaced;
     const { severity } = inputRule(PLACEHOLDER)!;
     const build = this.loaded.get(object)?.build;
     const problem = placeholderProblem(
       replaced.map((each) => each.path),
       build,
+      isStarter(object),
     );
     const at = this.place(object, path);
     const reported = made(object, path, { ...problem, ruleId: PLACEHOLDER, severity, acknowledgeable: true }, at);
-    const isHarmlessPlaceholder = !replaced.some((each) => this.wouldBreak(each));
-    const finding = this.decided({ finding: reported, object, grounds: { isHarmlessPlaceholder } });
+    const grounds = {
+      isHarmlessPlaceholder: !replaced.some((each) => this.wouldBreak(each)),
+      isStarter: isStarter(object),
+      isUnused: ofFirst.isUnused,
+      isPartial: ofFirst.isPartial,
+    };
+    const finding = this.decided({ finding: reported, object, grounds });
     return {
       ...(build !== undefined ? this.completed(finding, object, path) : finding),
       alike: this.alike(`${PLACEHOLDER} ${at?.file}`, `${finding.kind} ${shown(finding.name)}`),
@@ -125,7 +142,8 @@ class FindingMaker {
 
   /** Whether the value is wrong as it stands, whatever the settings say, so that a failed substitution must fail the run. */
   private wouldBreak(judged: Judged): boolean {
-    const { finding } = withDecidedSeverity(judged, { closedWorld: this.settings.target.closedWorld });
+    const ifApplied = { ...judged, grounds: { ...judged.grounds, isUnused: false, isPartial: false } };
+    const { finding } = withDecidedSeverity(ifApplied, { closedWorld: this.settings.target.closedWorld });
     return finding.severity === 'error' || lacksOnlyProof(finding);
   }
 

@@ -1,0 +1,42 @@
+// An object that is probably never applied as it is written cannot be rejected, so that must not stop a change.
+import type { FieldChange } from './change';
+import { NEW_ERROR, UNKNOWN_FIELD } from './new-errors';
+import type { Renderings } from './renderings';
+import { isPartial } from '../../check/engine/input/unapplied';
+import type { Json } from '../../model/values/json';
+import type { Finding } from '../../rules/finding';
+import { withDecidedSeverity } from '../../rules/runner/severity';
+
+/** The hazards that stand for an error of `check` or for a likely rejection. The others protect data, so they stay. */
+const HAZARDS_OF_APPLYING: ReadonlySet<string> = new Set([NEW_ERROR, UNKNOWN_FIELD, 'diff-job-exists']);
+const NO_OBJECT = { apiVersion: '', kind: '', namespace: '', name: '', path: '', fix: '' };
+
+/** The warning that takes the place of a rejection or a new error; undefined if the change keeps its verdict. */
+export function asWarningIfUnapplied(
+  object: Json,
+  change: FieldChange,
+  renderings: Renderings,
+): FieldChange | undefined {
+  const { ruleId, effect, message, finding: ofCheck } = change;
+  if (effect !== 'rejected' && !(effect === 'hazard' && HAZARDS_OF_APPLYING.has(ruleId))) return undefined;
+  // If the old version was whole and in use, it may well be in the cluster.
+  const versions = [object, renderings.predecessorOf(object) ?? object];
+  const grounds = {
+    isUnused: versions.every((each) => renderings.unused.has(each)),
+    isPartial: versions.every(isPartial),
+  };
+  const decide = (text: string): Finding => {
+    const finding = { ...NO_OBJECT, ruleId, message: text, severity: 'error', acknowledgeable: false } as const;
+    return withDecidedSeverity({ finding, object, grounds }, {}).finding;
+  };
+  const decided = decide(message);
+  if (decided.severity === 'error') return undefined;
+  return {
+    ...change,
+    effect: 'none',
+    severity: 'warning',
+    message: decided.message,
+    page: undefined,
+    ...(ofCheck && { finding: { ...ofCheck, message: decide(ofCheck.message).message } }),
+  };
+}
