@@ -107,10 +107,9 @@ export class Check {
     const suppressor = new Suppressor(settings);
     const redactor = this.redactor();
 
-    const reported = [
-      ...this.findingsOfTexts(places),
-      ...findingsOfObjects({ groups, loaded, open }, settings, places),
-    ];
+    const ofTexts = this.findingsOfTexts(places);
+    const hasTextFindings = ofTexts.some(({ line }) => line !== undefined);
+    const reported = [...ofTexts, ...findingsOfObjects({ groups, loaded, open, hasTextFindings }, settings, places)];
     const unsuppressed = reported.filter((finding) => !suppressor.hides(finding));
     const causes = withoutEffects(unsuppressed);
     const onceForAllBuilds = replaced(causes, sharedFindings(causes));

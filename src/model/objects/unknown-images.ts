@@ -32,13 +32,14 @@ export function missingFacts(objects: readonly Json[], stated: StatedImages): Mi
     all: listOf(images.filter((image) => !hasFacts(image))),
     dataDirectories: listOf(withFacts.filter((image) => !hasBuiltInFacts(image) && !stated.of(image)!.dataDirectories)),
     settings: listOf(withFacts.filter((image) => !hasSettings(image))),
-    clustering: listOf(
-      sets
-        .filter(isMeantAsCluster)
-        .flatMap(runningImages)
-        .flatMap((image) => withoutClusterFacts(stated.knownAs(image))),
-    ),
+    clustering: listOf(sets.flatMap((set) => uncheckedClusters(set, stated))),
   };
+}
+
+/** The images are asked first, because few have such a server and finding the Services of a StatefulSet is costly. */
+function uncheckedClusters(set: SetView, stated: StatedImages): string[] {
+  const servers = runningImages(set).flatMap((image) => withoutClusterFacts(stated.knownAs(image)));
+  return servers.length > 0 && isMeantAsCluster(set) ? servers : [];
 }
 
 /** A server class forms its own cluster. */

@@ -1,7 +1,7 @@
 // Finds words that look randomly generated. That is weak evidence, so they are hidden but not reported as passwords.
 import { BACKUP_STAMP } from './plain-values';
 import { type Span, endOf, hideSpans, merged } from './spans';
-import { memoizedForFiles } from '../../text/memoized';
+import { memoized, memoizedForFiles } from '../../text/memoized';
 
 /** The shortest token. Helm charts generate passwords of ten letters and digits. */
 const SHORTEST = 10;
@@ -61,11 +61,12 @@ function tokensOfWord(word: string, start: number): Span[] {
     .map((part) => ({ start: start + part.index!, end: start + endOf(part) }));
 }
 
-function looksRandom(part: string): boolean {
+/** Most long words are the same in every workload, such as `IfNotPresent`. */
+const looksRandom = memoized((part: string): boolean => {
   if (new Set(part).size < FEWEST_DIFFERENT) return false;
   if (HEX.test(part)) return part.length >= SHORTEST_HEX && /\D/.test(part);
   return (hasBothCases(part) || part.length >= SHORTEST_IN_ONE_CASE) && isGibberish(part);
-}
+});
 
 function hasBothCases(word: string): boolean {
   return /[a-z]/.test(word) && /[A-Z]/.test(word);

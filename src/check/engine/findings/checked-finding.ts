@@ -1,6 +1,7 @@
 import type { ManifestField } from '../../../model/secrets';
 import { publicFinding } from '../../../rules/details';
 import type { Finding } from '../../../rules/finding';
+import type { Position } from '../input/source';
 import type { FindingWithOrigin } from '../kustomize/shared-findings';
 
 /** A finding on its way through `check`. It carries what the steps need, so a step may simply copy it. */
@@ -20,6 +21,8 @@ export interface Alike {
   readonly label: string;
   /** The position of the finding among those of the run, which does not depend on the order of the files. */
   readonly rank: number;
+  /** Set if the finding only has the position of its document so far, because it is unlikely to be printed. */
+  readonly locate?: () => Partial<Position>;
 }
 
 /** Strips the internal fields from a finding of `check`, for the public API. */

@@ -17,7 +17,7 @@ export function mergedForPrinting(result: CheckResult): CheckResult {
   for (const group of groups.values()) {
     const [first, ...others] = group.sort(mostSevereFirst);
     const labels = others.map(({ alike }) => alike!.label).filter((label) => label !== first.alike!.label);
-    printed.set(first, withOthers(first, labels));
+    printed.set(first, withOthers({ ...first, ...first.alike!.locate?.() }, labels));
   }
   const findings = result.findings.flatMap((finding) => (finding.alike ? (printed.get(finding) ?? []) : finding));
   return { ...result, findings, summary: { ...result.summary, ...countsOf(findings) } };

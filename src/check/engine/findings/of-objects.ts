@@ -3,7 +3,7 @@ import { acknowledgementProblems } from './acknowledgements';
 import type { Alike, CheckedFinding } from './checked-finding';
 import { type FilePosition, made } from './made-finding';
 import { PLACEHOLDER, isPlaceholder, isStarter, placeholderProblem } from './placeholders';
-import { groupBy } from '../../../model/values/collections';
+import { addNew, groupBy } from '../../../model/values/collections';
 import { type FieldPath, type Json, shown } from '../../../model/values/json';
 import type { DetailedFinding } from '../../../rules/details';
 import { type Judged, RULES, reportedBy } from '../../../rules/engine';
@@ -28,6 +28,8 @@ export interface CheckedObjects {
   readonly loaded: readonly LoadedObject[];
   /** The objects whose namespace is not stated in any source. */
   readonly open: ReadonlySet<Json>;
+  /** Whether the text has findings of its own, which are matched with those of the rules by their lines. */
+  readonly hasTextFindings: boolean;
 }
 
 /** @throws RuleError if a custom rule fails */
@@ -83,6 +85,8 @@ function withUseAsGrounds(judged: Judged, unused: ReadonlySet<Json>): Judged {
 class FindingMaker {
   private readonly loaded: ReadonlyMap<Json, LoadedObject>;
   private readonly origins = new Origins();
+  /** The rules and severities for which the finding that stands for the alike ones has been made. */
+  private readonly represented = new Set<string>();
   private ranks = 0;
 
   constructor(
@@ -96,11 +100,13 @@ class FindingMaker {
   ofRule(judged: Judged, groupIndex: number): CheckedFinding {
     const { object, path, word, set, oneOf } = judged;
     const finding = this.decided(judged);
+    const locate = (): Partial<FilePosition> => this.place(object, path, word) ?? {};
+    const provisional = oneOf === undefined ? undefined : this.provisionalPlace(finding, object);
     return {
-      ...this.completed({ ...finding, ...this.place(object, path, word) }, object, path),
+      ...this.completed({ ...finding, ...(provisional ?? locate()) }, object, path),
       field: { object, path },
       topic: `${groupIndex} ${finding.namespace}/${set?.name ?? finding.name}`,
-      ...(oneOf !== undefined && { alike: this.alike(finding.ruleId, oneOf) }),
+      ...(oneOf !== undefined && { alike: { ...this.alike(finding.ruleId, oneOf), ...(provisional && { locate }) } }),
     };
   }
 
@@ -155,6 +161,15 @@ class FindingMaker {
 
   private alike(group: string, label: string): Alike {
     return { group, label, rank: this.ranks++ };
+  }
+
+  /** Finding a field parses its document again, which is wasted on a finding that is printed as a part of another. */
+  private provisionalPlace({ ruleId, severity }: DetailedFinding, object: Json): FilePosition | undefined {
+    const loaded = this.loaded.get(object);
+    // A baseline asks whether a build has changed the field, which only the exact position shows.
+    if (loaded === undefined || loaded.build !== undefined || this.input.hasTextFindings) return undefined;
+    if (addNew(this.represented, `${ruleId} ${severity}`)) return undefined;
+    return { file: loaded.source.file, ...this.places.ofOffset(loaded.source, loaded.chunk.start) };
   }
 
   private place(object: Json, path: FieldPath, word?: string): FilePosition | undefined {
