@@ -36,6 +36,7 @@ const DATA_HAZARDS = [
   'diff-dns-block-removed',
   'diff-dns-removed',
   'diff-dns-invalid',
+  'diff-build-broken',
   'diff-new-error',
   'diff-unknown-field',
 ];

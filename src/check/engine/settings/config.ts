@@ -1,3 +1,4 @@
+import { readAllowUnbuilt } from './allow-unbuilt';
 import { APPLIED_BY_CHOICES, type AppliedBy, isAppliedBy } from './applied-by';
 import { DEFAULT_SETTINGS, SettingPlace, Settings, Suppression } from './settings';
 import { PLATFORM_CHOICES, type Platform, isPlatform } from '../../../model/objects/completion/platform';
@@ -31,6 +32,7 @@ const FIELDS = [
   'acceptedHazards',
   'appliedBy',
   'hideValues',
+  'allowUnbuilt',
 ];
 const NARROWING = ['kind', 'namespace', 'name', 'file'] as const;
 
@@ -165,6 +167,9 @@ class ConfigReader {
       acceptedHazards: this.acceptedHazards(config.acceptedHazards),
       appliedBy: this.appliedBy(config.appliedBy),
       hideValues,
+      allowUnbuilt: readAllowUnbuilt(config.allowUnbuilt, (path, message, fix) =>
+        this.problem(['allowUnbuilt', ...path], message, fix),
+      ),
     };
   }
 

@@ -1,3 +1,4 @@
+import type { AllowUnbuilt } from './allow-unbuilt';
 import type { AppliedBy } from './applied-by';
 import { NO_STATED_IMAGES, type StatedImages } from '../../../model/objects/stated-images';
 import type { Finding } from '../../../rules/finding';
@@ -42,6 +43,8 @@ export interface Settings {
   readonly appliedBy?: AppliedBy;
   /** The reason for each accepted hazard of `diff`, by hazard id. */
   readonly acceptedHazards?: ReadonlyMap<string, string>;
+  /** The kustomizations that do not fail `--require-build`. */
+  readonly allowUnbuilt?: AllowUnbuilt;
   /** Whether reports show only names, fields, positions and our own sentences. */
   readonly hideValues?: boolean;
   /** Findings about the settings themselves. */
