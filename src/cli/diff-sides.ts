@@ -1,7 +1,9 @@
 import { existsSync, lstatSync, readdirSync } from 'fs';
 import { resolve } from 'path';
+import picomatch from 'picomatch';
 import { attempt } from './attempt';
 import { gitInputs, gitName, isAddedSince, wasFile } from './git-files';
+import { GitRevision } from './git-revision';
 import { Input, inputs } from './inputs';
 import { untouchedSince } from './untouched-files';
 import { UsageError } from './usage-error';
@@ -14,6 +16,12 @@ export interface Sides {
   readonly paths: readonly [old: string, next: string];
   /** The files that were found in a folder or by a glob, and not named on their own. */
   readonly found: readonly string[];
+  /** The Git revision that has the old manifests. */
+  readonly revision?: GitRevision;
+  /** Whether a file of the new side is left out, because Git ignores it. A build may still use it. */
+  readonly isIgnored?: (file: string) => boolean;
+  /** The files that were found and left out for that reason. */
+  readonly ignored?: readonly string[];
   /** Whether one path is compared with itself at a revision. */
   readonly isOnePath?: boolean;
   /** Whether a file of either side is the same in the revision and in the working tree; undefined without a revision. */
@@ -63,20 +71,28 @@ function gitSides(paths: readonly string[], revision: string): Sides {
 
   const [from, to = from] = paths;
   const isOnePath = paths.length === 1;
-  const old = isOnePath && isAddedSince(revision, from) ? [] : gitInputs(revision, from);
-  const next = isOnePath ? inputsUnlessRemoved(to) : inputs([to]);
+  const files = new GitRevision(revision);
+  const old = isOnePath && isAddedSince(files, from) ? [] : gitInputs(files, from);
+  const current = isOnePath ? inputsUnlessRemoved(to) : inputs([to]);
+  // If Git ignores the argument itself, that is rendered output which the user wants to compare.
+  const skipsIgnored = to !== '-' && !files.ignores(resolve(picomatch.scan(to).base));
+  const isIgnored = (file: string): boolean => skipsIgnored && files.ignores(resolve(file));
+  const next = current.filter(({ file }) => !isIgnored(file));
   const found = [...foundBelow(gitName(revision, from), old), ...foundBelow(to, next)];
   const result = {
     old,
     next,
     paths: [from, to] as const,
     found,
+    revision: files,
+    isIgnored,
+    ignored: current.map(({ file }) => file).filter(isIgnored),
     isOnePath,
     isUntouched: untouchedSince(revision, old, next),
   };
   const mayBeExpandedGlob = to !== '-' && resolve(from) !== resolve(to) && existsSync(from);
   if (!mayBeExpandedGlob) return result;
-  if (wasFile(revision, from) && wasFile(revision, to)) {
+  if (wasFile(files, from) && wasFile(files, to)) {
     throw new UsageError(
       `two paths after --git mean that ${from} has moved to ${to}, but both files exist in ${revision} and ${from} still exists; ${quoteIt}`,
     );

@@ -1,44 +1,45 @@
-import { SpawnSyncReturns, spawnSync } from 'child_process';
-import { posix, relative, resolve, sep } from 'path';
+import { basename, posix, relative, resolve, sep } from 'path';
 import picomatch from 'picomatch';
+import type { GitEntry } from './git-repository';
+import type { GitRevision } from './git-revision';
 import { Input, inputs, isHidden, isManifestName, isManifestText } from './inputs';
 import { UsageError } from './usage-error';
 
-/** The Git tree modes of a symbolic link and a submodule, either of which may stand for a folder. */
-const INDIRECT = ['120000', '160000'];
-
-interface GitObject {
-  readonly id: string;
-  readonly type: 'blob' | 'tree';
-  readonly content: Buffer;
-}
+const MISSING_SUBMODULE =
+  'the commit of this submodule is not available, so its old manifests are unknown; run git fetch in the submodule';
+const MISSING_DIRECTORY =
+  'it is a symbolic link to a directory that is not committed in this repository, so its old manifests are unknown';
 
 /** Like `inputs`, but reads a file, folder or glob from a Git revision. */
-export function gitInputs(revision: string, path: string): Input[] {
+export function gitInputs(revision: GitRevision, path: string): Input[] {
+  const { name } = revision;
   if (path === '-') {
     throw new UsageError(
       '--git reads the old manifests from a revision, so it cannot be used with stdin; pass a file or a directory',
     );
   }
-  requireRevision(revision);
-  const place = fromHere(path);
-  const [object] = lookUp(revision, [place]);
-  if (object?.type === 'blob') return [{ file: gitName(revision, path), read: () => object.content }];
+  if (!revision.contains(resolve(path))) {
+    throw new UsageError(`--git ${name}: ${path} is outside the repository; run diff in the repository that has it`);
+  }
+  const entry = entryAt(revision, path);
+  const [content] = entry === undefined ? [] : revision.read([entry.path]);
+  if (content !== undefined) return [{ file: gitName(name, path), read: () => content }];
+  if (revision.missingSubmoduleAt(resolve(path))) return [{ file: gitName(name, path), problem: MISSING_SUBMODULE }];
 
   const refuse = (what: string): never => {
     throw new UsageError(
-      `${path} ${what} in ${revision}; if the manifests are generated and not committed, ` +
-        `render ${revision} into a separate directory and run diff OLD NEW`,
+      `${path} ${what} in ${name}; if the manifests are generated and not committed, ` +
+        `render ${name} into a separate directory and run diff OLD NEW`,
     );
   };
-  if (object !== undefined) {
-    const manifests = readFolder(revision, place, isManifestName);
+  if (entry?.kind === 'directory') {
+    const manifests = readFolder(revision, fromHere(path), isManifestName);
     return manifests.length > 0 ? manifests : refuse('contains no .yaml, .yml or .json file');
   }
   const { isGlob, base, glob } = picomatch.scan(path);
   if (!isGlob) return refuse('does not exist');
   const matches = picomatch(glob);
-  const matched = readFolder(revision, fromHere(base), (name) => matches(name));
+  const matched = readFolder(revision, fromHere(base), (each) => matches(each));
   return matched.length > 0 ? matched : refuse('matches no file');
 }
 
@@ -48,31 +49,21 @@ export function gitName(revision: string, path: string): string {
 }
 
 /** Whether a path is new since a revision. A path that git ignores is likely rendered output, whose old content is not known. */
-export function isAddedSince(revision: string, path: string): boolean {
-  if (path === '-' || picomatch.scan(path).isGlob) return false;
-  requireRevision(revision);
-  const place = fromHere(path);
-  if (lookUp(revision, [place])[0] !== undefined) return false;
-  return git(['ls-files', '--cached', '--others', '--exclude-standard', '--', place], revision).stdout.length > 0;
+export function isAddedSince(revision: GitRevision, path: string): boolean {
+  const absolute = resolve(path);
+  if (path === '-' || picomatch.scan(path).isGlob || !revision.contains(absolute)) return false;
+  if (entryAt(revision, path) !== undefined || revision.missingSubmoduleAt(absolute)) return false;
+  return revision.repositoryOf(absolute).wouldTrack(absolute);
 }
 
 /** Whether a path was a file at a revision. */
-export function wasFile(revision: string, path: string): boolean {
-  return (
-    spawnSync('git', ['cat-file', '-t', `${revision}:./${fromHere(path)}`], { encoding: 'utf8' }).stdout?.trim() ===
-    'blob'
-  );
+export function wasFile(revision: GitRevision, path: string): boolean {
+  return entryAt(revision, path)?.kind === 'file';
 }
 
-function requireRevision(revision: string): void {
-  if (
-    revision.startsWith('-') ||
-    git(['rev-parse', '--verify', '--quiet', `${revision}^{tree}`], revision).status !== 0
-  ) {
-    throw new UsageError(
-      `--git ${revision}: there is no such revision in this repository; if this is a shallow clone, get the revision with git fetch`,
-    );
-  }
+function entryAt(revision: GitRevision, path: string): GitEntry | undefined {
+  const target = revision.follow(resolve(path));
+  return target === undefined ? undefined : revision.entryAt(target);
 }
 
 function fromHere(path: string): string {
@@ -80,86 +71,47 @@ function fromHere(path: string): string {
 }
 
 /** @param isWanted chooses files by their paths below the folder */
-function readFolder(revision: string, folder: string, isWanted: (name: string) => boolean): Input[] {
-  const [tree] = lookUp(revision, [folder]);
-  if (tree?.type !== 'tree') return [];
-  const wants = (file: string) => isWanted(posix.relative(folder, file));
-  const entries = [...walk(revision, folder, [tree.id])];
-  const files = entries.map(({ path }) => path).filter(wants);
-  const found = lookUp(revision, files).flatMap((object, i): Input[] => {
-    const file = `${revision}:${files[i]}`;
-    if (object === undefined) return [{ file, problem: 'the symbolic link points to no file in that revision' }];
-    return isManifestText(file, object.content) ? [{ file, read: () => object.content }] : [];
+function readFolder(revision: GitRevision, folder: string, isWanted: (name: string) => boolean): Input[] {
+  const top = entryAt(revision, folder);
+  if (top?.kind !== 'directory') return [];
+  const entries = [...walk(revision, '', [top.path])];
+  const nameOf = ({ way }: Found): string => `${revision.name}:${posix.join(folder, way)}`;
+  const files = entries.filter(({ way }) => isWanted(way));
+  const contents = revision.read(files.map(({ target }) => target?.path ?? ''));
+  const found = files.flatMap((each, i): Input[] => {
+    const [file, content] = [nameOf(each), contents[i]];
+    if (content === undefined) return [{ file, problem: 'the symbolic link points to no file in that revision' }];
+    return isManifestText(file, content) ? [{ file, read: () => content }] : [];
   });
   // Report unreadable submodules and links. If they were skipped, their StatefulSets would always count as new.
-  const holdsManifests = (path: string) =>
-    inputs([path]).some(({ file, read }) => read !== undefined && wants(fromHere(file)));
-  const unknown = entries.filter(({ path, isOutside }) => isOutside && !wants(path) && holdsManifests(path));
-  const problem =
-    'it is a submodule, or a symbolic link to a directory that is not committed in this repository, so its old manifests are unknown';
-  return [...found, ...unknown.map(({ path }) => ({ file: `${revision}:${path}`, problem }))];
-}
-
-interface GitTreeEntry {
-  readonly path: string;
-  /** Whether the entry is a submodule or link whose target is not in the revision. */
-  readonly isOutside: boolean;
-}
-
-/**
- * The files below a folder in a revision, following symbolic links.
- *
- * @param trees the id of the folder, then those of the folders whose links led here
- */
-function* walk(revision: string, folder: string, trees: readonly string[]): Generator<GitTreeEntry> {
-  const lines = git(['ls-tree', '-r', '-z', '--full-tree', trees[0]], revision)
-    .stdout.toString()
-    .split('\0')
-    .filter(Boolean);
-  const entries = lines.flatMap((line) => {
-    const name = line.slice(line.indexOf('\t') + 1);
-    return isHidden(name) ? [] : [{ path: posix.join(folder, name), mode: line.split(' ')[0] }];
-  });
-  const links = entries.filter(({ mode }) => INDIRECT.includes(mode)).map(({ path }) => path);
-  const targets = new Map(lookUp(revision, links).map((target, i) => [links[i], target]));
-  for (const { path } of entries) {
-    const target = targets.get(path);
-    if (target?.type !== 'tree') yield { path, isOutside: targets.has(path) && target === undefined };
-    else if (!trees.includes(target.id)) yield* walk(revision, path, [target.id, ...trees]);
-  }
-}
-
-/**
- * The Git object at each path in a revision; undefined for a path that does not exist.
- *
- * @see git-cat-file(1): `<id> SP <type> SP <size> LF <contents> LF` for each
- */
-function lookUp(revision: string, paths: readonly string[]): Array<GitObject | undefined> {
-  if (paths.length === 0) return [];
-  const { stdout } = git(
-    ['cat-file', '--batch', '--follow-symlinks'],
-    revision,
-    paths.map((path) => `${revision}:./${path}\n`).join(''),
-  );
-  let at = 0;
-  return paths.map(() => {
-    const start = stdout.indexOf('\n', at) + 1;
-    // A header such as `dangling 16` is followed by content too, but `… missing` is not.
-    const [, id, type, size] = /^(?:(\w+) )?(\w+) (\d+)\n$/.exec(stdout.toString('latin1', at, start)) ?? [];
-    at = size === undefined ? start : start + Number(size) + 1;
-    return type === 'blob' || type === 'tree' ? { id, type, content: stdout.subarray(start, at - 1) } : undefined;
-  });
-}
-
-export function git(args: readonly string[], revision: string, input?: string): SpawnSyncReturns<Buffer> {
-  const done = spawnSync('git', args, { input, maxBuffer: Infinity, env: process.env });
-  const refuse = (why: string) => new UsageError(`--git ${revision}: ${why}`);
-  if (done.error) {
-    throw refuse(
-      `git cannot be run: ${(done.error as NodeJS.ErrnoException).code === 'ENOENT' ? 'it is not installed' : done.error.message}`,
+  const holdsManifests = (way: string): boolean =>
+    inputs([posix.join(folder, way)]).some(
+      ({ file, read }) => read !== undefined && isWanted(posix.relative(folder, fromHere(file))),
     );
+  const unknown = entries
+    .filter(({ way, target }) => target?.kind !== 'file' && !isWanted(way) && holdsManifests(way))
+    .map((each) => ({ file: nameOf(each), problem: each.target ? MISSING_SUBMODULE : MISSING_DIRECTORY }));
+  return [...found, ...unknown];
+}
+
+/** A file or a missing submodule, with the way to it from a folder. A link that leads nowhere has no target. */
+interface Found {
+  readonly way: string;
+  readonly target?: GitEntry;
+}
+
+/**
+ * The files below a directory in a revision, following symbolic links.
+ *
+ * @param directories the path of the directory, then those of the directories that led here
+ */
+function* walk(revision: GitRevision, way: string, directories: readonly string[]): Generator<Found> {
+  for (const path of revision.pathsIn(directories[0])) {
+    if (isHidden(basename(path))) continue;
+    const entry = revision.entryAt(path)!;
+    const target = entry.kind === 'link' ? entryAt(revision, path) : entry;
+    const below = posix.join(way, basename(path));
+    if (target?.kind !== 'directory') yield { way: below, target };
+    else if (!directories.includes(target.path)) yield* walk(revision, below, [target.path, ...directories]);
   }
-  const said = done.stderr.toString().trim().split('\n')[0];
-  if (done.status === 128 && said !== '') throw refuse(`git failed: ${said}`);
-  return done;
 }

@@ -4,6 +4,7 @@ import picomatch from 'picomatch';
 import type { Sides } from './diff-sides';
 import { ManifestsOnly } from './foreign-files';
 import { gitName, wasFile } from './git-files';
+import type { GitRevision } from './git-revision';
 import type { Builder } from './kustomize/builder';
 import type { DiffSide } from './kustomize/changed-files';
 import { type BuiltSides, buildSides } from './kustomize/diff-builds';
@@ -15,8 +16,6 @@ import { type ProblemOptions, problemsOf } from '../diff/pipeline';
 import { listed } from '../diff/review/concern';
 
 export interface ReadOptions {
-  /** The Git revision that has the old manifests. */
-  readonly revision?: string;
   readonly builder: Builder;
   readonly progress: Progress;
   readonly settings: Settings;
@@ -32,9 +31,12 @@ export interface ReadSides {
 
 /** Reads the old and the new manifests, and builds their kustomizations. */
 export async function readSides(inputs: Sides, options: ReadOptions): Promise<ReadSides> {
-  const { revision, builder, progress, settings } = options;
+  const { builder, progress, settings } = options;
   const { hideValues } = settings;
-  const both = [sideAt(inputs.paths[0], builder, revision), sideAt(inputs.paths[1], builder)] as const;
+  const both = [
+    sideAt(inputs.paths[0], builder, inputs.revision),
+    { ...sideAt(inputs.paths[1], builder), isIgnored: inputs.isIgnored },
+  ] as const;
   const [before, after] = both.map(({ texts }) => texts);
   const [oldFilter, newFilter] = [
     new ManifestsOnly(before, inputs.found),
@@ -77,16 +79,17 @@ export async function readSides(inputs: Sides, options: ReadOptions): Promise<Re
     ...newFilter.notes(oldFilter),
     ...found.flatMap((each) => each.notes),
     ...aboutUnchanged(built),
-    ...aboutIgnoredFiles(both),
+    ...aboutUnseenChanges(both),
+    ...aboutSkippedFiles(inputs.ignored ?? [], after),
   ];
   return { both, built, problems: found.flatMap(({ unusable }) => unusable), notes };
 }
 
-function sideAt(path: string, builder: Builder, revision?: string): DiffSide {
+function sideAt(path: string, builder: Builder, revision?: GitRevision): DiffSide {
   const texts = new Texts();
-  texts.nameFolder(revision === undefined ? path : gitName(revision, path));
+  texts.nameFolder(revision === undefined ? path : gitName(revision.name, path));
   const disk = builder.diskTree([path]);
-  const pathOf = (name: string): string => (revision === undefined ? name : name.slice(`${revision}:`.length));
+  const pathOf = (name: string): string => (revision === undefined ? name : name.slice(`${revision.name}:`.length));
   let root: string | undefined;
   return {
     texts,
@@ -97,7 +100,7 @@ function sideAt(path: string, builder: Builder, revision?: string): DiffSide {
 }
 
 /** The directory that an argument names, or that contains its files. */
-function directoryOf(path: string, revision?: string): string {
+function directoryOf(path: string, revision?: GitRevision): string {
   const stats = statSync(path, { throwIfNoEntry: false });
   const { isGlob, base } = picomatch.scan(path);
   if (isGlob && stats === undefined) return base || '.';
@@ -109,13 +112,28 @@ function hasContent({ texts, tree }: DiffSide): boolean {
   return texts.builds(tree).kustomizations.tops.length > 0 || texts.loaded.length > 0;
 }
 
-function aboutIgnoredFiles([{ tree: old }, { tree: current }]: ReadSides['both']): string[] {
-  if (!(old instanceof GitTree) || old.ignored.size === 0) return [];
-  const files = listed(
-    [...old.ignored].map((path) => current.nameOf(path)),
-    3,
+function aboutUnseenChanges([{ tree: old }, { tree: current }]: ReadSides['both']): string[] {
+  if (!(old instanceof GitTree)) return [];
+  const [ignored, filtered] = [old.ignored, old.revision.touchedFiltered].map((paths) =>
+    listed(
+      [...paths].map((path) => current.nameOf(path)),
+      3,
+    ),
   );
-  return [`Git ignores ${files}, so the current content was used for both versions, and a change in it is not seen`];
+  const effect = 'so the current content was used for both versions, and a change in it is not seen';
+  return [
+    ...(old.ignored.size > 0 ? [`Git ignores ${ignored}, ${effect}`] : []),
+    ...(old.revision.touchedFiltered.size > 0
+      ? [`Git filters ${filtered}, ${effect} until it is staged with git add`]
+      : []),
+  ];
+}
+
+function aboutSkippedFiles(ignored: readonly string[], texts: Texts): string[] {
+  const { kustomizations } = texts.builds();
+  const unused = ignored.filter((file) => kustomizations.reachedAs({ file, text: '' }) === undefined);
+  if (unused.length === 0) return [];
+  return [`skipped, because Git ignores ${unused.length === 1 ? 'it' : 'them'}: ${listed(unused, 3)}`];
 }
 
 function aboutUnchanged({ unchanged }: BuiltSides): string[] {

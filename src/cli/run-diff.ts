@@ -41,7 +41,7 @@ export async function runDiff(args: DiffArguments, out: (text: string) => void):
 
   const progress = new Progress(process.stderr);
   const builder = new Builder(args, progress);
-  const { both, built, problems, notes } = await readSides(inputs, { revision: args.git, builder, progress, settings });
+  const { both, built, problems, notes } = await readSides(inputs, { builder, progress, settings });
   progress.show('comparing');
   const options = { minor, settings, shippedScripts: assetsNamed };
   const compared =

@@ -5,6 +5,7 @@ import { join } from 'path';
 import { ran } from './terminal';
 import { sides } from '../../src/cli/diff-sides';
 import { gitInputs } from '../../src/cli/git-files';
+import { GitRevision } from '../../src/cli/git-revision';
 import { DiffArguments, runDiff } from '../../src/cli/run-diff';
 import { manifest, manifestWithClaim } from '../check/manifests';
 import { sampledTest } from '../sample';
@@ -72,7 +73,9 @@ describe('reading the old manifests with diff --git', () => {
   });
 
   const read = (path: string) =>
-    gitInputs('HEAD', path).map(({ file, problem, read: text }) => `${file} ${problem ?? text!().toString().trim()}`);
+    gitInputs(new GitRevision('HEAD'), path).map(
+      ({ file, problem, read: text }) => `${file} ${problem ?? text!().toString().trim()}`,
+    );
 
   test('reads the manifests of a directory as they were in the revision, and follows symbolic links', () => {
     expect(read('dist/')).toEqual([
@@ -102,7 +105,7 @@ describe('reading the old manifests with diff --git', () => {
     mkdirSync('uncommitted');
     writeFileSync('uncommitted/set.yaml', 'kind: E\n');
     expect(read('staging')).toEqual([
-      'HEAD:staging/db it is a submodule, or a symbolic link to a directory that is not committed in this repository, so its old manifests are unknown',
+      'HEAD:staging/db it is a symbolic link to a directory that is not committed in this repository, so its old manifests are unknown',
     ]);
   });
 
@@ -126,22 +129,26 @@ describe('reading the old manifests with diff --git', () => {
   });
 
   test('fails for a revision or a path that does not exist, and says what to do', () => {
-    expect(() => gitInputs('nope', 'dist')).toThrow(
+    expect(() => gitInputs(new GitRevision('nope'), 'dist')).toThrow(
       '--git nope: there is no such revision in this repository; if this is a shallow clone, get the revision with git fetch',
     );
-    expect(() => gitInputs('--output=x', 'dist')).toThrow('there is no such revision in this repository');
-    expect(() => gitInputs('HEAD', 'build')).toThrow(
+    expect(() => gitInputs(new GitRevision('--output=x'), 'dist')).toThrow(
+      'there is no such revision in this repository',
+    );
+    expect(() => gitInputs(new GitRevision('HEAD'), 'build')).toThrow(
       'build does not exist in HEAD; if the manifests are generated and not committed, render HEAD into a separate directory and run diff OLD NEW',
     );
-    expect(() => gitInputs('HEAD', '-')).toThrow('pass a file or a directory');
-    expect(() => gitInputs('HEAD', '..')).toThrow('git failed: fatal: ');
+    expect(() => gitInputs(new GitRevision('HEAD'), '-')).toThrow('pass a file or a directory');
+    expect(() => gitInputs(new GitRevision('HEAD'), '..')).toThrow('--git HEAD: .. is outside the repository');
   });
 
   test('fails if git is not installed', () => {
     const { PATH } = process.env;
     process.env.PATH = folder;
     try {
-      expect(() => gitInputs('HEAD', 'dist')).toThrow('--git HEAD: git cannot be run: it is not installed');
+      expect(() => gitInputs(new GitRevision('HEAD'), 'dist')).toThrow(
+        '--git HEAD: git cannot be run: it is not installed',
+      );
     } finally {
       process.env.PATH = PATH;
     }

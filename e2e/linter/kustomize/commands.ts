@@ -35,8 +35,8 @@ export function hazardsOf({ json }: Outcome): string[] {
   return stopping.map(({ ruleId, builds }: Json) => `${ruleId} ${builds}`);
 }
 
-export function kustomizeBuild(directory: string): string {
-  return execFileSync(kustomizeBinary(), ['build', directory], {
+export function kustomizeBuild(directory: string, ...options: string[]): string {
+  return execFileSync(kustomizeBinary(), ['build', directory, ...options], {
     encoding: 'utf8',
     maxBuffer: Infinity,
     stdio: 'pipe',

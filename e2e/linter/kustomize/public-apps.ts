@@ -1,10 +1,11 @@
 // The part `kustomize-apps`: on the repositories of the part `precision`, `check` and `diff` must say the same about a
-// directory as about its build.
+// directory as about its build, and the build of our copy must equal that of the original files.
 import { deepStrictEqual, ok } from 'assert';
-import { writeFileSync } from 'fs';
+import { realpathSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import { parseArgs } from 'util';
 import { type Outcome, check, diff, git, kustomizeBuild, putKustomizeOnPath } from './commands';
+import { compareWithOriginals } from './same-builds';
 import { inputRule } from '../../../src/check/engine/input/input-rules';
 import { groupBy } from '../../../src/model/values/collections';
 import type { Json } from '../../../src/model/values/json';
@@ -19,8 +20,14 @@ const COMMITS_OF_ONE = 2;
 const TRIES = 5;
 
 const { values, positionals } = parseArgs({ options: { roots: { type: 'boolean' } }, allowPositionals: true });
-/** What has become of each app, each commit, each root and each kustomization at a root. */
-const tallies = { apps: [] as string[], commits: [] as string[], roots: [] as string[], builds: [] as string[] };
+/** What has become of each app, each commit, each root, each kustomization at a root and each copy. */
+const tallies = {
+  apps: [] as string[],
+  commits: [] as string[],
+  roots: [] as string[],
+  builds: [] as string[],
+  copies: [] as string[],
+};
 
 function checkOut(run: Run, repository: Repository): string {
   const folder = join(run.folder.path, 'repository');
@@ -48,7 +55,8 @@ function switchTo(folder: string, commit: string): void {
 
 function writeBuild(folder: string, directory: string, name: string): string {
   const file = join(folder, '..', name);
-  writeFileSync(file, kustomizeBuild(join(folder, directory)));
+  // This is only called for what we have built, which may have files outside its directory.
+  writeFileSync(file, kustomizeBuild(join(folder, directory), '--load-restrictor=LoadRestrictionsNone'));
   return file;
 }
 
@@ -120,6 +128,15 @@ async function compareDiffs(folder: string, directory: string): Promise<void> {
   }
 }
 
+async function compareCopies(folder: string, directories: readonly string[]): Promise<void> {
+  const results = [...(await compareWithOriginals(directories.map((each) => join(realpathSync(folder), each))))];
+  tallies.copies.push(...results.map(([, likeness]) => likeness));
+  deepStrictEqual(
+    results.filter(([, likeness]) => likeness === 'different'),
+    [],
+  );
+}
+
 async function checkRoot(folder: string): Promise<void> {
   const { code, json } = await check(folder);
   const { builds = [], notBuilt = [] } = json.summary;
@@ -143,6 +160,7 @@ for (const repository of repositoriesOf(SAMPLES)) {
   if (directories.length === 0 && !values.roots) continue;
   slowTest(`the directories of ${repository.name} get the same results as their builds`, async (run) => {
     const folder = checkOut(run, repository);
+    await compareCopies(folder, values.roots ? ['.'] : directories);
     const built = [];
     for (const directory of directories) if (await compareCheck(folder, directory)) built.push(directory);
     if (values.roots) await checkRoot(folder);
@@ -155,7 +173,7 @@ if (positionals.length === 0) {
     for (const [title, outcomes] of Object.entries(tallies)) {
       for (const [outcome, all] of groupBy(outcomes, (each) => each)) console.log(`${title}: ${all.length} ${outcome}`);
     }
-    ok(tallies.apps.includes('the same'));
+    ok(tallies.apps.includes('the same') && tallies.copies.includes('the same'));
     if (tallies.commits.length < COMMITS) {
       console.log('There are too few commits, because these clones lack the history.');
     }

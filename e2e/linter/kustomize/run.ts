@@ -1,6 +1,7 @@
 // The part `kustomize`: `check` and `diff` with the real Kustomize.
 import { declareChecks } from './checks';
 import { putKustomizeOnPath } from './commands';
+import { declareCopies } from './copies';
 import { declareDiffs } from './diffs';
 import { declareIncludedOverlays } from './included';
 import { declareStrangers } from './strangers';
@@ -9,6 +10,7 @@ import { selectTests } from '../../harness/slow-test';
 selectTests(process.argv.slice(2));
 putKustomizeOnPath();
 declareChecks();
+declareCopies();
 declareDiffs();
 declareIncludedOverlays();
 declareStrangers();

@@ -1,9 +1,8 @@
-import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'fs';
-import { availableParallelism, tmpdir } from 'os';
-import { isAbsolute, join, relative, sep } from 'path';
+import { availableParallelism } from 'os';
 import { type BuildableTree, DiskTree } from './disk-tree';
 import { type BuildArguments, DEFAULT_BUILD_SECONDS } from './options';
 import { type Limits, type Program, findProgram, runBuild } from './program';
+import { TemporaryCopies } from './temporary-copies';
 import type { Outcome } from '../../check/engine/kustomize/builds';
 import { failureOf } from '../../check/engine/kustomize/failure';
 import { type Kustomization, isComponent } from '../../check/engine/kustomize/kustomization';
@@ -14,8 +13,6 @@ import {
   TURNED_OFF,
   hindranceIn,
 } from '../../check/engine/kustomize/not-built';
-import { isWithin } from '../../io/files';
-import { list } from '../../model/values/json';
 import { attempt } from '../attempt';
 import { leavingNoProgram } from '../child-programs';
 import { requireMemory } from '../memory';
@@ -40,8 +37,6 @@ export interface Job {
 export class Builder {
   private readonly limits: Limits;
   private readonly outputs: string[] = [];
-  private temporary?: string;
-  private wrappers = 0;
 
   /** @throws UsageError if the options are invalid */
   constructor(
@@ -69,19 +64,20 @@ export class Builder {
   async build(jobs: readonly Job[]): Promise<Outcome[]> {
     if (jobs.length === 0) return [];
     const program = findProgram();
+    const copies = new TemporaryCopies(this.limits.allowsExternal);
     const outcomes: Outcome[] = [];
     // All workers take their jobs from the one iterator.
     const queue = jobs.entries();
     const work = async (): Promise<void> => {
       for (const [index, job] of queue) {
         this.progress?.show(`building ${index + 1} of ${jobs.length}: ${job.top.folder}`);
-        outcomes[index] = this.hindranceOf(job.top) ?? (program ? await this.run(program, job) : NO_PROGRAM);
+        outcomes[index] = this.hindranceOf(job.top) ?? (program ? await this.run(program, job, copies) : NO_PROGRAM);
       }
     };
     const workers = Math.min(availableParallelism(), MOST_AT_ONCE);
     await leavingNoProgram(
       () => Promise.all(Array.from({ length: workers }, work)),
-      () => this.removeTemporaryFiles(),
+      () => copies.remove(),
     );
     requireMemory(this.outputs);
     return outcomes;
@@ -99,14 +95,14 @@ export class Builder {
     return this.args.build === false ? TURNED_OFF : hindranceIn(top, this.limits.allowsExternal);
   }
 
-  private async run(program: Program, { top, tree }: Job): Promise<Outcome> {
-    const { value: prepared, problem } = attempt(() => this.wrap(top, tree.directoryOf(top, this.temporaryFolder())));
+  private async run(program: Program, { top, tree }: Job, copies: TemporaryCopies): Promise<Outcome> {
+    const { value: prepared, problem } = attempt(() => copies.prepare(top, tree));
     if (prepared === undefined) return { cause: 'failed', reason: `temporary files cannot be written (${problem})` };
     const run = await runBuild(program, prepared.directory, this.limits);
     switch (run.end) {
       case 'done':
         this.outputs.push(run.output);
-        return { text: run.output, originPrefix: prepared.originPrefix };
+        return { text: run.output, sourceOf: prepared.sourceOf };
       case 'failed':
         return failureOf(top, run.message);
       case 'too-slow':
@@ -114,33 +110,5 @@ export class Builder {
       case 'too-large':
         return { cause: run.end, reason: `the build prints more than ${LARGEST_OUTPUT / MIB} MiB` };
     }
-  }
-
-  /** Writes a kustomization that includes the directory, and makes Kustomize say which file each object comes from. */
-  private wrap(top: Kustomization, directory: string): { readonly directory: string; readonly originPrefix: string } {
-    const wrapper = join(this.temporaryFolder(), `wrapper-${this.wrappers++}`);
-    const way = relative(wrapper, directory).split(sep).join('/');
-    // Kustomize refuses another drive, a directory above the wrapper, and two dots within a name.
-    const isRefused = isAbsolute(way) || isWithin(directory, wrapper) || /[^/]\.\.|\.\.[^/]/.test(way);
-    if (isRefused) return { directory, originPrefix: '.' };
-    // These two fields only count in the outermost kustomization.
-    const { sortOptions, buildMetadata } = top.value;
-    const content = {
-      resources: [way],
-      sortOptions,
-      buildMetadata: [...new Set(['originAnnotations', ...list(buildMetadata)])],
-    };
-    mkdirSync(wrapper);
-    writeFileSync(join(wrapper, 'kustomization.yaml'), JSON.stringify(content));
-    return { directory: wrapper, originPrefix: way };
-  }
-
-  private temporaryFolder(): string {
-    return (this.temporary ??= realpathSync.native(mkdtempSync(join(tmpdir(), 'cdk8s-stateful-'))));
-  }
-
-  private removeTemporaryFiles(): void {
-    if (this.temporary !== undefined) rmSync(this.temporary, { recursive: true, force: true });
-    this.temporary = undefined;
   }
 }

@@ -1,6 +1,7 @@
 // Finds the files of a kustomization, a chart or an encrypted file that differ between the two sides of a comparison.
 import { relative } from 'path';
 import type { BuildableTree } from './disk-tree';
+import { GitTree } from './git-tree';
 import type { Texts } from '../../check/engine';
 import type { UnrenderedFile } from '../../check/engine/input/unrendered-files';
 import { valuesOf } from '../../check/engine/kustomize/documents';
@@ -16,6 +17,8 @@ export interface DiffSide {
   pathOf(name: string): string;
   /** Turns the name of a directory into one that is the same on both sides. */
   keyOf(name: string): string;
+  /** Whether a file only counts if a build uses it, because Git ignores it. */
+  readonly isIgnored?: (path: string) => boolean;
 }
 
 export type Both<T> = readonly [old: T, next: T];
@@ -35,12 +38,12 @@ export function changedFilesOf(
   sides: Both<DiffSide>,
   partsOf: PartsOf,
 ): FileChange[] {
-  const [old, next] = sides.map(({ tree }, i) => filesOf(versions[i], tree, partsOf));
+  const [old, next] = sides.map((side, i) => filesOf(versions[i], side, partsOf));
   return changesBetween([old, next], sides);
 }
 
 /** The files of a build, by their paths from its directory. Helm and plugins may read any file beside their settings. */
-function filesOf(top: Kustomization | undefined, tree: BuildableTree, partsOf: PartsOf): Map<string, InputFile> {
+function filesOf(top: Kustomization | undefined, side: DiffSide, partsOf: PartsOf): Map<string, InputFile> {
   if (top === undefined) return new Map();
   const parts = partsOf(top);
   const opaque = parts.filter(({ obstacles }) => obstacles.some(({ cause }) => cause === 'helm' || cause === 'plugin'));
@@ -50,7 +53,7 @@ function filesOf(top: Kustomization | undefined, tree: BuildableTree, partsOf: P
       file === undefined ? [] : [{ path: path!, isYaml: role !== 'data' && role !== 'secret' }],
     );
   const files = [
-    ...opaque.flatMap(({ path }) => tree.filesBelow(path)).map((path) => ({ path })),
+    ...opaque.flatMap(({ path }) => filesBelow(path, side)).map((path) => ({ path })),
     // A file that is also data keeps its comments.
     ...linked.sort((a, b) => Number(b.isYaml) - Number(a.isYaml)),
   ];
@@ -72,9 +75,9 @@ function changesBetween(
     if (to === undefined) return [{ file: before.pathOf(before.tree.nameOf(from!.path)), change: 'removed' }];
     const file = after.tree.nameOf(to.path);
     if (from === undefined) return [{ file, change: 'added' }];
-    return hasSameContent(before.tree.bytes(from.path), after.tree.bytes(to.path), to)
-      ? []
-      : [{ file, change: 'changed' }];
+    const isUnchanged = hasSameContent(before.tree.bytes(from.path), after.tree.bytes(to.path), to);
+    const isHidden = before.tree instanceof GitTree && before.tree.revision.changedFiltered.has(from.path);
+    return isUnchanged && !isHidden ? [] : [{ file, change: 'changed' }];
   });
 }
 
@@ -102,14 +105,29 @@ export function changesOfSkippedFiles(sides: Both<DiffSide>): UnrenderedChange[]
     const [from, to] = [old.get(key), next.get(key)];
     const name = to?.path ?? sides[0].pathOf(from!.path);
     const kind = (to ?? from)!.kind === 'chart' ? 'Chart' : 'Encrypted file';
-    const files = [filesOfSkipped(from, sides[0].tree), filesOfSkipped(to, sides[1].tree)] as const;
+    const files = [filesOfSkipped(from, sides[0]), filesOfSkipped(to, sides[1])] as const;
     return changesBetween(files, sides).map((change): UnrenderedChange => ({ kind, name, ...change }));
   });
 }
 
-function filesOfSkipped(skipped: UnrenderedFile | undefined, tree: BuildableTree): Map<string, InputFile> {
-  const top = skipped && tree.locate(skipped.path);
+function filesOfSkipped(skipped: UnrenderedFile | undefined, side: DiffSide): Map<string, InputFile> {
+  const top = skipped && side.tree.locate(skipped.path);
   if (top === undefined) return new Map();
-  const paths = skipped!.kind === 'chart' ? tree.filesBelow(top) : [top];
+  const paths = skipped!.kind === 'chart' ? filesBelow(top, side) : [top];
   return new Map(paths.map((path) => [relative(top, path), { path }]));
+}
+
+/** The changed files and submodules whose old content cannot be read from Git. Call this after all files have been read. */
+export function unreadableChanges([{ tree: old }, { tree: current }]: Both<DiffSide>): UnrenderedChange[] {
+  if (!(old instanceof GitTree)) return [];
+  const changesOf = (kind: UnrenderedChange['kind'], paths: ReadonlySet<string>): UnrenderedChange[] =>
+    [...paths].map((path) => current.nameOf(path)).map((name) => ({ kind, name, file: name, change: 'changed' }));
+  return [
+    ...changesOf('Filtered file', old.revision.changedFiltered),
+    ...changesOf('Submodule', old.changedSubmodules),
+  ];
+}
+
+function filesBelow(directory: string, { tree, isIgnored }: DiffSide): string[] {
+  return tree.filesBelow(directory).filter((path) => !isIgnored?.(path));
 }

@@ -7,6 +7,7 @@ import {
   changedFilesOf,
   changesOfSkippedFiles,
   leadAlike,
+  unreadableChanges,
 } from './changed-files';
 import type { Outcome } from '../../check/engine/kustomize/builds';
 import { type Kustomization, isComponent, linksFrom, reachedFrom } from '../../check/engine/kustomize/kustomization';
@@ -69,7 +70,10 @@ export async function buildSides(sides: Both<DiffSide>, builder: Builder, settle
   );
   return {
     notBuilt: [...hindered.values()],
-    unrendered: uniqueBy([...ofKustomizations, ...changesOfSkippedFiles(sides)], ({ file }) => file),
+    unrendered: uniqueBy(
+      [...ofKustomizations, ...changesOfSkippedFiles(sides), ...unreadableChanges(sides)],
+      ({ file }) => file,
+    ),
     unchanged: unchanged.length - neighbours.length,
     included,
   };

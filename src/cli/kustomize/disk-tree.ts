@@ -1,8 +1,7 @@
-import { readFileSync, readdirSync, realpathSync, statSync } from 'fs';
-import { join, relative, resolve } from 'path';
+import { existsSync, readFileSync, readdirSync, realpathSync, statSync } from 'fs';
+import { dirname, join, relative, resolve } from 'path';
 import { decode } from '../../check/engine';
-import type { FileTree, TreeEntry } from '../../check/engine/kustomize/file-tree';
-import type { Kustomization } from '../../check/engine/kustomize/kustomization';
+import type { FileTree, Resolved } from '../../check/engine/kustomize/file-tree';
 import { isWithin } from '../../io/files';
 import { repositoryOf } from '../../io/project-path';
 import type { InputProblem } from '../../model/yaml/input-problem';
@@ -14,8 +13,6 @@ export interface BuildableTree extends FileTree {
   bytes(path: string): Buffer | undefined;
   /** The files below a directory, without following symbolic links. */
   filesBelow(directory: string): string[];
-  /** The directory to give to Kustomize. Files that are not on disk are first written into the temporary directory. */
-  directoryOf(top: Kustomization, temporary: string): string;
 }
 
 /** The files on disk. Their paths are absolute. */
@@ -29,13 +26,16 @@ export class DiskTree implements BuildableTree {
     return attempt(() => realpathSync.native(name)).value;
   }
 
-  resolve(directory: string, written: string): TreeEntry | 'outside' | undefined {
+  resolve(directory: string, written: string, isData = false): Resolved {
     const joined = resolve(directory, written);
     const path = this.locate(joined);
     if (this.isOutside(path ?? joined)) return 'outside';
-    const stats = path === undefined ? undefined : attempt(() => statSync(path)).value;
+    if (path === undefined) return isInEmptySubmodule(joined) ? 'submodule' : undefined;
+    const stats = attempt(() => statSync(path)).value;
+    if (stats?.isDirectory()) return { path, isDirectory: true };
     // Reading a pipe or a device may never end.
-    return stats?.isFile() || stats?.isDirectory() ? { path: path!, isDirectory: stats.isDirectory() } : undefined;
+    if (!stats?.isFile()) return undefined;
+    return isWithin(directory, path) || this.mayBeShared(path, isData) ? { path, isDirectory: false } : 'outside';
   }
 
   read(path: string): string | InputProblem {
@@ -59,17 +59,37 @@ export class DiskTree implements BuildableTree {
     });
   }
 
-  directoryOf({ path }: Kustomization): string {
-    return path;
+  private isOutside(path: string): boolean {
+    return this.roots.length > 0 && !this.roots.some((root) => isReadableIn(root, path));
   }
 
-  /** Git's own directory counts as outside, because it may hold the token of a CI job. */
-  isOutside(path: string): boolean {
-    const roots = (this.known ??= rootsOf(this.limitedTo));
-    const isIn = (root: string): boolean =>
-      isWithin(root, path) && !/(^|[\\/])\.git([\\/]|$)/i.test(relative(root, path));
-    return roots.length > 0 && !roots.some(isIn);
+  /**
+   * Whether a kustomization may use a file outside its own directory. Without a repository, the file must be in a directory
+   * of the input. Manifests and patches may also be in the working directory, but a generator could print any file there.
+   */
+  private mayBeShared(path: string, isData: boolean): boolean {
+    if (this.limitedTo.length === 0 || this.roots.length > 0) return true;
+    const places = isData ? this.limitedTo : [...this.limitedTo, '.'];
+    return places.flatMap((place) => this.locate(place) ?? []).some((place) => isReadableIn(place, path));
   }
+
+  private get roots(): readonly string[] {
+    return (this.known ??= rootsOf(this.limitedTo));
+  }
+}
+
+/** Git's own directory does not count, because it may hold the token of a CI job. */
+function isReadableIn(root: string, path: string): boolean {
+  return isWithin(root, path) && !/(^|[\\/])\.git([\\/]|$)/i.test(relative(root, path));
+}
+
+/** Git leaves an empty directory for a submodule that is not checked out, and tracks no other empty directories. */
+function isInEmptySubmodule(missing: string): boolean {
+  let directory = dirname(missing);
+  while (!existsSync(directory) && dirname(directory) !== directory) directory = dirname(directory);
+  if (attempt(() => readdirSync(directory)).value?.length !== 0) return false;
+  const repository = repositoryOf(directory);
+  return repository !== undefined && existsSync(join(repository, '.gitmodules'));
 }
 
 export function textOf(bytes: Buffer | undefined): string | InputProblem {

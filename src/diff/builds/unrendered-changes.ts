@@ -2,10 +2,10 @@ import type { ComparedTexts } from '../engine/compared-texts';
 import { describedField } from '../engine/field';
 import type { ReportEntry } from '../reports/entry';
 
-/** A changed file whose effect is not known, because its kustomization, chart or encryption was not rendered. */
+/** A changed file whose effect is not known, because its kustomization, chart or encryption was not rendered, or its old content cannot be read. */
 export interface UnrenderedChange {
-  readonly kind: 'Kustomization' | 'Chart' | 'Encrypted file';
-  /** The directory of the kustomization or the chart, or the encrypted file. */
+  readonly kind: 'Kustomization' | 'Chart' | 'Encrypted file' | 'Filtered file' | 'Submodule';
+  /** The directory of the kustomization, the chart or the submodule, or else the file itself. */
   readonly name: string;
   readonly file: string;
   readonly change: 'added' | 'changed' | 'removed';
@@ -15,6 +15,8 @@ const RISKS: Readonly<Record<UnrenderedChange['kind'], string>> = {
   'Kustomization': 'the kustomization was not built',
   'Chart': 'diff does not render charts',
   'Encrypted file': 'diff does not decrypt files',
+  'Filtered file': 'diff does not run the Git filter that would restore the old content',
+  'Submodule': 'the old commit of the submodule is not available',
 };
 
 /** Adds the changed files to the changes to review. They are only named, so that no value needs to be hidden. */

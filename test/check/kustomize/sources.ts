@@ -2,6 +2,8 @@ import { stringify } from 'yaml';
 import { Check, DEFAULT_SETTINGS, type Settings, type Texts } from '../../../src/check/engine';
 import type { CheckResult } from '../../../src/check/engine/check-result';
 import { valuesOf } from '../../../src/check/engine/kustomize/documents';
+import { normal } from '../../../src/check/engine/kustomize/file-tree';
+import { linksFrom } from '../../../src/check/engine/kustomize/kustomization';
 import { manifest } from '../manifests';
 
 export type Files = Record<string, string>;
@@ -41,7 +43,9 @@ export function fill(texts: Texts, files: Files, outputs: Files = {}): Texts {
   for (const [file, text] of Object.entries(files)) texts.add({ file, text, origin: 'directory' });
   const builds = texts.builds();
   for (const top of builds.kustomizations.tops) {
-    if (top.folder in outputs) builds.record(top, { text: outputs[top.folder], originPrefix: '.' });
+    const sourceOf = (origin: string) =>
+      linksFrom(top).find(({ path }) => path === normal(`${top.path}/${origin}`))?.file;
+    if (top.folder in outputs) builds.record(top, { text: outputs[top.folder], sourceOf });
   }
   return texts;
 }

@@ -74,10 +74,6 @@ export class Builds implements BuildSources {
     return [...problems];
   }
 
-  fileAt(top: Kustomization, relative: string): Source | undefined {
-    return this.kustomizations.fileAt(top, relative);
-  }
-
   objectsIn(file: Source): readonly LoadedObject[] {
     return this.isEncrypted(file.file) ? [] : this.contentOf(file).objects;
   }

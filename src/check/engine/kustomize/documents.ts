@@ -2,8 +2,14 @@ import { type Json, isMap, list, text } from '../../../model/values/json';
 import { documents } from '../../../model/yaml/documents';
 import { Unreadable } from '../../../model/yaml/input-problem';
 import { readDocument } from '../../../model/yaml/read-document';
+import { isPlain, isScalar, scalarText, tagOf, yamlEvents } from '../../../model/yaml/yaml-events';
 
 const MERGE_TAG = /!!merge|:merge>/;
+const OLD_BOOLEAN = /^(y|yes|on|n|no|off)$/i;
+const LONG_INTEGER = /^[1-9]\d{15,19}$/;
+const DATE = /^\d{4}-\d\d-\d\d$/;
+/** JSON allows these characters in a string, but YAML refuses them or takes them for line breaks. */
+const NOT_FOR_YAML = /[\u007f-\u009f\u2028\u2029\ufeff\ufffe\uffff]/g;
 
 /** The values of all documents in a text; undefined unless all of it can be read. */
 export function valuesOf(written: string): Json[] | undefined {
@@ -21,11 +27,55 @@ export function valuesOf(written: string): Json[] | undefined {
   return values;
 }
 
+/** The values in a kustomization file or in the configuration of plugins; undefined if Kustomize may read others. */
+export function settingsIn(written: string): Json[] | undefined {
+  const values = valuesOf(written);
+  if (values === undefined || hasEncodedTag(written)) return undefined;
+  // Kustomize converts its settings to YAML and back, which may turn an ordinary key into a merge key.
+  return JSON.stringify(values).includes('"<<":') ? undefined : values;
+}
+
 /** The configurations of generators or transformers in a text; undefined if Kustomize may read it differently. */
 export function pluginsIn(written: string): Json[] | undefined {
-  const values = valuesOf(written);
+  const values = settingsIn(written);
   if (values === undefined || !values.every(isMap) || hasAmbiguousKeys(written)) return undefined;
-  return values.flatMap(withListItems);
+  return [...documents(written)]
+    .flatMap(({ text: document }) => valuesOf(withStringsQuoted(document)) ?? [])
+    .flatMap(withListItems);
+}
+
+/** A line of JSON, which has the same value for every YAML parser, since it has no tags, anchors or unquoted strings. */
+export function jsonForYaml(value: Json): string {
+  const escaped = (letter: string): string => `\\u${letter.charCodeAt(0).toString(16).padStart(4, '0')}`;
+  return `${JSON.stringify(value).replace(NOT_FOR_YAML, escaped)}\n`;
+}
+
+/** Kustomize decodes a tag such as `!!bin%61ry`, and our reader does not. */
+function hasEncodedTag(written: string): boolean {
+  if (!written.includes('!') || !written.includes('%')) return false;
+  return [...documents(written)].some((chunk) => {
+    const { events, text: read } = yamlEvents(chunk.text);
+    return events.some((event) => tagOf(read, event).includes('%'));
+  });
+}
+
+/** Kustomize reads the configuration of a plugin with another parser than kubectl. This quotes what that one reads differently. */
+function withStringsQuoted(document: string): string {
+  const { events, text: read } = yamlEvents(document);
+  let [quoted, from] = ['', 0];
+  for (const event of events.filter(isScalar).filter(isPlain)) {
+    const string = stringInPlugin(scalarText(read, event));
+    if (string === undefined) continue;
+    quoted += `${document.slice(from, event.valueStart)}"${string}"`;
+    from = event.valueEnd;
+  }
+  return quoted + document.slice(from);
+}
+
+/** A long integer would lose digits as a number, and only fits a field that takes a string. */
+function stringInPlugin(plain: string): string | undefined {
+  if (DATE.test(plain)) return `${plain}T00:00:00Z`;
+  return OLD_BOOLEAN.test(plain) || LONG_INTEGER.test(plain) ? plain : undefined;
 }
 
 function withListItems(value: Json): Json[] {

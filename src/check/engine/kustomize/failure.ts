@@ -5,12 +5,15 @@ import type { Hindrance } from './not-built';
 import { acceptsDirectory } from './references';
 import { decryptionOf } from '../input/unrendered-files';
 
+/** What an old program says about the kustomization that we put around each build. It reads that one first. */
+const TOO_OLD =
+  /^error: (?:invalid Kustomization: )?(?:error unmarshaling JSON: while decoding JSON: )?json: unknown field "(?:buildMetadata|sortOptions)"/i;
+
 /** The first pattern that matches counts. A message also has the failed attempts that came before its real cause. */
 const KNOWN_FAILURES: ReadonlyArray<readonly [RegExp, string]> = [
   [/cycle detected/, 'a kustomization includes itself, or a directory above its own'],
   [/already registered id|ID conflict|behavior must be merge or replace/, 'two objects have the same kind and name'],
   [/security; file/, 'a kustomization refers to a file outside its own directory'],
-  [/Found multiple kustomization files/, 'a directory has several kustomization files'],
   [/kustomization\.yaml is empty/, 'a kustomization is empty'],
   [/invalid Kustomization|Failed to read kustomization file/, 'a kustomization has an unknown field or a wrong value'],
   [/expected kind (?:!= )?'Component'/, 'a component is listed under resources, or a kustomization under components'],
@@ -35,6 +38,7 @@ const KNOWN_FAILURES: ReadonlyArray<readonly [RegExp, string]> = [
 
 /** Says why Kustomize has failed, without quoting it. */
 export function failureOf(top: Kustomization, message: string): Hindrance {
+  if (TOO_OLD.test(message)) return { cause: 'old-program', reason: 'the kustomize or kubectl on the PATH is too old' };
   const encrypted = resourceFilesOf(top).find(({ text }) => decryptionOf(text) !== undefined);
   if (encrypted !== undefined) return { cause: 'encrypted', reason: `${encrypted.file} is encrypted` };
   const known = missingEntryIn(top) ?? KNOWN_FAILURES.find(([pattern]) => pattern.test(message))?.[1];

@@ -7,16 +7,19 @@ export interface TreeEntry {
   readonly isDirectory: boolean;
 }
 
+/** What a path leads to. It is `outside` if it must not be read, and `submodule` if it is in one that is not available. */
+export type Resolved = TreeEntry | 'outside' | 'submodule' | undefined;
+
 /** The files that kustomizations can refer to: those on disk, those of a Git revision, or only the given sources. */
 export interface FileTree {
   /** The path of a file or directory of the input. */
   locate(name: string): string | undefined;
   /**
-   * Follows a path that is written in a directory. Returns `outside` if it leaves the repository.
+   * Follows a path that is written in a directory.
    *
    * @param isData whether the file is the input of a generator, which is often not committed
    */
-  resolve(directory: string, written: string, isData?: boolean): TreeEntry | 'outside' | undefined;
+  resolve(directory: string, written: string, isData?: boolean): Resolved;
   read(path: string): string | InputProblem;
   /** The name that reports use for a file that is not in the input. */
   nameOf(path: string): string;

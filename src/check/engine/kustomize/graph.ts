@@ -1,5 +1,5 @@
 import { AppliedFolders } from './applied-folders';
-import { pluginsIn, valuesOf } from './documents';
+import { pluginsIn, settingsIn, valuesOf } from './documents';
 import { type FileTree, type TreeEntry, folderOf, foldersAbove, normal } from './file-tree';
 import {
   FILE_NAMES,
@@ -15,9 +15,10 @@ import {
   acceptsDirectory,
   isAddress,
   mayChangePaths,
-  referencesOf,
-  referencesOfPlugin,
+  referencesIn,
   usesHelm,
+  withPluginReferences,
+  withReferences,
 } from './references';
 import { type Json, isMap, map } from '../../../model/values/json';
 import type { LoadedObject } from '../input/load';
@@ -33,6 +34,7 @@ export class Kustomizations {
   private readonly applied: AppliedFolders;
   private readonly byPath = new Map<string, Kustomization>();
   private readonly files = new Map<string, Source>();
+  private readonly filesByDirectory = new Map<string, Array<TreeEntry | 'outside'>>();
   /** The names of the input's files, by their paths in the tree. */
   private readonly names = new Map<string, string>();
   private readonly paths = new Map<string, string>();
@@ -92,12 +94,6 @@ export class Kustomizations {
     return this.files.get(this.paths.get(file) ?? this.tree.locate(file) ?? '');
   }
 
-  /** The file at a path that is relative to a kustomization, if a kustomization refers to it. */
-  fileAt({ path }: Kustomization, relative: string): Source | undefined {
-    const entry = this.tree.resolve(path, relative);
-    return typeof entry === 'object' ? this.files.get(entry.path) : undefined;
-  }
-
   /** The directories of all kustomizations, as reports name them. */
   get folders(): Set<string> {
     return new Set([...this.byPath.values()].map(({ folder }) => folder));
@@ -108,26 +104,27 @@ export class Kustomizations {
     if (path === undefined) return undefined;
     const file = this.paths.get(source.file) ?? source.file;
     this.files.set(file, this.files.get(file) ?? source);
-    const kustomization = this.byPath.get(path) ?? this.add(path, file);
-    // A symbolic link in the input may lead to a directory anywhere on the machine.
-    if (this.tree.resolve(path, '.') === 'outside') {
+    const kustomization = this.byPath.get(path) ?? this.add(path, file, folderOf(source.file));
+    // A symbolic link in the input may lead anywhere on the machine.
+    if (this.tree.resolve(path, '.') === 'outside' || this.filesIn(path).includes('outside')) {
       kustomization.obstacles.push({ cause: 'outside', file: source.file });
     }
     return kustomization;
   }
 
-  private add(path: string, file: string): Kustomization {
+  private add(path: string, file: string, folder: string): Kustomization {
     const source = this.fileWith(file);
-    const values = valuesOf(source.text);
+    const values = settingsIn(source.text);
     const kustomization: Kustomization = {
       path,
-      folder: folderOf(source.file),
+      folder,
       source,
-      value: map(values?.[0]),
+      value: map((values ?? valuesOf(source.text))?.[0]),
       links: [{ role: 'settings', written: '', path: file, file: source }],
       plugins: [],
       obstacles: values === undefined || !isMap(values[0] ?? {}) ? [{ cause: 'unknown-files', file: source.file }] : [],
     };
+    if (this.filesIn(path).length > 1) kustomization.obstacles.push({ cause: 'several-files', file: folder });
     this.byPath.set(path, kustomization);
     return kustomization;
   }
@@ -135,7 +132,7 @@ export class Kustomizations {
   private followReferences(owner: Kustomization): void {
     const { value, source, obstacles } = owner;
     if (usesHelm(value)) obstacles.push({ cause: 'helm', file: source.file });
-    for (const reference of referencesOf(value)) {
+    for (const reference of referencesIn(value, withReferences)) {
       const inline = reference.role === 'plugin' ? pluginsIn(reference.written) : undefined;
       if (inline !== undefined) owner.plugins.push(...inline);
       else this.follow(owner, reference);
@@ -161,7 +158,7 @@ export class Kustomizations {
       const { file } = owner.source;
       if (plugin.apiVersion !== 'builtin') owner.obstacles.push({ cause: 'plugin', file });
       else if (plugin.kind === 'HelmChartInflationGenerator') owner.obstacles.push({ cause: 'helm', file });
-      else for (const reference of referencesOfPlugin(plugin)) this.follow(owner, reference);
+      else for (const reference of referencesIn(plugin, withPluginReferences)) this.follow(owner, reference);
     }
   }
 
@@ -171,22 +168,36 @@ export class Kustomizations {
     else owner.links.push({ ...reference, ...target });
   }
 
-  private targetOf(directory: string, { role, written }: Reference): Partial<Link> | 'outside' {
+  private targetOf(directory: string, { role, written }: Reference): Partial<Link> | 'outside' | 'submodule' {
     const entry = this.tree.resolve(directory, written, role === 'data' || role === 'secret');
-    if (entry === undefined || entry === 'outside') return entry ?? {};
+    if (typeof entry !== 'object') return entry ?? {};
     const { path, isDirectory } = entry;
     if (!isDirectory) return { path, file: this.fileWith(path) };
-    if (!acceptsDirectory(role)) return {};
+    // Kustomize refuses the absolute path of a directory.
+    if (!acceptsDirectory(role) || written.startsWith('/')) return {};
     if (this.byPath.has(path)) return { path, kustomization: this.byPath.get(path) };
-    const candidates = FILE_NAMES.map((name) => this.tree.resolve(path, name));
-    if (candidates.includes('outside')) return 'outside';
-    const file = candidates.find((each): each is TreeEntry => typeof each === 'object' && !each.isDirectory);
-    if (file === undefined) return {};
-    const kustomization = this.add(path, file.path);
+    const [file] = this.filesIn(path);
+    if (file === undefined || file === 'outside') return file ?? {};
+    // The kustomization file may be a symbolic link into another directory.
+    const isHere = folderOf(file.path) === normal(path);
+    const folder = isHere ? folderOf(this.fileWith(file.path).file) : normal(this.tree.nameOf(path));
+    const kustomization = this.add(path, file.path, folder);
     if (!this.isText(kustomization.source)) {
       kustomization.obstacles.push({ cause: 'unknown-files', file: kustomization.source.file });
     }
     return { path, kustomization };
+  }
+
+  /** The kustomization files in a directory. */
+  private filesIn(directory: string): Array<TreeEntry | 'outside'> {
+    if (!this.filesByDirectory.has(directory)) {
+      const entries = FILE_NAMES.map((name) => this.tree.resolve(directory, name));
+      const files = entries.filter((each): each is TreeEntry | 'outside' =>
+        typeof each === 'object' ? !each.isDirectory : each === 'outside',
+      );
+      this.filesByDirectory.set(directory, files);
+    }
+    return this.filesByDirectory.get(directory)!;
   }
 
   /** A file is read when its text is first needed, because that of a generator may be large or binary. */

@@ -32,9 +32,9 @@ export interface Link extends Reference {
 
 /** Something in a kustomization that keeps us from running Kustomize. */
 export interface Obstacle extends Partial<Reference> {
-  /** `unknown-files` means that we cannot tell what Kustomize would load. */
-  readonly cause: 'address' | 'outside' | 'unknown-files' | 'plugin' | 'helm';
-  /** The file in which it is written. */
+  /** With `unknown-files`, we cannot tell what Kustomize would load. `several-files` means several kustomization files. */
+  readonly cause: 'address' | 'outside' | 'unknown-files' | 'several-files' | 'submodule' | 'plugin' | 'helm';
+  /** The file in which it is written, or the directory that has several files. */
   readonly file: string;
 }
 

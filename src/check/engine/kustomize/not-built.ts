@@ -5,10 +5,11 @@ import { CHECK_STDIN } from '../input/input-rules';
 export const KUSTOMIZED = 'input-kustomization';
 
 export type Cause =
-  | Obstacle['cause']
+  | Exclude<Obstacle['cause'], 'several-files'>
   | 'component'
   | 'turned-off'
   | 'no-program'
+  | 'old-program'
   | 'failed'
   | 'failed-before'
   | 'encrypted'
@@ -34,7 +35,7 @@ export const COMPONENT: Hindrance = {
 };
 
 /** The obstacles that `--allow-external` removes. */
-const EXTERNAL: readonly Cause[] = ['address', 'outside', 'unknown-files'];
+const EXTERNAL: ReadonlyArray<Obstacle['cause']> = ['address', 'outside', 'unknown-files'];
 
 /** The reason not to run Kustomize for a kustomization; undefined if there is none. */
 export function hindranceIn(top: Kustomization, allowsExternal: boolean): Hindrance | undefined {
@@ -42,7 +43,8 @@ export function hindranceIn(top: Kustomization, allowsExternal: boolean): Hindra
   // An obstacle that the option cannot remove comes first, so that nobody sets the option in vain.
   const obstacle =
     obstacles.find(({ cause }) => !EXTERNAL.includes(cause)) ?? (allowsExternal ? undefined : obstacles[0]);
-  return obstacle && { cause: obstacle.cause, reason: reasonFor(obstacle) };
+  if (obstacle === undefined) return undefined;
+  return { cause: obstacle.cause === 'several-files' ? 'failed' : obstacle.cause, reason: reasonFor(obstacle) };
 }
 
 function reasonFor({ cause, file, written }: Obstacle): string {
@@ -53,6 +55,10 @@ function reasonFor({ cause, file, written }: Obstacle): string {
       return `${file} leads to a path outside the repository`;
     case 'unknown-files':
       return `it is not certain which files or addresses Kustomize would load for ${file}`;
+    case 'several-files':
+      return `the build fails, because the directory ${file} has several kustomization files`;
+    case 'submodule':
+      return `${file} refers to a Git submodule whose commit is not available`;
     case 'plugin':
       return `${file} needs a plugin, and plugins are never run`;
     case 'helm':
@@ -82,6 +88,10 @@ export function wayOut(cause: Cause, directory: string): string {
       return 'also pass the directory of a kustomization that includes it';
     case 'no-program':
       return 'install kustomize or kubectl';
+    case 'old-program':
+      return 'install kustomize 5 or later';
+    case 'submodule':
+      return 'run git submodule update --init --recursive, and if the submodule is a shallow clone, fetch its history';
     case 'failed':
       return `correct the files; ${build} prints the whole message, which may quote secrets`;
     case 'failed-before':

@@ -1,6 +1,5 @@
 // Reads the output of a build, and finds the source of each object in it.
 import { valuesOf } from './documents';
-import { normal } from './file-tree';
 import { type Kustomization, generatedNamesOf, reachedFrom, resourceFilesOf } from './kustomization';
 import { nameOf } from '../../../model/objects/object-name';
 import { groupBy } from '../../../model/values/collections';
@@ -15,20 +14,19 @@ const NO_CHUNK = { start: 0, text: '' };
 /** What Kustomize has printed for a kustomization. */
 export interface BuildOutput {
   readonly text: string;
-  /** The path with which the origins of its objects begin. It stands for the directory of the kustomization. */
-  readonly originPrefix: string;
+  /** Returns the file that Kustomize names as the origin of an object. */
+  readonly sourceOf: (origin: string) => Source | undefined;
 }
 
 /** Access to the files of a build. */
 export interface BuildSources {
-  fileAt(top: Kustomization, relative: string): Source | undefined;
   objectsIn(file: Source): readonly LoadedObject[];
 }
 
 /** The objects of a build. Each has the file and the position of its source. */
 export function readOutput(top: Kustomization, output: BuildOutput, sources: BuildSources): LoadedSource {
   const { objects, problems } = load({ file: top.source.file, text: output.text });
-  const finder = new SourceFinder(top, output.originPrefix, sources);
+  const finder = new SourceFinder(top, output, sources);
   return {
     objects: objects.map(({ object }) => finder.locate(object)),
     // The output is no file, so a position in it would be wrong.
@@ -43,14 +41,15 @@ class SourceFinder {
 
   constructor(
     private readonly top: Kustomization,
-    private readonly originPrefix: string,
+    private readonly output: BuildOutput,
     private readonly sources: BuildSources,
   ) {}
 
   locate(object: Json): LoadedObject {
     const { path, configuredIn, repo } = takeOrigin(object);
     const isLocal = repo === undefined;
-    const file = isLocal ? this.fileOf(path ?? configuredIn) : undefined;
+    const origin = text(path ?? configuredIn);
+    const file = isLocal && origin !== undefined ? this.output.sourceOf(origin) : undefined;
     // A patch that replaces all annotations also removes the origin. All files of the build are searched then.
     const written = isLocal && configuredIn === undefined ? this.candidatesIn(file).sourceOf(object) : undefined;
     const place = written ?? { source: file ?? this.top.source, chunk: NO_CHUNK, path: [] };
@@ -65,11 +64,6 @@ class SourceFinder {
     const likeliest = this.withoutAffixes(builtName.replace(HASH_SUFFIX, ''), undefined);
     for (const name of namesFor(likeliest, builtName)) if (names.has(name)) return name;
     return undefined;
-  }
-
-  private fileOf(origin: unknown): Source | undefined {
-    if (typeof origin !== 'string') return undefined;
-    return this.sources.fileAt(this.top, relativeTo(this.originPrefix, origin));
   }
 
   private candidatesIn(file: Source | undefined): Candidates {
@@ -144,16 +138,4 @@ function takeOrigin(object: Json): Json {
   if (Object.keys(annotations).length > 0) object.metadata.annotations = annotations;
   else delete object.metadata.annotations;
   return valuesOf(origin)?.find(isMap) ?? {};
-}
-
-/** The way from a directory to a path, which are both relative to the same third directory. */
-function relativeTo(directory: string, path: string): string {
-  const [from, to] = [directory, path].map((each) =>
-    normal(each)
-      .split('/')
-      .filter((part) => part !== '.'),
-  );
-  let shared = 0;
-  while (shared < from.length && from[shared] === to[shared]) shared++;
-  return [...from.slice(shared).map(() => '..'), ...to.slice(shared)].join('/');
 }
