@@ -49,6 +49,7 @@ import { REDIS_7 } from './redis/version-7';
 import { REHEARSED_SERVERS } from './rehearse/servers';
 import { Scenario } from './scenario';
 import { slowApply } from './servers/slow-apply';
+import { STORED_ADDRESSES } from './stored-addresses';
 import { vaultCluster } from './vault/cluster';
 import { webDeployment } from './web/deployment';
 import { webOrder } from './web/order';
@@ -78,6 +79,7 @@ export const SYSTEMS: readonly Scenario[] = [
   glusterVolume,
   garageCluster,
   vaultCluster,
+  ...STORED_ADDRESSES,
   rabbitMqCluster,
   prometheusArticle,
   prometheusReplicas,

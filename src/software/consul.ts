@@ -150,9 +150,9 @@ export const consul: SoftwareFacts = {
       unless: /peers\.json/,
       file: 'its Raft configuration',
       outcome:
-        'pods get new addresses, so a rolling update can leave the cluster without a leader for a minute or more',
+        'pods get new addresses, so a rolling update can leave the cluster without a leader for about a minute',
       fix: ownService('pass its IP address to -advertise'),
-      source: 'run of consul 1.7.3',
+      source: 'run of consul 1.7.3: a rolling update of three servers stopped writes for 57 s',
     },
   },
   upgrades,
