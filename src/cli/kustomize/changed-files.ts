@@ -13,12 +13,12 @@ import { isSame } from '../../model/values/json';
 export interface DiffSide {
   readonly texts: Texts;
   readonly tree: BuildableTree;
+  /** Whether a file only counts if a build uses it, because Git ignores it. */
+  readonly isIgnored?: (path: string) => boolean;
   /** The path of a file or directory of the input, without the revision that its name may begin with. */
   pathOf(name: string): string;
   /** Turns the name of a directory into one that is the same on both sides. */
   keyOf(name: string): string;
-  /** Whether a file only counts if a build uses it, because Git ignores it. */
-  readonly isIgnored?: (path: string) => boolean;
 }
 
 export type Both<T> = readonly [old: T, next: T];
