@@ -1,5 +1,5 @@
 import { readFileSync } from 'fs';
-import { dirname, join, resolve } from 'path';
+import { join, resolve } from 'path';
 import { attempt } from './attempt';
 import { BaselineArguments, openBaseline } from './baseline-file';
 import { inputs } from './inputs';
@@ -10,8 +10,8 @@ import { aboutOtherId } from './other-ids';
 import { Exit } from './output';
 import { Progress } from './progress';
 import { read } from './read-input';
-import { relativePaths } from './relative-paths';
-import { fromFile, minorOf, ownRules } from './settings-file';
+import { complaintAbout } from './required-builds';
+import { fromFile, minorOf, ownRules, pathsForSettings } from './settings-file';
 import { UsageError } from './usage-error';
 import {
   Check,
@@ -68,7 +68,8 @@ export async function runCheck(args: CheckArguments, out: (text: string) => void
   await buildKustomizations(check, paths, builder);
   progress.show('checking');
   const found = check.runWithoutMerging();
-  const complaint = builder.complaintAbout(found.summary.notBuilt ?? []);
+  const requirement = { ...args, file: config, allowUnbuilt: wanted.allowUnbuilt };
+  const complaint = complaintAbout(found.summary.notBuilt ?? [], check.texts, requirement);
   const judged = complaint === undefined ? found : { ...found, unusable: true };
   const { result: unrecorded = judged, said } = baseline?.settle(judged, { disabled: wanted.disabled, config }) ?? {};
   const result = mergedForPrinting(unrecorded);
@@ -146,9 +147,7 @@ function settings(
   { kubernetesVersion, closedWorld, config, disable = [], recordRule = [], hideValues }: CheckArguments,
   file: string | undefined,
 ): Settings {
-  // A file passed with --config may be in another folder, so its globs also match from the working directory.
-  const folders = file === undefined ? [] : config === undefined ? [dirname(file)] : [dirname(file), '.'];
-  const base = file === undefined ? DEFAULT_SETTINGS : { ...fromFile(file), pathsOf: relativePaths(folders) };
+  const base = file === undefined ? DEFAULT_SETTINGS : { ...fromFile(file), pathsOf: pathsForSettings(file, config) };
   const known = ruleIds(base.rules);
   const named = [...disable.map((id) => ['--disable', id]), ...recordRule.map((id) => ['--record-rule', id])];
   const [flag, unknown] = named.find(([, id]) => !known.has(id)) ?? [];

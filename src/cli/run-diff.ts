@@ -5,11 +5,14 @@ import type { BuildArguments } from './kustomize/options';
 import { Exit } from './output';
 import { Progress } from './progress';
 import { readSides } from './read-sides';
-import { fromFile, minorOf } from './settings-file';
+import { complaintAbout } from './required-builds';
+import { fromFile, minorOf, pathsForSettings } from './settings-file';
 import { UsageError } from './usage-error';
 import { DEFAULT_SETTINGS, type Settings } from '../check/engine';
 import { CHECK_STDIN } from '../check/engine/input/input-rules';
+import { unusedObjects } from '../check/engine/input/unapplied';
 import { notBuiltNotes } from '../check/reports/unchecked';
+import { BrokenBuilds } from '../diff/builds/broken-builds';
 import { withUnrenderedChanges } from '../diff/builds/unrendered-changes';
 import { APPLIED_BY_CHOICES, CHANGE_REPORTS, compareBuilds, isAppliedBy, needsManualSteps } from '../diff/pipeline';
 import { assetsNamed } from '../io/assets';
@@ -36,18 +39,27 @@ export async function runDiff(args: DiffArguments, out: (text: string) => void):
     throw new UsageError(`--format ${format} is not one of ${Object.keys(CHANGE_REPORTS).join(', ')}`);
   }
   const inputs = sides(args.paths, args.git);
-  const settings = settingsOf(args);
+  const file = args.config ?? findConfig(process.cwd());
+  const settings = settingsOf(args, file);
   const minor = minorOf(kubernetesVersion) ?? settings.target.minor;
 
   const progress = new Progress(process.stderr);
   const builder = new Builder(args, progress);
   const { both, built, problems, notes } = await readSides(inputs, { builder, progress, settings });
   progress.show('comparing');
-  const options = { minor, settings, shippedScripts: assetsNamed };
-  const compared =
-    problems.length === 0
-      ? withUnrenderedChanges(compareBuilds(...groupsOf(both), options, built.included), built.unrendered)
-      : undefined;
+  const pathsOf = pathsForSettings(file, args.config);
+  const broken = new BrokenBuilds(
+    built.broken.map((each) => ({ ...each, key: pathsOf(each.directory)[0] })),
+    settings.acceptedHazards,
+  );
+  const options = {
+    minor,
+    settings: { ...settings, acceptedHazards: broken.otherAcceptances },
+    shippedScripts: assetsNamed,
+    unused: unusedObjects(both.flatMap(({ texts }) => texts.groups)),
+  };
+  const ofBuilds = problems.length === 0 ? compareBuilds(...groupsOf(both), options, built.included) : undefined;
+  const compared = ofBuilds && broken.addedTo(withUnrenderedChanges(ofBuilds, built.unrendered));
   progress.clear();
   if (compared === undefined) throw new UsageError(problems.join('\n'));
 
@@ -65,7 +77,12 @@ export async function runDiff(args: DiffArguments, out: (text: string) => void):
       ...screenOf(process.stdout, process.env),
     }),
   );
-  const complaint = builder.complaintAbout(built.notBuilt);
+  const complaint = complaintAbout(
+    built.notBuilt.filter((each) => !built.repaired.has(each)),
+    both[1].texts,
+    { ...args, file, allowUnbuilt: settings.allowUnbuilt },
+    new Set(built.broken.map(({ directory }) => directory)),
+  );
   if (complaint !== undefined) {
     process.stderr.write(`${complaint}\n`);
     return Exit.UNUSABLE;
@@ -83,8 +100,8 @@ function leadingNotes({ notBuilt, unrendered }: BuiltSides): string[] {
   ];
 }
 
-function settingsOf({ config = findConfig(process.cwd()), appliedBy, hideValues }: DiffArguments): Settings {
-  const ofFile = config === undefined ? DEFAULT_SETTINGS : fromFile(config, false);
+function settingsOf({ appliedBy, hideValues }: DiffArguments, file: string | undefined): Settings {
+  const ofFile = file === undefined ? DEFAULT_SETTINGS : fromFile(file, false);
   const settings = { ...ofFile, hideValues: hideValues ?? ofFile.hideValues };
   if (appliedBy === undefined) return settings;
   if (!isAppliedBy(appliedBy)) {

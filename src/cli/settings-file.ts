@@ -2,6 +2,7 @@ import { readFileSync } from 'fs';
 import { dirname, resolve } from 'path';
 import { attempt } from './attempt';
 import { report } from './output';
+import { relativePaths } from './relative-paths';
 import { UsageError } from './usage-error';
 import { ConfigError, ForeignRule, Settings, decode, parseMinor, readConfig } from '../check/engine';
 import { findConfig, hiddenBy } from '../io/config-file';
@@ -26,6 +27,17 @@ export function fromFile(file: string, isJudging = true): Settings {
   } catch (error) {
     throw error instanceof ConfigError ? new UsageError(error.message) : error;
   }
+}
+
+/**
+ * Returns the ways in which the settings may spell a path. Without a file, it starts at the working directory.
+ *
+ * @param config the value of `--config`. That file may be in another folder, so its globs also match from the working directory.
+ */
+export function pathsForSettings(file: string | undefined, config?: string): (path: string) => readonly string[] {
+  const folders = [...(file === undefined ? [] : [dirname(file)]), ...(file === config ? ['.'] : [])];
+  const pathsOf = relativePaths(folders);
+  return (path) => (path === '' ? [path] : pathsOf(path).map((each) => each || '.'));
 }
 
 /** The custom rules of the given or the nearest settings file; empty if there is no such file. */

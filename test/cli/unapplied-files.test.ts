@@ -1,5 +1,5 @@
-import { check, useEmptyDirectory, write } from './repository';
-import { manifest } from '../check/manifests';
+import { check, diff, useEmptyDirectory, write } from './repository';
+import { manifest, manifestWithClaim } from '../check/manifests';
 
 const TYPO = manifest({ 'clusterIP: None': 'clusterIP: none' });
 const MAP = 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: settings}\n';
@@ -55,4 +55,50 @@ test.each([
 ])('a Service named %s with the port %s gets one finding about placeholders', async (name, port, expected) => {
   write({ 'a.yaml': `apiVersion: v1\nkind: Service\nmetadata: {name: "${name}"}\nspec: {ports: [{port: ${port}}]}` });
   expect(await severitiesOf('input-placeholder', {})).toEqual(expected);
+});
+
+describe.each([false, true])('diff with hideValues: %s', (hideValues) => {
+  const resized = manifestWithClaim().replace('1Gi', '2Gi');
+
+  test.each([
+    ['a listed file', LISTED, LISTED, 1],
+    ['a file that its kustomization does not list', BESIDE, BESIDE, 0],
+    ['a component that nothing includes', COMPONENT, COMPONENT, 0],
+    ['a file that is no longer listed', LISTED, BESIDE, 1],
+    ['a file that is now listed', BESIDE, LISTED, 1],
+  ])('decides whether a rejected change in %s stops', async (_, before, after, code) => {
+    writeIn('old', { ...before, 'db.yaml': manifestWithClaim() });
+    writeIn('new', { ...after, 'db.yaml': resized });
+    expect((await diff({ hideValues })).code).toBe(code);
+  });
+
+  test.each([
+    ['a rejection', resized],
+    ['a new error', manifestWithClaim({ 'port: 5432}': 'port: 70000}' })],
+  ])('%s in an unlisted file is a warning without manual steps', async (_, next) => {
+    writeIn('old', { ...BESIDE, 'db.yaml': manifestWithClaim() });
+    writeIn('new', { ...BESIDE, 'db.yaml': next });
+    const { code, out } = await diff({ hideValues, format: 'text', steps: true });
+    expect([code, out.includes('kubectl')]).toEqual([0, false]);
+    expect(out.replace(/\s+/g, ' ')).toMatch(/1 warning.*no overlay in the input uses it/);
+  });
+
+  test('a hazard for the data in an unlisted file still stops the change', async () => {
+    const postgres = (version: string) =>
+      manifestWithClaim({ 'example.org/db:1.2.3': `postgres:${version}` }).replace(
+        '/data}',
+        '/var/lib/postgresql/data}',
+      );
+    writeIn('old', { ...BESIDE, 'db.yaml': postgres('16.4') });
+    writeIn('new', { ...BESIDE, 'db.yaml': postgres('17.2') });
+    expect((await diff({ hideValues })).code).toBe(1);
+  });
+
+  test.each([
+    ['both versions are partial', patch('StatefulSet', 'serviceName: a'), 0],
+    ['the old version was whole', manifest().split('---\n')[1].replace('namespace: prod', ''), 1],
+  ])('decides whether a rejected change of a named patch stops if %s', async (_, old, code) => {
+    write({ 'old.yaml': old, 'new.yaml': patch('StatefulSet', 'serviceName: b') });
+    expect((await diff({ paths: ['old.yaml', 'new.yaml'], hideValues })).code).toBe(code);
+  });
 });

@@ -8,6 +8,7 @@ import { slowTest } from '../../harness/slow-test';
 const tag = (version: string): string => `images: [{name: postgres, newTag: "${version}"}]`;
 const SECRET = 'apiVersion: v1\nkind: Secret\nmetadata: {name: auth}\nstringData: {password: hunter2}\n';
 const NOTE = 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: note}\n';
+const BROKEN = { 'prod/kustomization.yaml': overlay('patches: [{path: gone.yaml}]') };
 
 /** The ways in which an overlay can choose the version of Postgres. */
 const VERSION_SOURCES: ReadonlyArray<readonly [string, (version: string) => Files]> = [
@@ -133,14 +134,56 @@ export function declareDiffs(): void {
     match(outcome.json.notices.join(), /Git ignores prod\/secret.env/);
   });
 
-  slowTest('diff lists a change that breaks the build for review, and fails for it on request', async (run) => {
-    const app = new App(run).commit().write({ 'prod/kustomization.yaml': overlay('patches: [{path: gone.yaml}]') });
-    const { code, text } = await diff(app.folder, { format: 'text' });
-    match(text, /^1 changed input not rendered, no hazard found in the rest, 1 entry to review: [^]*lists\s+gone.yaml/);
-    const strictCodes = [
-      (await diff(app.folder, { failOnReview: true })).code,
-      (await diff(app.folder, { requireBuild: true })).code,
-    ];
-    deepStrictEqual([code, ...strictCodes], [0, 1, 2]);
+  slowTest('diff stops a change that breaks a build, until the hazard is accepted', async (run) => {
+    const app = new App(run).commit().write(BROKEN);
+    for (const hideValues of [false, true]) {
+      const { code, text } = await diff(app.folder, { format: 'text', hideValues });
+      strictEqual(code, 1);
+      match(text, /^1 changed input not rendered, 1 hazard, 1 entry to review: [^]*lists\s+gone.yaml/);
+    }
+    strictEqual((await diff(app.folder, { requireBuild: true })).code, 2);
+
+    const [{ ruleId, name, accept }] = (await diff(app.folder)).json.changes;
+    deepStrictEqual([ruleId, name], ['diff-build-broken', 'prod']);
+    app.write({ '.cdk8s-stateful.yaml': `acceptedHazards:\n  ${accept.setting.replace('<reason>', 'retired')}` });
+    for (const folder of [app.folder, app.path('prod')]) {
+      const { code, json } = await diff(folder);
+      deepStrictEqual(
+        [code, json.changes[0].accepted, json.notices.join().includes('do not occur')],
+        [0, 'retired', false],
+      );
+    }
+  });
+
+  slowTest('diff sees no broken build in a new chart, a timeout, or a build that was already broken', async (run) => {
+    const app = new App(run).commit().write({ 'prod/kustomization.yaml': overlay('helmCharts: [{name: web}]') });
+    const outcomes = [await diff(app.folder)];
+    app.write({ 'prod/kustomization.yaml': overlay(tag('16.5')) });
+    outcomes.push(await diff(app.folder, { buildTimeout: '0.001' }));
+    app
+      .write(BROKEN)
+      .commit()
+      .write({ 'base/db.yaml': BASE.replace('16.4', '16.5') });
+    outcomes.push(await diff(app.folder));
+    for (const { code, json } of outcomes) deepStrictEqual([code, json.notJudged[0].topic], [0, 'unrendered']);
+
+    strictEqual((await diff(app.folder, { requireBuild: true })).code, 2);
+    app.write({ '.cdk8s-stateful.yaml': 'allowUnbuilt: {paths: [prod]}' });
+    strictEqual((await diff(app.folder, { requireBuild: true })).code, 0);
+  });
+
+  slowTest('diff passes a change that repairs a build, and lists it for review', async (run) => {
+    const app = new App(run, BROKEN).commit().write({ 'prod/kustomization.yaml': overlay() });
+    const { code, json } = await diff(app.folder, { requireBuild: true });
+    deepStrictEqual(
+      [code, json.notJudged.map(({ field }: { field: string }) => field)],
+      [0, ['prod/kustomization.yaml']],
+    );
+    strictEqual((await diff(app.folder, { requireBuild: true, failOnReview: true })).code, 1);
+  });
+
+  slowTest('diff sees no repair in a build whose resources Git ignores', async (run) => {
+    const app = new App(run, { '.gitignore': 'db.yaml' }).commit();
+    strictEqual((await diff(app.folder, { requireBuild: true })).code, 2);
   });
 }

@@ -6,13 +6,7 @@ import { TemporaryCopies } from './temporary-copies';
 import type { Outcome } from '../../check/engine/kustomize/builds';
 import { failureOf } from '../../check/engine/kustomize/failure';
 import { type Kustomization, isComponent } from '../../check/engine/kustomize/kustomization';
-import {
-  COMPONENT,
-  type Hindrance,
-  type NotBuilt,
-  TURNED_OFF,
-  hindranceIn,
-} from '../../check/engine/kustomize/not-built';
+import { COMPONENT, type Hindrance, TURNED_OFF, hindranceIn } from '../../check/engine/kustomize/not-built';
 import { attempt } from '../attempt';
 import { leavingNoProgram } from '../child-programs';
 import { requireMemory } from '../memory';
@@ -83,13 +77,6 @@ export class Builder {
     return outcomes;
   }
 
-  /** The message that goes with exit code 2 if `--require-build` is not met; undefined if it is met or not set. */
-  complaintAbout(notBuilt: readonly NotBuilt[]): string | undefined {
-    const { length } = notBuilt.filter(({ cause }) => cause !== 'component');
-    if (!this.args.requireBuild || length === 0) return undefined;
-    return `--require-build is set, but ${length === 1 ? '1 kustomization was' : `${length} kustomizations were`} not built`;
-  }
-
   private hindranceOf(top: Kustomization): Hindrance | undefined {
     if (isComponent(top)) return COMPONENT;
     return this.args.build === false ? TURNED_OFF : hindranceIn(top, this.limits.allowsExternal);
@@ -97,7 +84,8 @@ export class Builder {
 
   private async run(program: Program, { top, tree }: Job, copies: TemporaryCopies): Promise<Outcome> {
     const { value: prepared, problem } = attempt(() => copies.prepare(top, tree));
-    if (prepared === undefined) return { cause: 'failed', reason: `temporary files cannot be written (${problem})` };
+    if (prepared === undefined)
+      return { cause: 'interrupted', reason: `temporary files cannot be written (${problem})` };
     const run = await runBuild(program, prepared.directory, this.limits);
     switch (run.end) {
       case 'done':
@@ -105,6 +93,8 @@ export class Builder {
         return { text: run.output, sourceOf: prepared.sourceOf };
       case 'failed':
         return failureOf(top, run.message);
+      case 'interrupted':
+        return { cause: run.end, reason: 'the program could not be started, or was killed' };
       case 'too-slow':
         return { cause: run.end, reason: `the build did not finish within ${this.limits.seconds} s` };
       case 'too-large':

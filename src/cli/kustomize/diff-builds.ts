@@ -9,10 +9,12 @@ import {
   leadAlike,
   unreadableChanges,
 } from './changed-files';
+import { GitTree } from './git-tree';
 import type { Outcome } from '../../check/engine/kustomize/builds';
 import { type Kustomization, isComponent, linksFrom, reachedFrom } from '../../check/engine/kustomize/kustomization';
 import { type Hindrance, type NotBuilt, notBuilt } from '../../check/engine/kustomize/not-built';
 import { neededUnchanged } from '../../diff/builds/borrowed';
+import type { BrokenBuild } from '../../diff/builds/broken-builds';
 import { pairGroups } from '../../diff/builds/group-pairs';
 import type { IncludedPair } from '../../diff/builds/hidden-changes';
 import type { UnrenderedChange } from '../../diff/builds/unrendered-changes';
@@ -21,6 +23,10 @@ import { append, uniqueBy } from '../../model/values/collections';
 export interface BuiltSides {
   /** The changed kustomizations that were not built. */
   readonly notBuilt: readonly NotBuilt[];
+  /** Those of them that built before the change, and for which Kustomize now reports an error. */
+  readonly broken: ReadonlyArray<Omit<BrokenBuild, 'key'>>;
+  /** Those of them for which Kustomize reported an error before the change, and that now build or are gone. */
+  readonly repaired: ReadonlySet<NotBuilt>;
   readonly unrendered: readonly UnrenderedChange[];
   /** The number of kustomizations that were left out, because none of their files has changed. */
   readonly unchanged: number;
@@ -65,11 +71,16 @@ export async function buildSides(sides: Both<DiffSide>, builder: Builder, settle
 
   const built = changed.filter((pair) => !hindered.has(pair)).flatMap(({ tops }) => tops[1] ?? []);
   const included = await buildIncluded(built, sides, builder);
+  const wasBuilt = (top: Kustomization | undefined): boolean => top !== undefined && !isHindrance(outcomes.get(top));
   const ofKustomizations = [...hindered].flatMap(([{ changes }, { directory }]) =>
     changes.map((change): UnrenderedChange => ({ kind: 'Kustomization', name: directory, ...change })),
   );
   return {
     notBuilt: [...hindered.values()],
+    broken: [...hindered]
+      .filter(([{ tops }, { cause }]) => cause === 'failed' && wasBuilt(tops[0]))
+      .map(([{ tops }, each]) => ({ ...each, file: tops[1]!.source.file })),
+    repaired: new Set([...hindered].filter(([pair, each]) => isRepaired(pair, each, sides)).map(([, each]) => each)),
     unrendered: uniqueBy(
       [...ofKustomizations, ...changesOfSkippedFiles(sides), ...unreadableChanges(sides)],
       ({ file }) => file,
@@ -161,6 +172,15 @@ async function buildIncluded(
 function withComponents(kustomization: Kustomization): Kustomization[] {
   const parts = kustomization.links.flatMap(({ role, kustomization: part }) => (role !== 'resource' && part) || []);
   return [kustomization, ...reachedFrom(...parts)];
+}
+
+/** A build that needs files which Git ignores fails in every revision, so the change has not repaired it. */
+function isRepaired({ tops: [, next] }: TopPair, { cause }: NotBuilt, [{ tree }]: Both<DiffSide>): boolean {
+  if (cause !== 'failed-before') return false;
+  if (next === undefined || !(tree instanceof GitTree)) return true;
+  const isGenerated = (path: string): boolean =>
+    tree.revision.entryAt(path) === undefined && !tree.ignored.has(path) && tree.revision.ignores(path);
+  return !linksFrom(next).some(({ path }) => path !== undefined && isGenerated(path));
 }
 
 function isHindrance(outcome: Outcome | undefined): outcome is Hindrance {

@@ -20,7 +20,7 @@ export interface Limits {
 export type Run =
   | { readonly end: 'done'; readonly output: string }
   | { readonly end: 'failed'; readonly message: string }
-  | { readonly end: 'too-slow' | 'too-large' };
+  | { readonly end: 'too-slow' | 'too-large' | 'interrupted' };
 
 const COMMANDS: ReadonlyArray<readonly [name: string, subcommand: string]> = [
   ['kustomize', 'build'],
@@ -69,10 +69,11 @@ export function runBuild({ file, args }: Program, directory: string, limits: Lim
       else chunks.push(chunk);
     });
     child.stderr.setEncoding('utf8').on('data', (text: string) => (message = (message + text).slice(-LONGEST_MESSAGE)));
-    child.once('error', () => finish({ end: 'failed', message: '' }));
-    child.once('close', (code) =>
-      finish(code === 0 ? { end: 'done', output: Buffer.concat(chunks).toString() } : { end: 'failed', message }),
-    );
+    child.once('error', () => finish({ end: 'interrupted' }));
+    child.once('close', (code) => {
+      if (code === 0) finish({ end: 'done', output: Buffer.concat(chunks).toString() });
+      else finish(code === null ? { end: 'interrupted' } : { end: 'failed', message });
+    });
   });
 }
 

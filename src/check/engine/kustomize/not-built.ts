@@ -10,6 +10,7 @@ export type Cause =
   | 'turned-off'
   | 'no-program'
   | 'old-program'
+  | 'interrupted'
   | 'failed'
   | 'failed-before'
   | 'encrypted'
@@ -45,6 +46,12 @@ export function hindranceIn(top: Kustomization, allowsExternal: boolean): Hindra
     obstacles.find(({ cause }) => !EXTERNAL.includes(cause)) ?? (allowsExternal ? undefined : obstacles[0]);
   if (obstacle === undefined) return undefined;
   return { cause: obstacle.cause === 'several-files' ? 'failed' : obstacle.cause, reason: reasonFor(obstacle) };
+}
+
+/** The causes of all obstacles in a kustomization. A report names only one of them. */
+export function obstacleCausesIn(top: Kustomization, allowsExternal: boolean): Array<Obstacle['cause']> {
+  const causes = reachedFrom(top).flatMap(({ obstacles }) => obstacles.map(({ cause }) => cause));
+  return causes.filter((cause) => !(allowsExternal && EXTERNAL.includes(cause)));
 }
 
 function reasonFor({ cause, file, written }: Obstacle): string {
@@ -92,6 +99,8 @@ export function wayOut(cause: Cause, directory: string): string {
       return 'install kustomize 5 or later';
     case 'submodule':
       return 'run git submodule update --init --recursive, and if the submodule is a shallow clone, fetch its history';
+    case 'interrupted':
+      return 'check that this machine has enough memory and temporary space, and that the program runs';
     case 'failed':
       return `correct the files; ${build} prints the whole message, which may quote secrets`;
     case 'failed-before':
