@@ -7,7 +7,7 @@ import { Check, mergedForPrinting } from '../../src/check/engine';
 import { type CheckArguments, runCheck } from '../../src/cli/run-check';
 import { CLUSTER_SCOPED, RULES } from '../../src/rules/engine';
 import type { Finding } from '../../src/rules/finding';
-import { manifest } from '../check/manifests';
+import { manifest, manifestWithClaim } from '../check/manifests';
 import { page } from '../rules/page';
 import { sample, sampleSize, seed } from '../sample';
 
@@ -199,4 +199,13 @@ describe('the path of a file', () => {
       'severity: the step settings changed it from info to error,',
     ]);
   });
+});
+
+test('a finding that is printed in place of a recorded one points at its field', () => {
+  const app = (name: string): string => manifestWithClaim().replaceAll('db', name);
+  const check = new Check();
+  for (const name of ['one', 'two']) check.add({ file: `${name}.yaml`, text: app(name) });
+  const all = check.runWithoutMerging();
+  const { findings } = mergedForPrinting({ ...all, findings: all.findings.filter(({ name }) => name === 'two') });
+  expect(findings.find(({ ruleId }) => ruleId === 'vct-type-written')).toMatchObject({ line: 36, column: 7 });
 });

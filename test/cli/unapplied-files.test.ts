@@ -48,6 +48,25 @@ describe.each([false, true])('check with hideValues: %s', (hideValues) => {
 });
 
 test.each([
+  ['its kustomization lists', LISTED, [1, 'error']],
+  ['its kustomization does not list', BESIDE, [0, 'warning']],
+  ['only an unused component lists', COMPONENT, [0, 'warning']],
+  [
+    'an overlay and an unused component list',
+    { ...COMPONENT, '../b/kustomization.yaml': 'resources: [../app/db.yaml]' },
+    [1, 'error'],
+  ],
+])('check decides the severity of an object without a kind in a file that %s', async (_, files, expected) => {
+  writeIn('app', { ...files, 'db.yaml': 'apiVersion: apps/v1\nmetadata: {name: db}\nspec: {replicas: 2}\n' });
+  expect(await severitiesOf('input-kind', {})).toEqual(expected);
+});
+
+test('a syntax error in a file that its kustomization does not list still makes check exit with 2', async () => {
+  writeIn('app', { ...BESIDE, 'db.yaml': 'kind: Service\na: b: c\n' });
+  expect(await severitiesOf('yaml-syntax', {})).toEqual([2, 'error']);
+});
+
+test.each([
   ['CHANGEME', 'CHANGEME', [0, 'warning']],
   ['REPLACE_ME-db', '5432', [0, 'warning']],
   ['db', 'CHANGEME', [1, 'error']],

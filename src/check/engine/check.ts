@@ -164,7 +164,11 @@ export class Check {
   private findingsOfTexts(places: PositionFinder): CheckedFinding[] {
     const context = severityContextOf(this.settings);
     const findings = [...versionNotice(this.settings.target.minor), ...this.texts.findings(places)];
-    return findings.map((finding) => withDecidedSeverity({ finding }, context).finding);
+    return findings.map((finding) => {
+      // A file that cannot be read keeps its error, because that explains the exit code.
+      const isUnused = finding.acknowledgeable && this.texts.unusedFiles.has(finding.file!);
+      return withDecidedSeverity({ finding, grounds: { isUnused } }, context).finding;
+    });
   }
 
   private redactor(): Redactor {

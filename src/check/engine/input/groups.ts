@@ -1,4 +1,5 @@
 import type { LoadedObject } from './load';
+import type { Source } from './source';
 import { type Json } from '../../../model/values/json';
 import type { Kustomization } from '../kustomize/kustomization';
 import type { Hindrance } from '../kustomize/not-built';
@@ -14,6 +15,8 @@ export interface Group {
   readonly objects: readonly LoadedObject[];
   /** The directory that the objects come from; undefined for the loose files outside all kustomizations. */
   readonly folder?: string;
+  /** The files of a loose or an unlisted group. */
+  readonly sources?: readonly Source[];
   /** The kustomization that was or was not built. */
   readonly top?: Kustomization;
   /** Whether another kustomization includes it, so that `diff` only builds it because the other side does. */

@@ -5,6 +5,7 @@ import { inputRule } from './input-rules';
 import { LoadedObject, type LoadedSource, Located, load } from './load';
 import type { PositionFinder } from './place';
 import type { Source } from './source';
+import { unusedFiles } from './unapplied';
 import { type UnrenderedFile, unrenderedFiles } from './unrendered-files';
 import { groupBy, uniqueBy } from '../../../model/values/collections';
 import { type InputProblem, quotingNothing } from '../../../model/yaml/input-problem';
@@ -30,6 +31,8 @@ export class Texts {
   readonly skipped = new Map<string, number>();
   /** The charts and encrypted files that were skipped, by the names of their files. */
   unrendered: ReadonlyMap<string, UnrenderedFile> = new Map();
+  /** The files that no overlay applies, including those without a valid object. */
+  unusedFiles: ReadonlySet<string> = new Set();
   private problems: Located[] = [];
   private readonly contents: Content[] = [];
   private readonly namedFolders = new Set<string>();
@@ -128,7 +131,9 @@ export class Texts {
     const own = this.contents
       .filter(([source]) => kustomizations.reachedAs(source) === undefined && !this.unrendered.has(source.file))
       .map(([source, content]): Content => [source, this.manifestsIn(source, content)]);
-    this.groups = [...looseGroups(own, kustomizations), ...builds.groups()];
+    const [loose, ofBuilds] = [looseGroups(own, kustomizations), builds.groups()];
+    this.groups = [...loose.filter(({ objects }) => objects.length > 0), ...ofBuilds];
+    this.unusedFiles = unusedFiles([...loose, ...ofBuilds]);
     this.loaded = this.groups.flatMap(({ objects }) => objects);
     this.problems = [...own.flatMap(([, { problems }]) => problems), ...builds.problems()];
     this.countDataFiles(builds);
@@ -208,12 +213,11 @@ function looseGroups(contents: readonly Content[], kustomizations: Kustomization
     const above = foldersAbove(normal(source.file)).find((folder) => folders.has(folder));
     return above && (kustomizations.appliedFolderOf(source, above) ?? above);
   };
-  return [...groupBy(contents, ownerOf)]
-    .map(([folder, own]): Group => {
-      const objects = own.flatMap(([, content]) => content.objects);
-      return { kind: folder !== undefined && folders.has(folder) ? 'unlisted' : 'loose', objects, folder };
-    })
-    .filter(({ objects }) => objects.length > 0);
+  return [...groupBy(contents, ownerOf)].map(([folder, own]): Group => {
+    const kind = folder !== undefined && folders.has(folder) ? 'unlisted' : 'loose';
+    const objects = own.flatMap(([, content]) => content.objects);
+    return { kind, objects, folder, sources: own.map(([source]) => source) };
+  });
 }
 
 function findingOf({ source, problem, object }: Located, places: PositionFinder): Finding {

@@ -1,22 +1,32 @@
 // Recognizes the objects that are probably never applied as they are written.
 import type { Group } from './groups';
-import type { LoadedObject } from './load';
 import type { Source } from './source';
 import { podSpecOf } from '../../../model/objects/workloads';
+import { uniqueBy } from '../../../model/values/collections';
 import { type Json, list, map } from '../../../model/values/json';
+import { resourceFilesOf } from '../kustomize/kustomization';
 
-/**
- * The objects in files that their kustomization does not list, and in components that nothing includes. Whoever names a
- * file may apply it by hand, so its objects are left out.
- */
+/** The objects in files that their kustomization does not list, and in components that nothing includes. */
 export function unusedObjects(groups: readonly Group[]): Set<Json> {
-  return new Set(groups.flatMap(unusedIn).map(({ object }) => object));
+  const loaded = groups.flatMap((group) => group.objects.filter(({ source }) => isUnusedIn(group, source)));
+  return new Set(loaded.map(({ object }) => object));
 }
 
-function unusedIn({ kind, hindrance, top, objects }: Group): LoadedObject[] {
-  if (kind === 'unlisted') return objects.filter(({ source }) => wasFound(source));
-  const isUnusedComponent = hindrance?.cause === 'component' && wasFound(top!.source);
-  return isUnusedComponent ? objects.filter(({ source }) => source.origin !== 'argument') : [];
+/** The names of those files. A file of an unused component does not count if an overlay lists it too. */
+export function unusedFiles(groups: readonly Group[]): Set<string> {
+  const unused = new Set<string>();
+  const used = new Set<string>();
+  for (const group of uniqueBy(groups, (each) => each.top ?? each)) {
+    const sources = group.top === undefined ? (group.sources ?? []) : resourceFilesOf(group.top);
+    for (const source of sources) (isUnusedIn(group, source) ? unused : used).add(source.file);
+  }
+  return new Set([...unused].filter((file) => !used.has(file)));
+}
+
+/** Whoever names a file may apply it by hand. */
+function isUnusedIn({ kind, hindrance, top }: Group, source: Source): boolean {
+  if (kind === 'unlisted') return wasFound(source);
+  return hindrance?.cause === 'component' && wasFound(top!.source) && source.origin !== 'argument';
 }
 
 /** Whether a workload has neither a selector nor an image, like a patch or a fragment for server-side apply. */
