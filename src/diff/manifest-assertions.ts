@@ -51,7 +51,7 @@ export class ManifestAssertions {
     const { changes } = new ManifestDiff(props)._compare(before, after);
     fail(
       changes.filter(
-        ({ effect, accepted }) => effect === 'rejected' || (effect === 'hazard' && accepted === undefined),
+        ({ effect, accepted }) => (effect === 'rejected' || effect === 'hazard') && accepted === undefined,
       ),
       'to review before applying',
     );
@@ -82,12 +82,16 @@ export class ManifestAssertions {
   private constructor() {}
 }
 
+const IF_UNDONE = 'if kubectl get shows that the cluster already has the new value';
+
 function fail(changes: readonly ManifestChange[], what: string): void {
   if (changes.length === 0) return;
   const lines = changes.flatMap(({ effect, ruleId, kind, namespace, name, path, message, fix, acceptAnnotation }) => [
     `  ${effect} ${ruleId}: ${[kind, namespace ? `${namespace}/${name}` : name, path].filter(Boolean).join(' ')}: ${message}`,
     ...(fix ? [`    ${fix}`] : []),
-    ...(acceptAnnotation ? [`    to accept it, add the annotation ${acceptAnnotation}`] : []),
+    ...(acceptAnnotation
+      ? [`    ${effect === 'rejected' ? IF_UNDONE : 'to accept it'}, add the annotation ${acceptAnnotation}`]
+      : []),
   ]);
   throw new Error(
     `the manifests have ${changes.length} change${changes.length === 1 ? '' : 's'} ${what}:\n${lines.join('\n')}`,

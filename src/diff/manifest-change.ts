@@ -49,15 +49,17 @@ export interface ManifestChange {
    */
   readonly procedure: string[];
   /**
-   * The reason that was given when this hazard was accepted.
+   * The reason that was given when this hazard or rejection was accepted.
    *
-   * @default - the change is not a hazard, or has not been accepted
+   * @default - the change has not been accepted
    */
   readonly accepted?: string;
   /**
    * The line to add to the object's `metadata.annotations` to accept this hazard.
    *
-   * @default - the change is not a hazard, is already accepted, or belongs to an object that is no longer rendered
+   * Accept a rejected change only if the cluster already has the new value, because the old one was never applied.
+   *
+   * @default - the change cannot be accepted, is already accepted, or belongs to an object that is no longer rendered
    */
   readonly acceptAnnotation?: string;
   /**

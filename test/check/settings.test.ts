@@ -364,7 +364,7 @@ images:
     expect(() => readConfig(FILE, config)).toThrow(
       new ConfigError(
         [
-          `${FILE}:2:14 closedworld: there is no setting "closedworld", for example closedWorld; write one of kubernetesVersion, clusterDomain, closedWorld, platform, disable, severities, suppressions, rules, images, acceptedHazards, appliedBy, hideValues, allowUnbuilt`,
+          `${FILE}:2:14 closedworld: there is no setting "closedworld", for example closedWorld; write one of kubernetesVersion, clusterDomain, closedWorld, platform, disable, severities, suppressions, rules, images, acceptedHazards, appliedBy, recreatesJobs, hideValues, allowUnbuilt`,
           `${FILE}:1:20 kubernetesVersion: "1.20" is not a Kubernetes version of 1.27 or later; write a version such as '1.31'`,
           `${FILE}:3:14 closedWorld: 1 is neither true nor false; write true or false`,
           `${FILE}:4:10 disable: expected a list of rule ids; write one id per line, each after a dash`,

@@ -19,7 +19,10 @@ describe('a Job whose pod template changes', () => {
         ruleId: 'diff-immutable',
         effect: 'rejected',
         message: 'the API server rejects the Job: the pod template of a Job is immutable',
-        fix: 'give the Job another name, which runs it again, or keep the old value',
+        fix:
+          'to run the Job again, give it another name, or annotate it with kustomize.toolkit.fluxcd.io/force: enabled for Flux, ' +
+          'or annotate it with argocd.argoproj.io/sync-options: Force=true,Replace=true for Argo CD; ' +
+          'if your tool already recreates Jobs, set recreatesJobs: true in the settings',
       },
     ]);
   });
@@ -47,6 +50,13 @@ describe('a Job whose pod template changes', () => {
     [{ [ARGO]: 'PreSync' }, 'flux', ['diff-immutable']],
     [{ 'argocd.argoproj.io/sync-options': 'Replace=true' }, undefined, ['diff-immutable']],
     [{ 'argocd.argoproj.io/sync-options': 'Force=true,Replace=true' }, undefined, ['diff-recreated']],
+    [{ 'argocd.argoproj.io/sync-options': 'Force=true,ServerSideApply=true' }, undefined, ['diff-immutable']],
+    [{ 'argocd.argoproj.io/sync-options': 'Force=true,ServerSideApply=false' }, undefined, ['diff-recreated']],
+    [
+      { 'argocd.argoproj.io/sync-options': 'Force=true, Replace=true, ServerSideApply=true' },
+      undefined,
+      ['diff-recreated'],
+    ],
     [{ 'kustomize.toolkit.fluxcd.io/force': 'enabled' }, 'flux', ['diff-recreated']],
   ])('with the annotations %j, applied by %s, is reported as %j', (annotations, appliedBy, expected) => {
     const [old, next] = [job(), job({}, newer)].map((each) => [annotated(each, annotations)]);
@@ -58,12 +68,42 @@ describe('a Job whose pod template changes', () => {
     expect(changesOf([job()], [hook])).toMatchObject([{ effect: 'rejected' }]);
   });
 
-  test('is a hazard that can be accepted if the old one is deleted after it has finished', () => {
+  test.each([
+    ['flux', 'kustomize.toolkit.fluxcd.io/force: enabled for Flux;'],
+    ['argo-cd', 'argocd.argoproj.io/sync-options: Force=true,Replace=true for Argo CD;'],
+    ['helm', 'helm.sh/hook: post-install,post-upgrade;'],
+    ['kubectl', 'delete the old Job before each apply;'],
+  ])('gets only the advice for %s if that tool applies it', (appliedBy, advice) => {
+    const [{ fix }] = changesOf([job()], [job({}, newer)], appliedBy);
+    expect(fix!.split(', or ')).toEqual([expect.any(String), expect.stringContaining(advice)]);
+  });
+
+  test.each([
+    [
+      { 'kustomize.toolkit.fluxcd.io/force': 'true' },
+      'Flux ignores the value "true" of kustomize.toolkit.fluxcd.io/force',
+    ],
+    [{ 'argocd.argoproj.io/sync-options': 'Force=true,ServerSideApply=true' }, 'unless you add Replace=true'],
+  ])('is told why %j has no effect', (annotations, hint) => {
+    expect(changesOf([job()], [annotated(job({}, newer), annotations)])).toMatchObject([
+      { effect: 'rejected', message: expect.stringContaining(hint) },
+    ]);
+  });
+
+  test.each([
+    [{ 'kustomize.toolkit.fluxcd.io/force': 'enabled' }, 'diff-recreated'],
+    [{ 'argocd.argoproj.io/sync-options': 'Force=true,Replace=true' }, 'diff-immutable'],
+  ])('with %j only on the old Job is reported as %s', (annotations, ruleId) => {
+    expect(changesOf([annotated(job(), annotations)], [job({}, newer)])).toMatchObject([{ ruleId }]);
+  });
+
+  test('is a warning if the old one is deleted after it has finished, and a stored acceptance gets no note', () => {
     const [old, next] = [{}, newer].map((container) => job({ ttlSecondsAfterFinished: 600 }, container));
-    const [change, ...others] = changesOf([old], [next]);
-    expect([change.ruleId, change.effect, others]).toEqual(['diff-job-exists', 'hazard', []]);
-    const accepting = annotated(next, { [change.acceptAnnotation!.split(':')[0]]: 'it ran last week' });
-    expect(changesOf([old], [accepting])).toMatchObject([{ accepted: 'it ran last week' }]);
+    const accepting = annotated(next, { 'accept.cdk8s-stateful.dev/diff-job-exists-0123abcd': 'it ran last week' });
+    expect(new ManifestDiff().compareObjects(plain([old]), plain([accepting]))).toMatchObject({
+      changes: [{ ruleId: 'diff-job-exists', effect: 'in-place', severity: 'warning' }],
+      notices: [],
+    });
   });
 
   test('is rejected if only the new one would be deleted after it has finished', () => {

@@ -106,7 +106,7 @@ You can also put the part after the slash under acceptedHazards in .cdk8s-statef
       compared({ 'replicas: 3': 'replicas: 3\n  podManagementPolicy: Parallel' }, { showsSteps: true }),
     );
     expect(text).toMatch(
-      /\n\n<details><summary>StatefulSet prod\/db: manual steps<\/summary>\n\n```sh\n# before: [^]+\nkubectl apply -f new\.yaml\n[^]+\n```\n\n<\/details>\n\n$/,
+      /\n\n<details><summary>StatefulSet prod\/db: manual steps<\/summary>\n\n```sh\n# before: [^]+\nkubectl apply -f new\.yaml\n[^]+\n```\n\n<\/details>\n\n\nIf you are undoing /,
     );
   });
 
@@ -123,7 +123,8 @@ You can also put the part after the slash under acceptedHazards in .cdk8s-statef
     });
     expect(text.match(/^- \*\*rejected\*\* /gm)).toHaveLength(60);
     expect(text.length).toBeLessThanOrEqual(65536);
-    expect(text).toContain(`\n${60 - text.match(/^```sh$/gm)!.length} more scripts did not fit into this comment.`);
+    const dropped = 60 - text.match(/^```sh$/gm)!.length;
+    expect(text).toContain(`\n${dropped} more scripts and 63 more paragraphs did not fit into this comment.`);
   });
 });
 
@@ -162,6 +163,7 @@ describe('the sections of a diff report', () => {
       'StatefulSet prod/db: manual steps:',
       'StatefulSet prod/es: manual steps:',
     ]);
+    expect(text.match(/(?<=^In the annotations of ).*/gm)).toEqual(['StatefulSet prod/db:', 'StatefulSet prod/es:']);
   });
 });
 
@@ -253,7 +255,7 @@ You can also put the part after the slash under acceptedHazards in .cdk8s-statef
     const text = textChanges(
       compared({ 'serviceName: db': 'serviceName: other' }, { width: 60, colours: true }, names),
     );
-    const prose = text.split('\n').filter((line) => !/new\.yaml|^ *(kubectl|grep|\(set) /.test(line));
+    const prose = text.split('\n').filter((line) => !/new\.yaml|  (kubectl get |accept\.cdk8s)/.test(line));
     expect(prose.every((line) => line.length <= 70)).toBe(true);
     expect(text).toContain('\u001b[31mrejected\u001b[0m  spec.serviceName');
     expect(text.replace(/\n +/g, ' ')).toContain(

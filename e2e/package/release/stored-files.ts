@@ -38,6 +38,8 @@ export function expectHazardToStayAccepted(folder: string): void {
   git(folder, 'commit', '--quiet', '--message', 'old');
   cpSync(join(folder, 'prod/migrate.next'), join(folder, 'prod/migrate.yaml'));
   const { code, json } = report(folder, 'diff', '--git=HEAD');
-  const accepted = json.changes.flatMap((change: Json) => (change.accepted ? `${change.ruleId} ${change.name}` : []));
-  deepStrictEqual([code, accepted], [0, ['diff-job-exists prod-migrate']]);
+  // The hazard of 0.9.0 is now a warning, so its annotation must neither fail the run nor be called unused.
+  const reported = json.changes.map(({ severity, ruleId, name }: Json) => `${severity} ${ruleId} ${name}`);
+  const aboutAcceptance = json.notices.filter((notice: string) => notice.includes('diff-job-exists'));
+  deepStrictEqual([code, reported, aboutAcceptance], [0, ['warning diff-job-exists prod-migrate'], []]);
 }

@@ -4,9 +4,13 @@ import type { GroupPair } from './group-pairs';
 import type { LoadedObject } from '../../check/engine/input/load';
 import { type Kustomization, reachedFrom } from '../../check/engine/kustomize/kustomization';
 import { type Member, Neighbourhood, scopeOf, titleOf } from '../../check/engine/kustomize/neighbourhood';
-import { namespaceOf } from '../../model/objects/object-set';
+import { ObjectSet, namespaceOf } from '../../model/objects/object-set';
+import { SetView } from '../../model/objects/set-view';
 import { groupBy } from '../../model/values/collections';
-import { type Json, isSame, textsIn } from '../../model/values/json';
+import { type Json, isSame, list, text, textsIn } from '../../model/values/json';
+import { releaseOf } from '../../software/upgrades';
+import { referencesOf } from '../data/configuration';
+import { isDeploymentWithClaim } from '../data/deployments';
 import { keyOf, nameOf } from '../engine/object-names';
 import { productsOf } from '../engine/producers';
 
@@ -35,7 +39,7 @@ export function withBorrowedObjects(pairs: readonly GroupPair[]): GroupPair[] {
   const { lenders, neighbourhood } = neighbourhoodOf(pairs);
   return lenders.map((borrower) => {
     const { pair, objects } = borrower;
-    const scopes = neighbourhood.scopesAround(setsIn(objects));
+    const scopes = neighbourhood.scopesAround([...setsIn(objects), ...serverDeploymentsIn(objects)]);
     const borrowed = loansFor(borrower, needsOf(objects), neighbourhood).filter((loan) =>
       scopes.has(scopeOf(objectOf(loan))),
     );
@@ -105,13 +109,13 @@ function loansFor(borrower: Lender, needs: Iterable<string>, neighbourhood: Neig
 
 /** Any string in a StatefulSet may be the name of an object, so each counts as a need. */
 function needsOf(objects: readonly LoadedObject[], otherNamespaces: readonly string[] = []): Set<string> {
-  return new Set(
-    setsIn(objects).flatMap((set) => [
-      ...textsIn(set.spec).map((name) => `name ${name}`),
-      `Service ${set.spec?.serviceName}`,
-      ...[namespaceOf(set), ...otherNamespaces].flatMap((name) => [`Namespace ${name}`, `pods in ${name}`]),
-    ]),
-  );
+  const ofSets = setsIn(objects).flatMap((set) => [
+    ...textsIn(set.spec).map((name) => `name ${name}`),
+    `Service ${set.spec?.serviceName}`,
+    ...[namespaceOf(set), ...otherNamespaces].flatMap((name) => [`Namespace ${name}`, `pods in ${name}`]),
+  ]);
+  const ofDeployments = serverDeploymentsIn(objects).flatMap(configurationOf);
+  return new Set([...ofSets, ...ofDeployments.map((name) => `name ${name}`)]);
 }
 
 function needsMetBy(object: Json, ignoresSelectors: boolean): string[] {
@@ -132,4 +136,16 @@ function objectOf({ old, next }: Loan): Json {
 
 function setsIn(objects: readonly LoadedObject[]): Json[] {
   return objects.flatMap(({ object }) => (object.kind === 'StatefulSet' ? object : []));
+}
+
+/** The Deployments that keep the data of a known server on a PVC. Their settings may endanger that data. */
+function serverDeploymentsIn(objects: readonly LoadedObject[]): Json[] {
+  const hasServer = ({ spec }: Json): boolean =>
+    list(spec.template.spec.containers).some((container) => releaseOf(text(container?.image) ?? '')?.software.data);
+  return objects.flatMap(({ object }) => (isDeploymentWithClaim(object) && hasServer(object) ? object : []));
+}
+
+/** The names of the ConfigMaps and Secrets that the pods read. */
+function configurationOf(deployment: Json): string[] {
+  return referencesOf(new SetView(deployment, new ObjectSet([]))).map(({ name }) => name);
 }

@@ -5,6 +5,7 @@ import type { Group } from '../../check/engine/input/groups';
 import { groupBy } from '../../model/values/collections';
 import { type Change, type NotJudged, needsManualSteps } from '../engine/change';
 import type { ComparedTexts, PlacedChange } from '../engine/compared-texts';
+import { NO_DEPLOYMENTS } from '../engine/deployment-counts';
 import { type ReportEntry, isStopping } from '../reports/entry';
 
 /** The builds of an included kustomization whose own files have changed. */
@@ -49,5 +50,14 @@ function asReview(build: string, hidden: readonly Change[], compared: ComparedTe
     return { owner, rows, level: 'review', topic: 'other', message: caveat(message), isSpecific: true };
   };
   const entries = (): ReportEntry[] => compared.entries().filter(isHidden).map(entryOf);
-  return { changes: [], forecasts: [], procedures: [], notices: [], sets: 0, notJudged, entries };
+  return {
+    changes: [],
+    forecasts: [],
+    procedures: [],
+    notices: [],
+    sets: 0,
+    deployments: NO_DEPLOYMENTS,
+    notJudged,
+    entries,
+  };
 }

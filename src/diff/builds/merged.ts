@@ -3,6 +3,7 @@ import { subject } from '../../check/reports/report';
 import { groupBy } from '../../model/values/collections';
 import type { InBuilds } from '../engine/change';
 import type { ComparedTexts } from '../engine/compared-texts';
+import { NO_DEPLOYMENTS, sumOfCounts } from '../engine/deployment-counts';
 import type { ReportEntry } from '../reports/entry';
 
 /** The comparison of one build. Loose files have no build. */
@@ -21,6 +22,7 @@ export function merged(all: readonly ComparedBuild[]): ComparedTexts {
     procedures: once(({ procedures }) => procedures),
     notices: [...new Set(all.flatMap(({ compared }) => compared.notices))],
     sets: all.reduce((sum, { compared }) => sum + compared.sets, 0),
+    deployments: all.map(({ compared }) => compared.deployments).reduce(sumOfCounts, NO_DEPLOYMENTS),
     entries: () =>
       shared(all, partsOf).flatMap(([{ entries }, builds]) =>
         entries.map((entry) => ({ ...entry, owner: { ...entry.owner, ...builds } })),

@@ -1,7 +1,8 @@
 import type { ComparedContainer } from './compared-container';
+import { runsKnownServer } from './deployments';
 import { DataOutcome } from './outcome';
 import { dataDirectoriesOf } from './place';
-import { isHelper, runningContainers, serversAmong } from './servers';
+import { isHelper, runningContainers, runsTool, serversAmong } from './servers';
 import { EMPTY_DIR, type Mount, keepsData, mountOf, mounts } from './volumes';
 import { acknowledged } from '../../model/objects/acknowledged';
 import { normalPath } from '../../model/objects/mounts';
@@ -11,7 +12,7 @@ import { volumesOf } from '../../model/objects/volumes';
 import { type DataPath, dataPaths } from '../../model/paths/data-paths';
 import { isEphemeral, missesVolumes } from '../../model/paths/landing';
 import { list } from '../../model/values/json';
-import { NO_SERVER_PROGRAM, TOOL_PROGRAM } from '../../software/helpers';
+import { NO_SERVER_PROGRAM } from '../../software/helpers';
 import { applicationOf } from '../../software/recognition';
 import { type Field, containerField, itemIn } from '../engine/field';
 
@@ -45,6 +46,22 @@ export function judgeRestart(old: SetView, next: SetView): DataOutcome {
   if (main === undefined || main.release !== undefined || isStatedToKeepNothing(main)) return outcome;
   if (application === undefined) judgeUnknownSoftware(main, outcome);
   else judgeApplication(application, main, next, outcome);
+  return outcome;
+}
+
+/**
+ * Like `judgeRestart`, for a Deployment. Only a known server that mounts a PVC, or is about to, is meant to keep its
+ * data there. Any other container may well be a cache.
+ */
+export function judgeRestartOfDeployment(old: SetView, next: SetView): DataOutcome {
+  const outcome = new DataOutcome();
+  if (acknowledged(next.object, DISPOSABLE_BY_INTENT) || !mayLoseData(old)) return outcome;
+  const containers = runningContainers(old, next).filter((container) => !isHelper(container));
+  const hasVolume = (container: ComparedContainer): boolean => mounts(container).some(({ keptBy }) => keptBy);
+  const withVolume = [...containers, ...runningContainers(next, old)].filter(hasVolume);
+  for (const container of serversAmong(containers).filter(runsKnownServer)) {
+    if (withVolume.some(({ name }) => name === container.name)) judgeServer(container, next, outcome);
+  }
   return outcome;
 }
 
@@ -177,10 +194,6 @@ function judgeUnknownSoftware(container: ComparedContainer, outcome: DataOutcome
       'is an emptyDir, which the restart deletes; it may hold the only copy of some data',
     );
   }
-}
-
-function runsTool({ commandLine }: ComparedContainer): boolean {
-  return NO_SERVER_PROGRAM.test(commandLine) || TOOL_PROGRAM.test(commandLine);
 }
 
 /** The image of a server also has its clients and tools, which need no volume. */

@@ -1,6 +1,7 @@
 import type { ComparedContainer } from './compared-container';
 import { hasOtherConfiguration, scalar, sharedConfiguration } from './configuration';
 import { compareDestructiveSettings, compareRemovedSettings } from './dangerous-settings';
+import { runsKnownServer } from './deployments';
 import { compareCalledPrograms } from './missing-programs';
 import { DataOutcome } from './outcome';
 import { compareOwners } from './owner';
@@ -34,34 +35,55 @@ export function compareData(old: SetView, next: SetView, { live, appliedBy }: Da
   const keepsVersion = old.annotations[VERSION_ANNOTATION] === next.annotations[VERSION_ANNOTATION];
   if (keepsSettings && keepsVersion && isSame(old.pod, next.pod)) return outcome;
 
+  const toReview = new DataOutcome();
   const [before, after] = [runningContainers(old, next), runningContainers(next, old)];
   for (const container of serversAmong(before)) {
     const successor = successorOf(container, before, after);
-    if (successor === undefined) {
-      reportRemovedServer(container, next, outcome);
-      continue;
-    }
-    const hasData = dataMounts(container).length > 0;
-    if (hasData) comparePrograms(container, successor, outcome);
-    else compareReleaseLines(container, successor, outcome);
-    if (!keepsSettings || !isSameReleaseLine(container, successor)) {
-      compareRemovedSettings(container, successor, outcome);
-    }
-    if (keepsSettings) continue;
-    if (hasData) {
-      comparePlaces(container, successor, outcome);
-      compareOwners(container, successor, outcome);
-    }
-    compareStored(container, successor, outcome, appliedBy);
-    compareDestructiveSettings(container, successor, outcome);
+    const isServer = !areDeployments(old, next) || [container, successor].some(runsKnownServer);
+    if (successor === undefined) reportRemovedServer(container, next, isServer ? outcome : toReview);
+    else if (isServer) compareServer(container, successor, outcome, { keepsSettings, appliedBy });
+    else if (!keepsSettings) compareVolumes(container, successor, toReview);
   }
   const oldContainers = comparedContainers(old, next);
   for (const container of comparedContainers(next, old)) {
     const predecessor = oldContainers.find(({ name }) => name === container.name);
     compareCalledPrograms(predecessor, container, outcome);
   }
-  if (keepsData(old)) compareZones(old, next, outcome);
+  if (keepsData(old)) compareZones(old, next, hasDataHazards(old, next) ? outcome : toReview);
+  outcome.reviewOnly(toReview, next.object);
   return outcome;
+}
+
+/** Whether a risk to the data of these pods is a hazard. In a Deployment without a known server, it only needs review. */
+export function hasDataHazards(old: SetView, next: SetView): boolean {
+  if (!areDeployments(old, next)) return true;
+  return [...runningContainers(old, next), ...runningContainers(next, old)].some(runsKnownServer);
+}
+
+function areDeployments(old: SetView, next: SetView): boolean {
+  return old.object.kind === 'Deployment' && next.object.kind === 'Deployment';
+}
+
+function compareServer(
+  old: ComparedContainer,
+  next: ComparedContainer,
+  outcome: DataOutcome,
+  { keepsSettings, appliedBy }: { readonly keepsSettings: boolean; readonly appliedBy?: AppliedBy },
+): void {
+  if (dataMounts(old).length > 0) comparePrograms(old, next, outcome);
+  else compareReleaseLines(old, next, outcome);
+  if (!keepsSettings || !isSameReleaseLine(old, next)) compareRemovedSettings(old, next, outcome);
+  if (keepsSettings) return;
+  compareVolumes(old, next, outcome);
+  compareStored(old, next, outcome, appliedBy);
+  compareDestructiveSettings(old, next, outcome);
+}
+
+/** Checks that a container still finds its data, and may write it. This needs no facts about its image. */
+function compareVolumes(old: ComparedContainer, next: ComparedContainer, outcome: DataOutcome): void {
+  if (dataMounts(old).length === 0) return;
+  comparePlaces(old, next, outcome);
+  compareOwners(old, next, outcome);
 }
 
 function withoutPatchLevels({ pod, all }: SetView): Json {
@@ -92,6 +114,7 @@ function reportRemovedServer(container: ComparedContainer, next: SetView, outcom
 function noteOneSidedConfiguration(old: SetView, next: SetView, live: boolean, outcome: DataOutcome): void {
   for (const { from, to } of sharedConfiguration(old, next)) {
     if (from === undefined ? to === undefined : to !== undefined || !live) continue;
+    if (!hasDataHazards(old, next)) return;
     outcome.review(
       objectField(from ?? to),
       from

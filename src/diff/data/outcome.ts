@@ -1,10 +1,11 @@
 import type { TextOrigin, Value } from '../../model/objects/container-inputs';
-import type { FieldPath } from '../../model/values/json';
+import type { FieldPath, Json } from '../../model/values/json';
 import { type FieldChange, hazard } from '../engine/change';
 import type { Field } from '../engine/field';
+import { fieldAt } from '../reports/field-name';
 import { type Concern, variableKey } from '../review/concern';
 
-/** Collects the hazards and concerns about the data of one StatefulSet. */
+/** Collects the hazards and concerns about the data of one workload. */
 export class DataOutcome {
   readonly hazards: FieldChange[] = [];
   readonly concerns: Concern[] = [];
@@ -19,6 +20,15 @@ export class DataOutcome {
   /** Like `review`, and replaces the general review of the variable, which has no values to show either. */
   reviewEncrypted(field: Field, message: string, value: Value): void {
     this.concerns.push({ topic: 'data', field, message, path: value.origin, variable: variableKey(value) });
+  }
+
+  /** Takes over the concerns of another outcome, and lists its hazards for review. */
+  reviewOnly({ hazards, concerns }: Pick<DataOutcome, 'hazards' | 'concerns'>, workload: Json): void {
+    for (const { path, message } of hazards) {
+      const { object: _, ...field } = fieldAt({ object: workload, path });
+      this.review(field, message, path);
+    }
+    this.concerns.push(...concerns);
   }
 
   /** @param identity see `FieldChange` */

@@ -3,7 +3,7 @@ import { dataMounts } from './volumes';
 import type { ObjectSet } from '../../model/objects/object-set';
 import { PodView } from '../../model/objects/pod-view';
 import type { SetView } from '../../model/objects/set-view';
-import { NO_SERVER } from '../../software/helpers';
+import { NO_SERVER, NO_SERVER_PROGRAM, TOOL_PROGRAM } from '../../software/helpers';
 import { shortName } from '../../software/upgrades';
 
 interface ReadSet {
@@ -71,4 +71,8 @@ export function successorOf(
     [...added, ...after].find((each) => dataMounts(each).some(({ volume }) => volumes.has(volume))) ??
     (after.length === 1 ? added[0] : undefined)
   );
+}
+
+export function runsTool({ commandLine }: ComparedContainer): boolean {
+  return NO_SERVER_PROGRAM.test(commandLine) || TOOL_PROGRAM.test(commandLine);
 }

@@ -1,11 +1,15 @@
 import type { Change, FieldChange } from './change';
 import { nameOf } from './object-names';
+import type { NotAcceptable } from './undone-rejections';
+import { subject } from '../../check/reports/report';
 import { stableUuid } from '../../model/identity/stable-id';
 import { namespaceOf } from '../../model/objects/object-set';
 import { type Json, map, text } from '../../model/values/json';
 
 const PREFIX = 'accept.cdk8s-stateful.dev/';
 const PLACEHOLDER = '<reason>';
+/** Earlier releases reported this warning as a hazard. Its stored acceptances need no note. */
+const FORMER_HAZARD = 'diff-job-exists-';
 
 /** The source of an object of a kustomization. A hazard may have been accepted for that, before anything was built. */
 export interface AsWritten {
@@ -23,7 +27,9 @@ export class AcceptanceLog {
   constructor(private readonly settings: ReadonlyMap<string, string> = new Map()) {}
 
   notices(): string[] {
-    const unused = [...this.annotated, ...this.settings.keys()].filter((id) => !this.used.has(id));
+    const unused = [...this.annotated, ...this.settings.keys()].filter(
+      (id) => !this.used.has(id) && !id.startsWith(FORMER_HAZARD),
+    );
     if (unused.length === 0) return [];
     return [
       `these accepted hazards do not occur in this change: ${unused.join(', ')}; remove each one once its change has been applied`,
@@ -91,6 +97,15 @@ export class Acceptances {
     }
     const line = `${id}: "${PLACEHOLDER}"`;
     return { accept: { ...(isRendered && { annotation: PREFIX + line }), ...(values && { setting: line }) } };
+  }
+
+  /** Refuses to accept a rejection. A note says why, if the user has tried to accept it or could not know. */
+  refuse(object: Json, { ruleId, identity }: FieldChange, { because, isNews }: NotAcceptable): void {
+    const id = idOf(ruleId, object, [identity!.what, identity!.values]);
+    this.log.used.add(id);
+    if (!isNews && !this.annotated.has(id) && !this.settings.has(id)) return;
+    const title = subject({ kind: object.kind, namespace: namespaceOf(object), name: nameOf(object) });
+    this.remarks.add(`the rejection of ${title} cannot be accepted, because ${because}`);
   }
 
   /** Notices about acceptances that have no effect. Call this after `of` has been called for every hazard. */

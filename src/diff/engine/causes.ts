@@ -59,7 +59,7 @@ export class Causes {
         );
     }
     const old = this.renderings.predecessorOf(object);
-    if (object.kind !== 'StatefulSet' || old === undefined) return undefined;
+    if (!hasData(object) || old === undefined) return undefined;
     const hasHazard = (from: SetView, to: SetView): boolean =>
       compareData(from, to, { live }).hazards.some(
         (other) => other.ruleId === ruleId && isSame(other.identity, identity),
@@ -69,7 +69,7 @@ export class Causes {
     const isOfFirst = others.length === 0 || hasHazard(...first);
     const [otherPod] = isOfFirst ? [] : (others.find((pair) => hasHazard(...pair)) ?? []);
     return (objects) => {
-      const set = new Sets(objects, settings.images).viewOf(objects.find(({ kind }) => kind === 'StatefulSet'));
+      const set = new Sets(objects, settings.images).viewOf(objects.find(({ kind }) => kind === object.kind));
       return otherPod ? hasHazard(otherPod, new PodFilesView(set, otherPod.fileOrdinal)) : hasHazard(first[0], set);
     };
   }
@@ -79,16 +79,20 @@ export class Causes {
    */
   private pairsAround(object: Json): Pair[] {
     const { before, after, allPairs } = this.renderings;
-    const set = after.of(object);
+    const set = hasData(object) ? object : after.of(object);
     if (set === undefined) return allPairs.filter(({ next }) => next === object);
     const view = after.viewOf(set);
     const read = new Set(referencesOf(view).map(({ kind, name }) => `${kind}/${view.namespace}/${name}`));
     return allPairs.filter(({ old, next }) => {
       const [each, rendering] = next === undefined ? [old, before] : [next, after];
       if (read.has(`${each.kind}/${rendering.namespaceOf(each)}/${each.metadata?.name}`)) return true;
-      return next !== undefined && after.of(next) === set;
+      return next !== undefined && (next === set || after.of(next) === set);
     });
   }
+}
+
+function hasData({ kind }: Json): boolean {
+  return kind === 'StatefulSet' || kind === 'Deployment';
 }
 
 /** @param cures whether the hazard is gone with another version of the object, or without the object */

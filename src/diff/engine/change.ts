@@ -36,18 +36,20 @@ export interface Change extends InBuilds {
   readonly noProcedure?: string;
   /** A link to the section of the manual that has the steps for this change. The message includes it too. */
   readonly page?: string;
-  /** How to accept a hazard that nobody has accepted yet; undefined if the API server would reject the pods. */
+  /** How to accept a hazard or a rejection that nobody has accepted yet; undefined if that would not help. */
   readonly accept?: Accept;
-  /** The reason that the user gave for accepting this hazard. */
+  /** The reason that the user gave for accepting this hazard or rejection. */
   readonly accepted?: string;
 }
 
-/** The lines that accept one hazard. Either is enough, and at least one is given. */
+/** The lines that accept one hazard or rejection. Either is enough, and at least one is given. */
 export interface Accept {
   /** A line for the object's `metadata.annotations`; undefined if the object is not in the new manifests. */
   readonly annotation?: string;
   /** A line for `acceptedHazards` in the settings; undefined if it would accept the next change too. */
   readonly setting?: string;
+  /** For a rejection, the command that shows whether the cluster already has the new value. */
+  readonly confirm?: string;
 }
 
 /**
@@ -149,7 +151,7 @@ export function ofWholeObject(verdict: Classification): FieldChange {
   return { path: [], before: [], from: undefined, to: undefined, ...verdict };
 }
 
-/** Whether a change cannot simply be applied: the API server rejects it, or it is a hazard that nobody has accepted. */
+/** Whether a change cannot simply be applied: it is a rejection or a hazard that nobody has accepted. */
 export function needsManualSteps({ effect, accepted }: Pick<Change, 'effect' | 'accepted'>): boolean {
-  return effect === 'rejected' || (effect === 'hazard' && accepted === undefined);
+  return (effect === 'rejected' || effect === 'hazard') && accepted === undefined;
 }

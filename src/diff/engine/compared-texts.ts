@@ -9,7 +9,10 @@ import type { ReportEntry } from '../reports/entry';
  */
 export interface PlacedChange extends Change, Pick<Finding, 'file' | 'line' | 'column'> {}
 
-export interface ComparedTexts extends Pick<Comparison, 'forecasts' | 'sets' | 'notices' | 'notJudged' | 'procedures'> {
+export interface ComparedTexts extends Pick<
+  Comparison,
+  'forecasts' | 'sets' | 'deployments' | 'notices' | 'notJudged' | 'procedures'
+> {
   readonly changes: readonly PlacedChange[];
   /** The changes in the form in which the text and Markdown reports show them. */
   readonly entries: () => ReportEntry[];

@@ -1,6 +1,8 @@
 import type { AcceptanceLog } from './acceptance';
 import type { Change, FieldChange, InBuilds, NotJudged } from './change';
+import type { DeploymentCounts } from './deployment-counts';
 import type { ChangePlace, Edit } from './edit';
+import type { Forced } from './flux-force';
 import type { LoadedObject } from '../../check/engine/input/load';
 import type { Settings } from '../../check/engine/settings/settings';
 import type { Json } from '../../model/values/json';
@@ -64,6 +66,7 @@ export interface Comparison {
   readonly setOf: (change: Change) => Pick<Forecast, 'namespace' | 'name'> | undefined;
   /** The number of StatefulSets in the old or the new manifests. */
   readonly sets: number;
+  readonly deployments: DeploymentCounts;
   /** Notes about the comparison itself, for example that the manifests seem incomplete. */
   readonly notices: readonly string[];
   readonly notJudged: readonly NotJudged[];
@@ -92,6 +95,8 @@ export interface CompareOptions {
   readonly acceptances?: AcceptanceLog;
   /** The old and the new objects in files that no overlay applies. */
   readonly unused?: ReadonlySet<Json>;
+  /** Tells whether Flux applies the objects of a file with `spec.force`. */
+  readonly forcedAt?: (file: string) => Forced;
   /** Returns the file that an object of the new manifests was read from. */
   readonly fileOf?: (object: Json) => string | undefined;
 }

@@ -1,4 +1,4 @@
-// diff does not check Deployments. But a change to a server can restart its clients, which nobody expects.
+// diff does not review the pods of Deployments. But a change to a server can restart its clients, which nobody expects.
 import { isSame } from './differences';
 import type { Renderings } from './renderings';
 import type { Sets } from './sets';

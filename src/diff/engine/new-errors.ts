@@ -51,9 +51,19 @@ const PREVENTS_START = new Set(
 /** The errors of `check` that only the new manifests have, and new warnings that a pod will not start or that kubectl refuses a field. */
 export class NewErrors {
   private readonly byObject: Map<Json, FieldChange[]>;
+  /** For each new object that the API server would not even create, a rule that says so. Its error need not be new. */
+  private readonly rejecting = new Map<Json, string>();
 
   constructor(renderings: Renderings) {
-    this.byObject = findNewErrors(renderings);
+    const errors = errorsIn(renderings.after, RULES, renderings);
+    this.byObject = findNewErrors(errors, renderings);
+    for (const { object, finding } of errors) {
+      if (!finding.acknowledgeable) this.rejecting.set(renderings.after.original(object), finding.ruleId);
+    }
+  }
+
+  ruleThatRejects(object: Json): string | undefined {
+    return this.rejecting.get(object);
   }
 
   of(object: Json): readonly FieldChange[] {
@@ -72,9 +82,8 @@ export class NewErrors {
   }
 }
 
-function findNewErrors(renderings: Renderings): Map<Json, FieldChange[]> {
+function findNewErrors(errors: readonly Judged[], renderings: Renderings): Map<Json, FieldChange[]> {
   const { before, after, live } = renderings;
-  const errors = errorsIn(after, RULES, renderings);
   if (errors.length === 0) return new Map();
 
   // The old manifests only need to be checked against the rules that the new ones violate.

@@ -23,6 +23,8 @@ const MOST_FIELDS = 3;
 interface Covered {
   /** Whether an object has a hazard or has been reviewed. */
   isReported(object: Json): boolean;
+  /** Whether a hazard, a warning or an entry to review is about an object, or names it as its cause. */
+  isMentioned(object: Json): boolean;
   isPodReviewed(workload: Json): boolean;
 }
 
@@ -109,9 +111,11 @@ function aboutOtherObjects(renderings: Renderings, covered: Covered): string[] {
   const entries = renderings.objectChanges.flatMap((change) => {
     const object = change.next ?? change.old;
     const isRemovedDeployment = object.kind === 'Deployment' && change.next === undefined;
-    if (!(ofOtherKinds.has(object) || isRemovedDeployment) || covered.isReported(object) || isHashedJob(object)) {
-      return [];
-    }
+    // The review of a helper's pod says nothing about its other fields.
+    const isJudged =
+      !covered.isPodReviewed(object) && [change.old, change.next].some((each) => covered.isMentioned(each));
+    const isCovered = isJudged || covered.isReported(object);
+    if (!(ofOtherKinds.has(object) || isRemovedDeployment) || isCovered || isHashedJob(object)) return [];
     const fields = whatChanges(change, renderings, covered.isPodReviewed(object));
     return fields.length === 0 ? [] : { title: titleOf(object), fields: listed(fields, MOST_FIELDS) };
   });

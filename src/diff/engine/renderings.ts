@@ -1,5 +1,6 @@
 import type { CompareOptions, ShippedScripts } from './comparison';
 import { filledIn } from './filled-in';
+import type { Forced } from './flux-force';
 import { withGeneratedValuesKept } from './generated-secrets';
 import { isLive } from './kept';
 import { type ObjectChange, objectChanges } from './object-changes';
@@ -37,6 +38,7 @@ export class Renderings {
   private readonly kustomizations: Producers;
   /** Those of any one new object, if its kustomization was not built. They know the names that it generates. */
   private doubts?: readonly Doubts[];
+  private readonly forcedAt: CompareOptions['forcedAt'];
   private readonly predecessors = new Map<Json, Json>();
   private readonly successors = new Map<Json, Json>();
   private readonly addedObjects = new Map<string, Json>();
@@ -48,6 +50,7 @@ export class Renderings {
     this.fileOf = options.fileOf ?? (() => undefined);
     this.kustomized = options.kustomized ?? (() => undefined);
     this.unused = options.unused ?? new Set();
+    this.forcedAt = options.forcedAt;
     this.acceptances = options.acceptances;
     this.shippedScripts = options.shippedScripts ?? (() => new Map());
     this.paired = paired(before, after);
@@ -94,6 +97,12 @@ export class Renderings {
   /** The old version of a new object; undefined if it is added. */
   predecessorOf(next: Json): Json | undefined {
     return this.predecessors.get(next);
+  }
+
+  /** Whether the Kustomizations of Flux that apply a new object have `spec.force`. */
+  forcedByFlux(next: Json): Forced {
+    const file = this.fileOf(next);
+    return (file === undefined ? undefined : this.forcedAt?.(file)) ?? 'by none';
   }
 
   /** Whether a kustomization among the new manifests generates a ConfigMap or Secret. */

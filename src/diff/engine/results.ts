@@ -3,6 +3,7 @@ import { asWritten } from './as-written';
 import { Causes } from './causes';
 import { type Change, type FieldChange, type NotJudged, needsManualSteps } from './change';
 import type { ChangeDetails, Comparison, Forecast, OwnPart, Review } from './comparison';
+import type { DeploymentCounts } from './deployment-counts';
 import type { ChangePlace } from './edit';
 import { formatField } from './field';
 import { NewErrors } from './new-errors';
@@ -13,6 +14,7 @@ import type { SetView } from '../../model/objects/set-view';
 import { NO_TESTED_STEPS, type Obstacle, type Procedure, isObstacle } from '../procedures';
 import type { Renderings } from './renderings';
 import { asWarningIfUnapplied } from './unapplied-changes';
+import { commandToConfirm, identityOfRejected, whyNotAcceptable } from './undone-rejections';
 import { type Json, formatPath } from '../../model/values/json';
 import { containersIn } from '../review/class-server';
 import type { Concern } from '../review/concern';
@@ -37,6 +39,10 @@ export class Results {
   private readonly covered = new Map<Json, Set<string>>();
   /** Objects that need no further mention, because they have a hazard or have been reviewed. */
   private readonly reported = new Set<Json>();
+  /** Objects that a hazard, a warning or a concern is about, or that cause one. */
+  private readonly mentioned = new Set<Json>();
+  /** Objects with a rejection that nobody has accepted. */
+  private readonly rejected = new Set<Json>();
   private readonly reviewed = new Set<Json>();
   /** Workloads whose pod spec has been reviewed, but not their other fields. */
   private readonly reviewedPods = new Set<Json>();
@@ -64,10 +70,13 @@ export class Results {
     if (warning !== undefined && procedure !== undefined) this.procedures.makeOptional(procedure);
     const fieldChange = warning ?? reported;
     const { ruleId, severity, effect, page, fix, path, from = null, to = null } = fieldChange;
-    const needsSteps = procedure !== undefined && needsManualSteps(fieldChange) && procedure.ruleIds.includes(ruleId);
+    const acceptance = this.acceptanceOf(object, fieldChange);
+    // An accepted hazard may still be carried out with the steps, but an accepted rejection changes nothing.
+    const isManual = effect === 'hazard' || needsManualSteps({ effect, ...acceptance });
+    const needsSteps = procedure !== undefined && isManual && procedure.ruleIds.includes(ruleId);
     const commands = needsSteps ? procedure.steps.map(({ command }) => command) : [];
     const move = ruleId === 'diff-claim-removed' && this.volumeMoves.get(this.renderings.before.of(object));
-    const lacksSteps = needsManualSteps(fieldChange) && !needsSteps && !move;
+    const lacksSteps = isManual && !needsSteps && !move;
     const obstacle = isObstacle(steps) ? steps : NO_TESTED_STEPS;
     const change: Change = {
       ruleId,
@@ -84,19 +93,16 @@ export class Results {
       procedure: commands,
       ...(lacksSteps && { noProcedure: page === undefined ? obstacle.because : `they are in ${page}` }),
       ...(page && { page }),
-      ...(effect === 'hazard' &&
-        this.acceptances.of(
-          object,
-          fieldChange,
-          this.renderings.after.has(object),
-          asWritten(object, this.renderings),
-        )),
+      ...acceptance,
     };
     this.changes.push(change);
     if (needsSteps) this.procedures.handles(procedure, change, commands);
     if (move) this.procedures.handles(move, change);
     this.places.set(change, { object, path });
-    this.details.set(change, this.detailsOf({ object, path }, fieldChange));
+    const details = this.detailsOf({ object, path }, fieldChange);
+    this.details.set(change, details);
+    if (severity !== 'info') this.mention([{ object, path }, ...details.causes.map(({ place }) => place)]);
+    if (effect === 'rejected' && isManual) this.rejected.add(object);
     if (ruleId === 'diff-kind-changed' || warning !== undefined) this.reported.add(object);
     if (effect === 'hazard' || effect === 'rejected') {
       this.reported.add(object);
@@ -127,6 +133,7 @@ export class Results {
       if (this.isOwn(review.places[0])) continue;
       const keys = [path && formatPath(path), variable].filter((key) => key !== undefined);
       const isSaid = covered.has(`${field}: ${message}`) || (!isAboutData && keys.some((key) => covered.has(key)));
+      this.mention([{ object: set, path: [] }, ...review.places]);
       this.reviews.push({ ...review, isListed: !isSaid });
       if (isSaid) continue;
       covered.add(`${field}: ${message}`);
@@ -164,7 +171,20 @@ export class Results {
     return this.reported.has(object);
   }
 
-  toComparison(notices: readonly string[]): Comparison {
+  isMentioned(object: Json): boolean {
+    return this.mentioned.has(object);
+  }
+
+  isRejected(object: Json): boolean {
+    return this.rejected.has(object);
+  }
+
+  /** Whether the user has accepted a hazard or a rejection. It need not have been added yet. */
+  isAccepted(object: Json, fieldChange: FieldChange): boolean {
+    return this.acceptanceOf(object, fieldChange).accepted !== undefined;
+  }
+
+  toComparison(notices: readonly string[], deployments: DeploymentCounts): Comparison {
     const { pairs } = this.renderings.paired;
     return {
       changes: this.changes,
@@ -175,12 +195,35 @@ export class Results {
       successorOf: (old) => this.renderings.successorOf(old),
       setOf: (change) => this.setOf(this.places.get(change)?.object),
       sets: pairs.filter(({ old, next }) => (next ?? old).kind === 'StatefulSet').length,
+      deployments,
       notices: [...notices, ...this.acceptances.notices()],
       notJudged: this.notJudged,
       reviews: this.reviews,
       ownParts: this.ownParts,
       procedures: this.procedures.complete(this.changes),
     };
+  }
+
+  private acceptanceOf(object: Json, fieldChange: FieldChange): Pick<Change, 'accept' | 'accepted'> {
+    const { renderings, acceptances } = this;
+    if (!needsManualSteps(fieldChange)) return {};
+    const source = asWritten(object, renderings);
+    if (fieldChange.effect === 'hazard')
+      return acceptances.of(object, fieldChange, renderings.after.has(object), source);
+
+    const pair = { old: renderings.predecessorOf(object), next: object };
+    const rejection = { ...fieldChange, identity: identityOfRejected(pair, fieldChange) };
+    const refusal = whyNotAcceptable(pair, fieldChange, renderings, this.newErrors);
+    if (refusal !== undefined) {
+      acceptances.refuse(object, rejection, refusal);
+      return {};
+    }
+    const { accept, accepted } = acceptances.of(object, rejection, true, source);
+    return accept ? { accept: { ...accept, confirm: commandToConfirm(object, fieldChange) } } : { accepted };
+  }
+
+  private mention(places: readonly ChangePlace[]): void {
+    for (const { object } of places) this.mentioned.add(object);
   }
 
   private reviewOf(set: Json, concern: Concern): Omit<Review, 'isListed'> {

@@ -1,8 +1,9 @@
 import type { SetView } from '../../model/objects/set-view';
-import type { Json } from '../../model/values/json';
-import { compareData } from '../data';
+import { type Json, valueAt } from '../../model/values/json';
+import { compareData, hasDataHazards } from '../data';
 import { hasOtherConfiguration, mergedPods, pairsByPod } from '../data/configuration';
 import { dataFoldersOf, deletedData, mayDelete } from '../data/deleted-data';
+import { isDeploymentWithClaim } from '../data/deployments';
 import { judgeRestart } from '../data/ephemeral';
 import type { DataOutcome } from '../data/outcome';
 import { comparedContainers, runningContainers } from '../data/servers';
@@ -10,17 +11,35 @@ import type { FieldChange } from '../engine/change';
 import { isSame } from '../engine/differences';
 import type { Renderings } from '../engine/renderings';
 import type { Results } from '../engine/results';
+import type { Concern } from '../review/concern';
 
-/** Returns the hazards for a StatefulSet's data, and lists the changes with an unknown effect for review. */
+/** The length of the path `spec.template.spec.containers[0]`. */
+const CONTAINER_DEPTH = 5;
+
+/** Returns the hazards for a workload's data, and lists the changes with an unknown effect for review. */
 export function judgeData(old: Json, next: Json, renderings: Renderings, results: Results): FieldChange[] {
-  if (old.kind !== 'StatefulSet' && next.kind !== 'StatefulSet') return [];
+  if (![old, next].some((each) => each.kind === 'StatefulSet' || isDeploymentWithClaim(each))) return [];
   const { before, after, live, settings } = renderings;
   const options = { live, appliedBy: settings.appliedBy };
   const pairs = pairsByPod(before.viewOf(old), after.viewOf(next));
   const outcomes = pairs.map((pair) => compareData(...pair, options));
-  results.addConcerns(next, mergedPods(outcomes.map(({ concerns }) => concerns)));
+  pairs.forEach((pair, i) => judgeCommands(...pair, renderings, outcomes[i]));
+  const concerns = mergedPods(outcomes.map((outcome) => outcome.concerns));
+  results.addConcerns(
+    next,
+    next.kind === 'Deployment' ? concerns.map((each) => withValues(each, old, next)) : concerns,
+  );
   for (const outcome of outcomes) dropRepeatedErrors(outcome, renderings, results);
-  return mergedPods(pairs.map((pair, i) => [...outcomes[i].hazards, ...judgeCommands(...pair, renderings)]));
+  return mergedPods(outcomes.map(({ hazards }) => hazards));
+}
+
+/** Adds the old and the new image or user. For a StatefulSet, a report takes them from the review of its fields. */
+function withValues(concern: Concern, old: Json, next: Json): Concern {
+  const { path = [] } = concern;
+  const [from, to] = [old, next].map((object) => valueAt(object, path));
+  const [oldName, newName] = [old, next].map((object) => valueAt(object, path.slice(0, CONTAINER_DEPTH))?.name);
+  const isShown = ['image', 'runAsUser'].includes(String(path.at(-1))) && oldName === newName && from !== to;
+  return isShown ? { ...concern, values: { from, to } } : concern;
 }
 
 /** One mistake must need only one acceptance. The finding of `check` may be in a ConfigMap of the StatefulSet. */
@@ -32,11 +51,13 @@ function dropRepeatedErrors({ explained }: DataOutcome, { after }: Renderings, r
   }
 }
 
-/** Returns a hazard for each new command of the pods that deletes their data. */
-function judgeCommands(old: SetView, next: SetView, { shippedScripts }: Renderings): FieldChange[] {
-  if ((isSame(old.pod, next.pod) && !hasOtherConfiguration(old, next)) || !mayDelete(next)) return [];
+/** Reports each new command of the pods that deletes their data. */
+function judgeCommands(old: SetView, next: SetView, { shippedScripts }: Renderings, outcome: DataOutcome): void {
+  if ((isSame(old.pod, next.pod) && !hasOtherConfiguration(old, next)) || !mayDelete(next)) return;
   const folders = dataFoldersOf(runningContainers(old, next));
-  return deletedData(folders, comparedContainers(old, next), comparedContainers(next, old), shippedScripts);
+  const hazards = deletedData(folders, comparedContainers(old, next), comparedContainers(next, old), shippedScripts);
+  if (hasDataHazards(old, next)) outcome.hazards.push(...hazards);
+  else outcome.reviewOnly({ hazards, concerns: [] }, next.object);
 }
 
 /** Reports the data that the pods of a StatefulSet lose if the update restarts them. */

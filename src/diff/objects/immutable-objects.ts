@@ -1,11 +1,19 @@
 import type { ImmutableChange } from './immutable-change';
 import { immutableChanges } from './immutable-fields';
 import { isRenamed } from './renamed';
-import { type Marker, isHook, markerOn } from './update-markers';
+import {
+  ARGO_OPTIONS,
+  FLUX_FORCE,
+  HELM_HOOK,
+  type Marker,
+  hintOnIneffectiveMarker,
+  isHook,
+  markerOn,
+} from './update-markers';
 import { APPLIED_BY, type AppliedBy } from '../../check/engine/settings/applied-by';
 import { type Json, formatPath, map } from '../../model/values/json';
 import { manualPage } from '../../text/manual';
-import { type Classification, hazard, inPlace, none, rejected } from '../engine/change';
+import { type Classification, inPlace, none, rejected } from '../engine/change';
 import { hintOnGeneratedKeys } from '../engine/generated-secrets';
 import type { Pair } from '../engine/pairs';
 import type { Renderings } from '../engine/renderings';
@@ -23,44 +31,56 @@ const ON_RECREATION: Readonly<Record<string, string>> = {
   ReplicaSet: ', which stops all its pods at once',
 };
 
+/** How to have each tool run a changed Job under its old name. */
+const RERUNS: Readonly<Record<AppliedBy, string>> = {
+  'flux': `annotate it with ${FLUX_FORCE}: enabled for Flux`,
+  'argo-cd': `annotate it with ${ARGO_OPTIONS}: Force=true,Replace=true for Argo CD`,
+  'helm': `make it a hook with the annotation ${HELM_HOOK}: post-install,post-upgrade`,
+  'kubectl': 'delete the old Job before each apply',
+};
+
 /** Reports changes to the immutable fields of Jobs, Deployments, ConfigMaps, StorageClasses and similar objects. */
-export function reportImmutableObjects({ paired, settings, minor }: Renderings, results: Results): void {
+export function reportImmutableObjects(renderings: Renderings, results: Results): void {
+  const { paired, minor } = renderings;
   const deployments = paired.pairs.filter(
     ({ old, next }) => old && next?.kind === 'Deployment' && !isRenamed(old, next),
   );
   for (const pair of [...deployments, ...paired.others]) {
     for (const field of immutableChanges(pair, minor)) {
       const { path, before = path, from, to } = field;
-      const verdict = judge(field, pair, settings.appliedBy);
+      const verdict = judge(field, pair, renderings);
       if (verdict !== undefined) results.add(pair.next, { ...verdict, path, before, from, to });
     }
   }
 }
 
-function judge(field: ImmutableChange, pair: Pair, appliedBy: AppliedBy | undefined): Classification | undefined {
+function judge(field: ImmutableChange, pair: Pair, renderings: Renderings): Classification | undefined {
   const { old, next } = pair;
+  const { appliedBy } = renderings.settings;
   const reason = reasonOf(field, next.kind);
   // A PersistentVolume cannot be recreated while a PVC is bound to it.
-  const marker = next.kind === 'PersistentVolume' ? undefined : markerOn(pair, appliedBy);
+  const marker = next.kind === 'PersistentVolume' ? undefined : markerOn(pair, renderings);
   if (marker !== undefined) return judgeMarked(marker, reason, next.kind, appliedBy);
   if (field.isEncrypted) {
     const message = `SOPS has encrypted this value anew; if it differs once it is decrypted, the API server rejects the ${next.kind}, because it is immutable`;
     return none('diff-immutable-encrypted', message, 'warning');
   }
+  const ofMarker = next.kind === 'PersistentVolume' ? '' : hintOnIneffectiveMarker(next, appliedBy);
   const lifetime = old.kind === 'Job' ? old.spec?.ttlSecondsAfterFinished : undefined;
   if (Number.isInteger(lifetime)) {
-    return hazard(
-      'diff-job-exists',
-      `the API server rejects the Job if the old one still exists: ${reason}; Kubernetes deletes the old one ${lifetime} ` +
-        'seconds after it has finished, so accept this hazard if it is gone, or give the new Job another name',
-    );
+    const message =
+      `${reason}, so the API server rejects the new Job until Kubernetes has deleted the old one, ` +
+      `${lifetime} seconds after it has finished${ofMarker}`;
+    return inPlace('diff-job-exists', message, 'warning');
   }
-  const hint = field.keys === undefined ? '' : hintOnGeneratedKeys(old, next, appliedBy);
-  return rejected('diff-immutable', `the API server rejects the ${next.kind}: ${reason}${hint}`, fixOf(field, next));
+  const ofKeys = field.keys === undefined ? '' : hintOnGeneratedKeys(old, next, appliedBy);
+  const fix = next.kind === 'Job' ? fixOfJob(appliedBy) : fixOf(field, next);
+  return rejected('diff-immutable', `the API server rejects the ${next.kind}: ${reason}${ofKeys}${ofMarker}`, fix);
 }
 
 function judgeMarked(marker: Marker, reason: string, kind: string, appliedBy?: AppliedBy): Classification | undefined {
-  const tool = APPLIED_BY[appliedBy ?? marker.tools[0]];
+  const known = appliedBy ?? marker.tools.at(0);
+  const tool = known === undefined ? 'your tool' : APPLIED_BY[known];
   if (!marker.recreates) {
     const message = `${reason}; ${tool} leaves the old ${kind} in place because of ${marker.key}`;
     return none('diff-not-updated', message, 'warning');
@@ -81,8 +101,15 @@ function reasonOf({ path, keys, reason }: ImmutableChange, kind: string): string
     : `the field ${formatPath(path)} is immutable`;
 }
 
+function fixOfJob(appliedBy: AppliedBy | undefined): string {
+  const ways = appliedBy === undefined ? [RERUNS.flux, RERUNS['argo-cd']] : [RERUNS[appliedBy]];
+  return (
+    `to run the Job again, give it another name, or ${ways.join(', or ')}; ` +
+    'if your tool already recreates Jobs, set recreatesJobs: true in the settings'
+  );
+}
+
 function fixOf({ path, from, to }: ImmutableChange, { kind }: Json): string {
-  if (kind === 'Job') return 'give the Job another name, which runs it again, or keep the old value';
   if (path[1] === 'template') return 'keep the labels that the selector requires in the pod template';
   const [oldAddress, newAddress] = [from, to].map((selector) => map(selector?.matchLabels)[ADDRESS_LABEL]);
   if (oldAddress !== undefined && newAddress !== undefined && oldAddress !== newAddress) {

@@ -28,13 +28,19 @@ export function judgeSet(update: Update, renderings: Renderings, results: Result
     dropsReplicas: map(old.spec).replicas !== undefined && map(next.spec).replicas === undefined,
     ...changedScaling(old, next, renderings),
   };
-  const fieldChanges = changesOfSet(change);
-  const isRefused = [...fieldChanges, ...results.newErrors.of(next)].some(({ effect }) => effect === 'rejected');
+  const found = changesOfSet(change);
+  const rejections = found.filter(({ effect }) => effect === 'rejected');
+  const isUndo = rejections.length > 0 && rejections.every((each) => results.isAccepted(next, each));
+  // The cluster then already has the new values of the immutable fields, and the other changes take effect.
+  const effective = isUndo ? { ...change, old: withRejectedFieldsOf(newStored, oldStored, rejections) } : change;
+  const fieldChanges = isUndo ? [...rejections, ...changesOfSet(effective)] : found;
+  const hasNewError = results.newErrors.of(next).some(({ effect }) => effect === 'rejected');
+  const isRefused = hasNewError || (rejections.length > 0 && !isUndo);
 
-  const restarts = isRefused ? [] : restartsOf(change);
+  const restarts = isRefused ? [] : restartsOf(effective);
   if (restarts.length > 0) results.podsDownAtOnce.set(renderings.after.viewOf(next), restarts[0].length);
   if (fieldChanges.length > 0) {
-    const released = isRefused ? [] : releasedPods(change);
+    const released = isRefused ? [] : releasedPods(effective);
     results.forecasts.push({
       namespace: namespaceOf(next),
       name: change.name,
@@ -52,6 +58,11 @@ export function judgeSet(update: Update, renderings: Renderings, results: Result
     ...(isRefused ? fieldChanges.map(asBlockedByRefusal) : fieldChanges),
     ...droppedFields(update, renderings.minor).filter(({ path }) => !withHazard.has(formatPath(path))),
   ];
+}
+
+function withRejectedFieldsOf(next: Json, old: Json, rejections: readonly FieldChange[]): Json {
+  const fields = rejections.map(({ path: [, field] }) => [field, next.spec[field]]);
+  return { ...old, spec: { ...old.spec, ...Object.fromEntries(fields) } };
 }
 
 /** What a procedure needs to know about a StatefulSet. */

@@ -1,26 +1,35 @@
 import type { AppliedBy } from '../../check/engine/settings/applied-by';
-import { type Json, map } from '../../model/values/json';
+import { type Json, map, shown } from '../../model/values/json';
 import { isLive } from '../engine/kept';
 import type { Pair } from '../engine/pairs';
+import type { Renderings } from '../engine/renderings';
 
-/** A label or annotation with which a tool does not send an update of an existing object. */
+/** A reason for which a tool does not send an update of an existing object. */
 export interface Marker {
+  /** The label, annotation or setting, as a message names it. */
   readonly key: string;
-  readonly value: RegExp;
+  /** The tools that read it; empty if any tool may. */
   readonly tools: readonly AppliedBy[];
   /** Whether the tool deletes the object and creates it again. If not, it leaves the old one in place. */
   readonly recreates: boolean;
 }
 
+/** A label or annotation of the object itself. */
+interface WrittenMarker extends Marker {
+  readonly value: Pick<RegExp, 'test'>;
+}
+
+export const FLUX_FORCE = 'kustomize.toolkit.fluxcd.io/force';
+export const ARGO_OPTIONS = 'argocd.argoproj.io/sync-options';
+export const HELM_HOOK = 'helm.sh/hook';
 const ARGO_HOOK = 'argocd.argoproj.io/hook';
-const HELM_HOOK = 'helm.sh/hook';
 
 /** The first match applies. `Replace=true` alone is no marker, because `kubectl replace` is an update too. */
-const MARKERS: readonly Marker[] = [
+const MARKERS: readonly WrittenMarker[] = [
   { key: 'kustomize.toolkit.fluxcd.io/ssa', value: /^(IfNotPresent|Ignore)$/i, tools: ['flux'], recreates: false },
   { key: 'kustomize.toolkit.fluxcd.io/reconcile', value: /^disabled$/i, tools: ['flux'], recreates: false },
-  { key: 'kustomize.toolkit.fluxcd.io/force', value: /^enabled$/i, tools: ['flux'], recreates: true },
-  { key: 'argocd.argoproj.io/sync-options', value: /\bForce=true\b/, tools: ['argo-cd'], recreates: true },
+  { key: FLUX_FORCE, value: /^enabled$/i, tools: ['flux'], recreates: true },
+  { key: ARGO_OPTIONS, value: { test: isForcedByArgo }, tools: ['argo-cd'], recreates: true },
   { key: ARGO_HOOK, value: /\b(Pre|Post)?Sync\b/, tools: ['argo-cd'], recreates: true },
   { key: ARGO_HOOK, value: /\b(Skip|SyncFail|(Pre|Post)Delete)\b/, tools: ['argo-cd'], recreates: false },
   { key: HELM_HOOK, value: /\b(pre|post)-upgrade\b/, tools: ['helm', 'argo-cd'], recreates: true },
@@ -30,15 +39,62 @@ const MARKERS: readonly Marker[] = [
   { key: HELM_HOOK, value: /\b(test|(pre|post)-(delete|rollback))\b/, tools: ['argo-cd'], recreates: false },
 ];
 
+const FORCED_KUSTOMIZATION: Marker = { key: 'spec.force of its Kustomization', tools: ['flux'], recreates: true };
+const RECREATES_JOBS: Marker = { key: 'the setting recreatesJobs', tools: [], recreates: true };
+
 /** The marker that keeps a tool from updating the old object. If `appliedBy` is unknown, any tool's marker counts. */
-export function markerOn(pair: Pair, appliedBy: AppliedBy | undefined): Marker | undefined {
-  const { metadata } = pair.next;
-  const marker = MARKERS.find(({ key, value, tools }) => {
+export function markerOn(pair: Pair, renderings: Renderings): Marker | undefined {
+  const { appliedBy, recreatesJobs } = renderings.settings;
+  const written = MARKERS.find((marker) => isReadBy(appliedBy, marker) && isWrittenOn(pair, marker));
+  const isKeptHook = written?.recreates && isHook(written) && !isOldHookDeleted(pair, appliedBy);
+  if (written !== undefined && !isKeptHook) return written;
+  const isForced = isReadBy(appliedBy, FORCED_KUSTOMIZATION) && renderings.forcedByFlux(pair.next) === 'by all';
+  if (isForced) return FORCED_KUSTOMIZATION;
+  return recreatesJobs && pair.next.kind === 'Job' ? RECREATES_JOBS : undefined;
+}
+
+/** The marker with which a tool may delete an object whose update is rejected, in at least one cluster. */
+export function forcingMarkerOn(pair: Pair, renderings: Renderings): Marker | undefined {
+  const marker = markerOn(pair, renderings);
+  if (marker !== undefined) return marker.recreates ? marker : undefined;
+  const isRead = isReadBy(renderings.settings.appliedBy, FORCED_KUSTOMIZATION);
+  return isRead && renderings.forcedByFlux(pair.next) === 'by some' ? FORCED_KUSTOMIZATION : undefined;
+}
+
+/** Explains a label or annotation that is meant to have the object recreated, but does not. Empty if there is none. */
+export function hintOnIneffectiveMarker({ metadata }: Json, appliedBy: AppliedBy | undefined): string {
+  const ofFlux = map(metadata?.annotations)[FLUX_FORCE] ?? map(metadata?.labels)[FLUX_FORCE];
+  if (ofFlux !== undefined && !/^(en|dis)abled$/i.test(String(ofFlux)) && (appliedBy ?? 'flux') === 'flux') {
+    return `; Flux ignores the value ${shown(ofFlux)} of ${FLUX_FORCE}, which must be "enabled"`;
+  }
+  const options = String(map(metadata?.annotations)[ARGO_OPTIONS] ?? '');
+  const isRefused =
+    /\bForce=true\b/.test(options) && !isForcedByArgo(options) && (appliedBy ?? 'argo-cd') === 'argo-cd';
+  return isRefused ? '; Argo CD cannot use Force=true with ServerSideApply=true, unless you add Replace=true' : '';
+}
+
+function isReadBy(appliedBy: AppliedBy | undefined, { tools }: Marker): boolean {
+  return appliedBy === undefined || tools.includes(appliedBy);
+}
+
+/** @see fluxcd/pkg ssa/manager_apply.go@e2cfd1a (shouldForceApply): the object in the cluster may ask for force too */
+function isWrittenOn({ old, next }: Pair, { key, value, tools }: WrittenMarker): boolean {
+  return (key === FLUX_FORCE ? [next, old] : [next]).some(({ metadata }) => {
     // Only Flux reads its markers from labels too.
-    const written = map(metadata?.annotations)[key] ?? (tools.includes('flux') ? map(metadata?.labels)[key] : '');
-    return (appliedBy === undefined || tools.includes(appliedBy)) && value.test(String(written ?? ''));
+    const places = tools.includes('flux') ? [metadata?.annotations, metadata?.labels] : [metadata?.annotations];
+    return places.some((place) => value.test(String(map(place)[key] ?? '')));
   });
-  return marker?.recreates && isHook(marker) && !isOldHookDeleted(pair, appliedBy) ? undefined : marker;
+}
+
+/**
+ * kubectl refuses `--force` in a server-side apply. With `Replace=true`, Argo CD does not apply the object at all.
+ *
+ * @see argoproj/gitops-engine pkg/sync/sync_context.go@5baed56 (applyObject, shouldUseServerSideApply)
+ */
+function isForcedByArgo(options: string): boolean {
+  const has = (option: string): boolean => options.split(',').some((each) => each.trim() === option);
+  const isServerSide = has('ServerSideApply=true') && !has('ServerSideApply=false');
+  return has('Force=true') && (has('Replace=true') || !isServerSide);
 }
 
 export function isHook({ key }: Marker): boolean {

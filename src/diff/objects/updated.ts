@@ -50,13 +50,12 @@ function reportFields(update: Update, obstacle: Obstacle | undefined, renderings
   const { next } = update;
   const fieldChanges =
     next.kind === 'StatefulSet' ? judgeSet(update, renderings, results) : judgeNeighbour(update, renderings);
-  results.newErrors.drop(next, (error) => isExplainedByRefusal(error, fieldChanges));
+  const open = fieldChanges.filter((each) => each.effect !== 'rejected' || !results.isAccepted(next, each));
+  results.newErrors.drop(next, (error) => isExplainedByRefusal(error, open));
 
-  const needsProcedure = next.kind === 'StatefulSet' && fieldChanges.some(needsManualSteps);
+  const needsProcedure = next.kind === 'StatefulSet' && open.some(needsManualSteps);
   const knownObstacle = obstacle ?? (results.newErrors.of(next).length > 0 ? HAS_NEW_ERRORS : undefined);
-  const procedure = needsProcedure
-    ? (knownObstacle ?? procedureOf(transitionOf(update, renderings), fieldChanges))
-    : undefined;
+  const procedure = needsProcedure ? (knownObstacle ?? procedureOf(transitionOf(update, renderings), open)) : undefined;
   results.addProcedure(procedure);
 
   for (const fieldChange of fieldChanges) {

@@ -5,8 +5,10 @@ import { isSkipped, withBorrowedObjects } from '../builds/borrowed';
 import { type Side, pairGroups } from '../builds/group-pairs';
 import { type IncludedPair, hiddenChanges } from '../builds/hidden-changes';
 import { merged } from '../builds/merged';
+import { isDeploymentWithClaim } from '../data/deployments';
 import { AcceptanceLog } from '../engine/acceptance';
 import type { ComparedTexts } from '../engine/compared-texts';
+import { FluxForce } from '../engine/flux-force';
 
 /** Compares each build, and the loose files, with the old version. */
 export function compareBuilds(
@@ -17,8 +19,16 @@ export function compareBuilds(
 ): ComparedTexts {
   const pairs = pairGroups(before, after);
   const [only] = pairs;
+  const flux = new FluxForce(
+    after.groups.flatMap((group) => group.objects),
+    after.folders,
+  );
   if (pairs.length === 1 && only.group.top === undefined) {
-    return compareRenderings({ loaded: only.old }, { loaded: only.next }, options);
+    return compareRenderings(
+      { loaded: only.old },
+      { loaded: only.next },
+      { ...options, forcedAt: flux.in(only.group) },
+    );
   }
 
   const alone = included.map(({ old, next }) => ({ old: old.objects, next: next.objects }));
@@ -30,20 +40,24 @@ export function compareBuilds(
   };
   const builds = withBorrowedObjects(pairs.filter((pair) => !isSkipped(pair))).map(({ group, old, next }) => ({
     build: group.top?.folder,
-    compared: compareRenderings({ loaded: old }, { loaded: next }, common),
+    compared: compareRenderings({ loaded: old }, { loaded: next }, { ...common, forcedAt: flux.in(group) }),
   }));
   const comparedAlone = included.map(({ old, next, overlays }) => ({
     build: next.folder!,
     overlays,
-    compared: compareRenderings({ loaded: old.objects }, { loaded: next.objects }, common),
+    compared: compareRenderings(
+      { loaded: old.objects },
+      { loaded: next.objects },
+      { ...common, forcedAt: flux.in(next) },
+    ),
   }));
   const result = merged([...builds, ...hiddenChanges(comparedAlone, builds)]);
-  const unchangedSets = pairs
-    .filter(isSkipped)
-    .flatMap(({ next }) => next.filter(({ object }) => object.kind === 'StatefulSet'));
+  const unchanged = pairs.filter(isSkipped).flatMap(({ next }) => next.map(({ object }) => object));
+  const { sets, deployments } = result;
   return {
     ...result,
-    sets: result.sets + unchangedSets.length,
+    sets: sets + unchanged.filter(({ kind }) => kind === 'StatefulSet').length,
+    deployments: { ...deployments, total: deployments.total + unchanged.filter(isDeploymentWithClaim).length },
     notices: [...result.notices, ...common.acceptances.notices(), ...aboutSteps(result)],
     ...(options.settings?.hideValues && { hidesValues: true }),
   };

@@ -28,7 +28,7 @@ export interface Rendering {
 
 export interface TextOptions extends Pick<
   CompareOptions,
-  'minor' | 'settings' | 'shippedScripts' | 'acceptances' | 'unused'
+  'minor' | 'settings' | 'shippedScripts' | 'acceptances' | 'forcedAt' | 'unused'
 > {
   /** @default - the secrets of the compared objects */
   readonly secrets?: Secrets;
@@ -97,12 +97,13 @@ function withValues(before: Rendering, after: Rendering, options: TextOptions): 
     return { ...changeWithoutSecrets(change, place, secrets), ...location };
   };
   const originals = new Map(comparison.changes.map((change) => [placed(change), change]));
-  const { forecasts, sets, notices, procedures } = comparison;
+  const { forecasts, sets, deployments, notices, procedures } = comparison;
   const rows = new Rows(secrets, locations);
   const notJudged = withScriptFields(comparison, rows);
   return {
     forecasts,
     sets,
+    deployments,
     notices,
     ...remarksWithoutSecrets({ procedures, notJudged }, secrets),
     changes: [...originals.keys()],

@@ -11,6 +11,7 @@ import { reportAutoscaled } from '../objects/autoscaled';
 import { reportClusterDns } from '../objects/cluster-dns';
 import { reportRemovedCustomResources } from '../objects/custom-resources';
 import { reportDeletingWorkloads } from '../objects/deleting-workloads';
+import { reportDeployments } from '../objects/deployments';
 import { reportHeldPodFiles } from '../objects/held-pod-files';
 import { reportImmutableObjects } from '../objects/immutable-objects';
 import { reportRemovedDependencies, reportRemovedVolumes } from '../objects/needed-objects';
@@ -50,6 +51,7 @@ export function compare(before: readonly Json[], after: readonly Json[], options
   }
   reportNewErrors(results);
   reportImmutableObjects(renderings, results);
+  const deployments = reportDeployments(renderings, results);
   reportHeldPodFiles(renderings, results);
   reportAutoscaled(renderings, results);
   reportDeletingWorkloads(renderings, results);
@@ -68,7 +70,7 @@ export function compare(before: readonly Json[], after: readonly Json[], options
   reportRemovedCustomResources(renderings, results);
   reviewUnrendered(renderings, results);
 
-  return results.toComparison(notices(renderings, results));
+  return results.toComparison(notices(renderings, results), deployments);
 }
 
 function reportDuplicates({ paired }: Renderings, results: Results): void {

@@ -7,7 +7,7 @@ const MOST_NAMED = 8;
 
 /** Whether applying a change endangers data. A forced sync deletes and recreates a PVC whose update is rejected. */
 export function isUnsettled({ effect, accepted, kind }: Change): boolean {
-  return effect === 'hazard' ? accepted === undefined : effect === 'rejected' && kind === 'PersistentVolumeClaim';
+  return accepted === undefined && (effect === 'hazard' || (effect === 'rejected' && kind === 'PersistentVolumeClaim'));
 }
 
 /**

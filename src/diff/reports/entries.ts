@@ -97,9 +97,10 @@ class Sorting {
         owner,
         level,
         rows: this.rowsOf(change, level),
-        message: this.messageOf(finding?.message ?? withFix(change), place),
+        message: this.messageOf(finding?.message ?? (accepted === undefined ? withFix(change) : change.message), place),
         ruleId: finding?.ruleId ?? change.ruleId,
         remarks,
+        ...(change.effect === 'rejected' && { isRejection: true }),
         accept: accept && { ...accept, object: { kind, namespace, name } },
       },
     ];
@@ -192,8 +193,8 @@ function withFix({ fix, message }: Change): string {
 }
 
 function levelOf({ effect, accepted }: Change): EntryLevel {
-  if (effect === 'rejected') return 'rejected';
-  return accepted === undefined ? 'hazard' : 'accepted';
+  if (accepted !== undefined) return 'accepted';
+  return effect === 'rejected' ? 'rejected' : 'hazard';
 }
 
 function gistOf(place: ChangePlace, { values }: ReportRow): Gist {

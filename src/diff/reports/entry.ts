@@ -45,6 +45,8 @@ export interface ReportEntry {
   readonly remarks?: readonly string[];
   /** How to accept a hazard, and the object that gets the annotation. */
   readonly accept?: Accept & { readonly object: EntryOwner };
+  /** Set for a change that the API server rejects, also if it has been accepted. */
+  readonly isRejection?: boolean;
   /** Entries of one level are listed by this number, the lowest first. */
   readonly order?: number;
   /** A short description of a harmless change, for the line that summarizes such changes. */

@@ -1,3 +1,4 @@
+import { type AcceptSection, acceptSectionsOf } from './accept-lines';
 import type { ChangedLine } from './changed-lines';
 import { type ReportEntry, type EntryLevel, type EntryOwner, fromBuilds, labelOf } from './entry';
 import { fewLines } from './few-lines';
@@ -6,8 +7,6 @@ import { type ReportPart, partsOf } from './parts';
 import { withRepeatedChangesOnce } from './repeated-changes';
 import {
   type ChangesReport,
-  HOW_TO_ACCEPT,
-  acceptLinesOf,
   builtInLine,
   cut,
   harmlessLines,
@@ -47,7 +46,8 @@ const SECTIONS: ReadonlyArray<readonly [title: string, levels: readonly EntryLev
 
 /** The report as one pull request comment, in the same order as the text report. */
 export function markdownChanges(report: ChangesReport): string {
-  const parts = partsOf(report.entries(), report);
+  const all = report.entries();
+  const parts = partsOf(all, report);
   const { counts, seen } = totalsOf(report, parts);
   const page = new MarkdownPage();
   page.add(`${MARKER}\n**${counts}**: ${seen}`);
@@ -74,7 +74,7 @@ export function markdownChanges(report: ChangesReport): string {
   for (const sentence of whyNoSteps(report)) page.add(`\n${plain(sentence)}`, 'more paragraph');
   const aboutSteps = stepsLine(report);
   if (aboutSteps !== undefined) page.add(`\n${plain(aboutSteps)}`, 'more paragraph');
-  for (const paragraph of acceptance(parts)) page.add(paragraph, 'more paragraph');
+  for (const paragraph of acceptSectionsOf(parts, all).flatMap(acceptance)) page.add(paragraph, 'more paragraph');
   return page.text();
 }
 
@@ -170,11 +170,12 @@ function block(lines: readonly ChangedLine[], report: ChangesReport): string {
   return ['', '```diff', ...signed, ...(rest === undefined ? [] : [rest]), '```'].join('\n');
 }
 
-function acceptance(parts: readonly ReportPart[]): string[] {
-  const { groups, alternative } = acceptLinesOf(parts);
-  if (groups.length === 0) return [];
+function acceptance({ check, sentence, groups, alternative }: AcceptSection): string[] {
   return [
-    `\n${HOW_TO_ACCEPT}.`,
+    ...(check === undefined
+      ? []
+      : [['', check.sentence, '', '```sh', ...check.commands.map(oneLine), '```'].join('\n')]),
+    `\n${sentence}`,
     ...groups.map(({ object, lines }) => {
       const where =
         object === undefined ? '`acceptedHazards` in `.cdk8s-stateful.yaml`' : `the annotations of ${named(object)}`;

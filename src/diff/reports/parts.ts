@@ -1,4 +1,4 @@
-import { type ReportEntry, LEVELS, type EntryOwner, isStopping } from './entry';
+import { type ReportEntry, LEVELS, type EntryOwner } from './entry';
 import type { ReportRow } from './rows';
 import { subject } from '../../check/reports/report';
 import { append } from '../../model/values/collections';
@@ -143,7 +143,7 @@ function signature({ owner, forecast, entries }: ReportPart): string {
     rows.map(({ field, values, lines }) => [formatField(field), values, lines]),
   ]);
   const text = JSON.stringify([owner.kind, forecast?.restarts, forecast?.mayRestart, shown]);
-  const accepts = entries.filter(isStopping).flatMap(({ accept }) => accept ?? []);
+  const accepts = entries.flatMap(({ level, accept }) => (level === 'hazard' && accept) || []);
   return withoutName(text, owner.name) + JSON.stringify(accepts);
 }
 

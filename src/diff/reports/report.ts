@@ -1,8 +1,8 @@
-import type { ReportEntry, EntryLevel, EntryOwner } from './entry';
+import type { ReportEntry, EntryLevel } from './entry';
 import type { ReportPart } from './parts';
 import { hasSeveralNamespaces, shortNameOf } from './places';
 import type { ReportRow } from './rows';
-import { counted, subject } from '../../check/reports/report';
+import { counted } from '../../check/reports/report';
 import { append, groupBy } from '../../model/values/collections';
 import type { ComparedTexts } from '../engine/compared-texts';
 import { byPodName } from '../engine/restarts';
@@ -41,17 +41,20 @@ const REPLACES_WORKLOAD = new Set(['diff-sts-rename', 'diff-namespace', 'diff-ki
 const DELETES_PODS = new Set(['diff-sts-removed', 'diff-ordinals-start']);
 
 export function totalsOf(report: ChangesReport, parts: readonly ReportPart[]): Totals {
-  const { changes, forecasts, sets, minor, isChosen } = report;
+  const { changes, forecasts, deployments, minor, isChosen } = report;
   const sum = (sizeOf: (part: ReportPart) => number): number =>
     parts.reduce((total, part) => total + sizeOf(part) * (1 + part.sameChanges.length), 0);
   const levels: readonly EntryLevel[] = ['rejected', 'hazard', 'accepted', 'warning', 'review'];
   const [rejected, hazards, accepted, warnings, toReview] = levels.map((wanted) =>
     sum(({ entries }) => entries.filter(({ level }) => level === wanted).length),
   );
+  const acceptedRejections = sum(({ entries }) => entries.filter(isAcceptedRejection).length);
   const restarting = forecasts.filter(({ restarts }) => restarts !== 'none').length;
   const possible = forecasts.filter(({ mayRestart }) => mayRestart !== undefined).length;
   const replaced = changes.filter(({ ruleId }) => REPLACES_WORKLOAD.has(ruleId)).length;
-  const keepsPods = restarting + possible + replaced === 0 && !changes.some(({ ruleId }) => DELETES_PODS.has(ruleId));
+  const keepsPods =
+    restarting + deployments.restarting + possible + replaced === 0 &&
+    !changes.some(({ ruleId }) => DELETES_PODS.has(ruleId));
 
   const unlessZero = (count: number, what: string, end = ''): string[] =>
     count === 0 ? [] : [counted(count, what) + end];
@@ -60,22 +63,39 @@ export function totalsOf(report: ChangesReport, parts: readonly ReportPart[]): T
     ...unlessZero(unrendered, 'changed input', ' not rendered'),
     ...unlessZero(rejected, 'rejected change'),
     ...unlessZero(hazards, 'hazard'),
-    ...unlessZero(accepted, 'hazard', ' accepted'),
+    ...unlessZero(acceptedRejections, 'rejected change', ' accepted'),
+    ...unlessZero(accepted - acceptedRejections, 'hazard', ' accepted'),
     ...(rejected + hazards > 0
       ? []
-      : [(accepted > 0 ? 'no others found' : 'no hazard found') + (unrendered > 0 ? ' in the rest' : '')]),
+      : [
+          (accepted > acceptedRejections ? 'no others found' : 'no hazard found') +
+            (unrendered > 0 ? ' in the rest' : ''),
+        ]),
     ...unlessZero(warnings, 'warning'),
     // This counts entries rather than changes, because changes with the same message share an entry.
     ...(toReview === 0 ? [] : [`${toReview} ${toReview === 1 ? 'entry' : 'entries'} to review`]),
     ...unlessZero(replaced, 'workload', ' replaced'),
     ...(keepsPods && unrendered === 0 ? ['no restart'] : unlessZero(restarting, 'rolling restart')),
+    ...unlessZero(deployments.restarting, 'Deployment restart'),
     ...unlessZero(possible, 'possible restart'),
   ];
-  const changing = parts
+  const version = `${isChosen ? 'on' : 'assuming'} Kubernetes 1.${minor}`;
+  return { counts: counts.join(', '), seen: `${changedWorkloads(report, parts)} changed, ${version}` };
+}
+
+function isAcceptedRejection({ level, isRejection }: ReportEntry): boolean {
+  return level === 'accepted' && isRejection === true;
+}
+
+/** For example `1 of 2 StatefulSets and 0 of 1 Deployment with a PVC`. */
+function changedWorkloads({ sets, deployments }: ChangesReport, parts: readonly ReportPart[]): string {
+  const changedSets = parts
     .flatMap(({ owner, sameChanges }) => [owner, ...sameChanges])
     .reduce((total, { kind, builds }) => total + (kind === 'StatefulSet' ? (builds?.length ?? 1) : 0), 0);
-  const version = `${isChosen ? 'on' : 'assuming'} Kubernetes 1.${minor}`;
-  return { counts: counts.join(', '), seen: `${changing} of ${counted(sets, 'StatefulSet')} changed, ${version}` };
+  const ofSets = `${changedSets} of ${counted(sets, 'StatefulSet')}`;
+  if (deployments.total === 0) return ofSets;
+  const ofDeployments = `${deployments.changed} of ${counted(deployments.total, 'Deployment')} with a PVC`;
+  return sets === 0 ? ofDeployments : `${ofSets} and ${ofDeployments}`;
 }
 
 /** The end of a StatefulSet's heading, such as `, restarts db-1, db-0`. */
@@ -145,41 +165,6 @@ export function stepsLine({ procedures, showsSteps }: ChangesReport): string | u
 /** Truncates long text. A line of a file may have a megabyte, and a notice may name thousands of objects. */
 export function cut(text: string): string {
   return text.length > LONGEST_TEXT ? `${text.slice(0, LONGEST_TEXT)}…` : text;
-}
-
-/** The lines that the user copies to accept hazards, and where to put them. */
-export interface AcceptLines {
-  /** The object to annotate with the lines; undefined if they belong in the settings file. */
-  readonly object?: EntryOwner;
-  readonly lines: readonly string[];
-}
-
-export const HOW_TO_ACCEPT =
-  'If you have made a hazard safe, accept it: copy its line from below, and fill in your reason';
-export const SETTINGS = 'acceptedHazards in .cdk8s-stateful.yaml';
-
-/** For each hazard the line that accepts it: an annotation, or an entry in the settings if its object is removed. */
-export function acceptLinesOf(parts: readonly ReportPart[]): {
-  readonly groups: AcceptLines[];
-  readonly alternative?: string;
-} {
-  const hazards = parts.flatMap(({ entries }) => entries).filter(({ accept }) => accept !== undefined);
-  const byObject = new Map<string, string[]>();
-  const objects = new Map(hazards.map(({ accept }) => [subject(accept!.object), accept!.object]));
-  for (const { accept, ruleId } of hazards) {
-    const line = accept!.annotation ?? accept!.setting!;
-    // The hazard id of a new `check` finding does not contain the rule's name, so add the name as a YAML comment.
-    const labelled = line.includes(`${ruleId}-`) ? line : `${line} # ${ruleId}`;
-    append(byObject, accept!.annotation === undefined ? '' : subject(accept!.object), labelled);
-  }
-  // List the annotations last, because the `alternative` sentence that follows them refers to them.
-  const sorted = [...byObject].sort(([a], [b]) => Number(a !== '') - Number(b !== ''));
-  const groups = sorted.map(([title, lines]) => ({ object: objects.get(title), lines: [...new Set(lines)] }));
-  const annotations = hazards.filter(({ accept }) => accept!.annotation !== undefined);
-  const onlyAnnotations = new Set(annotations.filter(({ accept }) => !accept!.setting).map(({ ruleId }) => ruleId));
-  if (annotations.every(({ accept }) => !accept!.setting)) return { groups };
-  const exception = onlyAnnotations.size === 0 ? '' : `, except for ${[...onlyAnnotations].join(', ')}`;
-  return { groups, alternative: `You can also put the part after the slash under ${SETTINGS}${exception}.` };
 }
 
 /** Groups rows into output lines. Rows that only add a value share one line. */

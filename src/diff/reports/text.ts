@@ -1,3 +1,4 @@
+import { type AcceptSection, SETTINGS, acceptSectionsOf } from './accept-lines';
 import type { ChangedLine } from './changed-lines';
 import { type ReportEntry, type EntryLevel, type EntryOwner, fromBuilds, isStopping, labelOf } from './entry';
 import { fewLines } from './few-lines';
@@ -6,9 +7,6 @@ import { type ReportPart, partsOf, titleOfSet } from './parts';
 import { withRepeatedChangesOnce } from './repeated-changes';
 import {
   type ChangesReport,
-  HOW_TO_ACCEPT,
-  SETTINGS,
-  acceptLinesOf,
   builtInLine,
   cut,
   harmlessLines,
@@ -54,7 +52,8 @@ const MOST_LINES = 40;
 
 /** Totals, then the hazards of all StatefulSets, then their other changes. Procedures and the way to accept a hazard come last. */
 export function textChanges(report: ChangesReport): string {
-  const parts = partsOf(report.entries(), report);
+  const all = report.entries();
+  const parts = partsOf(all, report);
   const { counts, seen } = totalsOf(report, parts);
   const page = new ChangesPage(report, parts);
   const aboutSteps = stepsLine(report);
@@ -66,7 +65,7 @@ export function textChanges(report: ChangesReport): string {
     ...(report.showsSteps ? report.procedures.map((procedure) => page.procedure(procedure)) : []),
     whyNoSteps(report).flatMap((sentence) => page.prose(sentence, '', INDENT)),
     aboutSteps === undefined ? [] : page.prose(aboutSteps, ''),
-    page.acceptance(parts),
+    ...acceptSectionsOf(parts, all).map((section) => page.acceptance(section)),
   ];
   return paragraphs
     .filter((lines) => lines.length > 0)
@@ -131,15 +130,15 @@ class ChangesPage {
     return [...heading, ...scriptOf(procedure).flatMap((line) => this.command(line))];
   }
 
-  /** Explains how to accept the hazards. The lines to copy are never wrapped. */
-  acceptance(parts: readonly ReportPart[]): string[] {
-    const { groups, alternative } = acceptLinesOf(parts);
-    if (groups.length === 0) return [];
+  /** Explains how to accept the hazards or the rejections. The lines to copy are never wrapped. */
+  acceptance({ check, sentence, groups, alternative }: AcceptSection): string[] {
+    const toCopy = (lines: readonly string[]): string[] => lines.map((line) => logged(INDENT + oneLine(line)));
     return [
-      ...this.prose(`${HOW_TO_ACCEPT}.`, ''),
+      ...(check === undefined ? [] : [...this.prose(check.sentence, ''), ...toCopy(check.commands)]),
+      ...this.prose(sentence, ''),
       ...groups.flatMap(({ object, lines }) => [
         ...this.prose(`In ${object === undefined ? SETTINGS : `the annotations of ${subject(object)}`}:`, ''),
-        ...lines.map((line) => logged(INDENT + oneLine(line))),
+        ...toCopy(lines),
       ]),
       ...(alternative === undefined ? [] : this.prose(alternative, '')),
     ].map((line) => this.paint('dim', line));

@@ -105,9 +105,15 @@ class ValueFilter {
       ...(page !== undefined && { page }),
       // This is a link to a page or the text of an `Obstacle`, which quotes no value.
       ...(noProcedure !== undefined && { noProcedure }),
-      ...(accept !== undefined && { accept: linesOf(accept) }),
+      ...(accept !== undefined && { accept: this.accept(accept, change.name) }),
       ...(file !== undefined && { file, line, column }),
     };
+  }
+
+  /** The lines that accept a change hold only its id. */
+  private accept({ annotation, setting, confirm }: Accept, name: string): Accept {
+    const command = confirm && this.safe.versionOf(confirm, name);
+    return { ...(annotation && { annotation }), ...(setting && { setting }), ...(command && { confirm: command }) };
   }
 
   private forecast(forecast: Forecast): Forecast {
@@ -170,7 +176,7 @@ class ValueFilter {
       rows: rows.map((row) => this.row(row, safeVersion)),
       message: this.message(message, entry.owner.name) ?? generalMessageOf(entry),
       remarks: remarks?.flatMap((remark) => safeVersion(remark) ?? []),
-      accept: accept && { ...linesOf(accept), object: this.safe.data(accept.object) },
+      accept: accept && { ...this.accept(accept, accept.object.name), object: this.safe.data(accept.object) },
       gist: gist && {
         hasValues: gist.hasValues,
         text: safeVersion(gist.text) ?? this.safe.name(gist.text, FIELD_WORDS),
@@ -195,11 +201,6 @@ class ValueFilter {
 
 function keyOf({ kind, namespace, name, path }: Change): string {
   return JSON.stringify([kind, namespace, name, path]);
-}
-
-/** The lines that accept a hazard. They hold only its id. */
-function linesOf({ annotation, setting }: Accept): Accept {
-  return { ...(annotation !== undefined && { annotation }), ...(setting !== undefined && { setting }) };
 }
 
 function generalMessageOf({ level, ruleId, topic }: ReportEntry): string {

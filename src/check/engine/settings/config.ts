@@ -31,6 +31,7 @@ const FIELDS = [
   'images',
   'acceptedHazards',
   'appliedBy',
+  'recreatesJobs',
   'hideValues',
   'allowUnbuilt',
 ];
@@ -122,7 +123,7 @@ class ConfigReader {
         );
       }
     }
-    const { clusterDomain, closedWorld, hideValues } = config;
+    const { clusterDomain, closedWorld, hideValues, recreatesJobs } = config;
     const kubernetesVersion = this.asWritten(['kubernetesVersion'], config.kubernetesVersion);
     const minor = kubernetesVersion === undefined ? undefined : parseMinor(kubernetesVersion);
     if (kubernetesVersion !== undefined && minor === undefined) {
@@ -132,7 +133,7 @@ class ConfigReader {
         "write a version such as '1.31'",
       );
     }
-    for (const [name, value] of Object.entries({ closedWorld, hideValues })) {
+    for (const [name, value] of Object.entries({ closedWorld, hideValues, recreatesJobs })) {
       if (value !== undefined && typeof value !== 'boolean') {
         this.problem([name], `${JSON.stringify(value)} is neither true nor false`, 'write true or false');
       }
@@ -166,6 +167,7 @@ class ConfigReader {
       images: this.images(config.images),
       acceptedHazards: this.acceptedHazards(config.acceptedHazards),
       appliedBy: this.appliedBy(config.appliedBy),
+      recreatesJobs,
       hideValues,
       allowUnbuilt: readAllowUnbuilt(config.allowUnbuilt, (path, message, fix) =>
         this.problem(['allowUnbuilt', ...path], message, fix),

@@ -41,6 +41,8 @@ export interface Settings {
   readonly images: StatedImages;
   /** The tool that applies the manifests, for `diff`. */
   readonly appliedBy?: AppliedBy;
+  /** Whether that tool deletes a changed Job and creates it again, although no manifest shows that. */
+  readonly recreatesJobs?: boolean;
   /** The reason for each accepted hazard of `diff`, by hazard id. */
   readonly acceptedHazards?: ReadonlyMap<string, string>;
   /** The kustomizations that do not fail `--require-build`. */

@@ -1,0 +1,69 @@
+// Finds the directories that a Kustomization of Flux applies with `spec.force`. Flux deletes such an object and creates it
+// again if the API server rejects its update.
+import type { Group } from '../../check/engine/input/groups';
+import type { LoadedObject } from '../../check/engine/input/load';
+import { rendersManifests } from '../../check/engine/input/unrendered-objects';
+import { foldersAbove, normal } from '../../check/engine/kustomize/file-tree';
+import { append } from '../../model/values/collections';
+import { type Json, text } from '../../model/values/json';
+
+/** Several Kustomizations may apply one directory, for example to different clusters. */
+export type Forced = 'by all' | 'by some' | 'by none';
+
+/** The name that `flux bootstrap` gives to the source for the repository itself. */
+const OWN_SOURCE = 'flux-system';
+
+export class FluxForce {
+  /** The value of `spec.force` in each Kustomization that names a directory. */
+  private readonly byFolder = new Map<string, boolean[]>();
+
+  /**
+   * @param loaded all objects of the new manifests
+   * @param built the directories that have a kustomization file
+   */
+  constructor(
+    loaded: readonly LoadedObject[],
+    private readonly built: ReadonlySet<string>,
+  ) {
+    const ofFlux = loaded.filter(({ object }) => object.kind === 'Kustomization' && rendersManifests(object));
+    if (!ofFlux.some(({ object }) => object.spec?.force === true)) return;
+    const files = new Set([...loaded.map(({ source }) => source.file), ...[...built].map(kustomizationIn)]);
+    const folders = new Set([...files].flatMap(foldersAbove));
+    const hasOneSource = new Set(ofFlux.map(({ object }) => sourceOf(object))).size === 1;
+    for (const { object, source } of ofFlux) {
+      const path = normal(text(object.spec?.path) ?? '.');
+      // This path fits every input, although it may mean the root of another repository.
+      if (path === '.' && !hasOneSource && sourceOf(object) !== OWN_SOURCE) continue;
+      // The path begins at the root of the repository, which is the outermost directory from which it leads somewhere.
+      const candidates = foldersAbove(source.file).map((root) => normal(`${root}/${path}`));
+      const folder = candidates.reverse().find((each) => folders.has(each));
+      if (folder !== undefined) append(this.byFolder, folder, object.spec?.force === true);
+    }
+  }
+
+  /** Tells how the objects of a file are applied when a group is compared. A build applies the files of its bases too. */
+  in({ top, objects }: Group): (file: string) => Forced {
+    if (this.byFolder.size === 0) return () => 'by none';
+    const ownFiles = new Set(objects.map(({ source }) => source.file));
+    return (file) => this.of(top !== undefined && ownFiles.has(file) ? kustomizationIn(top.folder) : file);
+  }
+
+  /** The Kustomizations that name the nearest directory decide. */
+  private of(file: string): Forced {
+    const above = foldersAbove(file);
+    const folder = above.find((each) => this.byFolder.has(each));
+    // Flux only searches the subdirectories of a directory that has no kustomization file.
+    if (folder === undefined || (folder !== above[0] && this.built.has(folder))) return 'by none';
+    const values = this.byFolder.get(folder)!;
+    if (!values.includes(true)) return 'by none';
+    return values.includes(false) ? 'by some' : 'by all';
+  }
+}
+
+function kustomizationIn(folder: string): string {
+  return normal(`${folder}/kustomization.yaml`);
+}
+
+function sourceOf({ spec }: Json): string | undefined {
+  return text(spec?.sourceRef?.name);
+}

@@ -1,0 +1,75 @@
+// If a rejected change was merged all the same, the cluster never got its value, and the change that undoes it is harmless.
+// Git does not show that, so the user can accept the rejection. This file decides when, and how it is confirmed.
+import type { FieldChange } from './change';
+import { isLive } from './kept';
+import { NEW_ERROR, type NewErrors } from './new-errors';
+import { nameOf } from './object-names';
+import type { Pair } from './pairs';
+import { selectorMismatch } from './refusals';
+import type { Renderings } from './renderings';
+import { shellWord } from '../../model/identity/shell-word';
+import { namespaceOf } from '../../model/objects/object-set';
+import { type FieldPath, type Json, valueAt } from '../../model/values/json';
+import { forcingMarkerOn } from '../objects/update-markers';
+
+/** The kinds whose immutable fields may hold secrets, as any pod template may. */
+const WITH_SECRETS = ['Secret', 'ConfigMap', 'Pod'];
+const WITH_SELECTOR = ['StatefulSet', 'Deployment', 'DaemonSet', 'ReplicaSet'];
+
+/** Why a rejection cannot be accepted. The text follows the word "because". */
+export interface NotAcceptable {
+  readonly because: string;
+  /** Set if the report does not show the reason in any other way. */
+  readonly isNews?: boolean;
+}
+
+export function whyNotAcceptable(
+  pair: Pair,
+  { ruleId }: FieldChange,
+  renderings: Renderings,
+  errors: NewErrors,
+): NotAcceptable | undefined {
+  const { old, next } = pair;
+  if (ruleId === NEW_ERROR || old === undefined || hasMismatchedSelector(next)) {
+    return { because: 'the new object is invalid, whatever the cluster has' };
+  }
+  if (isLive(old)) return { because: 'the old object was read from the cluster, so it does have the old value' };
+  const brokenRule = errors.ruleThatRejects(next);
+  if (brokenRule !== undefined) {
+    return {
+      because: `the new object is invalid, whatever the cluster has; check reports ${brokenRule}`,
+      isNews: true,
+    };
+  }
+  const marker = forcingMarkerOn(pair, renderings);
+  if (marker === undefined) return undefined;
+  const because = `${marker.key} lets the sync delete the object and create it again; remove that in a separate change first`;
+  return { because, isNews: true };
+}
+
+/** All rejected changes within one field, such as the labels of a selector, share one acceptance. */
+export function identityOfRejected({ old, next }: Pair, { path }: FieldChange): NonNullable<FieldChange['identity']> {
+  const field = wholeFieldOf(path);
+  const mayBeSecret = WITH_SECRETS.includes(next.kind) || field[1] === 'template';
+  const values = [old, next].map((object) => valueAt(object, field) ?? null);
+  return { what: `rejected ${field.join('.')}`, values: mayBeSecret ? undefined : values };
+}
+
+/** The command that prints the rejected field as the cluster has it. */
+export function commandToConfirm(object: Json, { path }: FieldChange): string {
+  const namespace = namespaceOf(object);
+  const target = `${shellWord(object.kind.toLowerCase())} ${shellWord(nameOf(object))}`;
+  const output = shellWord(`jsonpath={.${wholeFieldOf(path).join('.')}}`);
+  return `kubectl get ${target}${namespace && ` -n ${shellWord(namespace)}`} -o ${output}`;
+}
+
+/** The API server stores the `stringData` of a Secret in `data`. */
+function wholeFieldOf(path: FieldPath): FieldPath {
+  if (path[0] === 'stringData') return ['data'];
+  return path.slice(0, path[0] === 'spec' || path[0] === 'metadata' ? 2 : 1);
+}
+
+function hasMismatchedSelector({ kind, spec }: Json): boolean {
+  const hasSelector = WITH_SELECTOR.includes(kind) || (kind === 'Job' && spec?.manualSelector === true);
+  return hasSelector && selectorMismatch(spec ?? {}) !== undefined;
+}

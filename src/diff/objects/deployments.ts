@@ -1,0 +1,67 @@
+// The Deployments that mount a PVC. Besides their data, only their restarts are of interest.
+import { judgeData } from './data-hazards';
+import { isRenamed } from './renamed';
+import { append } from '../../model/values/collections';
+import { type Json, map } from '../../model/values/json';
+import { isDeploymentWithClaim, mountedClaimsOf } from '../data/deployments';
+import { judgeRestartOfDeployment } from '../data/ephemeral';
+import type { DeploymentCounts } from '../engine/deployment-counts';
+import { isSame } from '../engine/differences';
+import { filledPart } from '../engine/filled-in';
+import { withKept } from '../engine/kept';
+import type { Pair } from '../engine/pairs';
+import type { Renderings } from '../engine/renderings';
+import type { Results } from '../engine/results';
+
+/** Reports what a restart or a new name does to the data of these Deployments, and counts them. */
+export function reportDeployments(renderings: Renderings, results: Results): DeploymentCounts {
+  const { paired, objectChanges, before, after, minor } = renderings;
+  const pairs = paired.pairs.filter(
+    ({ old, next }) => (isDeploymentWithClaim(old) || isDeploymentWithClaim(next)) && !(renderings.live && !next),
+  );
+  const restarting = pairs.filter((pair) => restarts(pair, minor) && !results.isRejected(pair.next));
+  for (const { old, next } of restarting) {
+    const { hazards, concerns } = judgeRestartOfDeployment(before.viewOf(old), after.viewOf(next));
+    results.addAll(next, hazards);
+    results.addConcerns(next, concerns);
+  }
+  compareWithHeirs(pairs, renderings, results);
+
+  const edited = new Set(objectChanges.map(({ old, next }) => next ?? old));
+  const changed = pairs.filter(({ old, next }) => edited.has(next ?? old) || results.isMentioned(next));
+  return { total: pairs.length, changed: changed.length, restarting: restarting.length };
+}
+
+function restarts({ old, next }: Pair, minor: number): boolean {
+  if (old === undefined || next === undefined || isRenamed(old, next) || isSame(old, next)) return false;
+  const applied = withKept(old, next);
+  if ([old, applied].some(({ spec }) => spec?.replicas === 0) || applied.spec?.paused === true) return false;
+  const [from, to] = [old, applied].map(({ spec }) => {
+    const { labels, annotations } = map(spec?.template?.metadata);
+    return [map(labels), map(annotations), filledPart(spec?.template?.spec, 'PodSpec', minor)];
+  });
+  return !isSame(from, to);
+}
+
+/** Compares a removed Deployment with the new workload of another name that takes over its PVC. */
+function compareWithHeirs(pairs: readonly Pair[], renderings: Renderings, results: Results): void {
+  const { paired, before, after } = renderings;
+  const removed = pairs.filter(({ old, next }) => next === undefined && !renderings.addedAs('StatefulSet', old));
+  if (removed.length === 0) return;
+  const addedByClaim = new Map<string, Json[]>();
+  for (const { next } of paired.pairs.filter(({ old }) => old === undefined)) {
+    for (const claim of mountedClaimsOf(next)) append(addedByClaim, `${after.namespaceOf(next)}/${claim}`, next);
+  }
+  const taken = new Set<Json>();
+  for (const { old } of removed) {
+    const heirs = new Set(
+      mountedClaimsOf(old).flatMap((claim) => addedByClaim.get(`${before.namespaceOf(old)}/${claim}`) ?? []),
+    );
+    const [heir] = heirs;
+    // If several workloads share the PVC, none is known to be the successor.
+    if (heirs.size !== 1 || taken.has(heir)) continue;
+    taken.add(heir);
+    results.markReported(old);
+    results.addAll(heir, judgeData(old, heir, renderings, results));
+  }
+}

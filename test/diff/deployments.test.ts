@@ -1,0 +1,195 @@
+import * as fc from 'fast-check';
+import { builtSide } from './built-side';
+import { printed } from './reports/printed';
+import { type Short, rendering } from './short-set';
+import type { Side } from '../../src/diff/builds/group-pairs';
+import { compareBuilds } from '../../src/diff/pipeline';
+import { compare } from '../../src/diff/pipeline/compare';
+import { SOFTWARE } from '../../src/software';
+import { output } from '../check/kustomize/sources';
+import { sampleSize, seed } from '../sample';
+
+/** A StatefulSet with one pod, which mounts a PVC by its name. */
+function asSet({ claim = 'data', ...short }: Short & { claim?: string }): any[] {
+  const [set, ...others] = rendering({ replicas: 1, ...short });
+  set.spec.template.spec.volumes.push({ name: 'data', persistentVolumeClaim: { claimName: claim } });
+  delete set.spec.volumeClaimTemplates;
+  return [set, ...others];
+}
+
+function asDeployment(short: Short & { claim?: string }): any[] {
+  const [{ metadata, spec }, ...others] = asSet(short);
+  const { replicas, selector, template } = spec;
+  return [{ apiVersion: 'apps/v1', kind: 'Deployment', metadata, spec: { replicas, selector, template } }, ...others];
+}
+
+const DATA_HAZARD = /^diff-(data-|stored-setting|setting-removed|destructive-setting|program-missing)/;
+
+function outcomeOf(old: any[], next: any[]) {
+  const { changes, notJudged } = compare(old, next, { minor: 37 });
+  const hazards = changes.filter(({ ruleId }) => DATA_HAZARD.test(ruleId));
+  return { hazards, ids: hazards.map(({ ruleId }) => ruleId), reviews: notJudged.map(({ field }) => field) };
+}
+
+const update = (old: Short, next: Short & { claim?: string }) =>
+  outcomeOf(asDeployment(old), asDeployment({ ...old, ...next }));
+const POSTGRES = { image: 'postgres:17.6', at: '/var/lib/postgresql/data' };
+const APP = { image: 'example.org/notes:1.0.0' };
+const asUser = (runAsUser: number) => ({ container: { securityContext: { runAsUser } } });
+const WIPE = { container: { lifecycle: { postStart: { exec: { command: ['sh', '-c', 'rm -rf /data/*'] } } } } };
+
+test('a StatefulSet with one pod of a known server and its twin as a Deployment get the same data hazards', () => {
+  const versionOf = (image: string, directory = '/data'): fc.Arbitrary<Short & { claim: string }> =>
+    fc.record(
+      {
+        image: fc
+          .constantFrom('3.5.6', '5.0', '6.0', '7.4', '8.0', '10.11', '11.4', '17.2', '18.1', 'latest')
+          .map((tag) => `${image}:${tag}`),
+        at: fc.constantFrom(directory, directory, '/elsewhere'),
+        claim: fc.constantFrom('data', 'data', 'other'),
+        mount: fc.constantFrom({}, { subPath: 'server' }, { readOnly: true }),
+        env: fc.dictionary(
+          fc.constantFrom('POSTGRES_PASSWORD', 'MYSQL_ROOT_PASSWORD', 'PGDATA'),
+          fc.constantFrom('/a', '/b'),
+        ),
+        file: fc.constantFrom('', 'fsync = off', 'appendonly yes', 'old_snapshot_threshold = 1'),
+        container: fc.constantFrom({}, asUser(1234).container, WIPE.container, {
+          livenessProbe: { exec: { command: ['sh', '-c', 'mysqladmin ping; mongo --eval 1'] } },
+        }),
+        pod: fc.constantFrom(
+          {},
+          ...['a', 'b'].map((zone) => ({ nodeSelector: { 'topology.kubernetes.io/zone': zone } })),
+        ),
+      },
+      { requiredKeys: ['image', 'at', 'claim'] },
+    );
+  const updates = fc.constantFrom(...SOFTWARE.filter(({ data }) => data)).chain(({ images, data }) => {
+    const version = versionOf(images[0], data!.find(({ directory }) => directory)?.directory);
+    return fc.tuple(version, version);
+  });
+  const seen = new Set<string>();
+  const haveSameHazards = (versions: Array<Short & { claim: string }>): void => {
+    const [ofSet, ofDeployment] = [asSet, asDeployment].map((render) =>
+      outcomeOf(render(versions[0]), render(versions[1])).hazards.map(({ ruleId, path, message }) => [
+        ruleId,
+        path,
+        message,
+      ]),
+    );
+    expect(ofDeployment).toEqual(ofSet);
+    for (const [ruleId] of ofSet) seen.add(ruleId);
+  };
+  fc.assert(fc.property(updates, haveSameHazards), { seed: seed(), numRuns: Math.max(60, sampleSize(300)) });
+  expect([...seen]).toEqual(expect.arrayContaining(['diff-data-format', 'diff-data-moved']));
+});
+
+describe('a known server in a Deployment with a PVC', () => {
+  test.each<[string, string[], Short, Short & { claim?: string }]>([
+    ['gets a new major version', ['diff-data-format'], { ...POSTGRES, image: 'postgres:16.4' }, POSTGRES],
+    ['gets a patch release', [], POSTGRES, { image: 'postgres:17.7' }],
+    ['gets another PVC', ['diff-data-moved'], POSTGRES, { claim: 'other' }],
+    ['gets another user', ['diff-data-owner'], POSTGRES, asUser(1234)],
+    ['gets a dangerous setting in its ConfigMap', ['diff-destructive-setting'], POSTGRES, { file: 'fsync = off' }],
+    [
+      'restarts with its PVC at the wrong path',
+      ['diff-data-ephemeral'],
+      { image: 'mariadb:11.4.1' },
+      { image: 'mariadb:11.4.2' },
+    ],
+  ])('that %s has the hazards %j', (_, expected, old, next) => {
+    expect(update(old, next).ids).toEqual(expected);
+  });
+
+  test('is compared with the Deployment of another name that takes over its PVC', () => {
+    const [old, next] = [{ image: 'postgres:16.4' }, { name: 'postgres' }].map((each) =>
+      asDeployment({ ...POSTGRES, ...each }),
+    );
+    expect(outcomeOf(old, next).ids).toEqual(['diff-data-format']);
+  });
+
+  test('is reported with the line that causes its hazard, and no note calls that ConfigMap unchecked', () => {
+    const report = printed(asDeployment(POSTGRES), asDeployment({ ...POSTGRES, file: 'fsync = off\n' }));
+    expect(report).toMatch(/^1 hazard, no restart: 1 of 1 Deployment with a PVC changed/);
+    expect(report).toContain('+ fsync = off');
+    expect(report).not.toContain('does not check');
+  });
+});
+
+describe('another image in a Deployment with a PVC', () => {
+  test.each<[string, string[], Short & { claim?: string }]>([
+    ['gets another PVC', ['container server, volumeMounts[data]'], { claim: 'other' }],
+    ['gets a user', ['container server, runAsUser'], asUser(1000)],
+    ['gets a command that deletes its files', ['container server'], WIPE],
+    ['gets a new major version', [], { image: 'example.org/notes:2.0.0' }],
+    ['gets other settings', [], { env: { PASSWORD: 'FAKE' }, file: 'theme = dark' }],
+  ])('that %s has no hazard, and lists %j for review', (_, reviews, next) => {
+    expect(update(APP, next)).toMatchObject({ ids: [], reviews });
+  });
+
+  test.each<[string, Short]>([
+    ['a web server', { image: 'nginx:1.27' }],
+    ['a tool from the image of a server', { image: 'postgres:16.4', args: ['sh', '-c', 'pg_dump > /data/dump'] }],
+  ])('has no hazard for a new PVC if it is %s', (_, old) => {
+    expect(update(old, { claim: 'other' }).ids).toEqual([]);
+  });
+
+  test('has no hazard for a restart that empties a Redis beside it', () => {
+    const [old, next] = ['1.0.0', '1.1.0'].map((tag) => asDeployment({ image: `example.org/notes:${tag}` }));
+    for (const [{ spec }] of [old, next]) spec.template.spec.containers.push({ name: 'cache', image: 'redis:7.4' });
+    expect(outcomeOf(old, next)).toMatchObject({ ids: [], reviews: [] });
+  });
+});
+
+describe('the first line of a report', () => {
+  const newer = { image: 'example.org/notes:1.1.0' };
+  const withoutClaim = (short: Short) => asDeployment({ ...short, container: { volumeMounts: [] } });
+  const set = rendering({ name: 'other' });
+
+  test.each<[string, any[], any[], string]>([
+    ['a routine update', asDeployment(APP), asDeployment(newer), '1 Deployment restart: 1 of 1 Deployment with a PVC'],
+    [
+      'a Deployment without pods',
+      asDeployment({ replicas: 0 }),
+      asDeployment({ ...newer, replicas: 0 }),
+      'no restart: 1 of 1 Deployment with a PVC',
+    ],
+    [
+      'both kinds',
+      [...set, ...asDeployment(APP)],
+      [...set, ...asDeployment(APP)],
+      'no restart: 0 of 1 StatefulSet and 0 of 1 Deployment with a PVC',
+    ],
+    ['a Deployment without a PVC', withoutClaim(APP), withoutClaim(newer), 'no restart: 0 of 0 StatefulSets'],
+  ])('is all that is printed for %s', (_, old, next, expected) => {
+    for (const settings of ['', 'hideValues: true']) {
+      expect(printed(old, next, { settings })).toBe(`no hazard found, ${expected} changed, on Kubernetes 1.37\n`);
+    }
+  });
+});
+
+describe('a Postgres Deployment in a kustomization', () => {
+  const yaml = (objects: any[]): string => objects.map((object) => JSON.stringify(object)).join('\n---\n');
+  const idsOf = ([before, after]: Side[]): string[] =>
+    compareBuilds(before, after, { minor: 37 }).changes.map(({ ruleId }) => ruleId);
+
+  test('is compared as it is written if the kustomization needs Helm', () => {
+    const sides = ['16.4', '17.6'].map((tag) =>
+      builtSide({
+        'prod/kustomization.yaml': 'resources: [db.yaml]\nhelmCharts: [{ name: web }]',
+        'prod/db.yaml': yaml(asDeployment({ ...POSTGRES, image: `postgres:${tag}` })),
+      }),
+    );
+    expect(idsOf(sides)).toEqual(['diff-data-format']);
+  });
+
+  test('has a hazard if its password changes in a file outside the kustomization', () => {
+    const env = { POSTGRES_PASSWORD: { secretKeyRef: { name: 'auth', key: 'password' } } };
+    const sides = ['FAKE-1', 'FAKE-2'].map((password) => {
+      const [deployment, config, secret] = asDeployment({ ...POSTGRES, env, secret: { password } });
+      const built = yaml([deployment, config]);
+      const files = { 'prod/kustomization.yaml': 'resources: [db.yaml]', 'prod/db.yaml': built };
+      return builtSide({ ...files, 'secrets/auth.yaml': yaml([secret]) }, { prod: output(built) });
+    });
+    expect(idsOf(sides)).toEqual(['diff-stored-setting']);
+  });
+});
