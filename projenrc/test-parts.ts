@@ -260,9 +260,9 @@ export const PARTS: readonly Part[] = [
   },
   {
     name: 'history',
-    about: 'diff on 250 real changes in public repositories',
-    minutes: 1,
-    commands: [script('e2e/linter/history/run.ts')],
+    about: 'diff on about 400 real changes in public repositories',
+    minutes: 4,
+    commands: [script('e2e/linter/history/run.ts'), script('e2e/linter/history/run-gate.ts')],
     reads: 'history',
   },
   {

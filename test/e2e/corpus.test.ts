@@ -93,7 +93,7 @@ test('fetching the Git history of a repository for the test corpus takes its com
     return revision;
   };
   const [, second] = ['1', '2', '3'].map(release);
-  fetchHistories([second], join(work, 'history'), quiet);
+  fetchHistories([{ ...second, cloneName: 'charts' }], join(work, 'history'), quiet);
   const clone = join(work, 'history/charts');
   expect([git(clone, 'show', 'HEAD^:version'), git(clone, 'show', 'HEAD:version')]).toEqual(['1', '2']);
   expect(git(clone, 'tag')).toBe('redis-1\nredis-2');

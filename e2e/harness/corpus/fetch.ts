@@ -1,12 +1,13 @@
 // Fetches files and histories from Git repositories. Nothing that is fetched is run.
 import { spawnSync } from 'child_process';
 import { mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'fs';
-import { basename, dirname, join } from 'path';
+import { dirname, join } from 'path';
 import type { Revision, Source } from './sources';
 
 const GIT_TIMEOUT_MS = 20 * 60_000;
 
 type Log = (line: string) => void;
+type NamedClone = Revision & { readonly cloneName: string };
 
 /** Replaces the folder by one with the files of all sources. If a source fails, the folder stays as it was. */
 export function fetchFiles(sources: readonly Source[], folder: string, log: Log): void {
@@ -24,19 +25,15 @@ export function fetchFiles(sources: readonly Source[], folder: string, log: Log)
 }
 
 /** Replaces the folder by one with a bare clone of each repository, which has the history and the tags up to the commit. */
-export function fetchHistories(revisions: readonly Revision[], folder: string, log: Log): void {
-  replaceFolder(folder, revisions, log, ({ url, commit }, staging) => {
-    git(staging, ['init', '--bare', '--initial-branch=main', basename(url)]);
-    git(join(staging, basename(url)), ['fetch', url, `${commit}:refs/heads/main`]);
+export function fetchHistories(revisions: readonly NamedClone[], folder: string, log: Log): void {
+  replaceFolder(folder, revisions, log, ({ url, commit, cloneName }, staging) => {
+    git(staging, ['init', '--bare', '--initial-branch=main', cloneName]);
+    git(join(staging, cloneName), ['fetch', url, `${commit}:refs/heads/main`]);
   });
 }
 
 /** Replaces the folder by one with a bare clone of each repository, which has only the one commit. */
-export function fetchCommits(
-  revisions: ReadonlyArray<Revision & { readonly cloneName: string }>,
-  folder: string,
-  log: Log,
-): void {
+export function fetchCommits(revisions: readonly NamedClone[], folder: string, log: Log): void {
   replaceFolder(folder, revisions, log, ({ url, commit, cloneName }, staging) => {
     git(staging, ['init', '--bare', '--initial-branch=main', cloneName]);
     git(join(staging, cloneName), ['fetch', '--depth=1', '--no-tags', url, `${commit}:refs/heads/main`]);

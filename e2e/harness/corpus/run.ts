@@ -4,12 +4,14 @@ import { fetchCommits, fetchFiles, fetchHistories } from './fetch';
 import { PLACES } from './places';
 import { SOURCES } from './sources';
 import { COLLECTIONS, Collection } from '../../../projenrc/test-parts';
-import { CHART_REPOSITORY, MANIFEST_REPOSITORIES } from '../../linter/history/repositories';
+import { GITOPS_REPOSITORIES } from '../../linter/history/merged-commits';
+import { CHART_REPOSITORY, MANIFEST_REPOSITORIES, cloneNameOf } from '../../linter/history/repositories';
 import { SAMPLES, folderNameOf, repositoriesOf } from '../../linter/precision/repositories';
 
-const HISTORIES = [...MANIFEST_REPOSITORIES, CHART_REPOSITORY].map(({ name, head }) => ({
-  url: `https://github.com/${name}`,
-  commit: head,
+const HISTORIES = [...MANIFEST_REPOSITORIES, CHART_REPOSITORY, ...GITOPS_REPOSITORIES].map((repository) => ({
+  url: `https://github.com/${repository.name}`,
+  commit: repository.head,
+  cloneName: cloneNameOf(repository),
 }));
 
 const LABELLED_COMMITS = repositoriesOf(SAMPLES).map((repository) => ({

@@ -6,6 +6,11 @@ export interface Repository {
   readonly head: string;
 }
 
+/** The name of a repository's clone. It includes the owner, because many repositories are called `homelab`. */
+export function cloneNameOf({ name }: Repository): string {
+  return name.replace('/', '+');
+}
+
 /** A repository of manifests. Its latest commits that touch a StatefulSet are compared, each with its parent. */
 export interface ManifestRepository extends Repository {
   /** Git pathspecs for the files that hold StatefulSets. */

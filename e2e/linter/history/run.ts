@@ -4,7 +4,7 @@ import { tmpdir } from 'os';
 import { join } from 'path';
 import { parseArgs } from 'util';
 import { type RealChange, changesOfCharts, changesOfManifests, git } from './changes';
-import { CHART_REPOSITORY, MANIFEST_REPOSITORIES, type Repository } from './repositories';
+import { CHART_REPOSITORY, MANIFEST_REPOSITORIES, type Repository, cloneNameOf } from './repositories';
 import { STOPS } from './stops';
 import { median } from '../../../bench/median';
 import { runDiff } from '../../../src/cli/run-diff';
@@ -64,7 +64,7 @@ async function compareAll(
   changesOf: () => RealChange[],
   isVerbose: boolean,
 ): Promise<Result[]> {
-  const source = PLACES.clonePath(repository.name.split('/')[1]);
+  const source = PLACES.clonePath(cloneNameOf(repository));
   const clone = mkdtempSync(join(tmpdir(), 'history-'));
   const results: Result[] = [];
   try {

@@ -33,3 +33,6 @@ export const STOPS: Readonly<Record<string, Label>> = {
   'Yolean/kubernetes-kafka 85b61f429e kafka': STORAGE_CLASS,
   'Yolean/kubernetes-kafka 85b61f429e zookeeper': STORAGE_CLASS,
 };
+
+/** The commits of `merged-commits.json` that release 0.9.0 passed and a later one stops, labelled in the same way. */
+export const LATER_STOPS: Readonly<Record<string, Label>> = {};

@@ -55,6 +55,15 @@ export function git(folder: string, ...args: string[]): string {
   });
 }
 
+/** A mirror may lack large files, for which Git fails after it has written the others. */
+export function switchTo(folder: string, commit: string): void {
+  try {
+    git(folder, 'checkout', '--quiet', '--force', '--detach', commit);
+  } catch (error) {
+    if (git(folder, 'rev-parse', 'HEAD').trim() !== commit) throw error;
+  }
+}
+
 async function runIn(
   folder: string,
   format: string | undefined,

@@ -4,7 +4,7 @@ import { deepStrictEqual, ok } from 'assert';
 import { realpathSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import { parseArgs } from 'util';
-import { type Outcome, check, diff, git, kustomizeBuild, putKustomizeOnPath } from './commands';
+import { type Outcome, check, diff, git, kustomizeBuild, putKustomizeOnPath, switchTo } from './commands';
 import { compareWithOriginals } from './same-builds';
 import { inputRule } from '../../../src/check/engine/input/input-rules';
 import { groupBy } from '../../../src/model/values/collections';
@@ -42,15 +42,6 @@ function checkOut(run: Run, repository: Repository): string {
   );
   switchTo(folder, repository.commit);
   return folder;
-}
-
-/** A mirror may lack large files, for which Git fails after it has written the others. */
-function switchTo(folder: string, commit: string): void {
-  try {
-    git(folder, 'checkout', '--quiet', '--force', '--detach', commit);
-  } catch (error) {
-    if (git(folder, 'rev-parse', 'HEAD').trim() !== commit) throw error;
-  }
 }
 
 function writeBuild(folder: string, directory: string, name: string): string {
