@@ -208,8 +208,9 @@ export class Results {
     const { renderings, acceptances } = this;
     if (!needsManualSteps(fieldChange)) return {};
     const source = asWritten(object, renderings);
-    if (fieldChange.effect === 'hazard')
+    if (fieldChange.effect === 'hazard') {
       return acceptances.of(object, fieldChange, renderings.after.has(object), source);
+    }
 
     const pair = { old: renderings.predecessorOf(object), next: object };
     const rejection = { ...fieldChange, identity: identityOfRejected(pair, fieldChange) };
