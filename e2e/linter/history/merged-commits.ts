@@ -28,5 +28,5 @@ export interface GitOpsRepository extends Repository {
 }
 
 export const GITOPS_REPOSITORIES: readonly GitOpsRepository[] = JSON.parse(
-  readFileSync(join(__dirname, 'merged-commits.json'), 'utf8'),
+  readFileSync(join(__dirname, 'labels.json'), 'utf8'),
 );

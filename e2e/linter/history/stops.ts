@@ -34,5 +34,5 @@ export const STOPS: Readonly<Record<string, Label>> = {
   'Yolean/kubernetes-kafka 85b61f429e zookeeper': STORAGE_CLASS,
 };
 
-/** The commits of `merged-commits.json` that release 0.9.0 passed and a later one stops, labelled in the same way. */
+/** The commits of `labels.json` that release 0.9.0 passed and a later one stops, labelled in the same way. */
 export const LATER_STOPS: Readonly<Record<string, Label>> = {};
