@@ -42,6 +42,15 @@ const OVERLAYS: ReadonlyArray<readonly [fields: string, files?: Files, likeness?
   ],
   ['configMapGenerator: [{name: a, files: [kustomization.yaml, b=sub/c.txt]}]', { 'prod/sub/c.txt': 'c' }],
   ['components: ["../c++ (old)"]', { 'c++ (old)/kustomization.yaml': 'kind: Component\nnameSuffix: -a' }],
+  [
+    'bases: [job.yaml]',
+    {
+      'prod/job.yaml': JOB.replace(
+        'name: init',
+        'name: init, annotations: {internal.config.kubernetes.io/needsHashSuffix: enabled}',
+      ),
+    },
+  ],
   ['sortOptions: {order: fifo}\nbuildMetadata: [managedByLabel, transformerAnnotations]\nnamespace: a'],
   [
     'patches: [{path: ../shared/size.yaml}]\nconfigMapGenerator: [{name: a, files: [../shared/size.yaml]}]',

@@ -3,11 +3,13 @@ import { tmpdir } from 'os';
 import { dirname, join, posix } from 'path';
 import type { BuildableTree } from './disk-tree';
 import { jsonForYaml } from '../../check/engine/kustomize/documents';
-import type { Kustomization } from '../../check/engine/kustomize/kustomization';
+import { type Kustomization, linksFrom } from '../../check/engine/kustomize/kustomization';
 import type { BuildOutput } from '../../check/engine/kustomize/output';
 import { VettedCopy } from '../../check/engine/kustomize/vetted-copy';
 import { addNew } from '../../model/values/collections';
 import { list } from '../../model/values/json';
+
+const NEEDS_HASH = 'internal.config.kubernetes.io/needsHashSuffix';
 
 /** A directory that is ready to be built. */
 export interface Prepared extends Pick<BuildOutput, 'sourceOf'> {
@@ -62,9 +64,17 @@ function wrapperOf(top: Kustomization, directory: string): string {
   const { sortOptions, buildMetadata } = top.value;
   // The annotations about transformers would only name the files of the copy.
   const wanted = list(buildMetadata).filter((option) => option !== 'transformerAnnotations');
+  const origins = hashesWholeObjects(top) ? [] : ['originAnnotations'];
   return jsonForYaml({
     resources: [directory],
     sortOptions,
-    buildMetadata: [...new Set(['originAnnotations', ...wanted])],
+    buildMetadata: [...new Set([...origins, ...wanted])],
   });
+}
+
+/** An annotation makes Kustomize add a hash of a whole object, such as a Job, to its name. An origin would change that name. */
+function hashesWholeObjects(top: Kustomization): boolean {
+  return linksFrom(top).some(
+    ({ role, file }) => role !== 'data' && role !== 'secret' && file?.text.includes(NEEDS_HASH),
+  );
 }
