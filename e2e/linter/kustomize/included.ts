@@ -70,9 +70,11 @@ export function declareIncludedOverlays(): void {
       const files = { 'base/kustomization.yaml': provided, 'prod/kustomization.yaml': overlay(ofOverlay) };
       app.write({ ...files, 'base/auth.yaml': SECRET }).commit();
       app.write({ 'base/kustomization.yaml': remaining });
-      const outcome = await diff(app.folder, { paths: ['prod'] });
-      deepStrictEqual(hazardsOf(outcome), ['diff-object-removed prod'], provided);
-      match(outcome.text, /still needs it/);
+      for (const hideValues of [false, true]) {
+        const outcome = await diff(app.folder, { paths: ['prod'], hideValues });
+        deepStrictEqual(hazardsOf(outcome), ['diff-object-removed prod'], provided);
+        match(outcome.text, /still needs it/);
+      }
     }
   });
 }

@@ -70,9 +70,10 @@ function objectsOf({ loaded, bare = [] }: Rendering): Json[] {
 function blankCopyOf({ loaded, bare }: Rendering, copies: BlankCopies): Rendering {
   const chunk = { start: 0, text: '' };
   return {
-    loaded: loaded.map(({ object, source: { file }, build, doubts }) => ({
+    loaded: loaded.map(({ object, source: { file }, build, writtenName, doubts }) => ({
       object: copies.of(object),
       build,
+      writtenName,
       doubts,
       source: { file, text: '' },
       chunk,
