@@ -8,11 +8,12 @@ import { ALL_PASSED, Stage, resultsOf } from './stage';
 import { declareProgram } from '../../../scripts/declare-program';
 import { Corrections, Credentials, Postgres, RestoreSource } from '../../../src';
 import { REHEARSE_SCRIPT } from '../../../src/cli/templates/workload';
+import { BUSYBOX } from '../../../src/servers/private/containers';
 import { goBinary } from '../../harness/build/go-binary';
 import { KUBE_ROUTER } from '../../harness/build/programs';
 import { readmeProgram } from '../../harness/build/readme-program';
 import { PLACES } from '../../harness/corpus/places';
-import { staticBusybox } from '../../harness/images/library';
+import { busybox, staticBusybox } from '../../harness/images/library';
 import { ENFORCER_PACKAGES, Enforcer } from '../../servers/network-policies/enforcer';
 import { Context } from '../context';
 import { CURL_PACKAGES, curlImage } from '../curl';
@@ -58,7 +59,7 @@ const rehearsePostgres: Scenario = {
   description:
     "With the guide's commands, `rehearse` fails a new major version on the old volume, and passes an upgrade that copies the data",
   system: 'Postgres',
-  images: () => [postgresImage(MAJOR_VERSIONS[17]), postgresImage(MAJOR_VERSIONS[18]), staticBusybox()],
+  images: () => [postgresImage(MAJOR_VERSIONS[17]), postgresImage(MAJOR_VERSIONS[18]), { ...busybox(), name: BUSYBOX }],
   packages: POSTGRES_PACKAGES,
   slow: true,
   run: async (context) => {
