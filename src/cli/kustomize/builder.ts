@@ -84,8 +84,9 @@ export class Builder {
 
   private async run(program: Program, { top, tree }: Job, copies: TemporaryCopies): Promise<Outcome> {
     const { value: prepared, problem } = attempt(() => copies.prepare(top, tree));
-    if (prepared === undefined)
+    if (prepared === undefined) {
       return { cause: 'interrupted', reason: `temporary files cannot be written (${problem})` };
+    }
     const run = await runBuild(program, prepared.directory, this.limits);
     switch (run.end) {
       case 'done':
