@@ -171,6 +171,7 @@ describe('the command line', () => {
       'adopt',
       'check',
       'diff',
+      'rehearse',
       'images',
       'rules',
       'corefile',
