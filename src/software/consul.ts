@@ -149,8 +149,7 @@ export const consul: SoftwareFacts = {
       onlyAddresses: true,
       unless: /peers\.json/,
       file: 'its Raft configuration',
-      outcome:
-        'pods get new addresses, so a rolling update can leave the cluster without a leader for about a minute',
+      outcome: 'pods get new addresses, so a rolling update can leave the cluster without a leader for about a minute',
       fix: ownService('pass its IP address to -advertise'),
       source: 'run of consul 1.7.3: a rolling update of three servers stopped writes for 57 s',
     },

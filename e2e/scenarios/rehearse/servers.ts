@@ -98,8 +98,9 @@ function fieldProgram(stage: Stage, version: 'first' | 'final', server: string):
 }
 
 async function passesEveryRound(context: Context, stage: Stage, args: readonly string[]): Promise<void> {
-  for (let round = 0; round < context.rounds; round++)
+  for (let round = 0; round < context.rounds; round++) {
     deepStrictEqual(resultsOf(await stage.report(0, args)), ALL_PASSED);
+  }
 }
 
 const NOMAD_TOKEN = '5d0c9a3e-7b1f-4e62-9a44-0c8f1d2b6e77';

@@ -119,8 +119,9 @@ export class DataCheck {
       const fix = 'pass --image with an image that the cluster can pull, and that has sh and sleep';
       throw new StepEnded('not-finished', { object, message: `cannot run an ephemeral container of ${image}`, fix });
     }
-    if (state === 'absent')
+    if (state === 'absent') {
       await run.cluster.addEphemeralContainer(pod, ephemeralContainer(pod, holder.container.name, image));
+    }
     return state && { object, message: 'is starting the ephemeral container for the commands' };
   }
 

@@ -103,10 +103,11 @@ function update(old: Version, next: Version): Step {
 
       const pruned = prunedObjects(old, next).map(nameOf);
       await run.cluster.delete(pruned);
-      if (pruned.length > 0)
+      if (pruned.length > 0) {
         run.notes.push(
           `The second input lacks ${enumerated(pruned.map(titleOf))}, which the update therefore deleted.`,
         );
+      }
       await followUpdate(run);
     },
     effectOn: (set) => (existed.has(titleOf(set)) ? replacedByUpdate(set) : { mayReplace: set.pods, order: 'start' }),
@@ -123,8 +124,9 @@ async function followUpdate(run: StepRun): Promise<void> {
   await run.until((live) => unreadChanges(sets, live));
   for (const set of sets.filter(({ isOnDelete }) => !isOnDelete)) {
     const held = set.pods.filter((pod) => !set.updatedPods.includes(pod)).map(({ name }) => name);
-    if (held.length > 0)
+    if (held.length > 0) {
       run.notes.push(`The partition of ${titleOf(set)} keeps ${enumerated(held)} from being replaced.`);
+    }
   }
   for (const set of sets.filter(({ isOnDelete }) => isOnDelete)) {
     const outdated = set.pods.filter((pod) => isOutdated(pod, set, run.live)).reverse();

@@ -46,8 +46,9 @@ function existingNamespace(cluster: ObjectSet, name: string, context: string): R
   const metadata = cluster.find('Namespace', '', name)?.metadata;
   if (metadata === undefined) return undefined;
   const where = `Namespace ${name}`;
-  if (metadata.deletionTimestamp)
+  if (metadata.deletionTimestamp) {
     return { where, message: 'it is still being deleted', fix: 'try again when it is gone' };
+  }
   if (REHEARSAL_LABEL in map(metadata.labels)) {
     const fix = `if that rehearsal has ended, run: ${deleteCommand(context, [name])}`;
     return { where, message: 'another rehearsal has created it', fix };

@@ -1,8 +1,8 @@
+import { uniqueBy } from '../../model/values/collections';
 import type { Restart } from '../checks/outcome';
 import { type ObjectName, enumerated, nameOf, titleOf, titleOfObject } from '../names';
 import type { Plan } from '../plan/plan';
 import type { LeftOutReason } from '../plan/selection';
-import { uniqueBy } from '../../model/values/collections';
 
 export type StepId = 'start' | 'delete-first-pod' | 'rolling-restart' | 'stop-and-start' | 'update';
 

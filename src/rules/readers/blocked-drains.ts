@@ -3,9 +3,9 @@
 import { type BudgetView, budgetViews, setsByNamespace } from '../../model/objects/budget-view';
 import { type ObjectSet, namespaceOf } from '../../model/objects/object-set';
 import { isHook, isParked } from '../../model/objects/other-workloads';
-import { fewest, most } from '../../model/objects/scale';
 import { oncePerInput } from '../../model/objects/per-container';
 import { runsPods } from '../../model/objects/purpose';
+import { fewest, most } from '../../model/objects/scale';
 import type { Workload } from '../../model/objects/workloads';
 import { desiredHealthy } from '../../model/values/budget-arithmetic';
 import { append } from '../../model/values/collections';

@@ -520,8 +520,9 @@ describe('pdb-some-field', () => {
       set.kind = kind;
       set.spec.replicas = replicas;
       const spec = { scaleTargetRef: { kind, name: 'web' } };
-      if (isScaled)
+      if (isScaled) {
         objects.push({ apiVersion: 'keda.sh/v1alpha1', kind: 'ScaledObject', metadata: set.metadata, spec });
+      }
     });
     expect(found.map((finding) => finding.severity)).toEqual([severity]);
   });
