@@ -27,6 +27,10 @@ export const STOPS: Readonly<Record<string, Label>> = {
     isRight: true,
     reason: 'a StatefulSet with PVCs is pruned, and a chart that is not rendered here takes its place',
   },
+  'Yolean/kubernetes-kafka 494bbcae53 kafka': {
+    isRight: true,
+    reason: 'two test Jobs get a new image under their old names, which the API server refuses while they exist',
+  },
   'Yolean/kubernetes-kafka e201ea3eeb kafka': SERVICE_NAME,
   'Yolean/kubernetes-kafka 9fc1f6281c kafka': STORAGE_CLASS,
   'Yolean/kubernetes-kafka 9fc1f6281c zookeeper': STORAGE_CLASS,
