@@ -90,6 +90,16 @@ test('the rejection of a PVC cannot be accepted if one of its Kustomizations has
   expect(notices).toEqual([expect.stringContaining('because spec.force of its Kustomization lets the sync delete')]);
 });
 
+test('the rejection of a PVC cannot be accepted in the change that removes spec.force', () => {
+  const sides = [
+    builtSide({ 'flux.yaml': flux(['./apps', true]), 'apps/claim.yaml': CLAIM('2Gi') }),
+    builtSide({ 'flux.yaml': flux(['./apps', false]), 'apps/claim.yaml': CLAIM('1Gi') }),
+  ];
+  const { changes, notices } = compared(sides);
+  expect(changes.map(({ effect, accept }) => [effect, accept])).toEqual([['rejected', undefined]]);
+  expect(notices).toEqual([expect.stringContaining('remove that in a separate change first')]);
+});
+
 test('recreatesJobs must be true or false', () => {
   expect(() => readConfig('settings.yaml', 'recreatesJobs: flux')).toThrow('"flux" is neither true nor false');
 });

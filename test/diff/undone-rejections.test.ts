@@ -100,6 +100,12 @@ describe('the acceptance of a rejection is refused', () => {
     ['Flux would recreate the object', claim(FAST), annotated(accepted, FLUX), 'fluxcd.io/force lets the sync delete'],
     ['the object in the cluster asks Flux for that', annotated(claim(FAST), FLUX), accepted, 'lets the sync delete'],
     ['Argo CD would recreate the object', claim(FAST), annotated(accepted, ARGO), 'sync-options lets the sync delete'],
+    [
+      'Argo CD would recreate an object that Flux leaves alone',
+      claim(FAST),
+      annotated(accepted, { ...ARGO, 'kustomize.toolkit.fluxcd.io/ssa': 'IfNotPresent' }),
+      'sync-options lets the sync delete',
+    ],
     ['the object was and is invalid', noModes(claim(FAST)), noModes(accepted), 'the new object is invalid'],
     ['the cluster has the old value', claim(FAST, { uid: '1' }), accepted, 'was read from the cluster'],
   ])('if %s', (_, old, next, reason) => {

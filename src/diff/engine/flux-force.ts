@@ -20,24 +20,31 @@ export class FluxForce {
   /**
    * @param loaded all objects of the new manifests
    * @param built the directories that have a kustomization file
+   * @param earlier all objects of the old manifests
    */
   constructor(
     loaded: readonly LoadedObject[],
     private readonly built: ReadonlySet<string>,
+    earlier: readonly LoadedObject[],
   ) {
-    const ofFlux = loaded.filter(({ object }) => object.kind === 'Kustomization' && rendersManifests(object));
-    if (!ofFlux.some(({ object }) => object.spec?.force === true)) return;
+    const ofFlux = loaded.filter(isOfFlux);
+    const forcedEarlier = new Set(earlier.filter(isOfFlux).filter(hasForce).map(keyOf));
+    if (forcedEarlier.size === 0 && !ofFlux.some(hasForce)) return;
     const files = new Set([...loaded.map(({ source }) => source.file), ...[...built].map(kustomizationIn)]);
     const folders = new Set([...files].flatMap(foldersAbove));
     const hasOneSource = new Set(ofFlux.map(({ object }) => sourceOf(object))).size === 1;
-    for (const { object, source } of ofFlux) {
+    for (const kustomization of ofFlux) {
+      const { object, source } = kustomization;
       const path = normal(text(object.spec?.path) ?? '.');
       // This path fits every input, although it may mean the root of another repository.
       if (path === '.' && !hasOneSource && sourceOf(object) !== OWN_SOURCE) continue;
       // The path begins at the root of the repository, which is the outermost directory from which it leads somewhere.
       const candidates = foldersAbove(source.file).map((root) => normal(`${root}/${path}`));
       const folder = candidates.reverse().find((each) => folders.has(each));
-      if (folder !== undefined) append(this.byFolder, folder, object.spec?.force === true);
+      if (folder === undefined) continue;
+      append(this.byFolder, folder, hasForce(kustomization));
+      // Nothing makes Flux update a Kustomization before it applies the new files, so the old value may still count.
+      if (forcedEarlier.has(keyOf(kustomization))) append(this.byFolder, folder, true);
     }
   }
 
@@ -58,6 +65,19 @@ export class FluxForce {
     if (!values.includes(true)) return 'by none';
     return values.includes(false) ? 'by some' : 'by all';
   }
+}
+
+function isOfFlux({ object }: LoadedObject): boolean {
+  return object.kind === 'Kustomization' && rendersManifests(object);
+}
+
+function hasForce({ object }: LoadedObject): boolean {
+  return object.spec?.force === true;
+}
+
+/** The Kustomizations of several clusters often have the same name, and differ in their paths. */
+function keyOf({ object: { metadata, spec } }: LoadedObject): string {
+  return JSON.stringify([metadata?.namespace, metadata?.name, spec?.path]);
 }
 
 function kustomizationIn(folder: string): string {

@@ -39,12 +39,18 @@ const MARKERS: readonly WrittenMarker[] = [
   { key: HELM_HOOK, value: /\b(test|(pre|post)-(delete|rollback))\b/, tools: ['argo-cd'], recreates: false },
 ];
 
+const TOOLS_WITH_MARKERS = [...new Set(MARKERS.flatMap(({ tools }) => tools))];
+
 const FORCED_KUSTOMIZATION: Marker = { key: 'spec.force of its Kustomization', tools: ['flux'], recreates: true };
 const RECREATES_JOBS: Marker = { key: 'the setting recreatesJobs', tools: [], recreates: true };
 
 /** The marker that keeps a tool from updating the old object. If `appliedBy` is unknown, any tool's marker counts. */
 export function markerOn(pair: Pair, renderings: Renderings): Marker | undefined {
-  const { appliedBy, recreatesJobs } = renderings.settings;
+  return markerFor(renderings.settings.appliedBy, pair, renderings);
+}
+
+function markerFor(appliedBy: AppliedBy | undefined, pair: Pair, renderings: Renderings): Marker | undefined {
+  const { recreatesJobs } = renderings.settings;
   const written = MARKERS.find((marker) => isReadBy(appliedBy, marker) && isWrittenOn(pair, marker));
   const isKeptHook = written?.recreates && isHook(written) && !isOldHookDeleted(pair, appliedBy);
   if (written !== undefined && !isKeptHook) return written;
@@ -55,10 +61,13 @@ export function markerOn(pair: Pair, renderings: Renderings): Marker | undefined
 
 /** The marker with which a tool may delete an object whose update is rejected, in at least one cluster. */
 export function forcingMarkerOn(pair: Pair, renderings: Renderings): Marker | undefined {
-  const marker = markerOn(pair, renderings);
-  if (marker !== undefined) return marker.recreates ? marker : undefined;
-  const isRead = isReadBy(renderings.settings.appliedBy, FORCED_KUSTOMIZATION);
-  return isRead && renderings.forcedByFlux(pair.next) === 'by some' ? FORCED_KUSTOMIZATION : undefined;
+  const { appliedBy } = renderings.settings;
+  // A marker that makes one tool leave the object alone does not hold back another tool.
+  const tools = appliedBy === undefined ? TOOLS_WITH_MARKERS : [appliedBy];
+  const isForcedSomewhere = renderings.forcedByFlux(pair.next) === 'by some';
+  const markerOf = (tool: AppliedBy): Marker | undefined =>
+    markerFor(tool, pair, renderings) ?? (tool === 'flux' && isForcedSomewhere ? FORCED_KUSTOMIZATION : undefined);
+  return tools.map(markerOf).find((marker) => marker?.recreates);
 }
 
 /** Explains a label or annotation that is meant to have the object recreated, but does not. Empty if there is none. */

@@ -22,6 +22,7 @@ export function compareBuilds(
   const flux = new FluxForce(
     after.groups.flatMap((group) => group.objects),
     after.folders,
+    before.groups.flatMap((group) => group.objects),
   );
   if (pairs.length === 1 && only.group.top === undefined) {
     return compareRenderings(
