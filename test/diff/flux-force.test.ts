@@ -100,6 +100,22 @@ test('the rejection of a PVC cannot be accepted in the change that removes spec.
   expect(notices).toEqual([expect.stringContaining('remove that in a separate change first')]);
 });
 
+test('a Job of a base is not listed for review if its overlay reports that Flux recreates it', () => {
+  const [before, after] = [OLD, NEW].map((text) => {
+    const files = { 'flux.yaml': flux(['./prod', true]), 'base/job.yaml': text };
+    const base = { ...files, 'base/kustomization.yaml': 'resources: [job.yaml]' };
+    return {
+      alone: builtSide(base, { base: output(text) }).groups.find(({ top }) => top !== undefined)!,
+      side: builtSide({ ...base, 'prod/kustomization.yaml': 'resources: [../base]' }, { prod: output(text) }),
+    };
+  });
+  const included = [{ old: before.alone, next: after.alone, overlays: ['prod'] }];
+  expect(compareBuilds(before.side, after.side, { minor: 37 }, included)).toMatchObject({
+    changes: [{ ruleId: 'diff-recreated' }],
+    notJudged: [],
+  });
+});
+
 test('recreatesJobs must be true or false', () => {
   expect(() => readConfig('settings.yaml', 'recreatesJobs: flux')).toThrow('"flux" is neither true nor false');
 });

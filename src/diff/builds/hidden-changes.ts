@@ -35,7 +35,9 @@ export function hiddenChanges(included: readonly ComparedAlone[], all: readonly 
 function isSameChange(alone: PlacedChange, inOverlay: PlacedChange): boolean {
   const stops = inOverlay.effect === 'rejected' || inOverlay.effect === 'hazard';
   const isSameObject = inOverlay.kind === alone.kind && inOverlay.name.includes(alone.name);
-  return stops && isSameObject && inOverlay.ruleId === alone.ruleId;
+  // An overlay whose tool recreates the object shows the same change as a warning.
+  const isRecreated = inOverlay.ruleId === 'diff-recreated' && alone.ruleId === 'diff-immutable';
+  return isSameObject && (isRecreated || (stops && inOverlay.ruleId === alone.ruleId));
 }
 
 function asReview(build: string, hidden: readonly Change[], compared: ComparedTexts): ComparedTexts {
