@@ -36,7 +36,7 @@ const OF_RULES: ReadonlyMap<string, string> = new Map(
     'diff-object-removed': 'an object that pods still need is removed',
     'diff-old-pods-cut-off': 'the old pods lose traffic during the rollout',
     'diff-pdb-quorum': 'the PodDisruptionBudget allows so many evictions that the quorum is lost',
-    'diff-program-missing': 'a command, probe or hook calls a program that the new image does not have',
+    'diff-program-missing': 'a command, probe or hook calls a program that the image does not have',
     'diff-quorum-restart': 'StatefulSets that form one quorum restart together',
     'diff-recreated': 'an immutable object or field changes, so the object is deleted and created again',
     'diff-replicas-down': 'the number of pods goes down',
