@@ -115,6 +115,41 @@ describe('a known server in a Deployment with a PVC', () => {
   });
 });
 
+describe('more replicas of a Deployment with a PVC', () => {
+  const hazardsOf = (short: Short, from: number, to: number) => {
+    const [old, next] = [from, to].map((replicas) => asDeployment({ ...short, replicas }));
+    return compare(old, next, { minor: 37 }).changes.filter(({ effect }) => effect === 'hazard');
+  };
+  const PER_POD = { env: { POD: { fieldRef: { fieldPath: 'metadata.name' } } }, mount: { subPathExpr: '$(POD)' } };
+  const GRAFANA = { image: 'grafana/grafana:12.0.0', at: '/var/lib/grafana' };
+
+  test.each<[string, Short]>([
+    ['Postgres', POSTGRES],
+    ['MariaDB', { image: 'mariadb:11.4', at: '/var/lib/mysql' }],
+    ['Redis', { image: 'redis:7.4', args: ['--appendonly', 'yes'] }],
+    ['Grafana', GRAFANA],
+  ])('are a hazard if several pods of %s would share its data', (title, short) => {
+    expect(hazardsOf(short, 1, 2)).toMatchObject([
+      {
+        ruleId: 'diff-replicas-up',
+        path: 'spec.replicas',
+        message: expect.stringContaining(`2 pods of ${title} would keep their data on the PVC "data"`),
+        accept: { setting: expect.any(String) },
+      },
+    ]);
+  });
+
+  test.each<[string, Short, number, number]>([
+    ['a server is started again', POSTGRES, 0, 1],
+    ['the pods already share the PVC', POSTGRES, 2, 3],
+    ['each pod has its own directory', { ...POSTGRES, ...PER_POD }, 1, 2],
+    ['the server keeps its data elsewhere', { ...GRAFANA, env: { GF_DATABASE_HOST: 'db' } }, 1, 2],
+    ['the image is unknown', APP, 1, 2],
+  ])('are no hazard if %s', (_, short, from, to) => {
+    expect(hazardsOf(short, from, to)).toEqual([]);
+  });
+});
+
 describe('another image in a Deployment with a PVC', () => {
   test.each<[string, string[], Short & { claim?: string }]>([
     ['gets another PVC', ['container server, volumeMounts[data]'], { claim: 'other' }],

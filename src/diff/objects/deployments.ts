@@ -1,10 +1,11 @@
-// The Deployments that mount a PVC. Besides their data, only their restarts are of interest.
+// The Deployments that mount a PVC. Besides their data, only their restarts and a second replica are of interest.
 import { judgeData } from './data-hazards';
 import { isRenamed } from './renamed';
 import { append } from '../../model/values/collections';
 import { type Json, map } from '../../model/values/json';
 import { isDeploymentWithClaim, mountedClaimsOf } from '../data/deployments';
 import { judgeRestartOfDeployment } from '../data/ephemeral';
+import { judgeReplicasOfDeployment } from '../data/shared-claim';
 import type { DeploymentCounts } from '../engine/deployment-counts';
 import { isSame } from '../engine/differences';
 import { filledPart } from '../engine/filled-in';
@@ -13,7 +14,7 @@ import type { Pair } from '../engine/pairs';
 import type { Renderings } from '../engine/renderings';
 import type { Results } from '../engine/results';
 
-/** Reports what a restart or a new name does to the data of these Deployments, and counts them. */
+/** Reports what a restart, more replicas or a new name do to the data of these Deployments, and counts them. */
 export function reportDeployments(renderings: Renderings, results: Results): DeploymentCounts {
   const { paired, objectChanges, before, after, minor } = renderings;
   const pairs = paired.pairs.filter(
@@ -24,6 +25,10 @@ export function reportDeployments(renderings: Renderings, results: Results): Dep
     const { hazards, concerns } = judgeRestartOfDeployment(before.viewOf(old), after.viewOf(next));
     results.addAll(next, hazards);
     results.addConcerns(next, concerns);
+  }
+  for (const { old, next } of pairs) {
+    if (old?.kind !== 'Deployment' || next?.kind !== 'Deployment') continue;
+    results.addAll(next, judgeReplicasOfDeployment(before.viewOf(old), after.viewOf(next)));
   }
   compareWithHeirs(pairs, renderings, results);
 
