@@ -1,4 +1,5 @@
 import { execFileSync } from 'child_process';
+import { Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import * as fc from 'fast-check';
 import { Corrections, Members, PeerSelection, type StatefulWorkload } from '../../src';
@@ -40,6 +41,26 @@ describe('otherPeers() in a script', () => {
       '<-join=db-0.db><-join=db-2.db>',
       '<-join=db-0.db><-join=db-1.db>',
     ]);
+  });
+
+  test.each([
+    ['-retry-join={fqdn}', ' ', ''],
+    ['{fqdn}', ',', '-retry-join='],
+    ["-retry-join='{fqdn}'", ' ', ''],
+  ])('leaves the rules able to see what the command lacks (entries %s)', (template, separator, before) => {
+    const findingsWith = (list: 'peers' | 'otherPeers') => {
+      const { workload } = db();
+      const script = `exec consul agent -server -bootstrap-expect=3 -data-dir=/consul/data ${before}${workload[list](template, { separator })}`;
+      const consul = workload.addContainer({
+        name: 'agent',
+        image: 'hashicorp/consul:1.7.3',
+        command: ['sh', '-c', script],
+      });
+      workload.claim('consul', { storage: Size.gibibytes(1) }).mount(consul, '/consul/data');
+      return ruleIds(workload, 'warning');
+    };
+    expect(findingsWith('otherPeers')).toContain('member-address-stable');
+    expect(findingsWith('otherPeers')).toEqual(findingsWith('peers'));
   });
 
   test('prints the same text as a file gets, whatever characters the entries and the separator have', () => {

@@ -29,6 +29,21 @@ export function otherPeersInShell({ members, separator }: OtherPeers, nameEnv: s
   return `${OTHER_PEERS_START}${steps.join('')})`;
 }
 
+const SHELL_WORD = String.raw`(?:[^\s';\\]|'[^']*'|\\')+`;
+const STEP = String.raw` \[ "\$\w+" = ${SHELL_WORD} \] \|\| \{ printf %s "\$other_peers" (${SHELL_WORD}); other_peers=(${SHELL_WORD}); \};`;
+const SUBSTITUTION = new RegExp(String.raw`\$\(other_peers=;(?:${STEP})*\)`, 'g');
+
+/**
+ * Replaces each result of `otherPeersInShell()` with the entries of all members, still quoted for a shell. The rules
+ * would otherwise take it for unknown arguments, and say nothing about the settings that a command lacks.
+ */
+export function withAllPeers(word: string): string {
+  return word.replace(SUBSTITUTION, (substitution) => {
+    const steps = [...substitution.matchAll(new RegExp(STEP, 'g'))];
+    return steps.map(([, entry]) => entry).join(steps[0]?.[2]);
+  });
+}
+
 /** Replaces the command substitutions in the text of a pod's file with that pod's lists. */
 export function withOtherPeers(text: string, lists: Iterable<[string, OtherPeers]>, ownName: string): string {
   let result = text;

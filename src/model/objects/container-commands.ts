@@ -2,6 +2,7 @@ import { type TextOrigin, commandLine, mountedFiles, placeOf, variablesOf } from
 import { oncePerContainer } from './per-container';
 import type { ContainerView, SetView } from './set-view';
 import { memoized } from '../../text/memoized';
+import { OTHER_PEERS_START, withAllPeers } from '../identity/other-peers';
 import { type Command, type ScriptItem, commandsOf } from '../values/shell-script';
 
 /** A word of a command, or a whole script, and where it is written. */
@@ -75,9 +76,11 @@ export const containerCommands = oncePerContainer((set, holder): readonly Contai
 export function scriptCommands(script: CommandWord, environment: Environment): ContainerCommand[] {
   const commands = parsed(script.word);
   const variables = shellVariables(script.word, commands, environment);
-  // The shell splits the value of a variable that is not quoted.
-  const split = (word: string) =>
-    /^\$[\w{}]+$/.test(word) ? inShell(word, variables).split(/\s+/) : [inShell(word, variables)];
+  const split = (word: string) => {
+    const value = inShell(word.includes(OTHER_PEERS_START) ? withAllPeers(word) : word, variables);
+    // The shell splits the value of a variable or a command substitution that is not quoted.
+    return /^\$[\w{}]+$/.test(word) || word.startsWith(OTHER_PEERS_START) ? value.split(/\s+/) : [value];
+  };
   const { object, path, origin, secret } = script;
   return commands.map((inScript) => {
     const { plain, outputs } = withoutRedirections(inScript.words);

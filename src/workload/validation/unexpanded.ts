@@ -74,7 +74,7 @@ export function otherPeersWarning(field: string): DeclarationProblem {
     field,
     message:
       'the result of otherPeers() is not part of a shell script or of addPodFile(), so the program gets shell code in place of the list',
-    fix: "put the setting into a file of addPodFile(), or start the program from a script, as in ['sh', '-c', 'exec server --join=' + workload.otherPeers('{fqdn}')]",
+    fix: "put the result into a file of addPodFile() without escaping or splitting it, or start the program from a script, as in ['sh', '-c', 'exec server --join=' + workload.otherPeers('{fqdn}')]",
   };
 }
 
