@@ -6,7 +6,7 @@ import { manualPage } from '../text/manual';
 
 const EXAMPLES = `
 The steps are the first start, a deleted first pod, a rolling restart, a stop and a start of all pods, and with a
-second input the update to it. This command runs kubectl, which must be on your PATH. It creates the namespaces of
+second input the update to it and another stop. This command runs kubectl, which must be on your PATH. It creates the namespaces of
 the StatefulSets, refuses to run if one exists, and deletes them at the end. Use a throwaway cluster, because pods
 can reach whatever their settings name. See ${manualPage('guides/rehearsing.md')}.
 
@@ -38,6 +38,7 @@ export function addRehearse(program: Command, terminal: Terminal, ended: (exit: 
     .option('--with <path>', 'further objects to apply, such as test Secrets; can be repeated', collect)
     .option('--job <name>', 'also run this Job of the manifests; can be repeated', collect)
     .option('--deployment <name>', 'also run this Deployment of the manifests; can be repeated', collect)
+    .option('--namespace <name>', 'the new namespace for objects that have none (default: a random name)')
     .option('--storage-class <name>', 'use this StorageClass for all PVCs')
     .option('--timeout <seconds>', 'time limit for each step', '300')
     .option('--keep', 'keep the namespaces and their pods at the end')

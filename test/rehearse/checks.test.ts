@@ -1,3 +1,4 @@
+import { spawnSync } from 'child_process';
 import {
   HEADLESS,
   type PodParts,
@@ -17,13 +18,20 @@ import type { Problem } from '../../src/rehearse/checks/live';
 import { PodHistory } from '../../src/rehearse/checks/order';
 import { type Effect, outcomeOf, restartsIn } from '../../src/rehearse/checks/outcome';
 import { pendingIn } from '../../src/rehearse/checks/pending';
-import { answerOf, ephemeralContainer, missingWords, shellCommand, wordOf } from '../../src/rehearse/checks/words';
+import {
+  answerOf,
+  ephemeralContainer,
+  faultOfCommand,
+  missingWords,
+  shellCommand,
+  wordOf,
+} from '../../src/rehearse/checks/words';
 
 const NAMES = ['db-0', 'db-1', 'db-2'];
 const EMPTY = new ObjectSet([]);
 
 const versionOf = (parts?: SetParts, others: Json[] = [HEADLESS]) =>
-  planOf([statefulSet(parts), ...others], { jobs: ['setup'] }).versions[0];
+  planOf([statefulSet(parts), ...others], { jobs: ['setup'], deployments: ['proxy'] }).versions[0];
 const sentences = (problems: readonly Problem[]) => problems.map((each) => `${each.object.name} ${each.message}`);
 /** Three ready pods, of which the named ones differ. */
 const pods = (changed: Record<string, PodParts> = {}) => NAMES.map((name) => livePod(name, changed[name]));
@@ -44,7 +52,7 @@ describe('a step waits', () => {
     ['db-0 is stopping', cluster(pods({ 'db-0': { stopping: true } }))],
     ['db-2 has not been created', cluster(pods().slice(0, 2))],
     ['db-1 has not been replaced', cluster(pods({ 'db-1': { revision: 'old' } }))],
-    ['db has not been read by its controller', cluster(pods(), [unread])],
+    ['db has a change that its controller has not seen yet', cluster(pods(), [unread])],
     ['db-3 has not stopped', cluster([...pods(), livePod('db-3')])],
     [
       'db-0 is not a ready endpoint of the Service db',
@@ -61,6 +69,18 @@ describe('a step waits', () => {
   test('for no pod below a partition to be replaced', () => {
     const version = versionOf({ spec: { updateStrategy: { rollingUpdate: { partition: 1 } } } });
     expect(pendingIn(version, cluster(pods({ 'db-0': { revision: 'old' } })))).toEqual([]);
+  });
+
+  test('for a Deployment that the user has named to be available', () => {
+    const version = versionOf({}, [HEADLESS, withPods('Deployment', 'proxy')]);
+    const withAvailable = (availableReplicas?: number) => {
+      const status = { observedGeneration: 1, replicas: 1, updatedReplicas: 1, availableReplicas };
+      return cluster(pods(), [
+        object('Deployment', 'proxy', { metadata: { generation: 1 }, spec: { replicas: 1 }, status }),
+      ]);
+    };
+    expect(sentences(pendingIn(version, withAvailable()))).toEqual(['proxy does not have all its pods available']);
+    expect(pendingIn(version, withAvailable(1))).toEqual([]);
   });
 
   test('for a Job to complete', () => {
@@ -135,6 +155,17 @@ describe('waiting cannot help', () => {
       'db-0 can never be in its Service db, whose selector does not match its labels after 0 s',
       'setup has failed after 0 s',
     ]);
+  });
+
+  test('if a Deployment keeps crashing although the servers are ready', () => {
+    const version = versionOf({}, [HEADLESS, withPods('Deployment', 'proxy')]);
+    const crashing = livePod('proxy-1', waiting('CrashLoopBackOff', 4));
+    crashing.metadata.ownerReferences = [{ kind: 'ReplicaSet', name: 'proxy-abc' }];
+    const others = [crashing, object('Deployment', 'proxy', { spec: { selector: { matchLabels: { app: 'proxy' } } } })];
+    expect(found(cluster(pods(), others), version)).toEqual([
+      expect.stringMatching(/^proxy-1 .* ends again and again/),
+    ]);
+    expect(found(cluster(pods().slice(0, 2), others), version)).toEqual([]);
   });
 
   test('once a state has lasted without a break', () => {
@@ -242,9 +273,9 @@ describe('the words', () => {
 
   test('are given only to the writing command', () => {
     expect(shellCommand('put $WORD', 'alpha')[2]).toBe(
-      "echo 'rehearse: the shell has started'; export WORD=alpha; put $WORD",
+      "{ echo 'rehearse: the shell has started'; export WORD=alpha; put $WORD\n}",
     );
-    expect(shellCommand('list')[2]).toBe("echo 'rehearse: the shell has started'; list");
+    expect(shellCommand('list')[2]).toBe("{ echo 'rehearse: the shell has started'; list\n}");
   });
 
   test('count only on the standard output, whatever the exit code is', () => {
@@ -253,6 +284,18 @@ describe('the words', () => {
       message: 'does not print 1 of 2 words that the server had accepted: alpha (first start)',
       fix: 'the pod has lost data, so check that the server keeps all its data on a PVC',
     });
+  });
+
+  test.each([
+    ['absent-client put $WORD', 'does not have a program that the command of --write calls'],
+    ['absent-client put $WORD | grep -x 1', 'does not have a program that the command of --write calls'],
+    ['echo "$WORD', 'has a shell that cannot parse the command of --write'],
+    ['true\nif echo $WORD', 'has a shell that cannot parse the command of --write'],
+    ['echo "table $WORD: not found" >&2; exit 2 # a comment', undefined],
+  ])('are not written again if a real shell shows that the command %j can never work', (command, message) => {
+    const [shell, ...args] = shellCommand(command, 'alpha');
+    const { status, stdout, stderr } = spawnSync(shell, args, { encoding: 'utf8' });
+    expect(faultOfCommand('--write', answerOf({ exitCode: status!, stdout, stderr }))?.message).toBe(message);
   });
 
   test('come from a shell that has said that it started', () => {

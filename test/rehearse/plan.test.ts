@@ -225,6 +225,7 @@ describe('a rehearsal refuses what could reach real data', () => {
     ['spec.hostPID', { hostPID: true }],
     ['spec.hostIPC', { hostIPC: true }],
     ['initContainers[0].securityContext.privileged', { initContainers: [{ securityContext: { privileged: true } }] }],
+    ['capabilities.add', { initContainers: [{ securityContext: { capabilities: { add: ['SYS_ADMIN'] } } }] }],
     ['windowsOptions.hostProcess', { securityContext: { windowsOptions: { hostProcess: true } } }],
   ];
   test.each(PODS)('such as %s in any pod that would run, and in no other', (words, pod) => {
@@ -286,7 +287,7 @@ describe('a rehearsal reports before it begins', () => {
   test('a missing Secret, even if an operator would create it, with the command that writes one', () => {
     const external = { ...object('ExternalSecret', 'login'), apiVersion: 'external-secrets.io/v1' };
     expect(refusalsOf([needsPassword, external])).toEqual([
-      'Secret prod/login: StatefulSet prod/db needs it, but it is not among the objects that can be applied; ' +
+      'Secret prod/login: StatefulSet prod/db needs it, but the manifests do not have it in a form that a rehearsal can apply; ' +
         'pass --with test-login.yaml, after writing test values into that file with: ' +
         'kubectl create secret generic login --from-literal=password=VALUE --dry-run=client -o yaml > test-login.yaml',
     ]);
@@ -304,7 +305,7 @@ describe('a rehearsal reports before it begins', () => {
     ['several different manifests', [DB, statefulSet({ spec: { replicas: 1 } })], {}],
     ['--job migrat: ', [DB, withPods('Job', 'migrate')], { jobs: ['migrat'] }],
     ['--read: data cannot be checked', [DB], { write: 'put $WORD' }],
-    ['--write: the command does not use $WORD', [DB], { write: 'put ', read: 'list' }],
+    ['--write: the command does not use $WORD', [DB], { write: 'PGPASSWORD=x put ', read: 'list' }],
     ['pass one of the names db and cache', [DB, statefulSet({ name: 'cache' })], COMMANDS],
     ['no StatefulSet with pods is called bd', [DB], { ...COMMANDS, statefulSet: 'bd' }],
     [
@@ -335,6 +336,8 @@ describe('a rehearsal reports before it begins', () => {
     ['it needs the StorageClass gp3', statefulSet({ claim: { storageClassName: 'gp3' } }), [STANDARD]],
     ['could bind the existing PersistentVolume pv', DB, [STANDARD, volume({ storageClassName: 'standard' })]],
     ['could bind the existing PersistentVolume pv', DB, [STANDARD, volume({ claimRef: { namespace: 'prod' } })]],
+    ['has the parameter pathPattern', DB, [{ ...STANDARD, parameters: { pathPattern: '${.PVC.name}' } }]],
+    ['has the parameter subDir', DB, [{ ...STANDARD, parameters: { subDir: '/objects' } }]],
     ['PriorityClass high: ', statefulSet({ pod: { priorityClassName: 'high' } }), [STANDARD]],
   ])('about the cluster "%s"', (words, set, objects) => {
     expect(inCluster(set, objects)).toEqual([expect.stringContaining(words)]);

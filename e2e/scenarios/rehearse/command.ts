@@ -71,7 +71,7 @@ const rehearseStrategies: Scenario = {
         },
       )(chart).addJob('setup', { command: ['echo', version] });
     const updated = await stage.report(0, [stage.synth('1.yaml', onDelete('a')), stage.synth('2.yaml', onDelete('b'))]);
-    deepStrictEqual(resultsOf(updated), [...ALL_PASSED, 'update passed']);
+    deepStrictEqual(resultsOf(updated), [...ALL_PASSED, 'update passed', 'stop-after-update passed']);
     match(updated.notChecked[0], /^No data was checked/);
     match(updated.steps[4].notes.join(), /lacks Job \S+member-setup-.*uses OnDelete/);
 
@@ -82,12 +82,45 @@ const rehearseStrategies: Scenario = {
       );
     const rejected = stage.synth('rejected.yaml', partitioned(1, { '/spec/podManagementPolicy': 'Parallel' }));
     const canary = await stage.report(1, [stage.synth('canary.yaml', partitioned(1)), rejected]);
-    deepStrictEqual(resultsOf(canary), [...ALL_PASSED, 'update failed']);
+    deepStrictEqual(resultsOf(canary), [...ALL_PASSED, 'update failed', 'stop-after-update not-run']);
     match(canary.steps[2].notes[0], /keeps member-5 from being replaced/);
     match(canary.failure!.excerpts[0].lines.join(), /updates to statefulset spec for fields other than/);
 
     const held = await stage.report(0, [stage.synth('held.yaml', partitioned(2))]);
     strictEqual(resultsOf(held)[2], 'rolling-restart skipped');
+  },
+};
+
+const rehearseConfiguration: Scenario = {
+  name: 'rehearse-configuration',
+  description:
+    '`rehearse` applies a large ConfigMap, waits for a named Deployment, and fails an update that only breaks the ConfigMap',
+  slow: true,
+  run: async (context) => {
+    const stage = await Stage.of(context);
+    const withSetting = (verdict: string) => (chart: Chart) => {
+      const settings = new kplus.ConfigMap(chart, 'settings', { data: { verdict, large: 'x'.repeat(300_000) } });
+      const script =
+        'trap "exit 0" TERM; grep good /settings/verdict && httpd -p 8080; while :; do sleep 1 & wait $!; done';
+      const [container] = memberSet(chart, { ...SINGLE, script }).containers;
+      container.mount('/settings', kplus.Volume.fromConfigMap(chart, 'volume', settings));
+      const proxy = new kplus.Deployment(chart, 'proxy', { metadata: { name: 'proxy' }, replicas: 1 });
+      proxy.addContainer({
+        image: BUSYBOX,
+        imagePullPolicy: kplus.ImagePullPolicy.NEVER,
+        command: ['sleep', '3600'],
+        resources: {},
+        securityContext: {
+          user: 1000,
+          capabilities: { drop: [kplus.Capability.ALL] },
+          seccompProfile: { type: kplus.SeccompProfileType.RUNTIME_DEFAULT },
+        },
+      });
+    };
+    const versions = ['good', 'bad'].map((verdict) => stage.synth(`${verdict}.yaml`, withSetting(verdict)));
+    const report = await stage.report(1, [...versions, '--deployment=proxy', '--timeout=90']);
+    deepStrictEqual(resultsOf(report), [...ALL_PASSED, 'update passed', 'stop-after-update failed']);
+    deepStrictEqual([report.leftOut, report.failure!.message], [[], 'is running, but not ready']);
   },
 };
 
@@ -161,4 +194,10 @@ const rehearseCleanUp: Scenario = {
   },
 };
 
-export const REHEARSALS: readonly Scenario[] = [rehearseData, rehearseStrategies, rehearseDeadEnds, rehearseCleanUp];
+export const REHEARSALS: readonly Scenario[] = [
+  rehearseData,
+  rehearseStrategies,
+  rehearseConfiguration,
+  rehearseDeadEnds,
+  rehearseCleanUp,
+];

@@ -54,38 +54,45 @@ function guideBlock(name: string): string {
   return new RegExp(`<!-- run: ${name} -->\\s*\`{3}sh\\n([^]*?)\\n\`{3}`).exec(readFileSync(GUIDE, 'utf8'))![1];
 }
 
+/** Debian's newer 17 gives columns an option that Postgres 18.6 does not know, so its data cannot be copied there. */
+const OLD_POSTGRES = '17.9';
+const NEW_POSTGRES = MAJOR_VERSIONS[18];
+
 const rehearsePostgres: Scenario = {
   name: 'rehearse-postgres',
   description:
     "With the guide's commands, `rehearse` fails a new major version on the old volume, and passes an upgrade that copies the data",
   system: 'Postgres',
-  images: () => [postgresImage(MAJOR_VERSIONS[17]), postgresImage(MAJOR_VERSIONS[18]), { ...busybox(), name: BUSYBOX }],
+  images: () => [postgresImage(OLD_POSTGRES), postgresImage(NEW_POSTGRES), { ...busybox(), name: BUSYBOX }],
   packages: POSTGRES_PACKAGES,
   slow: true,
   run: async (context) => {
     const stage = await Stage.of(context);
     const credentials = Credentials.fromSecretName('postgres-password');
     const common = { corrections: Corrections.V2, replicas: 1, storage: Size.gibibytes(1), credentials };
-    const postgres = (chart: Chart, major: 17 | 18) =>
-      new Postgres(chart, 'postgres', { ...common, version: MAJOR_VERSIONS[major] }).addDatabase('shop', {
+    const postgres = (chart: Chart, version: string) =>
+      new Postgres(chart, 'postgres', { ...common, version }).addDatabase('shop', {
         credentials,
       });
     await context.kubectl.shell(guideBlock('secret'), stage.path, 60);
-    stage.synth('old/app.yaml', (chart) => postgres(chart, 17));
+    stage.synth('old/app.yaml', (chart) => postgres(chart, OLD_POSTGRES));
     // The scenario's own --context comes later on the line, and replaces that of the guide.
     const upgrade = guideBlock('postgres').replace('rehearse dist/', 'rehearse old/ dist/');
 
-    stage.synth('dist/app.yaml', (chart) => postgres(chart, 18));
+    stage.synth('dist/app.yaml', (chart) => postgres(chart, NEW_POSTGRES));
     const inPlace = await stage.report(1, [], upgrade);
-    deepStrictEqual(resultsOf(inPlace), [...ALL_PASSED, 'update failed']);
+    deepStrictEqual(resultsOf(inPlace), [...ALL_PASSED, 'update failed', 'stop-after-update not-run']);
 
     stage.synth('dist/app.yaml', (chart) => {
-      const restoreFrom = RestoreSource.fromServer({ host: postgres(chart, 17).endpoint.hostname, credentials });
-      new Postgres(chart, 'postgres-18', { ...common, version: MAJOR_VERSIONS[18], restoreFrom });
+      const restoreFrom = RestoreSource.fromServer({
+        host: postgres(chart, OLD_POSTGRES).endpoint.hostname,
+        credentials,
+      });
+      new Postgres(chart, 'postgres-18', { ...common, version: NEW_POSTGRES, restoreFrom });
     });
     const copied = await stage.report(0, [], upgrade);
-    deepStrictEqual(resultsOf(copied), [...ALL_PASSED, 'update passed']);
-    deepStrictEqual([copied.notChecked, copied.steps.at(-1)!.words], [[], 5]);
+    deepStrictEqual(resultsOf(copied), [...ALL_PASSED, 'update passed', 'stop-after-update passed']);
+    deepStrictEqual([copied.notChecked, copied.steps.at(-1)!.words], [[], 6]);
   },
 };
 
@@ -177,8 +184,11 @@ const rehearseSeaweed: Scenario = {
       `--write=yes $WORD | head -n 4000 | ${curl} -X PUT --data-binary @- ${filer}/important/$WORD`,
       `--read=for file in $(${files}); do ${curl} ${filer}$file | tail -n 1; done`,
     ];
-    const { failure } = await stage.report(1, [fieldProgram(stage, 'first', 'seaweedfs'), ...args, '--timeout=180']);
-    strictEqual(`${failure!.step}: ${failure!.message}`, 'start: does not accept a word, and neither does another pod');
+    const { failure } = await stage.report(1, [fieldProgram(stage, 'first', 'seaweedfs'), ...args, '--timeout=300']);
+    strictEqual(
+      `${failure!.step}: ${failure!.message}`,
+      'start: fails the command of --write, and so does every other pod',
+    );
     await passesEveryRound(context, stage, [fieldProgram(stage, 'final', 'seaweedfs'), ...args]);
   },
 };

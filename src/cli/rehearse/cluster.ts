@@ -48,8 +48,17 @@ export class Cluster {
     return () => stops.forEach((stop) => stop());
   }
 
-  async apply(items: readonly Json[]): Promise<void> {
-    await this.run(['apply', '--filename=-'], { input: JSON.stringify({ apiVersion: 'v1', kind: 'List', items }) });
+  /**
+   * A client-side apply copies each object into an annotation, which is too small for a large ConfigMap or Secret.
+   * A server-side apply rejects repeated variables and ports, which are common in workloads and work with other tools.
+   */
+  async apply(objects: readonly Json[]): Promise<void> {
+    const isData = ({ kind }: Json) => kind === 'ConfigMap' || kind === 'Secret';
+    await this.applyList(objects.filter(isData), ['--server-side', '--force-conflicts']);
+    await this.applyList(
+      objects.filter((object) => !isData(object)),
+      [],
+    );
   }
 
   async patch({ namespace, name }: ObjectName, spec: Json): Promise<void> {
@@ -87,6 +96,12 @@ export class Cluster {
   log({ namespace, pod, container, previous }: LogSource): Promise<string> {
     const source = [`pod/${pod}`, `--namespace=${namespace}`, `--container=${container}`, `--previous=${previous}`];
     return this.run(['logs', ...source, `--tail=${LOG_LINES}`]);
+  }
+
+  private async applyList(items: readonly Json[], options: readonly string[]): Promise<void> {
+    if (items.length === 0) return;
+    const input = JSON.stringify({ apiVersion: 'v1', kind: 'List', items });
+    await this.run(['apply', ...options, '--filename=-'], { input });
   }
 
   private run(args: readonly string[], options: RunOptions = {}): Promise<string> {

@@ -1,6 +1,5 @@
 import { randomBytes } from 'crypto';
 import { StepEnded, type StepRun } from './step-run';
-import { addNew } from '../../model/values/collections';
 import { type Problem, liveObject } from '../../rehearse/checks/live';
 import {
   type Answer,
@@ -9,7 +8,7 @@ import {
   answerOf,
   ephemeralContainer,
   ephemeralState,
-  lacksProgram,
+  faultOfCommand,
   missingWords,
   outputOf,
   shellCommand,
@@ -26,20 +25,21 @@ const SHELL_TRIES = 3;
 
 /** Writes a word after each step, and makes sure that every pod prints all words so far. */
 export class DataCheck {
-  private words: readonly StoredWord[] = [];
-  private readonly withShell = new Set<DataHolder>();
+  private readonly wordsOf = new Map<DataHolder, readonly StoredWord[]>();
 
   constructor(private readonly plan: DataPlan) {}
 
-  /** Returns the number of words. Each holder gets the earlier words and a new one of its own. */
+  /** Returns how many words each of the holders has. */
   async run(run: StepRun, holders: readonly DataHolder[], step: string): Promise<number> {
-    const earlier = this.words;
+    const [[original]] = this.plan.holders;
     for (const holder of holders) {
-      if (addNew(this.withShell, holder)) await this.whenShellRuns(run, holder);
-      this.words = [...earlier, { word: await this.write(run, holder), step }];
+      if (!this.wordsOf.has(holder)) await this.whenShellRuns(run, holder);
+      // After an update, the server and its copy begin with the words from before it.
+      const earlier = this.wordsOf.get(holder) ?? this.wordsOf.get(original) ?? [];
+      this.wordsOf.set(holder, [...earlier, { word: await this.write(run, holder), step }]);
       await this.read(run, holder);
     }
-    return this.words.length;
+    return this.wordsOf.get(holders[0])!.length;
   }
 
   private async whenShellRuns(run: StepRun, holder: DataHolder): Promise<void> {
@@ -73,9 +73,13 @@ export class DataCheck {
           run.tell(`${pod.name} has accepted the word ${word}`);
           return [];
         }
-        requireProgram('--write', pod, answer);
-        const others = holder.set.pods.length > 1 ? ', and neither does another pod' : '';
-        refusals.push({ object: pod, message: `does not accept a word${others}`, output: outputOf('--write', answer) });
+        requireUsable('--write', pod, answer);
+        const others = holder.set.pods.length > 1 ? ', and so does every other pod' : '';
+        refusals.push({
+          object: pod,
+          message: `fails the command of --write${others}`,
+          output: outputOf('--write', answer),
+        });
       }
       return refusals;
     });
@@ -98,8 +102,8 @@ export class DataCheck {
   private async readFrom(run: StepRun, holder: DataHolder, pod: ObjectName): Promise<Problem | undefined> {
     const answer = await this.exec(run, holder, pod, shellCommand(this.plan.read));
     if ('object' in answer) return answer;
-    const missing = missingWords(pod, this.words, answer);
-    if (missing) requireProgram('--read', pod, answer);
+    const missing = missingWords(pod, this.wordsOf.get(holder)!, answer);
+    if (missing) requireUsable('--read', pod, answer);
     return missing;
   }
 
@@ -130,12 +134,7 @@ export class DataCheck {
   }
 }
 
-function requireProgram(option: string, object: ObjectName, answer: Answer): void {
-  if (!lacksProgram(answer)) return;
-  throw new StepEnded('not-finished', {
-    object,
-    message: `does not have a program that the command of ${option} calls`,
-    fix: 'correct the command, choose another container with --container, or pass --image with an image that has the program',
-    output: outputOf(option, answer),
-  });
+function requireUsable(option: string, object: ObjectName, answer: Answer): void {
+  const fault = faultOfCommand(option, answer);
+  if (fault) throw new StepEnded('not-finished', { object, ...fault, output: outputOf(option, answer) });
 }

@@ -58,7 +58,13 @@ export class Rehearsal {
 
   private async runStep(step: Step): Promise<StepReport> {
     const { limit, progress, quoting } = this.options;
-    const tell = (seconds: number, line: string) => progress(`  ${duration(seconds).padStart(10)}  ${line}`);
+    const tell = (seconds: number, line: string, output = '') => {
+      const printed = quoting
+        .lastLines(output)
+        .slice(-1)
+        .map((last) => `; the command printed: ${last}`);
+      progress(`  ${duration(seconds).padStart(10)}  ${line}${printed.join('')}`);
+    };
     const run = new StepRun(this.cluster, step.version, this.live, limit, tell);
     const reportAs = (result: StepReport['result'], words?: number): StepReport => {
       run.tell(result.replace('-', ' '));
@@ -99,7 +105,7 @@ export class Rehearsal {
       const observed = { before: run.before, after: run.live, history };
       const outcomes = step.version.sets.map((set) => outcomeOf(set, step.effectOn(set), observed));
       run.notes.push(...outcomes.flatMap(({ notes }) => notes));
-      if (replacesNoPod(step.version.sets, observed)) run.notes.push('No pod was replaced, so no new pod was tried.');
+      if (replacesNoPod(step.version.sets, observed)) run.notes.push('The update has replaced no pod.');
       const [problem] = outcomes.flatMap(({ problems }) => problems);
       if (problem) throw new StepEnded('failed', problem);
       return words;

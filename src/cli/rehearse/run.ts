@@ -31,6 +31,7 @@ export interface RehearseOptions extends DataOptions {
   readonly with?: readonly string[];
   readonly job?: readonly string[];
   readonly deployment?: readonly string[];
+  readonly namespace?: string;
   readonly storageClass?: string;
   readonly timeout: string;
   readonly keep?: boolean;
@@ -63,7 +64,13 @@ export async function runRehearse(
   for (const path of paths) inputs.push(await objectsIn([path]));
   const supplied = options.with ? await objectsIn(options.with) : [];
   const id = wordOf(randomBytes(ID_LENGTH));
-  const plan = planRehearsal(inputs, { ...options, jobs, deployments, supplied, newNamespace: `rehearsal-${id}` });
+  const plan = planRehearsal(inputs, {
+    ...options,
+    jobs,
+    deployments,
+    supplied,
+    newNamespace: options.namespace || `rehearsal-${id}`,
+  });
 
   const kubectl = new Kubectl(context);
   const { cluster, refusals: aboutCluster } = await inspect(kubectl, plan);

@@ -42,7 +42,7 @@ export class StepRun {
     readonly version: Version,
     readonly before: ObjectSet,
     private readonly limit: number,
-    private readonly progress: (seconds: number, line: string) => void,
+    private readonly progress: (seconds: number, line: string, output?: string) => void,
   ) {
     this.live = before;
   }
@@ -55,9 +55,13 @@ export class StepRun {
     return restartsIn(this.seenPods.values(), this.before);
   }
 
-  /** Shows progress, but does not repeat a line. */
-  tell(line: string): void {
-    if (line !== this.lastTold) this.progress(this.seconds, line);
+  /**
+   * Shows progress, but does not repeat a line.
+   *
+   * @param output what a command has printed, which may contain secrets
+   */
+  tell(line: string, output?: string): void {
+    if (line !== this.lastTold) this.progress(this.seconds, line, output);
     this.lastTold = line;
   }
 
@@ -78,7 +82,7 @@ export class StepRun {
       fineSince = problem ? undefined : (fineSince ?? this.seconds);
       if (fineSince !== undefined && this.seconds - fineSince >= lasting) return;
       if (problem && this.seconds >= this.limit) throw new StepEnded('failed', problem, true);
-      if (problem) this.tell(`${titleOf(problem.object)} ${problem.message}`);
+      if (problem) this.tell(`${titleOf(problem.object)} ${problem.message}`, problem.output?.text);
       await this.pause();
     }
   }

@@ -26,7 +26,11 @@ const RESTARTED_AT = 'kubectl.kubernetes.io/restartedAt';
 
 export function stepsOf([first, next]: readonly Version[]): Step[] {
   const steps = [firstStart(first), deleteFirstPod(first), rollingRestart(first), stopAndStart(first)];
-  return next ? [...steps, update(first, next)] : steps;
+  if (next === undefined) return steps;
+  const updating = update(first, next);
+  // A changed ConfigMap replaces no pod, and a new version may survive a rolling update but not a stop of all pods.
+  const stopping: Step = { ...stopAndStart(next), id: 'stop-after-update' };
+  return updating.skipped ? [...steps, updating] : [...steps, updating, stopping];
 }
 
 function firstStart(version: Version): Step {
@@ -71,6 +75,9 @@ function stopAndStart(version: Version): Step {
     version,
     act: async (run) => {
       for (const set of sets) await run.cluster.patch(set, { replicas: 0, ...retention(set, 'Retain') });
+      for (const set of sets.filter(deletesSurplusClaims)) {
+        run.notes.push(`${titleOf(set)} deletes its PVCs when it is scaled down, so they were retained for this stop.`);
+      }
       await run.until((live) => unreadChanges(sets, live));
       // On its own, the controller would stop one pod at a time, and wait forever for those that have lost their quorum.
       await run.cluster.delete(sets.flatMap(({ pods }) => pods));
@@ -82,9 +89,12 @@ function stopAndStart(version: Version): Step {
 }
 
 /** A stop is not a scale-down, so a StatefulSet that deletes the PVCs of surplus pods must keep them meanwhile. */
-function retention({ view }: ExpectedSet, whenScaled: 'Retain' | 'Delete'): Json {
-  const deletesClaims = view.spec.persistentVolumeClaimRetentionPolicy?.whenScaled === 'Delete';
-  return deletesClaims ? { persistentVolumeClaimRetentionPolicy: { whenScaled } } : {};
+function retention(set: ExpectedSet, whenScaled: 'Retain' | 'Delete'): Json {
+  return deletesSurplusClaims(set) ? { persistentVolumeClaimRetentionPolicy: { whenScaled } } : {};
+}
+
+function deletesSurplusClaims({ view }: ExpectedSet): boolean {
+  return view.spec.persistentVolumeClaimRetentionPolicy?.whenScaled === 'Delete';
 }
 
 function update(old: Version, next: Version): Step {
@@ -152,7 +162,7 @@ async function apply({ cluster }: StepRun, objects: readonly Json[]): Promise<vo
   }
 }
 
-/** kubectl repeats a rejected patch as a line of JSON, which can hold a whole Secret. */
+/** kubectl repeats a rejected patch as a line of JSON, which can hold the passwords in a pod's variables. */
 function withoutManifests(complaint: string): string {
   return complaint.replace(/^\{.*\n?/gm, '');
 }

@@ -51,13 +51,16 @@ const NEW_NODE = ['TriggeredScaleUp', 'Nominated'];
 const PROVISIONER_ANNOTATION = 'volume.kubernetes.io/storage-provisioner';
 
 /** @param before the cluster at the start of the step */
-export function deadEndsIn({ sets, applied }: Version, live: ObjectSet, before: ObjectSet): DeadEnd[] {
+export function deadEndsIn({ sets, applied, deployments }: Version, live: ObjectSet, before: ObjectSet): DeadEnd[] {
   const pods = live.ofKind('Pod').filter((pod) => !isStopping(pod));
+  const areServersReady = sets.every((set) => set.pods.every((pod) => isReady(liveObject(live, pod))));
   const jobs = applied.ofKind('Job').map(nameOf);
   return [
     ...sets.flatMap((set) => unselectedPods(set)),
     ...pods.flatMap((pod) => [...unstartableContainers(pod), ...unschedulablePod(pod, live)]),
-    ...sets.flatMap((set) => crashLoops(set, sets, live, before)),
+    ...sets.filter((set) => !mayWaitForOthers(set, sets, live)).flatMap((set) => crashLoops(set, live, before)),
+    // An application may crash for as long as its database is down.
+    ...(areServersReady ? deployments.flatMap((deployment) => crashLoops(deployment, live, before)) : []),
     ...sets.filter((set) => lacksNextPod(set, live)).flatMap((set) => rejectedPods(set, live)),
     ...jobs.filter((job) => podsOf(live, job).length === 0).flatMap((job) => rejectedPods(job, live)),
     ...jobs.filter((job) => hasCondition(liveObject(live, job), 'Failed')).map((job) => deadEnd(job, 'has failed', 0)),
@@ -95,9 +98,8 @@ function unschedulablePod(pod: Json, live: ObjectSet): DeadEnd[] {
   return [deadEnd(nameOf(pod), 'fits on no node', PATIENCE.unscheduledPod, fix)];
 }
 
-function crashLoops(set: ExpectedSet, sets: readonly ExpectedSet[], live: ObjectSet, before: ObjectSet): DeadEnd[] {
-  if (mayWaitForOthers(set, sets, live)) return [];
-  return podsOf(live, set).flatMap((pod) =>
+function crashLoops(owner: ObjectName, live: ObjectSet, before: ObjectSet): DeadEnd[] {
+  return podsOf(live, owner).flatMap((pod) =>
     containerStatuses(pod)
       .filter(({ state }) => state?.waiting?.reason === 'CrashLoopBackOff')
       .filter(({ name, restartCount }) => restartCount - restartsBefore(pod, name, before) >= MOST_RESTARTS)

@@ -1,11 +1,13 @@
 // Reads the objects that the cluster has returned.
 import type { ObjectSet } from '../../model/objects/object-set';
-import { type Json, list } from '../../model/values/json';
+import { type Json, list, map } from '../../model/values/json';
+import { selects } from '../../model/values/selector';
 import type { ObjectName } from '../names';
 
 /** The resources that the checks read from each namespace. */
 export const LIVE_RESOURCES = [
   'statefulsets.apps',
+  'deployments.apps',
   'pods',
   'persistentvolumeclaims',
   'jobs.batch',
@@ -52,12 +54,18 @@ export function claimNamesOf(pod: Json): string[] {
   return list(pod.spec?.volumes).flatMap((volume) => volume.persistentVolumeClaim?.claimName ?? []);
 }
 
-/** The pods of a StatefulSet or a Job, the oldest first. */
+/** The pods of a StatefulSet, a Job or a Deployment, the oldest first. */
 export function podsOf(live: ObjectSet, owner: ObjectName): Json[] {
   const isOwner = ({ kind, name }: Json) => kind === owner.kind && name === owner.name;
+  // The pods of a Deployment are owned by its ReplicaSets.
+  const selector = owner.kind === 'Deployment' ? liveObject(live, owner)?.spec?.selector : undefined;
+  const belongs = ({ labels, ownerReferences }: Json) =>
+    list(ownerReferences).some(
+      selector ? ({ kind }) => kind === 'ReplicaSet' && selects(selector, map(labels)) : isOwner,
+    );
   return live
     .ofKind('Pod')
-    .filter(({ metadata }) => metadata.namespace === owner.namespace && list(metadata.ownerReferences).some(isOwner))
+    .filter(({ metadata }) => metadata.namespace === owner.namespace && belongs(metadata))
     .sort((a, b) => String(a.metadata.creationTimestamp).localeCompare(b.metadata.creationTimestamp));
 }
 

@@ -4,20 +4,21 @@ import { REVISION_LABEL } from '../../model/identity/labels';
 import type { ObjectSet } from '../../model/objects/object-set';
 import { type Json, list, map } from '../../model/values/json';
 import { mapSelects } from '../../model/values/selector';
-import { enumerated, nameOf } from '../names';
+import { type ObjectName, enumerated, nameOf } from '../names';
 import type { ExpectedPod, ExpectedSet } from '../plan/expected-set';
 import type { Version } from '../plan/version';
 
 const SERVICE_OF_SLICE = 'kubernetes.io/service-name';
 
 /** The first problem is the one that most likely holds up the others. */
-export function pendingIn({ sets, applied }: Version, live: ObjectSet): Problem[] {
+export function pendingIn({ sets, applied, deployments }: Version, live: ObjectSet): Problem[] {
   return [
     ...sets.flatMap((set) => unreadyPods(set, live)),
     ...sets.flatMap((set) => absentPods(set, live)),
     ...sets.flatMap((set) => unfinishedUpdate(set, live)),
     ...sets.flatMap((set) => surplusPods(set, live)),
     ...sets.flatMap((set) => absentEndpoints(set, live)),
+    ...deployments.flatMap((deployment) => unavailableDeployment(deployment, live)),
     ...applied.ofKind('Job').flatMap((job) => unfinishedJob(job, live)),
   ];
 }
@@ -32,7 +33,7 @@ export function unreadChanges(sets: readonly ExpectedSet[], live: ObjectSet): Pr
     object !== undefined && object.status?.observedGeneration >= object.metadata.generation;
   return sets
     .filter((set) => !isRead(liveObject(live, set)))
-    .map((set) => ({ object: set, message: 'has not been read by its controller' }));
+    .map((set) => ({ object: set, message: 'has a change that its controller has not seen yet' }));
 }
 
 export function isOutdated(pod: ExpectedPod, set: ExpectedSet, live: ObjectSet): boolean {
@@ -87,6 +88,14 @@ function isIn(pod: Json, { metadata: service }: Json, live: ObjectSet): boolean 
     .filter(({ metadata }) => metadata.labels?.[SERVICE_OF_SLICE] === service.name)
     .flatMap(({ endpoints }) => list(endpoints))
     .some(({ targetRef, conditions }) => targetRef?.uid === pod.metadata.uid && conditions?.ready !== false);
+}
+
+function unavailableDeployment(object: ObjectName, live: ObjectSet): Problem[] {
+  const { metadata, spec, status } = liveObject(live, object) ?? {};
+  const counts = [status?.replicas, status?.updatedReplicas, status?.availableReplicas];
+  const isRead = status?.observedGeneration >= metadata?.generation;
+  const isAvailable = isRead && counts.every((count = 0) => count === spec.replicas);
+  return isAvailable ? [] : [{ object, message: 'does not have all its pods available' }];
 }
 
 function unfinishedJob(job: Json, live: ObjectSet): Problem[] {

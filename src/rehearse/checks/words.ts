@@ -11,6 +11,10 @@ export const EPHEMERAL_CONTAINER = 'rehearse';
 const SHELL_HAS_STARTED = 'rehearse: the shell has started\n';
 /** The exit codes of a shell for a program that it cannot run, and for one that it cannot find. */
 const NO_SUCH_PROGRAM = [126, 127];
+/** How BusyBox, dash and bash say the same inside a pipeline, which has the exit code of its last program. */
+const NOT_FOUND = /^sh: .*: (command )?not found$/m;
+const SYNTAX_ERROR = 2;
+const KUBECTL_NOTICE = /^command terminated with exit code \d+$/m;
 const NOBODY = 65534;
 
 /** How a program has ended. */
@@ -40,7 +44,8 @@ export function wordOf(randomBytes: Uint8Array): string {
 /** @param word left out for the reading command, which could otherwise pass by printing it */
 export function shellCommand(command: string, word?: string): string[] {
   const setWord = word === undefined ? '' : `export ${WORD_VARIABLE}=${word}; `;
-  return ['sh', '-c', `echo '${SHELL_HAS_STARTED.trim()}'; ${setWord}${command}`];
+  // The braces make the shell parse the whole command before it prints anything.
+  return ['sh', '-c', `{ echo '${SHELL_HAS_STARTED.trim()}'; ${setWord}${command}\n}`];
 }
 
 export function answerOf(ended: Ended): Answer {
@@ -48,13 +53,25 @@ export function answerOf(ended: Ended): Answer {
   return { ...ended, hasStarted, stdout: hasStarted ? ended.stdout.slice(SHELL_HAS_STARTED.length) : ended.stdout };
 }
 
-export function lacksProgram({ hasStarted, exitCode }: Answer): boolean {
-  return hasStarted && exitCode !== undefined && NO_SUCH_PROGRAM.includes(exitCode);
+/** Says why a command that has failed can never succeed, if that is so. The container is known to have a shell. */
+export function faultOfCommand(option: string, answer: Answer): Pick<Problem, 'message' | 'fix'> | undefined {
+  const { hasStarted, exitCode = 0, stderr } = answer;
+  if (!hasStarted && exitCode === SYNTAX_ERROR) {
+    return {
+      message: `has a shell that cannot parse the command of ${option}`,
+      fix: 'correct its quotes and brackets',
+    };
+  }
+  if (!hasStarted || !(NO_SUCH_PROGRAM.includes(exitCode) || NOT_FOUND.test(stderr))) return undefined;
+  return {
+    message: `does not have a program that the command of ${option} calls`,
+    fix: 'correct the command, choose another container with --container, or pass --image with an image that has the program',
+  };
 }
 
 export function outputOf(option: string, { exitCode, stdout, stderr }: Answer): Problem['output'] {
   const how = exitCode === undefined ? 'did not end in time' : `ended with exit code ${exitCode}`;
-  const text = [stdout.trim(), stderr.trim()].filter(Boolean).join('\n');
+  const text = [stdout.trim(), stderr.replace(KUBECTL_NOTICE, '').trim()].filter(Boolean).join('\n');
   return { title: `The command of ${option} ${how}, and printed${text === '' ? ' nothing' : ''}`, text };
 }
 

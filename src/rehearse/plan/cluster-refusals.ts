@@ -24,6 +24,9 @@ const DEFAULT_CLASS_ANNOTATIONS = [
   'storageclass.beta.kubernetes.io/is-default-class',
 ];
 
+/** With these parameters, NFS provisioners give a PVC the same directory as one of the same name in another cluster. */
+const FIXED_PATH_PARAMETERS = ['pathPattern', 'subDir'];
+
 export function clusterRefusals(plan: Plan, cluster: ObjectSet, context: string): Refusal[] {
   return [
     ...plan.namespaces.flatMap(({ metadata }) => existingNamespace(cluster, metadata.name, context) ?? []),
@@ -73,6 +76,11 @@ function storageRefusals({ applied }: Version, cluster: ObjectSet): Refusal[] {
     if (storageClass === undefined) {
       const needed = wanted === undefined ? 'a default StorageClass' : `the StorageClass ${wanted}`;
       return [{ where, message: `it needs ${needed}, which the cluster does not have`, fix }];
+    }
+    const parameter = FIXED_PATH_PARAMETERS.find((name) => storageClass.parameters?.[name]);
+    if (parameter !== undefined) {
+      const message = `the StorageClass ${storageClass.metadata.name} has the parameter ${parameter}, so a new volume may be a directory with real data`;
+      return [{ where, message, fix: 'pass --storage-class with a StorageClass that has no such parameter' }];
     }
     const volume = cluster.ofKind('PersistentVolume').find((each) => mayBind(each, storageClass, namespaceOf(owner)));
     if (volume === undefined) return [];

@@ -60,11 +60,11 @@ function optionRefusals({ write, read, statefulSet, container, image }: DataOpti
     const fix = 'pass a command that stores a word with --write, and one that prints the stored words with --read';
     refusals.push({ where, message: 'data cannot be checked without this command', fix });
   }
-  if (write && !write.includes(WORD_VARIABLE)) {
+  if (write && !write.split(/\W/).includes(WORD_VARIABLE)) {
     refusals.push({
       where: '--write',
       message: `the command does not use $${WORD_VARIABLE}, which holds the word to store`,
-      fix: `write $${WORD_VARIABLE} in it, and put the command in single quotes so that your shell leaves it as it is`,
+      fix: `write $${WORD_VARIABLE} in it, if only as the argument of a script, and put the command in single quotes so that your shell leaves it as it is`,
     });
   }
   return refusals;

@@ -38,7 +38,7 @@ function refusalFor(needs: readonly Need[], applied: ObjectSet): Refusal | undef
   if (object !== undefined && absentKeys.length === 0) return undefined;
   const message =
     object === undefined
-      ? `${need.user} needs it, but it is not among the objects that can be applied`
+      ? `${need.user} needs it, but the manifests do not have it in a form that a rehearsal can apply`
       : `it lacks the key${absentKeys.length > 1 ? 's' : ''} ${enumerated(absentKeys)}, which the pods need`;
   return { where: titleOf(need), message, fix: wayToSupply(need, keys) };
 }

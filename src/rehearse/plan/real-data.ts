@@ -10,7 +10,7 @@ import { servicesNamedInDefault } from '../../model/objects/service-hosts';
 import { serviceViews } from '../../model/objects/services';
 import type { SetView } from '../../model/objects/set-view';
 import { storageClassOf } from '../../model/objects/storage-class';
-import { type Json, formatPath, isSet, map } from '../../model/values/json';
+import { type Json, formatPath, isSet, list, map } from '../../model/values/json';
 import { titleOfObject } from '../names';
 
 /** The volume sources that begin empty, or whose content is in the manifests or in an image. */
@@ -89,8 +89,10 @@ function nodeRefusals(pods: SetView): Refusal[] {
 }
 
 function privilegesIn({ securityContext }: Json): string[][] {
+  const isPrivilege = (capability: unknown) => /^(CAP_)?(ALL|SYS_ADMIN|SYS_MODULE)$/i.test(String(capability));
   return [
     ...(securityContext?.privileged ? [['securityContext', 'privileged']] : []),
+    ...(list(securityContext?.capabilities?.add).some(isPrivilege) ? [['securityContext', 'capabilities', 'add']] : []),
     ...(securityContext?.windowsOptions?.hostProcess ? [['securityContext', 'windowsOptions', 'hostProcess']] : []),
   ];
 }

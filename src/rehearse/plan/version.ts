@@ -5,7 +5,7 @@ import { ObjectSet, identityOf, namespaceOf } from '../../model/objects/object-s
 import type { SetView } from '../../model/objects/set-view';
 import { otherPodTemplates } from '../../model/objects/workloads';
 import type { Json } from '../../model/values/json';
-import { nameOf } from '../names';
+import { type ObjectName, nameOf } from '../names';
 
 export interface VersionOptions {
   /** The objects of `--with`. */
@@ -25,6 +25,8 @@ export interface Version {
   readonly applied: ObjectSet;
   readonly leftOut: readonly LeftOut[];
   readonly sets: readonly ExpectedSet[];
+  /** The Deployments that the user has asked for. */
+  readonly deployments: readonly ObjectName[];
 }
 
 export function versionOf(input: readonly Json[], options: VersionOptions): Version {
@@ -55,6 +57,7 @@ export function versionOf(input: readonly Json[], options: VersionOptions): Vers
     applied,
     leftOut: [...selection.leftOut, ...exposed.map((object): LeftOut => ({ object, reason: 'external-access' }))],
     sets: expectedSets(applied),
+    deployments: selection.applied.filter((object) => object.kind === 'Deployment' && isWanted(object)).map(nameOf),
   };
 }
 

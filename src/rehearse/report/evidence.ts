@@ -23,7 +23,8 @@ export interface Evidence {
 
 export function evidenceFor(object: ObjectName, sets: readonly ExpectedSet[], live: ObjectSet): Evidence {
   const found = liveObject(live, object);
-  const pod = object.kind === 'Job' ? mostTellingPod(podsOf(live, object)) : object.kind === 'Pod' ? found : undefined;
+  const hasPods = object.kind === 'Job' || object.kind === 'Deployment';
+  const pod = hasPods ? mostTellingPod(podsOf(live, object)) : object.kind === 'Pod' ? found : undefined;
   // Only its StatefulSet can say why a pod does not exist.
   const owner = sets.find(
     ({ namespace, pods }) => namespace === object.namespace && pods.some(({ name }) => name === object.name),

@@ -4,7 +4,8 @@ import { type ObjectName, enumerated, nameOf, titleOf, titleOfObject } from '../
 import type { Plan } from '../plan/plan';
 import type { LeftOutReason } from '../plan/selection';
 
-export type StepId = 'start' | 'delete-first-pod' | 'rolling-restart' | 'stop-and-start' | 'update';
+export type StepId =
+  'start' | 'delete-first-pod' | 'rolling-restart' | 'stop-and-start' | 'update' | 'stop-after-update';
 
 export const STEP_TITLES: Readonly<Record<StepId, string>> = {
   'start': 'first start',
@@ -12,6 +13,7 @@ export const STEP_TITLES: Readonly<Record<StepId, string>> = {
   'rolling-restart': 'rolling restart',
   'stop-and-start': 'stop of all pods',
   'update': 'update',
+  'stop-after-update': 'stop after the update',
 };
 
 export interface StepReport {

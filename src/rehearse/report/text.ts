@@ -14,7 +14,7 @@ const LEFT_OUT: Readonly<Record<LeftOutReason, string>> = {
   'deployment': 'Deployments, which run only if you name them with --deployment',
   'suspended': 'Suspended Jobs',
   'encrypted': 'Encrypted with SOPS',
-  'external-name': 'Names of servers elsewhere',
+  'external-name': 'Services of the type ExternalName',
   'external-access': 'The load balancers, node ports and public names of these Services',
 };
 
@@ -35,7 +35,7 @@ export function reportText(report: Report): string {
 
 export function duration(seconds: number): string {
   const whole = Math.round(seconds);
-  return whole < 120 ? `${whole} s` : `${Math.floor(whole / 60)} min ${whole % 60} s`;
+  return whole < 60 ? `${whole} s` : `${Math.floor(whole / 60)} min ${whole % 60} s`;
 }
 
 function leftOutLines({ leftOut }: Report): string[] {
