@@ -121,3 +121,36 @@ describe.each([false, true])('diff with hideValues: %s', (hideValues) => {
     expect((await diff({ paths: ['old.yaml', 'new.yaml'], hideValues })).code).toBe(code);
   });
 });
+
+describe('a component that no kustomization includes', () => {
+  const flux = (components: string): string =>
+    `{apiVersion: kustomize.toolkit.fluxcd.io/v1, kind: Kustomization, metadata: {name: a}, spec: {path: ./apps/web, components: [${components}]}}`;
+  const argo = (kind: string, spec: string): string =>
+    `{apiVersion: argoproj.io/v1alpha1, kind: ${kind}, metadata: {name: a}, spec: ${spec}}`;
+  const source = (path: string): string => `{path: "${path}", kustomize: {components: [../../parts/db]}}`;
+  const generators = '[{git: {directories: [{path: apps/*}]}}]';
+
+  test.each([
+    ['Flux adds it', 1, flux('../../parts/db')],
+    ['Flux adds a component that includes it', 1, flux('../../parts/all')],
+    ['an Application adds it', 1, argo('Application', `{source: ${source('apps/web')}}`)],
+    [
+      'an ApplicationSet adds it',
+      1,
+      argo('ApplicationSet', `{generators: ${generators}, template: {spec: {source: ${source('{{path}}')}}}}`),
+    ],
+    ['Flux adds another one', 0, flux('../../parts/other')],
+  ])('if %s, a mistake and a rejected change in it exit with %d', async (_, code, object) => {
+    const files = {
+      'apply.yaml': object,
+      'apps/web/kustomization.yaml': 'resources: [map.yaml]',
+      'apps/web/map.yaml': MAP,
+      'parts/all/kustomization.yaml': 'kind: Component\ncomponents: [../db]',
+      'parts/db/kustomization.yaml': COMPONENT['kustomization.yaml'],
+    };
+    writeIn('old', { ...files, 'parts/db/db.yaml': manifestWithClaim() });
+    writeIn('new', { ...files, 'parts/db/db.yaml': manifestWithClaim().replace('1Gi', '2Gi') });
+    writeIn('typo', { ...files, 'parts/db/db.yaml': TYPO });
+    expect([(await diff()).code, (await check({ paths: ['typo'] })).code]).toEqual([code, code]);
+  });
+});

@@ -4,7 +4,7 @@ import type { Source } from './source';
 import { podSpecOf } from '../../../model/objects/workloads';
 import { uniqueBy } from '../../../model/values/collections';
 import { type Json, list, map } from '../../../model/values/json';
-import { resourceFilesOf } from '../kustomize/kustomization';
+import { reachedFrom, resourceFilesOf } from '../kustomize/kustomization';
 
 /** The objects in files that their kustomization does not list, and in components that nothing includes. */
 export function unusedObjects(groups: readonly Group[]): Set<Json> {
@@ -26,7 +26,8 @@ export function unusedFiles(groups: readonly Group[]): Set<string> {
 /** Whoever names a file may apply it by hand. */
 function isUnusedIn({ kind, hindrance, top }: Group, source: Source): boolean {
   if (kind === 'unlisted') return wasFound(source);
-  return hindrance?.cause === 'component' && wasFound(top!.source) && source.origin !== 'argument';
+  if (hindrance?.cause !== 'component' || reachedFrom(top!).some((each) => each.isAddedComponent)) return false;
+  return wasFound(top!.source) && source.origin !== 'argument';
 }
 
 /** Whether a workload has neither a selector nor an image, like a patch or a fragment for server-side apply. */

@@ -9,6 +9,8 @@ interface AppliedPath {
   /** Whether the files in its subdirectories are applied too, if it has no kustomization file. */
   readonly isRecursive: boolean;
   readonly excluded?: readonly string[];
+  /** The components that are added to its build, written from this directory. */
+  readonly components: readonly Json[];
 }
 
 /** The placeholder of an ApplicationSet for a directory that its Git generator has found. */
@@ -16,6 +18,7 @@ const FOUND_DIRECTORY = /^\{\{\s*(path|\.path\.path)\s*\}\}/;
 
 export class AppliedFolders {
   private readonly folders = new Map<string, AppliedPath>();
+  private readonly components = new Set<string>();
   private readonly roots = new Map<string, boolean>();
   private known?: ReadonlySet<string>;
 
@@ -31,11 +34,19 @@ export class AppliedFolders {
       for (const folder of this.foldersAt(applied, file)) {
         if (!this.folders.get(folder)?.isRecursive) this.folders.set(folder, applied);
       }
+      for (const component of applied.components.flatMap((each) => text(each) ?? [])) {
+        const added = { ...applied, path: `${applied.path}/${component}`, excluded: [] };
+        for (const folder of this.foldersAt(added, file)) this.components.add(folder);
+      }
     }
   }
 
   has(directory: string): boolean {
     return this.folders.has(normal(directory));
+  }
+
+  addsComponent(directory: string): boolean {
+    return this.components.has(normal(directory));
   }
 
   isRecursive(directory: string): boolean {
@@ -77,7 +88,9 @@ function fitsPart(name: string, pattern: string): boolean {
 }
 
 function appliedPathsIn({ kind, spec }: Json): AppliedPath[] {
-  if (kind === 'Kustomization') return [{ path: text(spec?.path) ?? '.', isRecursive: true }];
+  if (kind === 'Kustomization') {
+    return [{ path: text(spec?.path) ?? '.', isRecursive: true, components: list(spec?.components) }];
+  }
   if (kind === 'Application') return sourcesOf(spec);
   if (kind !== 'ApplicationSet') return [];
   const directories = list(spec?.generators).flatMap((generator) => list(generator?.git?.directories).map(map));
@@ -92,7 +105,9 @@ function appliedPathsIn({ kind, spec }: Json): AppliedPath[] {
 }
 
 function sourcesOf(application: Json): AppliedPath[] {
-  return [application?.source, ...list(application?.sources)]
-    .map(map)
-    .map(({ path, directory }) => ({ path: text(path) ?? '.', isRecursive: directory?.recurse === true }));
+  return [application?.source, ...list(application?.sources)].map(map).map(({ path, directory, kustomize }) => ({
+    path: text(path) ?? '.',
+    isRecursive: directory?.recurse === true,
+    components: list(kustomize?.components),
+  }));
 }

@@ -59,6 +59,7 @@ export class Kustomizations {
     for (const { object, source } of found.length > 0 ? objects : []) {
       if (this.paths.has(source.file)) this.applied.add(object, this.paths.get(source.file)!);
     }
+    for (const each of this.inInput) each.isAddedComponent = this.applied.addsComponent(each.path);
     const outermost = outermostAmong(this.inInput);
     this.tops = this.inInput.filter((each) => outermost.has(each) || this.isApplied(each));
   }

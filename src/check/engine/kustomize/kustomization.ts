@@ -21,6 +21,8 @@ export interface Kustomization {
   /** The configurations of its generators, transformers and validators. */
   readonly plugins: Json[];
   readonly obstacles: Obstacle[];
+  /** Whether an object of Flux or Argo CD in the input adds it to a build as a component. */
+  isAddedComponent?: boolean;
 }
 
 /** A reference to a local file or directory. Without a path, there is no such entry. */
