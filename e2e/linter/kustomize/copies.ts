@@ -12,6 +12,18 @@ const plugin = (kind: string, fields: string, name = 'a'): string =>
   `{apiVersion: builtin, kind: ${kind}, metadata: {name: ${name}}, ${fields}}`;
 const prefix = (text: string): string =>
   plugin('PrefixTransformer', `prefix: ${text}-, fieldSpecs: [{path: metadata/name}]`, text);
+const ANNOTATOR =
+  'apiVersion: builtin\nkind: AnnotationsTransformer\nmetadata: {name: a}\n' +
+  'fieldSpecs: [{path: metadata/annotations, create: true}]\nannotations: ';
+const TIMES = [
+  'a: 2024-1-2',
+  'b: 2024-01-02 3:04:05',
+  'c: 2024-01-02T03:04:05.000Z',
+  'd: 2024-01-02t03:04:05.50+00:00',
+  'e: 2024-01-02T03:04:05+02:00',
+  'f: 2024-01-02T03:04:05',
+  'g: 2024-02-30',
+];
 const PATCH = '{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: db}, spec: {replicas: 2}}';
 const JOB =
   '{apiVersion: batch/v1, kind: Job, metadata: {name: init}, spec: {template: {spec: {restartPolicy: Never, ' +
@@ -31,6 +43,9 @@ const OVERLAYS: ReadonlyArray<readonly [fields: string, files?: Files, likeness?
       ),
     },
   ],
+  ...[`{${TIMES.join(', ')}}`, TIMES.map((time) => `\n  ${time}`).join('')].map(
+    (annotations) => ['transformers: [times.yaml]', { 'prod/times.yaml': ANNOTATOR + annotations }] as const,
+  ),
   [`transformers: ["${plugin('ValueAddTransformer', 'targets: [{fieldPath: metadata/namespace}]')}"]`],
   [
     'generators: [../set]',

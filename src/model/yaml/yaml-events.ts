@@ -1,4 +1,5 @@
 import {
+  COLLECTION_STYLE_FLOW,
   EVENT_ALIAS,
   EVENT_MAPPING,
   EVENT_POP,
@@ -191,6 +192,10 @@ export const isSequence = (event: YamlEvent) => event.type === EVENT_SEQUENCE;
 export const isAlias = (event: YamlEvent): event is Extract<YamlEvent, { type: typeof EVENT_ALIAS }> =>
   event.type === EVENT_ALIAS;
 export const isEnd = (event: YamlEvent) => event.type === EVENT_POP;
+
+/** Whether an event opens a mapping in braces or a list in brackets. */
+export const opensFlow = (event: YamlEvent): boolean =>
+  (event.type === EVENT_MAPPING || event.type === EVENT_SEQUENCE) && event.style === COLLECTION_STYLE_FLOW;
 
 /** Whether a scalar is unquoted and untagged, so that its meaning depends on how it looks. */
 export const isPlain = (event: ScalarEvent) => event.style === SCALAR_STYLE_PLAIN && event.tagStart < 0;

@@ -71,6 +71,22 @@ describe('the copy that Kustomize builds', () => {
     });
   });
 
+  test.each([
+    ['2024-01-02', '2024-01-02T00:00:00Z'],
+    ['2024-1-2', '2024-01-02T00:00:00Z'],
+    ['2024-01-02 3:04:05', '2024-01-02T03:04:05Z'],
+    ['2024-01-02T03:04:05.500Z', '2024-01-02T03:04:05.5Z'],
+    ['2024-01-02T03:04:05.000Z', '2024-01-02T03:04:05Z'],
+    ['2024-01-02t03:04:05+00:00', '2024-01-02T03:04:05Z'],
+    ['2024-01-02T03:04:05+02:00', '2024-01-02T03:04:05+02:00'],
+    ['2024-01-02T03:04:05', '2024-01-02T03:04:05'],
+    ['2024-02-30', '2024-02-30'],
+    ['1234-56-78', '1234-56-78'],
+  ])('has the unquoted value %s of a plugin as %s, which is how Kustomize reads it', (written, read) => {
+    const files = { 'app/kustomization.yaml': 'transformers: [a]', 'app/a': `apiVersion: builtin\nvalue: ${written}` };
+    expect(JSON.parse(copyOf(files)['tree/app/entry+0']).value).toBe(read);
+  });
+
   test('never has the bytes of a file under the name of a kustomization file', () => {
     const files = {
       'app/kustomization.yaml': 'resources: [Kustomization]\nsecretGenerator: [{files: [kustomization.yaml]}]',

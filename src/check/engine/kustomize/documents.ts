@@ -1,13 +1,23 @@
+import { timestampIn } from './timestamps';
 import { type Json, isMap, list, text } from '../../../model/values/json';
 import { documents } from '../../../model/yaml/documents';
 import { Unreadable } from '../../../model/yaml/input-problem';
 import { readDocument } from '../../../model/yaml/read-document';
-import { isPlain, isScalar, scalarText, tagOf, yamlEvents } from '../../../model/yaml/yaml-events';
+import {
+  isEnd,
+  isMapping,
+  isPlain,
+  isScalar,
+  isSequence,
+  opensFlow,
+  scalarText,
+  tagOf,
+  yamlEvents,
+} from '../../../model/yaml/yaml-events';
 
 const MERGE_TAG = /!!merge|:merge>/;
 const OLD_BOOLEAN = /^(y|yes|on|n|no|off)$/i;
 const LONG_INTEGER = /^[1-9]\d{15,19}$/;
-const DATE = /^\d{4}-\d\d-\d\d$/;
 /** JSON allows these characters in a string, but YAML refuses them or takes them for line breaks. */
 const NOT_FOR_YAML = /[\u007f-\u009f\u2028\u2029\ufeff\ufffe\uffff]/g;
 
@@ -63,8 +73,12 @@ function hasEncodedTag(written: string): boolean {
 function withStringsQuoted(document: string): string {
   const { events, text: read } = yamlEvents(document);
   let [quoted, from] = ['', 0];
-  for (const event of events.filter(isScalar).filter(isPlain)) {
-    const string = stringInPlugin(scalarText(read, event));
+  let flowDepth = 0;
+  for (const event of events) {
+    if (flowDepth > 0 ? isMapping(event) || isSequence(event) : opensFlow(event)) flowDepth++;
+    if (flowDepth > 0 && isEnd(event)) flowDepth--;
+    if (!isScalar(event) || !isPlain(event)) continue;
+    const string = stringInPlugin(scalarText(read, event), flowDepth > 0);
     if (string === undefined) continue;
     quoted += `${document.slice(from, event.valueStart)}"${string}"`;
     from = event.valueEnd;
@@ -73,9 +87,10 @@ function withStringsQuoted(document: string): string {
 }
 
 /** A long integer would lose digits as a number, and only fits a field that takes a string. */
-function stringInPlugin(plain: string): string | undefined {
-  if (DATE.test(plain)) return `${plain}T00:00:00Z`;
-  return OLD_BOOLEAN.test(plain) || LONG_INTEGER.test(plain) ? plain : undefined;
+function stringInPlugin(plain: string, isInFlow: boolean): string | undefined {
+  // Kustomize prints the configuration before it reads it. In braces or brackets, that puts quotes around a time of day.
+  if (isInFlow && plain.includes(':')) return undefined;
+  return OLD_BOOLEAN.test(plain) || LONG_INTEGER.test(plain) ? plain : timestampIn(plain);
 }
 
 function withListItems(value: Json): Json[] {
