@@ -7,6 +7,7 @@ import { gitName, wasFile } from './git-files';
 import type { GitRevision } from './git-revision';
 import type { Builder } from './kustomize/builder';
 import type { DiffSide } from './kustomize/changed-files';
+import { useCorrectedFiles } from './kustomize/corrected-files';
 import { type BuiltSides, buildSides } from './kustomize/diff-builds';
 import { GitTree } from './kustomize/git-tree';
 import type { Progress } from './progress';
@@ -50,14 +51,20 @@ export async function readSides(inputs: Sides, options: ReadOptions): Promise<Re
     progress,
   );
   oldFilter.addPredecessorsOf(after);
+  const corrected = useCorrectedFiles(both);
   // In git, one side may be empty: the path was added or removed. Elsewhere, an empty side is most likely a failed command or a wrong path.
   const [hadObjects, hasObjects] = both.map(hasContent);
   const mayBeEmpty = inputs.isOnePath === true && (hadObjects || hasObjects);
   // Without any object, there is no rest to compare.
   const isUntouched = hadObjects || hasObjects ? inputs.isUntouched : undefined;
-  const built = await buildSides(both, builder, () => both.forEach(({ texts }) => texts.settle(mayBeEmpty)));
+  const built = await buildSides(both, builder, corrected, () => both.forEach(({ texts }) => texts.settle(mayBeEmpty)));
   const found = [
-    problemsIn('old', before, 'diff - NEW', { mayBeEmpty, hideValues, isUntouched }),
+    problemsIn('old', before, 'diff - NEW', {
+      mayBeEmpty,
+      hideValues,
+      isUntouched,
+      repairedFiles: built.repairedFiles,
+    }),
     problemsIn('new', after, 'diff OLD -', { mayBeEmpty, hideValues, isUntouched }),
   ];
   const [, ofNew] = found;

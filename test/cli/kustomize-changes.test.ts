@@ -76,3 +76,27 @@ test('removing a needed Secret from a directory that Flux applies below a kustom
   writeSides(files, { 'db/secrets/all.yaml': NOTE });
   expect(await stoppingChanges()).toEqual(['diff-object-removed new/db/app']);
 });
+
+describe('a change that corrects the syntax of a kustomization file', () => {
+  const BROKEN = { 'app/kustomization.yaml': 'resources: [db.yaml', 'app/db.yaml': SMALL };
+  const CORRECTED = { 'app/kustomization.yaml': 'resources: [db.yaml]' };
+
+  test('passes, and is listed for review', async () => {
+    writeSides(BROKEN, CORRECTED);
+    const { code, out } = await diff();
+    expect([code, JSON.parse(out).notJudged.map((each: Json) => each.field)]).toEqual([
+      0,
+      ['new/app/kustomization.yaml'],
+    ]);
+  });
+
+  test('does not hide a rejected change in the files that it lists', async () => {
+    writeSides(BROKEN, { ...CORRECTED, 'app/db.yaml': LARGE });
+    expect(await stoppingChanges()).toEqual(['diff-vct-size new/app']);
+  });
+
+  test('is refused if the new file has a syntax error too', async () => {
+    writeSides(BROKEN, { 'app/kustomization.yaml': 'resources: [[db.yaml]' });
+    await expect(diff()).rejects.toThrow('the new manifests, new/app/kustomization.yaml');
+  });
+});

@@ -1,5 +1,5 @@
 import { deepStrictEqual, match, strictEqual } from 'assert';
-import { readdirSync, renameSync, rmSync, statSync, writeFileSync } from 'fs';
+import { readFileSync, readdirSync, renameSync, rmSync, statSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import { App, BASE, type Files, overlay } from './app';
 import { diff, git, hazardsOf, kustomizeBuild } from './commands';
@@ -181,6 +181,23 @@ export function declareDiffs(): void {
     );
     strictEqual((await diff(app.folder, { requireBuild: true, failOnReview: true })).code, 1);
   });
+
+  const UNREADABLE = [
+    ['a syntax error in an overlay', 'prod/kustomization.yaml', `${overlay()}\na: b: c\n`],
+    ['a syntax error in a base', 'base/kustomization.yaml', 'resources: [db.yaml'],
+    ['a syntax error in a resource', 'base/db.yaml', `${BASE}\na: b: c\n`],
+    ['a resource without a kind', 'base/db.yaml', BASE.replace('kind: StatefulSet', 'knd: StatefulSet')],
+  ];
+  for (const [what, file, text] of UNREADABLE) {
+    slowTest(`diff passes a change that repairs ${what}, and lists it for review`, async (run) => {
+      const app = new App(run, {});
+      const repaired = readFileSync(app.path(file), 'utf8');
+      app.write({ [file]: text }).commit();
+      app.write({ [file]: repaired });
+      const { code, json } = await diff(app.folder, { requireBuild: true });
+      deepStrictEqual([code, json.notJudged.map(({ field }: { field: string }) => field)], [0, [file]]);
+    });
+  }
 
   slowTest('diff sees no repair in a build whose resources Git ignores', async (run) => {
     const app = new App(run, { '.gitignore': 'db.yaml' }).commit();

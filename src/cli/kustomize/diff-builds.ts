@@ -27,6 +27,8 @@ export interface BuiltSides {
   readonly broken: ReadonlyArray<Omit<BrokenBuild, 'key'>>;
   /** Those of them for which Kustomize reported an error before the change, and that now build or are gone. */
   readonly repaired: ReadonlySet<NotBuilt>;
+  /** The old files of those. Their mistakes do not stop the comparison, because no change could correct them. */
+  readonly repairedFiles: ReadonlySet<string>;
   readonly unrendered: readonly UnrenderedChange[];
   /** The number of kustomizations that were left out, because none of their files has changed. */
   readonly unchanged: number;
@@ -40,8 +42,16 @@ interface TopPair {
   readonly isNeeded: boolean;
 }
 
-/** @param settle settles both sides. It is called again if unchanged kustomizations turn out to be needed. */
-export async function buildSides(sides: Both<DiffSide>, builder: Builder, settle: () => void): Promise<BuiltSides> {
+/**
+ * @param corrected the kustomization files whose new text is used for both sides
+ * @param settle settles both sides. It is called again if unchanged kustomizations turn out to be needed.
+ */
+export async function buildSides(
+  sides: Both<DiffSide>,
+  builder: Builder,
+  corrected: readonly UnrenderedChange[],
+  settle: () => void,
+): Promise<BuiltSides> {
   buildFormerTops(sides);
   const pairs = pairTops(sides);
   const [changed, unchanged] = [true, false].map((wanted) => pairs.filter((pair) => pair.isNeeded === wanted));
@@ -75,14 +85,18 @@ export async function buildSides(sides: Both<DiffSide>, builder: Builder, settle
   const ofKustomizations = [...hindered].flatMap(([{ changes }, { directory }]) =>
     changes.map((change): UnrenderedChange => ({ kind: 'Kustomization', name: directory, ...change })),
   );
+  const repaired = [...hindered].filter(([pair, each]) => isRepaired(pair, each, sides));
   return {
     notBuilt: [...hindered.values()],
     broken: [...hindered]
       .filter(([{ tops }, { cause }]) => cause === 'failed' && wasBuilt(tops[0]))
       .map(([{ tops }, each]) => ({ ...each, file: tops[1]!.source.file })),
-    repaired: new Set([...hindered].filter(([pair, each]) => isRepaired(pair, each, sides)).map(([, each]) => each)),
+    repaired: new Set(repaired.map(([, each]) => each)),
+    repairedFiles: new Set(
+      repaired.flatMap(([{ tops }]) => linksFrom(tops[0]!)).flatMap(({ file }) => file?.file ?? []),
+    ),
     unrendered: uniqueBy(
-      [...ofKustomizations, ...changesOfSkippedFiles(sides), ...unreadableChanges(sides)],
+      [...corrected, ...ofKustomizations, ...changesOfSkippedFiles(sides), ...unreadableChanges(sides)],
       ({ file }) => file,
     ),
     unchanged: unchanged.length - neighbours.length,

@@ -4,7 +4,7 @@ import type { ReportEntry } from '../reports/entry';
 
 /** A changed file whose effect is not known, because its kustomization, chart or encryption was not rendered, or its old content cannot be read. */
 export interface UnrenderedChange {
-  readonly kind: 'Kustomization' | 'Chart' | 'Encrypted file' | 'Filtered file' | 'Submodule';
+  readonly kind: 'Kustomization' | 'Chart' | 'Encrypted file' | 'Filtered file' | 'Submodule' | 'Corrected file';
   /** The directory of the kustomization, the chart or the submodule, or else the file itself. */
   readonly name: string;
   readonly file: string;
@@ -17,6 +17,7 @@ const RISKS: Readonly<Record<UnrenderedChange['kind'], string>> = {
   'Encrypted file': 'diff does not decrypt files',
   'Filtered file': 'diff does not run the Git filter that would restore the old content',
   'Submodule': 'the old commit of the submodule is not available',
+  'Corrected file': 'the old version is not valid YAML',
 };
 
 /** Adds the changed files to the changes to review. They are only named, so that no value needs to be hidden. */

@@ -27,6 +27,8 @@ export interface ProblemOptions extends Pick<Settings, 'hideValues'> {
   readonly mayBeEmpty?: boolean;
   /** Whether a file is the same on both sides. What cannot be read in it is then missing from both. */
   readonly isUntouched?: (file: string) => boolean;
+  /** The files of kustomizations that the change repairs. Those that have changed are listed for review instead. */
+  readonly repairedFiles?: ReadonlySet<string>;
 }
 
 const HOLDS_DATA = new Set(['StatefulSet', 'PersistentVolumeClaim']);
@@ -41,7 +43,7 @@ const NOTED = new Set(['yaml-document-end']);
  * @param command the subcommand and arguments that read this side from stdin, for use in suggested fixes
  */
 export function problemsOf(which: string, all: Texts, command: string, options: ProblemOptions = {}): Problems {
-  const { mayBeEmpty, hideValues, isUntouched = () => false } = options;
+  const { mayBeEmpty, hideValues, isUntouched = () => false, repairedFiles } = options;
   const isEmpty = all.loaded.length === 0 && !mayBeEmpty;
   const redactor = new Redactor(
     all.allSources,
@@ -67,7 +69,8 @@ export function problemsOf(which: string, all: Texts, command: string, options: 
     ...unpairable(all, places).filter((finding) => which === 'old' || !isTouched(finding)),
   ];
   const unreadable = found.filter(isUnusable);
-  const candidates = [unreadable, broken, isEmpty ? found : []].map((findings) => findings.filter(isTouched));
+  const stops = (finding: Finding): boolean => isTouched(finding) && !repairedFiles?.has(finding.file!);
+  const candidates = [unreadable, broken, isEmpty ? found : []].map((findings) => findings.filter(stops));
   const untouched = [...unreadable, ...broken].filter((finding) => !isTouched(finding));
   return {
     unusable: (candidates.find(({ length }) => length > 0) ?? []).map(line),

@@ -76,6 +76,14 @@ export class Texts {
     this.record(source, { objects: [], problems: [{ source, problem }] });
   }
 
+  /** Reads another text in the place of a source. Call this before `builds`. */
+  replace(source: Source, text: string): void {
+    const index = this.sources.indexOf(source);
+    const replacement = { file: source.file, origin: source.origin, text };
+    this.sources[index] = replacement;
+    this.contents[index] = [replacement, load(replacement)];
+  }
+
   /** Records a directory that the user has named. If it is a chart, it is not skipped. */
   nameFolder(folder: string): void {
     this.namedFolders.add(normal(folder));
