@@ -1,5 +1,5 @@
 import { createHash } from 'crypto';
-import { readFileSync, realpathSync, statSync } from 'fs';
+import { existsSync, readFileSync, realpathSync, statSync } from 'fs';
 import { dirname, join, relative, resolve, sep } from 'path';
 import { attempt } from './attempt';
 import { type GitEntry, GitRepository } from './git-repository';
@@ -85,6 +85,12 @@ export class GitRevision {
   /** Whether Git ignores a path of the working tree. */
   ignores(path: string): boolean {
     return this.contains(path) && this.repositoryOf(path).ignores(path);
+  }
+
+  /** Whether a file has a filter and is gone from the working tree, so that only the filter could restore its content. */
+  needsFilter(path: string): boolean {
+    const entry = this.entries.get(path);
+    return entry?.kind === 'file' && !existsSync(path) && entry.repository.withFilter([path]).has(path);
   }
 
   /** The content at each path that `follow` has returned; undefined if it is no file, or if the repository lacks its blob. */

@@ -199,6 +199,21 @@ export function declareDiffs(): void {
     });
   }
 
+  slowTest('diff sees no repair in the removal of a file that has a Git filter', async (run) => {
+    const app = new App(run, {
+      '.gitattributes': 'note.yaml filter=pack\n',
+      'base/kustomization.yaml': 'resources: [db.yaml, note.yaml]',
+      'base/note.yaml': NOTE,
+    });
+    git(app.folder, 'config', 'filter.pack.clean', "printf '\\0GITCRYPT\\0'; gzip -n");
+    app.commit().write({ 'base/kustomization.yaml': 'resources: [db.yaml]' });
+    rmSync(app.path('base/note.yaml'));
+    strictEqual((await diff(app.folder, { requireBuild: true })).code, 2);
+    const { code, text } = await diff(app.folder);
+    strictEqual(code, 0);
+    match(text, /HEAD:base\/note\.yaml needs a Git filter/);
+  });
+
   slowTest('diff sees no repair in a build whose resources Git ignores', async (run) => {
     const app = new App(run, { '.gitignore': 'db.yaml' }).commit();
     strictEqual((await diff(app.folder, { requireBuild: true })).code, 2);

@@ -65,7 +65,7 @@ export async function buildSides(
   const hindered = new Map<TopPair, NotBuilt>();
   for (const pair of changed) {
     const [ofOld, ofNew] = pair.tops.map((top) => top && outcomes.get(top));
-    const hindrance = isHindrance(ofNew) ? ofNew : isHindrance(ofOld) ? inOldVersion(ofOld) : undefined;
+    const hindrance = isHindrance(ofNew) ? ofNew : isHindrance(ofOld) ? inOldVersion(ofOld, pair, sides) : undefined;
     // A build cannot be compared with files as they are written, so neither side counts as built then.
     record(pair, hindrance === undefined ? [ofOld, ofNew] : [hindrance, hindrance]);
     if (hindrance !== undefined) hindered.set(pair, notBuilt(directoryOf(pair, sides), hindrance));
@@ -201,11 +201,21 @@ function isHindrance(outcome: Outcome | undefined): outcome is Hindrance {
   return typeof outcome === 'object' && 'cause' in outcome;
 }
 
-function inOldVersion(hindrance: Hindrance): Hindrance {
+function inOldVersion(found: Hindrance, { tops: [old] }: TopPair, [before]: Both<DiffSide>): Hindrance {
+  const hindrance = (found.cause === 'failed' && missingFilterIn(old!, before)) || found;
   return {
     cause: hindrance.cause === 'failed' ? 'failed-before' : hindrance.cause,
     reason: `in the old manifests, ${hindrance.reason}`,
   };
+}
+
+/** Kustomize cannot read the blob of a file that git-crypt has encrypted, although the old version was not broken. */
+function missingFilterIn(top: Kustomization, { tree }: DiffSide): Hindrance | undefined {
+  if (!(tree instanceof GitTree)) return undefined;
+  const filtered = linksFrom(top).find(({ path }) => path !== undefined && tree.revision.needsFilter(path));
+  return (
+    filtered && { cause: 'encrypted', reason: `${filtered.file!.file} needs a Git filter, and filters are never run` }
+  );
 }
 
 function directoryOf({ tops: [old, next] }: TopPair, [before]: Both<DiffSide>): string {
