@@ -1,6 +1,5 @@
 import type { Change, FieldChange } from './change';
 import { nameOf } from './object-names';
-import type { NotAcceptable } from './undone-rejections';
 import { subject } from '../../check/reports/report';
 import { stableUuid } from '../../model/identity/stable-id';
 import { namespaceOf } from '../../model/objects/object-set';
@@ -10,6 +9,13 @@ const PREFIX = 'accept.cdk8s-stateful.dev/';
 const PLACEHOLDER = '<reason>';
 /** Earlier releases reported this warning as a hazard. Its stored acceptances need no note. */
 const FORMER_HAZARD = 'diff-job-exists-';
+
+/** Why a rejection cannot be accepted. The text follows the word "because". */
+export interface NotAcceptable {
+  readonly because: string;
+  /** Set if the report does not show the reason in any other way. */
+  readonly isNews?: boolean;
+}
 
 /** The source of an object of a kustomization. A hazard may have been accepted for that, before anything was built. */
 export interface AsWritten {

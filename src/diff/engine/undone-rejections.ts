@@ -1,5 +1,6 @@
 // If a rejected change was merged all the same, the cluster never got its value, and the change that undoes it is harmless.
 // Git does not show that, so the user can accept the rejection. This file decides when, and how it is confirmed.
+import type { NotAcceptable } from './acceptance';
 import type { FieldChange } from './change';
 import { isLive } from './kept';
 import { NEW_ERROR, type NewErrors } from './new-errors';
@@ -15,13 +16,6 @@ import { forcingMarkerOn } from '../objects/update-markers';
 /** The kinds whose immutable fields may hold secrets, as any pod template may. */
 const WITH_SECRETS = ['Secret', 'ConfigMap', 'Pod'];
 const WITH_SELECTOR = ['StatefulSet', 'Deployment', 'DaemonSet', 'ReplicaSet'];
-
-/** Why a rejection cannot be accepted. The text follows the word "because". */
-export interface NotAcceptable {
-  readonly because: string;
-  /** Set if the report does not show the reason in any other way. */
-  readonly isNews?: boolean;
-}
 
 export function whyNotAcceptable(
   pair: Pair,
