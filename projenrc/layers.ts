@@ -17,7 +17,7 @@ const DIFF_FOLDERS = [
   'set-changes',
 ];
 const DIFF_LOGIC = DIFF_FOLDERS.map((folder) => `diff/${folder}`);
-const REHEARSAL_IMPORTS = [...FOUNDATION, ...CHECK_LOGIC, 'workload/output', 'diff/procedures/shell.ts'];
+const REHEARSAL_IMPORTS = [...FOUNDATION, ...CHECK_LOGIC, 'workload/output'];
 
 /** Each folder imports only folders that come before it. `adopt` runs programs, so it may import the whole library. */
 const TOP_LEVEL: AllowedImports = {

@@ -2,8 +2,8 @@
 import type { Plan } from './plan';
 import type { Refusal } from './refusal';
 import { type Version, claimsIn, workloadsIn } from './version';
-import { quoted } from '../../diff/procedures/shell';
 import { REHEARSAL_LABEL } from '../../model/identity/labels';
+import { shellWord } from '../../model/identity/shell-word';
 import { type ObjectSet, namespaceOf } from '../../model/objects/object-set';
 import { referencesOf } from '../../model/objects/references';
 import { storageClassOf } from '../../model/objects/storage-class';
@@ -42,7 +42,7 @@ export function retainingClasses(plan: Plan, cluster: ObjectSet): string[] {
 }
 
 export function deleteCommand(context: string, namespaces: readonly string[]): string {
-  return `kubectl --context ${quoted(context)} delete namespace ${namespaces.map(quoted).join(' ')}`;
+  return `kubectl --context ${shellWord(context)} delete namespace ${namespaces.map(shellWord).join(' ')}`;
 }
 
 function existingNamespace(cluster: ObjectSet, name: string, context: string): Refusal | undefined {

@@ -1,7 +1,7 @@
 // Finds the objects that pods need, and that a rehearsal would not create in their new namespace.
 import type { Refusal } from './refusal';
 import { type Version, workloadsIn } from './version';
-import { quoted } from '../../diff/procedures/shell';
+import { shellWord } from '../../model/identity/shell-word';
 import { entriesOf } from '../../model/objects/config-sources';
 import { isCreatedElsewhere } from '../../model/objects/made-objects';
 import { CLUSTER_SCOPED, type ObjectSet } from '../../model/objects/object-set';
@@ -46,8 +46,8 @@ function refusalFor(needs: readonly Need[], applied: ObjectSet): Refusal | undef
 function wayToSupply({ kind, name }: Need, keys: readonly string[]): string {
   if (kind !== 'Secret' && kind !== 'ConfigMap') return 'write its manifest into a file, and pass that with --with';
   const create = kind === 'Secret' ? 'secret generic' : 'configmap';
-  const values = (keys.length > 0 ? keys : ['KEY']).map((key) => quoted(`--from-literal=${key}=VALUE`)).join(' ');
-  const file = quoted(`test-${name}.yaml`);
-  const command = `kubectl create ${create} ${quoted(name)} ${values} --dry-run=client -o yaml > ${file}`;
+  const values = (keys.length > 0 ? keys : ['KEY']).map((key) => shellWord(`--from-literal=${key}=VALUE`)).join(' ');
+  const file = shellWord(`test-${name}.yaml`);
+  const command = `kubectl create ${create} ${shellWord(name)} ${values} --dry-run=client -o yaml > ${file}`;
   return `pass --with ${file}, after writing test values into that file with: ${command}`;
 }

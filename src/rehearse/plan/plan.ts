@@ -4,7 +4,7 @@ import { realDataRefusals } from './real-data';
 import type { Refusal } from './refusal';
 import { type Version, type VersionOptions, versionOf } from './version';
 import { groupBy, uniqueBy } from '../../model/values/collections';
-import type { Json } from '../../model/values/json';
+import { type Json, isSame } from '../../model/values/json';
 import { titleOfObject } from '../names';
 
 /** What a rehearsal is going to do. It may begin only if there are no refusals. */
@@ -53,7 +53,7 @@ function withoutPods({ sets }: Version, where: string): Refusal[] {
 
 function duplicates({ applied }: Version): Refusal[] {
   return [...groupBy(applied.objects, titleOfObject)]
-    .filter(([, objects]) => objects.length > 1 && objects.some((each) => !isSameManifest(each, objects[0])))
+    .filter(([, objects]) => objects.length > 1 && objects.some((each) => !isSame(each, objects[0])))
     .map(([where]) => ({
       where,
       message: 'the input has several different manifests for it',
@@ -70,8 +70,4 @@ function unknownNames(versions: readonly Version[], kind: string, names: readonl
       message: `the namespaces of the StatefulSets have no ${kind} of this name that can run`,
       fix: 'pass its metadata.name, or leave out the option',
     }));
-}
-
-export function isSameManifest(a: Json, b: Json): boolean {
-  return JSON.stringify(a) === JSON.stringify(b);
 }

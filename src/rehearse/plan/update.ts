@@ -1,12 +1,11 @@
 // Decides what an update to the second input does, apart from applying its objects.
-import { isSameManifest } from './plan';
 import type { Version } from './version';
 import { NEVER_PRUNED } from '../../model/identity/labels';
-import { type Json, map } from '../../model/values/json';
+import { type Json, isSame, map } from '../../model/values/json';
 import { nameOf } from '../names';
 
 export function changesNothing(old: Version, next: Version): boolean {
-  const isUnchanged = (object: Json) => isSameManifest(object, counterpartIn(old, object));
+  const isUnchanged = (object: Json) => isSame(object, counterpartIn(old, object));
   return old.applied.objects.length === next.applied.objects.length && next.applied.objects.every(isUnchanged);
 }
 
@@ -14,7 +13,7 @@ export function changesNothing(old: Version, next: Version): boolean {
 export function changedJobs(old: Version, next: Version): Json[] {
   return old.applied.ofKind('Job').filter((job) => {
     const later = counterpartIn(next, job);
-    return later !== undefined && !isSameManifest(job.spec, later.spec);
+    return later !== undefined && !isSame(job.spec, later.spec);
   });
 }
 
