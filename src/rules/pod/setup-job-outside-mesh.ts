@@ -1,7 +1,7 @@
 import { addedJobsOf } from '../../model/objects/added-jobs';
 import { NO_MESH_PROXY } from '../../model/objects/mesh-opt-outs';
 import type { SetView } from '../../model/objects/set-view';
-import { type Json, map, shown } from '../../model/values/json';
+import { type Json, isMap, isSet, map, shown } from '../../model/values/json';
 import { explained } from '../../text/message';
 import type { Rule } from '../rule';
 
@@ -21,7 +21,7 @@ export const setupJobOutsideMesh: Rule = {
   dependsOn: ['StatefulSet.spec.template.metadata.{labels,annotations}'],
   all: (all, report) => {
     for (const { pods, set } of addedJobsOf(all)) {
-      if (!set) continue;
+      if (!set || hasInvalidMetadata(pods)) continue;
       const undecided = MESH_KEYS.filter((key) => PLACES.every(({ field }) => !(key in podMetadata(pods, field))));
       for (const { field, noun } of PLACES) {
         const ofMembers = podMetadata(set, field);
@@ -42,6 +42,11 @@ export const setupJobOutsideMesh: Rule = {
     }
   },
 };
+
+/** Another rule reports that, and it does not show whether the pod was meant to opt out. */
+function hasInvalidMetadata({ spec }: SetView): boolean {
+  return PLACES.map(({ field }) => spec.template?.metadata?.[field]).some((value) => isSet(value) && !isMap(value));
+}
 
 function podMetadata({ spec }: SetView, field: 'labels' | 'annotations'): Json {
   return map(spec.template?.metadata?.[field]);
