@@ -54,7 +54,8 @@ describe('a data directory that is set by a flag, a variable, a script or a file
       reads: '--defaults-file=',
     },
     {
-      image: 'quay.io/coreos/etcd:v3.6.5',
+      // Later images have no shell, so a change to a script would be another hazard.
+      image: 'quay.io/coreos/etcd:v3.5.6',
       program: 'etcd',
       option: '--data-dir',
       variable: 'ETCD_DATA_DIR',
