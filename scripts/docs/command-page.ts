@@ -1,0 +1,142 @@
+// Writes docs/reference/commands.md from the definitions of the commands. With --check nothing is written: it
+// fails when the file differs.
+import { resolve } from 'path';
+import { Argument, Command, Option } from 'commander';
+import { addAdopt } from '../../src/cli/adopt';
+import { addCheck } from '../../src/cli/check';
+import { addCorefile } from '../../src/cli/corefile-command';
+import { addDiff } from '../../src/cli/diff';
+import { addImages } from '../../src/cli/images';
+import { addInit } from '../../src/cli/init';
+import type { Terminal } from '../../src/cli/output';
+import { addRehearse } from '../../src/cli/rehearse';
+import { addRules } from '../../src/cli/rules';
+import { bringFiles } from '../owned-files';
+
+const FILE = resolve(__dirname, '../../docs/reference/commands.md');
+const COMMAND = 'npx ts-node -T -P scripts/tsconfig.json scripts/docs/command-page.ts';
+
+/** A name and its description. */
+type Row = readonly [name: string, description: string];
+
+function neverCalled(): never {
+  throw new Error('the commands are only described here, and must not run');
+}
+
+/** The same commands as those of src/cli/program.ts. A test compares the two. */
+function wholeProgram(): Command {
+  const terminal: Terminal = {
+    out: neverCalled,
+    err: neverCalled,
+    readFile: neverCalled,
+    readStdin: neverCalled,
+    writeFiles: neverCalled,
+  };
+  const program = new Command('cdk8s-stateful');
+  addInit(program, neverCalled);
+  addAdopt(program, terminal, neverCalled);
+  addCheck(program, neverCalled, neverCalled);
+  addDiff(program, neverCalled, neverCalled);
+  addRehearse(program, terminal, neverCalled);
+  addImages(program, terminal, neverCalled);
+  addRules(program, neverCalled);
+  addCorefile(program.command('corefile'), terminal, neverCalled);
+  return program;
+}
+
+/** The commands that a user can run. A command such as `corefile` only groups others. */
+function runnableCommands(parent: Command): Command[] {
+  return parent.commands.flatMap((command) => (command.commands.length > 0 ? runnableCommands(command) : [command]));
+}
+
+/** The words that call a command, without the name of the program. */
+function fullName(command: Command): string {
+  const { parent } = command;
+  return parent?.parent ? `${fullName(parent)} ${command.name()}` : command.name();
+}
+
+/** Formats options and variables as code, and escapes what Markdown would otherwise interpret. */
+function asMarkdown(text: string): string {
+  const formatProse = (prose: string): string =>
+    prose.replace(/[<*]/g, '\\$&').replace(/(?<![\w-])--[a-z][a-z-]*|\$[A-Z_]+/g, '`$&`');
+  return text
+    .split(/(`[^`]*`)/)
+    .map((part) => (part.startsWith('`') ? part : formatProse(part)))
+    .join('');
+}
+
+function capitalized(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1);
+}
+
+function table(title: string, rows: readonly Row[]): string[] {
+  if (rows.length === 0) return [];
+  const line = ([name, description]: Row): string => {
+    const cells = [`\`${name}\``, capitalized(asMarkdown(description))];
+    return `| ${cells.map((cell) => cell.replace(/\|/g, '\\|')).join(' | ')} |`;
+  };
+  return [[`| ${title} | Description |`, '|---|---|', ...rows.map(line)].join('\n')];
+}
+
+function argumentRow(argument: Argument): Row {
+  return [argument.name(), argument.description];
+}
+
+function optionRow({ flags, description, mandatory, argChoices, defaultValue }: Option): Row {
+  const notes = [
+    ...(mandatory ? ['required'] : []),
+    ...(argChoices ? [`one of ${argChoices.map((choice) => `\`${choice}\``).join(', ')}`] : []),
+    // A flag that is off and an empty list are not worth mentioning as defaults.
+    ...(['string', 'number'].includes(typeof defaultValue) ? [`default: \`${defaultValue}\``] : []),
+  ];
+  return [flags, notes.length === 0 ? description : `${description} (${notes.join('; ')})`];
+}
+
+/** The text that `--help` prints below the options. Commander has no getter for it. */
+function textBelowOptions(command: Command): string {
+  const written: string[] = [];
+  command.configureOutput({ writeOut: (text) => written.push(text) }).outputHelp();
+  return written.join('').slice(command.helpInformation().length).trim();
+}
+
+/** Converts a paragraph of the help. Indented lines, such as examples, become a code block. */
+function helpParagraph(paragraph: string): string {
+  const start = paragraph.search(/^ {2}/m);
+  if (start === -1) return asMarkdown(paragraph);
+  const code = paragraph.slice(start).replace(/^ {2}/gm, '');
+  return `${asMarkdown(paragraph.slice(0, start))}\n\`\`\`text\n${code}\n\`\`\``;
+}
+
+/** The section of the page about one command. */
+export function commandSection(command: Command): string {
+  const name = fullName(command);
+  // An empty line between two indented lines does not end a list of examples.
+  const paragraphs = textBelowOptions(command).split(/\n{2,}(?=\S)/);
+  const visibleOptions = command.options.filter(({ hidden }) => !hidden);
+  return [
+    `## ${name}`,
+    `${capitalized(asMarkdown(command.description()))}.`,
+    `\`\`\`text\ncdk8s-stateful ${name} ${command.usage()}\n\`\`\``,
+    ...table('Argument', command.registeredArguments.map(argumentRow)),
+    ...table('Option', visibleOptions.map(optionRow)),
+    ...paragraphs.filter((paragraph) => paragraph !== '').map(helpParagraph),
+  ].join('\n\n');
+}
+
+export function commandPage(): string {
+  const commands = runnableCommands(wholeProgram());
+  const links = commands.map(fullName).map((name) => `[\`${name}\`](#${name.replace(/ /g, '-')})`);
+  const blocks = [
+    '<!-- Generated by scripts/docs/command-page.ts from src/cli. Do not edit. -->',
+    '# Commands',
+    'Run a command as `npx cdk8s-stateful COMMAND`. With `--help`, it prints what this page says about it. ' +
+      '`npx cdk8s-stateful --version` prints the version of the package.',
+    `The commands are ${links.slice(0, -1).join(', ')} and ${links[links.length - 1]}.`,
+    ...commands.map(commandSection),
+  ];
+  return `${blocks.join('\n\n')}\n`;
+}
+
+if (require.main === module) {
+  process.exitCode = bringFiles([[FILE, commandPage()]], COMMAND, process.argv.includes('--check'));
+}
