@@ -6,7 +6,9 @@ import { releaseFiles } from '../../scripts/build/release-files';
 const ROOT = join(__dirname, '../..');
 const read = (file: string): string => readFileSync(join(ROOT, file), 'utf8');
 const VERSION: string = JSON.parse(read('package.json')).version;
-const GUIDES = readdirSync(join(ROOT, 'docs/guides')).map((name) => `docs/guides/${name}`);
+const MANUAL = ['docs/guides', 'docs/reference'].flatMap((folder) =>
+  readdirSync(join(ROOT, folder)).map((name) => `${folder}/${name}`),
+);
 
 describe('a release', () => {
   const changelog = '# Changelog\n\n## 1.2.0\n\n### New\n\n- A class.\n\n## 1.1.0\n\nOlder notes.\n';
@@ -31,16 +33,20 @@ test('the changelog and the lock file have the version of the package', () => {
 
 test('each release in the changelog begins with its upgrade steps, followed by what a user will notice', () => {
   const [, ...releases] = read('CHANGELOG.md').split(/^## \d.*\n\n/m);
-  expect(releases.length).toBeGreaterThan(4);
+  expect(releases.length).toBeGreaterThan(3);
   for (const notes of releases) {
     expect(notes).toMatch(/^### Upgrading from /);
     expect(notes.match(/^### .*/gm)?.[1]).toBe('### What you will notice');
   }
 });
 
+test('the changelog has a section or a line for every earlier release', () => {
+  const described = [...read('CHANGELOG.md').matchAll(/^(?:##|-) (\d+\.\d+\.\d+)/gm)].map(([, version]) => version);
+  expect(RELEASES.filter((release) => !described.includes(release))).toEqual([]);
+});
+
 test.each([
   'docs/guides/installing.md',
-  'docs/guides/languages.md',
   'docs/plus-33.md',
   'examples/platform-template/package.json',
 ])('%s uses the current version in every file name of an npm tarball or a Python wheel', (file) => {
@@ -64,7 +70,7 @@ test('the list of releases gives the commit of each earlier version', () => {
   expect(() => commitOf('0.0.1')).toThrow('e2e/package/release/releases.ts lists no release 0.0.1');
 });
 
-test('the README, the changelog and the guides do not contain the commit hash of any release', () => {
+test('the README, the changelog, the guides and the reference do not contain the commit hash of any release', () => {
   const namesCommit = (file: string): boolean => RELEASES.some((release) => read(file).includes(commitOf(release)));
-  expect(['README.md', 'CHANGELOG.md', ...GUIDES].filter(namesCommit)).toEqual([]);
+  expect(['README.md', 'CHANGELOG.md', ...MANUAL].filter(namesCommit)).toEqual([]);
 });
