@@ -6,7 +6,7 @@ import { Pod } from './pod';
 import { replacedInOrder } from './pod-history';
 import { whenUpdated } from './rollout';
 
-// The steps that docs/contributing/testing.md describes. Each function asserts what Kubernetes must do; the scenario asserts that its
+// The steps that docs/measured/scenarios.md describes. Each function asserts what Kubernetes must do; the scenario asserts that its
 // system still has its data and its members.
 
 type Proof = () => Promise<unknown>;

@@ -8,7 +8,7 @@ export interface Scenario {
   /** One sentence that says what the scenario asserts. */
   readonly description: string;
   /**
-   * The server under which docs/contributing/testing.md lists the scenario.
+   * The server under which docs/measured/scenarios.md lists the scenario.
    *
    * @default - none, for a scenario with small BusyBox pods
    */

@@ -4,7 +4,7 @@ import { diffPicture } from '../../e2e/harness/tables/diff-picture';
 import { dnsGuide, measuredChart, measuredTable, readRun } from '../../e2e/harness/tables/dns-table';
 import { claimsTable, gitOpsGuide, growthGuide } from '../../e2e/harness/tables/gitops-table';
 import { Guide, withSection } from '../../e2e/harness/tables/guide-section';
-import { coreList, systemsList, testingPage } from '../../e2e/harness/tables/scenario-lists';
+import { coreList, systemsList, scenariosPage } from '../../e2e/harness/tables/scenario-lists';
 import { TOOLS } from '../../e2e/workload/gitops/tools';
 
 const read = (file: string) => readFileSync(join(__dirname, '../..', file), 'utf8');
@@ -41,8 +41,8 @@ describe('the generated lists of e2e scenarios', () => {
     { name: 'named-etcd', description: 'etcd keeps its keys', system: 'etcd' },
   ];
 
-  test('the page about testing lists the current scenarios (to update it, run e2e/harness/tables/scenario-lists.ts)', () => {
-    expectCommitted(testingPage());
+  test('the page of scenarios lists the current ones (to update it, run e2e/harness/tables/scenario-lists.ts)', () => {
+    expectCommitted(scenariosPage());
   });
 
   test('the core list has the scenarios that are not about a particular server', () => {

@@ -1,4 +1,4 @@
-// Writes the lists of scenarios into docs/contributing/testing.md.
+// Writes the lists of scenarios into docs/measured/scenarios.md.
 import '../build/own-sources';
 import { Guide, guideWith, markdownTable, withSection } from './guide-section';
 import { bringFiles } from '../../../scripts/owned-files';
@@ -28,11 +28,11 @@ export function systemsList(scenarios: readonly Listed[]): string {
   return markdownTable(['System', 'Scenario', 'What it asserts'], systems.flatMap(rowsOf));
 }
 
-export function testingPage(): Guide {
-  const [path, text] = guideWith('../contributing/testing.md', 'generated core', coreList(SCENARIOS));
+export function scenariosPage(): Guide {
+  const [path, text] = guideWith('../measured/scenarios.md', 'generated core', coreList(SCENARIOS));
   return [path, withSection(text, 'generated servers', systemsList(SCENARIOS))];
 }
 
 if (require.main === module) {
-  process.exitCode = bringFiles([testingPage()], COMMAND, process.argv.includes('--check'));
+  process.exitCode = bringFiles([scenariosPage()], COMMAND, process.argv.includes('--check'));
 }
