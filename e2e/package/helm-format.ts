@@ -1,4 +1,4 @@
-// Tests `cdk8s synth --format helm` with the real Helm, and the advice of docs/guides/helm-format.md.
+// Tests `cdk8s synth --format helm` with the real Helm, and the advice of docs/reference/synthesizing.md.
 import * as fs from 'node:fs';
 import * as path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';

@@ -15,7 +15,7 @@ import { slowTest } from '../harness/slow-test';
 
 const ROOT = path.resolve(__dirname, '../..');
 const OURS = path.join(ROOT, 'bin', 'cdk8s-stateful');
-const GUIDES = ['docs/guides/ci.md', 'docs/guides/checking.md', 'docs/guides/kustomize.md'];
+const GUIDES = ['docs/guides/ci.md', 'docs/guides/checking.md'];
 
 interface Outcome {
   readonly code: number | null;

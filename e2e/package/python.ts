@@ -95,7 +95,7 @@ async function runDocumentation(app: string, python: string): Promise<void> {
     MINUTE,
   );
   for (const [name, text] of Object.entries({
-    guide: fs.readFileSync(path.join(ROOT, 'docs/guides/languages.md'), 'utf8'),
+    guide: fs.readFileSync(path.join(ROOT, 'docs/guides/installing.md'), 'utf8'),
     page,
   })) {
     const blocks = [...text.matchAll(/^```python\n([\s\S]*?)^```$/gm)].map(([, code]) => code);

@@ -43,9 +43,9 @@ function severitySentences(rule: Rule): string {
   const bold = severities.map((severity) => `**${severity}**`);
   const range = bold.length === 1 ? bold[0] : `${bold.slice(0, -1).join(', ')} or ${bold.at(-1)}`;
   return [
-    `Its severity is ${range}, unless [a general step](../guides/findings.md#what-decides-a-severity) changes it.`,
+    `Its severity is ${range}, unless [a general step](../reference/check.md#what-decides-a-severity) changes it.`,
     ...(mayLackProof
-      ? ['Outside the constructs of this library, an error needs [proof](../guides/findings.md#an-error-needs-proof).']
+      ? ['Outside the constructs of this library, an error needs [proof](../reference/check.md#an-error-needs-proof).']
       : []),
     ...(mayMissObject ? ['With `--closed-world`, a missing object is an **error**.'] : []),
   ].join('\n');

@@ -209,7 +209,7 @@ export function factsPage(server: SoftwareFacts, command: string, example?: stri
     ...starter(server),
     example === undefined
       ? 'This image has not been tested in a cluster.'
-      : `The repository has a full example with three members in \`examples/${example}\`, and \`docs/contributing/testing.md\` says how it is tested.`,
+      : `The repository has a full example with three members in \`examples/${example}\`, and \`docs/measured/scenarios.md\` says how it is tested.`,
     '',
   ].join('\n');
 }

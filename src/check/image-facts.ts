@@ -2,7 +2,7 @@
  * Facts about a container image, with which the rules about users and storage apply to it.
  *
  * They give at most warnings, and never change a pod. For an image that this library knows, each fact that you state
- * replaces the built-in one. See docs/guides/images.md.
+ * replaces the built-in one. See docs/guides/platform-defaults.md#describe-your-own-images.
  */
 export interface ImageFacts {
   /**

@@ -95,7 +95,8 @@ export abstract class StatefulServer extends Construct implements IStatefulServe
    * Adds NetworkPolicies that allow each pod of the server only the connections that it makes.
    *
    * They cover the members and the pods of backups, trial restores, `restoreFrom` and `addDatabase()`, so the server
-   * works in a namespace that denies all traffic by default. See docs/guides/network-policies.md.
+   * works in a namespace that denies all traffic by default. See
+   * docs/guides/servers.md#run-under-a-default-deny-networkpolicy.
    *
    * @param options the addresses outside the server, such as those of its bucket
    */

@@ -93,7 +93,7 @@ export interface StatefulWorkloadProps extends kplus.AbstractPodProps {
    *
    * @default - none: add containers yourself
    * @deprecated Use the server's class, such as `Redis` or `Kafka`. To migrate without losing data, see
-   * docs/guides/software-prop.md.
+   * docs/reference/software-prop.md.
    */
   readonly software?: Software;
 
@@ -102,7 +102,7 @@ export interface StatefulWorkloadProps extends kplus.AbstractPodProps {
    *
    * @default - no changes
    * @deprecated Use the props of the server's class, such as `image`, `resources` and `settings`. See
-   * docs/guides/software-prop.md.
+   * docs/reference/software-prop.md.
    */
   readonly server?: ServerOptions;
 
@@ -232,7 +232,7 @@ export interface StatefulWorkloadProps extends kplus.AbstractPodProps {
    *
    * It matters only if the workload uses `byOrdinal()`, `selfShell()` or `software`, or if one of its shell scripts
    * reads `POD_NAME` in braces. If a correction applies, adding this property restarts the pods once.
-   * See docs/guides/corrections.md.
+   * See docs/guides/major-version.md#apply-corrections.
    *
    * @default - none: the pod template stays as earlier releases rendered it, and a warning lists its known problems
    */

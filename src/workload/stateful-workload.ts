@@ -353,8 +353,8 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    * These PVCs are rendered before the StatefulSet, which then uses them. A PVC that already exists is never restored
    * again.
    *
-   * Read docs/guides/snapshots.md first. Flux applies the StatefulSet before the PVCs, and `kubectl apply --prune`
-   * deletes the PVCs when you remove this call.
+   * Read docs/guides/recovery.md#restore-from-volume-snapshots first. Flux applies the StatefulSet before the PVCs, and
+   * `kubectl apply --prune` deletes the PVCs when you remove this call.
    *
    * @param claim name of a volume claim template that you have already declared; `data` for a server class
    * @param options the snapshots, and the pods that they belong to
@@ -520,9 +520,9 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    * The Services have no effect until you use their names: write `{peer}` or `{peerFqdn}` in `peers()`, `self()` and
    * `selfShell()`, or call `peerFqdn(0)`. `certificateNames()` includes their names if you call it after this method.
    *
-   * Read docs/guides/peer-addresses.md first. Each member adds a Service that every node must handle, connections go
-   * through kube-proxy, and members are reached at an address other than their pod IP. This affects software that
-   * announces or verifies addresses, and members that connect to themselves (hairpin traffic).
+   * Read docs/guides/cluster-dns.md#give-each-pod-a-stable-address first. Each member adds a Service that every node
+   * must handle, connections go through kube-proxy, and members are reached at an address other than their pod IP. This
+   * affects software that announces or verifies addresses, and members that connect to themselves (hairpin traffic).
    *
    * @param options protocols, IP families and annotations
    * @returns the Services, ordered by ordinal, with the construct ids `PeerService-<ordinal>`

@@ -223,8 +223,9 @@ describe('the names that init accepts', () => {
   });
 });
 
-test('the guide to Renovate names the image of every server class', () => {
-  const guide = readFileSync(join(__dirname, '../../docs/guides/renovate.md'), 'utf8');
-  const named = [...guide.matchAll(/^\| \w+ \| `(.+?)` \|/gm)].map(([, image]) => image);
+test('the reference names the image for Renovate of every server class', () => {
+  const page = readFileSync(join(__dirname, '../../docs/reference/server-options.md'), 'utf8');
+  const [section] = page.split('\n### Images for Renovate\n')[1].split('\n## ');
+  const named = [...section.matchAll(/^\| \w+ \| `(.+?)` \|/gm)].map(([, image]) => image);
   expect(named.sort()).toEqual(SOFTWARE.flatMap(({ serverClass }) => serverClass?.repository ?? []).sort());
 });

@@ -238,13 +238,13 @@ describe('the hazards that a guide announces', () => {
   );
 
   test('are tested for every guide whose steps tell the reader to accept one', () => {
-    const withoutSteps = ['changes.md', 'checking.md', 'ci.md', 'kustomize.md', 'reviews.md'];
-    const pages = readdirSync(GUIDES).filter((page) => textOf(page).includes('data-hazards.md#accept-a-hazard'));
+    const withoutSteps = ['ci.md'];
+    const pages = readdirSync(GUIDES).filter((page) => textOf(page).includes('changes.md#accept-a-hazard'));
     expect(pages.filter((page) => !withoutSteps.includes(page))).toEqual(distinct(PROCEDURES.map(({ page }) => page)));
   });
 });
 
-describe('changing whenEmpty, as recovery.md describes it', () => {
+describe('changing whenEmpty, as backups-and-restores.md describes it', () => {
   const VALUES = [
     undefined,
     WhenEmpty.startEmpty(),

@@ -70,25 +70,25 @@ const TASKS: Array<[page: string, heading: string, kind: string, expected: objec
     { spec: { selector: { matchLabels: { 'cdk8s-stateful.dev/set': 'db' } } } },
   ],
   [
-    'nodes-and-volumes',
+    'volumes',
     'Choose the nodes',
     'StatefulSet',
     withPod({ nodeSelector: { pool: 'db' }, tolerations: [{ key: 'dedicated', value: 'db' }] }),
   ],
   [
-    'nodes-and-volumes',
+    'clients-and-configuration',
     'Use the host network',
     'StatefulSet',
     withPod({ hostNetwork: true, dnsPolicy: 'ClusterFirstWithHostNet' }),
   ],
   [
-    'nodes-and-volumes',
+    'volumes',
     'Volumes made by hand',
     'PersistentVolume',
     { spec: { claimRef: { namespace: 'prod', name: 'data-db-2' } } },
   ],
   [
-    'nodes-and-volumes',
+    'volumes',
     'A pod and its disk in each zone',
     'StatefulSet',
     withPod({

@@ -7,7 +7,7 @@ import * as kplus from 'cdk8s-plus-28';
 import { Command } from 'commander';
 import * as ts from 'typescript';
 import { parse, parseAllDocuments } from 'yaml';
-import { reviewsGuide } from '../../e2e/harness/tables/harmless-table';
+import { diffReference } from '../../e2e/harness/tables/harmless-table';
 import { SCENARIOS } from '../../e2e/scenarios/cases';
 import { DRIVERS } from '../../e2e/scenarios/servers/drivers';
 import { faultsOf } from '../../e2e/scenarios/servers/faults';
@@ -21,7 +21,7 @@ import { manifest } from '../check/manifests';
 import { compiled } from '../compiled';
 
 describe('the examples in the guide to adopting a StatefulSet', () => {
-  const GUIDE = readFileSync(join(__dirname, '../../docs/guides/adopting-by-hand.md'), 'utf8');
+  const GUIDE = readFileSync(join(__dirname, '../../docs/reference/adopting-by-hand.md'), 'utf8');
 
   /** The first block of a language below a heading. */
   function block(heading: string, language: string, which = 0): string {
@@ -73,8 +73,8 @@ describe('the examples in the guide to adopting a StatefulSet', () => {
   });
 });
 
-test('the guide to reviewing changes lists the changes that diff treats as harmless, with their reasons (to update it, run e2e/harness/tables/harmless-table.ts)', () => {
-  const [path, text] = reviewsGuide();
+test('the reference of diff lists the changes that diff treats as harmless, with their reasons (to update it, run e2e/harness/tables/harmless-table.ts)', () => {
+  const [path, text] = diffReference();
   expect(readFileSync(path, 'utf8')).toBe(text);
 });
 
@@ -314,7 +314,19 @@ describe('the guides to checking and CI', () => {
 describe('the page on facts and myths', () => {
   const read = (file: string) => readFileSync(join(__dirname, '../..', file), 'utf8');
 
-  test('cites an existing scenario, fault, rule or command as evidence for every statement', () => {
+  /** The cells of each row that states something. */
+  const rowsOf = (file: string): string[][] =>
+    read(file)
+      .match(/^\| (?!Statement \|).*/gm)!
+      .map((row) => row.split('|').slice(1, -1));
+  const evidence = rowsOf('docs/measured/common-claims.md');
+
+  test('has a row of evidence for every statement', () => {
+    const statements = rowsOf('docs/reference/common-claims.md').map(([statement]) => statement);
+    expect(evidence.map(([statement]) => statement)).toEqual(expect.arrayContaining(statements));
+  });
+
+  test('cites an existing scenario, fault, rule or command in every row of evidence', () => {
     const known = new Set([
       ...SCENARIOS.map(({ name }) => name),
       ...DRIVERS.flatMap(faultsOf).map(({ name }) => name),
@@ -322,15 +334,11 @@ describe('the page on facts and myths', () => {
       ...PARTS.map(({ name }) => `npm run test:all -- ${name}`),
       ...Object.keys(JSON.parse(read('package.json')).scripts).map((script) => `npm run ${script}`),
     ]);
-    const rows = read('docs/guides/common-claims.md').match(/^\| (?!Statement \|).*/gm)!;
-    expect(
-      rows.filter(
-        (row) =>
-          !row
-            .split('|')[3]
-            .match(/`[^`]+`/g)
-            ?.every((name) => known.has(name.slice(1, -1))),
-      ),
-    ).toEqual([]);
+    const citesKnown = (cells: string[]): boolean =>
+      cells
+        .at(-1)!
+        .match(/`[^`]+`/g)
+        ?.every((name) => known.has(name.slice(1, -1))) ?? false;
+    expect(evidence.filter((cells) => !citesKnown(cells))).toEqual([]);
   });
 });

@@ -43,7 +43,7 @@ test.each([
   ['guides/backups', '## Back up to a bucket'],
   ['guides/copying', ''],
   ['guides/growing-a-volume', ''],
-  ['guides/renovate', ''],
+  ['guides/major-version', '## Get a patch release'],
   ['guides/recovery', '## Restore with `restoreFrom`'],
   ['guides/recovery', '## Roll back\n'],
 ])('the example in %s.md under the heading %j synthesizes without a warning', (page, heading) => {
@@ -51,17 +51,20 @@ test.each([
 });
 
 test.each([
-  ['databases-and-users', 'CronJob', 'orders-databases'],
-  ['network-policies', 'NetworkPolicy', 'orders-bucket-egress'],
-  ['snapshots', 'PersistentVolumeClaim', 'data-orders-0'],
-])('the call in %s.md gives a server the %s %s, without a warning', (page, kind, name) => {
-  const { ofKind, warnings } = synthesized(serverWith(backupWith()) + exampleOf(`guides/${page}`));
-  expect(ofKind(kind).map(({ metadata }) => metadata.name)).toContain(name);
-  expect(warnings).toEqual([[]]);
-});
+  ['databases-and-users', '', 'CronJob', 'orders-databases'],
+  ['servers', '### Run under a default-deny NetworkPolicy', 'NetworkPolicy', 'orders-bucket-egress'],
+  ['recovery', '## Restore from volume snapshots', 'PersistentVolumeClaim', 'data-orders-0'],
+])(
+  'the call in %s.md under the heading %j gives a server the %s %s, without a warning',
+  (page, heading, kind, name) => {
+    const { ofKind, warnings } = synthesized(serverWith(backupWith()) + exampleOf(`guides/${page}`, heading));
+    expect(ofKind(kind).map(({ metadata }) => metadata.name)).toContain(name);
+    expect(warnings).toEqual([[]]);
+  },
+);
 
 test('the guide to a major upgrade declares two servers without a warning', () => {
-  expect(synthesized(exampleOf('guides/major-version')).warnings).toEqual([[], []]);
+  expect(synthesized(exampleOf('guides/major-version', '### Postgres')).warnings).toEqual([[], []]);
 });
 
 describe('the guide to a first database', () => {
@@ -86,8 +89,11 @@ describe('the rollback in the guide to recovery', () => {
     ]);
   });
 
-  test('is accepted by the annotation in the guide to data hazards', () => {
-    const hazards = hazardsBetween(serverWith(backupWith()), serverWith(rollback + exampleOf('guides/data-hazards')));
+  test('is accepted by the annotation in the guide to diff', () => {
+    const hazards = hazardsBetween(
+      serverWith(backupWith()),
+      serverWith(rollback + exampleOf('guides/changes', '## Accept a hazard')),
+    );
     expect(hazards.map(({ accepted }) => accepted)).toEqual(['the migration deleted orders']);
   });
 });
@@ -96,15 +102,17 @@ test.each(PAGES)('the first example in %s.md synthesizes without a warning', (pa
   expect(synthesized(exampleOf(`software/${page}`)).warnings).toEqual([[]]);
 });
 
-test('the wrapper construct in the guide to servers can be used twice, and names each server after its team', () => {
+test('the wrapper construct in the reference of the servers can be used twice, and names each server after its team', () => {
   const uses = "for (const team of ['shop', 'billing']) new TeamDatabase(chart, team, { team });";
-  const { ofKind, warnings } = synthesized(exampleOf('guides/servers', '## Names') + uses);
+  const { ofKind, warnings } = synthesized(
+    exampleOf('reference/server-options', '## Names in a wrapper construct') + uses,
+  );
   expect(ofKind('StatefulSet').map(({ metadata }) => metadata.name)).toEqual(['shop-db', 'billing-db']);
   expect(warnings).toEqual([[], []]);
 });
 
 test("the manually created PersistentVolume in the guide to volumes is reserved for the server's PVC, and matches its class, size and access modes", () => {
-  const volumes = exampleOf('guides/nodes-and-volumes', '## Volumes made by hand').replace(
+  const volumes = exampleOf('guides/volumes', '## Volumes made by hand').replace(
     /^workload\.claim.*/,
     'const { workload } = db;',
   );

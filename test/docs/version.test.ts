@@ -45,14 +45,13 @@ test('the changelog has a section or a line for every earlier release', () => {
   expect(RELEASES.filter((release) => !described.includes(release))).toEqual([]);
 });
 
-test.each([
-  'docs/guides/installing.md',
-  'docs/plus-33.md',
-  'examples/platform-template/package.json',
-])('%s uses the current version in every file name of an npm tarball or a Python wheel', (file) => {
-  const versions = read(file).match(/\d+\.\d+\.\d+(?=\.tgz|-py3)/g);
-  expect([...new Set(versions)]).toEqual([VERSION]);
-});
+test.each(['docs/guides/installing.md', 'docs/plus-33.md', 'examples/platform-template/package.json'])(
+  '%s uses the current version in every file name of an npm tarball or a Python wheel',
+  (file) => {
+    const versions = read(file).match(/\d+\.\d+\.\d+(?=\.tgz|-py3)/g);
+    expect([...new Set(versions)]).toEqual([VERSION]);
+  },
+);
 
 test('the list of releases gives the commit of each earlier version', () => {
   expect(RELEASES.slice(0, 9)).toEqual([

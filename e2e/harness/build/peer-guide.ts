@@ -8,7 +8,7 @@ export type GuideServer = 'consul' | 'nomad';
 
 /** The example of a server in the guide to stable addresses. */
 export function peerExample(server: GuideServer): string {
-  return codeBlocksOf('peer-addresses.md').find((code) => code.startsWith(`const ${server} = `))!;
+  return codeBlocksOf('cluster-dns.md').find((code) => code.startsWith(`const ${server} = `))!;
 }
 
 /** The same example as it would be without peer Services, so that each member announces the address of its pod. */

@@ -122,7 +122,7 @@ export function faultsPage(records: Pick<FaultRecords, 'of'> = new FaultRecords(
 
 # Results of the fault suite
 
-These tables show whether each server class survived each fault, and how long writes paused. [What the servers survive](../guides/server-faults.md) sums them up for users, and lists the limits of the tests.
+These tables show whether each server class survived each fault, and how long writes paused. [What the servers survive](../reference/server-faults.md) sums them up for users, and [What has been tested](../tested.md) lists the limits of the tests.
 
 ## How to read the tables
 
@@ -144,7 +144,7 @@ ${threeMembers}
 
 ## Deprecated declarations
 
-These results are for the deprecated [\`software:\` prop](../guides/software-prop.md) and its manual steps. These declarations are known to lose writes in some faults, so the suite expects the losses below.
+These results are for the deprecated [\`software:\` prop](../reference/software-prop.md) and its manual steps. These declarations are known to lose writes in some faults, so the suite expects the losses below.
 
 | Declaration | Fault | Result |
 |---|---|---|

@@ -1,4 +1,4 @@
-// Writes what the cases of `npm run test:all -- gitops` assert into docs/guides/gitops.md and docs/guides/growing-a-volume.md.
+// Writes what the cases of `npm run test:all -- gitops` assert into docs/measured/gitops.md and docs/measured/volume-growth.md.
 import { Guide, guideWith, markdownTable } from './guide-section';
 import { bringFiles } from '../../../scripts/owned-files';
 import { claimCases, HAPPENINGS, Promised } from '../../workload/gitops/claim-cases';
@@ -28,7 +28,7 @@ function inWords({ claims, pods }: Promised): string {
 }
 
 export function gitOpsGuide(): Guide {
-  return guideWith('gitops.md', 'generated', [claimsTable(false), claimsTable(true)].join('\n'));
+  return guideWith('../measured/gitops.md', 'generated', [claimsTable(false), claimsTable(true)].join('\n'));
 }
 
 const OUTCOMES = {
@@ -45,7 +45,7 @@ export function growthGuide(): Guide {
     what,
     ...deliveries.map((delivery) => (under.includes(delivery) ? OUTCOMES[outcome] : '')),
   ]);
-  return guideWith('growing-a-volume.md', 'generated', markdownTable(['What happens', ...deliveries], rows));
+  return guideWith('../measured/volume-growth.md', 'generated', markdownTable(['What happens', ...deliveries], rows));
 }
 
 if (require.main === module) {

@@ -1,15 +1,15 @@
-// Writes the changes that `diff` knows to be harmless into docs/guides/reviews.md.
+// Writes the changes that `diff` knows to be harmless into docs/reference/diff.md.
 import { Guide, guideWith, markdownTable } from './guide-section';
 import { bringFiles } from '../../../scripts/owned-files';
 import { HARMLESS } from '../../../src/diff/review/harmless';
 
 const COMMAND = 'npx ts-node -T -P e2e/tsconfig.json e2e/harness/tables/harmless-table.ts';
 
-export function reviewsGuide(): Guide {
+export function diffReference(): Guide {
   const rows = Object.values(HARMLESS).map(({ change, reason }) => [change, reason]);
-  return guideWith('reviews.md', 'generated', markdownTable(['Change', 'Reason'], rows));
+  return guideWith('../reference/diff.md', 'generated', markdownTable(['Change', 'Reason'], rows));
 }
 
 if (require.main === module) {
-  process.exitCode = bringFiles([reviewsGuide()], COMMAND, process.argv.includes('--check'));
+  process.exitCode = bringFiles([diffReference()], COMMAND, process.argv.includes('--check'));
 }

@@ -128,7 +128,7 @@ function evaluated(value: any): any {
 
 /** Runs the example of the guide. */
 function chartOfGuide(): Chart {
-  const guide = readFileSync(join(__dirname, '../../../docs/guides/aws-cdk.md'), 'utf8');
+  const guide = readFileSync(join(__dirname, '../../../docs/reference/synthesizing.md'), 'utf8');
   const [, code] = /^```typescript\n([^]*?)^```$/m.exec(guide)!;
   const ours = { Bucket, BucketCredentials, Corrections, Credentials, Postgres };
   const names = { ...awsStack('deployed'), ...ours, App, Chart, Cron, Size, AwsCdkResolver, CfnOutput: aws.CfnOutput };

@@ -1,7 +1,7 @@
 import { deepStrictEqual, doesNotMatch, match, notStrictEqual, strictEqual } from 'assert';
 import { Cron, Size } from 'cdk8s';
 import { COPY_AND_ROLL_BACK } from './copy-and-roll-back';
-import { PAGE, BackupFixture, scenario } from './fixture';
+import { BackupFixture, scenario } from './fixture';
 import { flatMemory } from './memory';
 import { RECOVERY } from './recovery';
 import { ETCD, MYSQL, NAME, POSTGRES, PSQL, REDIS, Subject } from './subjects';
@@ -65,7 +65,8 @@ const unrestorable = scenario(
     deepStrictEqual(await fixture.files(), [good, `${good}.verified`, broken]);
 
     const values = { FOLDER: `:s3:backups/${fixture.folder}`, FILE: broken };
-    await s3.shell(`cd /tmp\n${filledIn(pageBlock(PAGE, 'mend'), fixture.context.namespace, values)}`);
+    const mend = pageBlock('../reference/backups-and-restores.md', 'mend');
+    await s3.shell(`cd /tmp\n${filledIn(mend, fixture.context.namespace, values)}`);
     await fixture.loseNamespace();
     await fixture.start({ restoreFrom: RestoreSource.fromBucket(s3.bucket(), { file: 'mended.sql.gz' }) });
     await fixture.assertWords('first', 'second');

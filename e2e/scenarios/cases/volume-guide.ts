@@ -41,8 +41,9 @@ export const volumeGuide: Scenario = {
 function declareGuides(chart: Chart): StatefulWorkload {
   const workload = memberSet(chart, { replicas: 2, claim: false });
   const [container] = workload.containers;
+  // The block with `claimRef` needs disks that were made by hand, and claims `data` a second time.
   const blocks = [
-    ...codeBlocksOf('volumes.md').filter((code) => !code.includes('new StatefulWorkload')),
+    ...codeBlocksOf('volumes.md').filter((code) => !/new StatefulWorkload|claimRef/.test(code)),
     ...codeBlocksOf('tls.md').filter((code) => code.includes('subPathExpr')),
   ];
   const scope = { chart, workload, container, kplus, ApiObject, Size, ProjectedSource, ProjectedVolume };

@@ -106,7 +106,7 @@ async function bindAgain(fixture: ClientFixture, volume: string): Promise<void> 
     'the new PVC to wait beside the released volume',
     async () => (await phaseOf(`pv/${volume}`)) === 'Released' && (await phaseOf('pvc/data-db-0')) === 'Pending',
   );
-  await fixture.runPage('nodes-and-volumes.md', 'bind-again', { PV: volume });
+  await fixture.runPage('volumes.md', 'bind-again', { PV: volume });
   await fixture.whenPrints('shop', COUNT_ORDERS, '2');
 }
 

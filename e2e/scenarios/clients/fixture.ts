@@ -122,7 +122,7 @@ export class ClientFixture {
     await this.kubectl('delete', 'pod', 'db-0');
   }
 
-  /** @param page a file of docs/guides */
+  /** @param page a path from docs/guides */
   public runPage(page: string, block: string, values: Record<string, string> = {}): Promise<string> {
     const commands = filledIn(pageBlock(`../guides/${page}`, block), this.context.namespace, values);
     return this.context.kubectl.shell(commands, this.folder.path, PATIENCE);

@@ -8,7 +8,7 @@ export const MANUAL = 'manual';
 const SERVER_USER = 999;
 
 /**
- * Creates a directory and its PersistentVolume for one PVC, as docs/guides/nodes-and-volumes.md describes. The nodes of our cluster share the folder.
+ * Creates a directory and its PersistentVolume for one PVC, as docs/guides/volumes.md describes. The nodes of our cluster share the folder.
  *
  * @returns the name of the PersistentVolume
  */

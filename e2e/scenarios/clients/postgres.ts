@@ -58,7 +58,7 @@ async function connectByUrls(fixture: ClientFixture): Promise<void> {
 async function addLater(fixture: ClientFixture): Promise<void> {
   const before = await fixture.member();
   writeFileSync(fixture.folder.file('password'), HARD_PASSWORD);
-  await fixture.runPage('servers.md', 'encoded-password');
+  await fixture.runPage('../reference/server-options.md', 'encoded-password');
   await fixture.apply((chart) => declare(chart, true));
   await fixture.whenJobComplete();
   deepStrictEqual(await fixture.member(), before);

@@ -5,7 +5,7 @@ const PAGES = resolve(__dirname, '..', '..', '..', 'docs', 'software');
 const MARKED_BLOCK = /<!-- run: ([\w-]+) -->\s*\n( *)```sh\n([\s\S]*?)\n *```/g;
 
 /** The page of the deprecated `software:`, as a path from docs/software. */
-export const SOFTWARE_PAGE = '../guides/software-prop.md';
+export const SOFTWARE_PAGE = '../reference/software-prop.md';
 
 /** All servers share `SOFTWARE_PAGE`, so its block names have a prefix: `migrate` for `redis.md` is `redis-migrate`. */
 export function softwareBlockName(serverPage: string, name: string): string {

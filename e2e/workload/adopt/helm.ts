@@ -10,8 +10,8 @@ import { Shell } from '../../linter/procedures/shell';
 
 /** Runs the commands of the guide on a release of real Helm, and then the uninstall that the guide warns of. */
 export async function leaveHelm(plane: ControlPlane): Promise<void> {
-  const guide = readFileSync('docs/guides/leaving-helm.md', 'utf8');
-  const [dump, leave, goBack] = [...guide.matchAll(/^ *```sh\n([^]*?)^ *```$/gm)].map(([, commands]) => commands);
+  const [, section] = readFileSync('docs/guides/adopting.md', 'utf8').split('\n## Adopt a Helm release\n');
+  const [dump, leave, goBack] = [...section.matchAll(/^ *```sh\n([^]*?)^ *```$/gm)].map(([, commands]) => commands);
   const folder = plane.folder.file('helm');
   const shell = new Shell(plane, folder);
   const run = (commands: string) =>

@@ -135,7 +135,7 @@ export class GrowingSet {
   /** The restored PVCs are applied by hand, because Flux would apply the StatefulSet before them. */
   private async applyRestoredClaims(): Promise<void> {
     await this.plane.apply([namespaceObject(this.namespace)]);
-    await this.runPage('snapshots.md', 'claims-first');
+    await this.runPage('recovery.md', 'claims-first');
   }
 
   private async whenGone(claims: readonly string[]): Promise<void> {

@@ -78,7 +78,7 @@ test.each<[string, Partial<DetailedFinding>, Grounds, SeverityContext, string[]]
   expect(steps(finding, grounds, context)).toEqual(expected);
 });
 
-test.each(['contributing/rules.md', 'guides/findings.md'])('docs/%s lists every step in its order', (page) => {
+test.each(['contributing/rules.md', 'reference/check.md'])('docs/%s lists every step in its order', (page) => {
   const text = readFileSync(join(__dirname, '../../../docs', page), 'utf8');
   const listed = [...text.matchAll(/^\| \d+ \| `([a-z-]+)` \|/gm)].map(([, name]) => name);
   expect(listed).toEqual(SEVERITY_STEPS.map(({ name }) => name));

@@ -14,7 +14,7 @@ import { Part } from '../tally';
 
 /** The timeout in seconds. */
 const LIMIT = 120;
-const PAGE = '../guides/snapshots.md';
+const PAGE = '../guides/recovery.md';
 const SNAPSHOTS = { snapshot: 'snap-{ordinal-5}', ordinals: [5, 6] };
 const RESTORED = { 'data-orders-5': 'snap-0', 'data-orders-6': 'snap-1' };
 const PRUNE = '--prune -l app.kubernetes.io/name=orders --prune-allowlist=core/v1/PersistentVolumeClaim';
