@@ -67,7 +67,7 @@ function warnings({ selection: { kept, secrets, generated, hooks } }: Adoption):
     section(
       titles(sets.filter(isOfHelm)),
       'warning: Helm manages these StatefulSets, and helm uninstall would delete them.',
-      `See ${manualPage('guides/leaving-helm.md')}.`,
+      `See ${manualPage('guides/adopting.md#adopt-a-helm-release')}.`,
     ),
     section(
       titles(sets.filter(({ metadata }) => /operator/i.test(metadata.labels?.[MANAGED_BY] ?? ''))),

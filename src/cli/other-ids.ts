@@ -1,7 +1,7 @@
 import { CORRECTIONS_AFTER_V1, CORRECTIONS_MISSING, OF_DECLARATIONS } from '../rules/rule';
 import { manualPage } from '../text/manual';
 
-/** The ids that data-hazards.md describes. */
+/** The ids that docs/reference/hazards.md describes. */
 const DATA_HAZARDS = [
   'diff-data-moved',
   'diff-data-deleted',
@@ -50,11 +50,11 @@ export function aboutOtherId(id: string): string | undefined {
     return `${id} is not a rule of check, but a finding that a synth reports about your code; see ${manualPage(pageOfFinding(id))}`;
   }
   if (!id.startsWith('diff-')) return undefined;
-  const page = DATA_HAZARDS.includes(id.replace(HASH, '')) ? 'guides/data-hazards.md' : 'guides/changes.md';
+  const page = DATA_HAZARDS.includes(id.replace(HASH, '')) ? 'reference/hazards.md' : 'guides/changes.md';
   return `${id} is not a rule of check: ids that begin with diff- name the changes that diff reports; see ${manualPage(page)}`;
 }
 
 function pageOfFinding(id: string): string {
-  if (id === CORRECTIONS_MISSING || id === CORRECTIONS_AFTER_V1) return 'guides/corrections.md';
-  return id.startsWith('software-') ? 'guides/software-prop.md' : 'guides/findings.md';
+  if (id === CORRECTIONS_MISSING || id === CORRECTIONS_AFTER_V1) return 'guides/major-version.md#apply-corrections';
+  return id.startsWith('software-') ? 'reference/software-prop.md' : 'guides/findings.md';
 }

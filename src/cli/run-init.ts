@@ -64,7 +64,7 @@ function attributesNote(folder: string, files: readonly NewFile[]): string {
 
 function renovateNote(written: readonly NewFile[]): string {
   if (written.some(({ fileName }) => fileName === RENOVATE_FILE)) return '';
-  const page = manualPage('guides/renovate.md#add-the-rules-to-an-existing-app');
+  const page = manualPage('guides/major-version.md#add-the-renovate-rules-to-an-existing-app');
   return `Your configuration of Renovate is unchanged. To let it update the server, see ${page}\n`;
 }
 

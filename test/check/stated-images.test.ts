@@ -176,7 +176,7 @@ describe('the summary of check', () => {
   const NO_DATA = `no facts about the data directories of 1 image, so data may be lost without a finding: ${APP}:1`;
   const NO_SETTINGS = 'no facts about the settings of 1 image, so a setting may be wrong without a finding:';
   const CURE =
-    'you can state facts under images in .cdk8s-stateful.yaml; see node_modules/cdk8s-stateful/docs/guides/images.md';
+    'you can state facts under images in .cdk8s-stateful.yaml; see node_modules/cdk8s-stateful/docs/guides/platform-defaults.md#describe-your-own-images';
 
   test.each<[string, object | undefined, string[]]>([
     [`${APP}:1`, undefined, [NOTHING, CURE]],

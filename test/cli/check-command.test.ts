@@ -63,23 +63,23 @@ describe('the check command', () => {
   });
 
   test.each([
-    ['corrections-missing', 'a finding that a synth reports', 'corrections'],
-    ['software-crash-loss', 'a finding that a synth reports', 'software-prop'],
-    ['autoscaler-missing', 'a finding that a synth reports', 'findings'],
-    ['declaration', 'a finding that a synth reports', 'findings'],
-    ['diff-data-format-9134e5d4', 'the changes that diff reports', 'data-hazards'],
-    ['diff-template', 'the changes that diff reports', 'changes'],
+    ['corrections-missing', 'a finding that a synth reports', 'guides/major-version.md#apply-corrections'],
+    ['software-crash-loss', 'a finding that a synth reports', 'reference/software-prop.md'],
+    ['autoscaler-missing', 'a finding that a synth reports', 'guides/findings.md'],
+    ['declaration', 'a finding that a synth reports', 'guides/findings.md'],
+    ['diff-data-format-9134e5d4', 'the changes that diff reports', 'reference/hazards.md'],
+    ['diff-template', 'the changes that diff reports', 'guides/changes.md'],
   ])('says for --explain %s that the id is not a rule, and which page describes it', async (id, kind, page) => {
     const { status, out, err } = await ran(`check --explain ${id}`);
     expect([status, out]).toEqual([2, '']);
     expect(err).toMatch(new RegExp(`^error: ${id} is not a rule of check.* ${kind}`));
-    expect(err).toContain(`; see node_modules/cdk8s-stateful/docs/guides/${page}.md\n`);
+    expect(err).toContain(`; see node_modules/cdk8s-stateful/docs/${page}\n`);
   });
 
-  test('refers to data-hazards.md when --explain is given any hazard id from that page', () => {
-    const page = readFileSync(join(__dirname, '../../docs/guides/data-hazards.md'), 'utf8');
+  test('refers to reference/hazards.md when --explain is given any hazard id from that page', () => {
+    const page = readFileSync(join(__dirname, '../../docs/reference/hazards.md'), 'utf8');
     const ids = page.match(/^\| `diff-[^|]*/gm)!.flatMap((cell) => cell.match(/diff-[a-z-]+/g)!);
-    for (const id of ids) expect(() => explain(id, undefined, jest.fn())).toThrow(/guides\/data-hazards\.md$/);
+    for (const id of ids) expect(() => explain(id, undefined, jest.fn())).toThrow(/reference\/hazards\.md$/);
   });
 
   test.each([

@@ -84,7 +84,9 @@ describe('the configuration of Renovate in a new app', () => {
     (file) => {
       mkdirSync(dirname(join(folder, file)), { recursive: true });
       writeFileSync(join(folder, file), '{}');
-      expect(runInit('redis', folder)).toContain('docs/guides/renovate.md#add-the-rules-to-an-existing-app\n');
+      expect(runInit('redis', folder)).toContain(
+        'docs/guides/major-version.md#add-the-renovate-rules-to-an-existing-app\n',
+      );
       expect(readFileSync(join(folder, file), 'utf8')).toBe('{}');
       expect(existsSync(join(folder, 'renovate.json'))).toBe(file === 'renovate.json');
     },

@@ -243,7 +243,7 @@ describe('a token that has the same text in every synth', () => {
 
 describe('a token where none can work', () => {
   const PAGE =
-    'not every prop can be a token, see node_modules/cdk8s-stateful/docs/guides/aws-cdk.md#where-tokens-work';
+    'not every prop can be a token, see node_modules/cdk8s-stateful/docs/reference/synthesizing.md#where-tokens-work';
 
   test.each<[string, Props, string]>([
     ['registry', (registry) => ({ registry }), 'registry: a token cannot be a registry'],

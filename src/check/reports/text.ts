@@ -104,7 +104,7 @@ function missingFactsNotes({ summary }: CheckReport): string[] {
     ...note(unknownImages, '', `${whose} and settings may be wrong`),
     ...note(unknownDataDirectories, 'the data directories of ', 'data may be lost'),
   ];
-  const cure = `you can state facts under images in .cdk8s-stateful.yaml; see ${manualPage('guides/images.md')}`;
+  const cure = `you can state facts under images in .cdk8s-stateful.yaml; see ${manualPage('guides/platform-defaults.md#describe-your-own-images')}`;
   return [
     ...curable,
     ...(curable.length > 0 ? [cure] : []),

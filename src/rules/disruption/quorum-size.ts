@@ -6,7 +6,7 @@ import type { Rule } from '../rule';
 
 /** More voters than this make every write slower and no cluster safer. */
 const MOST = 7;
-const ONE_BY_ONE = `if the cluster is already running, see ${manualPage('guides/data-hazards.md#change-the-members')}`;
+const ONE_BY_ONE = `if the cluster is already running, see ${manualPage('reference/hazards.md#change-the-members')}`;
 
 export const quorumSize: Rule = {
   id: 'quorum-size',

@@ -62,7 +62,7 @@ export interface StoredAddresses extends Condition, Sourced {
 
 /** The fix for a server that stores only IP addresses. `announce` says how to make it use that of the Service. */
 export function ownService(announce: string): string {
-  const page = manualPage('guides/peer-addresses.md#switch-a-running-cluster');
+  const page = manualPage('guides/cluster-dns.md#switch-a-running-cluster');
   return `give each pod its own ClusterIP Service, as addPeerServices() does, and ${announce}; for a cluster that is already running, see ${page}`;
 }
 

@@ -22,7 +22,7 @@ const hasArgument = ({ args = [] }: ServerOptions, pattern: RegExp) => pattern.t
 const hasVariable = ({ envVariables = {} }: ServerOptions, pattern: RegExp) =>
   Object.values(envVariables).some(({ value }) => pattern.test(value ?? ''));
 const moveTo = (name: string, heading: string) =>
-  `migrate to the ${name} class by following ${manualPage(`guides/software-prop.md#${heading}`)}`;
+  `migrate to the ${name} class by following ${manualPage(`reference/software-prop.md#${heading}`)}`;
 
 const DEFAULT_CACHE_MIB = 64;
 const DEFAULT_MEMORY_MIB = 128;

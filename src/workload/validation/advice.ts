@@ -132,7 +132,7 @@ const JOB_OPTIONS: ReadonlyArray<readonly [path: RegExp, option: string]> = [
 ];
 
 /** For an error that quotes a token of the AWS CDK, which the rules take for an ordinary value. */
-const ABOUT_TOKENS = `not every prop can be a token, see ${manualPage('guides/aws-cdk.md#where-tokens-work')}`;
+const ABOUT_TOKENS = `not every prop can be a token, see ${manualPage('reference/synthesizing.md#where-tokens-work')}`;
 
 export function declarerOf(construct: CheckedConstruct): Declarer | undefined {
   if (!isWorkload(construct)) return undefined;

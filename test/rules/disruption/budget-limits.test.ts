@@ -675,7 +675,7 @@ describe('quorum-size', () => {
         severity: 'info',
         message:
           '4 members tolerate the loss of 1, and so do 3: the extra member can fail too, but adds no fault tolerance',
-        fix: 'run 3 or 5 members; if the cluster is already running, see node_modules/cdk8s-stateful/docs/guides/data-hazards.md#change-the-members',
+        fix: 'run 3 or 5 members; if the cluster is already running, see node_modules/cdk8s-stateful/docs/reference/hazards.md#change-the-members',
       }),
     ]);
   });
