@@ -2,11 +2,13 @@ import { execFileSync } from 'child_process';
 import { existsSync, readdirSync, readFileSync } from 'fs';
 import { join } from 'path';
 import { deadLinks, hasAnchor } from './links';
+import { RELEASED_ADDRESSES } from './released-addresses';
 import { RULES } from '../../src/rules';
 
 const ROOT = join(__dirname, '../..');
 /** A page that a message, a doc comment or a script names. */
-const NAMED_PAGE = /(?:(?<![\w/])docs\/|node_modules\/cdk8s-stateful\/docs\/|['`])((?:guides|software)\/[\w-]+\.md)/g;
+const NAMED_PAGE =
+  /(?:(?<![\w/])docs\/|node_modules\/cdk8s-stateful\/docs\/|['`])((?:guides|reference|software)\/[\w-]+\.md)/g;
 const REPOSITORY_PATH = /(?<=`)(?:(?:examples|bench|docs\/contributing|docs\/measured)\/[\w./-]+|[A-Z]+\.md)(?=`)/g;
 
 let packed: string[];
@@ -63,7 +65,7 @@ function namedSections(text: string): Array<[page: string, anchor: string]> {
   return [...text.matchAll(/(?<=\.md|\})#([a-z][a-z0-9-]+)/g)].flatMap((anchor): Array<[string, string]> => {
     const page = text
       .slice(0, anchor.index)
-      .match(/(guides|software)\/[\w-]+\.md/g)
+      .match(/(guides|reference|software)\/[\w-]+\.md/g)
       ?.at(-1);
     return page === undefined ? [] : [[`docs/${page}`, anchor[1]]];
   });
@@ -73,6 +75,14 @@ test('every section of the manual that the code or a script refers to exists', (
   const named = [...textsBelow('src'), ...textsBelow('assets')].flatMap(namedSections);
   expect(named).toContainEqual(['docs/guides/backups.md', 'if-the-server-has-started-empty']);
   expect(named.filter(([page, anchor]) => !hasAnchor(page, anchor))).toEqual([]);
+});
+
+test.each(RELEASED_ADDRESSES)('the address %s, which a release prints, resolves in the npm package', (address) => {
+  const [page, anchor] = `docs/${address}`.split('#');
+  expect({
+    hasPage: packed.includes(page),
+    hasSection: anchor === undefined || hasAnchor(page, anchor),
+  }).toEqual({ hasPage: true, hasSection: true });
 });
 
 test('the npm package contains no pages for contributors and no records of test runs', () => {

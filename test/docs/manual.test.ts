@@ -1,0 +1,52 @@
+import { readdirSync, readFileSync } from 'fs';
+import { join, posix } from 'path';
+
+const DOCS = join(__dirname, '../../docs');
+const read = (page: string): string => readFileSync(join(DOCS, page), 'utf8');
+
+/** The pages directly in a folder, as paths below docs. */
+function pagesIn(folder: string): string[] {
+  return readdirSync(join(DOCS, folder))
+    .filter((name) => name.endsWith('.md'))
+    .map((name) => posix.join(folder, name));
+}
+
+/** A pointer only keeps the address of a page that has moved. */
+const isPointer = (page: string): boolean => read(page).startsWith('<!-- pointer -->\n');
+const wordsOf = (page: string): number => read(page).trim().split(/\s+/).length;
+
+const GUIDES = pagesIn('guides').filter((page) => !isPointer(page));
+const POINTERS = pagesIn('guides').filter(isPointer);
+
+describe('the guides', () => {
+  test('are at most 30 pages', () => {
+    expect(GUIDES).toContain('guides/backups.md');
+    expect(GUIDES.length).toBeLessThanOrEqual(30);
+  });
+
+  test('have at most 33,000 words', () => {
+    expect(GUIDES.map(wordsOf).reduce((sum, words) => sum + words)).toBeLessThanOrEqual(33_000);
+  });
+
+  test('include no pointer that has more than 100 words', () => {
+    expect(POINTERS).toContain('guides/data-hazards.md');
+    expect(POINTERS.filter((page) => wordsOf(page) > 100)).toEqual([]);
+  });
+});
+
+describe('the index of the manual', () => {
+  const linked = [...read('README.md').matchAll(/\]\(([^)#]+)/g)].map(([, page]) => page);
+
+  test.each([
+    ['guide', GUIDES],
+    ['reference page', pagesIn('reference')],
+    ['other page at the top of docs', pagesIn('.').filter((page) => page !== 'README.md')],
+  ])('links to every %s', (_, pages) => {
+    expect(pages).not.toEqual([]);
+    expect(pages.filter((page) => !linked.includes(page))).toEqual([]);
+  });
+
+  test('links to no pointer', () => {
+    expect(POINTERS.filter((page) => linked.includes(page))).toEqual([]);
+  });
+});
