@@ -11,26 +11,32 @@ standby_condition() {
   echo "(current_setting('cdk8s.member', true) = '$1' AND starts_with(current_setting('primary_conninfo'), 'host=$PRIMARY_HOST '))"
 }
 
-# standby_proof POD: prints a statement that returns nothing on that standby, and fails on any other server. Only PL/pgSQL can raise an
-# error of its own, and users may have dropped that language. So the message is cast to a type that it does not fit.
-standby_proof() {
-  echo "SELECT WHERE CAST(CASE WHEN $(standby_condition "$1") THEN 'false' ELSE 'The DNS name of $1 leads to another pod.' END AS boolean)"
+# on_standby POD COMMAND...: runs a command that takes the arguments of psql, after a statement that fails on any server but that standby.
+# Only PL/pgSQL can raise an error of its own, and users may have dropped that language. So the statement casts its message to a type that
+# it does not fit, and the server's complaint about the type is left out of the log.
+on_standby() {
+  local message="The DNS name of $1 leads to another pod." proof errors status=0
+  proof="SELECT WHERE CAST(CASE WHEN $(standby_condition "$1") THEN 'false' ELSE '$message' END AS boolean)"
+  { errors=$("$2" --command="$proof" "${@:3}" 2>&1 >&3) || status=$?; } 3>&1
+  if [[ $errors == *"$message"* ]]; then errors=$message; fi
+  [ -z "$errors" ] || echo "$errors" >&2
+  return "$status"
 }
 
 # inspect POD ARGUMENT...: runs SQL on any member as the administrator, because no other role may read the WAL files. A standby first has to
 # prove who it is, on the same connection. The primary is reached through its Service, whose address does not pass to other pods.
 inspect() {
-  local target only_scram='' proof=()
+  local target only_scram='' psql=(sql)
   if is_at_least 16; then only_scram=${POSTGRES_PASSWORD:+ require_auth=scram-sha-256}; fi
   case $1 in
     "$POD_NAME") target='' ;;
     "$FIRST_POD") target=$(login "$PRIMARY_HOST" postgres)$only_scram ;;
     *)
       target=$(login "$1.$MEMBER_DOMAIN" postgres)$only_scram
-      proof=(--command="$(standby_proof "$1")")
+      psql=(on_standby "$1" sql)
       ;;
   esac
-  PGPASSWORD=${POSTGRES_PASSWORD:-} PGOPTIONS='-c statement_timeout=0' sql --dbname="$target dbname=postgres replication=database" "${proof[@]}" "${@:2}"
+  PGPASSWORD=${POSTGRES_PASSWORD:-} PGOPTIONS='-c statement_timeout=0' "${psql[@]}" --dbname="$target dbname=postgres replication=database" "${@:2}"
 }
 
 # end_of_log POD: prints the member's system identifier, its timeline, and the position at which its WAL ends. Fails for a standby that has

@@ -75,7 +75,7 @@ async function loseDiskBeside(run: Run, stranger: 'empty' | 'with data', reason:
     strictEqual(existsSync(primary.file(DATA)), false);
     if (stranger === 'with data') {
       const { output } = await primary.exec(['bash', '-c', '. /scripts/lib.sh; . /scripts/history.sh; set_aside db-1']);
-      match(output, /The DNS name of db-1 leads to another pod/);
+      strictEqual(output, 'The DNS name of db-1 leads to another pod.');
       strictEqual(existsSync(primary.file('var/lib/postgresql/data/other-history')), false);
     }
 
@@ -131,7 +131,7 @@ async function restartBesideStrangerWithData(run: Run): Promise<void> {
     await startUntil(twins[1], /ready to accept read-only connections/);
     await startUntil(primary, /This primary starts without an answer from db-1/);
     strictEqual(
-      primary.log.match(/The state of db-1 is unknown: .*The DNS name of db-1 leads to another pod/g)?.length,
+      primary.log.match(/The state of db-1 is unknown: The DNS name of db-1 leads to another pod\.\n/g)?.length,
       1,
     );
   } finally {
