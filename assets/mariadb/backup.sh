@@ -5,10 +5,11 @@ set -euo pipefail
 . /scripts/login.sh
 
 query() {
-  client --host="$PRIMARY_HOST" "${TLS_OPTIONS[@]}" --raw <<< "$SESSION SET max_statement_time = 0; $1"
+  client --host="$PRIMARY_HOST" "${TLS_OPTIONS[@]}" --raw <<< "$SESSION $1"
 }
 
 wait_before_backup "$PRIMARY_HOST"
+check_row_limit --user=root --host="$PRIMARY_HOST" "${TLS_OPTIONS[@]}"
 history=$(history_option query TRUE)
 name_unsafe_tables query "table_schema NOT IN ($SYSTEM_DATABASES)"
 name_rounded_columns query "table_schema NOT IN ($SYSTEM_DATABASES)"

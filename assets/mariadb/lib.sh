@@ -14,10 +14,13 @@ CLIENT_OPTIONS=(--skip-ssl-verify-server-cert --loose-skip-print-query-on-error)
 
 # The server becomes writable at the end of its --init-file.
 SERVER_OPTIONS=(--read-only)
+# The limits that only MariaDB has. Version 11.4 lacks the last two.
+NO_LIMITS_OPTIONS+=(--max-statement-time=0 --idle-transaction-timeout=0 --idle-readonly-transaction-timeout=0 --idle-write-transaction-timeout=0
+  "--max-session-mem-used=$UNLIMITED_MEMORY" "--tmp-disk-table-size=$UNLIMITED" --loose-max-tmp-session-space-usage=0 --loose-max-tmp-total-space-usage=0)
 # The options of a temporary server that only the scripts use. Without TLS, that server starts seconds earlier, because it generates no key.
 # See https://mariadb.com/docs/server/security/encryption/data-in-transit-encryption/zero-configuration-ssl
 PRIVATE_OPTIONS=(--skip-networking --require-secure-transport=OFF --ssl-ca= --ssl-cert= --ssl-key= --skip-ssl --skip-log-bin
-  --default-time-zone=SYSTEM --enforce-storage-engine= --strict-password-validation=OFF --max-statement-time=0 --max-allowed-packet=1G
+  --default-time-zone=SYSTEM --enforce-storage-engine= --strict-password-validation=OFF "${NO_LIMITS_OPTIONS[@]}"
   --secure-timestamp=NO --innodb-buffer-pool-load-at-startup=OFF --innodb-buffer-pool-dump-at-shutdown=OFF)
 
 # A server that is still read-only has not finished its --init-file. After an error, the server skips the rest of that
@@ -89,6 +92,16 @@ start_private_server() {
 upgrade_tables() {
   local output
   output=$(mariadb-upgrade --user=root --skip-ssl --force --silent "$@" 2>&1) || fail "mariadb-upgrade has failed: $output"
+}
+
+# check_row_limit LOGIN_OPTION...: fails if a session gets only the first rows of a result. mariadb-dump has no option that changes its
+# session, and would write an incomplete dump without an error.
+check_row_limit() {
+  local limit
+  limit=$("$CLIENT" "${CLIENT_OPTIONS[@]}" "$@" --batch --skip-column-names --execute='SELECT @@sql_select_limit LIMIT 1')
+  # On a 32-bit server, the second value means that there is no limit.
+  [[ $limit = "$UNLIMITED" || $limit = 4294967295 ]] ||
+    fail "The server has sql_select_limit=$limit, so a dump could lack rows. Run SET GLOBAL sql_select_limit = DEFAULT, and let clients set it for their own sessions."
 }
 
 # history_option QUERY_COMMAND CONDITION: prints the option with which a dump includes the history of system-versioned tables.

@@ -50,6 +50,7 @@ role_statements() {
 
 dump_databases() {
   local history=--skip-dump-history
+  check_row_limit "${LOGIN[@]}"
   # Only MariaDB 10.3 and later have system-versioned tables.
   # See https://mariadb.com/resources/blog/automatic-data-versioning-in-mariadb-server-10-3/
   if [ "$(query "SELECT COUNT(*) FROM information_schema.tables WHERE table_type = 'SYSTEM VERSIONED'")" != 0 ]; then

@@ -5,7 +5,7 @@ set -euo pipefail
 . /scripts/login.sh
 
 query() {
-  client --host="$PRIMARY_HOST" "${TLS_OPTIONS[@]}" --raw <<< "$SESSION SET max_execution_time = 0; $1"
+  client --host="$PRIMARY_HOST" "${TLS_OPTIONS[@]}" --raw <<< "$SESSION $1"
 }
 
 wait_before_backup "$PRIMARY_HOST"
@@ -13,7 +13,7 @@ name_rounded_columns query "table_schema NOT IN ($SYSTEM_DATABASES)"
 # backup-files.sh names the backup after this time.
 date +%s > "$BACKUP_FILE.began"
 {
-  mysqldump --user=root --host="$PRIMARY_HOST" "${TLS_OPTIONS[@]}" --max-allowed-packet=1G --init-command='SET SESSION max_execution_time = 0' \
+  mysqldump --user=root --host="$PRIMARY_HOST" "${TLS_OPTIONS[@]}" --max-allowed-packet=1G --init-command="$NO_LIMITS" \
     --all-databases --ignore-table=mysql.cdk8s_origin --routines --events --hex-blob --single-transaction --set-gtid-purged=OFF
   query "$(read_only_databases_query TRUE)"
 } | gzip > "$BACKUP_FILE"

@@ -21,7 +21,8 @@ start_empty_server() {
   if is_primary; then options+=(--skip-networking); fi
   # Semisynchronous replication is turned off, because no replica could acknowledge the writes of the temporary server.
   if [[ $* == *rpl-semi-sync-source-enabled* ]]; then options+=(--loose-rpl-semi-sync-source-enabled=OFF); fi
-  start_temporary_server --server-id="$SCRATCH_ID" --report-host="$(host_of "$POD_NAME")" --init-file=/tmp/setup.sql "${options[@]}"
+  start_temporary_server --server-id="$SCRATCH_ID" --report-host="$(host_of "$POD_NAME")" --init-file=/tmp/setup.sql "${options[@]}" \
+    "${NO_LIMITS_OPTIONS[@]}" --max-execution-time=0
   check_role
 }
 

@@ -24,8 +24,23 @@ CONNECTION_LIMIT='ERROR (1040|1203) |: 1040 - '
 
 SYSTEM_DATABASES="'mysql', 'sys', 'information_schema', 'performance_schema'"
 
-# The session settings that quote() relies on. They override the user's server settings.
-SESSION="SET NAMES utf8mb4, sql_mode = '', autocommit = ON;"
+# The value of a limit that is turned off.
+UNLIMITED=18446744073709551615
+# MariaDB compares max_session_mem_used as a signed number, and crashes at its start with a larger value.
+UNLIMITED_MEMORY=9223372036854775807
+# Lifts a session's limits that guard against runaway queries. Such limits would stop a dump or its load, and sql_select_limit would cut a
+# dump short without an error. The comments keep each part from the servers that lack it, since the source of a copy can have any version.
+# e2e/servers/operation/guards.ts tests this.
+NO_LIMITS="SET sql_select_limit = $UNLIMITED, sql_big_selects = ON, wait_timeout = 28800 /*!50708 , max_execution_time = 0 */"
+NO_LIMITS+=" /*M!100100 , max_statement_time = 0 */ /*M!100300 , max_session_mem_used = $UNLIMITED_MEMORY, tmp_disk_table_size = $UNLIMITED */"
+NO_LIMITS+=' /*M!110501 , max_tmp_session_space_usage = 0 */'
+# The same for all sessions of a temporary server, as far as both servers have the options. A dump writes binary values at twice their size.
+NO_LIMITS_OPTIONS=("--max-join-size=$UNLIMITED" --wait-timeout=28800 --net-read-timeout=28800 --max-allowed-packet=1G)
+
+# The session settings of the scripts, which quote() relies on. They override the user's server settings. MariaDB's --init-file allows only
+# one statement on a line.
+SESSION="SET NAMES utf8mb4, sql_mode = '', autocommit = ON;
+$NO_LIMITS;"
 
 fail() {
   echo "$*" >&2

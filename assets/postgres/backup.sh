@@ -17,6 +17,8 @@ dump_properties_of_postgres() {
 }
 
 wait_before_backup "$PRIMARY_HOST"
+PGOPTIONS=$(PGDATABASE=postgres sql "${connection[@]}" --command="$NO_LIMITS_QUERY")
+export PGOPTIONS
 PGDATABASE=postgres sql "${connection[@]}" --command="
   SELECT format('The backup leaves out the database %s, which allows no connections.', datname)
   FROM pg_catalog.pg_database WHERE NOT datallowconn AND datname <> 'template0'" --command="

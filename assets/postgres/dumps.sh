@@ -6,6 +6,14 @@ END_OF_SERVER_DUMP='-- PostgreSQL database cluster dump complete'
 # The prefix of the SQL comments in which a dump lists the parts of the source server that were not copied.
 LEFT_OUT='The copy leaves out '
 
+# Returns a value for PGOPTIONS that lifts the limits which guard against runaway queries, as far as the server has them and the user may
+# change them. Such limits would stop a dump or its load. PGOPTIONS also overrides the settings of databases and roles.
+# e2e/servers/operation/guards.ts tests this.
+NO_LIMITS_QUERY="SET work_mem = '4MB';
+  SELECT string_agg(format('-c %s=%s', name, boot_val), ' ') FROM pg_catalog.pg_settings
+  WHERE name IN ('temp_file_limit', 'statement_timeout', 'transaction_timeout', 'lock_timeout', 'idle_in_transaction_session_timeout', 'idle_session_timeout')
+    AND (context = 'user' OR current_setting('is_superuser') = 'on')"
+
 # Reads a pg_dump archive from standard input, and prints the SQL that creates its database with the owner, settings and privileges.
 archive_properties() {
   # No schema can be named pg_none, so pg_restore selects no object. cat reads the remaining input, so that the writer

@@ -5,6 +5,7 @@
 # if all standbys are empty.
 set -euo pipefail
 . /scripts/lib.sh
+. /scripts/dumps.sh
 . /scripts/history.sh
 . /scripts/recovery-hook.sh
 
@@ -207,18 +208,23 @@ loader_settings() {
 # See https://www.postgresql.org/docs/17/routine-vacuuming.html#VACUUM-FOR-STATISTICS
 # and https://github.com/postgres/postgres/blob/REL_17_2/src/bin/scripts/vacuumdb.c#L714
 analyze() {
-  local database unlimited='-c statement_timeout=0 -c role=none'
-  if is_at_least 17; then unlimited+=' -c transaction_timeout=0 -c event_triggers=off'; fi
+  local database options="$NO_LIMITS -c role=none"
+  if is_at_least 17; then options+=' -c event_triggers=off'; fi
   echo "Collecting statistics for the query planner."
   sql --record-separator-zero --command='SELECT datname FROM pg_database WHERE datallowconn' | while IFS= read -rd '' database; do
-    PGDATABASE=$database PGOPTIONS=$unlimited sql --command=ANALYZE ||
+    PGDATABASE=$database PGOPTIONS=$options sql --command=ANALYZE ||
       echo "ANALYZE has failed in the database $database, for the reason above. Its data is complete, but queries may be slow at first."
   done
 }
 
 restore() {
+  local -x NO_LIMITS PGOPTIONS
+  NO_LIMITS=$(sql --command="$NO_LIMITS_QUERY")
+  PGOPTIONS=$NO_LIMITS
   echo "Restoring the backup."
   /scripts/restore.sh "$BACKUP" || fail "The backup cannot be restored, for the reason above. The next start tries again from the beginning."
+  set_accounts
+  analyze
 }
 
 run_init_scripts() {
@@ -244,14 +250,12 @@ create() {
   fi
   read -ra arguments <<< "${POSTGRES_INITDB_ARGS:-}"
   init_folder --pgdata="$NEW" --data-checksums --no-sync "${arguments[@]}"
-  # Timeouts that the user has set for clients would cancel a long restore.
+  # Timeouts that the user has set for clients would cancel a long init script.
   if is_at_least 17; then no_limits+=(--transaction_timeout=0); fi
   if [ -e "$BACKUP" ]; then mapfile -t for_loading < <(loader_settings); fi
   start_private_server "$NEW" "${settings[@]}" "${no_limits[@]}" "${for_loading[@]}"
   if [ -e "$BACKUP" ]; then
     restore
-    set_accounts
-    analyze
   else
     set_accounts
     run_init_scripts

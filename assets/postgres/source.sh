@@ -147,10 +147,19 @@ dump() {
   printf '%s\n' "Copied databases: ${databases[*]}." "$omissions" >&2
 }
 
+# The options are tried first, because a connection pooler may refuse a login that has them.
+# See ignore_startup_parameters in https://www.pgbouncer.org/config.html
+lift_limits() {
+  local options
+  options=$(query "${databases[0]}" "$NO_LIMITS_QUERY")
+  if PGOPTIONS=$options query "${databases[0]}" 'SELECT' &> /dev/null; then export PGOPTIONS=$options; fi
+}
+
 names=${SOURCE_DATABASES:-$(all_databases)}
 if [ -z "$names" ]; then
   echo "The server has no database to copy. To start empty, remove restoreFrom, and delete the PVC and the pod of the new server." >&2
   exit 1
 fi
 mapfile -t databases <<< "$names"
+lift_limits
 "$@"

@@ -7,6 +7,7 @@
 import { writeFileSync } from 'fs';
 import type { Case } from './case';
 import { CONNECTION_CASES } from './connections';
+import { GUARD_CASES } from './guards';
 import { START_CASES } from './mariadb-start';
 import { addressOf } from './member';
 import { MIGRATION_CASES } from './migrations';
@@ -21,6 +22,7 @@ import { assertLoopbackAlone, withLoopbackAlone } from '../../workload/gitops/lo
 
 const CASES: readonly Case[] = [
   ...CONNECTION_CASES,
+  ...GUARD_CASES,
   ...MIGRATION_CASES,
   ...IMAGE_CASES,
   ...MEMBER_CASES,
