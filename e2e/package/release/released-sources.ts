@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, renameSync } from 'fs';
+import { existsSync, mkdirSync, renameSync, rmSync } from 'fs';
 import { createRequire } from 'module';
 import { join, resolve } from 'path';
 import { commitOf } from './releases';
@@ -21,7 +21,13 @@ export function releasedLibrary(release: string): Library {
   if (!existsSync(folder)) {
     const incomplete = `${folder}-${process.pid}`;
     extract(release, incomplete, 'src', 'assets', 'package.json');
-    renameSync(incomplete, folder);
+    try {
+      renameSync(incomplete, folder);
+    } catch (error) {
+      // Another run of the fault suite may have extracted the same release meanwhile.
+      if (!existsSync(folder)) throw error;
+      rmSync(incomplete, { recursive: true });
+    }
   }
   return createRequire(__filename)(join(folder, 'src'));
 }
