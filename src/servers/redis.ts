@@ -22,7 +22,7 @@ import { ServerSet } from './private/server-set';
 import { snapshotMemoryWarnings } from './private/validation/snapshot-memory';
 import { RedisCache, RedisCacheProps } from './redis-cache';
 import { RedisEngine } from './redis-engine';
-import { DataServerProps } from './server-props';
+import { DataServerProps, ServerServiceProps } from './server-props';
 import { StatefulServer } from './stateful-server';
 import { redis } from '../software/redis';
 import { Members } from '../workload/members';
@@ -52,7 +52,7 @@ export interface RedisSentinelOptions {
 }
 
 /** Properties for `Redis`. */
-export interface RedisProps extends DataServerProps, BackupProps {
+export interface RedisProps extends DataServerProps, BackupProps, ServerServiceProps {
   /**
    * Whether to run Redis or Valkey.
    *

@@ -153,6 +153,21 @@ export interface DataServerProps extends StatefulServerProps, StorageProps {
   readonly metrics?: Metrics;
 }
 
+/** Properties of the Services through which clients reach Redis and the SQL servers. */
+export interface ServerServiceProps {
+  /**
+   * Whether the client Services send new connections to the pod even while it is not ready. This requires a server with
+   * one member.
+   *
+   * A server that is short of CPU can fail its readiness probe, and its Services then refuse all new connections. With
+   * this option, clients still reach it. During a start or a restore, they are refused until the server has its data.
+   * Changing the option restarts no pod.
+   *
+   * @default false
+   */
+  readonly publishNotReadyAddresses?: boolean;
+}
+
 /** The names of the environment variables from which an application reads its connection settings. */
 export interface ConnectVariables {
   /**

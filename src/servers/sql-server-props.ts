@@ -1,7 +1,7 @@
 import { BackupProps } from './backup';
 import { Credentials } from './credentials';
 import { DatabaseJobOptions, PostgresOwnerOptions } from './database';
-import { DataServerProps } from './server-props';
+import { DataServerProps, ServerServiceProps } from './server-props';
 
 /** A database for an application, and a user who has full access to that database only. */
 export interface DatabaseOptions extends PostgresOwnerOptions {
@@ -22,7 +22,7 @@ export interface DatabaseOptions extends PostgresOwnerOptions {
 }
 
 /** Properties that Postgres, MySQL and MariaDB share. */
-export interface SqlServerProps extends DataServerProps, BackupProps {
+export interface SqlServerProps extends DataServerProps, BackupProps, ServerServiceProps {
   /**
    * A database and a user for your application.
    *

@@ -5,10 +5,10 @@ import type { StatefulWorkloadProps } from '../../workload/stateful-workload-pro
 import type { BackupProps } from '../backup';
 import type { Credentials } from '../credentials';
 import type { Endpoint } from '../endpoint';
-import type { DataServerProps, StatefulServerProps } from '../server-props';
+import type { DataServerProps, ServerServiceProps, StatefulServerProps } from '../server-props';
 
 /** The props of any server class. */
-export type AnyServerProps = StatefulServerProps & Partial<DataServerProps> & BackupProps;
+export type AnyServerProps = StatefulServerProps & Partial<DataServerProps> & BackupProps & ServerServiceProps;
 
 /** Environment variables. A string is passed as it is, so the kubelet fills in `$(POD_NAME)`; undefined ones are left out. */
 export type Variables = Readonly<Record<string, string | kplus.EnvValue | undefined>>;

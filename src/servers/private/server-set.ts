@@ -32,6 +32,7 @@ import { Endpoint } from '../endpoint';
 
 const SHORT_IMAGE_NAMES = 'image names have no registry, which CRI-O 1.34 can reject, for example on OpenShift and OKE';
 const ONLY_MEMBER = 'the server has one member, which a drain has to stop';
+const NO_OTHER_POD = 'the server has one member, which clients must also reach while it is busy';
 
 /** A container whose image is that of the server unless it names another. */
 export type ServerContainer = kplus.ContainerOpts & { readonly image?: string };
@@ -195,7 +196,8 @@ export class ServerSet {
     ordinal?: number,
   ): Endpoint {
     const name = `${this.name}-${suffix}`;
-    this.workload.addClientService({ name, ports: [port.name], ordinal });
+    const { publishNotReadyAddresses } = this.props;
+    this.workload.addClientService({ name, ports: [port.name], ordinal, publishNotReadyAddresses });
     this.services.push(name);
     return new Endpoint(this.serviceHost(name), port.number);
   }
@@ -260,7 +262,7 @@ export class ServerSet {
   private workloadProps(nameOfSet: string): StatefulWorkloadProps {
     const {
       definition,
-      props: { workload = {}, replicas, disruption, arbitraryUser, corrections },
+      props: { workload = {}, replicas, disruption, arbitraryUser, corrections, publishNotReadyAddresses },
     } = this;
     const allowed = Object.entries(workload).filter(
       ([name, value]) => value !== undefined && !(name in OWN_WORKLOAD_PROPS),
@@ -281,6 +283,7 @@ export class ServerSet {
         ...definition.workload.acknowledge,
         ...(arbitraryUser && { 'run-as-user-known': reason, 'fs-group-set': reason }),
         ...(replicas === 1 && !hasChosenBudget && { 'pdb-single-replica': ONLY_MEMBER }),
+        ...(publishNotReadyAddresses && { 'client-service-hides-not-ready': NO_OTHER_POD }),
         ...workload.acknowledge,
       },
     };

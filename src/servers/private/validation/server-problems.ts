@@ -33,7 +33,7 @@ export function serverProblems(props: AnyServerProps, definition: ServerDefiniti
   const ofImage = run(versionProblems, imageProblems, ...unlessToken(tagProblems));
   return [
     ...(ofImage.length > 0 ? ofImage : run(versionWarnings, ...unlessToken(imageWarnings, derivedImageWarnings))),
-    ...run(credentialsProblems, settingsProblems, workloadProblems, disruptionWarnings),
+    ...run(credentialsProblems, settingsProblems, workloadProblems, serviceProblems, disruptionWarnings),
   ];
 }
 
@@ -178,6 +178,15 @@ function* workloadProblems(
       yield { field: `workload.${name}`, message: `the server class sets this to the value that ${title} needs`, fix };
     }
   }
+}
+
+function* serviceProblems({ publishNotReadyAddresses, replicas = 3 }: AnyServerProps): Iterable<DeclarationProblem> {
+  if (!publishNotReadyAddresses || replicas <= 1) return;
+  yield {
+    field: 'publishNotReadyAddresses',
+    message: `the server has ${replicas} members, so clients would also reach members whose data is out of date`,
+    fix: 'leave it out, because it is only for a server with replicas: 1',
+  };
 }
 
 function* disruptionWarnings({ disruption, workload }: AnyServerProps): Iterable<DeclarationProblem> {
