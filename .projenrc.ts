@@ -175,11 +175,6 @@ project.package.addField('files', [
   'docs/rules/',
   'docs/software/',
   'lib/',
-  // No public type refers to these declarations.
-  '!lib/adopt/**/*.d.ts',
-  '!lib/cli/**/*.d.ts',
-  '!lib/rehearse/**/*.d.ts',
-  '!lib/diff/*/**/*.d.ts',
 ]);
 project.gitignore.exclude('.jsii.tabl.json', '/examples/*/dist/', '/.cache/');
 // Its environments are applied from there.

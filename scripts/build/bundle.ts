@@ -1,6 +1,6 @@
 /**
- * Replaces the compiler's JavaScript files with one bundle, which the library and the command share. The type
- * declarations stay as they are.
+ * Replaces the compiler's JavaScript files with one bundle, which the library and the command share, and removes
+ * the type declarations that no user's compiler reads.
  *
  * One file loads faster than hundreds. It also stays one set of modules if a test runner resets its module cache, which
  * matters because the modules keep records of each app. Inside the bundle, a module still runs only when it is first used.
@@ -9,6 +9,7 @@ import { readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire, isBuiltin } from 'node:module';
 import { dirname, join, resolve } from 'node:path';
 import { type Plugin, build } from 'esbuild';
+import { removeUnreachableDeclarations } from './declarations';
 
 /** What the compiler writes for `export * from`. */
 const EXPORT_ALL = /^__exportStar\(require\("([^"]+)"\), exports\);$/gm;
@@ -61,8 +62,9 @@ function withClassNames(code: string): string {
 
 /** Bundles the folder `lib` of a package. */
 export function bundlePackage(root: string): Promise<void> {
-  const { peerDependencies } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
-  return bundle(join(root, 'lib'), Object.keys(peerDependencies));
+  const manifest = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+  removeUnreachableDeclarations(root, manifest.exports);
+  return bundle(join(root, 'lib'), Object.keys(manifest.peerDependencies));
 }
 
 function exportedModules(library: string): ExportedModule[] {

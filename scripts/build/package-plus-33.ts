@@ -8,6 +8,7 @@ import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { bundlePackage } from './bundle';
+import { bundledFolders, ignoreUnusedFiles } from './bundled-dependencies';
 
 const ROOT = resolve(__dirname, '../..');
 const PACKAGE = 'cdk8s-stateful';
@@ -76,11 +77,9 @@ function writeSources(): void {
 
 /** npm packs them only from the node_modules of the package itself. */
 function copyBundledDependencies(): void {
-  const packages: Record<string, { inBundle?: boolean; dev?: boolean }> = JSON.parse(
-    read('package-lock.json'),
-  ).packages;
-  for (const [folder, { inBundle, dev }] of Object.entries(packages)) {
-    if (inBundle && !dev) cpSync(join(ROOT, folder), join(WORK, folder), { recursive: true });
+  for (const folder of bundledFolders(ROOT)) {
+    cpSync(join(ROOT, folder), join(WORK, folder), { recursive: true });
+    ignoreUnusedFiles(join(WORK, folder));
   }
 }
 

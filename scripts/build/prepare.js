@@ -6,6 +6,7 @@
 const { spawnSync } = require('node:child_process');
 const { existsSync, readdirSync, statSync } = require('node:fs');
 const { join, sep } = require('node:path');
+const { bundledFolders, ignoreUnusedFiles } = require('./bundled-dependencies');
 
 const ROOT = join(__dirname, '../..');
 /** What the built files are made of. */
@@ -40,11 +41,17 @@ function isOwnInstall() {
   return event === 'prepare' && `${from}${sep}`.startsWith(ROOT + sep);
 }
 
-if (!isOwnInstall() && !isBuilt()) {
+function build() {
   const { status, error } = spawnSync(process.execPath, [require.resolve('projen/bin/projen'), 'compile'], {
     cwd: ROOT,
     stdio: 'inherit',
   });
   if (error) throw error;
   process.exitCode = status ?? 1;
+}
+
+if (!isOwnInstall()) {
+  // This is no part of the build, because `npm ci` undoes it and leaves the build in place.
+  for (const folder of bundledFolders(ROOT)) ignoreUnusedFiles(join(ROOT, folder));
+  if (!isBuilt()) build();
 }

@@ -1,10 +1,12 @@
 import * as fs from 'node:fs';
 import * as path from 'node:path';
 import { expectSet, install } from './apps';
-import { MINUTE, offline, succeed } from './processes';
+import { MINUTE, expect, offline, succeed } from './processes';
 
 /** The major versions of Node.js to test. npm has a package with the binary of each. */
 const LINES = [20, 22, 24];
+/** Source maps, browser builds, and the declarations of the commands, which no public type refers to. */
+const UNUSED = /\.map$|\/browser\/|^lib\/cli\/.*\.d\.ts$/;
 /** An ES module in plain JavaScript, which needs no compiler and uses named imports. */
 const REDIS = `import { App, Chart, Size } from 'cdk8s';
 import { Corrections, StatefulWorkload } from 'cdk8s-stateful';
@@ -38,6 +40,9 @@ async function installAlone(folder: string, from: string): Promise<void> {
   // npm 12 installs nothing from Git without this setting, as docs/guides/installing.md explains.
   fs.writeFileSync(path.join(folder, '.npmrc'), 'allow-git=root\n');
   await install(folder, from);
+  const installed = fs.readdirSync(path.join(folder, 'node_modules/cdk8s-stateful'), { recursive: true, encoding: 'utf8' });
+  const unused = installed.filter((file) => UNUSED.test(file));
+  expect(unused.length === 0, 'the installed package has files that nothing reads', unused.join('\n'));
   fs.writeFileSync(path.join(folder, 'redis.mjs'), REDIS);
 }
 

@@ -2,8 +2,8 @@ import * as fs from 'node:fs';
 import * as path from 'node:path';
 import { MINUTE, ROOT, expect, succeed } from './processes';
 
-/** Catches files that are packed by mistake. The bundled dependencies take 2 MB of it, and the manual with API.md about 0.4 MB. */
-const LIMIT = 4_250_000;
+/** Catches files that are packed by mistake. It leaves about 150 kB for the package to grow. */
+const LIMIT = 3_780_000;
 
 function packed(work: string, name: string): string {
   const { version } = JSON.parse(fs.readFileSync(path.join(ROOT, 'package.json'), 'utf8'));
