@@ -177,8 +177,6 @@ project.package.addField('files', [
   'lib/',
 ]);
 project.gitignore.exclude('.jsii.tabl.json', '/examples/*/dist/', '/.cache/');
-// Its environments are applied from there.
-project.gitignore.include('/examples/platform-template/dist/');
 // jsii-pacmak writes it when it packs for Python; what is packed stands in `files`.
 project.gitignore.exclude('/.npmignore');
 project.npmrc.addConfig('omit-lockfile-registry-resolved', 'true');

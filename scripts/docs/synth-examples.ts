@@ -92,7 +92,7 @@ function loadInstalled(module: string): any {
   }
 }
 
-/** What the template for platforms writes, by environment. */
+/** What the template for platforms writes, by environment. Only a user's own copy of it commits these files. */
 export function synthTemplate(): ReadonlyMap<string, ReadonlyMap<string, string>> {
   const { deploy } = loadInstalled('main');
   const { ENVIRONMENTS } = loadInstalled('platform/environments');
@@ -131,9 +131,6 @@ function main(check: boolean): number {
       refused.push(name);
       console.error(`refused: examples/${name}: ${(error as Error).message}\n`);
     }
-  }
-  for (const [name, manifests] of synthTemplate()) {
-    differing.push(...bring(join(TEMPLATE, 'dist', name), manifests, check));
   }
   const outcome = check
     ? differing

@@ -1,7 +1,7 @@
-import { readdirSync, readFileSync } from 'fs';
+import { readFileSync } from 'fs';
 import { join } from 'path';
 import { Testing } from 'cdk8s';
-import { parse } from 'yaml';
+import { parse, parseAllDocuments } from 'yaml';
 import { ClusterDnsChart, CoreDnsNegativeCacheChart } from '../../examples/coredns-negative-cache/main';
 import { ElasticsearchChart } from '../../examples/elasticsearch/main';
 import { PrometheusArticleChart } from '../../examples/prometheus-article/main';
@@ -84,19 +84,17 @@ describe('the example platform-template', () => {
   const TEMPLATE = join(EXAMPLES, 'platform-template');
   const checker = new ManifestChecker({ rules: [join(TEMPLATE, 'platform/rules.js')] });
 
-  /** The manifests of an environment, as they are committed. */
-  function committed(environment: string): Record<string, string> {
-    const folder = join(TEMPLATE, 'dist', environment);
-    return Object.fromEntries(
-      readdirSync(folder)
-        .sort()
-        .map((file) => [file, readFileSync(join(folder, file), 'utf8')]),
-    );
-  }
+  let dist: ReturnType<typeof synthTemplate>;
+
+  beforeAll(() => {
+    dist = synthTemplate();
+  });
+
+  const manifestsOf = (environment: string): string => [...dist.get(environment)!.values()].join('---\n');
 
   /** What Acme's rules say of production with a change in it. */
   function found(from: RegExp | string, to: string): string[] {
-    const text = Object.values(committed('production')).join('---\n');
+    const text = manifestsOf('production');
     expect(text).toMatch(from);
     return checker
       .checkYaml(text.replace(from, to))
@@ -104,16 +102,35 @@ describe('the example platform-template', () => {
       .map(({ ruleId, kind, name, message }) => `${ruleId} ${kind} ${name}: ${message.split(';')[0]}`);
   }
 
-  test('has up-to-date manifests for each environment (to update them, run npm run synth)', () => {
-    const declared = synthTemplate();
-    expect([...declared.keys()]).toEqual(['staging', 'production']);
-    for (const [name, manifests] of declared) expect(committed(name)).toEqual(Object.fromEntries(manifests));
+  test('writes a file for each team in each environment', () => {
+    expect([...dist].map(([environment, files]) => [environment, ...files.keys()])).toEqual([
+      ['staging', 'payments.k8s.yaml', 'search.k8s.yaml'],
+      ['production', 'payments.k8s.yaml', 'search.k8s.yaml'],
+    ]);
+  });
+
+  test.each([
+    ['staging', 2],
+    ['production', 3],
+  ])('gives each StatefulSet in %s %i replicas and the defaults of the platform', (environment, replicas) => {
+    const objects = parseAllDocuments(manifestsOf(environment)).map((document) => document.toJS());
+    const sets = objects.filter(({ kind }) => kind === 'StatefulSet');
+    expect(sets.map(({ metadata }) => `${metadata.namespace}/${metadata.name}`)).toEqual(['payments/ledger', 'search/index']);
+    for (const { spec } of sets) {
+      expect(spec.replicas).toBe(replicas);
+      for (const { image } of spec.template.spec.containers) expect(image).toMatch(/^registry\.acme\.example\//);
+      expect(spec.template.spec).toMatchObject({
+        imagePullSecrets: [{ name: 'acme-pull' }],
+        nodeSelector: { 'acme.example/pool': 'data' },
+        priorityClassName: 'data',
+      });
+    }
   });
 
   test.each(['staging', 'production'])(
     'gets no error or warning in %s from the built-in rules or its custom rules',
     (environment) => {
-      const text = Object.values(committed(environment)).join('---\n');
+      const text = manifestsOf(environment);
       expect(checker.checkYaml(text).filter(({ severity }) => severity !== 'info')).toEqual([]);
     },
   );

@@ -1,9 +1,9 @@
 import * as fs from 'node:fs';
 import * as path from 'node:path';
-import { MINUTE, ROOT, expect, offline, run } from './processes';
+import { isDeepStrictEqual } from 'node:util';
+import { MINUTE, expect, offline, run } from './processes';
 import { followReadme } from './readme';
-
-const EXAMPLE = path.join(ROOT, 'examples/platform-template');
+import type * as examples from '../../../scripts/docs/synth-examples';
 
 function manifests(folder: string): Record<string, string> {
   const files = fs
@@ -13,12 +13,23 @@ function manifests(folder: string): Record<string, string> {
   return Object.fromEntries(files.map((file) => [file, fs.readFileSync(path.join(folder, file), 'utf8')]));
 }
 
+/** The manifests that the template declares in this checkout, by their paths below dist/. */
+function declaredManifests(): Record<string, string> {
+  // This module loads the built library, which may not exist before the package is packed.
+  // eslint-disable-next-line @typescript-eslint/no-require-imports
+  const { synthTemplate }: typeof examples = require('../../../scripts/docs/synth-examples');
+  const files = [...synthTemplate()].flatMap(([environment, texts]) =>
+    [...texts].map(([file, text]) => [path.join(environment, file), text]),
+  );
+  return Object.fromEntries(files);
+}
+
 /** Sets up the platform template with the commands of its README. */
 export async function startPlatform(work: string, tarball: string): Promise<void> {
   const folder = await followReadme(work, 'examples/platform-template/README.md', tarball);
   expect(
-    JSON.stringify(manifests(path.join(folder, 'dist'))) === JSON.stringify(manifests(path.join(EXAMPLE, 'dist'))),
-    'the template writes other manifests than are committed',
+    isDeepStrictEqual(manifests(path.join(folder, 'dist')), declaredManifests()),
+    'the installed template writes other manifests than it does in this checkout',
   );
 
   const team = path.join(folder, 'teams/payments.ts');
