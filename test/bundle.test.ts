@@ -3,7 +3,6 @@ import { cpSync, readFileSync, readdirSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import { ModuleKind, transpileModule } from 'typescript';
 import { compiled, modules } from './compiled';
-import { sampledTest } from './sample';
 
 const ROOT = join(__dirname, '..');
 const { version, peerDependencies } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'));
@@ -167,7 +166,7 @@ describe('an app with two copies of the package', () => {
     return stderr.split('\n').filter((line) => line.includes('two copies'));
   }
 
-  sampledTest.each([
+  test.each([
     ['workloads', "declare(lib, 'a'); declare(other, 'b'); declare(other, 'c')"],
     ['defaults', "other.PlatformDefaults.of(app).add({ storageClassName: 'fast' }); declare(lib, 'a')"],
     ['snapshot', "declare(lib, 'a'); other.IdentitySnapshot.of(app)"],

@@ -6,7 +6,8 @@ import { files } from '../scripts/build/app-templates';
 import { completed, withIndex, withLinksToManual } from '../scripts/docs/api-page';
 import { files as softwarePagesFiles } from '../scripts/docs/software-pages';
 import { starter } from '../scripts/docs/software-starters';
-import { batchText, inBatches } from '../scripts/test/batches';
+import { batchSnapshots, batchText, inBatches } from '../scripts/test/batches';
+import { SLOW_FILES, isIncluded, longestFirst } from '../scripts/test/slow-files';
 import { Disruption, StatefulWorkload } from '../src';
 import { Check } from '../src/check/engine/check';
 import { SOFTWARE } from '../src/software';
@@ -143,20 +144,60 @@ describe('the links and the index of the API reference', () => {
 
 describe('the batches of npm test', () => {
   const plain = (path: string) => ({ path, text: 'test();' });
+  const [a, b, c] = ['a', 'b', 'c'].map(plain);
 
   test('contain every file once, and none of them is empty', () => {
-    expect(inBatches(['a', 'b', 'c'].map(plain), 2)).toEqual({ alone: [], together: [['a', 'c'], ['b']] });
-    expect(inBatches([plain('a')], 2)).toEqual({ alone: [], together: [['a']] });
+    expect(inBatches([a, b, c], 2)).toEqual({ alone: [], together: [[a, c], [b]] });
+    expect(inBatches([a], 2)).toEqual({ alone: [], together: [[a]] });
   });
 
-  test.each(['toMatchSnapshot', 'mock', 'doMock'])('leave out a file that calls %s()', (name) => {
+  test('get the longest files first, so that each batch has its share of them', () => {
+    const [long, longer] = ['test/adopt/command.test.ts', 'test/diff/own-parts.test.ts'].map(plain);
+    expect(inBatches(longestFirst([long, a, longer, b]), 2).together).toEqual([
+      [longer, a],
+      [long, b],
+    ]);
+  });
+
+  test.each(['mock', 'doMock'])('leave out a file that calls %s()', (name) => {
     const special = { path: 'b', text: `jest.${name}();` };
-    expect(inBatches([plain('a'), special], 1)).toEqual({ alone: ['b'], together: [['a']] });
+    expect(inBatches([a, special], 1)).toEqual({ alone: ['b'], together: [[a]] });
   });
 
   test('load each file inside a describe block of its own', () => {
-    expect(batchText(['test/a.test.ts'], '../..')).toBe(
+    expect(batchText([plain('test/a.test.ts')], '../..')).toBe(
       'describe("test/a.test.ts", () => { require("../../test/a.test.ts"); });\n',
     );
+  });
+
+  test('get the stored snapshots of their files, under the names that the tests have in the batch', () => {
+    const snapshots = 'exports[`starts 1`] = `1`;\nexports[`stops 1`] = `2`;\n';
+    expect(batchSnapshots([{ ...a, snapshots }, b, { ...c, snapshots }])!.split('\n')).toEqual([
+      'exports[`a starts 1`] = `1`;',
+      'exports[`a stops 1`] = `2`;',
+      'exports[`c starts 1`] = `1`;',
+      'exports[`c stops 1`] = `2`;',
+      '',
+    ]);
+    expect(batchSnapshots([b])).toBeUndefined();
+  });
+});
+
+describe('the files that npm test runs', () => {
+  test.each([
+    ['test/io.test.ts', false, ['0', '1']],
+    ['test/check/fuzz.test.ts', true, ['0', 'rest', '1']],
+    ['test/e2e/cluster.test.ts', false, ['rest', '1']],
+    ['test/e2e/oracle/fields.test.ts', true, ['rest', '1']],
+  ])('include %s (which takes a sample: %s) if ALL_CASES is one of %j', (path, takesSample, modes) => {
+    expect(['0', 'rest', '1'].filter((mode) => isIncluded(mode, path, takesSample))).toEqual(modes);
+  });
+
+  test.each(SLOW_FILES)('leave %s out of the sample, so it has no table whose first rows would never run', (slow) => {
+    const path = join(__dirname, '..', slow);
+    const names = slow.endsWith('/') ? readdirSync(path, { recursive: true, encoding: 'utf8' }) : [''];
+    const files = names.map((name) => join(path, name)).filter((file) => file.endsWith('.ts'));
+    expect(files).not.toEqual([]);
+    expect(files.filter((file) => readFileSync(file, 'utf8').includes('sampledTest'))).toEqual([]);
   });
 });

@@ -1,14 +1,22 @@
 // `npm test`: runs Jest in batches, with a sample of the slow cases. With arguments, it runs all cases.
 import { spawnSync } from 'child_process';
 import { resolve } from 'path';
+import { TestFile } from './batches';
+import { isIncluded, longestFirst } from './slow-files';
 import { JEST, batchedTests, testFiles } from './write-batches';
 
 const args = process.argv.slice(2);
 const runsEveryFile = args.every((arg) => arg === '--coverage');
 const ALL_CASES = process.env.ALL_CASES ?? (args.length === 0 ? '0' : '1');
-// The other files have run completely in the sample.
-const selection = ALL_CASES === 'rest' ? ['--findRelatedTests', 'test/sample.ts'] : [];
-const batches = runsEveryFile ? batchedTests('batches', testFiles(selection)) : [];
+
+function filesToRun(): TestFile[] {
+  // Jest needs seconds to find these files, and only the rest depends on them.
+  const sampling = ALL_CASES === 'rest' ? testFiles(['--findRelatedTests', 'test/sample.ts']) : [];
+  const takesSample = new Set(sampling.map(({ path }) => path));
+  return testFiles().filter(({ path }) => isIncluded(ALL_CASES, path, takesSample.has(path)));
+}
+
+const batches = runsEveryFile ? batchedTests('batches', longestFirst(filesToRun())) : [];
 
 const { status, error } = spawnSync(process.execPath, [JEST, '--ci', ...args, ...batches], {
   cwd: resolve(__dirname, '../..'),
@@ -16,5 +24,7 @@ const { status, error } = spawnSync(process.execPath, [JEST, '--ci', ...args, ..
   stdio: 'inherit',
 });
 if (error) throw error;
-if (ALL_CASES === '0') console.log('Tests with many slow cases ran a sample. `ALL_CASES=1 npm test` runs all cases.');
+if (ALL_CASES === '0') {
+  console.log('The slowest tests were left out or ran a sample. `ALL_CASES=1 npm test` runs everything.');
+}
 process.exitCode = status ?? 1;

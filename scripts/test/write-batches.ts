@@ -1,12 +1,12 @@
 import { execFileSync } from 'child_process';
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'fs';
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'fs';
 import { availableParallelism } from 'os';
-import { join, posix, relative, resolve, sep } from 'path';
-import { batchText, inBatches, TestFile } from './batches';
+import { basename, dirname, join, posix, relative, resolve, sep } from 'path';
+import { batchSnapshots, batchText, inBatches, TestFile } from './batches';
 
 const ROOT = resolve(__dirname, '../..');
 /** Each further batch loads the library again and searches the servers' scripts again, but every core needs one. */
-const BATCH_COUNT = Math.max(4, availableParallelism());
+const BATCH_COUNT = availableParallelism();
 
 export const JEST = join(ROOT, 'node_modules/jest/bin/jest.js');
 
@@ -17,9 +17,15 @@ export function testFiles(selection: readonly string[] = []): TestFile[] {
     encoding: 'utf8',
   });
   const files: string[] = JSON.parse(listed);
-  return files
-    .sort()
-    .map((file) => ({ path: relative(ROOT, file).replaceAll(sep, '/'), text: readFileSync(file, 'utf8') }));
+  return files.sort().map((file) => ({
+    path: relative(ROOT, file).replaceAll(sep, '/'),
+    text: readFileSync(file, 'utf8'),
+    snapshots: existsSync(snapshotFileOf(file)) ? readFileSync(snapshotFileOf(file), 'utf8') : undefined,
+  }));
+}
+
+function snapshotFileOf(testFile: string): string {
+  return join(dirname(testFile), '__snapshots__', `${basename(testFile)}.snap`);
 }
 
 /**
@@ -31,10 +37,12 @@ export function batchedTests(name: string, files: readonly TestFile[]): string[]
   const folder = `test-reports/${name}`;
   const { alone, together } = inBatches(files, BATCH_COUNT);
   rmSync(join(ROOT, folder), { recursive: true, force: true });
-  mkdirSync(join(ROOT, folder), { recursive: true });
-  const batches = together.map((paths, index) => {
+  mkdirSync(join(ROOT, folder, '__snapshots__'), { recursive: true });
+  const batches = together.map((batch, index) => {
     const file = `${folder}/${index + 1}.js`;
-    writeFileSync(join(ROOT, file), batchText(paths, posix.relative(folder, '.')));
+    writeFileSync(join(ROOT, file), batchText(batch, posix.relative(folder, '.')));
+    const snapshots = batchSnapshots(batch);
+    if (snapshots !== undefined) writeFileSync(snapshotFileOf(join(ROOT, file)), snapshots);
     return file;
   });
   const matches = [...alone, ...batches].map((path) => `--testMatch=<rootDir>/${path}`);

@@ -7,7 +7,7 @@ import { compareBuilds } from '../../src/diff/pipeline';
 import { compare } from '../../src/diff/pipeline/compare';
 import { SOFTWARE } from '../../src/software';
 import { output } from '../check/kustomize/sources';
-import { sampleSize, seed } from '../sample';
+import { largeTest, seed } from '../sample';
 
 /** A StatefulSet with one pod, which mounts a PVC by its name. */
 function asSet({ claim = 'data', ...short }: Short & { claim?: string }): any[] {
@@ -38,7 +38,7 @@ const APP = { image: 'example.org/notes:1.0.0' };
 const asUser = (runAsUser: number) => ({ container: { securityContext: { runAsUser } } });
 const WIPE = { container: { lifecycle: { postStart: { exec: { command: ['sh', '-c', 'rm -rf /data/*'] } } } } };
 
-test('a StatefulSet with one pod of a known server and its twin as a Deployment get the same data hazards', () => {
+largeTest('a StatefulSet with one pod of a known server and its twin as a Deployment get the same data hazards', () => {
   const versionOf = (image: string, directory = '/data'): fc.Arbitrary<Short & { claim: string }> =>
     fc.record(
       {
@@ -79,7 +79,7 @@ test('a StatefulSet with one pod of a known server and its twin as a Deployment 
     expect(ofDeployment).toEqual(ofSet);
     for (const [ruleId] of ofSet) seen.add(ruleId);
   };
-  fc.assert(fc.property(updates, haveSameHazards), { seed: seed(), numRuns: Math.max(60, sampleSize(300)) });
+  fc.assert(fc.property(updates, haveSameHazards), { seed: seed(), numRuns: 300 });
   expect([...seen]).toEqual(expect.arrayContaining(['diff-data-format', 'diff-data-moved']));
 });
 

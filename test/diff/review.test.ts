@@ -12,7 +12,7 @@ import { probeFields } from '../../src/diff/review/probes';
 import { CONTAINER_SECURITY_FIELDS, POD_SECURITY_FIELDS } from '../../src/diff/review/security';
 import { SET_FIELDS } from '../../src/diff/review/stateful-set';
 import { fieldsOf } from '../../src/rules/fields/known-fields';
-import { sample, sampledTest } from '../sample';
+import { largeTest, sample, sampledTest } from '../sample';
 
 const object = (kind: string, name: string, fields: object = {}, metadata: object = {}, apiVersion = 'v1') => ({
   apiVersion,
@@ -98,7 +98,7 @@ describe("diff's classification of Kubernetes fields as harmless or not", () => 
     expect(faults('Container', container, ['env', 'envFrom', 'volumeMounts', 'volumeDevices'])).toEqual([]);
   });
 
-  test('reports a change to any field of the pod spec unless the field is on the list of harmless ones', () => {
+  largeTest('reports a change to any field of the pod spec unless the field is on the list of harmless ones', () => {
     expect(silentFields('PodSpec', pod, ['containers', 'initContainers', 'ephemeralContainers', 'volumes'])).toEqual([
       'affinity.nodeAffinity.preferred',
       'affinity.podAffinity.preferred',

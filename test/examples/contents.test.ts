@@ -115,7 +115,10 @@ describe('the example platform-template', () => {
   ])('gives each StatefulSet in %s %i replicas and the defaults of the platform', (environment, replicas) => {
     const objects = parseAllDocuments(manifestsOf(environment)).map((document) => document.toJS());
     const sets = objects.filter(({ kind }) => kind === 'StatefulSet');
-    expect(sets.map(({ metadata }) => `${metadata.namespace}/${metadata.name}`)).toEqual(['payments/ledger', 'search/index']);
+    expect(sets.map(({ metadata }) => `${metadata.namespace}/${metadata.name}`)).toEqual([
+      'payments/ledger',
+      'search/index',
+    ]);
     for (const { spec } of sets) {
       expect(spec.replicas).toBe(replicas);
       for (const { image } of spec.template.spec.containers) expect(image).toMatch(/^registry\.acme\.example\//);

@@ -9,7 +9,7 @@ import { RULES } from '../../src/rules';
 import { DNS_RULES } from '../../src/rules/dns';
 import type { Rule } from '../../src/rules/rule';
 import { judge } from '../../src/rules/runner/run';
-import { sample } from '../sample';
+import { largeTest, sample } from '../sample';
 
 const target = { minor: 28, clusterDomain: 'cluster.local' };
 
@@ -284,11 +284,11 @@ describe('the work of the rules grows linearly with the number of StatefulSets',
     return read;
   }
 
-  test('when every namespace has a StatefulSet of the same name', () => {
+  largeTest('when every namespace has a StatefulSet of the same name', () => {
     expect(tenants(200) / tenants(100)).toBeLessThan(2.2);
   });
 
-  test.each([
+  largeTest.each([
     ['no label in common', (i: number) => ({ app: `web${i}` })],
     ['their first label in common', (i: number) => ({ part: 'of', app: `web${i}` })],
     ['their last label in common', (i: number) => ({ app: `web${i}`, part: 'of' })],

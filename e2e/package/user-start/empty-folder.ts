@@ -40,7 +40,10 @@ async function installAlone(folder: string, from: string): Promise<void> {
   // npm 12 installs nothing from Git without this setting, as docs/guides/installing.md explains.
   fs.writeFileSync(path.join(folder, '.npmrc'), 'allow-git=root\n');
   await install(folder, from);
-  const installed = fs.readdirSync(path.join(folder, 'node_modules/cdk8s-stateful'), { recursive: true, encoding: 'utf8' });
+  const installed = fs.readdirSync(path.join(folder, 'node_modules/cdk8s-stateful'), {
+    recursive: true,
+    encoding: 'utf8',
+  });
   const unused = installed.filter((file) => UNUSED.test(file));
   expect(unused.length === 0, 'the installed package has files that nothing reads', unused.join('\n'));
   fs.writeFileSync(path.join(folder, 'redis.mjs'), REDIS);

@@ -13,7 +13,7 @@ import {
   spreadsItself,
 } from '../../../src/rules/readers/spread-terms';
 import { afterChange, validSet } from '../../rules/harness';
-import { sampledTest } from '../../sample';
+import { largeTest, sampledTest } from '../../sample';
 
 describe('detecting a pod that waits for a later pod under OrderedReady', () => {
   function waits(script: string, change: (s: any) => void = () => undefined) {
@@ -119,7 +119,7 @@ describe('detecting a pod that waits for a later pod under OrderedReady', () => 
     expect(waits(script).length + command(script).length).toBeLessThanOrEqual(2);
   });
 
-  test('finishes on a loop over 250,000 numbers whose variable is used 25,000 times', () => {
+  largeTest('finishes on a loop over 250,000 numbers whose variable is used 25,000 times', () => {
     expect(waits(`for v in ${'0 '.repeat(250000)}; do ${'nslookup web-$v.web; '.repeat(25000)} done`)).toEqual([]);
   });
 });

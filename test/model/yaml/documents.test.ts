@@ -8,7 +8,7 @@ import { Locator } from '../../../src/model/yaml/locate';
 import { readDocument } from '../../../src/model/yaml/read-document';
 import { explained } from '../../../src/text/message';
 import { manifest } from '../../check/manifests';
-import { sample } from '../../sample';
+import { largeTest } from '../../sample';
 
 describe('splitting a file into YAML documents', () => {
   const texts = (text: string) => [...documents(text)].map((chunk) => chunk.text);
@@ -91,7 +91,7 @@ describe('reading a Kubernetes List', () => {
     ['  ', 'indented dashes'],
   ];
 
-  test.each(sample(INDENTS, 1))(
+  largeTest.each(INDENTS)(
     'splits a List of more than a megabyte into its items, and still reports the right line and column (items indented by %j: %s)',
     (indent) => {
       const text = list(indent, 'clusterIP: 10.0.0.7');
@@ -110,7 +110,7 @@ describe('reading a Kubernetes List', () => {
     },
   );
 
-  test('gives the same objects whether a large List is split or read in one piece', () => {
+  largeTest('gives the same objects whether a large List is split or read in one piece', () => {
     const text = list('  ', 'clusterIP: None');
     const cut = load({ file: 'x.yaml', text }).objects.map(({ object }) => object);
     // The same in flow style is never cut.
@@ -120,7 +120,7 @@ describe('reading a Kubernetes List', () => {
     expect(cut).toEqual(whole);
   });
 
-  test('reads all items of a large List even if one uses a YAML anchor from another', () => {
+  largeTest('reads all items of a large List even if one uses a YAML anchor from another', () => {
     const text = list('', 'clusterIP: None')
       .replace('labels: {app: db-0}', 'labels: &labels {app: db-0}')
       .replace('labels: {app: db-1}', 'labels: *labels');
@@ -128,7 +128,7 @@ describe('reading a Kubernetes List', () => {
     expect([summary.objects, unusable]).toEqual([2 * SETS, false]);
   });
 
-  test('returns one object for a large document that has items but whose kind is not a List', () => {
+  largeTest('returns one object for a large document that has items but whose kind is not a List', () => {
     expect(
       load({ file: 'x.yaml', text: list('', 'clusterIP: None', 'kind: Playlist\n') }).objects.map(
         ({ object }) => object.kind,

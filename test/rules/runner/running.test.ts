@@ -16,7 +16,7 @@ import { withoutConsequences } from '../../../src/rules/runner/consequences';
 import { docsUrl } from '../../../src/rules/runner/docs-url';
 import { judge } from '../../../src/rules/runner/run';
 import { DEFAULT_TARGET, parseDomain, parseMinor } from '../../../src/rules/runner/target';
-import { sample } from '../../sample';
+import { largeTest } from '../../sample';
 import { allAfterChange } from '../all-rules';
 import { afterChange, validSet, ValidSet, severityOf } from '../harness';
 
@@ -699,21 +699,16 @@ describe('running the rules', () => {
   /** More than V8 takes as arguments of one call, which is about 125,000 here. */
   const TOO_MANY = 140_000;
 
-  test.each(
-    sample<[string, ReadonlyMap<string, number>]>(
-      [
-        ['one StatefulSet', new Map([['db-a', TOO_MANY]])],
-        [
-          'two StatefulSets',
-          new Map([
-            ['db-k', TOO_MANY / 2],
-            ['db-l', TOO_MANY / 2],
-          ]),
-        ],
-      ],
-      1,
-    ),
-  )(
+  largeTest.each<[string, ReadonlyMap<string, number>]>([
+    ['one StatefulSet', new Map([['db-a', TOO_MANY]])],
+    [
+      'two StatefulSets',
+      new Map([
+        ['db-k', TOO_MANY / 2],
+        ['db-l', TOO_MANY / 2],
+      ]),
+    ],
+  ])(
     'returns all of 140,000 findings, more than a function call can take as arguments, when they come from %s',
     (_, counts) => {
       const objects = [...'abcdefghijkl'].flatMap((letter) => family(`db-${letter}`));
