@@ -48,8 +48,8 @@ export interface PodMonitorOptions extends MetricsOptions {
    * Whether to add a `PrometheusRule` with alerts for the server.
    *
    * The alerts fire when a backup or trial restore fails or is overdue, a volume is nearly full, a member is missing,
-   * a replica lags, or Redis cannot write. Prometheus must also scrape kube-state-metrics and the kubelets. See
-   * docs/guides/alerts.md.
+   * a replica lags, or Redis cannot write or is close to `maxmemory`. Prometheus must also scrape kube-state-metrics
+   * and the kubelets. See docs/guides/alerts.md.
    *
    * @default false
    */

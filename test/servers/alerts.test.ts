@@ -104,11 +104,32 @@ describe('the Prometheus alerts of a server', () => {
     ]);
   });
 
+  test.each<[object, boolean]>([
+    [{ maxmemory: '128mb' }, true],
+    [{ 'MAXMEMORY': '128mb', 'maxmemory-policy': 'volatile-lru' }, true],
+    [{ 'maxmemory': '${SIZE}', 'maxmemory-policy': '${POLICY}' }, true],
+    [{ 'maxmemory': '128mb', 'maxmemory-policy': 'allkeys-lfu' }, false],
+    [{}, false],
+  ])('for a Redis with the settings %j, it is %s that it has an alert for full memory', (settings, hasAlert) => {
+    expect('ServerMemoryNearlyFull' in alertsOf(ruleOf({ version: '8.8.0', settings }, Redis))).toBe(hasAlert);
+  });
+
+  test('a RedisCache that holds a queue has the alert for full memory', () => {
+    const scope = chart();
+    const { credentials, metrics } = COMMON;
+    const settings = { 'maxmemory-policy': 'noeviction' };
+    new RedisCache(scope, 'db', { version: '8.8.0', memory: Size.mebibytes(256), credentials, metrics, settings });
+    expect(alertsOf(rendered(scope)['PrometheusRule/db']).ServerMemoryNearlyFull).toMatchObject({
+      for: '5m',
+      labels: { severity: 'warning' },
+    });
+  });
+
   test('each alert links to its own section of the guide', () => {
     const page = readFileSync(join(__dirname, '../../docs/guides/alerts.md'), 'utf8');
     const backup = { ...BACKUP, verify: Cron.weekly() };
-    const alerts = Object.values(alertsOf(ruleOf({ version: '8.8.0', backup }, Redis)));
-    expect(alerts).toHaveLength(9);
+    const alerts = Object.values(alertsOf(ruleOf({ version: '8.8.0', backup, settings: { maxmemory: '1gb' } }, Redis)));
+    expect(alerts).toHaveLength(10);
     for (const { alert, annotations } of alerts) {
       expect(page).toContain(`\n## ${alert}\n`);
       expect(annotations.runbook_url.split('/docs/')[1]).toBe(`guides/alerts.md#${alert.toLowerCase()}`);

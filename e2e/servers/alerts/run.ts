@@ -7,6 +7,7 @@ import { AlertCase, CASES, postgres } from './cases';
 import { startBackupByHand } from './manual-backup';
 import { runPromtool } from './promtool';
 import { POSTGRES_EXPORTER, realPostgres, realRedis } from './real-lag';
+import { FULL_SERVERS, realFullMemory } from './real-memory';
 import { FAILING_FILES, realFailedWrites } from './real-writes';
 import { runTool } from '../../harness/build/cached-folder';
 import { helmBinary } from '../../harness/build/renderers';
@@ -61,6 +62,14 @@ for (const file of Object.keys(FAILING_FILES)) {
       return runPromtool(run.folder.file('case'), ruleOf(measured.declare), measured);
     },
   );
+}
+
+for (const [description, server] of Object.entries(FULL_SERVERS)) {
+  const outcome = server.refuses ? 'an alert before it refuses writes' : 'no alert';
+  slowTest(`when its memory fills up, a real ${description} raises ${outcome}`, async (run) => {
+    const measured = await realFullMemory(run, server);
+    return runPromtool(run.folder.file('case'), ruleOf(measured.declare), measured);
+  });
 }
 
 slowTest('Helm accepts the templates in the annotations', ({ folder }) => renderWithHelm(folder.file('chart')));

@@ -1,3 +1,4 @@
+import { findSetting } from './find-setting';
 import { overdueMinutes } from './longest-pause';
 import { REPLICA_LAG } from './replica-lag';
 import { FETCH_CONTAINER } from '../../model/identity/backups';
@@ -61,6 +62,7 @@ export function alertRules(server: WatchedServer): object[] {
     ...server.cronJobs.flatMap((cronJob) => [jobFailed(server, cronJob), jobOverdue(server, cronJob)]),
     ...(server.readsBucket ? [restored(server), rollbackFailed(server)] : []),
     ...volumeNearlyFull(server),
+    ...memoryNearlyFull(server),
     memberMissing(server),
     ...writesFailing(server),
     ...replicaLagging(server),
@@ -201,6 +203,39 @@ function volumeNearlyFull(server: WatchedServer): Alert[] {
       severity: 'warning',
       summary: `A volume of ${titleOf(server)} is nearly full.`,
       description: `The PVC ${valueOf('persistentvolumeclaim')} is more than ${FULL_PERCENT} % full.`,
+    },
+  ];
+}
+
+/**
+ * At `maxmemory`, Redis refuses writes but stays ready, unless it can evict keys. The query reads the policy from the
+ * running server, because the declared one may be a placeholder.
+ */
+function memoryNearlyFull(server: WatchedServer): Alert[] {
+  const limit = findSetting(server.settings, /^maxmemory$/i);
+  const evictsAnyKey = /^allkeys-/i.test(findSetting(server.settings, /^maxmemory-policy$/i)?.value ?? '');
+  if (server.className !== 'Redis' || limit === undefined || evictsAnyKey) return [];
+
+  const members = ofMembers(server);
+  const ofPod = (series: string) => `max by (namespace, pod) (${series})`;
+  const keys = (metric: string) => `sum by (namespace, pod) (${metric}{${members}})`;
+  const hasPolicy = (policy: string) => ofPod(`redis_instance_info{${members},maxmemory_policy=~"${policy}"}`);
+  const usedPercent = `100 * ${ofPod(`redis_memory_used_bytes{${members}}`)} / ${ofPod(`redis_memory_max_bytes{${members}} > 0`)}`;
+  // A volatile policy evicts only keys that expire. Redis does not report their size, so their number stands in for it.
+  const shareWithoutExpiry = `1 - ${keys('redis_db_keys_expiring')} / ${keys('redis_db_keys')}`;
+  return [
+    {
+      name: 'ServerMemoryNearlyFull',
+      expr: [
+        'max by (namespace) (',
+        `  ${usedPercent}`,
+        `  * (${hasPolicy('noeviction')} or ${hasPolicy('volatile-.+')} * (${shareWithoutExpiry}))`,
+        `) > ${FULL_PERCENT}`,
+      ].join('\n'),
+      for: '5m',
+      severity: 'warning',
+      summary: `The memory of ${titleOf(server)} is nearly full.`,
+      description: `Data that the server cannot evict takes more than ${FULL_PERCENT} % of maxmemory. At 100 %, the server refuses writes.`,
     },
   ];
 }
