@@ -86,7 +86,7 @@ export class ShopChart extends Chart {
 export class ShopDevChart extends Chart {
   public constructor(scope: Construct, id: string) {
     super(scope, id, { namespace: 'shop-dev' });
-    new Shop(this, 'shop', { secretStoreKey: 'shop/dev', storage: Size.gibibytes(2), cacheMemory: Size.mebibytes(64) });
+    new Shop(this, 'shop', { secretStoreKey: 'shop/dev', storage: Size.gibibytes(5), cacheMemory: Size.mebibytes(64) });
   }
 }
 

@@ -240,6 +240,9 @@ export const SETTING_INVALID = 'server-setting-invalid';
 export const SETTING_OVERRIDES = 'server-setting-overrides';
 export const BACKUP_UNTESTED = 'server-backup-untested';
 export const BACKUP_MEMORY = 'server-backup-memory';
+export const MEMORY_LIMIT = 'server-memory-limit';
+export const WAL_SIZE = 'server-wal-size';
+export const BINARY_LOGS_KEPT = 'server-binary-logs-kept';
 export const STARTS_EMPTY = 'server-starts-empty';
 export const BUCKET_IDENTITY_SHARED = 'server-bucket-identity-shared';
 export const CONFIG_MAP_SIZE = 'server-config-map-size';
@@ -295,6 +298,9 @@ export const OF_DECLARATIONS: readonly string[] = [
   CONFIG_MAP_SIZE,
   BACKUP_UNTESTED,
   BACKUP_MEMORY,
+  MEMORY_LIMIT,
+  WAL_SIZE,
+  BINARY_LOGS_KEPT,
   STARTS_EMPTY,
   BUCKET_IDENTITY_SHARED,
   CORRECTIONS_MISSING,

@@ -7,6 +7,7 @@ import type { ServerDefinition } from './private/definition';
 import { dataMountOf } from './private/facts';
 import { SHARED_SCRIPTS, addMySqlServer, refusedSettings, spellings } from './private/mysql-parts';
 import { ServerSet } from './private/server-set';
+import { binaryLogWarnings } from './private/validation/binary-logs';
 import { timeZoneWarnings } from './private/validation/time-zone-warnings';
 import { warning } from './private/validation/warning';
 import { SqlServerProps } from './sql-server-props';
@@ -86,7 +87,7 @@ export class MariaDb extends StatefulServer {
     const corrections = props.corrections === Corrections.V1 ? Corrections.V2 : (props.corrections ?? Corrections.V2);
     this._set = new ServerSet(this, { ...props, corrections, replicas: 1 }, DEFINITION);
     this._set.report(...replicaProblems(props), ...ubiWarnings(props, this._set.image));
-    this._set.report(...timeZoneWarnings('mariadb', this._set.props));
+    this._set.report(...timeZoneWarnings('mariadb', this._set.props), ...binaryLogWarnings(this._set));
     this.databases = addMySqlServer(this._set, props, { longestUser: 80 });
   }
 

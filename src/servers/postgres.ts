@@ -12,7 +12,10 @@ import { type Application, type Login, addApplication } from './private/database
 import type { Access, RefusedSetting, ServerDefinition, Variables } from './private/definition';
 import { dataMountOf } from './private/facts';
 import { ServerSet } from './private/server-set';
+import { postgresValues } from './private/validation/on-demand';
+import { type SettingSyntax, sqlMemoryWarnings } from './private/validation/sql-memory';
 import { timeZoneWarnings } from './private/validation/time-zone-warnings';
+import { walSizeWarnings } from './private/validation/wal-size';
 import { SqlServerProps } from './sql-server-props';
 import { StatefulServer } from './stateful-server';
 import { SOCKETS, postgres } from '../software/postgres';
@@ -32,6 +35,11 @@ const USUAL_STANDBYS = 10;
 const NAME_LIMITS = {
   name: { longest: 63, reserved: /^(postgres|template[01])$/ },
   user: { longest: 63, reserved: /^(postgres|replication|postgres_exporter|public|none|pg_.*)$/ },
+};
+
+const SYNTAX: SettingSyntax = {
+  spellings: (name) => new RegExp(`^${name}$`, 'i'),
+  cacheMebibytes: (value) => postgresValues().mebibytesOf(value, '8kB'),
 };
 
 const REFUSED_SETTINGS: RefusedSetting[] = [
@@ -88,6 +96,7 @@ export class Postgres extends StatefulServer {
     const volume = dataMountOf(postgres, `${parseInt(props.version, 10)}`);
     const set = (this._set = new ServerSet(this, props, definition(volume)));
     set.report(...replicationProblems(set), ...timeZoneWarnings('postgres', set.props));
+    set.report(...walSizeWarnings(set), ...sqlMemoryWarnings(set, SYNTAX));
     const application = addApplication(set, props, NAME_LIMITS, true);
     // A folder below the volume, which Postgres can own and rename.
     const data = `${volume}/pgdata`;

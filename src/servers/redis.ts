@@ -19,7 +19,7 @@ import {
   settingArguments,
 } from './private/redis-parts';
 import { ServerSet } from './private/server-set';
-import { snapshotMemoryWarnings } from './private/validation/snapshot-memory';
+import { redisMemoryWarnings } from './private/validation/redis-memory';
 import { RedisCache, RedisCacheProps } from './redis-cache';
 import { RedisEngine } from './redis-engine';
 import { DataServerProps, ServerServiceProps } from './server-props';
@@ -164,7 +164,7 @@ export class Redis extends StatefulServer {
     }
 
     this.checkNeededReplicas();
-    set.report(...snapshotMemoryWarnings(set.props));
+    set.report(...redisMemoryWarnings(set.props));
     const run = set.emptyDir('run', RUN);
     this.addServer(run);
     if (sentinel) this.addSentinel(sentinel, run);

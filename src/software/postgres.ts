@@ -27,6 +27,9 @@ const IMAGE = 'postgres';
 const PORTS = { postgresql: 5432 };
 export const SOCKETS = '/var/run/postgresql';
 
+/** The default of `max_wal_size`, and the least with which the server starts, which is two segments of the log. */
+export const MAX_WAL_SIZE = { defaultMebibytes: 1024, leastMebibytes: 32 };
+
 export const postgres: SoftwareWithClass<keyof typeof PORTS> = {
   id: 'postgres',
   title: 'Postgres',
@@ -184,6 +187,14 @@ export const postgres: SoftwareWithClass<keyof typeof PORTS> = {
     container: 'postgres',
     repository: IMAGE,
     copies: true,
+    memoryUse: {
+      cacheSetting: 'shared_buffers',
+      defaultCache: 128,
+      besidesCache: 32,
+      defaultConnections: 100,
+      perConnection: 3.5,
+      source: 'run of postgres 17: docs/measured/load.md',
+    },
     // A bare tag can move to another release of Debian, whose C library sorts text differently.
     versions: {
       lines: ['15', '16', '17', '18'],

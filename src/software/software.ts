@@ -1,4 +1,5 @@
 import type { Condition, SettingNames, Sourced, Tagged } from './fact';
+import type { MemoryUse } from './memory-use';
 import type { Startup } from './startup';
 import type { Upgrades } from './upgrades/upgrades';
 
@@ -195,6 +196,8 @@ export interface ServerClass {
   };
   /** Set if the class can copy the data of a running server. */
   readonly copies?: boolean;
+  /** For a SQL server: what it needs under load, which the synth compares with its memory limit. */
+  readonly memoryUse?: MemoryUse;
   /** Set if the `credentials` prop of the class is optional. */
   readonly credentialsOptional?: boolean;
   /** For a class that runs several servers: the variable, as `NAME=value`, that selects this one. */

@@ -24,7 +24,8 @@ const DATA = { ...STORED, credentials: Credentials.fromSecretName('password') };
 const CLASSES = {
   Redis: [Redis, { ...DATA, version: '8.8.0' }],
   Valkey: [Redis, { ...DATA, version: '9.1.0', engine: RedisEngine.VALKEY }],
-  Postgres: [Postgres, { ...DATA, version: '17.10-trixie' }],
+  // On a smaller volume, the default size of the write-ahead log gets a warning.
+  Postgres: [Postgres, { ...DATA, version: '17.10-trixie', storage: Size.gibibytes(8) }],
   MySql: [MySql, { ...DATA, version: '8.4.10' }],
   MariaDb: [MariaDb, { ...DATA, version: '11.8.8' }],
   Etcd: [Etcd, { ...DATA, version: '3.6.16' }],

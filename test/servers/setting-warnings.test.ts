@@ -211,7 +211,8 @@ describe('the memory of Redis during a backup', () => {
   test('a maxmemory above half of the limit gets a warning with both ways out', () => {
     expect(aboutMemory('Redis', { settings: { maxmemory: '230mb' } })).toEqual([
       'server-backup-memory: settings["maxmemory"]: 230mb is more than half of the memory limit of 256Mi, and a backup can double the memory use while clients write, ' +
-        "so the server may be killed (OOMKilled) during a backup; raise the limit to 460Mi; or write maxmemory: '128mb' in settings, if the data fits into that",
+        "so the server may be killed (OOMKilled) during a backup; raise the limit to 460Mi; or write maxmemory: '128mb' and 'maxmemory-clients': '25%' in settings, " +
+        'if the data fits into that (a full server refuses writes, because its maxmemory-policy is noeviction)',
     ]);
   });
 
@@ -229,7 +230,7 @@ describe('the memory of Redis during a backup', () => {
     ['exactly half of the limit', 'Redis', { settings: { maxmemory: '128mb' } }],
     ['a decimal unit below half of the limit', 'Redis', { settings: { MAXMEMORY: '134M' } }],
     ['a placeholder', 'Redis', { settings: { maxmemory: '${MEMORY}' } }],
-    ['no backup', 'Redis', { backup: undefined }],
+    ['no backup', 'Redis', { backup: undefined, settings: { maxmemory: '230mb' } }],
     ['no limit', 'Redis', { resources: { memory: { request: Size.mebibytes(256) } } }],
     ['a backup that does not fork the server', 'Postgres', {}],
   ])('a server with %s gets no warning', (_, name, props) => {

@@ -1612,7 +1612,7 @@ spec:
           - ReadWriteOnce
         resources:
           requests:
-            storage: 2Gi
+            storage: 5Gi
         volumeMode: Filesystem
 ---
 apiVersion: policy/v1

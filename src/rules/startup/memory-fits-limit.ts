@@ -5,6 +5,7 @@ import { type ServerConfig, serverConfigs } from '../../model/objects/server-con
 import type { ContainerView, SetView } from '../../model/objects/set-view';
 import { map, shown } from '../../model/values/json';
 import { parseQuantity } from '../../model/values/quantity';
+import { FULL_SHARE } from '../../software/memory-use';
 import type { MemorySetting } from '../../software/startup';
 import { explained } from '../../text/message';
 import { CONTAINER, SETTINGS } from '../constraints/rows';
@@ -17,8 +18,6 @@ interface Share extends Pick<ContainerInput, 'object' | 'path'> {
 }
 
 const MEBIBYTE = 2 ** 20;
-/** The fraction of the limit that counts as full. A process needs more than its heap, so -Xmx1000m does not fit 1Gi. */
-const FULL = 0.95;
 /** Matches variables that hold options for JVMs other than the server's, such as command-line tools. */
 const OF_TOOLS = /CLI(ENT)?_|TOOLS_|MAVEN|GRADLE|AGENT|EXECUTOR|WORKER|TASK|DRIVER|CHILD/;
 
@@ -37,7 +36,7 @@ export const memoryFitsLimit: Rule = {
       if (limit === undefined || limit < MEBIBYTE) continue;
       const shares = sharesOf(set, holder, limit);
       const total = shares.reduce((sum, { bytes }) => sum + bytes, 0);
-      if (total < limit * FULL) continue;
+      if (total < limit * FULL_SHARE) continue;
       const labels = shares.map(({ label }) => label).join(' plus ');
       report({
         object: shares[0].object,

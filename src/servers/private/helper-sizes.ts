@@ -130,11 +130,12 @@ function exactStorage({ request, limit }: kplus.EphemeralStorageResources): kplu
   return { request: exact(request ?? limit), limit: exact(limit) };
 }
 
-function volumeMebibytes({ props: { growTo, storage } }: SizedServer): number {
+/** The size of a member's volume, after any growth. */
+export function volumeMebibytes({ props: { growTo, storage } }: SizedServer): number {
   return mebibytesOf(growTo) || mebibytesOf(storage);
 }
 
 /** Rounds up. The result is 0 for a missing size, and for an invalid one, which is reported elsewhere. */
-function mebibytesOf(size: Size | undefined): number {
+export function mebibytesOf(size: Size | undefined): number {
   return Math.ceil(resolvedValue(size)?.toMebibytes?.(ROUNDED) ?? 0);
 }

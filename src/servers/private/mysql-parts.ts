@@ -9,7 +9,9 @@ import { type Application, type Login, addApplication } from './databases/applic
 import type { Access, RefusedSetting, Variables } from './definition';
 import { dataMountOf } from './facts';
 import type { ServerSet } from './server-set';
+import { type SettingSyntax, sqlMemoryWarnings } from './validation/sql-memory';
 import { mysql } from '../../software/mysql';
+import { bytesIn, quantityOf } from '../../software/settings/quantity';
 import { Corrections } from '../../workload/corrections';
 import type { SqlServerProps } from '../sql-server-props';
 
@@ -45,6 +47,15 @@ export interface MySqlFlavor {
 export function spellings(...names: string[]): RegExp {
   return new RegExp(`^((loose|skip|disable|enable)-)*(${names.join('|')})$`.replace(/-/g, '[-_]'));
 }
+
+const SYNTAX: SettingSyntax = {
+  spellings: (name) => spellings(name.replaceAll('_', '-')),
+  cacheMebibytes: (value) => {
+    if (/^\d+$/.test(value)) return Number(value) / 2 ** 20;
+    const size = quantityOf(value);
+    return size && bytesIn(size) / 2 ** 20;
+  },
+};
 
 /** The parts of the list of rejected settings that differ between MySQL and MariaDB. */
 export interface OwnRefusals {
@@ -84,6 +95,7 @@ export function addMySqlServer(set: ServerSet, props: SqlServerProps, flavor: My
     name: { longest: 64, reserved: /^(mysql|sys|information_schema|performance_schema)$/ },
     user: { longest: flavor.longestUser, reserved: /^(root|cdk8s_.*)$/ },
   };
+  set.report(...sqlMemoryWarnings(set, SYNTAX));
   const application = addApplication(set, props, limits);
   const socket = set.emptyDir('run', '/var/run/mysqld');
   addServer(set, application, socket, flavor);

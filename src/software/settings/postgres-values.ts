@@ -56,8 +56,19 @@ function numberRefusal(setting: KnownSetting, value: string): InvalidValue | und
   return { expected: max > 1e300 ? `at least ${shown(min)}` : `a value from ${shown(min)} to ${shown(max)}` };
 }
 
+/**
+ * Reads a size such as `1GB`. The result is undefined if the server does not accept the value.
+ *
+ * @param unit the unit of a number that has none, such as `8kB`
+ */
+export function mebibytesOf(value: string, unit: string): number | undefined {
+  const { number, rest = '' } = leadingNumber({ kind: 'integer' }, value) ?? {};
+  const bytesPerUnit = rest.trim() === '' ? unitsOf({ unit }).base : SIZES.get(rest.trim());
+  return number === undefined || bytesPerUnit === undefined ? undefined : (number * bytesPerUnit) / 2 ** 20;
+}
+
 /** The units that a setting accepts, and `base`, its default unit in bytes or microseconds. */
-function unitsOf({ unit }: KnownSetting): { readonly units: Units; readonly base: number } {
+function unitsOf({ unit }: Pick<KnownSetting, 'unit'>): { readonly units: Units; readonly base: number } {
   const [, factor, name] = /^(\d*)(\w+)$/.exec(unit ?? '') ?? [];
   const units = [SIZES, TIMES].find((each) => each.has(name));
   return units ? { units, base: Number(factor || 1) * units.get(name)! } : { units: new Map(), base: 1 };
@@ -67,7 +78,7 @@ function unitsOf({ unit }: KnownSetting): { readonly units: Units; readonly base
  * An integer may be octal or hexadecimal. If a fraction or an exponent follows its digits, Postgres reads it again as a
  * real number.
  */
-function leadingNumber({ kind }: KnownSetting, value: string): { number: number; rest: string } | undefined {
+function leadingNumber({ kind }: Pick<KnownSetting, 'kind'>, value: string): { number: number; rest: string } | undefined {
   if (kind === 'integer' || HEXADECIMAL.test(value)) {
     const [whole = '', sign, digits] = WHOLE_NUMBER.exec(value) ?? [];
     const rest = value.slice(whole.length);

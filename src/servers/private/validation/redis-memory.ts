@@ -1,0 +1,57 @@
+import { SizeRoundingBehavior } from 'cdk8s';
+import { redisValues } from './on-demand';
+import { warning } from './warning';
+import { BACKUP_MEMORY, MEMORY_LIMIT } from '../../../rules/rule';
+import type { DeclarationProblem } from '../../../workload/validation/problem';
+import { mebibytes } from '../containers';
+import type { AnyServerProps } from '../definition';
+import { findSetting } from '../find-setting';
+
+const MEBIBYTE = 2 ** 20;
+
+/**
+ * Warns if Redis can outgrow its memory limit. Without `maxmemory`, the data alone can. A backup needs up to twice the
+ * size of the data, because Redis forks for the snapshot, and every page that clients change meanwhile exists twice.
+ */
+export function* redisMemoryWarnings({
+  backup,
+  resources,
+  settings = {},
+}: AnyServerProps): Iterable<DeclarationProblem> {
+  if (!resources?.memory?.limit) return;
+  const limit = resources.memory.limit.toKibibytes({ rounding: SizeRoundingBehavior.FLOOR }) * 1024;
+  const { name = 'maxmemory', value = '0' } = findSetting(settings, /^maxmemory$/i) ?? {};
+  // A value that cannot be read is a placeholder, or gets a warning of its own. Every comparison with it is false.
+  const bytes = Number(redisValues().bytesOf(value));
+  const field = `settings[${JSON.stringify(name)}]`;
+  const written = `the memory limit of ${mebibytes(resources.memory.limit)}Mi`;
+  const lower = adviceOnMaxmemory(settings, limit);
+
+  if (bytes === 0) {
+    // A server with backups keeps the id that its users may have acknowledged.
+    yield warning(backup ? BACKUP_MEMORY : MEMORY_LIMIT, {
+      field,
+      message: `without maxmemory, the data can grow to ${written}, and the server is then killed (OOMKilled) again and again`,
+      fix: lower,
+    });
+  } else if (backup && bytes > limit / 2) {
+    yield warning(BACKUP_MEMORY, {
+      field,
+      message: `${value} is more than half of ${written}, and a backup can double the memory use while clients write, so the server may be killed (OOMKilled) during a backup`,
+      fix: `raise the limit to ${Math.ceil((2 * bytes) / MEBIBYTE)}Mi; or ${lower}`,
+    });
+  }
+}
+
+/** Names the settings that keep the server within `limit` bytes, and what the server does when it is full. */
+function adviceOnMaxmemory(settings: Readonly<Record<string, string>>, limit: number): string {
+  const forKeys = `maxmemory: '${Math.floor(limit / 2 / MEBIBYTE)}mb'`;
+  // maxmemory does not limit the replies that clients have not read yet.
+  const forClients = findSetting(settings, /^maxmemory-clients$/i) ? '' : " and 'maxmemory-clients': '25%'";
+  const policy = findSetting(settings, /^maxmemory-policy$/i)?.value.toLowerCase() ?? 'noeviction';
+  const whenFull =
+    policy === 'noeviction'
+      ? 'a full server refuses writes, because its maxmemory-policy is noeviction'
+      : 'a full server evicts keys as its maxmemory-policy allows';
+  return `write ${forKeys}${forClients} in settings, if the data fits into that (${whenFull})`;
+}

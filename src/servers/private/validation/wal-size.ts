@@ -1,0 +1,33 @@
+import { postgresValues } from './on-demand';
+import { warning } from './warning';
+import { WAL_SIZE } from '../../../rules/rule';
+import { MAX_WAL_SIZE } from '../../../software/postgres';
+import type { DeclarationProblem } from '../../../workload/validation/problem';
+import { findSetting } from '../find-setting';
+import { volumeMebibytes } from '../helper-sizes';
+import type { ServerSet } from '../server-set';
+
+/** The share of the volume above which `max_wal_size` gets a warning. See docs/measured/load.md. */
+const LARGEST_SHARE = 1 / 4;
+/** The advice stays below that share, because Postgres exceeds `max_wal_size` under heavy writes. */
+const ADVISED_SHARE = 1 / 8;
+
+/** Warns if the write-ahead log can take so much of the volume that an import fills it. */
+export function* walSizeWarnings(set: ServerSet): Iterable<DeclarationProblem> {
+  const volume = volumeMebibytes(set);
+  const written = findSetting(set.settings, /^max_wal_size$/i);
+  // A value that cannot be read is a placeholder, or gets a warning of its own.
+  const size = written ? postgresValues().mebibytesOf(written.value, 'MB') : MAX_WAL_SIZE.defaultMebibytes;
+  if (volume === 0 || size === undefined) return;
+  if (size <= Math.max(volume * LARGEST_SHARE, MAX_WAL_SIZE.leastMebibytes)) return;
+
+  const advised = Math.max(Math.floor(volume * ADVISED_SHARE), MAX_WAL_SIZE.leastMebibytes);
+  const subject = written ? written.value : `the default of ${MAX_WAL_SIZE.defaultMebibytes}MB`;
+  yield warning(WAL_SIZE, {
+    field: `settings[${JSON.stringify(written?.name ?? 'max_wal_size')}]`,
+    message:
+      `${subject} lets the write-ahead log take more than a quarter of the volume of ${volume}Mi, ` +
+      'so a large import can fill the volume, after which the server does not start until the volume has grown',
+    fix: `write max_wal_size: '${advised}MB' in settings, which restarts the pods`,
+  });
+}

@@ -1,0 +1,17 @@
+import type { Sourced } from './fact';
+
+/** The share of a memory limit that counts as full. A process needs more than its heap, so -Xmx1000m does not fit 1Gi. */
+export const FULL_SHARE = 0.95;
+
+/** The memory that a SQL server has used under load, in MiB. Large sorts and joins need more. */
+export interface MemoryUse extends Sourced {
+  /** The setting that sizes the cache of data pages. */
+  readonly cacheSetting: string;
+  readonly defaultCache: number;
+  /** What the server uses besides a full cache, without clients. */
+  readonly besidesCache: number;
+  /** The default of `max_connections`. */
+  readonly defaultConnections: number;
+  /** What a connection uses after it has read from a few hundred tables. */
+  readonly perConnection: number;
+}
