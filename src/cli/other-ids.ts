@@ -13,6 +13,7 @@ const DATA_HAZARDS = [
   'diff-setting-removed',
   'diff-program-missing',
   'diff-destructive-setting',
+  'diff-memory-lowered',
   'diff-replicas-down',
   'diff-replicas-up',
   'diff-quorum-restart',

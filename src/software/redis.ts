@@ -193,6 +193,15 @@ function upgrades(): Upgrades {
         source: 'run of redis-server 8.8.0',
       },
     ],
+    loadedData: {
+      ...redisOption('maxmemory'),
+      exceptions: [{ matches: NO_SNAPSHOTS, unless: SAVES }],
+      outcome:
+        'the server evicts nothing while it loads its files, so if they hold that much data, it is killed (OOMKilled) at every start; ' +
+        'first lower only maxmemory, then have the server rewrite its files (BGREWRITEAOF, or BGSAVE without an append-only file), and then lower the limit',
+      page: { matches: OUR_CLASS, section: 'software/redis.md#lower-the-memory-limit' },
+      source: 'run of redis-server 8.8.0: docs/measured/load.md',
+    },
     disposable: [
       { matches: NO_SNAPSHOTS, unless: SAVES },
       { matches: /maxmemory-policy\W+allkeys|--sentinel|redis-sentinel/ },

@@ -353,6 +353,41 @@ describe('settings that can destroy data', () => {
   ]);
 });
 
+describe('a lower memory limit for a server that loads all its data at each start', () => {
+  const limited = (memory?: string): Short => ({ container: { resources: { limits: { memory } } } });
+  const holding = (size: string, memory?: string): Short => ({
+    image: 'redis:8.8.0',
+    args: ['--appendonly', 'yes', '--maxmemory', size],
+    ...limited(memory),
+  });
+  const OLD = holding('192mb', '384Mi');
+  table('diff-memory-lowered', [
+    ['a limit below the old maxmemory, which is lowered too', true, OLD, holding('64mb', '128Mi')],
+    ['a limit that equals the old maxmemory', true, OLD, holding('96mb', '192Mi')],
+    ['a first limit below the old maxmemory', true, holding('192mb'), holding('64mb', '128Mi')],
+    ['such a limit for Valkey', true, { ...OLD, image: 'valkey/valkey:9.1.0' }, limited('128Mi')],
+    [
+      'a limit below the maxmemory of a configuration file',
+      true,
+      { ...OLD, args: ['/etc/server/server.conf'], file: 'maxmemory 192mb' },
+      { ...limited('128Mi'), file: 'maxmemory 64mb' },
+    ],
+    ['a lower limit with room for the old maxmemory', false, OLD, holding('128mb', '256Mi')],
+    ['a lower maxmemory alone', false, OLD, holding('64mb', '384Mi')],
+    ['a limit that follows a maxmemory which was lowered earlier', false, holding('64mb', '384Mi'), limited('128Mi')],
+    ['a lower maxmemory under a limit that was already too low', false, holding('1gb', '128Mi'), holding('64mb', '128Mi')],
+    ['removing the limit', false, OLD, limited()],
+    ['a lower limit with a maxmemory of 0', false, holding('0', '384Mi'), limited('128Mi')],
+    ['a lower limit with a placeholder for maxmemory', false, holding('${SIZE}', '384Mi'), limited('128Mi')],
+    [
+      'a lower limit for a server that saves nothing',
+      false,
+      { ...OLD, args: ['--save', '', '--maxmemory', '192mb'] },
+      limited('128Mi'),
+    ],
+  ]);
+});
+
 describe('a setting that both diff and a rule of check know', () => {
   const MYSQL: Short = { image: 'mysql:8.4', at: '/var/lib/mysql' };
   const ETCD: Short = { image: 'quay.io/coreos/etcd:v3.6.1', replicas: 3 };

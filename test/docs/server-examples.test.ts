@@ -63,6 +63,19 @@ test.each([
   },
 );
 
+test('the Job that rewrites the log of Redis gets the address and the password of the server, without a warning', () => {
+  const job = exampleOf('software/redis', '### Lower the memory limit').replace(/^(import|declare) .*$/gm, '');
+  const { ofKind, warnings } = synthesized(
+    `const redis = new Redis(chart, 'redis', {
+      version: '8.8.2', corrections: Corrections.V2, replicas: 1, storage: Size.gibibytes(10), credentials: Credentials.fromSecretName('password'),
+    });
+    ${job}`,
+  );
+  const [{ env }] = ofKind('Job')[0].spec.template.spec.containers;
+  expect(env.map(({ name }: { name: string }) => name)).toEqual(expect.arrayContaining(['REDIS_HOST', 'REDIS_PASSWORD']));
+  expect(warnings).toEqual([[]]);
+});
+
 test('the guide to a major upgrade declares two servers without a warning', () => {
   expect(synthesized(exampleOf('guides/major-version', '### Postgres')).warnings).toEqual([[], []]);
 });

@@ -2,6 +2,7 @@ import type { ComparedContainer } from './compared-container';
 import { hasOtherConfiguration, scalar, sharedConfiguration } from './configuration';
 import { compareDestructiveSettings, compareRemovedSettings } from './dangerous-settings';
 import { runsKnownServer } from './deployments';
+import { compareMemory } from './memory';
 import { compareCalledPrograms } from './missing-programs';
 import { DataOutcome } from './outcome';
 import { compareOwners } from './owner';
@@ -77,6 +78,7 @@ function compareServer(
   compareVolumes(old, next, outcome);
   compareStored(old, next, outcome, appliedBy);
   compareDestructiveSettings(old, next, outcome);
+  compareMemory(old, next, outcome);
 }
 
 /** Checks that a container still finds its data, and may write it. This needs no facts about its image. */

@@ -29,6 +29,7 @@ const OF_RULES: ReadonlyMap<string, string> = new Map(
     'diff-init-scripts': 'the init scripts change, but they only run on an empty volume',
     'diff-job-exists': 'the API server rejects the changed Job until the old one has been deleted',
     'diff-kind-changed': 'the StatefulSet is replaced by another kind of workload',
+    'diff-memory-lowered': 'the new memory limit may be too low for the data that the server loads at its start',
     'diff-namespace': 'the StatefulSet moves to another namespace',
     'diff-unknown-field': 'the API server does not know this field, so kubectl refuses it and other tools may drop it',
     'diff-new-error': 'check finds a new error, or a new reason why a pod cannot start',

@@ -126,6 +126,20 @@ export interface StandingHarm {
   readonly onlyFileWith?: SettingNames;
 }
 
+/**
+ * The setting that limits how much data a server holds, for a server that loads all its data into memory at each start.
+ * Its value is a size in the format of Redis.
+ */
+export interface LoadedData extends Sourced, SettingPatterns {
+  /** The setting's name in messages. It is part of the ids of accepted hazards, so it must not change. */
+  readonly what: string;
+  /** Configurations in which the server stores nothing that it could load. */
+  readonly exceptions: readonly Configured[];
+  /** What happens with a memory limit that is too low for the data, and what to do instead. */
+  readonly outcome: string;
+  readonly page?: ManualSection;
+}
+
 /** A pod that joins or leaves the server's cluster. */
 export interface Joiner {
   readonly pod: string;
@@ -226,6 +240,7 @@ export interface Upgrades {
   readonly removed?: readonly RemovedSettings[];
   readonly missingPrograms?: readonly MissingPrograms[];
   readonly destructive?: readonly DestructiveSetting[];
+  readonly loadedData?: LoadedData;
   /** Configurations in which the data directory holds nothing worth keeping, as for a cache. */
   readonly disposable?: readonly Configured[];
   /** Configurations in which the data may also exist outside the pods of the StatefulSet. */
