@@ -123,9 +123,9 @@ export const mariadb: SoftwareWithClass = {
     memoryUse: {
       cacheSetting: 'innodb_buffer_pool_size',
       defaultCache: 128,
-      besidesCache: 240,
+      besidesCache: 270,
       defaultConnections: 151,
-      perConnection: 0.2,
+      perConnection: 0.25,
       source: 'run of mariadbd 11.8: docs/measured/load.md',
     },
     versions: { lines: ['11.4', '11.8'], example: '11.8.8', others: ['11.4.12'] },

@@ -8,10 +8,12 @@ export interface MemoryUse extends Sourced {
   /** The setting that sizes the cache of data pages. */
   readonly cacheSetting: string;
   readonly defaultCache: number;
-  /** What the server uses besides a full cache, without clients. */
+  /** What the server uses besides a full cache, without clients. It includes room for the kernel's own memory. */
   readonly besidesCache: number;
   /** The default of `max_connections`. */
   readonly defaultConnections: number;
   /** What a connection uses after it has read from a few hundred tables. */
   readonly perConnection: number;
+  /** Set if a lower `max_connections` has kept the server within a limit that is too low for the default. */
+  readonly fewerConnectionsHelp?: true;
 }

@@ -180,9 +180,9 @@ export const mysql: SoftwareWithClass<keyof typeof PORTS> = {
     memoryUse: {
       cacheSetting: 'innodb_buffer_pool_size',
       defaultCache: 128,
-      besidesCache: 455,
+      besidesCache: 520,
       defaultConnections: 151,
-      perConnection: 1,
+      perConnection: 0.75,
       source: 'run of mysqld 8.4.2: docs/measured/load.md',
     },
     versions: { lines: ['8.4'], example: '8.4.11' },

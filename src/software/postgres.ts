@@ -193,6 +193,7 @@ export const postgres: SoftwareWithClass<keyof typeof PORTS> = {
       besidesCache: 32,
       defaultConnections: 100,
       perConnection: 3.5,
+      fewerConnectionsHelp: true,
       source: 'run of postgres 17: docs/measured/load.md',
     },
     // A bare tag can move to another release of Debian, whose C library sorts text differently.

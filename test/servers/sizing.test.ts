@@ -55,6 +55,11 @@ describe('the memory limit of a SQL server', () => {
     expect(about('Postgres', 256, { max_connections: '27' })).toEqual([]);
   });
 
+  test('MySQL is not advised fewer connections, and they do not end its warning about 640Mi', () => {
+    expect(about('MySql', 704)).toEqual([expect.stringMatching(/raise the limit to 768Mi$/)]);
+    expect(about('MySql', 640, { max_connections: '32' })).toHaveLength(1);
+  });
+
   test('fewer connections are not advised if hardly any would fit', () => {
     expect(about('Postgres', 192)).toEqual([expect.stringMatching(/raise the limit to 512Mi$/)]);
   });

@@ -46,8 +46,8 @@ export function* sqlMemoryWarnings(set: ServerSet, syntax: SettingSyntax): Itera
 }
 
 /** Offers the number of connections that fits into the MiB that the cache leaves, if that is a useful number. */
-function fewerConnections({ besidesCache, perConnection }: MemoryUse, room: number): string {
+function fewerConnections({ besidesCache, perConnection, fewerConnectionsHelp }: MemoryUse, room: number): string {
   const fitting = Math.floor((room - besidesCache) / perConnection);
-  if (fitting < FEWEST_ADVISED_CONNECTIONS) return '';
+  if (!fewerConnectionsHelp || fitting < FEWEST_ADVISED_CONNECTIONS) return '';
   return `; or write max_connections: '${fitting}' in settings, if your clients need fewer connections than that`;
 }
