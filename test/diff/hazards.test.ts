@@ -375,7 +375,12 @@ describe('a lower memory limit for a server that loads all its data at each star
     ['a lower limit with room for the old maxmemory', false, OLD, holding('128mb', '256Mi')],
     ['a lower maxmemory alone', false, OLD, holding('64mb', '384Mi')],
     ['a limit that follows a maxmemory which was lowered earlier', false, holding('64mb', '384Mi'), limited('128Mi')],
-    ['a lower maxmemory under a limit that was already too low', false, holding('1gb', '128Mi'), holding('64mb', '128Mi')],
+    [
+      'a lower maxmemory under a limit that was already too low',
+      false,
+      holding('1gb', '128Mi'),
+      holding('64mb', '128Mi'),
+    ],
     ['removing the limit', false, OLD, limited()],
     ['a lower limit with a maxmemory of 0', false, holding('0', '384Mi'), limited('128Mi')],
     ['a lower limit with a placeholder for maxmemory', false, holding('${SIZE}', '384Mi'), limited('128Mi')],

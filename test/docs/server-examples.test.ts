@@ -72,7 +72,9 @@ test('the Job that rewrites the log of Redis gets the address and the password o
     ${job}`,
   );
   const [{ env }] = ofKind('Job')[0].spec.template.spec.containers;
-  expect(env.map(({ name }: { name: string }) => name)).toEqual(expect.arrayContaining(['REDIS_HOST', 'REDIS_PASSWORD']));
+  expect(env.map(({ name }: { name: string }) => name)).toEqual(
+    expect.arrayContaining(['REDIS_HOST', 'REDIS_PASSWORD']),
+  );
   expect(warnings).toEqual([[]]);
 });
 

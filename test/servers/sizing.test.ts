@@ -125,7 +125,9 @@ describe('the memory limit of a Redis without backups', () => {
     expect(hazards).toMatchObject([
       {
         ruleId: 'diff-memory-lowered',
-        message: expect.stringContaining('Redis: the new memory limit of 256Mi has no room for the old maxmemory of 256mb'),
+        message: expect.stringContaining(
+          'Redis: the new memory limit of 256Mi has no room for the old maxmemory of 256mb',
+        ),
         page: expect.stringMatching(/software\/redis\.md#lower-the-memory-limit$/),
       },
     ]);

@@ -55,7 +55,14 @@ export async function realFullMemory(run: Run, server: FullServer): Promise<Omit
   const bin = join(condaPackages(`${engine}-server=${VERSIONS[engine]}`), 'bin');
   const [port, exporterPort] = [await freePort(), await freePort()];
   const ask = (...args: string[]) => runTool(join(bin, `${engine}-cli`), '-p', `${port}`, ...args);
-  const settings = { 'bind': '127.0.0.1', port, 'dir': run.folder.path, 'save': '', maxmemory, 'maxmemory-policy': policy };
+  const settings = {
+    'bind': '127.0.0.1',
+    port,
+    'dir': run.folder.path,
+    'save': '',
+    maxmemory,
+    'maxmemory-policy': policy,
+  };
   const options = Object.entries(settings).flatMap(([name, value]) => [`--${name}`, `${value}`]);
   run.processes.start(engine, join(bin, `${engine}-server`), options);
   run.processes.start('redis-exporter', goBinary(REDIS_EXPORTER), [

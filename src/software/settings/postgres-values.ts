@@ -78,7 +78,10 @@ function unitsOf({ unit }: Pick<KnownSetting, 'unit'>): { readonly units: Units;
  * An integer may be octal or hexadecimal. If a fraction or an exponent follows its digits, Postgres reads it again as a
  * real number.
  */
-function leadingNumber({ kind }: Pick<KnownSetting, 'kind'>, value: string): { number: number; rest: string } | undefined {
+function leadingNumber(
+  { kind }: Pick<KnownSetting, 'kind'>,
+  value: string,
+): { number: number; rest: string } | undefined {
   if (kind === 'integer' || HEXADECIMAL.test(value)) {
     const [whole = '', sign, digits] = WHOLE_NUMBER.exec(value) ?? [];
     const rest = value.slice(whole.length);
