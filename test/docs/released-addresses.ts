@@ -11,6 +11,7 @@ export const RELEASED_ADDRESSES: readonly string[] = [
   'guides/alerts.md#serverbackupfailed',
   'guides/alerts.md#serverbackupoverdue',
   'guides/alerts.md#servermembermissing',
+  'guides/alerts.md#servermemorynearlyfull',
   'guides/alerts.md#servermetricsmissing',
   'guides/alerts.md#serverreplicalagging',
   'guides/alerts.md#serverrestored',
