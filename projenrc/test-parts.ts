@@ -184,8 +184,8 @@ export const PARTS: readonly Part[] = [
   },
   {
     name: 'operation',
-    about: 'the scripts of members with real servers: exhausted connections, a new image, an idle Redis',
-    minutes: 6,
+    about: 'the scripts of members with real servers: exhausted connections, query limits, a new image, an idle Redis',
+    minutes: 15,
     commands: [script('e2e/servers/operation/run.ts')],
   },
   {

@@ -134,6 +134,7 @@ export const RELEASED_ADDRESSES: readonly string[] = [
   'software/prometheus.md',
   'software/redis.md',
   'software/redis.md#change-the-password',
+  'software/redis.md#lower-the-memory-limit',
   'software/zookeeper.md',
   'software/zookeeper.md#switch-credentials-or-tls',
 ];

@@ -144,6 +144,8 @@ data:
       PGDATABASE=postgres pg_dump "${connection[@]}" --format=custom --schema-only | archive_properties | without_creation
     }
     wait_before_backup "$PRIMARY_HOST"
+    PGOPTIONS=$(PGDATABASE=postgres sql "${connection[@]}" --command="$NO_LIMITS_QUERY")
+    export PGOPTIONS
     PGDATABASE=postgres sql "${connection[@]}" --command="
       SELECT format('The backup leaves out the database %s, which allows no connections.', datname)
       FROM pg_catalog.pg_database WHERE NOT datallowconn AND datname <> 'template0'" --command="
@@ -781,6 +783,10 @@ data:
     # For the comments, see assets/postgres/dumps.sh in the package cdk8s-stateful.
     END_OF_SERVER_DUMP='-- PostgreSQL database cluster dump complete'
     LEFT_OUT='The copy leaves out '
+    NO_LIMITS_QUERY="SET work_mem = '4MB';
+      SELECT string_agg(format('-c %s=%s', name, boot_val), ' ') FROM pg_catalog.pg_settings
+      WHERE name IN ('temp_file_limit', 'statement_timeout', 'transaction_timeout', 'lock_timeout', 'idle_in_transaction_session_timeout', 'idle_session_timeout')
+        AND (context = 'user' OR current_setting('is_superuser') = 'on')"
     archive_properties() {
       pg_restore --file=- --create --no-tablespaces --schema=pg_none && cat > /dev/null
     }
@@ -869,6 +875,7 @@ data:
     # For the comments, see assets/postgres/fill.sh in the package cdk8s-stateful.
     set -euo pipefail
     . /scripts/lib.sh
+    . /scripts/dumps.sh
     . /scripts/history.sh
     . /scripts/recovery-hook.sh
     NEW=$PGDATA.new
@@ -1012,17 +1019,22 @@ data:
       if is_at_least 17; then printf '%s\n' --summarize_wal=off --sync_replication_slots=off; fi
     }
     analyze() {
-      local database unlimited='-c statement_timeout=0 -c role=none'
-      if is_at_least 17; then unlimited+=' -c transaction_timeout=0 -c event_triggers=off'; fi
+      local database options="$NO_LIMITS -c role=none"
+      if is_at_least 17; then options+=' -c event_triggers=off'; fi
       echo "Collecting statistics for the query planner."
       sql --record-separator-zero --command='SELECT datname FROM pg_database WHERE datallowconn' | while IFS= read -rd '' database; do
-        PGDATABASE=$database PGOPTIONS=$unlimited sql --command=ANALYZE ||
+        PGDATABASE=$database PGOPTIONS=$options sql --command=ANALYZE ||
           echo "ANALYZE has failed in the database $database, for the reason above. Its data is complete, but queries may be slow at first."
       done
     }
     restore() {
+      local -x NO_LIMITS PGOPTIONS
+      NO_LIMITS=$(sql --command="$NO_LIMITS_QUERY")
+      PGOPTIONS=$NO_LIMITS
       echo "Restoring the backup."
       /scripts/restore.sh "$BACKUP" || fail "The backup cannot be restored, for the reason above. The next start tries again from the beginning."
+      set_accounts
+      analyze
     }
     run_init_scripts() {
       local LC_COLLATE=C file
@@ -1051,8 +1063,6 @@ data:
       start_private_server "$NEW" "${settings[@]}" "${no_limits[@]}" "${for_loading[@]}"
       if [ -e "$BACKUP" ]; then
         restore
-        set_accounts
-        analyze
       else
         set_accounts
         run_init_scripts
@@ -1195,21 +1205,26 @@ data:
     standby_condition() {
       echo "(current_setting('cdk8s.member', true) = '$1' AND starts_with(current_setting('primary_conninfo'), 'host=$PRIMARY_HOST '))"
     }
-    standby_proof() {
-      echo "SELECT WHERE CAST(CASE WHEN $(standby_condition "$1") THEN 'false' ELSE 'The DNS name of $1 leads to another pod.' END AS boolean)"
+    on_standby() {
+      local message="The DNS name of $1 leads to another pod." proof errors status=0
+      proof="SELECT WHERE CAST(CASE WHEN $(standby_condition "$1") THEN 'false' ELSE '$message' END AS boolean)"
+      { errors=$("$2" --command="$proof" "${@:3}" 2>&1 >&3) || status=$?; } 3>&1
+      if [[ $errors == *"$message"* ]]; then errors=$message; fi
+      [ -z "$errors" ] || echo "$errors" >&2
+      return "$status"
     }
     inspect() {
-      local target only_scram='' proof=()
+      local target only_scram='' psql=(sql)
       if is_at_least 16; then only_scram=${POSTGRES_PASSWORD:+ require_auth=scram-sha-256}; fi
       case $1 in
         "$POD_NAME") target='' ;;
         "$FIRST_POD") target=$(login "$PRIMARY_HOST" postgres)$only_scram ;;
         *)
           target=$(login "$1.$MEMBER_DOMAIN" postgres)$only_scram
-          proof=(--command="$(standby_proof "$1")")
+          psql=(on_standby "$1" sql)
           ;;
       esac
-      PGPASSWORD=${POSTGRES_PASSWORD:-} PGOPTIONS='-c statement_timeout=0' sql --dbname="$target dbname=postgres replication=database" "${proof[@]}" "${@:2}"
+      PGPASSWORD=${POSTGRES_PASSWORD:-} PGOPTIONS='-c statement_timeout=0' "${psql[@]}" --dbname="$target dbname=postgres replication=database" "${@:2}"
     }
     end_of_log() {
       local answer known system timeline position
@@ -1397,7 +1412,7 @@ data:
       local options='-c synchronous_commit=local -c default_transaction_read_only=off -c password_encryption=scram-sha-256'
       options+=' -c log_statement=none -c log_min_error_statement=panic -c log_min_duration_statement=-1 -c log_min_duration_sample=-1'
       options+=' -c log_transaction_sample_rate=0 -c pg_stat_statements.track_utility=off'
-      PGOPTIONS=$options sql --set VERBOSITY=terse "$@"
+      PGOPTIONS="$options ${NO_LIMITS:-}" sql --set VERBOSITY=terse "$@"
     }
     set_accounts() {
       /scripts/accounts.sh
@@ -2321,6 +2336,7 @@ data:
     # For the comments, see assets/postgres/verify.sh in the package cdk8s-stateful.
     set -euo pipefail
     . /scripts/lib.sh
+    . /scripts/dumps.sh
     . /scripts/trial.sh
     export PRIMARY_HOST=trial.invalid MEMBER_DOMAIN=invalid
     isolation=(--archive_mode=off --cron.launch_active_jobs=off)
@@ -2328,6 +2344,8 @@ data:
       isolation+=(--restrict_nonsystem_relation_kind=foreign-table)
     fi
     try_restore "$@" "${isolation[@]}"
+    PGOPTIONS=$(sql --command="$NO_LIMITS_QUERY")
+    export PGOPTIONS
     sql --command='SELECT datname FROM pg_database WHERE datallowconn AND NOT datistemplate ORDER BY 1' | while IFS= read -r database; do
       PGDATABASE=$database sql --command="SELECT format('Tables in the database %I: %s', current_database(), count(*)) FROM pg_stat_user_tables"
     done
