@@ -27,6 +27,7 @@ const REPLICATION_EXAMPLE = `the example that ${manualPage('software/mariadb.md'
 
 const DEFINITION: ServerDefinition = {
   software: mariadb,
+  hasServiceProps: true,
   workload: {
     members: Members.primary(),
     // With OrderedReady, a pod that fails with a wrong setting is not replaced when the setting is corrected.

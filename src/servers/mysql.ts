@@ -56,6 +56,7 @@ const REFUSED_SETTINGS: RefusedSetting[] = [
 
 const DEFINITION: ServerDefinition = {
   software: mysql,
+  hasServiceProps: true,
   workload: {
     members: Members.primary(),
     // A primary with an empty disk asks the others for data, so they must start without it.

@@ -257,6 +257,7 @@ function* replicationProblems({ settings, workload: { replicas } }: ServerSet): 
 function definition(dataMount: string): ServerDefinition {
   return {
     software: postgres,
+    hasServiceProps: true,
     workload: {
       members: Members.primary(),
       // A primary with an empty disk asks the others for data, so they must start without it.

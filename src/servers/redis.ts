@@ -292,6 +292,7 @@ function definition(engine: RedisEngine, sentinel: boolean, replicas = FEWEST_SE
   const scripts = [...SCRIPTS, ...(sentinel ? ['sentinel'] : [])];
   return {
     software: ENGINES[engine],
+    hasServiceProps: true,
     workload: {
       members: sentinel
         ? Members.quorum({ bootstrapTogether: true, bootstrapSize: Math.min(replicas, FEWEST_SENTINELS) })

@@ -30,3 +30,8 @@ test.each<[ServerName, number | undefined, number]>([
     `the server has ${members} members, so clients would also reach members whose data is out of date`,
   );
 });
+
+test.each([1, 3])('Etcd with %i members ignores publishNotReadyAddresses among shared props', (replicas) => {
+  const { objects } = renderedServer('Etcd', { replicas, publishNotReadyAddresses: true });
+  expect(objects).toEqual(renderedServer('Etcd', { replicas }).objects);
+});

@@ -1,4 +1,4 @@
-import { Size } from 'cdk8s';
+import { Lazy, Size } from 'cdk8s';
 import { ServerName, renderedServer, warningsOf } from './every-class';
 import { compare } from '../../src/diff/pipeline/compare';
 
@@ -72,6 +72,8 @@ describe('the memory limit of a SQL server', () => {
     ['MariaDb', 1024, { innodb_buffer_pool_size: '900M' }, 1216],
     ['MariaDb', 1024, { 'innodb-buffer-pool-size': '943718400' }, 1216],
     ['MySql', 512, {}, 768],
+    ['Postgres', 1024, { SHARED_BUFFERS: '1GB' }, 1408],
+    ['MariaDb', 1024, { 'loose-innodb-buffer-pool-size': '2G' }, 2368],
   ])('%s with %i MiB and %j is advised %i MiB, which then gets no warning', (name, limit, settings, advised) => {
     expect(about(name, limit, settings)).toEqual([expect.stringContaining(`raise the limit to ${advised}Mi`)]);
     expect(about(name, advised, settings)).toEqual([]);
@@ -114,6 +116,18 @@ describe('the memory limit of a Redis without backups', () => {
     ]);
   });
 
+  test('the advice does not guess what a placeholder for the policy stands for', () => {
+    expect(about('Redis', { 'maxmemory-policy': '${POLICY}' })).toEqual([
+      expect.stringContaining('(a full server refuses writes if its maxmemory-policy is noeviction)'),
+    ]);
+  });
+
+  test('a limit that is not a Size fails as it does for Postgres', () => {
+    const resources = { memory: { limit: Lazy.any({ produce: () => Size.mebibytes(256) }) } };
+    expect(() => renderedServer('Postgres', { resources })).toThrow('expected a Size');
+    expect(() => renderedServer('Redis', { resources })).toThrow('expected a Size');
+  });
+
   test.each(['128mb', '${SIZE}'])('a maxmemory of %s gets no warning', (maxmemory) => {
     expect(about('Redis', { maxmemory })).toEqual([]);
   });
@@ -153,6 +167,7 @@ describe('the binary logs of MariaDB', () => {
   test.each<[object, string, string]>([
     [{ ...ALONE, binlog_expire_logs_seconds: '0' }, '11.8.8', "'binlog_expire_logs_seconds': '604800'"],
     [{ ...ALONE, 'expire-logs-days': '0', 'max-binlog-total-size': '0' }, '11.8.8', "'expire-logs-days': '7'"],
+    [{ ...ALONE, 'expire-logs-days': '0', 'max-binlog-total-size': '0G' }, '11.8.8', "'expire-logs-days': '7'"],
     [ALONE, '11.8.8-ubi9', "'binlog-expire-logs-seconds': '604800'"],
   ])('with %j on %s, the warning asks for the expiry %s', (settings, version, expiry) => {
     expect(about(settings, version)).toEqual([

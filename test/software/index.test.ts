@@ -19,6 +19,7 @@ const all = readdirSync(join(__dirname, '../../src/software'))
         'image-index.ts',
         'recognition.ts',
         'memoized.ts',
+        'memory-use.ts',
         'sharded.ts',
         'software.ts',
         'stated',

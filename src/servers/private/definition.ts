@@ -30,6 +30,8 @@ export interface ServerDefinition {
    * script must also handle the file `restore.pending`.
    */
   readonly sourceScript?: string;
+  /** Set if the class has the props of `ServerServiceProps`. Its single member must refuse clients until it has its data. */
+  readonly hasServiceProps?: boolean;
   /** Set if the image has no shell: it gets no scripts, and busybox runs those of a backup. */
   readonly noShell?: boolean;
   /** Names of the ports, besides `metrics`, that always speak plain HTTP. */

@@ -77,12 +77,13 @@ export class ServerSet {
   ) {
     this.defaults = defaultsOf(scope);
     const { props, digest } = splitDigest(withDefaults(given, this.defaults));
-    this.props = props;
+    // Props that an app shares between its servers can bring this one to a class that does not have it.
+    this.props = definition.hasServiceProps ? props : { ...props, publishNotReadyAddresses: undefined };
     const named = serverName(scope, props);
     this.workload = new StatefulWorkload(scope, 'Workload', this.workloadProps(named.name));
     this.workload._inServerClass = true;
     this.workload._roomOf = (volume) => roomFor(this, this.volumeContents.get(volume) ?? 'small');
-    this.report(...named.problems, ...serverProblems(props, definition), ...digestProblems(digest, props, definition));
+    this.report(...named.problems, ...serverProblems(this.props, definition), ...digestProblems(digest, props, definition));
     this.tokens = new TokenValues(this.workload.statefulSet);
     this.workload._checkAtSynth(namespaceCheck(this.workload, props), ...tokenChecks(this));
     this.annotate();

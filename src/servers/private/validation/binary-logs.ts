@@ -43,6 +43,6 @@ export function* binaryLogWarnings({ settings, image }: ServerSet): Iterable<Dec
 function hasExpiry(settings: ServerSet['settings'], image: string): boolean {
   const age = findSetting(settings, EXPIRY);
   const size = findSetting(settings, spellings('max-binlog-total-size', 'binlog-space-limit'));
-  if (size && Number(size.value) !== 0) return true;
+  if (size && parseFloat(size.value) !== 0) return true;
   return age ? Number(age.value) !== 0 : !/-ubi\d*(@|$)/.test(image);
 }

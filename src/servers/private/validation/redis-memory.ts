@@ -1,11 +1,10 @@
-import { SizeRoundingBehavior } from 'cdk8s';
 import { redisValues } from './on-demand';
 import { warning } from './warning';
 import { BACKUP_MEMORY, MEMORY_LIMIT } from '../../../rules/rule';
 import type { DeclarationProblem } from '../../../workload/validation/problem';
-import { mebibytes } from '../containers';
 import type { AnyServerProps } from '../definition';
 import { findSetting } from '../find-setting';
+import { mebibytesOf } from '../helper-sizes';
 
 const MEBIBYTE = 2 ** 20;
 
@@ -18,13 +17,13 @@ export function* redisMemoryWarnings({
   resources,
   settings = {},
 }: AnyServerProps): Iterable<DeclarationProblem> {
-  if (!resources?.memory?.limit) return;
-  const limit = resources.memory.limit.toKibibytes({ rounding: SizeRoundingBehavior.FLOOR }) * 1024;
+  const limit = mebibytesOf(resources?.memory?.limit) * MEBIBYTE;
+  if (limit === 0) return;
   const { name = 'maxmemory', value = '0' } = findSetting(settings, /^maxmemory$/i) ?? {};
   // A value that cannot be read is a placeholder, or gets a warning of its own. Every comparison with it is false.
   const bytes = Number(redisValues().bytesOf(value));
   const field = `settings[${JSON.stringify(name)}]`;
-  const written = `the memory limit of ${mebibytes(resources.memory.limit)}Mi`;
+  const written = `the memory limit of ${limit / MEBIBYTE}Mi`;
   const lower = adviceOnMaxmemory(settings, limit);
 
   if (bytes === 0) {
@@ -49,9 +48,11 @@ function adviceOnMaxmemory(settings: Readonly<Record<string, string>>, limit: nu
   // maxmemory does not limit the replies that clients have not read yet.
   const forClients = findSetting(settings, /^maxmemory-clients$/i) ? '' : " and 'maxmemory-clients': '25%'";
   const policy = findSetting(settings, /^maxmemory-policy$/i)?.value.toLowerCase() ?? 'noeviction';
-  const whenFull =
-    policy === 'noeviction'
-      ? 'a full server refuses writes, because its maxmemory-policy is noeviction'
-      : 'a full server evicts keys as its maxmemory-policy allows';
-  return `write ${forKeys}${forClients} in settings, if the data fits into that (${whenFull})`;
+  return `write ${forKeys}${forClients} in settings, if the data fits into that (${whenFull(policy)})`;
+}
+
+/** @param policy may be a placeholder */
+function whenFull(policy: string): string {
+  if (/^(allkeys|volatile)-/.test(policy)) return 'a full server evicts keys as its maxmemory-policy allows';
+  return `a full server refuses writes${policy === 'noeviction' ? ', because' : ' if'} its maxmemory-policy is noeviction`;
 }

@@ -31,8 +31,9 @@ export function* sqlMemoryWarnings(set: ServerSet, syntax: SettingSyntax): Itera
   const connections = Number(writtenConnections?.value ?? use.defaultConnections);
   // A value that cannot be read is a placeholder, or gets a warning of its own.
   if (cache === undefined || !Number.isInteger(connections)) return;
-  // The rule memory-fits-limit reports a declared cache that fills the limit by itself.
-  if (writtenCache && cache >= limit * FULL_SHARE) return;
+  // The rule memory-fits-limit reports a declared cache that fills the limit by itself, but it knows only the usual spellings.
+  const hasUsualName = writtenCache?.name.replace(/-/g, '_') === use.cacheSetting;
+  if (hasUsualName && cache >= limit * FULL_SHARE) return;
 
   const needed = Math.ceil(cache + use.besidesCache + connections * use.perConnection);
   if (needed <= limit) return;
