@@ -207,6 +207,7 @@ loader_settings() {
 # A dump has no statistics for the planner. Autovacuum would collect them late, and neither it nor vacuumdb covers partitioned tables.
 # See https://www.postgresql.org/docs/17/routine-vacuuming.html#VACUUM-FOR-STATISTICS
 # and https://github.com/postgres/postgres/blob/REL_17_2/src/bin/scripts/vacuumdb.c#L714
+# shellcheck disable=SC2128,SC2178,SC2179 # The array of the same name is local to wait_as_empty.
 analyze() {
   local database options="$NO_LIMITS -c role=none"
   if is_at_least 17; then options+=' -c event_triggers=off'; fi

@@ -83,7 +83,10 @@ async function run(context: Context, server: BusyServer): Promise<void> {
 
   context.step(`${CLIENTS} busy clients make the probe fail`);
   const containers = [(await member()).status.containerStatuses[0].containerID.split('//')[1]];
-  await fixture.inClient('app', `for n in $(seq ${CLIENTS}); do ${server.query} "${server.work}" >/dev/null 2>&1 & done`);
+  await fixture.inClient(
+    'app',
+    `for n in $(seq ${CLIENTS}); do ${server.query} "${server.work}" >/dev/null 2>&1 & done`,
+  );
   const before = processorTime(containers);
   await fixture.until('the server to be not ready', async () => !(await isReady()));
   const load = loadBetween(before, processorTime(containers));

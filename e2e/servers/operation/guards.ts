@@ -1,5 +1,5 @@
 import { deepStrictEqual, match, strictEqual } from 'assert';
-import { copyFileSync, readFileSync, rmSync, writeFileSync } from 'fs';
+import { copyFileSync, readFileSync, writeFileSync } from 'fs';
 import { gunzipSync } from 'zlib';
 import { Cron, Size } from 'cdk8s';
 import type { Case } from './case';
@@ -22,7 +22,11 @@ function slowMember(run: Run, server: GuardedServer, settings: Guards = {}): Mem
     backup: { schedule: Cron.daily(), verify: Cron.weekly(), storage: Size.gibibytes(1) },
     restoreFrom: RestoreSource.fromServer({ host: 'db-primary.staging.svc.cluster.local', ...secret('admin') }),
   };
-  const pod = new Member(run, server.image, render((chart) => server.declare(chart, props)));
+  const pod = new Member(
+    run,
+    server.image,
+    render((chart) => server.declare(chart, props)),
+  );
   pod.write('bin/gzip', '#!/bin/sh\nsleep 4\nexec /bin/gzip "$@"\n');
   // With this limit, Postgres builds indexes with so little memory that it needs temporary files.
   pod.write('sys/fs/cgroup/memory.max', `${144 * 1024 * 1024}\n`);

@@ -83,7 +83,11 @@ export class ServerSet {
     this.workload = new StatefulWorkload(scope, 'Workload', this.workloadProps(named.name));
     this.workload._inServerClass = true;
     this.workload._roomOf = (volume) => roomFor(this, this.volumeContents.get(volume) ?? 'small');
-    this.report(...named.problems, ...serverProblems(this.props, definition), ...digestProblems(digest, props, definition));
+    this.report(
+      ...named.problems,
+      ...serverProblems(this.props, definition),
+      ...digestProblems(digest, props, definition),
+    );
     this.tokens = new TokenValues(this.workload.statefulSet);
     this.workload._checkAtSynth(namespaceCheck(this.workload, props), ...tokenChecks(this));
     this.annotate();
