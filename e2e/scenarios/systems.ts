@@ -1,6 +1,6 @@
 import { defaultDeny } from './backups/default-deny';
 import { BACKUPS } from './backups/scenarios';
-import { BUSY_SERVERS } from './clients/busy';
+import { busyMariaDb } from './clients/busy';
 import { clientsCopied } from './clients/copied';
 import { clientsMySql } from './clients/mysql';
 import { clientsPostgres } from './clients/postgres';
@@ -95,7 +95,7 @@ export const SYSTEMS: readonly Scenario[] = [
   clientsCopied,
   clientsMySql,
   ...ROTATIONS,
-  ...BUSY_SERVERS,
+  busyMariaDb,
   webOrder,
   webUpdatePolicies,
   webDeployment,
