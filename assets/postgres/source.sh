@@ -148,7 +148,7 @@ dump() {
 }
 
 # The options are tried first, because a connection pooler may refuse a login that has them.
-# See ignore_startup_parameters in https://www.pgbouncer.org/config.html
+# See https://github.com/pgbouncer/pgbouncer/pull/908
 lift_limits() {
   local options
   options=$(query "${databases[0]}" "$NO_LIMITS_QUERY")
