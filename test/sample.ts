@@ -42,12 +42,9 @@ function eachOfSample(table: readonly unknown[]) {
 /** Like `test.each`, but the sample is a tenth of the rows, and at least two. */
 export const sampledTest = { each: eachOfSample as jest.Each };
 
-/** Jest loads this file through test/seed.ts before `test` exists, so it must be looked up later. */
-const testUnlessSampling = (): jest.It => (runsAllCases() ? test : test.skip);
-
-/** Like `test`, but the sample skips it. It is for a test that takes seconds because it needs a large input or many cases. */
+/** Like `test`, but it is not part of the sample. It is for a test that takes seconds because it needs a large input or many cases. */
 export function largeTest(name: string, body: () => void, timeout?: number): void {
-  testUnlessSampling()(name, body, timeout);
+  if (runsAllCases()) test(name, body, timeout);
 }
 
-largeTest.each = ((table: readonly unknown[]) => testUnlessSampling().each(table)) as jest.Each;
+largeTest.each = ((table: readonly unknown[]) => (runsAllCases() ? test.each(table) : () => undefined)) as jest.Each;
