@@ -625,6 +625,9 @@ describe('changes to objects that the StatefulSet uses', () => {
       { env: { ZK_HOST: 'zk' } },
       { args: ['--join=zk-0.zk.prod.svc.cluster.local'] },
       { file: 'url: http://zk.prod/a' },
+      { file: 'host zk' },
+      { file: 'client --host zk --user app --auth md5' },
+      { file: 'host all all all ldap ldapserver=zk' },
     ])('is listed for review if it is removed or loses a port, and the pods refer to it with %j', (set) => {
       expect([[], [zk(1)], [zk(1, 2181)]].map((next) => listedBeside([zk(2181)], next, set))).toEqual([
         ['Service zk'],
@@ -633,12 +636,15 @@ describe('changes to objects that the StatefulSet uses', () => {
       ]);
     });
 
-    test.each<Short>([{ env: { MODE: 'zk' } }, { env: { ZK: 'zk.other.svc:2181' } }])(
-      'can be removed without review if the pods have %j, which only resembles its address',
-      (set) => {
-        expect(listedBeside([zk(2181)], [], set)).toEqual([]);
-      },
-    );
+    test.each<Short>([
+      { env: { MODE: 'zk' } },
+      { env: { ZK: 'zk.other.svc:2181' } },
+      { file: 'host zk app 10.0.0.0/8 scram-sha-256' },
+      { file: 'host   zk   app   10.0.0.0   255.0.0.0   md5' },
+      { file: 'echo "host zk $role all trust" > pg_hba.conf' },
+    ])('can be removed without review if the pods have %j, which only resembles its address', (set) => {
+      expect(listedBeside([zk(2181)], [], set)).toEqual([]);
+    });
   });
 
   test('a changed object that the StatefulSet does not use is named in a note with its changed keys, unless only labels differ', () => {

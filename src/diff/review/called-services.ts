@@ -16,6 +16,13 @@ const HOSTS = [
   /(?:host|hostname|server|addr|address|endpoint|service)s?["']?[ \t]*[=: ][ \t]*["']?([a-z][a-z\d.-]*)/gi,
 ];
 
+/**
+ * The start of a rule such as `host shop app 10.0.0.0/8 md5` in Postgres' pg_hba.conf. The word after `host` is a database.
+ * See https://www.postgresql.org/docs/17/auth-pg-hba-conf.html
+ */
+const ACCESS_RULE =
+  /(?<![\w-])host(?=(?:[ \t]+\S+){3,4}[ \t]+(?:trust|reject|scram-sha-256|md5|password|gss|sspi|ident|ldap|radius|cert|pam|bsd|oauth)\b)/g;
+
 /** Finds the StatefulSets whose variables, command lines or ConfigMaps name a Service as a host. */
 export class Callers {
   private byService?: Map<string, SetView[]>;
@@ -56,7 +63,8 @@ export class Callers {
 }
 
 function hostsIn(text: string): string[] {
-  return HOSTS.flatMap((pattern) => [...text.matchAll(pattern)].map(([, host]) => host));
+  const withoutAccessRules = text.replace(ACCESS_RULE, '');
+  return HOSTS.flatMap((pattern) => [...withoutAccessRules.matchAll(pattern)].map(([, host]) => host));
 }
 
 /** `a.b` is Service `a` in namespace `b`, or pod `a` behind Service `b`. */
