@@ -39,7 +39,7 @@ const NAME_LIMITS = {
 
 const SYNTAX: SettingSyntax = {
   spellings: (name) => new RegExp(`^${name}$`, 'i'),
-  cacheMebibytes: (value) => postgresValues().mebibytesOf(value, '8kB'),
+  cacheMebibytes: (value) => postgresValues().parseMebibytes(value, '8kB'),
 };
 
 const REFUSED_SETTINGS: RefusedSetting[] = [

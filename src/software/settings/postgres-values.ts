@@ -61,7 +61,7 @@ function numberRefusal(setting: KnownSetting, value: string): InvalidValue | und
  *
  * @param unit the unit of a number that has none, such as `8kB`
  */
-export function mebibytesOf(value: string, unit: string): number | undefined {
+export function parseMebibytes(value: string, unit: string): number | undefined {
   const { number, rest = '' } = leadingNumber({ kind: 'integer' }, value) ?? {};
   const bytesPerUnit = rest.trim() === '' ? unitsOf({ unit }).base : SIZES.get(rest.trim());
   return number === undefined || bytesPerUnit === undefined ? undefined : (number * bytesPerUnit) / 2 ** 20;

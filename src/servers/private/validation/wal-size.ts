@@ -17,7 +17,7 @@ export function* walSizeWarnings(set: ServerSet): Iterable<DeclarationProblem> {
   const volume = volumeMebibytes(set);
   const written = findSetting(set.settings, /^max_wal_size$/i);
   // A value that cannot be read is a placeholder, or gets a warning of its own.
-  const size = written ? postgresValues().mebibytesOf(written.value, 'MB') : MAX_WAL_SIZE.defaultMebibytes;
+  const size = written ? postgresValues().parseMebibytes(written.value, 'MB') : MAX_WAL_SIZE.defaultMebibytes;
   if (volume === 0 || size === undefined) return;
   if (size <= Math.max(volume * LARGEST_SHARE, MAX_WAL_SIZE.leastMebibytes)) return;
 
