@@ -19,7 +19,10 @@ export interface SettingNames {
 }
 
 /** A setting whose `keys` are full dotted paths (`net.bindIp`) or XML element names. A final `*` matches any name. */
-export type Setting = Omit<SettingNames, 'argument'>;
+export interface Setting extends Omit<SettingNames, 'argument'> {
+  /** Turns an option or key into its listed name, if the server accepts more spellings than can be listed. */
+  readonly usualName?: (written: string) => string;
+}
 
 /** When a fact applies. The patterns match a StatefulSet's variables (as `NAME=value`), commands and ConfigMaps. */
 export interface Condition {

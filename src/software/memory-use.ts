@@ -17,3 +17,8 @@ export interface MemoryUse extends Sourced {
   /** Set if a lower `max_connections` has kept the server within a limit that is too low for the default. */
   readonly fewerConnectionsHelp?: true;
 }
+
+/** The MiB that the server needs besides its cache when this many connections are in use. */
+export function usedBesidesCache(use: MemoryUse, connections = use.defaultConnections): number {
+  return use.besidesCache + connections * use.perConnection;
+}

@@ -32,6 +32,11 @@ function option(name: string) {
   };
 }
 
+/** The server takes dashes and underscores in any mix, and the prefix `loose-` has no effect on an option that it knows. */
+function usualName(written: string): string {
+  return written.replaceAll('_', '-').replace(/(^--|\.)loose-/, '$1');
+}
+
 const IMAGE = 'mysql';
 const PORTS = { mysql: 3306, mysqlx: 33060, gr: 33061 };
 
@@ -120,7 +125,7 @@ export const mysql: SoftwareWithClass<keyof typeof PORTS> = {
   memoryIntensive: true,
   startup: {
     configPaths: ['/etc/my.cnf', '/etc/my.cnf.d', '/etc/mysql'],
-    memory: [{ ...option('innodb-buffer-pool-size'), source: 'run of mysqld 8.4.2' }],
+    memory: [{ ...option('innodb-buffer-pool-size'), usualName, source: 'run of mysqld 8.4.2' }],
     listeners: [
       { ...option('bind-address'), port: PORTS.mysql, portSetting: option('port'), source: 'run of mysqld 8.4.2' },
     ],

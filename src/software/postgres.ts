@@ -100,7 +100,13 @@ export const postgres: SoftwareWithClass<keyof typeof PORTS> = {
   memoryIntensive: true,
   startup: {
     memory: [
-      { keys: ['shared_buffers'], settings: ['--shared_buffers', '--shared-buffers', '-B'], unit: '8k', source: RUN },
+      {
+        keys: ['shared_buffers'],
+        settings: ['--shared_buffers', '--shared-buffers', '-B'],
+        usualName: (name) => name.toLowerCase(),
+        unit: '8k',
+        source: RUN,
+      },
     ],
     listeners: [
       {

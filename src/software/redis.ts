@@ -79,7 +79,7 @@ export const redis: SoftwareWithClass<keyof typeof PORTS> = {
   memoryIntensive: true,
   startup: {
     programs: ['redis-server', 'redis-sentinel', 'valkey-sentinel'],
-    memory: [{ settings: ['--maxmemory'], keys: ['maxmemory'], source: RUN }],
+    memory: [{ settings: ['--maxmemory'], keys: ['maxmemory'], usualName: (name) => name.toLowerCase(), source: RUN }],
     listeners: [
       { ...BIND, port: PORTS.redis, portSetting: { settings: ['--port'], keys: ['port'] } },
       { ...BIND, port: PORTS.sentinel, portSetting: { settings: ['--port'], keys: ['port'] } },

@@ -366,6 +366,24 @@ test.each([
   expect(messages(id, sketch(yaml))).toEqual([]);
 });
 
+test.each([
+  ['mysql', 'args: [--loose-innodb-buffer-pool-size=2G]', '--loose-innodb-buffer-pool-size 2G'],
+  ['mariadb', 'args: [--loose_innodb_buffer_pool_size=2G]', '--loose_innodb_buffer_pool_size 2G'],
+  ['mariadb', 'args: [--innodb_buffer_pool-size=2G]', '--innodb_buffer_pool-size 2G'],
+  [
+    'mysql',
+    'files: { /etc/my.cnf: "[mysqld]\\nloose-innodb_buffer_pool_size=2G" }',
+    'loose-innodb_buffer_pool_size 2G',
+  ],
+  ['postgres', 'args: [-c, SHARED_BUFFERS=2GB]', '--SHARED_BUFFERS 2GB'],
+  ['redis', 'args: [--MAXMEMORY, 2gb]', '--MAXMEMORY 2gb'],
+  ['valkey/valkey', 'args: [/a/v.conf], files: { /a/v.conf: MaxMemory 2gb }', 'MaxMemory 2gb'],
+])('memory-fits-limit reads the cache size of %s from { %s }', (image, setting, written) => {
+  expect(messages('memory-fits-limit', sketch(`image: ${image}, limit: 1Gi, ${setting}`))).toEqual([
+    expect.stringContaining(`${written} is above the memory limit 1Gi`),
+  ]);
+});
+
 test('memory-fits-limit does not take a sidecar for a JVM just because it has the same JAVA_OPTS', () => {
   const objects = sketch('image: a, limit: 4Gi, env: { JAVA_OPTS: -Xmx2g }');
   const { containers } = objects[0].spec.template.spec;

@@ -72,8 +72,8 @@ describe('the memory limit of a SQL server', () => {
     ['MariaDb', 1024, { innodb_buffer_pool_size: '900M' }, 1216],
     ['MariaDb', 1024, { 'innodb-buffer-pool-size': '943718400' }, 1216],
     ['MySql', 512, {}, 768],
-    ['Postgres', 1024, { SHARED_BUFFERS: '1GB' }, 1408],
-    ['MariaDb', 1024, { 'loose-innodb-buffer-pool-size': '2G' }, 2368],
+    ['Postgres', 1024, { SHARED_BUFFERS: '900MB' }, 1344],
+    ['MariaDb', 1024, { 'loose-innodb-buffer-pool-size': '900M' }, 1216],
   ])('%s with %i MiB and %j is advised %i MiB, which then gets no warning', (name, limit, settings, advised) => {
     expect(about(name, limit, settings)).toEqual([expect.stringContaining(`raise the limit to ${advised}Mi`)]);
     expect(about(name, advised, settings)).toEqual([]);
@@ -88,6 +88,38 @@ describe('the memory limit of a SQL server', () => {
     ['a limit that equals the default request', 'MySql', 1024, {}],
   ])('a server with %s gets no warning', (_, name, limit, settings) => {
     expect(about(name, limit, settings)).toEqual([]);
+  });
+
+  describe('with a cache that fills the limit by itself', () => {
+    const warnings = (name: ServerName, limit: number, settings: object) =>
+      renderedServer(name, { ...limited(limit), settings })
+        .server.workload.findings.filter(({ ruleId }) => ['memory-fits-limit', 'server-memory-limit'].includes(ruleId))
+        .map(({ message, fix }) => `${message}; ${fix}`);
+
+    test.each<[ServerName, number, string, string, number, number]>([
+      ['Postgres', 512, 'shared_buffers', 'MB', 130, 1024],
+      ['Postgres', 1024, 'SHARED_BUFFERS', 'MB', 512, 2048],
+      ['MariaDb', 512, 'innodb_buffer_pool_size', 'M', 204, 1024],
+      ['MariaDb', 1024, 'loose-innodb-buffer-pool-size', 'M', 512, 2048],
+      ['MySql', 1024, 'innodb_buffer_pool_size', 'M', 390, 2048],
+    ])(
+      '%s with %i MiB for %s gets one warning, which either way out ends',
+      (name, size, setting, unit, cache, limit) => {
+        expect(warnings(name, size, { [setting]: `${size}${unit}` })).toEqual([
+          expect.stringContaining(`lower it to about ${cache} MiB, or raise the limit to ${limit}Mi`),
+        ]);
+        expect(warnings(name, size, { [setting]: `${cache}${unit}` })).toEqual([]);
+        expect(warnings(name, limit, { [setting]: `${size}${unit}` })).toEqual([]);
+      },
+    );
+
+    test('a smaller cache is not advised if the server needs the whole limit without one', () => {
+      const settings = { innodb_buffer_pool_size: '512M' };
+      expect(warnings('MySql', 512, settings)).toEqual([
+        expect.stringContaining('that much; raise the limit to 1146Mi'),
+      ]);
+      expect(warnings('MySql', 1146, settings)).toEqual([]);
+    });
   });
 
   test('a server without a limit gets no warning', () => {

@@ -122,9 +122,10 @@ export class ServerConfig extends ContainerConfig {
    *
    * @returns an empty list if the setting is certainly not set, and undefined if an unreadable source may set it
    */
-  valuesOf({ settings = [], keys = [] }: Setting = {}): readonly Value[] | undefined {
+  valuesOf(setting: Setting = {}): readonly Value[] | undefined {
+    const { settings = [], keys = [] } = setting;
     if (settings.length + keys.length === 0) return [];
-    const options = this.options.filter((option) => settings.some((name) => isOption(option, name)));
+    const options = named(this.options, setting, (option) => settings.some((name) => isOption(option, name)));
     if (options.length > 0) return options;
     if (this.mayBeSetElsewhere(settings) || keys.some((key) => this.isInScript(key))) return undefined;
 
@@ -134,7 +135,8 @@ export class ServerConfig extends ContainerConfig {
     if (hasUnknownVariables(this.set, this.holder, variableNames) || this.hasUnknownOptions) return undefined;
 
     if (keys.length === 0) return [];
-    const entries = this.keys.filter(({ name }) => keys.includes(name) || keys.includes(name.replace(/[^.]+$/, '*')));
+    const isListed = ({ name }: Value) => keys.includes(name) || keys.includes(name.replace(/[^.]+$/, '*'));
+    const entries = named(this.keys, setting, isListed);
     return this.hasUnreadableFile || (entries.length === 0 && this.mayHaveOtherKeys) ? undefined : entries;
   }
 
@@ -154,13 +156,12 @@ export class ServerConfig extends ContainerConfig {
   }
 
   /** A setting's values among the arguments of a mounted start script that uses `"$@"`, as the server classes' do. */
-  givenToScript({ settings = [] }: Setting): readonly Value[] {
+  givenToScript(setting: Setting): readonly Value[] {
     const [program, ...words] = commandLine(this.holder);
     const script = this.mountedFiles.find(({ name }) => name === program?.word);
     if (!script?.value?.includes('"$@"')) return [];
-    return optionsOf(words.map((word) => ({ ...word, object: this.set.object, origin: word.path }))).filter(
-      ({ name }) => settings.includes(name),
-    );
+    const options = optionsOf(words.map((word) => ({ ...word, object: this.set.object, origin: word.path })));
+    return named(options, setting, ({ name }) => setting.settings?.includes(name) ?? false);
   }
 
   /** The absolute path that a setting or its default gives; undefined if it is not known. */
@@ -234,6 +235,13 @@ export class ServerConfig extends ContainerConfig {
     const word = isKey ? name.replace(/\.\*$/, '').split('.').at(-1) : name;
     return new RegExp(`(?<![\\w-])${word}(?![\\w-]|\\.conf)`).test(this.scripts);
   }
+}
+
+/** The values whose name is listed for the setting, either as it is written or in its usual spelling. */
+function named(values: readonly Value[], { usualName }: Setting, isListed: (value: Value) => boolean): Value[] {
+  return values.filter(
+    (value) => isListed(value) || (usualName && isListed({ ...value, name: usualName(value.name) })),
+  );
 }
 
 function hasValue(input: ContainerInput): input is Value {

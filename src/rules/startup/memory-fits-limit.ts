@@ -5,7 +5,7 @@ import { type ServerConfig, serverConfigs } from '../../model/objects/server-con
 import type { ContainerView, SetView } from '../../model/objects/set-view';
 import { map, shown } from '../../model/values/json';
 import { parseQuantity } from '../../model/values/quantity';
-import { FULL_SHARE } from '../../software/memory-use';
+import { FULL_SHARE, type MemoryUse, usedBesidesCache } from '../../software/memory-use';
 import type { MemorySetting } from '../../software/startup';
 import { explained } from '../../text/message';
 import { CONTAINER, SETTINGS } from '../constraints/rows';
@@ -18,6 +18,8 @@ interface Share extends Pick<ContainerInput, 'object' | 'path'> {
 }
 
 const MEBIBYTE = 2 ** 20;
+/** A SQL server is not advised a cache of fewer MiB than this. */
+const SMALLEST_ADVISED_CACHE = 16;
 /** Matches variables that hold options for JVMs other than the server's, such as command-line tools. */
 const OF_TOOLS = /CLI(ENT)?_|TOOLS_|MAVEN|GRADLE|AGENT|EXECUTOR|WORKER|TASK|DRIVER|CHILD/;
 
@@ -34,7 +36,8 @@ export const memoryFitsLimit: Rule = {
       const limit = parseQuantity(memory);
       // A limit below 1Mi has the wrong unit, which `memory-unit-plausible` reports.
       if (limit === undefined || limit < MEBIBYTE) continue;
-      const shares = sharesOf(set, holder, limit);
+      const config = serverConfigs(set).find((each) => each.holder === holder);
+      const shares = sharesOf(set, holder, config, limit);
       const total = shares.reduce((sum, { bytes }) => sum + bytes, 0);
       if (total < limit * FULL_SHARE) continue;
       const labels = shares.map(({ label }) => label).join(' plus ');
@@ -45,14 +48,21 @@ export const memoryFitsLimit: Rule = {
           `${labels} ${total > limit ? 'is above' : 'takes up'} the memory limit ${memory} of container ${shown(holder.container.name)}`,
           'the process needs additional memory, so it is killed (OOMKilled) at startup or once it uses that much',
         ),
-        fix: `lower it to about ${Math.floor(limit / 2 / MEBIBYTE)} MiB, or raise the limit to ${Math.ceil((total * 2) / MEBIBYTE)}Mi`,
+        fix: waysOut(total / MEBIBYTE, limit / MEBIBYTE, config?.software.serverClass?.memoryUse),
       });
     }
   },
 };
 
-function sharesOf(set: SetView, holder: ContainerView, limit: number): Share[] {
-  const config = serverConfigs(set).find((each) => each.holder === holder);
+/** Leaves half of the limit for the rest of the process, or more if the server is known to need more. Sizes are in MiB. */
+function waysOut(total: number, limit: number, use: MemoryUse | undefined): string {
+  const rest = use ? usedBesidesCache(use) : 0;
+  const raise = `raise the limit to ${Math.ceil(total + Math.max(total, rest))}Mi`;
+  const fitting = Math.floor(limit - Math.max(limit / 2, rest));
+  return use && fitting < SMALLEST_ADVISED_CACHE ? raise : `lower it to about ${fitting} MiB, or ${raise}`;
+}
+
+function sharesOf(set: SetView, holder: ContainerView, config: ServerConfig | undefined, limit: number): Share[] {
   const heaps = heapOptions(set, holder, config, limit);
   const caches: Share[] = [];
   for (const setting of config?.startup.memory ?? []) {

@@ -1,6 +1,6 @@
 import { warning } from './warning';
 import { MEMORY_LIMIT } from '../../../rules/rule';
-import { FULL_SHARE, type MemoryUse } from '../../../software/memory-use';
+import { FULL_SHARE, type MemoryUse, usedBesidesCache } from '../../../software/memory-use';
 import type { DeclarationProblem } from '../../../workload/validation/problem';
 import { findSetting } from '../find-setting';
 import { mebibytesOf } from '../helper-sizes';
@@ -31,11 +31,10 @@ export function* sqlMemoryWarnings(set: ServerSet, syntax: SettingSyntax): Itera
   const connections = Number(writtenConnections?.value ?? use.defaultConnections);
   // A value that cannot be read is a placeholder, or gets a warning of its own.
   if (cache === undefined || !Number.isInteger(connections)) return;
-  // The rule memory-fits-limit reports a declared cache that fills the limit by itself, but it knows only the usual spellings.
-  const hasUsualName = writtenCache?.name.replace(/-/g, '_') === use.cacheSetting;
-  if (hasUsualName && cache >= limit * FULL_SHARE) return;
+  // The rule memory-fits-limit reports a declared cache that fills the limit by itself.
+  if (writtenCache && cache >= limit * FULL_SHARE) return;
 
-  const needed = Math.ceil(cache + use.besidesCache + connections * use.perConnection);
+  const needed = Math.ceil(cache + usedBesidesCache(use, connections));
   if (needed <= limit) return;
   yield warning(MEMORY_LIMIT, {
     field: 'resources.memory.limit',
