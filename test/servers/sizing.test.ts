@@ -140,6 +140,26 @@ describe('the memory limit of a Redis without backups', () => {
     ]);
   });
 
+  test.each<ServerName>(['Redis', 'Valkey'])('%s with a maxmemory above half of it gets a warning', (name) => {
+    expect(about(name, { 'maxmemory': '192mb', 'maxmemory-clients': '25%' })).toEqual([
+      'settings["maxmemory"]: 192mb is more than half of the memory limit of 256Mi, and a rewrite of the append-only file can double the memory use ' +
+        'while clients write, so the server may be killed (OOMKilled) under load; raise the limit to 384Mi; ' +
+        "or write maxmemory: '128mb' in settings, if the data fits into that (a full server refuses writes, because its maxmemory-policy is noeviction)",
+    ]);
+    expect(warningsWithId('server-memory-limit', name, { ...limited(384), settings: { maxmemory: '192mb' } })).toEqual(
+      [],
+    );
+  });
+
+  test.each([
+    ['129mb', 'server-memory-limit'],
+    ['240mb', 'server-memory-limit'],
+    ['256mb', 'memory-fits-limit'],
+  ])('a maxmemory of %s gets only the warning %s', (maxmemory, id) => {
+    const { findings } = renderedServer('Redis', { ...limited(256), settings: { maxmemory } }).server.workload;
+    expect(findings.map(({ ruleId }) => ruleId).filter((each) => each.includes('memory'))).toEqual([id]);
+  });
+
   test('the advice respects the policy and the limit for clients that the user has set', () => {
     expect(about('Redis', { 'maxmemory-policy': 'allkeys-lru', 'maxmemory-clients': '10%' })).toEqual([
       expect.stringContaining(

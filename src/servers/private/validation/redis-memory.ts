@@ -1,6 +1,7 @@
 import { redisValues } from './on-demand';
 import { warning } from './warning';
 import { BACKUP_MEMORY, MEMORY_LIMIT } from '../../../rules/rule';
+import { FULL_SHARE } from '../../../software/memory-use';
 import type { DeclarationProblem } from '../../../workload/validation/problem';
 import type { AnyServerProps } from '../definition';
 import { findSetting } from '../find-setting';
@@ -9,8 +10,9 @@ import { mebibytesOf } from '../helper-sizes';
 const MEBIBYTE = 2 ** 20;
 
 /**
- * Warns if Redis can outgrow its memory limit. Without `maxmemory`, the data alone can. A backup needs up to twice the
- * size of the data, because Redis forks for the snapshot, and every page that clients change meanwhile exists twice.
+ * Warns if Redis can outgrow its memory limit. Without `maxmemory`, the data alone can. A backup or a rewrite of the
+ * append-only file needs up to twice the size of the data, because Redis forks for it, and every page that clients
+ * change meanwhile exists twice.
  */
 export function* redisMemoryWarnings({
   backup,
@@ -25,18 +27,23 @@ export function* redisMemoryWarnings({
   const field = `settings[${JSON.stringify(name)}]`;
   const written = `the memory limit of ${limit / MEBIBYTE}Mi`;
   const lower = adviceOnMaxmemory(settings, limit);
+  // A server with backups keeps the id that its users may have acknowledged.
+  const id = backup ? BACKUP_MEMORY : MEMORY_LIMIT;
+  const isLeftToMemoryFitsLimit = !backup && bytes >= limit * FULL_SHARE;
 
   if (bytes === 0) {
-    // A server with backups keeps the id that its users may have acknowledged.
-    yield warning(backup ? BACKUP_MEMORY : MEMORY_LIMIT, {
+    yield warning(id, {
       field,
       message: `without maxmemory, the data can grow to ${written}, and the server is then killed (OOMKilled) again and again`,
       fix: lower,
     });
-  } else if (backup && bytes > limit / 2) {
-    yield warning(BACKUP_MEMORY, {
+  } else if (bytes > limit / 2 && !isLeftToMemoryFitsLimit) {
+    const [cause, when] = backup
+      ? ['a backup', 'during a backup']
+      : ['a rewrite of the append-only file', 'under load'];
+    yield warning(id, {
       field,
-      message: `${value} is more than half of ${written}, and a backup can double the memory use while clients write, so the server may be killed (OOMKilled) during a backup`,
+      message: `${value} is more than half of ${written}, and ${cause} can double the memory use while clients write, so the server may be killed (OOMKilled) ${when}`,
       fix: `raise the limit to ${Math.ceil((2 * bytes) / MEBIBYTE)}Mi; or ${lower}`,
     });
   }
