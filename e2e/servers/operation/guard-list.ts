@@ -20,8 +20,8 @@ export interface GuardedServer {
   readonly guards: Guards;
   /** The guards that only a statement can set. */
   readonly dynamicGuards: Guards;
-  /** The guards that the dump program cannot lift. They may make a dump fail, but must not make it incomplete. */
-  readonly mayStopDumps?: readonly string[];
+  /** The guards that the dump program cannot lift. Each may stop a dump with this error, but must not make it incomplete. */
+  readonly mayStopDumps?: Readonly<Record<string, RegExp>>;
   /** The statement that sets a guard for all new sessions. */
   readonly set: (name: string, value: string) => string;
   readonly reset: (name: string) => string;
@@ -104,6 +104,9 @@ const MYSQL: GuardedServer = {
   guards: { ...SHARED_GUARDS, max_execution_time: '2000', connection_memory_limit: '2097152' },
 };
 
+/** The client's error depends on whether the server closes the connection during a statement or between two. */
+const DISCONNECTED = /Lost connection to server|Server has gone away/;
+
 const MARIADB: GuardedServer = {
   ...OF_MYSQL_AND_MARIADB,
   name: 'MariaDB',
@@ -121,16 +124,16 @@ const MARIADB: GuardedServer = {
     max_tmp_total_space_usage: '65536',
     tmp_disk_table_size: '65536',
   },
-  mayStopDumps: [
-    'sql_select_limit',
-    'max_join_size',
-    'max_session_mem_used',
-    'max_tmp_total_space_usage',
-    'wait_timeout',
-    'net_write_timeout',
-    'idle_transaction_timeout',
-    'idle_readonly_transaction_timeout',
-  ],
+  mayStopDumps: {
+    sql_select_limit: /The server has sql_select_limit=5, so a dump could lack rows/,
+    max_join_size: /would examine more than MAX_JOIN_SIZE rows/,
+    max_session_mem_used: /running with the --max-session-mem-used/,
+    max_tmp_total_space_usage: /Global temporary space limit reached/,
+    wait_timeout: DISCONNECTED,
+    net_write_timeout: DISCONNECTED,
+    idle_transaction_timeout: DISCONNECTED,
+    idle_readonly_transaction_timeout: DISCONNECTED,
+  },
 };
 
 export const GUARDED_SERVERS: readonly GuardedServer[] = [POSTGRES, MYSQL, MARIADB];

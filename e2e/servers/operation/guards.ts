@@ -50,8 +50,8 @@ function runCopy(pod: Member): Promise<Outcome> {
 }
 
 /** Describes what is wrong with a dump. A dump can lack rows although its program has succeeded. */
-function faultsOfDump(what: string, { ok, output }: Outcome, file: string, mayFail: boolean): string[] {
-  if (!ok) return mayFail ? [] : [`${what} has failed: ${output}`];
+function faultsOfDump(what: string, { ok, output }: Outcome, file: string, allowedError?: RegExp): string[] {
+  if (!ok) return allowedError?.test(output) ? [] : [`${what} has failed: ${output}`];
   const rows = gunzipSync(readFileSync(file)).toString().match(/item-/g)?.length;
   return rows === ROWS ? [] : [`${what} has ${rows} rows`];
 }
@@ -62,9 +62,9 @@ async function dumpsWithEachGuard(run: Run, server: GuardedServer): Promise<void
   for (const [name, value] of Object.entries({ ...server.guards, ...server.dynamicGuards })) {
     await sql(pod, server, server.set(name, value));
     const [backup, copy] = await Promise.all([pod.runBackup(), runCopy(pod)]);
-    const mayFail = server.mayStopDumps?.includes(name) ?? false;
-    faults.push(...faultsOfDump(`with ${name}, the backup`, backup, pod.file(BACKUP), mayFail));
-    faults.push(...faultsOfDump(`with ${name}, the copy`, copy, pod.file(COPY), mayFail));
+    const allowedError = server.mayStopDumps?.[name];
+    faults.push(...faultsOfDump(`with ${name}, the backup`, backup, pod.file(BACKUP), allowedError));
+    faults.push(...faultsOfDump(`with ${name}, the copy`, copy, pod.file(COPY), allowedError));
     await sql(pod, server, server.reset(name));
   }
   deepStrictEqual(faults, []);
