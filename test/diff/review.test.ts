@@ -626,6 +626,9 @@ describe('changes to objects that the StatefulSet uses', () => {
       { args: ['--join=zk-0.zk.prod.svc.cluster.local'] },
       { file: 'url: http://zk.prod/a' },
       { file: 'host zk' },
+      { file: 'db.host zk user app password x' },
+      { file: 'host = zk user app password x' },
+      { file: 'host zk port 25 tls cert=/a' },
       { file: 'client --host zk --user app --auth md5' },
       { file: 'host all all all ldap ldapserver=zk' },
     ])('is listed for review if it is removed or loses a port, and the pods refer to it with %j', (set) => {

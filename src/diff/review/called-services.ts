@@ -21,7 +21,7 @@ const HOSTS = [
  * See https://www.postgresql.org/docs/17/auth-pg-hba-conf.html
  */
 const ACCESS_RULE =
-  /(?<![\w-])host(?=(?:[ \t]+\S+){3,4}[ \t]+(?:trust|reject|scram-sha-256|md5|password|gss|sspi|ident|ldap|radius|cert|pam|bsd|oauth)\b)/g;
+  /(?<![\w.-])host(?![ \t]+=)(?=(?:[ \t]+\S+){3,4}[ \t]+(?:trust|reject|scram-sha-256|md5|password|gss|sspi|ident|ldap|radius|cert|pam|bsd|oauth)(?![^\s"']))/g;
 
 /** Finds the StatefulSets whose variables, command lines or ConfigMaps name a Service as a host. */
 export class Callers {
