@@ -203,7 +203,7 @@ const OF_THE_DECLARATION: ReadonlyArray<
     'server-memory-limit',
     'warning',
     true,
-    'the memory limit of a SQL server has room for its cache and its connections, and a Redis server with a limit sets `maxmemory` to at most half of it',
+    'the memory limit of a SQL server has room for its cache and its connections, and a Redis server with a PVC sets `maxmemory` to at most half of its limit',
   ],
   ['server-wal-size', 'warning', true, 'the `max_wal_size` of a Postgres server is at most a quarter of its volume'],
   ['server-binary-logs-kept', 'warning', true, 'a MariaDB server with `log-bin` removes its old binary logs'],

@@ -19,6 +19,19 @@ export interface MemoryUse extends Sourced {
 }
 
 /** The MiB that the server needs besides its cache when this many connections are in use. */
-export function usedBesidesCache(use: MemoryUse, connections = use.defaultConnections): number {
+export function usedBesidesCache(use: MemoryUse, connections: number): number {
   return use.besidesCache + connections * use.perConnection;
+}
+
+/** Whether a size takes up a limit by itself, which the rule memory-fits-limit reports. The limit is in bytes. */
+export function fillsLimit(size: string, limit: number, unit?: string): boolean {
+  return memoryBytes(size, unit) >= limit * FULL_SHARE;
+}
+
+/** Reads `4g`, `512MB` and `2GiB` as powers of 1024; NaN for anything else. */
+export function memoryBytes(size: string, unit = '1b'): number {
+  const [, number, prefix, suffix] = /^(\d+(?:\.\d+)?) ?([kmgt]?)(i?b?)$/.exec(size.trim().toLowerCase()) ?? [];
+  if (number === undefined) return NaN;
+  if (prefix === '') return Number(number) * (suffix === '' ? memoryBytes(unit) : 1);
+  return Number(number) * 1024 ** ('kmgt'.indexOf(prefix) + 1);
 }

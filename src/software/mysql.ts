@@ -126,6 +126,7 @@ export const mysql: SoftwareWithClass<keyof typeof PORTS> = {
   startup: {
     configPaths: ['/etc/my.cnf', '/etc/my.cnf.d', '/etc/mysql'],
     memory: [{ ...option('innodb-buffer-pool-size'), usualName, source: 'run of mysqld 8.4.2' }],
+    maxConnections: { ...option('max-connections'), usualName },
     listeners: [
       { ...option('bind-address'), port: PORTS.mysql, portSetting: option('port'), source: 'run of mysqld 8.4.2' },
     ],

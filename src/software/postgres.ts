@@ -30,6 +30,11 @@ export const SOCKETS = '/var/run/postgresql';
 /** The default of `max_wal_size`, and the least with which the server starts, which is two segments of the log. */
 export const MAX_WAL_SIZE = { defaultMebibytes: 1024, leastMebibytes: 32 };
 
+/** The server reads the name of a setting in any case. */
+function usualName(written: string): string {
+  return written.toLowerCase();
+}
+
 export const postgres: SoftwareWithClass<keyof typeof PORTS> = {
   id: 'postgres',
   title: 'Postgres',
@@ -103,11 +108,16 @@ export const postgres: SoftwareWithClass<keyof typeof PORTS> = {
       {
         keys: ['shared_buffers'],
         settings: ['--shared_buffers', '--shared-buffers', '-B'],
-        usualName: (name) => name.toLowerCase(),
+        usualName,
         unit: '8k',
         source: RUN,
       },
     ],
+    maxConnections: {
+      keys: ['max_connections'],
+      settings: ['--max_connections', '--max-connections', '-N'],
+      usualName,
+    },
     listeners: [
       {
         port: PORTS.postgresql,

@@ -142,6 +142,8 @@ export interface Startup {
   readonly entryPointVariables?: RegExp;
   readonly bitnami?: BitnamiStartup;
   readonly memory?: readonly MemorySetting[];
+  /** The setting that limits the number of clients of a SQL server, each of which needs memory. */
+  readonly maxConnections?: Setting;
   /** The server's listeners, starting with the one for clients. */
   readonly listeners?: readonly Listener[];
   readonly writes?: readonly WrittenPath[];

@@ -73,6 +73,8 @@ describe('the memory limit of a SQL server', () => {
     ['MariaDb', 1024, { 'innodb-buffer-pool-size': '943718400' }, 1216],
     ['MySql', 512, {}, 768],
     ['Postgres', 1024, { SHARED_BUFFERS: '900MB' }, 1344],
+    ['Postgres', 512, { shared_buffers: '.5GB' }, 896],
+    ['Postgres', 1024, { shared_buffers: '0x40000' }, 2432],
     ['MariaDb', 1024, { 'loose-innodb-buffer-pool-size': '900M' }, 1216],
   ])('%s with %i MiB and %j is advised %i MiB, which then gets no warning', (name, limit, settings, advised) => {
     expect(about(name, limit, settings)).toEqual([expect.stringContaining(`raise the limit to ${advised}Mi`)]);
@@ -112,6 +114,36 @@ describe('the memory limit of a SQL server', () => {
         expect(warnings(name, limit, { [setting]: `${size}${unit}` })).toEqual([]);
       },
     );
+
+    test.each<[ServerName, number, object, string]>([
+      [
+        'Postgres',
+        256,
+        { shared_buffers: '256MB', max_connections: '20' },
+        'lower it to about 128 MiB, or raise the limit to 512Mi',
+      ],
+      [
+        'Postgres',
+        1024,
+        { shared_buffers: '1GB', MAX_CONNECTIONS: '200' },
+        'lower it to about 292 MiB, or raise the limit to 2048Mi',
+      ],
+      ['Postgres', 1024, { shared_buffers: '1GB', max_connections: '500' }, 'that much; raise the limit to 2806Mi'],
+      [
+        'MariaDb',
+        1024,
+        { innodb_buffer_pool_size: '1G', max_connections: '2000' },
+        'lower it to about 254 MiB, or raise the limit to 2048Mi',
+      ],
+      [
+        'MySql',
+        1024,
+        { innodb_buffer_pool_size: '1G', max_connections: '${CLIENTS}' },
+        'lower it to about 390 MiB, or raise the limit to 2048Mi',
+      ],
+    ])('%s with %i MiB and %j is advised to leave room for its connections', (name, limit, settings, advice) => {
+      expect(warnings(name, limit, settings)).toEqual([expect.stringContaining(advice)]);
+    });
 
     test('a smaller cache is not advised if the server needs the whole limit without one', () => {
       const settings = { innodb_buffer_pool_size: '512M' };
@@ -154,6 +186,7 @@ describe('the memory limit of a Redis without backups', () => {
   test.each([
     ['129mb', 'server-memory-limit'],
     ['240mb', 'server-memory-limit'],
+    ['250m', 'memory-fits-limit'],
     ['256mb', 'memory-fits-limit'],
   ])('a maxmemory of %s gets only the warning %s', (maxmemory, id) => {
     const { findings } = renderedServer('Redis', { ...limited(256), settings: { maxmemory } }).server.workload;

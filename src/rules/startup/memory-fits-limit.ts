@@ -5,7 +5,7 @@ import { type ServerConfig, serverConfigs } from '../../model/objects/server-con
 import type { ContainerView, SetView } from '../../model/objects/set-view';
 import { map, shown } from '../../model/values/json';
 import { parseQuantity } from '../../model/values/quantity';
-import { FULL_SHARE, type MemoryUse, usedBesidesCache } from '../../software/memory-use';
+import { FULL_SHARE, memoryBytes, usedBesidesCache } from '../../software/memory-use';
 import type { MemorySetting } from '../../software/startup';
 import { explained } from '../../text/message';
 import { CONTAINER, SETTINGS } from '../constraints/rows';
@@ -19,7 +19,7 @@ interface Share extends Pick<ContainerInput, 'object' | 'path'> {
 
 const MEBIBYTE = 2 ** 20;
 /** A SQL server is not advised a cache of fewer MiB than this. */
-const SMALLEST_ADVISED_CACHE = 16;
+const SMALLEST_ADVISED_CACHE = 64;
 /** Matches variables that hold options for JVMs other than the server's, such as command-line tools. */
 const OF_TOOLS = /CLI(ENT)?_|TOOLS_|MAVEN|GRADLE|AGENT|EXECUTOR|WORKER|TASK|DRIVER|CHILD/;
 
@@ -48,18 +48,31 @@ export const memoryFitsLimit: Rule = {
           `${labels} ${total > limit ? 'is above' : 'takes up'} the memory limit ${memory} of container ${shown(holder.container.name)}`,
           'the process needs additional memory, so it is killed (OOMKilled) at startup or once it uses that much',
         ),
-        fix: waysOut(total / MEBIBYTE, limit / MEBIBYTE, config?.software.serverClass?.memoryUse),
+        fix: waysOut(total / MEBIBYTE, limit / MEBIBYTE, config && neededBesidesCache(config)),
       });
     }
   },
 };
 
-/** Leaves half of the limit for the rest of the process, or more if the server is known to need more. Sizes are in MiB. */
-function waysOut(total: number, limit: number, use: MemoryUse | undefined): string {
-  const rest = use ? usedBesidesCache(use) : 0;
-  const raise = `raise the limit to ${Math.ceil(total + Math.max(total, rest))}Mi`;
-  const fitting = Math.floor(limit - Math.max(limit / 2, rest));
-  return use && fitting < SMALLEST_ADVISED_CACHE ? raise : `lower it to about ${fitting} MiB, or ${raise}`;
+/**
+ * Leaves half of the limit for the rest of the process, or more if the server is known to need more. Sizes are in MiB.
+ *
+ * @param rest what a SQL server needs besides its cache
+ */
+function waysOut(total: number, limit: number, rest: number | undefined): string {
+  const raise = `raise the limit to ${Math.ceil(total + Math.max(total, rest ?? 0))}Mi`;
+  const fitting = Math.floor(limit - Math.max(limit / 2, rest ?? 0));
+  if (rest !== undefined && fitting < SMALLEST_ADVISED_CACHE) return raise;
+  return `lower it to about ${fitting} MiB, or ${raise}`;
+}
+
+/** The MiB that a SQL server needs besides its cache when all its connections are in use. */
+function neededBesidesCache(config: ServerConfig): number | undefined {
+  const use = config.software.serverClass?.memoryUse;
+  if (use === undefined) return undefined;
+  const setting = config.startup.maxConnections ?? {};
+  const written = (config.valuesOf(setting) ?? config.givenToScript(setting)).at(-1)?.value ?? '';
+  return usedBesidesCache(use, /^\d+$/.test(written) ? Number(written) : use.defaultConnections);
 }
 
 function sharesOf(set: SetView, holder: ContainerView, config: ServerConfig | undefined, limit: number): Share[] {
@@ -84,7 +97,7 @@ function shareOf(config: ServerConfig, setting: MemorySetting, limit: number): S
   if (last?.value.includes('-X')) return undefined;
   if (last) {
     const { part = 1, relative, unit } = setting;
-    const bytes = (relative && limit * fractionOf(last.value)) || bytesOf(last.value, unit);
+    const bytes = (relative && limit * fractionOf(last.value)) || memoryBytes(last.value, unit);
     return {
       ...last,
       label: `${part === 1 ? '' : `${part * 100} % of `}${last.name} ${last.value}`,
@@ -92,12 +105,12 @@ function shareOf(config: ServerConfig, setting: MemorySetting, limit: number): S
     };
   }
   const { imageDefault } = setting;
-  if (!values || !imageDefault || !config.official || bytesOf(imageDefault) <= limit) return undefined;
+  if (!values || !imageDefault || !config.official || memoryBytes(imageDefault) <= limit) return undefined;
   return {
     object: config.set.object,
     path: [...config.holder.path, 'resources', 'limits', 'memory'],
     label: `the default heap of ${imageDefault}, without ${setting.settings?.[0]},`,
-    bytes: bytesOf(imageDefault),
+    bytes: memoryBytes(imageDefault),
   };
 }
 
@@ -117,9 +130,9 @@ function heapOptions(set: SetView, holder: ContainerView, config: ServerConfig |
       return match ? { object, path, label: `the heap of ${match[0]}`, bytes: size(match[1]) } : [];
     });
   const byPrecedence = [
-    find(/-(?:Xmx|XX:MaxHeapSize=)([\w$]+)/g, bytesOf),
+    find(/-(?:Xmx|XX:MaxHeapSize=)([\w$]+)/g, memoryBytes),
     find(/-XX:MaxRAMPercentage=([\d.]+)/g, (percent) => (limit * Number(percent)) / 100),
-    find(/-Xms(\w+)/g, bytesOf).filter(({ bytes }) => bytes >= limit),
+    find(/-Xms(\w+)/g, memoryBytes).filter(({ bytes }) => bytes >= limit),
   ];
   return byPrecedence.find((shares) => shares.length > 0) ?? [];
 }
@@ -134,12 +147,4 @@ function isMeantFor(set: SetView, holder: ContainerView, { name, value }: Contai
 function fractionOf(size: string): number {
   if (size.endsWith('%')) return Number(size.slice(0, -1)) / 100;
   return /^0?\.\d+$/.test(size) ? Number(size) : NaN;
-}
-
-/** Reads `4g`, `512MB` and `2GiB`; NaN for anything else. */
-function bytesOf(size: string, unit = '1b'): number {
-  const [, number, prefix, suffix] = /^(\d+(?:\.\d+)?) ?([kmgt]?)(i?b?)$/.exec(size.trim().toLowerCase()) ?? [];
-  if (number === undefined) return NaN;
-  if (prefix === '') return Number(number) * (suffix === '' ? bytesOf(unit) : 1);
-  return Number(number) * 1024 ** ('kmgt'.indexOf(prefix) + 1);
 }

@@ -1,7 +1,7 @@
 import { redisValues } from './on-demand';
 import { warning } from './warning';
 import { BACKUP_MEMORY, MEMORY_LIMIT } from '../../../rules/rule';
-import { FULL_SHARE } from '../../../software/memory-use';
+import { fillsLimit } from '../../../software/memory-use';
 import type { DeclarationProblem } from '../../../workload/validation/problem';
 import type { AnyServerProps } from '../definition';
 import { findSetting } from '../find-setting';
@@ -29,7 +29,7 @@ export function* redisMemoryWarnings({
   const lower = adviceOnMaxmemory(settings, limit);
   // A server with backups keeps the id that its users may have acknowledged.
   const id = backup ? BACKUP_MEMORY : MEMORY_LIMIT;
-  const isLeftToMemoryFitsLimit = !backup && bytes >= limit * FULL_SHARE;
+  const isLeftToMemoryFitsLimit = !backup && fillsLimit(value, limit);
 
   if (bytes === 0) {
     yield warning(id, {

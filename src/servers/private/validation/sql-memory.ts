@@ -1,6 +1,6 @@
 import { warning } from './warning';
 import { MEMORY_LIMIT } from '../../../rules/rule';
-import { FULL_SHARE, type MemoryUse, usedBesidesCache } from '../../../software/memory-use';
+import { type MemoryUse, fillsLimit, usedBesidesCache } from '../../../software/memory-use';
 import type { DeclarationProblem } from '../../../workload/validation/problem';
 import { findSetting } from '../find-setting';
 import { mebibytesOf } from '../helper-sizes';
@@ -10,6 +10,7 @@ import type { ServerSet } from '../server-set';
 const FEWEST_ADVISED_CONNECTIONS = 20;
 /** An advised limit is a multiple of this many MiB. */
 const LIMIT_STEP = 64;
+const MEBIBYTE = 2 ** 20;
 
 /** How a server spells its settings and sizes. */
 export interface SettingSyntax {
@@ -20,7 +21,7 @@ export interface SettingSyntax {
 
 /** Warns if a SQL server outgrows its memory limit once its cache is full and all its connections are in use. */
 export function* sqlMemoryWarnings(set: ServerSet, syntax: SettingSyntax): Iterable<DeclarationProblem> {
-  const { title, serverClass } = set.definition.software;
+  const { title, serverClass, startup } = set.definition.software;
   const use = serverClass.memoryUse;
   const limit = mebibytesOf(set.props.resources?.memory?.limit);
   if (use === undefined || limit === 0) return;
@@ -32,7 +33,7 @@ export function* sqlMemoryWarnings(set: ServerSet, syntax: SettingSyntax): Itera
   // A value that cannot be read is a placeholder, or gets a warning of its own.
   if (cache === undefined || !Number.isInteger(connections)) return;
   // The rule memory-fits-limit reports a declared cache that fills the limit by itself.
-  if (writtenCache && cache >= limit * FULL_SHARE) return;
+  if (writtenCache && fillsLimit(writtenCache.value, limit * MEBIBYTE, startup?.memory?.[0].unit)) return;
 
   const needed = Math.ceil(cache + usedBesidesCache(use, connections));
   if (needed <= limit) return;
