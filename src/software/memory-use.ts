@@ -1,5 +1,7 @@
 import type { Sourced } from './fact';
 
+export const MEBIBYTE = 2 ** 20;
+
 /** The share of a memory limit that counts as full. A process needs more than its heap, so -Xmx1000m does not fit 1Gi. */
 export const FULL_SHARE = 0.95;
 

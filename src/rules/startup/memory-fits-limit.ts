@@ -5,7 +5,7 @@ import { type ServerConfig, serverConfigs } from '../../model/objects/server-con
 import type { ContainerView, SetView } from '../../model/objects/set-view';
 import { map, shown } from '../../model/values/json';
 import { parseQuantity } from '../../model/values/quantity';
-import { FULL_SHARE, memoryBytes, usedBesidesCache } from '../../software/memory-use';
+import { FULL_SHARE, MEBIBYTE, memoryBytes, usedBesidesCache } from '../../software/memory-use';
 import type { MemorySetting } from '../../software/startup';
 import { explained } from '../../text/message';
 import { CONTAINER, SETTINGS } from '../constraints/rows';
@@ -17,7 +17,6 @@ interface Share extends Pick<ContainerInput, 'object' | 'path'> {
   readonly bytes: number;
 }
 
-const MEBIBYTE = 2 ** 20;
 /** A SQL server is not advised a cache of fewer MiB than this. */
 const SMALLEST_ADVISED_CACHE = 64;
 /** Matches variables that hold options for JVMs other than the server's, such as command-line tools. */

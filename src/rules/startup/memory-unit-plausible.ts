@@ -1,9 +1,9 @@
 import { map, shown } from '../../model/values/json';
 import { parseQuantity, readQuantity } from '../../model/values/quantity';
+import { MEBIBYTE } from '../../software/memory-use';
 import { explained } from '../../text/message';
 import type { Rule } from '../rule';
 
-const MEBIBYTE = 2 ** 20;
 const FIELDS = [
   {
     field: 'requests',

@@ -1,13 +1,11 @@
 import { redisValues } from './on-demand';
 import { warning } from './warning';
 import { BACKUP_MEMORY, MEMORY_LIMIT } from '../../../rules/rule';
-import { fillsLimit } from '../../../software/memory-use';
+import { MEBIBYTE, fillsLimit } from '../../../software/memory-use';
 import type { DeclarationProblem } from '../../../workload/validation/problem';
 import type { AnyServerProps } from '../definition';
 import { findSetting } from '../find-setting';
 import { mebibytesOf } from '../helper-sizes';
-
-const MEBIBYTE = 2 ** 20;
 
 /**
  * Warns if Redis can outgrow its memory limit. Without `maxmemory`, the data alone can. A backup or a rewrite of the

@@ -1,6 +1,6 @@
 import { warning } from './warning';
 import { MEMORY_LIMIT } from '../../../rules/rule';
-import { type MemoryUse, fillsLimit, usedBesidesCache } from '../../../software/memory-use';
+import { MEBIBYTE, type MemoryUse, fillsLimit, usedBesidesCache } from '../../../software/memory-use';
 import type { DeclarationProblem } from '../../../workload/validation/problem';
 import { findSetting } from '../find-setting';
 import { mebibytesOf } from '../helper-sizes';
@@ -10,7 +10,6 @@ import type { ServerSet } from '../server-set';
 const FEWEST_ADVISED_CONNECTIONS = 20;
 /** An advised limit is a multiple of this many MiB. */
 const LIMIT_STEP = 64;
-const MEBIBYTE = 2 ** 20;
 
 /** How a server spells its settings and sizes. */
 export interface SettingSyntax {
