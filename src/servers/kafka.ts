@@ -3,7 +3,7 @@ import * as kplus from 'cdk8s-plus-28';
 import { Construct } from 'constructs';
 import { Endpoint } from './endpoint';
 import { addMetrics } from './private/add-metrics';
-import { environment, mebibytes, requests, script, scriptProbe } from './private/containers';
+import { environment, mebibytesRoundedDown, requests, script, scriptProbe } from './private/containers';
 import type { ServerDefinition } from './private/definition';
 import { dataMountOf } from './private/facts';
 import { helperResources } from './private/helper-sizes';
@@ -230,7 +230,7 @@ export class Kafka extends StatefulServer {
   private heapOf({ request, limit }: Partial<kplus.MemoryResources> = {}): number {
     const set = this._set;
     const memory = request ?? limit;
-    const heap = Math.floor((memory ? mebibytes(memory) : MEMORY_MEBIBYTES) / 2);
+    const heap = Math.floor((memory ? mebibytesRoundedDown(memory) : MEMORY_MEBIBYTES) / 2);
     const buffer = cleanerBufferOf(set.settings);
     if (heap < buffer + OTHER_HEAP) {
       set.report({
@@ -238,10 +238,10 @@ export class Kafka extends StatefulServer {
         message: `half of this memory gives a heap of ${heap} MiB, but Kafka needs at least ${buffer + OTHER_HEAP} MiB to start, including ${buffer} MiB for its log cleaner`,
         fix: `write ${2 * (buffer + OTHER_HEAP)} MiB or more${buffer > 0 ? `, or lower ${CLEANER_BUFFER.setting} in settings` : ''}`,
       });
-    } else if (limit && mebibytes(limit) < heap + BESIDE_HEAP) {
+    } else if (limit && mebibytesRoundedDown(limit) < heap + BESIDE_HEAP) {
       set.report({
         field: 'resources.memory.limit',
-        message: `Kafka needs ${BESIDE_HEAP} MiB in addition to its heap of ${heap} MiB, but the limit is ${mebibytes(limit)} MiB: a member would run out of memory and be killed`,
+        message: `Kafka needs ${BESIDE_HEAP} MiB in addition to its heap of ${heap} MiB, but the limit is ${mebibytesRoundedDown(limit)} MiB: a member would run out of memory and be killed`,
         fix: `raise the limit to ${2 * Math.max(heap, BESIDE_HEAP)} MiB or more`,
       });
     }

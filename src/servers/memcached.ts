@@ -2,7 +2,7 @@ import { Duration, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { Construct } from 'constructs';
 import { Endpoint } from './endpoint';
-import { mebibytes, requests } from './private/containers';
+import { mebibytesRoundedDown, requests } from './private/containers';
 import type { ServerDefinition } from './private/definition';
 import { ServerSet } from './private/server-set';
 import { StatefulServerProps } from './server-props';
@@ -107,17 +107,21 @@ export class Memcached extends StatefulServer {
   private cacheOf({ cacheSize, resources }: MemcachedProps): number {
     const { request, limit } = resources?.memory ?? {};
     const memory = request ?? limit;
-    const cache = cacheSize ? mebibytes(cacheSize) : memory ? cacheIn(mebibytes(memory)) : USUAL_CACHE;
+    const cache = cacheSize
+      ? mebibytesRoundedDown(cacheSize)
+      : memory
+        ? cacheIn(mebibytesRoundedDown(memory))
+        : USUAL_CACHE;
     if (cache < SMALLEST_CACHE) {
       this._set.report({
         field: cacheSize ? 'cacheSize' : 'resources.memory',
         message: `Memcached does not start with a cache of less than ${SMALLEST_CACHE} MiB`,
         fix: `write cacheSize: Size.mebibytes(${USUAL_CACHE}) or more, which needs ${memoryFor(USUAL_CACHE)} MiB of memory`,
       });
-    } else if (limit && mebibytes(limit) < memoryFor(cache)) {
+    } else if (limit && mebibytesRoundedDown(limit) < memoryFor(cache)) {
       this._set.report({
         field: 'resources.memory.limit',
-        message: `a cache of ${cache} MiB needs up to ${memoryFor(cache)} MiB, but the limit is ${mebibytes(limit)} MiB: a member could be killed when its cache is full`,
+        message: `a cache of ${cache} MiB needs up to ${memoryFor(cache)} MiB, but the limit is ${mebibytesRoundedDown(limit)} MiB: a member could be killed when its cache is full`,
         fix: `raise the limit to ${memoryFor(cache)} MiB, or leave cacheSize out`,
       });
     }

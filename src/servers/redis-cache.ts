@@ -4,7 +4,7 @@ import { Construct } from 'constructs';
 import { Credentials } from './credentials';
 import { Metrics } from './metrics';
 import { REDIS_USER, redisUrl } from './private/clients/urls';
-import { environment, mebibytes, requests, script } from './private/containers';
+import { environment, mebibytesRoundedDown, requests, script } from './private/containers';
 import type { RefusedSetting, ServerDefinition } from './private/definition';
 import {
   ALWAYS_REFUSED,
@@ -136,7 +136,7 @@ export class RedisCache extends StatefulServer {
 }
 
 function definition(engine: RedisEngine, { memory }: RedisCacheProps): ServerDefinition {
-  const limit = Math.max(memory ? mebibytes(memory) : 0, SMALLEST_MEMORY);
+  const limit = Math.max(memory ? mebibytesRoundedDown(memory) : 0, SMALLEST_MEMORY);
   // Keys get only half, because fragmentation can double the memory use: when the size of the values changes, a few old
   // keys keep most of the old pages allocated.
   const forKeys = Math.floor((limit - BESIDES_KEYS) / 2);
@@ -167,10 +167,10 @@ function definition(engine: RedisEngine, { memory }: RedisCacheProps): ServerDef
 }
 
 function* cacheProblems({ memory, replicas = 1, resources }: RedisCacheProps): Iterable<DeclarationProblem> {
-  if (!memory || mebibytes(memory) < SMALLEST_MEMORY) {
+  if (!memory || mebibytesRoundedDown(memory) < SMALLEST_MEMORY) {
     yield {
       field: 'memory',
-      message: `a cache needs at least ${SMALLEST_MEMORY} MiB, but ${memory ? `${mebibytes(memory)} MiB leaves too little room for keys` : 'memory is not set'}`,
+      message: `a cache needs at least ${SMALLEST_MEMORY} MiB, but ${memory ? `${mebibytesRoundedDown(memory)} MiB leaves too little room for keys` : 'memory is not set'}`,
       fix: `write memory: Size.mebibytes(${SMALLEST_MEMORY}) or more`,
     };
   }

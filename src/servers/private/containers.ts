@@ -16,8 +16,7 @@ export function requests(cpuMillis: number, memoryMebibytes: number): kplus.Cont
   return { cpu: { request: kplus.Cpu.millis(cpuMillis) }, memory: { request: Size.mebibytes(memoryMebibytes) } };
 }
 
-/** Converts a size to MiB, rounded down. */
-export function mebibytes(size: Size): number {
+export function mebibytesRoundedDown(size: Size): number {
   return size.toMebibytes({ rounding: SizeRoundingBehavior.FLOOR });
 }
 

@@ -37,7 +37,7 @@ export const SENTINEL_MILLIS = 100;
 /** One volume's worth of restored data, and two for a backup, since SQL text can be larger than the tables. */
 const SCRATCH_VOLUMES = 3;
 
-const ROUNDED = { rounding: SizeRoundingBehavior.NONE };
+const UNROUNDED = { rounding: SizeRoundingBehavior.NONE };
 
 /**
  * The resources of a helper container. For each resource, a prop wins over the platform's default, and that over the
@@ -69,17 +69,17 @@ export function helperResources(
 export function clientCheckResources({ defaults }: SizedServer): kplus.ContainerResources {
   const { cpu, memory } = defaults.helperResources ?? {};
   const cores = cpu?.request ?? cpu?.limit ?? kplus.Cpu.millis(50);
-  const size = Size.mebibytes(Math.max(32, mebibytesOf(memory?.request ?? memory?.limit)));
+  const size = Size.mebibytes(Math.max(32, mebibytesRoundedUp(memory?.request ?? memory?.limit)));
   return { cpu: { request: cores, limit: cores }, memory: { request: size, limit: size } };
 }
 
 /** The KiB that an `emptyDir` may have to hold. */
 export function roomFor(set: SizedServer, content: VolumeContent): number {
   const { request, limit } = set.workload.containers[0]?.resources?.memory ?? {};
-  const volume = volumeMebibytes(set);
+  const volume = volumeMebibytesRoundedUp(set);
   const mebibytes: Record<VolumeContent, number> = {
     small: 0,
-    memory: mebibytesOf(limit) || Math.max(mebibytesOf(request), volume),
+    memory: mebibytesRoundedUp(limit) || Math.max(mebibytesRoundedUp(request), volume),
     scratch: SCRATCH_VOLUMES * volume,
   };
   return Math.max(SMALL_MEBIBYTES, mebibytes[content]) * 1024;
@@ -99,10 +99,10 @@ function fittedMemory(
   usual?: Size,
 ): kplus.MemoryResources {
   const needed = neededMebibytes(set, task);
-  if (limit === undefined || mebibytesOf(limit) >= needed) return { request: request ?? usual, limit };
+  if (limit === undefined || mebibytesRoundedUp(limit) >= needed) return { request: request ?? usual, limit };
   const raised = needed === Infinity ? undefined : Size.mebibytes(needed);
   // Equal amounts stay equal, for the Guaranteed QoS class. A dump that requested the server's memory might find no node.
-  const staysEqual = mebibytesOf(request) === mebibytesOf(limit) && task !== 'data';
+  const staysEqual = mebibytesRoundedUp(request) === mebibytesRoundedUp(limit) && task !== 'data';
   return { request: staysEqual ? raised : (request ?? usual), limit: raised };
 }
 
@@ -117,10 +117,10 @@ function neededMebibytes(set: SizedServer, task: HelperTask): number {
       return RCLONE_MEBIBYTES;
     case 'upload':
       // S3 allows 10,000 parts, so the parts that rclone holds in memory grow with the file.
-      return RCLONE_MEBIBYTES + Math.ceil(volumeMebibytes(set) / 1024);
+      return RCLONE_MEBIBYTES + Math.ceil(volumeMebibytesRoundedUp(set) / 1024);
     case 'data':
       // Only the memory of the server bounds the size of a row.
-      return Math.max(SMALL_MEBIBYTES, mebibytesOf(set.props.resources?.memory?.limit) || Infinity);
+      return Math.max(SMALL_MEBIBYTES, mebibytesRoundedUp(set.props.resources?.memory?.limit) || Infinity);
   }
 }
 
@@ -131,11 +131,11 @@ function exactStorage({ request, limit }: kplus.EphemeralStorageResources): kplu
 }
 
 /** The size of a member's volume, after any growth. */
-export function volumeMebibytes({ props: { growTo, storage } }: SizedServer): number {
-  return mebibytesOf(growTo) || mebibytesOf(storage);
+export function volumeMebibytesRoundedUp({ props: { growTo, storage } }: SizedServer): number {
+  return mebibytesRoundedUp(growTo) || mebibytesRoundedUp(storage);
 }
 
-/** Rounds up. The result is 0 for a missing size, and for an invalid one, which is reported elsewhere. */
-export function mebibytesOf(size: Size | undefined): number {
-  return Math.ceil(resolvedValue(size)?.toMebibytes?.(ROUNDED) ?? 0);
+/** The result is 0 for a missing size, and for an invalid one, which is reported elsewhere. */
+export function mebibytesRoundedUp(size: Size | undefined): number {
+  return Math.ceil(resolvedValue(size)?.toMebibytes?.(UNROUNDED) ?? 0);
 }

@@ -5,7 +5,7 @@ import { MEBIBYTE, fillsLimit } from '../../../software/memory-use';
 import type { DeclarationProblem } from '../../../workload/validation/problem';
 import type { AnyServerProps } from '../definition';
 import { findSetting } from '../find-setting';
-import { mebibytesOf } from '../helper-sizes';
+import { mebibytesRoundedUp } from '../helper-sizes';
 
 /**
  * Warns if Redis can outgrow its memory limit. Without `maxmemory`, the data alone can. A backup or a rewrite of the
@@ -17,7 +17,7 @@ export function* redisMemoryWarnings({
   resources,
   settings = {},
 }: AnyServerProps): Iterable<DeclarationProblem> {
-  const limit = mebibytesOf(resources?.memory?.limit) * MEBIBYTE;
+  const limit = mebibytesRoundedUp(resources?.memory?.limit) * MEBIBYTE;
   if (limit === 0) return;
   const { name = 'maxmemory', value = '0' } = findSetting(settings, /^maxmemory$/i) ?? {};
   // A value that cannot be read is a placeholder, or gets a warning of its own. Every comparison with it is false.

@@ -3,7 +3,7 @@ import { MEMORY_LIMIT } from '../../../rules/rule';
 import { MEBIBYTE, type MemoryUse, fillsLimit, usedBesidesCache } from '../../../software/memory-use';
 import type { DeclarationProblem } from '../../../workload/validation/problem';
 import { findSetting } from '../find-setting';
-import { mebibytesOf } from '../helper-sizes';
+import { mebibytesRoundedUp } from '../helper-sizes';
 import type { ServerSet } from '../server-set';
 
 /** Fewer connections than this are not worth advising, since the probes, backups and replicas need some too. */
@@ -22,7 +22,7 @@ export interface SettingSyntax {
 export function* sqlMemoryWarnings(set: ServerSet, syntax: SettingSyntax): Iterable<DeclarationProblem> {
   const { title, serverClass, startup } = set.definition.software;
   const use = serverClass.memoryUse;
-  const limit = mebibytesOf(set.props.resources?.memory?.limit);
+  const limit = mebibytesRoundedUp(set.props.resources?.memory?.limit);
   if (use === undefined || limit === 0) return;
 
   const writtenCache = findSetting(set.settings, syntax.spellings(use.cacheSetting));

@@ -4,7 +4,7 @@ import { WAL_SIZE } from '../../../rules/rule';
 import { MAX_WAL_SIZE } from '../../../software/postgres';
 import type { DeclarationProblem } from '../../../workload/validation/problem';
 import { findSetting } from '../find-setting';
-import { volumeMebibytes } from '../helper-sizes';
+import { volumeMebibytesRoundedUp } from '../helper-sizes';
 import type { ServerSet } from '../server-set';
 
 /** The share of the volume above which `max_wal_size` gets a warning. See docs/measured/load.md. */
@@ -14,7 +14,7 @@ const ADVISED_SHARE = 1 / 8;
 
 /** Warns if the write-ahead log can take so much of the volume that an import fills it. */
 export function* walSizeWarnings(set: ServerSet): Iterable<DeclarationProblem> {
-  const volume = volumeMebibytes(set);
+  const volume = volumeMebibytesRoundedUp(set);
   const written = findSetting(set.settings, /^max_wal_size$/i);
   // A value that cannot be read is a placeholder, or gets a warning of its own.
   const size = written ? postgresValues().parseMebibytes(written.value, 'MB') : MAX_WAL_SIZE.defaultMebibytes;
