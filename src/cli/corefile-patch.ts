@@ -1,13 +1,13 @@
 import { join, resolve } from 'path';
 import { CorefileOptions, readInput, situation, STDIN } from './input';
 import { Exit, needsFile, refusalLine, report, Terminal, UnusableInput } from './output';
-import { quoted } from '../diff/procedures/shell';
 import { Advice } from '../dns/advice/advice';
 import { advise } from '../dns/advice/advise';
 import { Current, lostLetter } from '../dns/advice/current';
 import { deliver, Format, formatsOf } from '../dns/advice/deliver';
 import { Rendered } from '../dns/advice/delivery/rendered';
 import { PLATFORMS } from '../dns/advice/platforms';
+import { shellWord } from '../model/identity/shell-word';
 
 const SAVED_OUTPUT = 'FILE';
 
@@ -63,7 +63,7 @@ function write(terminal: Terminal, files: readonly Rendered[], out: string | und
  * name of the unchanged input.
  */
 function stepsToApply(files: readonly Rendered[], out: string | undefined): string[] {
-  if (out !== undefined) return files.flatMap(({ fileName, how }) => how(quoted(join(out, fileName))));
+  if (out !== undefined) return files.flatMap(({ fileName, how }) => how(shellWord(join(out, fileName))));
   const steps = [...new Set(files.flatMap(({ how }) => how(SAVED_OUTPUT)))];
   const needsPath = files.some(({ how }) => how(SAVED_OUTPUT).join() !== how('').join());
   return needsPath ? [`replace ${SAVED_OUTPUT} with the file that you saved this output to`, ...steps] : steps;

@@ -1,7 +1,7 @@
 import { spawnSync } from 'child_process';
 import { claim, commandsOf, quorum, set, template, wayOf } from './procedures/sets';
 import { compare } from '../../src/diff/pipeline/compare';
-import { quoted } from '../../src/diff/procedures/shell';
+import { shellWord } from '../../src/model/identity/shell-word';
 
 describe('the manual steps for a changed volume claim template', () => {
   test('check that the StorageClass allows expansion, and enlarge the PVCs before the template', () => {
@@ -233,11 +233,11 @@ describe('the manual steps for a scale-down', () => {
 describe('quoting for the shell', () => {
   test('makes any text a single word, and leaves a plain path unquoted', () => {
     expect([
-      quoted('dist/db.k8s.yaml'),
-      quoted('my charts/db.yaml'),
-      quoted("it's"),
-      quoted('$(reboot)'),
-      quoted(''),
+      shellWord('dist/db.k8s.yaml'),
+      shellWord('my charts/db.yaml'),
+      shellWord("it's"),
+      shellWord('$(reboot)'),
+      shellWord(''),
     ]).toEqual(['dist/db.k8s.yaml', "'my charts/db.yaml'", "'it'\\''s'", "'$(reboot)'", "''"]);
   });
 });

@@ -2,6 +2,7 @@ import { chmodSync, chownSync, cpSync, mkdirSync, writeFileSync } from 'fs';
 import { dirname, join } from 'path';
 import { Sketch } from './cases';
 import { imageOf } from './images';
+import { shellWord } from '../../../src/model/identity/shell-word';
 
 /** What a pod gets from outside its manifest. */
 export interface Surroundings {
@@ -23,8 +24,6 @@ const DIRECTORIES = [
   'var/log/mysql',
   'var/log/rabbitmq',
 ];
-
-const quoted = (word: string) => `'${word.replaceAll("'", "'\\''")}'`;
 
 /**
  * A script that runs the containers of a sketch as a kubelet would, in new mount and process namespaces. Their root is an overlay of this
@@ -60,11 +59,11 @@ export function podScript(sketch: Sketch, { folder, keys, cgroup }: Surroundings
       ...Object.entries(env).map(([name, value]) => `${name}=${value}`),
       ...words,
     ]
-      .map(quoted)
+      .map(shellWord)
       .join(' ');
 
   return [
-    `cd ${quoted(folder)}; mkdir layers root; mount -t tmpfs layers layers; mkdir layers/upper layers/work`,
+    `cd ${shellWord(folder)}; mkdir layers root; mount -t tmpfs layers layers; mkdir layers/upper layers/work`,
     // An image has an empty /tmp. This device is how overlayfs marks a deleted path, so it hides the files of this machine.
     'mknod layers/upper/tmp c 0 0',
     'mount -t overlay root -o lowerdir=/,upperdir=layers/upper,workdir=layers/work root; cd root; mkdir -m 1777 tmp',
@@ -83,7 +82,7 @@ export function podScript(sketch: Sketch, { folder, keys, cgroup }: Surroundings
       ),
     sketch.readOnlyRoot && 'mount -o remount,bind,ro "$PWD"',
     init && run(runAsUser ?? 0, ['sh', '-c', init]),
-    cgroup && `echo 0 > ${quoted(cgroup)}`,
+    cgroup && `echo 0 > ${shellWord(cgroup)}`,
     run(runAsUser ?? (command || image.root ? 0 : SERVER_USER), [
       ...(command ?? ['sh', '-ec', image.entryPoint, 'entry-point']),
       ...args,
@@ -96,8 +95,8 @@ export function podScript(sketch: Sketch, { folder, keys, cgroup }: Surroundings
 function bind(source: string, path: string, kind: 'file' | 'directory', access: 'ro' | 'rw'): string {
   // The link /var/run would lead out of the new root.
   const target = `.${path.replace(/^\/var\/run/, '/run')}`;
-  const create = kind === 'file' ? `mkdir -p ${quoted(dirname(target))}; touch` : 'mkdir -p';
-  return `${create} ${quoted(target)}; mount --bind -o ${access} ${quoted(source)} ${quoted(target)}`;
+  const create = kind === 'file' ? `mkdir -p ${shellWord(dirname(target))}; touch` : 'mkdir -p';
+  return `${create} ${shellWord(target)}; mount --bind -o ${access} ${shellWord(source)} ${shellWord(target)}`;
 }
 
 function secretVolume(keys: string, folder: string, mode = 0o644, fsGroup?: number): string {

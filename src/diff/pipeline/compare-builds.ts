@@ -1,5 +1,5 @@
 import { type TextOptions, compareRenderings } from './compare-texts';
-import { shellWord } from '../../check/engine/kustomize/not-built';
+import { shellPath } from '../../model/identity/shell-word';
 import { Secrets } from '../../model/secrets';
 import { isSkipped, withBorrowedObjects } from '../builds/borrowed';
 import { type Side, pairGroups } from '../builds/group-pairs';
@@ -67,7 +67,7 @@ export function compareBuilds(
 function aboutSteps({ procedures }: ComparedTexts): string[] {
   const builds = new Set(procedures.flatMap(({ builds: own = [] }) => own));
   if (builds.size === 0) return [];
-  const directory = builds.size === 1 ? shellWord([...builds][0]) : 'DIRECTORY';
+  const directory = builds.size === 1 ? shellPath([...builds][0]) : 'DIRECTORY';
   return [
     `the manual steps need the new manifests in a file called NEW; write it with kustomize build ${directory} > NEW`,
   ];

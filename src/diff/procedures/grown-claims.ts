@@ -1,7 +1,7 @@
 import type { Precondition, Step } from './procedure';
-import { quoted } from './shell';
 import type { Transition, SetCommands } from './transition';
 import { claimName } from '../../model/identity/names';
+import { shellWord } from '../../model/identity/shell-word';
 import { type Json, list } from '../../model/values/json';
 import { manualPage } from '../../text/manual';
 import { isLarger, written } from '../engine/quantity';
@@ -40,7 +40,7 @@ export function grownClaims({ name, old, declared, oldClaimSize }: Transition, t
     })),
     steps: larger.map(({ claims, storage }) => ({
       what: 'expand the PVCs; this cannot be undone',
-      command: `kubectl patch pvc ${claims.join(' ')}${target.at} -p ${quoted(JSON.stringify({ spec: { resources: { requests: { storage } } } }))}`,
+      command: `kubectl patch pvc ${claims.join(' ')}${target.at} -p ${shellWord(JSON.stringify({ spec: { resources: { requests: { storage } } } }))}`,
       check: `kubectl wait pvc ${claims.join(' ')}${target.at} --for=jsonpath='{.status.capacity.storage}'=${storage} --timeout=10m`,
       prints: `persistentvolumeclaim/${claims[claims.length - 1]} condition met`,
     })),

@@ -1,8 +1,8 @@
 import { type Obstacle, combinedWith } from './obstacles';
 import type { Step, ManualSteps } from './procedure';
-import { quoted } from './shell';
 import { PAUSED, SetCommands, type Transition } from './transition';
 import { claimName, podName } from '../../model/identity/names';
+import { shellWord } from '../../model/identity/shell-word';
 import { commandLine } from '../../model/objects/container-inputs';
 import type { Json } from '../../model/values/json';
 import type { Joiner, MemberSteps, SettingPatterns } from '../../software/upgrades/upgrades';
@@ -131,7 +131,7 @@ class MemberWriter {
     ];
     return {
       ...step,
-      command: `kubectl patch statefulset ${this.commands.set} --type json -p ${quoted(JSON.stringify(patch))}`,
+      command: `kubectl patch statefulset ${this.commands.set} --type json -p ${shellWord(JSON.stringify(patch))}`,
     };
   }
 
@@ -162,7 +162,7 @@ class MemberWriter {
         more.length === 0 &&
         !first.secret &&
         !first.unknown &&
-        quoted(first.value) === first.value;
+        shellWord(first.value) === first.value;
       return first?.value ?? '';
     };
     return {
@@ -170,7 +170,7 @@ class MemberWriter {
       ordinal,
       size,
       setting,
-      exec: `kubectl exec ${commands.pods[0]}${commands.at} -c ${quoted(this.old.name)} --`,
+      exec: `kubectl exec ${commands.pods[0]}${commands.at} -c ${shellWord(this.old.name)} --`,
     };
   }
 

@@ -1,7 +1,7 @@
 import type { Precondition, Step } from './procedure';
-import { quoted } from './shell';
 import type { AppliedBy } from '../../check/engine/settings/applied-by';
 import { claimName, podName } from '../../model/identity/names';
+import { shellWord } from '../../model/identity/shell-word';
 import { namespaceOf } from '../../model/objects/object-set';
 import { TRACKING } from '../../model/values/argo-cd-tracking';
 import { type Json, list, map } from '../../model/values/json';
@@ -121,7 +121,7 @@ export class SetCommands {
   get file(): string {
     const { file = 'NEW', declared } = this.transition;
     const at = namespaceOf(declared) === '' ? this.at : '';
-    return `${at} -f ${quoted(file.startsWith('-') ? `./${file}` : file)}`;
+    return `${at} -f ${shellWord(file.startsWith('-') ? `./${file}` : file)}`;
   }
 
   get ready(): Precondition {

@@ -1,8 +1,8 @@
+import { shellPath } from '../../../model/identity/shell-word';
 import { type FieldPath, type Json, text } from '../../../model/values/json';
 import type { InputProblem } from '../../../model/yaml/input-problem';
 import { isForeign } from '../../../rules/rule';
 import { causing } from '../../../text/message';
-import { shellWord } from '../kustomize/not-built';
 
 /** The rule id of the finding about unsubstituted placeholders. */
 export const PLACEHOLDER = 'input-placeholder';
@@ -35,7 +35,7 @@ export function isStarter(object: Json): boolean {
 
 /** The single problem that is reported for a source with placeholders. */
 export function placeholderProblem(paths: readonly FieldPath[], build?: string, isByHand = false): InputProblem {
-  const substitution = build === undefined ? 'envsubst < FILE' : `kustomize build ${shellWord(build)} | envsubst`;
+  const substitution = build === undefined ? 'envsubst < FILE' : `kustomize build ${shellPath(build)} | envsubst`;
   const fields = [...new Set(paths.map((path) => String(path.filter((key) => typeof key === 'string').at(-1))))];
   const named = fields.slice(0, 3).join(', ') + (fields.length > 3 ? ', …' : '');
   return {

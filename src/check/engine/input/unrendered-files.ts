@@ -2,9 +2,9 @@
 import { CHECK_STDIN } from './input-rules';
 import type { LoadedSource } from './load';
 import type { Source } from './source';
+import { shellPath } from '../../../model/identity/shell-word';
 import { text } from '../../../model/values/json';
 import { baseName, folderOf, foldersAbove, normal } from '../kustomize/file-tree';
-import { shellWord } from '../kustomize/not-built';
 
 /** A chart or an encrypted file that was skipped. */
 export interface UnrenderedFile {
@@ -44,14 +44,14 @@ export function unrenderedFiles(contents: readonly Content[], named: ReadonlySet
   const inDirectories = contents.filter(([source]) => source.origin === 'directory');
   for (const [chart, files] of filesByChart(inDirectories)) {
     if (named.has(chart) || !needsHelm(files)) continue;
-    const command = `helm template RELEASE ${shellWord(chart)} | ${CHECK_STDIN}`;
+    const command = `helm template RELEASE ${shellPath(chart)} | ${CHECK_STDIN}`;
     const skipped: UnrenderedFile = { kind: 'chart', path: chart, command };
     for (const [source] of files) found.set(source, skipped);
   }
   for (const [source, content] of inDirectories) {
     const decryption = found.has(source) ? undefined : decryptionFor(source, content);
     if (decryption === undefined) continue;
-    const command = `${decryption} ${shellWord(source.file)} | ${CHECK_STDIN}`;
+    const command = `${decryption} ${shellPath(source.file)} | ${CHECK_STDIN}`;
     found.set(source, { kind: 'encrypted', path: source.file, command });
   }
   return found;

@@ -1,4 +1,5 @@
 import { type Kustomization, type Obstacle, reachedFrom } from './kustomization';
+import { shellPath } from '../../../model/identity/shell-word';
 import { CHECK_STDIN } from '../input/input-rules';
 
 /** The rule id of the notice that the input has Kustomize sources that were not built. */
@@ -81,7 +82,7 @@ function hostIn(address: string): string | undefined {
 
 /** What the user can do about kustomizations that were not built for one cause. */
 export function wayOut(cause: Cause, directory: string): string {
-  const build = `kustomize build ${shellWord(directory)}`;
+  const build = `kustomize build ${shellPath(directory)}`;
   switch (cause) {
     case 'address':
     case 'outside':
@@ -117,10 +118,4 @@ export function wayOut(cause: Cause, directory: string): string {
 
 export function notBuilt(directory: string, hindrance: Hindrance): NotBuilt {
   return { directory, ...hindrance, fix: wayOut(hindrance.cause, directory) };
-}
-
-/** A directory as one argument of a shell command. */
-export function shellWord(folder: string): string {
-  const path = folder.startsWith('-') ? `./${folder}` : folder;
-  return /^[\w./-]+$/.test(path) ? path : `'${path.replace(/'/g, "'\\''")}'`;
 }
