@@ -6,6 +6,7 @@ import { join, resolve } from 'path';
 import { Yaml } from 'cdk8s';
 import { jobDeclarations } from './job-declarations';
 import { networkDeclarations } from './network-declarations';
+import { peerDeclarations } from './peer-declarations';
 import { platformDeclarations } from './platform-declarations';
 import { podFileDeclarations } from './pod-file-declarations';
 import { jobNamesOf, podsOf } from './pods';
@@ -13,7 +14,12 @@ import { Program, Rendering, releasedRenderings, renderingsOf, withoutWarnings }
 import { extract, releasedLibrary } from './released-sources';
 import { commitOf, RELEASES } from './releases';
 import { Library, serverDeclarations } from './server-declarations';
-import { expectBaselineToHold, expectHazardToStayAccepted } from './stored-files';
+import {
+  expectBaselineToHold,
+  expectHazardToStayAccepted,
+  expectRejectionToStayAccepted,
+  expectUnbuiltToStayAllowed,
+} from './stored-files';
 import { v1Declarations } from './v1-declarations';
 import { v2Declarations } from './v2-declarations';
 import { compareTexts } from '../../../src/diff/pipeline/compare-texts';
@@ -21,38 +27,34 @@ import { assetsNamed } from '../../../src/io/assets';
 import { cachedFolder, runTool } from '../../harness/build/cached-folder';
 import { selectTests, slowTest } from '../../harness/slow-test';
 
-/** For each release with the server classes: the programs that its users could write. */
-const PROGRAMS: Readonly<Record<string, readonly Program[]>> = {
-  '0.3.0': [serverDeclarations],
-  '0.4.0': [serverDeclarations, v1Declarations],
-  '0.5.0': [serverDeclarations, v1Declarations, v2Declarations],
-  '0.6.0': [serverDeclarations, v1Declarations, v2Declarations, platformDeclarations],
-  '0.7.0': [serverDeclarations, v1Declarations, v2Declarations, platformDeclarations, networkDeclarations],
-  '0.8.0': [
-    serverDeclarations,
-    v1Declarations,
-    v2Declarations,
-    platformDeclarations,
-    networkDeclarations,
-    podFileDeclarations,
-  ],
-  '0.9.0': [
-    serverDeclarations,
-    v1Declarations,
-    v2Declarations,
-    platformDeclarations,
-    networkDeclarations,
-    podFileDeclarations,
-    jobDeclarations,
-  ],
+/** For each release with the server classes: a program that uses what it added. */
+const PROGRAMS: Readonly<Record<string, Program>> = {
+  '0.3.0': serverDeclarations,
+  '0.4.0': v1Declarations,
+  '0.5.0': v2Declarations,
+  '0.6.0': platformDeclarations,
+  '0.7.0': networkDeclarations,
+  '0.8.0': podFileDeclarations,
+  '0.9.0': jobDeclarations,
+  '0.10.0': peerDeclarations,
 };
 /** The programs whose identity snapshots are compared too. */
-const WITH_SNAPSHOTS: readonly Program[] = [platformDeclarations, podFileDeclarations, jobDeclarations];
+const WITH_SNAPSHOTS: readonly Program[] = [
+  platformDeclarations,
+  podFileDeclarations,
+  jobDeclarations,
+  peerDeclarations,
+];
 const hasCompleteSnapshots = (release: string) => RELEASES.indexOf(release) >= RELEASES.indexOf('0.6.0');
 const ROOT = resolve(__dirname, '../../..');
 /** The folder is inside this package, so that an example can import the compiled library by its name. */
 const WORK = join(ROOT, '.cache', 'releases');
 const bin = (name: string) => join(ROOT, 'node_modules', '.bin', name);
+
+/** The programs that the users of a release could write: its own, and those of the releases before it. */
+function programsOf(release: string): Program[] {
+  return RELEASES.slice(0, RELEASES.indexOf(release) + 1).flatMap((version) => PROGRAMS[version] ?? []);
+}
 
 /** The folder of a release, with the assembly that jsii compiles from it. */
 function compiled(release: string): string {
@@ -150,7 +152,7 @@ function expectSameSnapshot(current: Snapshot, released: Snapshot): void {
 
 /** Users store these snapshots in their tests, which would fail after the update if a single character changed. */
 function compareSnapshots(release: string): string {
-  const programs = PROGRAMS[release].filter((program) => WITH_SNAPSHOTS.includes(program));
+  const programs = programsOf(release).filter((program) => WITH_SNAPSHOTS.includes(program));
   const snapshotsOf = (library: Library) =>
     programs
       .flatMap((program) => program(library))
@@ -181,7 +183,7 @@ for (const release of RELEASES) {
   });
   if (release in PROGRAMS) {
     slowTest(`${release}: the server classes render the same pod templates`, (_run, context) => {
-      context.diagnostic(compareClasses(release, PROGRAMS[release]));
+      context.diagnostic(compareClasses(release, programsOf(release)));
     });
   }
   if (hasCompleteSnapshots(release)) {
@@ -193,3 +195,5 @@ for (const release of RELEASES) {
 
 slowTest('0.9.0: its baseline of built overlays still holds', (run) => expectBaselineToHold(run.folder.path));
 slowTest('0.9.0: its accepted change of a Job is still accepted', (run) => expectHazardToStayAccepted(run.folder.path));
+slowTest('0.10.0: its setting allowUnbuilt still holds', (run) => expectUnbuiltToStayAllowed(run.folder.path));
+slowTest('0.10.0: its accepted rejection is still accepted', (run) => expectRejectionToStayAccepted(run.folder.path));

@@ -1,14 +1,21 @@
-// Runs the compiled command on the baseline and the accepted hazard that release 0.9.0 has written for built overlays.
+// Runs the compiled command on the baselines, settings and accepted changes that users of earlier releases have stored.
 import { deepStrictEqual } from 'assert';
 import { spawnSync } from 'child_process';
-import { cpSync } from 'fs';
+import { cpSync, rmSync } from 'fs';
 import { delimiter, dirname, join, resolve } from 'path';
 import type { Json } from '../../../src/model/values/json';
 import { kustomizeBinary } from '../../harness/build/renderers';
 import { git } from '../../linter/kustomize/commands';
 
 const ROOT = resolve(__dirname, '../../..');
-const STORED = join(ROOT, 'test/fixtures/kustomize-0.9.0');
+
+/** Makes the folder a repository whose only commit has the stored files of a release. */
+function checkOut(release: string, folder: string): void {
+  cpSync(join(ROOT, `test/fixtures/kustomize-${release}`), folder, { recursive: true });
+  git(folder, 'init', '--quiet');
+  git(folder, 'add', '--all');
+  git(folder, 'commit', '--quiet', '--message', 'old');
+}
 
 function report(folder: string, ...args: string[]): { code: number | null; json: Json } {
   const env = { ...process.env, PATH: `${dirname(kustomizeBinary())}${delimiter}${process.env.PATH}` };
@@ -24,22 +31,34 @@ function errorsOf({ findings }: Json): string[] {
 }
 
 export function expectBaselineToHold(folder: string): void {
-  cpSync(STORED, folder, { recursive: true });
-  git(folder, 'init', '--quiet');
+  checkOut('0.9.0', folder);
   const { code, json } = report(folder, 'check');
   deepStrictEqual([code, errorsOf(json), json.summary.builds], [0, [], ['prod', 'staging']]);
   deepStrictEqual(errorsOf(report(folder, 'check', '--no-baseline').json), ['mount-volume-exists staging']);
 }
 
 export function expectHazardToStayAccepted(folder: string): void {
-  cpSync(STORED, folder, { recursive: true });
-  git(folder, 'init', '--quiet');
-  git(folder, 'add', '--all');
-  git(folder, 'commit', '--quiet', '--message', 'old');
+  checkOut('0.9.0', folder);
   cpSync(join(folder, 'prod/migrate.next'), join(folder, 'prod/migrate.yaml'));
   const { code, json } = report(folder, 'diff', '--git=HEAD');
   // The hazard of 0.9.0 is now a warning, so its annotation must neither fail the run nor be called unused.
   const reported = json.changes.map(({ severity, ruleId, name }: Json) => `${severity} ${ruleId} ${name}`);
   const aboutAcceptance = json.notices.filter((notice: string) => notice.includes('diff-job-exists'));
   deepStrictEqual([code, reported, aboutAcceptance], [0, ['warning diff-job-exists prod-migrate'], []]);
+}
+
+export function expectUnbuiltToStayAllowed(folder: string): void {
+  checkOut('0.10.0', folder);
+  const { code, json } = report(folder, 'check');
+  deepStrictEqual([code, errorsOf(json), json.summary.builds], [0, [], ['prod']]);
+  rmSync(join(folder, '.cdk8s-stateful.yaml'));
+  deepStrictEqual(report(folder, 'check').code, 2);
+}
+
+export function expectRejectionToStayAccepted(folder: string): void {
+  checkOut('0.10.0', folder);
+  cpSync(join(folder, 'prod/uploads.next'), join(folder, 'prod/uploads.yaml'));
+  const { code, json } = report(folder, 'diff', '--git=HEAD');
+  const reported = json.changes.map(({ effect, name, accepted }: Json) => [effect, name, accepted !== undefined]);
+  deepStrictEqual([code, reported], [0, [['rejected', 'uploads', true]]]);
 }

@@ -32,6 +32,8 @@ interface Release {
   readonly hasPodFile?: boolean;
   /** Whether the program calls `addJob()`. */
   readonly hasJob?: boolean;
+  /** Whether the program writes the result of `otherPeers()` into a file of each pod. */
+  readonly hasPeersFile?: boolean;
 }
 
 const TEAM = { 'example.com/team': 'shop' };
@@ -39,6 +41,7 @@ const TEAM = { 'example.com/team': 'shop' };
 const DEFAULTS: PlatformDefaultsOptions = { labels: TEAM, podLabels: TEAM, readOnlyRootFilesystem: true };
 
 const POD_FILE = { path: '/etc/member.conf', template: 'pod={name}\n' };
+const PEERS_FILE = '/etc/other-peers';
 const JOB = { command: ['sh', '-c', 'true'] };
 
 /** The releases with the server classes, oldest first. */
@@ -50,6 +53,7 @@ const RELEASES: readonly Release[] = [
   { version: '0.7.0', corrections: Corrections.V2, withBucket: true, restrictsNetwork: true, statesFacts: true },
   { version: '0.8.0', corrections: Corrections.V2, withBucket: true, hasPodFile: true },
   { version: '0.9.0', corrections: Corrections.V2, withBucket: true, hasJob: true },
+  { version: '0.10.0', corrections: Corrections.V2, withBucket: true, hasPeersFile: true },
 ];
 
 export const fromRelease: Fault = {
@@ -65,6 +69,7 @@ export const fromRelease: Fault = {
       trial.restrictsNetwork = release.restrictsNetwork ?? false;
       trial.imageFacts = release.statesFacts ? factsAbout(trial) : undefined;
       trial.podFile = release.hasPodFile ? POD_FILE : undefined;
+      trial.peersFile = release.hasPeersFile ? PEERS_FILE : undefined;
       trial.job = release.hasJob ? JOB : undefined;
       try {
         if (release.withBucket && trial.driver.hasBackups) await updateWithBucket(trial, release);
@@ -74,6 +79,7 @@ export const fromRelease: Fault = {
         trial.restrictsNetwork = false;
         trial.imageFacts = undefined;
         trial.podFile = undefined;
+        trial.peersFile = undefined;
         trial.job = undefined;
       }
     }
@@ -131,6 +137,7 @@ async function update(trial: Trial, release: Release, backup = usualProps(trial.
   // The restart runs the current scripts in the released pod template, beside members that still run the old scripts.
   await restart(trial.context, trial.set, `${Date.now()}`);
   await trial.verify();
+  if (release.hasPeersFile) await expectOtherPeers(trial);
   if (release.hasPodFile) await scaleToZeroAndBack(trial);
   await trial.apply({ corrections: usual.corrections });
   await trial.verify();
@@ -154,6 +161,15 @@ async function completedJob(trial: Trial): Promise<string> {
     return found.length === 1 && found[0].status.succeeded > 0;
   });
   return (await jobs())[0].metadata.uid;
+}
+
+async function expectOtherPeers({ context, set }: Trial): Promise<void> {
+  const names = (await set.pods()).map(({ name }) => name).sort();
+  for (const name of names) {
+    const others = names.filter((other) => other !== name);
+    const line = await context.exec(name, ['sh', '-c', `read -r line < ${PEERS_FILE}; echo "$line"`]);
+    strictEqual(line, `peers=${others.join(',')}\n`);
+  }
 }
 
 /** Each new pod must find its data, and its own file. */

@@ -58,6 +58,8 @@ export class Trial {
   public restrictsNetwork = false;
   /** A file that the program gives each pod with `addPodFile()`. */
   public podFile?: { readonly path: string; readonly template: string };
+  /** The path of a file in which the program gives each pod the names from `otherPeers()`. */
+  public peersFile?: string;
   /** A Job that the program adds with `addJob()`. */
   public job?: thisCheckout.JobOptions;
   /** When the test ended a fault that it had kept in place, in milliseconds. */
@@ -138,6 +140,7 @@ export class Trial {
       const server = this.driver.declare(chart, this.driver.name, { ...this.props, ...change }, this.library);
       server.connect(this.writer.declare(chart));
       if (this.podFile) server.workload.addPodFile(this.podFile.path, this.podFile.template);
+      if (this.peersFile) server.workload.addPodFile(this.peersFile, `peers=${server.workload.otherPeers('{name}')}\n`);
       if (this.job) server.workload.addJob('setup', this.job);
       if (this.restrictsNetwork) server.restrictNetwork?.({ bucket: [kplus.Namespaces.all(chart, 'bucket-peers')] });
       return server;
