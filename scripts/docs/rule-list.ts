@@ -2,15 +2,15 @@
 // fails when a file differs.
 import { existsSync, readFileSync, writeFileSync } from 'fs';
 import { join, relative, resolve } from 'path';
-import { hasOwnVerdicts, pageFile, pages, readPage, withRule } from './rule-page';
-import { severityRangeOf } from './rule-severities';
+import { constructSeveritiesOf } from './construct-severities';
+import { allSeveritiesOf, hasOwnVerdicts, pageFile, pages, readPage, withRule } from './rule-page';
 import { RULES } from '../../src/rules';
 import { DISRUPTION_RULES } from '../../src/rules/disruption';
 import { DNS_RULES } from '../../src/rules/dns';
 import { IDENTITY_RULES } from '../../src/rules/identity';
 import { ORDERING_RULES } from '../../src/rules/ordering';
 import { POD_RULES } from '../../src/rules/pod';
-import type { Rule } from '../../src/rules/rule';
+import type { Rule, Severity } from '../../src/rules/rule';
 import { PROVED_MINORS } from '../../src/rules/runner/target';
 import { STARTUP_RULES } from '../../src/rules/startup';
 import { STORAGE_RULES } from '../../src/rules/storage';
@@ -41,7 +41,7 @@ const OLDEST = 25;
 const [, NEWEST] = PROVED_MINORS;
 
 /** Ids of findings about the code of a user: src/workload/validation/declaration.ts and src/workload/synth/registry.ts. */
-const OF_THE_DECLARATION: ReadonlyArray<
+export const OF_THE_DECLARATION: ReadonlyArray<
   readonly [id: string, severity: 'error' | 'warning', acknowledgeable: boolean, sentence: string]
 > = [
   ['target', 'error', false, '`kubernetesVersion` is a version of Kubernetes 1.x and `clusterDomain` is a DNS name'],
@@ -93,6 +93,10 @@ const OF_THE_DECLARATION: ReadonlyArray<
     true,
     'a template of `addPodFile()` with unknown words in braces beside placeholders states its `literals`',
   ],
+  ['pod-file-placeholder', 'warning', true, 'a template of `addPodFile()` has no mistyped placeholder'],
+  ['pod-file-unused', 'warning', true, 'each override of `addPodFile()` is for a pod that exists'],
+  ['pod-files-size', 'warning', true, 'the ConfigMap of `addPodFile()` is small enough to be applied'],
+  ['self-unexpanded', 'warning', true, 'the result of `self()` is used only where the kubelet expands it'],
   ['peer-services-unused', 'warning', true, 'the names of peer Services are used somewhere'],
   [
     'claim-source-placeholder',
@@ -334,7 +338,7 @@ function ruleTable(rules: readonly Rule[]): string[] {
   const row = (rule: Rule) =>
     [
       `\`${rule.id}\``,
-      severityRangeOf(rule).severities.join(', '),
+      allSeveritiesOf(rule).join(', '),
       title(rule),
       `${rejection(rule)}${hasOwnVerdicts(rule) ? '\\*' : ''}`,
     ].join(' | ');
@@ -343,6 +347,12 @@ function ruleTable(rules: readonly Rule[]): string[] {
     '|---|---|---|---|',
     ...rules.map((rule) => `| ${row(rule)} |`),
   ];
+}
+
+/** The list item of the rules that a construct reports with this severity. */
+function reportedForProps(severity: Severity): string {
+  const rules = RULES.filter(({ id }) => constructSeveritiesOf(id).includes(severity));
+  return `- These can be ${severity}s: ${rules.map(({ id }) => `\`${id}\``).join(', ')}.`;
 }
 
 /** The text of docs/rules.md. */
@@ -376,10 +386,10 @@ export function ruleList(): string {
     '',
     'Some rules below also check your code directly. Their findings then name the prop or method instead of a field:',
     '',
-    '- `container-present`, `vct-duplicate-name`, `vct-shadows-volume`, `volume-name-unique`, `selector-matches-template`, `update-strategy-valid` and',
-    '  `pdb-selector-empty` are then errors that you cannot acknowledge;',
-    '- `partition-below-replicas` is a warning;',
-    '- `pdb-single-replica` is an error that you can acknowledge, because a single replica can be intended.',
+    reportedForProps('error'),
+    reportedForProps('warning'),
+    '',
+    'The message of such an error says how to acknowledge it, if that is possible. For example, a single replica can be intended.',
     ...GROUPS.flatMap(([title, about, rules]) => ['', `## ${title}`, '', about, '', ...ruleTable(rules)]),
     '',
     '## What the rules cannot know',

@@ -1,13 +1,15 @@
 import { existsSync, readFileSync, readdirSync } from 'fs';
 import { join, resolve } from 'path';
+import { constructSeveritiesOf } from './construct-severities';
 import { severityRangeOf } from './rule-severities';
-import type { Rule } from '../../src/rules/rule';
+import { type Rule, SEVERITIES, type Severity } from '../../src/rules/rule';
+import { ONLY_WARN_IN_SYNTH } from '../../src/rules/runner/severity';
 import { PROVED_MINORS } from '../../src/rules/runner/target';
 
 const FOLDER = join(resolve(__dirname, '../..'), 'docs/rules');
 
 /** Headings of a page, in order. */
-export const SECTIONS = ['Why', 'Incorrect', 'Correct', 'When to turn it off', 'Source'];
+export const SECTIONS = ['Why', 'Example', 'When to turn it off', 'Source'];
 
 /** Ids of the rules that have a page. */
 export function pages(): string[] {
@@ -37,17 +39,37 @@ export function hasOwnVerdicts(rule: Rule): boolean {
   return /\brejected\b/.test(functions.join(' '));
 }
 
+function inBold(severities: readonly Severity[]): string {
+  const bold = severities.map((severity) => `**${severity}**`);
+  return bold.length === 1 ? bold[0] : `${bold.slice(0, -1).join(', ')} or ${bold.at(-1)}`;
+}
+
+/** What a synth reports differently from `check`. */
+function synthSentences(rule: Rule): string[] {
+  if (ONLY_WARN_IN_SYNTH.has(rule.id)) return ['In a synth, it is at most a **warning**.'];
+  const ofProps = constructSeveritiesOf(rule.id);
+  if (ofProps.length === 0 || ofProps.join() === severityRangeOf(rule).severities.join()) return [];
+  const consequence = ofProps.includes('error') ? ' An error fails the synth.' : '';
+  return [`If a construct finds this problem in its props, the severity is ${inBold(ofProps)}.${consequence}`];
+}
+
+/** The severities that `check` or a construct can give the findings of a rule, the most severe first. */
+export function allSeveritiesOf(rule: Rule): Severity[] {
+  const possible = [...severityRangeOf(rule).severities, ...constructSeveritiesOf(rule.id)];
+  if (ONLY_WARN_IN_SYNTH.has(rule.id)) possible.push('warning');
+  return SEVERITIES.filter((severity) => possible.includes(severity));
+}
+
 /** The sentences that say which severities the rule can have. */
 function severitySentences(rule: Rule): string {
   const { severities, mayLackProof, mayMissObject } = severityRangeOf(rule);
-  const bold = severities.map((severity) => `**${severity}**`);
-  const range = bold.length === 1 ? bold[0] : `${bold.slice(0, -1).join(', ')} or ${bold.at(-1)}`;
   return [
-    `Its severity is ${range}, unless [a general step](../reference/check.md#what-decides-a-severity) changes it.`,
+    `Its severity is ${inBold(severities)}, unless [a general step](../reference/check.md#what-decides-a-severity) changes it.`,
     ...(mayLackProof
       ? ['Outside the constructs of this library, an error needs [proof](../reference/check.md#an-error-needs-proof).']
       : []),
     ...(mayMissObject ? ['With `--closed-world`, a missing object is an **error**.'] : []),
+    ...synthSentences(rule),
   ].join('\n');
 }
 
@@ -55,7 +77,7 @@ function severitySentences(rule: Rule): string {
 export function withRule(page: string, rule: Rule): string {
   const { id, title, source } = rule;
   const head = [
-    '<!-- Head and source are written by scripts/docs/rule-list.ts from src/rules; the rest by hand. -->',
+    '<!-- scripts/docs/rule-list.ts generates the head and the source. -->',
     '',
     `# ${id}`,
     '',

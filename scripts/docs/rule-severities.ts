@@ -62,7 +62,7 @@ function isComparison(node: ts.Node): boolean {
 }
 
 /** The function or constant that a name refers to, in its file or in the file of `src/rules` that it is imported from. */
-function declarationOf(name: string, source: ts.SourceFile): ts.Node | undefined {
+export function declarationOf(name: string, source: ts.SourceFile): ts.Node | undefined {
   const declared = namesIn(source).get(name);
   if (declared === undefined || !ts.isImportDeclaration(declared)) return declared;
   const file = `${join(dirname(source.fileName), (declared.moduleSpecifier as ts.StringLiteral).text)}.ts`;
@@ -85,7 +85,7 @@ const namesIn = remembered((source: ts.SourceFile): ReadonlyMap<string, ts.Node>
   return names;
 });
 
-const sourceOf = remembered((file: string) =>
+export const sourceOf = remembered((file: string) =>
   ts.createSourceFile(file, readFileSync(file, 'utf8'), ts.ScriptTarget.Latest, true),
 );
 

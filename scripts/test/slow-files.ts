@@ -10,6 +10,7 @@ export const SLOW_FILES: readonly string[] = [
   'test/cli/process.test.ts',
   'test/docs/guides.test.ts',
   'test/docs/package.test.ts',
+  'test/docs/severities.test.ts',
   'test/docs/snippets.test.ts',
   'test/e2e/',
   'test/packing.test.ts',

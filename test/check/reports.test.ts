@@ -1,8 +1,8 @@
-import { readdirSync, readFileSync } from 'fs';
 import { join } from 'path';
 import { manifest } from './manifests';
 import { BROKEN, VALID, TEXTS, UNKNOWN_VERSION, written, writtenWith } from './reports/written';
 import { suggestionsFor } from './suggested-lines';
+import { pagesIn, readBlocks } from '../../e2e/linter/oracle/manifests/page-blocks';
 import { Check } from '../../src/check/engine/check';
 import { CheckResult } from '../../src/check/engine/check-result';
 import { correctionIn, splitMessage } from '../../src/check/engine/custom-rules/foreign-wording';
@@ -40,10 +40,7 @@ describe('the corrected line that a report suggests', () => {
     return check.run();
   }
 
-  const corrected = readdirSync(PAGES).flatMap((page) => {
-    const [, text] = /^## Incorrect\n[^]*?```yaml\n([^]*?)^```$/m.exec(readFileSync(join(PAGES, page), 'utf8')) ?? [];
-    return text === undefined ? [] : suggestionsFor(text);
-  });
+  const corrected = pagesIn(PAGES, () => true).flatMap((id) => suggestionsFor(readBlocks(PAGES, id)[0].yaml));
 
   test('is available for more than 25 of the sample findings', () => {
     expect(corrected.length).toBeGreaterThan(25);

@@ -382,8 +382,8 @@ describe('running check', () => {
     expect(explain('mount-volume-exists', '1.34', out)).toBe(0);
     const parts = [
       'mount-volume-exists (error; the API server of 1.34 rejects a manifest that breaks this rule)\n\nevery volume mount and volume device names a pod volume or a volume claim template\n\n## Why\n\n',
-      '\n## Incorrect\n\n```yaml\n',
-      '\n## Correct\n\n```yaml\n',
+      '\n## Example\n\n```diff\n',
+      '\nBefore the fix:\n\n```text\n',
       '\n## When to turn it off\n',
       'source: kubernetes v1.36.3',
       'page:   https://github.com/cdk8s-stateful/cdk8s-stateful/blob/main/docs/rules/mount-volume-exists.md\n',

@@ -1,5 +1,5 @@
 import { findings, parse } from './harness';
-import { withUsualStatement } from '../../e2e/linter/oracle/manifests/page-blocks';
+import { blocksOf, type PageBlock } from '../../e2e/linter/oracle/manifests/page-blocks';
 import { readPage, SECTIONS } from '../../scripts/docs/rule-page';
 import { RULES } from '../../src/rules';
 import type { Finding } from '../../src/rules/finding';
@@ -24,32 +24,24 @@ export interface Example {
 export function page(id: string): Page {
   const text = readPage(id);
   const section = (name: string) => text.split(/^## /m).find((part) => part.startsWith(`${name}\n`)) ?? '';
+  const [incorrect, correct] = blocksOf(id, `${id}.md`, text).map(example);
   return {
-    incorrect: example(section('Incorrect')),
-    correct: example(withUsualStatement(section('Correct'))),
+    incorrect,
+    correct,
     headings: [...text.matchAll(/^## (.+)$/gm)].map(([, heading]) => heading),
     source: section('Source').slice('Source\n\n'.length).trim(),
   };
 }
 
-function example(section: string): Example {
-  const [yaml, ...more] = fenced(section, 'yaml');
-  const [statement, ...others] = fenced(section, 'text');
-  if (yaml === undefined || statement === undefined || more.length + others.length > 0) {
-    throw new Error('a section has one YAML block and one statement');
-  }
+function example({ yaml, statement }: PageBlock): Example {
   let objects: any[] | undefined;
   return {
     yaml,
     get objects() {
       return (objects ??= parse(yaml));
     },
-    statement: statement.trim(),
+    statement,
   };
-}
-
-function fenced(section: string, language: string): string[] {
-  return [...section.matchAll(new RegExp(`^\`\`\`${language}\\n([^]*?)^\`\`\`$`, 'gm'))].map(([, code]) => code);
 }
 
 /** Laws that every page keeps; a rule's test calls it, then says what else holds. */

@@ -1,6 +1,4 @@
-import { readFileSync } from 'fs';
 import { join, resolve } from 'path';
-import { parseAllDocuments } from 'yaml';
 import { Claim, claimOf } from './page-claim';
 import { atPort, startPlaced } from './placed';
 import { proveVariants } from './rule-variants';
@@ -13,6 +11,7 @@ import { Run } from '../../harness/process/run';
 import { waitFor } from '../../harness/process/wait';
 import { atATime } from '../../linter/oracle/at-a-time';
 import { comparisonTest } from '../../linter/oracle/comparison-test';
+import { objectsOf, readBlocks } from '../../linter/oracle/manifests/page-blocks';
 import { Part } from '../../linter/oracle/tally';
 
 const FOLDER = join(resolve(__dirname, '../../..'), 'docs/rules');
@@ -74,23 +73,13 @@ class Bench {
 function trials(): Trial[] {
   return pages()
     .filter((id) => DNS_RULES.some((rule) => rule.id === id))
-    .flatMap((id) => {
-      const text = readFileSync(join(FOLDER, `${id}.md`), 'utf8');
-      return ['Incorrect', 'Correct'].map((heading) => {
-        const section = text.split(/^## /m).find((part) => part.startsWith(`${heading}\n`))!;
-        const block = (language: string) => new RegExp(`^\`\`\`${language}\\n([^]*?)^\`\`\`$`, 'm').exec(section)![1];
-        const files = Object.assign(
-          {},
-          ...parseAllDocuments(block('yaml')).map((document) => (document as any).toJS().data),
-        );
-        return {
-          id,
-          name: `${id}, ${heading.toLowerCase()}`,
-          files: inFolder(files),
-          claim: claimOf(block('text').trim()),
-        };
-      });
-    });
+    .flatMap((id) => readBlocks(FOLDER, id))
+    .map((block) => ({
+      id: block.id,
+      name: `${block.id}, ${block.heading.toLowerCase()}`,
+      files: inFolder(Object.assign({}, ...objectsOf(block).map(({ data }) => data))),
+      claim: claimOf(block.statement),
+    }));
 }
 
 /** Turns the keys of a ConfigMap into the files that the Corefile imports. */

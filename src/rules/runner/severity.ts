@@ -67,7 +67,7 @@ export interface SeverityStep {
 }
 
 /** Rules that report errors in manifests which a synth of an earlier release accepted. Such a synth must still pass. */
-const ONLY_WARN_IN_SYNTH: ReadonlySet<string> = new Set([
+export const ONLY_WARN_IN_SYNTH: ReadonlySet<string> = new Set([
   'corefile-custom-conflict',
   'corefile-forward-address',
   'corefile-kubernetes-reached',

@@ -288,9 +288,9 @@ describe('the known differences between the rules and the API server', () => {
 });
 
 describe("reading the examples on a rule's page", () => {
-  const section = (name: string, yaml: string) =>
-    `## ${name}\n\n\`\`\`yaml\n${yaml}\n\`\`\`\n\n\`\`\`text\nKubernetes says ${name}\n\`\`\`\n`;
-  const PAGE = `# a-rule\n\n## Why\n\nIt breaks.\n\n${section('Incorrect', 'a: 1\n---\nb: 2')}\n${section('Correct', 'a: 3')}\n## Source\n\nx\n`;
+  const DIFF = '```diff\n- a: 1\n+ a: 3\n  list:\n  - x\n\n- ---\n- b: 2\n```\n';
+  const says = (name: string) => `\`\`\`text\nKubernetes says ${name}\n\`\`\`\n`;
+  const PAGE = `# a-rule\n\n## Example\n\n${DIFF}\nBefore the fix:\n\n${says('Incorrect')}\nAfter the fix:\n\n${says('Correct')}`;
 
   test('returns the incorrect and the correct example, each with its statement about Kubernetes and its line', () => {
     const blocks = blocksOf('a-rule', 'a-rule.md', PAGE);
@@ -302,35 +302,29 @@ describe("reading the examples on a rule's page", () => {
       'Kubernetes says Incorrect',
       'Kubernetes says Correct',
     ]);
-    expect(blocks.map(objectsOf)).toEqual([[{ a: 1 }, { b: 2 }], [{ a: 3 }]]);
+    expect(blocks.map(objectsOf)).toEqual([[{ a: 1, list: ['x'] }, { b: 2 }], [{ a: 3, list: ['x'] }]]);
   });
 
   test('assumes that the pods run if the correct example does not say what Kubernetes does, and fails if the incorrect example does not', () => {
-    const without = (name: string) => PAGE.replace(`\`\`\`text\nKubernetes says ${name}\n\`\`\`\n`, '');
+    const without = (name: string) => PAGE.replace(says(name), '');
     expect(blocksOf('a-rule', 'a-rule.md', without('Correct'))[1]).toMatchObject({
-      yaml: 'a: 3',
+      yaml: 'a: 3\nlist:\n- x\n\n',
       statement: 'Kubernetes accepts it and runs its pods',
     });
-    expect(() => blocksOf('a-rule', 'a-rule.md', without('Incorrect'))).toThrow('0 were found');
-  });
-
-  test('fails for a page without the section Correct', () => {
-    expect(() => blocksOf('a-rule', 'a-rule.md', PAGE.replace('## Correct', '## Right'))).toThrow(
-      'a-rule.md has no section Correct',
+    expect(() => blocksOf('a-rule', 'a-rule.md', without('Incorrect'))).toThrow(
+      'no text block after "Before the fix:"',
     );
   });
 
-  test('fails for a section that does not say what Kubernetes does with its YAML, or that has two YAML blocks', () => {
-    expect(() => blocksOf('a-rule', 'a-rule.md', PAGE.replace('```text', '```'))).toThrow(
-      'a-rule.md, Incorrect: one block of YAML and a statement under it are needed, 0 were found',
+  test('fails for a page with no diff or with two', () => {
+    expect(() => blocksOf('a-rule', 'a-rule.md', PAGE.replace(DIFF, ''))).toThrow('needs one diff block, but it has 0');
+    expect(() => blocksOf('a-rule', 'a-rule.md', PAGE + DIFF)).toThrow('needs one diff block, but it has 2');
+  });
+
+  test('fails for a line of the diff that has no mark', () => {
+    expect(() => blocksOf('a-rule', 'a-rule.md', PAGE.replace('  list', 'list'))).toThrow(
+      'a-rule.md: "list:" must begin with "- ", "+ " or two spaces',
     );
-    expect(() =>
-      blocksOf(
-        'a-rule',
-        'a-rule.md',
-        PAGE.replace('## Correct', section('More', 'c: 4').replace('## More', '') + '\n## Correct'),
-      ),
-    ).toThrow('2 were found');
   });
 
   test('fails for a block that is not valid YAML', () => {

@@ -1,8 +1,9 @@
-import { mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'fs';
 import { tmpdir } from 'os';
 import { join } from 'path';
 import * as fc from 'fast-check';
 import { PLANTED, allReports, apiOutput, checkReports, diffReports, objectsIn, planted, yamlOf } from './planting';
+import { pagesIn, readBlocks } from '../../../e2e/linter/oracle/manifests/page-blocks';
 import { ManifestChecker, ManifestDiff } from '../../../src';
 import { DEFAULT_SETTINGS, type Settings } from '../../../src/check/engine';
 import { foreignRules } from '../../../src/check/engine/custom-rules/foreign-rules';
@@ -67,11 +68,9 @@ describe('with hideValues', () => {
     );
   });
 
-  test('no report of check prints a field value from the "Incorrect" example in the documentation of any rule', () => {
+  test('no report of check prints a field value from the incorrect example in the documentation of any rule', () => {
     const folder = join(ROOT, 'docs/rules');
-    const examples = readdirSync(folder).flatMap(
-      (page) => /## Incorrect\s+```yaml\n([^]*?)```/.exec(readFileSync(join(folder, page), 'utf8'))?.[1] ?? [],
-    );
+    const examples = pagesIn(folder, () => true).map((id) => readBlocks(folder, id)[0].yaml);
     expect(examples.length).toBeGreaterThan(100);
     const samples = fc.sample(ways, examples.length);
     const leaks = sample([...examples.entries()], 10).flatMap(([i, example]) => {

@@ -2,7 +2,7 @@ import { readFileSync, readdirSync } from 'fs';
 import { join } from 'path';
 import { parseAllDocuments } from 'yaml';
 
-/** An example on a rule's page, with the statement below it about what Kubernetes does. */
+/** The example on a rule's page before or after its fix, with the page's statement about what Kubernetes does. */
 export interface PageBlock {
   readonly id: string;
   readonly heading: 'Incorrect' | 'Correct';
@@ -13,34 +13,45 @@ export interface PageBlock {
   readonly statement: string;
 }
 
-const HEADINGS = ['Incorrect', 'Correct'] as const;
-const BLOCKS = /```yaml\n([^]*?)\n```\n\s*```text\n([^]*?)\n```/g;
-const USUAL_STATEMENT = '\n\n```text\nKubernetes accepts it and runs its pods\n```';
+const USUAL_STATEMENT = 'Kubernetes accepts it and runs its pods';
+const DIFF = /^```diff\n([^]*?)\n```$/gm;
+/** Each line of the diff begins with a mark and a space, unless it is empty. */
+const MARK = /^[-+ ] |^[-+]?$/;
 
-/** A correct example without a statement is tested as if it had the usual one. */
-export function withUsualStatement(correctSection: string): string {
-  const fences = correctSection.match(/^```/gm) ?? [];
-  return fences.length === 2 ? correctSection.replace(/^```$/m, (fence) => fence + USUAL_STATEMENT) : correctSection;
+/** The incorrect and the correct manifest of a page, which are the two sides of its diff. */
+export function blocksOf(id: string, file: string, text: string): PageBlock[] {
+  const diffs = [...text.matchAll(DIFF)];
+  if (diffs.length !== 1) throw new Error(`${file} needs one diff block, but it has ${diffs.length}`);
+  const lines = diffs[0][1].split('\n');
+  const unmarked = lines.find((line) => !MARK.test(line));
+  if (unmarked) throw new Error(`${file}: "${unmarked}" must begin with "- ", "+ " or two spaces`);
+
+  const before = statementAfter('Before the fix:', text);
+  if (!before) throw new Error(`${file} has no text block after "Before the fix:"`);
+  const after = statementAfter('After the fix:', text) ?? {
+    line: lineAt(diffs[0].index, text),
+    statement: USUAL_STATEMENT,
+  };
+  return [
+    { id, heading: 'Incorrect', file, yaml: without('+', lines), ...before },
+    { id, heading: 'Correct', file, yaml: without('-', lines), ...after },
+  ];
 }
 
-/** The incorrect and the correct example of a page. Throws unless each section has exactly one. */
-export function blocksOf(id: string, file: string, text: string): PageBlock[] {
-  return HEADINGS.map((heading) => {
-    const start = text.indexOf(`\n## ${heading}\n`);
-    if (start < 0) throw new Error(`${file} has no section ${heading}`);
-    const end = text.indexOf('\n## ', start + 1);
-    const written = text.slice(start, end < 0 ? undefined : end);
-    const section = heading === 'Correct' ? withUsualStatement(written) : written;
-    const blocks = [...section.matchAll(BLOCKS)];
-    if (blocks.length !== 1) {
-      throw new Error(
-        `${file}, ${heading}: one block of YAML and a statement under it are needed, ${blocks.length} were found`,
-      );
-    }
-    const [[whole, yaml, statement]] = blocks;
-    const before = text.slice(0, start + blocks[0].index + whole.lastIndexOf('```text\n'));
-    return { id, heading, file, line: before.split('\n').length + 1, yaml, statement };
-  });
+function without(mark: '+' | '-', lines: readonly string[]): string {
+  const kept = lines.filter((line) => !line.startsWith(mark));
+  return kept.map((line) => `${line.replace(MARK, '')}\n`).join('');
+}
+
+function statementAfter(label: string, text: string): Pick<PageBlock, 'line' | 'statement'> | undefined {
+  const opening = `\n${label}\n\n\`\`\`text\n`;
+  if (!text.includes(opening)) return undefined;
+  const start = text.indexOf(opening) + opening.length;
+  return { line: lineAt(start, text), statement: text.slice(start, text.indexOf('\n```', start)) };
+}
+
+function lineAt(offset: number, text: string): number {
+  return text.slice(0, offset).split('\n').length;
 }
 
 /** Parses the documents of an example, and throws if it is not valid YAML. */

@@ -1,0 +1,62 @@
+import { Chart, Size, Testing } from 'cdk8s';
+import * as kplus from 'cdk8s-plus-28';
+import { constructSeveritiesOf } from '../../scripts/docs/construct-severities';
+import { OF_THE_DECLARATION } from '../../scripts/docs/rule-list';
+import { pages, readPage } from '../../scripts/docs/rule-page';
+import { StatefulWorkload } from '../../src';
+import { RULES } from '../../src/rules';
+import { OF_DECLARATIONS } from '../../src/rules/rule';
+import { judge } from '../../src/rules/runner/run';
+import { page } from '../rules/page';
+import { PAGE_EXCEPTIONS } from '../rules/page-exceptions';
+
+function statedSeverities(id: string): string[] {
+  const [head] = readPage(id).split('\n## ');
+  return head.match(/(?<=\*\*)(error|warning|info)(?=\*\*)/g) ?? [];
+}
+
+test.each(pages())('the page of %s states the severities that check, a synth and the constructs give', (id) => {
+  const { minor = 28, clusterDomain = 'cluster.local' } = PAGE_EXCEPTIONS.get(id) ?? {};
+  const { objects } = page(id).incorrect;
+  const ofExample = [undefined, 'constructs' as const]
+    .flatMap((synth) => judge(objects, RULES, { minor, clusterDomain }, undefined, { synth }))
+    .filter(({ finding }) => finding.ruleId === id)
+    .map(({ finding }) => finding.severity);
+  expect(ofExample).not.toEqual([]);
+  expect(statedSeverities(id)).toEqual(expect.arrayContaining([...ofExample, ...constructSeveritiesOf(id)]));
+});
+
+function shadowedVolume(chart: Chart): void {
+  const workload = new StatefulWorkload(chart, 'db', { replicas: 3 });
+  workload.claim('data', { storage: Size.gibibytes(1) }).mount(workload.addContainer({ image: 'db:1' }), '/data');
+  workload.addVolume(kplus.Volume.fromEmptyDir(chart, 'Scratch', 'data'));
+}
+
+test.each([
+  ['pdb-single-replica', (chart: Chart) => new StatefulWorkload(chart, 'db').addContainer({ image: 'db:1' })],
+  ['vct-shadows-volume', shadowedVolume],
+])('%s fails a synth, and its page says so', (id, declare) => {
+  const chart = Testing.chart();
+  declare(chart);
+  expect(() => Testing.synth(chart)).toThrow(id);
+  expect(readPage(id)).toContain('the severity is **error**. An error fails the synth.');
+});
+
+test.each([
+  ['a literal without a severity', 'container-present', ['error']],
+  ['a constant of the file', 'service-type-fields', ['error']],
+  ['the id of an imported rule', 'namespace-explicit', ['warning']],
+  ['a condition', 'probe-port-exists', ['error', 'warning']],
+  ['a spread constant', 'pod-file-literals', ['warning']],
+  ['a call of warning()', 'server-wal-size', ['warning']],
+])('the severities of a construct are read from %s', (_, id, severities) => {
+  expect(constructSeveritiesOf(id)).toEqual(severities);
+});
+
+test('the list of rules about code has every id that can be acknowledged, and no severity that the source contradicts', () => {
+  const listed = OF_THE_DECLARATION.map(([id]) => id);
+  expect([...OF_DECLARATIONS].filter((id) => !listed.includes(id))).toEqual([]);
+  expect(
+    OF_THE_DECLARATION.filter(([id, stated]) => constructSeveritiesOf(id).some((real) => real !== stated)),
+  ).toEqual([]);
+});
