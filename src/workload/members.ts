@@ -58,6 +58,9 @@ export class Members {
    * look up the primary while it is still loading its data. While the primary is unavailable, replicas that are not
    * ready are not evicted (`unhealthyPodEvictionPolicy: IfHealthyBudget`), because they might hold the last good copy
    * of the data.
+   *
+   * Do not use this for a server that elects its primary, such as Patroni. After a stop of all pods, the first pod
+   * would start alone, and might promote itself with older data. Use `Members.quorum({ bootstrapTogether: true })`.
    */
   public static primary(): Members {
     return new Members('primary', {});
@@ -69,6 +72,9 @@ export class Members {
    * The rules check that the PodDisruptionBudget keeps a majority (⌊n/2⌋+1) available. A member that is not ready is
    * evicted only if enough other members are healthy (`unhealthyPodEvictionPolicy: IfHealthyBudget`), because it might
    * hold the last good copy of the data.
+   *
+   * This also fits a server that elects its primary, such as Patroni. Set `bootstrapTogether` for it, because after a
+   * stop of all pods they must start together to elect the one with the newest data.
    *
    * @param options how the members start
    */
