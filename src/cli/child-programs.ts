@@ -8,16 +8,17 @@ export const ENDING_SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT'] as cons
 
 const running = new Set<ChildProcess>();
 
-/** @param input the program's whole standard input */
+/** @param input the program's whole standard input, or null if the caller goes on writing to it */
 export function startProgram(
   file: string,
   args: readonly string[],
   env: NodeJS.ProcessEnv,
-  input = '',
+  input: string | null = '',
 ): ChildProcessByStdio<Writable, Readable, Readable> {
   const child = spawn(file, args, { env, detached: HAS_GROUPS });
   // A program may end without reading its input. Its exit code then says whether that is a failure.
-  child.stdin.on('error', () => undefined).end(input);
+  child.stdin.on('error', () => undefined);
+  if (input !== null) child.stdin.end(input);
   running.add(child);
   return child;
 }

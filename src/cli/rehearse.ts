@@ -15,7 +15,7 @@ Exit code: 0 if every step passed, 1 if a step failed, 2 if the command could no
 Examples:
   cdk8s-stateful rehearse dist/ --context kind-test
   cdk8s-stateful rehearse old/ dist/ --context kind-test --with test-secrets.yaml
-  cdk8s-stateful rehearse dist/ --context kind-test \\
+  cdk8s-stateful rehearse dist/ --context kind-test --hard \\
     --write 'redis-cli sadd words $WORD | grep -x 1' --read 'redis-cli smembers words'`;
 
 function collect(value: string, earlier: readonly string[] = []): string[] {
@@ -30,15 +30,24 @@ export function addRehearse(program: Command, terminal: Terminal, ended: (exit: 
     .argument('<path>', 'the manifests: a file, a directory or a glob, or - for stdin')
     .argument('[new-path]', 'the manifests of a version to update to')
     .requiredOption('--context <name>', 'the kubectl context of the test cluster; the current context is never used')
-    .option('--write <command>', 'a shell command that stores the word in $WORD, and fails if it cannot')
+    .option(
+      '--write <command>',
+      'a shell command that stores the word in $WORD (twelve random letters), and fails if it cannot',
+    )
     .option('--read <command>', 'a shell command that prints all stored words')
+    .option('--hard', 'also write words during the steps, and delete the first pod together with its PVCs')
+    .option('--allow-lost-writes', 'with --hard, only report the loss of words that were written during the same step')
+    .option('--skip <step>', 'leave out a step that needs manual work, such as lost-disk; can be repeated', collect)
     .option('--stateful-set <name>', 'the StatefulSet that runs the two commands, if there are several')
     .option('--container <name>', "the container that runs them (default: the pod's first container)")
     .option('--image <image>', 'run them in an ephemeral container of this image, if the server has no shell or client')
     .option('--with <path>', 'further objects to apply, such as test Secrets; can be repeated', collect)
     .option('--job <name>', 'also run this Job of the manifests; can be repeated', collect)
     .option('--deployment <name>', 'also run this Deployment of the manifests; can be repeated', collect)
-    .option('--namespace <name>', 'the new namespace for objects that have none (default: a random name)')
+    .option(
+      '--namespace <name>',
+      'the new namespace for objects that have none (default: the one that the manifests name, or a random one)',
+    )
     .option('--storage-class <name>', 'use this StorageClass for all PVCs')
     .option('--timeout <seconds>', 'time limit for each step', '300')
     .option('--keep', 'keep the namespaces and their pods at the end')

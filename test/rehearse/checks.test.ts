@@ -18,14 +18,16 @@ import type { Problem } from '../../src/rehearse/checks/live';
 import { PodHistory } from '../../src/rehearse/checks/order';
 import { type Effect, outcomeOf, restartsIn } from '../../src/rehearse/checks/outcome';
 import { pendingIn } from '../../src/rehearse/checks/pending';
+import { ReadBack } from '../../src/rehearse/checks/read-back';
 import {
   answerOf,
   ephemeralContainer,
   faultOfCommand,
-  missingWords,
   shellCommand,
   wordOf,
+  writeLoop,
 } from '../../src/rehearse/checks/words';
+import { longestPause, secondsBetweenWrites } from '../../src/rehearse/checks/write-pace';
 
 const NAMES = ['db-0', 'db-1', 'db-2'];
 const EMPTY = new ObjectSet([]);
@@ -140,6 +142,10 @@ describe('waiting cannot help', () => {
     ],
   ])('unless %s', (_, live) => {
     expect(found(live)).toEqual([]);
+  });
+
+  test('unless the controller cannot create a pod because its PVC is being deleted', () => {
+    expect(found(cluster(pods().slice(1), [event('db', 'FailedCreate')]), versionOf(), cluster(pods()))).toEqual([]);
   });
 
   test('unless the restarts belong to an earlier step', () => {
@@ -261,11 +267,17 @@ describe('after a step', () => {
 
 describe('the words', () => {
   const POD = { kind: 'Pod', namespace: 'prod', name: 'db-0' };
-  const WORDS = [
-    { word: 'alpha', step: 'first start' },
-    { word: 'bravo', step: 'update' },
-  ];
-  const answer = (stdout: string, exitCode = 0) => ({ stdout, stderr: 'alpha bravo', exitCode, hasStarted: true });
+  const [OLD, NEW] = ['alphaalphaaa', 'bravobravooo'];
+  function problemsWith(stdout: string, exitCode = 0): Problem[] {
+    const expected = {
+      older: [{ word: OLD, step: 'first start' }],
+      during: [],
+      after: [{ word: NEW, step: 'update' }],
+    };
+    const readBack = new ReadBack([POD], expected, new Set([OLD, NEW]));
+    readBack.add(POD, { stdout, stderr: `${OLD} ${NEW}`, exitCode, hasStarted: true }, 0);
+    return readBack.problems;
+  }
 
   test('consist of lower-case letters', () => {
     expect(wordOf(Uint8Array.from([0, 25, 26, 255]))).toBe('azav');
@@ -279,9 +291,10 @@ describe('the words', () => {
   });
 
   test('count only on the standard output, whatever the exit code is', () => {
-    expect(missingWords(POD, WORDS, answer('["bravo","alpha"]', 1))).toBeUndefined();
-    expect(missingWords(POD, WORDS, answer('bravo'))).toMatchObject({
-      message: 'does not print 1 of 2 words that the server had accepted: alpha (first start)',
+    expect(problemsWith(`["${NEW}","${OLD}"]`, 1)).toEqual([]);
+    expect(problemsWith(`key${NEW}${OLD}s`)).toEqual([]);
+    expect(problemsWith(NEW)[0]).toMatchObject({
+      message: 'does not print 1 of 2 words that the server had accepted: alphaalphaaa (first start)',
       fix: 'the pod has lost data, so check that the server keeps all its data on a PVC',
     });
   });
@@ -296,6 +309,18 @@ describe('the words', () => {
     const [shell, ...args] = shellCommand(command, 'alpha');
     const { status, stdout, stderr } = spawnSync(shell, args, { encoding: 'utf8' });
     expect(faultOfCommand('--write', answerOf({ exitCode: status!, stdout, stderr }))?.message).toBe(message);
+  });
+
+  test('are acknowledged one by one by a real shell, whatever the command reads, prints or exits with', () => {
+    const [shell, ...args] = writeLoop(`cat; echo "$WORD 0"; [ "$WORD" = 'good' ] || exit 3 # a comment`);
+    const { stdout } = spawnSync(shell, args, { encoding: 'utf8', input: 'bad\ngood\n' });
+    expect(stdout).toBe('rehearse: the shell has started\nbad 3\ngood 0\n');
+  });
+
+  test('are written more and more slowly in a long step, and the accepting pods share that pace', () => {
+    expect([0, 249, 250, 1000].map((words) => secondsBetweenWrites(words, 1))).toEqual([0.2, 0.2, 0.4, 3.2]);
+    expect([0, 3].map((accepting) => secondsBetweenWrites(0, accepting))).toEqual([0.2, 0.6]);
+    expect(longestPause([1, 1.2, 8.44, 9])).toBe(7.2);
   });
 
   test('come from a shell that has said that it started', () => {

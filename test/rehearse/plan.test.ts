@@ -1,6 +1,8 @@
+import { readFileSync } from 'fs';
 import { Chart, Cron, Size, Testing } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { HEADLESS, object, planOf, refusalsOf, statefulSet, withPods } from './fixtures';
+import { declareProgram } from '../../scripts/declare-program';
 import {
   Bucket,
   BucketCredentials,
@@ -11,6 +13,8 @@ import {
   RestoreSource,
   StatefulWorkload,
 } from '../../src';
+import { chartModule } from '../../src/cli/templates/example';
+import { SERVERS } from '../../src/cli/templates/servers';
 import { ObjectSet } from '../../src/model/objects/object-set';
 import type { Json } from '../../src/model/values/json';
 import { titleOf, titleOfObject } from '../../src/rehearse/names';
@@ -134,6 +138,16 @@ describe('the objects of a rehearsal', () => {
     expect(leftOutOf(plan)).toEqual(['Service prod/open: external-access']);
   });
 
+  test.each([
+    'replicator.v1.mittwald.de/replicate-to',
+    'reflector.v1.k8s.emberstack.com/reflects',
+    'kubed.appscode.com/sync',
+  ])('lose the annotation %s, which reaches other namespaces', (key) => {
+    const plan = planOf([DB, object('Secret', 'login', { metadata: { annotations: { [key]: 'x', team: 'shop' } } })]);
+    expect(plan.versions[0].applied.objects[0].metadata.annotations).toEqual({ team: 'shop' });
+    expect(leftOutOf(plan)).toEqual(['Secret prod/login: replication']);
+  });
+
   test('lose their finalizers, and items that kubectl would apply in their place', () => {
     const odd = object('ConfigMap', 'odd', {
       metadata: { finalizers: ['a/b'] },
@@ -142,9 +156,10 @@ describe('the objects of a rehearsal', () => {
     expect(planOf([DB, odd]).versions[0].applied.objects[0]).toEqual(object('ConfigMap', 'odd'));
   });
 
-  test('get the new namespace if they have none, and a supplied one goes into every namespace', () => {
+  test('get the namespace of the option if they have none, and a supplied one goes into every namespace', () => {
     const unplaced = { metadata: { namespace: undefined } };
     const plan = planOf([DB, statefulSet({ name: 'cache', ...unplaced })], {
+      namespace: 'new',
       supplied: [object('Secret', 'login', unplaced)],
     });
     expect(appliedIn(plan)).toEqual([
@@ -187,6 +202,47 @@ describe('the objects of a rehearsal', () => {
   });
 });
 
+describe('objects without a namespace', () => {
+  const metadata = { namespace: undefined };
+  const service = object('Service', 'db', { metadata });
+  const naming = (...args: string[]) => [statefulSet({ metadata, container: { args } }), service];
+  const binding = {
+    ...object('RoleBinding', 'db', { metadata, subjects: [{ kind: 'ServiceAccount', name: 'db', namespace: 'shop' }] }),
+    apiVersion: 'rbac.authorization.k8s.io/v1',
+  };
+
+  test.each<[string, string, Json[]]>([
+    ['shop', 'an address names it', naming('db-0.db.shop.svc.cluster.local')],
+    ['shop', 'a short address of a pod names it', naming('db-0.db.shop:1')],
+    [
+      'shop',
+      'an address in a Secret names it',
+      [...naming(), object('Secret', 'url', { metadata, data: { url: btoa('db.shop.svc') } })],
+    ],
+    ['shop', 'a RoleBinding names it', [...naming(), object('ServiceAccount', 'db', { metadata }), binding]],
+    ['prod', 'the StatefulSet is there', [DB, service]],
+    ['prod', 'another Service is there', [...naming(), object('Service', 'client')]],
+    ['new', 'only an unused ConfigMap has one', [...naming(), object('ConfigMap', 'dashboard')]],
+    ['new', 'the texts name files and other servers', naming('db.conf', 'https://db.io:443', 'mail.shop.svc')],
+  ])('get the namespace %s if %s', (namespace, _, objects) => {
+    const plan = planOf(objects);
+    expect(plan.refusals).toEqual([]);
+    expect(appliedIn(plan)).toEqual(expect.arrayContaining([`Service ${namespace}/db`, `StatefulSet ${namespace}/db`]));
+  });
+
+  test('need --namespace if the manifests name several', () => {
+    const objects = naming('db.east.svc', 'db.west.svc');
+    expect(refusalsOf(objects)).toEqual([expect.stringContaining('name east and west; pass --namespace')]);
+    expect(refusalsOf(objects, { namespace: 'west' })).toEqual([]);
+  });
+
+  test('are refused if --namespace is not the one of their addresses', () => {
+    expect(refusalsOf(naming('db.shop.svc'), { namespace: 'test' })).toEqual([
+      'Service db: it has no namespace and would get test, but the pods would connect to db.shop.svc; pass --namespace shop',
+    ]);
+  });
+});
+
 describe('the expected pods', () => {
   test.each([
     [{}, ['db-2', 'db-1', 'db-0']],
@@ -225,7 +281,10 @@ describe('a rehearsal refuses what could reach real data', () => {
     ['spec.hostPID', { hostPID: true }],
     ['spec.hostIPC', { hostIPC: true }],
     ['initContainers[0].securityContext.privileged', { initContainers: [{ securityContext: { privileged: true } }] }],
-    ['capabilities.add', { initContainers: [{ securityContext: { capabilities: { add: ['SYS_ADMIN'] } } }] }],
+    ...['SYS_ADMIN', 'DAC_READ_SEARCH', 'cap_sys_rawio', 'SYS_BOOT', 'SYS_TIME'].map((name): [string, Json] => [
+      'capabilities.add',
+      { initContainers: [{ securityContext: { capabilities: { add: [name] } } }] },
+    ]),
     ['windowsOptions.hostProcess', { securityContext: { windowsOptions: { hostProcess: true } } }],
   ];
   test.each(PODS)('such as %s in any pod that would run, and in no other', (words, pod) => {
@@ -293,6 +352,24 @@ describe('a rehearsal reports before it begins', () => {
     ]);
   });
 
+  test('a missing Secret that the only named Job needs itself', () => {
+    const job = withPods('Job', 'setup', needsPassword.spec.template.spec);
+    expect(refusalsOf([needsPassword, job], { jobs: ['setup'] })).toEqual([
+      expect.stringMatching(/^Secret prod.login/),
+    ]);
+  });
+
+  test("nothing about the app of init postgres with the guide's Secret", () => {
+    const guide = readFileSync(`${__dirname}/../../docs/guides/rehearsing.md`, 'utf8');
+    const keys = [...guide.matchAll(/--from-literal=(\S+)=(\S+)/g)].map(([, key, value]) => [key, value]);
+    const secret = object('Secret', /create secret generic (\S+)/.exec(guide)![1], {
+      metadata: { namespace: undefined },
+      stringData: Object.fromEntries(keys),
+    });
+    const chart = declareProgram(Testing.app(), chartModule(SERVERS.find(({ id }) => id === 'postgres')!), 'prod');
+    expect(refusalsOf(chart.toJson(), { supplied: [secret] })).toEqual([]);
+  });
+
   test('a missing key of a Secret', () => {
     const supplied = [object('Secret', 'login', { stringData: { pass: 'x' } })];
     expect(refusalsOf([needsPassword], { supplied })).toEqual([expect.stringContaining('it lacks the key password')]);
@@ -304,6 +381,9 @@ describe('a rehearsal reports before it begins', () => {
     ['the input: its StatefulSets have 0 replicas', [statefulSet({ spec: { replicas: 0 } })], {}],
     ['several different manifests', [DB, statefulSet({ spec: { replicas: 1 } })], {}],
     ['--job migrat: ', [DB, withPods('Job', 'migrate')], { jobs: ['migrat'] }],
+    ['--read: --hard needs this command', [DB], { hard: true, write: 'put $WORD' }],
+    ['pass --hard too', [DB], { ...COMMANDS, allowLostWrites: true }],
+    ['--skip start: it is not a step that can be left out', [DB], { skip: ['start'] }],
     ['--read: data cannot be checked', [DB], { write: 'put $WORD' }],
     ['--write: the command does not use $WORD', [DB], { write: 'PGPASSWORD=x put ', read: 'list' }],
     ['pass one of the names db and cache', [DB, statefulSet({ name: 'cache' })], COMMANDS],
@@ -343,6 +423,26 @@ describe('a rehearsal reports before it begins', () => {
     expect(inCluster(set, objects)).toEqual([expect.stringContaining(words)]);
   });
 
+  test('what is wrong with the newest of several default StorageClasses, which is the one that PVCs get', () => {
+    const ofYear = (year: string) =>
+      clusterWide('StorageClass', year, {
+        metadata: { annotations, creationTimestamp: year },
+        parameters: { subDir: 'a' },
+      });
+    expect(inCluster(DB, ['2025', '2026', '2024'].map(ofYear))).toEqual([expect.stringContaining('StorageClass 2026')]);
+  });
+
+  test.each(['db-0.db.live.svc.cluster.local', 'db-0.db.live', 'db.live:5432', 'http://db.live/'])(
+    'the address %s only if its namespace exists',
+    (address) => {
+      const plan = planOf([statefulSet({ container: { args: [address] } }), HEADLESS]);
+      const besides = (name: string) =>
+        clusterRefusals(plan, new ObjectSet([STANDARD, clusterWide('Namespace', name)]), 'test');
+      expect(besides('live').map(refusalText)).toEqual([expect.stringContaining('would connect to db.live.svc')]);
+      expect([...plan.refusals, ...besides('other')]).toEqual([]);
+    },
+  );
+
   test('nothing about volumes that are bound already or have another class', () => {
     const bound = volume({ storageClassName: 'standard', claimRef: { namespace: 'prod', uid: '1' } });
     expect(inCluster(DB, [STANDARD, bound, volume({ storageClassName: 'other' })])).toEqual([]);
@@ -367,6 +467,26 @@ describe('an update', () => {
     expect(prunedObjects(before, after).map(titleOfObject)).toEqual(['ConfigMap prod/gone']);
     expect(changedJobs(before, after).map(titleOfObject)).toEqual(['Job prod/changed']);
     expect(changesNothing(before, after)).toBe(false);
+  });
+
+  const ofClass = (storageClassName?: string) => [statefulSet({ claim: { storageClassName } })];
+  const claimOfClass = (storageClassName?: string) => [
+    DB,
+    object('PersistentVolumeClaim', 'files', { spec: { storageClassName } }),
+  ];
+  test.each([
+    ['data from gp2 to gp3', ofClass('gp2'), ofClass('gp3')],
+    ['data from the default to gp3', ofClass(), ofClass('gp3')],
+    ['files from gp2 to gp3', claimOfClass('gp2'), claimOfClass('gp3')],
+  ])('is refused if --storage-class would hide that it changes %s', (words, before, after) => {
+    expect(refusalsOf(before, { storageClass: 'standard' }, after)).toEqual([expect.stringContaining(words)]);
+    expect(refusalsOf(before, { storageClass: 'standard' }, before)).toEqual([]);
+    expect(refusalsOf(before, {}, after)).toEqual([]);
+  });
+
+  test('names a hidden change of a StorageClass that Kubernetes may accept', () => {
+    const { refusals, untriedChanges } = planOf(claimOfClass(), { storageClass: 'standard' }, claimOfClass('gp3'));
+    expect([refusals, untriedChanges]).toEqual([[], [expect.stringContaining('files from the default to gp3')]]);
   });
 
   test('changes nothing if the objects are only in another order', () => {

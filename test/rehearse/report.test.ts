@@ -1,5 +1,6 @@
 import { HEADLESS, cluster, event, livePod, object, planOf, statefulSet } from './fixtures';
 import { evidenceFor } from '../../src/rehearse/report/evidence';
+import { digestOf } from '../../src/rehearse/report/log-digest';
 import { Quoting } from '../../src/rehearse/report/quoting';
 import { type Report, planSummary } from '../../src/rehearse/report/report';
 import { reportText } from '../../src/rehearse/report/text';
@@ -70,7 +71,9 @@ The rehearsal of prod/db passed, without the step "rolling restart".
       },
     };
     expect(reportText(report))
-      .toBe(`At the time limit of the step "stop of all pods", Pod prod/db-1 is running, but not ready.
+      .toBe(`A word is a random text of twelve letters, which --write stores and --read must print on every pod.
+
+At the time limit of the step "stop of all pods", Pod prod/db-1 is running, but not ready.
 
   The end of the log:
     no leader\ufffd[2J
@@ -149,5 +152,21 @@ describe('a quoted log', () => {
 
   test('shows nothing with --hide-values', () => {
     expect(new Quoting([], true).lastLines('no leader\nwas elected')).toEqual(['[hidden]']);
+  });
+});
+
+describe('the digest of a log', () => {
+  test('folds lines that differ only in their numbers, but keeps the names of pods apart', () => {
+    const log = ['10:01 waiting at 0/5A0', '10:02 following pg-0', '10:03 waiting at 0/6B0', '10:04 following pg-1'];
+    expect(digestOf(log, 9)).toEqual([
+      '(2 times) 10:01 waiting at 0/5A0',
+      '10:02 following pg-0',
+      '10:04 following pg-1',
+    ]);
+  });
+
+  test('keeps the beginning, the first complaint and the line that came last', () => {
+    const log = ['starting', 'loading', 'FATAL: timelines differ', 'waiting', 'an error again', 'waiting'];
+    expect(digestOf(log, 3)).toEqual(['starting', '…', 'FATAL: timelines differ', '(2 times) waiting', '…']);
   });
 });

@@ -1,4 +1,4 @@
-import type { Kubectl, RunOptions } from './kubectl';
+import type { Conversation, Kubectl, RunOptions } from './kubectl';
 import { ObjectSet } from '../../model/objects/object-set';
 import { groupBy } from '../../model/values/collections';
 import type { Json } from '../../model/values/json';
@@ -9,8 +9,9 @@ import { type ObjectName, nameOf } from '../../rehearse/names';
 import type { LogSource } from '../../rehearse/report/evidence';
 import { attempt } from '../attempt';
 
-/** More lines than a report shows, so that a secret of several lines is still recognized. */
-const LOG_LINES = 200;
+/** How much of the beginning and of the end of a long log is read. */
+const LOG_BYTES = 500_000;
+const LOG_LINES = 1000;
 
 /** The operations of a rehearsal inside the namespaces that it has created. */
 export class Cluster {
@@ -38,14 +39,14 @@ export class Cluster {
       const { resourceVersion } = JSON.parse(await this.run(['get', `--raw=${pods}?limit=1`])).metadata;
       watches.push(`--raw=${pods}?watch=true&resourceVersion=${resourceVersion}&timeoutSeconds=${seconds}`);
     }
-    const stops = watches.map((watch) =>
-      this.kubectl.follow(['get', watch], (line) => {
+    const running = watches.map((watch) =>
+      this.kubectl.converse(['get', watch], (line) => {
         // The last line is cut off if the connection ends.
         const { value: change } = attempt((): PodChange => JSON.parse(line));
         if (change) onChange(change);
       }),
     );
-    return () => stops.forEach((stop) => stop());
+    return () => running.forEach((watch) => watch.stop());
   }
 
   /**
@@ -66,11 +67,16 @@ export class Cluster {
     await this.run(['patch', `statefulsets.apps/${name}`, `--namespace=${namespace}`, '--type=merge', patch]);
   }
 
-  /** Begins to delete the objects, without waiting for them to be gone. */
-  async delete(objects: readonly ObjectName[]): Promise<void> {
+  /**
+   * Begins to delete the objects, without waiting for them to be gone.
+   *
+   * @param isRecreated whether a controller creates them again, so that a second try could delete their successors
+   */
+  async delete(objects: readonly ObjectName[], { isRecreated = false } = {}): Promise<void> {
     for (const [namespace, inNamespace] of groupBy(objects, (object) => object.namespace)) {
       const names = inNamespace.map(({ kind, name }) => `${kind}/${name}`);
-      await this.run(['delete', ...names, `--namespace=${namespace}`, '--ignore-not-found', '--wait=false']);
+      const args = ['delete', ...names, `--namespace=${namespace}`, '--ignore-not-found', '--wait=false'];
+      await (isRecreated ? this.kubectl.run(args, { signal: this.signal }) : this.run(args));
     }
   }
 
@@ -83,19 +89,25 @@ export class Cluster {
     await this.run(['replace', `--raw=${podsPath(namespace)}/${name}/ephemeralcontainers`, '--filename=-'], { input });
   }
 
-  exec(
-    { namespace, name }: ObjectName,
-    container: string,
-    command: readonly string[],
-    seconds: number,
-  ): Promise<Ended> {
-    const args = ['exec', `pod/${name}`, `--namespace=${namespace}`, `--container=${container}`, '--', ...command];
-    return this.kubectl.attempt(args, { seconds, signal: this.signal });
+  exec(pod: ObjectName, container: string, command: readonly string[], seconds: number): Promise<Ended> {
+    return this.kubectl.attempt([...execIn(pod, container), '--', ...command], { seconds, signal: this.signal });
   }
 
-  log({ namespace, pod, container, previous }: LogSource): Promise<string> {
+  converse(
+    pod: ObjectName,
+    container: string,
+    command: readonly string[],
+    onLine: (line: string) => void,
+  ): Conversation {
+    return this.kubectl.converse([...execIn(pod, container), '--stdin', '--', ...command], onLine);
+  }
+
+  /** There is an `end` only if the log is too long to be read whole. */
+  async log({ namespace, pod, container, previous }: LogSource): Promise<{ beginning: string; end?: string }> {
     const source = [`pod/${pod}`, `--namespace=${namespace}`, `--container=${container}`, `--previous=${previous}`];
-    return this.run(['logs', ...source, `--tail=${LOG_LINES}`]);
+    const beginning = await this.run(['logs', ...source, `--limit-bytes=${LOG_BYTES}`]);
+    if (Buffer.byteLength(beginning) < LOG_BYTES) return { beginning };
+    return { beginning, end: await this.run(['logs', ...source, `--tail=${LOG_LINES}`]) };
   }
 
   private async applyList(items: readonly Json[], options: readonly string[]): Promise<void> {
@@ -105,10 +117,14 @@ export class Cluster {
   }
 
   private run(args: readonly string[], options: RunOptions = {}): Promise<string> {
-    return this.kubectl.run(args, { ...options, signal: this.signal });
+    return this.kubectl.runPatiently(args, { ...options, signal: this.signal });
   }
 }
 
 function podsPath(namespace: string): string {
   return `/api/v1/namespaces/${namespace}/pods`;
+}
+
+function execIn({ namespace, name }: ObjectName, container: string): string[] {
+  return ['exec', `pod/${name}`, `--namespace=${namespace}`, `--container=${container}`];
 }

@@ -1,43 +1,71 @@
-import { randomBytes } from 'crypto';
+import { PodCommands } from './pod-commands';
 import { StepEnded, type StepRun } from './step-run';
-import { type Problem, liveObject } from '../../rehearse/checks/live';
-import {
-  type Answer,
-  EPHEMERAL_CONTAINER,
-  type StoredWord,
-  answerOf,
-  ephemeralContainer,
-  ephemeralState,
-  faultOfCommand,
-  missingWords,
-  outputOf,
-  shellCommand,
-  wordOf,
-} from '../../rehearse/checks/words';
-import type { ObjectName } from '../../rehearse/names';
+import { Writers } from './writers';
+import { counted } from '../../check/reports/report';
+import { isConnectionLost } from '../../rehearse/checks/connection';
+import type { Problem } from '../../rehearse/checks/live';
+import { type ExpectedWords, ReadBack } from '../../rehearse/checks/read-back';
+import { type Answer, type StoredWord, faultOfCommand, outputOf, shellCommand } from '../../rehearse/checks/words';
+import { type ObjectName, enumerated, titleOf } from '../../rehearse/names';
 import type { DataHolder, DataPlan } from '../../rehearse/plan/data-plan';
 
-const WORD_LENGTH = 12;
-/** A command that hangs must leave time for another try. */
-const COMMAND_SECONDS = 30;
+/** With `--allow-lost-writes`, words count as lost when no pod has caught up with any of them for this long. */
+const CATCH_UP_SECONDS = 30;
 /** A container that is just restarting cannot run a shell either, so one failure proves nothing. */
 const SHELL_TRIES = 3;
 
-/** Writes a word after each step, and makes sure that every pod prints all words so far. */
+/** Writes words, and makes sure after each step that every pod prints all words so far. */
 export class DataCheck {
   private readonly wordsOf = new Map<DataHolder, readonly StoredWord[]>();
+  private readonly commands: PodCommands;
+  private readonly original: DataHolder;
+  /** The writers of the current step. */
+  private writersOf = new Map<DataHolder, Writers>();
 
-  constructor(private readonly plan: DataPlan) {}
+  constructor(private readonly plan: DataPlan) {
+    this.commands = new PodCommands(plan);
+    this.original = plan.holders[0][0];
+  }
 
-  /** Returns how many words each of the holders has. */
-  async run(run: StepRun, holders: readonly DataHolder[], step: string): Promise<number> {
-    const [[original]] = this.plan.holders;
+  /** Writes to the holders for as long as the work takes. A StatefulSet gets no words during its first start. */
+  async writeDuring(
+    run: StepRun,
+    holders: readonly DataHolder[],
+    step: string,
+    work: () => Promise<void>,
+  ): Promise<void> {
+    this.writersOf = new Map();
+    for (const holder of holders) {
+      const before = this.wordsOf.has(holder) ? holder : this.original;
+      if (titleOf(before.set) !== titleOf(holder.set)) continue;
+      this.writersOf.set(holder, new Writers(this.commands, run, [holder, before], step));
+    }
+    const all = [...this.writersOf.values()];
+    try {
+      await Promise.all(all.map((writers) => writers.start()));
+      await work();
+    } finally {
+      await Promise.all(all.map((writers) => writers.stop()));
+      const acknowledged = all.flatMap((writers) => writers.acknowledged).length;
+      const pauses = all.length > 0 ? all.map(({ longestPause }) => longestPause) : [Math.round(run.seconds)];
+      run.writes = { acknowledged, longestPauseSeconds: Math.max(...pauses) };
+      if (acknowledged === 0) {
+        run.notes.push('No write succeeded during this step, so it does not show that such writes are kept.');
+      }
+    }
+  }
+
+  /** Writes one more word, and reads all of them. Returns how many words the first of the holders has. */
+  async check(run: StepRun, holders: readonly DataHolder[], step: string): Promise<number> {
     for (const holder of holders) {
       if (!this.wordsOf.has(holder)) await this.whenShellRuns(run, holder);
-      // After an update, the server and its copy begin with the words from before it.
-      const earlier = this.wordsOf.get(holder) ?? this.wordsOf.get(original) ?? [];
-      this.wordsOf.set(holder, [...earlier, { word: await this.write(run, holder), step }]);
-      await this.read(run, holder);
+      const expected = {
+        // After an update, the server and its copy begin with the words from before it.
+        older: this.wordsOf.get(holder) ?? this.wordsOf.get(this.original) ?? [],
+        during: this.writersOf.get(holder)?.acknowledged ?? [],
+        after: [{ word: await this.write(run, holder), step }],
+      };
+      this.wordsOf.set(holder, await this.read(run, holder, expected, step));
     }
     return this.wordsOf.get(holders[0])!.length;
   }
@@ -46,11 +74,15 @@ export class DataCheck {
     const [pod] = holder.set.pods;
     let tries = 0;
     await run.until(async () => {
-      const answer = await this.exec(run, holder, pod, shellCommand('true'));
+      const answer = await this.commands.exec(run, holder, pod, shellCommand('true'));
       if ('object' in answer) return [answer];
       if (answer.hasStarted) return [];
-      const problem = { object: pod, message: `cannot run sh in its container ${this.containerOf(holder)}` };
-      if (answer.exitCode === undefined || ++tries < SHELL_TRIES) return [problem];
+      const problem = {
+        object: pod,
+        message: `cannot run sh in its container ${this.commands.containerOf(holder)}`,
+        isOfSetup: true,
+      };
+      if (isConnectionLost(answer) || ++tries < SHELL_TRIES) return [problem];
       const fix = 'pass --image with an image that has a shell and a client for the server';
       throw new StepEnded('not-finished', {
         ...problem,
@@ -60,78 +92,82 @@ export class DataCheck {
     });
   }
 
-  /** Each try has a new word, because a write that has failed may still have stored its word. */
   private async write(run: StepRun, holder: DataHolder): Promise<string> {
-    let word = '';
+    let written: string | undefined;
     await run.until(async () => {
-      const refusals: Problem[] = [];
-      for (const pod of holder.set.pods) {
-        word = wordOf(randomBytes(WORD_LENGTH));
-        const answer = await this.exec(run, holder, pod, shellCommand(this.plan.write, word));
-        if ('object' in answer) return [answer];
-        if (answer.exitCode === 0) {
-          run.tell(`${pod.name} has accepted the word ${word}`);
-          return [];
-        }
-        requireUsable('--write', pod, answer);
-        const others = holder.set.pods.length > 1 ? ', and so does every other pod' : '';
-        refusals.push({
-          object: pod,
-          message: `fails the command of --write${others}`,
-          output: outputOf('--write', answer),
-        });
-      }
+      const { word, refusals } = await this.offerWord(run, holder);
+      written = word;
       return refusals;
     });
-    return word;
+    return written!;
   }
 
-  private async read(run: StepRun, holder: DataHolder): Promise<void> {
-    const unproven = new Set(holder.set.pods);
-    await run.until(async () => {
-      const problems: Problem[] = [];
-      for (const pod of unproven) {
-        const problem = await this.readFrom(run, holder, pod);
-        if (problem) problems.push(problem);
-        else unproven.delete(pod);
+  /** Asks one pod after the other to store a word, until one does. */
+  private async offerWord(run: StepRun, holder: DataHolder): Promise<{ word?: string; refusals: Problem[] }> {
+    const refusals: Problem[] = [];
+    for (const pod of holder.set.pods) {
+      const word = this.commands.newWord();
+      const answer = await this.commands.exec(run, holder, pod, shellCommand(this.plan.write, word));
+      if ('object' in answer) return { refusals: [answer] };
+      if (answer.exitCode === 0) {
+        run.tell(`${pod.name} has accepted the word ${word}`);
+        return { word, refusals: [] };
       }
-      return problems;
-    });
-  }
-
-  private async readFrom(run: StepRun, holder: DataHolder, pod: ObjectName): Promise<Problem | undefined> {
-    const answer = await this.exec(run, holder, pod, shellCommand(this.plan.read));
-    if ('object' in answer) return answer;
-    const missing = missingWords(pod, this.wordsOf.get(holder)!, answer);
-    if (missing) requireUsable('--read', pod, answer);
-    return missing;
-  }
-
-  /** Returns a problem while the container for the commands is not running yet. */
-  private async exec(run: StepRun, holder: DataHolder, pod: ObjectName, command: string[]): Promise<Answer | Problem> {
-    const waiting = await this.prepareContainer(run, holder, pod);
-    return waiting ?? answerOf(await run.cluster.exec(pod, this.containerOf(holder), command, COMMAND_SECONDS));
-  }
-
-  private async prepareContainer(run: StepRun, holder: DataHolder, object: ObjectName): Promise<Problem | undefined> {
-    const { image } = this.plan;
-    if (image === undefined) return undefined;
-    const pod = liveObject(run.live, object);
-    if (pod === undefined) return { object, message: 'is gone' };
-    const state = ephemeralState(pod);
-    if (state === 'unusable') {
-      const fix = 'pass --image with an image that the cluster can pull, and that has sh and sleep';
-      throw new StepEnded('not-finished', { object, message: `cannot run an ephemeral container of ${image}`, fix });
+      requireUsable('--write', pod, answer);
+      const others = holder.set.pods.length > 1 ? ', and so does every other pod' : '';
+      refusals.push({
+        object: pod,
+        message: `fails the command of --write${others}`,
+        output: outputOf('--write', answer),
+        isOfSetup: !answer.hasStarted && isConnectionLost(answer),
+      });
     }
-    if (state === 'absent') {
-      await run.cluster.addEphemeralContainer(pod, ephemeralContainer(pod, holder.container.name, image));
-    }
-    return state && { object, message: 'is starting the ephemeral container for the commands' };
+    return { refusals };
   }
 
-  private containerOf({ container }: DataHolder): string {
-    return this.plan.image === undefined ? container.name : EPHEMERAL_CONTAINER;
+  /** Returns the words that every pod has. */
+  private async read(run: StepRun, holder: DataHolder, expected: ExpectedWords, step: string): Promise<StoredWord[]> {
+    const readBack = new ReadBack(holder.set.pods, expected, this.commands.triedWords);
+    try {
+      await run.until(async () => {
+        if (this.plan.hard && readBack.needsPageTest) {
+          const { word } = await this.offerWord(run, holder);
+          if (word) readBack.beginPageTest({ word, step });
+        }
+        const problems = await this.readUnproven(run, holder, readBack);
+        const hasSettled = run.seconds - readBack.changedAt >= CATCH_UP_SECONDS || run.secondsLeft <= 0;
+        return this.plan.allowLostWrites && hasSettled && readBack.lacksOnlyWritesOfStep ? [] : problems;
+      });
+    } finally {
+      countLosses(run, readBack);
+    }
+    const lost = new Set(readBack.lost?.during);
+    if (lost.size > 0) run.notes.push(lossNote([...lost], readBack.keepersOfLostWords));
+    return readBack.words.filter((word) => !lost.has(word));
   }
+
+  private async readUnproven(run: StepRun, holder: DataHolder, readBack: ReadBack): Promise<Problem[]> {
+    const waiting: Problem[] = [];
+    for (const pod of readBack.unproven) {
+      const answer = await this.commands.exec(run, holder, pod, shellCommand(this.plan.read));
+      if ('object' in answer) waiting.push(answer);
+      else if (!readBack.add(pod, answer, run.seconds)) requireUsable('--read', pod, answer);
+    }
+    return [...waiting, ...readBack.problems];
+  }
+}
+
+function countLosses(run: StepRun, { lost }: ReadBack): void {
+  if (run.writes === undefined || lost === undefined) return;
+  const { lost: ofOtherHolders = 0 } = run.writes;
+  run.writes = { ...run.writes, lost: ofOtherHolders + lost.during.length, lostOlder: lost.older.length };
+}
+
+function lossNote(lost: readonly StoredWord[], keepers: readonly ObjectName[]): string {
+  const acceptors = enumerated([...new Set(lost.flatMap(({ acceptedBy }) => acceptedBy ?? []))].sort());
+  const loss = `The server lost ${counted(lost.length, 'write')} that ${acceptors} had acknowledged.`;
+  if (keepers.length === 0) return loss;
+  return `${loss} The pods now differ, because such words are still on ${enumerated(keepers.map(({ name }) => name))}.`;
 }
 
 function requireUsable(option: string, object: ObjectName, answer: Answer): void {

@@ -3,17 +3,27 @@ import { KubectlError } from './kubectl';
 import type { StepEnded, StepRun } from './step-run';
 import type { Json } from '../../model/values/json';
 import { type LogSource, evidenceFor } from '../../rehearse/report/evidence';
+import { digestOf } from '../../rehearse/report/log-digest';
 import type { Quoting } from '../../rehearse/report/quoting';
-import type { Excerpt, Failure, StepId } from '../../rehearse/report/report';
+import type { Excerpt, Failure } from '../../rehearse/report/report';
+import type { StepId } from '../../rehearse/step-ids';
+
+/** These numbers of lines keep a report within two screens. The logs of the failed pod share theirs. */
+const LINES = { ofPod: 21, ofPeer: 9, ofOutputBesideLogs: 5 };
 
 export async function failureOf(step: StepId, ended: StepEnded, run: StepRun, quoting: Quoting): Promise<Failure> {
   const { object, message, fix, output } = ended.problem;
-  const excerpts: Excerpt[] = output ? [{ title: output.title, lines: quoting.lastLines(output.text) }] : [];
-  if (object) {
-    const { events, logs } = evidenceFor(object, run.version.sets, run.live);
-    if (events.length > 0) excerpts.push({ title: 'Events', lines: events.map((event) => eventLine(event, quoting)) });
-    for (const source of logs) excerpts.push(await logExcerpt(source, run, quoting));
+  const { events = [], logs = [], peerLogs = [] } = object ? evidenceFor(object, run.version.sets, run.live) : {};
+  const excerpts: Excerpt[] = [];
+  if (output) {
+    const lines = quoting.lastLines(output.text);
+    excerpts.push({ title: output.title, lines: logs.length > 0 ? lines.slice(-LINES.ofOutputBesideLogs) : lines });
   }
+  if (events.length > 0) excerpts.push({ title: 'Events', lines: events.map((event) => eventLine(event, quoting)) });
+  for (const source of logs) {
+    excerpts.push(await logExcerpt(source, Math.floor(LINES.ofPod / logs.length), run, quoting));
+  }
+  for (const source of peerLogs) excerpts.push(await logExcerpt(source, LINES.ofPeer, run, quoting));
   const name = object && { kind: object.kind, namespace: object.namespace, name: object.name };
   return { step, object: name, message, fix, timedOut: ended.timedOut, excerpts };
 }
@@ -22,13 +32,20 @@ function eventLine({ reason, message = '', count = 1 }: Json, quoting: Quoting):
   return `${reason}${count > 1 ? ` (${count} times)` : ''}: ${quoting.lastLines(message).join(' ')}`;
 }
 
-async function logExcerpt(source: LogSource, { cluster }: StepRun, quoting: Quoting): Promise<Excerpt> {
+async function logExcerpt(source: LogSource, most: number, { cluster }: StepRun, quoting: Quoting): Promise<Excerpt> {
   const log = `the log of the container ${source.container} in ${source.pod}${source.previous ? ', before its restart' : ''}`;
   try {
-    const lines = quoting.lastLines(await cluster.log(source));
-    return { title: lines.length > 0 ? `The end of ${log}` : `There is nothing in ${log}`, lines };
+    const { beginning, end } = await cluster.log(source);
+    const first = quoting.lines(beginning);
+    const lines = digestOf(end === undefined ? first : outerHalves(first, quoting.lines(end)), most);
+    return { title: lines.length > 0 ? `From ${log}` : `There is nothing in ${log}`, lines };
   } catch (error) {
     if (!(error instanceof KubectlError) && !cluster.signal.aborted) throw error;
     return { title: `kubectl could not read ${log}`, lines: [] };
   }
+}
+
+/** Leaves out the lines near the two cuts of a long log, where a part of a secret would not have been recognized. */
+function outerHalves(beginning: readonly string[], end: readonly string[]): string[] {
+  return [...beginning.slice(0, Math.floor(beginning.length / 2)), ...end.slice(Math.floor(end.length / 2))];
 }

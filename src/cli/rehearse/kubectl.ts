@@ -1,5 +1,7 @@
 // Runs kubectl, which knows the user's clusters and logins.
 import { createInterface } from 'readline';
+import { pause } from './waiting';
+import { isConnectionLost } from '../../rehearse/checks/connection';
 import type { Ended } from '../../rehearse/checks/words';
 import { startProgram, stopProgram } from '../child-programs';
 import { UsageError } from '../usage-error';
@@ -7,6 +9,18 @@ import { UsageError } from '../usage-error';
 const USUAL_SECONDS = 60;
 /** A command that prints without end must not fill the memory. */
 const MOST_CHARACTERS = 256 * 1024 * 1024;
+/** The seconds before each further try of a call that has lost its connection. */
+const RETRY_PAUSES = [1, 2, 4, 8];
+/** A call that hangs each time is not repeated after this long. */
+const RETRY_SECONDS = 100;
+
+/** A kubectl that goes on running. */
+export interface Conversation {
+  /** Resolves after the last line of its output. */
+  readonly ended: Promise<unknown>;
+  say(line: string): void;
+  stop(): void;
+}
 
 export interface RunOptions {
   readonly input?: string;
@@ -35,6 +49,18 @@ export class Kubectl {
     return ended.stdout;
   }
 
+  /** Like `run()`, but tries again after a lost connection. The call must be safe to repeat even if it has arrived. */
+  async runPatiently(args: readonly string[], options: RunOptions = {}): Promise<string> {
+    const deadline = performance.now() + RETRY_SECONDS * 1000;
+    for (const seconds of RETRY_PAUSES) {
+      const ended = await this.attempt(args, options);
+      if (ended.exitCode === 0) return ended.stdout;
+      if (!isConnectionLost(ended) || performance.now() > deadline) throw new KubectlError(args[0], ended);
+      await pause(seconds, options.signal);
+    }
+    return this.run(args, options);
+  }
+
   async attempt(args: readonly string[], { input, seconds = USUAL_SECONDS, signal }: RunOptions = {}): Promise<Ended> {
     signal?.throwIfAborted();
     const child = this.start(args, input);
@@ -61,15 +87,19 @@ export class Kubectl {
     }
   }
 
-  /** Starts a command that goes on printing, and returns the function that stops it. */
-  follow(args: readonly string[], onLine: (line: string) => void): () => void {
-    const child = this.start(args);
+  /** Starts a command that goes on reading and printing lines. */
+  converse(args: readonly string[], onLine: (line: string) => void): Conversation {
+    const child = this.start(args, null);
     child.on('error', () => undefined).stderr.resume();
     createInterface({ input: child.stdout }).on('line', onLine);
-    return () => stopProgram(child);
+    return {
+      ended: new Promise((resolve) => child.once('close', resolve)),
+      say: (line) => child.stdin.write(`${line}\n`),
+      stop: () => stopProgram(child),
+    };
   }
 
-  private start(args: readonly string[], input?: string) {
+  private start(args: readonly string[], input?: string | null) {
     // A user's kuberc can give kubectl's commands other defaults, such as a question before each deletion.
     return startProgram('kubectl', [`--context=${this.context}`, ...args], { ...process.env, KUBERC: 'off' }, input);
   }

@@ -10,6 +10,9 @@ const REMOVAL_SECONDS = 180;
  * created in the meantime is safe.
  */
 export class Namespaces {
+  /** Whether the cluster has been told to delete them, and will go on with that by itself. */
+  areBeingDeleted = false;
+
   constructor(
     private readonly kubectl: Kubectl,
     private readonly id: string,
@@ -24,7 +27,7 @@ export class Namespaces {
   }
 
   async existing(): Promise<string[]> {
-    const list = await this.kubectl.run(['get', 'namespaces', this.selector, '--output=json']);
+    const list = await this.kubectl.runPatiently(['get', 'namespaces', this.selector, '--output=json']);
     return JSON.parse(list).items.map(({ metadata }: Json) => metadata.name);
   }
 
@@ -33,7 +36,8 @@ export class Namespaces {
     const names = await this.existing();
     if (names.length === 0) return;
     const deleteAll = ['delete', 'namespaces', this.selector];
-    await this.kubectl.run([...deleteAll, '--wait=false']);
+    await this.kubectl.runPatiently([...deleteAll, '--wait=false']);
+    this.areBeingDeleted = true;
     for (const name of names) {
       // The data is deleted too, so the servers need no time for a clean stop.
       await this.kubectl.attempt([
@@ -45,7 +49,7 @@ export class Namespaces {
         '--wait=false',
       ]);
     }
-    await this.kubectl.run(deleteAll, { seconds: REMOVAL_SECONDS, signal: stopWaiting });
+    await this.kubectl.runPatiently(deleteAll, { seconds: REMOVAL_SECONDS, signal: stopWaiting });
   }
 
   private get selector(): string {

@@ -2,16 +2,20 @@ import type { Cluster } from './cluster';
 import { DataCheck } from './data-check';
 import { failureOf } from './failure';
 import { KubectlError } from './kubectl';
+import { outlastLivenessProbes, requireServedServices } from './late-checks';
 import { StepEnded, StepRun } from './step-run';
 import { type Step, stepsOf } from './steps';
 import { ObjectSet } from '../../model/objects/object-set';
+import { ServiceHistory } from '../../rehearse/checks/endpoints';
 import { PodHistory } from '../../rehearse/checks/order';
 import { outcomeOf, replacesNoPod } from '../../rehearse/checks/outcome';
 import { pendingIn } from '../../rehearse/checks/pending';
+import { WORD_EXPLANATION } from '../../rehearse/checks/words';
 import type { Plan } from '../../rehearse/plan/plan';
 import type { Quoting } from '../../rehearse/report/quoting';
-import { type Failure, type Report, STEP_TITLES, type StepReport } from '../../rehearse/report/report';
+import { type Failure, type Report, type StepReport } from '../../rehearse/report/report';
 import { duration } from '../../rehearse/report/text';
+import { STEP_TITLES } from '../../rehearse/step-ids';
 
 /** A pod without a strict readiness probe may be ready for a moment before it crashes. */
 const READY_SECONDS = 2;
@@ -26,6 +30,9 @@ export interface RehearsalOptions {
 /** Runs the steps of a plan in namespaces that exist already, until one of them does not pass. */
 export class Rehearsal {
   private readonly data?: DataCheck;
+  private readonly steps: readonly Step[];
+  private readonly services = new ServiceHistory();
+  private readonly notChecked: string[] = [];
   /** The cluster at the end of the last step. */
   private live = new ObjectSet([]);
   private failure?: Failure;
@@ -36,10 +43,12 @@ export class Rehearsal {
     private readonly options: RehearsalOptions,
   ) {
     this.data = plan.data && new DataCheck(plan.data);
+    this.steps = stepsOf(plan);
   }
 
-  async run(): Promise<Pick<Report, 'result' | 'steps' | 'failure'>> {
-    const steps = stepsOf(this.plan.versions);
+  async run(): Promise<Pick<Report, 'result' | 'steps' | 'failure' | 'notChecked'>> {
+    const { steps } = this;
+    if (this.data) this.options.progress(WORD_EXPLANATION);
     const reports: StepReport[] = [];
     for (const [i, step] of steps.entries()) {
       if (this.failure) {
@@ -53,13 +62,14 @@ export class Rehearsal {
     }
     const has = (wanted: StepReport['result']) => reports.some(({ result }) => result === wanted);
     const result = has('failed') ? 'failed' : has('not-finished') ? 'not-finished' : 'passed';
-    return { result, steps: reports, failure: this.failure };
+    return { result, steps: reports, failure: this.failure, notChecked: [...new Set(this.notChecked)] };
   }
 
   private async runStep(step: Step): Promise<StepReport> {
-    const { limit, progress, quoting } = this.options;
+    const { limit, progress } = this.options;
+    const quoting = (): Quoting => this.options.quoting.including(run.live.ofKind('Secret'));
     const tell = (seconds: number, line: string, output = '') => {
-      const printed = quoting
+      const printed = quoting()
         .lastLines(output)
         .slice(-1)
         .map((last) => `; the command printed: ${last}`);
@@ -73,6 +83,7 @@ export class Rehearsal {
         result,
         seconds: Math.round(run.seconds),
         words,
+        writes: run.writes,
         notes: run.notes,
         restarts: run.restarts,
       };
@@ -84,7 +95,10 @@ export class Rehearsal {
     } catch (error) {
       const ended = this.endedBy(error);
       const report = reportAs(ended.result);
-      this.failure = await failureOf(step.id, ended, run, quoting);
+      const failure = await failureOf(step.id, ended, run, quoting());
+      const isOfPod = ended.result === 'failed' && failure.object?.kind === 'Pod';
+      const advice = [failure.fix, isOfPod && step.wayOut].filter(Boolean);
+      this.failure = { ...failure, fix: advice.join('; ') || undefined };
       return report;
     }
   }
@@ -95,12 +109,10 @@ export class Rehearsal {
     const stopWatching = await this.cluster.watchPods(2 * this.options.limit, (change) => history.add(change));
     try {
       if (step.id === 'start') await this.whenPodsAreAllowed(run);
-      await step.act(run);
-      await run.until((live) => pendingIn(step.version, live), READY_SECONDS);
-      const holders = this.plan.data?.holders[this.plan.versions.indexOf(step.version)] ?? [];
-      const words = await this.data?.run(run, holders, STEP_TITLES[step.id]);
+      const words = await this.actWithData(step, run);
+      await this.checkLate(step, run);
       // The commands may have crashed a server.
-      if (this.data) await run.until((live) => pendingIn(step.version, live));
+      await run.until((live) => pendingIn(step.version, live));
 
       const observed = { before: run.before, after: run.live, history };
       const outcomes = step.version.sets.map((set) => outcomeOf(set, step.effectOn(set), observed));
@@ -112,6 +124,28 @@ export class Rehearsal {
     } finally {
       stopWatching();
     }
+  }
+
+  private async actWithData(step: Step, run: StepRun): Promise<number | undefined> {
+    const act = async () => {
+      await step.act(run);
+      await run.until((live) => pendingIn(step.version, live), READY_SECONDS);
+    };
+    const holders = this.plan.data?.holders[this.plan.versions.indexOf(step.version)] ?? [];
+    const title = STEP_TITLES[step.id];
+    if (this.plan.data?.hard && step.id !== 'start') await this.data!.writeDuring(run, holders, title, act);
+    else await act();
+    return this.data?.check(run, holders, title);
+  }
+
+  private async checkLate(step: Step, run: StepRun): Promise<void> {
+    const isLastOfVersion =
+      step === this.steps.filter(({ version, skipped }) => version === step.version && !skipped).at(-1);
+    // Only after its last step do the pods of an update certainly run with its ConfigMaps.
+    const checksProbes = step.version === this.plan.versions[0] ? step.id === 'start' : isLastOfVersion;
+    if (checksProbes) this.notChecked.push(...(await outlastLivenessProbes(run)));
+    this.services.add(step.version, run.live);
+    if (isLastOfVersion) await requireServedServices(run, this.services);
   }
 
   /** The API server rejects pods until a controller has given their namespace its ServiceAccount. */

@@ -12,7 +12,12 @@ import { uniqueBy } from '../../model/values/collections';
 import type { Json } from '../../model/values/json';
 import { wordOf } from '../../rehearse/checks/words';
 import { enumerated } from '../../rehearse/names';
-import { CLUSTER_RESOURCES, clusterRefusals, retainingClasses } from '../../rehearse/plan/cluster-refusals';
+import {
+  CLUSTER_RESOURCES,
+  clusterRefusals,
+  clusterWarnings,
+  retainingClasses,
+} from '../../rehearse/plan/cluster-refusals';
 import type { DataOptions } from '../../rehearse/plan/data-plan';
 import { type Plan, planRehearsal } from '../../rehearse/plan/plan';
 import { type Refusal, refusalText } from '../../rehearse/plan/refusal';
@@ -31,6 +36,7 @@ export interface RehearseOptions extends DataOptions {
   readonly with?: readonly string[];
   readonly job?: readonly string[];
   readonly deployment?: readonly string[];
+  readonly skip?: readonly string[];
   readonly namespace?: string;
   readonly storageClass?: string;
   readonly timeout: string;
@@ -69,7 +75,7 @@ export async function runRehearse(
     jobs,
     deployments,
     supplied,
-    newNamespace: options.namespace || `rehearsal-${id}`,
+    newNamespace: `rehearsal-${id}`,
   });
 
   const kubectl = new Kubectl(context);
@@ -80,11 +86,17 @@ export async function runRehearse(
     return Exit.UNUSABLE;
   }
 
+  terminal.err(report('warning', clusterWarnings(cluster, context)));
+
   const quoting = new Quoting([...inputs.flat(), ...supplied], hidesValues(options));
   const progress = (line: string) => terminal.err(`${logged(oneLine(line))}\n`);
   const interruption = new Interruption();
   try {
-    const ran = await inNewNamespaces(plan, {
+    const {
+      isAbandoned,
+      notChecked: uncheckedProbes,
+      ...ran
+    } = await inNewNamespaces(plan, {
       kubectl,
       id,
       interruption,
@@ -93,11 +105,12 @@ export async function runRehearse(
       quoting,
       progress,
     });
-    const { notChecked, ...summary } = planSummary(plan);
+    const { notChecked: uncheckedByPlan, ...summary } = planSummary(plan);
+    const notChecked = [...uncheckedByPlan, ...uncheckedProbes];
     const retainingStorageClasses = retainingClasses(plan, cluster);
     progress('');
     terminal.out(format({ version: 1, notChecked, context, ...summary, ...ran, retainingStorageClasses }));
-    return interruption.exitCode ?? EXIT_CODES[ran.result];
+    return interruption.exitCode ?? (isAbandoned && ran.result === 'passed' ? Exit.UNUSABLE : EXIT_CODES[ran.result]);
   } finally {
     interruption.end();
   }
@@ -122,17 +135,17 @@ async function objectsIn(paths: readonly string[]): Promise<Json[]> {
 
 /** Only reads from the cluster. */
 async function inspect(kubectl: Kubectl, plan: Plan): Promise<{ cluster: ObjectSet; refusals: Refusal[] }> {
-  const { exitCode, stdout, stderr } = await kubectl.attempt(['get', CLUSTER_RESOURCES.join(), '--output=json']);
-  const cluster = new ObjectSet(exitCode === 0 ? JSON.parse(stdout).items : []);
-  if (exitCode === 0) return { cluster, refusals: clusterRefusals(plan, cluster, kubectl.context) };
-  const complaint = stderr.trim().split('\n').at(-1) || 'it did not answer in time';
-  const fix = 'pass a name from kubectl config get-contexts, of a running cluster that you are an administrator of';
-  return {
-    cluster,
-    refusals: [
-      { where: `--context ${kubectl.context}`, message: `kubectl cannot read the cluster (${complaint})`, fix },
-    ],
-  };
+  try {
+    const list = await kubectl.runPatiently(['get', CLUSTER_RESOURCES.join(), '--output=json']);
+    const cluster = new ObjectSet(JSON.parse(list).items);
+    return { cluster, refusals: clusterRefusals(plan, cluster, kubectl.context) };
+  } catch (error) {
+    if (!(error instanceof KubectlError)) throw error;
+    const complaint = error.ended.stderr.trim().split('\n').at(-1) || 'it did not answer in time';
+    const message = `kubectl cannot read the cluster (${complaint})`;
+    const fix = 'pass a name from kubectl config get-contexts, of a running cluster that you are an administrator of';
+    return { cluster: new ObjectSet([]), refusals: [{ where: `--context ${kubectl.context}`, message, fix }] };
+  }
 }
 
 interface Session extends RehearsalOptions {
@@ -142,14 +155,17 @@ interface Session extends RehearsalOptions {
   readonly keep?: boolean;
 }
 
-type Ran = Pick<Report, 'result' | 'steps' | 'failure' | 'remainingNamespaces'>;
+interface Ran extends Pick<Report, 'result' | 'steps' | 'failure' | 'notChecked' | 'remainingNamespaces'> {
+  /** Whether the namespaces should have been deleted, but the cluster could not be told so. */
+  readonly isAbandoned: boolean;
+}
 
 /** Creates the namespaces, runs the steps, and deletes the namespaces however the steps have ended. */
 async function inNewNamespaces(plan: Plan, session: Session): Promise<Ran> {
   const { kubectl, id, interruption, progress } = session;
   const namespaces = new Namespaces(kubectl, id);
   const names = plan.namespaces.map(({ metadata }) => metadata.name);
-  let ran: Omit<Ran, 'remainingNamespaces'>;
+  let ran: Omit<Ran, 'remainingNamespaces' | 'isAbandoned'>;
   let isGone = false;
   try {
     progress(
@@ -160,7 +176,8 @@ async function inNewNamespaces(plan: Plan, session: Session): Promise<Ran> {
   } finally {
     if (!session.keep) isGone = await cleanUp(namespaces, session);
   }
-  return { ...ran, remainingNamespaces: isGone ? [] : names };
+  const isAbandoned = !session.keep && !isGone && !namespaces.areBeingDeleted;
+  return { ...ran, remainingNamespaces: isGone ? [] : names, isAbandoned };
 }
 
 function notCreated(error: unknown): never {

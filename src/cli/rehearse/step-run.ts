@@ -1,17 +1,15 @@
-import { setTimeout as sleep } from 'timers/promises';
 import type { Cluster } from './cluster';
-import { KubectlError } from './kubectl';
+import { pause } from './waiting';
 import { ObjectSet } from '../../model/objects/object-set';
 import type { Json } from '../../model/values/json';
 import { DeadEndTimer, deadEndsIn } from '../../rehearse/checks/dead-ends';
-import { type Problem, podsOf } from '../../rehearse/checks/live';
+import { LIVE_RESOURCES, type Problem, podsOf } from '../../rehearse/checks/live';
 import { type Restart, restartsIn } from '../../rehearse/checks/outcome';
 import { titleOf } from '../../rehearse/names';
 import type { Version } from '../../rehearse/plan/version';
+import type { Writes } from '../../rehearse/report/report';
 
-const POLL_MILLISECONDS = 1000;
-/** The API server of a small cluster can be too busy to answer for a moment. */
-const READ_TRIES = 5;
+const POLL_SECONDS = 1;
 
 /** Ends a step. `not-finished` says that the rehearsal cannot go on, through no fault of the server. */
 export class StepEnded extends Error {
@@ -24,11 +22,16 @@ export class StepEnded extends Error {
   }
 }
 
+function endedBy(problem: Problem, timedOut: boolean): StepEnded {
+  return new StepEnded(problem.isOfSetup ? 'not-finished' : 'failed', problem, timedOut);
+}
+
 type Check = (live: ObjectSet) => readonly Problem[] | Promise<readonly Problem[]>;
 
 /** One step while it runs: its time limit, and what it has seen of the cluster. */
 export class StepRun {
   readonly notes: string[] = [];
+  writes?: Writes;
   /** The cluster when it was last read. */
   live: ObjectSet;
   private readonly began = performance.now();
@@ -49,6 +52,10 @@ export class StepRun {
 
   get seconds(): number {
     return (performance.now() - this.began) / 1000;
+  }
+
+  get secondsLeft(): number {
+    return this.limit - this.seconds;
   }
 
   get restarts(): Restart[] {
@@ -75,37 +82,30 @@ export class StepRun {
     let fineSince: number | undefined;
     for (;;) {
       await this.refresh();
-      const deadEnd = this.deadEnds.firstLasting(deadEndsIn(this.version, this.live, this.before), this.seconds);
-      if (deadEnd) throw new StepEnded('failed', deadEnd);
+      const deadEnds = deadEndsIn(this.version, this.live, this.before);
+      const deadEnd = this.deadEnds.firstLasting(deadEnds, this.seconds);
+      if (deadEnd) throw endedBy(deadEnd, false);
 
       const [problem] = await check(this.live);
       fineSince = problem ? undefined : (fineSince ?? this.seconds);
       if (fineSince !== undefined && this.seconds - fineSince >= lasting) return;
-      if (problem && this.seconds >= this.limit) throw new StepEnded('failed', problem, true);
-      if (problem) this.tell(`${titleOf(problem.object)} ${problem.message}`, problem.output?.text);
-      await this.pause();
+      // A short time limit must not turn a fault of the test cluster into one of the server.
+      if (problem && this.secondsLeft <= 0) throw endedBy(deadEnds.find(({ isOfSetup }) => isOfSetup) ?? problem, true);
+      if (problem) {
+        this.tell(
+          `${titleOf(problem.object)} ${problem.message}`,
+          problem.object.kind === 'Pod' ? problem.output?.text : undefined,
+        );
+      }
+      await pause(POLL_SECONDS, this.cluster.signal);
     }
   }
 
   private async refresh(): Promise<void> {
-    this.live = await this.readPatiently();
+    const secrets = this.version.awaitedSecrets.length > 0 ? ['secrets'] : [];
+    this.live = await this.cluster.read([...LIVE_RESOURCES, ...secrets]);
     for (const pod of this.version.sets.flatMap((set) => podsOf(this.live, set))) {
       this.seenPods.set(pod.metadata.uid, pod);
     }
-  }
-
-  private async readPatiently(): Promise<ObjectSet> {
-    for (let tries = 1; ; tries++) {
-      try {
-        return await this.cluster.read();
-      } catch (error) {
-        if (!(error instanceof KubectlError) || tries === READ_TRIES) throw error;
-        await this.pause();
-      }
-    }
-  }
-
-  private pause(): Promise<void> {
-    return sleep(POLL_MILLISECONDS, undefined, { signal: this.cluster.signal });
   }
 }

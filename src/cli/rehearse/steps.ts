@@ -2,14 +2,16 @@
 import { KubectlError } from './kubectl';
 import { StepEnded, type StepRun } from './step-run';
 import type { Json } from '../../model/values/json';
+import { isConnectionLost } from '../../rehearse/checks/connection';
 import { liveObject } from '../../rehearse/checks/live';
 import type { Effect } from '../../rehearse/checks/outcome';
 import { absentPods, isOutdated, remainingPods, unreadChanges, unreadyPods } from '../../rehearse/checks/pending';
-import { enumerated, nameOf, titleOf } from '../../rehearse/names';
+import { type ObjectName, enumerated, nameOf, titleOf } from '../../rehearse/names';
 import type { ExpectedSet } from '../../rehearse/plan/expected-set';
+import type { Plan } from '../../rehearse/plan/plan';
 import { changedJobs, changesNothing, prunedObjects } from '../../rehearse/plan/update';
 import type { Version } from '../../rehearse/plan/version';
-import type { StepId } from '../../rehearse/report/report';
+import type { StepId } from '../../rehearse/step-ids';
 
 export interface Step {
   readonly id: StepId;
@@ -17,6 +19,8 @@ export interface Step {
   readonly version: Version;
   /** Why the step is not run. */
   readonly skipped?: string;
+  /** What to do if the step fails, besides mending the cause. */
+  readonly wayOut?: string;
   act(run: StepRun): Promise<void>;
   effectOn(set: ExpectedSet): Effect;
 }
@@ -24,13 +28,16 @@ export interface Step {
 /** The annotation that `kubectl rollout restart` changes. */
 const RESTARTED_AT = 'kubectl.kubernetes.io/restartedAt';
 
-export function stepsOf([first, next]: readonly Version[]): Step[] {
-  const steps = [firstStart(first), deleteFirstPod(first), rollingRestart(first), stopAndStart(first)];
+export function stepsOf({ versions: [first, next], data, skipped }: Plan): Step[] {
+  const unlessSkipped = (step: Step): Step =>
+    skipped.includes(step.id) ? { ...step, skipped: 'It was left out with --skip.' } : step;
+  const usual = [firstStart(first), deleteFirstPod(first), rollingRestart(first), stopAndStart(first)];
+  const steps = (data?.hard ? [...usual, lostDisk(first)] : usual).map(unlessSkipped);
   if (next === undefined) return steps;
-  const updating = update(first, next);
+  const updating = unlessSkipped(update(first, next));
   // A changed ConfigMap replaces no pod, and a new version may survive a rolling update but not a stop of all pods.
   const stopping: Step = { ...stopAndStart(next), id: 'stop-after-update' };
-  return updating.skipped ? [...steps, updating] : [...steps, updating, stopping];
+  return updating.skipped ? [...steps, updating] : [...steps, updating, unlessSkipped(stopping)];
 }
 
 function firstStart(version: Version): Step {
@@ -47,7 +54,7 @@ function deleteFirstPod(version: Version): Step {
   return {
     id: 'delete-first-pod',
     version,
-    act: ({ cluster }) => cluster.delete(version.sets.flatMap(firstOf)),
+    act: ({ cluster }) => cluster.delete(version.sets.flatMap(firstOf), { isRecreated: true }),
     effectOn: (set) => ({ mayReplace: firstOf(set) }),
   };
 }
@@ -97,6 +104,43 @@ function deletesSurplusClaims({ view }: ExpectedSet): boolean {
   return view.spec.persistentVolumeClaimRetentionPolicy?.whenScaled === 'Delete';
 }
 
+/** The first pod is the one that may found a second cluster, or make its replicas copy its empty disk. */
+function lostDisk(version: Version): Step {
+  const emptiedOf = (set: ExpectedSet) => (whyKeepsDisk(set) ? [] : set.pods.slice(0, 1));
+  const reasons = version.sets.flatMap((set) => whyKeepsDisk(set) ?? []);
+  const pods = version.sets.flatMap(emptiedOf);
+  const claims = pods.flatMap(({ namespace, claims: names }) =>
+    names.map((name) => ({ kind: 'PersistentVolumeClaim', namespace, name })),
+  );
+  return {
+    id: 'lost-disk',
+    version,
+    skipped: pods.length === 0 ? reasons.join(' ') : undefined,
+    wayOut: 'if the server needs manual work after a lost disk, pass --skip lost-disk',
+    act: async (run) => {
+      run.notes.push(...reasons);
+      // A PVC stays for as long as its pod does. In the other order, the next pod could get the old PVC.
+      await run.cluster.delete(claims);
+      await run.cluster.delete(pods, { isRecreated: true });
+      const isOld = (object: ObjectName) =>
+        liveObject(run.live, object)?.metadata.uid === liveObject(run.before, object).metadata.uid;
+      await run.until(() =>
+        [...pods, ...claims].filter(isOld).map((object) => ({ object, message: 'is being deleted' })),
+      );
+    },
+    effectOn: (set) => ({ mayReplace: emptiedOf(set), emptied: emptiedOf(set) }),
+  };
+}
+
+function whyKeepsDisk(set: ExpectedSet): string | undefined {
+  if (set.pods.length < 2) {
+    return `${titleOf(set)} lost no disk, because it has no second pod that could keep the data.`;
+  }
+  return set.pods[0].claims.length === 0
+    ? `${titleOf(set)} lost no disk, because it has no volume claim templates.`
+    : undefined;
+}
+
 function update(old: Version, next: Version): Step {
   const existed = new Set(old.sets.map(titleOf));
   return {
@@ -143,7 +187,7 @@ async function followUpdate(run: StepRun): Promise<void> {
     if (outdated.length > 0) run.notes.push(`${titleOf(set)} uses OnDelete, so its pods were deleted one at a time.`);
     for (const pod of outdated) {
       await run.until((live) => [...unreadyPods(set, live), ...absentPods(set, live)]);
-      await run.cluster.delete([pod]);
+      await run.cluster.delete([pod], { isRecreated: true });
     }
   }
 }
@@ -153,7 +197,7 @@ async function apply({ cluster }: StepRun, objects: readonly Json[]): Promise<vo
   try {
     await cluster.apply(objects);
   } catch (error) {
-    if (!(error instanceof KubectlError)) throw error;
+    if (!(error instanceof KubectlError) || isConnectionLost(error.ended)) throw error;
     await cluster.read();
     throw new StepEnded('failed', {
       message: 'the API server rejected the manifests',

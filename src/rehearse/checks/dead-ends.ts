@@ -1,4 +1,6 @@
 // Finds the states in which waiting cannot help, so that a step fails before its time limit.
+import { absentSecrets, haveJobsEnded } from './awaited-secrets';
+import { absentPorts } from './endpoints';
 import {
   type Problem,
   claimNamesOf,
@@ -44,31 +46,44 @@ const WAITING = new Map<string, { what: string; fix?: string; patience: number }
  * more than a minute, which outlasts a cached DNS answer.
  */
 const MOST_RESTARTS = 4;
-const PATIENCE = { rejectedPod: 10, unscheduledPod: 30 };
+const PATIENCE = { rejectedPod: 10, unscheduledPod: 30, absentPort: 20, absentSecret: 10 };
 
 /** The events by which the Cluster Autoscaler and Karpenter announce a new node. */
 const NEW_NODE = ['TriggeredScaleUp', 'Nominated'];
 const PROVISIONER_ANNOTATION = 'volume.kubernetes.io/storage-provisioner';
 
 /** @param before the cluster at the start of the step */
-export function deadEndsIn({ sets, applied, deployments }: Version, live: ObjectSet, before: ObjectSet): DeadEnd[] {
+export function deadEndsIn(version: Version, live: ObjectSet, before: ObjectSet): DeadEnd[] {
+  const { sets, applied, deployments, awaitedSecrets } = version;
   const pods = live.ofKind('Pod').filter((pod) => !isStopping(pod));
   const areServersReady = sets.every((set) => set.pods.every((pod) => isReady(liveObject(live, pod))));
   const jobs = applied.ofKind('Job').map(nameOf);
+  const overdueSecrets = awaitedSecrets.filter((secret) => haveJobsEnded(secret, live));
   return [
+    ...absentSecrets(overdueSecrets, live).map((problem) => lasting(problem, PATIENCE.absentSecret)),
+    ...(areServersReady ? absentPorts(version, live).map((problem) => lasting(problem, PATIENCE.absentPort)) : []),
     ...sets.flatMap((set) => unselectedPods(set)),
-    ...pods.flatMap((pod) => [...unstartableContainers(pod), ...unschedulablePod(pod, live)]),
+    ...pods.flatMap((pod) => [
+      ...unstartableContainers(pod, awaitedSecrets.length > 0),
+      ...unschedulablePod(pod, live),
+    ]),
     ...sets.filter((set) => !mayWaitForOthers(set, sets, live)).flatMap((set) => crashLoops(set, live, before)),
     // An application may crash for as long as its database is down.
     ...(areServersReady ? deployments.flatMap((deployment) => crashLoops(deployment, live, before)) : []),
-    ...sets.filter((set) => lacksNextPod(set, live)).flatMap((set) => rejectedPods(set, live)),
+    ...sets
+      .filter((set) => lacksNextPod(set, live) && !isLosingClaim(set, live, before))
+      .flatMap((set) => rejectedPods(set, live)),
     ...jobs.filter((job) => podsOf(live, job).length === 0).flatMap((job) => rejectedPods(job, live)),
     ...jobs.filter((job) => hasCondition(liveObject(live, job), 'Failed')).map((job) => deadEnd(job, 'has failed', 0)),
   ];
 }
 
 function deadEnd(object: ObjectName, message: string, patience: number, fix?: string): DeadEnd {
-  return { object, message, fix, patience, key: `${titleOf(object)} ${message}` };
+  return lasting({ object, message, fix }, patience);
+}
+
+function lasting(problem: Problem, patience: number): DeadEnd {
+  return { ...problem, patience, key: `${titleOf(problem.object)} ${problem.message}` };
 }
 
 function unselectedPods({ view, pods }: ExpectedSet): DeadEnd[] {
@@ -79,8 +94,10 @@ function unselectedPods({ view, pods }: ExpectedSet): DeadEnd[] {
   return [deadEnd(pods[0], message, 0, 'give the Service the selector of the StatefulSet')];
 }
 
-function unstartableContainers(pod: Json): DeadEnd[] {
+function unstartableContainers(pod: Json, awaitsSecret: boolean): DeadEnd[] {
   return containerStatuses(pod).flatMap(({ name, state }) => {
+    // The kubelet reports a missing Secret in this way, and notices only after a while that a Job has created it.
+    if (awaitsSecret && state?.waiting?.reason === 'CreateContainerConfigError') return [];
     const known = WAITING.get(state?.waiting?.reason);
     return known ? [deadEnd(nameOf(pod), `has a container ${name} that ${known.what}`, known.patience, known.fix)] : [];
   });
@@ -95,7 +112,7 @@ function unschedulablePod(pod: Json, live: ObjectSet): DeadEnd[] {
   if (getsNode || claims.some(isBeingProvisioned)) return [];
   const fix =
     'give the test cluster the nodes that the pods ask for, or ask for less in a test variant of the manifests';
-  return [deadEnd(nameOf(pod), 'fits on no node', PATIENCE.unscheduledPod, fix)];
+  return [lasting({ object: nameOf(pod), message: 'fits on no node', fix, isOfSetup: true }, PATIENCE.unscheduledPod)];
 }
 
 function crashLoops(owner: ObjectName, live: ObjectSet, before: ObjectSet): DeadEnd[] {
@@ -130,6 +147,16 @@ function lacksNextPod(set: ExpectedSet, live: ObjectSet): boolean {
   const pods = set.pods.map((pod) => liveObject(live, pod));
   const firstAbsent = pods.indexOf(undefined);
   return firstAbsent >= 0 && (!set.startsOneAtATime || pods.slice(0, firstAbsent).every(isReady));
+}
+
+/** The controller reports that it cannot create a pod while an old PVC of that pod is being deleted. */
+function isLosingClaim({ namespace, pods }: ExpectedSet, live: ObjectSet, before: ObjectSet): boolean {
+  return pods
+    .flatMap(({ claims }) => claims)
+    .some((name) => {
+      const [old, claim] = [before, live].map((cluster) => cluster.find('PersistentVolumeClaim', namespace, name));
+      return old !== undefined && (claim === undefined || isStopping(claim));
+    });
 }
 
 function rejectedPods(owner: ObjectName, live: ObjectSet): DeadEnd[] {

@@ -21,6 +21,8 @@ export interface Problem {
   /** A sentence about the object that does not repeat its name, such as `is not ready`. It quotes no values. */
   readonly message: string;
   readonly fix?: string;
+  /** Whether the test cluster or the options are at fault, so that the problem says nothing about the server. */
+  readonly isOfSetup?: boolean;
   /** What a program has printed, which may contain secrets. */
   readonly output?: { readonly title: string; readonly text: string };
 }

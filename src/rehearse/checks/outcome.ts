@@ -11,6 +11,8 @@ import type { ExpectedPod, ExpectedSet } from '../plan/expected-set';
 export interface Effect {
   /** The pods that may be new afterwards. All others must have kept running. */
   readonly mayReplace: readonly ExpectedPod[];
+  /** The pods whose PVCs the step has deleted. */
+  readonly emptied?: readonly ExpectedPod[];
   /** Which of the declared orders applies. */
   readonly order?: 'start' | 'update';
 }
@@ -42,7 +44,7 @@ export function outcomeOf(set: ExpectedSet, effect: Effect, observed: Observed):
   const isOrderKnown = isComplete(history, newPods);
   return {
     problems: [
-      ...set.pods.flatMap((pod) => claimProblems(pod, observed)),
+      ...set.pods.flatMap((pod) => claimProblems(pod, effect, observed)),
       ...strays.map((object) => ({ object, message: 'was replaced, although this step should have left it running' })),
       ...(isOrderKnown ? orderProblems(set, effect, replaced, history) : []),
     ],
@@ -70,14 +72,16 @@ function orderProblems(set: ExpectedSet, { order }: Effect, replaced: ExpectedPo
   );
 }
 
-function claimProblems(object: ExpectedPod, { before, after }: Observed): Problem[] {
+function claimProblems(object: ExpectedPod, { emptied = [] }: Effect, { before, after }: Observed): Problem[] {
   const mounted = claimNamesOf(liveObject(after, object));
   return object.claims.flatMap((name) => {
     const [old, claim] = [before, after].map((live) => live.find('PersistentVolumeClaim', object.namespace, name));
     if (claim === undefined || !mounted.includes(name)) return [{ object, message: `does not have its PVC ${name}` }];
     if (isStopping(claim)) return [{ object, message: `has the PVC ${name}, which is being deleted` }];
     const isAnother = old !== undefined && old.metadata.uid !== claim.metadata.uid;
-    return isAnother ? [{ object, message: `has a new PVC ${name} in place of the one with its data` }] : [];
+    return isAnother && !emptied.includes(object)
+      ? [{ object, message: `has a new PVC ${name} in place of the one with its data` }]
+      : [];
   });
 }
 

@@ -1,23 +1,25 @@
 // Says what a step is still waiting for. A step goes on when these functions find nothing.
+import { absentSecrets } from './awaited-secrets';
+import { absentEndpoints, absentPorts } from './endpoints';
 import { type Problem, containerStatuses, hasCondition, isReady, isStopping, liveObject, podsOf } from './live';
 import { REVISION_LABEL } from '../../model/identity/labels';
 import type { ObjectSet } from '../../model/objects/object-set';
-import { type Json, list, map } from '../../model/values/json';
-import { mapSelects } from '../../model/values/selector';
+import type { Json } from '../../model/values/json';
 import { type ObjectName, enumerated, nameOf } from '../names';
 import type { ExpectedPod, ExpectedSet } from '../plan/expected-set';
 import type { Version } from '../plan/version';
 
-const SERVICE_OF_SLICE = 'kubernetes.io/service-name';
-
 /** The first problem is the one that most likely holds up the others. */
-export function pendingIn({ sets, applied, deployments }: Version, live: ObjectSet): Problem[] {
+export function pendingIn(version: Version, live: ObjectSet): Problem[] {
+  const { sets, applied, deployments, awaitedSecrets } = version;
   return [
+    ...absentSecrets(awaitedSecrets, live),
     ...sets.flatMap((set) => unreadyPods(set, live)),
     ...sets.flatMap((set) => absentPods(set, live)),
     ...sets.flatMap((set) => unfinishedUpdate(set, live)),
     ...sets.flatMap((set) => surplusPods(set, live)),
     ...sets.flatMap((set) => absentEndpoints(set, live)),
+    ...absentPorts(version, live),
     ...deployments.flatMap((deployment) => unavailableDeployment(deployment, live)),
     ...applied.ofKind('Job').flatMap((job) => unfinishedJob(job, live)),
   ];
@@ -69,25 +71,6 @@ function unfinishedUpdate(set: ExpectedSet, live: ObjectSet): Problem[] {
 function surplusPods(set: ExpectedSet, live: ObjectSet): Problem[] {
   const declared = new Set(set.pods.map(({ name }) => name));
   return remainingPods([set], live).filter(({ object }) => !declared.has(object.name));
-}
-
-function absentEndpoints(set: ExpectedSet, live: ObjectSet): Problem[] {
-  return set.pods.flatMap((object) => {
-    const pod = liveObject(live, object);
-    if (pod === undefined) return [];
-    return set.services
-      .filter((service) => mapSelects(service.spec?.selector, map(pod.metadata.labels)) && !isIn(pod, service, live))
-      .map(({ metadata }) => ({ object, message: `is not a ready endpoint of the Service ${metadata.name}` }));
-  });
-}
-
-function isIn(pod: Json, { metadata: service }: Json, live: ObjectSet): boolean {
-  return live
-    .ofKind('EndpointSlice')
-    .filter(({ metadata }) => metadata.namespace === service.namespace)
-    .filter(({ metadata }) => metadata.labels?.[SERVICE_OF_SLICE] === service.name)
-    .flatMap(({ endpoints }) => list(endpoints))
-    .some(({ targetRef, conditions }) => targetRef?.uid === pod.metadata.uid && conditions?.ready !== false);
 }
 
 function unavailableDeployment(object: ObjectName, live: ObjectSet): Problem[] {

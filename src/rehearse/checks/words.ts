@@ -1,14 +1,15 @@
 // How the user's commands run in a pod, and what their output proves.
 import type { Problem } from './live';
-import { counted } from '../../check/reports/report';
 import { type Json, list, map } from '../../model/values/json';
-import type { ObjectName } from '../names';
 
 export const WORD_VARIABLE = 'WORD';
+export const WORD_LENGTH = 12;
+export const WORD_EXPLANATION =
+  'A word is a random text of twelve letters, which --write stores and --read must print on every pod.';
 export const EPHEMERAL_CONTAINER = 'rehearse';
 
 /** The shell prints this first. kubectl's exit code cannot tell a failed command from one that never began. */
-const SHELL_HAS_STARTED = 'rehearse: the shell has started\n';
+export const SHELL_HAS_STARTED = 'rehearse: the shell has started';
 /** The exit codes of a shell for a program that it cannot run, and for one that it cannot find. */
 const NO_SUCH_PROGRAM = [126, 127];
 /** How BusyBox, dash and bash say the same inside a pipeline, which has the exit code of its last program. */
@@ -32,8 +33,10 @@ export interface Answer extends Ended {
 /** A word that a server has accepted. */
 export interface StoredWord {
   readonly word: string;
-  /** The step after which it was written. */
+  /** The step during or after which it was written. */
   readonly step: string;
+  /** The pod that has accepted it, if that was during the step. */
+  readonly acceptedBy?: string;
 }
 
 /** Lower-case letters need no quoting in a shell, in SQL, in a URL or in a name. */
@@ -45,12 +48,29 @@ export function wordOf(randomBytes: Uint8Array): string {
 export function shellCommand(command: string, word?: string): string[] {
   const setWord = word === undefined ? '' : `export ${WORD_VARIABLE}=${word}; `;
   // The braces make the shell parse the whole command before it prints anything.
-  return ['sh', '-c', `{ echo '${SHELL_HAS_STARTED.trim()}'; ${setWord}${command}\n}`];
+  return ['sh', '-c', `{ echo '${SHELL_HAS_STARTED}'; ${setWord}${command}\n}`];
+}
+
+/** A shell that runs the command for each word on its standard input, and answers with the word and the exit code. */
+export function writeLoop(command: string): string[] {
+  const write = `${WORD_VARIABLE}=$next sh -c "$1" </dev/null >/dev/null 2>&1`;
+  return [
+    'sh',
+    '-c',
+    `echo '${SHELL_HAS_STARTED}'; while read -r next; do ${write}; echo "$next $?"; done`,
+    'sh',
+    command,
+  ];
+}
+
+export function acknowledgementOf(word: string): string {
+  return `${word} 0`;
 }
 
 export function answerOf(ended: Ended): Answer {
-  const hasStarted = ended.stdout.startsWith(SHELL_HAS_STARTED);
-  return { ...ended, hasStarted, stdout: hasStarted ? ended.stdout.slice(SHELL_HAS_STARTED.length) : ended.stdout };
+  const firstLine = `${SHELL_HAS_STARTED}\n`;
+  const hasStarted = ended.stdout.startsWith(firstLine);
+  return { ...ended, hasStarted, stdout: hasStarted ? ended.stdout.slice(firstLine.length) : ended.stdout };
 }
 
 /** Says why a command that has failed can never succeed, if that is so. The container is known to have a shell. */
@@ -75,32 +95,13 @@ export function outputOf(option: string, { exitCode, stdout, stderr }: Answer): 
   return { title: `The command of ${option} ${how}, and printed${text === '' ? ' nothing' : ''}`, text };
 }
 
-/** Undefined if the pod has printed every word. The exit code does not count. */
-export function missingWords(pod: ObjectName, words: readonly StoredWord[], answer: Answer): Problem | undefined {
-  const missing = words.filter(({ word }) => !answer.stdout.includes(word));
-  if (missing.length === 0) return undefined;
-  const share = words.length === 1 ? 'the word' : `${missing.length} of ${counted(words.length, 'word')}`;
-  const which = missing.map(({ word, step }) => `${word} (${step})`).join(', ');
-  return {
-    object: pod,
-    message: `does not print ${share} that the server had accepted: ${which}`,
-    fix: answer.exitCode === 0 ? causeOf(missing, words) : undefined,
-    output: outputOf('--read', answer),
-  };
-}
-
-function causeOf(missing: readonly StoredWord[], words: readonly StoredWord[]): string {
-  const printsNewest = !missing.includes(words.at(-1)!);
-  if (printsNewest) return 'the pod has lost data, so check that the server keeps all its data on a PVC';
-  if (words.length > 1) return 'check that the pod has joined the other members again';
-  return 'check that --write fails unless it has stored the word, that --read lists all words without being told them, and that the members have found each other';
-}
-
 /**
  * A container for the commands, with the variables, the files and the security context of the server's container.
  * It is in the server's pod, so neither a NetworkPolicy nor the Pod Security level has to allow anything more.
+ *
+ * @param linger for how many seconds it goes on after the signal to stop
  */
-export function ephemeralContainer(pod: Json, serverName: string, image: string): Json {
+export function ephemeralContainer(pod: Json, serverName: string, image: string, linger = 0): Json {
   const server = [...list(pod.spec.containers), ...list(pod.spec.initContainers)].find(
     ({ name }) => name === serverName,
   );
@@ -111,7 +112,7 @@ export function ephemeralContainer(pod: Json, serverName: string, image: string)
     name: EPHEMERAL_CONTAINER,
     image,
     // Without the trap, the pod would take its whole grace period to stop.
-    command: ['sh', '-c', 'trap exit TERM INT QUIT; while :; do sleep 3600 & wait; done'],
+    command: ['sh', '-c', `trap 'sleep ${linger}; exit' TERM INT QUIT; while :; do sleep 3600 & wait; done`],
     // An ephemeral container has no resources, and Kubernetes does not allow it a subPath.
     env: list(server.env).filter(({ valueFrom }) => !valueFrom?.resourceFieldRef),
     envFrom: server.envFrom,

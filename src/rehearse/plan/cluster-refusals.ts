@@ -1,7 +1,9 @@
 // Compares a plan with what the cluster has before anything is created.
 import type { Plan } from './plan';
 import type { Refusal } from './refusal';
+import { addressesIn, serviceNamesIn } from './service-addresses';
 import { type Version, claimsIn, workloadsIn } from './version';
+import { listed } from '../../check/reports/report';
 import { REHEARSAL_LABEL } from '../../model/identity/labels';
 import { shellWord } from '../../model/identity/shell-word';
 import { type ObjectSet, namespaceOf } from '../../model/objects/object-set';
@@ -31,6 +33,19 @@ export function clusterRefusals(plan: Plan, cluster: ObjectSet, context: string)
   return [
     ...plan.namespaces.flatMap(({ metadata }) => existingNamespace(cluster, metadata.name, context) ?? []),
     ...plan.versions.flatMap((version) => [...storageRefusals(version, cluster), ...missingClasses(version, cluster)]),
+    ...plan.versions.flatMap((version) => addressesOfOthers(version, plan, cluster)),
+  ];
+}
+
+/** Bound volumes are a sign that the context is not that of a throwaway cluster. */
+export function clusterWarnings(cluster: ObjectSet, context: string): string[] {
+  const isOfRehearsal = (name: string) => REHEARSAL_LABEL in map(cluster.find('Namespace', '', name)?.metadata.labels);
+  const bound = cluster.ofKind('PersistentVolume').filter(({ status }) => status?.phase === 'Bound');
+  const namespaces = new Set<string>(bound.flatMap(({ spec }) => spec?.claimRef?.namespace ?? []));
+  const ofOthers = [...namespaces].filter((name) => !isOfRehearsal(name));
+  if (ofOthers.length === 0) return [];
+  return [
+    `--context ${context}: the cluster has bound volumes in other namespaces (${listed(ofOthers)}), and the pods of the rehearsal can connect to the servers there; if this is not a throwaway cluster, press Ctrl-C`,
   ];
 }
 
@@ -61,6 +76,19 @@ function existingNamespace(cluster: ObjectSet, name: string, context: string): R
     message: 'it exists in this cluster, and a rehearsal uses only namespaces that it has created',
     fix: 'use a throwaway cluster without it, or render the manifests for another namespace',
   };
+}
+
+/** The namespace for which the manifests were rendered may have the real server, which the new pods would join. */
+function addressesOfOthers({ applied, leftOut }: Version, plan: Plan, cluster: ObjectSet): Refusal[] {
+  const services = serviceNamesIn([...applied.objects, ...leftOut.map(({ object }) => object)]);
+  const own = new Set(plan.namespaces.map(({ metadata }) => metadata.name));
+  return addressesIn(applied.objects, services)
+    .filter(({ namespace }) => !own.has(namespace) && cluster.find('Namespace', '', namespace))
+    .map(({ service, namespace }) => ({
+      where: `Service ${service}`,
+      message: `the pods would connect to ${service}.${namespace}.svc, which may be a real server, because the namespace ${namespace} exists in this cluster`,
+      fix: 'render the manifests and their addresses for a namespace that does not exist, or use a throwaway cluster without that one',
+    }));
 }
 
 function storageRefusals({ applied }: Version, cluster: ObjectSet): Refusal[] {

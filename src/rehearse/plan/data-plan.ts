@@ -15,6 +15,9 @@ export interface DataOptions {
   readonly container?: string;
   /** The image of an ephemeral container for the commands. */
   readonly image?: string;
+  /** Whether words are also written during the steps, and a pod loses its disk. */
+  readonly hard?: boolean;
+  readonly allowLostWrites?: boolean;
 }
 
 /** A StatefulSet whose pods must print the words. */
@@ -24,10 +27,9 @@ export interface DataHolder {
   readonly container: Json;
 }
 
-export interface DataPlan {
+export interface DataPlan extends Pick<DataOptions, 'image' | 'hard' | 'allowLostWrites'> {
   readonly write: string;
   readonly read: string;
-  readonly image?: string;
   /** For each version. After an update, a server and its copy may both hold the words. */
   readonly holders: ReadonlyArray<readonly DataHolder[]>;
 }
@@ -36,7 +38,7 @@ export interface DataPlan {
 const DEFAULT_CONTAINER = 'kubectl.kubernetes.io/default-container';
 
 export function planData(versions: readonly Version[], options: DataOptions): { data?: DataPlan; refusals: Refusal[] } {
-  const { write, read, image } = options;
+  const { write, read, image, hard, allowLostWrites } = options;
   const refusals = optionRefusals(options);
   const [first, next] = versions;
   if (!write || !read || running(first).length === 0) return { refusals };
@@ -49,16 +51,27 @@ export function planData(versions: readonly Version[], options: DataOptions): { 
   const holders = sets.map((ofVersion) => ofVersion.map((set) => ({ set, container: containerOf(set, options) })));
   const withoutContainer = holders.flat().filter(({ container }) => container === undefined);
   refusals.push(...withoutContainer.map(({ set }) => unknownContainer(set, options.container)));
-  return { data: { write, read, image, holders }, refusals };
+  return { data: { write, read, image, hard, allowLostWrites, holders }, refusals };
 }
 
-function optionRefusals({ write, read, statefulSet, container, image }: DataOptions): Refusal[] {
+function optionRefusals({ write, read, statefulSet, container, image, hard, allowLostWrites }: DataOptions): Refusal[] {
   const refusals: Refusal[] = [];
-  const hasDataOption = [write, read, statefulSet, container, image].some((value) => value !== undefined);
+  const hasDataOption = [write, read, statefulSet, container, image, hard].some((value) => value !== undefined);
   for (const [where, command] of Object.entries({ '--write': write, '--read': read })) {
     if (!hasDataOption || command) continue;
     const fix = 'pass a command that stores a word with --write, and one that prints the stored words with --read';
-    refusals.push({ where, message: 'data cannot be checked without this command', fix });
+    refusals.push({
+      where,
+      message: hard ? '--hard needs this command' : 'data cannot be checked without this command',
+      fix,
+    });
+  }
+  if (allowLostWrites && !hard) {
+    refusals.push({
+      where: '--allow-lost-writes',
+      message: 'no word is written during a step without --hard',
+      fix: 'pass --hard too, or leave out this option',
+    });
   }
   if (write && !write.split(/\W/).includes(WORD_VARIABLE)) {
     refusals.push({

@@ -1,22 +1,58 @@
 // Finds the objects that pods need, and that a rehearsal would not create in their new namespace.
 import type { Refusal } from './refusal';
-import { type Version, workloadsIn } from './version';
 import { shellWord } from '../../model/identity/shell-word';
 import { entriesOf } from '../../model/objects/config-sources';
 import { isCreatedElsewhere } from '../../model/objects/made-objects';
 import { CLUSTER_SCOPED, type ObjectSet } from '../../model/objects/object-set';
 import { referencesOf } from '../../model/objects/references';
+import type { SetView } from '../../model/objects/set-view';
 import { groupBy } from '../../model/values/collections';
 import { type ObjectName, enumerated, titleOf, titleOfObject } from '../names';
 
 interface Need extends ObjectName {
   readonly keys: readonly string[];
-  /** The workload whose pods need the object. */
-  readonly user: string;
+  /** The workloads whose pods need the object. */
+  readonly users: readonly string[];
 }
 
-export function missingObjects({ applied }: Version): Refusal[] {
-  const needs = workloadsIn(applied).flatMap((pods) =>
+export interface AwaitedSecret extends Need {
+  /** The Jobs that may create it. */
+  readonly jobs: readonly ObjectName[];
+}
+
+export interface MissingObjects {
+  readonly awaitedSecrets: readonly AwaitedSecret[];
+  /** One refusal for each object that nothing would create. */
+  readonly missing: readonly Refusal[];
+}
+
+/** @param namedJobs the Jobs that the user has asked for */
+export function missingObjects(
+  workloads: readonly SetView[],
+  applied: ObjectSet,
+  namedJobs: readonly ObjectName[],
+): MissingObjects {
+  const unmet = needsOf(workloads, applied)
+    .filter((need) => !isSatisfied(need, applied))
+    .map((need) => ({ ...need, jobs: namedJobs.filter((job) => mayCreate(job, need)) }));
+  return {
+    awaitedSecrets: unmet.filter(({ jobs }) => jobs.length > 0),
+    missing: unmet.filter(({ jobs }) => jobs.length === 0).map((need) => refusalFor(need, applied)),
+  };
+}
+
+export function isSatisfied({ kind, namespace, name, keys }: Need, objects: ObjectSet): boolean {
+  const object = objects.find(kind, namespace, name);
+  return object !== undefined && keys.every((key) => entriesOf(object).has(key));
+}
+
+/** A Job that needs the Secret itself cannot start without it. */
+function mayCreate(job: ObjectName, { kind, namespace, users }: Need): boolean {
+  return kind === 'Secret' && job.namespace === namespace && !users.includes(titleOf(job));
+}
+
+function needsOf(workloads: readonly SetView[], applied: ObjectSet): Need[] {
+  const needs = workloads.flatMap((pods) =>
     referencesOf(pods)
       .filter((needed) => !CLUSTER_SCOPED.has(needed.kind) && !isCreatedElsewhere(applied, pods.namespace, needed))
       .map(({ kind, name, keys }) => ({
@@ -24,26 +60,27 @@ export function missingObjects({ applied }: Version): Refusal[] {
         name,
         keys,
         namespace: pods.namespace,
-        user: titleOfObject(pods.object),
+        users: [titleOfObject(pods.object)],
       })),
   );
-  return [...groupBy(needs, titleOf).values()].flatMap((ofOneObject) => refusalFor(ofOneObject, applied) ?? []);
+  return [...groupBy(needs, titleOf).values()].map((ofOneObject) => ({
+    ...ofOneObject[0],
+    keys: [...new Set(ofOneObject.flatMap(({ keys }) => keys))],
+    users: ofOneObject.flatMap(({ users }) => users),
+  }));
 }
 
-function refusalFor(needs: readonly Need[], applied: ObjectSet): Refusal | undefined {
-  const [need] = needs;
-  const keys = [...new Set(needs.flatMap((each) => each.keys))];
+function refusalFor(need: Need, applied: ObjectSet): Refusal {
   const object = applied.find(need.kind, need.namespace, need.name);
-  const absentKeys = keys.filter((key) => object === undefined || !entriesOf(object).has(key));
-  if (object !== undefined && absentKeys.length === 0) return undefined;
+  const absentKeys = need.keys.filter((key) => object === undefined || !entriesOf(object).has(key));
   const message =
     object === undefined
-      ? `${need.user} needs it, but the manifests do not have it in a form that a rehearsal can apply`
+      ? `${need.users[0]} needs it, but the manifests do not have it in a form that a rehearsal can apply`
       : `it lacks the key${absentKeys.length > 1 ? 's' : ''} ${enumerated(absentKeys)}, which the pods need`;
-  return { where: titleOf(need), message, fix: wayToSupply(need, keys) };
+  return { where: titleOf(need), message, fix: wayToSupply(need) };
 }
 
-function wayToSupply({ kind, name }: Need, keys: readonly string[]): string {
+export function wayToSupply({ kind, name, keys }: Need): string {
   if (kind !== 'Secret' && kind !== 'ConfigMap') return 'write its manifest into a file, and pass that with --with';
   const create = kind === 'Secret' ? 'secret generic' : 'configmap';
   const values = (keys.length > 0 ? keys : ['KEY']).map((key) => shellWord(`--from-literal=${key}=VALUE`)).join(' ');

@@ -1,11 +1,13 @@
+import { hiddenClassChanges } from './class-changes';
 import { type DataOptions, type DataPlan, planData } from './data-plan';
-import { missingObjects } from './missing-objects';
+import { chooseNamespace, misplacedServices } from './namespace-choice';
 import { realDataRefusals } from './real-data';
 import type { Refusal } from './refusal';
 import { type Version, type VersionOptions, versionOf } from './version';
 import { groupBy, uniqueBy } from '../../model/values/collections';
 import { type Json, isSame } from '../../model/values/json';
-import { titleOfObject } from '../names';
+import { enumerated, titleOfObject } from '../names';
+import { SKIPPABLE_STEPS, type StepId, skippableStep } from '../step-ids';
 
 /** What a rehearsal is going to do. It may begin only if there are no refusals. */
 export interface Plan {
@@ -13,20 +15,39 @@ export interface Plan {
   readonly versions: readonly Version[];
   readonly namespaces: readonly Json[];
   readonly data?: DataPlan;
+  /** The steps that the user has left out. */
+  readonly skipped: readonly StepId[];
+  /** The changes of the update that the options keep from being tried. */
+  readonly untriedChanges: readonly string[];
   readonly refusals: readonly Refusal[];
 }
 
-export type PlanOptions = VersionOptions & DataOptions;
+export interface PlanOptions extends VersionOptions, DataOptions {
+  /** The user's choice. Without it, a namespace that the manifests name comes before `newNamespace`. */
+  readonly namespace?: string;
+  readonly skip?: readonly string[];
+}
 
 /** @param inputs the objects of each version */
 export function planRehearsal(inputs: ReadonlyArray<readonly Json[]>, options: PlanOptions): Plan {
-  const versions = inputs.map((objects) => versionOf(objects, options));
+  const { skip = [], namespace, storageClass } = options;
+  const choice = namespace ? { name: namespace, refusals: [] } : chooseNamespace(inputs.flat());
+  const newNamespace = choice.name ?? options.newNamespace;
+  const versions = inputs.map((objects) => versionOf(objects, { ...options, newNamespace }));
+  const skipped = SKIPPABLE_STEPS.filter((id) => skip.some((name) => skippableStep(name) === id));
+
+  const asWritten = (objects: readonly Json[]) =>
+    versionOf(objects, { ...options, newNamespace, storageClass: undefined });
+  const hidesClasses = storageClass !== undefined && inputs.length > 1 && !skipped.includes('update');
+  const classChanges = hidesClasses ? hiddenClassChanges(asWritten(inputs[0]), asWritten(inputs[1])) : undefined;
+
   const { data, refusals: aboutData } = planData(versions, options);
   const aboutVersions = versions.flatMap((version, i) => [
     ...withoutPods(version, i === 0 ? 'the input' : 'the second input'),
     ...duplicates(version),
-    ...realDataRefusals(version, options.newNamespace),
-    ...missingObjects(version),
+    ...realDataRefusals(version),
+    ...misplacedServices(inputs[i], version, newNamespace),
+    ...version.missing,
   ]);
   return {
     versions,
@@ -35,8 +56,13 @@ export function planRehearsal(inputs: ReadonlyArray<readonly Json[]>, options: P
       titleOfObject,
     ),
     data,
+    skipped,
+    untriedChanges: classChanges?.notChecked ?? [],
     refusals: [
+      ...choice.refusals,
       ...aboutVersions,
+      ...(classChanges?.refusals ?? []),
+      ...unknownSteps(skip),
       ...unknownNames(versions, 'Job', options.jobs),
       ...unknownNames(versions, 'Deployment', options.deployments),
       ...aboutData,
@@ -69,5 +95,15 @@ function unknownNames(versions: readonly Version[], kind: string, names: readonl
       where: `--${kind.toLowerCase()} ${name}`,
       message: `the namespaces of the StatefulSets have no ${kind} of this name that can run`,
       fix: 'pass its metadata.name, or leave out the option',
+    }));
+}
+
+function unknownSteps(names: readonly string[]): Refusal[] {
+  return names
+    .filter((name) => skippableStep(name) === undefined)
+    .map((name) => ({
+      where: `--skip ${name}`,
+      message: 'it is not a step that can be left out',
+      fix: `pass one of the names ${enumerated(SKIPPABLE_STEPS)}`,
     }));
 }

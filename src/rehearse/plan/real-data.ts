@@ -5,8 +5,6 @@ import { FETCH_CONTAINER } from '../../model/identity/backups';
 import { DEFAULT_CLUSTER_DOMAIN, serviceNames } from '../../model/identity/names';
 import { isOfServerClass } from '../../model/objects/declared';
 import { type Helper, bucketOf, helpersOf, remotesOf } from '../../model/objects/helper-connections';
-import { ObjectSet, namespaceOf } from '../../model/objects/object-set';
-import { servicesNamedInDefault } from '../../model/objects/service-hosts';
 import { serviceViews } from '../../model/objects/services';
 import type { SetView } from '../../model/objects/set-view';
 import { storageClassOf } from '../../model/objects/storage-class';
@@ -17,6 +15,21 @@ import { titleOfObject } from '../names';
 const OWN_VOLUMES = ['configMap', 'secret', 'projected', 'downwardAPI', 'emptyDir', 'image'];
 const CLAIMED_VOLUMES = ['persistentVolumeClaim', 'ephemeral'];
 const HOST_NAMESPACES = ['hostNetwork', 'hostPID', 'hostIPC'];
+/** The capabilities that reach the files, devices, kernel or clock of a node. */
+const NODE_CAPABILITIES = [
+  'ALL',
+  'BPF',
+  'DAC_READ_SEARCH',
+  'MAC_ADMIN',
+  'MAC_OVERRIDE',
+  'PERFMON',
+  'SYS_ADMIN',
+  'SYS_BOOT',
+  'SYS_MODULE',
+  'SYS_RAWIO',
+  'SYS_TIME',
+  'SYSLOG',
+];
 
 const EXISTING_DATA: ReadonlyArray<readonly [field: string, effect: string]> = [
   ['volumeName', 'binds an existing volume'],
@@ -27,13 +40,12 @@ const EXISTING_DATA: ReadonlyArray<readonly [field: string, effect: string]> = [
 
 const IN_TEST_VARIANT = 'in a test variant of the manifests';
 
-export function realDataRefusals({ applied }: Version, newNamespace: string): Refusal[] {
+export function realDataRefusals({ applied }: Version): Refusal[] {
   return [
     ...claimsIn(applied).flatMap(({ claim, owner }) => claimRefusals(claim, owner)),
     ...workloadsIn(applied).flatMap((pods) => [...volumeRefusals(pods), ...nodeRefusals(pods)]),
     ...applied.sets.flatMap(bucketRefusals),
     ...helpersOf(applied).flatMap(restoreRefusals),
-    ...defaultNamespaceRefusals(applied, newNamespace),
   ];
 }
 
@@ -89,7 +101,8 @@ function nodeRefusals(pods: SetView): Refusal[] {
 }
 
 function privilegesIn({ securityContext }: Json): string[][] {
-  const isPrivilege = (capability: unknown) => /^(CAP_)?(ALL|SYS_ADMIN|SYS_MODULE)$/i.test(String(capability));
+  const isPrivilege = (capability: unknown) =>
+    NODE_CAPABILITIES.includes(String(capability).toUpperCase().replace(/^CAP_/, ''));
   return [
     ...(securityContext?.privileged ? [['securityContext', 'privileged']] : []),
     ...(list(securityContext?.capabilities?.add).some(isPrivilege) ? [['securityContext', 'capabilities', 'add']] : []),
@@ -121,19 +134,6 @@ function restoreRefusals(helper: Helper): Refusal[] {
       fix: `leave out the prop restoreFrom ${IN_TEST_VARIANT}`,
     },
   ];
-}
-
-/** Manifests without a namespace often assume `default`, where a server of the same name may be running. */
-function defaultNamespaceRefusals(applied: ObjectSet, newNamespace: string): Refusal[] {
-  const moved = applied.objects.filter((object) => namespaceOf(object) === newNamespace);
-  const named = servicesNamedInDefault(moved);
-  return moved
-    .filter(({ kind, metadata }) => kind === 'Service' && named.has(metadata.name))
-    .map(({ metadata: { name } }) => ({
-      where: `Service ${name}`,
-      message: `it has no namespace and would get a new one, but the pods would connect to ${name}.default.svc`,
-      fix: 'give the manifests a namespace other than default: in the props of the chart, or with helm template --namespace',
-    }));
 }
 
 function isGiven(value: unknown): boolean {

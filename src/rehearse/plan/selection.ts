@@ -28,7 +28,15 @@ const APPLIED_KINDS: ReadonlyMap<string, string> = new Map([
 ]);
 
 export type LeftOutReason =
-  'kind' | 'namespace' | 'job' | 'deployment' | 'suspended' | 'encrypted' | 'external-name' | 'external-access';
+  | 'kind'
+  | 'namespace'
+  | 'job'
+  | 'deployment'
+  | 'suspended'
+  | 'encrypted'
+  | 'external-name'
+  | 'external-access'
+  | 'replication';
 
 export interface LeftOut {
   readonly object: Json;
@@ -68,6 +76,10 @@ export function select(
 export function hasAppliedKind(object: Json): boolean {
   const { kind, name } = nameOf(object);
   return name !== '' && APPLIED_KINDS.has(kind) && APPLIED_KINDS.get(kind) === object.apiVersion;
+}
+
+export function lacksNamespace(object: Json): boolean {
+  return hasAppliedKind(object) && namespaceOf(object) === '';
 }
 
 export function isNamespace(object: Json): boolean {

@@ -15,6 +15,8 @@ const EXTERNAL_FIELDS = [
 ];
 /** With these annotations, ExternalDNS would point a public name at the pods of the rehearsal. */
 const EXTERNAL_DNS = 'external-dns.alpha.kubernetes.io/';
+/** With these annotations, a controller copies an object to other namespaces, or fills it with a real one from there. */
+const REPLICATORS = ['replicator.v1.mittwald.de/', 'reflector.v1.k8s.emberstack.com/', 'kubed.appscode.com/'];
 
 /**
  * A deep copy without the fields that a cluster has written, such as finalizers, which would keep the namespace from
@@ -42,6 +44,14 @@ export function removeExternalAccess(service: Json): void {
   for (const field of EXTERNAL_FIELDS) delete spec[field];
   for (const port of list(spec.ports)) delete map(port).nodePort;
   for (const key of Object.keys(annotations)) if (key.startsWith(EXTERNAL_DNS)) delete annotations[key];
+}
+
+export function replicationAnnotations({ metadata }: Json): string[] {
+  return Object.keys(map(metadata.annotations)).filter((key) => REPLICATORS.some((prefix) => key.startsWith(prefix)));
+}
+
+export function removeReplication(object: Json): void {
+  for (const key of replicationAnnotations(object)) delete object.metadata.annotations[key];
 }
 
 /** The volume claim templates of a workload, including those of its ephemeral volumes. */

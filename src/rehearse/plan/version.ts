@@ -1,6 +1,16 @@
+import { type ExpectedService, expectedServices } from './expected-services';
 import { type ExpectedSet, expectedSets } from './expected-set';
-import { type LeftOut, hasAppliedKind, isNamespace, select } from './selection';
-import { claimTemplatesOf, hasExternalAccess, removeExternalAccess, setStorageClass, testCopyOf } from './test-copy';
+import { type MissingObjects, missingObjects } from './missing-objects';
+import { type LeftOut, hasAppliedKind, isNamespace, lacksNamespace, select } from './selection';
+import {
+  claimTemplatesOf,
+  hasExternalAccess,
+  removeExternalAccess,
+  removeReplication,
+  replicationAnnotations,
+  setStorageClass,
+  testCopyOf,
+} from './test-copy';
 import { ObjectSet, identityOf, namespaceOf } from '../../model/objects/object-set';
 import type { SetView } from '../../model/objects/set-view';
 import { otherPodTemplates } from '../../model/objects/workloads';
@@ -19,12 +29,13 @@ export interface VersionOptions {
 }
 
 /** One version of the manifests, as a rehearsal applies it. */
-export interface Version {
+export interface Version extends MissingObjects {
   /** The namespaces of the StatefulSets, with the labels and annotations that the manifests give them. */
   readonly namespaces: readonly Json[];
   readonly applied: ObjectSet;
   readonly leftOut: readonly LeftOut[];
   readonly sets: readonly ExpectedSet[];
+  readonly services: readonly ExpectedService[];
   /** The Deployments that the user has asked for. */
   readonly deployments: readonly ObjectName[];
 }
@@ -43,8 +54,11 @@ export function versionOf(input: readonly Json[], options: VersionOptions): Vers
   const copies = selection.applied.map(testCopyOf);
   const exposed = copies.filter(hasExternalAccess);
   exposed.forEach(removeExternalAccess);
+  const replicated = copies.filter((copy) => replicationAnnotations(copy).length > 0);
+  replicated.forEach(removeReplication);
+  const all = new ObjectSet(objects);
   // No autoscaler runs, so the number of pods is written down.
-  for (const set of new ObjectSet(objects).sets.filter(({ replicasWritten }) => !replicasWritten)) {
+  for (const set of all.sets.filter(({ replicasWritten }) => !replicasWritten)) {
     const copy = copies[selection.applied.indexOf(set.object)];
     if (copy) copy.spec = { ...copy.spec, replicas: set.replicas };
   }
@@ -52,12 +66,21 @@ export function versionOf(input: readonly Json[], options: VersionOptions): Vers
   const { storageClass } = options;
   if (storageClass !== undefined) claimsIn(applied).forEach(({ claim }) => setStorageClass(claim, storageClass));
 
+  const sets = expectedSets(applied);
+  const wanted = (kind: string) =>
+    selection.applied.filter((object) => object.kind === kind && isWanted(object)).map(nameOf);
   return {
     namespaces: namespacesOfSets(copies).map((name) => namespaceNamed(name, objects)),
     applied,
-    leftOut: [...selection.leftOut, ...exposed.map((object): LeftOut => ({ object, reason: 'external-access' }))],
-    sets: expectedSets(applied),
-    deployments: selection.applied.filter((object) => object.kind === 'Deployment' && isWanted(object)).map(nameOf),
+    leftOut: [
+      ...selection.leftOut,
+      ...exposed.map((object): LeftOut => ({ object, reason: 'external-access' })),
+      ...replicated.map((object): LeftOut => ({ object, reason: 'replication' })),
+    ],
+    sets,
+    services: expectedServices(sets, all),
+    deployments: wanted('Deployment'),
+    ...missingObjects(workloadsIn(applied), applied, wanted('Job')),
   };
 }
 
@@ -77,10 +100,6 @@ export function claimsIn(all: ObjectSet): Array<{ readonly claim: Json; readonly
 function namespacesOfSets(objects: readonly Json[]): string[] {
   const sets = objects.filter((object) => object.kind === 'StatefulSet' && hasAppliedKind(object));
   return [...new Set(sets.map(namespaceOf))];
-}
-
-function lacksNamespace(object: Json): boolean {
-  return hasAppliedKind(object) && namespaceOf(object) === '';
 }
 
 function placedIn(object: Json, namespace: string): Json {

@@ -7,6 +7,7 @@ import type { ExpectedSet } from '../plan/expected-set';
 
 const MOST_EVENTS = 8;
 const MOST_LOGS = 4;
+const MOST_PEERS = 2;
 
 export interface LogSource {
   readonly namespace: string;
@@ -19,6 +20,8 @@ export interface LogSource {
 export interface Evidence {
   readonly events: readonly Json[];
   readonly logs: readonly LogSource[];
+  /** The cause is often in the log of another member, such as the one that has made itself the primary. */
+  readonly peerLogs: readonly LogSource[];
 }
 
 export function evidenceFor(object: ObjectName, sets: readonly ExpectedSet[], live: ObjectSet): Evidence {
@@ -31,7 +34,16 @@ export function evidenceFor(object: ObjectName, sets: readonly ExpectedSet[], li
   );
   const subjects = new Set([found ?? (owner && liveObject(live, owner)), ...unboundClaims(pod, live), pod]);
   const events = [...subjects].flatMap((subject) => (subject === undefined ? [] : eventsOf(live, subject)));
-  return { events: events.slice(-MOST_EVENTS), logs: pod === undefined ? [] : logsOf(pod) };
+  const logs = pod === undefined ? [] : logsOf(pod);
+  const peers = logs.length > 0 && owner ? owner.pods.filter(({ name }) => name !== object.name) : [];
+  const peerLogs = peers.flatMap((peer) => peerLog(liveObject(live, peer), owner!) ?? []);
+  return { events: events.slice(-MOST_EVENTS), logs, peerLogs: peerLogs.slice(0, MOST_PEERS) };
+}
+
+/** The kubelet sorts the statuses by name, but the server is usually the first container of the manifest. */
+function peerLog(pod: Json | undefined, { view }: ExpectedSet): LogSource | undefined {
+  const logs = pod === undefined ? [] : logsOf(pod);
+  return logs.find(({ container }) => container === list(view.pod.containers)[0]?.name) ?? logs[0];
 }
 
 /** The newest pod of a Job may not have printed anything yet. */

@@ -16,7 +16,7 @@ export class Quoting {
 
   /** @param hideValues whether to quote nothing at all */
   constructor(
-    objects: readonly Json[],
+    private readonly objects: readonly Json[],
     readonly hideValues: boolean,
   ) {
     this.secrets = new Secrets(objects);
@@ -26,8 +26,17 @@ export class Quoting {
       .filter((value) => value !== '');
   }
 
-  /** The last lines of a text. Secrets are hidden first, because a secret that is cut off would not be recognized. */
+  /** Also hides the Secrets among these objects, which a Job may have created. */
+  including(objects: readonly Json[]): Quoting {
+    return objects.length === 0 ? this : new Quoting([...this.objects, ...objects], this.hideValues);
+  }
+
   lastLines(text: string): string[] {
+    return this.lines(text).slice(-MOST_LINES);
+  }
+
+  /** Secrets are hidden first, because a secret that is cut off would not be recognized. */
+  lines(text: string): string[] {
     if (text.trim() === '') return [];
     if (this.hideValues) return [HIDDEN];
     const plain = text.replace(COLOURS, '').replace(/\r\n/g, '\n');
@@ -36,7 +45,6 @@ export class Quoting {
     return hideInText(hideSpans(plain, known))
       .trim()
       .split('\n')
-      .slice(-MOST_LINES)
       .map((line) => (line.length > LONGEST_LINE ? `${line.slice(0, LONGEST_LINE)}…` : line.trimEnd()));
   }
 }

@@ -3,18 +3,18 @@ import type { Restart } from '../checks/outcome';
 import { type ObjectName, enumerated, nameOf, titleOf, titleOfObject } from '../names';
 import type { Plan } from '../plan/plan';
 import type { LeftOutReason } from '../plan/selection';
+import { STEP_TITLES, type StepId } from '../step-ids';
 
-export type StepId =
-  'start' | 'delete-first-pod' | 'rolling-restart' | 'stop-and-start' | 'update' | 'stop-after-update';
-
-export const STEP_TITLES: Readonly<Record<StepId, string>> = {
-  'start': 'first start',
-  'delete-first-pod': 'deleted first pod',
-  'rolling-restart': 'rolling restart',
-  'stop-and-start': 'stop of all pods',
-  'update': 'update',
-  'stop-after-update': 'stop after the update',
-};
+/** The words that `--hard` has written during one step. */
+export interface Writes {
+  readonly acknowledged: number;
+  /** How many of them at least one pod does not print. Undefined if the pods could not be read. */
+  readonly lost?: number;
+  /** The same for the words of earlier steps. */
+  readonly lostOlder?: number;
+  /** The longest time in which no write succeeded. */
+  readonly longestPauseSeconds: number;
+}
 
 export interface StepReport {
   readonly step: StepId;
@@ -22,6 +22,7 @@ export interface StepReport {
   readonly seconds?: number;
   /** How many words every pod has printed. */
   readonly words?: number;
+  readonly writes?: Writes;
   readonly notes: readonly string[];
   readonly restarts: readonly Restart[];
 }
@@ -49,6 +50,8 @@ export interface Report {
   /** `not-finished` means that the rehearsal could not go on, which says nothing about the server. */
   readonly result: 'passed' | 'failed' | 'not-finished';
   readonly context: string;
+  /** Whether the rehearsal has the commands of `--write` and `--read`. */
+  readonly checksData: boolean;
   readonly statefulSets: readonly ObjectName[];
   readonly leftOut: ReadonlyArray<ObjectName & { readonly reason: LeftOutReason }>;
   readonly steps: readonly StepReport[];
@@ -60,13 +63,19 @@ export interface Report {
 }
 
 /** The parts of a report that follow from the plan alone. */
-export function planSummary(plan: Plan): Pick<Report, 'notChecked' | 'statefulSets' | 'leftOut'> {
+export function planSummary(plan: Plan): Pick<Report, 'notChecked' | 'checksData' | 'statefulSets' | 'leftOut'> {
   const leftOut = uniqueBy(
     plan.versions.flatMap((version) => version.leftOut),
     ({ object }) => titleOfObject(object),
   );
   return {
-    notChecked: [...uncheckedData(plan), ...uncheckedSets(plan)],
+    notChecked: [
+      ...plan.skipped.map((id) => `The step "${STEP_TITLES[id]}" was left out with --skip.`),
+      ...uncheckedData(plan),
+      ...uncheckedSets(plan),
+      ...plan.untriedChanges,
+    ],
+    checksData: plan.data !== undefined,
     statefulSets: setsOf(plan).map(({ view }) => nameOf(view.object)),
     leftOut: leftOut.map(({ object, reason }) => ({ ...nameOf(object), reason })),
   };

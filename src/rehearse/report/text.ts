@@ -1,11 +1,13 @@
-import { type Failure, type Report, STEP_TITLES, type StepReport } from './report';
+import { type Failure, type Report, type StepReport, type Writes } from './report';
 import { counted, listed } from '../../check/reports/report';
 import { groupBy } from '../../model/values/collections';
 import { logged, oneLine, printable } from '../../text/printable';
 import { aligned } from '../../workload/output/identity-table';
+import { WORD_EXPLANATION } from '../checks/words';
 import { enumerated, titleOf } from '../names';
 import { deleteCommand } from '../plan/cluster-refusals';
 import type { LeftOutReason } from '../plan/selection';
+import { STEP_TITLES } from '../step-ids';
 
 const LEFT_OUT: Readonly<Record<LeftOutReason, string>> = {
   'kind': 'Kinds that a rehearsal does not apply',
@@ -16,6 +18,7 @@ const LEFT_OUT: Readonly<Record<LeftOutReason, string>> = {
   'encrypted': 'Encrypted with SOPS',
   'external-name': 'Services of the type ExternalName',
   'external-access': 'The load balancers, node ports and public names of these Services',
+  'replication': 'The annotations that copy these objects to or from other namespaces',
 };
 
 /** The report for a person. It begins with what was not checked, and ends with the table and the result. */
@@ -23,6 +26,7 @@ export function reportText(report: Report): string {
   const paragraphs = [
     report.notChecked.map(oneLine),
     leftOutLines(report),
+    report.checksData ? [WORD_EXPLANATION] : [],
     report.failure ? failureLines(report.failure) : [],
     report.steps.flatMap(noteLines),
     remainingLines(report),
@@ -82,20 +86,35 @@ function remainingLines({ context, remainingNamespaces, retainingStorageClasses 
 
 function tableLines(steps: readonly StepReport[]): string[] {
   const hasData = steps.some(({ words }) => words !== undefined);
-  const rows = steps.map(({ step, result, seconds, words }) => [
+  const hasWrites = steps.some(({ writes }) => writes !== undefined);
+  const rows = steps.map(({ step, result, seconds, words, writes }) => [
     STEP_TITLES[step],
     result.replace('-', ' '),
     seconds === undefined ? '' : duration(seconds),
+    ...(hasWrites ? writeCells(writes) : []),
     words === undefined ? '' : `every pod has ${counted(words, 'word')}`,
   ]);
-  return aligned([['Step', 'Result', 'Time', hasData ? 'Data' : ''], ...rows]);
+  const aboutWrites = hasWrites ? ['Acknowledged', 'Lost', 'Longest pause'] : [];
+  return aligned([['Step', 'Result', 'Time', ...aboutWrites, hasData ? 'Data' : ''], ...rows]);
+}
+
+function writeCells(writes: Writes | undefined): string[] {
+  if (writes === undefined) return ['', '', ''];
+  const { acknowledged, lost, lostOlder, longestPauseSeconds: pause } = writes;
+  return [
+    acknowledged === 0 ? 'no write' : counted(acknowledged, 'write'),
+    `${lost ?? 'not read'}${lostOlder ? ` and ${lostOlder} older` : ''}`,
+    pause < 10 ? `${pause.toFixed(1)} s` : duration(pause),
+  ];
 }
 
 function resultLine({ result, statefulSets, steps, failure }: Report): string {
   const names = listed(statefulSets.map(({ namespace, name }) => `${namespace}/${name}`));
   const skipped = steps.filter((each) => each.result === 'skipped').map(({ step }) => `"${STEP_TITLES[step]}"`);
   const without = skipped.length > 0 ? `, without the step${skipped.length > 1 ? 's' : ''} ${enumerated(skipped)}` : '';
-  if (result === 'passed') return `The rehearsal of ${names} passed${without}.`;
+  const lost = steps.reduce((sum, { writes }) => sum + (writes?.lost ?? 0), 0);
+  const losses = lost > 0 ? ` It lost ${counted(lost, 'acknowledged write')}, which --allow-lost-writes permits.` : '';
+  if (result === 'passed') return `The rehearsal of ${names} passed${without}.${losses}`;
   if (result === 'failed') return `The rehearsal of ${names} failed in the step "${STEP_TITLES[failure!.step]}".`;
   return `The rehearsal of ${names} could not be finished, so it proves nothing.`;
 }

@@ -1,0 +1,119 @@
+import { setMaxListeners } from 'events';
+import { KubectlError } from './kubectl';
+import type { PodCommands } from './pod-commands';
+import type { StepRun } from './step-run';
+import { endsWithin, pause } from './waiting';
+import type { WriteShell } from './write-shell';
+import { uniqueBy } from '../../model/values/collections';
+import type { StoredWord } from '../../rehearse/checks/words';
+import { longestPause, secondsBetweenWrites } from '../../rehearse/checks/write-pace';
+import { type ObjectName, titleOf } from '../../rehearse/names';
+import type { DataHolder } from '../../rehearse/plan/data-plan';
+
+/** After this long, a pod gets its next words through another shell. The write that hangs still counts if it succeeds. */
+const HANGING_SECONDS = 10;
+const RECONNECT_SECONDS = 1;
+/** How long the last writes of a step may take to be acknowledged. */
+const LAST_WRITE_SECONDS = 2;
+
+/** Writes words to every pod of one StatefulSet while a step runs. No pod waits for another. */
+export class Writers {
+  readonly acknowledged: StoredWord[] = [];
+  private readonly moments: number[] = [];
+  private readonly accepting = new Set<ObjectName>();
+  private readonly shells: WriteShell[] = [];
+  private readonly ending = new AbortController();
+  private loops: Promise<unknown> = Promise.resolve();
+
+  /** @param holders the StatefulSet after the step and before it, which differ in an update */
+  constructor(
+    private readonly commands: PodCommands,
+    private readonly run: StepRun,
+    private readonly holders: readonly DataHolder[],
+    private readonly step: string,
+  ) {
+    // The writer of each pod listens to these signals.
+    setMaxListeners(0, this.ending.signal, run.cluster.signal);
+  }
+
+  get longestPause(): number {
+    return longestPause(this.moments);
+  }
+
+  /** Returns when the shells are open, so that the first moments of the step get their writes. */
+  async start(): Promise<void> {
+    const pods = uniqueBy(
+      this.holders.flatMap(({ set }) => set.pods),
+      titleOf,
+    );
+    const shells = await Promise.all(pods.map((pod) => this.connect(pod)));
+    this.moments.push(this.run.seconds);
+    this.loops = Promise.all(pods.map((pod, i) => this.keepWriting(pod, shells[i])));
+    // An error must not end the process before its clean-up, so stop() throws it.
+    this.loops.catch(() => undefined);
+  }
+
+  async stop(): Promise<void> {
+    if (this.isEnding) return;
+    this.moments.push(this.run.seconds);
+    this.ending.abort();
+    try {
+      await endsWithin(LAST_WRITE_SECONDS, this.loops);
+    } finally {
+      for (const shell of this.shells) shell.stop();
+    }
+    await this.loops;
+  }
+
+  private get isEnding(): boolean {
+    return this.ending.signal.aborted;
+  }
+
+  private async keepWriting(pod: ObjectName, first: WriteShell | undefined): Promise<void> {
+    for (let shell = first; !this.isEnding; shell = await this.connect(pod)) {
+      if (shell) await this.writeThrough(shell, pod);
+      this.accepting.delete(pod);
+      await pause(RECONNECT_SECONDS, this.ending.signal);
+    }
+  }
+
+  private async connect(pod: ObjectName): Promise<WriteShell | undefined> {
+    if (this.isEnding) return undefined;
+    try {
+      const shell = await this.commands.openWriteShell(this.run, this.holders, pod);
+      if (shell === undefined) return undefined;
+      this.shells.push(shell);
+      if (!(await shell.started)) shell.stop();
+      return shell;
+    } catch (error) {
+      // The pod may have gone since the cluster was last read.
+      if (error instanceof KubectlError) return undefined;
+      throw error;
+    }
+  }
+
+  /** Returns when the shell has ended or hangs. */
+  private async writeThrough(shell: WriteShell, pod: ObjectName): Promise<void> {
+    while (!shell.hasEnded && !this.isEnding) {
+      const began = this.run.seconds;
+      const writing = this.write(shell, pod);
+      if (!(await endsWithin(HANGING_SECONDS, writing))) {
+        void writing.then(() => shell.stop());
+        return;
+      }
+      const next = began + secondsBetweenWrites(this.acknowledged.length, this.accepting.size);
+      await pause(next - this.run.seconds, this.ending.signal);
+    }
+  }
+
+  private async write(shell: WriteShell, pod: ObjectName): Promise<void> {
+    const word = this.commands.newWord();
+    if (await shell.write(word)) {
+      this.accepting.add(pod);
+      this.acknowledged.push({ word, step: this.step, acceptedBy: pod.name });
+      if (!this.isEnding) this.moments.push(this.run.seconds);
+    } else {
+      this.accepting.delete(pod);
+    }
+  }
+}

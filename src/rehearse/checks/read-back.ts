@@ -1,0 +1,176 @@
+// Compares what the pods print after a step with the words that the server has accepted.
+import { isConnectionLost } from './connection';
+import type { Problem } from './live';
+import { type Answer, type StoredWord, WORD_LENGTH, outputOf } from './words';
+import { counted } from '../../check/reports/report';
+import type { ObjectName } from '../names';
+import { STEP_TITLES } from '../step-ids';
+
+const NAMED_WORDS = 3;
+
+/** The words that every pod must print after a step. */
+export interface ExpectedWords {
+  readonly older: readonly StoredWord[];
+  /** Only `--hard` writes during a step. */
+  readonly during: readonly StoredWord[];
+  readonly after: readonly StoredWord[];
+}
+
+interface Reading {
+  readonly answer: Answer;
+  readonly missing: readonly StoredWord[];
+  /** This includes words whose write has failed, because the server may have stored them anyway. */
+  readonly printed: number;
+  readonly isRepeated: boolean;
+}
+
+export class ReadBack {
+  /** When a pod last printed more or fewer of the expected words than before, in seconds. */
+  changedAt = 0;
+  private readonly readings = new Map<ObjectName, Reading>();
+  private printedBeforePageTest?: number;
+
+  /** @param tried every word that was given to the command of `--write` */
+  constructor(
+    private readonly pods: readonly ObjectName[],
+    private expected: ExpectedWords,
+    private readonly tried: ReadonlySet<string>,
+  ) {}
+
+  get words(): StoredWord[] {
+    const { older, during, after } = this.expected;
+    return [...older, ...during, ...after];
+  }
+
+  /** The pods that have not printed every word yet. */
+  get unproven(): ObjectName[] {
+    return this.pods.filter((pod) => this.readings.get(pod)?.missing.length !== 0);
+  }
+
+  /** A pod that lacks only words of this step comes last, because that loss may be allowed. */
+  get problems(): Problem[] {
+    const rank = ({ missing }: Reading) => Number(this.areOfStep(missing));
+    return [...this.readings]
+      .filter(([, { missing }]) => missing.length > 0)
+      .sort(([, a], [, b]) => rank(a) - rank(b))
+      .map(([pod, { missing, answer }]) => this.problemOf(pod, missing, answer));
+  }
+
+  /** The words that at least one pod does not print. Undefined unless every pod has answered. */
+  get lost(): Pick<ExpectedWords, 'older' | 'during'> | undefined {
+    const readings = [...this.readings.values()].filter(isComplete);
+    if (readings.length < this.pods.length) return undefined;
+    const missing = new Set(readings.flatMap((reading) => reading.missing));
+    const isMissing = (word: StoredWord) => missing.has(word);
+    return { older: this.expected.older.filter(isMissing), during: this.expected.during.filter(isMissing) };
+  }
+
+  /** The pods that print some of the lost words, and therefore have other data than their peers. */
+  get keepersOfLostWords(): ObjectName[] {
+    const lost = this.lost?.during.length ?? 0;
+    return this.pods.filter((pod) => (this.readings.get(pod)?.missing.length ?? lost) < lost);
+  }
+
+  /** Whether all that is missing is what `--allow-lost-writes` allows. */
+  get lacksOnlyWritesOfStep(): boolean {
+    const isAllowed = ({ missing }: Reading) => this.areOfStep(missing);
+    return this.lost !== undefined && !this.pageSize && [...this.readings.values()].every(isAllowed);
+  }
+
+  /** Whether a pod keeps printing too few words, and it is not known yet whether it could print more. */
+  get needsPageTest(): boolean {
+    return this.printedBeforePageTest === undefined && this.stuckPod !== undefined;
+  }
+
+  /** A pod that has lost words prints one more after another write, but a full page of results stays as long. */
+  beginPageTest(word: StoredWord): void {
+    this.printedBeforePageTest = this.readings.get(this.stuckPod!)!.printed;
+    this.expected = { ...this.expected, after: [...this.expected.after, word] };
+    this.readings.clear();
+  }
+
+  /** Notes what a pod has printed. Returns whether that is every word, whatever the exit code is. */
+  add(pod: ObjectName, answer: Answer, now: number): boolean {
+    const found = wordsIn(answer.stdout, this.tried);
+    const missing = this.words.filter(({ word }) => !found.has(word));
+    const isRepeated = this.readings.get(pod)?.missing.length === missing.length;
+    if (!isRepeated) this.changedAt = now;
+    this.readings.set(pod, { answer, missing, printed: found.size, isRepeated });
+    return missing.length === 0;
+  }
+
+  private get stuckPod(): ObjectName | undefined {
+    return this.unproven.find((pod) => {
+      const reading = this.readings.get(pod);
+      // A page has had room for all older words, because the pods have printed them before.
+      return reading?.isRepeated && reading.printed >= Math.max(this.expected.older.length, 1);
+    });
+  }
+
+  private get pageSize(): number | undefined {
+    const size = this.printedBeforePageTest;
+    return this.pods.every((pod) => this.readings.get(pod)?.printed === size) ? size : undefined;
+  }
+
+  private problemOf(object: ObjectName, missing: readonly StoredWord[], answer: Answer): Problem {
+    const output = outputOf('--read', answer);
+    if (!answer.hasStarted && isConnectionLost(answer)) {
+      return { object, message: 'cannot be reached by kubectl exec', output, isOfSetup: true };
+    }
+    const total = this.words.length;
+    const share = total === 1 ? 'the word' : `${missing.length} of ${counted(total, 'word')}`;
+    const named = missing.slice(0, NAMED_WORDS).map(described).join(', ');
+    const others = missing.length > NAMED_WORDS ? `, and ${missing.length - NAMED_WORDS} more` : '';
+    return {
+      object,
+      message: `does not print ${share} that the server had accepted: ${named}${others}`,
+      fix: answer.exitCode === 0 || this.pageSize ? this.causeOf(missing) : undefined,
+      output,
+    };
+  }
+
+  private causeOf(missing: readonly StoredWord[]): string {
+    if (this.pageSize) {
+      return `every pod prints exactly ${counted(this.pageSize, 'word')}, even after another write, so --read probably prints only one page of results; raise its limit to 10000, or let it fetch every page`;
+    }
+    if (this.areOfStep(missing)) {
+      return 'all of them were written during this step, so check that --write fails whenever the server refuses a word, and that the server replicates a write before it acknowledges it; if it replicates asynchronously by design, pass --allow-lost-writes';
+    }
+    const { older, after } = this.expected;
+    if (older.length === 0) {
+      return 'check that --write fails unless it has stored the word, that --read lists all words without being told them, and that the members have found each other';
+    }
+    if (after[0].step === STEP_TITLES['lost-disk']) {
+      return 'check that the server keeps more than one copy of its data, and that an empty pod copies the data from the others instead of founding a new cluster';
+    }
+    return missing.includes(after[0])
+      ? 'check that the pod has joined the other members again, and that --read prints more than one page of results'
+      : 'the pod has lost data, so check that the server keeps all its data on a PVC';
+  }
+
+  private areOfStep(words: readonly StoredWord[]): boolean {
+    const ofStep = new Set(this.expected.during);
+    return words.every((word) => ofStep.has(word));
+  }
+}
+
+/** A command that was cut off does not show which words a pod lacks. */
+function isComplete({ answer, missing }: Reading): boolean {
+  return missing.length === 0 || (answer.hasStarted && answer.exitCode !== undefined);
+}
+
+function described({ word, step, acceptedBy }: StoredWord): string {
+  return `${word} (${step}${acceptedBy ? `, by ${acceptedBy}` : ''})`;
+}
+
+/** Reads the output once, however many words there are. A word may have other letters next to it. */
+function wordsIn(output: string, known: ReadonlySet<string>): Set<string> {
+  const found = new Set<string>();
+  for (const [letters] of output.matchAll(/[a-z]+/g)) {
+    for (let end = WORD_LENGTH; end <= letters.length; end++) {
+      const candidate = letters.slice(end - WORD_LENGTH, end);
+      if (known.has(candidate)) found.add(candidate);
+    }
+  }
+  return found;
+}

@@ -1,0 +1,65 @@
+// Decides which Services must lead to a pod.
+import type { ExpectedSet } from './expected-set';
+import { POD_INDEX_LABEL, POD_NAME_LABEL } from '../../model/identity/labels';
+import type { ObjectSet } from '../../model/objects/object-set';
+import { type Workload, workloadsOf } from '../../model/objects/workloads';
+import { groupBy } from '../../model/values/collections';
+import { type Json, list, map } from '../../model/values/json';
+import { type Labels, mapSelects } from '../../model/values/selector';
+import { type ObjectName, nameOf, titleOf, titleOfObject } from '../names';
+
+export interface ExpectedService extends ObjectName {
+  readonly selector: Labels;
+  readonly ports: readonly Json[];
+  /** The keys of the selector that a pod matches only if the server labels it at run time. */
+  readonly runTimeLabels: readonly string[];
+  /** Whether it selects another workload of the input, which a rehearsal may not run. */
+  readonly selectsOthers: boolean;
+  /** Why the Service may be correct without an endpoint. */
+  readonly excuse?: string;
+}
+
+/** @param input all objects of the manifests, including those that a rehearsal leaves out */
+export function expectedServices(sets: readonly ExpectedSet[], input: ObjectSet): ExpectedService[] {
+  const links = sets.flatMap((set) => set.services.map((service) => ({ service, set })));
+  return [...groupBy(links, ({ service }) => service)].flatMap(([service, ofService]) => {
+    const selector = map(service.spec?.selector);
+    if (Object.keys(selector).length === 0) return [];
+    const owners = ofService.map(({ set }) => set).filter(({ pods }) => pods.length > 0);
+    const runTimeLabels = fewestUnmatchedKeys(selector, owners);
+    const other = otherWorkloadOf(service, owners, input);
+    const excuse = other ? `it selects the pods of ${titleOfObject(other.object)}` : excuseOf(runTimeLabels, owners);
+    const ports = list(service.spec.ports).map(map);
+    return [{ ...nameOf(service), selector, ports, runTimeLabels, selectsOthers: other !== undefined, excuse }];
+  });
+}
+
+/** The keys of a selector that the best matching pod lacks when it is created. */
+function fewestUnmatchedKeys(selector: Labels, sets: readonly ExpectedSet[]): string[] {
+  const keys = Object.keys(selector);
+  return sets
+    .flatMap(labelsOfPods)
+    .map((labels) => keys.filter((key) => !mapSelects({ [key]: selector[key] }, labels)))
+    .reduce((fewest, unmatched) => (unmatched.length < fewest.length ? unmatched : fewest), keys);
+}
+
+function labelsOfPods({ view, pods }: ExpectedSet): Labels[] {
+  return pods.map(({ name }, i) => ({
+    ...view.templateLabels,
+    [POD_NAME_LABEL]: name,
+    [POD_INDEX_LABEL]: view.start + i,
+  }));
+}
+
+function otherWorkloadOf(service: Json, owners: readonly ExpectedSet[], input: ObjectSet): Workload | undefined {
+  const isOther = ({ object }: Workload) => owners.every((set) => titleOf(set) !== titleOfObject(object));
+  return workloadsOf(input).firstSelectedBy(nameOf(service).namespace, { matchLabels: service.spec.selector }, isOther);
+}
+
+function excuseOf(unmatched: readonly string[], owners: readonly ExpectedSet[]): string | undefined {
+  if (owners.length === 0 || unmatched.includes(POD_NAME_LABEL) || unmatched.includes(POD_INDEX_LABEL)) {
+    return 'it selects a pod that does not exist yet';
+  }
+  const hasOnePod = owners.every(({ pods }) => pods.length === 1);
+  return hasOnePod && unmatched.length > 0 ? 'a single pod cannot have every role' : undefined;
+}
