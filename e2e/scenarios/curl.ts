@@ -4,7 +4,7 @@ import { Image } from '../harness/images/image';
 import { busybox } from '../harness/images/library';
 
 const CURL = '/usr/bin/curl';
-const IMAGE = 'curlimages/curl:7.88.1';
+export const CURL_IMAGE = 'curlimages/curl:7.88.1';
 
 /** The `packages` of a scenario that uses `startCurl()`. */
 export const CURL_PACKAGES: ReadonlyMap<string, string> = new Map([[CURL, 'curl']]);
@@ -14,12 +14,12 @@ export type Curl = (args: readonly string[], input?: string) => Promise<string>;
 
 export function curlImage(): Image {
   const { programs, links } = busybox();
-  return { name: IMAGE, programs: { ...programs, [CURL]: CURL }, links };
+  return { name: CURL_IMAGE, programs: { ...programs, [CURL]: CURL }, links };
 }
 
 /** Starts a pod from which a scenario calls a server by the names of its Services, as an application does. */
 export async function startCurl(context: Context): Promise<Curl> {
-  const pod = await startClient(context, IMAGE);
+  const pod = await startClient(context, CURL_IMAGE);
   return (args, input) =>
     context.exec(pod, ['curl', '--silent', '--show-error', '--fail-with-body', '--max-time', '20', ...args], 90, input);
 }

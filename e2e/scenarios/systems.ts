@@ -47,6 +47,8 @@ import { redisReplication } from './redis/replication';
 import { statedImage } from './redis/stated-image';
 import { redisUpkeep } from './redis/upkeep';
 import { REDIS_7 } from './redis/version-7';
+import { HARD_FIELD_REHEARSALS } from './rehearse/hard-field';
+import { HARD_REHEARSALS } from './rehearse/hard-servers';
 import { REHEARSED_SERVERS } from './rehearse/servers';
 import { Scenario } from './scenario';
 import { slowApply } from './servers/slow-apply';
@@ -105,6 +107,8 @@ export const SYSTEMS: readonly Scenario[] = [
   firstWorkloadGuide,
   containerGuide,
   ...REHEARSED_SERVERS,
+  ...HARD_REHEARSALS,
+  ...HARD_FIELD_REHEARSALS,
   giteaLifeCycle,
   giteaOnMariaDb,
   giteaOrdinaryYear,

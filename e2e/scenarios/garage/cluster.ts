@@ -88,7 +88,7 @@ async function whenJobIsComplete(context: Context): Promise<void> {
 }
 
 /** The published image has only the file /garage. conda-forge's build also needs its shared libraries. */
-function garageImage(): Image {
+export function garageImage(): Image {
   const program = join(condaPackages('garage=2.2.0'), 'bin/garage');
   return {
     name: 'dxflrs/garage:v2.2.0',

@@ -1,7 +1,10 @@
 // Tries the command `rehearse` with small BusyBox pods.
 import { deepStrictEqual, doesNotMatch, match, ok, strictEqual } from 'assert';
+import { readFileSync } from 'fs';
+import { join } from 'path';
 import { Chart, JsonPatch } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
+import { parseAllDocuments } from 'yaml';
 import { ALL_PASSED, Stage, resultsOf } from './stage';
 import { Disruption } from '../../../src';
 import { BUSYBOX } from '../../harness/images/library';
@@ -130,12 +133,12 @@ const CONTAINER = '/spec/template/spec/containers/0';
 const rehearseDeadEnds: Scenario = {
   name: 'rehearse-dead-ends',
   description:
-    '`rehearse` fails before its time limit if a container crashes, an image is missing, or a pod is rejected or fits on no node, and it hides a Secret that a log shows',
+    '`rehearse` ends before its time limit if a container crashes, an image is missing, or a pod is rejected or fits on no node, and it hides a Secret that a log shows',
   slow: true,
   run: async (context) => {
     const stage = await Stage.of(context);
-    const failureOf = async (declare: (chart: Chart) => unknown) => {
-      const report = await stage.report(1, [stage.synth('broken.yaml', declare)]);
+    const failureOf = async (declare: (chart: Chart) => unknown, status = 1) => {
+      const report = await stage.report(status, [stage.synth('broken.yaml', declare)]);
       deepStrictEqual([report.failure!.step, report.failure!.timedOut], ['start', false]);
       doesNotMatch(JSON.stringify(report), new RegExp(PASSWORD));
       const { message, excerpts } = report.failure!;
@@ -154,8 +157,35 @@ const rehearseDeadEnds: Scenario = {
     match(crashing, /ends again and again, the last time with exit code 3[^]*cannot log in with \[hidden\]/);
     const neverPulled = { [`${CONTAINER}/image`]: 'absent:1', [`${CONTAINER}/imagePullPolicy`]: 'Never' };
     match(await failureOf(members(SINGLE, neverPulled)), /cannot pull its image/);
-    match(await failureOf(withField('nodeSelector', { disk: 'none' })), /fits on no node[^]*FailedScheduling/);
+    match(await failureOf(withField('nodeSelector', { disk: 'none' }), 2), /fits on no node[^]*FailedScheduling/);
     match(await failureOf(withField('containers/0/securityContext', {})), /rejects it[^]*violates PodSecurity/);
+  },
+};
+
+const rehearseQuietFaults: Scenario = {
+  name: 'rehearse-quiet-faults',
+  description:
+    '`rehearse` fails a liveness probe that kills a ready server later, and a Service whose `targetPort` no container has, and it recognizes a reading command that prints only one page',
+  slow: true,
+  run: async (context) => {
+    const stage = await Stage.of(context);
+    const single = stage.synth('single.yaml', members(SINGLE));
+    const objects = parseAllDocuments(readFileSync(join(stage.path, single), 'utf8')).map((each) => each.toJS());
+    const set = objects.find(({ kind }) => kind === 'StatefulSet');
+    // The synth would report some of these mistakes, so they are added afterwards.
+    const failureWith = async (object: object) =>
+      (await stage.report(1, [single, `--with=${stage.write('mistake.json', JSON.stringify(object))}`])).failure!;
+
+    const spec = { selector: set.spec.selector.matchLabels, ports: [{ port: 80, targetPort: 'absent' }] };
+    const portless = await failureWith({ apiVersion: 'v1', kind: 'Service', metadata: { name: 'client' }, spec });
+    strictEqual(portless.message, 'has no ready endpoint for its port 80');
+
+    set.spec.template.spec.containers[0].livenessProbe = { tcpSocket: { port: 9 }, initialDelaySeconds: 30 };
+    match((await failureWith(set)).message, /that its liveness probe has killed$/);
+
+    const onePage = [wordsIn(DATA)[0], `--read=head -n 5 ${DATA}/words`, '--hard', '--allow-lost-writes'];
+    const { failure } = await stage.report(1, [single, ...onePage, '--timeout=60']);
+    match(failure!.fix!, /prints exactly 5 words/);
   },
 };
 
@@ -199,5 +229,6 @@ export const REHEARSALS: readonly Scenario[] = [
   rehearseStrategies,
   rehearseConfiguration,
   rehearseDeadEnds,
+  rehearseQuietFaults,
   rehearseCleanUp,
 ];

@@ -2,10 +2,9 @@
 import { deepStrictEqual, match, strictEqual } from 'assert';
 import { readFileSync } from 'fs';
 import { resolve } from 'path';
-import { App, Chart, Size } from 'cdk8s';
+import { Chart, Size } from 'cdk8s';
 import { consulImage, nomadImage, seaweedImage } from './images';
 import { ALL_PASSED, Stage, resultsOf } from './stage';
-import { declareProgram } from '../../../scripts/declare-program';
 import { Corrections, Credentials, Postgres, RestoreSource } from '../../../src';
 import { REHEARSE_SCRIPT } from '../../../src/cli/templates/workload';
 import { BUSYBOX } from '../../../src/servers/private/containers';
@@ -25,12 +24,6 @@ import { Scenario } from '../scenario';
 const CORPUS = 'core-5';
 const GUIDE = resolve(__dirname, '../../../docs/guides/rehearsing.md');
 
-function synthProgram(stage: Stage, file: string, program: string): string {
-  const app = new App();
-  declareProgram(app, program, stage.namespace);
-  return stage.write(file, app.synthYaml());
-}
-
 const rehearseReadme: Scenario = {
   name: 'rehearse-readme',
   description: 'The script `rehearse` of the app of `init workload` passes in less than three minutes',
@@ -40,7 +33,7 @@ const rehearseReadme: Scenario = {
   slow: true,
   run: async (context) => {
     const stage = await Stage.of(context);
-    synthProgram(stage, 'dist/my-app.k8s.yaml', readmeProgram());
+    stage.synthProgram('dist/my-app.k8s.yaml', readmeProgram());
     const start = performance.now();
     const report = await stage.report(0, [], REHEARSE_SCRIPT);
     deepStrictEqual(resultsOf(report), ALL_PASSED);
@@ -101,7 +94,7 @@ function fieldProgram(stage: Stage, version: 'first' | 'final', server: string):
   const program = readFileSync(PLACES.corpusPath(CORPUS, version, `${server}.ts`), 'utf8')
     .replace(`namespace: '${server}'`, "namespace: 'prod'")
     .replace(/export class \w+/, 'export class MyChart');
-  return synthProgram(stage, `${version}.yaml`, program);
+  return stage.synthProgram(`${version}.yaml`, program);
 }
 
 async function passesEveryRound(context: Context, stage: Stage, args: readonly string[]): Promise<void> {

@@ -1,5 +1,5 @@
 // Runs the command `rehearse` of this checkout as a user does: as a process, on files, with kubectl on its PATH.
-import { deepStrictEqual } from 'assert';
+import { ok } from 'assert';
 import { ChildProcess, spawn } from 'child_process';
 import { once } from 'events';
 import { mkdirSync, rmSync, writeFileSync } from 'fs';
@@ -7,6 +7,7 @@ import { dirname, resolve } from 'path';
 import { createInterface } from 'readline';
 import { App, Chart } from 'cdk8s';
 import { buildSync } from 'esbuild';
+import { declareProgram } from '../../../scripts/declare-program';
 import { REHEARSAL_LABEL } from '../../../src/model/identity/labels';
 import type { Report } from '../../../src/rehearse/report/report';
 import { reportText } from '../../../src/rehearse/report/text';
@@ -86,6 +87,13 @@ export class Stage {
     return this.write(name, app.synthYaml());
   }
 
+  /** The same for the source code of a `MyChart` in the namespace `prod`. */
+  public synthProgram(name: string, program: string): string {
+    const app = new App();
+    declareProgram(app, program, this.namespace);
+    return this.write(name, app.synthYaml());
+  }
+
   /** Runs a line of shell in which `cdk8s-stateful` is this checkout's command. The arguments are appended to it. */
   public start(line: string, args: readonly string[] = []): Running {
     const script = line.replace(/^(npx )?cdk8s-stateful/, `exec '${process.execPath}' '${command()}'`);
@@ -114,11 +122,16 @@ export class Stage {
   }
 
   /** Runs a rehearsal, asserts its exit code and that it leaves no namespace behind, and returns its report. */
-  public async report(status: number, args: readonly string[], line = 'cdk8s-stateful rehearse'): Promise<Report> {
+  public async report(
+    status: number | readonly number[],
+    args: readonly string[],
+    line = 'cdk8s-stateful rehearse',
+  ): Promise<Report> {
     const ran = await this.start(line, [...args, '--format=json']).ended;
     const report: Report | undefined = ran.out === '' ? undefined : JSON.parse(ran.out);
     if (report) this.context.step(`the report:\n${reportText(report)}`);
-    deepStrictEqual({ status: ran.status, hasNamespace: await this.hasNamespace() }, { status, hasNamespace: false });
+    ok([status].flat().includes(ran.status), `the exit code is ${ran.status} instead of ${status}`);
+    ok(!(await this.hasNamespace()), 'the namespace is still there');
     return report!;
   }
 

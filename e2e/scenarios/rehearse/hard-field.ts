@@ -1,0 +1,107 @@
+// Tries `rehearse --hard` with programs that were written from the manual, and with mistakes that were planted in them.
+import { deepStrictEqual, match, ok, strictEqual } from 'assert';
+import { readFileSync } from 'fs';
+import { HardRuns, Words, wordOptions } from './hard-run';
+import { couchDbImage, patroniImage } from './images';
+import { Stage } from './stage';
+import { PLACES } from '../../harness/corpus/places';
+import { CURL_PACKAGES } from '../curl';
+import { POSTGRES_PACKAGES } from '../postgres/images';
+import { Scenario } from '../scenario';
+
+const CORPUS = 'core-6';
+const ROUNDS = 3;
+/** A step that has lost words waits for them until its time limit. */
+const LIMIT = '--timeout=180';
+
+const PATRONI: Words = {
+  write: 'psql -c "CREATE TABLE $WORD AS SELECT 1 AS n"',
+  read: 'psql -c "\\dt"',
+  secrets: { patroni: { superuser: 'only-for-tests', replication: 'only-for-tests-2' } },
+};
+const OF_PATRONI = {
+  system: 'Patroni',
+  images: () => [patroniImage()],
+  packages: POSTGRES_PACKAGES,
+  corpus: CORPUS,
+  slow: true,
+};
+
+const CURL = 'curl -s -u "$COUCHDB_USER:$COUCHDB_PASSWORD"';
+const COUCHDB: Words = {
+  write: `${CURL} -f -X PUT -d "{}" localhost:5984/words/$WORD`,
+  read: `${CURL} localhost:5984/words/_all_docs`,
+  secrets: {
+    couchdb: { user: 'tester', password: 'only-for-tests', secret: 'only-for-tests-2', cookie: 'onlyfortests3' },
+  },
+};
+
+/** Turns a program with its own app into a chart of the stage, and synthesizes it. */
+function synthField(stage: Stage, file: string, change = (program: string) => program): string {
+  const program = change(readFileSync(PLACES.corpusPath(CORPUS, file), 'utf8'))
+    .replace(/namespace: 'new-\w+'/, "namespace: 'prod'")
+    .replace(/^const app = .*/m, 'export function MyChart(app: App) {')
+    .replace('app.synth();', '}');
+  return stage.synthProgram('app.yaml', program);
+}
+
+const synchronousPatroni: Scenario = {
+  name: 'rehearse-hard-patroni-sync',
+  description: '`rehearse --hard` passes Patroni in synchronous mode three times in a row',
+  ...OF_PATRONI,
+  run: async (context) => {
+    const stage = await Stage.of(context);
+    const runs = new HardRuns(stage, 'patroni-sync', 'Patroni in synchronous mode');
+    const args = [synthField(stage, 'final/patroni.ts'), ...wordOptions(stage, PATRONI)];
+    for (let round = 0; round < ROUNDS; round++) strictEqual((await runs.run(args)).result, 'passed');
+  },
+};
+
+const asynchronousPatroni: Scenario = {
+  name: 'rehearse-hard-patroni-async',
+  description: '`rehearse --hard` finds lost writes of Patroni without synchronous mode in at least two of three runs',
+  ...OF_PATRONI,
+  run: async (context) => {
+    const stage = await Stage.of(context);
+    const runs = new HardRuns(stage, 'patroni-async', 'Patroni without synchronous mode');
+    const app = synthField(stage, 'final/patroni.ts', (program) => program.replace(/^ *synchronous_mode.*\n/gm, ''));
+    let losses = 0;
+    for (let round = 0; round < ROUNDS; round++) {
+      const { result, steps } = await runs.run([app, ...wordOptions(stage, PATRONI), LIMIT]);
+      if (result === 'failed' && steps.some(({ writes }) => writes?.lost)) losses++;
+    }
+    ok(losses >= 2, `only ${losses} of ${ROUNDS} runs have found lost writes`);
+  },
+};
+
+const wrongRole: Scenario = {
+  name: 'rehearse-patroni-role',
+  description: '`rehearse` fails a Service that selects `role: master`, while Patroni sets `role: primary`',
+  ...OF_PATRONI,
+  run: async (context) => {
+    const stage = await Stage.of(context);
+    const app = synthField(stage, 'planted/patroni-master-label-and-async.ts');
+    const { failure } = await stage.report(1, [app, ...wordOptions(stage, PATRONI)]);
+    deepStrictEqual([failure!.object!.kind, failure!.object!.name], ['Service', 'pg-primary']);
+    match(failure!.excerpts[0].lines.join(), /has role=primary.*the selector has role=master/);
+  },
+};
+
+const oneCopy: Scenario = {
+  name: 'rehearse-hard-couchdb',
+  description: '`rehearse --hard` fails a CouchDB that keeps one copy of its data when a pod loses its disk',
+  system: 'CouchDB',
+  images: () => [couchDbImage()],
+  packages: CURL_PACKAGES,
+  corpus: CORPUS,
+  slow: true,
+  run: async (context) => {
+    const stage = await Stage.of(context);
+    const args = [synthField(stage, 'planted/couchdb-one-copy.ts'), ...wordOptions(stage, COUCHDB), LIMIT];
+    const { failure } = await new HardRuns(stage, 'couchdb', 'CouchDB with `n = 1`').run(args);
+    strictEqual(failure?.step, 'lost-disk');
+    match(failure.message, /^does not print/);
+  },
+};
+
+export const HARD_FIELD_REHEARSALS: readonly Scenario[] = [synchronousPatroni, asynchronousPatroni, wrongRole, oneCopy];
