@@ -4,8 +4,8 @@ import { attempt } from '../synth/plain';
 
 /** The port that cdk8s-plus probes if neither the probe nor the container has one. */
 const ASSUMED = 80;
-/** A dummy container port. If a rendered probe has this port, the probe does not set its own. */
-const MARK = 1;
+/** A port that no real probe has. If a probe is rendered with it, the probe does not set its own. */
+const MARK = Number.MAX_SAFE_INTEGER;
 
 /** Reports probes and hooks without a port, in a container that only has `ports`: they would use port 80. */
 export function unsaidPorts(

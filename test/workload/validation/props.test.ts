@@ -396,6 +396,14 @@ describe('the port of a probe or hook', () => {
   });
 
   test.each<[string, Partial<kplus.ContainerProps>]>([
+    [
+      'the probes and hooks name the port 1',
+      {
+        ports: [{ number: 1 }],
+        readiness: kplus.Probe.fromTcpSocket({ port: 1 }),
+        lifecycle: { preStop: kplus.Handler.fromHttpGet('/stop', { port: 1 }) },
+      },
+    ],
     ['the container sets portNumber', { portNumber: 9000, readiness: kplus.Probe.fromTcpSocket() }],
     ['the container declares port 80', { ports: [{ number: 80 }], readiness: kplus.Probe.fromHttpGet('/') }],
     ['the probe sets its port', { ports: [{ number: 9000 }], readiness: kplus.Probe.fromTcpSocket({ port: 9000 }) }],
