@@ -44,6 +44,11 @@ export function withAllPeers(word: string): string {
   });
 }
 
+/** Shortens each result of `otherPeersInShell()` to its beginning, so that its own quotes are not taken for the script's. */
+export function withBareOtherPeers(script: string): string {
+  return script.replace(SUBSTITUTION, () => `${OTHER_PEERS_START})`);
+}
+
 /** Replaces the command substitutions in the text of a pod's file with that pod's lists. */
 export function withOtherPeers(text: string, lists: Iterable<[string, OtherPeers]>, ownName: string): string {
   let result = text;

@@ -25,6 +25,11 @@ export function byOrdinalCommand(
   return ['/bin/sh', '-c', `case "${subject}" in\n${lines.join('\n')}\nesac`, 'sh'];
 }
 
+/** Whether a script has the form that `byOrdinalCommand()` gives it. */
+export function isByOrdinalScript(script: string): boolean {
+  return /^case "\$[^"]+" in\n\S+\) exec /.test(script) && script.endsWith(' ;;\nesac');
+}
+
 function exec(command: readonly string[]): string {
   return `exec ${command.map(shellWord).join(' ')} "$@"`;
 }

@@ -74,6 +74,16 @@ export function scriptIndex(words: readonly string[]): number {
   return option < 0 ? -1 : words.findIndex((_, at) => at > option && !isOption(at));
 }
 
+/** The parts of a script in which the shell expands nothing. */
+export function literalPartsOf(script: string): string[] {
+  return [...script.matchAll(PART)].filter(([part, quote]) => isLiteral(part, quote)).map(([part]) => part);
+}
+
+/** @param quote the quote around the delimiter, if the part is a here-document */
+function isLiteral(part: string, quote?: string): boolean {
+  return Boolean(quote) || part.startsWith("'");
+}
+
 function inScript(script: string, hasOrdinal: boolean): string {
   const readsOrdinal = hasOrdinal && !script.includes(`${POD_ORDINAL_ENV}=`);
   const rewritten = (_: string, isOrdinal?: string, next?: string) => {
@@ -82,6 +92,6 @@ function inScript(script: string, hasOrdinal: boolean): string {
     return next ? `$(echo ${variable})` : variable;
   };
   return script.replace(PART, (part: string, quote?: string) =>
-    quote || part.startsWith("'") ? part : part.replace(OWN_VALUE, rewritten),
+    isLiteral(part, quote) ? part : part.replace(OWN_VALUE, rewritten),
   );
 }

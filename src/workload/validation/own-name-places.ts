@@ -1,7 +1,7 @@
 // The scenario own-name-expansion shows what a real kubelet does with the pod's name in each of these places.
 import type { IdentityUse } from './identity-use';
 import type { DeclarationProblem } from './problem';
-import { IN_ACTION, OWN_NAME, OWN_ORDINAL, otherPeersWarning } from './unexpanded';
+import { IN_ACTION, OWN_NAME, OWN_ORDINAL, otherPeersWarning, unexpandedInScript } from './unexpanded';
 import { POD_NAME_ENV, POD_NAME_LABEL, POD_ORDINAL_ENV } from '../../model/identity/labels';
 import { OTHER_PEERS_START } from '../../model/identity/other-peers';
 import { isShell } from '../../model/objects/container-commands';
@@ -48,6 +48,8 @@ interface Place {
   readonly isInput?: boolean;
   /** Whether a shell reads the string, or `unexpandedInPod()` checks that one does. */
   readonly isForShell?: boolean;
+  /** Whether the string is a mounted shell script. */
+  readonly isScriptFile?: boolean;
   /** Whether the kubelet or the server expands the result of `self()` here. */
   readonly expandsSelf?: boolean;
 }
@@ -67,6 +69,7 @@ export function ownNameProblems(statefulSet: Json, chart: ObjectSet, use: Identi
     ...(use.byKubelet ? ofSelf(place, scripts) : []),
     ...ofSelfShell(place, scripts, use.shellResults, set),
     ...(!place.isForShell && place.text.includes(OTHER_PEERS_START) ? [otherPeersWarning(place.field)] : []),
+    ...(place.isScriptFile && use.needsShell ? unexpandedInScript(place.text, place.field) : []),
   ]);
   const reported = new Set<string>();
   return problems.filter(({ ruleId, field }) => addNew(reported, `${ruleId} ${field}`));
@@ -142,6 +145,7 @@ function filesIn(pod: PodView, holder: ContainerView, scripts: readonly string[]
         expandsSelf: expandedFiles?.test(file.name),
         isInput: true,
         isForShell,
+        isScriptFile: isForShell,
       };
     });
 }

@@ -1,4 +1,5 @@
 import type { DeclarationProblem } from './problem';
+import { quotedResultIn } from './quoted-in-script';
 import { POD_NAME_ENV } from '../../model/identity/labels';
 import { OTHER_PEERS_START } from '../../model/identity/other-peers';
 import { shellForm } from '../../model/identity/template';
@@ -32,7 +33,24 @@ export function unexpandedInCommand(
     (word, at) =>
       [OWN_NAME, OWN_ORDINAL, OTHER_PEERS_START].some((own) => word.includes(own)) && !mayBeScript(word, at),
   );
-  return literal === undefined ? [] : [warning(field, literal, fixOfName)];
+  if (literal !== undefined) return [warning(field, literal, fixOfName)];
+  return texts.filter(mayBeScript).flatMap((text) => unexpandedInScript(text, field));
+}
+
+/** Warns if the quotes of a script keep the shell from expanding the result of `otherPeers()` or `selfShell()`. */
+export function unexpandedInScript(script: string, field: string): DeclarationProblem[] {
+  const method = quotedResultIn(script);
+  if (method === undefined) return [];
+  return [
+    {
+      ruleId: SELF_SHELL_UNEXPANDED,
+      severity: 'warning',
+      acknowledgeable: true,
+      field,
+      message: `the result of ${method} is in single quotes or in a quoted here-document, so the shell does not expand it and the program gets shell code`,
+      fix: "put the result in double quotes, or write <<EOF in place of <<'EOF'",
+    },
+  ];
 }
 
 /** Checks the commands, probes, hooks and variables of every container. */

@@ -1,6 +1,7 @@
 import { execFileSync } from 'child_process';
 import * as kplus from 'cdk8s-plus-28';
 import { Corrections, StatefulWorkload } from '../../../src';
+import { sampledTest } from '../../sample';
 import { chart, pod } from '../../support';
 
 const RULE = 'self-shell-unexpanded';
@@ -64,4 +65,49 @@ test("the warning about the pod's name in an argument recommends self(), and can
   workload.acknowledge(RULE, 'the server expands it');
   expect(warnings()).toEqual([]);
   expect(workload.findings.filter(({ severity }) => severity === 'error')).toEqual([]);
+});
+
+describe.each<[string, (workload: StatefulWorkload) => string, string]>([
+  ['otherPeers()', (workload) => workload.otherPeers('{name}'), 'db-0,db-2\n'],
+  ['selfShell()', (workload) => workload.selfShell('{ordinal+1}'), '2\n'],
+])('the quotes around the result of %s', (method, resultOf, expanded) => {
+  const quoted = [{ message: expect.stringContaining(`the result of ${method} is in single quotes`) }];
+
+  sampledTest.each<[string, boolean]>([
+    ["echo 'X'", false],
+    ["cat <<'EOF'\nX\nEOF", false],
+    ['cat <<"EOF"\nX\nEOF', false],
+    ['echo "X"', true],
+    ["echo ''X''", true],
+    ['cat <<EOF\nX\nEOF', true],
+    ["# the pod's list\necho X # isn't quoted", true],
+    [`: "it's"; echo X; : "it's"`, true],
+    ["sh -c 'echo X'", true],
+    ["echo 'echo X' | sh", true],
+    ["sh <<'EOF'\necho X\nEOF", true],
+    ["trap 'echo X' 0", true],
+  ])('in %j get a warning unless a real shell expands it (%s)', (script, isExpanded) => {
+    const { scope, warnings } = declared((_, set) => ({
+      command: ['sh', '-c', script.split('X').join(resultOf(set))],
+    }));
+    const [{ command }] = pod(scope).containers;
+    const env = { PATH: process.env.PATH, POD_NAME: 'db-1' };
+    expect(execFileSync('sh', command.slice(1), { env, encoding: 'utf8' }) === expanded).toBe(isExpanded);
+    expect(warnings()).toMatchObject(isExpanded ? [] : quoted);
+  });
+
+  sampledTest.each<[string, Container]>([
+    ['byOrdinal()', (script, set) => ({ command: set.byOrdinal({ others: ['sh', '-c', script] }) })],
+    ['a probe', (script) => ({ readiness: kplus.Probe.fromCommand(['sh', '-c', script]) })],
+    [
+      'a mounted script',
+      (script, set) => {
+        const files = new kplus.ConfigMap(set.node.scope!, 'Files', { data: { 'start.sh': `#!/bin/sh\n${script}` } });
+        const volume = kplus.Volume.fromConfigMap(files, 'Volume', files);
+        return { command: ['sh', '/files/start.sh'], volumeMounts: [{ path: '/files', volume }] };
+      },
+    ],
+  ])('get one warning in %s', (_, container) => {
+    expect(declared((_id, set) => container(`echo '${resultOf(set)}'`, set)).warnings()).toMatchObject(quoted);
+  });
 });
