@@ -15,15 +15,22 @@ export interface RequiredObject {
   /** The keys that the ConfigMap or Secret must have. */
   readonly keys: readonly string[];
   readonly path: FieldPath;
+  /** Set if the pods also start without the object. */
+  readonly isOptional?: true;
 }
 
 const known = new WeakMap<SetView, readonly RequiredObject[]>();
 
 /** The objects that a StatefulSet's pods refer to by name, except references marked `optional`. */
 export function referencesOf(set: SetView): readonly RequiredObject[] {
-  const found = known.get(set) ?? [...ofNames(set), ...ofVolumes(set), ...ofEnv(set), ...ofClaims(set)];
+  const found = known.get(set) ?? allReferencesOf(set).filter(({ isOptional }) => !isOptional);
   known.set(set, found);
   return found;
+}
+
+/** Like `referencesOf()`, but with the optional references. */
+export function allReferencesOf(set: SetView): RequiredObject[] {
+  return [...ofNames(set), ...ofVolumes(set), ...ofEnv(set), ...ofClaims(set)];
 }
 
 /** Fields of the pod spec that are names of objects. */
@@ -118,5 +125,7 @@ function reference(
 ): RequiredObject[] {
   const source = map(referrer);
   const name = text(source[field]);
-  return name && source.optional !== true ? [{ kind, name, keys: keys(source), path: [...path, field] }] : [];
+  if (!name) return [];
+  const found = { kind, name, keys: keys(source), path: [...path, field] };
+  return [source.optional === true ? { ...found, isOptional: true } : found];
 }

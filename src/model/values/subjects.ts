@@ -14,6 +14,8 @@ export interface Subjects {
   readonly isFileMount?: boolean;
   /** Whether the finding is about the pod of a Job of `addJob()`. */
   readonly isOfAddedJob?: boolean;
+  /** Whether the finding is about an object that a workload uses but has not declared. */
+  readonly isOfUsedObject?: boolean;
   /** A PVC of another workload, with the path of that workload's construct. */
   readonly foreignClaim?: { readonly name: string; readonly owner: string };
   /** The paths of the constructs that made two conflicting objects. */

@@ -204,6 +204,17 @@ export function isErrorBeforePresumedFacts(subject: SeverityCase, context: Sever
   return isError(earlier.reduce((current, step) => afterStep(step, current, context), subject));
 }
 
+/** Whether `check` gives an error where a synth has this finding. */
+export function isErrorInCheck({ severity, severityChanges }: DetailedFinding): boolean {
+  return severity === 'error' || severityChanges?.at(-1)?.step === EARLIER_SYNTH.name;
+}
+
+/** Marks a finding about an object that a workload only uses. Earlier synths ignored those, so it is at most a warning. */
+export function ofUsedObject<T extends SeverityCase>(subject: T): T {
+  const finding = { ...subject.finding, subjects: { ...subject.finding.subjects, isOfUsedObject: true } };
+  return afterStep(EARLIER_SYNTH, { ...subject, finding }, { synth: 'constructs' });
+}
+
 /** Whether a finding is a warning only because the input does not prove its harm. */
 export function lacksOnlyProof({ severityChanges }: DetailedFinding): boolean {
   return severityChanges?.at(-1)?.step === NO_PROOF.name;
@@ -227,6 +238,7 @@ function afterStep<T extends SeverityCase>(step: SeverityStep, subject: T, conte
 }
 
 function passedEarlierSynth({ finding, object, set }: SeverityCase): boolean {
+  if (finding.subjects?.isOfUsedObject) return true;
   if (finding.ruleId !== 'pdb-never-evictable') return ONLY_WARN_IN_SYNTH.has(finding.ruleId);
   // Up to 0.9.0, such a budget only got the warning of `pdb-hpa`, whatever the maximum of the autoscaler was.
   return set?.scaler !== undefined && typeof object?.spec?.minAvailable === 'number';

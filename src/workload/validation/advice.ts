@@ -148,6 +148,7 @@ export function acknowledgementOf(ruleId: string, declarer: Declarer): string {
 
 /** The suffix for a finding's message: which prop to change, and how to accept the finding. It may be empty. */
 export function adviceOn(finding: DetailedFinding, declarer: Declarer): string {
+  if (finding.subjects?.isOfUsedObject) return '';
   const fields = declarer === 'server class' ? [...BY_FIELD_OF_SERVER, ...BY_FIELD] : BY_FIELD;
   const ofServer = declarer === 'server class' ? BY_RULE_OF_SERVER[finding.ruleId] : undefined;
   // The fixes for the user of an image and for Kafka's controllers already name a prop.

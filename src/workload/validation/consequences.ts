@@ -14,9 +14,15 @@ export function causesOnly<T>(findings: Map<T, readonly DetailedFinding[]>): voi
     ruleId === 'vct-unmounted' && mountedElsewhere.has(`${constructPath}/${subjects?.value}`);
 
   for (const [construct, list] of findings) {
-    const causes = withoutConsequences(list.filter((finding) => !isMountedElsewhere(finding)));
-    findings.set(construct, causes.map(forDeclaration));
+    // A warning about an object that the construct only uses must not hide an error of its own.
+    const ofUsedObjects = list.filter(isOfUsedObject);
+    const own = list.filter((finding) => !isOfUsedObject(finding) && !isMountedElsewhere(finding));
+    findings.set(construct, [...withoutConsequences(own).map(forDeclaration), ...withoutConsequences(ofUsedObjects)]);
   }
+}
+
+function isOfUsedObject({ subjects }: DetailedFinding): boolean {
+  return subjects?.isOfUsedObject === true;
 }
 
 /** Adapts a manifest finding for the author of a declaration. */

@@ -9,6 +9,7 @@ import { type Neighbour, neighbours } from './neighbours';
 import { AlreadyReported, declared } from './problem';
 import { scaleTargets } from './scale-targets';
 import { statedImagesOf } from './stated-images';
+import { UsedObjects } from './used-objects';
 import { isClusterDns } from '../../model/objects/cluster-dns-config';
 import { ObjectSet } from '../../model/objects/object-set';
 import { kindOfVolume } from '../../model/objects/volumes';
@@ -19,6 +20,7 @@ import { RULES, budgetsOver, identityOf, judge } from '../../rules/engine';
 import { Finding } from '../../rules/finding';
 import { Target } from '../../rules/rule';
 import type { Judged } from '../../rules/runner/run';
+import { ofUsedObject } from '../../rules/runner/severity';
 import type { StatedImages } from '../../software/stated/stated-images';
 import { withSuffix } from '../../text/message';
 import type { CheckedConstruct } from '../synth/checked-construct';
@@ -172,11 +174,19 @@ function judgeChart({ constructs, ours, others, rulesReported, images }: ChartTo
       findings.get(construct)!.map((finding) => secrets.hideWhenRead(finding)),
     );
   }
+  const usedObjects = new UsedObjects(objects, others, ownerOf);
+  const warnUser = (judged: Judged, target: Target): void => {
+    const user = usedObjects.reporterOf(judged);
+    if (user?._target !== target) return;
+    const finding = located(ofUsedObject(judged), pathOf(judged.object)!, pathOf);
+    findings.get(user)!.push(secrets.hideWhenRead(finding, judged));
+  };
   for (const target of targets(constructs)) {
     for (const judged of judge(objects, RULES, target, images, { synth: 'constructs' })) {
       const owner = ownerOf(judged.object) ?? ownerOf(judged.set?.object);
       // A ConfigMap of cluster DNS concerns every construct of the chart: the first one reports it.
       const construct = owner ?? (isClusterDns(judged.object) ? constructs[0] : undefined);
+      if (!construct) warnUser(judged, target);
       if (!construct || construct._target !== target || rulesReported.get(construct)!.has(judged.finding.ruleId)) {
         continue;
       }
