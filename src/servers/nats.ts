@@ -6,6 +6,7 @@ import { environment, requests, script } from './private/containers';
 import type { ServerDefinition } from './private/definition';
 import { helperResources } from './private/helper-sizes';
 import { natsConfig } from './private/nats-config';
+import { natsTypeOf } from './private/nats-types';
 import { ServerSet } from './private/server-set';
 import { StatefulServerProps, StorageProps } from './server-props';
 import { StatefulServer } from './stateful-server';
@@ -54,6 +55,7 @@ const DEFINITION: ServerDefinition = {
     'jetstream.max_memory_store': '256MB',
     'lame_duck_duration': `${SHORTEST_LAME_DUCK}s`,
   },
+  takesText: (name) => natsTypeOf(name) === 'text' || natsTypeOf(name) === 'texts',
   refusedSettings: [
     { names: /^(server_name|cluster)(\.|$)/, because: 'the members would not find each other' },
     {

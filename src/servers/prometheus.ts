@@ -53,6 +53,9 @@ const REPLICA_LABEL = 'prometheus_replica';
 const SHARE_OF_DISK = 0.8;
 const SLOW_REPLAY = 'a replica that replays its log for more than 15 minutes is killed, and starts over each time';
 
+/** The flags that take any text, including `true` and `false`. */
+const TEXT_FLAGS = /^web\.(page-title|cors\.origin|user-assets|console\.(templates|libraries))$/;
+
 const DEFINITION: ServerDefinition = {
   software: prometheus,
   workload: {
@@ -63,6 +66,7 @@ const DEFINITION: ServerDefinition = {
   dataMount: DATA,
   httpPorts: [WEB.name],
   defaultSettings: { 'config.auto-reload': 'true' },
+  takesText: (name) => TEXT_FLAGS.test(name),
   refusedSettings: [
     { names: /^config\.file$/, because: 'this class generates that file', fix: 'use config' },
     {
@@ -219,6 +223,7 @@ function* shapeProblems({ config = {}, ruleGroups }: PrometheusProps): Iterable<
 
 /** Prometheus rejects a value after a boolean flag, so booleans become `--name` or `--no-name`. */
 function flag(name: string, value: string): string {
+  if (TEXT_FLAGS.test(name)) return `--${name}=${value}`;
   if (value === 'true') return `--${name}`;
   return value === 'false' ? `--no-${name}` : `--${name}=${value}`;
 }

@@ -5,6 +5,7 @@ import { parseArgs } from 'util';
 import type { Program } from './program';
 import { IDS, VERSIONS, chosen, programOf } from './programs';
 import { SIZE_CASES, compareSizes } from './sizes';
+import { STRING_CASES } from './strings';
 import { compareWithTable } from './tables';
 import { JAVA_PACKAGES } from '../../harness/build/java-libraries';
 import { installPackages } from '../../harness/cluster/debian-packages';
@@ -31,6 +32,11 @@ function expectNone(differences: readonly string[]): void {
 }
 
 for (const id of ids) {
+  if (id in STRING_CASES) {
+    slowTest(`${id} reads texts that look like numbers, booleans or sizes`, async (run) =>
+      expectNone(await STRING_CASES[id](run)),
+    );
+  }
   if (id in SIZE_CASES) {
     slowTest(`the warnings about sizes agree with ${id}`, async (run) => expectNone(await compareSizes(id, run)));
     continue;

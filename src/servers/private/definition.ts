@@ -37,6 +37,8 @@ export interface ServerDefinition {
   /** Names of the ports, besides `metrics`, that always speak plain HTTP. */
   readonly httpPorts?: readonly string[];
   readonly defaultSettings?: Readonly<Record<string, string>>;
+  /** Whether a setting takes any text, even one that looks like a size. */
+  readonly takesText?: (name: string) => boolean;
   readonly refusedSettings?: readonly RefusedSetting[];
 }
 

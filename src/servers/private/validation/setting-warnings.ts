@@ -8,10 +8,10 @@ import type { AnyServerProps, ServerDefinition } from '../definition';
 /** Warns about a setting whose name or value the server cannot read. `field` is the prop to name in the message. */
 export function* settingWarnings(
   { version, image, settings = {} }: AnyServerProps,
-  { software: { id, title } }: ServerDefinition,
+  { software: { id, title }, takesText }: ServerDefinition,
   { field, name, value }: Readonly<Record<'field' | 'name' | 'value', string>>,
 ): Iterable<DeclarationProblem> {
-  if (typeof version !== 'string' || versionOf(version) === undefined) return;
+  if (typeof version !== 'string' || versionOf(version) === undefined || takesText?.(name)) return;
   const isExtended = image !== undefined || 'loadmodule' in settings;
   const mistake = settingMistakes().settingMistake({ id, title, version, isExtended }, name, value);
   if (mistake) yield warning(SETTING_INVALID, { field, message: mistake.message, fix: mistake.fix });
