@@ -6,6 +6,8 @@ import { MINUTE, ROOT, expect, offline, run, succeed } from './processes';
 
 const FIRST_COMMANDS = ['npm ci && npm run synth', 'npm ci && npm test'];
 const INSTALLS = /^npm (ci|install)\b/;
+/** A scenario runs this command, because it needs a cluster. */
+const REHEARSAL = 'npm run rehearse ';
 
 function blocksOf(readme: string): Array<{ language: string; text: string }> {
   const blocks = fs.readFileSync(path.join(ROOT, readme), 'utf8').matchAll(/^```(sh|ts)\n([\s\S]*?)^```$/gm);
@@ -39,6 +41,7 @@ export async function followReadme(work: string, readme: string, tarball?: strin
       continue;
     }
     for (const command of commandsOf(text)) {
+      if (command.startsWith(REHEARSAL)) continue;
       if (command.startsWith('cd ')) {
         folder = path.resolve(folder, command.slice('cd '.length));
       } else if (!tarball) {
