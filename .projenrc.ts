@@ -169,6 +169,7 @@ project.package.addField('files', [
   'docs/software.md',
   'docs/stability.md',
   'docs/tested.md',
+  'docs/api/',
   'docs/guides/',
   'docs/images/',
   'docs/reference/',
@@ -179,6 +180,9 @@ project.package.addField('files', [
 project.gitignore.exclude('.jsii.tabl.json', '/examples/*/dist/', '/.cache/');
 // jsii-pacmak writes it when it packs for Python; what is packed stands in `files`.
 project.gitignore.exclude('/.npmignore');
+for (const files of ['/docs/api/*.md', '/e2e/**/go.mod', '/e2e/**/go.sum', '/e2e/**/package-lock.json']) {
+  project.annotateGenerated(files);
+}
 project.npmrc.addConfig('omit-lockfile-registry-resolved', 'true');
 
 // jsii would have the oldest of the peers installed; the part user-start of test:all compiles and runs against them.

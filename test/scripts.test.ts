@@ -17,7 +17,21 @@ describe('the generated API.md', () => {
   const row = (type: string, name: string) =>
     `| <code><a href="#cdk8s-stateful.${type}.property.${name}">${name}</a></code> | *No description.* |`;
 
-  test('has a description for every public member', () => expect(page).not.toContain('*No description.*'));
+  test.each([
+    ['API.md', ['CoreDnsPatch', 'StatefulWorkload']],
+    ['docs/api/servers.md', ['Postgres']],
+    ['docs/api/tools.md', ['ManifestDiff']],
+  ])('is divided so that %s has %j, with a description for every public member', (file, types) => {
+    const text = readFileSync(join(__dirname, '..', file), 'utf8');
+    expect(text.match(/(?<=^### )(CoreDnsPatch|StatefulWorkload|Postgres|ManifestDiff)\b/gm)).toEqual(types);
+    expect(text).not.toContain('*No description.*');
+  });
+
+  test('keeps the anchors of a type on another page and of its members, beside a link to that page', () => {
+    const line = page.split('\n').find((each) => each.includes('id="cdk8s-stateful.PostgresProps"'));
+    expect(line).toContain('(docs/api/servers.md#cdk8s-stateful.PostgresProps)');
+    expect(line).toContain('id="cdk8s-stateful.PostgresProps.property.version"');
+  });
 
   test('fails to build if a member of the library has no description, and the error names the member', () => {
     const bare = page.replace(/(\.StatefulWorkload\.property\.hostNetwork">.*\| ).* \|$/m, '$1*No description.* |');

@@ -1,10 +1,11 @@
 /**
- * Completes API.md, which jsii-docgen writes, with an index and with links to the manual. Members that come from cdk8s or cdk8s-plus without a
+ * Completes API.md, which jsii-docgen writes, with an index and with links to the manual, and divides it into pages. Members that come from cdk8s or cdk8s-plus without a
  * description get one here. A member that has none at all fails the build.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { ApiType, indexOf } from './api-index';
+import { splitPages } from './api-split';
 
 const FILE = resolve(__dirname, '../../API.md');
 const ASSEMBLY = resolve(__dirname, '../../.jsii');
@@ -86,5 +87,6 @@ export function withIndex(page: string, types: readonly ApiType[]): string {
 if (require.main === module) {
   const types: ApiType[] = Object.values(JSON.parse(readFileSync(ASSEMBLY, 'utf8')).types);
   const described = withWorkingReferences(completed(readFileSync(FILE, 'utf8')));
-  writeFileSync(FILE, withLinksToManual(withIndex(described, types)));
+  const whole = withLinksToManual(withIndex(described, types));
+  for (const [file, text] of splitPages(whole, types)) writeFileSync(resolve(FILE, '..', file), text);
 }

@@ -28,7 +28,8 @@ const DOCS = [
   'CONTRIBUTING.md',
   'CHANGELOG.md',
   'SECURITY.md',
-  ...files('docs', '.md'),
+  // package.test.ts follows the links of the generated API pages.
+  ...files('docs', '.md').filter((file) => !file.startsWith(join('docs', 'api'))),
   'examples/README.md',
   ...examples,
   ...['bench', 'e2e'].flatMap((dir) => files(dir, '.md')),
