@@ -18,7 +18,7 @@ const RENDER_COMMANDS: Readonly<Record<string, string>> = {
 
 const SHARED_REASONS: Readonly<Partial<Record<Cause, string>>> = {
   'address': 'they refer to remote addresses, and nothing is downloaded without your consent',
-  'outside': 'they lead to paths outside the repository',
+  'outside': 'they lead to paths outside the repository or inside .git',
   'unknown-files': 'it is not certain which files or addresses Kustomize would load for them',
   'plugin': 'they need plugins, and plugins are never run',
   'helm': 'they need Helm, and charts are never rendered',

@@ -1,5 +1,6 @@
-import { existsSync, readFileSync, readdirSync, realpathSync, statSync } from 'fs';
+import { readFileSync, readdirSync, realpathSync, statSync } from 'fs';
 import { dirname, join, relative, resolve } from 'path';
+import { entersGitDirectory, isInMissingSubmodule, ownRepositoryOf } from './repositories';
 import { decode } from '../../check/engine';
 import type { FileTree, Resolved } from '../../check/engine/kustomize/file-tree';
 import { isWithin } from '../../io/files';
@@ -18,8 +19,10 @@ export interface BuildableTree extends FileTree {
 /** The files on disk. Their paths are absolute. */
 export class DiskTree implements BuildableTree {
   private known?: readonly string[];
+  private readonly repositories = new Map<string, string | undefined>();
+  private readonly escapes = new Map<string, boolean>();
 
-  /** @param limitedTo the arguments whose repositories a kustomization must not leave; empty to allow any path */
+  /** @param limitedTo the arguments of the command; empty to allow any path that does not lead through `.git` */
   constructor(private readonly limitedTo: readonly string[]) {}
 
   locate(name: string): string | undefined {
@@ -29,13 +32,27 @@ export class DiskTree implements BuildableTree {
   resolve(directory: string, written: string, isData = false): Resolved {
     const joined = resolve(directory, written);
     const path = this.locate(joined);
-    if (this.isOutside(path ?? joined)) return 'outside';
-    if (path === undefined) return isInEmptySubmodule(joined) ? 'submodule' : undefined;
+    const repository = this.repositoryAt(directory);
+    if ([joined, path ?? joined].some((each) => entersGitDirectory(repository ?? directory, each))) return 'outside';
+    if (this.isOutside(path ?? joined, repository)) return 'outside';
+    if (path === undefined) return isInMissingSubmodule(joined) ? 'submodule' : undefined;
     const stats = attempt(() => statSync(path)).value;
     if (stats?.isDirectory()) return { path, isDirectory: true };
     // Reading a pipe or a device may never end.
     if (!stats?.isFile()) return undefined;
-    return isWithin(directory, path) || this.mayBeShared(path, isData) ? { path, isDirectory: false } : 'outside';
+    const isAllowed = repository !== undefined || isWithin(directory, path) || this.mayBeShared(path, isData);
+    return isAllowed ? { path, isDirectory: false } : 'outside';
+  }
+
+  escapesByLink(name: string): boolean {
+    const path = resolve(name);
+    const parent = dirname(path);
+    if (!this.escapes.has(path)) {
+      // The links above the working directory and the arguments are the user's own.
+      const isInInput = parent !== path && ['.', ...this.limitedTo].some((place) => isWithin(place, parent));
+      this.escapes.set(path, isInInput && (this.leavesRepository(parent, path) || this.escapesByLink(parent)));
+    }
+    return this.escapes.get(path)!;
   }
 
   read(path: string): string | InputProblem {
@@ -59,8 +76,21 @@ export class DiskTree implements BuildableTree {
     });
   }
 
-  private isOutside(path: string): boolean {
-    return this.roots.length > 0 && !this.roots.some((root) => isReadableIn(root, path));
+  private leavesRepository(directory: string, entry: string): boolean {
+    const repository = this.repositoryAt(this.locate(directory) ?? directory);
+    return this.limitedTo.length > 0 && repository !== undefined && !isWithin(repository, this.locate(entry) ?? entry);
+  }
+
+  /** @param repository that of the kustomization, which may be anywhere below an argument */
+  private isOutside(path: string, repository: string | undefined): boolean {
+    if (this.limitedTo.length === 0) return false;
+    if (repository !== undefined && !isWithin(repository, path)) return true;
+    return this.roots.length > 0 && !this.roots.some((root) => root === repository || isWithin(root, path));
+  }
+
+  private repositoryAt(directory: string): string | undefined {
+    if (!this.repositories.has(directory)) this.repositories.set(directory, ownRepositoryOf(directory));
+    return this.repositories.get(directory);
   }
 
   /**
@@ -70,26 +100,12 @@ export class DiskTree implements BuildableTree {
   private mayBeShared(path: string, isData: boolean): boolean {
     if (this.limitedTo.length === 0 || this.roots.length > 0) return true;
     const places = isData ? this.limitedTo : [...this.limitedTo, '.'];
-    return places.flatMap((place) => this.locate(place) ?? []).some((place) => isReadableIn(place, path));
+    return places.flatMap((place) => this.locate(place) ?? []).some((place) => isWithin(place, path));
   }
 
   private get roots(): readonly string[] {
     return (this.known ??= rootsOf(this.limitedTo));
   }
-}
-
-/** Git's own directory does not count, because it may hold the token of a CI job. */
-function isReadableIn(root: string, path: string): boolean {
-  return isWithin(root, path) && !/(^|[\\/])\.git([\\/]|$)/i.test(relative(root, path));
-}
-
-/** Git leaves an empty directory for a submodule that is not checked out, and tracks no other empty directories. */
-function isInEmptySubmodule(missing: string): boolean {
-  let directory = dirname(missing);
-  while (!existsSync(directory) && dirname(directory) !== directory) directory = dirname(directory);
-  if (attempt(() => readdirSync(directory)).value?.length !== 0) return false;
-  const repository = repositoryOf(directory);
-  return repository !== undefined && existsSync(join(repository, '.gitmodules'));
 }
 
 export function textOf(bytes: Buffer | undefined): string | InputProblem {

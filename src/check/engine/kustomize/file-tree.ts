@@ -20,6 +20,8 @@ export interface FileTree {
    * @param isData whether the file is the input of a generator, which is often not committed
    */
   resolve(directory: string, written: string, isData?: boolean): Resolved;
+  /** Whether the name of a directory of the input has a symbolic link that leads out of its repository. */
+  escapesByLink?(name: string): boolean;
   read(path: string): string | InputProblem;
   /** The name that reports use for a file that is not in the input. */
   nameOf(path: string): string;

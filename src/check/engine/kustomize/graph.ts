@@ -107,7 +107,8 @@ export class Kustomizations {
     this.files.set(file, this.files.get(file) ?? source);
     const kustomization = this.byPath.get(path) ?? this.add(path, file, folderOf(source.file));
     // A symbolic link in the input may lead anywhere on the machine.
-    if (this.tree.resolve(path, '.') === 'outside' || this.filesIn(path).includes('outside')) {
+    const isOutside = this.tree.resolve(path, '.') === 'outside' || this.tree.escapesByLink?.(folderOf(source.file));
+    if (isOutside || this.filesIn(path).includes('outside')) {
       kustomization.obstacles.push({ cause: 'outside', file: source.file });
     }
     return kustomization;
@@ -178,7 +179,8 @@ export class Kustomizations {
     if (!acceptsDirectory(role) || written.startsWith('/')) return {};
     if (this.byPath.has(path)) return { path, kustomization: this.byPath.get(path) };
     const [file] = this.filesIn(path);
-    if (file === undefined || file === 'outside') return file ?? {};
+    if (file === undefined) return this.tree.resolve(path, FILE_NAMES[0]) === 'submodule' ? 'submodule' : {};
+    if (file === 'outside') return file;
     // The kustomization file may be a symbolic link into another directory.
     const isHere = folderOf(file.path) === normal(path);
     const folder = isHere ? folderOf(this.fileWith(file.path).file) : normal(this.tree.nameOf(path));

@@ -38,21 +38,26 @@ export const COMPONENT: Hindrance = {
 
 /** The obstacles that `--allow-external` removes. */
 const EXTERNAL: ReadonlyArray<Obstacle['cause']> = ['address', 'outside', 'unknown-files'];
+/** With that option, only a path through `.git` is still `outside`. */
+const TRUSTED: typeof EXTERNAL = EXTERNAL.filter((cause) => cause !== 'outside');
 
 /** The reason not to run Kustomize for a kustomization; undefined if there is none. */
 export function hindranceIn(top: Kustomization, allowsExternal: boolean): Hindrance | undefined {
-  const obstacles = reachedFrom(top).flatMap((each) => each.obstacles);
+  const obstacles = obstaclesIn(top, allowsExternal);
   // An obstacle that the option cannot remove comes first, so that nobody sets the option in vain.
-  const obstacle =
-    obstacles.find(({ cause }) => !EXTERNAL.includes(cause)) ?? (allowsExternal ? undefined : obstacles[0]);
+  const obstacle = obstacles.find(({ cause }) => !EXTERNAL.includes(cause)) ?? obstacles.at(0);
   if (obstacle === undefined) return undefined;
   return { cause: obstacle.cause === 'several-files' ? 'failed' : obstacle.cause, reason: reasonFor(obstacle) };
 }
 
 /** The causes of all obstacles in a kustomization. A report names only one of them. */
 export function obstacleCausesIn(top: Kustomization, allowsExternal: boolean): Array<Obstacle['cause']> {
-  const causes = reachedFrom(top).flatMap(({ obstacles }) => obstacles.map(({ cause }) => cause));
-  return causes.filter((cause) => !(allowsExternal && EXTERNAL.includes(cause)));
+  return obstaclesIn(top, allowsExternal).map(({ cause }) => cause);
+}
+
+function obstaclesIn(top: Kustomization, allowsExternal: boolean): Obstacle[] {
+  const all = reachedFrom(top).flatMap(({ obstacles }) => obstacles);
+  return allowsExternal ? all.filter(({ cause }) => !TRUSTED.includes(cause)) : all;
 }
 
 function reasonFor({ cause, file, written }: Obstacle): string {
@@ -60,7 +65,7 @@ function reasonFor({ cause, file, written }: Obstacle): string {
     case 'address':
       return `${file} refers to ${hostIn(written!) ?? 'a remote address'}, and nothing is downloaded without your consent`;
     case 'outside':
-      return `${file} leads to a path outside the repository`;
+      return `${file} leads to a path outside the repository or inside .git`;
     case 'unknown-files':
       return `it is not certain which files or addresses Kustomize would load for ${file}`;
     case 'several-files':
@@ -84,8 +89,9 @@ function hostIn(address: string): string | undefined {
 export function wayOut(cause: Cause, directory: string): string {
   const build = `kustomize build ${shellPath(directory)}`;
   switch (cause) {
-    case 'address':
     case 'outside':
+      return 'if you trust these files, pass --allow-external, which allows all paths except those inside .git';
+    case 'address':
     case 'unknown-files':
       return 'if you trust these files, pass --allow-external';
     case 'plugin':
