@@ -87,6 +87,7 @@ export class Builder {
     if (prepared === undefined) {
       return { cause: 'interrupted', reason: `temporary files cannot be written (${problem})` };
     }
+    if (prepared === 'too-large') return { cause: prepared, reason: 'the files are too large for the temporary copy' };
     const run = await runBuild(program, prepared.directory, this.limits);
     switch (run.end) {
       case 'done':

@@ -1,60 +1,94 @@
-import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'fs';
+import { linkSync, mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'fs';
 import { tmpdir } from 'os';
 import { dirname, join, posix } from 'path';
 import type { BuildableTree } from './disk-tree';
 import { jsonForYaml } from '../../check/engine/kustomize/documents';
-import { type Kustomization, linksFrom } from '../../check/engine/kustomize/kustomization';
+import { type Kustomization, yamlFilesOf } from '../../check/engine/kustomize/kustomization';
 import type { BuildOutput } from '../../check/engine/kustomize/output';
-import { VettedCopy } from '../../check/engine/kustomize/vetted-copy';
+import { type CopiedFile, CopyTooLarge, VettedCopy } from '../../check/engine/kustomize/vetted-copy';
 import { addNew } from '../../model/values/collections';
 import { list } from '../../model/values/json';
+import { attempt } from '../attempt';
 
 const NEEDS_HASH = 'internal.config.kubernetes.io/needsHashSuffix';
+/** The limit in bytes for all files that exist at once. */
+const LARGEST_COPY = 512 * 1024 * 1024;
 
 /** A directory that is ready to be built. */
 export interface Prepared extends Pick<BuildOutput, 'sourceOf'> {
   readonly directory: string;
 }
 
+/** The copy of one tree, which all of its builds share. */
+interface Copy {
+  readonly tree: BuildableTree;
+  readonly root: string;
+  readonly plan: VettedCopy;
+  /** Where the bytes of each file of the tree were first written. */
+  readonly written: Map<string, string>;
+}
+
 /** Writes the vetted copy of each tree into a temporary directory that only this user can read. */
 export class TemporaryCopies {
-  private readonly copies = new Map<BuildableTree, { readonly copy: VettedCopy; readonly root: string }>();
+  private readonly copies = new Map<BuildableTree, Copy>();
   private readonly directories = new Set<string>();
   private temporary?: string;
-  private wrappers = 0;
+  private count = 0;
 
-  constructor(private readonly allowsExternal: boolean) {}
+  constructor(
+    private readonly allowsExternal: boolean,
+    private bytesLeft: number = LARGEST_COPY,
+  ) {}
 
-  prepare(top: Kustomization, tree: BuildableTree): Prepared {
-    const { copy, root } = this.copyOf(tree);
-    const { directory, files } = copy.add(top);
-    for (const file of files) {
-      const content = 'text' in file ? file.text : tree.bytes(file.original);
-      // Without a file that cannot be read, the build fails as it does for the original.
-      if (content !== undefined) this.write(join(root, file.path), content);
+  prepare(top: Kustomization, tree: BuildableTree): Prepared | 'too-large' {
+    try {
+      return this.addTo(this.copyOf(tree), top);
+    } catch (error) {
+      // A base may now lack some files, for which the next build that includes it would be blamed.
+      this.copies.delete(tree);
+      if (error instanceof CopyTooLarge) return 'too-large';
+      throw error;
     }
-    const wrapper = `wrapper-${this.wrappers++}`;
-    this.write(join(root, wrapper, 'kustomization.yaml'), wrapperOf(top, `../${directory}`));
-    return { directory: join(root, wrapper), sourceOf: (origin) => copy.sourceAt(posix.join(wrapper, origin)) };
   }
 
   remove(): void {
     if (this.temporary !== undefined) rmSync(this.temporary, { recursive: true, force: true });
   }
 
-  private copyOf(tree: BuildableTree): { readonly copy: VettedCopy; readonly root: string } {
+  private copyOf(tree: BuildableTree): Copy {
     this.temporary ??= realpathSync.native(mkdtempSync(join(tmpdir(), 'cdk8s-stateful-')));
     if (!this.copies.has(tree)) {
-      const root = join(this.temporary, String(this.copies.size));
-      this.copies.set(tree, { copy: new VettedCopy(this.allowsExternal ? tree : undefined), root });
+      const root = join(this.temporary, String(this.count++));
+      const plan = new VettedCopy(this.allowsExternal ? tree : undefined);
+      this.copies.set(tree, { tree, root, plan, written: new Map() });
     }
     return this.copies.get(tree)!;
   }
 
-  private write(path: string, content: string | Buffer): void {
+  private addTo(copy: Copy, top: Kustomization): Prepared {
+    const { root, plan } = copy;
+    const { directory, files } = plan.add(top);
+    for (const file of files) this.write(file, copy);
+    const wrapper = `wrapper-${this.count++}`;
+    this.write({ path: `${wrapper}/kustomization.yaml`, text: wrapperOf(top, `../${directory}`) }, copy);
+    return { directory: join(root, wrapper), sourceOf: (origin) => plan.sourceAt(posix.join(wrapper, origin)) };
+  }
+
+  private write(file: CopiedFile, { tree, root, written }: Copy): void {
+    const path = join(root, file.path);
     if (addNew(this.directories, dirname(path))) mkdirSync(dirname(path), { recursive: true });
+    const first = 'original' in file ? written.get(file.original) : undefined;
+    // Not every file system has hard links.
+    if (first !== undefined && attempt(() => linkSync(first, path)).problem === undefined) return;
+
+    const content = 'text' in file ? Buffer.from(file.text) : tree.bytes(file.original);
+    // Without a file that cannot be read, the build fails as it does for the original.
+    if (content === undefined) return;
+    if (content.length > this.bytesLeft) throw new CopyTooLarge();
+    this.bytesLeft -= content.length;
     // With `wx`, no file replaces another one, even if the file system ignores the case of their names.
     writeFileSync(path, content, { flag: 'wx' });
+    if ('original' in file) written.set(file.original, path);
   }
 }
 
@@ -74,7 +108,5 @@ function wrapperOf(top: Kustomization, directory: string): string {
 
 /** An annotation makes Kustomize add a hash of a whole object, such as a Job, to its name. An origin would change that name. */
 function hashesWholeObjects(top: Kustomization): boolean {
-  return linksFrom(top).some(
-    ({ role, file }) => role !== 'data' && role !== 'secret' && file?.text.includes(NEEDS_HASH),
-  );
+  return yamlFilesOf(top).some(({ text }) => text.includes(NEEDS_HASH));
 }

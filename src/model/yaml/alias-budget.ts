@@ -1,11 +1,32 @@
 interface Spent {
   readonly nodes: number;
-  readonly aliased: number;
+  readonly characters: number;
 }
 
 /** Aliases may produce 99% of the nodes of a document with up to `FEW` nodes, falling to 10% at `MANY` nodes. */
 const FEW = 400_000;
 const MANY = 4_000_000;
+
+/** Aliases may add this many characters to a file, and `GROWTH` times its length. */
+const FREE_CHARACTERS = 16_000_000;
+const GROWTH = 10;
+
+/** Limits the text that the aliases in all documents of a file stand for. A long string is only one node. */
+export class AliasedText {
+  private left: number;
+
+  constructor(file: string) {
+    this.left = FREE_CHARACTERS + GROWTH * file.length;
+  }
+
+  get isTooLong(): boolean {
+    return this.left < 0;
+  }
+
+  add(characters: number): void {
+    this.left -= characters;
+  }
+}
 
 /**
  * Counts the nodes of a document with its aliases expanded, and stops a few lines from expanding to billions.
@@ -15,27 +36,34 @@ const MANY = 4_000_000;
 export class AliasBudget {
   private nodes = 0;
   private aliased = 0;
+  private characters = 0;
   private readonly sizes = new Map<string, Spent>();
 
-  count(): void {
+  constructor(readonly text: AliasedText = new AliasedText('')) {}
+
+  /** @param characters the length of the node, if it is a scalar */
+  count(characters = 0): void {
+    this.characters += characters;
     this.nodes++;
   }
 
   /** Starts measuring the node that an anchor labels. */
   open(anchor: string): void {
-    this.sizes.set(anchor, { nodes: this.nodes, aliased: this.aliased });
+    this.sizes.set(anchor, { nodes: this.nodes, characters: this.characters });
   }
 
   close(anchor: string): void {
     const before = this.sizes.get(anchor)!;
-    this.sizes.set(anchor, { nodes: this.nodes - before.nodes, aliased: this.aliased - before.aliased });
+    this.sizes.set(anchor, { nodes: this.nodes - before.nodes, characters: this.characters - before.characters });
   }
 
   /** Counts the nodes that an alias expands to. Returns false if the document then exceeds the limit. */
   spend(anchor: string): boolean {
-    const { nodes } = this.sizes.get(anchor)!;
+    const { nodes, characters } = this.sizes.get(anchor)!;
     this.nodes += nodes + 1;
     this.aliased += nodes;
+    this.characters += characters;
+    this.text.add(characters);
     return this.aliased <= 100 || this.nodes <= 1000 || this.aliased / this.nodes <= allowed(this.nodes);
   }
 }

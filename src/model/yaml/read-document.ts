@@ -1,6 +1,6 @@
 import { SCALAR_STYLE_DOUBLE_QUOTED } from 'js-yaml';
-import { AliasBudget } from './alias-budget';
-import { type SyntaxWords, Unreadable, syntaxProblem } from './input-problem';
+import { AliasBudget, AliasedText } from './alias-budget';
+import { type SyntaxWords, Unreadable, quotingNothing, syntaxProblem } from './input-problem';
 import { Scalar, plainScalar } from './plain-scalar';
 import { taggedScalar } from './tagged-scalar';
 import {
@@ -17,6 +17,7 @@ import {
   tagOf,
   yamlEvents,
 } from './yaml-events';
+import { causing } from '../../text/message';
 import type { Json } from '../values/json';
 
 /** A key that appears twice in one mapping. */
@@ -35,16 +36,21 @@ export interface YamlDocument {
   readonly unread?: number;
 }
 
+export interface ReadOptions {
+  /** The limit that the documents of one file share. */
+  readonly aliased?: AliasedText;
+}
+
 /**
  * Parses one document as kubectl does. The last of two equal keys wins, even if it comes from a merge (`<<`).
  *
  * @throws Unreadable if kubectl would reject the document
  * @see go.yaml.in/yaml/v2 v2.4.3 decode.go; sigs.k8s.io/yaml v1.6.0 yaml.go (convertToJSONableObject)
  */
-export function readDocument(text: string): YamlDocument {
+export function readDocument(text: string, options?: ReadOptions): YamlDocument {
   const read = yamlEvents(text);
   if (read.events.length === 0) return { value: undefined, duplicates: [] };
-  const reader = new DocumentReader(read.text, read.events);
+  const reader = new DocumentReader(read.text, read.events, new AliasBudget(options?.aliased ?? new AliasedText(text)));
   const value = reader.value();
   return { value, duplicates: reader.duplicates, unread: reader.rest() };
 }
@@ -57,11 +63,11 @@ class DocumentReader {
   private at = 1;
   /** The value of each anchor. It is undefined while the node is being read, so that a circular alias is detected. */
   private readonly anchors = new Map<string, Json>();
-  private readonly budget = new AliasBudget();
 
   constructor(
     private readonly text: string,
     private readonly events: readonly YamlEvent[],
+    private readonly budget: AliasBudget,
   ) {}
 
   value(): Json {
@@ -87,7 +93,7 @@ class DocumentReader {
   }
 
   private content(event: YamlEvent): Json {
-    this.budget.count();
+    this.budget.count(isScalar(event) ? event.valueEnd - event.valueStart : 0);
     this.at++;
     if (isScalar(event)) return this.scalar(event);
     return isMapping(event) ? this.mapping() : this.sequence();
@@ -95,7 +101,7 @@ class DocumentReader {
 
   /** Reads a plain scalar that is used as a key. Unlike a value, a key may be `.inf` or `.nan`. */
   private plain(event: ScalarEvent): Scalar {
-    this.budget.count();
+    this.budget.count(event.valueEnd - event.valueStart);
     this.at++;
     return plainScalar(scalarText(this.text, event));
   }
@@ -203,12 +209,20 @@ class DocumentReader {
         fix: 'write the values out, or split the document',
       });
     }
+    if (this.budget.text.isTooLong) throw tooMuchText(event);
     return value;
   }
 }
 
 function refusal(event: YamlEvent, words: SyntaxWords): Unreadable {
   return new Unreadable(syntaxProblem(offsetOf(event), words));
+}
+
+/** This limit is our own, so the message makes no claim about kubectl. */
+function tooMuchText(alias: YamlEvent): Unreadable {
+  const message = causing('aliases expand this file to many times its size', 'it is too large to be read');
+  const fix = 'use fewer aliases of long values, or split the file';
+  return new Unreadable(quotingNothing({ id: 'yaml-syntax', offset: offsetOf(alias), message, fix }));
 }
 
 /** The offset at which a node starts, including the opening quote of a quoted scalar. */

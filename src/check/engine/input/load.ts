@@ -4,6 +4,7 @@ import type { Source } from './source';
 import { isTemplated, templateProblem } from './template-text';
 import { addNew } from '../../../model/values/collections';
 import type { FieldPath, Json } from '../../../model/values/json';
+import { AliasedText } from '../../../model/yaml/alias-budget';
 import { Chunk, documents } from '../../../model/yaml/documents';
 import { duplicateKeyProblems } from '../../../model/yaml/duplicate-keys';
 import { InputProblem, Unreadable, quotingNothing } from '../../../model/yaml/input-problem';
@@ -51,6 +52,7 @@ export function load(source: Source): LoadedSource {
   const problems: Located[] = [];
   let otherDocuments = 0;
   const text = withoutNotes(source.text);
+  const aliased = new AliasedText(text);
   for (const chunk of documents(text)) {
     const refuse = (problem: InputProblem, object?: Json) => problems.push({ source, problem, object });
     if (chunk.problem) {
@@ -58,7 +60,7 @@ export function load(source: Source): LoadedSource {
       continue;
     }
     const cut = cutList(chunk);
-    const items = cut && readItems(cut, source);
+    const items = cut && readItems(cut, source, aliased);
     if (items) {
       for (const { found, document, piece, kinds } of items) {
         for (const problem of [...documentProblems(document, piece.text), ...letters(piece, found)]) {
@@ -71,7 +73,7 @@ export function load(source: Source): LoadedSource {
     }
     let document: YamlDocument;
     try {
-      document = readDocument(chunk.text);
+      document = readDocument(chunk.text, { aliased });
     } catch (error) {
       if (!(error instanceof Unreadable)) throw error;
       const template = templateProblem(text);
@@ -128,12 +130,12 @@ function letters({ text }: Chunk, objects: readonly unknown[]): Iterable<InputPr
 }
 
 /** Parses the items of a split List one by one. Undefined if that fails, as with a YAML alias to another item. */
-function readItems({ around, items }: CutList, source: Source): ReadItem[] | undefined {
+function readItems({ around, items }: CutList, source: Source, aliased: AliasedText): ReadItem[] | undefined {
   try {
     const list = Object.assign({}, ...around.map(({ text }) => readDocument(text).value ?? {}));
     if (typeof list.kind !== 'string' || !list.kind.endsWith('List') || list.items !== undefined) return undefined;
     return items.map((piece) => {
-      const document = readDocument(piece.text);
+      const document = readDocument(piece.text, { aliased });
       const whole = { ...list, items: document.value };
       const found = itemsOf(whole)
         .filter(isObject)

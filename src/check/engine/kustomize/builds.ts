@@ -3,7 +3,7 @@ import type { Kustomizations } from './graph';
 import { type Kustomization, isComponent, linksFrom } from './kustomization';
 import { COMPONENT, type Hindrance, TURNED_OFF } from './not-built';
 import { type BuildOutput, type BuildSources, readOutput } from './output';
-import type { Role } from './references';
+import { type Role, isData } from './references';
 import type { Group } from '../input/groups';
 import { inputRule } from '../input/input-rules';
 import { type LoadedObject, type LoadedSource, type Located, load } from '../input/load';
@@ -101,7 +101,7 @@ export class Builds implements BuildSources {
   }
 
   private isYaml(role: Role, { file }: Source): boolean {
-    if (role === 'data' || role === 'secret' || this.isEncrypted(file)) return false;
+    if (isData(role) || this.isEncrypted(file)) return false;
     return role === 'resource' || this.inInput.has(file);
   }
 

@@ -1,5 +1,6 @@
 import { timestampIn } from './timestamps';
 import { type Json, isMap, list, text } from '../../../model/values/json';
+import { AliasedText } from '../../../model/yaml/alias-budget';
 import { documents } from '../../../model/yaml/documents';
 import { Unreadable } from '../../../model/yaml/input-problem';
 import { readDocument } from '../../../model/yaml/read-document';
@@ -16,17 +17,18 @@ import {
 } from '../../../model/yaml/yaml-events';
 
 const MERGE_TAG = /!!merge|:merge>/;
+const ANCHOR = /(?:^|[\s[{,:?])&[\w-]/;
 const OLD_BOOLEAN = /^(y|yes|on|n|no|off)$/i;
 const LONG_INTEGER = /^[1-9]\d{15,19}$/;
 /** JSON allows these characters in a string, but YAML refuses them or takes them for line breaks. */
 const NOT_FOR_YAML = /[\u007f-\u009f\u2028\u2029\ufeff\ufffe\uffff]/g;
 
 /** The values of all documents in a text; undefined unless all of it can be read. */
-export function valuesOf(written: string): Json[] | undefined {
+export function valuesOf(written: string, aliased: AliasedText = new AliasedText(written)): Json[] | undefined {
   const values: Json[] = [];
   try {
     for (const chunk of documents(written)) {
-      const { value, unread } = readDocument(chunk.text);
+      const { value, unread } = readDocument(chunk.text, { aliased });
       if (chunk.problem !== undefined || unread !== undefined) return undefined;
       if (value !== undefined && value !== null) values.push(value);
     }
@@ -35,6 +37,14 @@ export function valuesOf(written: string): Json[] | undefined {
     throw error;
   }
   return values;
+}
+
+/** Whether the aliases in a text stand for more than we read. Kustomize would expand them without a limit. */
+export function expandsTooFar(written: string): boolean {
+  if (!written.includes('&') || !written.includes('*') || !ANCHOR.test(written)) return false;
+  const aliased = new AliasedText(written);
+  valuesOf(written, aliased);
+  return aliased.isTooLong;
 }
 
 /** The values in a kustomization file or in the configuration of plugins; undefined if Kustomize may read others. */

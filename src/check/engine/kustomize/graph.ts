@@ -14,12 +14,14 @@ import {
   type Reference,
   acceptsDirectory,
   isAddress,
+  isData,
   mayChangePaths,
   referencesIn,
   usesHelm,
   withPluginReferences,
   withReferences,
 } from './references';
+import { uniqueBy } from '../../../model/values/collections';
 import { type Json, isMap, map } from '../../../model/values/json';
 import type { LoadedObject } from '../input/load';
 import type { Source } from '../input/source';
@@ -147,7 +149,8 @@ export class Kustomizations {
       owner.obstacles.push({ cause: 'unknown-files', file });
       return [];
     };
-    for (const { path, file, kustomization, written } of owner.links.filter(({ role }) => role === 'plugin')) {
+    const links = owner.links.filter(({ role }) => role === 'plugin');
+    for (const { path, file, kustomization, written } of uniqueBy(links, (link) => link.path ?? link)) {
       // This may be inline YAML that we cannot read.
       if (path === undefined && /[\n{]|: /.test(written)) unknown(owner.source);
       const changing = kustomization && reachedFrom(kustomization).find(({ value }) => mayChangePaths(value));
@@ -171,7 +174,7 @@ export class Kustomizations {
   }
 
   private targetOf(directory: string, { role, written }: Reference): Partial<Link> | 'outside' | 'submodule' {
-    const entry = this.tree.resolve(directory, written, role === 'data' || role === 'secret');
+    const entry = this.tree.resolve(directory, written, isData(role));
     if (typeof entry !== 'object') return entry ?? {};
     const { path, isDirectory } = entry;
     if (!isDirectory) return { path, file: this.fileWith(path) };

@@ -1,6 +1,6 @@
 import { valuesOf } from './documents';
 import { baseName } from './file-tree';
-import { type Reference, itemsIn } from './references';
+import { type Reference, isData, itemsIn } from './references';
 import { type Json, isMap, text } from '../../../model/values/json';
 import type { Source } from '../input/source';
 
@@ -81,4 +81,9 @@ export function linksFrom(top: Kustomization): Link[] {
 /** The files whose objects a build contains. */
 export function resourceFilesOf(top: Kustomization): Source[] {
   return [...new Set(linksFrom(top).flatMap(({ role, file }) => (role === 'resource' && file) || []))];
+}
+
+/** The files that Kustomize parses as YAML for a build. */
+export function yamlFilesOf(top: Kustomization): Source[] {
+  return [...new Set(linksFrom(top).flatMap(({ role, file }) => (!isData(role) && file) || []))];
 }

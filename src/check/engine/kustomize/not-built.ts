@@ -1,6 +1,9 @@
-import { type Kustomization, type Obstacle, reachedFrom } from './kustomization';
+import { expandsTooFar } from './documents';
+import { type Kustomization, type Obstacle, reachedFrom, yamlFilesOf } from './kustomization';
 import { shellPath } from '../../../model/identity/shell-word';
+import { textsIn } from '../../../model/values/json';
 import { CHECK_STDIN } from '../input/input-rules';
+import type { Source } from '../input/source';
 
 /** The rule id of the notice that the input has Kustomize sources that were not built. */
 export const KUSTOMIZED = 'input-kustomization';
@@ -46,8 +49,19 @@ export function hindranceIn(top: Kustomization, allowsExternal: boolean): Hindra
   const obstacles = obstaclesIn(top, allowsExternal);
   // An obstacle that the option cannot remove comes first, so that nobody sets the option in vain.
   const obstacle = obstacles.find(({ cause }) => !EXTERNAL.includes(cause)) ?? obstacles.at(0);
-  if (obstacle === undefined) return undefined;
+  if (obstacle === undefined) return hugeAliasesIn(top);
   return { cause: obstacle.cause === 'several-files' ? 'failed' : obstacle.cause, reason: reasonFor(obstacle) };
+}
+
+/** Many overlays may share a file, which is parsed only once. */
+const hasHugeAliases = new WeakMap<Source, boolean>();
+
+function hugeAliasesIn(top: Kustomization): Hindrance | undefined {
+  const files = yamlFilesOf(top);
+  for (const file of files) if (!hasHugeAliases.has(file)) hasHugeAliases.set(file, expandsTooFar(file.text));
+  const withInlinePatch = reachedFrom(top).find(({ value, plugins }) => textsIn([value, plugins]).some(expandsTooFar));
+  const source = files.find((file) => hasHugeAliases.get(file)) ?? withInlinePatch?.source;
+  return source && { cause: 'too-large', reason: `aliases expand ${source.file} to many times its size` };
 }
 
 /** The causes of all obstacles in a kustomization. A report names only one of them. */

@@ -100,6 +100,11 @@ export function acceptsDirectory(role: Role): boolean {
   return role === 'resource' || role === 'component' || role === 'plugin';
 }
 
+/** Whether a file is the input of a generator, which may have any content and is often not committed. */
+export function isData(role: Role): boolean {
+  return role === 'data' || role === 'secret';
+}
+
 export function usesHelm(kustomization: Json): boolean {
   return itemsIn(kustomization, 'helmCharts', 'helmChartInflationGenerator').length > 0;
 }

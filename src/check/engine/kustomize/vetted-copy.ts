@@ -8,8 +8,11 @@ import { addNew } from '../../../model/values/collections';
 import type { Json } from '../../../model/values/json';
 import type { Source } from '../input/source';
 
-/** A regular file of the copy. It has either a text that we have written, or the bytes of a file of the tree. */
-export type CopiedFile = { readonly path: string } & ({ readonly text: string } | { readonly original: string });
+/** Either a text that we have written, or the bytes of a file of the tree. */
+export type Content = { readonly text: string } | { readonly original: string };
+
+/** A regular file of the copy. */
+export type CopiedFile = { readonly path: string } & Content;
 
 /** What `--allow-external` needs to copy the files of a kustomization whose paths are not certain. */
 export interface Trust {
@@ -21,11 +24,18 @@ const ORDINARY_NAME = /^\.?[\p{L}\p{N}_@-]+(?:[. ][\p{L}\p{N}_@-]+)*$/u;
 const KUSTOMIZATION_FILE = FILE_NAMES[0];
 /** No file has this name, so Kustomize fails as it does for the original. */
 const MISSING = './missing+';
+/** The texts that we write for one build are all in memory at once. */
+const MOST_CHARACTERS = 128_000_000;
+
+/** A copy is incomplete after this error, and must not be used for further builds. */
+export class CopyTooLarge extends Error {}
 
 /** A directory of the copy, with the kustomization that it stands for. */
 class Directory {
   /** The directories with the configurations of its plugins. */
   readonly ofPlugins = new Map<Kustomization, Directory>();
+  /** The paths of the files that it already has, by their roles and their paths in the tree. */
+  readonly copied = new Map<string, string>();
   private readonly links: ReadonlyMap<string, Link>;
   private count = 0;
 
@@ -55,13 +65,14 @@ export class VettedCopy {
   private readonly taken = new Set<string>();
   private pending: Directory[] = [];
   private files: CopiedFile[] = [];
+  private characters = 0;
 
   /** @param trust set for `--allow-external`. Without it, the copy contains no address and no file that was not vetted. */
   constructor(private readonly trust?: Trust) {}
 
   /** Returns the directory to build for a kustomization, and those of its files that the copy does not have yet. */
   add(top: Kustomization): { readonly directory: string; readonly files: readonly CopiedFile[] } {
-    [this.pending, this.files] = [[], []];
+    [this.pending, this.files, this.characters] = [[], [], 0];
     const { path } = this.directoryOf(top);
     // This loop also visits the directories that are found on the way.
     for (const directory of this.pending) this.fill(directory);
@@ -133,12 +144,19 @@ export class VettedCopy {
       const isInline = mayBeInline && (role === 'patch' || this.trust !== undefined);
       return isInline ? this.addFile(directory, { text: written }, source) : MISSING;
     }
-    if (owner === undefined || (role !== 'plugin' && role !== 'resource')) {
-      return this.addFile(directory, { original: path! }, file);
+    const key = `${role} ${path}`;
+    if (!directory.copied.has(key)) {
+      const hasPlugins = owner !== undefined && (role === 'plugin' || role === 'resource');
+      const content = hasPlugins ? this.contentForPlugins(file, path!, owner) : { original: path! };
+      directory.copied.set(key, content === undefined ? MISSING : this.addFile(directory, content, file));
     }
+    return directory.copied.get(key)!;
+  }
+
+  private contentForPlugins(file: Source, original: string, owner: Directory): Content | undefined {
     const plugins = pluginsIn(file.text);
-    if (plugins !== undefined) return this.addFile(directory, { text: this.rewritten(plugins, owner) }, file);
-    return this.trust ? this.addFile(directory, { original: path! }, file) : MISSING;
+    if (plugins !== undefined) return { text: this.rewritten(plugins, owner) };
+    return this.trust && { original };
   }
 
   private rewritten(plugins: readonly Json[], owner: Directory): string {
@@ -149,7 +167,7 @@ export class VettedCopy {
   }
 
   /** Each file lies beside the kustomization that uses it, so the load restrictions can stay on. */
-  private addFile(directory: Directory, content: { text: string } | { original: string }, source: Source): string {
+  private addFile(directory: Directory, content: Content, source: Source): string {
     const path = directory.newPath();
     this.write({ path, ...content }, source);
     return wayTo(path, directory.path);
@@ -165,6 +183,8 @@ export class VettedCopy {
   }
 
   private write(file: CopiedFile, source: Source): void {
+    if ('text' in file) this.characters += file.text.length;
+    if (this.characters > MOST_CHARACTERS) throw new CopyTooLarge();
     this.files.push(file);
     this.sources.set(file.path, source);
   }
