@@ -66,6 +66,17 @@ const OVERLAYS: ReadonlyArray<readonly [fields: string, files?: Files, likeness?
       ),
     },
   ],
+  // By default, the ConfigMap would come first.
+  ...[
+    'sortOptions: {order: fifo}',
+    'SortOptions: {order: fifo}',
+    'sortOptions: {order: legacy, legacySortOptions: {orderFirst: [StatefulSet]}}',
+  ].map((order) => [`${order}\nconfigMapGenerator: [{name: a}]`] as const),
+  [
+    'commonAnnotations: {a: $(PORT), b: $(NAME)}\nvars:\n' +
+      '- {name: NAME, objref: {apiVersion: v1, kind: Service, name: db}}\n' +
+      '- {name: PORT, objref: {apiVersion: v1, kind: Service, name: db}, fieldref: {fieldPath: "spec.ports[0].port"}}',
+  ],
   ['sortOptions: {order: fifo}\nbuildMetadata: [managedByLabel, transformerAnnotations]\nnamespace: a'],
   [
     'patches: [{path: ../shared/size.yaml}]\nconfigMapGenerator: [{name: a, files: [../shared/size.yaml]}]',

@@ -4,6 +4,7 @@ import { putKustomizeOnPath } from './commands';
 import { declareCopies } from './copies';
 import { declareDiffs } from './diffs';
 import { declareIncludedOverlays } from './included';
+import { declareSpellings } from './spellings';
 import { declareStrangers } from './strangers';
 import { selectTests } from '../../harness/slow-test';
 
@@ -13,4 +14,5 @@ declareChecks();
 declareCopies();
 declareDiffs();
 declareIncludedOverlays();
+declareSpellings();
 declareStrangers();

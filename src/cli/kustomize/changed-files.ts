@@ -6,8 +6,14 @@ import type { Texts } from '../../check/engine';
 import type { UnrenderedFile } from '../../check/engine/input/unrendered-files';
 import { valuesOf } from '../../check/engine/kustomize/documents';
 import { type Kustomization, linksFrom } from '../../check/engine/kustomize/kustomization';
+import { isData } from '../../check/engine/kustomize/references';
 import type { UnrenderedChange } from '../../diff/builds/unrendered-changes';
 import { isSame } from '../../model/values/json';
+
+/** An empty line or a comment, without the characters that end a line in YAML, or that stand for invalid bytes. */
+const WITHOUT_CONTENT = /^ *(?:#[^\r\u0085\u2028\u2029\ufffd]*)?$/;
+/** Whether Kustomize accepts such a line depends on the comments around it. */
+const INDENTED_BY_TAB = /^ *\t[ \t]*(?:#|$)/m;
 
 /** The old or the new manifests. */
 export interface DiffSide {
@@ -50,7 +56,7 @@ function filesOf(top: Kustomization | undefined, side: DiffSide, partsOf: PartsO
   const linked = parts
     .flatMap(({ links }) => links)
     .flatMap(({ path, file, role }): InputFile[] =>
-      file === undefined ? [] : [{ path: path!, isYaml: role !== 'data' && role !== 'secret' }],
+      file === undefined ? [] : [{ path: path!, isYaml: !isData(role) }],
     );
   const files = [
     ...opaque.flatMap(({ path }) => filesBelow(path, side)).map((path) => ({ path })),
@@ -86,12 +92,13 @@ function hasSameContent(old: Buffer | undefined, next: Buffer | undefined, { isY
   if (old === undefined || next === undefined) return false;
   if (old.equals(next)) return true;
   const [oldText, newText] = [old, next].map((bytes) => bytes.toString('latin1').replaceAll('\r\n', '\n'));
-  return oldText === newText || (isYaml === true && differOnlyInComments(oldText, newText));
+  return oldText === newText || (isYaml === true && differOnlyInComments(old.toString(), next.toString()));
 }
 
 /** Kustomize reads some scalars differently from kubectl, so equal values alone would not prove an equal build. */
 function differOnlyInComments(old: string, next: string): boolean {
-  const linesOf = (text: string): string[] => text.split('\n').filter((line) => !/^\s*(#|$)/.test(line));
+  if (INDENTED_BY_TAB.test(old) || INDENTED_BY_TAB.test(next)) return false;
+  const linesOf = (text: string): string[] => text.split(/\r?\n/).filter((line) => !WITHOUT_CONTENT.test(line));
   if (!isSame(linesOf(old), linesOf(next))) return false;
   const values = valuesOf(old);
   return values !== undefined && isSame(values, valuesOf(next));

@@ -3,11 +3,13 @@ import { tmpdir } from 'os';
 import { dirname, join, posix } from 'path';
 import type { BuildableTree } from './disk-tree';
 import { jsonForYaml } from '../../check/engine/kustomize/documents';
-import { type Kustomization, yamlFilesOf } from '../../check/engine/kustomize/kustomization';
+import { type Kustomization, reachedFrom, yamlFilesOf } from '../../check/engine/kustomize/kustomization';
 import type { BuildOutput } from '../../check/engine/kustomize/output';
+import { itemsIn, onlyField } from '../../check/engine/kustomize/references';
+import { SyntaxTrials } from '../../check/engine/kustomize/syntax-trials';
 import { type CopiedFile, CopyTooLarge, VettedCopy } from '../../check/engine/kustomize/vetted-copy';
 import { addNew } from '../../model/values/collections';
-import { list } from '../../model/values/json';
+import { textsIn } from '../../model/values/json';
 import { attempt } from '../attempt';
 
 const NEEDS_HASH = 'internal.config.kubernetes.io/needsHashSuffix';
@@ -24,6 +26,7 @@ interface Copy {
   readonly tree: BuildableTree;
   readonly root: string;
   readonly plan: VettedCopy;
+  readonly trials: SyntaxTrials;
   /** Where the bytes of each file of the tree were first written. */
   readonly written: Map<string, string>;
 }
@@ -60,7 +63,7 @@ export class TemporaryCopies {
     if (!this.copies.has(tree)) {
       const root = join(this.temporary, String(this.count++));
       const plan = new VettedCopy(this.allowsExternal ? tree : undefined);
-      this.copies.set(tree, { tree, root, plan, written: new Map() });
+      this.copies.set(tree, { tree, root, plan, trials: new SyntaxTrials(), written: new Map() });
     }
     return this.copies.get(tree)!;
   }
@@ -68,9 +71,13 @@ export class TemporaryCopies {
   private addTo(copy: Copy, top: Kustomization): Prepared {
     const { root, plan } = copy;
     const { directory, files } = plan.add(top);
-    for (const file of files) this.write(file, copy);
+    const trials = copy.trials.add(top);
+    for (const file of [...files, ...trials.files]) this.write(file, copy);
     const wrapper = `wrapper-${this.count++}`;
-    this.write({ path: `${wrapper}/kustomization.yaml`, text: wrapperOf(top, `../${directory}`) }, copy);
+    this.write(
+      { path: `${wrapper}/kustomization.yaml`, text: wrapperOf(top, [directory, ...trials.directories]) },
+      copy,
+    );
     return { directory: join(root, wrapper), sourceOf: (origin) => plan.sourceAt(posix.join(wrapper, origin)) };
   }
 
@@ -92,16 +99,15 @@ export class TemporaryCopies {
   }
 }
 
-/** A kustomization that includes a directory, and makes Kustomize say which file each object comes from. */
-function wrapperOf(top: Kustomization, directory: string): string {
-  // These two fields only count in the outermost kustomization.
-  const { sortOptions, buildMetadata } = top.value;
+/** A kustomization that includes directories of the copy, and makes Kustomize say which file each object comes from. */
+function wrapperOf(top: Kustomization, directories: readonly string[]): string {
   // The annotations about transformers would only name the files of the copy.
-  const wanted = list(buildMetadata).filter((option) => option !== 'transformerAnnotations');
-  const origins = hashesWholeObjects(top) ? [] : ['originAnnotations'];
+  const wanted = itemsIn(top.value, 'buildMetadata').filter((option) => option !== 'transformerAnnotations');
+  const origins = hashesWholeObjects(top) || hasVariableInAnnotations(top) ? [] : ['originAnnotations'];
   return jsonForYaml({
-    resources: [directory],
-    sortOptions,
+    resources: directories.map((directory) => `../${directory}`),
+    // These two fields only count in the outermost kustomization.
+    ...onlyField(top.value, 'sortOptions'),
     buildMetadata: [...new Set([...origins, ...wanted])],
   });
 }
@@ -109,4 +115,11 @@ function wrapperOf(top: Kustomization, directory: string): string {
 /** An annotation makes Kustomize add a hash of a whole object, such as a Job, to its name. An origin would change that name. */
 function hashesWholeObjects(top: Kustomization): boolean {
   return yamlFilesOf(top).some(({ text }) => text.includes(NEEDS_HASH));
+}
+
+/** If Kustomize tracks origins, it does not replace such a variable in the annotations of pod templates. */
+function hasVariableInAnnotations(top: Kustomization): boolean {
+  const values = reachedFrom(top).map(({ value }) => value);
+  if (values.every((value) => itemsIn(value, 'vars').length === 0)) return false;
+  return textsIn(values.map((value) => onlyField(value, 'commonAnnotations'))).some((text) => text.includes('$('));
 }

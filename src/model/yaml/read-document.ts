@@ -15,6 +15,7 @@ import {
   isScalar,
   scalarText,
   tagOf,
+  withEndAsWritten,
   yamlEvents,
 } from './yaml-events';
 import { causing } from '../../text/message';
@@ -39,6 +40,8 @@ export interface YamlDocument {
 export interface ReadOptions {
   /** The limit that the documents of one file share. */
   readonly aliased?: AliasedText;
+  /** kubectl adds a line break to a text that has no final one, but Kustomize does not. */
+  readonly endsAsWritten?: boolean;
 }
 
 /**
@@ -48,7 +51,7 @@ export interface ReadOptions {
  * @see go.yaml.in/yaml/v2 v2.4.3 decode.go; sigs.k8s.io/yaml v1.6.0 yaml.go (convertToJSONableObject)
  */
 export function readDocument(text: string, options?: ReadOptions): YamlDocument {
-  const read = yamlEvents(text);
+  const read = options?.endsAsWritten ? withEndAsWritten(yamlEvents(text)) : yamlEvents(text);
   if (read.events.length === 0) return { value: undefined, duplicates: [] };
   const reader = new DocumentReader(read.text, read.events, new AliasBudget(options?.aliased ?? new AliasedText(text)));
   const value = reader.value();

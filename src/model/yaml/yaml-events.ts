@@ -1,4 +1,5 @@
 import {
+  CHOMPING_STRIP,
   COLLECTION_STYLE_FLOW,
   EVENT_ALIAS,
   EVENT_MAPPING,
@@ -6,6 +7,8 @@ import {
   EVENT_SCALAR,
   EVENT_SEQUENCE,
   SCALAR_STYLE_DOUBLE_QUOTED,
+  SCALAR_STYLE_FOLDED_BLOCK,
+  SCALAR_STYLE_LITERAL_BLOCK,
   SCALAR_STYLE_PLAIN,
   SCALAR_STYLE_SINGLE_QUOTED,
   YAMLException,
@@ -41,6 +44,19 @@ export function yamlEvents(text: string): YamlEvents {
   } catch (error) {
     throw new Unreadable(invisibleCause(error, text) ?? wideColon(error, text) ?? problemOf(error, text));
   }
+}
+
+/** Takes back the line break that the parser assumes after a block scalar at the very end of a text. */
+export function withEndAsWritten({ events, text }: YamlEvents): YamlEvents {
+  if (/[\r\n]/.test(text.slice(-1))) return { events, text };
+  const lastLine = Math.max(text.lastIndexOf('\n'), text.lastIndexOf('\r')) + 1;
+  const asWritten = (event: YamlEvent): YamlEvent => {
+    if (!isScalar(event) || event.valueEnd < text.length) return event;
+    if (event.style !== SCALAR_STYLE_LITERAL_BLOCK && event.style !== SCALAR_STYLE_FOLDED_BLOCK) return event;
+    const endsWithContent = event.indent >= 0 && text.length - lastLine > event.indent;
+    return endsWithContent ? { ...event, chomping: CHOMPING_STRIP } : { ...event, valueEnd: lastLine };
+  };
+  return { events: events.map(asWritten), text };
 }
 
 /** @throws YAMLException */

@@ -18,6 +18,7 @@ import {
 
 const MERGE_TAG = /!!merge|:merge>/;
 const ANCHOR = /(?:^|[\s[{,:?])&[\w-]/;
+const LINE_SEPARATOR = /[\u2028\u2029]/;
 const OLD_BOOLEAN = /^(y|yes|on|n|no|off)$/i;
 const LONG_INTEGER = /^[1-9]\d{15,19}$/;
 /** JSON allows these characters in a string, but YAML refuses them or takes them for line breaks. */
@@ -28,7 +29,7 @@ export function valuesOf(written: string, aliased: AliasedText = new AliasedText
   const values: Json[] = [];
   try {
     for (const chunk of documents(written)) {
-      const { value, unread } = readDocument(chunk.text, { aliased });
+      const { value, unread } = readDocument(chunk.text, { aliased, endsAsWritten: true });
       if (chunk.problem !== undefined || unread !== undefined) return undefined;
       if (value !== undefined && value !== null) values.push(value);
     }
@@ -48,11 +49,27 @@ export function expandsTooFar(written: string): boolean {
 }
 
 /** The values in a kustomization file or in the configuration of plugins; undefined if Kustomize may read others. */
-export function settingsIn(written: string): Json[] | undefined {
+function settingsIn(written: string): Json[] | undefined {
   const values = valuesOf(written);
-  if (values === undefined || hasEncodedTag(written)) return undefined;
+  if (values === undefined || hasEncodedTag(written) || hasSeparatorInValue(written)) return undefined;
   // Kustomize converts its settings to YAML and back, which may turn an ordinary key into a merge key.
   return JSON.stringify(values).includes('"<<":') ? undefined : values;
+}
+
+/** The values in a kustomization file; undefined if Kustomize may read others. */
+export function kustomizationValuesIn(written: string): Json[] | undefined {
+  // Kustomize does not split this file before it parses it, so a byte order mark after a separator is ordinary text.
+  const [first, second] = documents(written);
+  return second?.text.startsWith('\ufeff') && valuesOf(first.text)?.length === 0 ? undefined : settingsIn(written);
+}
+
+/** Kustomize reads only the first document of a kustomization file, even if that is empty. The text must be valid YAML. */
+export function startsWithEmptyDocument(written: string): boolean {
+  const [first, second] = documents(written);
+  if (second === undefined) return false;
+  // Comments before the first separator are not a document.
+  const { value } = readDocument(first.text);
+  return !isMap(value === undefined ? readDocument(second.text).value : value);
 }
 
 /** The configurations of generators or transformers in a text; undefined if Kustomize may read it differently. */
@@ -77,6 +94,16 @@ function hasEncodedTag(written: string): boolean {
     const { events, text: read } = yamlEvents(chunk.text);
     return events.some((event) => tagOf(read, event).includes('%'));
   });
+}
+
+/** Kustomize keeps these characters in a value, and our reader makes line feeds of them. */
+function hasSeparatorInValue(written: string): boolean {
+  if (!LINE_SEPARATOR.test(written)) return false;
+  return [...documents(written)].some((chunk) =>
+    yamlEvents(chunk.text)
+      .events.filter(isScalar)
+      .some(({ valueStart, valueEnd }) => LINE_SEPARATOR.test(chunk.text.slice(valueStart, valueEnd))),
+  );
 }
 
 /** Kustomize reads the configuration of a plugin with another parser than kubectl. This quotes what that one reads differently. */

@@ -1,5 +1,5 @@
 import { AppliedFolders } from './applied-folders';
-import { pluginsIn, settingsIn, valuesOf } from './documents';
+import { kustomizationValuesIn, pluginsIn, startsWithEmptyDocument, valuesOf } from './documents';
 import { type FileTree, type TreeEntry, folderOf, foldersAbove, normal } from './file-tree';
 import {
   FILE_NAMES,
@@ -118,12 +118,13 @@ export class Kustomizations {
 
   private add(path: string, file: string, folder: string): Kustomization {
     const source = this.fileWith(file);
-    const values = settingsIn(source.text);
+    const values = kustomizationValuesIn(source.text);
     const kustomization: Kustomization = {
       path,
       folder,
       source,
       value: map((values ?? valuesOf(source.text))?.[0]),
+      startsEmpty: values !== undefined && startsWithEmptyDocument(source.text),
       links: [{ role: 'settings', written: '', path: file, file: source }],
       plugins: [],
       obstacles: values === undefined || !isMap(values[0] ?? {}) ? [{ cause: 'unknown-files', file: source.file }] : [],

@@ -1,12 +1,13 @@
 import { valuesOf } from './documents';
 import { baseName } from './file-tree';
 import { type Reference, isData, itemsIn } from './references';
-import { type Json, isMap, text } from '../../../model/values/json';
+import { type Json, map, text } from '../../../model/values/json';
 import type { Source } from '../input/source';
 
 /** @see sigs.k8s.io/kustomize api/konfig/general.go (RecognizedKustomizationFileNames) */
 export const FILE_NAMES = ['kustomization.yaml', 'kustomization.yml', 'Kustomization'];
 const OF_KUSTOMIZE = 'kustomize.config.k8s.io/';
+const OF_FLUX = 'kustomize.toolkit.fluxcd.io/';
 
 /** A directory with a kustomization file, and what that file refers to. */
 export interface Kustomization {
@@ -16,6 +17,8 @@ export interface Kustomization {
   readonly folder: string;
   readonly source: Source;
   readonly value: Json;
+  /** Whether Kustomize never reads that value, because an empty document comes first. */
+  readonly startsEmpty: boolean;
   /** The kustomization file, and the local files and directories that it refers to. */
   readonly links: Link[];
   /** The configurations of its generators, transformers and validators. */
@@ -45,9 +48,14 @@ export function isKustomizationFile({ file, text: written }: Source): boolean {
   const values = valuesOf(written);
   // A syntax error is reported like that of any other file.
   if (values === undefined) return false;
-  // Flux also has a Kustomization kind, so check apiVersion. Kustomize's own files may omit both fields.
-  const { apiVersion = OF_KUSTOMIZE, kind = 'Kustomization' } = isMap(values[0]) ? values[0] : {};
-  return (text(apiVersion) ?? '').startsWith(OF_KUSTOMIZE) && ['Kustomization', 'Component'].includes(kind);
+  const { apiVersion, kind, spec, resources } = map(values[0]);
+  const hasOwnGroup = (text(apiVersion) ?? '').startsWith(OF_KUSTOMIZE);
+  const hasOwnKind = /^(Kustomization|Component)$/i.test(text(kind) ?? '');
+  // Kustomize's own files may omit both fields.
+  if ((hasOwnGroup || apiVersion === undefined) && (hasOwnKind || kind === undefined)) return true;
+  // Kustomize must get the chance to reject a misspelt field. The Kustomization of Flux is another kind of object.
+  const isOtherObject = spec !== undefined || (text(apiVersion)?.startsWith(OF_FLUX) && resources === undefined);
+  return !isOtherObject && (hasOwnGroup || hasOwnKind || resources !== undefined);
 }
 
 export function isComponent({ value }: Kustomization): boolean {

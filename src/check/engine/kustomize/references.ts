@@ -119,6 +119,11 @@ export function itemsIn(holder: Json, ...names: readonly string[]): Json[] {
   return names.flatMap((name) => keysFor(holder, name)).flatMap((key) => list(holder[key]));
 }
 
+/** A mapping with only one field of another, in all spellings of its name. */
+export function onlyField(holder: Json, name: string): Json {
+  return Object.fromEntries(keysFor(holder, name).map((key) => [key, holder[key]]));
+}
+
 /** Kustomize decodes its files with Go's JSON package, for which `Resources` and even `reſources` mean `resources`. */
 function keysFor(holder: Json, name: string): string[] {
   const wanted = folded(name);

@@ -1,7 +1,7 @@
-// Kustomize never sees the files of the input, because it may understand them differently from us. It builds a copy in
+// Kustomize never builds the files of the input, because it may understand them differently from us. It builds a copy in
 // which we have written each kustomization and each configuration of a plugin from its parsed value, and have chosen
 // every path.
-import { jsonForYaml, pluginsIn, settingsIn } from './documents';
+import { jsonForYaml, kustomizationValuesIn, pluginsIn } from './documents';
 import { FILE_NAMES, type Kustomization, type Link } from './kustomization';
 import { type Reference, isAddress, withInlinePluginsFirst, withPluginReferences, withReferences } from './references';
 import { addNew } from '../../../model/values/collections';
@@ -112,12 +112,14 @@ export class VettedCopy {
   }
 
   private fill(directory: Directory): void {
-    const { value, source, obstacles, links } = directory.kustomization;
+    const { value, source, obstacles, links, startsEmpty } = directory.kustomization;
     const path = `${directory.path}/${KUSTOMIZATION_FILE}`;
     // The configuration of a plugin that is downloaded may name local files.
     const isUncertain = obstacles.some(({ cause, role }) => cause === 'unknown-files' || role === 'plugin');
-    if (this.trust && isUncertain && settingsIn(source.text) === undefined) {
+    if (this.trust && isUncertain && kustomizationValuesIn(source.text) === undefined) {
       this.write({ path, original: links[0].path! }, source);
+    } else if (startsEmpty) {
+      this.write({ path, text: jsonForYaml({}) }, source);
     } else {
       const rewritten = withReferences(withInlinePluginsFirst(value), (each) => this.pathFor(each, directory));
       this.write({ path, text: jsonForYaml(rewritten) }, source);
