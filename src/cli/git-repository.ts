@@ -37,6 +37,11 @@ export class GitRepository {
     return new GitRepository(resolve(way), revision);
   }
 
+  /** The repository whose working tree begins at a directory. */
+  static at(root: string): GitRepository {
+    return new GitRepository(root, 'HEAD', withoutOuterRepository(process.env));
+  }
+
   private index?: ReadonlyMap<string, Staged>;
   private ignored?: ReadonlySet<string>;
 
@@ -53,7 +58,7 @@ export class GitRepository {
 
   /** The repository of a submodule; undefined if it has never been cloned. */
   submoduleAt(path: string): GitRepository | undefined {
-    const env = Object.fromEntries(Object.entries(this.env).filter(([name]) => !OF_OUTER_REPOSITORY.test(name)));
+    const env = withoutOuterRepository(this.env);
     if (existsSync(join(path, '.git'))) return new GitRepository(path, this.revision, env);
     // Git keeps a submodule that has been moved or removed, usually under the name of its first path.
     const modules = this.output(['rev-parse', '--git-path', 'modules']).toString().trim();
@@ -121,6 +126,12 @@ export class GitRepository {
     return false;
   }
 
+  /** Whether Git would ignore one of these paths, which need not exist; undefined if Git cannot tell. */
+  wouldIgnoreAny(paths: readonly string[]): boolean | undefined {
+    const { status } = this.run(['check-ignore', '--stdin', '-z'], paths.map((path) => `${path}\0`).join(''));
+    return status === 0 || status === 1 ? status === 0 : undefined;
+  }
+
   /** Whether there is a file in or at a path that Git tracks, or would track once it is added. */
   wouldTrack(path: string): boolean {
     return this.ofWorkingTree(['ls-files', '--cached', '--others', '--exclude-standard', '--', path]).length > 0;
@@ -146,6 +157,10 @@ export class GitRepository {
     const why = (done.error as NodeJS.ErrnoException).code === 'ENOENT' ? 'it is not installed' : done.error.message;
     throw new UsageError(`--git ${this.revision}: git cannot be run: ${why}`);
   }
+}
+
+function withoutOuterRepository(env: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
+  return Object.fromEntries(Object.entries(env).filter(([name]) => !OF_OUTER_REPOSITORY.test(name)));
 }
 
 function fieldsOf(output: Buffer): string[] {

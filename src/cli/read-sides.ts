@@ -57,7 +57,9 @@ export async function readSides(inputs: Sides, options: ReadOptions): Promise<Re
   const mayBeEmpty = inputs.isOnePath === true && (hadObjects || hasObjects);
   // Without any object, there is no rest to compare.
   const isUntouched = hadObjects || hasObjects ? inputs.isUntouched : undefined;
-  const built = await buildSides(both, builder, corrected, () => both.forEach(({ texts }) => texts.settle(mayBeEmpty)));
+  const built = await buildSides(both, { builder, corrected, appliedBy: settings.appliedBy }, () =>
+    both.forEach(({ texts }) => texts.settle(mayBeEmpty)),
+  );
   const found = [
     problemsIn('old', before, 'diff - NEW', {
       mayBeEmpty,

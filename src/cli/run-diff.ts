@@ -13,7 +13,7 @@ import { CHECK_STDIN } from '../check/engine/input/input-rules';
 import { unusedObjects } from '../check/engine/input/unapplied';
 import { notBuiltNotes } from '../check/reports/unchecked';
 import { BrokenBuilds } from '../diff/builds/broken-builds';
-import { withUnrenderedChanges } from '../diff/builds/unrendered-changes';
+import { withFilesToReview, withUnrenderedChanges } from '../diff/builds/unrendered-changes';
 import { APPLIED_BY_CHOICES, CHANGE_REPORTS, compareBuilds, isAppliedBy, needsManualSteps } from '../diff/pipeline';
 import { assetsNamed } from '../io/assets';
 import { findConfig } from '../io/config-file';
@@ -48,10 +48,7 @@ export async function runDiff(args: DiffArguments, out: (text: string) => void):
   const { both, built, problems, notes } = await readSides(inputs, { builder, progress, settings });
   progress.show('comparing');
   const pathsOf = pathsForSettings(file, args.config);
-  const broken = new BrokenBuilds(
-    built.broken.map((each) => ({ ...each, key: pathsOf(each.directory)[0] })),
-    settings.acceptedHazards,
-  );
+  const broken = new BrokenBuilds(built.broken, (directory) => pathsOf(directory)[0], settings.acceptedHazards);
   const options = {
     minor,
     settings: { ...settings, acceptedHazards: broken.otherAcceptances },
@@ -59,7 +56,8 @@ export async function runDiff(args: DiffArguments, out: (text: string) => void):
     unused: unusedObjects(both.flatMap(({ texts }) => texts.groups)),
   };
   const ofBuilds = problems.length === 0 ? compareBuilds(...groupsOf(both), options, built.included) : undefined;
-  const compared = ofBuilds && broken.addedTo(withUnrenderedChanges(ofBuilds, built.unrendered));
+  const withUnrendered = ofBuilds && withUnrenderedChanges(ofBuilds, built.unrendered);
+  const compared = withUnrendered && broken.addedTo(withFilesToReview(withUnrendered, built.outsideFiles));
   progress.clear();
   if (compared === undefined) throw new UsageError(problems.join('\n'));
 
@@ -78,10 +76,12 @@ export async function runDiff(args: DiffArguments, out: (text: string) => void):
     }),
   );
   const complaint = complaintAbout(
-    built.notBuilt.filter((each) => !built.repaired.has(each)),
+    built.notBuilt.filter(
+      (each) => !built.repaired.has(each) && !(built.failing.has(each) && broken.isAccepted(each.directory)),
+    ),
     both[1].texts,
     { ...args, file, allowUnbuilt: settings.allowUnbuilt },
-    new Set(built.broken.map(({ directory }) => directory)),
+    new Set([...built.failing].map(({ directory }) => directory)),
   );
   if (complaint !== undefined) {
     process.stderr.write(`${complaint}\n`);

@@ -21,6 +21,14 @@ export function jsonPatch(path: string, value: unknown, kind = 'StatefulSet'): s
   return `patches: ${JSON.stringify([{ target: { kind }, patch: JSON.stringify([{ op: 'add', path, value }]) }])}`;
 }
 
+export function appliedByFlux(path: string, fields = ''): string {
+  return `{apiVersion: kustomize.toolkit.fluxcd.io/v1, kind: Kustomization, metadata: {name: a}, spec: {path: ${path}, ${fields}}}`;
+}
+
+export function appliedByArgo(path: string, fields = ''): string {
+  return `{apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: a}, spec: {source: {path: ${path}, ${fields}}}}`;
+}
+
 /** A Git repository with the directories `base` and `prod`. */
 export class App {
   public readonly folder: string;

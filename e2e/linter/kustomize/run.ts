@@ -6,6 +6,7 @@ import { declareDiffs } from './diffs';
 import { declareIncludedOverlays } from './included';
 import { declareSpellings } from './spellings';
 import { declareStrangers } from './strangers';
+import { declareVerdicts } from './verdicts';
 import { selectTests } from '../../harness/slow-test';
 
 selectTests(process.argv.slice(2));
@@ -16,3 +17,4 @@ declareDiffs();
 declareIncludedOverlays();
 declareSpellings();
 declareStrangers();
+declareVerdicts();

@@ -2,11 +2,18 @@ import { availableParallelism } from 'os';
 import { type BuildableTree, DiskTree } from './disk-tree';
 import { type BuildArguments, DEFAULT_BUILD_SECONDS } from './options';
 import { type Limits, type Program, findProgram, runBuild } from './program';
-import { TemporaryCopies } from './temporary-copies';
-import type { Outcome } from '../../check/engine/kustomize/builds';
-import { failureOf } from '../../check/engine/kustomize/failure';
-import { type Kustomization, isComponent } from '../../check/engine/kustomize/kustomization';
-import { COMPONENT, type Hindrance, TURNED_OFF, hindranceIn } from '../../check/engine/kustomize/not-built';
+import { type Extent, TemporaryCopies } from './temporary-copies';
+import { type Outcome, isHindrance } from '../../check/engine/kustomize/builds';
+import { valuesOf } from '../../check/engine/kustomize/documents';
+import { failureOf, faultOf } from '../../check/engine/kustomize/failure';
+import { type Kustomization, isComponent, yamlFilesOf } from '../../check/engine/kustomize/kustomization';
+import {
+  COMPONENT,
+  type Hindrance,
+  TURNED_OFF,
+  hindranceIn,
+  hugeAliasesIn,
+} from '../../check/engine/kustomize/not-built';
 import { attempt } from '../attempt';
 import { leavingNoProgram } from '../child-programs';
 import { requireMemory } from '../memory';
@@ -25,6 +32,8 @@ const NO_PROGRAM: Hindrance = { cause: 'no-program', reason: 'neither kustomize 
 export interface Job {
   readonly top: Kustomization;
   readonly tree: BuildableTree;
+  /** Whether the tool that applies it builds an empty kustomization, which Kustomize itself refuses. */
+  readonly mayBeEmpty?: boolean;
 }
 
 /** Builds kustomizations with the real program, unless that is unsafe or impossible. */
@@ -65,7 +74,7 @@ export class Builder {
     const work = async (): Promise<void> => {
       for (const [index, job] of queue) {
         this.progress?.show(`building ${index + 1} of ${jobs.length}: ${job.top.folder}`);
-        outcomes[index] = this.hindranceOf(job.top) ?? (program ? await this.run(program, job, copies) : NO_PROGRAM);
+        outcomes[index] = await this.outcomeOf(job, program, copies);
       }
     };
     const workers = Math.min(availableParallelism(), MOST_AT_ONCE);
@@ -77,13 +86,22 @@ export class Builder {
     return outcomes;
   }
 
+  private async outcomeOf(job: Job, program: Program | undefined, copies: TemporaryCopies): Promise<Outcome> {
+    const hindrance = this.hindranceOf(job.top);
+    if (program === undefined) return hindrance ?? NO_PROGRAM;
+    if (hindrance === undefined) return this.run(program, job, copies, 'whole');
+    if (hindrance.cause !== 'unknown-files' || !mayHaveSyntaxError(job.top)) return hindrance;
+    const trial = await this.run(program, job, copies, 'syntax');
+    return isHindrance(trial) && trial.fault?.kind === 'syntax' ? trial : hindrance;
+  }
+
   private hindranceOf(top: Kustomization): Hindrance | undefined {
     if (isComponent(top)) return COMPONENT;
     return this.args.build === false ? TURNED_OFF : hindranceIn(top, this.limits.allowsExternal);
   }
 
-  private async run(program: Program, { top, tree }: Job, copies: TemporaryCopies): Promise<Outcome> {
-    const { value: prepared, problem } = attempt(() => copies.prepare(top, tree));
+  private async run(program: Program, job: Job, copies: TemporaryCopies, extent: Extent): Promise<Outcome> {
+    const { value: prepared, problem } = attempt(() => copies.prepare(job.top, job.tree, extent));
     if (prepared === undefined) {
       return { cause: 'interrupted', reason: `temporary files cannot be written (${problem})` };
     }
@@ -94,7 +112,7 @@ export class Builder {
         this.outputs.push(run.output);
         return { text: run.output, sourceOf: prepared.sourceOf };
       case 'failed':
-        return failureOf(top, run.message);
+        return outcomeOfFailure(job, run.message);
       case 'interrupted':
         return { cause: run.end, reason: 'the program could not be started, or was killed' };
       case 'too-slow':
@@ -103,4 +121,15 @@ export class Builder {
         return { cause: run.end, reason: `the build prints more than ${LARGEST_OUTPUT / MIB} MiB` };
     }
   }
+}
+
+/** A file that we cannot parse is probably broken, but only Kustomize's own parser can prove that. */
+function mayHaveSyntaxError(top: Kustomization): boolean {
+  return hugeAliasesIn(top) === undefined && yamlFilesOf(top).some(({ text }) => valuesOf(text) === undefined);
+}
+
+function outcomeOfFailure({ top, mayBeEmpty }: Job, message: string): Outcome {
+  const hindrance = failureOf(top, message);
+  const fault = hindrance.cause === 'failed' ? faultOf(top, message) : undefined;
+  return mayBeEmpty && fault?.kind === 'empty' ? { text: '', sourceOf: () => undefined } : { ...hindrance, fault };
 }

@@ -1,4 +1,5 @@
 // Builds the kustomizations of both sides of a comparison, and finds the changed files that could not be rendered.
+import { relative, sep } from 'path';
 import type { Builder, Job } from './builder';
 import {
   type Both,
@@ -10,26 +11,41 @@ import {
   unreadableChanges,
 } from './changed-files';
 import { GitTree } from './git-tree';
-import type { Outcome } from '../../check/engine/kustomize/builds';
-import { type Kustomization, isComponent, linksFrom, reachedFrom } from '../../check/engine/kustomize/kustomization';
+import { judgeOutsideFiles } from './outside-files';
+import { Repairs } from './repairs';
+import { type Outcome, isHindrance } from '../../check/engine/kustomize/builds';
+import {
+  type Kustomization,
+  isComponent,
+  isEmpty,
+  linksFrom,
+  reachedFrom,
+} from '../../check/engine/kustomize/kustomization';
 import { type Hindrance, type NotBuilt, notBuilt } from '../../check/engine/kustomize/not-built';
+import { mayBeEmpty } from '../../check/engine/kustomize/tools';
+import type { AppliedBy } from '../../check/engine/settings/applied-by';
 import { neededUnchanged } from '../../diff/builds/borrowed';
 import type { BrokenBuild } from '../../diff/builds/broken-builds';
 import { pairGroups } from '../../diff/builds/group-pairs';
 import type { IncludedPair } from '../../diff/builds/hidden-changes';
-import type { UnrenderedChange } from '../../diff/builds/unrendered-changes';
+import type { FileToReview, UnrenderedChange } from '../../diff/builds/unrendered-changes';
+import { mayPatchForce } from '../../diff/engine/flux-force';
 import { append, uniqueBy } from '../../model/values/collections';
 
 export interface BuiltSides {
   /** The changed kustomizations that were not built. */
   readonly notBuilt: readonly NotBuilt[];
   /** Those of them that built before the change, and for which Kustomize now reports an error. */
-  readonly broken: ReadonlyArray<Omit<BrokenBuild, 'key'>>;
+  readonly failing: ReadonlySet<NotBuilt>;
   /** Those of them for which Kustomize reported an error before the change, and that now build or are gone. */
   readonly repaired: ReadonlySet<NotBuilt>;
   /** The old files of those. Their mistakes do not stop the comparison, because no change could correct them. */
   readonly repairedFiles: ReadonlySet<string>;
+  /** The failing kustomizations, and those that the tool which applies them would now refuse. */
+  readonly broken: readonly BrokenBuild[];
   readonly unrendered: readonly UnrenderedChange[];
+  /** The new files outside their kustomizations, where it is not known whether the tool allows that. */
+  readonly outsideFiles: readonly FileToReview[];
   /** The number of kustomizations that were left out, because none of their files has changed. */
   readonly unchanged: number;
   readonly included: readonly IncludedPair[];
@@ -42,14 +58,17 @@ interface TopPair {
   readonly isNeeded: boolean;
 }
 
-/**
- * @param corrected the kustomization files whose new text is used for both sides
- * @param settle settles both sides. It is called again if unchanged kustomizations turn out to be needed.
- */
+export interface BuildContext {
+  readonly builder: Builder;
+  /** The kustomization files whose new text is used for both sides. */
+  readonly corrected: readonly UnrenderedChange[];
+  readonly appliedBy?: AppliedBy;
+}
+
+/** @param settle settles both sides. It is called again if unchanged kustomizations turn out to be needed. */
 export async function buildSides(
   sides: Both<DiffSide>,
-  builder: Builder,
-  corrected: readonly UnrenderedChange[],
+  { builder, corrected, appliedBy }: BuildContext,
   settle: () => void,
 ): Promise<BuiltSides> {
   buildFormerTops(sides);
@@ -58,9 +77,12 @@ export async function buildSides(
   const record = ({ tops }: TopPair, outcomes: Both<Outcome | undefined>): void =>
     sides.forEach(({ texts }, i) => tops[i] && texts.builds().record(tops[i]!, outcomes[i]!));
 
-  const jobs = changed.flatMap(({ tops }) =>
-    sides.flatMap(({ tree }, i): Job[] => (tops[i] ? [{ top: tops[i]!, tree }] : [])),
-  );
+  const jobFor = (top: Kustomization, { texts, tree }: DiffSide): Job => ({
+    top,
+    tree,
+    mayBeEmpty: mayBeEmpty(top, texts.builds().kustomizations, appliedBy),
+  });
+  const jobs = changed.flatMap(({ tops }) => sides.flatMap((side, i) => (tops[i] ? jobFor(tops[i]!, side) : [])));
   const outcomes = new Map((await builder.build(jobs)).map((outcome, i) => [jobs[i].top, outcome]));
   const hindered = new Map<TopPair, NotBuilt>();
   for (const pair of changed) {
@@ -73,9 +95,9 @@ export async function buildSides(
   for (const pair of unchanged) record(pair, ['skipped', 'skipped']);
   settle();
 
-  const needed = unchanged.length === 0 ? new Set() : neededUnchanged(pairGroups(...groupsOf(sides)));
+  const needed = unchanged.length === 0 ? new Set() : neededAlthoughUnchanged(sides);
   const neighbours = unchanged.filter(({ tops }) => needed.has(tops[1]));
-  const ofNeighbours = await builder.build(neighbours.map(({ tops }) => ({ top: tops[1]!, tree: sides[1].tree })));
+  const ofNeighbours = await builder.build(neighbours.map(({ tops }) => jobFor(tops[1]!, sides[1])));
   neighbours.forEach((pair, i) => record(pair, [ofNeighbours[i], ofNeighbours[i]]));
   if (neighbours.length > 0) settle();
 
@@ -85,20 +107,27 @@ export async function buildSides(
   const ofKustomizations = [...hindered].flatMap(([{ changes }, { directory }]) =>
     changes.map((change): UnrenderedChange => ({ kind: 'Kustomization', name: directory, ...change })),
   );
-  const repaired = [...hindered].filter(([pair, each]) => isRepaired(pair, each, sides));
+  const repairs = new Repairs(sides);
+  const repaired = [...hindered].filter(
+    ([{ tops }, { cause }]) => cause === 'failed-before' && repairs.isProven(tops[0]!, tops[1]),
+  );
+  const failing = [...hindered].filter(([{ tops }, { cause }]) => cause === 'failed' && wasBuilt(tops[0]));
+  const outside = judgeOutsideFiles(
+    changed.map(({ tops }) => tops),
+    sides,
+    appliedBy,
+  );
+  const unrendered = [...corrected, ...ofKustomizations, ...changesOfSkippedFiles(sides), ...unreadableChanges(sides)];
   return {
     notBuilt: [...hindered.values()],
-    broken: [...hindered]
-      .filter(([{ tops }, { cause }]) => cause === 'failed' && wasBuilt(tops[0]))
-      .map(([{ tops }, each]) => ({ ...each, file: tops[1]!.source.file })),
+    failing: new Set(failing.map(([, each]) => each)),
+    broken: [...failing.map(([pair, each]) => brokenBuild(pair, each, outcomes.get(pair.tops[1]!))), ...outside.broken],
     repaired: new Set(repaired.map(([, each]) => each)),
     repairedFiles: new Set(
       repaired.flatMap(([{ tops }]) => linksFrom(tops[0]!)).flatMap(({ file }) => file?.file ?? []),
     ),
-    unrendered: uniqueBy(
-      [...corrected, ...ofKustomizations, ...changesOfSkippedFiles(sides), ...unreadableChanges(sides)],
-      ({ file }) => file,
-    ),
+    unrendered: uniqueBy(unrendered, ({ file }) => file),
+    outsideFiles: outside.toReview,
     unchanged: unchanged.length - neighbours.length,
     included,
   };
@@ -111,6 +140,11 @@ export function groupsOf(sides: Both<DiffSide>): Parameters<typeof pairGroups> {
     keyOf,
   }));
   return [before, after];
+}
+
+function neededAlthoughUnchanged(sides: Both<DiffSide>): Set<Kustomization> {
+  const withForce = sides[1].texts.groups.filter((group) => group.kind === 'skipped' && mayPatchForce(group));
+  return new Set([...neededUnchanged(pairGroups(...groupsOf(sides))), ...withForce.map(({ top }) => top!)]);
 }
 
 /** The kustomizations in the input of each side, by their keys. */
@@ -188,17 +222,20 @@ function withComponents(kustomization: Kustomization): Kustomization[] {
   return [kustomization, ...reachedFrom(...parts)];
 }
 
-/** A build that needs files which Git ignores fails in every revision, so the change has not repaired it. */
-function isRepaired({ tops: [, next] }: TopPair, { cause }: NotBuilt, [{ tree }]: Both<DiffSide>): boolean {
-  if (cause !== 'failed-before') return false;
-  if (next === undefined || !(tree instanceof GitTree)) return true;
-  const isGenerated = (path: string): boolean =>
-    tree.revision.entryAt(path) === undefined && !tree.ignored.has(path) && tree.revision.ignores(path);
-  return !linksFrom(next).some(({ path }) => path !== undefined && isGenerated(path));
-}
-
-function isHindrance(outcome: Outcome | undefined): outcome is Hindrance {
-  return typeof outcome === 'object' && 'cause' in outcome;
+function brokenBuild({ tops, changes }: TopPair, { directory, reason, fix }: NotBuilt, outcome?: Outcome): BrokenBuild {
+  const { kind = 'other', missing = [] } = (isHindrance(outcome) && outcome.fault) || {};
+  const changedFiles = changes
+    .filter(({ change }) => change !== 'removed')
+    .map(({ file }) => relative(directory, file).replaceAll(sep, '/'));
+  const culprits = missing.length > 0 ? [...missing] : changedFiles;
+  return {
+    directory,
+    file: tops[1]!.source.file,
+    problem: `the kustomization built before this change, but now ${reason}`,
+    fix: isEmpty(tops[1]!) ? 'write resources: [], or set appliedBy: flux if Flux applies it' : fix,
+    // An empty kustomization keeps the id that release 0.10.0 gave to every failure.
+    identity: kind === 'empty' ? [] : [kind, ...culprits.sort()],
+  };
 }
 
 function inOldVersion(found: Hindrance, { tops: [old] }: TopPair, [before]: Both<DiffSide>): Hindrance {

@@ -16,6 +16,9 @@ const NEEDS_HASH = 'internal.config.kubernetes.io/needsHashSuffix';
 /** The limit in bytes for all files that exist at once. */
 const LARGEST_COPY = 512 * 1024 * 1024;
 
+/** With `syntax`, Kustomize only parses the kustomizations and the configurations of plugins, and follows no path in them. */
+export type Extent = 'whole' | 'syntax';
+
 /** A directory that is ready to be built. */
 export interface Prepared extends Pick<BuildOutput, 'sourceOf'> {
   readonly directory: string;
@@ -43,9 +46,9 @@ export class TemporaryCopies {
     private bytesLeft: number = LARGEST_COPY,
   ) {}
 
-  prepare(top: Kustomization, tree: BuildableTree): Prepared | 'too-large' {
+  prepare(top: Kustomization, tree: BuildableTree, extent: Extent = 'whole'): Prepared | 'too-large' {
     try {
-      return this.addTo(this.copyOf(tree), top);
+      return this.addTo(this.copyOf(tree), top, extent);
     } catch (error) {
       // A base may now lack some files, for which the next build that includes it would be blamed.
       this.copies.delete(tree);
@@ -68,14 +71,14 @@ export class TemporaryCopies {
     return this.copies.get(tree)!;
   }
 
-  private addTo(copy: Copy, top: Kustomization): Prepared {
+  private addTo(copy: Copy, top: Kustomization, extent: Extent): Prepared {
     const { root, plan } = copy;
-    const { directory, files } = plan.add(top);
+    const { directory = [], files = [] } = extent === 'whole' ? plan.add(top) : {};
     const trials = copy.trials.add(top);
     for (const file of [...files, ...trials.files]) this.write(file, copy);
     const wrapper = `wrapper-${this.count++}`;
     this.write(
-      { path: `${wrapper}/kustomization.yaml`, text: wrapperOf(top, [directory, ...trials.directories]) },
+      { path: `${wrapper}/kustomization.yaml`, text: wrapperOf(top, [directory, trials.directories].flat()) },
       copy,
     );
     return { directory: join(root, wrapper), sourceOf: (origin) => plan.sourceAt(posix.join(wrapper, origin)) };

@@ -1,5 +1,4 @@
 // A kustomization that stops building stops the GitOps tool from applying anything in it.
-import type { NotBuilt } from '../../check/engine/kustomize/not-built';
 import { AcceptanceLog, Acceptances } from '../engine/acceptance';
 import { type FieldChange, hazard, ofWholeObject } from '../engine/change';
 import type { ComparedTexts, PlacedChange } from '../engine/compared-texts';
@@ -7,12 +6,15 @@ import type { ReportEntry } from '../reports/entry';
 
 const BUILD_BROKEN = 'diff-build-broken';
 
-/** A kustomization that built before the change, and for which Kustomize now reports an error. */
-export interface BrokenBuild extends NotBuilt {
-  /** Its kustomization file. */
+/** A kustomization that the change keeps from being built. */
+export interface BrokenBuild {
+  readonly directory: string;
+  /** The kustomization file to look at. */
   readonly file: string;
-  /** Its directory as the settings spell it, which does not depend on the working directory. */
-  readonly key: string;
+  readonly problem: string;
+  readonly fix: string;
+  /** What tells this failure from a later one of the same directory. Users store its hash, so it has no wording. */
+  readonly identity: readonly string[];
 }
 
 /** The hazards of the broken builds. Their reasons never quote a value, so nothing needs to be hidden. */
@@ -22,12 +24,23 @@ export class BrokenBuilds {
   private readonly changes: readonly PlacedChange[];
   private readonly notices: readonly string[];
 
-  constructor(builds: readonly BrokenBuild[], accepted: ReadonlyMap<string, string> = new Map()) {
+  /** @param keyOf spells a directory as the settings do, which does not depend on the working directory */
+  constructor(
+    builds: readonly BrokenBuild[],
+    keyOf: (directory: string) => string,
+    accepted: ReadonlyMap<string, string> = new Map(),
+  ) {
     const log = new AcceptanceLog(accepted);
     const acceptances = new Acceptances([], [], accepted, log);
-    this.changes = builds.map((build) => hazardOf(build, acceptances));
+    this.changes = builds.map((build) => hazardOf(build, keyOf(build.directory), acceptances));
     this.notices = acceptances.notices();
     this.otherAcceptances = new Map([...accepted].filter(([id]) => !log.used.has(id)));
+  }
+
+  /** Whether the user has accepted all hazards of a directory, and it has some. */
+  isAccepted(directory: string): boolean {
+    const own = this.changes.filter(({ name }) => name === directory);
+    return own.length > 0 && own.every(({ accepted }) => accepted !== undefined);
   }
 
   addedTo(compared: ComparedTexts): ComparedTexts {
@@ -40,12 +53,15 @@ export class BrokenBuilds {
   }
 }
 
-function hazardOf({ directory, reason, fix, file, key }: BrokenBuild, acceptances: Acceptances): PlacedChange {
-  const message = `the kustomization built before this change, but now ${reason}; nothing in it can be applied`;
-  // The wording of the reason may change, so it is no part of the id that users store.
+function hazardOf(
+  { directory, problem, fix, file, identity }: BrokenBuild,
+  key: string,
+  acceptances: Acceptances,
+): PlacedChange {
+  const message = `${problem}; nothing in it can be applied`;
   const change: FieldChange = {
     ...ofWholeObject(hazard(BUILD_BROKEN, message)),
-    identity: { what: 'build', values: [] },
+    identity: { what: 'build', values: [...identity] },
   };
   const { ruleId, severity, effect } = change;
   const kind = 'Kustomization';
@@ -56,7 +72,7 @@ function hazardOf({ directory, reason, fix, file, key }: BrokenBuild, acceptance
   };
 }
 
-function entryOf({ kind, namespace, name, ruleId, message, accept, accepted }: PlacedChange): ReportEntry {
+function entryOf({ kind, namespace, name, ruleId, message, fix, accept, accepted }: PlacedChange): ReportEntry {
   const owner = { kind, namespace, name };
   return {
     owner,
@@ -64,7 +80,7 @@ function entryOf({ kind, namespace, name, ruleId, message, accept, accepted }: P
     rows: [],
     message,
     ruleId,
-    remarks: accepted === undefined ? [] : [`reason: ${accepted}`],
+    remarks: accepted === undefined ? [`fix: ${fix}`] : [`reason: ${accepted}`],
     accept: accept && { ...accept, object: owner },
   };
 }

@@ -1,3 +1,4 @@
+import type { Topic } from '../engine/change';
 import type { ComparedTexts } from '../engine/compared-texts';
 import { describedField } from '../engine/field';
 import type { ReportEntry } from '../reports/entry';
@@ -20,23 +21,35 @@ const RISKS: Readonly<Record<UnrenderedChange['kind'], string>> = {
   'Corrected file': 'the old version is not valid YAML',
 };
 
-/** Adds the changed files to the changes to review. They are only named, so that no value needs to be hidden. */
+/** A changed file that is listed for review. It is only named, so that no value needs to be hidden. */
+export interface FileToReview extends UnrenderedChange {
+  readonly topic: Topic;
+  readonly risk: string;
+}
+
 export function withUnrenderedChanges(compared: ComparedTexts, changes: readonly UnrenderedChange[]): ComparedTexts {
-  const riskOf = ({ kind }: UnrenderedChange): string =>
-    `${RISKS[kind]}, so the effect on the pods and their data is not known`;
-  const entryOf = (each: UnrenderedChange): ReportEntry => ({
+  const toReview = (each: UnrenderedChange): FileToReview => ({
+    ...each,
+    topic: 'unrendered',
+    risk: `${RISKS[each.kind]}, so the effect on the pods and their data is not known`,
+  });
+  return withFilesToReview(compared, changes.map(toReview));
+}
+
+export function withFilesToReview(compared: ComparedTexts, changes: readonly FileToReview[]): ComparedTexts {
+  const entryOf = (each: FileToReview): ReportEntry => ({
     owner: { kind: each.kind, namespace: '', name: each.name },
     level: 'review',
-    topic: 'unrendered',
+    topic: each.topic,
     rows: [{ location: () => ({}), field: describedField(each.file), values: each.change, lines: [] }],
-    message: riskOf(each),
+    message: each.risk,
   });
   const notJudged = changes.map((each) => ({
     namespace: '',
     name: each.name,
-    topic: 'unrendered' as const,
+    topic: each.topic,
     field: each.file,
-    message: `is ${each.change}; ${riskOf(each)}`,
+    message: `is ${each.change}; ${each.risk}`,
   }));
   return {
     ...compared,

@@ -4,14 +4,29 @@ import type { Group } from '../../check/engine/input/groups';
 import type { LoadedObject } from '../../check/engine/input/load';
 import { rendersManifests } from '../../check/engine/input/unrendered-objects';
 import { foldersAbove, normal } from '../../check/engine/kustomize/file-tree';
+import { linksFrom } from '../../check/engine/kustomize/kustomization';
+import { isData } from '../../check/engine/kustomize/references';
 import { append } from '../../model/values/collections';
-import { type Json, text } from '../../model/values/json';
+import { type Json, list, text } from '../../model/values/json';
 
 /** Several Kustomizations may apply one directory, for example to different clusters. */
 export type Forced = 'by all' | 'by some' | 'by none';
 
 /** The name that `flux bootstrap` gives to the source for the repository itself. */
 const OWN_SOURCE = 'flux-system';
+/** The field in a patch or a replacement. The annotation `kustomize.toolkit.fluxcd.io/force` is another thing. */
+const FORCE_FIELD = /(?<!fluxcd\.io\/|-)\bforce\b/;
+
+/** Whether only the build of a group can tell which directories its Kustomizations of Flux apply with `spec.force`. */
+export function mayPatchForce({ top, objects }: Group): boolean {
+  const patched = objects.filter((each) => isOfFlux(each) && each.doubts?.mayChange());
+  if (top === undefined || patched.length === 0) return false;
+  if (patched.some(hasForce)) return true;
+  return linksFrom(top).some(({ role, file, kustomization }) => {
+    if (kustomization !== undefined) return role === 'plugin';
+    return role !== 'resource' && !isData(role) && FORCE_FIELD.test(file?.text ?? '');
+  });
+}
 
 export class FluxForce {
   /** The value of `spec.force` in each Kustomization that names a directory. */
@@ -33,6 +48,7 @@ export class FluxForce {
     const files = new Set([...loaded.map(({ source }) => source.file), ...[...built].map(kustomizationIn)]);
     const folders = new Set([...files].flatMap(foldersAbove));
     const hasOneSource = new Set(ofFlux.map(({ object }) => sourceOf(object))).size === 1;
+    const isPatchedByFlux = ofFlux.some(patchesForce);
     for (const kustomization of ofFlux) {
       const { object, source } = kustomization;
       const path = normal(text(object.spec?.path) ?? '.');
@@ -43,6 +59,8 @@ export class FluxForce {
       const folder = candidates.reverse().find((each) => folders.has(each));
       if (folder === undefined) continue;
       append(this.byFolder, folder, hasForce(kustomization));
+      // A patch that we have not applied may turn it off.
+      if (isPatchedByFlux || kustomization.doubts?.mayChange()) append(this.byFolder, folder, false);
       // Nothing makes Flux update a Kustomization before it applies the new files, so the old value may still count.
       if (forcedEarlier.has(keyOf(kustomization))) append(this.byFolder, folder, true);
     }
@@ -73,6 +91,14 @@ function isOfFlux({ object }: LoadedObject): boolean {
 
 function hasForce({ object }: LoadedObject): boolean {
   return object.spec?.force === true;
+}
+
+/** A Kustomization may patch the others that it applies. A HelmRelease has fields with the same name. */
+function patchesForce({ object }: LoadedObject): boolean {
+  const patches = list(object.spec?.patches).filter(
+    (each) => (each?.target?.kind ?? 'Kustomization') === 'Kustomization',
+  );
+  return patches.some((each) => FORCE_FIELD.test(text(each?.patch) ?? '') && !/force["']?: true/.test(each.patch));
 }
 
 /** The Kustomizations of several clusters often have the same name, and differ in their paths. */

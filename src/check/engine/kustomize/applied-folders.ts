@@ -1,23 +1,30 @@
 // Finds the directories that the Flux and Argo CD objects of the input apply.
 import { type FileTree, foldersAbove, normal } from './file-tree';
+import { append } from '../../../model/values/collections';
 import { type Json, list, map, text } from '../../../model/values/json';
 import { rendersManifests } from '../input/unrendered-objects';
 
+/** How an object applies a directory. */
+export interface Use {
+  /** With `plugin`, Argo CD leaves the rendering to a program that we do not know. */
+  readonly tool: 'flux' | 'argo-cd' | 'plugin';
+  /** The components that are added to its build, written from this directory. */
+  readonly components: readonly Json[];
+}
+
 /** A directory, written from the root of a repository. In an ApplicationSet, `*` stands for any part of a name. */
-interface AppliedPath {
+interface AppliedPath extends Use {
   readonly path: string;
   /** Whether the files in its subdirectories are applied too, if it has no kustomization file. */
   readonly isRecursive: boolean;
   readonly excluded?: readonly string[];
-  /** The components that are added to its build, written from this directory. */
-  readonly components: readonly Json[];
 }
 
 /** The placeholder of an ApplicationSet for a directory that its Git generator has found. */
 const FOUND_DIRECTORY = /^\{\{\s*(path|\.path\.path)\s*\}\}/;
 
 export class AppliedFolders {
-  private readonly folders = new Map<string, AppliedPath>();
+  private readonly folders = new Map<string, AppliedPath[]>();
   private readonly components = new Set<string>();
   private readonly roots = new Map<string, boolean>();
   private known?: ReadonlySet<string>;
@@ -31,9 +38,7 @@ export class AppliedFolders {
   /** Records the directories that an object applies. */
   add(object: Json, file: string): void {
     for (const applied of rendersManifests(object) ? appliedPathsIn(object) : []) {
-      for (const folder of this.foldersAt(applied, file)) {
-        if (!this.folders.get(folder)?.isRecursive) this.folders.set(folder, applied);
-      }
+      for (const folder of this.foldersAt(applied, file)) append(this.folders, folder, applied);
       for (const component of applied.components.flatMap((each) => text(each) ?? [])) {
         const added = { ...applied, path: `${applied.path}/${component}`, excluded: [] };
         for (const folder of this.foldersAt(added, file)) this.components.add(folder);
@@ -45,12 +50,16 @@ export class AppliedFolders {
     return this.folders.has(normal(directory));
   }
 
+  usesOf(directory: string): readonly Use[] {
+    return this.folders.get(normal(directory)) ?? [];
+  }
+
   addsComponent(directory: string): boolean {
     return this.components.has(normal(directory));
   }
 
   isRecursive(directory: string): boolean {
-    return this.folders.get(normal(directory))?.isRecursive === true;
+    return this.folders.get(normal(directory))?.some(({ isRecursive }) => isRecursive) === true;
   }
 
   /** The input may be a copy of a repository, so the root is the outermost directory from which the path leads somewhere. */
@@ -89,7 +98,7 @@ function fitsPart(name: string, pattern: string): boolean {
 
 function appliedPathsIn({ kind, spec }: Json): AppliedPath[] {
   if (kind === 'Kustomization') {
-    return [{ path: text(spec?.path) ?? '.', isRecursive: true, components: list(spec?.components) }];
+    return [{ tool: 'flux', path: text(spec?.path) ?? '.', isRecursive: true, components: list(spec?.components) }];
   }
   if (kind === 'Application') return sourcesOf(spec);
   if (kind !== 'ApplicationSet') return [];
@@ -105,9 +114,12 @@ function appliedPathsIn({ kind, spec }: Json): AppliedPath[] {
 }
 
 function sourcesOf(application: Json): AppliedPath[] {
-  return [application?.source, ...list(application?.sources)].map(map).map(({ path, directory, kustomize }) => ({
-    path: text(path) ?? '.',
-    isRecursive: directory?.recurse === true,
-    components: list(kustomize?.components),
-  }));
+  return [application?.source, ...list(application?.sources)]
+    .map(map)
+    .map(({ path, directory, kustomize, plugin }) => ({
+      tool: plugin ? 'plugin' : 'argo-cd',
+      path: text(path) ?? '.',
+      isRecursive: directory?.recurse === true,
+      components: list(kustomize?.components),
+    }));
 }

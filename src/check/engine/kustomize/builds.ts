@@ -12,6 +12,10 @@ import type { Source } from '../input/source';
 /** What has become of a kustomization that is to be built. */
 export type Outcome = BuildOutput | Hindrance | 'skipped';
 
+export function isHindrance(outcome: Outcome | undefined): outcome is Hindrance {
+  return typeof outcome === 'object' && 'cause' in outcome;
+}
+
 interface Build {
   readonly outcome: Outcome;
   readonly groups: readonly Group[];

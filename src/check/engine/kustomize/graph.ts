@@ -1,4 +1,4 @@
-import { AppliedFolders } from './applied-folders';
+import { AppliedFolders, type Use } from './applied-folders';
 import { kustomizationValuesIn, pluginsIn, startsWithEmptyDocument, valuesOf } from './documents';
 import { type FileTree, type TreeEntry, folderOf, foldersAbove, normal } from './file-tree';
 import {
@@ -69,6 +69,20 @@ export class Kustomizations {
   /** Whether an object of Flux or Argo CD in the input names a kustomization. */
   isApplied(kustomization: Kustomization): boolean {
     return !isComponent(kustomization) && this.applied.has(kustomization.path);
+  }
+
+  /** How the objects of Flux and Argo CD that name a kustomization apply it. */
+  usesOf({ path }: Kustomization): readonly Use[] {
+    return this.applied.usesOf(path);
+  }
+
+  /** Flux generates a kustomization for a directory that has none, which includes the nearest ones below it. */
+  isIncludedByFlux({ path }: Kustomization): boolean {
+    for (const folder of foldersAbove(path)) {
+      if (this.byPath.has(folder)) return false;
+      if (this.applied.usesOf(folder).some(({ tool }) => tool === 'flux')) return true;
+    }
+    return false;
   }
 
   /** Adds these kustomizations to the tops, although others include them. */

@@ -62,6 +62,20 @@ export function isComponent({ value }: Kustomization): boolean {
   return value.kind === 'Component';
 }
 
+/** Whether no field has a value, apart from a correct `apiVersion` and `kind`. An empty list is a value. */
+export function isEmpty({ value }: Kustomization): boolean {
+  const type: Json = { apiVersion: `${OF_KUSTOMIZE}v1beta1`, kind: 'Kustomization' };
+  return Object.entries(value).every(([key, field]) => field === null || field === '' || field === type[key]);
+}
+
+/** The references that lead to nothing, each with the kustomization that has it. */
+export function missingEntriesIn(top: Kustomization): Array<Reference & { readonly owner: Kustomization }> {
+  const isInline = ({ mayBeInline, written }: Link): boolean => mayBeInline === true && /[\n{]|: /.test(written);
+  return reachedFrom(top).flatMap((owner) =>
+    owner.links.filter((link) => link.path === undefined && !isInline(link)).map((link) => ({ ...link, owner })),
+  );
+}
+
 /** The names that a kustomization's own generators give to ConfigMaps and Secrets. */
 export function generatedNamesOf({ value, plugins }: Kustomization): string[] {
   const configured = plugins.filter(({ kind }) => /^(ConfigMap|Secret)Generator$/.test(kind));

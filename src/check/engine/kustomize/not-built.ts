@@ -21,14 +21,24 @@ export type Cause =
   | 'too-slow'
   | 'too-large';
 
+/** What Kustomize has rejected. It is a part of the ids that users store, so its values must not change. */
+export interface Fault {
+  /** It is `empty` only for the outermost kustomization. */
+  readonly kind: string;
+  /** The entries that lead to nothing, as far as they can be printed. */
+  readonly missing: readonly string[];
+}
+
 /** Why a kustomization was not built. It never quotes a value. */
 export interface Hindrance {
   readonly cause: Cause;
   readonly reason: string;
+  /** Set if Kustomize has rejected the files themselves. Reports do not show it. */
+  readonly fault?: Fault;
 }
 
 /** A kustomization that was not built, as reports show it. */
-export interface NotBuilt extends Hindrance {
+export interface NotBuilt extends Omit<Hindrance, 'fault'> {
   readonly directory: string;
   readonly fix: string;
 }
@@ -50,13 +60,15 @@ export function hindranceIn(top: Kustomization, allowsExternal: boolean): Hindra
   // An obstacle that the option cannot remove comes first, so that nobody sets the option in vain.
   const obstacle = obstacles.find(({ cause }) => !EXTERNAL.includes(cause)) ?? obstacles.at(0);
   if (obstacle === undefined) return hugeAliasesIn(top);
-  return { cause: obstacle.cause === 'several-files' ? 'failed' : obstacle.cause, reason: reasonFor(obstacle) };
+  const reason = reasonFor(obstacle);
+  if (obstacle.cause !== 'several-files') return { cause: obstacle.cause, reason };
+  return { cause: 'failed', reason, fault: { kind: obstacle.cause, missing: [] } };
 }
 
 /** Many overlays may share a file, which is parsed only once. */
 const hasHugeAliases = new WeakMap<Source, boolean>();
 
-function hugeAliasesIn(top: Kustomization): Hindrance | undefined {
+export function hugeAliasesIn(top: Kustomization): Hindrance | undefined {
   const files = yamlFilesOf(top);
   for (const file of files) if (!hasHugeAliases.has(file)) hasHugeAliases.set(file, expandsTooFar(file.text));
   const withInlinePatch = reachedFrom(top).find(({ value, plugins }) => textsIn([value, plugins]).some(expandsTooFar));
@@ -125,7 +137,7 @@ export function wayOut(cause: Cause, directory: string): string {
     case 'failed':
       return `correct the files; ${build} prints the whole message, which may quote secrets`;
     case 'failed-before':
-      return 'if the old files were broken, review this change by hand; if they are generated and not committed, render that revision too and run diff OLD NEW';
+      return 'if the old files were broken, stage the repair with git add and review it by hand; if they are generated and not committed, render that revision too and run diff OLD NEW';
     case 'encrypted':
       return `decrypt the files, and build them yourself: ${build} | ${CHECK_STDIN}`;
     case 'too-slow':
@@ -136,6 +148,6 @@ export function wayOut(cause: Cause, directory: string): string {
   }
 }
 
-export function notBuilt(directory: string, hindrance: Hindrance): NotBuilt {
-  return { directory, ...hindrance, fix: wayOut(hindrance.cause, directory) };
+export function notBuilt(directory: string, { cause, reason }: Hindrance): NotBuilt {
+  return { directory, cause, reason, fix: wayOut(cause, directory) };
 }

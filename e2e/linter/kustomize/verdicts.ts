@@ -1,0 +1,160 @@
+// The changes for which `diff` must not be more lenient than Kustomize, or stricter than the tool that applies them.
+import { deepStrictEqual, match, strictEqual, throws } from 'assert';
+import { cpSync, renameSync } from 'fs';
+import { App, BASE, type Files, appliedByArgo, appliedByFlux, jsonPatch, overlay } from './app';
+import { type Outcome, diff, git, kustomizeBuild } from './commands';
+import type { Json } from '../../../src/model/values/json';
+import { slowTest } from '../../harness/slow-test';
+
+const PROD = 'prod/kustomization.yaml';
+const NOTE = '{apiVersion: v1, kind: ConfigMap, metadata: {name: note}}';
+const STRICT = { requireBuild: true };
+const job = (tag: number): string =>
+  `{apiVersion: batch/v1, kind: Job, metadata: {name: a}, spec: {template: {spec: {restartPolicy: Never, containers: [{name: a, image: "a:${tag}"}]}}}}`;
+
+const BREAKS: readonly Files[] = [
+  { [PROD]: 'resources:\n- ../base\n\t\nnamespace: a\n' },
+  { [PROD]: 'resources:\n-\t../base\n' },
+  { [PROD]: `---\n# A comment.\n---\n${overlay()}` },
+  { [PROD]: overlay('kind: kustomization') },
+  { [PROD]: overlay('apiVersion: v1') },
+  { 'base/db.yaml': `${BASE}\t# A comment.\n` },
+  { 'base/kustomization.yaml': 'resources: [db.yaml' },
+];
+
+/** The fields of an overlay, and the files that it needs. */
+const INPUTS: ReadonlyArray<readonly [string, Files]> = [
+  ['secretGenerator: [{name: a, envs: [input]}]', { 'prod/input': 'a=b' }],
+  ['bases: [input]', { 'prod/input': NOTE }],
+  ['components: [input]', { 'prod/input/kustomization.yaml': 'kind: Component\nnamespace: a' }],
+];
+
+function brokenIn({ json }: Outcome): Json[] {
+  return json.changes.filter(({ ruleId }: Json) => ruleId === 'diff-build-broken');
+}
+
+function acceptanceOf(outcome: Outcome): Files {
+  return {
+    '.cdk8s-stateful.yaml': `acceptedHazards:\n  ${brokenIn(outcome)[0].accept.setting.replace('<reason>', 'known')}`,
+  };
+}
+
+export function declareVerdicts(): void {
+  declareBreaks();
+  declareRepairs();
+  declareTools();
+}
+
+function declareBreaks(): void {
+  slowTest('diff stops the spellings that Kustomize rejects', async (run) => {
+    const app = new App(run).commit();
+    for (const files of BREAKS) {
+      git(app.folder, 'checkout', '.');
+      throws(() => kustomizeBuild(app.write(files).path('prod')), /Error: /, JSON.stringify(files));
+      strictEqual(brokenIn(await diff(app.folder, { paths: ['prod'] })).length, 1, JSON.stringify(files));
+    }
+  });
+
+  slowTest('diff sees the restart that a final line break in a literal causes', async (run) => {
+    const text = overlay('secretGenerator:\n- name: auth\n  literals:\n  - |\n    password=a');
+    const app = new App(run, { [PROD]: text.trimEnd() }).commit().write({ [PROD]: text });
+    match((await diff(app.folder, { format: 'text' })).text, /1 rolling restart/);
+  });
+
+  slowTest('an accepted failure passes --require-build, and does not cover another one', async (run) => {
+    const app = new App(run).commit().write({ [PROD]: overlay('bases: [gone.yaml]') });
+    app.write(acceptanceOf(await diff(app.folder)));
+    strictEqual((await diff(app.folder, STRICT)).code, 0);
+    for (const fields of ['bases: [typo.yaml]', 'bases: [gone.yaml, typo.yaml]', 'unknown: a']) {
+      strictEqual((await diff(app.write({ [PROD]: overlay(fields) }).folder)).code, 1, fields);
+    }
+  });
+}
+
+function declareRepairs(): void {
+  for (const [fields, files] of INPUTS) {
+    slowTest(`diff sees a repair of ${fields} only once Git tracks the input`, async (run) => {
+      const app = new App(run, { [PROD]: overlay(fields) }).commit();
+      git(app.folder, 'clone', '.', '../clone');
+      for (const name of ['base', 'prod']) cpSync(app.path(name), app.path(`../copy/${name}`), { recursive: true });
+      app.write({ ...files, [PROD]: overlay(`${fields}\nimages: [{name: postgres, newTag: "17"}]`) });
+      const codeFor = async (old?: string): Promise<number> =>
+        (await diff(app.folder, { ...STRICT, ...(old && { git: undefined, paths: [old, '.'] }) })).code;
+      deepStrictEqual([await codeFor(), await codeFor('../clone')], [2, 2]);
+      git(app.folder, 'add', '--all');
+      deepStrictEqual([await codeFor(), await codeFor('../clone'), await codeFor('../copy')], [0, 0, 2]);
+    });
+  }
+
+  slowTest('diff sees no repair in an ignored file that differs between two checkouts', async (run) => {
+    const app = new App(run, { [PROD]: overlay(INPUTS[0][0]), '.gitignore': 'input' }).commit();
+    git(app.folder, 'clone', '.', '../clone');
+    app.write({ '../clone/prod/input': 'a=1\na=2', 'prod/input': 'a=1' });
+    strictEqual((await diff(app.folder, { ...STRICT, git: undefined, paths: ['../clone', '.'] })).code, 2);
+  });
+}
+
+function declareTools(): void {
+  slowTest('diff judges a new file outside the kustomization by the tool that applies it', async (run) => {
+    const app = new App(run, { note: NOTE }).commit().write({ [PROD]: overlay('bases: [../note]') });
+    throws(() => kustomizeBuild(app.path('prod')), /is not in or below/);
+    const lifted =
+      '{apiVersion: v1, kind: ConfigMap, metadata: {name: argocd-cm}, data: {kustomize.buildOptions: --load-restrictor LoadRestrictionsNone}}';
+    const cases: Array<[appliedBy: string | undefined, objects: string[], code: number, isListed: boolean]> = [
+      ['kubectl', [], 1, false],
+      ['argo-cd', [], 1, false],
+      ['flux', [], 0, false],
+      [undefined, [], 0, true],
+      [undefined, [appliedByFlux('prod')], 0, false],
+      [undefined, [appliedByFlux('prod'), appliedByArgo('prod')], 1, false],
+      [undefined, [appliedByArgo('prod'), lifted], 0, false],
+    ];
+    for (const [appliedBy, objects, ...expected] of cases) {
+      const { code, json } = await diff(app.write({ 'tool.yaml': objects.join('\n---\n') }).folder, { appliedBy });
+      deepStrictEqual(
+        [code, json.notJudged.some(({ field }: Json) => field === 'note')],
+        expected,
+        `${appliedBy} ${objects}`,
+      );
+    }
+  });
+
+  slowTest('diff passes a file outside the kustomization that is accepted, or was there before', async (run) => {
+    const args = { ...STRICT, appliedBy: 'argo-cd' };
+    const app = new App(run, { note: NOTE })
+      .commit()
+      .link('prod/link', '../note')
+      .write({ [PROD]: overlay('bases: [link]') });
+    app.write(acceptanceOf(await diff(app.folder, args)));
+    strictEqual((await diff(app.folder, args)).code, 0);
+    app.commit().write({ [PROD]: overlay('bases: [../note]') });
+    deepStrictEqual(brokenIn(await diff(app.folder, args)), []);
+    renameSync(app.path('prod'), app.path('live'));
+    deepStrictEqual(brokenIn(await diff(app.folder, args)), []);
+  });
+
+  slowTest('diff builds an empty kustomization for Flux, and judges what is pruned', async (run) => {
+    const empty = 'kind: Kustomization\nresources:\n# - a\n';
+    const app = new App(run, { 'notes/kustomization.yaml': 'resources: [a]', 'notes/a': NOTE }).commit();
+    const ofFlux = { ...STRICT, appliedBy: 'flux' };
+    app.write({ 'notes/kustomization.yaml': empty });
+    deepStrictEqual([(await diff(app.folder)).code, (await diff(app.folder, ofFlux)).code], [1, 0]);
+    strictEqual((await diff(app.write({ 'flux.yaml': appliedByFlux('notes') }).folder, STRICT)).code, 0);
+    match((await diff(app.write({ [PROD]: empty }).folder, ofFlux)).text, /diff-sts-removed/);
+    app.write({ [PROD]: overlay(), 'base/kustomization.yaml': empty });
+    strictEqual(brokenIn(await diff(app.folder, ofFlux)).length, 1);
+  });
+
+  for (const force of [true, false]) {
+    slowTest(`diff reads force: ${force} from the build of an unchanged overlay`, async (run) => {
+      const app = new App(run, {
+        'base/db.yaml': appliedByFlux('jobs', `force: ${!force}`),
+        [PROD]: overlay(jsonPatch('/spec/force', force, 'Kustomization')),
+        'jobs/job.yaml': job(1),
+      });
+      app.commit().write({ 'jobs/job.yaml': job(2) });
+      strictEqual((await diff(app.folder)).code, force ? 0 : 1);
+      strictEqual((await diff(app.folder, { build: false })).code, 1);
+    });
+  }
+}
