@@ -4,6 +4,7 @@ import { attempt } from './attempt';
 import { BaselineArguments, openBaseline } from './baseline-file';
 import { inputs } from './inputs';
 import { Builder } from './kustomize/builder';
+import { buildKustomizations } from './kustomize/check-builds';
 import type { BuildArguments } from './kustomize/options';
 import { reservation } from './list-rules';
 import { aboutOtherId } from './other-ids';
@@ -65,7 +66,7 @@ export async function runCheck(args: CheckArguments, out: (text: string) => void
   const progress = new Progress(process.stderr);
   const builder = new Builder(args, progress);
   await read([{ inputs: inputs(paths), into: withOrigins(check, paths) }], progress);
-  await buildKustomizations(check, paths, builder);
+  await buildKustomizations(check.texts, paths, builder, wanted);
   progress.show('checking');
   const found = check.runWithoutMerging();
   const requirement = { ...args, file: config, allowUnbuilt: wanted.allowUnbuilt };
@@ -93,14 +94,6 @@ export async function runCheck(args: CheckArguments, out: (text: string) => void
     process.stderr.write(`too many warnings: found ${result.summary.warnings}, but --max-warnings allows ${most}\n`);
   }
   return exitCode(result) || Number(isOver);
-}
-
-async function buildKustomizations({ texts }: Check, paths: readonly string[], builder: Builder): Promise<void> {
-  const tree = builder.diskTree(paths);
-  const builds = texts.builds(tree);
-  const { tops } = builds.kustomizations;
-  const outcomes = await builder.build(tops.map((top) => ({ top, tree })));
-  tops.forEach((top, i) => builds.record(top, outcomes[i]));
 }
 
 /** Tells the check how each file was found, which decides whether it may hold the documents of other programs. */

@@ -27,6 +27,7 @@ describe('the list of rules', () => {
       'input-kind',
       'input-without-objects',
       'input-kustomization',
+      'input-build-failed',
       'input-placeholder',
       'input-version',
     ]);

@@ -5,6 +5,7 @@ import type { Json } from '../../../model/values/json';
 import { documents } from '../../../model/yaml/documents';
 import type { Finding } from '../../../rules/finding';
 import { Lines, Source } from '../input/source';
+import { BUILD_FAILED } from '../kustomize/not-built';
 
 /** A source line with its secrets redacted, and the finding's column in the redacted line. */
 export interface Excerpt {
@@ -39,6 +40,8 @@ export class Redactor {
   }
 
   excerpt(finding: CheckedFinding): Excerpt {
+    // The first line is seldom the cause of a failed build, and it may have a malformed literal of a Secret.
+    if (finding.ruleId === BUILD_FAILED) return { text: '', column: 1 };
     const { field } = finding;
     const { text, spans } = this.lineOf(finding);
     const offset = (finding.column ?? 1) - 1;

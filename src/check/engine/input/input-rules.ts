@@ -95,6 +95,13 @@ export const INPUT_RULES: readonly InputRule[] = [
     unusable: false,
   },
   {
+    id: 'input-build-failed',
+    severity: 'error',
+    title: 'Kustomize builds each directory that is passed, or that Flux or Argo CD applies',
+    source: 'a run of kustomize build or kubectl kustomize',
+    unusable: false,
+  },
+  {
     id: 'input-placeholder',
     severity: 'error',
     title: 'the input has real values, not placeholders such as ${NAME}',

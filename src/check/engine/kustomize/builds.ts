@@ -1,9 +1,11 @@
 import { objectsAsWritten } from './as-written';
 import type { Kustomizations } from './graph';
 import { type Kustomization, isComponent, linksFrom } from './kustomization';
-import { COMPONENT, type Hindrance, TURNED_OFF } from './not-built';
+import { BUILD_FAILED, COMPONENT, type Hindrance, TURNED_OFF, wayOut } from './not-built';
 import { type BuildOutput, type BuildSources, readOutput } from './output';
 import { type Role, isData } from './references';
+import { quotingNothing } from '../../../model/yaml/input-problem';
+import { causing } from '../../../text/message';
 import type { Group } from '../input/groups';
 import { inputRule } from '../input/input-rules';
 import { type LoadedObject, type LoadedSource, type Located, load } from '../input/load';
@@ -30,6 +32,7 @@ export class Builds implements BuildSources {
   private readonly outcomes = new Map<Kustomization, Outcome>();
   private readonly builds = new Map<Kustomization, Build>();
   private readonly contents = new Map<string, readonly [Source, LoadedSource]>();
+  private readonly rejections: Located[] = [];
   private readonly inInput: ReadonlySet<string>;
 
   /** @param isEncrypted whether a file is skipped, because it is encrypted */
@@ -44,6 +47,14 @@ export class Builds implements BuildSources {
 
   record(top: Kustomization, outcome: Outcome): void {
     this.outcomes.set(top, outcome);
+  }
+
+  /** Reports the failed build of a kustomization as an error. */
+  reject({ source, folder }: Kustomization, { cause, reason }: Hindrance): void {
+    const message = causing(reason, 'Kustomize produces no manifests for this directory');
+    const fix = `${wayOut(cause, folder)}; if it is never built as it is, list the directory in the setting allowUnbuilt`;
+    const problem = quotingNothing({ id: BUILD_FAILED, message, fix });
+    this.rejections.push({ source, problem, object: this.objectsIn(source)[0]?.object });
   }
 
   outcomeOf(top: Kustomization): Outcome {
@@ -65,7 +76,7 @@ export class Builds implements BuildSources {
 
   /** The problems in the files of the kustomizations, and in their output. */
   problems(): Located[] {
-    const problems = new Set<Located>();
+    const problems = new Set<Located>(this.rejections);
     for (const top of this.kustomizations.tops) {
       const { outcome, problems: ofOutput } = this.buildOf(top);
       const wasRead = outcome === 'skipped' || 'text' in outcome;

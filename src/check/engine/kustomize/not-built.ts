@@ -7,6 +7,8 @@ import type { Source } from '../input/source';
 
 /** The rule id of the notice that the input has Kustomize sources that were not built. */
 export const KUSTOMIZED = 'input-kustomization';
+/** The rule id of the error for a kustomization that Kustomize rejects. */
+export const BUILD_FAILED = 'input-build-failed';
 
 export type Cause =
   | Exclude<Obstacle['cause'], 'several-files'>

@@ -1,0 +1,97 @@
+// Builds the kustomizations for `check`, and decides for which of them a failed build is an error.
+import { dirname, join, resolve } from 'path';
+import type { Builder } from './builder';
+import type { DiskTree } from './disk-tree';
+import type { Settings, Texts } from '../../check/engine';
+import { decryptionOf } from '../../check/engine/input/unrendered-files';
+import type { Use } from '../../check/engine/kustomize/applied-folders';
+import { type Outcome, isHindrance } from '../../check/engine/kustomize/builds';
+import {
+  FILE_NAMES,
+  type Kustomization,
+  isEmpty,
+  linksFrom,
+  missingEntriesIn,
+  reachedFrom,
+} from '../../check/engine/kustomize/kustomization';
+import { type Hindrance, obstacleCausesIn } from '../../check/engine/kustomize/not-built';
+import { acceptsDirectory } from '../../check/engine/kustomize/references';
+import { mayBeEmpty } from '../../check/engine/kustomize/tools';
+import { NONE_ALLOWED, allowedBy } from '../../check/engine/settings/allow-unbuilt';
+import { repositoryOf } from '../../io/project-path';
+import { groupBy } from '../../model/values/collections';
+import { attempt } from '../attempt';
+import { GitRepository } from '../git-repository';
+
+/** A value that SOPS has encrypted, or the pointer that Git LFS leaves in the place of a file. */
+const STAND_IN = /ENC\[AES256_GCM,|^version https:\/\/git-lfs\./;
+/** The faults that the real content of such a file may cure. */
+const OF_CONTENT = ['generator', 'syntax', 'no-name', 'unreadable-patch', 'patch-target', 'replacement', 'other'];
+
+export async function buildKustomizations(
+  texts: Texts,
+  paths: readonly string[],
+  builder: Builder,
+  settings: Settings,
+): Promise<void> {
+  const tree = builder.diskTree(paths);
+  const builds = texts.builds(tree);
+  const { kustomizations } = builds;
+  if (kustomizations.tops.length === 0) return;
+  const build = async (tops: readonly Kustomization[]): Promise<Map<Kustomization, Outcome>> => {
+    const jobs = tops.map((top) => ({ top, tree, mayBeEmpty: mayBeEmpty(top, kustomizations, settings.appliedBy) }));
+    return new Map((await builder.build(jobs)).map((outcome, i) => [tops[i], outcome]));
+  };
+  const outcomes = await build(kustomizations.tops);
+  for (const [top, outcome] of outcomes) builds.record(top, outcome);
+
+  // A directory that the user has passed may be the base of an overlay that was not built.
+  const passed = new Set(paths.map((path) => tree.locate(path)));
+  const built = new Set(reachedFrom(...kustomizations.tops.filter((top) => !isHindrance(outcomes.get(top)))));
+  const untried = kustomizations.inInput.filter(
+    (each) => passed.has(each.path) && !outcomes.has(each) && !built.has(each),
+  );
+  for (const [top, outcome] of [...outcomes, ...(await build(untried))]) {
+    if (!isHindrance(outcome) || !mustBuildAlone(kustomizations.usesOf(top), passed.has(top.path), outcome)) continue;
+    if (isOwnFault(top, outcome, tree) && !isAllowed(top, settings)) builds.reject(top, outcome);
+  }
+}
+
+/** Any other kustomization may be a leftover, or a base that only builds inside an overlay. */
+function mustBuildAlone(uses: readonly Use[], isPassed: boolean, { fault }: Hindrance): boolean {
+  if (uses.length === 0) return isPassed;
+  // A component that the tool adds may have the target of a patch, but it cannot supply a missing file.
+  return uses.some(
+    ({ tool, components }) => tool !== 'plugin' && (components.length === 0 || fault?.kind === 'missing'),
+  );
+}
+
+/** Whether the build would also fail where it is deployed, which may have files and programs that are not here. */
+function isOwnFault(top: Kustomization, { fault }: Hindrance, tree: DiskTree): boolean {
+  if (fault === undefined || (fault.kind === 'empty' && isEmpty(top))) return false;
+  const ofFault = fault.kind === 'syntax' ? 'unknown-files' : 'several-files';
+  if (obstacleCausesIn(top, false).some((cause) => cause !== ofFault)) return false;
+  const files = linksFrom(top).flatMap(({ path, file }) => (file === undefined ? [] : path!));
+  if (OF_CONTENT.includes(fault.kind) && files.some((path) => lacksRealContent(tree.bytes(path)))) return false;
+  const missing = missingEntriesIn(top).flatMap(({ owner, role, written }) => {
+    const path = resolve(owner.path, written);
+    return acceptsDirectory(role) ? [path, join(path, FILE_NAMES[0])] : path;
+  });
+  return !mayBeIgnored([...files, ...missing]);
+}
+
+function lacksRealContent(bytes: Buffer | undefined): boolean {
+  const text = bytes?.toString('latin1');
+  return text === undefined || decryptionOf(text) !== undefined || STAND_IN.test(text);
+}
+
+/** If Git cannot be asked, there is no proof that it does not ignore one of the paths. */
+function mayBeIgnored(paths: readonly string[]): boolean {
+  return [...groupBy(paths, (path) => repositoryOf(dirname(path)))].some(
+    ([root, own]) => root !== undefined && attempt(() => GitRepository.at(root).wouldIgnoreAny(own)).value !== false,
+  );
+}
+
+function isAllowed({ folder }: Kustomization, { allowUnbuilt = NONE_ALLOWED, pathsOf }: Settings): boolean {
+  return allowedBy(allowUnbuilt)({ paths: pathsOf?.(folder) ?? [folder], causes: ['failed'] });
+}
