@@ -100,3 +100,22 @@ describe('a change that corrects the syntax of a kustomization file', () => {
     await expect(diff()).rejects.toThrow('the new manifests, new/app/kustomization.yaml');
   });
 });
+
+describe('under Argo CD, a file outside its kustomization', () => {
+  const OLD = {
+    'note': NOTE,
+    'base/kustomization.yaml': 'resources: [../note]',
+    'app/kustomization.yaml': 'resources: []',
+  };
+
+  test.each([
+    ['stops a change that lists it', 'app', 'patches: [{path: ../note}]', 1],
+    ['stops a change that brings it into an existing build', 'app', 'resources: [../base]', 1],
+    ['stops a new kustomization that lists it', 'other', 'configMapGenerator: [{files: [../note]}]', 1],
+    ['passes if it was listed before', 'base', 'resources: [.././note]', 0],
+    ['passes in the base of a new overlay', 'other', 'resources: [../base]', 0],
+  ])('%s', async (_, directory, text, code) => {
+    writeSides(OLD, { [`${directory}/kustomization.yaml`]: text });
+    expect((await diff({ appliedBy: 'argo-cd' })).code).toBe(code);
+  });
+});
