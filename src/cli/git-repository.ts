@@ -132,9 +132,19 @@ export class GitRepository {
     return status === 0 || status === 1 ? status === 0 : undefined;
   }
 
+  /** Whether a sparse or an incomplete checkout has left out a file in or at one of these paths. A deleted file does not count. */
+  leavesOutAny(paths: readonly string[]): boolean {
+    const entries = fieldsOf(this.ofWorkingTree(['--literal-pathspecs', 'ls-files', '-t', '-z', '--', ...paths]));
+    return entries.some((entry) => entry.startsWith('S ') || this.wasNeverWritten(join(this.root, entry.slice(2))));
+  }
+
   /** Whether there is a file in or at a path that Git tracks, or would track once it is added. */
   wouldTrack(path: string): boolean {
     return this.ofWorkingTree(['ls-files', '--cached', '--others', '--exclude-standard', '--', path]).length > 0;
+  }
+
+  private wasNeverWritten(path: string): boolean {
+    return this.staged(path)?.modified === 0 && !existsSync(path);
   }
 
   private ofWorkingTree(args: readonly string[], input?: string): Buffer {

@@ -1,9 +1,9 @@
 // The error of `check` for a kustomization that Kustomize rejects.
 import { deepStrictEqual, doesNotMatch, strictEqual } from 'assert';
-import { chmodSync } from 'fs';
+import { chmodSync, rmSync } from 'fs';
 import { delimiter, dirname, normalize } from 'path';
 import { App, type Files, appliedByArgo, appliedByFlux, overlay, withPath } from './app';
-import { check } from './commands';
+import { check, git } from './commands';
 import type { CheckArguments } from '../../../src/cli/run-check';
 import type { Json } from '../../../src/model/values/json';
 import { slowTest } from '../../harness/slow-test';
@@ -44,6 +44,13 @@ const NO_ERRORS: readonly Case[] = [
   ['it needs a file that Git ignores', { ...WITH_ENV, '.gitignore': '*.env' }],
   ['it needs a directory that Git ignores', { [PROD]: overlay('bases: [dist]'), '.gitignore': 'dist/' }],
   ['it needs an encrypted file', { ...WITH_ENV, 'prod/a.env': '\0GITCRYPT\0\na\na\n' }],
+  [
+    'only some versions of Kustomize reject it',
+    {
+      [PROD]: overlay('images: [{name: a, newTag: b}]'),
+      'base/db.yaml': '{apiVersion: example.com/v1, kind: Policy, metadata: {name: a}, spec: {volumes: [secret]}}',
+    },
+  ],
   ['it times out', {}, { buildTimeout: '0.001' }],
   ['it is empty', { [PROD]: 'resources:\n# - ../base\n' }],
 ];
@@ -73,6 +80,20 @@ export function declareRejections(): void {
     const { folder } = new App(run, { [PROD]: 'secretGenerator: [{name: a, literals: [hunter2]}]' });
     const { code, text } = await check(folder, { paths: ['prod'], format: 'text' });
     deepStrictEqual([code, text.includes('hunter2')], [1, false]);
+  });
+
+  slowTest('a failed build is no error if a sparse checkout has left out its base', async (run) => {
+    const app = new App(run).commit();
+    git(app.folder, 'sparse-checkout', 'set', 'prod');
+    deepStrictEqual(await verdictOn(app), [0, 1, []]);
+  });
+
+  slowTest('a failed build is an error for a deleted file, but not for one that Git has never written', async (run) => {
+    const app = new App(run).commit();
+    rmSync(app.path('base/db.yaml'));
+    deepStrictEqual(await verdictOn(app), [1, 1, ['prod']]);
+    git(app.folder, 'read-tree', 'HEAD');
+    deepStrictEqual(await verdictOn(app), [0, 1, []]);
   });
 
   slowTest('a failed build is no error once the baseline has it', async (run) => {

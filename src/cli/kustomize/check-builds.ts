@@ -77,7 +77,8 @@ function isOwnFault(top: Kustomization, { fault }: Hindrance, tree: DiskTree): b
     const path = resolve(owner.path, written);
     return acceptsDirectory(role) ? [path, join(path, FILE_NAMES[0])] : path;
   });
-  return !mayBeIgnored([...files, ...missing]);
+  const needsIgnored = mayHold([...files, ...missing], (git, paths) => git.wouldIgnoreAny(paths));
+  return !needsIgnored && !mayHold(missing, (git, paths) => git.leavesOutAny(paths));
 }
 
 function lacksRealContent(bytes: Buffer | undefined): boolean {
@@ -85,10 +86,10 @@ function lacksRealContent(bytes: Buffer | undefined): boolean {
   return text === undefined || decryptionOf(text) !== undefined || STAND_IN.test(text);
 }
 
-/** If Git cannot be asked, there is no proof that it does not ignore one of the paths. */
-function mayBeIgnored(paths: readonly string[]): boolean {
+/** Asks each repository about its paths. If Git cannot answer, there is no proof of the contrary. */
+function mayHold(paths: readonly string[], ask: (git: GitRepository, paths: string[]) => boolean | undefined): boolean {
   return [...groupBy(paths, (path) => repositoryOf(dirname(path)))].some(
-    ([root, own]) => root !== undefined && attempt(() => GitRepository.at(root).wouldIgnoreAny(own)).value !== false,
+    ([root, own]) => root !== undefined && attempt(() => ask(GitRepository.at(root), own)).value !== false,
   );
 }
 

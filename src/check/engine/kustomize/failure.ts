@@ -62,6 +62,8 @@ const OF_OUR_LIMITS = ['plugin', 'download'];
 /** A version manager or a sandbox around the program may fail too, and so may the machine. */
 const OF_KUSTOMIZE = /^error: /im;
 const OF_THE_MACHINE = /^error: must build at directory|too many open files|permission denied|out of memory/im;
+/** Kustomize 5.7.1 looks for images in every list at `spec.volumes`, and fails for objects that 5.4.3 builds. */
+const OF_THE_VERSION = /considering field 'spec\/volumes\[\]\/image\/reference'/;
 
 /** Says why Kustomize has failed, without quoting it. */
 export function failureOf(top: Kustomization, message: string): Hindrance {
@@ -75,7 +77,8 @@ export function failureOf(top: Kustomization, message: string): Hindrance {
 /** Undefined unless the message shows that Kustomize has rejected the files. */
 export function faultOf(top: Kustomization, message: string): Fault | undefined {
   const [kind = 'other'] = knownFailureIn(message) ?? [];
-  if (!OF_KUSTOMIZE.test(message) || OF_THE_MACHINE.test(message) || OF_OUR_LIMITS.includes(kind)) return undefined;
+  if (!OF_KUSTOMIZE.test(message) || OF_OUR_LIMITS.includes(kind)) return undefined;
+  if (OF_THE_MACHINE.test(message) || OF_THE_VERSION.test(message)) return undefined;
   if (kind === 'empty-base' && (top.startsEmpty || isEmpty(top))) return { kind: 'empty', missing: [] };
   const missing = missingEntriesIn(top);
   // The message about a missing entry depends on its field and on the version of Kustomize.
