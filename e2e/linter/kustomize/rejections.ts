@@ -26,7 +26,8 @@ const ERRORS: readonly Case[] = [
   ['Argo CD names it', { 'a.yaml': appliedByArgo('prod') }, FROM_ROOT],
   ['it lacks an env file that Git would track', WITH_ENV],
   ['it has two kustomization files', { 'prod/Kustomization': overlay() }],
-  ['its base is empty', { [PROD]: overlay(), 'base/kustomization.yaml': '' }],
+  ['one of its bases is empty', { [PROD]: overlay('bases: [a]'), 'prod/a/kustomization.yaml': '' }],
+  ['its first document is empty', { [PROD]: `---\n---\n${overlay()}` }],
   ['its base is not valid YAML', { [PROD]: overlay(), 'base/kustomization.yaml': 'resources: [' }],
   ['it has a wrong literal', { [PROD]: overlay('secretGenerator: [{name: a, literals: [hunter2]}]') }],
   ['values are hidden', {}, { hideValues: true }],
@@ -52,6 +53,7 @@ const NO_ERRORS: readonly Case[] = [
     },
   ],
   ['it times out', {}, { buildTimeout: '0.001' }],
+  ['its only base is empty', { [PROD]: overlay(), 'base/kustomization.yaml': '' }],
   ['it is empty', { [PROD]: 'resources:\n# - ../base\n' }],
 ];
 

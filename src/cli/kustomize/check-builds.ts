@@ -9,12 +9,13 @@ import { type Outcome, isHindrance } from '../../check/engine/kustomize/builds';
 import {
   FILE_NAMES,
   type Kustomization,
-  isEmpty,
+  generatedNamesOf,
   linksFrom,
   missingEntriesIn,
   reachedFrom,
+  resourceFilesOf,
 } from '../../check/engine/kustomize/kustomization';
-import { type Hindrance, obstacleCausesIn } from '../../check/engine/kustomize/not-built';
+import { type Fault, type Hindrance, obstacleCausesIn } from '../../check/engine/kustomize/not-built';
 import { acceptsDirectory } from '../../check/engine/kustomize/references';
 import { mayBeEmpty } from '../../check/engine/kustomize/tools';
 import { NONE_ALLOWED, allowedBy } from '../../check/engine/settings/allow-unbuilt';
@@ -68,7 +69,7 @@ function mustBuildAlone(uses: readonly Use[], isPassed: boolean, { fault }: Hind
 
 /** Whether the build would also fail where it is deployed, which may have files and programs that are not here. */
 function isOwnFault(top: Kustomization, { fault }: Hindrance, tree: DiskTree): boolean {
-  if (fault === undefined || (fault.kind === 'empty' && isEmpty(top))) return false;
+  if (fault === undefined || isOnlyEmpty(top, fault)) return false;
   const ofFault = fault.kind === 'syntax' ? 'unknown-files' : 'several-files';
   if (obstacleCausesIn(top, false).some((cause) => cause !== ofFault)) return false;
   const files = linksFrom(top).flatMap(({ path, file }) => (file === undefined ? [] : path!));
@@ -79,6 +80,13 @@ function isOwnFault(top: Kustomization, { fault }: Hindrance, tree: DiskTree): b
   });
   const needsIgnored = mayHold([...files, ...missing], (git, paths) => git.wouldIgnoreAny(paths));
   return !needsIgnored && !mayHold(missing, (git, paths) => git.leavesOutAny(paths));
+}
+
+/** An overlay of an empty base is empty too, unless it has other parts that the base keeps from being applied. */
+function isOnlyEmpty(top: Kustomization, { kind }: Fault): boolean {
+  if (kind !== 'empty' && kind !== 'empty-base') return false;
+  const hasObjects = resourceFilesOf(top).length > 0 || reachedFrom(top).flatMap(generatedNamesOf).length > 0;
+  return !hasObjects;
 }
 
 function lacksRealContent(bytes: Buffer | undefined): boolean {
