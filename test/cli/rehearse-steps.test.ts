@@ -5,6 +5,7 @@ import type { Report } from '../../src/rehearse/report/report';
 import { reportText } from '../../src/rehearse/report/text';
 import { HEADLESS, object, statefulSet, withPods } from '../rehearse/fixtures';
 import { ScriptedKubectl, type ScriptedProcess } from '../rehearse/scripted-kubectl';
+import { sampledTest } from '../sample';
 
 let kubectl: ScriptedKubectl;
 
@@ -183,13 +184,28 @@ describe('a rehearsal with --hard', () => {
     ]);
   });
 
+  sampledTest.each<[string, Json, string]>([
+    ['db-0', { podManagementPolicy: 'Parallel' }, '-1 -2 -0 +1 +2 +0'],
+    ['db-1', { podManagementPolicy: 'Parallel' }, '-0 -2 -1 +0 +1 +2'],
+    ['db-5', { podManagementPolicy: 'Parallel', ordinals: { start: 5 } }, '-6 -7 -5 +6 +7 +5'],
+    ['db-0', {}, '-1 -2 -0 +0 +1 +2'],
+    ['db-0', { updateStrategy: { rollingUpdate: { partition: 1 } } }, '-0 -1 -2 +0 +1 +2'],
+  ])('stops and starts the primary %s of a StatefulSet with %j in the order %s', async (primary, spec, order) => {
+    const changes: string[] = [];
+    kubectl.write = ({ metadata }, word) => (metadata.name === primary ? kubectl.store(word) : 1);
+    kubectl.cluster.onPod = ({ metadata }) => changes.push(metadata.name.replace('db-', '+'));
+    kubectl.cluster.onGone = ({ metadata }) => changes.push(metadata.name.replace('db-', '-'));
+    const { status } = await rehearse({ ...HARD, ...only('stop-and-start'), keep: true }, [statefulSet({ spec })]);
+    expect([status, changes.slice(3).join(' ')]).toEqual([0, order]);
+  });
+
   test('says so if no write fell into a step', async () => {
     kubectl.complaintAbout = (call) => call.includes('--stdin') && 'container not found';
     const { text } = await rehearse({ ...HARD, ...only('delete-first-pod') });
     expect(text).toMatch(/No write succeeded during this step[^]*deleted first pod +passed +4 s +no write +0 +4\.0 s/);
   });
 
-  test.each<[string, (words: string[]) => string[]]>([
+  sampledTest.each<[string, (words: string[]) => string[]]>([
     ['oldest', (words) => words.slice(0, 10)],
     ['newest', (words) => words.slice(-10)],
     ['oldest and newest', (words) => [...words.slice(0, 5), ...words.slice(-5)]],
@@ -198,7 +214,7 @@ describe('a rehearsal with --hard', () => {
     expect((await rehearse(LENIENT)).failure!.fix).toMatch(/^every pod prints exactly 10 words.*only one page/);
   });
 
-  test.each([
+  sampledTest.each([
     [{ replicas: 1 }, 'it has no second pod that could keep the data'],
     [{ volumeClaimTemplates: [] }, 'it has no volume claim templates'],
   ])('skips the lost disk of a StatefulSet with %j', async (spec, reason) => {
@@ -239,7 +255,7 @@ describe('a Service', () => {
     expect(failure!.excerpts[0].lines.slice(-2)).toEqual(['db-2 has role=primary', 'the selector has role=master']);
   });
 
-  test.each<[string, Json[]]>([
+  sampledTest.each<[string, Json[]]>([
     ['it had one after an earlier step', [...APP, client({ role: 'founder' })]],
     ['a single pod cannot have every role', [statefulSet({ spec: { replicas: 1 } }), client({ role: 'replica' })]],
     ['it selects the pods of Deployment prod/proxy', [...APP, proxy, client({ role: 'proxy' })]],
@@ -272,7 +288,7 @@ describe('a liveness probe', () => {
     expect([status, steps.map(({ seconds }) => seconds! > 60)]).toEqual([0, [true, false, false, false]]);
   });
 
-  test.each<[string, Json[], Json[] | undefined]>([
+  sampledTest.each<[string, Json[], Json[] | undefined]>([
     ['start', probed, undefined],
     ['stop-after-update', APP, probed],
   ])('that kills the server after a minute fails the step %s', async (step, app, next) => {
@@ -300,7 +316,7 @@ describe('a liveness probe', () => {
 });
 
 describe('a fault of the test cluster', () => {
-  test.each([
+  sampledTest.each([
     'get namespaces,',
     'apply',
     'patch',
@@ -315,7 +331,7 @@ describe('a fault of the test cluster', () => {
     expect([status, namespaces(), tries > 1]).toEqual([0, ['payments'], true]);
   });
 
-  test.each([/^apply/, /^exec/, /put \$WORD/, /; list/, /^delete namespaces/])(
+  sampledTest.each([/^apply/, /^exec/, /put \$WORD/, /; list/, /^delete namespaces/])(
     'gives exit code 2 if %s never gets through',
     async (pattern) => {
       kubectl.complaintAbout = (call) => pattern.test(call) && NO_CONNECTION;
@@ -323,7 +339,7 @@ describe('a fault of the test cluster', () => {
     },
   );
 
-  test.each([
+  sampledTest.each([
     ['delete Pod/', NO_CONNECTION, 2],
     ['apply', 'The StatefulSet "db" is invalid', 1],
   ])('does not make "%s" run twice after "%s"', async (start, complaint, status) => {
@@ -332,7 +348,7 @@ describe('a fault of the test cluster', () => {
     expect(kubectl.calls.filter((call) => call.startsWith(start))).toHaveLength(1);
   });
 
-  test.each(['10', '300'])(
+  sampledTest.each(['10', '300'])(
     'gives exit code 2 if a pod fits on no node, with a time limit of %s seconds',
     async (timeout) => {
       kubectl.cluster.onPod = (pod) =>

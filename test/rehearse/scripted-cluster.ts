@@ -61,7 +61,8 @@ export class ScriptedCluster {
   private reconcileSet(set: Json): void {
     const revision = JSON.stringify(set.spec.template);
     set.status = { observedGeneration: 1, updateRevision: revision };
-    const names = Array.from({ length: set.spec.replicas }, (_, i) => `${set.metadata.name}-${i}`);
+    const start = set.spec.ordinals?.start ?? 0;
+    const names = Array.from({ length: set.spec.replicas }, (_, i) => `${set.metadata.name}-${start + i}`);
     for (const name of names.filter((each) => !this.find('Pod', each))) {
       this.put(object('PersistentVolumeClaim', `data-${name}`));
       this.put(livePod(name, { uid: `uid-${++this.serial}`, revision }));

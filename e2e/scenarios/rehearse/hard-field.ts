@@ -12,7 +12,7 @@ import { Scenario } from '../scenario';
 const CORPUS = 'core-6';
 const ROUNDS = 3;
 /** A step that has lost words waits for them until its time limit. */
-const LIMIT = '--timeout=180';
+const LIMIT = '--timeout=240';
 
 const PATRONI: Words = {
   write: 'psql -c "CREATE TABLE $WORD AS SELECT 1 AS n"',

@@ -55,6 +55,12 @@ export class DataCheck {
     }
   }
 
+  /** The pods that accept the words of this step while all their peers refuse them. There are none without `--hard`. */
+  async soleWriters(): Promise<ObjectName[]> {
+    const found = await Promise.all([...this.writersOf.values()].map((writers) => writers.soleWriter()));
+    return found.flatMap((pod) => pod ?? []);
+  }
+
   /** Writes one more word, and reads all of them. Returns how many words the first of the holders has. */
   async check(run: StepRun, holders: readonly DataHolder[], step: string): Promise<number> {
     for (const holder of holders) {

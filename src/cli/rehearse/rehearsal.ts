@@ -128,7 +128,7 @@ export class Rehearsal {
 
   private async actWithData(step: Step, run: StepRun): Promise<number | undefined> {
     const act = async () => {
-      await step.act(run);
+      await step.act(run, this.data);
       await run.until((live) => pendingIn(step.version, live), READY_SECONDS);
     };
     const holders = this.plan.data?.holders[this.plan.versions.indexOf(step.version)] ?? [];

@@ -101,6 +101,12 @@ export class StepRun {
     }
   }
 
+  /** Like `until()`, but goes on after these seconds even if the check still finds a problem. */
+  atMost(seconds: number, check: Check): Promise<void> {
+    const end = this.seconds + seconds;
+    return this.until((live) => (this.seconds < end ? check(live) : []));
+  }
+
   private async refresh(): Promise<void> {
     const secrets = this.version.awaitedSecrets.length > 0 ? ['secrets'] : [];
     this.live = await this.cluster.read([...LIVE_RESOURCES, ...secrets]);

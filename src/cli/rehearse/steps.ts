@@ -1,11 +1,13 @@
 // What each step does to the StatefulSets. The checks that follow a step are the same for all of them.
+import type { DataCheck } from './data-check';
 import { KubectlError } from './kubectl';
 import { StepEnded, type StepRun } from './step-run';
+import { stopAndStartAll } from './stop-of-all';
 import type { Json } from '../../model/values/json';
 import { isConnectionLost } from '../../rehearse/checks/connection';
 import { liveObject } from '../../rehearse/checks/live';
 import type { Effect } from '../../rehearse/checks/outcome';
-import { absentPods, isOutdated, remainingPods, unreadChanges, unreadyPods } from '../../rehearse/checks/pending';
+import { absentPods, isOutdated, unreadChanges, unreadyPods } from '../../rehearse/checks/pending';
 import { type ObjectName, enumerated, nameOf, titleOf } from '../../rehearse/names';
 import type { ExpectedSet } from '../../rehearse/plan/expected-set';
 import type { Plan } from '../../rehearse/plan/plan';
@@ -21,7 +23,7 @@ export interface Step {
   readonly skipped?: string;
   /** What to do if the step fails, besides mending the cause. */
   readonly wayOut?: string;
-  act(run: StepRun): Promise<void>;
+  act(run: StepRun, data?: DataCheck): Promise<void>;
   effectOn(set: ExpectedSet): Effect;
 }
 
@@ -74,34 +76,13 @@ function rollingRestart(version: Version): Step {
   };
 }
 
-/** All pods stop at the same time, as they do when their nodes are shut down, and none starts before the last is gone. */
 function stopAndStart(version: Version): Step {
-  const { sets } = version;
   return {
     id: 'stop-and-start',
     version,
-    act: async (run) => {
-      for (const set of sets) await run.cluster.patch(set, { replicas: 0, ...retention(set, 'Retain') });
-      for (const set of sets.filter(deletesSurplusClaims)) {
-        run.notes.push(`${titleOf(set)} deletes its PVCs when it is scaled down, so they were retained for this stop.`);
-      }
-      await run.until((live) => unreadChanges(sets, live));
-      // On its own, the controller would stop one pod at a time, and wait forever for those that have lost their quorum.
-      await run.cluster.delete(sets.flatMap(({ pods }) => pods));
-      await run.until((live) => remainingPods(sets, live));
-      for (const set of sets) await run.cluster.patch(set, { replicas: set.pods.length, ...retention(set, 'Delete') });
-    },
+    act: async (run, data) => stopAndStartAll(run, (await data?.soleWriters()) ?? []),
     effectOn: ({ pods }) => ({ mayReplace: pods, order: 'start' }),
   };
-}
-
-/** A stop is not a scale-down, so a StatefulSet that deletes the PVCs of surplus pods must keep them meanwhile. */
-function retention(set: ExpectedSet, whenScaled: 'Retain' | 'Delete'): Json {
-  return deletesSurplusClaims(set) ? { persistentVolumeClaimRetentionPolicy: { whenScaled } } : {};
-}
-
-function deletesSurplusClaims({ view }: ExpectedSet): boolean {
-  return view.spec.persistentVolumeClaimRetentionPolicy?.whenScaled === 'Delete';
 }
 
 /** The first pod is the one that may found a second cluster, or make its replicas copy its empty disk. */

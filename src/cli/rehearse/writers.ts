@@ -21,6 +21,7 @@ export class Writers {
   readonly acknowledged: StoredWord[] = [];
   private readonly moments: number[] = [];
   private readonly accepting = new Set<ObjectName>();
+  private readonly firstWrites = new Map<ObjectName, Promise<void>>();
   private readonly shells: WriteShell[] = [];
   private readonly ending = new AbortController();
   private loops: Promise<unknown> = Promise.resolve();
@@ -53,6 +54,12 @@ export class Writers {
     this.loops.catch(() => undefined);
   }
 
+  /** The pod that accepts words, if there is exactly one. */
+  async soleWriter(): Promise<ObjectName | undefined> {
+    await endsWithin(HANGING_SECONDS, Promise.all(this.firstWrites.values()));
+    return this.accepting.size === 1 ? [...this.accepting][0] : undefined;
+  }
+
   async stop(): Promise<void> {
     if (this.isEnding) return;
     this.moments.push(this.run.seconds);
@@ -83,7 +90,7 @@ export class Writers {
       const shell = await this.commands.openWriteShell(this.run, this.holders, pod);
       if (shell === undefined) return undefined;
       this.shells.push(shell);
-      if (!(await shell.started)) shell.stop();
+      if (this.isEnding || !(await shell.started)) shell.stop();
       return shell;
     } catch (error) {
       // The pod may have gone since the cluster was last read.
@@ -97,6 +104,7 @@ export class Writers {
     while (!shell.hasEnded && !this.isEnding) {
       const began = this.run.seconds;
       const writing = this.write(shell, pod);
+      if (!this.firstWrites.has(pod)) this.firstWrites.set(pod, writing);
       if (!(await endsWithin(HANGING_SECONDS, writing))) {
         void writing.then(() => shell.stop());
         return;
