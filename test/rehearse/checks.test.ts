@@ -319,7 +319,7 @@ describe('the words', () => {
 
   test('are written more and more slowly in a long step, and the accepting pods share that pace', () => {
     expect([0, 249, 250, 1000].map((words) => secondsBetweenWrites(words, 1))).toEqual([0.2, 0.2, 0.4, 3.2]);
-    expect([0, 3].map((accepting) => secondsBetweenWrites(0, accepting))).toEqual([0.2, 0.6]);
+    expect([1, 3].map((accepting) => secondsBetweenWrites(0, accepting))).toEqual([0.2, 0.6]);
     expect(longestPause([1, 1.2, 8.44, 9])).toBe(7.2);
   });
 

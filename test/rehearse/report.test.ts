@@ -165,6 +165,12 @@ describe('the digest of a log', () => {
     ]);
   });
 
+  test('folds the lines of different words, and counts a long line as several rows', () => {
+    expect(digestOf(['PUT /qylpvhtgzscy', 'PUT /lafpxjlinhei'], 9)).toEqual(['(2 times) PUT /qylpvhtgzscy']);
+    const long = ['w', 'x', 'y', 'z'].map((letter) => letter.repeat(200));
+    expect(digestOf(long, 6).map(([letter]) => letter)).toEqual(['w', '…', 'y', 'z']);
+  });
+
   test('keeps the beginning, the first complaint and the line that came last', () => {
     const log = ['starting', 'loading', 'FATAL: timelines differ', 'waiting', 'an error again', 'waiting'];
     expect(digestOf(log, 3)).toEqual(['starting', '…', 'FATAL: timelines differ', '(2 times) waiting', '…']);

@@ -12,6 +12,8 @@ import type { DataHolder } from '../../rehearse/plan/data-plan';
 
 /** After this long, a pod gets its next words through another shell. The write that hangs still counts if it succeeds. */
 const HANGING_SECONDS = 10;
+/** A pod that refuses words is asked less often, because those tries take CPU time from a server that is starting. */
+const SLOWDOWN_AFTER_REFUSAL = 3;
 const RECONNECT_SECONDS = 1;
 /** How long the last writes of a step may take to be acknowledged. */
 const LAST_WRITE_SECONDS = 2;
@@ -109,7 +111,8 @@ export class Writers {
         void writing.then(() => shell.stop());
         return;
       }
-      const next = began + secondsBetweenWrites(this.acknowledged.length, this.accepting.size);
+      const sharing = this.accepting.has(pod) ? this.accepting.size : SLOWDOWN_AFTER_REFUSAL;
+      const next = began + secondsBetweenWrites(this.acknowledged.length, sharing);
       await pause(next - this.run.seconds, this.ending.signal);
     }
   }

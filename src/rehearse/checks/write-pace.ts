@@ -10,7 +10,7 @@ const WORDS_AT_ONE_PACE = 250;
  */
 export function secondsBetweenWrites(acknowledged: number, acceptingPods: number): number {
   const slowdown = 2 ** Math.floor(acknowledged / WORDS_AT_ONE_PACE);
-  return (slowdown * Math.max(acceptingPods, 1)) / WORDS_PER_SECOND;
+  return (slowdown * acceptingPods) / WORDS_PER_SECOND;
 }
 
 /** @param moments the start of the writing, each acknowledgement, and the end of the writing, in seconds */
