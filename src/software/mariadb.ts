@@ -50,6 +50,7 @@ export const mariadb: SoftwareWithClass = {
     },
   ],
   dataSettings: [...INNODB_PARTS, 'aria_log_dir_path'].map(partOption),
+  secondServer: { isLockedOut: true, source: 'the scenario overlap-mariadb' },
   decides: 'primary',
   misreads: [
     {

@@ -63,6 +63,7 @@ export const mongo: SoftwareFacts = {
   ],
   directories: ['/data/db', '/var/lib/mongodb'],
   peerPorts: [27017],
+  secondServer: { isLockedOut: true, source: 'bitnami/charts issues 7405 and 8087' },
   decides: 'majority',
   // `together` is omitted: with mongod 8.3.7, one of three members restarted alone and became a secondary, which the
   // usual probe accepts.

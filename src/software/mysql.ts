@@ -95,6 +95,7 @@ export const mysql: SoftwareWithClass<keyof typeof PORTS> = {
   ],
   dataSettings: INNODB_PARTS.map(partOption),
   directories: ['/var/lib/mysql'],
+  secondServer: { isLockedOut: true, source: 'kubeflow/community-distribution pull request 1562' },
   decides: 'primary',
   misreads: [
     {

@@ -24,6 +24,7 @@ const PATRONI = {
 };
 
 const IMAGE = 'postgres';
+const VERSION_IN_TAG = /(?:^|-)pg(\d+(?:\.\d+)?)/;
 const PORTS = { postgresql: 5432 };
 export const SOCKETS = '/var/run/postgresql';
 
@@ -41,6 +42,15 @@ export const postgres: SoftwareWithClass<keyof typeof PORTS> = {
   images: [IMAGE],
   otherBuilds: ['postgresql'],
   builtOn: ['postgis', 'timescaledb', 'pgvector'],
+  derivedImages: {
+    tag: VERSION_IN_TAG,
+    name: /postgres|pgsql/,
+    leadingVersion: /^(9\.[0-6]|[12]\d(?:\.\d+)?)(?![\da-z])/,
+    variables: /^(PGDATA|POSTGRES_(PASSWORD(_FILE)?|USER|DB|HOST_AUTH_METHOD|INITDB_ARGS))$/,
+    clientVariables: /^(PGHOST|POSTGRES_HOST)$/,
+    tools: /wal-?[eg]\b|barman|dump/,
+    source: 'docker-library/postgres docker-entrypoint.sh@6edb0a8',
+  },
   bitnami: {
     names: ['postgresql'],
     data: [
@@ -94,6 +104,11 @@ export const postgres: SoftwareWithClass<keyof typeof PORTS> = {
     },
   ],
   directories: ['/var/lib/postgresql', '/var/lib/postgresql/data'],
+  secondServer: {
+    isLockedOut: false,
+    damage: 'can lose committed transactions and corrupt the database',
+    source: 'the scenario overlap-postgres; stategraph/stategraph issue 526',
+  },
   decides: 'primary',
   ownChecks: [{ command: /isready/i, atOnce: false }],
   recovery: {
@@ -246,7 +261,7 @@ function upgrades(): Upgrades {
   return {
     names: ['postgresql', 'postgresql-repmgr', 'timescaledb-ha', 'pgvecto-rs'],
     versionedName: /^postgresql-(1\d)\b/,
-    tag: /(?:^|-)pg(\d+(?:\.\d+)?)/,
+    tag: VERSION_IN_TAG,
     noMinors: true,
     versions: [
       {

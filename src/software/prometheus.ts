@@ -75,6 +75,7 @@ export const prometheus: SoftwareWithClass<keyof typeof PORTS> = {
     versions: { lines: ['3.13'], example: '3.13.2', tagLengths: [1, 3] },
   },
   oftenDisposable: true,
+  secondServer: { isLockedOut: true, source: 'pipe-cd/pipecd issue 2348' },
   upgrades,
 };
 

@@ -60,6 +60,7 @@ export const redis: SoftwareWithClass<keyof typeof PORTS> = {
     { matches: NO_SNAPSHOTS, unless: new RegExp(`${SAVES.source}|replicaof|slaveof|cluster-enabled\\W+yes`) },
     { matches: /--sentinel|(redis|valkey)-sentinel/ },
   ],
+  secondServer: { isLockedOut: false, damage: 'can lose acknowledged writes', source: 'the scenario overlap-redis' },
   decides: 'primary',
   ownChecks: [{ command: /(redis|valkey|keydb)-cli\b.*\bping\b/i, atOnce: true, withoutDelay: true }],
   copies: /(?:replicaof|slaveof)/,

@@ -216,6 +216,30 @@ export interface UnannotatedSet {
   readonly line?: string;
 }
 
+/** What happens if a second container starts the server on a data directory that is in use. */
+export interface SecondServer extends Sourced {
+  /** Whether a lock keeps the second server out. A file with a process ID does not, as each container has its own IDs. */
+  readonly isLockedOut: boolean;
+  /** The damage to the data that has been observed. The text follows "two servers use the same files, which". */
+  readonly damage?: string;
+}
+
+/** The signs by which a container shows that its image is built on the server, whatever the image is called. */
+export interface DerivedImages extends Sourced {
+  /** Captures the server's version from a tag that names the server. */
+  readonly tag: RegExp;
+  /** Matches the short names of images that are named after the server. */
+  readonly name: RegExp;
+  /** Captures a plausible version of the server from the beginning of such an image's tag. */
+  readonly leadingVersion: RegExp;
+  /** The variables that the entry point of the official image reads. */
+  readonly variables: RegExp;
+  /** The variables that tell a client where its server is. */
+  readonly clientVariables: RegExp;
+  /** Matches the short names of tools that mount the data of a running server. */
+  readonly tools: RegExp;
+}
+
 /** The facts about a server and its official image. Unknown facts are left out. */
 export interface SoftwareFacts {
   readonly id: string;
@@ -233,6 +257,7 @@ export interface SoftwareFacts {
    * Other images of the server that are not named after it. They have the same settings, but other paths and defaults.
    */
   readonly otherBuilds?: readonly string[];
+  readonly derivedImages?: DerivedImages;
   readonly bitnami?: Bitnami;
   /** Recognizes the server in the names of other images, in commands and in port numbers. */
   readonly words: RegExp;
@@ -257,6 +282,7 @@ export interface SoftwareFacts {
   readonly writesNoData?: readonly Condition[];
   /** VOLUMEs that only older images declare. They are writable in spite of a read-only root file system. */
   readonly formerVolumes?: ReadonlyArray<Tagged & { readonly volume: string }>;
+  readonly secondServer?: SecondServer;
   /** The ports for traffic between members. */
   readonly peerPorts?: readonly number[];
   readonly decides?: Decides;

@@ -33,6 +33,7 @@ export const valkey: SoftwareWithClass<keyof typeof PORTS> = {
     },
   ],
   writesNoData: redis.writesNoData,
+  secondServer: { ...redis.secondServer!, source: 'the scenario overlap-valkey' },
   decides: 'primary',
   own: redis.own,
   copies: redis.copies,

@@ -1,6 +1,7 @@
 import * as fc from 'fast-check';
 import { builtSide } from './built-side';
 import { printed } from './reports/printed';
+import { asDeployment, asSet } from './short-deployment';
 import { type Short, rendering } from './short-set';
 import type { Side } from '../../src/diff/builds/group-pairs';
 import { compareBuilds } from '../../src/diff/pipeline';
@@ -8,20 +9,6 @@ import { compare } from '../../src/diff/pipeline/compare';
 import { SOFTWARE } from '../../src/software';
 import { output } from '../check/kustomize/sources';
 import { largeTest, seed } from '../sample';
-
-/** A StatefulSet with one pod, which mounts a PVC by its name. */
-function asSet({ claim = 'data', ...short }: Short & { claim?: string }): any[] {
-  const [set, ...others] = rendering({ replicas: 1, ...short });
-  set.spec.template.spec.volumes.push({ name: 'data', persistentVolumeClaim: { claimName: claim } });
-  delete set.spec.volumeClaimTemplates;
-  return [set, ...others];
-}
-
-function asDeployment(short: Short & { claim?: string }): any[] {
-  const [{ metadata, spec }, ...others] = asSet(short);
-  const { replicas, selector, template } = spec;
-  return [{ apiVersion: 'apps/v1', kind: 'Deployment', metadata, spec: { replicas, selector, template } }, ...others];
-}
 
 const DATA_HAZARD = /^diff-(data-|stored-setting|setting-removed|destructive-setting|program-missing)/;
 
@@ -175,6 +162,41 @@ describe('another image in a Deployment with a PVC', () => {
   });
 });
 
+describe('an image that is built on Postgres', () => {
+  const env = { POSTGRES_PASSWORD: 'FAKE' };
+
+  test.each<[string, string, string, Short]>([
+    ['tensorchord/vchord-postgres', 'pg16-v0.3.0', 'pg17-v0.3.0', {}],
+    ['paradedb/paradedb', '0.15.0-pg16', '0.15.0-pg17', {}],
+    ['ghcr.io/ferretdb/postgres-documentdb', '16-0.102.0', '17-0.102.0', {}],
+    ['percona/percona-distribution-postgresql', '16.8', '17.4', { at: '/data/db' }],
+    ['example.org/store', 'pg16', 'pg17', { at: '/volume', env: { PGDATA: '/volume/pgdata' } }],
+  ])('such as %s cannot open the data of %s with %s', (name, from, to, short) => {
+    const { ids } = update({ ...POSTGRES, ...short, image: `${name}:${from}` }, { image: `${name}:${to}` });
+    expect(ids).toEqual(['diff-data-format']);
+  });
+
+  test('is listed for review if its tag has a new major version that may be its own', () => {
+    const outcome = update({ ...POSTGRES, env, image: 'example.org/store:16.0' }, { image: 'example.org/store:17.0' });
+    expect(outcome).toMatchObject({ ids: [], reviews: ['container server, image'] });
+  });
+
+  test.each<[string, string, Short]>([
+    ['an application with the password of its database', 'example.org/shop:pg', { env, at: '/uploads' }],
+    ['a backup agent on the data directory', 'example.org/postgres-backup:', { env }],
+    ['a container that only reads the data', 'example.org/store:pg', { mount: { readOnly: true } }],
+    ['a script that writes dumps', 'postgres:', { at: '/backups', container: { command: ['/scripts/run.sh'] } }],
+    ['a backup script with its dumps in /data', 'postgres:', { at: '/data', args: ['/scripts/backup.sh'] }],
+  ])('is not confused with %s', (_, prefix, short) => {
+    expect(update({ ...POSTGRES, ...short, image: `${prefix}16` }, { image: `${prefix}17` }).ids).toEqual([]);
+  });
+
+  test.each(['/var/lib/postgresql/data', '/pgdata'])('may be started by a script, with its data in %s', (at) => {
+    const old = { image: 'postgres:16', at, container: { command: ['/scripts/start.sh'] } };
+    expect(update(old, { image: 'postgres:17' }).ids).toEqual(['diff-data-format']);
+  });
+});
+
 describe('the first line of a report', () => {
   const newer = { image: 'example.org/notes:1.1.0' };
   const withoutClaim = (short: Short) => asDeployment({ ...short, container: { volumeMounts: [] } });
@@ -214,7 +236,7 @@ describe('a Postgres Deployment in a kustomization', () => {
         'prod/db.yaml': yaml(asDeployment({ ...POSTGRES, image: `postgres:${tag}` })),
       }),
     );
-    expect(idsOf(sides)).toEqual(['diff-data-format']);
+    expect(idsOf(sides)).toEqual(['diff-data-format', 'diff-pods-overlap']);
   });
 
   test('has a hazard if its password changes in a file outside the kustomization', () => {

@@ -1,3 +1,4 @@
+import { derivedServerIn } from '../../model/objects/derived-server';
 import { scalar } from './configuration';
 import { CLASS_ANNOTATION, VERSION_ANNOTATION } from '../../model/identity/labels';
 import type { PodView } from '../../model/objects/pod-view';
@@ -5,15 +6,24 @@ import type { ContainerView, SetView } from '../../model/objects/set-view';
 import { type Json, list, map, text } from '../../model/values/json';
 import { withStatedPaths } from '../../software/stated/server';
 import { type StatedImages } from '../../software/stated/stated-images';
-import { type Release, releaseOf } from '../../software/upgrades';
+import { type Release, UPGRADES, releaseOf } from '../../software/upgrades';
 import { type ClassContainer, classServerOf, releaseOfClass } from '../../software/upgrades/class-release';
 
 /** The server that a container runs, and its version. */
-export function releaseIn(pod: PodView, { container }: ContainerView): Release | undefined {
+export function releaseIn(pod: PodView, holder: ContainerView): Release | undefined {
+  const { container } = holder;
   const server = classServerIn(pod, container);
   const counterpart = pod.other.containers.find((each) => each.container.name === container.name)?.container;
   if (server !== undefined) return releaseOfClass(server, counterpart && classServerIn(pod.other, counterpart));
-  return releaseWithStatedFacts(scalar(container.image), scalar((counterpart ?? container).image), pod.all.images);
+  const [image, other] = [container, counterpart ?? container].map((each) => scalar(each.image));
+  return releaseWithStatedFacts(image, other, pod.all.images) ?? derivedReleaseIn(pod, holder);
+}
+
+function derivedReleaseIn(pod: PodView, holder: ContainerView): Release | undefined {
+  const server = derivedServerIn(pod, holder);
+  if (server === undefined) return undefined;
+  const release = { ...server, upgrades: UPGRADES[server.software.id] };
+  return server.version === undefined ? { ...release, hidesVersion: true } : release;
 }
 
 function classServerIn({ annotations }: SetView, container: Json): ClassContainer | undefined {

@@ -176,6 +176,6 @@ export function isHashedJob({ kind, spec }: Json): boolean {
   return kind === 'Job' && [BIND_BACKUP_COMPONENT, DATABASES_COMPONENT].includes(component);
 }
 
-function titleOf(object: Json): string {
+export function titleOf(object: Json): string {
   return subject({ kind: kindOf(object), namespace: namespaceOf(object), name: String(object.metadata?.name) });
 }

@@ -105,6 +105,11 @@ export class Renderings {
     return (file === undefined ? undefined : this.forcedAt?.(file)) ?? 'by none';
   }
 
+  /** Whether the objects of a kind only seem to be new, because that kind was not fetched from the cluster. */
+  isUnfetched(kind: string): boolean {
+    return this.live && this.before.all.ofKind(kind).length === 0;
+  }
+
   /** Whether a kustomization among the new manifests generates a ConfigMap or Secret. */
   isGenerated(kind: string, name: string): boolean {
     this.doubts ??= this.allPairs.flatMap(({ next }) => this.kustomized(next)?.doubts ?? []).slice(0, 1);

@@ -1,5 +1,6 @@
 // If a rejected change was merged all the same, the cluster never got its value, and the change that undoes it is harmless.
 // Git does not show that, so the user can accept the rejection. This file decides when, and how it is confirmed.
+import { hasRecreateStrategy } from '../../model/objects/deployment-pods';
 import type { NotAcceptable } from './acceptance';
 import type { FieldChange } from './change';
 import { isLive } from './kept';
@@ -10,7 +11,7 @@ import { selectorMismatch } from './refusals';
 import type { Renderings } from './renderings';
 import { shellWord } from '../../model/identity/shell-word';
 import { namespaceOf } from '../../model/objects/object-set';
-import { type FieldPath, type Json, valueAt } from '../../model/values/json';
+import { type FieldPath, type Json, isMap, valueAt } from '../../model/values/json';
 import { forcingMarkerOn } from '../objects/update-markers';
 
 /** The kinds whose immutable fields may hold secrets, as any pod template may. */
@@ -24,7 +25,7 @@ export function whyNotAcceptable(
   errors: NewErrors,
 ): NotAcceptable | undefined {
   const { old, next } = pair;
-  if (ruleId === NEW_ERROR || old === undefined || hasMismatchedSelector(next)) {
+  if (ruleId === NEW_ERROR || old === undefined || hasMismatchedSelector(next) || hasBothStrategies(next)) {
     return { because: 'the new object is invalid, whatever the cluster has' };
   }
   if (isLive(old)) return { because: 'the old object was read from the cluster, so it does have the old value' };
@@ -66,4 +67,8 @@ function wholeFieldOf(path: FieldPath): FieldPath {
 function hasMismatchedSelector({ kind, spec }: Json): boolean {
   const hasSelector = WITH_SELECTOR.includes(kind) || (kind === 'Job' && spec?.manualSelector === true);
   return hasSelector && selectorMismatch(spec ?? {}) !== undefined;
+}
+
+function hasBothStrategies(object: Json): boolean {
+  return hasRecreateStrategy(object) && isMap(object.spec.strategy.rollingUpdate);
 }

@@ -18,12 +18,11 @@ const POD_PATHS: Readonly<Record<string, readonly string[]>> = {
 
 /** Reports Jobs and other workloads that mount a PVC of a StatefulSet, and have a new command that deletes its data. */
 export function reportDeletingWorkloads(renderings: Renderings, results: Results): void {
-  const { allPairs, before, after, live, shippedScripts } = renderings;
+  const { allPairs, before, after, shippedScripts } = renderings;
   const users = new Users(after);
   for (const { old, next } of allPairs) {
     if (!RUNS_PODS.has(next?.kind)) continue;
-    // A workload only seems to be new if its kind was not fetched from the cluster.
-    if (live && before.all.ofKind(next.kind).length === 0) continue;
+    if (renderings.isUnfetched(next.kind)) continue;
     const view = viewOf(next, after);
     if (!mayDelete(view)) continue;
     const folders = users.of(next, after.namespaceOf(next)).flatMap((set) => foldersOnClaims(set, view, renderings));

@@ -1,11 +1,11 @@
-// The Deployments that mount a PVC. Besides their data, only their restarts and a second replica are of interest.
+// The Deployments that mount a PVC. Besides their data, only their restarts and a second pod are of interest.
 import { judgeData } from './data-hazards';
 import { isRenamed } from './renamed';
 import { append } from '../../model/values/collections';
 import { type Json, map } from '../../model/values/json';
 import { isDeploymentWithClaim, mountedClaimsOf } from '../data/deployments';
 import { judgeRestartOfDeployment } from '../data/ephemeral';
-import { judgeReplicasOfDeployment } from '../data/shared-claim';
+import { reportRollingUpdate, reportSecondReplica } from './second-pod';
 import type { DeploymentCounts } from '../engine/deployment-counts';
 import { isSame } from '../engine/differences';
 import { filledPart } from '../engine/filled-in';
@@ -20,21 +20,22 @@ export function reportDeployments(renderings: Renderings, results: Results): Dep
   const pairs = paired.pairs.filter(
     ({ old, next }) => (isDeploymentWithClaim(old) || isDeploymentWithClaim(next)) && !(renderings.live && !next),
   );
-  const restarting = pairs.filter((pair) => restarts(pair, minor) && !results.isRejected(pair.next));
+  const restarting = new Set(pairs.filter((pair) => restarts(pair, minor) && !results.isRejected(pair.next)));
   for (const { old, next } of restarting) {
     const { hazards, concerns } = judgeRestartOfDeployment(before.viewOf(old), after.viewOf(next));
     results.addAll(next, hazards);
     results.addConcerns(next, concerns);
   }
-  for (const { old, next } of pairs) {
-    if (old?.kind !== 'Deployment' || next?.kind !== 'Deployment') continue;
-    results.addAll(next, judgeReplicasOfDeployment(before.viewOf(old), after.viewOf(next)));
+  for (const pair of pairs) {
+    if (pair.old?.kind !== 'Deployment' || pair.next?.kind !== 'Deployment') continue;
+    reportSecondReplica(pair, renderings, results);
+    reportRollingUpdate(pair, restarting.has(pair), renderings, results);
   }
   compareWithHeirs(pairs, renderings, results);
 
   const edited = new Set(objectChanges.map(({ old, next }) => next ?? old));
   const changed = pairs.filter(({ old, next }) => edited.has(next ?? old) || results.isMentioned(next));
-  return { total: pairs.length, changed: changed.length, restarting: restarting.length };
+  return { total: pairs.length, changed: changed.length, restarting: restarting.size };
 }
 
 function restarts({ old, next }: Pair, minor: number): boolean {

@@ -78,7 +78,13 @@ function judge(field: ImmutableChange, pair: Pair, renderings: Renderings): Clas
   return rejected('diff-immutable', `the API server rejects the ${next.kind}: ${reason}${ofKeys}${ofMarker}`, fix);
 }
 
-function judgeMarked(marker: Marker, reason: string, kind: string, appliedBy?: AppliedBy): Classification | undefined {
+/** The verdict on an update that the API server would reject, if the tool sent it. */
+export function judgeMarked(
+  marker: Marker,
+  reason: string,
+  kind: string,
+  appliedBy?: AppliedBy,
+): Classification | undefined {
   const known = appliedBy ?? marker.tools.at(0);
   const tool = known === undefined ? 'your tool' : APPLIED_BY[known];
   if (!marker.recreates) {

@@ -101,9 +101,18 @@ function isWrittenOn({ old, next }: Pair, { key, value, tools }: WrittenMarker):
  * @see argoproj/gitops-engine pkg/sync/sync_context.go@5baed56 (applyObject, shouldUseServerSideApply)
  */
 function isForcedByArgo(options: string): boolean {
-  const has = (option: string): boolean => options.split(',').some((each) => each.trim() === option);
+  const has = (option: string): boolean => isAmong(options, option);
   const isServerSide = has('ServerSideApply=true') && !has('ServerSideApply=false');
   return has('Force=true') && (has('Replace=true') || !isServerSide);
+}
+
+/** Whether an object's own annotation has a sync option of Argo CD, such as `Replace=true`. */
+export function hasSyncOption({ metadata }: Json, option: string): boolean {
+  return isAmong(String(map(metadata?.annotations)[ARGO_OPTIONS] ?? ''), option);
+}
+
+function isAmong(options: string, option: string): boolean {
+  return options.split(',').some((each) => each.trim() === option);
 }
 
 export function isHook({ key }: Marker): boolean {

@@ -1,3 +1,5 @@
+import { reportNewRecreateStrategies } from '../objects/recreate-strategy';
+import { reportSecondWorkloads } from '../objects/second-workload';
 import type { Json } from '../../model/values/json';
 import { restartingTogether } from '../data/members';
 import { hazard, none, ofWholeObject } from '../engine/change';
@@ -52,6 +54,9 @@ export function compare(before: readonly Json[], after: readonly Json[], options
   reportNewErrors(results);
   reportImmutableObjects(renderings, results);
   const deployments = reportDeployments(renderings, results);
+  // This comes second, because a rejected strategy must not hide the hazards of the restart that follows its repair.
+  const strategyNotes = reportNewRecreateStrategies(renderings, results);
+  reportSecondWorkloads(renderings, results);
   reportHeldPodFiles(renderings, results);
   reportAutoscaled(renderings, results);
   reportDeletingWorkloads(renderings, results);
@@ -70,7 +75,7 @@ export function compare(before: readonly Json[], after: readonly Json[], options
   reportRemovedCustomResources(renderings, results);
   reviewUnrendered(renderings, results);
 
-  return results.toComparison(notices(renderings, results), deployments);
+  return results.toComparison([...strategyNotes, ...notices(renderings, results)], deployments);
 }
 
 function reportDuplicates({ paired }: Renderings, results: Results): void {

@@ -1,12 +1,12 @@
 import { type Json, integer, list, map, shown, text } from '../values/json';
 
-/** An object that chooses the number of replicas of a StatefulSet. */
+/** An object that chooses the number of replicas of a StatefulSet or a Deployment. */
 export interface Autoscaler {
   readonly object: Json;
   readonly kind: 'HorizontalPodAutoscaler' | 'ScaledObject';
   /** Its kind and name, for messages. */
   readonly title: string;
-  /** The name of the StatefulSet, which is in the same namespace. */
+  /** The name of the workload, which is in the same namespace. */
   readonly target: string;
   /** The lowest number of replicas, which can be 0. */
   readonly min: number;
@@ -34,11 +34,12 @@ export const PAUSED_REPLICAS = 'autoscaling.keda.sh/paused-replicas';
  */
 const KEDA_MAX = 100;
 
-/** Describes a HorizontalPodAutoscaler or a ScaledObject of KEDA. Undefined unless the object scales a StatefulSet. */
-export function autoscalerIn(object: Json): Autoscaler | undefined {
+/** Describes a HorizontalPodAutoscaler or a ScaledObject of KEDA. Undefined unless the object scales that kind. */
+export function autoscalerIn(object: Json, targetKind = 'StatefulSet'): Autoscaler | undefined {
   const { scaleTargetRef, ...spec } = map(object.spec);
-  if (scaleTargetRef?.kind !== 'StatefulSet') return undefined;
   const { kind } = object;
+  const defaultKind = kind === 'ScaledObject' ? 'Deployment' : undefined;
+  if (!scaleTargetRef || (scaleTargetRef.kind ?? defaultKind) !== targetKind) return undefined;
   const title = `${kind} ${shown(text(object.metadata?.name) ?? '')}`;
   const common = { object, kind, title, target: String(scaleTargetRef.name) };
   if (kind === 'HorizontalPodAutoscaler') {

@@ -67,7 +67,8 @@ function applyingFact(server: Server, set: SetView, facts: readonly DataDirector
   return fact && meets(set, fact) ? fact : undefined;
 }
 
-function placesOf(server: Server | undefined, set: SetView, holder: ContainerView): DataPlace[] {
+/** Like `dataPlaces()`, for a server that the caller has recognized. */
+export function placesOf(server: Server | undefined, set: SetView, holder: ContainerView): DataPlace[] {
   if (!server) return [];
   const config = containerConfig(set, holder);
   const { software } = server;

@@ -19,7 +19,7 @@ export class PodView extends SetView {
     readonly other: SetView,
     ordinal?: number,
   ) {
-    super(set.object, set.all);
+    super(set.object, set.all, set.templatePath);
     // By default, names are those of pod 0 whatever the start ordinal is, because hazard ids contain them.
     this.ordinal = ordinal ?? 0;
     this.ordinalOfFiles = ordinal ?? set.fileOrdinal;

@@ -47,7 +47,7 @@ export class SetView {
   constructor(
     readonly object: Json,
     readonly all: ObjectSet,
-    private readonly templatePath: FieldPath = TEMPLATE,
+    readonly templatePath: FieldPath = TEMPLATE,
   ) {
     this.spec = map(object.spec);
     const template = map(templatePath.reduce<Json>((value, key) => value?.[key], object));

@@ -1,3 +1,4 @@
+import { deploymentPodsOverlap } from './deployment-pods-overlap';
 import { blockModeDevice } from './block-mode-device';
 import { claimsTrackedByLabel } from './claims-tracked-by-label';
 import { dataDeletedAtStart } from './data-deleted-at-start';
@@ -78,6 +79,7 @@ export const STORAGE_RULES: readonly Rule[] = [
   volumeValid,
   projectedSourcesValid,
   sharedClaimInTemplate,
+  deploymentPodsOverlap,
   dataPathEphemeral,
   dataOffClaim,
   dataDeletedAtStart,
