@@ -31,6 +31,7 @@ import { natsFullDisk } from './nats/full-disk';
 import { podFiles } from './nats/pod-files';
 import { natsStaleNames } from './nats/stale-names';
 import { natsStreams } from './nats/streams';
+import { OVERLAPS } from './overlap/scenarios';
 import { prometheusArticle } from './prometheus/article';
 import { prometheusFullDisk } from './prometheus/full-disk';
 import { prometheusReplicas } from './prometheus/replicas';
@@ -101,6 +102,7 @@ export const SYSTEMS: readonly Scenario[] = [
   webOrder,
   webUpdatePolicies,
   webDeployment,
+  ...OVERLAPS,
   ...COPYING,
   firstApp,
   readmeApp,

@@ -16,6 +16,7 @@ import {
 import { HealthyApp } from './healthy-app';
 import { assertLoopbackAlone, CUT_OFF, withLoopbackAlone } from './loopback-alone';
 import { procedureNamed, runProcedure } from './procedures';
+import { RECREATE_CASES, RecreateCase, recreateCases, runRecreateCase } from './recreate';
 import { Named, Result } from './result';
 import { runClaimCases } from './run-claim-cases';
 import { runsSetupJob, SETUP_JOB } from './setup-job';
@@ -89,6 +90,7 @@ interface Chosen {
   readonly addedDatabases: boolean;
   readonly setupJob: boolean;
   readonly waves: readonly WaveCase[];
+  readonly strategies: readonly RecreateCase[];
 }
 
 function choose(tool: Tool, version: KubernetesVersion, only: readonly string[]): Chosen {
@@ -104,6 +106,7 @@ function choose(tool: Tool, version: KubernetesVersion, only: readonly string[])
     ADDED_DATABASES,
     SETUP_JOB,
     ...WAVE_CASES,
+    ...RECREATE_CASES,
   ].map(({ name }) => name);
   const unknown = only.find((text) => !names.some((name) => name.includes(text)));
   if (unknown !== undefined) throw new Error(`no case holds "${unknown}" in its name: ${names.join(', ')}`);
@@ -119,6 +122,7 @@ function choose(tool: Tool, version: KubernetesVersion, only: readonly string[])
     addedDatabases: wanted(ADDED_DATABASES),
     setupJob: wanted(SETUP_JOB),
     waves: tool.family === 'Argo CD' ? WAVE_CASES.filter(wanted) : [],
+    strategies: recreateCases(tool).filter(wanted),
   };
 }
 
@@ -127,7 +131,19 @@ async function runUnder(
   context: TestContext,
   tool: Tool,
   version: KubernetesVersion,
-  { claims, manifests, clusterDns, procedures, apps, laterApplies, growth, addedDatabases, setupJob, waves }: Chosen,
+  {
+    claims,
+    manifests,
+    clusterDns,
+    procedures,
+    apps,
+    laterApplies,
+    growth,
+    addedDatabases,
+    setupJob,
+    waves,
+    strategies,
+  }: Chosen,
 ): Promise<void> {
   const [binary, sources] = [goBinary(tool.program), goSources(tool.program, tool.sources)];
   const plane = await ControlPlane.start({ version });
@@ -161,6 +177,7 @@ async function runUnder(
     ]);
     await runTogether(growth.map((each) => runGrowth(plane, controller, each)));
     await runTogether(waves.map((each) => runWaveCase(plane, kubelet, controller, each)));
+    await runTogether(strategies.map((each) => runRecreateCase(plane, tool, controller, each)));
     waitingVolumes.stop();
     volumes.stop();
     await kubelet.stop();
