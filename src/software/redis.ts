@@ -1,4 +1,5 @@
 import { BITNAMI_REDIS_PASSWORD, CLUSTER_ADDRESSES, REDIS_REQUIRES } from './requirements/redis';
+import { bytesOf } from './settings/redis-values';
 import type { SoftwareWithClass } from './software';
 import { OUR_CLASS, UPGRADE_TEST, bitnamiReadme, peerLogin, peerTls } from './upgrades/common';
 import type { StoredSetting, Upgrades } from './upgrades/upgrades';
@@ -160,6 +161,12 @@ function redisOption(name: string, variable?: string): Pick<StoredSetting, 'what
   return { what: name, settings: [`--${name}`, ...variables], keys: [name] };
 }
 
+/** A `maxmemory` of 0 sets no limit. */
+function sizeLimitOf(maxmemory: string): number {
+  const bytes = Number(bytesOf(maxmemory));
+  return bytes === 0 ? Infinity : bytes;
+}
+
 const OTHER_FILE = { outcome: 'it looks for its data under the new name, and starts empty', source: UPGRADE_TEST };
 /** Matches the `Redis` class, whose start script writes the configuration from variables. */
 const IN_REDIS_CLASS = { matches: OUR_CLASS, source: 'assets/redis' };
@@ -199,8 +206,9 @@ function upgrades(): Upgrades {
       exceptions: [{ matches: NO_SNAPSHOTS, unless: SAVES }],
       outcome:
         'the server evicts nothing while it loads its files, so if they hold that much data, it is killed (OOMKilled) at every start; ' +
-        'first lower only maxmemory, then have the server rewrite its files (BGREWRITEAOF, or BGSAVE without an append-only file), and then lower the limit',
-      page: { matches: OUR_CLASS, section: 'software/redis.md#lower-the-memory-limit' },
+        'unless maxmemory-policy is one of allkeys-*, first delete keys until used_memory is below the new maxmemory, or the server refuses writes; ' +
+        'then lower only maxmemory, have the server rewrite its files (BGREWRITEAOF, or BGSAVE without an append-only file), and lower the limit last',
+      page: { section: 'software/redis.md#lower-the-memory-limit' },
       source: 'run of redis-server 8.8.0: docs/measured/load.md',
     },
     disposable: [
@@ -232,6 +240,16 @@ function upgrades(): Upgrades {
         hurts: (_, to) => to === 'off',
         outcome: 'it then ignores its append-only file and has no snapshots, so it starts empty',
         source: UPGRADE_TEST,
+      },
+      {
+        ...redisOption('maxmemory'),
+        otherwise: '0',
+        unless: /maxmemory-policy\W+allkeys/,
+        hurts: (from, to) => sizeLimitOf(to) < sizeLimitOf(from),
+        uncertain: true,
+        outcome:
+          'if the server holds more than that and cannot evict it, it refuses writes; compare the new value with used_memory in INFO memory',
+        source: 'run of redis-server 8.8.0',
       },
       { ...redisOption('dbfilename'), otherwise: 'dump.rdb', unless: LOG_ON, ...OTHER_FILE },
       { ...redisOption('appendfilename'), otherwise: 'appendonly.aof', matches: LOG_ON, ...OTHER_FILE },

@@ -250,3 +250,26 @@ describe('a Postgres Deployment in a kustomization', () => {
     expect(idsOf(sides)).toEqual(['diff-stored-setting']);
   });
 });
+
+describe('a lower maxmemory of Redis', () => {
+  const holding = (size: string, policy = 'noeviction'): Short => ({
+    image: 'redis:8.8',
+    file: `maxmemory ${size}\nmaxmemory-policy ${policy}`,
+  });
+
+  test.each([
+    ['1gb', '256mb', 'noeviction', 1],
+    ['0', '256mb', 'volatile-lru', 1],
+    ['1gb', '256mb', 'allkeys-lru', 0],
+    ['256mb', '1gb', 'noeviction', 0],
+    ['256mb', '0', 'noeviction', 0],
+  ])('from %s to %s with %s gives %d entries to review', (from, to, policy, count) => {
+    expect(update(holding(from, policy), holding(to, policy)).reviews).toHaveLength(count);
+  });
+
+  test('is only advised after keys have been deleted, with a link to the steps', () => {
+    const limited = { ...holding('1gb'), container: { resources: { limits: { memory: '512Mi' } } } };
+    const report = printed(asDeployment(holding('1gb')), asDeployment(limited)).replace(/\s+/g, ' ');
+    expect(report).toMatch(/first delete keys .* then lower only maxmemory.*redis\.md#lower-the-memory-limit/);
+  });
+});

@@ -2,7 +2,7 @@ import type { ComparedContainer } from './compared-container';
 import type { ManualSection } from '../../software/upgrades/upgrades';
 import { manualPage } from '../../text/manual';
 
-/** A link to the manual's steps for a change, if both containers run the server class that the steps are for. */
+/** A link to the manual's steps for a change, if both containers meet the conditions of those steps. */
 export function pageFor(
   page: ManualSection | undefined,
   old: ComparedContainer,

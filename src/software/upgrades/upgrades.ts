@@ -12,9 +12,8 @@ export interface Configured {
   readonly unless?: Sign;
 }
 
-/** The manual's section on making a change to a server class. Conditions apply to the old and the new container. */
+/** The manual's section on making a change. Conditions apply to the old and the new container. */
 export interface ManualSection extends Configured {
-  readonly matches: Sign;
   /** The path relative to docs/, such as `software/redis.md#change-the-password`. */
   readonly section: string;
 }
