@@ -216,8 +216,10 @@ function upgrades(): Upgrades {
       {
         since: '6.0',
         programs: { mongo: 'mongosh' },
+        inProbes: 'it starts much more slowly, so also raise timeoutSeconds, or use a tcpSocket probe',
         inBitnami: true,
-        source: 'docker-library/mongo commit 9631e54 and issue 558; bitnami/containers issue 2062',
+        source:
+          'docker-library/mongo commit 9631e54 and issue 558; bitnami/containers issue 2062; bitnami/charts issues 10264 and 10316',
       },
       { before: '5.0', programs: { mongosh: 'mongo' }, source: 'docker-library/docs pull request 2183' },
     ],

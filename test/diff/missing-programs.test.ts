@@ -81,3 +81,38 @@ test('a new init container that waits with a missing program is a hazard', () =>
     { message: expect.stringContaining('so the pod does not start; call mongosh instead') },
   ]);
 });
+
+describe('a workload without data that uses the image of a server', () => {
+  const workload = (kind: string, container: object) => {
+    const template = { spec: { containers: [{ name: 'client', ...container }] } };
+    const [apiVersion, spec] =
+      kind === 'CronJob' ? ['batch/v1', { jobTemplate: { spec: { template } } }] : ['apps/v1', { template }];
+    return { apiVersion, kind, metadata: { name: 'client' }, spec };
+  };
+  const messagesOf = (kind: string, images: string[], container: object): string[] => {
+    const [old, next] = images.map((image) => [workload(kind, { image, ...container })]);
+    return compare(old, next, { minor: 37 }).changes.map(({ message }) => message);
+  };
+
+  test.each([
+    ['CronJob', ['sh', '-c', 'mysqldump -h db | gzip'], 'calls mysqldump'],
+    ['DaemonSet', ['tini', '--', 'mysqladmin', 'ping'], 'calls mysqladmin'],
+    ['Deployment', ['docker-entrypoint.sh', 'mysqld'], 'calls mysqld'],
+    ['Deployment', ['sh', '-c', 'exec gosu mysql /usr/local/bin/docker-entrypoint.sh mysqld'], 'calls mysqld'],
+  ])('has a hazard if it is a %s that runs %j, but only when the program goes missing', (kind, command, text) => {
+    expect(messagesOf(kind, ['mariadb:10.11', 'mariadb:11.4'], { command })).toEqual([expect.stringContaining(text)]);
+    expect(messagesOf(kind, ['mariadb:11.4', 'mariadb:11.8'], { command })).toEqual([]);
+  });
+
+  test('does not call the value of an option of the entry point', () => {
+    const command = ['docker-entrypoint.sh', '--user', 'mysql'];
+    expect(messagesOf('Deployment', ['mariadb:10.11', 'mariadb:11.4'], { command })).toEqual([]);
+  });
+
+  test('is told that a probe with mongosh needs more time', () => {
+    const livenessProbe = { exec: { command: ['mongo', '--eval', '1'] } };
+    expect(messagesOf('Deployment', ['mongo:5.0', 'mongo:6.0'], { livenessProbe })).toEqual([
+      expect.stringContaining('call mongosh instead; it starts much more slowly, so also raise timeoutSeconds'),
+    ]);
+  });
+});

@@ -8,7 +8,7 @@ import { DataOutcome } from './outcome';
 import { compareOwners } from './owner';
 import { comparePlaces } from './place';
 import { comparePrograms, compareReleaseLines } from './program';
-import { comparedContainers, runningContainers, serversAmong, successorOf } from './servers';
+import { runningContainers, serversAmong, successorOf } from './servers';
 import { compareStored } from './stored';
 import { dataMounts, keepsData } from './volumes';
 import { compareZones } from './zone';
@@ -45,11 +45,7 @@ export function compareData(old: SetView, next: SetView, { live, appliedBy }: Da
     else if (isServer) compareServer(container, successor, outcome, { keepsSettings, appliedBy });
     else if (!keepsSettings) compareVolumes(container, successor, toReview);
   }
-  const oldContainers = comparedContainers(old, next);
-  for (const container of comparedContainers(next, old)) {
-    const predecessor = oldContainers.find(({ name }) => name === container.name);
-    compareCalledPrograms(predecessor, container, outcome);
-  }
+  compareCalledPrograms(old, next, outcome);
   if (keepsData(old)) compareZones(old, next, hasDataHazards(old, next) ? outcome : toReview);
   outcome.reviewOnly(toReview, next.object);
   return outcome;

@@ -1,9 +1,11 @@
 import type { ComparedContainer } from './compared-container';
 import type { DataOutcome } from './outcome';
 import { titled } from './program';
+import { comparedContainers } from './servers';
 import { mountOf } from './volumes';
 import { CLASS_ANNOTATION } from '../../model/identity/labels';
 import { baseName } from '../../model/objects/container-commands';
+import type { SetView } from '../../model/objects/set-view';
 import { parseImage } from '../../software/image';
 import type { MissingPrograms } from '../../software/upgrades/upgrades';
 import { isAtLeast, isBefore } from '../../software/upgrades/version';
@@ -26,9 +28,17 @@ interface FailingCall {
  * Reports the commands, probes and hooks that call a program which the image lacks in its new version, unless the same
  * call already failed in the old container.
  *
- * @param old undefined if the container is new
+ * @param old undefined if the workload is new
  */
-export function compareCalledPrograms(
+export function compareCalledPrograms(old: SetView | undefined, next: SetView, outcome: DataOutcome): void {
+  const oldContainers = old === undefined ? [] : comparedContainers(old, next);
+  for (const container of comparedContainers(next, old ?? next)) {
+    const predecessor = oldContainers.find(({ name }) => name === container.name);
+    compareCallsOfContainer(predecessor, container, outcome);
+  }
+}
+
+function compareCallsOfContainer(
   old: ComparedContainer | undefined,
   next: ComparedContainer,
   outcome: DataOutcome,
@@ -36,13 +46,17 @@ export function compareCalledPrograms(
   const calls = failingCallsIn(next);
   if (calls.length === 0) return;
   const keyOf = ({ runner, program }: FailingCall): string => `${runner.title} ${program}`;
+  const runsOnce = ['Job', 'CronJob'].includes(next.set.object.kind);
   const known = new Set(old && failingCallsIn(old).map(keyOf));
   for (const { runner, program, fact } of calls.filter((call) => !known.has(keyOf(call)))) {
     const replacement = fact.programs[program];
     const advice = replacement === undefined ? 'run the program without a shell' : `call ${replacement} instead`;
+    const isProbe = String(runner.path[0]).endsWith('Probe');
+    const caveat = isProbe && fact.inProbes !== undefined ? `; ${fact.inProbes}` : '';
+    const failure = runsOnce && runner.path.length === 1 ? 'the Job cannot do its work' : runner.failure;
     const message =
       `${runner.title} of container "${next.name}" calls ${program}, which the image of ${titled(next.release!)} ` +
-      `does not have, so ${runner.failure}; ${advice}`;
+      `does not have, so ${failure}; ${advice}${caveat}`;
     const identity = { what: program, values: [fact.since ?? fact.before] };
     outcome.hazard('diff-program-missing', [...next.holder.path, ...runner.path], message, identity);
   }

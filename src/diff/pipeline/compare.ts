@@ -10,6 +10,7 @@ import { Renderings } from '../engine/renderings';
 import { Results } from '../engine/results';
 import { reportAdded } from '../objects/added';
 import { reportAutoscaled } from '../objects/autoscaled';
+import { reportProgramsOfClients } from '../objects/client-programs';
 import { reportClusterDns } from '../objects/cluster-dns';
 import { reportRemovedCustomResources } from '../objects/custom-resources';
 import { reportDeletingWorkloads } from '../objects/deleting-workloads';
@@ -60,6 +61,7 @@ export function compare(before: readonly Json[], after: readonly Json[], options
   reportHeldPodFiles(renderings, results);
   reportAutoscaled(renderings, results);
   reportDeletingWorkloads(renderings, results);
+  reportProgramsOfClients(renderings, results);
   reportSharedQuorums(renderings, results);
   reportSqlServers(renderings, results);
   reportServerBackups(renderings, results);

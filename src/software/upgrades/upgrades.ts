@@ -85,6 +85,8 @@ export interface MissingPrograms extends Sourced {
   readonly before?: string;
   /** The program to call instead, by the name of the missing one. It is undefined if the image has no such program. */
   readonly programs: Readonly<Record<string, string | undefined>>;
+  /** What else a probe needs if it calls the other program. */
+  readonly inProbes?: string;
   /** Matches the official images for which this is not known. */
   readonly except?: RegExp;
   /** Set if Bitnami's image lacks the programs too. */
