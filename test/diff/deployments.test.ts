@@ -70,7 +70,7 @@ largeTest('a StatefulSet with one pod of a known server and its twin as a Deploy
   expect([...seen]).toEqual(expect.arrayContaining(['diff-data-format', 'diff-data-moved']));
 });
 
-describe('a known server in a Deployment with a PVC', () => {
+describe('a known server in a Deployment with a PVC changed', () => {
   test.each<[string, string[], Short, Short & { claim?: string }]>([
     ['gets a new major version', ['diff-data-format'], { ...POSTGRES, image: 'postgres:16.4' }, POSTGRES],
     ['gets a patch release', [], POSTGRES, { image: 'postgres:17.7' }],
@@ -102,7 +102,7 @@ describe('a known server in a Deployment with a PVC', () => {
   });
 });
 
-describe('more replicas of a Deployment with a PVC', () => {
+describe('more replicas of a Deployment with a PVC changed', () => {
   const hazardsOf = (short: Short, from: number, to: number) => {
     const [old, next] = [from, to].map((replicas) => asDeployment({ ...short, replicas }));
     return compare(old, next, { minor: 37 }).changes.filter(({ effect }) => effect === 'hazard');
@@ -137,7 +137,7 @@ describe('more replicas of a Deployment with a PVC', () => {
   });
 });
 
-describe('another image in a Deployment with a PVC', () => {
+describe('another image in a Deployment with a PVC changed', () => {
   test.each<[string, string[], Short & { claim?: string }]>([
     ['gets another PVC', ['container server, volumeMounts[data]'], { claim: 'other' }],
     ['gets a user', ['container server, runAsUser'], asUser(1000)],
@@ -216,10 +216,15 @@ describe('the first line of a report', () => {
       [...set, ...asDeployment(APP)],
       'no restart: 0 of 1 StatefulSet and 0 of 1 Deployment with a PVC',
     ],
-    ['a Deployment without a PVC', withoutClaim(APP), withoutClaim(newer), 'no restart: 0 of 0 StatefulSets'],
+    [
+      'a Deployment without a PVC',
+      withoutClaim(APP),
+      withoutClaim(newer),
+      'no restart: no StatefulSet or Deployment with a PVC to compare',
+    ],
   ])('is all that is printed for %s', (_, old, next, expected) => {
     for (const settings of ['', 'hideValues: true']) {
-      expect(printed(old, next, { settings })).toBe(`no hazard found, ${expected} changed, on Kubernetes 1.37\n`);
+      expect(printed(old, next, { settings })).toBe(`no hazard found, ${expected}, on Kubernetes 1.37\n`);
     }
   });
 });

@@ -171,7 +171,7 @@ function meansNoVolume({ object }: SetView): boolean {
 
 function reviewLoss(container: ComparedContainer, lost: LostDirectory, title: string, outcome: DataOutcome): void {
   outcome.review(
-    lost.mount === undefined ? containerField(container.name, 'volumeMounts') : fieldOf(container, lost.mount),
+    lost.mount === undefined ? containerField(container.name) : fieldOf(container, lost.mount),
     `each pod that restarts starts empty, ${reasonFor(lost)}; make sure that what ${title} writes there is only a cache, or also exists elsewhere`,
   );
 }

@@ -112,6 +112,9 @@ export interface FieldChange extends Pick<Change, 'ruleId' | 'severity' | 'effec
   readonly neverWorks?: true;
 }
 
+/** The warning about an object that is in the manifests twice. It does not mean that the object changes. */
+export const DUPLICATE = 'diff-duplicate';
+
 export type Classification = Pick<FieldChange, 'ruleId' | 'severity' | 'effect' | 'message' | 'fix' | 'page'>;
 
 export const none = (ruleId: string, message: string, severity: Severity = 'info'): Classification => ({

@@ -1,13 +1,13 @@
 import { Acceptances } from './acceptance';
 import { asWritten } from './as-written';
 import { Causes } from './causes';
-import { type Change, type FieldChange, type NotJudged, needsManualSteps } from './change';
+import { type Change, DUPLICATE, type FieldChange, type NotJudged, needsManualSteps } from './change';
 import type { ChangeDetails, Comparison, Forecast, OwnPart, Review } from './comparison';
 import type { DeploymentCounts } from './deployment-counts';
 import type { ChangePlace } from './edit';
 import { formatField } from './field';
 import { NewErrors } from './new-errors';
-import { nameOf } from './object-names';
+import { keyOf, nameOf } from './object-names';
 import { ProcedureList } from './procedure-list';
 import { namespaceOf } from '../../model/objects/object-set';
 import type { SetView } from '../../model/objects/set-view';
@@ -101,7 +101,8 @@ export class Results {
     this.places.set(change, { object, path });
     const details = this.detailsOf({ object, path }, fieldChange);
     this.details.set(change, details);
-    if (severity !== 'info') this.mention([{ object, path }, ...details.causes.map(({ place }) => place)]);
+    if (severity !== 'info' && ruleId !== DUPLICATE)
+      this.mention([{ object, path }, ...details.causes.map(({ place }) => place)]);
     if (effect === 'rejected' && isManual) this.rejected.add(object);
     if (ruleId === 'diff-kind-changed' || warning !== undefined) this.reported.add(object);
     if (effect === 'hazard' || effect === 'rejected') {
@@ -185,7 +186,6 @@ export class Results {
   }
 
   toComparison(notices: readonly string[], deployments: DeploymentCounts): Comparison {
-    const { pairs } = this.renderings.paired;
     return {
       changes: this.changes,
       forecasts: this.forecasts,
@@ -194,7 +194,7 @@ export class Results {
       isReviewed: (change) => this.reviewed.has(this.places.get(change)?.object),
       successorOf: (old) => this.renderings.successorOf(old),
       setOf: (change) => this.setOf(this.places.get(change)?.object),
-      sets: pairs.filter(({ old, next }) => (next ?? old).kind === 'StatefulSet').length,
+      sets: this.countSets(),
       deployments,
       notices: [...notices, ...this.acceptances.notices()],
       notJudged: this.notJudged,
@@ -202,6 +202,15 @@ export class Results {
       ownParts: this.ownParts,
       procedures: this.procedures.complete(this.changes),
     };
+  }
+
+  /** A StatefulSet with another API group than `apps` is not compared, so it counts only if the report names it. */
+  private countSets(): number {
+    const { pairs, others } = this.renderings.paired;
+    const [compared, uncompared] = [pairs, others].map((all) =>
+      all.map(({ old, next }) => next ?? old).filter(({ kind }) => kind === 'StatefulSet'),
+    );
+    return new Set([...compared, ...uncompared.filter((set) => this.isMentioned(set))].map(keyOf)).size;
   }
 
   private acceptanceOf(object: Json, fieldChange: FieldChange): Pick<Change, 'accept' | 'accepted'> {

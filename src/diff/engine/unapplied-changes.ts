@@ -1,4 +1,4 @@
-// An object that is probably never applied as it is written cannot be rejected, so that must not stop a change.
+// An object that is probably never applied as it is written cannot be rejected or pruned, so that must not stop a change.
 import type { FieldChange } from './change';
 import { NEW_ERROR, UNKNOWN_FIELD } from './new-errors';
 import type { Renderings } from './renderings';
@@ -11,13 +11,17 @@ import { withDecidedSeverity } from '../../rules/runner/severity';
 const HAZARDS_OF_APPLYING: ReadonlySet<string> = new Set([NEW_ERROR, UNKNOWN_FIELD, 'diff-job-exists']);
 const NO_OBJECT = { apiVersion: '', kind: '', namespace: '', name: '', path: '', fix: '' };
 
-/** The warning that takes the place of a rejection or a new error; undefined if the change keeps its verdict. */
+/** The warning that takes the place of a rejection, a new error or a removal; undefined if the change keeps its verdict. */
 export function asWarningIfUnapplied(
   object: Json,
   change: FieldChange,
   renderings: Renderings,
 ): FieldChange | undefined {
   const { ruleId, effect, message, finding: ofCheck } = change;
+  if (effect === 'hazard' && isUnusedAndRemoved(object, renderings)) {
+    const doubt = 'no kustomization listed this file, so this only matters if something else has applied it';
+    return { ...change, effect: 'none', severity: 'warning', message: `${doubt}: ${message}`, page: undefined };
+  }
   if (effect !== 'rejected' && !(effect === 'hazard' && HAZARDS_OF_APPLYING.has(ruleId))) return undefined;
   // If the old version was whole and in use, it may well be in the cluster.
   const versions = [object, renderings.predecessorOf(object) ?? object];
@@ -39,4 +43,8 @@ export function asWarningIfUnapplied(
     page: undefined,
     ...(ofCheck && { finding: { ...ofCheck, message: decide(ofCheck.message).message } }),
   };
+}
+
+function isUnusedAndRemoved(object: Json, renderings: Renderings): boolean {
+  return renderings.unused.has(object) && renderings.before.has(object) && renderings.successorOf(object) === undefined;
 }

@@ -32,7 +32,10 @@ function removalOfNone(): FieldChange {
 
 function judge(change: NeighbourChange, { path: [top, field], from, to }: Difference): Classification {
   if (top === 'metadata') {
-    return none('diff-metadata', 'the labels and annotations of a Service do not affect its addresses');
+    return none(
+      'diff-metadata',
+      'a controller may read the labels and annotations of a Service, for example to choose the address of its load balancer',
+    );
   }
   const bothSpecs: Json[] = [change.old.spec, change.next.spec];
   switch (field) {

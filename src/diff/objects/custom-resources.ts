@@ -7,9 +7,10 @@ import { reportTurnedOff } from './turned-off';
 import { append } from '../../model/values/collections';
 import { type Json, list, map } from '../../model/values/json';
 import { dataOfChart } from '../../software/catalogs/charts';
+import { isKnownToHaveNoData } from '../../software/catalogs/dataless-resources';
 import { type Operator, operatorOf } from '../../software/catalogs/operators';
 import { COPYING_PAGE } from '../../software/copying';
-import { hazard, ofWholeObject } from '../engine/change';
+import { hazard, inPlace, ofWholeObject } from '../engine/change';
 import { objectField } from '../engine/field';
 import { nameOf } from '../engine/object-names';
 import { groupOf } from '../engine/pairs';
@@ -22,7 +23,7 @@ const WAY_OUT = `keep it until its data has been copied, as described in ${COPYI
 const CUSTOM_K8S_GROUP = /^(gateway\.networking|(group)?snapshot\.storage|autoscaling)\.k8s\.io$/;
 
 /**
- * Reports the databases that are deleted with a custom resource, and lists other removed custom resources for review.
+ * Reports the databases that are deleted with a custom resource, and lists those that may have data for review.
  * Call this after `reviewUsedObjects`.
  */
 export function reportRemovedCustomResources(renderings: Renderings, results: Results): void {
@@ -47,7 +48,12 @@ function reportRemoved(old: Json, successors: Successors, renderings: Renderings
     reportOperatorResource(old, results);
   }
   if (results.isReported(old) && !hasMoved) return;
-  review(old, whatRemovalDoes(old, isLeftAlone, hasMoved || successors.takesOver(old)), results);
+  if (isKnownToHaveNoData(groupOf(old), old.kind)) {
+    results.add(old, ofWholeObject(inPlace('diff-removed', `the ${old.kind} is removed from the manifests`)));
+    results.markReported(old);
+  } else {
+    review(old, whatRemovalDoes(old, isLeftAlone, hasMoved || successors.takesOver(old)), results);
+  }
 }
 
 function operatorFor(object: Json): Operator | undefined {

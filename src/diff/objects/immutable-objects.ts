@@ -1,6 +1,7 @@
 import type { ImmutableChange } from './immutable-change';
 import { immutableChanges } from './immutable-fields';
 import { isRenamed } from './renamed';
+import { addedRequiredField } from './required-fields';
 import {
   ARGO_OPTIONS,
   FLUX_FORCE,
@@ -61,6 +62,14 @@ function judge(field: ImmutableChange, pair: Pair, renderings: Renderings): Clas
   // A PersistentVolume cannot be recreated while a PVC is bound to it.
   const marker = next.kind === 'PersistentVolume' ? undefined : markerOn(pair, renderings);
   if (marker !== undefined) return judgeMarked(marker, reason, next.kind, appliedBy);
+  // In a kustomization that was not built, a patch may have supplied the field.
+  const missing = renderings.kustomized(old)?.doubts ? undefined : addedRequiredField(pair);
+  if (missing !== undefined) {
+    const message =
+      `the old manifest lacks ${missing}, so the API server has never accepted it; ` +
+      `if the cluster has an earlier version of this ${next.kind}, compare with that`;
+    return none('diff-old-invalid', message, 'warning');
+  }
   if (field.isEncrypted) {
     const message = `SOPS has encrypted this value anew; if it differs once it is decrypted, the API server rejects the ${next.kind}, because it is immutable`;
     return none('diff-immutable-encrypted', message, 'warning');

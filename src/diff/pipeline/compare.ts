@@ -2,7 +2,7 @@ import { reportNewRecreateStrategies } from '../objects/recreate-strategy';
 import { reportSecondWorkloads } from '../objects/second-workload';
 import type { Json } from '../../model/values/json';
 import { restartingTogether } from '../data/members';
-import { hazard, none, ofWholeObject } from '../engine/change';
+import { DUPLICATE, hazard, none, ofWholeObject } from '../engine/change';
 import type { CompareOptions, Comparison } from '../engine/comparison';
 import { isSame } from '../engine/differences';
 import { notices, unfetchedKindsOf } from '../engine/notices';
@@ -82,7 +82,7 @@ export function compare(before: readonly Json[], after: readonly Json[], options
 
 function reportDuplicates({ paired }: Renderings, results: Results): void {
   const verdict = none(
-    'diff-duplicate',
+    DUPLICATE,
     'the new manifests contain this object twice: only the last one is compared, because it is applied last',
     'warning',
   );

@@ -4,6 +4,7 @@ import { hasSeveralNamespaces, shortNameOf } from './places';
 import type { ReportRow } from './rows';
 import { counted } from '../../check/reports/report';
 import { append, groupBy } from '../../model/values/collections';
+import { DUPLICATE } from '../engine/change';
 import type { ComparedTexts } from '../engine/compared-texts';
 import { byPodName } from '../engine/restarts';
 
@@ -80,21 +81,23 @@ export function totalsOf(report: ChangesReport, parts: readonly ReportPart[]): T
     ...unlessZero(possible, 'possible restart'),
   ];
   const version = `${isChosen ? 'on' : 'assuming'} Kubernetes 1.${minor}`;
-  return { counts: counts.join(', '), seen: `${changedWorkloads(report, parts)} changed, ${version}` };
+  return { counts: counts.join(', '), seen: `${changedWorkloads(report, parts)}, ${version}` };
 }
 
 function isAcceptedRejection({ level, isRejection }: ReportEntry): boolean {
   return level === 'accepted' && isRejection === true;
 }
 
-/** For example `1 of 2 StatefulSets and 0 of 1 Deployment with a PVC`. */
+/** For example `1 of 2 StatefulSets and 0 of 1 Deployment with a PVC changed`. */
 function changedWorkloads({ sets, deployments }: ChangesReport, parts: readonly ReportPart[]): string {
+  if (sets + deployments.total === 0) return 'no StatefulSet or Deployment with a PVC to compare';
   const changedSets = parts
+    .filter(({ entries }) => entries.some(({ ruleId }) => ruleId !== DUPLICATE))
     .flatMap(({ owner, sameChanges }) => [owner, ...sameChanges])
     .reduce((total, { kind, builds }) => total + (kind === 'StatefulSet' ? (builds?.length ?? 1) : 0), 0);
   const ofSets = `${changedSets} of ${counted(sets, 'StatefulSet')}`;
-  if (deployments.total === 0) return ofSets;
-  const ofDeployments = `${deployments.changed} of ${counted(deployments.total, 'Deployment')} with a PVC`;
+  if (deployments.total === 0) return `${ofSets} changed`;
+  const ofDeployments = `${deployments.changed} of ${counted(deployments.total, 'Deployment')} with a PVC changed`;
   return sets === 0 ? ofDeployments : `${ofSets} and ${ofDeployments}`;
 }
 

@@ -1,6 +1,7 @@
 import { type Classes, type Classifier, type Concern, classifyFields, review } from './concern';
 import { harmless } from './harmless';
 import { type FieldPath, type Json, isMap, map } from '../../model/values/json';
+import { changedKeys } from '../engine/differences';
 import { type Field, fieldIn } from '../engine/field';
 
 const confinement = review('privileges', 'the container may be denied system calls or files that it uses');
@@ -95,7 +96,7 @@ const POD_CONTEXT: FieldPath = ['spec', 'template', 'spec', 'securityContext'];
 
 /** Reviews the pod-only fields of `securityContext`. Inherited fields are reviewed for each container. */
 export function reviewPodSecurity(from: Json, to: Json, image?: string): Concern[] {
-  const [old, next] = [from, to].map((context) => withoutDefaults(pick(context, (key) => !(key in INHERITED_FIELDS))));
+  const [old, next] = changedFields([from, to].map((context) => pick(context, (key) => !(key in INHERITED_FIELDS))));
   const fields = { ...POD_SECURITY_FIELDS, ...(image !== undefined && { fsGroup: classifyFsGroup(image) }) };
   return classifyFields(fields, old, next, { path: ['securityContext'] }, POD_CONTEXT);
 }
@@ -110,7 +111,7 @@ export function reviewContainerSecurity(
   const isOwn = (key: string): boolean =>
     [old, next].some(({ container }) => map(container.securityContext)[key] !== undefined);
   const compare = (isWanted: (key: string) => boolean, owner: Field, contextPath: FieldPath): Concern[] => {
-    const [from, to] = [old, next].map((side) => pick(effectiveContext(side), isWanted));
+    const [from, to] = changedFields([old, next].map((side) => pick(effectiveContext(side), isWanted)));
     return classifyFields(CONTAINER_SECURITY_FIELDS, from, to, fieldIn(owner, 'securityContext'), contextPath);
   };
   return [...compare(isOwn, field, [...path, 'securityContext']), ...compare((key) => !isOwn(key), {}, POD_CONTEXT)];
@@ -118,7 +119,14 @@ export function reviewContainerSecurity(
 
 function effectiveContext({ pod, container }: ContainerInPod): Json {
   const inherited = pick(pod.securityContext, (key) => key in INHERITED_FIELDS);
-  return withoutDefaults({ ...inherited, ...map(container.securityContext) });
+  return { ...inherited, ...map(container.securityContext) };
+}
+
+/** Reduces an old and a new context to the fields whose meaning changes. Their values stay as they are written. */
+function changedFields(contexts: readonly Json[]): Json[] {
+  const [old, next] = contexts.map(withoutDefaults);
+  const changed = changedKeys(old, next);
+  return contexts.map((context) => pick(context, (key) => changed.includes(key)));
 }
 
 function withoutDefaults(context: Record<string, Json>): Json {

@@ -1,6 +1,7 @@
 import { changedPaths, listed } from './concern';
 import { rendersManifests } from '../../check/engine/input/unrendered-objects';
 import { type Json, list, map } from '../../model/values/json';
+import { inPlace, ofWholeObject } from '../engine/change';
 import { objectField } from '../engine/field';
 import { nameOf } from '../engine/object-names';
 import type { Renderings } from '../engine/renderings';
@@ -9,7 +10,7 @@ import type { Results } from '../engine/results';
 const MOST_FIELDS = 3;
 const RISK = 'diff does not render it, so it cannot tell what this does to the pods and their data';
 
-/** Lists the added and changed objects from which a controller renders manifests, such as HelmReleases. */
+/** Lists the changed objects from which a controller renders manifests, such as HelmReleases. */
 export function reviewUnrendered(renderings: Renderings, results: Results): void {
   const { objectChanges, paired, before, after } = renderings;
   const review = (object: Json, what: string): void => {
@@ -24,11 +25,12 @@ export function reviewUnrendered(renderings: Renderings, results: Results): void
     changed.add(`${object.kind} ${namespace} ${nameOf(object)}`);
     if (next === undefined || !rendersManifests(next)) continue;
     const fields = old === undefined ? [] : changedPaths(contentOf(oldStored), contentOf(newStored), MOST_FIELDS);
-    if (old === undefined) review(next, 'is added');
+    // A new object has no data to lose yet. A note says that it was not checked.
+    if (old === undefined) results.add(next, ofWholeObject(inPlace('diff-added', 'this object is new')));
     else if (fields.length > 0) review(next, `changes in ${listed(fields, MOST_FIELDS)}`);
   }
-  for (const { next } of paired.others) {
-    if (next === undefined || !rendersManifests(next)) continue;
+  for (const { old, next } of paired.others) {
+    if (old === undefined || next === undefined || !rendersManifests(next)) continue;
     const input = inputsOf(next).find(({ kind, name }) => changed.has(`${kind} ${after.namespaceOf(next)} ${name}`));
     if (input !== undefined) review(next, `uses ${input.kind} ${input.name}, which changes`);
   }
