@@ -2,6 +2,7 @@ import { existsSync, lstatSync, readdirSync } from 'fs';
 import { resolve } from 'path';
 import picomatch from 'picomatch';
 import { attempt } from './attempt';
+import { sameDanglingLinks, wasDanglingIn } from './dangling-links';
 import { gitInputs, gitName, isAddedSince, wasFile } from './git-files';
 import { GitRevision } from './git-revision';
 import { Input, inputs } from './inputs';
@@ -24,7 +25,7 @@ export interface Sides {
   readonly ignored?: readonly string[];
   /** Whether one path is compared with itself at a revision. */
   readonly isOnePath?: boolean;
-  /** Whether a file of either side is the same in the revision and in the working tree; undefined without a revision. */
+  /** Whether a file of either side is known to be the same on the other side. */
   readonly isUntouched?: (file: string) => boolean;
   /** Notes on how ambiguous arguments were interpreted. */
   readonly notes?: readonly string[];
@@ -39,11 +40,13 @@ export function sides(paths: readonly string[], revision?: string): Sides {
     throw new UsageError('stdin can only be read once; pass either the old or the new manifests as a path');
   }
   const [old, next] = paths.map((path) => inputs([path]));
+  const links = sameDanglingLinks(paths, [old, next]);
   return {
     old,
     next,
     paths: [paths[0], paths[1]],
     found: [...foundBelow(paths[0], old), ...foundBelow(paths[1], next)],
+    isUntouched: (file) => links.has(file),
   };
 }
 
@@ -79,6 +82,7 @@ function gitSides(paths: readonly string[], revision: string): Sides {
   const isIgnored = (file: string): boolean => skipsIgnored && files.ignores(resolve(file));
   const next = current.filter(({ file }) => !isIgnored(file));
   const found = [...foundBelow(gitName(revision, from), old), ...foundBelow(to, next)];
+  const hasSameContent = untouchedSince(revision, old, next);
   const result = {
     old,
     next,
@@ -88,7 +92,7 @@ function gitSides(paths: readonly string[], revision: string): Sides {
     isIgnored,
     ignored: current.map(({ file }) => file).filter(isIgnored),
     isOnePath,
-    isUntouched: untouchedSince(revision, old, next),
+    isUntouched: (file: string) => hasSameContent(file) || wasDanglingIn(files, file),
   };
   const mayBeExpandedGlob = to !== '-' && resolve(from) !== resolve(to) && existsSync(from);
   if (!mayBeExpandedGlob) return result;

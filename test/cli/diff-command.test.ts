@@ -1,5 +1,5 @@
 import { execFileSync } from 'child_process';
-import { mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'fs';
+import { mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, unlinkSync, writeFileSync } from 'fs';
 import { tmpdir } from 'os';
 import { join } from 'path';
 import { ran } from './terminal';
@@ -394,5 +394,38 @@ describe('running diff', () => {
     expect((await run({ paths: ['k', 'k'] })).notices).toEqual([
       '1 kustomization was skipped, because none of its files has changed',
     ]);
+  });
+});
+
+describe('a symbolic link to a directory that is not checked out', () => {
+  const before = process.cwd();
+  let folder: string;
+
+  beforeAll(() => {
+    folder = realpathSync(mkdtempSync(join(tmpdir(), 'dangling-')));
+    process.chdir(folder);
+    for (const side of ['old', 'same', 'moved']) {
+      mkdirSync(side);
+      writeFileSync(`${side}/app.yaml`, 'apiVersion: v1\nkind: ConfigMap\nmetadata: { name: app }\n');
+      symlinkSync('vendor/contracts', `${side}/contracts`);
+    }
+    for (const command of [
+      ['init', '-q'],
+      ['add', '.'],
+      ['commit', '-qm', 'x'],
+    ]) {
+      execFileSync('git', ['-c', 'user.name=a', '-c', 'user.email=a@example.org', ...command]);
+    }
+    unlinkSync('moved/contracts');
+    symlinkSync('vendor/other', 'moved/contracts');
+  });
+  afterAll(() => {
+    process.chdir(before);
+    rmSync(folder, { recursive: true });
+  });
+
+  test.each(['diff old', 'diff --git HEAD'])('stops `%s` only if its target has changed', async (command) => {
+    expect(await ran(`${command} same`)).toMatchObject({ status: 0, out: expect.stringContaining('same/contracts') });
+    expect(await ran(`${command} moved`)).toMatchObject({ status: 2 });
   });
 });

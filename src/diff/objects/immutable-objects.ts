@@ -63,7 +63,7 @@ function judge(field: ImmutableChange, pair: Pair, renderings: Renderings): Clas
   const marker = next.kind === 'PersistentVolume' ? undefined : markerOn(pair, renderings);
   if (marker !== undefined) return judgeMarked(marker, reason, next.kind, appliedBy);
   // In a kustomization that was not built, a patch may have supplied the field.
-  const missing = renderings.kustomized(old)?.doubts ? undefined : addedRequiredField(pair);
+  const missing = renderings.kustomized(old)?.doubts?.mayChange() ? undefined : addedRequiredField(pair);
   if (missing !== undefined) {
     const message =
       `the old manifest lacks ${missing}, so the API server has never accepted it; ` +
