@@ -70,7 +70,7 @@ largeTest('a StatefulSet with one pod of a known server and its twin as a Deploy
   expect([...seen]).toEqual(expect.arrayContaining(['diff-data-format', 'diff-data-moved']));
 });
 
-describe('a known server in a Deployment with a PVC changed', () => {
+describe('a known server in a Deployment with a PVC', () => {
   test.each<[string, string[], Short, Short & { claim?: string }]>([
     ['gets a new major version', ['diff-data-format'], { ...POSTGRES, image: 'postgres:16.4' }, POSTGRES],
     ['gets a patch release', [], POSTGRES, { image: 'postgres:17.7' }],
@@ -102,7 +102,7 @@ describe('a known server in a Deployment with a PVC changed', () => {
   });
 });
 
-describe('more replicas of a Deployment with a PVC changed', () => {
+describe('more replicas of a Deployment with a PVC', () => {
   const hazardsOf = (short: Short, from: number, to: number) => {
     const [old, next] = [from, to].map((replicas) => asDeployment({ ...short, replicas }));
     return compare(old, next, { minor: 37 }).changes.filter(({ effect }) => effect === 'hazard');
@@ -137,7 +137,7 @@ describe('more replicas of a Deployment with a PVC changed', () => {
   });
 });
 
-describe('another image in a Deployment with a PVC changed', () => {
+describe('another image in a Deployment with a PVC', () => {
   test.each<[string, string[], Short & { claim?: string }]>([
     ['gets another PVC', ['container server, volumeMounts[data]'], { claim: 'other' }],
     ['gets a user', ['container server, runAsUser'], asUser(1000)],
@@ -203,18 +203,23 @@ describe('the first line of a report', () => {
   const set = rendering({ name: 'other' });
 
   test.each<[string, any[], any[], string]>([
-    ['a routine update', asDeployment(APP), asDeployment(newer), '1 Deployment restart: 1 of 1 Deployment with a PVC'],
+    [
+      'a routine update',
+      asDeployment(APP),
+      asDeployment(newer),
+      '1 Deployment restart: 1 of 1 Deployment with a PVC changed',
+    ],
     [
       'a Deployment without pods',
       asDeployment({ replicas: 0 }),
       asDeployment({ ...newer, replicas: 0 }),
-      'no restart: 1 of 1 Deployment with a PVC',
+      'no restart: 1 of 1 Deployment with a PVC changed',
     ],
     [
       'both kinds',
       [...set, ...asDeployment(APP)],
       [...set, ...asDeployment(APP)],
-      'no restart: 0 of 1 StatefulSet and 0 of 1 Deployment with a PVC',
+      'no restart: 0 of 1 StatefulSet and 0 of 1 Deployment with a PVC changed',
     ],
     [
       'a Deployment without a PVC',

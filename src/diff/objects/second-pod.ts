@@ -1,7 +1,12 @@
 // A Deployment gets a second pod on its data through more replicas, or for the time of a rolling update.
 import { acknowledged } from '../../model/objects/acknowledged';
 import { PAUSED_REPLICAS } from '../../model/objects/autoscalers';
-import { autoscalerOfDeployment, hasRecreateStrategy, mostReplicasOf } from '../../model/objects/deployment-pods';
+import {
+  autoscalerOfDeployment,
+  hasRecreateStrategy,
+  mostReplicasOf,
+  statesRollingUpdate,
+} from '../../model/objects/deployment-pods';
 import { type ClaimedData, isForOnePod } from '../../model/paths/claimed-data';
 import { shown, valueAt } from '../../model/values/json';
 import {
@@ -62,7 +67,7 @@ export function reportRollingUpdate(
   const isInUse = ({ claim }: ClaimedData): boolean =>
     claimedDataOfServers(before.viewOf(old)).some((each) => each.claim === claim);
   const update = restarts ? 'this update starts' : 'without Recreate, every later update starts';
-  const advice = losesRecreate ? 'keep the strategy Recreate' : adviceOnRecreate(old);
+  const advice = adviceFor({ old, next }, restarts);
   for (const data of claimedDataOfServers(deployment)) {
     if (isForOnePod(data, deployment) || !(losesRecreate || isInUse(data))) continue;
     const message =
@@ -72,4 +77,11 @@ export function reportRollingUpdate(
     results.addAll(next, hazards);
     results.addConcerns(next, concerns);
   }
+}
+
+function adviceFor({ old, next }: Pair, restarts: boolean): string {
+  if (!hasRecreateStrategy(old)) return adviceOnRecreate(old);
+  const mayRepairRejection = !restarts && statesRollingUpdate(next);
+  const exception = ', unless the API server has rejected it, and you set it again in your next change';
+  return `keep the strategy Recreate${mayRepairRejection ? exception : ''}`;
 }
