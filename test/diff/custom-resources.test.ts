@@ -131,11 +131,11 @@ describe('an object from which a controller renders manifests', () => {
     ['helm.toolkit.fluxcd.io/v2', 'HelmRelease'],
     ['kustomize.toolkit.fluxcd.io/v1', 'Kustomization'],
     ['argoproj.io/v1alpha1', 'Application'],
-  ])('of %s, %s, is listed for review if it is added or its spec changes', (apiVersion, kind) => {
+  ])('of %s, %s, is listed for review only if its spec changes', (apiVersion, kind) => {
     const [old, next] = ['1', '2'].map((version) => object(apiVersion, kind, 'db', { version }));
     const relabelled = object(apiVersion, kind, 'db', { version: '1' }, { labels: { team: 'a' } });
     expect(outcome([old], [next]).unrendered).toEqual([`${kind} db`]);
-    expect(outcome([values('1')], [values('1'), next]).unrendered).toEqual([`${kind} db`]);
+    expect(outcome([values('1')], [values('1'), next]).unrendered).toEqual([]);
     expect(outcome([old], [relabelled]).unrendered).toEqual([]);
   });
 

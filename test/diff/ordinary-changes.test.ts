@@ -33,7 +33,11 @@ test.each<[string, (value?: string) => object]>([
     'roleRef.name',
     (name) => object('rbac.authorization.k8s.io/v1', 'RoleBinding', { roleRef: { kind: 'Role', name } }),
   ],
-  ['restartPolicy', (restartPolicy) => object('batch/v1', 'Job', { spec: { template: { spec: { restartPolicy } } } })],
+  [
+    'restartPolicy',
+    (restartPolicy) =>
+      object('batch/v1', 'Job', { spec: { template: { spec: { restartPolicy, containers: [{ image: 'a' }] } } } }),
+  ],
 ])('the required field %s can be added to an invalid object, but cannot change', (_, withValue) => {
   expect(outcomeOf([withValue()], [withValue('b')])).toEqual(['warning diff-old-invalid']);
   expect(outcomeOf([withValue('a')], [withValue('b')])).toEqual(['error diff-immutable']);
