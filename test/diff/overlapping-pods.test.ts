@@ -1,3 +1,6 @@
+import { builtSide } from './built-side';
+import { compareBuilds } from '../../src/diff/pipeline';
+import { output } from '../check/kustomize/sources';
 import { type ShortDeployment, asDeployment, asSet } from './short-deployment';
 import { rendering } from './short-set';
 import { DEFAULT_SETTINGS } from '../../src/check/engine';
@@ -175,5 +178,36 @@ describe('a change to the strategy Recreate', () => {
     ],
   ])('%s, applied by %s, gets %j', (_, appliedBy, expected, old, next) => {
     expect(verdictsOf(postgres(old), postgres({ ...RECREATE, ...next }), appliedBy)).toEqual(expected);
+  });
+});
+
+describe('a Deployment in a kustomization', () => {
+  const idsOf = (change: ShortDeployment, other: object): string[] => {
+    const [before, after] = [{}, change].map((short) => {
+      const text = JSON.stringify(postgres(short)[0]);
+      const files = { 'apps/db/kustomization.yaml': 'resources: [db.yaml]', 'apps/db/db.yaml': text };
+      return builtSide({ ...files, 'cluster/other.yaml': JSON.stringify(other) }, { 'apps/db': output(text) });
+    });
+    return compareBuilds(before, after, { minor: 37 }).changes.map(({ ruleId }) => ruleId);
+  };
+  const flux = (path: string) => object('kustomize.toolkit.fluxcd.io/v1', 'Kustomization', { path });
+  const argoCd = (...syncOptions: string[]) =>
+    object('argoproj.io/v1alpha1', 'Application', { source: { path: 'apps/db' }, syncPolicy: { syncOptions } });
+
+  test.each([
+    [['diff-strategy'], 'Flux applies it', flux('./apps/db')],
+    [['diff-strategy'], 'Flux applies the directory above it', flux('./apps')],
+    [[], 'Flux applies another directory', flux('./cluster')],
+    [['diff-strategy'], 'its Application has ServerSideApply=true', argoCd('ServerSideApply=true')],
+    [[], 'its Application has no options', argoCd()],
+  ])('gets %j for a change to Recreate if %s', (expected, _, applier) => {
+    expect(idsOf(RECREATE, applier)).toEqual(expected);
+  });
+
+  test.each([
+    [[OVERLAP], 'ReadWriteOnce'],
+    [[], 'ReadWriteOncePod'],
+  ])('gets %j for a restart if its PVC in another directory is %s', (expected, mode) => {
+    expect(idsOf(RESTART, object('v1', 'PersistentVolumeClaim', { accessModes: [mode] }))).toEqual(expected);
   });
 });

@@ -4,13 +4,14 @@ import type { GroupPair } from './group-pairs';
 import type { LoadedObject } from '../../check/engine/input/load';
 import { type Kustomization, reachedFrom } from '../../check/engine/kustomize/kustomization';
 import { type Member, Neighbourhood, scopeOf, titleOf } from '../../check/engine/kustomize/neighbourhood';
+import { derivedServerIn } from '../../model/objects/derived-server';
 import { ObjectSet, namespaceOf } from '../../model/objects/object-set';
-import { SetView } from '../../model/objects/set-view';
+import { type ContainerView, SetView } from '../../model/objects/set-view';
 import { groupBy } from '../../model/values/collections';
-import { type Json, isSame, list, text, textsIn } from '../../model/values/json';
+import { type Json, isSame, text, textsIn } from '../../model/values/json';
 import { releaseOf } from '../../software/upgrades';
 import { referencesOf } from '../data/configuration';
-import { isDeploymentWithClaim } from '../data/deployments';
+import { isDeploymentWithClaim, mountedClaimsOf } from '../data/deployments';
 import { keyOf, nameOf } from '../engine/object-names';
 import { productsOf } from '../engine/producers';
 
@@ -114,7 +115,10 @@ function needsOf(objects: readonly LoadedObject[], otherNamespaces: readonly str
     `Service ${set.spec?.serviceName}`,
     ...[namespaceOf(set), ...otherNamespaces].flatMap((name) => [`Namespace ${name}`, `pods in ${name}`]),
   ]);
-  const ofDeployments = serverDeploymentsIn(objects).flatMap(configurationOf);
+  const ofDeployments = serverDeploymentsIn(objects).flatMap((each) => [
+    ...configurationOf(each),
+    ...mountedClaimsOf(each),
+  ]);
   return new Set([...ofSets, ...ofDeployments.map((name) => `name ${name}`)]);
 }
 
@@ -140,8 +144,12 @@ function setsIn(objects: readonly LoadedObject[]): Json[] {
 
 /** The Deployments that keep the data of a known server on a PVC. Their settings may endanger that data. */
 function serverDeploymentsIn(objects: readonly LoadedObject[]): Json[] {
-  const hasServer = ({ spec }: Json): boolean =>
-    list(spec.template.spec.containers).some((container) => releaseOf(text(container?.image) ?? '')?.software.data);
+  const hasServer = (deployment: Json): boolean => {
+    const view = new SetView(deployment, new ObjectSet([]));
+    const serverIn = (holder: ContainerView) =>
+      releaseOf(text(holder.container.image) ?? '') ?? derivedServerIn(view, holder);
+    return view.containers.some((holder) => !holder.init && serverIn(holder)?.software.data);
+  };
   return objects.flatMap(({ object }) => (isDeploymentWithClaim(object) && hasServer(object) ? object : []));
 }
 

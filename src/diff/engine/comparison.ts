@@ -3,6 +3,7 @@ import type { Change, FieldChange, InBuilds, NotJudged } from './change';
 import type { DeploymentCounts } from './deployment-counts';
 import type { ChangePlace, Edit } from './edit';
 import type { Forced } from './flux-force';
+import type { ServerSideTool } from './server-side-apply';
 import type { LoadedObject } from '../../check/engine/input/load';
 import type { Settings } from '../../check/engine/settings/settings';
 import type { Json } from '../../model/values/json';
@@ -97,6 +98,8 @@ export interface CompareOptions {
   readonly unused?: ReadonlySet<Json>;
   /** Tells whether Flux applies the objects of a file with `spec.force`. */
   readonly forcedAt?: (file: string) => Forced;
+  /** Tells which tool applies the objects of a file server-side, as far as the input shows that. */
+  readonly serverSideAt?: (file: string) => ServerSideTool | undefined;
   /** Returns the file that an object of the new manifests was read from. */
   readonly fileOf?: (object: Json) => string | undefined;
 }

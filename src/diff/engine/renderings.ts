@@ -39,6 +39,7 @@ export class Renderings {
   /** Those of any one new object, if its kustomization was not built. They know the names that it generates. */
   private doubts?: readonly Doubts[];
   private readonly forcedAt: CompareOptions['forcedAt'];
+  private readonly serverSideAt: CompareOptions['serverSideAt'];
   private readonly predecessors = new Map<Json, Json>();
   private readonly successors = new Map<Json, Json>();
   private readonly addedObjects = new Map<string, Json>();
@@ -51,6 +52,7 @@ export class Renderings {
     this.kustomized = options.kustomized ?? (() => undefined);
     this.unused = options.unused ?? new Set();
     this.forcedAt = options.forcedAt;
+    this.serverSideAt = options.serverSideAt;
     this.acceptances = options.acceptances;
     this.shippedScripts = options.shippedScripts ?? (() => new Map());
     this.paired = paired(before, after);
@@ -103,6 +105,14 @@ export class Renderings {
   forcedByFlux(next: Json): Forced {
     const file = this.fileOf(next);
     return (file === undefined ? undefined : this.forcedAt?.(file)) ?? 'by none';
+  }
+
+  /** Whether the settings, or an object of Flux or Argo CD, show that a new object is applied server-side. */
+  isAppliedServerSide(next: Json): boolean {
+    const { appliedBy } = this.settings;
+    const file = this.fileOf(next);
+    const tool = file === undefined ? undefined : this.serverSideAt?.(file);
+    return appliedBy === 'flux' || (tool !== undefined && tool === (appliedBy ?? tool));
   }
 
   /** Whether the objects of a kind only seem to be new, because that kind was not fetched from the cluster. */

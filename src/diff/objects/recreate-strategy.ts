@@ -52,7 +52,7 @@ function judge(pair: Pair, renderings: Renderings): Classification | 'uncertain'
   const isOwned = ownsRollingUpdate(old);
   const hasOption = (option: string): boolean => (appliedBy ?? 'argo-cd') === 'argo-cd' && hasSyncOption(next, option);
   if (isOwned || hasOption('Replace=true') || hasOption('ServerSideApply=false')) return undefined;
-  const isServerSide = appliedBy === 'flux' || hasOption('ServerSideApply=true');
+  const isServerSide = renderings.isAppliedServerSide(next) || hasOption('ServerSideApply=true');
   if (!isServerSide || isOwned === undefined) return 'uncertain';
   const marker = markerOn(pair, renderings);
   if (marker !== undefined) return judgeMarked(marker, KEEPS_DEFAULTS, next.kind, appliedBy);

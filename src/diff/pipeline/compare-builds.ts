@@ -1,4 +1,5 @@
 import { type TextOptions, compareRenderings } from './compare-texts';
+import type { Group } from '../../check/engine/input/groups';
 import { shellPath } from '../../model/identity/shell-word';
 import { Secrets } from '../../model/secrets';
 import { isSkipped, withBorrowedObjects } from '../builds/borrowed';
@@ -9,6 +10,7 @@ import { isDeploymentWithClaim } from '../data/deployments';
 import { AcceptanceLog } from '../engine/acceptance';
 import type { ComparedTexts } from '../engine/compared-texts';
 import { FluxForce } from '../engine/flux-force';
+import { ServerSideApplies } from '../engine/server-side-apply';
 
 /** Compares each build, and the loose files, with the old version. */
 export function compareBuilds(
@@ -24,12 +26,10 @@ export function compareBuilds(
     after.folders,
     before.groups.flatMap((group) => group.objects),
   );
+  const serverSide = new ServerSideApplies(after.groups, after.folders);
+  const howApplied = (group: Group) => ({ forcedAt: flux.in(group), serverSideAt: serverSide.in(group) });
   if (pairs.length === 1 && only.group.top === undefined) {
-    return compareRenderings(
-      { loaded: only.old },
-      { loaded: only.next },
-      { ...options, forcedAt: flux.in(only.group) },
-    );
+    return compareRenderings({ loaded: only.old }, { loaded: only.next }, { ...options, ...howApplied(only.group) });
   }
 
   const alone = included.map(({ old, next }) => ({ old: old.objects, next: next.objects }));
@@ -41,16 +41,12 @@ export function compareBuilds(
   };
   const builds = withBorrowedObjects(pairs.filter((pair) => !isSkipped(pair))).map(({ group, old, next }) => ({
     build: group.top?.folder,
-    compared: compareRenderings({ loaded: old }, { loaded: next }, { ...common, forcedAt: flux.in(group) }),
+    compared: compareRenderings({ loaded: old }, { loaded: next }, { ...common, ...howApplied(group) }),
   }));
   const comparedAlone = included.map(({ old, next, overlays }) => ({
     build: next.folder!,
     overlays,
-    compared: compareRenderings(
-      { loaded: old.objects },
-      { loaded: next.objects },
-      { ...common, forcedAt: flux.in(next) },
-    ),
+    compared: compareRenderings({ loaded: old.objects }, { loaded: next.objects }, { ...common, ...howApplied(next) }),
   }));
   const result = merged([...builds, ...hiddenChanges(comparedAlone, builds)]);
   const unchanged = pairs.filter(isSkipped).flatMap(({ next }) => next.map(({ object }) => object));
