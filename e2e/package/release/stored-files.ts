@@ -60,5 +60,6 @@ export function expectRejectionToStayAccepted(folder: string): void {
   cpSync(join(folder, 'prod/uploads.next'), join(folder, 'prod/uploads.yaml'));
   const { code, json } = report(folder, 'diff', '--git=HEAD');
   const reported = json.changes.map(({ effect, name, accepted }: Json) => [effect, name, accepted !== undefined]);
-  deepStrictEqual([code, reported], [0, [['rejected', 'uploads', true]]]);
+  const ofAnnotation = ['none', 'uploads', false];
+  deepStrictEqual([code, reported], [0, [ofAnnotation, ['rejected', 'uploads', true]]]);
 }
