@@ -121,7 +121,7 @@ describe('a rehearsal without --hard', () => {
     kubectl.read = () => [];
     const { text } = await rehearse(DATA);
     expect(text).toMatch(
-      /db-0 has started[^]*\(100 times\) 10:0 waiting for WAL[^]*db-1 has started[^]*db-2 has started/,
+      /db-0 has started[^]*\(last of 100 similar\) 10:99 waiting for WAL[^]*db-1 has started[^]*db-2 has started/,
     );
     expect(text.split('\n').length).toBeLessThan(70);
   });
@@ -192,7 +192,9 @@ describe('a rehearsal with --hard', () => {
     ['db-0', { updateStrategy: { rollingUpdate: { partition: 1 } } }, '-0 -1 -2 +0 +1 +2'],
   ])('stops and starts the primary %s of a StatefulSet with %j in the order %s', async (primary, spec, order) => {
     const changes: string[] = [];
-    kubectl.write = ({ metadata }, word) => (metadata.name === primary ? kubectl.store(word) : 1);
+    // The primary refuses its first word of the step.
+    let tries = 0;
+    kubectl.write = ({ metadata }, word) => (metadata.name === primary && ++tries !== 2 ? kubectl.store(word) : 1);
     kubectl.cluster.onPod = ({ metadata }) => changes.push(metadata.name.replace('db-', '+'));
     kubectl.cluster.onGone = ({ metadata }) => changes.push(metadata.name.replace('db-', '-'));
     const { status } = await rehearse({ ...HARD, ...only('stop-and-start'), keep: true }, [statefulSet({ spec })]);
@@ -200,9 +202,15 @@ describe('a rehearsal with --hard', () => {
   });
 
   test('says so if no write fell into a step', async () => {
-    kubectl.complaintAbout = (call) => call.includes('--stdin') && 'container not found';
-    const { text } = await rehearse({ ...HARD, ...only('delete-first-pod') });
-    expect(text).toMatch(/No write succeeded during this step[^]*deleted first pod +passed +4 s +no write +0 +4\.0 s/);
+    kubectl.write = (_, word) => (kubectl.calls.at(-1)!.includes(word) ? kubectl.store(word) : 1);
+    const { text, notChecked } = await rehearse({ ...HARD, ...only('delete-first-pod') });
+    expect(notChecked).toContain('No write succeeded during the step "deleted first pod".');
+    expect(text).toMatch(/deleted first pod +passed +4 s +no write +0 +4\.0 s/);
+  });
+
+  test('gives exit code 2 if it cannot open a shell for its writes', async () => {
+    kubectl.complaintAbout = (call) => call.includes('--stdin') && NO_CONNECTION;
+    expect((await rehearse(HARD)).status).toBe(2);
   });
 
   sampledTest.each<[string, (words: string[]) => string[]]>([
@@ -236,7 +244,12 @@ describe('a Service', () => {
   const client = (labels: Json, ports: Json[] = []) =>
     object('Service', 'client', { spec: { selector: { app: 'db', ...labels }, ports } });
   const proxy = object('Deployment', 'proxy', {
-    spec: { template: { metadata: { labels: { app: 'db', role: 'proxy' } } } },
+    spec: {
+      template: {
+        metadata: { labels: { app: 'db', role: 'proxy' } },
+        spec: { containers: [{ ports: [{ name: 'of-proxy' }] }] },
+      },
+    },
   });
   const WRONG_PORT = [
     { name: 'sql', port: 1 },
@@ -244,8 +257,16 @@ describe('a Service', () => {
   ];
 
   test('fails if one of its ports has no endpoint', async () => {
-    const { failure } = await rehearse({ timeout: '300' }, [...APP, client({}, WRONG_PORT)]);
+    const { failure } = await rehearse({ timeout: '300' }, [...APP, proxy, client({}, WRONG_PORT)]);
     expect(failure).toMatchObject({ message: 'has no ready endpoint for its port web', timedOut: false });
+  });
+
+  test('fails if no pod has its role after an update', async () => {
+    const roles = ['master'];
+    kubectl.cluster.onPod = (pod) => (pod.metadata.labels.role = roles.pop());
+    const withImage = (image: string) => [statefulSet({ container: { image } }), client({ role: 'master' })];
+    const { failure } = await rehearse(only(), withImage('db:1'), withImage('db:2'));
+    expect(failure).toMatchObject({ step: 'stop-after-update', object: { name: 'client' } });
   });
 
   test('fails after the last step if no pod has ever had its role', async () => {
@@ -259,7 +280,10 @@ describe('a Service', () => {
     ['it had one after an earlier step', [...APP, client({ role: 'founder' })]],
     ['a single pod cannot have every role', [statefulSet({ spec: { replicas: 1 } }), client({ role: 'replica' })]],
     ['it selects the pods of Deployment prod/proxy', [...APP, proxy, client({ role: 'proxy' })]],
-    ['it selects the pods of Deployment prod/proxy', [...APP, proxy, client({}, WRONG_PORT)]],
+    [
+      'it selects the pods of Deployment prod/proxy',
+      [...APP, proxy, client({}, [{ port: 2, targetPort: 'of-proxy' }])],
+    ],
     ['it selects a pod that does not exist yet', [...APP, client({ 'statefulset.kubernetes.io/pod-name': 'db-3' })]],
     ['it selects a pod that does not exist yet', [...APP, client({ 'apps.kubernetes.io/pod-index': '3' })]],
   ])('without an endpoint gets only a note if %s', async (reason, app) => {
@@ -301,6 +325,14 @@ describe('a liveness probe', () => {
     for (const seconds of [60, 120]) after(seconds, restart);
     expect((await rehearse({ timeout: '300' }, probed)).failure!.message).toBe(
       'has a container server that keeps restarting',
+    );
+  });
+
+  test('has the words read again if a container restarts meanwhile', async () => {
+    after(5, restart);
+    after(5, () => (kubectl.words = []));
+    expect((await rehearse({ ...DATA, ...only(), timeout: '70' }, probed)).failure!.fix).toMatch(
+      /^the pod has lost data/,
     );
   });
 

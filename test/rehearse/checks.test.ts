@@ -311,6 +311,15 @@ describe('the words', () => {
     expect(faultOfCommand('--write', answerOf({ exitCode: status!, stdout, stderr }))?.message).toBe(message);
   });
 
+  test.each([
+    ['error: connection reset by peer', true],
+    ['client: connection reset by peer\ncommand terminated with exit code 1', undefined],
+  ])('do not count as lost if the read only prints %j', (stderr, isOfSetup) => {
+    const readBack = new ReadBack([POD], { older: [{ word: OLD, step: '' }], during: [], after: [] }, new Set([OLD]));
+    readBack.add(POD, { stdout: '', stderr, exitCode: 1, hasStarted: true }, 0);
+    expect([readBack.lost, readBack.problems[0].isOfSetup]).toEqual([undefined, isOfSetup]);
+  });
+
   test('are acknowledged one by one by a real shell, whatever the command reads, prints or exits with', () => {
     const [shell, ...args] = writeLoop(`cat; echo "$WORD 0"; [ "$WORD" = 'good' ] || exit 3 # a comment`);
     const { stdout } = spawnSync(shell, args, { encoding: 'utf8', input: 'bad\ngood\n' });

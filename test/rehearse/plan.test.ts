@@ -223,7 +223,18 @@ describe('objects without a namespace', () => {
     ['prod', 'the StatefulSet is there', [DB, service]],
     ['prod', 'another Service is there', [...naming(), object('Service', 'client')]],
     ['new', 'only an unused ConfigMap has one', [...naming(), object('ConfigMap', 'dashboard')]],
-    ['new', 'the texts name files and other servers', naming('db.conf', 'https://db.io:443', 'mail.shop.svc')],
+    [
+      'new',
+      'the texts name files and other servers',
+      naming(
+        'db.conf',
+        '/tls/db-0.db.crt',
+        'db-0.db.shop-${ENV}',
+        '# as in db.example.svc',
+        'https://db.io:443',
+        'mail.shop.svc',
+      ),
+    ],
   ])('get the namespace %s if %s', (namespace, _, objects) => {
     const plan = planOf(objects);
     expect(plan.refusals).toEqual([]);
@@ -236,8 +247,10 @@ describe('objects without a namespace', () => {
     expect(refusalsOf(objects, { namespace: 'west' })).toEqual([]);
   });
 
-  test('are refused if --namespace is not the one of their addresses', () => {
-    expect(refusalsOf(naming('db.shop.svc'), { namespace: 'test' })).toEqual([
+  test('get a warning if --namespace is not the one of their addresses', () => {
+    const { refusals, warnings } = planOf(naming('db.shop.svc'), { namespace: 'test' });
+    expect(refusals).toEqual([]);
+    expect(warnings.map(refusalText)).toEqual([
       'Service db: it has no namespace and would get test, but the pods would connect to db.shop.svc; pass --namespace shop',
     ]);
   });

@@ -156,23 +156,30 @@ describe('a quoted log', () => {
 });
 
 describe('the digest of a log', () => {
-  test('folds lines that differ only in their numbers, but keeps the names of pods apart', () => {
-    const log = ['10:01 waiting at 0/5A0', '10:02 following pg-0', '10:03 waiting at 0/6B0', '10:04 following pg-1'];
-    expect(digestOf(log, 9)).toEqual([
-      '(2 times) 10:01 waiting at 0/5A0',
-      '10:02 following pg-0',
-      '10:04 following pg-1',
-    ]);
-  });
+  const long = (letter: string) => letter.repeat(200);
 
-  test('folds the lines of different words, and counts a long line as several rows', () => {
-    expect(digestOf(['PUT /qylpvhtgzscy', 'PUT /lafpxjlinhei'], 9)).toEqual(['(2 times) PUT /qylpvhtgzscy']);
-    const long = ['w', 'x', 'y', 'z'].map((letter) => letter.repeat(200));
-    expect(digestOf(long, 6).map(([letter]) => letter)).toEqual(['w', '…', 'y', 'z']);
-  });
-
-  test('keeps the beginning, the first complaint and the line that came last', () => {
-    const log = ['starting', 'loading', 'FATAL: timelines differ', 'waiting', 'an error again', 'waiting'];
-    expect(digestOf(log, 3)).toEqual(['starting', '…', 'FATAL: timelines differ', '(2 times) waiting', '…']);
+  test.each<[string, number, string[], string[]]>([
+    [
+      'ends with the last of similar lines',
+      9,
+      ['GET 200', 'GET 500', 'GET 503'],
+      ['GET 200', '(last of 3 similar) GET 503'],
+    ],
+    ['keeps the names of pods apart', 9, ['following pg-0', 'following pg-1'], ['following pg-0', 'following pg-1']],
+    [
+      'folds only the words of the rehearsal',
+      4,
+      ['is synchronized', 'is qylpvhtgzscy', 'is lafpxjlinhei', 'is disconnected'],
+      ['is synchronized', '(last of 2 similar) is lafpxjlinhei', 'is disconnected'],
+    ],
+    [
+      'keeps the beginning, the first complaint and the end',
+      3,
+      ['starting', 'loading', 'FATAL: no timeline', 'waiting', 'an error again', 'waiting'],
+      ['starting', '…', 'FATAL: no timeline', '…', '(last of 2 similar) waiting'],
+    ],
+    ['counts a long line as several rows', 6, ['w', 'x', 'y', 'z'].map(long), [long('w'), '…', long('y'), long('z')]],
+  ])('%s', (_, rows, log, digest) => {
+    expect(digestOf(log, rows, new Set(['qylpvhtgzscy', 'lafpxjlinhei']))).toEqual(digest);
   });
 });

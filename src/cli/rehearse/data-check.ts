@@ -2,7 +2,7 @@ import { PodCommands } from './pod-commands';
 import { StepEnded, type StepRun } from './step-run';
 import { Writers } from './writers';
 import { counted } from '../../check/reports/report';
-import { isConnectionLost } from '../../rehearse/checks/connection';
+import { isCutOff } from '../../rehearse/checks/connection';
 import type { Problem } from '../../rehearse/checks/live';
 import { type ExpectedWords, ReadBack } from '../../rehearse/checks/read-back';
 import { type Answer, type StoredWord, faultOfCommand, outputOf, shellCommand } from '../../rehearse/checks/words';
@@ -37,8 +37,13 @@ export class DataCheck {
     this.writersOf = new Map();
     for (const holder of holders) {
       const before = this.wordsOf.has(holder) ? holder : this.original;
-      if (titleOf(before.set) !== titleOf(holder.set)) continue;
-      this.writersOf.set(holder, new Writers(this.commands, run, [holder, before], step));
+      if (titleOf(before.set) === titleOf(holder.set)) {
+        this.writersOf.set(holder, new Writers(this.commands, run, [holder, before], step));
+      } else {
+        run.notChecked.push(
+          `${titleOf(holder.set)} is new, so it was not asked for the words that were written during the update.`,
+        );
+      }
     }
     const all = [...this.writersOf.values()];
     try {
@@ -49,16 +54,39 @@ export class DataCheck {
       const acknowledged = all.flatMap((writers) => writers.acknowledged).length;
       const pauses = all.length > 0 ? all.map(({ longestPause }) => longestPause) : [Math.round(run.seconds)];
       run.writes = { acknowledged, longestPauseSeconds: Math.max(...pauses) };
-      if (acknowledged === 0) {
-        run.notes.push('No write succeeded during this step, so it does not show that such writes are kept.');
-      }
+      if (acknowledged === 0) run.notChecked.push(`No write succeeded during the step "${step}".`);
+    }
+    if (all.some(({ hasConnected }) => !hasConnected)) {
+      const message = 'kubectl could not keep a shell open in any pod, so no word could be written';
+      throw new StepEnded('not-finished', { message, fix: 'check that kubectl exec --stdin works in this cluster' });
     }
   }
 
   /** The pods that accept the words of this step while all their peers refuse them. There are none without `--hard`. */
-  async soleWriters(): Promise<ObjectName[]> {
-    const found = await Promise.all([...this.writersOf.values()].map((writers) => writers.soleWriter()));
-    return found.flatMap((pod) => pod ?? []);
+  async soleWriters(run: StepRun): Promise<ObjectName[]> {
+    const found: ObjectName[] = [];
+    for (const [{ set }, writers] of this.writersOf) {
+      if (set.pods.length < 2) continue;
+      const pod = await writers.soleWriter();
+      if (pod) found.push(pod);
+      else
+        run.notes.push(
+          `The pods of ${titleOf(set)} were stopped together, because none was the only one to accept writes.`,
+        );
+    }
+    return found;
+  }
+
+  get triedWords(): ReadonlySet<string> {
+    return this.commands.triedWords;
+  }
+
+  /** Reads the words once more, without writing another. */
+  async checkAgain(run: StepRun, holders: readonly DataHolder[], step: string): Promise<void> {
+    for (const holder of holders) {
+      const words = this.wordsOf.get(holder)!;
+      await this.read(run, holder, { older: words, during: [], after: [] }, step);
+    }
   }
 
   /** Writes one more word, and reads all of them. Returns how many words the first of the holders has. */
@@ -88,7 +116,7 @@ export class DataCheck {
         message: `cannot run sh in its container ${this.commands.containerOf(holder)}`,
         isOfSetup: true,
       };
-      if (isConnectionLost(answer) || ++tries < SHELL_TRIES) return [problem];
+      if (isCutOff(answer) || ++tries < SHELL_TRIES) return [problem];
       const fix = 'pass --image with an image that has a shell and a client for the server';
       throw new StepEnded('not-finished', {
         ...problem,
@@ -125,7 +153,7 @@ export class DataCheck {
         object: pod,
         message: `fails the command of --write${others}`,
         output: outputOf('--write', answer),
-        isOfSetup: !answer.hasStarted && isConnectionLost(answer),
+        isOfSetup: isCutOff(answer),
       });
     }
     return { refusals };
@@ -134,6 +162,8 @@ export class DataCheck {
   /** Returns the words that every pod has. */
   private async read(run: StepRun, holder: DataHolder, expected: ExpectedWords, step: string): Promise<StoredWord[]> {
     const readBack = new ReadBack(holder.set.pods, expected, this.commands.triedWords);
+    // A first reading cannot tell an allowed loss from a slow replica, or from a full page of results.
+    if (this.plan.allowLostWrites) run.reserve(CATCH_UP_SECONDS);
     try {
       await run.until(async () => {
         if (this.plan.hard && readBack.needsPageTest) {

@@ -9,9 +9,15 @@ import type { Excerpt, Failure } from '../../rehearse/report/report';
 import type { StepId } from '../../rehearse/step-ids';
 
 /** These numbers of lines keep a report within two screens. The logs of the failed pod share theirs. */
-const LINES = { ofPod: 21, ofPeer: 9, ofOutputBesideLogs: 5 };
+const LINES = { ofPod: 21, ofPeer: 7, ofOutputBesideLogs: 3 };
 
-export async function failureOf(step: StepId, ended: StepEnded, run: StepRun, quoting: Quoting): Promise<Failure> {
+export async function failureOf(
+  step: StepId,
+  ended: StepEnded,
+  run: StepRun,
+  quoting: Quoting,
+  words?: ReadonlySet<string>,
+): Promise<Failure> {
   const { object, message, fix, output } = ended.problem;
   const { events = [], logs = [], peerLogs = [] } = object ? evidenceFor(object, run.version.sets, run.live) : {};
   const excerpts: Excerpt[] = [];
@@ -21,9 +27,9 @@ export async function failureOf(step: StepId, ended: StepEnded, run: StepRun, qu
   }
   if (events.length > 0) excerpts.push({ title: 'Events', lines: events.map((event) => eventLine(event, quoting)) });
   for (const source of logs) {
-    excerpts.push(await logExcerpt(source, Math.floor(LINES.ofPod / logs.length), run, quoting));
+    excerpts.push(await logExcerpt(source, Math.floor(LINES.ofPod / logs.length), run, quoting, words));
   }
-  for (const source of peerLogs) excerpts.push(await logExcerpt(source, LINES.ofPeer, run, quoting));
+  for (const source of peerLogs) excerpts.push(await logExcerpt(source, LINES.ofPeer, run, quoting, words));
   const name = object && { kind: object.kind, namespace: object.namespace, name: object.name };
   return { step, object: name, message, fix, timedOut: ended.timedOut, excerpts };
 }
@@ -32,12 +38,18 @@ function eventLine({ reason, message = '', count = 1 }: Json, quoting: Quoting):
   return `${reason}${count > 1 ? ` (${count} times)` : ''}: ${quoting.lastLines(message).join(' ')}`;
 }
 
-async function logExcerpt(source: LogSource, most: number, { cluster }: StepRun, quoting: Quoting): Promise<Excerpt> {
+async function logExcerpt(
+  source: LogSource,
+  most: number,
+  { cluster }: StepRun,
+  quoting: Quoting,
+  words?: ReadonlySet<string>,
+): Promise<Excerpt> {
   const log = `the log of the container ${source.container} in ${source.pod}${source.previous ? ', before its restart' : ''}`;
   try {
     const { beginning, end } = await cluster.log(source);
     const first = quoting.lines(beginning);
-    const lines = digestOf(end === undefined ? first : outerHalves(first, quoting.lines(end)), most);
+    const lines = digestOf(end === undefined ? first : outerHalves(first, quoting.lines(end)), most, words);
     return { title: lines.length > 0 ? `From ${log}` : `There is nothing in ${log}`, lines };
   } catch (error) {
     if (!(error instanceof KubectlError) && !cluster.signal.aborted) throw error;

@@ -6,11 +6,13 @@ import { outlastLivenessProbes, requireServedServices } from './late-checks';
 import { StepEnded, StepRun } from './step-run';
 import { type Step, stepsOf } from './steps';
 import { ObjectSet } from '../../model/objects/object-set';
+import { isSame } from '../../model/values/json';
 import { ServiceHistory } from '../../rehearse/checks/endpoints';
 import { PodHistory } from '../../rehearse/checks/order';
 import { outcomeOf, replacesNoPod } from '../../rehearse/checks/outcome';
 import { pendingIn } from '../../rehearse/checks/pending';
 import { WORD_EXPLANATION } from '../../rehearse/checks/words';
+import type { DataHolder } from '../../rehearse/plan/data-plan';
 import type { Plan } from '../../rehearse/plan/plan';
 import type { Quoting } from '../../rehearse/report/quoting';
 import { type Failure, type Report, type StepReport } from '../../rehearse/report/report';
@@ -54,7 +56,12 @@ export class Rehearsal {
       if (this.failure) {
         reports.push({ step: step.id, result: 'not-run', notes: [], restarts: [] });
       } else if (step.skipped) {
-        reports.push({ step: step.id, result: 'skipped', notes: [step.skipped], restarts: [] });
+        reports.push({
+          step: step.id,
+          result: 'skipped',
+          notes: this.plan.skipped.includes(step.id) ? [] : [step.skipped],
+          restarts: [],
+        });
       } else {
         this.options.progress(`Step ${i + 1} of ${steps.length}: ${STEP_TITLES[step.id]}`);
         reports.push(await this.runStep(step));
@@ -77,6 +84,7 @@ export class Rehearsal {
     };
     const run = new StepRun(this.cluster, step.version, this.live, limit, tell);
     const reportAs = (result: StepReport['result'], words?: number): StepReport => {
+      this.notChecked.push(...run.notChecked);
       run.tell(result.replace('-', ' '));
       return {
         step: step.id,
@@ -95,7 +103,7 @@ export class Rehearsal {
     } catch (error) {
       const ended = this.endedBy(error);
       const report = reportAs(ended.result);
-      const failure = await failureOf(step.id, ended, run, quoting());
+      const failure = await failureOf(step.id, ended, run, quoting(), this.data?.triedWords);
       const isOfPod = ended.result === 'failed' && failure.object?.kind === 'Pod';
       const advice = [failure.fix, isOfPod && step.wayOut].filter(Boolean);
       this.failure = { ...failure, fix: advice.join('; ') || undefined };
@@ -110,9 +118,11 @@ export class Rehearsal {
     try {
       if (step.id === 'start') await this.whenPodsAreAllowed(run);
       const words = await this.actWithData(step, run);
+      const { restarts } = run;
       await this.checkLate(step, run);
       // The commands may have crashed a server.
       await run.until((live) => pendingIn(step.version, live));
+      if (!isSame(restarts, run.restarts)) await this.data?.checkAgain(run, this.holdersIn(step), STEP_TITLES[step.id]);
 
       const observed = { before: run.before, after: run.live, history };
       const outcomes = step.version.sets.map((set) => outcomeOf(set, step.effectOn(set), observed));
@@ -131,11 +141,15 @@ export class Rehearsal {
       await step.act(run, this.data);
       await run.until((live) => pendingIn(step.version, live), READY_SECONDS);
     };
-    const holders = this.plan.data?.holders[this.plan.versions.indexOf(step.version)] ?? [];
+    const holders = this.holdersIn(step);
     const title = STEP_TITLES[step.id];
     if (this.plan.data?.hard && step.id !== 'start') await this.data!.writeDuring(run, holders, title, act);
     else await act();
     return this.data?.check(run, holders, title);
+  }
+
+  private holdersIn({ version }: Step): readonly DataHolder[] {
+    return this.plan.data?.holders[this.plan.versions.indexOf(version)] ?? [];
   }
 
   private async checkLate(step: Step, run: StepRun): Promise<void> {

@@ -86,7 +86,7 @@ export async function runRehearse(
     return Exit.UNUSABLE;
   }
 
-  terminal.err(report('warning', clusterWarnings(cluster, context)));
+  terminal.err(report('warning', [...new Set(plan.warnings.map(refusalText)), ...clusterWarnings(cluster, context)]));
 
   const quoting = new Quoting([...inputs.flat(), ...supplied], hidesValues(options));
   const progress = (line: string) => terminal.err(`${logged(oneLine(line))}\n`);
@@ -94,7 +94,7 @@ export async function runRehearse(
   try {
     const {
       isAbandoned,
-      notChecked: uncheckedProbes,
+      notChecked: uncheckedBySteps,
       ...ran
     } = await inNewNamespaces(plan, {
       kubectl,
@@ -106,7 +106,7 @@ export async function runRehearse(
       progress,
     });
     const { notChecked: uncheckedByPlan, ...summary } = planSummary(plan);
-    const notChecked = [...uncheckedByPlan, ...uncheckedProbes];
+    const notChecked = [...uncheckedByPlan, ...uncheckedBySteps];
     const retainingStorageClasses = retainingClasses(plan, cluster);
     progress('');
     terminal.out(format({ version: 1, notChecked, context, ...summary, ...ran, retainingStorageClasses }));

@@ -31,6 +31,7 @@ type Check = (live: ObjectSet) => readonly Problem[] | Promise<readonly Problem[
 /** One step while it runs: its time limit, and what it has seen of the cluster. */
 export class StepRun {
   readonly notes: string[] = [];
+  readonly notChecked: string[] = [];
   writes?: Writes;
   /** The cluster when it was last read. */
   live: ObjectSet;
@@ -44,7 +45,7 @@ export class StepRun {
     readonly cluster: Cluster,
     readonly version: Version,
     readonly before: ObjectSet,
-    private readonly limit: number,
+    private limit: number,
     private readonly progress: (seconds: number, line: string, output?: string) => void,
   ) {
     this.live = before;
@@ -99,6 +100,11 @@ export class StepRun {
       }
       await pause(POLL_SECONDS, this.cluster.signal);
     }
+  }
+
+  /** Raises the time limit if fewer seconds are left. */
+  reserve(seconds: number): void {
+    this.limit = Math.max(this.limit, this.seconds + seconds);
   }
 
   /** Like `until()`, but goes on after these seconds even if the check still finds a problem. */

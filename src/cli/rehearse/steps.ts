@@ -80,7 +80,7 @@ function stopAndStart(version: Version): Step {
   return {
     id: 'stop-and-start',
     version,
-    act: async (run, data) => stopAndStartAll(run, (await data?.soleWriters()) ?? []),
+    act: async (run, data) => stopAndStartAll(run, (await data?.soleWriters(run)) ?? []),
     effectOn: ({ pods }) => ({ mayReplace: pods, order: 'start' }),
   };
 }
@@ -99,7 +99,7 @@ function lostDisk(version: Version): Step {
     skipped: pods.length === 0 ? reasons.join(' ') : undefined,
     wayOut: 'if the server needs manual work after a lost disk, pass --skip lost-disk',
     act: async (run) => {
-      run.notes.push(...reasons);
+      run.notChecked.push(...reasons);
       // A PVC stays for as long as its pod does. In the other order, the next pod could get the old PVC.
       await run.cluster.delete(claims);
       await run.cluster.delete(pods, { isRecreated: true });

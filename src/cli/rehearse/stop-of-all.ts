@@ -29,6 +29,9 @@ export async function stopAndStartAll(run: StepRun, soleWriters: readonly Object
     run.notes.push(`${titleOf(set)} deletes its PVCs when it is scaled down, so they were retained for this stop.`);
   }
 
+  if (soleWriters.length > primaries.length)
+    run.notes.push('The pods were stopped together, because of their partition.');
+
   for (const primary of primaries) await stopReplicas(run, primary);
   for (const set of sets) await scaleTo(run, set, []);
   await run.until((live) => unreadChanges(sets, live));
@@ -46,7 +49,7 @@ function primaryOf(set: ExpectedSet, soleWriters: readonly ObjectName[]): Primar
   // A partition counts from the first ordinal, so moving that would give the pods other revisions.
   const hasPartition = !set.isOnDelete && set.updatedPods.length < set.pods.length;
   const pod = set.pods.find((each) => soleWriters.includes(each));
-  return pod && set.pods.length > 1 && !hasPartition ? { set, pod } : undefined;
+  return pod && !hasPartition ? { set, pod } : undefined;
 }
 
 async function stopReplicas(run: StepRun, { set, pod }: Primary): Promise<void> {

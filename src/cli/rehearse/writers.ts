@@ -14,6 +14,8 @@ import type { DataHolder } from '../../rehearse/plan/data-plan';
 const HANGING_SECONDS = 10;
 /** A pod that refuses words is asked less often, because those tries take CPU time from a server that is starting. */
 const SLOWDOWN_AFTER_REFUSAL = 3;
+/** How long the pods get to show which of them accept words. */
+const ANSWER_SECONDS = 30;
 const RECONNECT_SECONDS = 1;
 /** How long the last writes of a step may take to be acknowledged. */
 const LAST_WRITE_SECONDS = 2;
@@ -21,9 +23,12 @@ const LAST_WRITE_SECONDS = 2;
 /** Writes words to every pod of one StatefulSet while a step runs. No pod waits for another. */
 export class Writers {
   readonly acknowledged: StoredWord[] = [];
+  /** Whether a shell has started in any pod. */
+  hasConnected = false;
   private readonly moments: number[] = [];
   private readonly accepting = new Set<ObjectName>();
-  private readonly firstWrites = new Map<ObjectName, Promise<void>>();
+  private readonly unanswered: Set<ObjectName>;
+  private readonly pods: readonly ObjectName[];
   private readonly shells: WriteShell[] = [];
   private readonly ending = new AbortController();
   private loops: Promise<unknown> = Promise.resolve();
@@ -35,6 +40,11 @@ export class Writers {
     private readonly holders: readonly DataHolder[],
     private readonly step: string,
   ) {
+    this.pods = uniqueBy(
+      holders.flatMap(({ set }) => set.pods),
+      titleOf,
+    );
+    this.unanswered = new Set(this.pods);
     // The writer of each pod listens to these signals.
     setMaxListeners(0, this.ending.signal, run.cluster.signal);
   }
@@ -45,10 +55,7 @@ export class Writers {
 
   /** Returns when the shells are open, so that the first moments of the step get their writes. */
   async start(): Promise<void> {
-    const pods = uniqueBy(
-      this.holders.flatMap(({ set }) => set.pods),
-      titleOf,
-    );
+    const { pods } = this;
     const shells = await Promise.all(pods.map((pod) => this.connect(pod)));
     this.moments.push(this.run.seconds);
     this.loops = Promise.all(pods.map((pod, i) => this.keepWriting(pod, shells[i])));
@@ -58,7 +65,11 @@ export class Writers {
 
   /** The pod that accepts words, if there is exactly one. */
   async soleWriter(): Promise<ObjectName | undefined> {
-    await endsWithin(HANGING_SECONDS, Promise.all(this.firstWrites.values()));
+    const deadline = this.run.seconds + Math.min(ANSWER_SECONDS, this.run.secondsLeft / 4);
+    while ((this.unanswered.size > 0 || this.accepting.size === 0) && this.run.seconds < deadline) {
+      this.run.cluster.signal.throwIfAborted();
+      await pause(secondsBetweenWrites(0, 1));
+    }
     return this.accepting.size === 1 ? [...this.accepting][0] : undefined;
   }
 
@@ -93,6 +104,7 @@ export class Writers {
       if (shell === undefined) return undefined;
       this.shells.push(shell);
       if (this.isEnding || !(await shell.started)) shell.stop();
+      else this.hasConnected = true;
       return shell;
     } catch (error) {
       // The pod may have gone since the cluster was last read.
@@ -106,7 +118,6 @@ export class Writers {
     while (!shell.hasEnded && !this.isEnding) {
       const began = this.run.seconds;
       const writing = this.write(shell, pod);
-      if (!this.firstWrites.has(pod)) this.firstWrites.set(pod, writing);
       if (!(await endsWithin(HANGING_SECONDS, writing))) {
         void writing.then(() => shell.stop());
         return;
@@ -119,7 +130,9 @@ export class Writers {
 
   private async write(shell: WriteShell, pod: ObjectName): Promise<void> {
     const word = this.commands.newWord();
-    if (await shell.write(word)) {
+    const isAcknowledged = await shell.write(word);
+    this.unanswered.delete(pod);
+    if (isAcknowledged) {
       this.accepting.add(pod);
       this.acknowledged.push({ word, step: this.step, acceptedBy: pod.name });
       if (!this.isEnding) this.moments.push(this.run.seconds);

@@ -1,4 +1,4 @@
-import type { Ended } from './words';
+import { type Answer, type Ended, KUBECTL_NOTICE } from './words';
 
 /** kubectl has one exit code for all failures, so only its text tells these from a rejection. */
 const NO_ANSWER = [
@@ -12,4 +12,10 @@ const NO_ANSWER = [
 /** Whether kubectl has failed because the cluster did not answer, which says nothing about the manifests. */
 export function isConnectionLost({ exitCode, stderr }: Ended): boolean {
   return exitCode === undefined || (exitCode !== 0 && NO_ANSWER.some((pattern) => pattern.test(stderr)));
+}
+
+/** The same for a command in a pod, which may also hang by itself, or complain about its own connection. */
+export function isCutOff(answer: Answer): boolean {
+  if (answer.exitCode === undefined) return !answer.hasStarted;
+  return !KUBECTL_NOTICE.test(answer.stderr) && isConnectionLost(answer);
 }

@@ -3,7 +3,7 @@ import { type Problem, liveObject } from './live';
 import type { ObjectSet } from '../../model/objects/object-set';
 import { addNew } from '../../model/values/collections';
 import { type Json, list, map } from '../../model/values/json';
-import { mapSelects, pairs } from '../../model/values/selector';
+import { mapSelects } from '../../model/values/selector';
 import { type ObjectName, enumerated, nameOf, titleOf } from '../names';
 import type { ExpectedService } from '../plan/expected-services';
 import type { ExpectedSet } from '../plan/expected-set';
@@ -22,25 +22,26 @@ export function absentEndpoints(set: ExpectedSet, live: ObjectSet): Problem[] {
 }
 
 export function absentPorts({ services }: Version, live: ObjectSet): Problem[] {
-  // A port can only be excused by another workload, which may be the one that has it.
-  return services.filter(({ selectsOthers }) => !selectsOthers).flatMap((service) => absentPortsOf(service, live));
+  return services.flatMap((service) => absentPortsOf(service, service.ownPorts, live));
 }
 
 /** Remembers which Services have had an endpoint, because a role such as that of a leader may be vacant for a while. */
 export class ServiceHistory {
-  private readonly served = new Set<string>();
+  /** Each version has its own entries, because an update may change the labels that the server sets. */
+  private readonly served = new Set<ExpectedService>();
   private readonly noted = new Set<string>();
 
   add({ services }: Version, live: ObjectSet): void {
-    for (const service of services) if (readySlices(service, live).length > 0) this.served.add(keyOf(service));
+    for (const service of services) if (readySlices(service, live).length > 0) this.served.add(service);
   }
 
   neverServed({ services }: Version, live: ObjectSet): Problem[] {
     return services
-      .filter((service) => service.excuse === undefined && !this.served.has(keyOf(service)))
+      .filter((service) => service.excuse === undefined && !this.served.has(service))
       .map((service) => ({
         object: service,
-        message: 'has not had a ready endpoint after any step, so no client can connect through it',
+        message:
+          'has not had a ready endpoint after any step with these manifests, so no client can connect through it',
         fix: `correct the label ${enumerated(service.runTimeLabels)} in its selector, or let the server set that label on its pods`,
         output: { title: 'The selector and the pods have these labels', text: labelComparison(service, live) },
       }));
@@ -50,7 +51,9 @@ export class ServiceHistory {
   notes({ services }: Version, live: ObjectSet): string[] {
     const notes = services.flatMap((service) => {
       const isEmpty = readySlices(service, live).length === 0;
-      const lacks = isEmpty ? ['has no ready endpoint'] : absentPortsOf(service, live).map(({ message }) => message);
+      const lacks = isEmpty
+        ? ['has no ready endpoint']
+        : absentPortsOf(service, service.ports, live).map(({ message }) => message);
       const excuse = service.excuse ?? 'it had one after an earlier step';
       return lacks.map((lack) => `${titleOf(service)} ${lack}. That is not a failure, because ${excuse}.`);
     });
@@ -58,16 +61,12 @@ export class ServiceHistory {
   }
 }
 
-function keyOf(service: ExpectedService): string {
-  return `${titleOf(service)} ${pairs(service.selector).sort()}`;
-}
-
 /** Kubernetes leaves a port out of the EndpointSlices if no container has the name in its `targetPort`. */
-function absentPortsOf(service: ExpectedService, live: ObjectSet): Problem[] {
+function absentPortsOf(service: ExpectedService, wanted: readonly Json[], live: ObjectSet): Problem[] {
   const slices = readySlices(service, live);
   if (slices.length === 0) return [];
   const served = new Set(slices.flatMap(({ ports }) => list(ports)).map(({ name }) => name ?? ''));
-  return service.ports
+  return wanted
     .filter(({ name }) => !served.has(name ?? ''))
     .map(({ name, port }) => ({
       object: service,

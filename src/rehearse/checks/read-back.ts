@@ -1,5 +1,5 @@
 // Compares what the pods print after a step with the words that the server has accepted.
-import { isConnectionLost } from './connection';
+import { isCutOff } from './connection';
 import type { Problem } from './live';
 import { type Answer, type StoredWord, WORD_LENGTH, outputOf } from './words';
 import { counted } from '../../check/reports/report';
@@ -114,7 +114,7 @@ export class ReadBack {
 
   private problemOf(object: ObjectName, missing: readonly StoredWord[], answer: Answer): Problem {
     const output = outputOf('--read', answer);
-    if (!answer.hasStarted && isConnectionLost(answer)) {
+    if (isCutOff(answer)) {
       return { object, message: 'cannot be reached by kubectl exec', output, isOfSetup: true };
     }
     const total = this.words.length;
@@ -131,7 +131,7 @@ export class ReadBack {
 
   private causeOf(missing: readonly StoredWord[]): string {
     if (this.pageSize) {
-      return `every pod prints exactly ${counted(this.pageSize, 'word')}, even after another write, so --read probably prints only one page of results; raise its limit to 10000, or let it fetch every page`;
+      return `every pod prints exactly ${counted(this.pageSize, 'word')}, even after another write, so --read probably prints only one page of results; raise its limit to 10000, or let it fetch every page; otherwise --write exits with 0 although the word is not stored`;
     }
     if (this.areOfStep(missing)) {
       return 'all of them were written during this step, so check that --write fails whenever the server refuses a word, and that the server replicates a write before it acknowledges it; if it replicates asynchronously by design, pass --allow-lost-writes';
@@ -140,7 +140,7 @@ export class ReadBack {
     if (older.length === 0) {
       return 'check that --write fails unless it has stored the word, that --read lists all words without being told them, and that the members have found each other';
     }
-    if (after[0].step === STEP_TITLES['lost-disk']) {
+    if (after[0]?.step === STEP_TITLES['lost-disk']) {
       return 'check that the server keeps more than one copy of its data, and that an empty pod copies the data from the others instead of founding a new cluster';
     }
     return missing.includes(after[0])
@@ -154,9 +154,10 @@ export class ReadBack {
   }
 }
 
-/** A command that was cut off does not show which words a pod lacks. */
-function isComplete({ answer, missing }: Reading): boolean {
-  return missing.length === 0 || (answer.hasStarted && answer.exitCode !== undefined);
+/** A command that was cut off, or that has only printed an error, does not show which words a pod lacks. */
+function isComplete({ answer, missing, printed }: Reading): boolean {
+  if (missing.length === 0 || answer.exitCode === 0) return true;
+  return printed > 0 && answer.exitCode !== undefined && !isCutOff(answer);
 }
 
 function described({ word, step, acceptedBy }: StoredWord): string {

@@ -15,7 +15,8 @@ const NO_SUCH_PROGRAM = [126, 127];
 /** How BusyBox, dash and bash say the same inside a pipeline, which has the exit code of its last program. */
 const NOT_FOUND = /^sh: .*: (command )?not found$/m;
 const SYNTAX_ERROR = 2;
-const KUBECTL_NOTICE = /^command terminated with exit code \d+$/m;
+/** kubectl prints this if the exit code is that of the command in the pod. */
+export const KUBECTL_NOTICE = /^command terminated with exit code \d+$/m;
 const NOBODY = 65534;
 
 /** How a program has ended. */

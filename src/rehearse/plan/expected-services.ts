@@ -2,7 +2,7 @@
 import type { ExpectedSet } from './expected-set';
 import { POD_INDEX_LABEL, POD_NAME_LABEL } from '../../model/identity/labels';
 import type { ObjectSet } from '../../model/objects/object-set';
-import { type Workload, workloadsOf } from '../../model/objects/workloads';
+import { type Workload, podTemplateOf, workloadsOf } from '../../model/objects/workloads';
 import { groupBy } from '../../model/values/collections';
 import { type Json, list, map } from '../../model/values/json';
 import { type Labels, mapSelects } from '../../model/values/selector';
@@ -13,8 +13,8 @@ export interface ExpectedService extends ObjectName {
   readonly ports: readonly Json[];
   /** The keys of the selector that a pod matches only if the server labels it at run time. */
   readonly runTimeLabels: readonly string[];
-  /** Whether it selects another workload of the input, which a rehearsal may not run. */
-  readonly selectsOthers: boolean;
+  /** The ports that do not lead to another workload of the input, which a rehearsal may not run. */
+  readonly ownPorts: readonly Json[];
   /** Why the Service may be correct without an endpoint. */
   readonly excuse?: string;
 }
@@ -27,10 +27,13 @@ export function expectedServices(sets: readonly ExpectedSet[], input: ObjectSet)
     if (Object.keys(selector).length === 0) return [];
     const owners = ofService.map(({ set }) => set).filter(({ pods }) => pods.length > 0);
     const runTimeLabels = fewestUnmatchedKeys(selector, owners);
-    const other = otherWorkloadOf(service, owners, input);
+    const others = otherWorkloadsOf(service, owners, input);
+    const [other] = others;
     const excuse = other ? `it selects the pods of ${titleOfObject(other.object)}` : excuseOf(runTimeLabels, owners);
     const ports = list(service.spec.ports).map(map);
-    return [{ ...nameOf(service), selector, ports, runTimeLabels, selectsOthers: other !== undefined, excuse }];
+    const namesOfOthers = others.flatMap((workload) => portNamesOf(workload, input));
+    const ownPorts = ports.filter(({ targetPort }) => !namesOfOthers.includes(targetPort));
+    return [{ ...nameOf(service), selector, ports, runTimeLabels, ownPorts, excuse }];
   });
 }
 
@@ -51,9 +54,16 @@ function labelsOfPods({ view, pods }: ExpectedSet): Labels[] {
   }));
 }
 
-function otherWorkloadOf(service: Json, owners: readonly ExpectedSet[], input: ObjectSet): Workload | undefined {
+function portNamesOf(workload: Workload, input: ObjectSet): string[] {
+  const ports = podTemplateOf(workload, input).containers.flatMap(({ container }) => list(container.ports));
+  return ports.flatMap((port) => port?.name ?? []);
+}
+
+function otherWorkloadsOf(service: Json, owners: readonly ExpectedSet[], input: ObjectSet): Workload[] {
   const isOther = ({ object }: Workload) => owners.every((set) => titleOf(set) !== titleOfObject(object));
-  return workloadsOf(input).firstSelectedBy(nameOf(service).namespace, { matchLabels: service.spec.selector }, isOther);
+  return workloadsOf(input)
+    .selectedBy(nameOf(service).namespace, { matchLabels: service.spec.selector })
+    .filter(isOther);
 }
 
 function excuseOf(unmatched: readonly string[], owners: readonly ExpectedSet[]): string | undefined {

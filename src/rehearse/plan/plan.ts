@@ -19,6 +19,8 @@ export interface Plan {
   readonly skipped: readonly StepId[];
   /** The changes of the update that the options keep from being tried. */
   readonly untriedChanges: readonly string[];
+  /** What would be refused if the user had not chosen it. */
+  readonly warnings: readonly Refusal[];
   readonly refusals: readonly Refusal[];
 }
 
@@ -42,11 +44,11 @@ export function planRehearsal(inputs: ReadonlyArray<readonly Json[]>, options: P
   const classChanges = hidesClasses ? hiddenClassChanges(asWritten(inputs[0]), asWritten(inputs[1])) : undefined;
 
   const { data, refusals: aboutData } = planData(versions, options);
+  const misplaced = versions.flatMap((version, i) => misplacedServices(inputs[i], version, newNamespace));
   const aboutVersions = versions.flatMap((version, i) => [
     ...withoutPods(version, i === 0 ? 'the input' : 'the second input'),
     ...duplicates(version),
     ...realDataRefusals(version),
-    ...misplacedServices(inputs[i], version, newNamespace),
     ...version.missing,
   ]);
   return {
@@ -57,9 +59,11 @@ export function planRehearsal(inputs: ReadonlyArray<readonly Json[]>, options: P
     ),
     data,
     skipped,
+    warnings: namespace ? misplaced : [],
     untriedChanges: classChanges?.notChecked ?? [],
     refusals: [
       ...choice.refusals,
+      ...(namespace ? [] : misplaced),
       ...aboutVersions,
       ...(classChanges?.refusals ?? []),
       ...unknownSteps(skip),

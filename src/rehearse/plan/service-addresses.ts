@@ -11,10 +11,13 @@ export interface Address extends ServiceHost {
 
 /** The forms without `.svc`, as in `db-0.db.prod`, `db.prod:5432` and `http://db.prod`. */
 const SHORT_FORMS = [
-  { pattern: /(?<=-\d+\.)([a-z0-9-]+)\.([a-z0-9-]+)(?![\w.-])/g, isCertain: true },
+  // Without a port, this could be the name of a file, such as `db-0.db.crt`.
+  { pattern: /(?<=-\d+\.)([a-z0-9-]+)\.([a-z0-9-]+)(?=:\d)/g, isCertain: true },
+  { pattern: /(?<=-\d+\.)([a-z0-9-]+)\.([a-z0-9-]+)(?![\w.-])/g, isCertain: false },
   { pattern: /(?<![\w})$-])([a-z0-9-]+)\.([a-z0-9-]+)(?=:\d)/g, isCertain: false },
   { pattern: /(?<=\/\/|@)([a-z0-9-]+)\.([a-z0-9-]+)(?![\w.-])/g, isCertain: false },
 ];
+const COMMENT_LINES = /^[ \t]*(#|\/\/ ).*$/gm;
 
 export function serviceNamesIn(objects: readonly Json[]): Set<string> {
   return new Set(objects.filter(({ kind }) => kind === 'Service').map((service) => nameOf(service).name));
@@ -23,7 +26,7 @@ export function serviceNamesIn(objects: readonly Json[]): Set<string> {
 export function addressesIn(objects: readonly Json[], services: ReadonlySet<string>): Address[] {
   return objects
     .flatMap(textsForPods)
-    .flatMap(addressesInText)
+    .flatMap((text) => addressesInText(text.replace(COMMENT_LINES, '')))
     .filter(({ service }) => services.has(service));
 }
 

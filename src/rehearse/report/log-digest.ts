@@ -1,5 +1,5 @@
 // Shortens a log to the lines that most likely explain a failure.
-import { WORD_LENGTH } from '../checks/words';
+import { groupBy } from '../../model/values/collections';
 
 /** A longer line takes several rows of a screen. */
 const COLUMNS = 160;
@@ -7,33 +7,38 @@ const GAP = '…';
 const COMPLAINT = /\b(error|fatal|panic|critical|exception|failed|cannot|denied)\b/i;
 /** Times, counters and addresses differ between repeats. The ordinal in the name of a pod is not such a number. */
 const NUMBERS = /(?<![a-z]-)\b[\da-f]*\d[\da-f]*\b|(?<![a-z]-)\d+/gi;
-/** A server may log each word that it accepts or refuses. */
-const WORDS = new RegExp(`\\b[a-z]{${WORD_LENGTH}}\\b`, 'g');
 
 interface FoldedLine {
   readonly text: string;
-  readonly count: number;
-  /** The number of the line that repeats it last. */
-  readonly last: number;
+  readonly isFirst: boolean;
+  readonly isLast: boolean;
 }
 
 /**
- * Shows each repeated line once. If that leaves too many, it keeps the beginning, the end, and the first complaints
- * between them, because a server often names the cause once and then repeats its effect.
+ * Keeps the beginning of a log, its end, and the first complaints between them, because a server often names the cause
+ * once and then repeats its effect. Each line stays at its own place, so the last of several similar ones is what counts.
  *
  * @param most the greatest number of rows, not counting those that mark a gap
+ * @param words the rehearsal's words, which a server may log one by one
  */
-export function digestOf(lines: readonly string[], most: number): string[] {
-  const all = folded(lines);
+export function digestOf(lines: readonly string[], most: number, words: ReadonlySet<string> = new Set()): string[] {
+  const all = folded(lines, words);
   const third = Math.floor(most / 3);
-  const beginning = fitting(all, third);
-  const complaints = all.slice(beginning.length).filter(({ text }) => COMPLAINT.test(text));
-  const newestFirst = [...all].sort((a, b) => b.last - a.last);
-  const byImportance = new Set([...beginning, ...fitting(complaints, third), ...newestFirst]);
+  const beginning = fitting(
+    all.filter(({ isFirst }) => isFirst),
+    third,
+  );
+  const later = all.filter((line) => line.isLast && !beginning.includes(line));
+  const complaints = fitting(
+    later.filter(({ text }) => COMPLAINT.test(text)),
+    third,
+  );
+  const byImportance = new Set([...later.slice(-1), ...beginning, ...complaints, ...later.reverse()]);
   const kept = new Set(fitting([...byImportance], most));
-  return all.flatMap((line, i) => {
-    if (kept.has(line)) return [line.count > 1 ? `(${line.count} times) ${line.text}` : line.text];
-    return i === 0 || kept.has(all[i - 1]) ? [GAP] : [];
+  const distinct = all.filter((line) => line.isLast || kept.has(line));
+  return distinct.flatMap((line, i) => {
+    if (kept.has(line)) return [line.text];
+    return i === 0 || kept.has(distinct[i - 1]) ? [GAP] : [];
   });
 }
 
@@ -46,13 +51,17 @@ function fitting(lines: readonly FoldedLine[], rows: number): FoldedLine[] {
   });
 }
 
-function folded(lines: readonly string[]): FoldedLine[] {
-  const byPattern = new Map<string, FoldedLine>();
-  for (const [last, text] of lines.entries()) {
-    if (text.trim() === '') continue;
-    const pattern = text.replace(NUMBERS, '0').replace(WORDS, '0');
-    const earlier = byPattern.get(pattern);
-    byPattern.set(pattern, { text: earlier?.text ?? text, count: (earlier?.count ?? 0) + 1, last });
-  }
-  return [...byPattern.values()];
+/** Leaves the first and the last of the lines that are similar. */
+function folded(lines: readonly string[], words: ReadonlySet<string>): FoldedLine[] {
+  const withoutWords = (text: string) => text.replace(/[a-z]+/g, (letters) => (words.has(letters) ? '' : letters));
+  const entries = lines
+    .filter((text) => text.trim() !== '')
+    .map((text) => ({ text, pattern: withoutWords(text).replace(NUMBERS, '0') }));
+  const byPattern = groupBy(entries, ({ pattern }) => pattern);
+  return entries.flatMap((entry) => {
+    const similar = byPattern.get(entry.pattern)!;
+    const [isFirst, isLast] = [entry === similar[0], entry === similar.at(-1)];
+    const text = isFirst ? entry.text : `(last of ${similar.length} similar) ${entry.text}`;
+    return isFirst || isLast ? [{ text, isFirst, isLast }] : [];
+  });
 }
