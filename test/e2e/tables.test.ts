@@ -4,6 +4,7 @@ import { diffPicture } from '../../e2e/harness/tables/diff-picture';
 import { dnsGuide, measuredChart, measuredTable, readRun } from '../../e2e/harness/tables/dns-table';
 import { claimsTable, gitOpsGuide, growthGuide } from '../../e2e/harness/tables/gitops-table';
 import { Guide, withSection } from '../../e2e/harness/tables/guide-section';
+import { rehearsalsPage } from '../../e2e/harness/tables/rehearsals-table';
 import { coreList, systemsList, scenariosPage } from '../../e2e/harness/tables/scenario-lists';
 import { TOOLS } from '../../e2e/workload/gitops/tools';
 
@@ -169,4 +170,8 @@ describe('the generated tables of GitOps results', () => {
       expect(read('docs/guides/gitops.md')).toContain(command);
     }
   });
+});
+
+test('the page on rehearsals shows the recorded runs', () => {
+  expectCommitted(rehearsalsPage());
 });

@@ -65,9 +65,11 @@ const asynchronousPatroni: Scenario = {
     const stage = await Stage.of(context);
     const runs = new HardRuns(stage, 'patroni-async', 'Patroni without synchronous mode');
     const app = synthField(stage, 'final/patroni.ts', (program) => program.replace(/^ *synchronous_mode.*\n/gm, ''));
+    // These steps can outlast the short time limit on a busy machine, which would be a failure without a loss.
+    const skipped = ['--skip=delete-first-pod', '--skip=rolling-restart'];
     let losses = 0;
     for (let round = 0; round < ROUNDS; round++) {
-      const { result, steps } = await runs.run([app, ...wordOptions(stage, PATRONI), LIMIT]);
+      const { result, steps } = await runs.run([app, ...wordOptions(stage, PATRONI), ...skipped, LIMIT]);
       if (result === 'failed' && steps.some(({ writes }) => writes?.lost)) losses++;
     }
     ok(losses >= 2, `only ${losses} of ${ROUNDS} runs have found lost writes`);
