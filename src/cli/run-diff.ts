@@ -1,3 +1,4 @@
+import { isAddedByChange } from './added-acceptances';
 import { sides } from './diff-sides';
 import { Builder } from './kustomize/builder';
 import { type BuiltSides, groupsOf } from './kustomize/diff-builds';
@@ -48,7 +49,11 @@ export async function runDiff(args: DiffArguments, out: (text: string) => void):
   const { both, built, problems, notes } = await readSides(inputs, { builder, progress, settings });
   progress.show('comparing');
   const pathsOf = pathsForSettings(file, args.config);
-  const broken = new BrokenBuilds(built.broken, (directory) => pathsOf(directory)[0], settings.acceptedHazards);
+  const broken = new BrokenBuilds(built.broken, {
+    accepted: settings.acceptedHazards,
+    keyOf: (directory) => pathsOf(directory)[0],
+    isAdded: (id) => file !== undefined && isAddedByChange(id, file, inputs),
+  });
   const options = {
     minor,
     settings: { ...settings, acceptedHazards: broken.otherAcceptances },

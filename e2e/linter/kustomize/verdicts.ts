@@ -8,6 +8,9 @@ import { slowTest } from '../../harness/slow-test';
 
 const PROD = 'prod/kustomization.yaml';
 const NOTE = '{apiVersion: v1, kind: ConfigMap, metadata: {name: note}}';
+const SETTINGS = '.cdk8s-stateful.yaml';
+/** Release 0.10.0 printed this id for every failure of `prod`. */
+const OF_0_10_0 = { [SETTINGS]: 'acceptedHazards: {diff-build-broken-9b580072: retired}' };
 const STRICT = { requireBuild: true };
 const job = (tag: number): string =>
   `{apiVersion: batch/v1, kind: Job, metadata: {name: a}, spec: {template: {spec: {restartPolicy: Never, containers: [{name: a, image: "a:${tag}"}]}}}}`;
@@ -35,12 +38,13 @@ function brokenIn({ json }: Outcome): Json[] {
 
 function acceptanceOf(outcome: Outcome): Files {
   return {
-    '.cdk8s-stateful.yaml': `acceptedHazards:\n  ${brokenIn(outcome)[0].accept.setting.replace('<reason>', 'known')}`,
+    [SETTINGS]: `acceptedHazards:\n  ${brokenIn(outcome)[0].accept.setting.replace('<reason>', 'known')}`,
   };
 }
 
 export function declareVerdicts(): void {
   declareBreaks();
+  declareStoredAcceptances();
   declareRepairs();
   declareTools();
 }
@@ -68,6 +72,56 @@ function declareBreaks(): void {
     for (const fields of ['bases: [typo.yaml]', 'bases: [gone.yaml, typo.yaml]', 'unknown: a']) {
       strictEqual((await diff(app.write({ [PROD]: overlay(fields) }).folder)).code, 1, fields);
     }
+  });
+}
+
+function declareStoredAcceptances(): void {
+  const missing = { [PROD]: overlay('bases: [gone.yaml]') };
+  const empty = { [PROD]: 'resources:\n' };
+  /** The reasons with which the broken builds are accepted, against the last commit or another directory. */
+  const reasonsIn = async ({ folder }: App, old?: string): Promise<unknown[]> => {
+    const outcome = await diff(folder, { appliedBy: 'kubectl', ...(old && { git: undefined, paths: [old, '.'] }) });
+    return brokenIn(outcome).map(({ accepted }) => accepted);
+  };
+
+  for (const [where, old, ofCopy] of [
+    ['a new settings file', {}, undefined],
+    ['the existing settings', { [SETTINGS]: 'appliedBy: kubectl' }, 'retired'],
+  ] as const) {
+    slowTest(`an acceptance of 0.10.0 covers the change that adds it to ${where}`, async (run) => {
+      const app = new App(run, old);
+      cpSync(app.folder, app.path('../copy'), { recursive: true, filter: (path) => !path.endsWith('.git') });
+      git(app.commit().folder, 'clone', '.', '../clone');
+      app.write({ ...missing, ...OF_0_10_0 });
+      const { code, json } = await diff(app.path('prod'));
+      deepStrictEqual([code, json.notices.join().includes('diff-build-broken')], [0, false]);
+      deepStrictEqual([await reasonsIn(app, '../clone'), await reasonsIn(app, '../copy')], [['retired'], [ofCopy]]);
+    });
+  }
+
+  for (const [how, files] of [
+    ['committed', {}],
+    ['ignored', { '.gitignore': SETTINGS }],
+  ] as const) {
+    slowTest(`an acceptance of 0.10.0 that is ${how} covers only an empty kustomization`, async (run) => {
+      const app = new App(run, { ...OF_0_10_0, ...files }).commit().write(missing);
+      git(app.folder, 'clone', '.', '../clone');
+      const { code, text } = await diff(app.folder);
+      deepStrictEqual([code, await reasonsIn(app, '../clone')], [1, [undefined]]);
+      match(text, /does not say which failure it accepts/);
+      deepStrictEqual(await reasonsIn(app.write(empty)), ['retired']);
+    });
+  }
+
+  slowTest('an acceptance of 0.10.0 does not cover a file outside the kustomization', async (run) => {
+    const app = new App(run, { note: NOTE }).commit().write({ ...OF_0_10_0, [PROD]: overlay('bases: [../note]') });
+    deepStrictEqual(await reasonsIn(app), [undefined]);
+  });
+
+  slowTest('an acceptance of an empty kustomization covers no other failure in the same change', async (run) => {
+    const app = new App(run).commit().write(empty);
+    app.write(acceptanceOf(await diff(app.folder)));
+    deepStrictEqual([await reasonsIn(app), await reasonsIn(app.write(missing))], [['known'], [undefined]]);
   });
 }
 

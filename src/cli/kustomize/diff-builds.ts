@@ -233,8 +233,7 @@ function brokenBuild({ tops, changes }: TopPair, { directory, reason, fix }: Not
     file: tops[1]!.source.file,
     problem: `the kustomization built before this change, but now ${reason}`,
     fix: isEmpty(tops[1]!) ? 'write resources: [], or set appliedBy: flux if Flux applies it' : fix,
-    // An empty kustomization keeps the id that release 0.10.0 gave to every failure.
-    identity: kind === 'empty' ? [] : [kind, ...culprits.sort()],
+    identity: kind === 'empty' ? [kind] : [kind, ...culprits.sort()],
   };
 }
 

@@ -1,10 +1,11 @@
 // A kustomization that stops building stops the GitOps tool from applying anything in it.
-import { AcceptanceLog, Acceptances } from '../engine/acceptance';
+import { AcceptanceLog, Acceptances, idOf } from '../engine/acceptance';
 import { type FieldChange, hazard, ofWholeObject } from '../engine/change';
 import type { ComparedTexts, PlacedChange } from '../engine/compared-texts';
 import type { ReportEntry } from '../reports/entry';
 
 const BUILD_BROKEN = 'diff-build-broken';
+const KIND = 'Kustomization';
 
 /** A kustomization that the change keeps from being built. */
 export interface BrokenBuild {
@@ -14,7 +15,15 @@ export interface BrokenBuild {
   readonly problem: string;
   readonly fix: string;
   /** What tells this failure from a later one of the same directory. Users store its hash, so it has no wording. */
-  readonly identity: readonly string[];
+  readonly identity: readonly [kind: string, ...files: string[]];
+}
+
+export interface AcceptedBuilds {
+  readonly accepted?: ReadonlyMap<string, string>;
+  /** Spells a directory as the settings do, which does not depend on the working directory. */
+  keyOf(directory: string): string;
+  /** Whether it is known that the compared change adds an id to the settings. */
+  isAdded(id: string): boolean;
 }
 
 /** The hazards of the broken builds. Their reasons never quote a value, so nothing needs to be hidden. */
@@ -24,16 +33,23 @@ export class BrokenBuilds {
   private readonly changes: readonly PlacedChange[];
   private readonly notices: readonly string[];
 
-  /** @param keyOf spells a directory as the settings do, which does not depend on the working directory */
-  constructor(
-    builds: readonly BrokenBuild[],
-    keyOf: (directory: string) => string,
-    accepted: ReadonlyMap<string, string> = new Map(),
-  ) {
+  constructor(builds: readonly BrokenBuild[], { accepted = new Map(), keyOf, isAdded }: AcceptedBuilds) {
     const log = new AcceptanceLog(accepted);
-    const acceptances = new Acceptances([], [], accepted, log);
+    const reasons = new Map(accepted);
+    const outdated: string[] = [];
+    for (const { directory, identity } of builds) {
+      // Release 0.10.0 printed one id for all failures of a directory, and did not report a file outside it.
+      const [id, formerId] = [identity, []].map((values) => idFor(keyOf(directory), values));
+      const [kind] = identity;
+      if (accepted.has(id) || !accepted.has(formerId) || kind === 'outside-file') continue;
+      log.used.add(formerId);
+      // Users of Flux needed it for each empty kustomization. Otherwise, a leftover entry could hide a new mistake.
+      if (kind === 'empty' || isAdded(formerId)) reasons.set(id, accepted.get(formerId)!);
+      else outdated.push(formerId);
+    }
+    const acceptances = new Acceptances([], [], reasons, log);
     this.changes = builds.map((build) => hazardOf(build, keyOf(build.directory), acceptances));
-    this.notices = acceptances.notices();
+    this.notices = [...acceptances.notices(), ...outdated.map(aboutOutdated)];
     this.otherAcceptances = new Map([...accepted].filter(([id]) => !log.used.has(id)));
   }
 
@@ -53,6 +69,14 @@ export class BrokenBuilds {
   }
 }
 
+function idFor(key: string, values: readonly string[]): string {
+  return idOf(BUILD_BROKEN, { kind: KIND, metadata: { name: key } }, ['build', values]);
+}
+
+function aboutOutdated(id: string): string {
+  return `${id} does not say which failure it accepts, and may be left from an earlier change; if you mean this failure, replace it with the line in this report`;
+}
+
 function hazardOf(
   { directory, problem, fix, file, identity }: BrokenBuild,
   key: string,
@@ -64,11 +88,10 @@ function hazardOf(
     identity: { what: 'build', values: [...identity] },
   };
   const { ruleId, severity, effect } = change;
-  const kind = 'Kustomization';
   return {
     ...{ ruleId, severity, effect, message, fix, file },
-    ...{ kind, namespace: '', name: directory, path: '', from: null, to: null, procedure: [] },
-    ...acceptances.of({ kind, metadata: { name: key } }, change, false),
+    ...{ kind: KIND, namespace: '', name: directory, path: '', from: null, to: null, procedure: [] },
+    ...acceptances.of({ kind: KIND, metadata: { name: key } }, change, false),
   };
 }
 

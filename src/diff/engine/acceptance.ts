@@ -121,7 +121,7 @@ export class Acceptances {
 }
 
 /** Users store these ids in annotations and settings, so the inputs of the hash must not change. */
-function idOf(ruleId: string, object: Json, identity: readonly unknown[]): string {
+export function idOf(ruleId: string, object: Json, identity: readonly unknown[]): string {
   const hashed = JSON.stringify([object.kind, namespaceOf(object), nameOf(object), ...identity]);
   return `${ruleId}-${stableUuid(hashed).slice(0, 8)}`;
 }
