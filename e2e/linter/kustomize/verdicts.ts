@@ -1,6 +1,6 @@
 // The changes for which `diff` must not be more lenient than Kustomize, or stricter than the tool that applies them.
 import { deepStrictEqual, match, strictEqual, throws } from 'assert';
-import { cpSync, renameSync } from 'fs';
+import { cpSync, renameSync, rmSync } from 'fs';
 import { App, BASE, type Files, appliedByArgo, appliedByFlux, jsonPatch, overlay } from './app';
 import { type Outcome, diff, git, kustomizeBuild } from './commands';
 import type { Json } from '../../../src/model/values/json';
@@ -184,6 +184,9 @@ function declareTools(): void {
     app.commit().write({ [PROD]: overlay('bases: [../note]') });
     deepStrictEqual(brokenIn(await diff(app.folder, args)), []);
     renameSync(app.path('prod'), app.path('live'));
+    deepStrictEqual(brokenIn(await diff(app.folder, args)), []);
+    rmSync(app.path('live'), { recursive: true });
+    app.write({ 'overlays/prod/kustomization.yaml': 'resources: [../../base, ../../note]' });
     deepStrictEqual(brokenIn(await diff(app.folder, args)), []);
   });
 

@@ -51,17 +51,20 @@ function addedOutsideFiles(
   [before, after]: Both<DiffSide>,
 ): Array<[Kustomization, OutsideFile[]]> {
   const keyIn = ({ keyOf }: DiffSide, { owner, way }: OutsideFile): string => `${keyOf(owner.folder)}\0${way}`;
-  const waysOf = (tops: readonly Kustomization[]): Set<string> => new Set(outsideFilesOf(tops).map(({ way }) => way));
+  // A kustomization that moves keeps either its way to the file, or the file at the end of another way.
+  const marksOf = ({ keyOf }: DiffSide, { way, file }: OutsideFile): string[] => [`way ${way}`, `file ${keyOf(file)}`];
+  const oldMarksOf = (tops: readonly Kustomization[]): Set<string> =>
+    new Set(outsideFilesOf(tops).flatMap((each) => marksOf(before, each)));
   // A new kustomization may be one that has moved, or an overlay of an existing base.
-  const ofRemoved = waysOf(pairs.flatMap(([old, next]) => (next === undefined ? old! : [])));
+  const ofRemoved = oldMarksOf(pairs.flatMap(([old, next]) => (next === undefined ? old! : [])));
   const existing = new Set(
     outsideFilesOf(before.texts.builds().kustomizations.tops).map((each) => keyIn(before, each)),
   );
   return pairs.flatMap(([old, next]): Array<[Kustomization, OutsideFile[]]> => {
     if (next === undefined || isComponent(next)) return [];
-    const known = old === undefined ? ofRemoved : waysOf([old]);
+    const known = old === undefined ? ofRemoved : oldMarksOf([old]);
     const added = outsideFilesOf([next])
-      .filter(({ way }) => !known.has(way))
+      .filter((each) => !marksOf(after, each).some((mark) => known.has(mark)))
       .filter((each) => old !== undefined || !existing.has(keyIn(after, each)));
     return added.length === 0 ? [] : [[next, added]];
   });
