@@ -140,6 +140,13 @@ function declareRepairs(): void {
     });
   }
 
+  slowTest('diff sees no repair in a new name for an input that Git neither tracks nor ignores', async (run) => {
+    const app = new App(run, { [PROD]: overlay(INPUTS[0][0]) }).commit();
+    app.write({ [PROD]: overlay('secretGenerator: [{name: a, envs: [renamed]}]'), 'prod/renamed': 'a=b' });
+    strictEqual((await diff(app.folder, STRICT)).code, 2);
+    strictEqual((await diff(app.write({ '.gitignore': 'renamed' }).folder, STRICT)).code, 0);
+  });
+
   slowTest('diff sees no repair in an ignored file that differs between two checkouts', async (run) => {
     const app = new App(run, { [PROD]: overlay(INPUTS[0][0]), '.gitignore': 'input' }).commit();
     git(app.folder, 'clone', '.', '../clone');

@@ -24,6 +24,7 @@ export class Repairs {
   /** Call this for a kustomization whose old version fails, and whose new version builds or is gone. */
   isProven(old: Kustomization, next: Kustomization | undefined): boolean {
     if (next === undefined) return true;
+    if (missingEntriesIn(old).length > 0 && this.usesUnstagedFile(next)) return false;
     const inNewTree = (path: string): string => resolve(next.path, relative(old.path, path));
     // An entry that is still missing is no longer listed, so the change has corrected its kustomization.
     const appeared = missingEntriesIn(old).flatMap(
@@ -33,6 +34,15 @@ export class Repairs {
     return (
       appeared.every((path) => this.wasAddedToGit(path, old, next)) &&
       !files.some((link) => this.differsOutsideGit(link, inNewTree(link.path!)))
+    );
+  }
+
+  /** Such a file may be the missing one under a new name. An ignored file is meant to stay out of Git. */
+  private usesUnstagedFile(next: Kustomization): boolean {
+    const { isIgnored } = this.sides[1];
+    if (isIgnored === undefined) return false;
+    return linksFrom(next).some(
+      ({ path, file }) => file !== undefined && this.isTracked(path!) === false && !isIgnored(path!),
     );
   }
 
