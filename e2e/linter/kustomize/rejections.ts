@@ -16,6 +16,15 @@ const BROKEN = { [PROD]: overlay(MISSING) };
 const WITH_ENV = { [PROD]: overlay('secretGenerator: [{name: a, envs: [a.env]}]') };
 const FROM_ROOT = { paths: ['.'] };
 
+/** Flux applies `prod`, which needs `vendor/db`, from a source that includes another repository. */
+function withInclude(entry: string): Files {
+  return {
+    [PROD]: overlay('bases: [../vendor/db]'),
+    'a.yaml': appliedByFlux('prod'),
+    'b.yaml': `{apiVersion: source.toolkit.fluxcd.io/v1, kind: GitRepository, metadata: {name: a}, spec: {include: [${entry}]}}`,
+  };
+}
+
 /** Unless a case says otherwise, `prod` lists a missing patch and is the only argument. */
 type Case = readonly [when: string, files: Files, args?: Partial<CheckArguments>];
 
@@ -25,6 +34,7 @@ const ERRORS: readonly Case[] = [
   ['Flux names it', { 'a.yaml': appliedByFlux('./prod') }, FROM_ROOT],
   ['Argo CD names it', { 'a.yaml': appliedByArgo('prod') }, FROM_ROOT],
   ['it lacks an env file that Git would track', WITH_ENV],
+  ['Flux includes a repository elsewhere', withInclude('{repository: {name: vendor}, toPath: other}'), FROM_ROOT],
   ['it has two kustomization files', { 'prod/Kustomization': overlay() }],
   ['one of its bases is empty', { [PROD]: overlay('bases: [a]'), 'prod/a/kustomization.yaml': '' }],
   ['its first document is empty', { [PROD]: `---\n---\n${overlay()}` }],
@@ -42,6 +52,8 @@ const NO_ERRORS: readonly Case[] = [
   ['a plugin of Argo CD renders it', { 'a.yaml': appliedByArgo('prod', 'plugin: {}') }, FROM_ROOT],
   ['it needs the network', { [PROD]: overlay(`${MISSING}\nbases: ["https://example.invalid/a"]`) }],
   ['it needs a submodule', { [PROD]: overlay('bases: [../vendor]'), '.gitmodules': '[submodule "a"]\npath = vendor' }],
+  ['Flux includes its base at a path', withInclude('{repository: {name: b}, toPath: ./vendor/db}'), FROM_ROOT],
+  ['Flux includes its base by name', withInclude('{repository: {name: vendor}}'), FROM_ROOT],
   ['it needs a file that Git ignores', { ...WITH_ENV, '.gitignore': '*.env' }],
   ['it needs a directory that Git ignores', { [PROD]: overlay('bases: [dist]'), '.gitignore': 'dist/' }],
   ['it needs an encrypted file', { ...WITH_ENV, 'prod/a.env': '\0GITCRYPT\0\na\na\n' }],

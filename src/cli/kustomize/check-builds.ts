@@ -6,6 +6,7 @@ import type { Settings, Texts } from '../../check/engine';
 import { decryptionOf } from '../../check/engine/input/unrendered-files';
 import type { Use } from '../../check/engine/kustomize/applied-folders';
 import { type Outcome, isHindrance } from '../../check/engine/kustomize/builds';
+import { foldersAbove } from '../../check/engine/kustomize/file-tree';
 import {
   FILE_NAMES,
   type Kustomization,
@@ -19,8 +20,10 @@ import { type Fault, type Hindrance, obstacleCausesIn } from '../../check/engine
 import { acceptsDirectory } from '../../check/engine/kustomize/references';
 import { mayBeEmpty } from '../../check/engine/kustomize/tools';
 import { NONE_ALLOWED, allowedBy } from '../../check/engine/settings/allow-unbuilt';
+import { isWithin } from '../../io/files';
 import { repositoryOf } from '../../io/project-path';
 import { groupBy } from '../../model/values/collections';
+import { type Json, list, text } from '../../model/values/json';
 import { attempt } from '../attempt';
 import { GitRepository } from '../git-repository';
 
@@ -52,8 +55,10 @@ export async function buildKustomizations(
   const untried = kustomizations.inInput.filter(
     (each) => passed.has(each.path) && !outcomes.has(each) && !built.has(each),
   );
+  const included = texts.loaded.flatMap(({ object }) => directoriesIncludedBy(object));
   for (const [top, outcome] of [...outcomes, ...(await build(untried))]) {
     if (!isHindrance(outcome) || !mustBuildAlone(kustomizations.usesOf(top), passed.has(top.path), outcome)) continue;
+    if (needsOtherRepository(top, included)) continue;
     if (isOwnFault(top, outcome, tree) && !isAllowed(top, settings)) builds.reject(top, outcome);
   }
 }
@@ -65,6 +70,25 @@ function mustBuildAlone(uses: readonly Use[], isPassed: boolean, { fault }: Hind
   return uses.some(
     ({ tool, components }) => tool !== 'plugin' && (components.length === 0 || fault?.kind === 'missing'),
   );
+}
+
+/**
+ * The directories into which Flux copies other repositories, as an alternative to submodules.
+ *
+ * @see github.com/fluxcd/source-controller api/v1/gitrepository_types.go (GitRepositoryInclude)
+ */
+function directoriesIncludedBy({ kind, spec }: Json): string[] {
+  if (kind !== 'GitRepository') return [];
+  return list(spec?.include).flatMap((each) => text(each?.toPath) || text(each?.repository?.name) || []);
+}
+
+/** The input may be a copy of a repository, so any directory above the kustomization may be its root. */
+function needsOtherRepository(top: Kustomization, included: readonly string[]): boolean {
+  const directories = foldersAbove(join(top.path, FILE_NAMES[0])).flatMap((root) =>
+    included.map((each) => join(root, each)),
+  );
+  const missing = missingEntriesIn(top).map(({ owner, written }) => resolve(owner.path, written));
+  return missing.some((path) => directories.some((directory) => isWithin(directory, path)));
 }
 
 /** Whether the build would also fail where it is deployed, which may have files and programs that are not here. */
@@ -90,8 +114,8 @@ function isOnlyEmpty(top: Kustomization, { kind }: Fault): boolean {
 }
 
 function lacksRealContent(bytes: Buffer | undefined): boolean {
-  const text = bytes?.toString('latin1');
-  return text === undefined || decryptionOf(text) !== undefined || STAND_IN.test(text);
+  const content = bytes?.toString('latin1');
+  return content === undefined || decryptionOf(content) !== undefined || STAND_IN.test(content);
 }
 
 /** Asks each repository about its paths. If Git cannot answer, there is no proof of the contrary. */
