@@ -11,6 +11,8 @@ export const TOOL = /backup|client|cli\b|tool|init|sidecar|agent|operator|proxy|
 /** Commands that run a tool from a server's image instead of the server itself. */
 export const TOOL_PROGRAM =
   /\b(pg_dump(all)?|pg_receivewal|pg_basebackup|psql|mysqldump|mongodump|xtrabackup|crond?|sleep infinity|tail -[fF]|grpc-proxy)\b/;
+/** Words in a command or a mount path which suggest that a container copies the data of a server. */
+export const BACKUP_WORD = /backup|dump|restore/i;
 const usualOr = (word: string) =>
   new RegExp(`(^|[^a-z])(logs?|te?mp|cache|conf(ig)?|certs?|plugins|${word})([^a-z]|$)`, 'i');
 /** Paths whose names show that software of any kind can do without their contents. */

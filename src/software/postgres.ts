@@ -45,7 +45,7 @@ export const postgres: SoftwareWithClass<keyof typeof PORTS> = {
   derivedImages: {
     tag: VERSION_IN_TAG,
     name: /postgres|pgsql/,
-    leadingVersion: /^(9\.[0-6]|[12]\d(?:\.\d+)?)(?![\da-z])/,
+    leadingVersion: /^(9\.[0-6]|1\d(?:\.\d+)?)(?![\da-z])/,
     variables: /^(PGDATA|POSTGRES_(PASSWORD(_FILE)?|USER|DB|HOST_AUTH_METHOD|INITDB_ARGS))$/,
     clientVariables: /^(PGHOST|POSTGRES_HOST)$/,
     tools: /wal-?[eg]\b|barman|dump/,

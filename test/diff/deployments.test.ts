@@ -191,7 +191,7 @@ describe('an image that is built on Postgres', () => {
     expect(update({ ...POSTGRES, ...short, image: `${prefix}16` }, { image: `${prefix}17` }).ids).toEqual([]);
   });
 
-  test.each(['/var/lib/postgresql/data', '/pgdata'])('may be started by a script, with its data in %s', (at) => {
+  test.each(['/var/lib/postgresql/data', '/pg'])('may be started by a script, with its data in %s', (at) => {
     const old = { image: 'postgres:16', at, container: { command: ['/scripts/start.sh'] } };
     expect(update(old, { image: 'postgres:17' }).ids).toEqual(['diff-data-format']);
   });

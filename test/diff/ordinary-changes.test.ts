@@ -1,7 +1,11 @@
+import { builtSide } from './built-side';
 import { printed } from './reports/printed';
 import { asDeployment } from './short-deployment';
 import { rendering } from './short-set';
+import { objectsOf } from '../../src/check/engine/input/groups';
+import { compareBuilds } from '../../src/diff/pipeline';
 import { compare } from '../../src/diff/pipeline/compare';
+import { output } from '../check/kustomize/sources';
 
 const object = (apiVersion: string, kind: string, fields: object = {}) => ({
   apiVersion,
@@ -11,8 +15,8 @@ const object = (apiVersion: string, kind: string, fields: object = {}) => ({
 });
 const volume = (spec: object) => object('v1', 'PersistentVolume', { spec });
 
-function outcomeOf(old: any[], next: any[], unused: any[] = []): string[] {
-  const { changes, notJudged } = compare(old, next, { minor: 37, unused: new Set(unused) });
+function outcomeOf(old: any[], next: any[]): string[] {
+  const { changes, notJudged } = compare(old, next, { minor: 37 });
   return [...changes.map(({ severity, ruleId }) => `${severity} ${ruleId}`), ...notJudged.map(() => 'review')];
 }
 
@@ -20,9 +24,18 @@ test.each([
   ['diff-claim-removed', object('v1', 'PersistentVolumeClaim')],
   ['diff-sts-removed', rendering({})[0]],
   ['diff-database-removed', object('postgresql.cnpg.io/v1', 'Cluster')],
-])('%s is only a warning for a file that no kustomization listed', (id, removed) => {
-  expect(outcomeOf([removed], [], [removed])).toEqual([`warning ${id}`]);
-  expect(outcomeOf([removed], [])).toEqual([`error ${id}`]);
+])('%s is only a warning for a file beside a kustomization that did not list it', (id, removed) => {
+  const changesWithout = (file: string) => {
+    const kept = JSON.stringify(object('v1', 'ConfigMap'));
+    const files = { 'app/kustomization.yaml': 'resources: [kept.yaml]', 'app/kept.yaml': kept };
+    const [before, after] = [{ ...files, [file]: JSON.stringify(removed) }, files].map((each) =>
+      builtSide(each, { app: output(kept) }),
+    );
+    const unlisted = before.groups.filter(({ kind }) => kind === 'unlisted').flatMap(objectsOf);
+    return compareBuilds(before, after, { minor: 37, unused: new Set(unlisted) }).changes;
+  };
+  expect(changesWithout('app/spare.yaml')).toMatchObject([{ ruleId: id, severity: 'warning' }]);
+  expect(changesWithout('app/db/spare.yaml')).toMatchObject([{ ruleId: id, severity: 'error' }]);
 });
 
 test.each<[string, (value?: string) => object]>([

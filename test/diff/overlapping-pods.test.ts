@@ -1,13 +1,13 @@
 import { builtSide } from './built-side';
-import { compareBuilds } from '../../src/diff/pipeline';
-import { output } from '../check/kustomize/sources';
 import { type ShortDeployment, asDeployment, asSet } from './short-deployment';
 import { rendering } from './short-set';
 import { DEFAULT_SETTINGS } from '../../src/check/engine';
 import type { AppliedBy } from '../../src/check/engine/settings/applied-by';
 import { needsManualSteps } from '../../src/diff/engine/change';
+import { compareBuilds } from '../../src/diff/pipeline';
 import { compare } from '../../src/diff/pipeline/compare';
 import { deploymentPodsOverlap } from '../../src/rules/storage/deployment-pods-overlap';
+import { output } from '../check/kustomize/sources';
 import { findings } from '../rules/harness';
 
 const POSTGRES = { image: 'postgres:17.6', at: '/var/lib/postgresql/data' };
@@ -60,7 +60,14 @@ describe('a rolling update of a Deployment with a PVC', () => {
     ],
     ['Redis with an append-only file', [OVERLAP], { image: 'redis:8.8', args: ['--appendonly', 'yes'] }],
     ['Valkey with snapshots', [OVERLAP], { image: 'valkey/valkey:9', args: ['--save', '60', '1'] }],
-    ['Redis that may be a cache', ['review'], { image: 'redis:8.8' }],
+    ['Redis with its defaults', [OVERLAP], { image: 'redis:8.8' }],
+    ['a replica of Redis', ['review'], { image: 'redis:8.8', args: ['--replicaof', 'primary', '6379'] }],
+    ['Postgres with a start script', [OVERLAP], { ...POSTGRES, container: { command: ['/scripts/start.sh'] } }],
+    [
+      'an application with a PVC at /var/lib',
+      [],
+      { image: 'example.org/shop:1', at: '/var/lib', env: { POSTGRES_DB: 'a' } },
+    ],
     ['MariaDB', ['review'], MARIADB],
     ['MongoDB', ['review'], { image: 'mongo:8.0', at: '/data/db' }],
     ['Grafana', ['review'], GRAFANA],
@@ -121,6 +128,7 @@ describe('a second server on the data of Postgres', () => {
       UP,
       [object('keda.sh/v1alpha1', 'ScaledObject', { scaleTargetRef: { name: 'db' } })],
     ],
+    ['a Deployment with its own PVC and two replicas', UP, second({ claim: 'own', replicas: 2 })],
     ['another Deployment', UP, second()],
     ['a CronJob that runs the server', UP, [object('batch/v1', 'CronJob', { jobTemplate: { spec: { template } } })]],
     ['a Deployment without replicas', [], second({ replicas: 0 })],
@@ -165,6 +173,13 @@ describe('a change to the strategy Recreate', () => {
     ['with ServerSideApply=true', undefined, REJECTED, {}, syncOptions('ServerSideApply=true')],
     ['with ServerSideApply=true', 'kubectl', ['note'], {}, syncOptions('ServerSideApply=true')],
     ['with Replace=true', 'argo-cd', [], {}, syncOptions('ServerSideApply=true, Replace=true')],
+    [
+      'that gets rollingUpdate later',
+      'kubectl',
+      REJECTED,
+      RECREATE,
+      { strategy: { type: 'Recreate', ...NO_SURGE.strategy } },
+    ],
     ['after rollingUpdate was stated', 'flux', [], NO_SURGE, {}],
     ['after the defaults were stated', 'flux', ['note'], { strategy: managed({}).strategy }, {}],
     ['of a live object with defaults', 'flux', REJECTED, managed({}), {}],

@@ -1,12 +1,12 @@
 // Many databases run in a Deployment that mounts a PVC. Its data is compared like that of a StatefulSet. But if the image
 // is not a known server, a moved volume or a new user is often a repair, so it is only listed for review.
-import { runsServer } from '../../model/paths/server-role';
-import { BESIDE_DATA } from '../../software/helpers';
 import type { ComparedContainer } from './compared-container';
 import { dataDirectoriesOf } from './place';
 import { isHelper, runsTool } from './servers';
 import { dataMounts, locationOf } from './volumes';
+import { runsServer } from '../../model/paths/server-role';
 import { type Json, list, map } from '../../model/values/json';
+import { BACKUP_WORD } from '../../software/helpers';
 
 /** The names of the PVCs that the containers of a workload mount. */
 export function mountedClaimsOf({ spec }: Json): string[] {
@@ -28,17 +28,17 @@ export function isDeploymentWithClaim(object: Json | undefined): boolean {
 /** Whether a container runs a server whose data we know. The image of a server may also just run one of its tools. */
 export function runsKnownServer(container: ComparedContainer | undefined): boolean {
   if (container?.release?.software.data === undefined) return false;
-  if (!isHelper(container) && !runsTool(container) && !mayOnlyBeClient(container)) return true;
+  if (!isHelper(container) && !runsTool(container) && !showsClient(container)) return true;
   return dataDirectoriesOf(container).some((directory) => locationOf(container, directory).keptBy);
 }
 
-/** Whether a container runs a program or script of its own, and nothing shows that this starts the server. */
-function mayOnlyBeClient(container: ComparedContainer): boolean {
-  const { set, holder, release, commandLine } = container;
-  if (release!.isOwn || runsServer(set, holder, release!.software)) return false;
-  // A script that cannot be read may start the server on any directory, and a Service needs no containerPort.
-  const ports = Object.values(release!.software.ports ?? {});
-  const isServed = set.services.some(({ spec }) => list(spec.ports).some((each) => ports.includes(each?.port)));
-  const hasDataLikeMount = dataMounts(container).some(({ at }) => /data/i.test(at) && !BESIDE_DATA.test(at));
-  return !isServed && (!hasDataLikeMount || /backup|dump/i.test(commandLine));
+/** Whether a container runs a script of its own that seems to be a client. Without such a sign, it may start the server. */
+function showsClient(container: ComparedContainer): boolean {
+  const { set, holder, release, commandLine, variables } = container;
+  const { software, isOwn } = release!;
+  if (isOwn || runsServer(set, holder, software)) return false;
+  const namesServer = [...variables.keys()].some((name) => software.derivedImages?.clientVariables.test(name));
+  const paths = dataMounts(container).map(({ at }) => at);
+  const hasOnlyBackups = paths.length > 0 && paths.every((path) => BACKUP_WORD.test(path));
+  return namesServer || hasOnlyBackups || BACKUP_WORD.test(commandLine);
 }

@@ -14,6 +14,8 @@ import { type Runner, runnersIn } from '../review/runners';
 
 /** The directories in which the images have their programs. */
 const IN_IMAGE = /^(\/usr(\/local)?|\/opt\/bitnami\/\w+)?\/s?bin\/[^/]+$/;
+/** A script may install the package that brings the old names of the programs back. */
+const INSTALLS_OLD_NAMES = /\binstall\b[^\n;&|]{0,200}-compat\b/;
 /** Tags that follow the current releases. */
 const CURRENT_TAGS = ['', 'latest', 'lts'];
 
@@ -68,6 +70,7 @@ function failingCallsIn(container: ComparedContainer): FailingCall[] {
   const { holder } = container;
   return runnersIn(holder.container, holder.init && !holder.sidecar).flatMap((runner) => {
     const { programs, text } = callsOf(runner, container);
+    if (INSTALLS_OLD_NAMES.test(text)) return [];
     const names = new Set(programs.filter((program) => isOfImage(program, container)).map(baseName));
     const isNeeded = (program: string, replacement = ''): boolean =>
       names.has(program) && !(replacement !== '' && names.has(replacement)) && !isTestedOrDefined(program, text);

@@ -1,6 +1,6 @@
-import { derivedServerIn } from '../../model/objects/derived-server';
 import { scalar } from './configuration';
 import { CLASS_ANNOTATION, VERSION_ANNOTATION } from '../../model/identity/labels';
+import { derivedServerIn } from '../../model/objects/derived-server';
 import type { PodView } from '../../model/objects/pod-view';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
 import { type Json, list, map, text } from '../../model/values/json';

@@ -96,6 +96,8 @@ export interface CompareOptions {
   readonly acceptances?: AcceptanceLog;
   /** The old and the new objects in files that no overlay applies. */
   readonly unused?: ReadonlySet<Json>;
+  /** The old files beside a kustomization that did not list them. A tool may apply a subdirectory, but not such a file. */
+  readonly unlistedFiles?: ReadonlySet<string | undefined>;
   /** Tells whether Flux applies the objects of a file with `spec.force`. */
   readonly forcedAt?: (file: string) => Forced;
   /** Tells which tool applies the objects of a file server-side, as far as the input shows that. */

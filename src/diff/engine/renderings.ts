@@ -40,6 +40,7 @@ export class Renderings {
   private doubts?: readonly Doubts[];
   private readonly forcedAt: CompareOptions['forcedAt'];
   private readonly serverSideAt: CompareOptions['serverSideAt'];
+  private readonly unlistedFiles: CompareOptions['unlistedFiles'];
   private readonly predecessors = new Map<Json, Json>();
   private readonly successors = new Map<Json, Json>();
   private readonly addedObjects = new Map<string, Json>();
@@ -53,6 +54,7 @@ export class Renderings {
     this.unused = options.unused ?? new Set();
     this.forcedAt = options.forcedAt;
     this.serverSideAt = options.serverSideAt;
+    this.unlistedFiles = options.unlistedFiles;
     this.acceptances = options.acceptances;
     this.shippedScripts = options.shippedScripts ?? (() => new Map());
     this.paired = paired(before, after);
@@ -113,6 +115,11 @@ export class Renderings {
     const file = this.fileOf(next);
     const tool = file === undefined ? undefined : this.serverSideAt?.(file);
     return appliedBy === 'flux' || (tool !== undefined && tool === (appliedBy ?? tool));
+  }
+
+  /** Whether an old object was beside a kustomization that did not list its file. */
+  wasUnlisted(old: Json): boolean {
+    return this.unused.has(old) && this.unlistedFiles?.has(this.fileOf(old)) === true;
   }
 
   /** Whether the objects of a kind only seem to be new, because that kind was not fetched from the cluster. */

@@ -101,8 +101,9 @@ export class Results {
     this.places.set(change, { object, path });
     const details = this.detailsOf({ object, path }, fieldChange);
     this.details.set(change, details);
-    if (severity !== 'info' && ruleId !== DUPLICATE)
+    if (severity !== 'info' && ruleId !== DUPLICATE) {
       this.mention([{ object, path }, ...details.causes.map(({ place }) => place)]);
+    }
     if (effect === 'rejected' && isManual) this.rejected.add(object);
     if (ruleId === 'diff-kind-changed' || warning !== undefined) this.reported.add(object);
     if (effect === 'hazard' || effect === 'rejected') {

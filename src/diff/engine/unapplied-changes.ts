@@ -18,7 +18,7 @@ export function asWarningIfUnapplied(
   renderings: Renderings,
 ): FieldChange | undefined {
   const { ruleId, effect, message, finding: ofCheck } = change;
-  if (effect === 'hazard' && isUnusedAndRemoved(object, renderings)) {
+  if (effect === 'hazard' && isUnlistedAndRemoved(object, renderings)) {
     const doubt = 'no kustomization listed this file, so this only matters if something else has applied it';
     return { ...change, effect: 'none', severity: 'warning', message: `${doubt}: ${message}`, page: undefined };
   }
@@ -45,6 +45,8 @@ export function asWarningIfUnapplied(
   };
 }
 
-function isUnusedAndRemoved(object: Json, renderings: Renderings): boolean {
-  return renderings.unused.has(object) && renderings.before.has(object) && renderings.successorOf(object) === undefined;
+function isUnlistedAndRemoved(object: Json, renderings: Renderings): boolean {
+  return (
+    renderings.before.has(object) && renderings.wasUnlisted(object) && renderings.successorOf(object) === undefined
+  );
 }

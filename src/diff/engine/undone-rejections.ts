@@ -1,6 +1,5 @@
 // If a rejected change was merged all the same, the cluster never got its value, and the change that undoes it is harmless.
 // Git does not show that, so the user can accept the rejection. This file decides when, and how it is confirmed.
-import { hasRecreateStrategy } from '../../model/objects/deployment-pods';
 import type { NotAcceptable } from './acceptance';
 import type { FieldChange } from './change';
 import { isLive } from './kept';
@@ -10,6 +9,7 @@ import type { Pair } from './pairs';
 import { selectorMismatch } from './refusals';
 import type { Renderings } from './renderings';
 import { shellWord } from '../../model/identity/shell-word';
+import { hasRecreateStrategy } from '../../model/objects/deployment-pods';
 import { namespaceOf } from '../../model/objects/object-set';
 import { type FieldPath, type Json, isMap, valueAt } from '../../model/values/json';
 import { forcingMarkerOn } from '../objects/update-markers';

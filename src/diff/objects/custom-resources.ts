@@ -49,7 +49,7 @@ function reportRemoved(old: Json, successors: Successors, renderings: Renderings
   }
   if (results.isReported(old) && !hasMoved) return;
   if (isKnownToHaveNoData(groupOf(old), old.kind)) {
-    results.add(old, ofWholeObject(inPlace('diff-removed', `the ${old.kind} is removed from the manifests`)));
+    results.add(old, ofWholeObject(inPlace('diff-removed', 'removed from the manifests')));
     results.markReported(old);
   } else {
     review(old, whatRemovalDoes(old, isLeftAlone, hasMoved || successors.takesOver(old)), results);

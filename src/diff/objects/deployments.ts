@@ -1,11 +1,11 @@
 // The Deployments that mount a PVC. Besides their data, only their restarts and a second pod are of interest.
 import { judgeData } from './data-hazards';
 import { isRenamed } from './renamed';
+import { reportRollingUpdate, reportSecondReplica } from './second-pod';
 import { append } from '../../model/values/collections';
 import { type Json, map } from '../../model/values/json';
 import { isDeploymentWithClaim, mountedClaimsOf } from '../data/deployments';
 import { judgeRestartOfDeployment } from '../data/ephemeral';
-import { reportRollingUpdate, reportSecondReplica } from './second-pod';
 import type { DeploymentCounts } from '../engine/deployment-counts';
 import { isSame } from '../engine/differences';
 import { filledPart } from '../engine/filled-in';
@@ -27,9 +27,9 @@ export function reportDeployments(renderings: Renderings, results: Results): Dep
     results.addConcerns(next, concerns);
   }
   for (const pair of pairs) {
-    if (pair.old?.kind !== 'Deployment' || pair.next?.kind !== 'Deployment') continue;
+    if (pair.next?.kind !== 'Deployment' || renderings.isUnfetched('Deployment')) continue;
     reportSecondReplica(pair, renderings, results);
-    reportRollingUpdate(pair, restarting.has(pair), renderings, results);
+    if (pair.old !== undefined) reportRollingUpdate(pair, restarting.has(pair), renderings, results);
   }
   compareWithHeirs(pairs, renderings, results);
 

@@ -6,7 +6,7 @@ import { hasSyncOption, markerOn } from './update-markers';
 import { hasRecreateStrategy, statesRollingUpdate } from '../../model/objects/deployment-pods';
 import { type Json, isMap, list } from '../../model/values/json';
 import { OWN_ROLLING_UPDATE, STRATEGY_PATH } from '../../rules/storage/deployment-pods-overlap';
-import { type Classification, rejected } from '../engine/change';
+import { type Classification, type FieldChange, rejected } from '../engine/change';
 import { isLive } from '../engine/kept';
 import { titleOf } from '../engine/notices';
 import type { Pair } from '../engine/pairs';
@@ -23,9 +23,8 @@ export function reportNewRecreateStrategies(renderings: Renderings, results: Res
   const uncertain: string[] = [];
   for (const pair of renderings.paired.pairs.filter(changesToRecreate)) {
     const verdict = judge(pair, renderings);
-    const path = [...STRATEGY_PATH, 'type'];
     if (verdict === 'uncertain') uncertain.push(titleOf(pair.next));
-    else if (verdict) results.add(pair.next, { ...verdict, path, before: path, from: 'RollingUpdate', to: 'Recreate' });
+    else if (verdict) results.add(pair.next, { ...verdict, ...changedField(pair) });
   }
   if (uncertain.length === 0) return [];
   return [
@@ -36,7 +35,15 @@ export function reportNewRecreateStrategies(renderings: Renderings, results: Res
 
 function changesToRecreate({ old, next }: Pair): boolean {
   if (old?.kind !== 'Deployment' || next === undefined || isRenamed(old, next)) return false;
-  return hasRecreateStrategy(next) && !hasRecreateStrategy(old);
+  return (
+    hasRecreateStrategy(next) && (!hasRecreateStrategy(old) || (statesRollingUpdate(next) && !statesRollingUpdate(old)))
+  );
+}
+
+function changedField({ old, next }: Pair): Pick<FieldChange, 'path' | 'before' | 'from' | 'to'> {
+  const [field, from] = hasRecreateStrategy(old) ? ['rollingUpdate', undefined] : ['type', 'RollingUpdate'];
+  const path = [...STRATEGY_PATH, field];
+  return { path, before: path, from, to: next.spec.strategy[field] };
 }
 
 function judge(pair: Pair, renderings: Renderings): Classification | 'uncertain' | undefined {
@@ -62,8 +69,9 @@ function judge(pair: Pair, renderings: Renderings): Classification | 'uncertain'
 /** Whether an earlier apply has stated `rollingUpdate`; undefined if the old object does not show that. */
 function ownsRollingUpdate(old: Json): boolean | undefined {
   const managers = list(old.metadata.managedFields).filter((manager) => manager?.operation === 'Apply');
-  if (managers.length > 0)
+  if (managers.length > 0) {
     return managers.some(({ fieldsV1 }) => fieldsV1?.['f:spec']?.['f:strategy']?.['f:rollingUpdate']);
+  }
   if (!statesRollingUpdate(old)) return isLive(old) ? undefined : false;
   // If the defaults were added to the manifest later, the tool has seen no change, and has not applied them.
   const hasOnlyDefaults = Object.values(old.spec.strategy.rollingUpdate).every((value) => value === DEFAULT_SHARE);

@@ -25,14 +25,15 @@ import type { Results } from '../engine/results';
 /** Reports a Deployment of a known server that gets a second replica, or an autoscaler that allows one. */
 export function reportSecondReplica({ old, next }: Pair, renderings: Renderings, results: Results): void {
   const { before, after } = renderings;
-  const [oldView, newView] = [before.viewOf(old), after.viewOf(next)];
-  const isScaledUp = oldView.replicas <= 1 && newView.replicas > 1;
+  const oldView = old === undefined ? undefined : before.viewOf(old);
+  const newView = after.viewOf(next);
+  const [oldReplicas, oldMost] = oldView === undefined ? [0, 0] : [oldView.replicas, mostReplicasOf(oldView)];
+  const isScaledUp = oldReplicas <= 1 && newView.replicas > 1;
   const scaler = autoscalerOfDeployment(newView);
   const most = mostReplicasOf(newView);
-  const mayScaleUp =
-    scaler !== undefined && !renderings.isUnfetched(scaler.kind) && mostReplicasOf(oldView) <= 1 && most > 1;
+  const mayScaleUp = scaler !== undefined && !renderings.isUnfetched(scaler.kind) && oldMost <= 1 && most > 1;
   if (!isScaledUp && !mayScaleUp) return;
-  const data = possiblyClaimedDataOf(newView).find(({ mayHaveCopy }) => !mayHaveCopy);
+  const [data] = possiblyClaimedDataOf(newView);
   if (data === undefined) return;
 
   const verdictFor = (pods: string) =>
@@ -41,7 +42,7 @@ export function reportSecondReplica({ old, next }: Pair, renderings: Renderings,
       `${describeSharing(pods, data)}; keep one replica, or use a StatefulSet with volumeClaimTemplates`,
     );
   if (isScaledUp) {
-    const [path, from, to] = [['spec', 'replicas'], oldView.replicas, newView.replicas];
+    const [path, from, to] = [['spec', 'replicas'], oldView?.replicas, newView.replicas];
     results.add(next, { ...verdictFor(`${to} pods`), path, before: path, from, to });
   } else if (mayScaleUp) {
     const object = after.original(scaler.object);
@@ -82,6 +83,6 @@ export function reportRollingUpdate(
 function adviceFor({ old, next }: Pair, restarts: boolean): string {
   if (!hasRecreateStrategy(old)) return adviceOnRecreate(old);
   const mayRepairRejection = !restarts && statesRollingUpdate(next);
-  const exception = ', unless the API server has rejected it, and you set it again in your next change';
+  const exception = '; if the API server has rejected it, accept this change, and set it again in your next one';
   return `keep the strategy Recreate${mayRepairRejection ? exception : ''}`;
 }

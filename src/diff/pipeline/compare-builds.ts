@@ -1,5 +1,6 @@
 import { type TextOptions, compareRenderings } from './compare-texts';
 import type { Group } from '../../check/engine/input/groups';
+import { folderOf } from '../../check/engine/kustomize/file-tree';
 import { shellPath } from '../../model/identity/shell-word';
 import { Secrets } from '../../model/secrets';
 import { isSkipped, withBorrowedObjects } from '../builds/borrowed';
@@ -27,7 +28,12 @@ export function compareBuilds(
     before.groups.flatMap((group) => group.objects),
   );
   const serverSide = new ServerSideApplies(after.groups, after.folders);
-  const howApplied = (group: Group) => ({ forcedAt: flux.in(group), serverSideAt: serverSide.in(group) });
+  const unlistedFiles = new Set(before.groups.flatMap(unlistedFilesOf));
+  const howApplied = (group: Group) => ({
+    forcedAt: flux.in(group),
+    serverSideAt: serverSide.in(group),
+    unlistedFiles,
+  });
   if (pairs.length === 1 && only.group.top === undefined) {
     return compareRenderings({ loaded: only.old }, { loaded: only.next }, { ...options, ...howApplied(only.group) });
   }
@@ -58,6 +64,10 @@ export function compareBuilds(
     notices: [...result.notices, ...common.acceptances.notices(), ...aboutSteps(result)],
     ...(options.settings?.hideValues && { hidesValues: true }),
   };
+}
+
+function unlistedFilesOf({ kind, folder, sources = [] }: Group): string[] {
+  return kind === 'unlisted' ? sources.map(({ file }) => file).filter((file) => folderOf(file) === folder) : [];
 }
 
 function aboutSteps({ procedures }: ComparedTexts): string[] {

@@ -1,5 +1,3 @@
-import { reportNewRecreateStrategies } from '../objects/recreate-strategy';
-import { reportSecondWorkloads } from '../objects/second-workload';
 import type { Json } from '../../model/values/json';
 import { restartingTogether } from '../data/members';
 import { DUPLICATE, hazard, none, ofWholeObject } from '../engine/change';
@@ -18,8 +16,10 @@ import { reportDeployments } from '../objects/deployments';
 import { reportHeldPodFiles } from '../objects/held-pod-files';
 import { reportImmutableObjects } from '../objects/immutable-objects';
 import { reportRemovedDependencies, reportRemovedVolumes } from '../objects/needed-objects';
+import { reportNewRecreateStrategies } from '../objects/recreate-strategy';
 import { reportRemoved, reportRemovedNamespaces, reportRenamedClaim } from '../objects/removed';
 import { renamedClaims } from '../objects/renamed-claims';
+import { reportSecondWorkloads } from '../objects/second-workload';
 import { reportServerBackups } from '../objects/server-backups';
 import { reportSqlServers } from '../objects/sql-servers';
 import { reportUnchanged, reportUpdated } from '../objects/updated';

@@ -1,7 +1,7 @@
 // Many images add extensions to the official image of a server, under names that no list can keep up with.
 import { containerCommands } from './container-commands';
 import { containerConfig } from './container-config';
-import { isWithin, mountsOf } from './mounts';
+import { isWithin, mountsOf, normalPath } from './mounts';
 import { startOf } from './server-start';
 import type { ContainerView, SetView } from './set-view';
 import { SOFTWARE, type Server, serverOf } from '../../software';
@@ -32,8 +32,9 @@ function asDerivedFrom(software: SoftwareFacts, set: SetView, holder: ContainerV
   const image = text(holder.container.image) ?? '';
   const { repository, tag } = parseImage(image);
   const name = repository.split('/').at(-1)!;
-  if (mountsOf(holder).length === 0 || isHelperImage(image) || TOOL.test(name) || signs.tools.test(name))
+  if (mountsOf(holder).length === 0 || isHelperImage(image) || TOOL.test(name) || signs.tools.test(name)) {
     return undefined;
+  }
 
   const isNamed = signs.name.test(name);
   const version = versionOf(tag, signs.tag) ?? (isNamed ? versionOf(tag, signs.leadingVersion) : undefined);
@@ -51,8 +52,9 @@ function mountsDataOf({ software, fact }: Server, set: SetView, holder: Containe
   const { settings = [], directory } = fact(software.data)!;
   const { variables } = containerConfig(set, holder);
   const stated = settings.flatMap((name) => variables.get(name)?.value ?? []);
-  const directories = [...stated, directory!, ...(software.directories ?? [])];
-  return mountsOf(holder).some(
-    ({ at, mount }) => at && mount.readOnly !== true && directories.some((each) => isWithin(each, at)),
-  );
+  const usual = [directory!, ...(software.directories ?? [])];
+  // A mount further up, such as /var/lib, may be there for any program.
+  const holdsData = (at: string): boolean =>
+    usual.includes(normalPath(at)) || stated.some((each) => isWithin(each, at));
+  return mountsOf(holder).some(({ at, mount }) => at && mount.readOnly !== true && holdsData(at));
 }

@@ -2,9 +2,11 @@
 import { landingOf, readOnlyMount } from './landing';
 import { isConfiguredAs, keepsNothing, runsServer } from './server-role';
 import { SOFTWARE, type Server, factFor } from '../../software';
+import { BACKUP_WORD, TOOL_PROGRAM } from '../../software/helpers';
 import { parseImage } from '../../software/image';
 import type { DataDirectory, SoftwareFacts } from '../../software/software';
 import { upgradesOf } from '../../software/upgrades/built';
+import { containerConfig } from '../objects/container-config';
 import { dataServerOf, placesOf } from '../objects/data-place';
 import { derivedServerIn } from '../objects/derived-server';
 import { type MountView, mountsBelow, normalPath, pathBelow } from '../objects/mounts';
@@ -22,7 +24,7 @@ export interface ClaimedData {
   /** The path of the data within the volume. */
   readonly folder: string;
   readonly mount: MountView;
-  /** Whether the settings suggest a cache, or a copy of another server's data. */
+  /** Whether the settings suggest a copy of another server's data. */
   readonly mayHaveCopy: boolean;
 }
 
@@ -37,7 +39,14 @@ export function claimedDataOf(set: SetView, holder: ContainerView): ClaimedData 
   // If the settings cannot be read, a PVC at the default directory shows where the data is.
   const directories = places.length > 0 ? places : [fact(software.data) ?? software.data!.at(-1) ?? {}];
   const data = claimedDataIn(directories, software, set, holder);
-  return data && runsServer(set, holder, software) ? data : undefined;
+  return data && (runsServer(set, holder, software) || hasStartScript(set, holder)) ? data : undefined;
+}
+
+/** A script that keeps running as the main process on a server's data directory most likely starts that server. */
+function hasStartScript(set: SetView, holder: ContainerView): boolean {
+  if (!['Deployment', 'StatefulSet'].includes(set.object.kind) || holder !== set.containers[0]) return false;
+  const { commandLine } = containerConfig(set, holder);
+  return /\.sh\b/.test(commandLine) && !TOOL_PROGRAM.test(commandLine) && !BACKUP_WORD.test(commandLine);
 }
 
 /** Like `claimedDataOf()`, for a caller that has found the server and its directories itself. */
@@ -51,9 +60,11 @@ export function claimedDataIn(
   if (place === undefined || keepsNothing(set, holder)) return undefined;
   const { disposable = [], copiedElsewhere = [] } = upgradesOf(software);
   if (disposable.some((signs) => isConfiguredAs(set, holder, signs))) return undefined;
-  const mayHaveCopy = copiedElsewhere.some((signs) => isConfiguredAs(set, holder, signs));
+  const signsOfCopy = copiedElsewhere.filter((signs) => isConfiguredAs(set, holder, signs));
   // A server that has its data elsewhere may be made for running several times, unless it is known not to be.
-  if (mayHaveCopy && software.secondServer === undefined) return undefined;
+  if (signsOfCopy.length > 0 && software.secondServer === undefined) return undefined;
+  // The mere lack of a setting does not outweigh the PVC that the user has given to the server.
+  const mayHaveCopy = signsOfCopy.some(({ matches }) => matches !== undefined);
   return { ...place, software, mayHaveCopy };
 }
 

@@ -1,9 +1,9 @@
-import { deploymentPodsOverlap } from './deployment-pods-overlap';
 import { blockModeDevice } from './block-mode-device';
 import { claimsTrackedByLabel } from './claims-tracked-by-label';
 import { dataDeletedAtStart } from './data-deleted-at-start';
 import { dataOffClaim } from './data-off-claim';
 import { dataPathEphemeral } from './data-path-ephemeral';
+import { deploymentPodsOverlap } from './deployment-pods-overlap';
 import { fileMountNested } from './file-mount-nested';
 import { fsGroupKeepsPrivate } from './fs-group-keeps-private';
 import { fsGroupSet } from './fs-group-set';
