@@ -25,7 +25,7 @@ export function unexpandedInCommand(
 ): DeclarationProblem[] {
   const texts = words.map(String);
   const script = scriptIndex(texts);
-  if (script >= 0 && EVALUATES.test(texts[script])) return [];
+  if (script >= 0 && EVALUATES.test(texts[script])) return unexpandedInScript(texts[script], field);
   // The shell may be the image's entry point, or a program such as su.
   const mayBeScript = (word: string, at: number): boolean =>
     at === script || (SCRIPT_OPTION.test(texts[at - 1] ?? '') && /\s/.test(word));

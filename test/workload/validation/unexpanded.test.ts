@@ -86,6 +86,17 @@ describe.each<[string, (workload: StatefulWorkload) => string, string]>([
     ["echo 'echo X' | sh", true],
     ["sh <<'EOF'\necho X\nEOF", true],
     ["trap 'echo X' 0", true],
+    ["trap 'exit' TERM\necho 'X'", false],
+    ["sh -c 'true'; echo 'X'", false],
+    ["true || source /dev/null\necho 'X'", false],
+    ["echo --data-source=a 'X'", false],
+    ["echo -c 'peers=X'", false],
+    [`echo -c "$CONFIG" 'X'`, false],
+    ["sh -e \\\n  -c 'echo X'", true],
+    [`sh -c 'echo '"$UNSET"' X'`, true],
+    [`run='echo X'; sh -c "$run"`, true],
+    [`run='echo X'; eval "$run"`, true],
+    ["file=$(mktemp); echo 'echo X' > $file; . $file; rm $file", true],
   ])('in %j get a warning unless a real shell expands it (%s)', (script, isExpanded) => {
     const { scope, warnings } = declared((_, set) => ({
       command: ['sh', '-c', script.split('X').join(resultOf(set))],
