@@ -24,7 +24,8 @@ export function splitPages(whole: string, types: readonly ApiType[]): Map<string
   const files = new Map(types.map((type) => [type.name, fileOf(type)]));
   const [head, ...kinds] = whole.split(/^(?=## \w+ <a name=)/m);
   const entries = kinds.flatMap((section) => entriesIn(section, files));
-  const core = `${head}${bodyOf(CORE, entries)}${pointersTo(entries.filter(({ file }) => file !== CORE))}`;
+  const moved = entries.filter(({ file }) => file !== CORE);
+  const core = `${head}${bodyOf(CORE, entries)}${anchorsOfMovedKinds(entries)}${pointersTo(moved)}`;
   const others = PAGES.map(({ file, title }) => {
     const intro = `# ${title}\n\nThe [index](${CORE}#index-by-topic) lists all types by topic.\n\n`;
     return [file, intro + bodyOf(file, entries)];
@@ -47,6 +48,13 @@ function entriesIn(section: string, files: ReadonlyMap<string, string>): Entry[]
 function bodyOf(page: string, entries: readonly Entry[]): string {
   const own = entries.filter(({ file }) => file === page);
   return own.map(({ kind, text }, i) => (kind === own[i - 1]?.kind ? text : kind + text)).join('');
+}
+
+/** A heading such as "Protocols" keeps its address in API.md, even if all its types are on other pages. */
+function anchorsOfMovedKinds(entries: readonly Entry[]): string {
+  const kept = new Set(entries.filter(({ file }) => file === CORE).map(({ kind }) => kind));
+  const moved = new Set(entries.map(({ kind }) => kind).filter((kind) => !kept.has(kind)));
+  return [...moved].map((kind) => `${kind.slice(kind.indexOf('<a ')).trim()}\n\n`).join('');
 }
 
 /** Releases have linked to these types and their members in API.md, so each such anchor leads to a link to the type. */
