@@ -1,7 +1,8 @@
 import { Stats, lstatSync, readFileSync, readdirSync, realpathSync, statSync } from 'fs';
-import { basename, join, sep } from 'path';
+import { basename, join, resolve, sep } from 'path';
 import picomatch from 'picomatch';
 import { Attempt, CIRCLE, attempt } from './attempt';
+import { entersGitDirectory } from './kustomize/repositories';
 import { letters } from '../text/encoding';
 
 /** A file to read, or the reason why it cannot be read. */
@@ -20,6 +21,8 @@ const LARGEST = 400 * 1024 * 1024;
 /** Names to skip in a folder: dotfiles and node_modules belong to other tools. */
 const HIDDEN = /^(?:\..*|node_modules)$/s;
 const MANIFEST = /\.([Yy][Aa]?[Mm][Ll]|[Jj][Ss][Oo][Nn])$|(^|[\\/])Kustomization$/;
+/** git-annex replaces the files of a repository with links into this directory. */
+const ANNEXED = /[\\/]annex[\\/]objects[\\/]/;
 
 /** Expands paths, folders and globs: every file once, in the order of the arguments, then by name. */
 export function inputs(paths: readonly string[]): Input[] {
@@ -166,7 +169,19 @@ function regular({ name, path, stats, problem }: InspectedEntry): Input {
     return { file: name, problem: `the file has ${stats.size} bytes, but at most ${LARGEST} can be read; split it` };
   }
   // A file that has disappeared is reported when it is read.
-  return { file: name, read: () => readFileSync(path), real: attempt(() => realpathSync.native(path, 'latin1')).value };
+  const real = attempt(() => realpathSync.native(path, 'latin1')).value;
+  if (real !== undefined && isLinkedIntoGit(name, real)) {
+    return {
+      file: name,
+      problem: 'a symbolic link leads into .git, which is not read because it may hold credentials',
+    };
+  }
+  return { file: name, read: () => readFileSync(path), real };
+}
+
+/** A syntax error would print a line of such a file. The user can still name a path in `.git` directly. */
+function isLinkedIntoGit(name: string, real: string): boolean {
+  return entersGitDirectory(resolve(name), Buffer.from(real, 'latin1').toString()) && !ANNEXED.test(real);
 }
 
 function statsOf(path: string | Buffer): Attempt<Stats> {

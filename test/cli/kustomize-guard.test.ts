@@ -104,3 +104,27 @@ describe('a kustomization', () => {
     },
   );
 });
+
+describe('a file in .git', () => {
+  const BROKEN = '[http]\n\theader = marker: a\n';
+
+  test.each([
+    ['db.yaml', '.git/a.yaml', '.'],
+    ['db.yaml', '.git/a.yaml', 'db.yaml'],
+    ['db.yaml', '.git/a.yaml', '*.yaml'],
+    ['kustomization.yaml', '.git/a.yaml', '.'],
+    ['directory', '.git', '.'],
+  ])('is not read through the link %s to %s with the argument %s', async (link, target, argument) => {
+    write({ '.git/a.yaml': BROKEN });
+    symlinkSync(target, link);
+    const { out } = await check({ paths: [argument], format: 'text' });
+    expect(out).toContain('a symbolic link leads into .git');
+    expect(out).not.toContain('marker');
+  });
+
+  test.each(['.git/rendered', 'annexed.yaml'])('is read with the argument %s', async (argument) => {
+    write({ '.git/rendered/a.yaml': BROKEN, '.git/annex/objects/a': BROKEN });
+    symlinkSync('.git/annex/objects/a', 'annexed.yaml');
+    expect((await check({ paths: [argument], format: 'text' })).out).toContain('marker');
+  });
+});
