@@ -154,3 +154,9 @@ labels:
     label: unwanted
     cause: patient-web-probes
     why: This web app has no long crash recovery, and the probe already allows about two minutes.
+  - app: ai
+    rule: deployment-pods-overlap
+    object: Deployment/qdrant
+    label: useful
+    cause: qdrant-rolling-update
+    why: Qdrant has its data on one PVC and keeps the default strategy, although the owner has set Recreate for another Deployment with a PVC.
