@@ -179,6 +179,7 @@ describe('the digest of a log', () => {
       ['starting', '…', 'FATAL: no timeline', '…', '(last of 2 similar) waiting'],
     ],
     ['counts a long line as several rows', 6, ['w', 'x', 'y', 'z'].map(long), [long('w'), '…', long('y'), long('z')]],
+    ['prefers a takeover to an error', 3, ['up', 'an error', 'promoted', 'idle'], ['up', '…', 'promoted', 'idle']],
   ])('%s', (_, rows, log, digest) => {
     expect(digestOf(log, rows, new Set(['qylpvhtgzscy', 'lafpxjlinhei']))).toEqual(digest);
   });

@@ -5,6 +5,8 @@ import { groupBy } from '../../model/values/collections';
 const COLUMNS = 160;
 const GAP = '…';
 const COMPLAINT = /\b(error|fatal|panic|critical|exception|failed|cannot|denied)\b/i;
+/** A server loses writes without any error when another member takes over. */
+const TAKEOVER = /\b(promoted|demoted|elected|diverged|forked off)\b/i;
 /** Times, counters and addresses differ between repeats. The ordinal in the name of a pod is not such a number. */
 const NUMBERS = /(?<![a-z]-)\b[\da-f]*\d[\da-f]*\b|(?<![a-z]-)\d+/gi;
 
@@ -15,7 +17,7 @@ interface FoldedLine {
 }
 
 /**
- * Keeps the beginning of a log, its end, and the first complaints between them, because a server often names the cause
+ * Keeps the beginning of a log, its end, and the takeovers and errors between them, because a server often names the cause
  * once and then repeats its effect. Each line stays at its own place, so the last of several similar ones is what counts.
  *
  * @param most the greatest number of rows, not counting those that mark a gap
@@ -29,11 +31,8 @@ export function digestOf(lines: readonly string[], most: number, words: Readonly
     third,
   );
   const later = all.filter((line) => line.isLast && !beginning.includes(line));
-  const complaints = fitting(
-    later.filter(({ text }) => COMPLAINT.test(text)),
-    third,
-  );
-  const byImportance = new Set([...later.slice(-1), ...beginning, ...complaints, ...later.reverse()]);
+  const telling = [TAKEOVER, COMPLAINT].flatMap((pattern) => later.filter(({ text }) => pattern.test(text)));
+  const byImportance = new Set([...later.slice(-1), ...beginning, ...fitting(telling, third), ...later.reverse()]);
   const kept = new Set(fitting([...byImportance], most));
   const distinct = all.filter((line) => line.isLast || kept.has(line));
   return distinct.flatMap((line, i) => {
