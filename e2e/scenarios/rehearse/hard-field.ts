@@ -83,7 +83,9 @@ const wrongRole: Scenario = {
   run: async (context) => {
     const stage = await Stage.of(context);
     const app = synthField(stage, 'planted/patroni-master-label-and-async.ts');
-    const { failure } = await stage.report(1, [app, ...wordOptions(stage, PATRONI)]);
+    // This program also lacks synchronous mode, so these steps could fail for another reason.
+    const skipped = ['--skip=rolling-restart', '--skip=stop-and-start'];
+    const { failure } = await stage.report(1, [app, ...wordOptions(stage, PATRONI), ...skipped]);
     deepStrictEqual([failure!.object!.kind, failure!.object!.name], ['Service', 'pg-primary']);
     match(failure!.excerpts[0].lines.join(), /has role=primary.*the selector has role=master/);
   },
