@@ -7,6 +7,7 @@ import { type ObjectChange, objectChanges } from './object-changes';
 import { keyOf } from './object-names';
 import { type Pair, type Pairs, kindOf, paired } from './pairs';
 import { Producers } from './producers';
+import type { ServerSideTool } from './server-side-apply';
 import { Sets } from './sets';
 import type { Doubts } from '../../check/engine/kustomize/object-doubts';
 import { DEFAULT_SETTINGS, type Settings } from '../../check/engine/settings/settings';
@@ -109,12 +110,13 @@ export class Renderings {
     return (file === undefined ? undefined : this.forcedAt?.(file)) ?? 'by none';
   }
 
-  /** Whether the settings, or an object of Flux or Argo CD, show that a new object is applied server-side. */
-  isAppliedServerSide(next: Json): boolean {
+  /** The tool that applies a new object server-side, if the settings or an object of Flux or Argo CD show one. */
+  serverSideToolOf(next: Json): ServerSideTool | undefined {
     const { appliedBy } = this.settings;
     const file = this.fileOf(next);
     const tool = file === undefined ? undefined : this.serverSideAt?.(file);
-    return appliedBy === 'flux' || (tool !== undefined && tool === (appliedBy ?? tool));
+    if (appliedBy === 'flux') return appliedBy;
+    return appliedBy === undefined || appliedBy === tool ? tool : undefined;
   }
 
   /** Whether an old object was beside a kustomization that did not list its file. */
