@@ -42,11 +42,12 @@ export function debianRoot(layer: DebianLayer, base: string = minimalRoot()): st
   });
 }
 
-function minimalRoot(): string {
-  return cachedFolder(`debian/${SUITE}`, SUITE, (root) => {
+/** A root file system with only the essential packages of this release of Debian. */
+export function minimalRoot(suite: string = SUITE): string {
+  return cachedFolder(`debian/${suite}`, suite, (root) => {
     installPackages(missingPackages(THIS_MACHINE, TOOLS));
     mkdirSync(root);
-    runTool('unshare', '--mount', '/usr/sbin/debootstrap', '--variant=minbase', SUITE, root, mirror());
+    runTool('unshare', '--mount', '/usr/sbin/debootstrap', '--variant=minbase', suite, root, mirror());
     // Packages must not start their servers.
     writeFileSync(join(root, 'usr/sbin/policy-rc.d'), '#!/bin/sh\nexit 101\n', { mode: 0o755 });
     for (const folder of UNREAD_FOLDERS) empty(join(root, folder));

@@ -38,3 +38,13 @@ export function postgresRootWithExtensions(): string {
     postgresRoot(),
   );
 }
+
+/** `postgresRoot` plus pgvector and the extensions that run jobs on a schedule. */
+export function postgresRootWithSchedulers(): string {
+  const extensions = ['pgvector', 'cron', 'partman', 'squeeze', 'timescaledb'];
+  const packages = extensions.map((name) => `postgresql-${DEBIAN_MAJOR}-${name}`);
+  return debianRoot(
+    { name: 'postgres-schedulers', commands: [`install_packages ${packages.join(' ')}`] },
+    postgresRoot(),
+  );
+}
