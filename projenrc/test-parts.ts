@@ -334,6 +334,13 @@ export const PARTS: readonly Part[] = [
     needs: ['root'],
   },
   {
+    name: 'round-trips',
+    about: 'a backup or a copy has every row and object, also beside a migration, or its log says what it lacks',
+    minutes: 25,
+    commands: [script('e2e/servers/round-trips/run.ts')],
+    needs: ['root'],
+  },
+  {
     name: 'restore-speed',
     about: 'the settings with which Postgres loads a backup, and its time for 1 GB against pg_restore -j2',
     minutes: 9,
@@ -429,6 +436,7 @@ export const GROUPS: readonly Group[] = [
       'recovery',
       'backup-choice',
       'postgres-copies',
+      'round-trips',
       'restore-speed',
       'smoke',
       'faults',

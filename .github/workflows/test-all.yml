@@ -62,6 +62,8 @@ jobs:
             root: true
           - part: postgres-copies
             root: true
+          - part: round-trips
+            root: true
           - part: gitops
             root: true
           - part: published
@@ -116,6 +118,7 @@ jobs:
           - recovery
           - backup-choice
           - postgres-copies
+          - round-trips
           - restore-speed
           - gitops
           - old-versions

@@ -5,7 +5,8 @@
 # A backup is named SERVER-TIME-ORIGIN-CLUSTER.EXTENSION. ORIGIN is a random ID that is stored in the database, so a restore keeps the ID
 # and a server that has started empty gets a new ID. CLUSTER tells Kubernetes clusters apart, which can have the same origin after a
 # restore.
-# A file NAME.verified says that the backup NAME has passed a trial restore.
+# A file NAME.verified says that the backup NAME has passed a trial restore. A file NAME.empty-tables lists the tables that a migration may
+# have left empty in it, and a backup without that file is clean.
 #
 # Besides backups, the folder has notes, which are empty files:
 #   NAME.loaded-TIME-CLUSTER    a user replaced the server's data with NAME, so backups before TIME contain abandoned data. NAME is a file in
@@ -129,15 +130,16 @@ reason_to_wait() {
 }
 
 # verdicts LISTING NEW KEEP: prints a line "VERDICT NAME" for each backup, after the backup NEW was uploaded. Only backups with the verdict
-# "outdated" may be deleted. prune() in bucket.sh has the meaning of the other verdicts. The awk program tells its three kinds of input
-# apart by the number of fields: one for a verified backup, two for a skipped backup, and four for a line of backups_in.
+# "outdated" may be deleted. prune() in bucket.sh has the meaning of the other verdicts. The awk program tells its input apart by the
+# number of fields: two for a backup and one of its marks, and four for a line of backups_in.
 verdicts() {
-  verified=$(printf '%s\n' "$1" | sed -nE 's/^[0-9]+ ([a-zA-Z0-9.-]+)\.verified$/\1/p')
+  marks=$(printf '%s\n' "$1" | sed -nE 's/^[0-9]+ ([a-zA-Z0-9.-]+)\.(verified|empty-tables)$/\1 \2/p')
   # The last backup of a history may be the only copy of its writes, and a server can return to that history.
   skipped=$(replay "$1" '' | sed -n 's/^last \(.*\)/\1 skipped/p')
-  { printf '%s\n' "$verified" "$skipped" && backups_in "$1"; } | awk -v new="$2" -v keep="$3" '
-    NF == 1 { is_verified[$1] = 1 }
-    NF == 2 { is_skipped[$1] = 1 }
+  { printf '%s\n' "$marks" "$skipped" && backups_in "$1"; } | awk -v new="$2" -v keep="$3" '
+    $2 == "verified" { is_verified[$1] = 1 }
+    $2 == "empty-tables" { has_empty_tables[$1] = 1 }
+    $2 == "skipped" { is_skipped[$1] = 1 }
     NF == 4 {
       count++
       name[count] = $1; size[count] = $2 + 0; writer[count] = $3 "-" $4
@@ -150,7 +152,9 @@ verdicts() {
         else if (name[i] in is_verified && !has_verified) verdict[i] = "verified"
         else if (name[i] in is_skipped) verdict[i] = "skipped"
         else if (size[i] > 2 * largest) verdict[i] = "large"
+        else if (!(name[i] in has_empty_tables) && !has_clean) verdict[i] = "clean"
         else verdict[i] = "outdated"
+        if (!(name[i] in has_empty_tables)) has_clean = 1
         if (name[i] in is_verified) has_verified = 1
         if (size[i] > largest) largest = size[i]
       }

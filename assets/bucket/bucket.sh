@@ -100,6 +100,12 @@ put() {
   fi
 }
 
+# put_backup FILE NAME: the list of a backup's empty tables goes first, so that such a backup never counts as a clean one.
+put_backup() {
+  [ ! -e "$1.empty-tables" ] || put "$1.empty-tables" "$2.empty-tables" || return
+  put "$1" "$2"
+}
+
 # upload EXTENSION: needs no temporary name, because S3 shows a file only when all of it has arrived. /notes/origin is missing for a server
 # that cannot store an origin.
 # See https://docs.aws.amazon.com/sdk-for-python/v4/reference/clients/s3/operations/put_object/
@@ -109,7 +115,7 @@ upload() {
   file=$(readlink -f "$BACKUP_FILE")
   name=$(basename "$file" ".$1")-$origin-$(cluster_id).$1
   [ -n "$(backups_in "0 $name")" ] || fail "$name is not the name of a backup, so it would never be restored."
-  put "$file" "$name" || fail "The upload to $FOLDER has failed, for the reason above. No backup in the bucket was deleted."
+  put_backup "$file" "$name" || fail "The upload to $FOLDER has failed, for the reason above. No backup in the bucket was deleted."
   echo "$name" > /notes/name
   echo "Uploaded $FOLDER/$name."
 }
@@ -138,12 +144,15 @@ prune() {
     case $verdict in
       recent) echo "$name" ;;
       verified) echo "$name stays, since it is the last one that has passed a trial restore." ;;
+      clean) echo "$name stays, since all newer backups have tables that a migration may have left empty." ;;
       skipped) echo "$name stays, since it is the last backup before the server's data was replaced. Delete it if you do not need its writes." ;;
       large) echo "$name stays, since all newer backups have less than half its size. Delete it if no data was lost." ;;
       foreign) echo "$name stays, since another database or another cluster has written it. See $PAGE#which-backups-are-deleted." ;;
       outdated)
         delete "$name"
-        if has_file "$listing" "$name.verified"; then delete "$name.verified"; fi
+        for mark in "$name.verified" "$name.empty-tables"; do
+          if has_file "$listing" "$mark"; then delete "$mark"; fi
+        done
         ;;
     esac
   done

@@ -20,6 +20,8 @@ commit() {
   rm -f "$BACKUP_FILE.began"
   name="$1-$(date -u -d "@$began" +%Y%m%dT%H%M%SZ).$2"
   flush "$BACKUP_FILE"
+  # dump-check.sh leaves this file if a migration may have emptied tables in the dump. It moves first, so that the backup never lacks it.
+  [ ! -e "$BACKUP_FILE.empty-tables" ] || mv "$BACKUP_FILE.empty-tables" "$name.empty-tables"
   mv "$BACKUP_FILE" "$name"
   ln -s "$name" "$BACKUP_FILE"
   mv "$BACKUP_FILE" latest
@@ -34,16 +36,24 @@ is_large() {
   [ "$size" -gt $((2 * largest)) ]
 }
 
+# newest_clean BACKUP...: prints the last of the backups that no migration has affected.
+newest_clean() {
+  for backup in "$@"; do [ -e "$backup.empty-tables" ] || echo "$backup"; done | tail -n 1
+}
+
 # prune SERVER EXTENSION KEEP: deletes old backups. Files whose names do not match those of this server's backups are never deleted.
 prune() {
   keep=$3
   set -- "$1"-????????T??????Z."$2"
+  last_clean=$(newest_clean "$@")
   while [ $# -gt "$keep" ]; do
     # A server that has lost its data still makes successful, small backups, which would otherwise replace all good backups.
     if is_large "$@"; then
       echo "$1 stays, since all newer backups have less than half its size. Delete it if no data was lost."
+    elif [ "$1" = "$last_clean" ]; then
+      echo "$1 stays, since all newer backups have tables that a migration may have left empty."
     elif [ "$1" != "$(readlink latest)" ]; then
-      rm "$1"
+      rm -f "$1" "$1.empty-tables"
     fi
     shift
   done

@@ -55,6 +55,7 @@ is_own_backup() {
 }
 
 prepare_load() {
+  reaches_2106=$(client --execute='SELECT FROM_UNIXTIME(4294967295) IS NOT NULL')
   install_engines
   create_sequences
 }
@@ -79,6 +80,72 @@ create_sequences() {
   has_sequences || return 0
   { echo "SET sql_mode = '', innodb_strict_mode = OFF;" && sed -E '/^(CREATE TABLE|\)) /d' <<< "$layout"; } |
     unlogged_client --binary-mode ${APP_DATABASE:+"--database=$APP_DATABASE"}
+}
+
+# A row of a system-versioned table is current only if its period ends at the server's last TIMESTAMP. That is in 2038 before MariaDB 11.5,
+# and in 2106 since, so all rows of the other kind of server would become history. The patterns allow for a dump in any time zone.
+# e2e/servers/round-trips/versioned-tables.ts tests this.
+adapt_rows() {
+  if ! grep -qE '^\) ENGINE=.* WITH SYSTEM VERSIONING' <<< "$layout"; then
+    cat
+  elif [ "$reaches_2106" = 1 ]; then
+    replace_period_ends '2038-01-1[89] ..:..:07[.]999999' 'FROM_UNIXTIME(4294967295.999999)'
+  else
+    replace_period_ends '2106-02-0[67] ..:..:15[.]999999' 'FROM_UNIXTIME(2147483647.999999)'
+  fi
+}
+
+# replace_period_ends PATTERN SQL: replaces the values that match in the column that ends the period, and in no other. A table can declare
+# that column at any position, so the program counts the commas outside of strings.
+replace_period_ends() {
+  # shellcheck disable=SC2016
+  awk -v old="$1" -v new="$2" -v quote="'" '
+    function first_name(text) { return match(text, /`([^`]|``)+`/) ? substr(text, RSTART, RLENGTH) : "" }
+
+    # The position of the end of the period among the values of the INSERT that begins with this text, or 0 if it has no such value.
+    function position_in(head, found) {
+      if (head !~ /\) VALUES$/) return declared_position
+      found = index(head, declared_end == "" ? ", row_end) VALUES" : ", " declared_end)
+      if (!found) return declared_position == 1
+      head = substr(head, 1, found)
+      gsub(/`[^`]*`/, "", head)
+      return gsub(/,/, "", head) + 1
+    }
+
+    # The odd parts are between strings, and the even parts are strings. Escapes are masked with text of the same length.
+    function print_rows(rows, masked, parts, count, i, start, printed, column, size) {
+      masked = rows
+      gsub(/\\./, "__", masked)
+      count = split(masked, parts, quote)
+      start = 1
+      printed = 0
+      for (i = 1; i <= count; i++) {
+        size = length(parts[i])
+        if (i % 2 == 1) {
+          if (sub(/.*\(/, "", parts[i])) column = 1
+          column += gsub(/,/, "", parts[i])
+        } else if (column == position && parts[i] ~ old) {
+          printf "%s%s", substr(rows, printed + 1, start - printed - 2), new
+          printed = start + size
+        }
+        start += size + 1
+      }
+      print substr(rows, printed + 1)
+    }
+
+    /^DELIMITER ;;$/, /^DELIMITER ;$/ { print; next }
+    /^CREATE TABLE / { columns = declared_position = is_versioned = 0; declared_end = "" }
+    /^  `/ { columns++ }
+    /^  `([^`]|``)+` timestamp\(6\) GENERATED ALWAYS AS ROW END/ { declared_position = columns; declared_end = first_name($0) }
+    /^\) ENGINE=.* WITH SYSTEM VERSIONING/ { is_versioned = 1 }
+    !is_versioned { print; next }
+    match($0, /^(INSERT|REPLACE)[A-Z ]* INTO (`[^`]*`)+ (\((`[^`]*`|[a-z_, ])+\) )?VALUES/) {
+      head = substr($0, 1, RLENGTH)
+      $0 = substr($0, RLENGTH + 1)
+      position = position_in(head)
+      printf "%s", head
+    }
+    { if (/^ ?\(/ && $0 ~ old) print_rows($0); else print }'
 }
 
 skipped_lines() {

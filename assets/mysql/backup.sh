@@ -3,17 +3,22 @@
 set -euo pipefail
 . /scripts/lib.sh
 . /scripts/login.sh
+. /scripts/dump-check.sh
+. /scripts/dump-omissions.sh
 
 query() {
   client --host="$PRIMARY_HOST" "${TLS_OPTIONS[@]}" --raw <<< "$SESSION $1"
 }
 
+print_dump() {
+  {
+    mysqldump --user=root --host="$PRIMARY_HOST" "${TLS_OPTIONS[@]}" --max-allowed-packet=1G --init-command="$NO_LIMITS" \
+      --all-databases --ignore-table=mysql.cdk8s_origin --routines --events --hex-blob --single-transaction --set-gtid-purged=OFF
+    query "$(read_only_databases_query TRUE)"
+  } | gzip
+}
+
 wait_before_backup "$PRIMARY_HOST"
-name_rounded_columns query "table_schema NOT IN ($SYSTEM_DATABASES)"
-# backup-files.sh names the backup after this time.
-date +%s > "$BACKUP_FILE.began"
-{
-  mysqldump --user=root --host="$PRIMARY_HOST" "${TLS_OPTIONS[@]}" --max-allowed-packet=1G --init-command="$NO_LIMITS" \
-    --all-databases --ignore-table=mysql.cdk8s_origin --routines --events --hex-blob --single-transaction --set-gtid-purged=OFF
-  query "$(read_only_databases_query TRUE)"
-} | gzip > "$BACKUP_FILE"
+name_changed_columns "table_schema NOT IN ($SYSTEM_DATABASES)"
+name_persisted_settings backup
+write_backup print_dump

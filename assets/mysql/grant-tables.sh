@@ -50,6 +50,11 @@ prepare_load() {
   :
 }
 
+# Copies the dump from standard input to standard output, with the changes to rows that sed cannot make. MySQL needs none.
+adapt_rows() {
+  cat
+}
+
 # Prints the sed commands that delete or change lines of the dump. For MySQL, the commands adapt dumps from older servers. Such dumps omit
 # the collation utf8mb4_general_ci, which used to be the default, and set the SQL mode NO_AUTO_CREATE_USER, which MySQL 8 refuses.
 # See https://dev.mysql.com/doc/refman/8.0/en/server-system-variables.html#sysvar_default_collation_for_utf8mb4

@@ -30,7 +30,7 @@ read_outline() {
     -e 's/^-- (MySQL|MariaDB) dump .*/mark begins/p' -e 's/^-- Dump completed.*/mark ends/p' \
     -e 's/^CREATE USER .*/creates users/p' -e 's/^USE `mysql`;$/replaces accounts/p' \
     -e 's,^/\*!50013 DEFINER=(`[^`]*`@`[^`]*`) SQL SECURITY .*,definer \1,p' \
-    -e 's/^-- cdk8s-stateful (account|right) /\1 /p' "${OUTLINE_COMMANDS[@]}"
+    -e 's/^-- cdk8s-stateful (account|right|incomplete) /\1 /p' "${OUTLINE_COMMANDS[@]}"
 }
 
 # facts KIND: prints the values of the outline's lines of this kind.
@@ -53,11 +53,12 @@ check_ending() {
 
 # Prints the dump with the changes that this server needs. DROP DATABASE mysql, which --add-drop-database writes, is removed because the
 # server refuses it. ALTER DATABASE is added for the application's database, which already exists and would otherwise not get the dump's
-# character set and other settings.
+# character set and other settings. ALLOW_INVALID_DATES keeps a date such as February 30, which would otherwise become 0000-00-00.
 # See https://dev.mysql.com/doc/refman/8.0/en/mysqldump.html#option_mysqldump_add-drop-database
 adapted() {
   # shellcheck disable=SC2016
-  unpacked | sed -E -e '/^\/\*!40000 DROP DATABASE IF EXISTS `mysql`\*\/;$/d' -e "$(skipped_lines)" \
+  unpacked | adapt_rows | sed -E -e '/^\/\*!40000 DROP DATABASE IF EXISTS `mysql`\*\/;$/d' -e "$(skipped_lines)" \
+    -e '/^\/\*!40101 SET @OLD_SQL_MODE=/s/NO_AUTO_VALUE_ON_ZERO/&,ALLOW_INVALID_DATES/' \
     -e "s,^CREATE DATABASE /\*!32312 IF NOT EXISTS\*/ (\`${APP_DATABASE:-}\` /\*!40100 .*;)\$,&\nALTER DATABASE \1," \
     -e "${former_host:+/^(\/\*![0-9]+ |CREATE DEFINER=)/$(to_all_hosts)}"
 }
@@ -136,6 +137,15 @@ load_other_dump() {
   name_broken_views
 }
 
+# dump-check.sh appends this warning to a dump in which a migration may have left tables empty.
+name_empty_tables() {
+  local warning
+  warning=$(copied incomplete)
+  [ -n "$warning" ] || return 0
+  printf '%s\n' "$warning"
+  [ -z "${IS_TRIAL:-}" ] || printf '%s\n' "$warning" > /notes/incomplete
+}
+
 outline=$(read_outline)
 # The layout is kept apart, because it can be long, and bash is slow at removing patterns from long texts.
 # See the measurements in https://github.com/open-gsd/gsd-core/pull/4539
@@ -152,3 +162,4 @@ elif [ -n "$(copied account)$(copied right)" ]; then
 else
   load_other_dump
 fi
+name_empty_tables

@@ -37,6 +37,9 @@ NO_LIMITS+=' /*M!110501 , max_tmp_session_space_usage = 0 */'
 # The same for all sessions of a temporary server, as far as both servers have the options. A dump writes binary values at twice their size.
 NO_LIMITS_OPTIONS=("--max-join-size=$UNLIMITED" --wait-timeout=28800 --net-read-timeout=28800 --max-allowed-packet=1G)
 
+# Options that stop what runs on a schedule. An event would see half-loaded tables, and could delete rows that seem to be orphans.
+NO_SCHEDULERS=(--event-scheduler=OFF)
+
 # The session settings of the scripts, which quote() relies on. They override the user's server settings. MariaDB's --init-file allows only
 # one statement on a line.
 SESSION="SET NAMES utf8mb4, sql_mode = '', autocommit = ON;
@@ -112,26 +115,13 @@ run_built_sql() {
   printf '%s\n' "SET @statement = CONCAT($1);" 'PREPARE built FROM @statement;' 'EXECUTE built;'
 }
 
-# name_rounded_columns QUERY_COMMAND CONDITION: warns about FLOAT columns, which the server sends to the dump program with only six digits.
-# A column with a fixed number of decimals keeps them.
-# e2e/databases/mysql-copies/loads.ts tests this.
-name_rounded_columns() {
-  local columns
-  columns=$("$1" "SELECT CONCAT(table_schema, '.', table_name, '.', column_name) FROM information_schema.columns
-    WHERE data_type = 'float' AND numeric_scale IS NULL AND $2
-      AND (table_schema, table_name) NOT IN (SELECT table_schema, table_name FROM information_schema.tables WHERE table_type = 'VIEW')
-    ORDER BY 1") || return
-  [ -z "$columns" ] || echo "Warning: the dump rounds these FLOAT columns to six significant digits. To keep their exact values, change them to DOUBLE:" \
-    "${columns//$'\n'/, }." >&2
-}
-
 check_server() {
   kill -0 "$server" 2> /dev/null || fail "The temporary server has stopped, for the reason above."
 }
 
 # start_temporary_server OPTION...
 start_temporary_server() {
-  "$SERVER" "${SERVER_OPTIONS[@]}" "$@" --event-scheduler=OFF &
+  "$SERVER" "${SERVER_OPTIONS[@]}" "$@" "${NO_SCHEDULERS[@]}" &
   server=$!
   until "$ADMIN" "${CLIENT_OPTIONS[@]}" --user=root ping > /dev/null 2>&1; do
     check_server

@@ -52,6 +52,7 @@ dump_databases() {
 
 # Logs what the new server does differently, besides SETTINGS.
 name_differences() {
+  name_persisted_settings copy
   name_all 'These tables become InnoDB tables, unless the settings prop allows their engine' "SELECT CONCAT(table_schema, '.', table_name)
     FROM information_schema.tables WHERE table_schema IN ($(listed)) AND engine IN ('MyISAM', 'ARCHIVE') ORDER BY 1"
 }

@@ -6,6 +6,8 @@ shopt -s inherit_errexit
 . /scripts/lib.sh
 . /scripts/grant-tables.sh
 . /scripts/writers.sh
+. /scripts/dump-check.sh
+. /scripts/dump-omissions.sh
 
 # The users with which managed services maintain their servers.
 PROVIDER_USERS="'rdsadmin', 'rdsrepladmin', 'azure_superuser'"
@@ -124,17 +126,21 @@ name_what_is_left_out() {
     has_everywhere SELECT || has_everywhere "$ROUTINE_PRIVILEGE" || has_in "$database" EXECUTE ||
       echo "Not copied: any routines of $database that this user cannot see. It lacks $ROUTINE_PRIVILEGE." >&2
   done
-  name_rounded_columns query "table_schema IN ($(listed))"
+  name_changed_columns "table_schema IN ($(listed))"
   name_differences
   name_settings
   echo "Not copied: plugins, loadable functions, and anything that was added to the databases mysql and sys." >&2
 }
 
-dump() {
+print_dump() {
   {
     dump_databases
     dump_accounts
-  } | gzip --fast > "$1"
+  } | gzip --fast
+}
+
+dump() {
+  write_copy print_dump "$1"
   echo "Copied databases: ${databases[*]}." >&2
   name_what_is_left_out
 }

@@ -3,8 +3,14 @@
 
 # A dump of a whole server is complete only if it ends with this line.
 END_OF_SERVER_DUMP='-- PostgreSQL database cluster dump complete'
-# The prefix of the SQL comments in which a dump lists the parts of the source server that were not copied.
-LEFT_OUT='The copy leaves out '
+
+# A value for PGOPTIONS that overrides ALTER DATABASE ... SET role, under which even the sessions of a superuser have only that role's rights.
+OWN_ROLE='-c role=none'
+
+# Settings that stop the extensions which run jobs in the background. A job would see half-loaded tables, and could delete rows that seem to
+# be orphans. A server without the extension ignores its setting.
+# e2e/servers/round-trips/schedulers.ts tests the first three. With the last, pg_net takes no request from its queue.
+NO_SCHEDULERS=(--cron.launch_active_jobs=off --pg_partman_bgw.dbname= --timescaledb.max_background_workers=0 --pg_net.batch_size=0)
 
 # Returns a value for PGOPTIONS that lifts the limits which guard against runaway queries, as far as the server has them and the user may
 # change them. Such limits would stop a dump or its load. PGOPTIONS also overrides the settings of databases and roles.

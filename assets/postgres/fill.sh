@@ -194,7 +194,7 @@ loader_settings() {
   printf '%s\n' --fsync=off --full_page_writes=off --autovacuum=off "--maintenance_work_mem=$(index_memory)kB"
   # Old WAL segments are deleted instead of recycled, so most of them never have to be written to the disk.
   printf '%s\n' "--max_wal_size=$(log_size)MB" --wal_keep_size=0 --wal_recycle=off --wal_init_zero=off --wal_compression=off
-  printf '%s\n' --archive_mode=off --checkpoint_warning=0 --log_checkpoints=off
+  printf '%s\n' --archive_mode=off --checkpoint_warning=0 --log_checkpoints=off "${NO_SCHEDULERS[@]}"
   # wal_level=logical is kept, because logical replication slots and some extensions need it.
   [ "$(configured wal_level)" != logical ] || return 0
   # With wal_level=minimal, Postgres writes no WAL for new indexes, but refuses to start unless all features that read the WAL are off.
@@ -207,21 +207,21 @@ loader_settings() {
 # A dump has no statistics for the planner. Autovacuum would collect them late, and neither it nor vacuumdb covers partitioned tables.
 # See https://www.postgresql.org/docs/17/routine-vacuuming.html#VACUUM-FOR-STATISTICS
 # and https://github.com/postgres/postgres/blob/REL_17_2/src/bin/scripts/vacuumdb.c#L714
-# shellcheck disable=SC2128,SC2178,SC2179 # The array of the same name is local to wait_as_empty.
 analyze() {
-  local database options="$NO_LIMITS -c role=none"
-  if is_at_least 17; then options+=' -c event_triggers=off'; fi
+  local database session=$LOAD_OPTIONS
+  if is_at_least 17; then session+=' -c event_triggers=off'; fi
   echo "Collecting statistics for the query planner."
   sql --record-separator-zero --command='SELECT datname FROM pg_database WHERE datallowconn' | while IFS= read -rd '' database; do
-    PGDATABASE=$database PGOPTIONS=$options sql --command=ANALYZE ||
+    PGDATABASE=$database PGOPTIONS=$session sql --command=ANALYZE ||
       echo "ANALYZE has failed in the database $database, for the reason above. Its data is complete, but queries may be slow at first."
   done
 }
 
 restore() {
-  local -x NO_LIMITS PGOPTIONS
-  NO_LIMITS=$(sql --command="$NO_LIMITS_QUERY")
-  PGOPTIONS=$NO_LIMITS
+  local -x LOAD_OPTIONS PGOPTIONS
+  # With array_nulls=off, the NULL in an array would be loaded as the text "NULL". pg_dump does not set it.
+  LOAD_OPTIONS="$(sql --command="$NO_LIMITS_QUERY") $OWN_ROLE -c array_nulls=on"
+  PGOPTIONS=$LOAD_OPTIONS
   echo "Restoring the backup."
   /scripts/restore.sh "$BACKUP" || fail "The backup cannot be restored, for the reason above. The next start tries again from the beginning."
   set_accounts

@@ -111,13 +111,13 @@ check_password() {
   fi
 }
 
-# Runs the SQL on standard input without waiting for a standby, and keeps its passwords out of logs and statistics. A restore sets NO_LIMITS.
+# Runs the SQL on standard input without waiting for a standby, and keeps its passwords out of logs and statistics. A restore sets LOAD_OPTIONS.
 # See https://www.postgresql.org/docs/17/sql-createrole.html
 private_sql() {
   local options='-c synchronous_commit=local -c default_transaction_read_only=off -c password_encryption=scram-sha-256'
   options+=' -c log_statement=none -c log_min_error_statement=panic -c log_min_duration_statement=-1 -c log_min_duration_sample=-1'
   options+=' -c log_transaction_sample_rate=0 -c pg_stat_statements.track_utility=off'
-  PGOPTIONS="$options ${NO_LIMITS:-}" sql --set VERBOSITY=terse "$@"
+  PGOPTIONS="$options ${LOAD_OPTIONS:-}" sql --set VERBOSITY=terse "$@"
 }
 
 set_accounts() {

@@ -1,6 +1,6 @@
 #!/bin/bash
 # restore.sh FILE: loads a dump into the new server at $PGHOST, which has no clients. The dump comes from pg_dumpall or pg_dump, is plain
-# SQL or an archive, and may be compressed with gzip. Rows are never rewritten. Only adapt() and tolerate() rewrite statements.
+# SQL or an archive, and may be compressed with gzip. Rows are never rewritten. Only adapt(), fit_storage() and tolerate() rewrite statements.
 set -euo pipefail
 . /scripts/lib.sh
 . /scripts/dumps.sh
@@ -19,6 +19,11 @@ NAME='("([^"]|"")+"|[a-z_][a-z0-9_]*)'
 UP_TO_SEMICOLON="([^'\"]|'[^']*'|\"[^\"]*\")*;\$"
 # Matches a CREATE DATABASE statement, even one that without_creation() has turned into a comment.
 CREATION="^(-- )?CREATE DATABASE $NAME WITH "
+# The comments in which a dump names what it lacks. dump-omissions.sh and dump-check.sh write them.
+LEFT_OUT='The (copy|backup) leaves out '
+INCOMPLETE='cdk8s-stateful incomplete '
+# Matches the end of a statement that sets the options of a column, up to the option pg_attver.
+COLUMN_VERSION='( SET \(([a-z_]+=[^ ,]+, )*)pg_attver=[0-9]+'
 # TRY and END_TRY enclose a DO block that can catch the error of a statement. The dollar quotes are random, so that no
 # name in a dump contains them.
 quotes=\$q$(od -An -N8 -tx1 /dev/urandom | tr -d ' \n')\$
@@ -58,9 +63,10 @@ statements() {
 # take a FROM in a condition for the name of a role.
 write_outline() {
   if is_archive; then unpacked | archive_properties | without_creation > "$PROPERTIES"; else : > "$PROPERTIES"; fi
-  statements | sed -nE -e '1s/.*/first line\n&/p' -e '/^COPY .* FROM stdin;$/,/^\\\.$/d' -e 's/^(CREATE POLICY .*) (USING|WITH CHECK) \(.*/\1/' \
-    -e '/^(-- PostgreSQL database |\\connect |CREATE (ROLE|USER|POLICY|SCHEMA) |ALTER .* OWNER TO |ALTER DEFAULT |GRANT |REVOKE |SET SESSION AUTH)/p' \
-    -e "/^(-- $LEFT_OUT|(-- )?CREATE DATABASE |SET client_encoding |REFRESH MATERIALIZED VIEW |CREATE INDEX .* USING ivfflat )/p" \
+  statements | sed -nE -e '1s/.*/first line\n&/p' -e "/^ALTER /{/$COLUMN_VERSION/s/.*/column version/p;}" \
+    -e '/^COPY .* FROM stdin;$/,/^\\\.$/d' -e 's/^(CREATE POLICY .*) (USING|WITH CHECK) \(.*/\1/' \
+    -e '/^(-- PostgreSQL database |\\connect |CREATE (ROLE|USER|POLICY|SCHEMA|TABLESPACE) |ALTER .* OWNER TO |ALTER DEFAULT |GRANT |REVOKE |SET SESSION AUTH)/p' \
+    -e "/^(-- $LEFT_OUT|-- $INCOMPLETE|(-- )?CREATE DATABASE |SET client_encoding |REFRESH MATERIALIZED VIEW |CREATE INDEX .* USING ivfflat )/p" \
     -e '/^CREATE VIEW /,/;$/s/^/view /p' > "$OUTLINE"
 }
 
@@ -186,6 +192,7 @@ prepare_server() {
 # adapt STATEMENT: prints a statement from the beginning of a dump, but omits or wraps a statement that would fail on a new server:
 # - A new server has nothing to drop.
 # - The database postgres and the role postgres already exist, and the role must stay a superuser.
+# - The directory of a tablespace may be missing.
 # - transaction_timeout does not exist before Postgres 17.
 # - GRANTED BY is kept where possible, because since Postgres 16 each grantor's grant has its own options. The clause is dropped if Postgres
 #   refuses the grantor, which happens if that role could grant only as the bootstrap superuser of the source.
@@ -194,6 +201,9 @@ adapt() {
   case $1 in
     'CREATE ROLE postgres;' | 'CREATE ROLE "postgres";' | 'ALTER ROLE postgres WITH '* | 'ALTER ROLE "postgres" WITH '*) ;;
     'CREATE DATABASE postgres '*) ;;
+    'CREATE TABLESPACE '* | 'ALTER TABLESPACE '* | 'COMMENT ON TABLESPACE '* | 'GRANT ALL ON TABLESPACE '* | 'REVOKE ALL ON TABLESPACE '*)
+      if $keeps_tablespaces; then printf '%s\n' "$1"; fi
+      ;;
     'ALTER ROLE '*) printf '%s\n' "$1" ;;
     'DROP '* | 'ALTER '*' DROP '* | 'CREATE OR REPLACE VIEW '* | 'SELECT pg_catalog.lo_unlink('* | 'SET transaction_timeout = 0;') ;;
     'GRANT '*' GRANTED BY '*) printf '%s\n' "$TRY $1 EXCEPTION WHEN insufficient_privilege OR undefined_object THEN ${1% GRANTED BY *}; $END_TRY" ;;
@@ -207,7 +217,7 @@ adapt() {
 # Copies a dump from standard input to standard output, and applies adapt() to the statements before the first object or database.
 adapt_beginning() {
   local line statement
-  local of_beginning='^(SET|SELECT pg_catalog\.[a-z_]+\(.*|DROP|ALTER|GRANT|REVOKE|CREATE ROLE|CREATE DATABASE postgres|COMMENT ON|SECURITY LABEL|CREATE OR REPLACE VIEW) '
+  local of_beginning='^(SET|SELECT pg_catalog\.[a-z_]+\(.*|DROP|ALTER|GRANT|REVOKE|CREATE ROLE|CREATE TABLESPACE|CREATE DATABASE postgres|COMMENT ON|SECURITY LABEL|CREATE OR REPLACE VIEW) '
   while IFS= read -r line; do
     if [[ "$line " =~ $of_beginning ]]; then
       statement=$line
@@ -223,6 +233,38 @@ adapt_beginning() {
     fi
   done
   printf %s "$line"
+}
+
+# Succeeds if each tablespace of the dump has a directory that no other data uses, as on a further volume that the user has mounted.
+# See https://www.postgresql.org/docs/17/manage-ag-tablespaces.html
+can_create_tablespaces() {
+  local directory
+  while IFS= read -r directory; do
+    [[ -d $directory && -O $directory ]] && ! compgen -G "$directory/PG_${PG_MAJOR:-*}_*" > /dev/null || return
+  done < <(sed -nE "s/^CREATE TABLESPACE $NAME OWNER $NAME LOCATION E?'(.*)';\$/\5/p" "$OUTLINE")
+}
+
+name_lost_tablespaces() {
+  sed -nE "s/^CREATE TABLESPACE $NAME .*/The tablespace \1 is not created, because its directory or that of another one is missing or in use. \
+Its tables are loaded into the data folder./p" "$OUTLINE"
+}
+
+# Copies a dump from standard input to standard output, without the details of the source's storage that this server would refuse. Besides
+# tablespaces, that is the option pg_attver, which Postgres 17.12 adds to each column. Its own pg_dump omits the option, but an older one,
+# such as that of 18.6, takes it for an option of the user.
+# e2e/servers/round-trips/postgres-loads.ts tests this.
+fit_storage() {
+  local commands=()
+  if has '^column version$'; then
+    # The commands remove the option, then a comma that it leaves behind, and then the statement if it has no other option.
+    commands+=(-e "/^ALTER .*$COLUMN_VERSION/{s/$COLUMN_VERSION(, )?/\1/; s/, \);\$/);/; / SET \(\);\$/d;}")
+  fi
+  if ! $keeps_tablespaces; then
+    commands+=(-e "/^SET default_tablespace = $NAME;\$/d" -e "/$CREATION/s/ TABLESPACE = $NAME;\$/;/")
+  fi
+  ((${#commands[@]} > 0)) || exec cat
+  # The loop passes the rows of a table on. They begin only after a heading, because a comment or a function can also contain a COPY.
+  sed -E -e '/^-- Data for Name: /,/^-- Name: /{/ FROM stdin;$/{' -e :rows -e n -e '/^\\\.$/!b rows' -e '}}' "${commands[@]}"
 }
 
 # quoted TEXT: prints the text as an SQL string literal, for use between $TRY and $END_TRY.
@@ -339,19 +381,27 @@ fit_roles() {
   hand_over "$POSTGRES_DB" "$APP_USER" "$options"
 }
 
+name_what_the_dump_lacks() {
+  sed -nE -e "/^-- $LEFT_OUT/s/^-- //p" -e "s/^-- $INCOMPLETE//p" "$OUTLINE"
+  if [ -n "${IS_TRIAL:-}" ] && has "^-- $INCOMPLETE"; then sed -n "s/^-- $INCOMPLETE//p" "$OUTLINE" > /notes/incomplete; fi
+}
+
 write_outline
 check_ending
+keeps_tablespaces=true
+can_create_tablespaces || keeps_tablespaces=false
 # Roles are created only if the dump creates none itself. ([^M]|M[^A]) matches a next word that does not begin with MA. That excludes CREATE
 # USER MAPPING, which creates no role and can be part of the dump of a single database.
 has '^CREATE (ROLE|USER) ([^M]|M[^A])' || create_named_roles
 if has '^\\connect '; then prepare_server; else prepare_database; fi
 # Only the output of pg_dump and pg_dumpall is adapted. Hand-written SQL runs unchanged.
 if has '^(-- PostgreSQL database |CREATE ROLE "?postgres"?;$)'; then
-  statements | adapt_beginning | tolerate | private_sql > /dev/null
+  $keeps_tablespaces || name_lost_tablespaces
+  statements | adapt_beginning | fit_storage | tolerate | private_sql > /dev/null
 else
   statements | private_sql > /dev/null
 fi
-sed -n "s/^-- \($LEFT_OUT\)/\1/p" "$OUTLINE"
+name_what_the_dump_lacks
 fit_roles
 as_administrator postgres --set app_user="${APP_USER:-}" --set app_database="${POSTGRES_DB:-}" --file=/scripts/loaded.sql
 rm "$OUTLINE" "$PROPERTIES"

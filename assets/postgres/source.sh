@@ -4,6 +4,8 @@
 set -euo pipefail
 shopt -s inherit_errexit
 . /scripts/dumps.sh
+. /scripts/dump-check.sh
+. /scripts/dump-omissions.sh
 
 export PGHOST=$SOURCE_HOST PGPORT=${SOURCE_PORT:-5432} PGUSER=${SOURCE_USER:-postgres} PGPASSWORD=${SOURCE_PASSWORD:-}
 export PGCONNECT_TIMEOUT=10 PGAPPNAME=cdk8s-stateful-copy
@@ -122,28 +124,27 @@ left_out() {
   query "${databases[0]}" "
     SELECT format('the tablespace %s, but not its tables', spcname) FROM pg_tablespace WHERE oid >= 16384
     UNION ALL SELECT format('the subscription %s', subname) FROM pg_subscription
-    UNION ALL SELECT format('the replication slot %s', slot_name) FROM pg_replication_slots
-    UNION ALL SELECT format('the prepared transaction %s', gid) FROM pg_prepared_xacts
-    UNION ALL SELECT format('the setting %s of ALTER ROLE ALL', split_part(unnest(setconfig), '=', 1)) FROM pg_db_role_setting WHERE setdatabase = 0 AND setrole = 0
     UNION ALL SELECT 'the configuration files of the server, and what ALTER SYSTEM has set'"
-  for database in "${databases[@]}"; do
-    query "$database" "SELECT format('the owner %s of the extension %s in %s, which postgres will own', rolname, extname, current_database())
-      FROM pg_extension JOIN pg_roles ON pg_roles.oid = extowner WHERE pg_extension.oid >= 16384 AND rolname <> 'postgres'"
-  done
+  left_out_of_any_dump
+}
+
+print_dump() {
+  local database
+  dump_roles "$roles_file"
+  {
+    echo --
+    as_comments "$omissions"
+    cat "$roles_file"
+    for database in "${databases[@]}"; do dump_database "$database"; done
+    echo "$END_OF_SERVER_DUMP"
+  } | gzip --fast
 }
 
 dump() {
-  local database omissions
-  omissions=$(left_out | tr -d '\r' | sed "s/.*/$LEFT_OUT&./")
-  dump_roles "$1.roles"
-  {
-    # The list of omissions goes into the dump, so that the new server can log it too. That server's log outlasts the log of this pod.
-    printf '%s\n' -- "${omissions//$LEFT_OUT/-- $LEFT_OUT}"
-    cat "$1.roles"
-    for database in "${databases[@]}"; do dump_database "$database"; done
-    echo "$END_OF_SERVER_DUMP"
-  } | gzip --fast > "$1"
-  rm "$1.roles"
+  local omissions roles_file=$1.roles
+  omissions=$(left_out | as_omissions copy)
+  write_copy print_dump "$1"
+  rm "$roles_file"
   printf '%s\n' "Copied databases: ${databases[*]}." "$omissions" >&2
 }
 
@@ -152,6 +153,8 @@ dump() {
 lift_limits() {
   local options
   options=$(query "${databases[0]}" "$NO_LIMITS_QUERY")
+  # Any other user may need the role that its sessions get, in order to read the tables.
+  [ "$(query "${databases[0]}" 'SELECT rolsuper FROM pg_roles WHERE rolname = session_user')" != t ] || options+=" $OWN_ROLE"
   if PGOPTIONS=$options query "${databases[0]}" 'SELECT' &> /dev/null; then export PGOPTIONS=$options; fi
 }
 

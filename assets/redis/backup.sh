@@ -5,6 +5,7 @@
 set -eu
 . /scripts/lib.sh
 . /scripts/login.sh
+. /scripts/dump-omissions.sh
 
 # find_replica HOST: prints the host name of the member that answers if that member is a connected replica. If the primary answers, prints
 # the host name of a replica that is up to date.
@@ -13,6 +14,12 @@ find_replica() {
     NR == 2 { name = $0 }
     /^master_link_status:up/ { print name; exit }
     /^slave[0-9]+:.*,port=6379,state=online,.*,lag=[01][^0-9]/ { print $2; exit }'
+}
+
+# list_users HOST: users are not replicated, so the primary is asked if a replica answers.
+list_users() {
+  primary=$(field master_host "$(SECONDS_TO_ANSWER=10 ask "$1" info replication)")
+  SECONDS_TO_ANSWER=10 ask "${primary:-$1}" acl list || echo "Warning: the backup leaves out any ACL users, which could not be listed." >&2
 }
 
 wait_before_backup "$1"
@@ -27,3 +34,4 @@ if [ -n "$replica" ] && [ -n "$(info_at "$replica")" ]; then
 else
   download "$1" "$BACKUP_FILE"
 fi
+list_users "$1" | name_acl_users backup

@@ -1,6 +1,7 @@
 #!/bin/sh
 # Reads from the running server that RestoreSource.fromServer() names, and changes nothing on that server. copy.sh describes the commands.
 set -eu
+. /scripts/dump-omissions.sh
 export LC_ALL=C
 
 # Commands that do not count as writes, because probes, exporters, Sentinels, replicas and this script send them. FUNCTION is included
@@ -115,6 +116,7 @@ dump() {
     echo "The source does not allow replication, so its keys are copied one by one." >&2
     dump_by_keys "$1"
   fi
+  { source_cli -e acl list 2> /dev/null || echo "The copy leaves out any ACL users, which this user may not list." >&2; } | name_acl_users copy
 }
 
 "$@"

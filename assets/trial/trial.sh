@@ -18,3 +18,8 @@ try_restore() {
   done
   echo "A server has started from $(cat /notes/name)."
 }
+
+# restore.sh notes the tables that a migration may have left empty in the backup. They are named again at the end, where users read the log.
+repeat_warning() {
+  [ ! -e /notes/incomplete ] || cat /notes/incomplete
+}

@@ -14,6 +14,7 @@ export const SLOW_FILES: readonly string[] = [
   'test/docs/snippets.test.ts',
   'test/e2e/',
   'test/packing.test.ts',
+  'test/servers/dump-check.test.ts',
 ];
 
 /**

@@ -127,6 +127,7 @@ export class Postgres extends StatefulServer {
       extension: 'sql.gz',
       dump: { command: script('backup.sh'), envVariables: environment(this.loginVariables()) },
       ports: [PORT.name],
+      mayRepeatDump: true,
       origin: 'postgres/origin.sh',
       trial: { script: 'postgres/verify.sh', file: `${volume}/restore.sql.gz` },
     });
@@ -273,6 +274,9 @@ function definition(dataMount: string): ServerDefinition {
       ...['accounts', 'declared', 'demote-objects', 'demote-roles', 'handover', 'loaded'].map(
         (name) => `postgres/${name}.sql`,
       ),
+      'postgres/dump-omissions.sh',
+      'postgres/dump-tables.sh',
+      'sql/dump-check.sh',
       'sql/newer-copies.sh',
       'common/renewal.sh',
       'common/verdict.sh',

@@ -87,6 +87,7 @@ const SCRIPTS = [
   'recover',
   'change-password',
   'backup',
+  'dump-omissions',
   'login',
 ];
 const COMMON_SCRIPTS = [

@@ -64,6 +64,12 @@ describe('pruning the backups in a bucket', () => {
     expect(deleted([...files, ...passed(2, 4)], backup(4), 1)).toEqual(files.slice(0, 3));
   });
 
+  test('keeps the newest clean backup while all newer ones have empty tables, even if those have passed a trial', () => {
+    const files = [...[1, 2, 3, 4].map((day) => backup(day)), `${backup(3)}.empty-tables`, `${backup(4)}.verified`];
+    expect(deleted([...files, `${backup(4)}.empty-tables`], backup(4), 1)).toEqual([backup(1), backup(3)]);
+    expect(deleted(files, backup(4), 1)).toEqual([backup(1), backup(2), backup(3)]);
+  });
+
   test('keeps the last backup that is more than twice as large as all newer ones, also for sizes above 4 GiB', () => {
     const files: Files = [[backup(1), 9e9], [backup(2), 9e9], [backup(3), 4e9], backup(4)];
     expect(deleted(files, backup(4), 1)).toEqual([backup(1)]);

@@ -31,6 +31,25 @@ describe('the backup files on a PVC', () => {
     expect(readFileSync(join(folder, 'latest'), 'utf8')).toBe('new');
   });
 
+  test('backups with empty tables do not push out the newest clean one, and their lists are deleted with them', () => {
+    const backUp = (began: number, emptyTables?: string) => {
+      writeFileSync(join(folder, '.incomplete-pod'), 'new');
+      writeFileSync(join(folder, '.incomplete-pod.began'), `${began}`);
+      if (emptyTables) writeFileSync(join(folder, '.incomplete-pod.empty-tables'), emptyTables);
+      expect([step('commit', 'db', 'rdb'), step('prune', 'db', 'rdb', '1')]).toEqual([0, 0]);
+      return readdirSync(folder)
+        .filter((name) => name.startsWith('db-'))
+        .sort();
+    };
+    backUp(1600000000, 'app.staging');
+    expect(backUp(1600000001, 'app.staging')).toEqual([
+      OLD[1],
+      'db-20200913T122641Z.rdb',
+      'db-20200913T122641Z.rdb.empty-tables',
+    ]);
+    expect(backUp(1600000002)).toEqual(['db-20200913T122642Z.rdb']);
+  });
+
   describe('after the backups have shrunk because the server lost its data', () => {
     const SMALL = ['db-20200103T000000Z.rdb', 'db-20200104T000000Z.rdb'];
     const write = (names: string[], bytes: number) =>

@@ -122,6 +122,21 @@ const CASES: ReadonlyArray<readonly [description: string, StoreOptions, (pod: Po
       deepStrictEqual([...pod.store.objects.keys()], ['prod/db/mended.sql.gz.loaded-20260101T000000Z-0000000a']);
     },
   ],
+  [
+    'a backup with empty tables is marked in the bucket, and does not push out the newest clean one',
+    {},
+    async (pod) => {
+      for (const day of [2, 3, 4]) {
+        const name = `db-2026010${day}T000000Z.sql.gz`;
+        pod.write(name, 'dump');
+        if (day > 2) pod.write(`${name}.empty-tables`, 'app.staging\n');
+        await pod.succeed(UPLOAD, { BACKUP_FILE: pod.file(name) });
+        await pod.succeed(['prune', '1']);
+      }
+      const names = [...pod.store.objects.keys()].map((key) => basename(key).replace(/T[^.]*/, ''));
+      deepStrictEqual(names.sort(), ['db-20260102.sql.gz', 'db-20260104.sql.gz', 'db-20260104.sql.gz.empty-tables']);
+    },
+  ],
   ['a damaged upload fails', { kms: true, damagesUploads: true }, uploadFails],
   ['a damaged part fails the upload', { kms: true, damagesUploads: true }, (pod) => uploadFails(pod, IN_PARTS)],
   [

@@ -90,26 +90,40 @@ data:
     . /scripts/lib.sh
     . /scripts/login.sh
     . /scripts/dumps.sh
+    . /scripts/dump-check.sh
+    . /scripts/dump-omissions.sh
     export PGPASSWORD=${POSTGRES_PASSWORD:-}
     connection=(--no-password --dbname="$(login "$PRIMARY_HOST" postgres)")
+    query() {
+      PGDATABASE=$1 sql "${connection[@]}" --command='SET search_path = pg_catalog; SET jit = off' --command="$2"
+    }
     dump_properties_of_postgres() {
       PGDATABASE=postgres pg_dump "${connection[@]}" --format=custom --schema-only | archive_properties | without_creation
     }
+    left_out() {
+      ask_for_omissions postgres "
+        SELECT format('the database %s, which allows no connections', datname) FROM pg_database WHERE NOT datallowconn AND datname <> 'template0'
+        UNION ALL SELECT format('these settings of ALTER SYSTEM: %s. To keep them if the volume is lost, add them to the settings prop',
+          string_agg(DISTINCT name, ', ')) FROM pg_file_settings WHERE sourcefile LIKE '%/postgresql.auto.conf' HAVING count(name) > 0
+        UNION ALL SELECT format('the progress of the subscription %s, which is disabled after a restore', subname) FROM pg_subscription"
+      left_out_of_any_dump
+    }
+    print_dump() {
+      {
+        pg_dumpall "${connection[@]}"
+        dump_properties_of_postgres
+        as_comments "$omissions"
+        echo "$END_OF_SERVER_DUMP"
+      } | gzip
+    }
+    export PGOPTIONS=$OWN_ROLE
     wait_before_backup "$PRIMARY_HOST"
-    PGOPTIONS=$(PGDATABASE=postgres sql "${connection[@]}" --command="$NO_LIMITS_QUERY")
-    export PGOPTIONS
-    PGDATABASE=postgres sql "${connection[@]}" --command="
-      SELECT format('The backup leaves out the database %s, which allows no connections.', datname)
-      FROM pg_catalog.pg_database WHERE NOT datallowconn AND datname <> 'template0'" --command="
-      SELECT format('The backup leaves out these settings of ALTER SYSTEM: %s. To keep them if the volume is lost, add them to the settings prop.',
-        string_agg(DISTINCT name, ', '))
-      FROM pg_catalog.pg_file_settings WHERE sourcefile LIKE '%/postgresql.auto.conf' HAVING count(name) > 0"
-    date +%s > "$BACKUP_FILE.began"
-    {
-      pg_dumpall "${connection[@]}"
-      dump_properties_of_postgres
-      echo "$END_OF_SERVER_DUMP"
-    } | gzip > "$BACKUP_FILE"
+    PGOPTIONS+=" $(query postgres "$NO_LIMITS_QUERY")"
+    names=$(query postgres "SELECT datname FROM pg_database WHERE datallowconn AND datconnlimit <> -2 AND datname <> 'template0' ORDER BY 1")
+    mapfile -t databases <<< "$names"
+    omissions=$(left_out | as_omissions backup)
+    [ -z "$omissions" ] || printf '%s\n' "$omissions"
+    write_backup print_dump
   change-password.sh: |
     #!/bin/bash
     # For the comments, see assets/postgres/change-password.sh in the package cdk8s-stateful.
@@ -220,10 +234,188 @@ data:
     :revocations FROM pg_auth_members WHERE :undeclared AND EXISTS (
       SELECT FROM pg_roles WHERE (rolsuper OR rolname ~ '^pg_(execute_server_program|(read|write)_server_files)$') AND pg_has_role(roleid, oid, 'MEMBER')) \gexec
     COMMIT;
+  dump-check.sh: |
+    # For the comments, see assets/sql/dump-check.sh in the package cdk8s-stateful.
+    . /scripts/dump-tables.sh
+    MOST_DUMPS=3
+    DUMP_PAGE=node_modules/cdk8s-stateful/docs/reference/backups-and-restores.md#migrations-during-a-backup
+    changed_tables() {
+      printf '%s\n' "$1" "$2" | sort | uniq -u | cut -f 1
+    }
+    affected_tables() {
+      local -x LC_ALL=C
+      local after changed
+      after=$(table_storage) || return
+      changed=$(changed_tables "$2" "$after") || return
+      [ -n "$changed" ] || return 0
+      { printf '%s\n' "$changed" && gzip -dc "$1" | empty_tables; } |
+        awk -F '\t' 'NF == 1 { is_changed[$1] = 1 } NF == 2 && $1 in is_changed { print $2 }' | sort -u
+    }
+    dump_once() {
+      local before is_known=true
+      before=$(table_storage) || is_known=false
+      date +%s > "$2.began"
+      "$1" > "$2"
+      if $is_known && affected_tables "$2" "$before" > "$2.empty-tables"; then return; fi
+      echo "Warning: the dump could not be checked for tables that a migration has left empty, for the reason above." >&2
+      printf %s "${3:+$3$'\n'}" > "$2.empty-tables"
+    }
+    seconds_left() {
+      if [ -n "${JOB_SECONDS:-}" ]; then echo $((JOB_SECONDS / 2 - SECONDS)); else echo $((365 * 24 * 3600)); fi
+    }
+    has_room_beside() {
+      local size needed free
+      size=$(($(stat -c %s "$1") / 1024))
+      needed=$((size + size / 4))
+      free=$(df -Pk "$1" | awk 'NR == 2 { print $4 }')
+      ((needed < free)) && ! exceeds_limit $((size + needed))
+    }
+    exceeds_limit() {
+      [ -n "${STORAGE_KIBIBYTES:-}" ] && (($1 > STORAGE_KIBIBYTES * 9 / 10))
+    }
+    dump_again() {
+      local writer used
+      : > "$2.next" || return 0
+      set -m
+      dump_once "$1" "$2.next" "$3" < /dev/null &
+      writer=$!
+      set +m
+      while kill -0 "$writer" 2> /dev/null; do
+        used=$((($(stat -c %s "$2") + $(stat -c %s "$2.next")) / 1024))
+        if (($(seconds_left) < 0)) || exceeds_limit "$used"; then kill -TERM -- "-$writer" 2> /dev/null || true; fi
+        sleep 0.5
+      done
+      wait "$writer" || rm -f "$2".next*
+    }
+    keep_better_dump() {
+      local suffix
+      if (($(wc -l < "$1.next.empty-tables") <= $(wc -l < "$1.empty-tables"))); then
+        for suffix in '' .began .empty-tables; do mv "$1.next$suffix" "$1$suffix"; done
+      fi
+      rm -f "$1".next*
+    }
+    repeat_dump() {
+      local count names earlier_names=''
+      names=$(cat "$2.empty-tables")
+      for ((count = 1; count < MOST_DUMPS; count++)); do
+        [[ -n $names && $names != "$earlier_names" ]] || return 0
+        if (($(seconds_left) < $3)) || ! has_room_beside "$2"; then
+          echo "There is not enough time or disk space for another dump." >&2
+          return
+        fi
+        echo "Dumping again, because these tables were rewritten, truncated or replaced during the dump, and have no rows in it: ${names//$'\n'/, }." >&2
+        dump_again "$1" "$2" "$names"
+        if [ ! -e "$2.next" ]; then
+          echo "That dump has failed, or has run out of time or disk space, so the earlier one is kept." >&2
+          return
+        fi
+        earlier_names=$names
+        names=$(cat "$2.next.empty-tables")
+        keep_better_dump "$2"
+      done
+    }
+    note_affected_tables() {
+      local names warning
+      names=$(cat "$1.empty-tables")
+      warning="Warning: these tables are empty in this dump, although they may have had rows, because they were rewritten, truncated or replaced"
+      warning+=" while it was made: ${names//$'\n'/, }. See $DUMP_PAGE."
+      printf '%s\n' "$warning" >&2
+      printf '%s\n' "-- cdk8s-stateful incomplete $warning" | gzip >> "$1"
+    }
+    write_checked_dump() {
+      local started=$SECONDS
+      dump_once "$1" "$2"
+      repeat_dump "$1" "$2" $((SECONDS - started))
+      if [ -s "$2.empty-tables" ]; then note_affected_tables "$2"; else rm "$2.empty-tables"; fi
+    }
+    write_backup() {
+      local JOB_SECONDS STORAGE_KIBIBYTES
+      [ ! -e /scripts/dump-limits ] || read -r JOB_SECONDS STORAGE_KIBIBYTES < /scripts/dump-limits
+      write_checked_dump "$1" "$BACKUP_FILE"
+    }
+    write_copy() {
+      write_checked_dump "$1" "$2"
+      rm -f "$2.began" "$2.empty-tables"
+    }
+  dump-omissions.sh: |
+    # For the comments, see assets/postgres/dump-omissions.sh in the package cdk8s-stateful.
+    OMISSIONS_OF_SERVER="
+      SELECT format('the replication slot %s', slot_name) FROM pg_replication_slots slots
+        WHERE NOT (slot_type = 'physical' AND slot_name ~ '^member_[0-9]+\$') AND (row_to_json(slots) ->> 'temporary') IS DISTINCT FROM 'true'
+      UNION ALL SELECT format('the prepared transaction %s', gid) FROM pg_prepared_xacts
+      UNION ALL SELECT format('the setting %s of ALTER ROLE ALL', split_part(setting, '=', 1))
+        FROM pg_db_role_setting, unnest(setconfig) setting WHERE setdatabase = 0 AND setrole = 0
+      UNION ALL SELECT DISTINCT format('the setting %s of the database template1', split_part(setting, '=', 1))
+        FROM pg_db_role_setting JOIN pg_database ON pg_database.oid = setdatabase, unnest(setconfig) setting WHERE datname = 'template1'
+      UNION ALL SELECT 'the privileges on the database template1' FROM pg_database WHERE datname = 'template1'
+        AND ARRAY(SELECT grantee || ' ' || privilege_type FROM aclexplode(datacl) WHERE grantee <> datdba) <> '{0 CONNECT}'"
+    EXTENSION_OWNERS="
+      SELECT format('the owner %s of the extension %s in %s, which postgres will own', rolname, extname, current_database())
+      FROM pg_extension JOIN pg_roles ON pg_roles.oid = extowner WHERE pg_extension.oid >= 16384 AND rolname <> 'postgres'"
+    TRANSACTION_ID_COLUMNS="
+      WITH RECURSIVE derived AS (SELECT oid, typelem, typbasetype FROM pg_type WHERE typelem <> 0 OR typbasetype <> 0), types (id) AS (
+        SELECT oid FROM pg_type WHERE typname IN ('xid', 'xid8', 'pg_snapshot', 'txid_snapshot') AND oid < 16384
+        UNION SELECT derived.oid FROM derived JOIN types ON id = greatest(typelem, typbasetype))
+      SELECT format('the counter of transaction IDs, so the values of the column %s.%I in %s cannot be compared with new IDs', attrelid::regclass, attname, current_database())
+      FROM pg_attribute WHERE atttypid = ANY (ARRAY(SELECT id FROM types)) AND attnum > 0 AND attislocal AND attrelid >= 16384
+        AND (SELECT relkind IN ('r', 'p') AND relpersistence <> 't' FROM pg_class WHERE oid = attrelid)"
+    GENERATED_COLUMNS="
+      SELECT DISTINCT format('the stored values of the generated column %s.%I in %s, which are computed again with the current definition of %s',
+        attrelid::regclass, attname, current_database(), refobjid::regproc)
+      FROM pg_depend used LEFT JOIN pg_attrdef ON classid = 'pg_attrdef'::regclass AND pg_attrdef.oid = objid
+        JOIN pg_attribute generated ON attrelid = coalesce(adrelid, objid) AND attnum = coalesce(adnum, objsubid)
+      WHERE refclassid = 'pg_proc'::regclass AND refobjid >= 16384 AND classid IN ('pg_attrdef'::regclass, 'pg_class'::regclass) AND attislocal
+        AND atthasdef AND row_to_json(generated) ->> 'attgenerated' = 's'
+        AND NOT EXISTS (SELECT FROM pg_depend WHERE classid = used.refclassid AND objid = used.refobjid AND deptype = 'e')"
+    ask_for_omissions() {
+      query "$@" || echo "Warning: the list of what the dump leaves out may be incomplete, for the reason above." >&2
+    }
+    left_out_of_any_dump() {
+      local database
+      ask_for_omissions "${databases[0]}" "$OMISSIONS_OF_SERVER"
+      for database in "${databases[@]}"; do
+        ask_for_omissions "$database" "($EXTENSION_OWNERS) UNION ALL ($TRANSACTION_ID_COLUMNS) UNION ALL ($GENERATED_COLUMNS)"
+      done
+    }
+    as_omissions() {
+      tr -d '\r' | LC_ALL=C sed "s/.*/The $1 leaves out &./"
+    }
+    as_comments() {
+      [ -z "$1" ] || printf '%s\n' "-- ${1//$'\n'/$'\n-- '}"
+    }
+  dump-tables.sh: |
+    # For the comments, see assets/postgres/dump-tables.sh in the package cdk8s-stateful.
+    table_storage() {
+      local database
+      for database in "${databases[@]}"; do
+        query "$database" "SELECT translate(concat_ws('.', current_database(), nspname, relname), E'\n\r\t', '   ') || E'\t' || relfilenode
+          FROM pg_class JOIN pg_namespace ON pg_namespace.oid = relnamespace
+          WHERE relkind = 'r' AND relpersistence <> 't' AND pg_class.oid >= 16384" || return
+      done
+    }
+    empty_tables() {
+      sed -nE '
+        s/^-- Database "(.*)" dump$/database \1/p
+        s/^-- Name: (.*); Type: DATABASE; Schema: -; Owner: .*/database \1/p
+        /^-- Data for Name: .*; Type: TABLE DATA; /!d
+        s/^-- Data for Name: (.*); Type: TABLE DATA; Schema: (.*); Owner: .*/table \2.\1/
+        h
+        :statement
+        n
+        / FROM stdin;$/!b statement
+        n
+        /^\\\.$/{g;p;d;}
+        :rows
+        n
+        /^\\\.$/!b rows' | tr '\t' ' ' | awk '
+        sub(/^database /, "") { database = $0; next }
+        sub(/^table /, "") { print database "." $0 "\t" database "." $0 }'
+    }
   dumps.sh: |
     # For the comments, see assets/postgres/dumps.sh in the package cdk8s-stateful.
     END_OF_SERVER_DUMP='-- PostgreSQL database cluster dump complete'
-    LEFT_OUT='The copy leaves out '
+    OWN_ROLE='-c role=none'
+    NO_SCHEDULERS=(--cron.launch_active_jobs=off --pg_partman_bgw.dbname= --timescaledb.max_background_workers=0 --pg_net.batch_size=0)
     NO_LIMITS_QUERY="SET work_mem = '4MB';
       SELECT string_agg(format('-c %s=%s', name, boot_val), ' ') FROM pg_catalog.pg_settings
       WHERE name IN ('temp_file_limit', 'statement_timeout', 'transaction_timeout', 'lock_timeout', 'idle_in_transaction_session_timeout', 'idle_session_timeout')
@@ -377,24 +569,24 @@ data:
     loader_settings() {
       printf '%s\n' --fsync=off --full_page_writes=off --autovacuum=off "--maintenance_work_mem=$(index_memory)kB"
       printf '%s\n' "--max_wal_size=$(log_size)MB" --wal_keep_size=0 --wal_recycle=off --wal_init_zero=off --wal_compression=off
-      printf '%s\n' --archive_mode=off --checkpoint_warning=0 --log_checkpoints=off
+      printf '%s\n' --archive_mode=off --checkpoint_warning=0 --log_checkpoints=off "${NO_SCHEDULERS[@]}"
       [ "$(configured wal_level)" != logical ] || return 0
       printf '%s\n' --wal_level=minimal --max_wal_senders=0
       if is_at_least 17; then printf '%s\n' --summarize_wal=off --sync_replication_slots=off; fi
     }
     analyze() {
-      local database options="$NO_LIMITS -c role=none"
-      if is_at_least 17; then options+=' -c event_triggers=off'; fi
+      local database session=$LOAD_OPTIONS
+      if is_at_least 17; then session+=' -c event_triggers=off'; fi
       echo "Collecting statistics for the query planner."
       sql --record-separator-zero --command='SELECT datname FROM pg_database WHERE datallowconn' | while IFS= read -rd '' database; do
-        PGDATABASE=$database PGOPTIONS=$options sql --command=ANALYZE ||
+        PGDATABASE=$database PGOPTIONS=$session sql --command=ANALYZE ||
           echo "ANALYZE has failed in the database $database, for the reason above. Its data is complete, but queries may be slow at first."
       done
     }
     restore() {
-      local -x NO_LIMITS PGOPTIONS
-      NO_LIMITS=$(sql --command="$NO_LIMITS_QUERY")
-      PGOPTIONS=$NO_LIMITS
+      local -x LOAD_OPTIONS PGOPTIONS
+      LOAD_OPTIONS="$(sql --command="$NO_LIMITS_QUERY") $OWN_ROLE -c array_nulls=on"
+      PGOPTIONS=$LOAD_OPTIONS
       echo "Restoring the backup."
       /scripts/restore.sh "$BACKUP" || fail "The backup cannot be restored, for the reason above. The next start tries again from the beginning."
       set_accounts
@@ -771,7 +963,7 @@ data:
       local options='-c synchronous_commit=local -c default_transaction_read_only=off -c password_encryption=scram-sha-256'
       options+=' -c log_statement=none -c log_min_error_statement=panic -c log_min_duration_statement=-1 -c log_min_duration_sample=-1'
       options+=' -c log_transaction_sample_rate=0 -c pg_stat_statements.track_utility=off'
-      PGOPTIONS="$options ${NO_LIMITS:-}" sql --set VERBOSITY=terse "$@"
+      PGOPTIONS="$options ${LOAD_OPTIONS:-}" sql --set VERBOSITY=terse "$@"
     }
     set_accounts() {
       /scripts/accounts.sh
@@ -980,6 +1172,9 @@ data:
     NAME='("([^"]|"")+"|[a-z_][a-z0-9_]*)'
     UP_TO_SEMICOLON="([^'\"]|'[^']*'|\"[^\"]*\")*;\$"
     CREATION="^(-- )?CREATE DATABASE $NAME WITH "
+    LEFT_OUT='The (copy|backup) leaves out '
+    INCOMPLETE='cdk8s-stateful incomplete '
+    COLUMN_VERSION='( SET \(([a-z_]+=[^ ,]+, )*)pg_attver=[0-9]+'
     quotes=\$q$(od -An -N8 -tx1 /dev/urandom | tr -d ' \n')\$
     TRY="DO $quotes BEGIN"
     END_TRY="END $quotes;"
@@ -1003,9 +1198,10 @@ data:
     }
     write_outline() {
       if is_archive; then unpacked | archive_properties | without_creation > "$PROPERTIES"; else : > "$PROPERTIES"; fi
-      statements | sed -nE -e '1s/.*/first line\n&/p' -e '/^COPY .* FROM stdin;$/,/^\\\.$/d' -e 's/^(CREATE POLICY .*) (USING|WITH CHECK) \(.*/\1/' \
-        -e '/^(-- PostgreSQL database |\\connect |CREATE (ROLE|USER|POLICY|SCHEMA) |ALTER .* OWNER TO |ALTER DEFAULT |GRANT |REVOKE |SET SESSION AUTH)/p' \
-        -e "/^(-- $LEFT_OUT|(-- )?CREATE DATABASE |SET client_encoding |REFRESH MATERIALIZED VIEW |CREATE INDEX .* USING ivfflat )/p" \
+      statements | sed -nE -e '1s/.*/first line\n&/p' -e "/^ALTER /{/$COLUMN_VERSION/s/.*/column version/p;}" \
+        -e '/^COPY .* FROM stdin;$/,/^\\\.$/d' -e 's/^(CREATE POLICY .*) (USING|WITH CHECK) \(.*/\1/' \
+        -e '/^(-- PostgreSQL database |\\connect |CREATE (ROLE|USER|POLICY|SCHEMA|TABLESPACE) |ALTER .* OWNER TO |ALTER DEFAULT |GRANT |REVOKE |SET SESSION AUTH)/p' \
+        -e "/^(-- $LEFT_OUT|-- $INCOMPLETE|(-- )?CREATE DATABASE |SET client_encoding |REFRESH MATERIALIZED VIEW |CREATE INDEX .* USING ivfflat )/p" \
         -e '/^CREATE VIEW /,/;$/s/^/view /p' > "$OUTLINE"
     }
     has() {
@@ -1095,6 +1291,9 @@ data:
       case $1 in
         'CREATE ROLE postgres;' | 'CREATE ROLE "postgres";' | 'ALTER ROLE postgres WITH '* | 'ALTER ROLE "postgres" WITH '*) ;;
         'CREATE DATABASE postgres '*) ;;
+        'CREATE TABLESPACE '* | 'ALTER TABLESPACE '* | 'COMMENT ON TABLESPACE '* | 'GRANT ALL ON TABLESPACE '* | 'REVOKE ALL ON TABLESPACE '*)
+          if $keeps_tablespaces; then printf '%s\n' "$1"; fi
+          ;;
         'ALTER ROLE '*) printf '%s\n' "$1" ;;
         'DROP '* | 'ALTER '*' DROP '* | 'CREATE OR REPLACE VIEW '* | 'SELECT pg_catalog.lo_unlink('* | 'SET transaction_timeout = 0;') ;;
         'GRANT '*' GRANTED BY '*) printf '%s\n' "$TRY $1 EXCEPTION WHEN insufficient_privilege OR undefined_object THEN ${1% GRANTED BY *}; $END_TRY" ;;
@@ -1106,7 +1305,7 @@ data:
     }
     adapt_beginning() {
       local line statement
-      local of_beginning='^(SET|SELECT pg_catalog\.[a-z_]+\(.*|DROP|ALTER|GRANT|REVOKE|CREATE ROLE|CREATE DATABASE postgres|COMMENT ON|SECURITY LABEL|CREATE OR REPLACE VIEW) '
+      local of_beginning='^(SET|SELECT pg_catalog\.[a-z_]+\(.*|DROP|ALTER|GRANT|REVOKE|CREATE ROLE|CREATE TABLESPACE|CREATE DATABASE postgres|COMMENT ON|SECURITY LABEL|CREATE OR REPLACE VIEW) '
       while IFS= read -r line; do
         if [[ "$line " =~ $of_beginning ]]; then
           statement=$line
@@ -1119,6 +1318,27 @@ data:
         fi
       done
       printf %s "$line"
+    }
+    can_create_tablespaces() {
+      local directory
+      while IFS= read -r directory; do
+        [[ -d $directory && -O $directory ]] && ! compgen -G "$directory/PG_${PG_MAJOR:-*}_*" > /dev/null || return
+      done < <(sed -nE "s/^CREATE TABLESPACE $NAME OWNER $NAME LOCATION E?'(.*)';\$/\5/p" "$OUTLINE")
+    }
+    name_lost_tablespaces() {
+      sed -nE "s/^CREATE TABLESPACE $NAME .*/The tablespace \1 is not created, because its directory or that of another one is missing or in use. \
+    Its tables are loaded into the data folder./p" "$OUTLINE"
+    }
+    fit_storage() {
+      local commands=()
+      if has '^column version$'; then
+        commands+=(-e "/^ALTER .*$COLUMN_VERSION/{s/$COLUMN_VERSION(, )?/\1/; s/, \);\$/);/; / SET \(\);\$/d;}")
+      fi
+      if ! $keeps_tablespaces; then
+        commands+=(-e "/^SET default_tablespace = $NAME;\$/d" -e "/$CREATION/s/ TABLESPACE = $NAME;\$/;/")
+      fi
+      ((${#commands[@]} > 0)) || exec cat
+      sed -E -e '/^-- Data for Name: /,/^-- Name: /{/ FROM stdin;$/{' -e :rows -e n -e '/^\\\.$/!b rows' -e '}}' "${commands[@]}"
     }
     quoted() {
       printf '%s' "\$n${quotes#?}$1\$n${quotes#?}"
@@ -1195,16 +1415,23 @@ data:
       [ -z "$reason" ] || note_new_user "$POSTGRES_DB" "$APP_USER" "$options" "$reason"
       hand_over "$POSTGRES_DB" "$APP_USER" "$options"
     }
+    name_what_the_dump_lacks() {
+      sed -nE -e "/^-- $LEFT_OUT/s/^-- //p" -e "s/^-- $INCOMPLETE//p" "$OUTLINE"
+      if [ -n "${IS_TRIAL:-}" ] && has "^-- $INCOMPLETE"; then sed -n "s/^-- $INCOMPLETE//p" "$OUTLINE" > /notes/incomplete; fi
+    }
     write_outline
     check_ending
+    keeps_tablespaces=true
+    can_create_tablespaces || keeps_tablespaces=false
     has '^CREATE (ROLE|USER) ([^M]|M[^A])' || create_named_roles
     if has '^\\connect '; then prepare_server; else prepare_database; fi
     if has '^(-- PostgreSQL database |CREATE ROLE "?postgres"?;$)'; then
-      statements | adapt_beginning | tolerate | private_sql > /dev/null
+      $keeps_tablespaces || name_lost_tablespaces
+      statements | adapt_beginning | fit_storage | tolerate | private_sql > /dev/null
     else
       statements | private_sql > /dev/null
     fi
-    sed -n "s/^-- \($LEFT_OUT\)/\1/p" "$OUTLINE"
+    name_what_the_dump_lacks
     fit_roles
     as_administrator postgres --set app_user="${APP_USER:-}" --set app_database="${POSTGRES_DB:-}" --file=/scripts/loaded.sql
     rm "$OUTLINE" "$PROPERTIES"

@@ -1,5 +1,5 @@
 import { podSpecIn } from './users';
-import { backupsName } from '../../model/identity/backups';
+import { backupsName, isOnlyForDumps } from '../../model/identity/backups';
 import { APP_COMPONENT, APP_PART_OF, CLASS_ANNOTATION } from '../../model/identity/labels';
 import type { SetView } from '../../model/objects/set-view';
 import { append } from '../../model/values/collections';
@@ -84,11 +84,13 @@ export class ClassServer {
     return isOwn ? { folder, key: program.slice(`/${folder}/`.length) } : undefined;
   }
 
-  /** Whether a volume mounts every script of the new manifests under the script's own name. */
+  /** Whether a volume mounts every script that a trial restore needs under the script's own name. */
   hasAllScripts(volume: Json): boolean {
     const { name, items } = map(volume?.configMap);
     if (name !== `${this.next.name}-scripts` || !list(items).every(keepsItsName)) return false;
-    const keys = Object.keys(map(this.scriptsIn('scripts').next?.data)).filter((key) => key !== MEMBERS);
+    const keys = Object.keys(map(this.scriptsIn('scripts').next?.data)).filter(
+      (key) => key !== MEMBERS && !isOnlyForDumps(key),
+    );
     const mounted = new Set(list(items).map(({ key }) => key));
     return items === undefined || (keys.every((key) => mounted.delete(key)) && mounted.size === 0);
   }

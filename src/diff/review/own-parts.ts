@@ -5,7 +5,7 @@ import { isNamedIn } from './file-uses';
 import { fileKindOf } from './files';
 import { reviewHelperPod } from './helper-pods';
 import { podSpecIn } from './users';
-import { FETCH_CONTAINER, egressPolicyName, recoveryName } from '../../model/identity/backups';
+import { DUMP_LIMITS_FILE, FETCH_CONTAINER, egressPolicyName, recoveryName } from '../../model/identity/backups';
 import { APP_COMPONENT, RESTORE_RECEIPT_COMPONENT } from '../../model/identity/labels';
 import { withoutComments } from '../../model/values/config-entries';
 import { type Json, list, map } from '../../model/values/json';
@@ -74,12 +74,12 @@ function changedScripts(server: ClassServer): UnassignedPart[] {
     const [before, after] = [map(old.data), map(next.data)];
     return changedKeys(before, after).flatMap((key): UnassignedPart[] => {
       const isRemoved = after[key] === undefined;
-      const isList = isListOfPods(after[key], before[key] === undefined, server);
-      if (!(isRemoved ? isUnused(key, server) : isList || server.isShipped({ folder, key }))) return [];
+      const isSetting = isListOfPods(after[key], before[key] === undefined, server) || isDumpLimits(key, after[key]);
+      if (!(isRemoved ? isUnused(key, server) : isSetting || server.isShipped({ folder, key }))) return [];
       const change = isRemoved ? 'removed' : before[key] === undefined ? 'added' : 'updated';
       return [
         {
-          kind: isList ? 'setting' : 'script',
+          kind: isSetting ? 'setting' : 'script',
           name: key,
           change,
           places: [{ object: isRemoved ? old : next, path: ['data', key] }],
@@ -123,6 +123,11 @@ function isListOfPods(text: unknown, isNew: boolean, { next }: ClassServer): boo
   const names = linesOf(String(text));
   const isInOrder = names.length > 0 && names.every((name, ordinal) => name === `${next.name}-${ordinal}`);
   return isInOrder && (isNew || names.length === next.replicas);
+}
+
+/** These numbers repeat the timeout and the storage limit of the backups, which are reviewed in their CronJob. */
+function isDumpLimits(key: string, text: unknown): boolean {
+  return key === DUMP_LIMITS_FILE && /^\d+( \d+)?\n$/.test(String(text));
 }
 
 /** Whether no pod of the server refers to a script, either directly or through other scripts. */

@@ -33,3 +33,11 @@ export function backupsName(set: string): string {
 export function trialRestoreName(set: string): string {
   return `${set}-verify`;
 }
+
+/** The file among a server's scripts that tells a backup how much time and room it has for repeating a dump. */
+export const DUMP_LIMITS_FILE = 'dump-limits';
+
+/** Whether a file among a server's scripts is only for writing dumps. The pod of a trial restore does not mount those. */
+export function isOnlyForDumps(file: string): boolean {
+  return file.startsWith('dump-');
+}

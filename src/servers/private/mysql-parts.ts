@@ -29,6 +29,9 @@ const METRICS_USER = 'cdk8s_metrics';
 export const SHARED_SCRIPTS: readonly string[] = [
   ...['shared', 'login', 'rights', 'restore', 'restore-accounts', 'definers'].map((name) => `mysql/${name}.sh`),
   'mysql/exporter.cnf',
+  'mysql/dump-omissions.sh',
+  'mysql/dump-tables.sh',
+  'sql/dump-check.sh',
   'common/renewal.sh',
   'common/verdict.sh',
   'common/recovery-hook.sh',
@@ -118,6 +121,7 @@ export function addMySqlServer(set: ServerSet, props: SqlServerProps, flavor: My
     extension: 'sql.gz',
     dump: { command: script('backup.sh'), envVariables: environment(loginVariables(set)) },
     ports: [PORT.name],
+    mayRepeatDump: true,
     origin: 'mysql/origin.sh',
     trial: { script: 'mysql/verify.sh', file: `${VOLUME}/restore.sql` },
   });

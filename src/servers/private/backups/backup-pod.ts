@@ -19,6 +19,12 @@ export function timeoutMinutesOf({ timeout = DEFAULT_TIMEOUT }: BackupOptions): 
   return Math.ceil(timeout.toMinutes({ integral: false }));
 }
 
+/** The line that `write_backup` in dump-check.sh reads. Only a dump in an `emptyDir` counts as ephemeral storage. */
+export function dumpLimits({ timeout = DEFAULT_TIMEOUT, storage, scratchStorage, resources }: BackupOptions): string {
+  const limit = storage || scratchStorage ? undefined : resources?.ephemeralStorage?.limit;
+  return limit ? `${timeout.toSeconds()} ${limit.toKibibytes()}\n` : `${timeout.toSeconds()}\n`;
+}
+
 /** Adds the CronJob of the backups or of their trial restores. */
 export function addCronJob(
   set: ServerSet,

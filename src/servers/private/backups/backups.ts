@@ -1,12 +1,12 @@
 import { ApiObject, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
-import { addCronJob, beside, notesMount, scratchVolume, withScratchStorage } from './backup-pod';
+import { addCronJob, beside, dumpLimits, notesMount, scratchVolume, withScratchStorage } from './backup-pod';
 import { backupProblems } from './backup-problems';
 import { BACKUP_FOLDER, claimVolume, withBackup } from './backup-volume';
 import { BindJob } from './bind-job';
 import { BucketSteps } from './bucket-steps';
 import { type TrialMethod, addTrialRestore } from './trial-restore';
-import { backupsName } from '../../../model/identity/backups';
+import { DUMP_LIMITS_FILE, backupsName } from '../../../model/identity/backups';
 import { NEVER_PRUNED } from '../../../model/identity/labels';
 import { quantity } from '../../../workload/renderers/claim-template';
 import type * as kube from '../../../workload/renderers/kubernetes';
@@ -30,6 +30,8 @@ export interface BackupMethod {
   readonly ports: readonly string[];
   /** The server's origin.sh in assets/. It runs with the arguments and the variables of `dump`. */
   readonly origin?: string;
+  /** Whether `dump` uses dump-check.sh, which repeats a dump that a migration has affected. */
+  readonly mayRepeatDump?: boolean;
   /** Absent if the server has no trial restore. */
   readonly trial?: TrialMethod;
 }
@@ -45,6 +47,7 @@ export function addBackup(set: ServerSet, method: BackupMethod): void {
   const problems = [...backupProblems(name, backup, method.trial !== undefined)];
   if (problems.length > 0) return set.report(...problems);
 
+  if (method.mayRepeatDump) set.scriptFiles[DUMP_LIMITS_FILE] = dumpLimits(backup);
   const claim = backup.storage && addClaim(set, name, backup.storage, backup.storageClassName);
   const bucket = backup.bucket && new BucketSteps(set, 'BackupBucket', backup.bucket);
   const serviceAccount = bucket?.serviceAccount ?? backup.serviceAccount;
