@@ -40,10 +40,10 @@ describe('the copy of another server', () => {
     const standIns = `
       info() { :; }
       rm() { :; }
-      source_cli() { echo '${error}' >&2; return 1; }
+      source_cli() { [ "$2" != acl ] || return 0; echo '${error}' >&2; return 1; }
       dump_by_keys() { :; }`;
     const dump = /^dump\(\) \{$.*?^\}$/ms.exec(asset('redis/source.sh'))![0];
-    return run(standIns, `${dump}\ndump file`);
+    return run(standIns, `${asset('redis/dump-omissions.sh')}\n${dump}\ndump file`);
   }
 
   test.each(['disabled.example.com', 'tls-disabled', 'NOPERM.example.com'])('fails while %s is down', (host) => {
