@@ -5,12 +5,15 @@
 # none of these tables. The key is the name as the headings of pg_dump have it, without quotes and line breaks.
 # See https://www.postgresql.org/docs/17/storage-file-layout.html
 table_storage() {
-  local database
+  local database status=1
+  # A database that was dropped meanwhile must not turn the check off for the others.
   for database in "${databases[@]}"; do
     query "$database" "SELECT translate(concat_ws('.', current_database(), nspname, relname), E'\n\r\t', '   ') || E'\t' || relfilenode
       FROM pg_class JOIN pg_namespace ON pg_namespace.oid = relnamespace
-      WHERE relkind = 'r' AND relpersistence <> 't' AND pg_class.oid >= 16384" || return
+      WHERE relkind = 'r' AND relpersistence <> 't' AND pg_class.oid >= 16384" && status=0 ||
+      echo "Warning: the tables of the database $database could not be checked, for the reason above." >&2
   done
+  return "$status"
 }
 
 # sed prints the heading of each database, and that of each table whose COPY ends at once. It skips all rows, which could look like headings.

@@ -10,7 +10,8 @@ import { BackupOptions, Bucket, BucketCredentials, Credentials, Postgres } from 
 /** A server with the tables a, b and c, which are empty in every dump, and the table full, which has rows. */
 const SERVER = String.raw`
 table_storage() { [ ! -e unreachable ] && for table in a b c full; do printf '%s\t%s\n' $table "$(grep -c "^$table" changes)"; done; }
-empty_tables() { cat > /dev/null; printf '%s\tapp.%s\n' a a b b c c; }
+df() { if [ -e crowded ]; then echo disk 1000000 0 150000; else echo disk 1000000 0 900000; fi; }
+empty_tables() { cat > /dev/null; [ ! -e slow ] || sleep 600; printf '%s\tapp.%s\n' a a b b c c; }
 rewrite() { printf '%s\n' "$@" >> changes; }
 print_dump() {
   echo >> dumps
@@ -80,14 +81,22 @@ describe('a backup', () => {
       ['rewrite a', 'touch unreachable'],
       { ...MARKED, dumps: 2, kept: 2, named: 'app.a' },
     ],
+    [
+      'prefers the tables that are affected twice to a single other one',
+      ['rewrite a', 'rewrite b c', 'rewrite b c'],
+      { ...MARKED, dumps: 3, kept: 3, named: 'app.b, app.c' },
+    ],
+    ['dumps again on a PVC with little free space', ['rewrite a; touch crowded'], { ...CLEAN, dumps: 2, kept: 2 }],
     ['fails if its first dump fails', ['false'], { status: 1, dumps: 1 }],
   ])('%s', (_, plan, expected) => {
     expect(backUp(plan)).toMatchObject(expected);
   });
 
   test.each<[string, string[], string, number]>([
-    ['would end after half of the timeout', ['rewrite a; sleep 2'], '6', 1],
+    ['would end after half of the timeout', ['rewrite a; sleep 4'], '14', 1],
     ['still runs after half of the timeout', ['rewrite a', 'sleep 600'], '12', 2],
+    ["would fill the node's disk", ['rewrite a; touch crowded'], '21600 0', 1],
+    ["begins to fill the node's disk", ['rewrite a', 'touch crowded; sleep 600'], '21600 0', 2],
     ['would exceed the ephemeral storage', [`rewrite a; ${LARGE}`], '21600 200', 1],
     [
       'grows to the limit for ephemeral storage',
@@ -97,6 +106,11 @@ describe('a backup', () => {
     ],
   ])('keeps the first dump if another one %s', (_, plan, limits, dumps) => {
     expect(backUp(plan, limits)).toMatchObject({ ...MARKED, dumps, kept: 1, named: 'app.a' });
+  });
+
+  test('gives up a check that would run into the timeout, and keeps the dump', () => {
+    const log = expect.stringContaining('Warning: the dump could not be checked');
+    expect(backUp(['rewrite a; touch slow'], '8')).toMatchObject({ ...CLEAN, dumps: 1, kept: 1, log });
   });
 });
 
@@ -121,7 +135,7 @@ describe('the limits for repeating a dump', () => {
   }
 
   test.each<[string, Partial<BackupOptions>, string]>([
-    ['the timeout', { timeout: Duration.minutes(10) }, '600\n'],
+    ['the timeout', { timeout: Duration.minutes(10) }, '600 0\n'],
     ['the ephemeral storage of a dump in an emptyDir', { resources }, '21600 2097152\n'],
     ['no ephemeral storage for a dump on a PVC', { resources, storage: Size.gibibytes(9) }, '21600\n'],
   ])('have %s', (_, options, line) => {

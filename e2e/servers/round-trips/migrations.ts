@@ -72,8 +72,11 @@ async function migratePostgres(fixture: Fixture, way: Way): Promise<void> {
   const dumps: Dump[] = [];
   for (const place of [EARLIER_DATABASE, BEFORE_LOCKS, AFTER_LOCKS]) {
     await source.ask(POSTGRES_SCHEMA);
+    if (way === 'backup') await source.ask('CREATE DATABASE abandoned');
     let migration!: Promise<string>;
-    const migrate = () => {
+    const migrate = async () => {
+      // This database has been dumped by now. The check must go on without it.
+      if (way === 'backup') await source.ask('DROP DATABASE abandoned');
       migration = source.ask(Object.values(POSTGRES_MIGRATIONS).join(';\n'));
       return place === AFTER_LOCKS ? untilSomeoneWaits(source, { database: 'app', table: 'retyped' }) : migration;
     };

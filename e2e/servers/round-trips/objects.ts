@@ -45,6 +45,7 @@ const POSTGRES_TRIP: RoundTrip = {
 
 const CHANGED_VALUES = {
   'values of app.forecasts.sky': 'come back empty: app.forecasts.sky',
+  'values of app.imports.day': 'such as February 30: app.imports.day.',
   'values of app.places.longitude': 'change them to DOUBLE: app.places.longitude.',
   'values of app.sales.day': 'computed again in UTC when the dump is loaded: app.sales.day.',
 };

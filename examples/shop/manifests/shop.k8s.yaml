@@ -814,99 +814,109 @@ data:
     # For the comments, see assets/sql/dump-check.sh in the package cdk8s-stateful.
     . /scripts/dump-tables.sh
     MOST_DUMPS=3
+    JOB_SECONDS=$((365 * 24 * 3600))
+    EPHEMERAL_KIBIBYTES=
     DUMP_PAGE=node_modules/cdk8s-stateful/docs/reference/backups-and-restores.md#migrations-during-a-backup
-    changed_tables() {
-      printf '%s\n' "$1" "$2" | sort | uniq -u | cut -f 1
-    }
     affected_tables() {
       local -x LC_ALL=C
-      local after changed
-      after=$(table_storage) || return
-      changed=$(changed_tables "$2" "$after") || return
+      local changed
+      changed=$(table_storage | cat - "$1.before" | sort | uniq -u | cut -f 1)
       [ -n "$changed" ] || return 0
       { printf '%s\n' "$changed" && gzip -dc "$1" | empty_tables; } |
         awk -F '\t' 'NF == 1 { is_changed[$1] = 1 } NF == 2 && $1 in is_changed { print $2 }' | sort -u
     }
-    dump_once() {
-      local before is_known=true
-      before=$(table_storage) || is_known=false
-      date +%s > "$2.began"
-      "$1" > "$2"
-      if $is_known && affected_tables "$2" "$before" > "$2.empty-tables"; then return; fi
-      echo "Warning: the dump could not be checked for tables that a migration has left empty, for the reason above." >&2
-      printf %s "${3:+$3$'\n'}" > "$2.empty-tables"
-    }
-    seconds_left() {
-      if [ -n "${JOB_SECONDS:-}" ]; then echo $((JOB_SECONDS / 2 - SECONDS)); else echo $((365 * 24 * 3600)); fi
-    }
-    has_room_beside() {
-      local size needed free
-      size=$(($(stat -c %s "$1") / 1024))
-      needed=$((size + size / 4))
-      free=$(df -Pk "$1" | awk 'NR == 2 { print $4 }')
-      ((needed < free)) && ! exceeds_limit $((size + needed))
-    }
-    exceeds_limit() {
-      [ -n "${STORAGE_KIBIBYTES:-}" ] && (($1 > STORAGE_KIBIBYTES * 9 / 10))
-    }
-    dump_again() {
-      local writer used
-      : > "$2.next" || return 0
+    run_while() {
+      local job
       set -m
-      dump_once "$1" "$2.next" "$3" < /dev/null &
-      writer=$!
+      "${@:3}" < /dev/null > "$2" &
+      job=$!
       set +m
-      while kill -0 "$writer" 2> /dev/null; do
-        used=$((($(stat -c %s "$2") + $(stat -c %s "$2.next")) / 1024))
-        if (($(seconds_left) < 0)) || exceeds_limit "$used"; then kill -TERM -- "-$writer" 2> /dev/null || true; fi
-        sleep 0.5
+      while kill -0 "$job" 2> /dev/null; do
+        "$1" || kill -TERM -- "-$job" 2> /dev/null || true
+        sleep 0.05
       done
-      wait "$writer" || rm -f "$2".next*
+      wait "$job" || rm -f "$2"
     }
-    keep_better_dump() {
+    is_before_deadline() {
+      ((SECONDS <= deadline))
+    }
+    run_part_of_check() {
+      local deadline=$((SECONDS + (JOB_SECONDS - SECONDS) / 4))
+      run_while is_before_deadline "$@"
+    }
+    begin_dump() {
+      run_part_of_check "$1.before" table_storage
+      date +%s > "$1.began"
+    }
+    check_dump() {
+      rm -f "$1.empty-tables"
+      if [ -e "$1.before" ]; then run_part_of_check "$1.empty-tables" affected_tables "$1"; fi
+      rm -f "$1.before"
+      [ ! -e "$1.empty-tables" ] || return 0
+      echo "Warning: the dump could not be checked for tables that a migration has left empty. The check has failed, or has run out of time." >&2
+      printf %s "${2:+$2$'\n'}" > "$1.empty-tables"
+    }
+    kibibytes_of() {
+      stat -c %s "$@" 2> /dev/null | awk '{ sum += $1 } END { printf "%d", sum / 1024 }'
+    }
+    has_room_for() {
+      local total free reserve=0
+      read -r _ total _ free _ < <(df -Pk "$dump_file" | tail -n 1)
+      [ -z "$EPHEMERAL_KIBIBYTES" ] || reserve=$((total * 16 / 100))
+      (($1 + reserve < free)) || return
+      ((EPHEMERAL_KIBIBYTES == 0 || $(kibibytes_of "$dump_file" "$dump_file.next") + $1 < EPHEMERAL_KIBIBYTES * 9 / 10))
+    }
+    has_time_and_room() {
+      sleep 0.3
+      is_before_deadline && has_room_for 0
+    }
+    take_next_dump() {
       local suffix
-      if (($(wc -l < "$1.next.empty-tables") <= $(wc -l < "$1.empty-tables"))); then
-        for suffix in '' .began .empty-tables; do mv "$1.next$suffix" "$1$suffix"; done
-      fi
-      rm -f "$1".next*
+      for suffix in '' .began .empty-tables; do mv "$dump_file.next$suffix" "$dump_file$suffix"; done
     }
     repeat_dump() {
-      local count names earlier_names=''
-      names=$(cat "$2.empty-tables")
+      local count names earlier_names='' next=$dump_file.next deadline=$((JOB_SECONDS / 2))
+      names=$(cat "$dump_file.empty-tables")
       for ((count = 1; count < MOST_DUMPS; count++)); do
         [[ -n $names && $names != "$earlier_names" ]] || return 0
-        if (($(seconds_left) < $3)) || ! has_room_beside "$2"; then
+        if ((SECONDS + $2 > deadline)) || ! has_room_for "$(kibibytes_of "$dump_file")"; then
           echo "There is not enough time or disk space for another dump." >&2
           return
         fi
         echo "Dumping again, because these tables were rewritten, truncated or replaced during the dump, and have no rows in it: ${names//$'\n'/, }." >&2
-        dump_again "$1" "$2" "$names"
-        if [ ! -e "$2.next" ]; then
+        begin_dump "$next"
+        run_while has_time_and_room "$next" "$1"
+        if [ ! -e "$next" ]; then
           echo "That dump has failed, or has run out of time or disk space, so the earlier one is kept." >&2
           return
         fi
+        check_dump "$next" "$names"
         earlier_names=$names
-        names=$(cat "$2.next.empty-tables")
-        keep_better_dump "$2"
+        names=$(cat "$next.empty-tables")
+        if [ "$names" = "$earlier_names" ] || (($(wc -l < "$next.empty-tables") <= $(wc -l < "$dump_file.empty-tables"))); then take_next_dump; fi
+        rm -f "$next"
       done
     }
     note_affected_tables() {
-      local names warning
+      local names warning size
+      size=$(stat -c %s "$1")
       names=$(cat "$1.empty-tables")
       warning="Warning: these tables are empty in this dump, although they may have had rows, because they were rewritten, truncated or replaced"
       warning+=" while it was made: ${names//$'\n'/, }. See $DUMP_PAGE."
       printf '%s\n' "$warning" >&2
-      printf '%s\n' "-- cdk8s-stateful incomplete $warning" | gzip >> "$1"
+      printf '%s\n' "-- cdk8s-stateful incomplete $warning" | gzip >> "$1" || truncate -s "$size" "$1"
     }
     write_checked_dump() {
-      local started=$SECONDS
-      dump_once "$1" "$2"
-      repeat_dump "$1" "$2" $((SECONDS - started))
+      local dump_file=$2 started=$SECONDS
+      begin_dump "$2"
+      "$1" > "$2"
+      check_dump "$2"
+      repeat_dump "$1" $((SECONDS - started))
+      rm -f "$2".next*
       if [ -s "$2.empty-tables" ]; then note_affected_tables "$2"; else rm "$2.empty-tables"; fi
     }
     write_backup() {
-      local JOB_SECONDS STORAGE_KIBIBYTES
-      [ ! -e /scripts/dump-limits ] || read -r JOB_SECONDS STORAGE_KIBIBYTES < /scripts/dump-limits
+      [ ! -e /scripts/dump-limits ] || read -r JOB_SECONDS EPHEMERAL_KIBIBYTES < /scripts/dump-limits
       write_checked_dump "$1" "$BACKUP_FILE"
     }
     write_copy() {
@@ -914,7 +924,7 @@ data:
       rm -f "$2.began" "$2.empty-tables"
     }
   dump-limits: |
-    21600
+    21600 0
   dump-omissions.sh: |
     # For the comments, see assets/postgres/dump-omissions.sh in the package cdk8s-stateful.
     OMISSIONS_OF_SERVER="
@@ -964,12 +974,14 @@ data:
   dump-tables.sh: |
     # For the comments, see assets/postgres/dump-tables.sh in the package cdk8s-stateful.
     table_storage() {
-      local database
+      local database status=1
       for database in "${databases[@]}"; do
         query "$database" "SELECT translate(concat_ws('.', current_database(), nspname, relname), E'\n\r\t', '   ') || E'\t' || relfilenode
           FROM pg_class JOIN pg_namespace ON pg_namespace.oid = relnamespace
-          WHERE relkind = 'r' AND relpersistence <> 't' AND pg_class.oid >= 16384" || return
+          WHERE relkind = 'r' AND relpersistence <> 't' AND pg_class.oid >= 16384" && status=0 ||
+          echo "Warning: the tables of the database $database could not be checked, for the reason above." >&2
       done
+      return "$status"
     }
     empty_tables() {
       sed -nE '

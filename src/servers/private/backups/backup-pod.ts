@@ -21,8 +21,8 @@ export function timeoutMinutesOf({ timeout = DEFAULT_TIMEOUT }: BackupOptions): 
 
 /** The line that `write_backup` in dump-check.sh reads. Only a dump in an `emptyDir` counts as ephemeral storage. */
 export function dumpLimits({ timeout = DEFAULT_TIMEOUT, storage, scratchStorage, resources }: BackupOptions): string {
-  const limit = storage || scratchStorage ? undefined : resources?.ephemeralStorage?.limit;
-  return limit ? `${timeout.toSeconds()} ${limit.toKibibytes()}\n` : `${timeout.toSeconds()}\n`;
+  if (storage || scratchStorage) return `${timeout.toSeconds()}\n`;
+  return `${timeout.toSeconds()} ${resources?.ephemeralStorage?.limit?.toKibibytes() ?? 0}\n`;
 }
 
 /** Adds the CronJob of the backups or of their trial restores. */
