@@ -35,7 +35,7 @@ interface Server extends Words, Pick<Scenario, 'system' | 'images' | 'packages'>
   readonly id: string;
   readonly title: string;
   readonly options?: readonly string[];
-  /** The step that the server is known not to survive. */
+  /** The step that the server is known not to survive by itself. */
   readonly failsAt?: StepId;
   /** Returns the file with the manifests. */
   synth(stage: Stage): string;
@@ -104,6 +104,8 @@ const CLASSES: readonly Server[] = [
       ),
     secrets: LOGIN,
     ...ETCD_WORDS,
+    // An empty member waits for an administrator, because it has forgotten its votes.
+    failsAt: 'lost-disk',
   },
 ];
 
@@ -224,7 +226,7 @@ function scenarioOf(server: Server): Scenario {
 
 const readme: Scenario = {
   name: 'rehearse-hard-readme',
-  description: "`rehearse --hard` passes the README's app in less than five minutes",
+  description: "`rehearse --hard --allow-lost-writes` passes the README's app in less than five minutes",
   system: 'Alertmanager',
   images: () => [alertmanagerImage()],
   packages: ALERTMANAGER_PACKAGES,
@@ -233,7 +235,7 @@ const readme: Scenario = {
     const stage = await Stage.of(context);
     stage.synthProgram('dist/my-app.k8s.yaml', readmeProgram());
     const start = performance.now();
-    const { result } = await new HardRuns(stage, 'readme', "the README's app").run(['--timeout=300'], REHEARSE_SCRIPT);
+    const { result } = await new HardRuns(stage, 'readme', "the README's app").run([ASYNCHRONOUS], REHEARSE_SCRIPT);
     strictEqual(result, 'passed');
     context.measure('the rehearsal with its clean-up', (performance.now() - start) / 1000, 300);
   },
