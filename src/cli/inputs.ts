@@ -2,7 +2,7 @@ import { Stats, lstatSync, readFileSync, readdirSync, realpathSync, statSync } f
 import { basename, join, resolve, sep } from 'path';
 import picomatch from 'picomatch';
 import { Attempt, CIRCLE, attempt } from './attempt';
-import { entersGitDirectory } from './kustomize/repositories';
+import { entersGitDirectory } from './repositories';
 import { letters } from '../text/encoding';
 
 /** A file to read, or the reason why it cannot be read. */

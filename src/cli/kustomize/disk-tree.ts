@@ -1,6 +1,6 @@
 import { readFileSync, readdirSync, realpathSync, statSync } from 'fs';
 import { dirname, join, relative, resolve } from 'path';
-import { entersGitDirectory, isInMissingSubmodule, ownRepositoryOf } from './repositories';
+import { entersGitDirectory, isInMissingSubmodule, ownRepositoryOf } from '../repositories';
 import { decode } from '../../check/engine';
 import type { FileTree, Resolved } from '../../check/engine/kustomize/file-tree';
 import { isWithin } from '../../io/files';

@@ -3,7 +3,7 @@
 import { dirname, relative, resolve } from 'path';
 import type { Both, DiffSide } from './changed-files';
 import { GitTree } from './git-tree';
-import { ownRepositoryOf } from './repositories';
+import { ownRepositoryOf } from '../repositories';
 import {
   FILE_NAMES,
   type Kustomization,

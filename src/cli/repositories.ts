@@ -1,9 +1,9 @@
 // Tells from the files on disk which Git repository a directory belongs to, without running Git.
 import { existsSync, readFileSync, readdirSync, statSync } from 'fs';
 import { dirname, join, relative, resolve } from 'path';
-import { isWithin } from '../../io/files';
-import { repositoryOf } from '../../io/project-path';
-import { attempt } from '../attempt';
+import { isWithin } from '../io/files';
+import { repositoryOf } from '../io/project-path';
+import { attempt } from './attempt';
 
 const GIT_DIRECTORY = /(^|[\\/])\.git([\\/]|$)/i;
 const SUBMODULE_PATH = /^[ \t]*path[ \t]*=(.*)$/gm;
