@@ -143,7 +143,7 @@ for (const pattern of [
   '*.yaml',
   '*.yml',
   'src/rules/fields/known.ts',
-  'src/software/settings/known-*.ts',
+  'src/facts/settings/known-*.ts',
   'src/cli/templates/servers.ts',
   'src/cli/templates/cdk8s-app.ts',
 ]) {

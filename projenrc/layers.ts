@@ -3,7 +3,7 @@ import { javascript } from 'projen';
 /** A folder of `src`, and the folders or files of `src` that it may import besides its own. */
 type AllowedImports = Record<string, readonly string[]>;
 
-const FOUNDATION = ['text', 'software', 'model', 'rules'];
+const FOUNDATION = ['text', 'facts', 'model', 'rules'];
 const CHECK_LOGIC = ['check/engine', 'check/reports'];
 const DIFF_FOLDERS = [
   'builds',
@@ -22,10 +22,10 @@ const REHEARSAL_IMPORTS = [...FOUNDATION, ...CHECK_LOGIC, 'workload/output'];
 /** Each folder imports only folders that come before it. `adopt` runs programs, so it may import the whole library. */
 const TOP_LEVEL: AllowedImports = {
   text: [],
-  software: ['text'],
-  model: ['text', 'software'],
+  facts: ['text'],
+  model: ['text', 'facts'],
   io: ['text', 'model'],
-  rules: ['text', 'software', 'model'],
+  rules: ['text', 'facts', 'model'],
   workload: [...FOUNDATION, 'io'],
   servers: [...FOUNDATION, 'io', 'workload'],
   dns: [...FOUNDATION, 'io', 'workload'],
@@ -49,12 +49,12 @@ const TOP_LEVEL: AllowedImports = {
 const PURE_SUBFOLDERS: AllowedImports = {
   'model/identity': [],
   'model/corefile': [],
-  'model/values': ['text', 'software', 'model/identity'],
+  'model/values': ['text', 'facts', 'model/identity'],
   'model/yaml': ['text', 'model/values'],
   'model/secrets': ['text', 'model/values'],
-  'model/objects': ['text', 'software', 'model/identity', 'model/corefile', 'model/values'],
-  'model/paths': ['software', 'model/objects', 'model/values'],
-  'rules/readers': ['text', 'software', 'model'],
+  'model/objects': ['text', 'facts', 'model/identity', 'model/corefile', 'model/values'],
+  'model/paths': ['facts', 'model/objects', 'model/values'],
+  'rules/readers': ['text', 'facts', 'model'],
   'rules/fields': ['text', 'model', 'rules/readers'],
   'rules/runner': [
     'text',
@@ -70,7 +70,7 @@ const PURE_SUBFOLDERS: AllowedImports = {
   'rehearse': REHEARSAL_IMPORTS,
   'dns/advice': ['model/corefile', 'model/identity'],
   'cli/templates': ['text'],
-  'cli/registry': ['text', 'software', 'model'],
+  'cli/registry': ['text', 'facts', 'model'],
   ...eachImports(CHECK_LOGIC, ['text', 'model', 'rules']),
   ...eachImports(DIFF_LOGIC, [...FOUNDATION, ...CHECK_LOGIC, 'diff/manifest-change.ts']),
   // It runs the steps of a comparison in order, and none of them imports it.

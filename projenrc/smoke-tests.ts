@@ -10,7 +10,7 @@ const PATHS = [
   'src/io/**',
   'src/model/**',
   'src/servers/**',
-  'src/software/**',
+  'src/facts/**',
   'src/workload/**',
   // The suite runs commands from these pages.
   'docs/software/**',

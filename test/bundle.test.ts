@@ -80,7 +80,7 @@ test('an app with only a StatefulWorkload loads the modules of the rules, but no
     })`);
 
   expect(loaded).toContain('rules/index.js');
-  expect(matching(loaded, /^(adopt|check|cli|diff|dns|servers|software\/settings|workload\/recipes)\//)).toEqual([]);
+  expect(matching(loaded, /^(adopt|check|cli|diff|dns|servers|facts\/settings|workload\/recipes)\//)).toEqual([]);
 });
 
 test('an app with only a Postgres does not load the modules of the CLI commands, or the class or settings of another server', () => {
@@ -96,7 +96,7 @@ test('an app with only a Postgres does not load the modules of the CLI commands,
   expect(
     matching(loaded, /^servers\/.*(etcd|kafka|mariadb|memcached|mysql|nats|postgres|prometheus|redis|zookeeper)/),
   ).toEqual(['servers/postgres.js']);
-  expect(matching(loaded, /^software\/settings\/known-/)).toEqual(['software/settings/known-postgres.js']);
+  expect(matching(loaded, /^facts\/settings\/known-/)).toEqual(['facts/settings/known-postgres.js']);
 });
 
 test('the package has its code only once, in a bundle that the library and the command share', () => {

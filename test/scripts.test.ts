@@ -10,7 +10,7 @@ import { batchSnapshots, batchText, inBatches } from '../scripts/test/batches';
 import { SLOW_FILES, isIncluded, longestFirst } from '../scripts/test/slow-files';
 import { Disruption, StatefulWorkload } from '../src';
 import { Check } from '../src/check/engine/check';
-import { SOFTWARE } from '../src/software';
+import { SOFTWARE } from '../src/facts';
 
 describe('the generated API.md', () => {
   const page = readFileSync(join(__dirname, '../API.md'), 'utf8');

@@ -10,7 +10,7 @@ on:
       - src/io/**
       - src/model/**
       - src/servers/**
-      - src/software/**
+      - src/facts/**
       - src/workload/**
       - docs/software/**
       - e2e/harness/build/**
@@ -27,7 +27,7 @@ on:
       - src/io/**
       - src/model/**
       - src/servers/**
-      - src/software/**
+      - src/facts/**
       - src/workload/**
       - docs/software/**
       - e2e/harness/build/**

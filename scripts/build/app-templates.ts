@@ -10,7 +10,7 @@ import * as library from '../../src';
 import { NAMESPACE, declaration } from '../../src/cli/templates/example';
 import type { TemplateServer } from '../../src/cli/templates/server';
 import { workloadModule } from '../../src/cli/templates/workload';
-import { SOFTWARE } from '../../src/software';
+import { SOFTWARE } from '../../src/facts';
 import { declareProgram } from '../declare-program';
 import { bringFiles } from '../owned-files';
 
@@ -25,7 +25,7 @@ const TAKEN: Readonly<Record<string, string>> = {
   '.gitignore': '{{}}.gitignore',
 };
 
-/** What the examples choose. Their class, version and password follow from src/software. `about` has at most 80 characters. */
+/** What the examples choose. Their class, version and password follow from src/facts. `about` has at most 80 characters. */
 const CHOICES: Readonly<Record<string, Pick<TemplateServer, 'about' | 'replicas' | 'hasDatabase' | 'gibibytes'>>> = {
   etcd: { about: 'etcd 3.6, as a cluster of three pods', gibibytes: 20 },
   kafka: { about: 'Kafka 4.3 without ZooKeeper (KRaft)', gibibytes: 20 },

@@ -1,5 +1,5 @@
 // The Renovate configuration that `init` writes. It offers the updates that `imageStep()` in src/diff calls a patch.
-import { SOFTWARE } from '../../src/software';
+import { SOFTWARE } from '../../src/facts';
 
 /** Keeps the rules away from other dependencies with the same image, such as those in a Compose file. */
 const DEP_TYPE = 'cdk8s-stateful';

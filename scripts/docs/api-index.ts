@@ -30,7 +30,7 @@ const TOPICS: readonly Topic[] = [
     files: /^servers\/(connection-details|credentials|database|endpoint|metrics|restrict-network|tls)$/,
   },
   { title: 'Server classes', files: /^servers\// },
-  { title: 'Checking manifests and changes', files: /^(check|diff|rules|software)\// },
+  { title: 'Checking manifests and changes', files: /^(check|diff|rules|facts)\// },
 ];
 
 /** The topics that most readers look for come first. */

@@ -1,6 +1,6 @@
 // The sections of docs/software.md about images other than those of the servers.
-import { SOFTWARE } from '../../src/software';
-import { APPLICATIONS, type Application } from '../../src/software/catalogs/applications';
+import { SOFTWARE } from '../../src/facts';
+import { APPLICATIONS, type Application } from '../../src/facts/catalogs/applications';
 
 const code = (text: unknown) => `\`${text}\``;
 
@@ -36,7 +36,7 @@ export function otherImagesSections(): string[] {
     ...APPLICATIONS.map(applicationRow),
     '',
     'A `*` means that the user is different or unknown for some tags. A `?` means that the sources name no user ID that the software is known to work with, and `–` that the rules check no directory.',
-    'In the repository, `src/software/catalogs/applications.ts` names the Dockerfile or report behind each row. The images themselves were not run.',
+    'In the repository, `src/facts/catalogs/applications.ts` names the Dockerfile or report behind each row. The images themselves were not run.',
     '',
     'The images were chosen by counting the first container of 1,566 StatefulSets. These came from 83 public repositories of Helm charts and manifests, and from the [published manifests](published-manifests.md).',
     "For a chart, the image was read from the template and the chart's default values. Each repository counted once for each image. Leaving out helpers such as configuration reloaders,",

@@ -1,6 +1,6 @@
-/** The example on the page of a server that has no line of its own: one pod, with user, port, directories and grace period from src/software. */
-import { serverOf } from '../../src/software';
-import type { SoftwareFacts } from '../../src/software/software';
+/** The example on the page of a server that has no line of its own: one pod, with user, port, directories and grace period from src/facts. */
+import { serverOf } from '../../src/facts';
+import type { SoftwareFacts } from '../../src/facts/software';
 
 /** What an example chooses besides. */
 interface Choices {

@@ -5,12 +5,12 @@ import { HELM_HOOK, hasForeignReplicas, isStatefulSet, titleOf } from './selecti
 import { ONLY_AT_SYNTH } from './severities';
 import { classThatCopiesSet } from '../diff/engine/copy-advice';
 import { isLive } from '../diff/engine/kept';
+import { COPYING_PAGE, LEAVING_DEPLOYMENT_PAGE } from '../facts/copying';
 import { isChecksum, literalPasswordsIn } from '../model/secrets';
 import { append } from '../model/values/collections';
 import { Json, formatPath, list, map } from '../model/values/json';
 import type { Finding } from '../rules/finding';
 import { SEVERITIES } from '../rules/rule';
-import { COPYING_PAGE, LEAVING_DEPLOYMENT_PAGE } from '../software/copying';
 import { manualPage } from '../text/manual';
 import { logged, oneLine } from '../text/printable';
 

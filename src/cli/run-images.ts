@@ -12,8 +12,8 @@ import { fromFile } from './settings-file';
 import { UsageError } from './usage-error';
 import { DEFAULT_SETTINGS, counted, isUnusable } from '../check/engine';
 import { KUSTOMIZED } from '../check/engine/kustomize/not-built';
+import type { StatedImages } from '../facts/stated/stated-images';
 import type { Json } from '../model/values/json';
-import type { StatedImages } from '../software/stated/stated-images';
 
 export interface ImagesArguments {
   readonly paths: readonly string[];

@@ -13,7 +13,7 @@ import { helperResources } from './private/helper-sizes';
 import { ServerSet } from './private/server-set';
 import { DataServerProps } from './server-props';
 import { StatefulServer } from './stateful-server';
-import { etcd } from '../software/etcd';
+import { etcd } from '../facts/etcd';
 import { Corrections } from '../workload/corrections';
 import { Members } from '../workload/members';
 

@@ -9,16 +9,16 @@ import { dataMountOf } from './private/facts';
 import { helperResources } from './private/helper-sizes';
 import { ADMIN, overrideWarnings, settingsWithAdmin } from './private/kafka-settings';
 import { ServerSet } from './private/server-set';
+import { kafka } from '../facts/kafka';
+import { Disruption } from '../workload/disruption';
+import { Members } from '../workload/members';
+import { ExternalAddressOptions } from '../workload/service-options';
 import { warning } from './private/validation/warning';
 import { addZoneReader } from './private/zone';
 import { DataServerProps } from './server-props';
 import { StatefulServer } from './stateful-server';
 import { tolerated } from '../model/identity/quorum';
-import { kafka } from '../software/kafka';
-import { Disruption } from '../workload/disruption';
-import { Members } from '../workload/members';
 import { serverName } from '../workload/parts/set-name';
-import { ExternalAddressOptions } from '../workload/service-options';
 
 /** Properties for `Kafka`. */
 export interface KafkaProps extends DataServerProps {

@@ -7,7 +7,7 @@ import type { ServerDefinition } from './private/definition';
 import { ServerSet } from './private/server-set';
 import { StatefulServerProps } from './server-props';
 import { StatefulServer } from './stateful-server';
-import { memcached } from '../software/memcached';
+import { memcached } from '../facts/memcached';
 import { Members } from '../workload/members';
 
 /** Properties for `Memcached`. */

@@ -10,7 +10,7 @@ import { SHARED_SCRIPTS, addMySqlServer, refusedSettings, spellings } from './pr
 import { ServerSet } from './private/server-set';
 import { SqlServerProps } from './sql-server-props';
 import { StatefulServer } from './stateful-server';
-import { mysql } from '../software/mysql';
+import { mysql } from '../facts/mysql';
 import { Members } from '../workload/members';
 
 /** Properties for `MySql`. */

@@ -11,8 +11,8 @@ import { ServerSet } from './private/server-set';
 import { StatefulServerProps, StorageProps } from './server-props';
 import { StatefulServer } from './stateful-server';
 import { Tls } from './tls';
+import { nats } from '../facts/nats';
 import { goDuration } from '../model/corefile/go-duration';
-import { nats } from '../software/nats';
 import { Corrections } from '../workload/corrections';
 import { Members } from '../workload/members';
 

@@ -18,7 +18,7 @@ import { timeZoneWarnings } from './private/validation/time-zone-warnings';
 import { walSizeWarnings } from './private/validation/wal-size';
 import { SqlServerProps } from './sql-server-props';
 import { StatefulServer } from './stateful-server';
-import { SOCKETS, postgres } from '../software/postgres';
+import { SOCKETS, postgres } from '../facts/postgres';
 import { Members } from '../workload/members';
 import type { DeclarationProblem } from '../workload/validation/problem';
 

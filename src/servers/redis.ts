@@ -24,7 +24,7 @@ import { RedisCache, RedisCacheProps } from './redis-cache';
 import { RedisEngine } from './redis-engine';
 import { DataServerProps, ServerServiceProps } from './server-props';
 import { StatefulServer } from './stateful-server';
-import { redis } from '../software/redis';
+import { redis } from '../facts/redis';
 import { Members } from '../workload/members';
 
 /** Options for failover with Redis Sentinel. */

@@ -8,7 +8,7 @@ import { helperResources } from './private/helper-sizes';
 import { ServerSet } from './private/server-set';
 import { DataServerProps } from './server-props';
 import { StatefulServer } from './stateful-server';
-import { zookeeper } from '../software/zookeeper';
+import { zookeeper } from '../facts/zookeeper';
 import { Members } from '../workload/members';
 
 /** Properties for `ZooKeeper`. */

@@ -1,8 +1,8 @@
 import { ApiObject } from 'cdk8s';
 import type { IConstruct } from 'constructs';
 import { fullImageName, sourceOf } from './defaults/images';
+import { parseImage } from '../facts/image';
 import { list } from '../model/values/json';
-import { parseImage } from '../software/image';
 
 /** An image that the pods of an app use. */
 export interface ListedImage {

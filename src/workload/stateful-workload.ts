@@ -62,12 +62,12 @@ import { fewestReplicas, wholeSeconds } from './validation/scale-problems';
 import { scaleTarget } from './validation/scale-targets';
 import { ClusterSettings, settings } from './validation/settings';
 import { unknownUserProblems } from './validation/unknown-user';
+import type { StatedImages } from '../facts/stated/stated-images';
 import * as labels from '../model/identity/labels';
 import { serviceNames } from '../model/identity/names';
 import type { ObjectSet } from '../model/objects/object-set';
 import { Finding } from '../rules/finding';
 import { Target } from '../rules/rule';
-import type { StatedImages } from '../software/stated/stated-images';
 
 /**
  * A StatefulSet with its headless Service, volume claim templates and PodDisruptionBudget, whose names, labels,

@@ -4,7 +4,7 @@ import { parse } from 'yaml';
 import { Software } from '../../src';
 import { appFiles, appName, AppPlan, nextSteps, serverNamed, SERVERS, WORKLOAD } from '../../src/cli/templates';
 import { chartModule, createSecretCommand, declaration } from '../../src/cli/templates/example';
-import { SOFTWARE } from '../../src/software';
+import { SOFTWARE } from '../../src/facts';
 
 describe('the app that init writes', () => {
   const ROOT = join(__dirname, '..', '..');

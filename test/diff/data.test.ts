@@ -4,8 +4,8 @@ import { ManifestAssertions, ManifestDiff } from '../../src';
 import { readConfig } from '../../src/check/engine/settings/config';
 import { needsManualSteps } from '../../src/diff/engine/change';
 import { compare } from '../../src/diff/pipeline/compare';
-import { SOFTWARE } from '../../src/software';
-import { UPGRADES } from '../../src/software/upgrades';
+import { SOFTWARE } from '../../src/facts';
+import { UPGRADES } from '../../src/facts/upgrades';
 import { sampleSize, sampledTest } from '../sample';
 
 const compared = (old: Short, now: Short, settings = '') =>

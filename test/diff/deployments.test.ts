@@ -6,7 +6,7 @@ import { type Short, rendering } from './short-set';
 import type { Side } from '../../src/diff/builds/group-pairs';
 import { compareBuilds } from '../../src/diff/pipeline';
 import { compare } from '../../src/diff/pipeline/compare';
-import { SOFTWARE } from '../../src/software';
+import { SOFTWARE } from '../../src/facts';
 import { output } from '../check/kustomize/sources';
 import { largeTest, seed } from '../sample';
 

@@ -1,6 +1,6 @@
 import { renderingOfAnyImage } from './short-set';
 import { ManifestDiff } from '../../src';
-import { SOFTWARE } from '../../src/software';
+import { SOFTWARE } from '../../src/facts';
 
 function hazardsOf(repository: string, from: string, to: string): string[] {
   const [old, next] = [from, to].map((tag) => renderingOfAnyImage({ image: `${repository}:${tag}`, replicas: 1 }));

@@ -4,7 +4,7 @@ import { ManifestDiff } from '../../src';
 import { readConfig } from '../../src/check/engine/settings/config';
 import { needsManualSteps } from '../../src/diff/engine/change';
 import { compare } from '../../src/diff/pipeline/compare';
-import { durationOf, sizeOf } from '../../src/software/upgrades/retention';
+import { durationOf, sizeOf } from '../../src/facts/upgrades/retention';
 
 /** The findings of `check` that would repeat a hazard about a setting. */
 const ABOUT_SETTING = /^check finds a new warning, (setting-removed|destructive-setting):/;

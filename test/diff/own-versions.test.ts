@@ -1,6 +1,6 @@
 import { renderingOfAnyImage as rendering } from './short-set';
 import { compare } from '../../src/diff/pipeline/compare';
-import { releaseOf } from '../../src/software/upgrades';
+import { releaseOf } from '../../src/facts/upgrades';
 
 function outcomeOf(from: string, to: string): string[] {
   const { changes, notJudged } = compare(rendering({ image: from }), rendering({ image: to }), { minor: 37 });

@@ -41,8 +41,7 @@ const PLACES = /(?<![\w.:}>$)-])\/(work|root|home|Users|tmp|private|mnt)\/\S*/g;
 /** Folders of images: the temporary one, where Kafka and MinIO read their files, and where Spilo keeps its data. */
 const IN_IMAGES = /^\/(tmp|mnt\/shared|root\/\.minio|home\/postgres)\//;
 /** Sources that say what runs in a pod, which has such a folder of its own. */
-const OF_PODS =
-  /^(e2e\/scenarios|e2e\/linter\/oracle\/manifests\/rendering|src\/software)\/|^examples\/[^/]+\/main\.ts$/;
+const OF_PODS = /^(e2e\/scenarios|e2e\/linter\/oracle\/manifests\/rendering|src\/facts)\/|^examples\/[^/]+\/main\.ts$/;
 /** Hosts of package registries, put together here so that this file names none. */
 const REGISTRIES = new RegExp(
   `\\b(${[

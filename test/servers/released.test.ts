@@ -1,6 +1,6 @@
 import { RELEASED, releasedSet, renderedToday } from './released';
 
-// The classes read src/software, where facts may be corrected. If this fails after a correction, keep the old value in the class.
+// The classes read src/facts, where facts may be corrected. If this fails after a correction, keep the old value in the class.
 test.each(RELEASED)('%s still renders the same StatefulSet spec as the released version', (name) => {
   expect(renderedToday(name).object('StatefulSet').spec).toEqual(releasedSet(name).spec);
 });

@@ -1,11 +1,11 @@
-// Writes src/software/settings/known-*.ts from real servers. With --check nothing is written: it fails when a file differs.
+// Writes src/facts/settings/known-*.ts from real servers. With --check nothing is written: it fails when a file differs.
 // Further arguments choose servers, such as `postgres`.
 import { existsSync, readFileSync, writeFileSync } from 'fs';
 import { resolve } from 'path';
 import type { Program } from './program';
 import { IDS, VERSIONS, chosen, programOf } from './programs';
-import type { KnownSetting } from '../../../src/software/settings/setting';
-import { tableOf } from '../../../src/software/settings/table';
+import type { KnownSetting } from '../../../src/facts/settings/setting';
+import { tableOf } from '../../../src/facts/settings/table';
 import { exitOnSignals } from '../../harness/process/on-signal';
 import { Run } from '../../harness/process/run';
 
@@ -32,7 +32,7 @@ async function main(args: readonly string[]): Promise<number> {
   const run = new Run();
   let status = 0;
   for (const id of chosen(IDS, args)) {
-    const name = `src/software/settings/known-${id}.ts`;
+    const name = `src/facts/settings/known-${id}.ts`;
     const file = resolve(__dirname, '../../..', name);
     const source = await sourceOf(id, run);
     if (existsSync(file) && readFileSync(file, 'utf8') === source) continue;

@@ -1,7 +1,7 @@
 import { lstatSync, mkdirSync, rmSync, symlinkSync, writeFileSync } from 'fs';
 import { dirname, join } from 'path';
 import { Program, ask, textsIn } from './program';
-import type { KnownSetting, SettingKind } from '../../../src/software/settings/setting';
+import type { KnownSetting, SettingKind } from '../../../src/facts/settings/setting';
 import { runTool } from '../../harness/build/cached-folder';
 import { condaPackages } from '../../harness/build/conda-packages';
 import type { Run } from '../../harness/process/run';

@@ -1,6 +1,6 @@
 import { spawnSync } from 'child_process';
 import { readFileSync } from 'fs';
-import type { KnownSetting } from '../../../src/software/settings/setting';
+import type { KnownSetting } from '../../../src/facts/settings/setting';
 
 /** One version of a real server, which is asked about its settings. */
 export interface Program {

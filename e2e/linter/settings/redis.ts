@@ -1,6 +1,6 @@
 import { join } from 'path';
 import { Program, ask, textsIn } from './program';
-import type { KnownSetting, SettingKind } from '../../../src/software/settings/setting';
+import type { KnownSetting, SettingKind } from '../../../src/facts/settings/setting';
 import { condaPackages } from '../../harness/build/conda-packages';
 import type { Run } from '../../harness/process/run';
 import { waitFor } from '../../harness/process/wait';

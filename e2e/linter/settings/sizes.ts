@@ -1,8 +1,8 @@
 import { writeFileSync } from 'fs';
 import { join } from 'path';
 import { ask } from './program';
+import { sizeMistake } from '../../../src/facts/settings/sizes';
 import { natsConfig } from '../../../src/servers/private/nats-config';
-import { sizeMistake } from '../../../src/software/settings/sizes';
 import { condaPackages } from '../../harness/build/conda-packages';
 import { goBinary } from '../../harness/build/go-binary';
 import { javaLibraries } from '../../harness/build/java-libraries';

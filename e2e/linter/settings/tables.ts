@@ -1,10 +1,10 @@
 import * as fc from 'fast-check';
 import type { Program } from './program';
 import { edgeValues, valueFor } from './values';
+import type { KnownSetting } from '../../../src/facts/settings/setting';
+import { versionOf } from '../../../src/facts/upgrades/version';
 import { knownSettings } from '../../../src/servers/private/validation/known-settings';
 import { settingMistake } from '../../../src/servers/private/validation/setting-mistakes';
-import type { KnownSetting } from '../../../src/software/settings/setting';
-import { versionOf } from '../../../src/software/upgrades/version';
 
 /**
  * For these settings, the server rejects some values that get no warning. Any warning that they do get must still be

@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import type { KnownSetting } from '../../../src/software/settings/setting';
+import type { KnownSetting } from '../../../src/facts/settings/setting';
 
 const NUMBERS =
   '0 1 -1 -0 +5 007 08 0x1F 0x1B 1.5 .5 -.5 5. 0.4 2.5 1e3 1e 1E-2 1,000 1_000 64 100 101 512 65536'.split(' ');

@@ -1,8 +1,8 @@
-import { mariadb } from '../../../src/software/mariadb';
-import { postgres } from '../../../src/software/postgres';
-import { redis } from '../../../src/software/redis';
-import type { SoftwareFacts } from '../../../src/software/software';
-import { valkey } from '../../../src/software/valkey';
+import { mariadb } from '../../../src/facts/mariadb';
+import { postgres } from '../../../src/facts/postgres';
+import { redis } from '../../../src/facts/redis';
+import type { SoftwareFacts } from '../../../src/facts/software';
+import { valkey } from '../../../src/facts/valkey';
 import type { Image } from '../../harness/images/image';
 import { VERSION as MARIADB_VERSION, mariaDbImage } from '../mariadb/images';
 import { MAJOR_VERSIONS, serverImage as postgresImage } from '../postgres/images';

@@ -1,12 +1,12 @@
 // Compares the facts about an image, built in or stated, with what its registry says.
 import type { ImageConfig } from './questions';
+import { type Server, formerVolumesOf } from '../../facts';
+import { startUserOf } from '../../facts/catalogs/image-users';
+import { PRESUMED, withStatedFacts } from '../../facts/recognition';
+import type { DataDirectory } from '../../facts/software';
+import type { StatedImages } from '../../facts/stated/stated-images';
 import { isWithin, normalPath } from '../../model/objects/mounts';
 import { shown } from '../../model/values/json';
-import { type Server, formerVolumesOf } from '../../software';
-import { startUserOf } from '../../software/catalogs/image-users';
-import { PRESUMED, withStatedFacts } from '../../software/recognition';
-import type { DataDirectory } from '../../software/software';
-import type { StatedImages } from '../../software/stated/stated-images';
 
 /** The user that the rules expect an image to start as; undefined if they do not know it. */
 export function assumedUserOf(image: string, stated: StatedImages): number | string | undefined {

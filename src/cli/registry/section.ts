@@ -1,12 +1,12 @@
 // Writes the answers of registries as the `images` section of the settings.
 import type { ImageConfig } from './questions';
 import { type Account, likelyUsers } from './users';
+import { isKnownImage } from '../../facts/catalogs/image-users';
+import { parseImage } from '../../facts/image';
+import { readImages } from '../../facts/stated/read';
+import { type StatedImages, repositoryKey } from '../../facts/stated/stated-images';
 import { groupBy } from '../../model/values/collections';
 import { shown } from '../../model/values/json';
-import { isKnownImage } from '../../software/catalogs/image-users';
-import { parseImage } from '../../software/image';
-import { readImages } from '../../software/stated/read';
-import { type StatedImages, repositoryKey } from '../../software/stated/stated-images';
 import { json, logged, oneLine } from '../../text/printable';
 
 /** What a registry has told us about an image whose user the rules do not know. */

@@ -1,5 +1,5 @@
 // The users of an image: the one that it starts as, and those in its /etc/passwd.
-import { isId } from '../../software/stated/read';
+import { isId } from '../../facts/stated/read';
 
 const MOST_SUGGESTIONS = 5;
 /** Accounts that come with the base images of Debian, Ubuntu, Alpine and Red Hat, or with common packages. */

@@ -1,13 +1,13 @@
 import { scalar } from './configuration';
 import { releaseIn } from './release';
+import type { Release } from '../../facts/upgrades';
+import type { Configured, SettingPatterns } from '../../facts/upgrades/upgrades';
 import { hasCiphertext } from '../../model/objects/completion/replaced-values';
 import { ContainerConfig } from '../../model/objects/container-config';
 import { type Value, unreadSources } from '../../model/objects/container-inputs';
 import { PodView } from '../../model/objects/pod-view';
 import type { ContainerView } from '../../model/objects/set-view';
 import { showSigns } from '../../model/paths/server-role';
-import type { Release } from '../../software/upgrades';
-import type { Configured, SettingPatterns } from '../../software/upgrades/upgrades';
 
 /** A container of one pod in the old or the new manifests, with the server release that its image contains. */
 export class ComparedContainer extends ContainerConfig {

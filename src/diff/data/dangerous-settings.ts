@@ -1,11 +1,11 @@
 import type { ComparedContainer } from './compared-container';
 import type { DataOutcome } from './outcome';
 import { dataMounts } from './volumes';
+import type { DestructiveSetting, RemovedSettings } from '../../facts/upgrades/upgrades';
+import { isBefore } from '../../facts/upgrades/version';
 import type { Value } from '../../model/objects/container-inputs';
 import { destructiveSetting } from '../../rules/startup/destructive-setting';
 import { settingRemoved } from '../../rules/startup/setting-removed';
-import type { DestructiveSetting, RemovedSettings } from '../../software/upgrades/upgrades';
-import { isBefore } from '../../software/upgrades/version';
 import { containerField } from '../engine/field';
 
 /** Reports settings that the new version of a server no longer has, unless the old container already had the same problem. */

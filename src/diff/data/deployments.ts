@@ -4,9 +4,9 @@ import type { ComparedContainer } from './compared-container';
 import { dataDirectoriesOf } from './place';
 import { isHelper, runsTool } from './servers';
 import { dataMounts, locationOf } from './volumes';
+import { BACKUP_WORD } from '../../facts/helpers';
 import { runsServer } from '../../model/paths/server-role';
 import { type Json, list, map } from '../../model/values/json';
-import { BACKUP_WORD } from '../../software/helpers';
 
 /** The names of the PVCs that the containers of a workload mount. */
 export function mountedClaimsOf({ spec }: Json): string[] {

@@ -4,6 +4,8 @@ import { DataOutcome } from './outcome';
 import { dataDirectoriesOf } from './place';
 import { isHelper, runningContainers, runsTool, serversAmong } from './servers';
 import { EMPTY_DIR, type Mount, keepsData, mountOf, mounts } from './volumes';
+import { NO_SERVER_PROGRAM } from '../../facts/helpers';
+import { applicationOf } from '../../facts/recognition';
 import { acknowledged } from '../../model/objects/acknowledged';
 import { normalPath } from '../../model/objects/mounts';
 import { presumedVersionOf } from '../../model/objects/presumed-images';
@@ -12,8 +14,6 @@ import { volumesOf } from '../../model/objects/volumes';
 import { type DataPath, dataPaths } from '../../model/paths/data-paths';
 import { isEphemeral, missesVolumes } from '../../model/paths/landing';
 import { list } from '../../model/values/json';
-import { NO_SERVER_PROGRAM } from '../../software/helpers';
-import { applicationOf } from '../../software/recognition';
 import { type Field, containerField, itemIn } from '../engine/field';
 
 const RULE = 'diff-data-ephemeral';

@@ -1,7 +1,7 @@
 import type { ComparedContainer } from './compared-container';
-import { parseImage } from '../../software/image';
-import { shortName } from '../../software/upgrades';
-import { type Version, olderPatch, otherMajor, otherMinor, versionOf } from '../../software/upgrades/version';
+import { parseImage } from '../../facts/image';
+import { shortName } from '../../facts/upgrades';
+import { type Version, olderPatch, otherMajor, otherMinor, versionOf } from '../../facts/upgrades/version';
 
 /** How far apart two images are. `patch` includes a new build of the same version. */
 export type ImageStep = 'patch' | 'minor' | 'floating' | 'major' | 'older' | 'variant' | 'unversioned' | 'other';

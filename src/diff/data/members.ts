@@ -1,12 +1,12 @@
 import { ComparedContainer } from './compared-container';
 import { releaseIn } from './release';
+import { NO_SERVER_PROGRAM } from '../../facts/helpers';
+import type { Membership } from '../../facts/upgrades/upgrades';
 import { tolerated } from '../../model/identity/quorum';
 import { PodView } from '../../model/objects/pod-view';
 import type { SetView } from '../../model/objects/set-view';
 import { append } from '../../model/values/collections';
 import { upToThree } from '../../model/values/up-to-three';
-import { NO_SERVER_PROGRAM } from '../../software/helpers';
-import type { Membership } from '../../software/upgrades/upgrades';
 
 /** A container whose server keeps a list of its cluster's members. */
 export interface ServerWithMembers {

@@ -2,10 +2,10 @@ import type { ComparedContainer } from './compared-container';
 import type { DataOutcome } from './outcome';
 import { pageFor } from './page';
 import { dataMounts } from './volumes';
+import { FULL_SHARE } from '../../facts/memory-use';
+import { bytesOf } from '../../facts/settings/redis-values';
 import { map } from '../../model/values/json';
 import { parseQuantity } from '../../model/values/quantity';
-import { FULL_SHARE } from '../../software/memory-use';
-import { bytesOf } from '../../software/settings/redis-values';
 
 /** Reports a lowered memory limit that has no room for the data which the server loads from its volume at each start. */
 export function compareMemory(old: ComparedContainer, next: ComparedContainer, outcome: DataOutcome): void {

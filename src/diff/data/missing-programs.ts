@@ -3,12 +3,12 @@ import type { DataOutcome } from './outcome';
 import { titled } from './program';
 import { comparedContainers } from './servers';
 import { mountOf } from './volumes';
+import { parseImage } from '../../facts/image';
+import type { MissingPrograms } from '../../facts/upgrades/upgrades';
+import { isAtLeast, isBefore } from '../../facts/upgrades/version';
 import { CLASS_ANNOTATION } from '../../model/identity/labels';
 import { baseName } from '../../model/objects/container-commands';
 import type { SetView } from '../../model/objects/set-view';
-import { parseImage } from '../../software/image';
-import type { MissingPrograms } from '../../software/upgrades/upgrades';
-import { isAtLeast, isBefore } from '../../software/upgrades/version';
 import { programsIn, programsOfCommand } from '../engine/program-calls';
 import { type Runner, runnersIn } from '../review/runners';
 

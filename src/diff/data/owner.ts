@@ -1,10 +1,10 @@
 import type { ComparedContainer } from './compared-container';
 import type { DataOutcome } from './outcome';
 import { type Mount, dataMounts, mounts } from './volumes';
+import { BITNAMI_USER } from '../../facts';
+import type { StatedFacts } from '../../facts/stated/stated-images';
+import { shortName } from '../../facts/upgrades';
 import { list, map } from '../../model/values/json';
-import { BITNAMI_USER } from '../../software';
-import type { StatedFacts } from '../../software/stated/stated-images';
-import { shortName } from '../../software/upgrades';
 import { containerField } from '../engine/field';
 
 const ROOT = 0;

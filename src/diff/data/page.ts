@@ -1,5 +1,5 @@
 import type { ComparedContainer } from './compared-container';
-import type { ManualSection } from '../../software/upgrades/upgrades';
+import type { ManualSection } from '../../facts/upgrades/upgrades';
 import { manualPage } from '../../text/manual';
 
 /** A link to the manual's steps for a change, if both containers meet the conditions of those steps. */

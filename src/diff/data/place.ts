@@ -12,11 +12,11 @@ import {
   mountOf,
   mounts,
 } from './volumes';
+import { BESIDE_DATA } from '../../facts/helpers';
+import type { DataDirectory, SettingNames } from '../../facts/software';
+import type { Release } from '../../facts/upgrades';
 import type { Value } from '../../model/objects/container-inputs';
 import { claimNames, normalPath } from '../../model/objects/mounts';
-import { BESIDE_DATA } from '../../software/helpers';
-import type { DataDirectory, SettingNames } from '../../software/software';
-import type { Release } from '../../software/upgrades';
 import { containerField, itemIn } from '../engine/field';
 
 const RULE = 'diff-data-moved';

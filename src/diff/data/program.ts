@@ -2,11 +2,10 @@ import type { ComparedContainer } from './compared-container';
 import { STEP_RISKS, imageStep } from './image-step';
 import type { DataOutcome } from './outcome';
 import { pageFor } from './page';
-import { VERSION_ANNOTATION } from '../../model/identity/labels';
-import { ownVersionsOf } from '../../software/catalogs/own-versions';
-import { parseImage } from '../../software/image';
-import { type Release, shortName } from '../../software/upgrades';
-import { releaseLineOf } from '../../software/upgrades/release-line';
+import { ownVersionsOf } from '../../facts/catalogs/own-versions';
+import { parseImage } from '../../facts/image';
+import { type Release, shortName } from '../../facts/upgrades';
+import { releaseLineOf } from '../../facts/upgrades/release-line';
 import {
   type Version,
   olderMajor,
@@ -15,7 +14,8 @@ import {
   otherMajor,
   otherMinor,
   versionOf,
-} from '../../software/upgrades/version';
+} from '../../facts/upgrades/version';
+import { VERSION_ANNOTATION } from '../../model/identity/labels';
 import { containerField } from '../engine/field';
 
 /** The reason why the new image cannot open the data or, if `uncertain`, might not be able to. */

@@ -1,13 +1,13 @@
 import { scalar } from './configuration';
+import { withStatedPaths } from '../../facts/stated/server';
+import { type StatedImages } from '../../facts/stated/stated-images';
+import { type Release, UPGRADES, releaseOf } from '../../facts/upgrades';
+import { type ClassContainer, classServerOf, releaseOfClass } from '../../facts/upgrades/class-release';
 import { CLASS_ANNOTATION, VERSION_ANNOTATION } from '../../model/identity/labels';
 import { derivedServerIn } from '../../model/objects/derived-server';
 import type { PodView } from '../../model/objects/pod-view';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
 import { type Json, list, map, text } from '../../model/values/json';
-import { withStatedPaths } from '../../software/stated/server';
-import { type StatedImages } from '../../software/stated/stated-images';
-import { type Release, UPGRADES, releaseOf } from '../../software/upgrades';
-import { type ClassContainer, classServerOf, releaseOfClass } from '../../software/upgrades/class-release';
 
 /** The server that a container runs, and its version. */
 export function releaseIn(pod: PodView, holder: ContainerView): Release | undefined {

@@ -1,10 +1,10 @@
 import { ComparedContainer } from './compared-container';
 import { dataMounts } from './volumes';
+import { NO_SERVER, NO_SERVER_PROGRAM, TOOL_PROGRAM } from '../../facts/helpers';
+import { shortName } from '../../facts/upgrades';
 import type { ObjectSet } from '../../model/objects/object-set';
 import { PodView } from '../../model/objects/pod-view';
 import type { SetView } from '../../model/objects/set-view';
-import { NO_SERVER, NO_SERVER_PROGRAM, TOOL_PROGRAM } from '../../software/helpers';
-import { shortName } from '../../software/upgrades';
 
 interface ReadSet {
   readonly set: SetView;

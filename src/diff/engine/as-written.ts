@@ -1,8 +1,8 @@
 import type { AsWritten } from './acceptance';
 import type { Renderings } from './renderings';
 import { withoutAffixes } from '../../check/engine/kustomize/shared-findings';
+import { parseImage } from '../../facts/image';
 import { type Json, list, text } from '../../model/values/json';
-import { parseImage } from '../../software/image';
 
 export function asWritten(built: Json, renderings: Renderings): AsWritten | undefined {
   const { kustomized } = renderings;

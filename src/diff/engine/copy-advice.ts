@@ -1,7 +1,7 @@
 import type { Pair } from './pairs';
+import { classThatCopies } from '../../facts/copying';
 import { CLASS_ANNOTATION } from '../../model/identity/labels';
 import { type Json, list, map, text } from '../../model/values/json';
-import { classThatCopies } from '../../software/copying';
 
 /** The server class that could copy the data of a StatefulSet or Deployment; undefined if a server class created it. */
 export function classThatCopiesSet(set: Json): string | undefined {

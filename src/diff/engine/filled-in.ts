@@ -1,8 +1,8 @@
 import { amountOf, written } from './quantity';
+import { parseImage, isValidImage } from '../../facts/image';
 import { needsTwoClusterIps } from '../../model/objects/services';
 import { type Json, isMap, list, map } from '../../model/values/json';
 import { KnownField, fieldsOf } from '../../rules/fields/known-fields';
-import { parseImage, isValidImage } from '../../software/image';
 
 type FieldsToFill = Record<string, any>;
 

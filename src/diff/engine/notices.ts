@@ -5,12 +5,12 @@ import type { ObjectChange } from './object-changes';
 import { kindOf } from './pairs';
 import type { Renderings } from './renderings';
 import { subject } from '../../check/reports/report';
+import { COPYING_PAGE } from '../../facts/copying';
 import { DATABASES_COMPONENT } from '../../model/identity/added-databases';
 import { APP_COMPONENT, BIND_BACKUP_COMPONENT } from '../../model/identity/labels';
 import { namespaceOf } from '../../model/objects/object-set';
 import { append } from '../../model/values/collections';
 import { type Json, map } from '../../model/values/json';
-import { COPYING_PAGE } from '../../software/copying';
 import { changedPaths, listed } from '../review/concern';
 import { reviewMetadata } from '../review/metadata';
 

@@ -1,8 +1,8 @@
 import { nameOf } from './object-names';
 import { groupOf } from './pairs';
+import { operatorOf } from '../../facts/catalogs/operators';
 import { namespaceOf } from '../../model/objects/object-set';
 import { type Json, list, map, text } from '../../model/values/json';
-import { operatorOf } from '../../software/catalogs/operators';
 
 /** A Secret or ConfigMap that a controller or Kustomize creates from another object. */
 export interface Product {

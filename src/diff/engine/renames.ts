@@ -1,10 +1,10 @@
 import { filledIn } from './filled-in';
 import { isLive } from './kept';
 import { keyOf, nameOf } from './object-names';
+import { parseImage } from '../../facts/image';
 import { namespaceOf } from '../../model/objects/object-set';
 import { append } from '../../model/values/collections';
 import { type Json, isMap, list, map } from '../../model/values/json';
-import { parseImage } from '../../software/image';
 
 /** Old and new objects that have not been paired yet. */
 export interface Unpaired {

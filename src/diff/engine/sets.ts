@@ -1,11 +1,11 @@
 import { OperatorProducts, Producers } from './producers';
 import { joinOmitted } from '../../check/engine/input/namespaces';
+import type { StatedImages } from '../../facts/stated/stated-images';
 import { claimKey, claimOwners } from '../../model/objects/claim-names';
 import { ObjectSet, namespaceOf } from '../../model/objects/object-set';
 import { SetView } from '../../model/objects/set-view';
 import { append } from '../../model/values/collections';
 import { type Json, list, map, text } from '../../model/values/json';
-import type { StatedImages } from '../../software/stated/stated-images';
 
 /**
  * Looks up the StatefulSets and their related objects on one side of a comparison. An object without a namespace is

@@ -1,9 +1,9 @@
 import { type NeighbourChange, podLabelsOf } from './neighbour-change';
+import type { StatedImages } from '../../facts/stated/stated-images';
 import { tolerated } from '../../model/identity/quorum';
 import { allowedDisruptions, desiredHealthy } from '../../model/values/budget-arithmetic';
 import { type Json, map } from '../../model/values/json';
 import { selects } from '../../model/values/selector';
-import type { StatedImages } from '../../software/stated/stated-images';
 import { type FieldChange, type Classification, hazard, inPlace, none } from '../engine/change';
 import { type Difference, differences } from '../engine/differences';
 import { isQuorum, votersOf } from '../set-changes';

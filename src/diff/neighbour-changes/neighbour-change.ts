@@ -1,5 +1,5 @@
+import type { StatedImages } from '../../facts/stated/stated-images';
 import { type Json, map } from '../../model/values/json';
-import type { StatedImages } from '../../software/stated/stated-images';
 
 /** A Service, PodDisruptionBudget or PVC before and after a change, with its defaults. */
 export interface NeighbourChange {

@@ -1,7 +1,7 @@
 // Backups and other clients often use the image of their server, and get its new version together with it.
+import { releaseOf } from '../../facts/upgrades';
 import type { SetView } from '../../model/objects/set-view';
 import { otherPodTemplates } from '../../model/objects/workloads';
-import { releaseOf } from '../../software/upgrades';
 import { isDeploymentWithClaim } from '../data/deployments';
 import { compareCalledPrograms } from '../data/missing-programs';
 import { DataOutcome } from '../data/outcome';

@@ -1,9 +1,9 @@
 // Reports Helm values that disable a chart's database or its persistence.
 import { type ChartRelease, releasesOf } from './chart-releases';
 import { type Switches, switchesOf } from './chart-values';
+import { dataOfChart, isBundledByAnyChart, serverOfChart } from '../../facts/catalogs/charts';
+import { COPYING_PAGE } from '../../facts/copying';
 import type { Json } from '../../model/values/json';
-import { dataOfChart, isBundledByAnyChart, serverOfChart } from '../../software/catalogs/charts';
-import { COPYING_PAGE } from '../../software/copying';
 import { hazard, ofWholeObject } from '../engine/change';
 import { isSame } from '../engine/differences';
 import { describedField } from '../engine/field';

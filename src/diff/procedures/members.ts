@@ -1,11 +1,11 @@
 import { type Obstacle, combinedWith } from './obstacles';
 import type { Step, ManualSteps } from './procedure';
 import { PAUSED, SetCommands, type Transition } from './transition';
+import type { Joiner, MemberSteps, SettingPatterns } from '../../facts/upgrades/upgrades';
 import { claimName, podName } from '../../model/identity/names';
 import { shellWord } from '../../model/identity/shell-word';
 import { commandLine } from '../../model/objects/container-inputs';
 import type { Json } from '../../model/values/json';
-import type { Joiner, MemberSteps, SettingPatterns } from '../../software/upgrades/upgrades';
 import type { ComparedContainer } from '../data/compared-container';
 import type { FieldChange } from '../engine/change';
 import { isSame } from '../engine/differences';

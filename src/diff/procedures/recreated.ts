@@ -4,8 +4,8 @@ import { NOT_ROLLING, NO_TESTED_STEPS, type Obstacle, combinedWith } from './obs
 import { DELETES_CLAIMS, claimsRetained } from './owned-claims';
 import type { Precondition, Step, ManualSteps } from './procedure';
 import { notTrackedByLabel, PAUSED, Transition, SetCommands } from './transition';
+import { COPYING_PAGE } from '../../facts/copying';
 import type { Json } from '../../model/values/json';
-import { COPYING_PAGE } from '../../software/copying';
 import { manualPage } from '../../text/manual';
 import type { FieldChange } from '../engine/change';
 import { isSame } from '../engine/differences';

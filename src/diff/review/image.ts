@@ -1,8 +1,8 @@
 import type { Concern, GeneralChange } from './concern';
 import { harmless } from './harmless';
 import type { ContainerSide } from './set-update';
-import { DOCKER_HUB, parseImage } from '../../software/image';
-import { versionOf } from '../../software/upgrades/version';
+import { DOCKER_HUB, parseImage } from '../../facts/image';
+import { versionOf } from '../../facts/upgrades/version';
 import { STEP_RISKS, imageStep } from '../data/image-step';
 import { dataMounts } from '../data/volumes';
 import { fieldIn } from '../engine/field';

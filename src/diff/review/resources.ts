@@ -1,7 +1,7 @@
 import { type ChangedValue, type Concern, classifyFields, review } from './concern';
 import { harmless } from './harmless';
+import type { SoftwareFacts } from '../../facts/software';
 import { type Json, map } from '../../model/values/json';
-import type { SoftwareFacts } from '../../software/software';
 import { changedKeys } from '../engine/differences';
 import { fieldIn } from '../engine/field';
 import { amountOf } from '../engine/quantity';

@@ -1,10 +1,10 @@
+import { NO_STATED_IMAGES, type StatedImages } from '../../facts/stated/stated-images';
+import { releaseOf } from '../../facts/upgrades';
 import { MEMBERS_ANNOTATION, QUORUM } from '../../model/identity/labels';
 import { ObjectSet } from '../../model/objects/object-set';
 import { meets, needsMajority, valuesOf, voterCount } from '../../model/objects/server-conditions';
 import type { SetView } from '../../model/objects/set-view';
 import { type Json, list, map } from '../../model/values/json';
-import { NO_STATED_IMAGES, type StatedImages } from '../../software/stated/stated-images';
-import { releaseOf } from '../../software/upgrades';
 
 /**
  * Whether the pods form a quorum, according to an annotation, their settings or their software. ConfigMaps are not read

@@ -1,5 +1,5 @@
+import type { StatedImages } from '../../facts/stated/stated-images';
 import type { Json } from '../../model/values/json';
-import type { StatedImages } from '../../software/stated/stated-images';
 import type { ServerWithMembers } from '../data/members';
 
 /** What is known about the server of a StatefulSet whose number of replicas changes. */

@@ -2,8 +2,8 @@ import { type ObjectSet, namespaceOf } from './object-set';
 import type { ServerConfig } from './server-config';
 import type { SetView } from './set-view';
 import { isShared } from './shared-service';
-import { startupOf } from '../../software';
-import type { SoftwareFacts } from '../../software/software';
+import { startupOf } from '../../facts';
+import type { SoftwareFacts } from '../../facts/software';
 import { type Json, list, map } from '../values/json';
 
 /** The known servers that a pod's main containers run, regardless of who publishes the image. */

@@ -36,7 +36,7 @@ import { PodValues } from './pod-values';
 import { PodView } from './pod-view';
 import { type Start, startOf } from './server-start';
 import type { ContainerView, SetView } from './set-view';
-import type { SettingPatterns } from '../../software/upgrades/upgrades';
+import type { SettingPatterns } from '../../facts/upgrades/upgrades';
 import { type ConfigEntry, configEntries, isCalled, withoutComments } from '../values/config-entries';
 import { normalScript } from '../values/shell-script';
 

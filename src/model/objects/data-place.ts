@@ -7,9 +7,9 @@ import { meets } from './server-conditions';
 import { serverConfigs } from './server-config';
 import type { ContainerView, SetView } from './set-view';
 import { volumesOf } from './volumes';
-import { type Server } from '../../software';
-import { TOOL_PROGRAM } from '../../software/helpers';
-import type { DataDirectory, SoftwareFacts } from '../../software/software';
+import { type Server } from '../../facts';
+import { TOOL_PROGRAM } from '../../facts/helpers';
+import type { DataDirectory, SoftwareFacts } from '../../facts/software';
 
 /** Mount paths that do not hold configuration which could change the data directory. */
 const NO_SETTINGS =

@@ -4,12 +4,12 @@ import { containerConfig } from './container-config';
 import { isWithin, mountsOf, normalPath } from './mounts';
 import { startOf } from './server-start';
 import type { ContainerView, SetView } from './set-view';
-import { SOFTWARE, type Server, serverOf } from '../../software';
-import { vendorServerOf } from '../../software/catalogs/vendors';
-import { TOOL, isHelperImage } from '../../software/helpers';
-import { parseImage } from '../../software/image';
-import type { SoftwareFacts } from '../../software/software';
-import { type Version, versionOf } from '../../software/upgrades/version';
+import { SOFTWARE, type Server, serverOf } from '../../facts';
+import { vendorServerOf } from '../../facts/catalogs/vendors';
+import { TOOL, isHelperImage } from '../../facts/helpers';
+import { parseImage } from '../../facts/image';
+import type { SoftwareFacts } from '../../facts/software';
+import { type Version, versionOf } from '../../facts/upgrades/version';
 import { text } from '../values/json';
 
 export interface DerivedServer extends Server {

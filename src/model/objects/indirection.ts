@@ -1,6 +1,6 @@
 import type { WrittenValue } from './container-config';
 import type { ContainerInput } from './container-inputs';
-import type { SettingNames } from '../../software/software';
+import type { SettingNames } from '../../facts/software';
 import { type Json, text } from '../values/json';
 
 /**

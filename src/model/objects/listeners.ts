@@ -3,7 +3,7 @@ import { projectedFile } from './file-access';
 import { mountHolding } from './mounts';
 import { meets } from './server-conditions';
 import type { ServerConfig } from './server-config';
-import type { Listener, LoopbackDefault } from '../../software/startup';
+import type { Listener, LoopbackDefault } from '../../facts/startup';
 import { type Json, list, map } from '../values/json';
 
 /** An address and port that a server listens on. */

@@ -4,7 +4,7 @@ import { type ObjectSet, namespaceOf } from './object-set';
 import { NAME } from './peer-names';
 import { most } from './scale';
 import type { SetView } from './set-view';
-import { NAMELESS } from '../../software/helpers';
+import { NAMELESS } from '../../facts/helpers';
 import { withoutComments } from '../values/config-entries';
 import { list, map, text, textsIn } from '../values/json';
 

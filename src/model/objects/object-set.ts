@@ -1,9 +1,9 @@
 import { type Autoscaler, autoscalerIn } from './autoscalers';
 import { LabelIndex, SelectorIndex } from './selector-index';
 import { SetView } from './set-view';
-import type { Server } from '../../software';
-import { CERTAIN, type Recognition, withStatedFacts } from '../../software/recognition';
-import { NO_STATED_IMAGES, type StatedFacts, type StatedImages } from '../../software/stated/stated-images';
+import type { Server } from '../../facts';
+import { CERTAIN, type Recognition, withStatedFacts } from '../../facts/recognition';
+import { NO_STATED_IMAGES, type StatedFacts, type StatedImages } from '../../facts/stated/stated-images';
 import { append } from '../values/collections';
 import { type Json, text } from '../values/json';
 import { mapSelects, selects } from '../values/selector';

@@ -1,6 +1,6 @@
 import { referencesOf } from './references';
 import type { SetView } from './set-view';
-import { SOFTWARE } from '../../software';
+import { SOFTWARE } from '../../facts';
 import { POD_NAME_ENV } from '../identity/labels';
 import { peerServiceName } from '../identity/names';
 import { withoutComments } from '../values/config-entries';

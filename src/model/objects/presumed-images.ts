@@ -1,6 +1,6 @@
 import { ObjectSet } from './object-set';
-import { PRESUMED, isPresumed } from '../../software/recognition';
-import type { StatedImages } from '../../software/stated/stated-images';
+import { PRESUMED, isPresumed } from '../../facts/recognition';
+import type { StatedImages } from '../../facts/stated/stated-images';
 import { type Json, text } from '../values/json';
 
 /** The objects, with older names, likely copies and other builds of images taken for the servers that they suggest. */

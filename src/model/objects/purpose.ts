@@ -13,10 +13,10 @@ import type { ContainerView, SetView } from './set-view';
 import { storageClassOf } from './storage-class';
 import { hasStorage } from './volumes';
 import { type Workload, workloadsOf } from './workloads';
-import { SOFTWARE } from '../../software';
-import { OTHER_DATABASES, WEB_SERVER, isHelperImage } from '../../software/helpers';
-import { parseImage } from '../../software/image';
-import type { SoftwareFacts } from '../../software/software';
+import { SOFTWARE } from '../../facts';
+import { OTHER_DATABASES, WEB_SERVER, isHelperImage } from '../../facts/helpers';
+import { parseImage } from '../../facts/image';
+import type { SoftwareFacts } from '../../facts/software';
 import { type Json, list, map, text } from '../values/json';
 
 /** The provisioner of minikube, which creates volumes on the minikube node. */

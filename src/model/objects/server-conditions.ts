@@ -1,7 +1,7 @@
 import { namedTexts } from './peer-names';
 import type { SetView } from './set-view';
-import { SOFTWARE } from '../../software';
-import type { Condition, SoftwareFacts } from '../../software/software';
+import { SOFTWARE } from '../../facts';
+import type { Condition, SoftwareFacts } from '../../facts/software';
 import { CLASS_ANNOTATION } from '../identity/labels';
 
 const read = new WeakMap<SetView, readonly string[]>();

@@ -13,10 +13,10 @@ import {
 import { isWithin } from './mounts';
 import type { Start } from './server-start';
 import type { ContainerView, SetView } from './set-view';
-import { type Build } from '../../software';
-import { parseImage } from '../../software/image';
-import type { SoftwareFacts } from '../../software/software';
-import type { FileSetting, Setting, Startup } from '../../software/startup';
+import { type Build } from '../../facts';
+import { parseImage } from '../../facts/image';
+import type { SoftwareFacts } from '../../facts/software';
+import type { FileSetting, Setting, Startup } from '../../facts/startup';
 import { configEntries } from '../values/config-entries';
 
 const CONFIG_FILE = /\.(conf|cnf|cfg|ya?ml|json|hcl|xml|properties|toml|ini)$/;

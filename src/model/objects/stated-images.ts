@@ -1,3 +1,3 @@
-// The settings and the runner only carry stated facts to an ObjectSet, so they need no other part of `software`.
-export { type ImagesProblem, readImages } from '../../software/stated/read';
-export { NO_STATED_IMAGES, type StatedImages } from '../../software/stated/stated-images';
+// The settings and the runner only carry stated facts to an ObjectSet, so they need no other part of `facts`.
+export { type ImagesProblem, readImages } from '../../facts/stated/read';
+export { NO_STATED_IMAGES, type StatedImages } from '../../facts/stated/stated-images';

@@ -2,10 +2,10 @@ import { ObjectSet } from './object-set';
 import { hasNamedMembers } from './purpose';
 import { most } from './scale';
 import type { SetView } from './set-view';
-import { isKnownImage } from '../../software/catalogs/image-users';
-import { isHelperImage } from '../../software/helpers';
-import { PRESUMED } from '../../software/recognition';
-import type { StatedImages } from '../../software/stated/stated-images';
+import { isKnownImage } from '../../facts/catalogs/image-users';
+import { isHelperImage } from '../../facts/helpers';
+import { PRESUMED } from '../../facts/recognition';
+import type { StatedImages } from '../../facts/stated/stated-images';
 import { CLASS_ANNOTATION, MEMBERS_ANNOTATION, QUORUM } from '../identity/labels';
 import { type Json, text } from '../values/json';
 

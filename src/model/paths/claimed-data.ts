@@ -1,11 +1,11 @@
 // Finds the directories on PVCs in which a second server must not be started.
 import { landingOf, readOnlyMount } from './landing';
 import { isConfiguredAs, keepsNothing, runsServer } from './server-role';
-import { SOFTWARE, type Server, factFor } from '../../software';
-import { BACKUP_WORD, TOOL_PROGRAM } from '../../software/helpers';
-import { parseImage } from '../../software/image';
-import type { DataDirectory, SoftwareFacts } from '../../software/software';
-import { upgradesOf } from '../../software/upgrades/built';
+import { SOFTWARE, type Server, factFor } from '../../facts';
+import { BACKUP_WORD, TOOL_PROGRAM } from '../../facts/helpers';
+import { parseImage } from '../../facts/image';
+import type { DataDirectory, SoftwareFacts } from '../../facts/software';
+import { upgradesOf } from '../../facts/upgrades/built';
 import { containerConfig } from '../objects/container-config';
 import { dataServerOf, placesOf } from '../objects/data-place';
 import { derivedServerIn } from '../objects/derived-server';

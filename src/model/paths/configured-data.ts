@@ -2,10 +2,10 @@
 import { dataPaths } from './data-paths';
 import { type Landing, isEphemeral, landingOf, missesVolumes } from './landing';
 import { isConfiguredAs, keepsNothing, runsServer } from './server-role';
-import { SOFTWARE } from '../../software';
-import { type DataSetting, dataSettingsOf } from '../../software/catalogs/data-settings';
-import type { SoftwareFacts } from '../../software/software';
-import { upgradesOf } from '../../software/upgrades/built';
+import { SOFTWARE } from '../../facts';
+import { type DataSetting, dataSettingsOf } from '../../facts/catalogs/data-settings';
+import type { SoftwareFacts } from '../../facts/software';
+import { upgradesOf } from '../../facts/upgrades/built';
 import { baseName } from '../objects/container-commands';
 import { type WrittenValue, containerConfig } from '../objects/container-config';
 import { dataServerOf } from '../objects/data-place';

@@ -3,7 +3,7 @@ import { isEphemeral, missesVolumes } from './landing';
 import { mustKeepData, runningContainers, runsServer } from './server-role';
 import { volatileData } from './volatile-data';
 import { writtenPaths } from './written-paths';
-import type { SoftwareFacts } from '../../software/software';
+import type { SoftwareFacts } from '../../facts/software';
 import { softwareWithData } from '../objects/data-place';
 import { type MountView, devicesOf, mountsOf, normalPath, usedVolumes } from '../objects/mounts';
 import { oncePerContainer } from '../objects/per-container';

@@ -1,10 +1,10 @@
 // Tells from a container's image, command and settings whether it runs a server whose data matters.
-import { SOFTWARE } from '../../software';
-import { NO_SERVER, NO_SERVER_PROGRAM, TOOL, TOOL_PROGRAM } from '../../software/helpers';
-import { parseImage } from '../../software/image';
-import type { Condition, SoftwareFacts } from '../../software/software';
-import { upgradesOf } from '../../software/upgrades/built';
-import type { Configured, Sign } from '../../software/upgrades/upgrades';
+import { SOFTWARE } from '../../facts';
+import { NO_SERVER, NO_SERVER_PROGRAM, TOOL, TOOL_PROGRAM } from '../../facts/helpers';
+import { parseImage } from '../../facts/image';
+import type { Condition, SoftwareFacts } from '../../facts/software';
+import { upgradesOf } from '../../facts/upgrades/built';
+import type { Configured, Sign } from '../../facts/upgrades/upgrades';
 import { type ContainerConfig, containerConfig } from '../objects/container-config';
 import { commandLine } from '../objects/container-inputs';
 import { mountsOf } from '../objects/mounts';

@@ -1,7 +1,7 @@
 import { configuredData, keepsData, mayLinkDirectories } from './configured-data';
 import { dataPaths } from './data-paths';
 import { isConfiguredAs, keepsNothing, runningContainers } from './server-role';
-import { dataSettingsOf } from '../../software/catalogs/data-settings';
+import { dataSettingsOf } from '../../facts/catalogs/data-settings';
 import { containerConfig } from '../objects/container-config';
 import { isOfServerClass } from '../objects/declared';
 import { withPresumedImages } from '../objects/presumed-images';

@@ -1,7 +1,7 @@
 import { type DataPath, dataPaths } from './data-paths';
 import { isRecognizedAs, keepsNothing, mustKeepData, runningContainers } from './server-role';
-import { SOFTWARE } from '../../software';
-import { OTHER_DATABASES } from '../../software/helpers';
+import { SOFTWARE } from '../../facts';
+import { OTHER_DATABASES } from '../../facts/helpers';
 import { type MountView, claimNames, isWithin, mountsBelow, mountsOf } from '../objects/mounts';
 import { oncePerSet } from '../objects/per-container';
 import type { ContainerView, SetView } from '../objects/set-view';

@@ -1,5 +1,5 @@
 import { type Json, text } from './json';
-import { parseImage } from '../../software/image';
+import { parseImage } from '../../facts/image';
 
 /** Words in a label key, after any prefix, which suggest that the value changes with each release. */
 const MOVING: ReadonlySet<string> = new Set([

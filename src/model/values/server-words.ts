@@ -1,5 +1,5 @@
-import { SOFTWARE } from '../../software';
-import { dataOfChart } from '../../software/catalogs/charts';
+import { SOFTWARE } from '../../facts';
+import { dataOfChart } from '../../facts/catalogs/charts';
 
 /** The names of the server classes, such as `Postgres`. */
 export function classNames(): string[] {

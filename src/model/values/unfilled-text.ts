@@ -1,4 +1,4 @@
-import { parseImage } from '../../software/image';
+import { parseImage } from '../../facts/image';
 import { memoizedForFiles } from '../../text/memoized';
 
 /** The role of a string, which determines where a word such as `undefined` is suspicious. */

@@ -1,3 +1,4 @@
+import type { SoftwareFacts } from '../../facts/software';
 import { type OrdinalRange, ordinalRange } from '../../model/objects/ordinal-range';
 import { type Literal, namedTexts } from '../../model/objects/peer-names';
 import { meets, serversOf, valuesOf } from '../../model/objects/server-conditions';
@@ -5,7 +6,6 @@ import { serverConfigs } from '../../model/objects/server-config';
 import type { SetView } from '../../model/objects/set-view';
 import { map, text } from '../../model/values/json';
 import { abridged } from '../../model/values/up-to-three';
-import type { SoftwareFacts } from '../../software/software';
 import { explained } from '../../text/message';
 import { SPEC } from '../constraints/rows';
 import type { Problem, Rule } from '../rule';

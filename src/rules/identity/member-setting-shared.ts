@@ -1,3 +1,4 @@
+import type { OwnSetting } from '../../facts/software';
 import { POD_INDEX_LABEL } from '../../model/identity/labels';
 import { type AgreedValue, agreedValueOf, needsShellParser, startsPlainly } from '../../model/objects/agreed-value';
 import { type ContainerConfig, containerConfig } from '../../model/objects/container-config';
@@ -8,7 +9,6 @@ import { most } from '../../model/objects/scale';
 import { meets, valuesOf } from '../../model/objects/server-conditions';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
 import { list, shown } from '../../model/values/json';
-import type { OwnSetting } from '../../software/software';
 import { explained } from '../../text/message';
 import { SETTINGS } from '../constraints/rows';
 import type { Problem, Rule } from '../rule';
@@ -23,7 +23,7 @@ export const memberSettingShared: Rule = {
   severity: 'error',
   proof: 'in-use',
   title: 'a setting that identifies a member is unique, and stays the same when its pod is replaced',
-  source: 'bitnami/charts#1024; run of etcd 3.6.16 and zookeeper 3.9.4; settings: src/software, each with its source',
+  source: 'bitnami/charts#1024; run of etcd 3.6.16 and zookeeper 3.9.4; settings: src/facts, each with its source',
   dependsOn: [SETTINGS],
   changesSettings: true,
   set: (set, report) => {

@@ -14,7 +14,7 @@ export const orderedReadyBootstrapDeadlock: Rule = {
   proof: 'no-start',
   title: 'with OrderedReady, the first pod can become ready without the others',
   source:
-    'kubernetes v1.28.15 pkg/controller/statefulset/stateful_set_control.go L427; kubernetes#38418; servers: src/software, each with its source',
+    'kubernetes v1.28.15 pkg/controller/statefulset/stateful_set_control.go L427; kubernetes#38418; servers: src/facts, each with its source',
   set: (set, report) => {
     for (const { view, pod, path, certain } of probeWaits(set)) {
       report({

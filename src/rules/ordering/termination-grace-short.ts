@@ -11,7 +11,7 @@ export const terminationGraceShort: Rule = {
   severity: 'warning',
   title: 'a server that is slow to shut down is not given less than the default grace period',
   source:
-    'kubernetes v1.28.15 pkg/kubelet/kuberuntime/kuberuntime_container.go (killContainer); times: src/software, each with its source',
+    'kubernetes v1.28.15 pkg/kubelet/kuberuntime/kuberuntime_container.go (killContainer); times: src/facts, each with its source',
   set: (set, report) => {
     const seconds = integer(set.pod.terminationGracePeriodSeconds) ?? DEFAULT;
     // `termination-grace-zero` reports a grace period of 0.

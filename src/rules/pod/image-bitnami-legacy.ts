@@ -1,8 +1,8 @@
+import { COPYING_PAGE, classThatCopies } from '../../facts/copying';
+import { isHelperImage } from '../../facts/helpers';
+import { DOCKER_HUB, parseImage } from '../../facts/image';
 import { isDeclared } from '../../model/objects/declared';
 import { shown, text } from '../../model/values/json';
-import { COPYING_PAGE, classThatCopies } from '../../software/copying';
-import { isHelperImage } from '../../software/helpers';
-import { DOCKER_HUB, parseImage } from '../../software/image';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
 

@@ -1,3 +1,5 @@
+import { WEB_SERVER, isHelperImage } from '../../facts/helpers';
+import { parseImage } from '../../facts/image';
 import { commandLine } from '../../model/objects/container-inputs';
 import { isDeclared } from '../../model/objects/declared';
 import { keepsData } from '../../model/objects/keeps-data';
@@ -6,8 +8,6 @@ import { most } from '../../model/objects/scale';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
 import { shown, text } from '../../model/values/json';
 import { hasEmptyPart, unfilledPart } from '../../model/values/unfilled-text';
-import { WEB_SERVER, isHelperImage } from '../../software/helpers';
-import { parseImage } from '../../software/image';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
 

@@ -1,3 +1,6 @@
+import { SOFTWARE } from '../../facts';
+import { NO_SERVER } from '../../facts/helpers';
+import type { OwnCheck } from '../../facts/software';
 import { isDeclared } from '../../model/objects/declared';
 import { keepsData } from '../../model/objects/keeps-data';
 import { peerNames } from '../../model/objects/peer-names';
@@ -7,9 +10,6 @@ import { most } from '../../model/objects/scale';
 import { votingServer } from '../../model/objects/server-conditions';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
 import { type Json, list, map, shown, text } from '../../model/values/json';
-import { SOFTWARE } from '../../software';
-import { NO_SERVER } from '../../software/helpers';
-import type { OwnCheck } from '../../software/software';
 import { explained } from '../../text/message';
 import { isMembership } from '../identity/peer-list-complete';
 import { asks } from '../readers/needs-members';

@@ -1,9 +1,9 @@
+import { SOFTWARE } from '../../facts';
+import { OTHER_DATABASES } from '../../facts/helpers';
+import { parseImage } from '../../facts/image';
 import { keepsData } from '../../model/objects/keeps-data';
 import type { SetView } from '../../model/objects/set-view';
 import { type Json, list, map, shown, text } from '../../model/values/json';
-import { SOFTWARE } from '../../software';
-import { OTHER_DATABASES } from '../../software/helpers';
-import { parseImage } from '../../software/image';
 import { causing } from '../../text/message';
 import { POD_RESOURCES } from '../readers/pod-resources';
 import type { Rule } from '../rule';

@@ -1,3 +1,4 @@
+import { WEB_SERVER } from '../../facts/helpers';
 import { isDeclared } from '../../model/objects/declared';
 import { claimNames, mountsOf } from '../../model/objects/mounts';
 import { hasProbe } from '../../model/objects/probes';
@@ -6,7 +7,6 @@ import { most } from '../../model/objects/scale';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
 import { ordered, rolls } from '../../model/objects/update-strategy';
 import { list, map, shown, text } from '../../model/values/json';
-import { WEB_SERVER } from '../../software/helpers';
 import { explained } from '../../text/message';
 import { isListed, mayNeedMajority, startsTogether } from '../readers/needs-members';
 import type { Rule } from '../rule';

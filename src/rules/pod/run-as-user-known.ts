@@ -1,10 +1,10 @@
 import { leftToOpenShift } from './assigned-users';
+import type { Recognised } from '../../facts';
+import { softwareWithUser } from '../../facts/catalogs/image-users';
+import type { ImageUser } from '../../facts/software';
 import { assignsUsers } from '../../model/objects/completion/platform';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
 import { type Json, shown, text } from '../../model/values/json';
-import type { Recognised } from '../../software';
-import { softwareWithUser } from '../../software/catalogs/image-users';
-import type { ImageUser } from '../../software/software';
 import { causing } from '../../text/message';
 import type { Rule, Problem } from '../rule';
 
@@ -23,7 +23,7 @@ export const runAsUserKnown: Rule = {
   title: 'a container with runAsNonRoot has a numeric user ID from its image or from runAsUser',
   source:
     'kubernetes v1.28.15 pkg/kubelet/kuberuntime/security_context_others.go (verifyRunAsNonRoot): CreateContainerConfigError; ' +
-    'users of images: src/software, each with its source',
+    'users of images: src/facts, each with its source',
   set: (set, report, { platform }) => {
     const refused =
       set.pod.os?.name === 'windows' ? [] : set.containers.flatMap((holder) => refusal(set, holder) ?? []);

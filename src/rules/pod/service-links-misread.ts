@@ -1,8 +1,8 @@
+import type { Misread } from '../../facts/software';
 import { namespaceOf, type ObjectSet } from '../../model/objects/object-set';
 import type { SetView } from '../../model/objects/set-view';
 import { append } from '../../model/values/collections';
 import { type Json, list, map, shown, text } from '../../model/values/json';
-import type { Misread } from '../../software/software';
 import { explained } from '../../text/message';
 import type { Rule } from '../rule';
 
@@ -18,7 +18,7 @@ export const serviceLinksMisread: Rule = {
   proof: 'no-start',
   title: 'no Service injects an environment variable that an image misreads as a setting',
   source:
-    'kubernetes pkg/kubelet/envvars/envvars.go (FromServices), pkg/kubelet/kubelet_pods.go (getServiceEnvVarMap); helm/charts#21130; images: src/software, each with its source',
+    'kubernetes pkg/kubelet/envvars/envvars.go (FromServices), pkg/kubelet/kubelet_pods.go (getServiceEnvVarMap); helm/charts#21130; images: src/facts, each with its source',
   all: (all, report) => {
     const linksOf = reader(all);
     for (const set of all.sets.filter(({ pod }) => pod.enableServiceLinks !== false)) {

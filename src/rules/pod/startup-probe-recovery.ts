@@ -1,12 +1,12 @@
 import { USUAL_RECOVERY, asksTheSame } from './liveness-differs-from-readiness';
+import { SOFTWARE } from '../../facts';
+import { SENTINEL, WEB_SERVER, isHelperImage } from '../../facts/helpers';
 import { commandLine } from '../../model/objects/container-inputs';
 import { isDeclared } from '../../model/objects/declared';
 import { keepsData } from '../../model/objects/keeps-data';
 import { hasProbe, secondsUntilKilled } from '../../model/objects/probes';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
 import { list, map, shown, text } from '../../model/values/json';
-import { SOFTWARE } from '../../software';
-import { SENTINEL, WEB_SERVER, isHelperImage } from '../../software/helpers';
 import { explained } from '../../text/message';
 import { CONTAINER } from '../constraints/rows';
 import { asks } from '../readers/needs-members';

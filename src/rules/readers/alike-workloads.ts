@@ -1,12 +1,12 @@
 // Whether a workload of another kind runs the same software as a StatefulSet. That never counts for a construct, because
 // all objects of an app are applied together.
+import { isHelperImage } from '../../facts/helpers';
+import { parseImage } from '../../facts/image';
 import { isDeclared } from '../../model/objects/declared';
 import { keepsData } from '../../model/objects/keeps-data';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
 import { type Workload, podTemplateOf } from '../../model/objects/workloads';
 import { type Json, list, map, text } from '../../model/values/json';
-import { isHelperImage } from '../../software/helpers';
-import { parseImage } from '../../software/image';
 
 /** Whether the first containers of both have the same image, as when a Job uses the tools of a server. */
 export function hasSameImage(set: SetView, other: Workload): boolean {

@@ -1,6 +1,6 @@
+import type { ClusterApi } from '../../facts/software';
 import type { ProbeKind } from '../../model/objects/probes';
 import { type Json, list, map, text } from '../../model/values/json';
-import type { ClusterApi } from '../../software/software';
 
 /** A request of a probe to the server's API. */
 interface Request {

@@ -1,3 +1,4 @@
+import { SOFTWARE } from '../../facts';
 import { hasProbe } from '../../model/objects/probes';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
 import { ordered } from '../../model/objects/update-strategy';
@@ -11,7 +12,6 @@ import {
   single,
   isShell,
 } from '../../model/values/shell-script';
-import { SOFTWARE } from '../../software';
 
 /** A container that waits for a higher ordinal, which OrderedReady does not create until the waiting pod is ready. */
 export interface WaitForPod {

@@ -1,13 +1,13 @@
 import { mayAskCluster } from './api-probes';
 import { entrypointWaits } from './init-wait';
+import { SOFTWARE } from '../../facts';
+import { parseImage } from '../../facts/image';
+import type { ProbeTarget, SoftwareFacts } from '../../facts/software';
 import { peerNames } from '../../model/objects/peer-names';
 import { type ProbeKind, hasProbe } from '../../model/objects/probes';
 import { meets } from '../../model/objects/server-conditions';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
 import { type Json, list, map, text } from '../../model/values/json';
-import { SOFTWARE } from '../../software';
-import { parseImage } from '../../software/image';
-import type { ProbeTarget, SoftwareFacts } from '../../software/software';
 
 /** A known server whose members cannot serve until other members are running. */
 export interface PeerDependency {

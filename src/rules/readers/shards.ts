@@ -1,7 +1,7 @@
+import { SHARDED } from '../../facts/sharded';
 import { textsOf } from '../../model/objects/peer-names';
 import type { SetView } from '../../model/objects/set-view';
 import { list, text } from '../../model/values/json';
-import { SHARDED } from '../../software/sharded';
 
 /** Together, these match a Prometheus relabelling rule that shards targets by a number filled in at pod start. */
 const HASHED = /\bhashmod\b/;

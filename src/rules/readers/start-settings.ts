@@ -1,4 +1,5 @@
 // Finds the settings that a server gets at every start, as opposed to those that a script keeps for a special occasion.
+import type { SettingNames } from '../../facts/fact';
 import { isOption, optionsOf } from '../../model/objects/command-options';
 import { withoutWrappers } from '../../model/objects/command-wrappers';
 import { type ContainerCommand, baseName } from '../../model/objects/container-commands';
@@ -8,7 +9,6 @@ import type { ServerConfig } from '../../model/objects/server-config';
 import { configEntries } from '../../model/values/config-entries';
 import { endsScript, guardsOf } from '../../model/values/shell-conditions';
 import type { Command } from '../../model/values/shell-script';
-import type { SettingNames } from '../../software/fact';
 
 /** The variables and the program from which a script gets the name of its pod, or a part of that name. */
 const POD_NAME_SOURCES = ['HOSTNAME', 'hostname', 'BASH_REMATCH'];

@@ -1,3 +1,5 @@
+import { upgradesOf } from '../../facts/upgrades/built';
+import type { DestructiveSetting } from '../../facts/upgrades/upgrades';
 import { isWholeCluster } from '../../model/objects/cluster-members';
 import type { Value } from '../../model/objects/container-inputs';
 import { mountsOf } from '../../model/objects/mounts';
@@ -5,8 +7,6 @@ import { most } from '../../model/objects/scale';
 import { type ServerConfig, serverConfigs } from '../../model/objects/server-config';
 import { volumesOf } from '../../model/objects/volumes';
 import { shown } from '../../model/values/json';
-import { upgradesOf } from '../../software/upgrades/built';
-import type { DestructiveSetting } from '../../software/upgrades/upgrades';
 import { explained } from '../../text/message';
 import { SETTINGS } from '../constraints/rows';
 import { startValues } from '../readers/start-settings';
@@ -16,7 +16,7 @@ export const destructiveSetting: Rule = {
   id: 'destructive-setting',
   severity: 'warning',
   title: 'a server does not always start with a setting that endangers its data',
-  source: 'ClickHouse/ClickHouse#53749; settings: src/software, each with its source',
+  source: 'ClickHouse/ClickHouse#53749; settings: src/facts, each with its source',
   dependsOn: [SETTINGS],
   changesSettings: true,
   set: (set, report) => {

@@ -1,3 +1,6 @@
+import { SOFTWARE } from '../../facts';
+import { parseImage } from '../../facts/image';
+import type { ApiRequest } from '../../facts/startup';
 import { containerCommands, mustSucceed } from '../../model/objects/container-commands';
 import { mountsOf } from '../../model/objects/mounts';
 import { namespaceOf } from '../../model/objects/object-set';
@@ -5,9 +8,6 @@ import { accountOf, findBeside, mayAllow, roleBindingsOf } from '../../model/obj
 import { meets } from '../../model/objects/server-conditions';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
 import { type Json, shown } from '../../model/values/json';
-import { SOFTWARE } from '../../software';
-import { parseImage } from '../../software/image';
-import type { ApiRequest } from '../../software/startup';
 import { memoized } from '../../text/memoized';
 import { explained } from '../../text/message';
 import { POD, SETTINGS } from '../constraints/rows';
@@ -40,7 +40,7 @@ export const discoveryPermitted: Rule = {
   id: 'discovery-permitted',
   severity: 'warning',
   title: 'pods that discover others through the Kubernetes API have a token and the permission for it',
-  source: 'rabbitmq/rabbitmq-peer-discovery-k8s#15; requests: src/software, each with its source',
+  source: 'rabbitmq/rabbitmq-peer-discovery-k8s#15; requests: src/facts, each with its source',
   dependsOn: [SETTINGS, `${POD}.{serviceAccountName,automountServiceAccountToken}`],
   set: (set, report) => {
     const ofServers = set.containers.flatMap(({ container, init }) =>

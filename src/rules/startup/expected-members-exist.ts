@@ -1,3 +1,4 @@
+import type { MemberCount } from '../../facts/startup';
 import { joinsOthers, serversIn } from '../../model/objects/cluster-members';
 import type { Value } from '../../model/objects/container-inputs';
 import { type ObjectSet, namespaceOf } from '../../model/objects/object-set';
@@ -5,7 +6,6 @@ import { most } from '../../model/objects/scale';
 import { meets } from '../../model/objects/server-conditions';
 import { type ServerConfig, serverConfigs } from '../../model/objects/server-config';
 import { type Json, integer, map } from '../../model/values/json';
-import type { MemberCount } from '../../software/startup';
 import { explained } from '../../text/message';
 import { SETTINGS, SPEC } from '../constraints/rows';
 import type { Report, Rule } from '../rule';
@@ -14,7 +14,7 @@ export const expectedMembersExist: Rule = {
   id: 'expected-members-exist',
   severity: 'warning',
   title: 'a server does not expect more members than there are replicas',
-  source: 'confluentinc/cp-helm-charts#236; settings: src/software, each with its source',
+  source: 'confluentinc/cp-helm-charts#236; settings: src/facts, each with its source',
   dependsOn: [SETTINGS, `${SPEC}.replicas`],
   changesSettings: true,
   all: (all, report) => {

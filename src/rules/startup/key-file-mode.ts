@@ -1,9 +1,9 @@
 /* eslint-disable no-bitwise -- file modes are bits */
+import type { KeyFile } from '../../facts/startup';
 import { type ProjectedFile, projectedFile, securityField } from '../../model/objects/file-access';
 import { meets } from '../../model/objects/server-conditions';
 import { type ServerConfig, serverConfigs } from '../../model/objects/server-config';
 import { list } from '../../model/values/json';
-import type { KeyFile } from '../../software/startup';
 import { explained } from '../../text/message';
 import { POD, SECURITY_CONTEXT, SETTINGS } from '../constraints/rows';
 import type { Rule } from '../rule';
@@ -17,7 +17,7 @@ export const keyFileMode: Rule = {
   id: 'key-file-mode',
   severity: 'warning',
   title: 'a key file from a Secret has a mode that the server accepts and can read',
-  source: 'kubernetes#57923, #63570; modes: src/software, each with its source',
+  source: 'kubernetes#57923, #63570; modes: src/facts, each with its source',
   dependsOn: [SETTINGS, SECURITY_CONTEXT, `${POD}.volumes`],
   set: (set, report) => {
     for (const config of serverConfigs(set)) {

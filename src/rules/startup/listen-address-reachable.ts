@@ -12,7 +12,7 @@ export const listenAddressReachable: Rule = {
   id: 'listen-address-reachable',
   severity: 'warning',
   title: 'a port that probes, Services or other members connect to is not bound to loopback only',
-  source: 'googlecodelabs/feedback#435; settings: src/software, each with its source',
+  source: 'googlecodelabs/feedback#435; settings: src/facts, each with its source',
   dependsOn: [SETTINGS],
   changesSettings: true,
   set: (set, report) => {

@@ -1,3 +1,4 @@
+import type { StoredAddresses } from '../../facts/requirements';
 import { isWholeCluster } from '../../model/objects/cluster-members';
 import { commandLine, unreadSources, variablesOf } from '../../model/objects/container-inputs';
 import { dataPlaces, lastingVolumes } from '../../model/objects/data-place';
@@ -7,7 +8,6 @@ import { meets } from '../../model/objects/server-conditions';
 import { type ServerConfig, serverConfigs } from '../../model/objects/server-config';
 import type { SetView } from '../../model/objects/set-view';
 import { list, map, shown } from '../../model/values/json';
-import type { StoredAddresses } from '../../software/requirements';
 import { explained } from '../../text/message';
 import { CONTAINER, SETTINGS, SPEC } from '../constraints/rows';
 import type { Problem, Rule } from '../rule';
@@ -20,7 +20,7 @@ export const memberAddressStable: Rule = {
   id: 'member-address-stable',
   severity: 'warning',
   title: 'a server does not store the IP addresses of pods on its volume',
-  source: 'valkey-io/valkey-operator#275; servers: src/software, each with its source',
+  source: 'valkey-io/valkey-operator#275; servers: src/facts, each with its source',
   dependsOn: [SETTINGS, `${CONTAINER}.lifecycle`, `${SPEC}.replicas`],
   changesSettings: true,
   set: (set, report) => {

@@ -15,7 +15,7 @@ export const memberListUsable: Rule = {
   id: 'member-list-usable',
   severity: 'warning',
   title: 'the list of members that a server joins points to the other pods, and still works while one of them is down',
-  source: 'bitnami/charts#14100, #3626; settings: src/software, each with its source',
+  source: 'bitnami/charts#14100, #3626; settings: src/facts, each with its source',
   dependsOn: [SETTINGS, `${SPEC}.replicas`],
   set: (set, report) => {
     if (most(set) < 2) return;

@@ -1,3 +1,5 @@
+import { FULL_SHARE, MEBIBYTE, memoryBytes, usedBesidesCache } from '../../facts/memory-use';
+import type { MemorySetting } from '../../facts/startup';
 import { containerCommands, environmentOf } from '../../model/objects/container-commands';
 import { type ContainerInput, variablesOf } from '../../model/objects/container-inputs';
 import { meets } from '../../model/objects/server-conditions';
@@ -5,8 +7,6 @@ import { type ServerConfig, serverConfigs } from '../../model/objects/server-con
 import type { ContainerView, SetView } from '../../model/objects/set-view';
 import { map, shown } from '../../model/values/json';
 import { parseQuantity } from '../../model/values/quantity';
-import { FULL_SHARE, MEBIBYTE, memoryBytes, usedBesidesCache } from '../../software/memory-use';
-import type { MemorySetting } from '../../software/startup';
 import { explained } from '../../text/message';
 import { CONTAINER, SETTINGS } from '../constraints/rows';
 import type { Rule } from '../rule';
@@ -26,7 +26,7 @@ export const memoryFitsLimit: Rule = {
   id: 'memory-fits-limit',
   severity: 'warning',
   title: "the heap and the caches of a server fit into its container's memory limit",
-  source: 'wazuh/wazuh-kubernetes#306; settings: src/software, each with its source',
+  source: 'wazuh/wazuh-kubernetes#306; settings: src/facts, each with its source',
   dependsOn: [SETTINGS, `${CONTAINER}.resources`],
   changesSettings: true,
   set: (set, report) => {

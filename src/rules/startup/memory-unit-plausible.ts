@@ -1,6 +1,6 @@
+import { MEBIBYTE } from '../../facts/memory-use';
 import { map, shown } from '../../model/values/json';
 import { parseQuantity, readQuantity } from '../../model/values/quantity';
-import { MEBIBYTE } from '../../software/memory-use';
 import { explained } from '../../text/message';
 import type { Rule } from '../rule';
 

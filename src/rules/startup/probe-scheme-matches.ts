@@ -18,7 +18,7 @@ export const probeSchemeMatches: Rule = {
   id: 'probe-scheme-matches',
   severity: 'warning',
   title: 'a probe does not send plain HTTP to a port with TLS',
-  source: 'influxdata/helm-charts#764; grafana/grafana#91966; settings: src/software, each with its source',
+  source: 'influxdata/helm-charts#764; grafana/grafana#91966; settings: src/facts, each with its source',
   dependsOn: [SETTINGS],
   set: (set, report) => {
     for (const config of serverConfigs(set)) {

@@ -1,3 +1,5 @@
+import { parseImage } from '../../facts/image';
+import type { Present, Requirement } from '../../facts/requirements';
 import { isWholeCluster } from '../../model/objects/cluster-members';
 import type { Value } from '../../model/objects/container-inputs';
 import { bindingsOf } from '../../model/objects/listeners';
@@ -6,8 +8,6 @@ import { meets } from '../../model/objects/server-conditions';
 import { type ServerConfig, serverConfigs } from '../../model/objects/server-config';
 import { uniqueBy } from '../../model/values/collections';
 import { shown } from '../../model/values/json';
-import { parseImage } from '../../software/image';
-import type { Present, Requirement } from '../../software/requirements';
 import { explained } from '../../text/message';
 import { SETTINGS } from '../constraints/rows';
 import { startsEmpty } from '../readers/starts-empty';
@@ -17,7 +17,7 @@ export const requiredSettingPresent: Rule = {
   id: 'required-setting-present',
   severity: 'warning',
   title: 'a server has the settings that it needs to start and to form a cluster',
-  source: 'elastic/helm-charts#341; settings: src/software, each with its source',
+  source: 'elastic/helm-charts#341; settings: src/facts, each with its source',
   dependsOn: [SETTINGS],
   all: (all, report) => {
     for (const config of all.sets.flatMap(serverConfigs)) {

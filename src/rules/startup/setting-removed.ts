@@ -1,12 +1,12 @@
+import { parseImage } from '../../facts/image';
+import { upgradesOf } from '../../facts/upgrades/built';
+import type { RemovedSettings, SettingPatterns } from '../../facts/upgrades/upgrades';
+import { isAtLeast, versionOf } from '../../facts/upgrades/version';
 import { isOption } from '../../model/objects/command-options';
 import type { Value } from '../../model/objects/container-inputs';
 import { type ServerConfig, serverConfigs } from '../../model/objects/server-config';
 import { runsServer } from '../../model/paths/server-role';
 import { shown } from '../../model/values/json';
-import { parseImage } from '../../software/image';
-import { upgradesOf } from '../../software/upgrades/built';
-import type { RemovedSettings, SettingPatterns } from '../../software/upgrades/upgrades';
-import { isAtLeast, versionOf } from '../../software/upgrades/version';
 import { explained } from '../../text/message';
 import { SETTINGS } from '../constraints/rows';
 import { fileEntries, startOptions } from '../readers/start-settings';
@@ -19,7 +19,7 @@ export const settingRemoved: Rule = {
   id: 'setting-removed',
   severity: 'warning',
   title: 'a server gets no setting that its version has removed',
-  source: 'settings: src/software, each with its source',
+  source: 'settings: src/facts, each with its source',
   dependsOn: [SETTINGS],
   changesSettings: true,
   set: (set, report) => {

@@ -18,7 +18,7 @@ export const writtenPathWritable: Rule = {
   severity: 'warning',
   title: 'a server or command does not write to a read-only root file system, a ConfigMap or a Secret',
   source:
-    'tensorchord/pgvecto.rs#602; redis/docker-library-redis#134; kubernetes#58720; paths: src/software, each with its source',
+    'tensorchord/pgvecto.rs#602; redis/docker-library-redis#134; kubernetes#58720; paths: src/facts, each with its source',
   dependsOn: [SETTINGS, `${CONTAINER}.volumeMounts`, `${POD}.volumes`],
   set: (set, report) => {
     for (const holder of set.containers.filter((each) => hasReadOnlyPath(set, each))) {

@@ -22,7 +22,7 @@ export const dataDeletedAtStart: Rule = {
   id: 'data-deleted-at-start',
   severity: 'warning',
   title: 'no command deletes the data directory of a server whenever a pod starts',
-  source: 'directories: src/software, each with its source',
+  source: 'directories: src/facts, each with its source',
   dependsOn: [SETTINGS, `${CONTAINER}.volumeMounts`],
   set: (set, report) => {
     for (const holder of set.containers.filter((each) => DELETES.test(commandTextOf(set, each)))) {

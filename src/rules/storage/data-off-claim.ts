@@ -44,7 +44,7 @@ export const dataOffClaim: Rule = {
   title: 'the persistent volume of a server is mounted where the server stores its data',
   source:
     'containerd internal/cri/server/container_create.go@301026e (volumeMounts): each VOLUME of an image that is no mount is a new directory for each container; ' +
-    'docker-library/postgres#1190; directories: src/software, each with its source',
+    'docker-library/postgres#1190; directories: src/facts, each with its source',
   dependsOn: [SETTINGS, `${CONTAINER}.volumeMounts`],
   changesSettings: true,
   set: (set, report) => {

@@ -1,11 +1,11 @@
+import { APPLICATIONS } from '../../facts/catalogs/applications';
+import { parseImage } from '../../facts/image';
 import { variablesOf } from '../../model/objects/container-inputs';
 import { isSinglePod } from '../../model/objects/purpose';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
 import { type VolatileData, volatileData } from '../../model/paths/volatile-data';
 import { BEFORE_DELETING } from '../../model/values/argo-cd-tracking';
 import { shown } from '../../model/values/json';
-import { APPLICATIONS } from '../../software/catalogs/applications';
-import { parseImage } from '../../software/image';
 import { causing } from '../../text/message';
 import type { Rule, Severity } from '../rule';
 

@@ -1,9 +1,9 @@
+import type { SoftwareFacts } from '../../facts/software';
 import { hasRecreateStrategy, mostReplicasOf, statesRollingUpdate } from '../../model/objects/deployment-pods';
 import { SetView } from '../../model/objects/set-view';
 import { claimedDataOf, isForOnePod } from '../../model/paths/claimed-data';
 import { runningContainers } from '../../model/paths/server-role';
 import { type FieldPath, type Json, list, shown } from '../../model/values/json';
-import type { SoftwareFacts } from '../../software/software';
 import { explained } from '../../text/message';
 import type { Rule } from '../rule';
 

@@ -1,10 +1,10 @@
+import { nonRootUserOf } from '../../facts/catalogs/image-users';
 import { assignsUsers } from '../../model/objects/completion/platform';
 import { securityField } from '../../model/objects/file-access';
 import { claimsByName, mountsOf, onWindows } from '../../model/objects/mounts';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
 import { writesNothing } from '../../model/paths/written-paths';
 import { map, shown, text } from '../../model/values/json';
-import { nonRootUserOf } from '../../software/catalogs/image-users';
 import { explained } from '../../text/message';
 import { leftToOpenShift } from '../pod/assigned-users';
 import type { Rule } from '../rule';
@@ -14,7 +14,7 @@ export const fsGroupSet: Rule = {
   severity: 'warning',
   title: 'a pod that writes to a PVC as a non-root user sets fsGroup',
   source:
-    'kubernetes.io/docs/tasks/configure-pod-container/security-context: a fresh volume belongs to root; users of images: src/software, each with its source',
+    'kubernetes.io/docs/tasks/configure-pod-container/security-context: a fresh volume belongs to root; users of images: src/facts, each with its source',
   set: (set, report, { platform }) => {
     if (Number.isInteger(map(set.pod.securityContext).fsGroup) || onWindows(set)) return;
     const claims = claimsByName(set);

@@ -16,7 +16,7 @@ export const mountRootNotEmpty: Rule = {
   severity: 'warning',
   title: 'a server that needs an empty data directory uses a subdirectory of its volume, not the root',
   source:
-    'initdb: directory "/var/lib/postgresql/data" exists but is not empty; reactive-tech/kubegres#11; servers: src/software, each with its source',
+    'initdb: directory "/var/lib/postgresql/data" exists but is not empty; reactive-tech/kubegres#11; servers: src/facts, each with its source',
   dependsOn: [SETTINGS],
   changesSettings: true,
   set: (set, report) => {

@@ -1,3 +1,4 @@
+import { SOFTWARE } from '../../facts';
 import { describeMountFor } from '../../model/objects/data-place';
 import { literalsOf, peerNames, peerServiceNames } from '../../model/objects/peer-names';
 import type { SetView } from '../../model/objects/set-view';
@@ -6,7 +7,6 @@ import { type MissingClaim, missingClaim } from '../../model/paths/data-loss';
 import { runningContainers } from '../../model/paths/server-role';
 import { volatileData } from '../../model/paths/volatile-data';
 import { shown } from '../../model/values/json';
-import { SOFTWARE } from '../../software';
 import { causing } from '../../text/message';
 import type { Problem, Rule } from '../rule';
 import { BY_COPYING } from '../safe-fixes';

@@ -3,7 +3,7 @@ import * as kplus from 'cdk8s-plus-28';
 import type { Variables } from './definition';
 
 export { asset, renderedAsset } from '../../io/assets';
-export { BUSYBOX } from '../../software/catalogs/helper-images';
+export { BUSYBOX } from '../../facts/catalogs/helper-images';
 
 /** Where containers find the scripts, and the file `members`. */
 export const SCRIPTS = '/scripts';

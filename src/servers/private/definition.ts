@@ -1,6 +1,6 @@
 import type * as kplus from 'cdk8s-plus-28';
 import type { UrlParts } from './clients/urls';
-import type { SoftwareWithClass } from '../../software/software';
+import type { SoftwareWithClass } from '../../facts/software';
 import type { StatefulWorkloadProps } from '../../workload/stateful-workload-props';
 import type { BackupProps } from '../backup';
 import type { Credentials } from '../credentials';

@@ -1,4 +1,4 @@
-import type { SoftwareWithClass } from '../../software/software';
+import type { SoftwareWithClass } from '../../facts/software';
 
 /** The user of the usual variant of the image. A class runs every variant as this user, so that the files keep their owner. */
 export function userOf({ users }: SoftwareWithClass): number {

@@ -10,8 +10,8 @@ import type { Access, RefusedSetting, Variables } from './definition';
 import { dataMountOf } from './facts';
 import type { ServerSet } from './server-set';
 import { type SettingSyntax, sqlMemoryWarnings } from './validation/sql-memory';
-import { mysql } from '../../software/mysql';
-import { bytesIn, quantityOf } from '../../software/settings/quantity';
+import { mysql } from '../../facts/mysql';
+import { bytesIn, quantityOf } from '../../facts/settings/quantity';
 import { Corrections } from '../../workload/corrections';
 import type { SqlServerProps } from '../sql-server-props';
 

@@ -4,8 +4,8 @@ import { addMetrics } from './add-metrics';
 import { TLS, environment } from './containers';
 import type { RefusedSetting, Variables } from './definition';
 import type { ServerSet } from './server-set';
-import { redis } from '../../software/redis';
-import { valkey } from '../../software/valkey';
+import { redis } from '../../facts/redis';
+import { valkey } from '../../facts/valkey';
 import type { RedisEngine } from '../redis-engine';
 
 export const ENGINES = { redis, valkey };

@@ -1,5 +1,5 @@
 import type { IConstruct } from 'constructs';
-import { DOCKER_HUB, parseImage } from '../../software/image';
+import { DOCKER_HUB, parseImage } from '../../facts/image';
 
 export const IMAGE_DIGEST = /^sha256:[0-9a-f]{64}$/;
 /** A host with an optional port and path. */

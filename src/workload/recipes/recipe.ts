@@ -27,7 +27,7 @@ export interface Password {
 
 /**
  * The workload that the `software` prop renders for one server. A released recipe must never change, because that would
- * restart every database that uses it. Facts about a server that may be corrected belong in src/software.
+ * restart every database that uses it. Facts about a server that may be corrected belong in src/facts.
  */
 export interface Recipe {
   /** Defaults for the props of the workload. */

@@ -1,9 +1,9 @@
 import type { IConstruct } from 'constructs';
 import type { JudgedObject } from './judged-object';
+import type { StatedImages } from '../../facts/stated/stated-images';
 import type { ObjectSet } from '../../model/objects/object-set';
 import type { Finding } from '../../rules/finding';
 import type { Target } from '../../rules/rule';
-import type { StatedImages } from '../../software/stated/stated-images';
 import type { StatefulIdentity } from '../stateful-identity';
 import type { AppObjects } from '../validation/app-objects';
 import type { DeclarationProblem } from '../validation/problem';

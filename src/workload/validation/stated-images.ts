@@ -1,8 +1,8 @@
 import type { IConstruct } from 'constructs';
 import type { DeclarationProblem } from './problem';
+import { readImages } from '../../facts/stated/read';
+import { StatedImages } from '../../facts/stated/stated-images';
 import { formatPath } from '../../model/values/json';
-import { readImages } from '../../software/stated/read';
-import { StatedImages } from '../../software/stated/stated-images';
 import { ClusterContext } from '../cluster-context';
 
 /** The facts that the context states for the constructs of one chart, and the mistakes in them. */

@@ -1,12 +1,12 @@
 import type { DeclarationProblem } from './problem';
+import { nonRootUserOf } from '../../facts/catalogs/image-users';
+import type { StatedImages } from '../../facts/stated/stated-images';
 import { assignsUsers } from '../../model/objects/completion/platform';
 import { ObjectSet } from '../../model/objects/object-set';
 import { SetView } from '../../model/objects/set-view';
 import { type Json, shown, text } from '../../model/values/json';
 import { needsUserOfImage, runAsUserKnown } from '../../rules/pod/run-as-user-known';
 import type { Target } from '../../rules/rule';
-import { nonRootUserOf } from '../../software/catalogs/image-users';
-import type { StatedImages } from '../../software/stated/stated-images';
 import { manualPage } from '../../text/manual';
 
 /**

@@ -5,7 +5,7 @@ import { readConfig } from '../../../src/check/engine';
 import { sectionOf } from '../../../src/cli/registry/section';
 import { findInTar } from '../../../src/cli/registry/tar';
 import { likelyUsers, parsePasswd, userOf } from '../../../src/cli/registry/users';
-import { NO_STATED_IMAGES } from '../../../src/software/stated/stated-images';
+import { NO_STATED_IMAGES } from '../../../src/facts/stated/stated-images';
 
 const anyText = fc.oneof(fc.string(), fc.string({ unit: 'binary' }));
 

@@ -1,10 +1,10 @@
 import { type Sketch, manifestsOf } from '../../../e2e/linter/startup/cases';
 import { ManifestDiff } from '../../../src';
+import { SOFTWARE } from '../../../src/facts';
+import { dataSettingsOf } from '../../../src/facts/catalogs/data-settings';
 import { withPresumedImages } from '../../../src/model/objects/presumed-images';
 import { unreadData } from '../../../src/model/paths/unread-data';
 import { dataOffClaim } from '../../../src/rules/storage/data-off-claim';
-import { SOFTWARE } from '../../../src/software';
-import { dataSettingsOf } from '../../../src/software/catalogs/data-settings';
 import { findings } from '../harness';
 
 const found = (sketch: Sketch) => findings(dataOffClaim, manifestsOf(sketch));

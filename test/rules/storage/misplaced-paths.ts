@@ -1,12 +1,12 @@
 // Generates a correct StatefulSet for every image with a data directory, and the mistakes that are tried on each.
 import { readConfig } from '../../../src/check/engine/settings/config';
+import { SOFTWARE } from '../../../src/facts';
+import { APPLICATIONS } from '../../../src/facts/catalogs/applications';
+import { VENDOR_IMAGES } from '../../../src/facts/catalogs/vendors';
+import type { DataDirectory } from '../../../src/facts/software';
 import { RULES } from '../../../src/rules';
 import type { Finding } from '../../../src/rules/finding';
 import { judge } from '../../../src/rules/runner/run';
-import { SOFTWARE } from '../../../src/software';
-import { APPLICATIONS } from '../../../src/software/catalogs/applications';
-import { VENDOR_IMAGES } from '../../../src/software/catalogs/vendors';
-import type { DataDirectory } from '../../../src/software/software';
 import { type ValidSet, validSet } from '../harness';
 
 type DataFact = Omit<DataDirectory, 'source'>;

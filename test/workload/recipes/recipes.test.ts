@@ -10,7 +10,7 @@ import {
   StatefulWorkload,
   StatefulWorkloadProps,
 } from '../../../src';
-import { serverOf } from '../../../src/software';
+import { serverOf } from '../../../src/facts';
 import { RECIPES } from '../../../src/workload/recipes';
 import { chart, set, yaml } from '../../support';
 
@@ -54,7 +54,7 @@ describe('the presets of the software prop', () => {
         writeFileSync(file, rendered);
         throw new Error(`${file} was not there and is written now: read it, and commit it with the recipe`);
       }
-      // Never write the file anew after a release. What was found to be wrong becomes a rule or a fact of src/software, which tells users
+      // Never write the file anew after a release. What was found to be wrong becomes a rule or a fact of src/facts, which tells users
       // what to write; what is better becomes a recipe of another name.
       expect(rendered).toBe(readFileSync(file, 'utf8'));
     });

@@ -1,5 +1,5 @@
 // The pods and StatefulSets that operators create for the custom resources in the manifests.
-import { OPERATORS, operatorOf } from '../../../software/catalogs/operators';
+import { OPERATORS, operatorOf } from '../../../facts/catalogs/operators';
 import { type Json, map, text } from '../../values/json';
 import { isCustomResource } from '../made-objects';
 import { type ObjectSet, namespaceOf } from '../object-set';

@@ -1,6 +1,6 @@
+import { releaseLineOf } from '../../../facts/upgrades/release-line';
+import { isBefore, versionOf } from '../../../facts/upgrades/version';
 import { COPY_DATABASE, COPY_VERSION } from '../../../rules/rule';
-import { releaseLineOf } from '../../../software/upgrades/release-line';
-import { isBefore, versionOf } from '../../../software/upgrades/version';
 import type { ObjectName } from '../../../workload/validation/app-objects';
 import type { SynthCheck } from '../../../workload/validation/problem';
 import type { SqlServerProps } from '../../sql-server-props';

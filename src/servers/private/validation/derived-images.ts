@@ -1,6 +1,6 @@
 import { warning } from './warning';
+import { parseImage } from '../../../facts/image';
 import { IMAGE_LIMITED } from '../../../rules/rule';
-import { parseImage } from '../../../software/image';
 import type { DeclarationProblem } from '../../../workload/validation/problem';
 import type { AnyServerProps, ServerDefinition } from '../definition';
 

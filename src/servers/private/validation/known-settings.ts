@@ -1,9 +1,9 @@
 import { postgresSettings, redisSettings, valkeySettings } from './on-demand-tables';
-import { readPostgresValue } from '../../../software/settings/postgres-values';
-import { readRedisValue } from '../../../software/settings/redis-values';
-import type { KnownSetting, ValueReader } from '../../../software/settings/setting';
-import { type SettingsTable, settingsIn } from '../../../software/settings/table';
-import { type Version, isBefore, versionOf } from '../../../software/upgrades/version';
+import { readPostgresValue } from '../../../facts/settings/postgres-values';
+import { readRedisValue } from '../../../facts/settings/redis-values';
+import type { KnownSetting, ValueReader } from '../../../facts/settings/setting';
+import { type SettingsTable, settingsIn } from '../../../facts/settings/table';
+import { type Version, isBefore, versionOf } from '../../../facts/upgrades/version';
 import { memoized } from '../../../text/memoized';
 
 interface SettingsSource {

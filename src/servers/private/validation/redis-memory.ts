@@ -1,7 +1,7 @@
 import { redisValues } from './on-demand';
 import { warning } from './warning';
+import { MEBIBYTE, fillsLimit } from '../../../facts/memory-use';
 import { BACKUP_MEMORY, MEMORY_LIMIT } from '../../../rules/rule';
-import { MEBIBYTE, fillsLimit } from '../../../software/memory-use';
 import type { DeclarationProblem } from '../../../workload/validation/problem';
 import type { AnyServerProps } from '../definition';
 import { findSetting } from '../find-setting';

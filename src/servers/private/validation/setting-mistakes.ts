@@ -1,7 +1,7 @@
 import { type KnownSettings, knownSettings } from './known-settings';
-import type { KnownSetting } from '../../../software/settings/setting';
-import { sizeMistake } from '../../../software/settings/sizes';
-import { versionOf } from '../../../software/upgrades/version';
+import type { KnownSetting } from '../../../facts/settings/setting';
+import { sizeMistake } from '../../../facts/settings/sizes';
+import { versionOf } from '../../../facts/upgrades/version';
 import { closest, differsBySlip } from '../../../text/nearest';
 
 /** The server that gets a setting. */

@@ -1,7 +1,7 @@
 import { settingMistakes } from './on-demand';
 import { warning } from './warning';
+import { versionOf } from '../../../facts/upgrades/version';
 import { SETTING_INVALID } from '../../../rules/rule';
-import { versionOf } from '../../../software/upgrades/version';
 import type { DeclarationProblem } from '../../../workload/validation/problem';
 import type { AnyServerProps, ServerDefinition } from '../definition';
 

@@ -1,6 +1,6 @@
 import { warning } from './warning';
+import { MEBIBYTE, type MemoryUse, fillsLimit, usedBesidesCache } from '../../../facts/memory-use';
 import { MEMORY_LIMIT } from '../../../rules/rule';
-import { MEBIBYTE, type MemoryUse, fillsLimit, usedBesidesCache } from '../../../software/memory-use';
 import type { DeclarationProblem } from '../../../workload/validation/problem';
 import { findSetting } from '../find-setting';
 import { mebibytesRoundedUp } from '../helper-sizes';

@@ -1,10 +1,10 @@
 import { legacyZones } from './on-demand';
 import { warning } from './warning';
+import { softwareOf } from '../../../facts';
+import { parseImage } from '../../../facts/image';
+import type { ZoneFacts } from '../../../facts/settings/legacy-zones';
+import { versionOf } from '../../../facts/upgrades/version';
 import { SETTING_INVALID } from '../../../rules/rule';
-import { softwareOf } from '../../../software';
-import { parseImage } from '../../../software/image';
-import type { ZoneFacts } from '../../../software/settings/legacy-zones';
-import { versionOf } from '../../../software/upgrades/version';
 import type { DeclarationProblem } from '../../../workload/validation/problem';
 import type { AnyServerProps } from '../definition';
 

@@ -1,8 +1,8 @@
 import { warning } from './warning';
+import type { ServerClass } from '../../../facts/software';
+import { releaseLineOf } from '../../../facts/upgrades/release-line';
+import { versionOf } from '../../../facts/upgrades/version';
 import { VERSION_UNTESTED } from '../../../rules/rule';
-import type { ServerClass } from '../../../software/software';
-import { releaseLineOf } from '../../../software/upgrades/release-line';
-import { versionOf } from '../../../software/upgrades/version';
 import { containsToken } from '../../../workload/synth/tokens';
 import type { DeclarationProblem } from '../../../workload/validation/problem';
 import type { AnyServerProps, ServerDefinition } from '../definition';

@@ -1,7 +1,7 @@
 import { postgresValues } from './on-demand';
 import { warning } from './warning';
+import { MAX_WAL_SIZE } from '../../../facts/postgres';
 import { WAL_SIZE } from '../../../rules/rule';
-import { MAX_WAL_SIZE } from '../../../software/postgres';
 import type { DeclarationProblem } from '../../../workload/validation/problem';
 import { findSetting } from '../find-setting';
 import { volumeMebibytesRoundedUp } from '../helper-sizes';

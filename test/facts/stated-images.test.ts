@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { Check } from '../../src/check/engine/check';
 import { readConfig } from '../../src/check/engine/settings/config';
-import { readImages } from '../../src/software/stated/read';
+import { readImages } from '../../src/facts/stated/read';
 import { type ValidSet, validSet } from '../rules/harness';
 
 const APP = 'registry.example.com/team/app';

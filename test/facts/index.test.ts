@@ -1,9 +1,9 @@
 import { readdirSync } from 'fs';
 import { join } from 'path';
-import { SOFTWARE, serverOf, softwareOf } from '../../src/software';
-import type { SoftwareFacts } from '../../src/software/software';
+import { SOFTWARE, serverOf, softwareOf } from '../../src/facts';
+import type { SoftwareFacts } from '../../src/facts/software';
 
-const all = readdirSync(join(__dirname, '../../src/software'))
+const all = readdirSync(join(__dirname, '../../src/facts'))
   .filter(
     (name) =>
       ![
@@ -28,9 +28,7 @@ const all = readdirSync(join(__dirname, '../../src/software'))
   )
   .map((name): [string, SoftwareFacts] => [
     name,
-    Object.values(jest.requireActual<Record<string, SoftwareFacts>>(`../../src/software/${name}`)).find(
-      ({ id }) => id,
-    )!,
+    Object.values(jest.requireActual<Record<string, SoftwareFacts>>(`../../src/facts/${name}`)).find(({ id }) => id)!,
   ]);
 
 test.each(all)(

@@ -1,13 +1,13 @@
 import * as fc from 'fast-check';
 import { edgeValues, valueFor } from '../../e2e/linter/settings/values';
+import { SOFTWARE } from '../../src/facts';
+import { POSTGRES_SETTINGS } from '../../src/facts/settings/known-postgres';
+import { REDIS_SETTINGS } from '../../src/facts/settings/known-redis';
+import { VALKEY_SETTINGS } from '../../src/facts/settings/known-valkey';
+import { settingsIn, tableOf } from '../../src/facts/settings/table';
+import { versionOf } from '../../src/facts/upgrades/version';
 import { knownSettings } from '../../src/servers/private/validation/known-settings';
 import { misspeltOf, settingMistake } from '../../src/servers/private/validation/setting-mistakes';
-import { SOFTWARE } from '../../src/software';
-import { POSTGRES_SETTINGS } from '../../src/software/settings/known-postgres';
-import { REDIS_SETTINGS } from '../../src/software/settings/known-redis';
-import { VALKEY_SETTINGS } from '../../src/software/settings/known-valkey';
-import { settingsIn, tableOf } from '../../src/software/settings/table';
-import { versionOf } from '../../src/software/upgrades/version';
 import { sample } from '../sample';
 
 const TABLES = Object.entries({ postgres: POSTGRES_SETTINGS, redis: REDIS_SETTINGS, valkey: VALKEY_SETTINGS });

@@ -3,9 +3,9 @@ import { Disruption, StatefulWorkload } from '../../src';
 import { Check } from '../../src/check/engine/check';
 import { jsonReport } from '../../src/check/reports/json';
 import { textReport } from '../../src/check/reports/text';
-import { APPLICATIONS } from '../../src/software/catalogs/applications';
-import { startUserOf } from '../../src/software/catalogs/image-users';
-import { PRESUMED, applicationOf, usualNameOf } from '../../src/software/recognition';
+import { APPLICATIONS } from '../../src/facts/catalogs/applications';
+import { startUserOf } from '../../src/facts/catalogs/image-users';
+import { PRESUMED, applicationOf, usualNameOf } from '../../src/facts/recognition';
 import { type ValidSet, validSet } from '../rules/harness';
 
 function check(image: string, change?: (s: ValidSet) => unknown) {

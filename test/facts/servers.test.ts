@@ -1,6 +1,6 @@
-import { softwareOf } from '../../src/software';
-import { NO_SERVER, NO_SERVER_PROGRAM, OTHER_DATABASES, TOOL, TOOL_PROGRAM } from '../../src/software/helpers';
-import { parseImage } from '../../src/software/image';
+import { softwareOf } from '../../src/facts';
+import { NO_SERVER, NO_SERVER_PROGRAM, OTHER_DATABASES, TOOL, TOOL_PROGRAM } from '../../src/facts/helpers';
+import { parseImage } from '../../src/facts/image';
 
 describe('the image cp-zookeeper', () => {
   test("is recognized as Confluent's ZooKeeper, and its user id is unknown", () => {
