@@ -2,7 +2,7 @@
 import { isSimilarName } from './readers/misspelt-names';
 import { mayBeSetAtRunTime } from './readers/role-labels';
 import { isOperatorLabel } from '../model/objects/completion/operator-workloads';
-import { namesOfUsers, usersOfHost } from '../model/objects/host-users';
+import { namesOfUsers, usersOfHost } from '../model/objects/hosts/host-users';
 import { type ObjectSet, namespaceOf } from '../model/objects/object-set';
 import type { SetView } from '../model/objects/set-view';
 import { requiredLabels, workloadsOf } from '../model/objects/workloads';

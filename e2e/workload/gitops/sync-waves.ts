@@ -4,7 +4,7 @@ import { objectsOf } from './apps';
 import { Controller, LIMIT } from './controller';
 import { failed, Named, Result, result } from './result';
 import { Corrections, Credentials, PlatformDefaults, Postgres } from '../../../src';
-import { SYNC_HOOK, SYNC_WAVE } from '../../../src/model/objects/sync-waves';
+import { SYNC_HOOK, SYNC_WAVE } from '../../../src/model/objects/ordering/sync-waves';
 import { syncWaveOrder } from '../../../src/rules/ordering/sync-wave-order';
 import { judge } from '../../../src/rules/runner/run';
 import { isGone } from '../../harness/control-plane/api-error';

@@ -5,7 +5,7 @@ import { startUserOf } from '../../facts/catalogs/image-users';
 import { PRESUMED, withStatedFacts } from '../../facts/recognition';
 import type { DataDirectory } from '../../facts/software';
 import type { StatedImages } from '../../facts/stated/stated-images';
-import { isWithin, normalPath } from '../../model/objects/mounts';
+import { isWithin, normalPath } from '../../model/objects/storage/mounts';
 import { shown } from '../../model/values/json';
 
 /** The user that the rules expect an image to start as; undefined if they do not know it. */

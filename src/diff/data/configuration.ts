@@ -1,9 +1,9 @@
-import { type ConfigReference, referencesIn } from '../../model/objects/config-sources';
-import { filesOf } from '../../model/objects/container-inputs';
+import { type ConfigReference, referencesIn } from '../../model/objects/containers/config-sources';
+import { filesOf } from '../../model/objects/containers/container-inputs';
 import { ordinalRange } from '../../model/objects/ordinal-range';
-import { PodFilesView, ordinalsWithFiles, podFileMounts } from '../../model/objects/pod-files';
 import { PodView } from '../../model/objects/pod-view';
 import type { SetView } from '../../model/objects/set-view';
+import { PodFilesView, ordinalsWithFiles, podFileMounts } from '../../model/objects/storage/pod-files';
 import { addNew } from '../../model/values/collections';
 import { type Json, list } from '../../model/values/json';
 import { isSame } from '../engine/differences';

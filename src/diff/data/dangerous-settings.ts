@@ -3,7 +3,7 @@ import type { DataOutcome } from './outcome';
 import { dataMounts } from './volumes';
 import type { DestructiveSetting, RemovedSettings } from '../../facts/upgrades/upgrades';
 import { isBefore } from '../../facts/upgrades/version';
-import type { Value } from '../../model/objects/container-inputs';
+import type { Value } from '../../model/objects/containers/container-inputs';
 import { destructiveSetting } from '../../rules/startup/destructive-setting';
 import { settingRemoved } from '../../rules/startup/setting-removed';
 import { containerField } from '../engine/field';

@@ -7,7 +7,7 @@ import { parseImage } from '../../facts/image';
 import type { MissingPrograms } from '../../facts/upgrades/upgrades';
 import { isAtLeast, isBefore } from '../../facts/upgrades/version';
 import { CLASS_ANNOTATION } from '../../model/identity/labels';
-import { baseName } from '../../model/objects/container-commands';
+import { baseName } from '../../model/objects/containers/container-commands';
 import type { SetView } from '../../model/objects/set-view';
 import { programsIn, programsOfCommand } from '../engine/program-calls';
 import { type Runner, runnersIn } from '../review/runners';

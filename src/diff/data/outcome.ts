@@ -1,4 +1,4 @@
-import type { TextOrigin, Value } from '../../model/objects/container-inputs';
+import type { TextOrigin, Value } from '../../model/objects/containers/container-inputs';
 import type { FieldPath, Json } from '../../model/values/json';
 import { type FieldChange, hazard } from '../engine/change';
 import type { Field } from '../engine/field';

@@ -15,8 +15,8 @@ import {
 import { BESIDE_DATA } from '../../facts/helpers';
 import type { DataDirectory, SettingNames } from '../../facts/software';
 import type { Release } from '../../facts/upgrades';
-import type { Value } from '../../model/objects/container-inputs';
-import { claimNames, normalPath } from '../../model/objects/mounts';
+import type { Value } from '../../model/objects/containers/container-inputs';
+import { claimNames, normalPath } from '../../model/objects/storage/mounts';
 import { containerField, itemIn } from '../engine/field';
 
 const RULE = 'diff-data-moved';

@@ -4,8 +4,8 @@ import { type StatedImages } from '../../facts/stated/stated-images';
 import { type Release, UPGRADES, releaseOf } from '../../facts/upgrades';
 import { type ClassContainer, classServerOf, releaseOfClass } from '../../facts/upgrades/class-release';
 import { CLASS_ANNOTATION, VERSION_ANNOTATION } from '../../model/identity/labels';
-import { derivedServerIn } from '../../model/objects/derived-server';
 import type { PodView } from '../../model/objects/pod-view';
+import { derivedServerIn } from '../../model/objects/servers/derived-server';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
 import { type Json, list, map, text } from '../../model/values/json';
 

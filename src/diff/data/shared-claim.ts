@@ -4,7 +4,7 @@ import { runsKnownServer } from './deployments';
 import { DataOutcome } from './outcome';
 import { dataDirectoriesOf } from './place';
 import { runningContainers, serversAmong } from './servers';
-import { presumedVersionOf } from '../../model/objects/presumed-images';
+import { presumedVersionOf } from '../../model/objects/images/presumed-images';
 import { SetView } from '../../model/objects/set-view';
 import { type ClaimedData, claimedDataIn, claimedDataOf } from '../../model/paths/claimed-data';
 import { runningContainers as runningHolders, runsServer } from '../../model/paths/server-role';

@@ -4,7 +4,7 @@ import { pageFor } from './page';
 import { dataMounts } from './volumes';
 import type { AppliedBy } from '../../check/engine/settings/applied-by';
 import type { StoredSetting } from '../../facts/upgrades/upgrades';
-import type { Value } from '../../model/objects/container-inputs';
+import type { Value } from '../../model/objects/containers/container-inputs';
 import { shown } from '../../model/values/json';
 import { containerField, itemIn } from '../engine/field';
 import { generatedValueHint } from '../engine/generated-secrets';

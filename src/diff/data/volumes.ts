@@ -1,8 +1,15 @@
 import type { ComparedContainer } from './compared-container';
 import { scalar } from './configuration';
-import { type MountView, devicesOf, isWithin, mountsOf, normalPath, pathBelow } from '../../model/objects/mounts';
 import type { SetView } from '../../model/objects/set-view';
-import { type VolumeKind, kindOfVolume, volumesOf } from '../../model/objects/volumes';
+import {
+  type MountView,
+  devicesOf,
+  isWithin,
+  mountsOf,
+  normalPath,
+  pathBelow,
+} from '../../model/objects/storage/mounts';
+import { type VolumeKind, kindOfVolume, volumesOf } from '../../model/objects/storage/volumes';
 import { landingOf } from '../../model/paths/landing';
 import type { FieldPath } from '../../model/values/json';
 

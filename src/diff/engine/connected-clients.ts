@@ -3,7 +3,7 @@ import { isSame } from './differences';
 import type { Renderings } from './renderings';
 import type { Sets } from './sets';
 import { CLASS_ANNOTATION } from '../../model/identity/labels';
-import { referencesIn } from '../../model/objects/config-sources';
+import { referencesIn } from '../../model/objects/containers/config-sources';
 import { SetView } from '../../model/objects/set-view';
 import { type Json, list, text } from '../../model/values/json';
 

@@ -1,6 +1,6 @@
 import { amountOf, written } from './quantity';
 import { parseImage, isValidImage } from '../../facts/image';
-import { needsTwoClusterIps } from '../../model/objects/services';
+import { needsTwoClusterIps } from '../../model/objects/network/services';
 import { type Json, isMap, list, map } from '../../model/values/json';
 import { KnownField, fieldsOf } from '../../rules/fields/known-fields';
 

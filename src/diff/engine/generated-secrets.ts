@@ -1,7 +1,7 @@
 import { nameOf } from './object-names';
 import type { Pair } from './pairs';
 import { APPLIED_BY, type AppliedBy } from '../../check/engine/settings/applied-by';
-import { type DataEntry, entriesOf } from '../../model/objects/config-sources';
+import { type DataEntry, entriesOf } from '../../model/objects/containers/config-sources';
 import { ObjectSet } from '../../model/objects/object-set';
 import type { SetView } from '../../model/objects/set-view';
 import { type Json, map } from '../../model/values/json';

@@ -1,5 +1,5 @@
 import { LAST_APPLIED } from './filled-in';
-import { needsTwoClusterIps } from '../../model/objects/services';
+import { needsTwoClusterIps } from '../../model/objects/network/services';
 import { type Json, isMap, list, map, text } from '../../model/values/json';
 
 type FieldsToKeep = Record<string, any>;

@@ -1,5 +1,5 @@
 // Finds the programs that a command or a shell script calls. They are returned as written, with their directories.
-import { isShell } from '../../model/objects/container-commands';
+import { isShell } from '../../model/objects/containers/container-commands';
 import { commandsOf } from '../../model/values/shell-script';
 
 /** Words that may precede the program's name in a command: wrappers, options, durations and assignments. */

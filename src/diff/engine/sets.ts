@@ -1,9 +1,9 @@
 import { OperatorProducts, Producers } from './producers';
 import { joinOmitted } from '../../check/engine/input/namespaces';
 import type { StatedImages } from '../../facts/stated/stated-images';
-import { claimKey, claimOwners } from '../../model/objects/claim-names';
 import { ObjectSet, namespaceOf } from '../../model/objects/object-set';
 import { SetView } from '../../model/objects/set-view';
+import { claimKey, claimOwners } from '../../model/objects/storage/claim-names';
 import { append } from '../../model/values/collections';
 import { type Json, list, map, text } from '../../model/values/json';
 

@@ -1,7 +1,7 @@
 import type { NeighbourChange } from './neighbour-change';
 import type { AppliedBy } from '../../check/engine/settings/applied-by';
 import { APP_COMPONENT, GROWN_LABEL, NEVER_PRUNED, RESTORE_RECEIPT_COMPONENT } from '../../model/identity/labels';
-import { CLASS_ANNOTATION, storageClassOf } from '../../model/objects/storage-class';
+import { CLASS_ANNOTATION, storageClassOf } from '../../model/objects/storage/storage-class';
 import { type Json, map } from '../../model/values/json';
 import { manualPage } from '../../text/manual';
 import { type FieldChange, type Classification, hazard, inPlace, none, rejected } from '../engine/change';

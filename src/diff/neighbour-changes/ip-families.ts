@@ -1,5 +1,5 @@
 import type { NeighbourChange } from './neighbour-change';
-import { IP_FAMILIES, getsBothFamilies, isHeadlessWithoutSelector } from '../../model/objects/services';
+import { IP_FAMILIES, getsBothFamilies, isHeadlessWithoutSelector } from '../../model/objects/network/services';
 import { type Json, list, map, text } from '../../model/values/json';
 import { type Classification, hazard, rejected } from '../engine/change';
 

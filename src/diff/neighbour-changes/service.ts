@@ -1,6 +1,6 @@
 import { familiesAgainstSelector, objectionToFamilies, refusalToRelease } from './ip-families';
 import { type NeighbourChange, podLabelsOf } from './neighbour-change';
-import { needsTwoClusterIps } from '../../model/objects/services';
+import { needsTwoClusterIps } from '../../model/objects/network/services';
 import { type Json, list } from '../../model/values/json';
 import { mapSelects } from '../../model/values/selector';
 import { type FieldChange, type Classification, hazard, inPlace, none, rejected } from '../engine/change';

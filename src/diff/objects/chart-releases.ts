@@ -1,5 +1,5 @@
 import type { ValueSource } from './chart-values';
-import { entriesOf } from '../../model/objects/config-sources';
+import { entriesOf } from '../../model/objects/containers/config-sources';
 import { namespaceOf } from '../../model/objects/object-set';
 import { type FieldPath, type Json, isMap, list, map, text } from '../../model/values/json';
 import { nameOf } from '../engine/object-names';

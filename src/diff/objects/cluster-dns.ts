@@ -6,7 +6,7 @@ import { parse } from '../../model/corefile/parse';
 import { directives } from '../../model/corefile/server-block';
 import { startProblems } from '../../model/corefile/start-problem';
 import { keyAddress, keyZone } from '../../model/corefile/zone';
-import { corefileRole, isClusterDns, isNodeCache } from '../../model/objects/cluster-dns-config';
+import { corefileRole, isClusterDns, isNodeCache } from '../../model/objects/hosts/cluster-dns-config';
 import { namespaceOf } from '../../model/objects/object-set';
 import { type Json, map, text } from '../../model/values/json';
 import { manualPage } from '../../text/manual';

@@ -1,10 +1,10 @@
 // A partition keeps a pod on its old template, but not on its old files. The kubelet looks up the key of `subPathExpr`
 // again whenever a container starts.
-import { listingOf } from '../../model/objects/file-access';
-import type { MountView } from '../../model/objects/mounts';
-import { podFileMounts, subPathOfPod } from '../../model/objects/pod-files';
 import type { SetView } from '../../model/objects/set-view';
-import { volumesOf } from '../../model/objects/volumes';
+import { listingOf } from '../../model/objects/storage/file-access';
+import type { MountView } from '../../model/objects/storage/mounts';
+import { podFileMounts, subPathOfPod } from '../../model/objects/storage/pod-files';
+import { volumesOf } from '../../model/objects/storage/volumes';
 import { type Json, map, text } from '../../model/values/json';
 import { abridged } from '../../model/values/up-to-three';
 import { inPlace, ofWholeObject } from '../engine/change';

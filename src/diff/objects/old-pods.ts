@@ -1,12 +1,12 @@
 // NetworkPolicies and Services change at once, and pods one by one. In between, old pods run under the new objects.
-import { namedPort } from '../../model/objects/container-ports';
+import { namedPort } from '../../model/objects/containers/container-ports';
 import {
   type Listening,
   closing,
   letsNamesResolve,
   letsOthersIn,
   letsThrough,
-} from '../../model/objects/network-policies';
+} from '../../model/objects/network/network-policies';
 import { SetView } from '../../model/objects/set-view';
 import { type Json, list, map } from '../../model/values/json';
 import { mapSelects } from '../../model/values/selector';

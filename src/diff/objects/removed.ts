@@ -1,8 +1,8 @@
 import { judgeData } from './data-hazards';
-import { softwareWithData } from '../../model/objects/data-place';
 import { namespaceOf } from '../../model/objects/object-set';
+import { softwareWithData } from '../../model/objects/servers/data-place';
 import type { SetView } from '../../model/objects/set-view';
-import { hasStorage } from '../../model/objects/volumes';
+import { hasStorage } from '../../model/objects/storage/volumes';
 import { mustKeepData, runningContainers } from '../../model/paths/server-role';
 import type { Json } from '../../model/values/json';
 import { type Classification, hazard, inPlace, none, ofWholeObject } from '../engine/change';

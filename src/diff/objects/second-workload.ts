@@ -1,6 +1,6 @@
 // Two workloads can run a server on the same directory of a PVC, for good or while one replaces the other.
 import { mostReplicasOf } from '../../model/objects/deployment-pods';
-import { runsPods } from '../../model/objects/purpose';
+import { runsPods } from '../../model/objects/purpose/purpose';
 import type { SetView } from '../../model/objects/set-view';
 import { otherPodTemplates } from '../../model/objects/workloads';
 import { type ClaimedData, isForOnePod } from '../../model/paths/claimed-data';

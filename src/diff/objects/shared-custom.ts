@@ -1,4 +1,4 @@
-import { isClusterDns, isCustomDns } from '../../model/objects/cluster-dns-config';
+import { isClusterDns, isCustomDns } from '../../model/objects/hosts/cluster-dns-config';
 import { list, map, text } from '../../model/values/json';
 import { corefileCacheInOverride } from '../../rules/dns/corefile-cache-in-override';
 import { corefileCustomConflict } from '../../rules/dns/corefile-custom-conflict';

@@ -1,4 +1,4 @@
-import { storageClassOf } from '../../model/objects/storage-class';
+import { storageClassOf } from '../../model/objects/storage/storage-class';
 import type { Json } from '../../model/values/json';
 import { type FieldChange, rejected } from '../engine/change';
 import type { Renderings } from '../engine/renderings';

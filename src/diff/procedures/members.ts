@@ -4,7 +4,7 @@ import { PAUSED, SetCommands, type Transition } from './transition';
 import type { Joiner, MemberSteps, SettingPatterns } from '../../facts/upgrades/upgrades';
 import { claimName, podName } from '../../model/identity/names';
 import { shellWord } from '../../model/identity/shell-word';
-import { commandLine } from '../../model/objects/container-inputs';
+import { commandLine } from '../../model/objects/containers/container-inputs';
 import type { Json } from '../../model/values/json';
 import type { ComparedContainer } from '../data/compared-container';
 import type { FieldChange } from '../engine/change';

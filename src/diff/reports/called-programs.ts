@@ -1,4 +1,4 @@
-import { baseName } from '../../model/objects/container-commands';
+import { baseName } from '../../model/objects/containers/container-commands';
 import type { NotJudged } from '../engine/change';
 import { linesOf } from '../engine/line-differences';
 import { programsIn } from '../engine/program-calls';

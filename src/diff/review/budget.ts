@@ -1,5 +1,5 @@
-import { coversOneEvictablePod, verdictOn } from '../../model/objects/budget-verdict';
-import { type BudgetView, budgetViews } from '../../model/objects/budget-view';
+import { coversOneEvictablePod, verdictOn } from '../../model/objects/disruption/budget-verdict';
+import { type BudgetView, budgetViews } from '../../model/objects/disruption/budget-view';
 import type { ObjectSet } from '../../model/objects/object-set';
 
 const indexes = new WeakMap<ObjectSet, ReadonlyMap<string, BudgetView>>();

@@ -1,6 +1,6 @@
 import { harmless } from './harmless';
 import { hasCiphertext } from '../../model/objects/completion/replaced-values';
-import type { Value } from '../../model/objects/container-inputs';
+import type { Value } from '../../model/objects/containers/container-inputs';
 import { type FieldPath, type Json, formatPath, list, shown } from '../../model/values/json';
 import type { Topic } from '../engine/change';
 import { changedKeys, differences, isSame } from '../engine/differences';

@@ -4,7 +4,7 @@ import { repositoryOf } from './image';
 import { podSpecIn } from './users';
 import { BUSYBOX, RCLONE } from '../../facts/catalogs/helper-images';
 import { OVERDUE_ENV } from '../../model/identity/backups';
-import { EPHEMERAL_STORAGE } from '../../model/objects/ephemeral-storage';
+import { EPHEMERAL_STORAGE } from '../../model/objects/storage/ephemeral-storage';
 import { type FieldPath, type Json, list, map } from '../../model/values/json';
 import { changedKeys, isSame } from '../engine/differences';
 import { type Field, containerField, itemIn, objectField } from '../engine/field';

@@ -1,9 +1,9 @@
 import { type Concern, listed } from './concern';
-import { entriesOf } from '../../model/objects/config-sources';
-import { isCreatedElsewhere } from '../../model/objects/made-objects';
-import { usedVolumes } from '../../model/objects/mounts';
+import { isCreatedElsewhere } from '../../model/objects/completion/made-objects';
+import { entriesOf } from '../../model/objects/containers/config-sources';
 import { type RequiredObject, referencesOf } from '../../model/objects/references';
 import type { SetView } from '../../model/objects/set-view';
+import { usedVolumes } from '../../model/objects/storage/mounts';
 import { append } from '../../model/values/collections';
 import type { Json } from '../../model/values/json';
 import type { Topic } from '../engine/change';

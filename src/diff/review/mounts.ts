@@ -1,8 +1,8 @@
 import { type Concern, describeChange } from './concern';
 import { harmless } from './harmless';
 import type { ContainerSide } from './set-update';
-import { entriesAt, referencesIn } from '../../model/objects/config-sources';
-import { normalPath } from '../../model/objects/mounts';
+import { entriesAt, referencesIn } from '../../model/objects/containers/config-sources';
+import { normalPath } from '../../model/objects/storage/mounts';
 import { type FieldPath, type Json, list, map, shown } from '../../model/values/json';
 import { changedKeys, differences, isSame } from '../engine/differences';
 import type { ChangePlace } from '../engine/edit';

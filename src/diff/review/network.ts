@@ -1,8 +1,8 @@
 import { type Concern, keepsAll, listed } from './concern';
 import { harmless } from './harmless';
 import { APP_COMPONENT, APP_PART_OF, CLASS_ANNOTATION } from '../../model/identity/labels';
-import { type Helper, helpersOf } from '../../model/objects/helper-connections';
-import { type Direction, closing } from '../../model/objects/network-policies';
+import { type Helper, helpersOf } from '../../model/objects/network/helper-connections';
+import { type Direction, closing } from '../../model/objects/network/network-policies';
 import type { ObjectSet } from '../../model/objects/object-set';
 import type { SetView } from '../../model/objects/set-view';
 import { type Json, list, map } from '../../model/values/json';

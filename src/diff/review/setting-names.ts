@@ -1,5 +1,5 @@
-import type { MountedFile } from '../../model/objects/container-inputs';
-import { isWithin } from '../../model/objects/mounts';
+import type { MountedFile } from '../../model/objects/containers/container-inputs';
+import { isWithin } from '../../model/objects/storage/mounts';
 import { append } from '../../model/values/collections';
 import { configEntries } from '../../model/values/config-entries';
 import type { ComparedContainer } from '../data/compared-container';

@@ -1,8 +1,8 @@
 import { CHECK_SETTING, type Concern, encryptionBetween, listed, variableKey, withEncryption } from './concern';
 import { harmless } from './harmless';
 import type { ContainerSide, SetUpdate } from './set-update';
-import { entriesAt } from '../../model/objects/config-sources';
-import type { Value } from '../../model/objects/container-inputs';
+import { entriesAt } from '../../model/objects/containers/config-sources';
+import type { Value } from '../../model/objects/containers/container-inputs';
 import { HIDDEN, isSecretName } from '../../model/secrets';
 import { type Json, list, valueAt } from '../../model/values/json';
 import { isSame } from '../engine/differences';

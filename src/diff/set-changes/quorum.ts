@@ -2,7 +2,7 @@ import { NO_STATED_IMAGES, type StatedImages } from '../../facts/stated/stated-i
 import { releaseOf } from '../../facts/upgrades';
 import { MEMBERS_ANNOTATION, QUORUM } from '../../model/identity/labels';
 import { ObjectSet } from '../../model/objects/object-set';
-import { meets, needsMajority, valuesOf, voterCount } from '../../model/objects/server-conditions';
+import { meets, needsMajority, valuesOf, voterCount } from '../../model/objects/servers/server-conditions';
 import type { SetView } from '../../model/objects/set-view';
 import { type Json, list, map } from '../../model/values/json';
 

@@ -6,13 +6,13 @@ import { BACKUP_WORD, TOOL_PROGRAM } from '../../facts/helpers';
 import { parseImage } from '../../facts/image';
 import type { DataDirectory, SoftwareFacts } from '../../facts/software';
 import { upgradesOf } from '../../facts/upgrades/built';
-import { containerConfig } from '../objects/container-config';
-import { dataServerOf, placesOf } from '../objects/data-place';
-import { derivedServerIn } from '../objects/derived-server';
-import { type MountView, mountsBelow, normalPath, pathBelow } from '../objects/mounts';
-import { differsBetweenPods } from '../objects/pod-files';
+import { containerConfig } from '../objects/containers/container-config';
+import { dataServerOf, placesOf } from '../objects/servers/data-place';
+import { derivedServerIn } from '../objects/servers/derived-server';
 import type { ContainerView, SetView } from '../objects/set-view';
-import { volumesOf } from '../objects/volumes';
+import { type MountView, mountsBelow, normalPath, pathBelow } from '../objects/storage/mounts';
+import { differsBetweenPods } from '../objects/storage/pod-files';
+import { volumesOf } from '../objects/storage/volumes';
 import { list, text } from '../values/json';
 
 /** The data directory of a known server, on a PVC. */

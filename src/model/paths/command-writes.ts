@@ -1,8 +1,8 @@
 import { landingOf, readOnlyMount } from './landing';
-import { baseName, containerCommands, mustSucceed } from '../objects/container-commands';
-import { projectedFile } from '../objects/file-access';
-import { isWithin, mountsBelow, normalPath } from '../objects/mounts';
+import { baseName, containerCommands, mustSucceed } from '../objects/containers/container-commands';
 import type { ContainerView, SetView } from '../objects/set-view';
+import { projectedFile } from '../objects/storage/file-access';
+import { isWithin, mountsBelow, normalPath } from '../objects/storage/mounts';
 
 /** A path that a command writes to, or changes the owner or mode of. */
 export interface CommandWrite {

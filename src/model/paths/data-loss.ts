@@ -4,11 +4,11 @@ import { mustKeepData, runningContainers, runsServer } from './server-role';
 import { volatileData } from './volatile-data';
 import { writtenPaths } from './written-paths';
 import type { SoftwareFacts } from '../../facts/software';
-import { softwareWithData } from '../objects/data-place';
-import { type MountView, devicesOf, mountsOf, normalPath, usedVolumes } from '../objects/mounts';
 import { oncePerContainer } from '../objects/per-container';
+import { softwareWithData } from '../objects/servers/data-place';
 import type { ContainerView, SetView } from '../objects/set-view';
-import { type VolumeView, kindOfVolume, volumesOf } from '../objects/volumes';
+import { type MountView, devicesOf, mountsOf, normalPath, usedVolumes } from '../objects/storage/mounts';
+import { type VolumeView, kindOfVolume, volumesOf } from '../objects/storage/volumes';
 
 /** A container mounts a PVC, but not where its data is. */
 export interface MisplacedClaim {

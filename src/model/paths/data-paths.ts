@@ -1,9 +1,9 @@
 import { type Certainty, type ContainerPath, type Landing, landingOf } from './landing';
-import { commandLine } from '../objects/container-inputs';
-import { type DataPlace, dataPlaces, mayBeMoved, seemsToStay, vendorDataPlaces } from '../objects/data-place';
-import { type MountView, isWithin, mountsBelow, normalPath } from '../objects/mounts';
+import { commandLine } from '../objects/containers/container-inputs';
 import { oncePerContainer } from '../objects/per-container';
+import { type DataPlace, dataPlaces, mayBeMoved, seemsToStay, vendorDataPlaces } from '../objects/servers/data-place';
 import type { ContainerView, SetView } from '../objects/set-view';
+import { type MountView, isWithin, mountsBelow, normalPath } from '../objects/storage/mounts';
 
 /** A directory in which a known image keeps its data. */
 export class DataPath implements ContainerPath {

@@ -1,11 +1,17 @@
 // Finds the commands of a container that delete whole directories, in its command line, hooks, probes and scripts.
 import { type Deleted, deletedBy } from './deleted-paths';
-import { withoutWrappers } from '../objects/command-wrappers';
-import { type CommandWord, baseName, environmentOf, expandedLine, isShell } from '../objects/container-commands';
-import { mountedFiles } from '../objects/container-inputs';
-import { asScript } from '../objects/container-scripts';
-import { normalPath } from '../objects/mounts';
+import { withoutWrappers } from '../objects/containers/command-wrappers';
+import {
+  type CommandWord,
+  baseName,
+  environmentOf,
+  expandedLine,
+  isShell,
+} from '../objects/containers/container-commands';
+import { mountedFiles } from '../objects/containers/container-inputs';
+import { asScript } from '../objects/containers/container-scripts';
 import type { ContainerView, SetView } from '../objects/set-view';
+import { normalPath } from '../objects/storage/mounts';
 import { list, text } from '../values/json';
 import { conditionsOf } from '../values/shell-conditions';
 import { type Command, commandsOf } from '../values/shell-script';

@@ -1,7 +1,7 @@
-import { FILE_SOURCES } from '../objects/file-access';
-import { type MountView, isWithin, mountHolding } from '../objects/mounts';
 import type { ContainerView, SetView } from '../objects/set-view';
-import { type VolumeKind, kindOfVolume, volumesOf } from '../objects/volumes';
+import { FILE_SOURCES } from '../objects/storage/file-access';
+import { type MountView, isWithin, mountHolding } from '../objects/storage/mounts';
+import { type VolumeKind, kindOfVolume, volumesOf } from '../objects/storage/volumes';
 import { type FieldPath, map } from '../values/json';
 
 /** Paths that the container runtime mounts, so `readOnlyRootFilesystem` does not apply to them. */

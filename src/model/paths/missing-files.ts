@@ -1,12 +1,20 @@
 import { missesVolumes } from './landing';
 import { COPIES, type NamedPath, namedPaths } from './named-paths';
-import { baseName, containerCommands, scriptOf } from '../objects/container-commands';
-import { containerConfig } from '../objects/container-config';
-import { isScript } from '../objects/container-scripts';
-import { type VolumeKey, listingOf, pathInVolume } from '../objects/file-access';
-import { type MountView, isWithin, mountsOf, normalPath, parentOf, pathBelow, usedVolumes } from '../objects/mounts';
+import { baseName, containerCommands, scriptOf } from '../objects/containers/container-commands';
+import { containerConfig } from '../objects/containers/container-config';
+import { isScript } from '../objects/containers/container-scripts';
 import type { ContainerView, SetView } from '../objects/set-view';
-import { type VolumeView, volumesOf } from '../objects/volumes';
+import { type VolumeKey, listingOf, pathInVolume } from '../objects/storage/file-access';
+import {
+  type MountView,
+  isWithin,
+  mountsOf,
+  normalPath,
+  parentOf,
+  pathBelow,
+  usedVolumes,
+} from '../objects/storage/mounts';
+import { type VolumeView, volumesOf } from '../objects/storage/volumes';
 import { map } from '../values/json';
 
 /** Extensions that show that a path is a file even if no key has its name. */

@@ -2,12 +2,12 @@
 import { dataPaths } from './data-paths';
 import { type NamedPath, namedPaths } from './named-paths';
 import { keepsNothing } from './server-role';
-import { containerConfig } from '../objects/container-config';
-import { commandLine, variablesOf } from '../objects/container-inputs';
-import { type MountView, isWithin, mountsBelow, mountsOf, normalPath } from '../objects/mounts';
+import { containerConfig } from '../objects/containers/container-config';
+import { commandLine, variablesOf } from '../objects/containers/container-inputs';
+import { otherReadersOf } from '../objects/containers/shared-variables';
 import type { ContainerView, SetView } from '../objects/set-view';
-import { otherReadersOf } from '../objects/shared-variables';
-import { kindOfVolume } from '../objects/volumes';
+import { type MountView, isWithin, mountsBelow, mountsOf, normalPath } from '../objects/storage/mounts';
+import { kindOfVolume } from '../objects/storage/volumes';
 import { textsIn } from '../values/json';
 
 /** Names such as `DATA_DIR`, `APP_STORAGE_PATH` and `--db-path`. */

@@ -5,12 +5,12 @@ import {
   containerCommands,
   environmentOf,
   mustSucceed,
-} from '../objects/container-commands';
-import { variablesOf } from '../objects/container-inputs';
-import { normalPath } from '../objects/mounts';
+} from '../objects/containers/container-commands';
+import { variablesOf } from '../objects/containers/container-inputs';
+import { probesOf } from '../objects/containers/probes';
 import { oncePerContainer } from '../objects/per-container';
-import { probesOf } from '../objects/probes';
 import type { ContainerView, SetView } from '../objects/set-view';
+import { normalPath } from '../objects/storage/mounts';
 import { type FieldPath, list, map, text } from '../values/json';
 
 /** An absolute path that is a whole word, the value of an option, an entry of a list, or follows a port as in `80:/a`. */

@@ -5,10 +5,10 @@ import { parseImage } from '../../facts/image';
 import type { Condition, SoftwareFacts } from '../../facts/software';
 import { upgradesOf } from '../../facts/upgrades/built';
 import type { Configured, Sign } from '../../facts/upgrades/upgrades';
-import { type ContainerConfig, containerConfig } from '../objects/container-config';
-import { commandLine } from '../objects/container-inputs';
-import { mountsOf } from '../objects/mounts';
+import { type ContainerConfig, containerConfig } from '../objects/containers/container-config';
+import { commandLine } from '../objects/containers/container-inputs';
 import type { ContainerView, SetView } from '../objects/set-view';
+import { mountsOf } from '../objects/storage/mounts';
 import { type Json, list, map, text } from '../values/json';
 
 const ROLES = [...new Set(SOFTWARE.flatMap(({ roles }) => roles ?? []))];

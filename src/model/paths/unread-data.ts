@@ -2,12 +2,12 @@ import { configuredData, keepsData, mayLinkDirectories } from './configured-data
 import { dataPaths } from './data-paths';
 import { isConfiguredAs, keepsNothing, runningContainers } from './server-role';
 import { dataSettingsOf } from '../../facts/catalogs/data-settings';
-import { containerConfig } from '../objects/container-config';
+import { containerConfig } from '../objects/containers/container-config';
 import { isOfServerClass } from '../objects/declared';
-import { withPresumedImages } from '../objects/presumed-images';
-import { serverConfigs } from '../objects/server-config';
+import { withPresumedImages } from '../objects/images/presumed-images';
+import type { StatedImages } from '../objects/images/stated-images';
+import { serverConfigs } from '../objects/servers/server-config';
 import type { ContainerView, SetView } from '../objects/set-view';
-import type { StatedImages } from '../objects/stated-images';
 import type { Json } from '../values/json';
 
 /** The StatefulSets with a known server whose data directories were not all read, each with what is missing, sorted. */

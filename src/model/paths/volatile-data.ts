@@ -2,10 +2,10 @@ import { type DataPath, dataPaths } from './data-paths';
 import { isRecognizedAs, keepsNothing, mustKeepData, runningContainers } from './server-role';
 import { SOFTWARE } from '../../facts';
 import { OTHER_DATABASES } from '../../facts/helpers';
-import { type MountView, claimNames, isWithin, mountsBelow, mountsOf } from '../objects/mounts';
 import { oncePerSet } from '../objects/per-container';
 import type { ContainerView, SetView } from '../objects/set-view';
-import { hasStorage, kindOfVolume } from '../objects/volumes';
+import { type MountView, claimNames, isWithin, mountsBelow, mountsOf } from '../objects/storage/mounts';
+import { hasStorage, kindOfVolume } from '../objects/storage/volumes';
 import { type Json, list, map } from '../values/json';
 
 /** Maps the data directories of popular images to a pattern that recognizes the server they belong to. */

@@ -4,13 +4,13 @@ import { type ContainerPath, landingOf, readOnlyMount } from './landing';
 import { isConfiguredAs, runsServer } from './server-role';
 import { formerVolumesOf } from '../../facts';
 import type { WrittenPath as WriteFact } from '../../facts/startup';
-import { type DataPlace, dataServerOf } from '../objects/data-place';
-import { projectedFile, securityField } from '../objects/file-access';
-import { isWithin, mountsBelow, parentOf } from '../objects/mounts';
 import { oncePerContainer } from '../objects/per-container';
-import { meets } from '../objects/server-conditions';
-import { type ServerConfig, serverConfigs } from '../objects/server-config';
+import { type DataPlace, dataServerOf } from '../objects/servers/data-place';
+import { meets } from '../objects/servers/server-conditions';
+import { type ServerConfig, serverConfigs } from '../objects/servers/server-config';
 import type { ContainerView, SetView } from '../objects/set-view';
+import { projectedFile, securityField } from '../objects/storage/file-access';
+import { isWithin, mountsBelow, parentOf } from '../objects/storage/mounts';
 
 /** A path that a container writes to. Paths that a script or an unreadable file may change are left out. */
 export interface WrittenPath extends ContainerPath {

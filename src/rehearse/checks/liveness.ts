@@ -1,7 +1,7 @@
 // The steps replace pods so quickly that a wrong liveness probe would never get to kill one.
 import { type Problem, containerStatuses, eventsOf, isStopping, liveObject } from './live';
+import { hasProbe, secondsUntilKilled } from '../../model/objects/containers/probes';
 import type { ObjectSet } from '../../model/objects/object-set';
-import { hasProbe, secondsUntilKilled } from '../../model/objects/probes';
 import type { Json } from '../../model/values/json';
 import type { ObjectName } from '../names';
 import type { ExpectedSet } from '../plan/expected-set';

@@ -1,7 +1,7 @@
 // `--storage-class` gives both inputs the same class, so the cluster never sees an update that changes it.
 import type { Refusal } from './refusal';
 import { type Version, claimsIn } from './version';
-import { storageClassOf } from '../../model/objects/storage-class';
+import { storageClassOf } from '../../model/objects/storage/storage-class';
 import { type Json, list } from '../../model/values/json';
 import { titleOfObject } from '../names';
 

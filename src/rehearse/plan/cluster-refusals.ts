@@ -8,7 +8,7 @@ import { REHEARSAL_LABEL } from '../../model/identity/labels';
 import { shellWord } from '../../model/identity/shell-word';
 import { type ObjectSet, namespaceOf } from '../../model/objects/object-set';
 import { referencesOf } from '../../model/objects/references';
-import { storageClassOf } from '../../model/objects/storage-class';
+import { storageClassOf } from '../../model/objects/storage/storage-class';
 import { type Json, map } from '../../model/values/json';
 import { enumerated, titleOfObject } from '../names';
 

@@ -3,7 +3,7 @@ import type { ExpectedSet } from './expected-set';
 import { copiedSet } from './real-data';
 import type { Refusal } from './refusal';
 import type { Version } from './version';
-import { helpersOf } from '../../model/objects/helper-connections';
+import { helpersOf } from '../../model/objects/network/helper-connections';
 import type { Json } from '../../model/values/json';
 import { WORD_VARIABLE } from '../checks/words';
 import { enumerated, titleOf } from '../names';

@@ -1,7 +1,7 @@
 import { DEFAULT_CLUSTER_DOMAIN } from '../../model/identity/names';
+import { takenDown } from '../../model/objects/disruption/update-strategy';
 import type { ObjectSet } from '../../model/objects/object-set';
 import type { SetView } from '../../model/objects/set-view';
-import { takenDown } from '../../model/objects/update-strategy';
 import type { Json } from '../../model/values/json';
 import { identityTable, updatedOrdinals } from '../../workload/output/identity-table';
 import { servicesBySet } from '../../workload/output/service-facts';

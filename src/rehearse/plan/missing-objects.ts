@@ -1,8 +1,8 @@
 // Finds the objects that pods need, and that a rehearsal would not create in their new namespace.
 import type { Refusal } from './refusal';
 import { shellWord } from '../../model/identity/shell-word';
-import { entriesOf } from '../../model/objects/config-sources';
-import { isCreatedElsewhere } from '../../model/objects/made-objects';
+import { isCreatedElsewhere } from '../../model/objects/completion/made-objects';
+import { entriesOf } from '../../model/objects/containers/config-sources';
 import { CLUSTER_SCOPED, type ObjectSet } from '../../model/objects/object-set';
 import { referencesOf } from '../../model/objects/references';
 import type { SetView } from '../../model/objects/set-view';

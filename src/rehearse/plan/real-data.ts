@@ -4,10 +4,10 @@ import { type Version, claimsIn, workloadsIn } from './version';
 import { FETCH_CONTAINER } from '../../model/identity/backups';
 import { DEFAULT_CLUSTER_DOMAIN, serviceNames } from '../../model/identity/names';
 import { isOfServerClass } from '../../model/objects/declared';
-import { type Helper, bucketOf, helpersOf, remotesOf } from '../../model/objects/helper-connections';
-import { serviceViews } from '../../model/objects/services';
+import { type Helper, bucketOf, helpersOf, remotesOf } from '../../model/objects/network/helper-connections';
+import { serviceViews } from '../../model/objects/network/services';
 import type { SetView } from '../../model/objects/set-view';
-import { storageClassOf } from '../../model/objects/storage-class';
+import { storageClassOf } from '../../model/objects/storage/storage-class';
 import { type Json, formatPath, isSet, list, map } from '../../model/values/json';
 import { titleOfObject } from '../names';
 

@@ -1,11 +1,11 @@
 // Decides which objects of the manifests a rehearsal applies.
 import { DATABASES_COMPONENT } from '../../model/identity/added-databases';
 import { APP_COMPONENT, APP_PART_OF, BIND_BACKUP_COMPONENT } from '../../model/identity/labels';
-import { addedJobsOf } from '../../model/objects/added-jobs';
 import { isEncrypted } from '../../model/objects/completion/replaced-values';
 import { isOfServerClass } from '../../model/objects/declared';
-import { helpersOf } from '../../model/objects/helper-connections';
+import { helpersOf } from '../../model/objects/network/helper-connections';
 import { ObjectSet, namespaceOf } from '../../model/objects/object-set';
+import { addedJobsOf } from '../../model/objects/ordering/added-jobs';
 import { SetView } from '../../model/objects/set-view';
 import type { Json } from '../../model/values/json';
 import { nameOf } from '../names';

@@ -1,6 +1,6 @@
 // Finds the addresses under which pods look for the Services of the manifests.
-import { entriesOf } from '../../model/objects/config-sources';
-import { type ServiceHost, serviceHostsIn } from '../../model/objects/service-hosts';
+import { entriesOf } from '../../model/objects/containers/config-sources';
+import { type ServiceHost, serviceHostsIn } from '../../model/objects/hosts/service-hosts';
 import { type Json, textsIn } from '../../model/values/json';
 import { nameOf } from '../names';
 

@@ -1,6 +1,6 @@
 // The changes that an object gets before a rehearsal applies it.
 import type { SetView } from '../../model/objects/set-view';
-import { CLASS_ANNOTATION } from '../../model/objects/storage-class';
+import { CLASS_ANNOTATION } from '../../model/objects/storage/storage-class';
 import { type Json, isMap, list, map } from '../../model/values/json';
 
 /** The fields of a Service that open it to clients outside the cluster, and those that are valid only with them. */

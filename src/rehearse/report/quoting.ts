@@ -1,4 +1,4 @@
-import { entriesOf } from '../../model/objects/config-sources';
+import { entriesOf } from '../../model/objects/containers/config-sources';
 import { HIDDEN, Secrets, hideInText, wholeWords } from '../../model/secrets';
 import { hideSpans } from '../../model/secrets/spans';
 import type { Json } from '../../model/values/json';

@@ -10,7 +10,7 @@ import {
   podOf,
   setFields,
 } from './rows';
-import { HANDLERS } from '../../model/objects/probes';
+import { HANDLERS } from '../../model/objects/containers/probes';
 import { type Json, integer, shown } from '../../model/values/json';
 import { isPortName, isPortNumber, portNames } from '../../model/values/ports';
 import type { OfValue, FieldContext, ValueRow } from '../fields/constraint';

@@ -1,7 +1,7 @@
 import { NO_SERVICE, among, constraintRule, isFilled, never, ofSet, repeated } from './rows';
 import { isDnsLabel, isDnsSubdomain, isLetterLabel, labelFault } from '../../model/identity/dns-names';
 import { mayBeDeclared } from '../../model/objects/declared';
-import { IP_FAMILIES, serviceView } from '../../model/objects/services';
+import { IP_FAMILIES, serviceView } from '../../model/objects/network/services';
 import { type Json, isSet, list, map, shown, text } from '../../model/values/json';
 import { isQualifiedName } from '../../model/values/label-syntax';
 import { PROTOCOLS, isPortName, isPortNumber } from '../../model/values/ports';

@@ -1,7 +1,7 @@
 import { NO_SET, SPEC, among, constraintRule, isNotNegative, toOneOf } from './rows';
 import { isDnsLabel, labelFault } from '../../model/identity/dns-names';
 import { MAX_LABEL, MAX_SET_NAME } from '../../model/identity/names';
-import { MAX_UNAVAILABLE, isMaxUnavailable, rolls } from '../../model/objects/update-strategy';
+import { MAX_UNAVAILABLE, isMaxUnavailable, rolls } from '../../model/objects/disruption/update-strategy';
 import { BEFORE_DELETING } from '../../model/values/argo-cd-tracking';
 import { shown, text } from '../../model/values/json';
 import { explained } from '../../text/message';

@@ -1,9 +1,9 @@
 import { CONTAINER, NO_POD, POD, constraintRule, containerAt, entryOf, isFilled } from './rows';
 import { isDnsLabel } from '../../model/identity/dns-names';
 import { ephemeralClaimName } from '../../model/identity/names';
-import { isInReplacedVolume, onWindows } from '../../model/objects/mounts';
 import type { SetView } from '../../model/objects/set-view';
-import { kindOfVolume } from '../../model/objects/volumes';
+import { isInReplacedVolume, onWindows } from '../../model/objects/storage/mounts';
+import { kindOfVolume } from '../../model/objects/storage/volumes';
 import { type Json, isSet, shown, text } from '../../model/values/json';
 import { isBelow } from '../../model/values/paths';
 import { causing } from '../../text/message';

@@ -1,4 +1,4 @@
-import { verdictOn } from '../../model/objects/budget-verdict';
+import { verdictOn } from '../../model/objects/disruption/budget-verdict';
 import type { SetView } from '../../model/objects/set-view';
 import type { Json } from '../../model/values/json';
 

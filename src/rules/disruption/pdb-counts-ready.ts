@@ -1,4 +1,4 @@
-import { budgetViews } from '../../model/objects/budget-view';
+import { budgetViews } from '../../model/objects/disruption/budget-view';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
 

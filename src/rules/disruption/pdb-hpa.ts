@@ -1,5 +1,5 @@
-import { verdictOn } from '../../model/objects/budget-verdict';
-import { budgetViews } from '../../model/objects/budget-view';
+import { verdictOn } from '../../model/objects/disruption/budget-verdict';
+import { budgetViews } from '../../model/objects/disruption/budget-view';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
 

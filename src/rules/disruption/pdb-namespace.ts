@@ -1,6 +1,6 @@
 import { unlessItBlocks } from './blocking-budget';
-import { type BudgetView, budgetViews } from '../../model/objects/budget-view';
 import { isDeclared } from '../../model/objects/declared';
+import { type BudgetView, budgetViews } from '../../model/objects/disruption/budget-view';
 import type { SetView } from '../../model/objects/set-view';
 import { workloadsOf } from '../../model/objects/workloads';
 import { shown } from '../../model/values/json';

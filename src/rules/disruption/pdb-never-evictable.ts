@@ -1,5 +1,5 @@
-import { betterBudget, verdictOn } from '../../model/objects/budget-verdict';
-import { budgetViews } from '../../model/objects/budget-view';
+import { betterBudget, verdictOn } from '../../model/objects/disruption/budget-verdict';
+import { budgetViews } from '../../model/objects/disruption/budget-view';
 import { explained } from '../../text/message';
 import { SPEC } from '../constraints/rows';
 import type { Rule } from '../rule';

@@ -1,6 +1,6 @@
-import { betterBudget, verdictOn } from '../../model/objects/budget-verdict';
-import { budgetViews } from '../../model/objects/budget-view';
-import { isWorker } from '../../model/objects/purpose';
+import { betterBudget, verdictOn } from '../../model/objects/disruption/budget-verdict';
+import { budgetViews } from '../../model/objects/disruption/budget-view';
+import { isWorker } from '../../model/objects/purpose/purpose';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
 

@@ -1,6 +1,6 @@
-import { budgetViews } from '../../model/objects/budget-view';
 import { isDeclared } from '../../model/objects/declared';
-import { needsMajority } from '../../model/objects/server-conditions';
+import { budgetViews } from '../../model/objects/disruption/budget-view';
+import { needsMajority } from '../../model/objects/servers/server-conditions';
 import { shown } from '../../model/values/json';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';

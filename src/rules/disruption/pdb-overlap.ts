@@ -1,5 +1,5 @@
-import { type BudgetView, budgetViews } from '../../model/objects/budget-view';
-import { runsPods } from '../../model/objects/purpose';
+import { type BudgetView, budgetViews } from '../../model/objects/disruption/budget-view';
+import { runsPods } from '../../model/objects/purpose/purpose';
 import type { SetView } from '../../model/objects/set-view';
 import { uniqueBy } from '../../model/values/collections';
 import { shown } from '../../model/values/json';

@@ -1,6 +1,6 @@
-import { verdictOn } from '../../model/objects/budget-verdict';
-import { budgetViews } from '../../model/objects/budget-view';
 import { isDeclared } from '../../model/objects/declared';
+import { verdictOn } from '../../model/objects/disruption/budget-verdict';
+import { budgetViews } from '../../model/objects/disruption/budget-view';
 import { fewest, most } from '../../model/objects/scale';
 import { explained } from '../../text/message';
 import type { Rule } from '../rule';

@@ -1,5 +1,5 @@
-import { budgetViews } from '../../model/objects/budget-view';
-import { beginsEmpty, isForLocalCluster, isWorker } from '../../model/objects/purpose';
+import { budgetViews } from '../../model/objects/disruption/budget-view';
+import { beginsEmpty, isForLocalCluster, isWorker } from '../../model/objects/purpose/purpose';
 import { fewest } from '../../model/objects/scale';
 import { shown } from '../../model/values/json';
 import { causing } from '../../text/message';

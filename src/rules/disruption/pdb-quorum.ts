@@ -1,8 +1,8 @@
 import { majority, tolerated } from '../../model/identity/quorum';
-import { betterBudget, verdictOn } from '../../model/objects/budget-verdict';
-import { budgetViews } from '../../model/objects/budget-view';
+import { betterBudget, verdictOn } from '../../model/objects/disruption/budget-verdict';
+import { budgetViews } from '../../model/objects/disruption/budget-view';
 import { fewest } from '../../model/objects/scale';
-import { voterCount } from '../../model/objects/server-conditions';
+import { voterCount } from '../../model/objects/servers/server-conditions';
 import { shown } from '../../model/values/json';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';

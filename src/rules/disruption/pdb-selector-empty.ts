@@ -1,5 +1,5 @@
 import { unlessItBlocks } from './blocking-budget';
-import { budgetViews, setsByNamespace } from '../../model/objects/budget-view';
+import { budgetViews, setsByNamespace } from '../../model/objects/disruption/budget-view';
 import { inFull, map, shown } from '../../model/values/json';
 import { causing } from '../../text/message';
 import { BlockedDrains } from '../readers/blocked-drains';

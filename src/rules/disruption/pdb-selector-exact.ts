@@ -1,6 +1,6 @@
 import { RELAX_LIMIT } from './blocking-budget';
 import { dependsOnOwners } from './pdb-unmanaged-pods';
-import { budgetViews } from '../../model/objects/budget-view';
+import { budgetViews } from '../../model/objects/disruption/budget-view';
 import { isHook, isParked, title } from '../../model/objects/other-workloads';
 import type { Workload } from '../../model/objects/workloads';
 import { shown, text } from '../../model/values/json';

@@ -1,6 +1,6 @@
 import { unlessItBlocks } from './blocking-budget';
-import { budgetViews, setsByNamespace } from '../../model/objects/budget-view';
-import { isSinglePod } from '../../model/objects/purpose';
+import { budgetViews, setsByNamespace } from '../../model/objects/disruption/budget-view';
+import { isSinglePod } from '../../model/objects/purpose/purpose';
 import type { SetView } from '../../model/objects/set-view';
 import { cleaned } from '../../model/objects/workloads';
 import { type Json, inFull, shown } from '../../model/values/json';

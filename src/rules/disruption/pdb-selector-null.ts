@@ -1,5 +1,5 @@
 import { unlessItBlocks } from './blocking-budget';
-import { budgetViews } from '../../model/objects/budget-view';
+import { budgetViews } from '../../model/objects/disruption/budget-view';
 import type { SetView } from '../../model/objects/set-view';
 import { type Json, inFull, map, shown } from '../../model/values/json';
 import { causing } from '../../text/message';

@@ -1,6 +1,6 @@
-import { verdictOn } from '../../model/objects/budget-verdict';
-import { budgetViews } from '../../model/objects/budget-view';
 import { isDeclared } from '../../model/objects/declared';
+import { verdictOn } from '../../model/objects/disruption/budget-verdict';
+import { budgetViews } from '../../model/objects/disruption/budget-view';
 import { causing } from '../../text/message';
 import { SPEC } from '../constraints/rows';
 import type { Rule } from '../rule';

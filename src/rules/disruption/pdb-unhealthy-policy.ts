@@ -1,7 +1,7 @@
-import { blocksOnlyUnreadyPod } from '../../model/objects/budget-verdict';
-import { budgetViews } from '../../model/objects/budget-view';
 import { isDeclared } from '../../model/objects/declared';
-import { beginsEmpty } from '../../model/objects/purpose';
+import { blocksOnlyUnreadyPod } from '../../model/objects/disruption/budget-verdict';
+import { budgetViews } from '../../model/objects/disruption/budget-view';
+import { beginsEmpty } from '../../model/objects/purpose/purpose';
 import { shown } from '../../model/values/json';
 import { causing } from '../../text/message';
 import { SPEC } from '../constraints/rows';

@@ -1,4 +1,4 @@
-import { type BudgetView, budgetViews } from '../../model/objects/budget-view';
+import { type BudgetView, budgetViews } from '../../model/objects/disruption/budget-view';
 import { shown, text } from '../../model/values/json';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';

@@ -1,5 +1,5 @@
 import { tolerated } from '../../model/identity/quorum';
-import { voterCount, votingServer } from '../../model/objects/server-conditions';
+import { voterCount, votingServer } from '../../model/objects/servers/server-conditions';
 import { manualPage } from '../../text/manual';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';

@@ -1,4 +1,4 @@
-import { isSinglePod, isWorker } from '../../model/objects/purpose';
+import { isSinglePod, isWorker } from '../../model/objects/purpose/purpose';
 import { list } from '../../model/values/json';
 import { causing } from '../../text/message';
 import { antiAffinityTerms, spreadConstraints } from '../readers/spread-terms';

@@ -1,6 +1,6 @@
-import { takesNodePort } from '../../model/objects/container-ports';
+import { takesNodePort } from '../../model/objects/containers/container-ports';
 import { isDeclared } from '../../model/objects/declared';
-import { beginsEmpty, isForLocalCluster, isWorker } from '../../model/objects/purpose';
+import { beginsEmpty, isForLocalCluster, isWorker } from '../../model/objects/purpose/purpose';
 import { fewest } from '../../model/objects/scale';
 import { causing } from '../../text/message';
 import { splitsWork } from '../readers/shards';

@@ -1,7 +1,7 @@
 import { CONTROLLER_LABELS } from '../../model/identity/labels';
 import { selectsOperatorPods } from '../../model/objects/completion/operator-workloads';
 import type { ObjectSet } from '../../model/objects/object-set';
-import { hasNamedMembers, isSinglePod } from '../../model/objects/purpose';
+import { hasNamedMembers, isSinglePod } from '../../model/objects/purpose/purpose';
 import { most } from '../../model/objects/scale';
 import type { SetView } from '../../model/objects/set-view';
 import { cleaned, requiredLabels, workloadsOf } from '../../model/objects/workloads';

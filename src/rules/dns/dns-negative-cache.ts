@@ -1,6 +1,6 @@
 import { caching } from '../../model/corefile/caching';
 import { DEFAULT_NAMESPACE, hostFqdn } from '../../model/identity/names';
-import { peerNames } from '../../model/objects/peer-names';
+import { peerNames } from '../../model/objects/hosts/peer-names';
 import type { SetView } from '../../model/objects/set-view';
 import { shown } from '../../model/values/json';
 import { explained } from '../../text/message';

@@ -7,7 +7,7 @@ import type { Struct } from './shape';
 import { STATEFUL_SET } from './stateful-set';
 import { STORAGE_CLASS } from './storage-class';
 import type { ShapeMismatch } from './walk';
-import { isClusterDns } from '../../model/objects/cluster-dns-config';
+import { isClusterDns } from '../../model/objects/hosts/cluster-dns-config';
 import type { ObjectSet } from '../../model/objects/object-set';
 import { type Json, formatPath, shown } from '../../model/values/json';
 import { owningSet } from '../readers/owning-set';

@@ -1,5 +1,5 @@
-import { setsByNamespace } from '../../model/objects/budget-view';
 import { isOperatorWorkload } from '../../model/objects/completion/operator-workloads';
+import { setsByNamespace } from '../../model/objects/disruption/budget-view';
 import { namespaceOf, type ObjectSet } from '../../model/objects/object-set';
 import type { SetView } from '../../model/objects/set-view';
 import type { Correction } from '../../model/values/correction';

@@ -1,9 +1,9 @@
 import { DEFAULT_NAMESPACE, type Names, hostFqdn, serviceNames, shortNames } from '../../model/identity/names';
-import { Certificates, dnsNamesOf } from '../../model/objects/certificates';
+import { Certificates, dnsNamesOf } from '../../model/objects/hosts/certificates';
+import { isTaken } from '../../model/objects/network/services';
 import { type ObjectSet, namespaceOf } from '../../model/objects/object-set';
 import { oncePerInput } from '../../model/objects/per-container';
 import { SelectorIndex } from '../../model/objects/selector-index';
-import { isTaken } from '../../model/objects/services';
 import type { SetView } from '../../model/objects/set-view';
 import { type Json, list, map, shown, text } from '../../model/values/json';
 import { mapSelects } from '../../model/values/selector';

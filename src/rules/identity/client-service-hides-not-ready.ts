@@ -1,7 +1,7 @@
+import { hasProbe } from '../../model/objects/containers/probes';
 import { isDeclared } from '../../model/objects/declared';
-import { hasProbe } from '../../model/objects/probes';
-import { isMonitoringPort, isSinglePod, otherBackendOf } from '../../model/objects/purpose';
-import { type ServiceView, serviceViews } from '../../model/objects/services';
+import { type ServiceView, serviceViews } from '../../model/objects/network/services';
+import { isMonitoringPort, isSinglePod, otherBackendOf } from '../../model/objects/purpose/purpose';
 import { shown } from '../../model/values/json';
 import { explained } from '../../text/message';
 import type { Rule } from '../rule';

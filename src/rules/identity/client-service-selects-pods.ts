@@ -1,6 +1,6 @@
 import { selectsOperatorPods } from '../../model/objects/completion/operator-workloads';
+import { serviceViews } from '../../model/objects/network/services';
 import { namespaceOf, type ObjectSet } from '../../model/objects/object-set';
-import { serviceViews } from '../../model/objects/services';
 import type { SetView } from '../../model/objects/set-view';
 import { workloadsOf } from '../../model/objects/workloads';
 import { type Json, map, shown, text } from '../../model/values/json';

@@ -1,5 +1,5 @@
-import { literalsOf } from '../../model/objects/peer-names';
-import { hasNamedMembers, isWorker } from '../../model/objects/purpose';
+import { literalsOf } from '../../model/objects/hosts/peer-names';
+import { hasNamedMembers, isWorker } from '../../model/objects/purpose/purpose';
 import type { SetView } from '../../model/objects/set-view';
 import { list, map, text } from '../../model/values/json';
 import { causing } from '../../text/message';

@@ -1,6 +1,6 @@
+import { serviceViews } from '../../model/objects/network/services';
 import { type ObjectSet, identityOf, namespaceOf } from '../../model/objects/object-set';
 import { referencesOf } from '../../model/objects/references';
-import { serviceViews } from '../../model/objects/services';
 import type { SetView } from '../../model/objects/set-view';
 import { cleaned } from '../../model/objects/workloads';
 import { append } from '../../model/values/collections';

@@ -1,8 +1,8 @@
 import type { SoftwareFacts } from '../../facts/software';
+import { type Literal, namedTexts } from '../../model/objects/hosts/peer-names';
 import { type OrdinalRange, ordinalRange } from '../../model/objects/ordinal-range';
-import { type Literal, namedTexts } from '../../model/objects/peer-names';
-import { meets, serversOf, valuesOf } from '../../model/objects/server-conditions';
-import { serverConfigs } from '../../model/objects/server-config';
+import { meets, serversOf, valuesOf } from '../../model/objects/servers/server-conditions';
+import { serverConfigs } from '../../model/objects/servers/server-config';
 import type { SetView } from '../../model/objects/set-view';
 import { map, text } from '../../model/values/json';
 import { abridged } from '../../model/values/up-to-three';

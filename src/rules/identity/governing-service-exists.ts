@@ -1,11 +1,11 @@
 import { misplaced } from './governing-service-namespace';
 import { isDnsLabel } from '../../model/identity/dns-names';
 import { isDeclared } from '../../model/objects/declared';
-import { usersOfHost } from '../../model/objects/host-users';
-import { mayNeedNames, namesNeeded } from '../../model/objects/names-used';
-import { isPodNameUnused, isWorker } from '../../model/objects/purpose';
+import { usersOfHost } from '../../model/objects/hosts/host-users';
+import { mayNeedNames, namesNeeded } from '../../model/objects/hosts/names-used';
+import { isShared } from '../../model/objects/network/shared-service';
+import { isPodNameUnused, isWorker } from '../../model/objects/purpose/purpose';
 import type { SetView } from '../../model/objects/set-view';
-import { isShared } from '../../model/objects/shared-service';
 import { map, shown, text } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { isGoverningServiceUsed, proofOfUse } from '../readers/uses';

@@ -1,7 +1,7 @@
-import { usersOfHost } from '../../model/objects/host-users';
-import { mayNeedNames, namesNeeded } from '../../model/objects/names-used';
-import { governedBy, isSinglePod, isWorker } from '../../model/objects/purpose';
-import { serviceViews } from '../../model/objects/services';
+import { usersOfHost } from '../../model/objects/hosts/host-users';
+import { mayNeedNames, namesNeeded } from '../../model/objects/hosts/names-used';
+import { serviceViews } from '../../model/objects/network/services';
+import { governedBy, isSinglePod, isWorker } from '../../model/objects/purpose/purpose';
 import type { SetView } from '../../model/objects/set-view';
 import { map, shown, stated, text } from '../../model/values/json';
 import type { Labels } from '../../model/values/selector';

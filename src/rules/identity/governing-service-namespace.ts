@@ -1,7 +1,7 @@
-import { usersOfHost } from '../../model/objects/host-users';
+import { usersOfHost } from '../../model/objects/hosts/host-users';
+import { isTaken } from '../../model/objects/network/services';
 import { namespaceOf } from '../../model/objects/object-set';
-import { isPodNameUnused, otherBackendOf } from '../../model/objects/purpose';
-import { isTaken } from '../../model/objects/services';
+import { isPodNameUnused, otherBackendOf } from '../../model/objects/purpose/purpose';
 import type { SetView } from '../../model/objects/set-view';
 import { type Json, shown } from '../../model/values/json';
 import { mapSelects } from '../../model/values/selector';

@@ -1,5 +1,5 @@
-import { governedBy, isPodNameUnused } from '../../model/objects/purpose';
-import { serviceViews } from '../../model/objects/services';
+import { serviceViews } from '../../model/objects/network/services';
+import { governedBy, isPodNameUnused } from '../../model/objects/purpose/purpose';
 import { shown } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { arePodNamesUsed, proofOfUse } from '../readers/uses';

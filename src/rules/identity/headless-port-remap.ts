@@ -1,7 +1,7 @@
-import { namedPort } from '../../model/objects/container-ports';
+import { namedPort } from '../../model/objects/containers/container-ports';
 import { isDeclared } from '../../model/objects/declared';
-import { type HostUser, namesOfUsers, usersOfHost } from '../../model/objects/host-users';
-import { serviceViews } from '../../model/objects/services';
+import { type HostUser, namesOfUsers, usersOfHost } from '../../model/objects/hosts/host-users';
+import { serviceViews } from '../../model/objects/network/services';
 import { addNew } from '../../model/values/collections';
 import { shown } from '../../model/values/json';
 import { explained } from '../../text/message';

@@ -1,5 +1,5 @@
-import { isPodNameUnused } from '../../model/objects/purpose';
-import { serviceViews } from '../../model/objects/services';
+import { serviceViews } from '../../model/objects/network/services';
+import { isPodNameUnused } from '../../model/objects/purpose/purpose';
 import { workloadsOf } from '../../model/objects/workloads';
 import { map, shown, stated } from '../../model/values/json';
 import { explained } from '../../text/message';

@@ -1,6 +1,6 @@
-import { namedPort } from '../../model/objects/container-ports';
-import { governedBy } from '../../model/objects/purpose';
-import { serviceViews } from '../../model/objects/services';
+import { namedPort } from '../../model/objects/containers/container-ports';
+import { serviceViews } from '../../model/objects/network/services';
+import { governedBy } from '../../model/objects/purpose/purpose';
 import { shown } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { CONTAINER } from '../constraints/rows';

@@ -1,5 +1,5 @@
-import { takesNodePort } from '../../model/objects/container-ports';
-import { mayNeedNames } from '../../model/objects/names-used';
+import { takesNodePort } from '../../model/objects/containers/container-ports';
+import { mayNeedNames } from '../../model/objects/hosts/names-used';
 import type { SetView } from '../../model/objects/set-view';
 import { list, map } from '../../model/values/json';
 import { causing } from '../../text/message';

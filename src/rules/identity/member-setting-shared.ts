@@ -1,13 +1,18 @@
 import type { OwnSetting } from '../../facts/software';
 import { POD_INDEX_LABEL } from '../../model/identity/labels';
-import { type AgreedValue, agreedValueOf, needsShellParser, startsPlainly } from '../../model/objects/agreed-value';
-import { type ContainerConfig, containerConfig } from '../../model/objects/container-config';
-import { type ContainerInput, commandLine, variablesOf } from '../../model/objects/container-inputs';
-import { keepsData } from '../../model/objects/keeps-data';
-import { PodFilesView, ordinalsWithFiles, podFileMounts } from '../../model/objects/pod-files';
+import {
+  type AgreedValue,
+  agreedValueOf,
+  needsShellParser,
+  startsPlainly,
+} from '../../model/objects/containers/agreed-value';
+import { type ContainerConfig, containerConfig } from '../../model/objects/containers/container-config';
+import { type ContainerInput, commandLine, variablesOf } from '../../model/objects/containers/container-inputs';
 import { most } from '../../model/objects/scale';
-import { meets, valuesOf } from '../../model/objects/server-conditions';
+import { meets, valuesOf } from '../../model/objects/servers/server-conditions';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
+import { keepsData } from '../../model/objects/storage/keeps-data';
+import { PodFilesView, ordinalsWithFiles, podFileMounts } from '../../model/objects/storage/pod-files';
 import { list, shown } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { SETTINGS } from '../constraints/rows';

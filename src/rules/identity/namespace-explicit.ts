@@ -1,7 +1,7 @@
 import { DEFAULT_NAMESPACE } from '../../model/identity/names';
 import { isDeclared } from '../../model/objects/declared';
-import { servicesNamedInDefault } from '../../model/objects/service-hosts';
-import { serviceViews } from '../../model/objects/services';
+import { servicesNamedInDefault } from '../../model/objects/hosts/service-hosts';
+import { serviceViews } from '../../model/objects/network/services';
 import type { SetView } from '../../model/objects/set-view';
 import { shown } from '../../model/values/json';
 import { type Explanation, explained } from '../../text/message';

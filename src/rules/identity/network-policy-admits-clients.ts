@@ -1,7 +1,7 @@
 import { isDeclared } from '../../model/objects/declared';
-import { closing, letsOthersIn, type Listening, nameMembers } from '../../model/objects/network-policies';
-import { textsOf } from '../../model/objects/peer-names';
-import { type ServiceView, serviceViews } from '../../model/objects/services';
+import { textsOf } from '../../model/objects/hosts/peer-names';
+import { closing, letsOthersIn, type Listening, nameMembers } from '../../model/objects/network/network-policies';
+import { type ServiceView, serviceViews } from '../../model/objects/network/services';
 import type { SetView } from '../../model/objects/set-view';
 import { type Json, list, map, shown, text } from '../../model/values/json';
 import { explained } from '../../text/message';

@@ -1,6 +1,5 @@
 import { FETCH_CONTAINER, TRANSFER_PORT, egressPolicyName } from '../../model/identity/backups';
 import { JOB_OF_LABEL } from '../../model/identity/labels';
-import { addedJobsOf } from '../../model/objects/added-jobs';
 import {
   type Helper,
   type HelperRole,
@@ -11,7 +10,7 @@ import {
   logsInToServer,
   remotesOf,
   resolvesNames,
-} from '../../model/objects/helper-connections';
+} from '../../model/objects/network/helper-connections';
 import {
   type Listening,
   closing,
@@ -20,9 +19,10 @@ import {
   letsOutToPort,
   letsThrough,
   withinCluster,
-} from '../../model/objects/network-policies';
+} from '../../model/objects/network/network-policies';
+import { forwardingAt } from '../../model/objects/network/target-ports';
+import { addedJobsOf } from '../../model/objects/ordering/added-jobs';
 import type { SetView } from '../../model/objects/set-view';
-import { forwardingAt } from '../../model/objects/target-ports';
 import { type Json, list, map, shown } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { CONTAINER } from '../constraints/rows';

@@ -1,5 +1,10 @@
-import { closing, letsMembersThrough, letsNamesResolve, type Listening } from '../../model/objects/network-policies';
-import { NAME, namedTexts, peerNames } from '../../model/objects/peer-names';
+import { NAME, namedTexts, peerNames } from '../../model/objects/hosts/peer-names';
+import {
+  closing,
+  letsMembersThrough,
+  letsNamesResolve,
+  type Listening,
+} from '../../model/objects/network/network-policies';
 import { most } from '../../model/objects/scale';
 import type { SetView } from '../../model/objects/set-view';
 import { type Json, list, map, shown, text } from '../../model/values/json';

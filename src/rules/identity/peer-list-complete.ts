@@ -6,9 +6,9 @@ import {
   memberNames,
   namespaceOfName,
   placeOf,
-} from '../../model/objects/peer-names';
-import { meets, voterCount } from '../../model/objects/server-conditions';
-import { type ServerConfig, serverConfigs } from '../../model/objects/server-config';
+} from '../../model/objects/hosts/peer-names';
+import { meets, voterCount } from '../../model/objects/servers/server-conditions';
+import { type ServerConfig, serverConfigs } from '../../model/objects/servers/server-config';
 import type { SetView } from '../../model/objects/set-view';
 import { shown } from '../../model/values/json';
 import { causing } from '../../text/message';

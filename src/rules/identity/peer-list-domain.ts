@@ -1,6 +1,6 @@
 import { chartForEachNamespace } from './namespace-explicit';
 import { isDeclared, isOfServerClass } from '../../model/objects/declared';
-import { type PeerName, asWritten, peerNames, peerServiceNames, placeOf } from '../../model/objects/peer-names';
+import { type PeerName, asWritten, peerNames, peerServiceNames, placeOf } from '../../model/objects/hosts/peer-names';
 import type { SetView } from '../../model/objects/set-view';
 import { addNew } from '../../model/values/collections';
 import { shown } from '../../model/values/json';

@@ -1,6 +1,4 @@
 import { isOperatorWorkload } from '../../model/objects/completion/operator-workloads';
-import { type ObjectSet, namespaceOf } from '../../model/objects/object-set';
-import { ordinalRange } from '../../model/objects/ordinal-range';
 import {
   type PeerName,
   type PodName,
@@ -10,8 +8,10 @@ import {
   namespaceOfName,
   placeOf,
   podNames,
-} from '../../model/objects/peer-names';
-import { isSinglePod } from '../../model/objects/purpose';
+} from '../../model/objects/hosts/peer-names';
+import { type ObjectSet, namespaceOf } from '../../model/objects/object-set';
+import { ordinalRange } from '../../model/objects/ordinal-range';
+import { isSinglePod } from '../../model/objects/purpose/purpose';
 import type { SetView } from '../../model/objects/set-view';
 import { addNew } from '../../model/values/collections';
 import type { Correction } from '../../model/values/correction';

@@ -1,7 +1,7 @@
 import { isMembership } from './peer-list-complete';
 import { isDeclared } from '../../model/objects/declared';
+import { type PodName, memberNames, placeOf } from '../../model/objects/hosts/peer-names';
 import { ordinalRange } from '../../model/objects/ordinal-range';
-import { type PodName, memberNames, placeOf } from '../../model/objects/peer-names';
 import { shown } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { SPEC } from '../constraints/rows';

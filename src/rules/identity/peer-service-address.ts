@@ -1,4 +1,4 @@
-import { serviceViews } from '../../model/objects/services';
+import { serviceViews } from '../../model/objects/network/services';
 import { shown } from '../../model/values/json';
 import { explained } from '../../text/message';
 import type { Rule } from '../rule';

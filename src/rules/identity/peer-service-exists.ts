@@ -1,8 +1,8 @@
 import { peerServiceName } from '../../model/identity/names';
+import { PeerServiceName, peerServiceNames } from '../../model/objects/hosts/peer-names';
+import { serviceViews } from '../../model/objects/network/services';
 import type { ObjectSet } from '../../model/objects/object-set';
 import { ordinalRange } from '../../model/objects/ordinal-range';
-import { PeerServiceName, peerServiceNames } from '../../model/objects/peer-names';
-import { serviceViews } from '../../model/objects/services';
 import type { SetView } from '../../model/objects/set-view';
 import { shown } from '../../model/values/json';
 import { explained } from '../../text/message';

@@ -1,5 +1,5 @@
 import { POD_NAME_LABEL } from '../../model/identity/labels';
-import { serviceViews } from '../../model/objects/services';
+import { serviceViews } from '../../model/objects/network/services';
 import { shown } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { isPodServiceUsed, proofOfUse } from '../readers/uses';

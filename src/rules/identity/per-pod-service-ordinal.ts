@@ -1,10 +1,10 @@
 import { POD_NAME_LABEL } from '../../model/identity/labels';
 import { isOperatorWorkload } from '../../model/objects/completion/operator-workloads';
 import { mayBeDeclared } from '../../model/objects/declared';
-import { usersOfHost } from '../../model/objects/host-users';
+import { usersOfHost } from '../../model/objects/hosts/host-users';
+import { serviceViews } from '../../model/objects/network/services';
 import { namespaceOf, type ObjectSet } from '../../model/objects/object-set';
 import { ordinalRange } from '../../model/objects/ordinal-range';
-import { serviceViews } from '../../model/objects/services';
 import type { SetView } from '../../model/objects/set-view';
 import { map, shown, text } from '../../model/values/json';
 import { explained } from '../../text/message';

@@ -1,5 +1,5 @@
 import { CONTROLLER_LABELS } from '../../model/identity/labels';
-import { serviceViews } from '../../model/objects/services';
+import { serviceViews } from '../../model/objects/network/services';
 import { shown } from '../../model/values/json';
 import { mapSelects } from '../../model/values/selector';
 import { explained } from '../../text/message';

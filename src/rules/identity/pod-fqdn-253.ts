@@ -1,5 +1,5 @@
 import { DEFAULT_NAMESPACE, MAX_NAME, hostFqdn, srvName } from '../../model/identity/names';
-import { isPodNameUnused } from '../../model/objects/purpose';
+import { isPodNameUnused } from '../../model/objects/purpose/purpose';
 import { list, map, text } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { arePodNamesUsed, proofOfUse } from '../readers/uses';

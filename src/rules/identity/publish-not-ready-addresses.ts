@@ -1,6 +1,6 @@
-import { peerNames } from '../../model/objects/peer-names';
-import { hasProbe } from '../../model/objects/probes';
-import { valuesOf } from '../../model/objects/server-conditions';
+import { hasProbe } from '../../model/objects/containers/probes';
+import { peerNames } from '../../model/objects/hosts/peer-names';
+import { valuesOf } from '../../model/objects/servers/server-conditions';
 import type { SetView } from '../../model/objects/set-view';
 import { type Json, map, shown, stated } from '../../model/values/json';
 import { explained } from '../../text/message';

@@ -1,6 +1,5 @@
 import { chartForEachNamespace } from './namespace-explicit';
-import { MovedServers, type StaleHost } from '../../model/objects/moved-servers';
-import { type ObjectSet, namespaceOf } from '../../model/objects/object-set';
+import { MovedServers, type StaleHost } from '../../model/objects/hosts/moved-servers';
 import {
   type Literal,
   NO_HOSTS,
@@ -9,8 +8,9 @@ import {
   peerNames,
   peerServiceNames,
   placeOf,
-} from '../../model/objects/peer-names';
-import { type ServiceHost, serviceHostsIn } from '../../model/objects/service-hosts';
+} from '../../model/objects/hosts/peer-names';
+import { type ServiceHost, serviceHostsIn } from '../../model/objects/hosts/service-hosts';
+import { type ObjectSet, namespaceOf } from '../../model/objects/object-set';
 import type { SetView } from '../../model/objects/set-view';
 import { otherPodTemplates } from '../../model/objects/workloads';
 import { addNew, uniqueBy } from '../../model/values/collections';

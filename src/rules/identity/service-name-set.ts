@@ -1,5 +1,5 @@
-import { mayNeedNames, namesNeeded } from '../../model/objects/names-used';
-import { isPodNameUnused, isWorker } from '../../model/objects/purpose';
+import { mayNeedNames, namesNeeded } from '../../model/objects/hosts/names-used';
+import { isPodNameUnused, isWorker } from '../../model/objects/purpose/purpose';
 import { map, shown, stated, text } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { arePodNamesUsed, proofOfUse } from '../readers/uses';

@@ -1,6 +1,6 @@
+import { serviceViews } from '../../model/objects/network/services';
 import { isHook, isIndependent, isJob, isParked, title } from '../../model/objects/other-workloads';
-import { governedBy, isPodNameUnused } from '../../model/objects/purpose';
-import { serviceViews } from '../../model/objects/services';
+import { governedBy, isPodNameUnused } from '../../model/objects/purpose/purpose';
 import { type Workload, workloadsOf } from '../../model/objects/workloads';
 import { shown } from '../../model/values/json';
 import { abridged, firstFew } from '../../model/values/up-to-three';

@@ -1,7 +1,7 @@
-import { usersOfHost } from '../../model/objects/host-users';
+import { usersOfHost } from '../../model/objects/hosts/host-users';
+import { serviceViews } from '../../model/objects/network/services';
 import { title } from '../../model/objects/other-workloads';
-import { isPodNameUnused, isReplacedBehind, isWorker, otherBackendOf } from '../../model/objects/purpose';
-import { serviceViews } from '../../model/objects/services';
+import { isPodNameUnused, isReplacedBehind, isWorker, otherBackendOf } from '../../model/objects/purpose/purpose';
 import type { SetView } from '../../model/objects/set-view';
 import type { Workload } from '../../model/objects/workloads';
 import { map, shown } from '../../model/values/json';

@@ -1,7 +1,7 @@
-import { namesNeeded } from '../../model/objects/names-used';
+import { namesNeeded } from '../../model/objects/hosts/names-used';
+import { getsBothFamilies, serviceViews } from '../../model/objects/network/services';
 import { namespaceOf } from '../../model/objects/object-set';
-import { governedBy } from '../../model/objects/purpose';
-import { getsBothFamilies, serviceViews } from '../../model/objects/services';
+import { governedBy } from '../../model/objects/purpose/purpose';
 import { map, shown, stated, text } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { isGoverningServiceUsed, proofOfUse } from '../readers/uses';

@@ -1,5 +1,5 @@
-import { usersOfHost } from '../../model/objects/host-users';
-import { hasNamedMembers } from '../../model/objects/purpose';
+import { usersOfHost } from '../../model/objects/hosts/host-users';
+import { hasNamedMembers } from '../../model/objects/purpose/purpose';
 import type { SetView } from '../../model/objects/set-view';
 import { type FieldPath, map, stated, text } from '../../model/values/json';
 import { explained } from '../../text/message';

@@ -1,7 +1,7 @@
 import { isDeclared } from '../../model/objects/declared';
 import { namespaceOf } from '../../model/objects/object-set';
 import { isHook, isIndependent, isJob, isParked, title } from '../../model/objects/other-workloads';
-import { hasNamedMembers, runsPods } from '../../model/objects/purpose';
+import { hasNamedMembers, runsPods } from '../../model/objects/purpose/purpose';
 import type { SetView } from '../../model/objects/set-view';
 import { type Workload, cleaned, workloadsOf } from '../../model/objects/workloads';
 import { BEFORE_DELETING } from '../../model/values/argo-cd-tracking';

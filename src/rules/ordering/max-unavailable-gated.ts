@@ -1,4 +1,3 @@
-import { most } from '../../model/objects/scale';
 import {
   MAX_UNAVAILABLE,
   isMaxUnavailable,
@@ -6,7 +5,8 @@ import {
   rolls,
   takenDown,
   takesQuorum,
-} from '../../model/objects/update-strategy';
+} from '../../model/objects/disruption/update-strategy';
+import { most } from '../../model/objects/scale';
 import { shown } from '../../model/values/json';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';

@@ -1,6 +1,6 @@
 import { majority, tolerated } from '../../model/identity/quorum';
-import { voterCount } from '../../model/objects/server-conditions';
-import { MAX_UNAVAILABLE, rollingUpdate, takenDown, takesQuorum } from '../../model/objects/update-strategy';
+import { MAX_UNAVAILABLE, rollingUpdate, takenDown, takesQuorum } from '../../model/objects/disruption/update-strategy';
+import { voterCount } from '../../model/objects/servers/server-conditions';
 import { shown } from '../../model/values/json';
 import { explained } from '../../text/message';
 import type { Rule } from '../rule';

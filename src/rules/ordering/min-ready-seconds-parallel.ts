@@ -1,4 +1,4 @@
-import { rolls } from '../../model/objects/update-strategy';
+import { rolls } from '../../model/objects/disruption/update-strategy';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
 import { BY_RECREATING } from '../safe-fixes';

@@ -1,7 +1,7 @@
 import { WRITE_PARALLEL, hidesUnreadyPods, toParallel } from './to-parallel';
-import { hasProbe } from '../../model/objects/probes';
+import { hasProbe } from '../../model/objects/containers/probes';
+import { ordered } from '../../model/objects/disruption/update-strategy';
 import type { SetView } from '../../model/objects/set-view';
-import { ordered } from '../../model/objects/update-strategy';
 import { map, shown } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { initWaits, probeWaits } from '../readers/init-wait';

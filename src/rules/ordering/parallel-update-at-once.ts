@@ -1,6 +1,6 @@
 import { majority, tolerated } from '../../model/identity/quorum';
-import { isWorker } from '../../model/objects/purpose';
-import { MAX_UNAVAILABLE, partition, rolls } from '../../model/objects/update-strategy';
+import { MAX_UNAVAILABLE, partition, rolls } from '../../model/objects/disruption/update-strategy';
+import { isWorker } from '../../model/objects/purpose/purpose';
 import { explained } from '../../text/message';
 import { SPEC } from '../constraints/rows';
 import type { Rule } from '../rule';

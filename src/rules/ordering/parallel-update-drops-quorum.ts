@@ -1,5 +1,5 @@
 import { majority } from '../../model/identity/quorum';
-import { partition, rolls } from '../../model/objects/update-strategy';
+import { partition, rolls } from '../../model/objects/disruption/update-strategy';
 import { explained } from '../../text/message';
 import type { Rule } from '../rule';
 

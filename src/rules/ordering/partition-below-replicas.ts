@@ -1,6 +1,6 @@
 import { misreadPartition } from './partition-is-offset';
+import { partition } from '../../model/objects/disruption/update-strategy';
 import { most } from '../../model/objects/scale';
-import { partition } from '../../model/objects/update-strategy';
 import { causing } from '../../text/message';
 import { SPEC } from '../constraints/rows';
 import type { Rule } from '../rule';

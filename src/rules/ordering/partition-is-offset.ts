@@ -1,7 +1,7 @@
 import { partitionOffset } from '../../model/identity/ordinals';
+import { partition } from '../../model/objects/disruption/update-strategy';
 import { most } from '../../model/objects/scale';
 import type { SetView } from '../../model/objects/set-view';
-import { partition } from '../../model/objects/update-strategy';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
 

@@ -1,6 +1,6 @@
-import { addedJobsOf } from '../../model/objects/added-jobs';
+import { addedJobsOf } from '../../model/objects/ordering/added-jobs';
+import { SYNC_HOOK } from '../../model/objects/ordering/sync-waves';
 import { isHook } from '../../model/objects/other-workloads';
-import { SYNC_HOOK } from '../../model/objects/sync-waves';
 import { explained } from '../../text/message';
 import type { Rule } from '../rule';
 

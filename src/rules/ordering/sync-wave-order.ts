@@ -1,7 +1,13 @@
 import { classOfClaim } from '../../model/objects/completion/volume-binding';
 import { isFromCdk8s } from '../../model/objects/declared';
-import { SYNC_WAVE, type SyncStep, isLater, isOrderedForArgoCd, syncStepOf } from '../../model/objects/sync-waves';
-import { type Wait, type WaitReason, waitsAmong } from '../../model/objects/waits';
+import {
+  SYNC_WAVE,
+  type SyncStep,
+  isLater,
+  isOrderedForArgoCd,
+  syncStepOf,
+} from '../../model/objects/ordering/sync-waves';
+import { type Wait, type WaitReason, waitsAmong } from '../../model/objects/ordering/waits';
 import { addNew } from '../../model/values/collections';
 import { type Json, map, shown } from '../../model/values/json';
 import { manualPage } from '../../text/manual';

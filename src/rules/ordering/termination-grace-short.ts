@@ -1,4 +1,4 @@
-import { keepsData } from '../../model/objects/keeps-data';
+import { keepsData } from '../../model/objects/storage/keeps-data';
 import { integer } from '../../model/values/json';
 import { explained } from '../../text/message';
 import type { Rule } from '../rule';

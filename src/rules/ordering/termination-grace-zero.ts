@@ -1,5 +1,5 @@
-import { hasNamedMembers, isPodNameUnused, isWorker, runsDatabase } from '../../model/objects/purpose';
-import { hasStorage } from '../../model/objects/volumes';
+import { hasNamedMembers, isPodNameUnused, isWorker, runsDatabase } from '../../model/objects/purpose/purpose';
+import { hasStorage } from '../../model/objects/storage/volumes';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
 

@@ -1,7 +1,7 @@
-import { unreadSources } from '../../model/objects/container-inputs';
-import { bindingsOf, portNumber } from '../../model/objects/listeners';
-import { meets } from '../../model/objects/server-conditions';
-import { serverConfigs } from '../../model/objects/server-config';
+import { unreadSources } from '../../model/objects/containers/container-inputs';
+import { bindingsOf, portNumber } from '../../model/objects/servers/listeners';
+import { meets } from '../../model/objects/servers/server-conditions';
+import { serverConfigs } from '../../model/objects/servers/server-config';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
 import { list, map, shown } from '../../model/values/json';
 

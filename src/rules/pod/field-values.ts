@@ -1,4 +1,4 @@
-import { isInReplacedVolume } from '../../model/objects/mounts';
+import { isInReplacedVolume } from '../../model/objects/storage/mounts';
 import type { FieldPath } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { describeMismatch } from '../fields/kinds';

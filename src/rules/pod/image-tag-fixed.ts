@@ -1,11 +1,11 @@
 import { WEB_SERVER, isHelperImage } from '../../facts/helpers';
 import { parseImage } from '../../facts/image';
-import { commandLine } from '../../model/objects/container-inputs';
+import { commandLine } from '../../model/objects/containers/container-inputs';
 import { isDeclared } from '../../model/objects/declared';
-import { keepsData } from '../../model/objects/keeps-data';
-import { runsDatabase } from '../../model/objects/purpose';
+import { runsDatabase } from '../../model/objects/purpose/purpose';
 import { most } from '../../model/objects/scale';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
+import { keepsData } from '../../model/objects/storage/keeps-data';
 import { shown, text } from '../../model/values/json';
 import { hasEmptyPart, unfilledPart } from '../../model/values/unfilled-text';
 import { causing } from '../../text/message';

@@ -1,8 +1,8 @@
 import { SOFTWARE } from '../../facts';
 import { OTHER_DATABASES } from '../../facts/helpers';
 import { parseImage } from '../../facts/image';
-import { keepsData } from '../../model/objects/keeps-data';
 import type { SetView } from '../../model/objects/set-view';
+import { keepsData } from '../../model/objects/storage/keeps-data';
 import { type Json, list, map, shown, text } from '../../model/values/json';
 import { causing } from '../../text/message';
 import { POD_RESOURCES } from '../readers/pod-resources';

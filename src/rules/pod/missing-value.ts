@@ -1,6 +1,6 @@
-import { entriesOf } from '../../model/objects/config-sources';
+import { entriesOf } from '../../model/objects/containers/config-sources';
+import { serviceViews } from '../../model/objects/network/services';
 import { referencesOf } from '../../model/objects/references';
-import { serviceViews } from '../../model/objects/services';
 import type { SetView } from '../../model/objects/set-view';
 import { addNew } from '../../model/values/collections';
 import { type FieldPath, type Json, map, text } from '../../model/values/json';

@@ -1,5 +1,5 @@
-import { portNumber } from '../../model/objects/listeners';
-import { probesOf } from '../../model/objects/probes';
+import { probesOf } from '../../model/objects/containers/probes';
+import { portNumber } from '../../model/objects/servers/listeners';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
 import { runningContainers } from '../../model/paths/server-role';
 import { type FieldPath, type Json, list, map, shown, text } from '../../model/values/json';

@@ -1,5 +1,5 @@
 import { closedPort } from './closed-port';
-import { probesOf } from '../../model/objects/probes';
+import { probesOf } from '../../model/objects/containers/probes';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
 import { type FieldPath, type Json, list, map, shown, text } from '../../model/values/json';
 import { isPortName, isPortNumber, portNames } from '../../model/values/ports';

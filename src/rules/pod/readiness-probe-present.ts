@@ -1,11 +1,11 @@
 import { WEB_SERVER } from '../../facts/helpers';
+import { hasProbe } from '../../model/objects/containers/probes';
 import { isDeclared } from '../../model/objects/declared';
-import { claimNames, mountsOf } from '../../model/objects/mounts';
-import { hasProbe } from '../../model/objects/probes';
-import { isWorker } from '../../model/objects/purpose';
+import { ordered, rolls } from '../../model/objects/disruption/update-strategy';
+import { isWorker } from '../../model/objects/purpose/purpose';
 import { most } from '../../model/objects/scale';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
-import { ordered, rolls } from '../../model/objects/update-strategy';
+import { claimNames, mountsOf } from '../../model/objects/storage/mounts';
 import { list, map, shown, text } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { isListed, mayNeedMajority, startsTogether } from '../readers/needs-members';

@@ -1,6 +1,6 @@
 import { isDnsSubdomain } from '../../model/identity/dns-names';
+import { isCreatedElsewhere } from '../../model/objects/completion/made-objects';
 import { mayBeDeclared } from '../../model/objects/declared';
-import { isCreatedElsewhere } from '../../model/objects/made-objects';
 import { namespaceOf } from '../../model/objects/object-set';
 import { type RequiredObject, referencesOf } from '../../model/objects/references';
 import type { SetView } from '../../model/objects/set-view';

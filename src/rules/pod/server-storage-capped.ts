@@ -1,5 +1,5 @@
 import { CLASS_ANNOTATION } from '../../model/identity/labels';
-import { EPHEMERAL_STORAGE, podStorageLimitOf, storageLimitOf } from '../../model/objects/ephemeral-storage';
+import { EPHEMERAL_STORAGE, podStorageLimitOf, storageLimitOf } from '../../model/objects/storage/ephemeral-storage';
 import { shown } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { CONTAINER } from '../constraints/rows';

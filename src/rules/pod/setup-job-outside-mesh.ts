@@ -1,5 +1,5 @@
-import { addedJobsOf } from '../../model/objects/added-jobs';
-import { NO_MESH_PROXY } from '../../model/objects/mesh-opt-outs';
+import { NO_MESH_PROXY } from '../../model/objects/network/mesh-opt-outs';
+import { addedJobsOf } from '../../model/objects/ordering/added-jobs';
 import type { SetView } from '../../model/objects/set-view';
 import { type Json, isMap, isSet, map, shown } from '../../model/values/json';
 import { explained } from '../../text/message';

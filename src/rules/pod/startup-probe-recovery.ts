@@ -1,11 +1,11 @@
 import { USUAL_RECOVERY, asksTheSame } from './liveness-differs-from-readiness';
 import { SOFTWARE } from '../../facts';
 import { SENTINEL, WEB_SERVER, isHelperImage } from '../../facts/helpers';
-import { commandLine } from '../../model/objects/container-inputs';
+import { commandLine } from '../../model/objects/containers/container-inputs';
+import { hasProbe, secondsUntilKilled } from '../../model/objects/containers/probes';
 import { isDeclared } from '../../model/objects/declared';
-import { keepsData } from '../../model/objects/keeps-data';
-import { hasProbe, secondsUntilKilled } from '../../model/objects/probes';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
+import { keepsData } from '../../model/objects/storage/keeps-data';
 import { list, map, shown, text } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { CONTAINER } from '../constraints/rows';

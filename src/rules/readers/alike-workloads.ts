@@ -3,8 +3,8 @@
 import { isHelperImage } from '../../facts/helpers';
 import { parseImage } from '../../facts/image';
 import { isDeclared } from '../../model/objects/declared';
-import { keepsData } from '../../model/objects/keeps-data';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
+import { keepsData } from '../../model/objects/storage/keeps-data';
 import { type Workload, podTemplateOf } from '../../model/objects/workloads';
 import { type Json, list, map, text } from '../../model/values/json';
 

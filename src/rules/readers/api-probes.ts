@@ -1,5 +1,5 @@
 import type { ClusterApi } from '../../facts/software';
-import type { ProbeKind } from '../../model/objects/probes';
+import type { ProbeKind } from '../../model/objects/containers/probes';
 import { type Json, list, map, text } from '../../model/values/json';
 
 /** A request of a probe to the server's API. */

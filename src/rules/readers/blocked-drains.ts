@@ -1,10 +1,10 @@
 // Whether a PodDisruptionBudget that selects more than StatefulSets blocks node drains. `pdb-never-evictable` and
 // `pdb-overlap` judge only the pods of StatefulSets, so the rule that reports the selector has this as its proof.
-import { type BudgetView, budgetViews, setsByNamespace } from '../../model/objects/budget-view';
+import { type BudgetView, budgetViews, setsByNamespace } from '../../model/objects/disruption/budget-view';
 import { type ObjectSet, namespaceOf } from '../../model/objects/object-set';
 import { isHook, isParked } from '../../model/objects/other-workloads';
 import { oncePerInput } from '../../model/objects/per-container';
-import { runsPods } from '../../model/objects/purpose';
+import { runsPods } from '../../model/objects/purpose/purpose';
 import { fewest, most } from '../../model/objects/scale';
 import type { Workload } from '../../model/objects/workloads';
 import { desiredHealthy } from '../../model/values/budget-arithmetic';

@@ -3,7 +3,7 @@ import type { Corefile, Directive, CorefileProblem, ServerBlock } from '../../mo
 import { parse } from '../../model/corefile/parse';
 import { directives } from '../../model/corefile/server-block';
 import { ROOT } from '../../model/corefile/zone';
-import { corefileRole, CorefileRole, isClusterDns } from '../../model/objects/cluster-dns-config';
+import { corefileRole, CorefileRole, isClusterDns } from '../../model/objects/hosts/cluster-dns-config';
 import { namespaceOf, type ObjectSet } from '../../model/objects/object-set';
 import { addNew } from '../../model/values/collections';
 import { type FieldPath, type Json, map, text } from '../../model/values/json';

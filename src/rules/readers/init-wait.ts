@@ -1,7 +1,7 @@
 import { SOFTWARE } from '../../facts';
-import { hasProbe } from '../../model/objects/probes';
+import { hasProbe } from '../../model/objects/containers/probes';
+import { ordered } from '../../model/objects/disruption/update-strategy';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
-import { ordered } from '../../model/objects/update-strategy';
 import { type FieldPath, list, map, text } from '../../model/values/json';
 import {
   type Block,

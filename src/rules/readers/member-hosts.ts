@@ -1,8 +1,8 @@
-import { environmentOf } from '../../model/objects/container-commands';
-import { variablesOf } from '../../model/objects/container-inputs';
-import { type Literal, NO_HOSTS, namedTexts } from '../../model/objects/peer-names';
+import { environmentOf } from '../../model/objects/containers/container-commands';
+import { variablesOf } from '../../model/objects/containers/container-inputs';
+import { type Literal, NO_HOSTS, namedTexts } from '../../model/objects/hosts/peer-names';
 import { most } from '../../model/objects/scale';
-import { type ServerConfig, serverConfigs } from '../../model/objects/server-config';
+import { type ServerConfig, serverConfigs } from '../../model/objects/servers/server-config';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
 
 /** A host name whose first label is a pod of the StatefulSet. The rest of the name may be wrong. */

@@ -3,9 +3,9 @@ import { entrypointWaits } from './init-wait';
 import { SOFTWARE } from '../../facts';
 import { parseImage } from '../../facts/image';
 import type { ProbeTarget, SoftwareFacts } from '../../facts/software';
-import { peerNames } from '../../model/objects/peer-names';
-import { type ProbeKind, hasProbe } from '../../model/objects/probes';
-import { meets } from '../../model/objects/server-conditions';
+import { type ProbeKind, hasProbe } from '../../model/objects/containers/probes';
+import { peerNames } from '../../model/objects/hosts/peer-names';
+import { meets } from '../../model/objects/servers/server-conditions';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
 import { type Json, list, map, text } from '../../model/values/json';
 

@@ -1,4 +1,4 @@
-import { type Literal, type PeerName, isIncomplete, literalsOf } from '../../model/objects/peer-names';
+import { type Literal, type PeerName, isIncomplete, literalsOf } from '../../model/objects/hosts/peer-names';
 import type { SetView } from '../../model/objects/set-view';
 import { hasFinalDot } from '../../model/values/final-dot';
 import { type Json, list, map, text } from '../../model/values/json';

@@ -1,7 +1,7 @@
-import { budgetViews } from '../../model/objects/budget-view';
+import { budgetViews } from '../../model/objects/disruption/budget-view';
+import { serviceViews } from '../../model/objects/network/services';
 import type { ObjectSet } from '../../model/objects/object-set';
 import { referencesOf } from '../../model/objects/references';
-import { serviceViews } from '../../model/objects/services';
 import type { SetView } from '../../model/objects/set-view';
 import type { Json } from '../../model/values/json';
 

@@ -1,5 +1,5 @@
 import { SHARDED } from '../../facts/sharded';
-import { textsOf } from '../../model/objects/peer-names';
+import { textsOf } from '../../model/objects/hosts/peer-names';
 import type { SetView } from '../../model/objects/set-view';
 import { list, text } from '../../model/values/json';
 

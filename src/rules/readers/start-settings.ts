@@ -1,11 +1,11 @@
 // Finds the settings that a server gets at every start, as opposed to those that a script keeps for a special occasion.
 import type { SettingNames } from '../../facts/fact';
-import { isOption, optionsOf } from '../../model/objects/command-options';
-import { withoutWrappers } from '../../model/objects/command-wrappers';
-import { type ContainerCommand, baseName } from '../../model/objects/container-commands';
-import { type Value, valueAt } from '../../model/objects/container-inputs';
-import { assignmentsIn, exportsAssignments } from '../../model/objects/container-scripts';
-import type { ServerConfig } from '../../model/objects/server-config';
+import { isOption, optionsOf } from '../../model/objects/containers/command-options';
+import { withoutWrappers } from '../../model/objects/containers/command-wrappers';
+import { type ContainerCommand, baseName } from '../../model/objects/containers/container-commands';
+import { type Value, valueAt } from '../../model/objects/containers/container-inputs';
+import { assignmentsIn, exportsAssignments } from '../../model/objects/containers/container-scripts';
+import type { ServerConfig } from '../../model/objects/servers/server-config';
 import { configEntries } from '../../model/values/config-entries';
 import { endsScript, guardsOf } from '../../model/values/shell-conditions';
 import type { Command } from '../../model/values/shell-script';

@@ -1,8 +1,8 @@
-import { type ContainerCommand, baseName, containerCommands } from '../../model/objects/container-commands';
-import { type DataPlace, dataPlaces } from '../../model/objects/data-place';
-import { type MountView, claimsByName, isWithin, mountsOf } from '../../model/objects/mounts';
-import type { ServerConfig } from '../../model/objects/server-config';
+import { type ContainerCommand, baseName, containerCommands } from '../../model/objects/containers/container-commands';
+import { type DataPlace, dataPlaces } from '../../model/objects/servers/data-place';
+import type { ServerConfig } from '../../model/objects/servers/server-config';
 import type { SetView } from '../../model/objects/set-view';
+import { type MountView, claimsByName, isWithin, mountsOf } from '../../model/objects/storage/mounts';
 import { type Json, map, text } from '../../model/values/json';
 
 /** Programs and assignments that put no data on a volume. */

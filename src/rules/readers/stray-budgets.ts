@@ -1,6 +1,6 @@
 // PodDisruptionBudgets that miss the pods they were written for. At most one of them may be pointed at a StatefulSet,
 // because the API server refuses to evict a pod that two of them select.
-import { type BudgetView, budgetViews, setsByNamespace } from '../../model/objects/budget-view';
+import { type BudgetView, budgetViews, setsByNamespace } from '../../model/objects/disruption/budget-view';
 import { oncePerInput } from '../../model/objects/per-container';
 import type { SetView } from '../../model/objects/set-view';
 import { cleaned } from '../../model/objects/workloads';

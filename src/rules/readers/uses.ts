@@ -1,10 +1,10 @@
 // What the input shows to be in use. Without such a use, a broken Service or DNS name is no proof of harm.
 import { peerDependency } from './needs-members';
-import { usersOfHost } from '../../model/objects/host-users';
-import { shownUseOfNames } from '../../model/objects/names-used';
+import { usersOfHost } from '../../model/objects/hosts/host-users';
+import { shownUseOfNames } from '../../model/objects/hosts/names-used';
+import { literalsOf, peerServiceNames } from '../../model/objects/hosts/peer-names';
 import { namespaceOf } from '../../model/objects/object-set';
-import { literalsOf, peerServiceNames } from '../../model/objects/peer-names';
-import { asksForOwnName } from '../../model/objects/purpose';
+import { asksForOwnName } from '../../model/objects/purpose/purpose';
 import type { SetView } from '../../model/objects/set-view';
 import { type Json, text } from '../../model/values/json';
 

@@ -1,8 +1,8 @@
 // The rules about pods read StatefulSets. To check a Job of `addJob()`, they get a StatefulSet with its pod template.
 import type { Judged } from './collector';
 import { acknowledged } from '../../model/objects/acknowledged';
-import { type AddedJob, addedJobsOf } from '../../model/objects/added-jobs';
 import type { ObjectSet } from '../../model/objects/object-set';
+import { type AddedJob, addedJobsOf } from '../../model/objects/ordering/added-jobs';
 import { type Json, valueAt } from '../../model/values/json';
 import { mapParts } from '../../text/message';
 import { messageFields, messageOf } from '../details';

@@ -1,7 +1,7 @@
 import type { ObjectSet } from '../../model/objects/object-set';
 import { oncePerInput } from '../../model/objects/per-container';
-import { PodFilesView, hasPodFiles, ordinalsWithFiles } from '../../model/objects/pod-files';
 import type { SetView } from '../../model/objects/set-view';
+import { PodFilesView, hasPodFiles, ordinalsWithFiles } from '../../model/objects/storage/pod-files';
 import { formatPath } from '../../model/values/json';
 import { withSuffix } from '../../text/message';
 import { type Problem, type Rule, type Target, isForeign } from '../rule';

@@ -1,8 +1,8 @@
 import { Collector, type Judged } from './collector';
 import { isErrorBeforePresumedFacts } from './severity';
+import { hasPresumedImage } from '../../model/objects/images/presumed-images';
 import { ObjectSet } from '../../model/objects/object-set';
-import { hasPodFiles } from '../../model/objects/pod-files';
-import { hasPresumedImage } from '../../model/objects/presumed-images';
+import { hasPodFiles } from '../../model/objects/storage/pod-files';
 import type { Json } from '../../model/values/json';
 import { type Rule, type Target, isForeign } from '../rule';
 

@@ -1,7 +1,7 @@
 import type { RuleResult } from './versions';
-import { type ContainerInput, variablesOf } from '../../model/objects/container-inputs';
+import { type ContainerInput, variablesOf } from '../../model/objects/containers/container-inputs';
+import { otherReadersOf } from '../../model/objects/containers/shared-variables';
 import type { SetView } from '../../model/objects/set-view';
-import { otherReadersOf } from '../../model/objects/shared-variables';
 import { formatPath, shown } from '../../model/values/json';
 import { abridged } from '../../model/values/up-to-three';
 import type { Problem, Rule } from '../rule';

@@ -1,5 +1,5 @@
-import { usersOfHost } from '../../model/objects/host-users';
-import { otherBackendOf, runsPods } from '../../model/objects/purpose';
+import { usersOfHost } from '../../model/objects/hosts/host-users';
+import { otherBackendOf, runsPods } from '../../model/objects/purpose/purpose';
 import type { SetView } from '../../model/objects/set-view';
 import type { Json } from '../../model/values/json';
 import type { Finding } from '../finding';

@@ -1,11 +1,11 @@
 import { upgradesOf } from '../../facts/upgrades/built';
 import type { DestructiveSetting } from '../../facts/upgrades/upgrades';
-import { isWholeCluster } from '../../model/objects/cluster-members';
-import type { Value } from '../../model/objects/container-inputs';
-import { mountsOf } from '../../model/objects/mounts';
+import type { Value } from '../../model/objects/containers/container-inputs';
+import { isWholeCluster } from '../../model/objects/purpose/cluster-members';
 import { most } from '../../model/objects/scale';
-import { type ServerConfig, serverConfigs } from '../../model/objects/server-config';
-import { volumesOf } from '../../model/objects/volumes';
+import { type ServerConfig, serverConfigs } from '../../model/objects/servers/server-config';
+import { mountsOf } from '../../model/objects/storage/mounts';
+import { volumesOf } from '../../model/objects/storage/volumes';
 import { shown } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { SETTINGS } from '../constraints/rows';

@@ -1,12 +1,12 @@
 import { SOFTWARE } from '../../facts';
 import { parseImage } from '../../facts/image';
 import type { ApiRequest } from '../../facts/startup';
-import { containerCommands, mustSucceed } from '../../model/objects/container-commands';
-import { mountsOf } from '../../model/objects/mounts';
+import { containerCommands, mustSucceed } from '../../model/objects/containers/container-commands';
 import { namespaceOf } from '../../model/objects/object-set';
 import { accountOf, findBeside, mayAllow, roleBindingsOf } from '../../model/objects/permissions';
-import { meets } from '../../model/objects/server-conditions';
+import { meets } from '../../model/objects/servers/server-conditions';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
+import { mountsOf } from '../../model/objects/storage/mounts';
 import { type Json, shown } from '../../model/values/json';
 import { memoized } from '../../text/memoized';
 import { explained } from '../../text/message';

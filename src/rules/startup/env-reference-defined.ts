@@ -1,4 +1,4 @@
-import { commandLine, hasUnknownVariables, variablesOf } from '../../model/objects/container-inputs';
+import { commandLine, hasUnknownVariables, variablesOf } from '../../model/objects/containers/container-inputs';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
 import { otherPodTemplates } from '../../model/objects/workloads';
 import { list, text } from '../../model/values/json';

@@ -1,10 +1,10 @@
 import type { MemberCount } from '../../facts/startup';
-import { joinsOthers, serversIn } from '../../model/objects/cluster-members';
-import type { Value } from '../../model/objects/container-inputs';
+import type { Value } from '../../model/objects/containers/container-inputs';
 import { type ObjectSet, namespaceOf } from '../../model/objects/object-set';
+import { joinsOthers, serversIn } from '../../model/objects/purpose/cluster-members';
 import { most } from '../../model/objects/scale';
-import { meets } from '../../model/objects/server-conditions';
-import { type ServerConfig, serverConfigs } from '../../model/objects/server-config';
+import { meets } from '../../model/objects/servers/server-conditions';
+import { type ServerConfig, serverConfigs } from '../../model/objects/servers/server-config';
 import { type Json, integer, map } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { SETTINGS, SPEC } from '../constraints/rows';

@@ -1,8 +1,8 @@
 /* eslint-disable no-bitwise -- file modes are bits */
 import type { KeyFile } from '../../facts/startup';
-import { type ProjectedFile, projectedFile, securityField } from '../../model/objects/file-access';
-import { meets } from '../../model/objects/server-conditions';
-import { type ServerConfig, serverConfigs } from '../../model/objects/server-config';
+import { meets } from '../../model/objects/servers/server-conditions';
+import { type ServerConfig, serverConfigs } from '../../model/objects/servers/server-config';
+import { type ProjectedFile, projectedFile, securityField } from '../../model/objects/storage/file-access';
 import { list } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { POD, SECURITY_CONTEXT, SETTINGS } from '../constraints/rows';

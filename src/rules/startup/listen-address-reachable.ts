@@ -1,8 +1,8 @@
-import { type Binding, bindingsOf, portNumber } from '../../model/objects/listeners';
-import { probesOf } from '../../model/objects/probes';
+import { probesOf } from '../../model/objects/containers/probes';
 import { most } from '../../model/objects/scale';
-import { votingServer } from '../../model/objects/server-conditions';
-import { type ServerConfig, serverConfigs } from '../../model/objects/server-config';
+import { type Binding, bindingsOf, portNumber } from '../../model/objects/servers/listeners';
+import { votingServer } from '../../model/objects/servers/server-conditions';
+import { type ServerConfig, serverConfigs } from '../../model/objects/servers/server-config';
 import { list, map, shown } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { SETTINGS } from '../constraints/rows';

@@ -1,12 +1,12 @@
 import type { StoredAddresses } from '../../facts/requirements';
-import { isWholeCluster } from '../../model/objects/cluster-members';
-import { commandLine, unreadSources, variablesOf } from '../../model/objects/container-inputs';
-import { dataPlaces, lastingVolumes } from '../../model/objects/data-place';
-import { mountHolding, mountsOf } from '../../model/objects/mounts';
+import { commandLine, unreadSources, variablesOf } from '../../model/objects/containers/container-inputs';
+import { isWholeCluster } from '../../model/objects/purpose/cluster-members';
 import { most } from '../../model/objects/scale';
-import { meets } from '../../model/objects/server-conditions';
-import { type ServerConfig, serverConfigs } from '../../model/objects/server-config';
+import { dataPlaces, lastingVolumes } from '../../model/objects/servers/data-place';
+import { meets } from '../../model/objects/servers/server-conditions';
+import { type ServerConfig, serverConfigs } from '../../model/objects/servers/server-config';
 import type { SetView } from '../../model/objects/set-view';
+import { mountHolding, mountsOf } from '../../model/objects/storage/mounts';
 import { list, map, shown } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { CONTAINER, SETTINGS, SPEC } from '../constraints/rows';

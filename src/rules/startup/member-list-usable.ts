@@ -1,5 +1,5 @@
 import { most } from '../../model/objects/scale';
-import { type ServerConfig, serverConfigs } from '../../model/objects/server-config';
+import { type ServerConfig, serverConfigs } from '../../model/objects/servers/server-config';
 import type { SetView } from '../../model/objects/set-view';
 import { shown, text } from '../../model/values/json';
 import { explained } from '../../text/message';

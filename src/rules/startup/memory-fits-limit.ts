@@ -1,9 +1,9 @@
 import { FULL_SHARE, MEBIBYTE, memoryBytes, usedBesidesCache } from '../../facts/memory-use';
 import type { MemorySetting } from '../../facts/startup';
-import { containerCommands, environmentOf } from '../../model/objects/container-commands';
-import { type ContainerInput, variablesOf } from '../../model/objects/container-inputs';
-import { meets } from '../../model/objects/server-conditions';
-import { type ServerConfig, serverConfigs } from '../../model/objects/server-config';
+import { containerCommands, environmentOf } from '../../model/objects/containers/container-commands';
+import { type ContainerInput, variablesOf } from '../../model/objects/containers/container-inputs';
+import { meets } from '../../model/objects/servers/server-conditions';
+import { type ServerConfig, serverConfigs } from '../../model/objects/servers/server-config';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
 import { map, shown } from '../../model/values/json';
 import { parseQuantity } from '../../model/values/quantity';

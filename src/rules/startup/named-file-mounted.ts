@@ -1,6 +1,6 @@
-import { listingOf } from '../../model/objects/file-access';
-import { parentOf } from '../../model/objects/mounts';
 import type { SetView } from '../../model/objects/set-view';
+import { listingOf } from '../../model/objects/storage/file-access';
+import { parentOf } from '../../model/objects/storage/mounts';
 import { type MissingFile, missingFiles, pathOfKey } from '../../model/paths/missing-files';
 import { shown } from '../../model/values/json';
 import { abridged } from '../../model/values/up-to-three';

@@ -1,8 +1,8 @@
 import { CLASS_ANNOTATION } from '../../model/identity/labels';
-import { portNumber } from '../../model/objects/listeners';
-import { closing, letsThrough } from '../../model/objects/network-policies';
-import { namedTexts } from '../../model/objects/peer-names';
-import { serverConfigs } from '../../model/objects/server-config';
+import { namedTexts } from '../../model/objects/hosts/peer-names';
+import { closing, letsThrough } from '../../model/objects/network/network-policies';
+import { portNumber } from '../../model/objects/servers/listeners';
+import { serverConfigs } from '../../model/objects/servers/server-config';
 import type { SetView } from '../../model/objects/set-view';
 import { type Json, list, map, shown } from '../../model/values/json';
 import { explained } from '../../text/message';

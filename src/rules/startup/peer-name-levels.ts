@@ -1,4 +1,4 @@
-import { placeOf } from '../../model/objects/peer-names';
+import { placeOf } from '../../model/objects/hosts/peer-names';
 import { most } from '../../model/objects/scale';
 import type { SetView } from '../../model/objects/set-view';
 import { map, shown } from '../../model/values/json';

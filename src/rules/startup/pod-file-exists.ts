@@ -1,9 +1,9 @@
-import { type VolumeKey, listingOf } from '../../model/objects/file-access';
-import type { MountView } from '../../model/objects/mounts';
 import { ordinalRange } from '../../model/objects/ordinal-range';
-import { podFileMounts, subPathOfPod } from '../../model/objects/pod-files';
 import type { SetView } from '../../model/objects/set-view';
-import { volumesOf } from '../../model/objects/volumes';
+import { type VolumeKey, listingOf } from '../../model/objects/storage/file-access';
+import type { MountView } from '../../model/objects/storage/mounts';
+import { podFileMounts, subPathOfPod } from '../../model/objects/storage/pod-files';
+import { volumesOf } from '../../model/objects/storage/volumes';
 import { addNew } from '../../model/values/collections';
 import { shown } from '../../model/values/json';
 import { abridged } from '../../model/values/up-to-three';

@@ -1,6 +1,6 @@
-import { bindingsOf, portNumber } from '../../model/objects/listeners';
-import { type ProbeView, probesOf } from '../../model/objects/probes';
-import { serverConfigs } from '../../model/objects/server-config';
+import { type ProbeView, probesOf } from '../../model/objects/containers/probes';
+import { bindingsOf, portNumber } from '../../model/objects/servers/listeners';
+import { serverConfigs } from '../../model/objects/servers/server-config';
 import { type FieldPath, type Json, list, map, shown } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { SETTINGS } from '../constraints/rows';

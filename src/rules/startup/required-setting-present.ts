@@ -1,11 +1,11 @@
 import { parseImage } from '../../facts/image';
 import type { Present, Requirement } from '../../facts/requirements';
-import { isWholeCluster } from '../../model/objects/cluster-members';
-import type { Value } from '../../model/objects/container-inputs';
-import { bindingsOf } from '../../model/objects/listeners';
+import type { Value } from '../../model/objects/containers/container-inputs';
+import { isWholeCluster } from '../../model/objects/purpose/cluster-members';
 import { most } from '../../model/objects/scale';
-import { meets } from '../../model/objects/server-conditions';
-import { type ServerConfig, serverConfigs } from '../../model/objects/server-config';
+import { bindingsOf } from '../../model/objects/servers/listeners';
+import { meets } from '../../model/objects/servers/server-conditions';
+import { type ServerConfig, serverConfigs } from '../../model/objects/servers/server-config';
 import { uniqueBy } from '../../model/values/collections';
 import { shown } from '../../model/values/json';
 import { explained } from '../../text/message';

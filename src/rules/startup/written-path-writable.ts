@@ -1,7 +1,7 @@
 import { acknowledged } from '../../model/objects/acknowledged';
-import { describeMountFor } from '../../model/objects/data-place';
-import { mountsOf, parentOf } from '../../model/objects/mounts';
+import { describeMountFor } from '../../model/objects/servers/data-place';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
+import { mountsOf, parentOf } from '../../model/objects/storage/mounts';
 import { misplacedClaims, missingClaim } from '../../model/paths/data-loss';
 import { type ReadOnly, readOnlyMount, readOnlyRoot } from '../../model/paths/landing';
 import { type WrittenPath, writtenPaths } from '../../model/paths/written-paths';

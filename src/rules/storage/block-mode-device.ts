@@ -1,4 +1,4 @@
-import { claimsByName, devicesOf, mountsOf } from '../../model/objects/mounts';
+import { claimsByName, devicesOf, mountsOf } from '../../model/objects/storage/mounts';
 import { shown } from '../../model/values/json';
 import { explained } from '../../text/message';
 import type { Rule } from '../rule';

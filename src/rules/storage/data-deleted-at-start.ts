@@ -1,8 +1,8 @@
 import { CLASS_ANNOTATION } from '../../model/identity/labels';
-import { scriptOf } from '../../model/objects/container-commands';
-import { commandLine } from '../../model/objects/container-inputs';
-import { type MountView, isWithin, mountHolding, mountsOf, normalPath } from '../../model/objects/mounts';
+import { scriptOf } from '../../model/objects/containers/container-commands';
+import { commandLine } from '../../model/objects/containers/container-inputs';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
+import { type MountView, isWithin, mountHolding, mountsOf, normalPath } from '../../model/objects/storage/mounts';
 import { type DataPath, dataPaths } from '../../model/paths/data-paths';
 import { deletesDirectory } from '../../model/paths/deleted-paths';
 import { type Deletion, deletionsIn } from '../../model/paths/deletions';

@@ -1,6 +1,6 @@
-import { type DataPlace, describeMountFor, mountFor } from '../../model/objects/data-place';
-import { isWithin, normalPath } from '../../model/objects/mounts';
+import { type DataPlace, describeMountFor, mountFor } from '../../model/objects/servers/data-place';
 import type { ContainerView } from '../../model/objects/set-view';
+import { isWithin, normalPath } from '../../model/objects/storage/mounts';
 import { type ConfiguredData, type ConfiguredPath, configuredData, strayData } from '../../model/paths/configured-data';
 import { type MisplacedClaim, type MissingClaim, misplacedClaims, missingClaim } from '../../model/paths/data-loss';
 import { isEphemeral } from '../../model/paths/landing';

@@ -1,7 +1,7 @@
 import { APPLICATIONS } from '../../facts/catalogs/applications';
 import { parseImage } from '../../facts/image';
-import { variablesOf } from '../../model/objects/container-inputs';
-import { isSinglePod } from '../../model/objects/purpose';
+import { variablesOf } from '../../model/objects/containers/container-inputs';
+import { isSinglePod } from '../../model/objects/purpose/purpose';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
 import { type VolatileData, volatileData } from '../../model/paths/volatile-data';
 import { BEFORE_DELETING } from '../../model/values/argo-cd-tracking';

@@ -1,8 +1,8 @@
-import { FILE_SOURCES, listingOf } from '../../model/objects/file-access';
-import { type MountView, mountsOf, normalPath, onWindows, parentOf } from '../../model/objects/mounts';
-import { subPathOfPod } from '../../model/objects/pod-files';
 import type { SetView } from '../../model/objects/set-view';
-import { volumesOf } from '../../model/objects/volumes';
+import { FILE_SOURCES, listingOf } from '../../model/objects/storage/file-access';
+import { type MountView, mountsOf, normalPath, onWindows, parentOf } from '../../model/objects/storage/mounts';
+import { subPathOfPod } from '../../model/objects/storage/pod-files';
+import { volumesOf } from '../../model/objects/storage/volumes';
 import { shown, text } from '../../model/values/json';
 import { explained } from '../../text/message';
 import type { Problem, Rule } from '../rule';

@@ -1,11 +1,11 @@
 /* eslint-disable no-bitwise -- file modes are bits */
-import { scriptOf } from '../../model/objects/container-commands';
-import { commandLine } from '../../model/objects/container-inputs';
-import { dataPlaces, lastingVolumes } from '../../model/objects/data-place';
-import { mountHolding, mountsOf } from '../../model/objects/mounts';
-import { meets } from '../../model/objects/server-conditions';
-import { type ServerConfig, serverConfigs } from '../../model/objects/server-config';
+import { scriptOf } from '../../model/objects/containers/container-commands';
+import { commandLine } from '../../model/objects/containers/container-inputs';
+import { dataPlaces, lastingVolumes } from '../../model/objects/servers/data-place';
+import { meets } from '../../model/objects/servers/server-conditions';
+import { type ServerConfig, serverConfigs } from '../../model/objects/servers/server-config';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
+import { mountHolding, mountsOf } from '../../model/objects/storage/mounts';
 import { list, map, shown, text } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { CONTAINER, SECURITY_CONTEXT, SETTINGS } from '../constraints/rows';

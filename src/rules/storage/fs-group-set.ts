@@ -1,8 +1,8 @@
 import { nonRootUserOf } from '../../facts/catalogs/image-users';
 import { assignsUsers } from '../../model/objects/completion/platform';
-import { securityField } from '../../model/objects/file-access';
-import { claimsByName, mountsOf, onWindows } from '../../model/objects/mounts';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
+import { securityField } from '../../model/objects/storage/file-access';
+import { claimsByName, mountsOf, onWindows } from '../../model/objects/storage/mounts';
 import { writesNothing } from '../../model/paths/written-paths';
 import { map, shown, text } from '../../model/values/json';
 import { explained } from '../../text/message';

@@ -1,4 +1,4 @@
-import { mountsOf } from '../../model/objects/mounts';
+import { mountsOf } from '../../model/objects/storage/mounts';
 import { shown } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { Rule, since } from '../rule';

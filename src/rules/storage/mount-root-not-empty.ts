@@ -1,10 +1,10 @@
 import { isDirectoryVolume } from '../../model/objects/completion/volume-binding';
-import { containerConfig } from '../../model/objects/container-config';
-import { type DataPlace, dataPlaces, lastingVolumes } from '../../model/objects/data-place';
+import { containerConfig } from '../../model/objects/containers/container-config';
 import { isDeclared } from '../../model/objects/declared';
-import { mountsOf, normalPath } from '../../model/objects/mounts';
-import { literalsOf } from '../../model/objects/peer-names';
+import { literalsOf } from '../../model/objects/hosts/peer-names';
+import { type DataPlace, dataPlaces, lastingVolumes } from '../../model/objects/servers/data-place';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
+import { mountsOf, normalPath } from '../../model/objects/storage/mounts';
 import { runningContainers } from '../../model/paths/server-role';
 import { shown } from '../../model/values/json';
 import { explained } from '../../text/message';

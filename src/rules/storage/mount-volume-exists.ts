@@ -1,4 +1,4 @@
-import { claimNames, devicesOf, mountsOf } from '../../model/objects/mounts';
+import { claimNames, devicesOf, mountsOf } from '../../model/objects/storage/mounts';
 import { shown } from '../../model/values/json';
 import { distance } from '../../text/distance';
 import { explained } from '../../text/message';

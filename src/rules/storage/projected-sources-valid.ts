@@ -1,4 +1,4 @@
-import { claimNames } from '../../model/objects/mounts';
+import { claimNames } from '../../model/objects/storage/mounts';
 import { type Json, list, map, shown, text } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { CERTIFICATES } from '../fields/projected';

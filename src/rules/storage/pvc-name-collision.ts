@@ -1,5 +1,5 @@
 import { claimName } from '../../model/identity/names';
-import { claimOwners } from '../../model/objects/claim-names';
+import { claimOwners } from '../../model/objects/storage/claim-names';
 import { explained } from '../../text/message';
 import type { Rule } from '../rule';
 import { BY_COPYING } from '../safe-fixes';

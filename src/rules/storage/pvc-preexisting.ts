@@ -1,6 +1,6 @@
 import { GROWN_LABEL } from '../../model/identity/labels';
-import { claimKey, claimOwners } from '../../model/objects/claim-names';
 import { namespaceOf } from '../../model/objects/object-set';
+import { claimKey, claimOwners } from '../../model/objects/storage/claim-names';
 import { type FieldPath, type Json, list, map, shown, text } from '../../model/values/json';
 import { parseQuantity } from '../../model/values/quantity';
 import { causing } from '../../text/message';

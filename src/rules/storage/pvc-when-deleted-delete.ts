@@ -1,4 +1,4 @@
-import { storesData } from '../../model/objects/purpose';
+import { storesData } from '../../model/objects/purpose/purpose';
 import { BEFORE_DELETING } from '../../model/values/argo-cd-tracking';
 import { map } from '../../model/values/json';
 import { causing } from '../../text/message';

@@ -1,4 +1,4 @@
-import { storesData } from '../../model/objects/purpose';
+import { storesData } from '../../model/objects/purpose/purpose';
 import { map } from '../../model/values/json';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';

@@ -1,10 +1,10 @@
 import { isDeclared } from '../../model/objects/declared';
-import { keepsData } from '../../model/objects/keeps-data';
-import { claimNames, mountsOf } from '../../model/objects/mounts';
-import { differsBetweenPods } from '../../model/objects/pod-files';
-import { storesData } from '../../model/objects/purpose';
+import { storesData } from '../../model/objects/purpose/purpose';
 import { most } from '../../model/objects/scale';
 import type { SetView } from '../../model/objects/set-view';
+import { keepsData } from '../../model/objects/storage/keeps-data';
+import { claimNames, mountsOf } from '../../model/objects/storage/mounts';
+import { differsBetweenPods } from '../../model/objects/storage/pod-files';
 import { dataPaths } from '../../model/paths/data-paths';
 import { type Json, list, map, shown, text } from '../../model/values/json';
 import { explained } from '../../text/message';

@@ -1,8 +1,8 @@
 import { SOFTWARE } from '../../facts';
-import { describeMountFor } from '../../model/objects/data-place';
-import { literalsOf, peerNames, peerServiceNames } from '../../model/objects/peer-names';
+import { literalsOf, peerNames, peerServiceNames } from '../../model/objects/hosts/peer-names';
+import { describeMountFor } from '../../model/objects/servers/data-place';
 import type { SetView } from '../../model/objects/set-view';
-import { hasStorage } from '../../model/objects/volumes';
+import { hasStorage } from '../../model/objects/storage/volumes';
 import { type MissingClaim, missingClaim } from '../../model/paths/data-loss';
 import { runningContainers } from '../../model/paths/server-role';
 import { volatileData } from '../../model/paths/volatile-data';

@@ -1,4 +1,4 @@
-import { isSinglePod } from '../../model/objects/purpose';
+import { isSinglePod } from '../../model/objects/purpose/purpose';
 import { list, map, shown, text } from '../../model/values/json';
 import { explained } from '../../text/message';
 import type { Rule } from '../rule';

@@ -1,4 +1,4 @@
-import { usedVolumes } from '../../model/objects/mounts';
+import { usedVolumes } from '../../model/objects/storage/mounts';
 import { shown } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { CONTAINER } from '../constraints/rows';

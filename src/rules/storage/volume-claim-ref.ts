@@ -1,10 +1,10 @@
 import { ordinals } from '../../model/identity/ordinals';
-import { claimKey, claimOwners } from '../../model/objects/claim-names';
 import { classOfClaim } from '../../model/objects/completion/volume-binding';
 import type { ObjectSet } from '../../model/objects/object-set';
 import { ordinalRange } from '../../model/objects/ordinal-range';
 import type { SetView } from '../../model/objects/set-view';
-import { storageClassOf } from '../../model/objects/storage-class';
+import { claimKey, claimOwners } from '../../model/objects/storage/claim-names';
+import { storageClassOf } from '../../model/objects/storage/storage-class';
 import { addNew, append } from '../../model/values/collections';
 import { type Json, map, shown } from '../../model/values/json';
 import { abridged } from '../../model/values/up-to-three';

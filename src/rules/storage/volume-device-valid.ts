@@ -1,5 +1,5 @@
-import { claimNames, mountsOf } from '../../model/objects/mounts';
 import type { SetView } from '../../model/objects/set-view';
+import { claimNames, mountsOf } from '../../model/objects/storage/mounts';
 import { list, map, shown, text } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { type Rule, since } from '../rule';

@@ -1,7 +1,7 @@
-import { claimKey, claimOwners } from '../../model/objects/claim-names';
 import type { ObjectSet } from '../../model/objects/object-set';
 import type { SetView } from '../../model/objects/set-view';
-import { storageClassOf } from '../../model/objects/storage-class';
+import { claimKey, claimOwners } from '../../model/objects/storage/claim-names';
+import { storageClassOf } from '../../model/objects/storage/storage-class';
 import { addNew, append } from '../../model/values/collections';
 import type { Correction } from '../../model/values/correction';
 import { type FieldPath, type Json, list, map, shown, text } from '../../model/values/json';

@@ -2,7 +2,7 @@ import * as kplus from 'cdk8s-plus-28';
 import { helperLabels } from './helper-labels';
 import type { ServerSet } from './server-set';
 import { egressPolicyName } from '../../model/identity/backups';
-import { PORT_OPTIONS, endpointOf } from '../../model/objects/helper-connections';
+import { PORT_OPTIONS, endpointOf } from '../../model/objects/network/helper-connections';
 import { policyPeer } from '../../workload/parts/policy-peer';
 import type * as kube from '../../workload/renderers/kubernetes';
 import { DNS_EGRESS, OTHER_DNS_EGRESS } from '../../workload/renderers/network-policy';

@@ -5,7 +5,7 @@ import { IMAGE_DIGEST, REGISTRY, TOKEN_AS_REGISTRY } from './images';
 import { parseImage } from '../../facts/image';
 import { isDnsSubdomain } from '../../model/identity/dns-names';
 import { APP_INSTANCE } from '../../model/identity/labels';
-import { SYNC_WAVE, integerIn } from '../../model/objects/sync-waves';
+import { SYNC_WAVE, integerIn } from '../../model/objects/ordering/sync-waves';
 import { isMap } from '../../model/values/json';
 import { parseQuantity } from '../../model/values/quantity';
 import { nearest } from '../../text/nearest';

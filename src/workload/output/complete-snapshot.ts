@@ -2,9 +2,9 @@ import { type IdentityTable, budgetText, identityTable, selectorText } from './i
 import { serviceFacts, servicesBySet } from './service-facts';
 import { type Fact, type SnapshotBlock, fact, sortedBy } from './snapshot-block';
 import { claimLines, persistentVolumeLines, volumeFacts } from './volume-facts';
+import { partition, rollingUpdate, rolls, takenDown } from '../../model/objects/disruption/update-strategy';
 import { ObjectSet, namespaceOf } from '../../model/objects/object-set';
 import type { SetView } from '../../model/objects/set-view';
-import { partition, rollingUpdate, rolls, takenDown } from '../../model/objects/update-strategy';
 import { type Json, isSet } from '../../model/values/json';
 import { selects } from '../../model/values/selector';
 

@@ -3,7 +3,7 @@ import { DEFAULT_NAMESPACE, Names, hostFqdn, peerFqdn, peerServiceName, serviceF
 import { ordinals } from '../../model/identity/ordinals';
 import { majority, scaled } from '../../model/identity/quorum';
 import { ObjectSet } from '../../model/objects/object-set';
-import { voterCount } from '../../model/objects/server-conditions';
+import { voterCount } from '../../model/objects/servers/server-conditions';
 import { SetView } from '../../model/objects/set-view';
 import { map } from '../../model/values/json';
 import { mapSelects } from '../../model/values/selector';

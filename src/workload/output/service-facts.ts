@@ -1,9 +1,9 @@
 import { type Fact, fact, sortedBy } from './snapshot-block';
 import { EXTERNAL_HOST_ANNOTATION, POD_NAME_LABEL } from '../../model/identity/labels';
 import { type Names, serviceFqdn } from '../../model/identity/names';
+import { serviceView } from '../../model/objects/network/services';
 import { type ObjectSet, namespaceOf } from '../../model/objects/object-set';
 import { SelectorIndex } from '../../model/objects/selector-index';
-import { serviceView } from '../../model/objects/services';
 import type { SetView } from '../../model/objects/set-view';
 import { append } from '../../model/values/collections';
 import { type Json, isSet, list, map } from '../../model/values/json';

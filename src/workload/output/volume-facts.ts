@@ -1,6 +1,6 @@
 import { type Fact, fact, sortedBy } from './snapshot-block';
-import { claimNames, devicesOf, isWithin, type MountView, mountsOf } from '../../model/objects/mounts';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
+import { claimNames, devicesOf, isWithin, type MountView, mountsOf } from '../../model/objects/storage/mounts';
 import { isSecretName } from '../../model/secrets/names';
 import { groupBy } from '../../model/values/collections';
 import { type Json, isMap, isSet, list, map, text } from '../../model/values/json';

@@ -1,7 +1,7 @@
 import type { ApiObject } from 'cdk8s';
 import { POD_NAME_ENV, POD_ORDINAL_ENV } from '../../model/identity/labels';
 import { JOB_HASH_LENGTH, MAX_LABEL, jobName } from '../../model/identity/names';
-import { normalPath } from '../../model/objects/mounts';
+import { normalPath } from '../../model/objects/storage/mounts';
 import { JOB_BEFORE_SOURCE } from '../../rules/rule';
 import { ClaimTemplate } from '../claim-template';
 import type { JobOptions } from '../job-options';

@@ -6,7 +6,7 @@ import { POD_NAME_ENV } from '../../model/identity/labels';
 import { POD_FILES_VOLUME, podFileKey, podFilesName, podName } from '../../model/identity/names';
 import { withOtherPeers } from '../../model/identity/other-peers';
 import { type Placeholders, fillFile, knownMember, peerPlaceholder } from '../../model/identity/template';
-import { normalPath } from '../../model/objects/mounts';
+import { normalPath } from '../../model/objects/storage/mounts';
 import { addNew } from '../../model/values/collections';
 import { POD_FILES_SIZE, POD_FILE_UNUSED } from '../../rules/rule';
 import type * as kube from '../renderers/kubernetes';

@@ -9,7 +9,7 @@ import { tolerantly, withoutLimits } from './tolerant-container';
 import type { StatedImages } from '../../facts/stated/stated-images';
 import { APP_NAME, CONFIG_HASH_ANNOTATION, JOB_OF_LABEL } from '../../model/identity/labels';
 import { jobName } from '../../model/identity/names';
-import { SYNC_WAVE } from '../../model/objects/sync-waves';
+import { SYNC_WAVE } from '../../model/objects/ordering/sync-waves';
 import type { Json } from '../../model/values/json';
 import type { Target } from '../../rules/rule';
 import { withPlatformDefaults } from '../defaults/pod';

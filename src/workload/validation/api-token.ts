@@ -1,8 +1,8 @@
 import type { DeclarationProblem } from './problem';
-import { mountsOf } from '../../model/objects/mounts';
 import { ObjectSet, namespaceOf } from '../../model/objects/object-set';
 import { accountOf, roleBindingsOf } from '../../model/objects/permissions';
 import { SetView } from '../../model/objects/set-view';
+import { mountsOf } from '../../model/objects/storage/mounts';
 import { type Json, list, map, shown, text } from '../../model/values/json';
 import { TOKEN_NOT_MOUNTED } from '../../rules/rule';
 

@@ -3,7 +3,7 @@ import type { IConstruct } from 'constructs';
 import type { AppObjects } from './app-objects';
 import type { DeclarationProblem } from './problem';
 import { DEFAULT_NAMESPACE } from '../../model/identity/names';
-import { servicesNamedInDefault } from '../../model/objects/service-hosts';
+import { servicesNamedInDefault } from '../../model/objects/hosts/service-hosts';
 import type { Json } from '../../model/values/json';
 import { assumedNamespace, namespaceExplicit } from '../../rules/identity/namespace-explicit';
 import { type CheckedConstruct, type NamespaceCheck, isDnsPatch } from '../synth/checked-construct';

@@ -1,7 +1,7 @@
 import { ApiObject, Chart } from 'cdk8s';
 import { IConstruct } from 'constructs';
-import { SYNC_HOOK, SYNC_WAVE } from '../../model/objects/sync-waves';
-import { isSecretMaker } from '../../model/objects/waits';
+import { SYNC_HOOK, SYNC_WAVE } from '../../model/objects/ordering/sync-waves';
+import { isSecretMaker } from '../../model/objects/ordering/waits';
 import { isHashedJob } from '../parts/hashed-job';
 import type { CheckedConstruct } from '../synth/checked-construct';
 import { attempt, plain } from '../synth/plain';

@@ -1,11 +1,11 @@
 import type { Neighbour } from './neighbours';
 import { acknowledged } from '../../model/objects/acknowledged';
-import { claimKey, claimOwners } from '../../model/objects/claim-names';
-import { closing } from '../../model/objects/network-policies';
+import { closing } from '../../model/objects/network/network-policies';
 import { ObjectSet, namespaceOf } from '../../model/objects/object-set';
 import { accountOf, findBeside } from '../../model/objects/permissions';
 import { allReferencesOf } from '../../model/objects/references';
 import type { SetView } from '../../model/objects/set-view';
+import { claimKey, claimOwners } from '../../model/objects/storage/claim-names';
 import { otherPodTemplates } from '../../model/objects/workloads';
 import { type Json, list, map, text, valueAt } from '../../model/values/json';
 import type { Judged } from '../../rules/runner/run';

@@ -1,14 +1,8 @@
 import { acknowledged } from '../../../src/model/objects/acknowledged';
-import { betterBudget, verdictOn } from '../../../src/model/objects/budget-verdict';
-import { budgetViews, setsByNamespace } from '../../../src/model/objects/budget-view';
+import { isCreatedElsewhere } from '../../../src/model/objects/completion/made-objects';
 import { isDeclared } from '../../../src/model/objects/declared';
-import { isCreatedElsewhere } from '../../../src/model/objects/made-objects';
-import { identityOf, namespaceOf, ObjectSet } from '../../../src/model/objects/object-set';
-import { ordinalRange } from '../../../src/model/objects/ordinal-range';
-import { isHook, isIndependent, isParked, isTestOnlyHook, title } from '../../../src/model/objects/other-workloads';
-import { RequiredObject } from '../../../src/model/objects/references';
-import { fewest, most } from '../../../src/model/objects/scale';
-import { LabelIndex, SelectorIndex } from '../../../src/model/objects/selector-index';
+import { betterBudget, verdictOn } from '../../../src/model/objects/disruption/budget-verdict';
+import { budgetViews, setsByNamespace } from '../../../src/model/objects/disruption/budget-view';
 import {
   isMaxUnavailable,
   ordered,
@@ -16,7 +10,13 @@ import {
   rolls,
   takenDown,
   takesQuorum,
-} from '../../../src/model/objects/update-strategy';
+} from '../../../src/model/objects/disruption/update-strategy';
+import { identityOf, namespaceOf, ObjectSet } from '../../../src/model/objects/object-set';
+import { ordinalRange } from '../../../src/model/objects/ordinal-range';
+import { isHook, isIndependent, isParked, isTestOnlyHook, title } from '../../../src/model/objects/other-workloads';
+import { RequiredObject } from '../../../src/model/objects/references';
+import { fewest, most } from '../../../src/model/objects/scale';
+import { LabelIndex, SelectorIndex } from '../../../src/model/objects/selector-index';
 import { cleaned, workloadsOf } from '../../../src/model/objects/workloads';
 import { integer } from '../../../src/model/values/json';
 import { selects } from '../../../src/model/values/selector';

@@ -2,7 +2,7 @@ import { type Sketch, manifestsOf } from '../../../e2e/linter/startup/cases';
 import { ManifestDiff } from '../../../src';
 import { SOFTWARE } from '../../../src/facts';
 import { dataSettingsOf } from '../../../src/facts/catalogs/data-settings';
-import { withPresumedImages } from '../../../src/model/objects/presumed-images';
+import { withPresumedImages } from '../../../src/model/objects/images/presumed-images';
 import { unreadData } from '../../../src/model/paths/unread-data';
 import { dataOffClaim } from '../../../src/rules/storage/data-off-claim';
 import { findings } from '../harness';

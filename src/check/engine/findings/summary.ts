@@ -1,7 +1,7 @@
 import type { Name } from './made-finding';
-import { NO_STATED_IMAGES, type StatedImages } from '../../../model/objects/stated-images';
-import { missingFacts } from '../../../model/objects/unknown-images';
-import { unreadPolicies } from '../../../model/objects/unread-policies';
+import { NO_STATED_IMAGES, type StatedImages } from '../../../model/objects/images/stated-images';
+import { missingFacts } from '../../../model/objects/images/unknown-images';
+import { unreadPolicies } from '../../../model/objects/network/unread-policies';
 import { setsWithUnreadData } from '../../../model/paths/unread-data';
 import type { Json } from '../../../model/values/json';
 import type { Finding } from '../../../rules/finding';

@@ -2,7 +2,7 @@ import { readAllowUnbuilt } from './allow-unbuilt';
 import { APPLIED_BY_CHOICES, type AppliedBy, isAppliedBy } from './applied-by';
 import { DEFAULT_SETTINGS, SettingPlace, Settings, Suppression } from './settings';
 import { PLATFORM_CHOICES, type Platform, isPlatform } from '../../../model/objects/completion/platform';
-import { type StatedImages, readImages } from '../../../model/objects/stated-images';
+import { type StatedImages, readImages } from '../../../model/objects/images/stated-images';
 import { type FieldPath, type Json, formatPath } from '../../../model/values/json';
 import { Unreadable } from '../../../model/yaml/input-problem';
 import { Locator } from '../../../model/yaml/locate';

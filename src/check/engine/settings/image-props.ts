@@ -1,4 +1,4 @@
-import { type StatedImages, readImages } from '../../../model/objects/stated-images';
+import { type StatedImages, readImages } from '../../../model/objects/images/stated-images';
 import { formatPath } from '../../../model/values/json';
 import { oneLine } from '../../../text/printable';
 

@@ -1,6 +1,6 @@
 import type { AllowUnbuilt } from './allow-unbuilt';
 import type { AppliedBy } from './applied-by';
-import { NO_STATED_IMAGES, type StatedImages } from '../../../model/objects/stated-images';
+import { NO_STATED_IMAGES, type StatedImages } from '../../../model/objects/images/stated-images';
 import type { Finding } from '../../../rules/finding';
 import type { Severity, Target } from '../../../rules/rule';
 import { type SeverityContext } from '../../../rules/runner/severity';

@@ -1,7 +1,7 @@
 // The pods and StatefulSets that operators create for the custom resources in the manifests.
+import { isCustomResource } from './made-objects';
 import { OPERATORS, operatorOf } from '../../../facts/catalogs/operators';
 import { type Json, map, text } from '../../values/json';
-import { isCustomResource } from '../made-objects';
 import { type ObjectSet, namespaceOf } from '../object-set';
 import { oncePerInput } from '../per-container';
 import { requiredLabels, workloadsOf } from '../workloads';

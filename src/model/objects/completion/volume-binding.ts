@@ -1,10 +1,10 @@
 import { type Json, map, text } from '../../values/json';
-import { claimsByName } from '../mounts';
 import type { ObjectSet } from '../object-set';
 import { oncePerInput } from '../per-container';
 import type { SetView } from '../set-view';
-import { storageClassOf } from '../storage-class';
-import { volumesOf } from '../volumes';
+import { claimsByName } from '../storage/mounts';
+import { storageClassOf } from '../storage/storage-class';
+import { volumesOf } from '../storage/volumes';
 
 const DEFAULT_CLASS = 'storageclass.kubernetes.io/is-default-class';
 /** Provisioners, and the usual names of their classes, that create a directory for each volume. */

@@ -1,4 +1,4 @@
-import { EPHEMERAL_STORAGE, podStorageLimitOf, storageLimitOf } from '../../../model/objects/ephemeral-storage';
+import { EPHEMERAL_STORAGE, podStorageLimitOf, storageLimitOf } from '../../../model/objects/storage/ephemeral-storage';
 import { quantity } from '../../../workload/renderers/claim-template';
 import type * as kube from '../../../workload/renderers/kubernetes';
 import type { BackupOptions } from '../../backup';

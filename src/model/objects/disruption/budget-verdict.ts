@@ -1,0 +1,107 @@
+import type { BudgetView } from './budget-view';
+import { majority, tolerated } from '../../identity/quorum';
+import { allowedDisruptions, desiredHealthy, evictsUnreadyPod } from '../../values/budget-arithmetic';
+import type { Correction } from '../../values/correction';
+import { type FieldPath, shown } from '../../values/json';
+import { fewest, most, scalesToZero } from '../scale';
+import { needsMajority, voterCount } from '../servers/server-conditions';
+import type { SetView } from '../set-view';
+
+/**
+ * The evictions that a PodDisruptionBudget allows. At most one rule reports each outcome.
+ *
+ * - `minimum`: none while an autoscaler is at its minimum.
+ * - `never`: none at any time, not even at the maximum of an autoscaler.
+ * - `single`: the only member.
+ * - `quorum`: more members than the quorum tolerates.
+ * - `nothing`: all members, so nothing is protected.
+ */
+export type BudgetOutcome = 'minimum' | 'never' | 'single' | 'quorum' | 'nothing' | 'fits';
+
+export interface BudgetVerdict {
+  readonly outcome: BudgetOutcome;
+  /** The StatefulSet that the outcome applies to. */
+  readonly set: SetView;
+  /** The number of pods that the PodDisruptionBudget covers. */
+  readonly pods: number;
+  readonly desired: number;
+  readonly allowed: number;
+  readonly value: unknown;
+  readonly path: FieldPath;
+  /** The field and its value for messages, such as `minAvailable is 2`. */
+  readonly written: string;
+}
+
+/** Evaluates a PodDisruptionBudget. Undefined unless it is valid and selects only pods of StatefulSets. */
+export function verdictOn({
+  sets,
+  others,
+  spec,
+}: Pick<BudgetView, 'sets' | 'others' | 'spec'>): BudgetVerdict | undefined {
+  const min = spec.minAvailable ?? undefined;
+  const max = spec.maxUnavailable ?? undefined;
+  const pods = sets.reduce((sum, set) => sum + Math.max(0, fewest(set)), 0);
+  if (others.length > 0 || pods === 0 || (min === undefined) === (max === undefined)) return undefined;
+  const field = min !== undefined ? 'minAvailable' : 'maxUnavailable';
+  const value = min ?? max;
+  const desired = desiredHealthy(field, value, pods);
+  if (desired === undefined) return undefined;
+  const allowed = allowedDisruptions(desired, pods);
+  const common = { pods, desired, allowed, value, path: ['spec', field], written: `${field} is ${shown(value)}` };
+  if (allowed === 0) {
+    const scaling = typeof min === 'number' ? sets.find((set) => set.scaler !== undefined) : undefined;
+    if (scaling === undefined) return { ...common, outcome: 'never', set: sets[0] };
+    const mostPods = sets.reduce((sum, set) => sum + mostPodsOf(set), 0);
+    if (mostPods > desired) return { ...common, outcome: 'minimum', set: scaling };
+    return { ...common, pods: mostPods, outcome: 'never', set: scaling };
+  }
+  if (pods === 1) return { ...common, outcome: scalesToZero(sets[0]) ? 'fits' : 'single', set: sets[0] };
+  // No PodDisruptionBudget suits two voters, so two are reported only if the StatefulSet declares a quorum.
+  const lost = sets.find(
+    (set) =>
+      fewest(set) > (set.quorum ? 1 : 2) && allowed > tolerated(voterCount(set, fewest(set))) && needsMajority(set),
+  );
+  if (lost) return { ...common, outcome: 'quorum', set: lost };
+  return { ...common, outcome: allowed >= pods ? 'nothing' : 'fits', set: sets[0] };
+}
+
+/** An autoscaler without a valid maximum proves no limit. */
+function mostPodsOf(set: SetView): number {
+  const hasNoLimit = set.scaler !== undefined && set.scaler.max === undefined;
+  return hasNoLimit ? Infinity : Math.max(most(set), fewest(set), set.scaler?.paused ?? 0, 0);
+}
+
+/** Whether a PodDisruptionBudget covers exactly one pod at all times, and lets a drain evict that pod while it is ready. */
+export function coversOneEvictablePod(budget: BudgetView): boolean {
+  const verdict = verdictOn(budget);
+  return verdict?.outcome === 'single' && budget.sets.every((set) => set.scaler === undefined);
+}
+
+/** Whether a PodDisruptionBudget lets a drain evict its only pod while that pod is ready, but not while it is broken. */
+export function blocksOnlyUnreadyPod(budget: BudgetView): boolean {
+  const policy = budget.spec.unhealthyPodEvictionPolicy;
+  return coversOneEvictablePod(budget) && !evictsUnreadyPod({ desired: 0, ready: 0, policy });
+}
+
+const ONE_AT_A_TIME = {
+  fix: 'write maxUnavailable: 1 instead',
+  correction: { set: { maxUnavailable: 1 }, instead: true },
+};
+
+/** Suggests a PodDisruptionBudget that suits the StatefulSet. */
+export function betterBudget({ set, pods }: BudgetVerdict): { readonly fix: string; readonly correction?: Correction } {
+  if (pods === 1) return { fix: 'remove the PodDisruptionBudget, or write maxUnavailable: 1 and accept the outage' };
+  const members = voterCount(set, fewest(set));
+  if (!set.quorum || members < 2) return ONE_AT_A_TIME;
+  if (members === 2) {
+    return {
+      fix: 'run 3 members with maxUnavailable: 1, because 2 members lose their quorum if either is evicted; or choose a value explicitly and acknowledge the finding',
+    };
+  }
+  if (members !== pods) return ONE_AT_A_TIME;
+  const minAvailable = majority(members);
+  return {
+    fix: `write minAvailable: ${minAvailable}, or maxUnavailable: 1`,
+    correction: { set: { minAvailable, maxUnavailable: 1 } },
+  };
+}

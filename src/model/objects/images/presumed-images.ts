@@ -1,0 +1,23 @@
+import { PRESUMED, isPresumed } from '../../../facts/recognition';
+import type { StatedImages } from '../../../facts/stated/stated-images';
+import { type Json, text } from '../../values/json';
+import { ObjectSet } from '../object-set';
+
+/** The objects, with older names, likely copies and other builds of images taken for the servers that they suggest. */
+export function withPresumedImages(objects: readonly Json[], images?: StatedImages): ObjectSet {
+  return new ObjectSet(objects, images, PRESUMED);
+}
+
+const presumedVersions = new WeakMap<ObjectSet, ObjectSet>();
+
+/** Like `withPresumedImages()`, for repeated use: the indexes of the result are built only once. */
+export function presumedVersionOf(all: ObjectSet): ObjectSet {
+  if (!presumedVersions.has(all)) presumedVersions.set(all, withPresumedImages(all.objects, all.images));
+  return presumedVersions.get(all)!;
+}
+
+/** Whether some container's image has facts that are presumed or stated, and so justify no error. */
+export function hasPresumedImage({ sets, images }: ObjectSet): boolean {
+  const hasSuchFacts = (image: string) => isPresumed(image) || images.of(image) !== undefined;
+  return sets.some(({ containers }) => containers.some(({ container }) => hasSuchFacts(text(container.image) ?? '')));
+}
