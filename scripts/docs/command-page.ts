@@ -2,15 +2,15 @@
 // fails when the file differs.
 import { resolve } from 'path';
 import { Argument, Command, Option } from 'commander';
-import { addAdopt } from '../../src/cli/adopt';
-import { addCheck } from '../../src/cli/check';
-import { addCorefile } from '../../src/cli/corefile-command';
-import { addDiff } from '../../src/cli/diff';
-import { addImages } from '../../src/cli/images';
-import { addInit } from '../../src/cli/init';
-import type { Terminal } from '../../src/cli/output';
-import { addRehearse } from '../../src/cli/rehearse';
-import { addRules } from '../../src/cli/rules';
+import { addAdopt } from '../../src/cli/apps/adopt';
+import { addInit } from '../../src/cli/apps/init';
+import { addCheck } from '../../src/cli/check/check';
+import { addRules } from '../../src/cli/check/rules';
+import { addCorefile } from '../../src/cli/corefile/corefile-command';
+import { addDiff } from '../../src/cli/diff/diff';
+import { addImages } from '../../src/cli/images/images';
+import type { Terminal } from '../../src/cli/process/output';
+import { addRehearse } from '../../src/cli/rehearse/rehearse';
 import { bringFiles } from '../owned-files';
 
 const FILE = resolve(__dirname, '../../docs/reference/commands.md');

@@ -6,8 +6,8 @@ import type { TestFile } from './batches';
  */
 export const SLOW_FILES: readonly string[] = [
   'test/bundle.test.ts',
-  'test/cli/git-revision.test.ts',
-  'test/cli/process.test.ts',
+  'test/cli/git/git-revision.test.ts',
+  'test/cli/process/process.test.ts',
   'test/docs/guides.test.ts',
   'test/docs/package.test.ts',
   'test/docs/severities.test.ts',

@@ -1,6 +1,6 @@
 import { setFlagsFromString } from 'v8';
+import { processTerminal } from './process/terminal';
 import { run } from './program';
-import { processTerminal } from './terminal';
 
 // A command runs hundreds of small rules for a few seconds. Inlining them costs the compiler more CPU than it saves.
 setFlagsFromString('--no-turbo-inlining');

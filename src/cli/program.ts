@@ -1,13 +1,13 @@
 import { Command, CommanderError } from 'commander';
-import { addAdopt } from './adopt';
-import { addCheck } from './check';
-import type * as corefile from './corefile-command';
-import { addDiff } from './diff';
-import { addImages } from './images';
-import { addInit } from './init';
-import { Exit, Terminal, UNUSABLE_INPUT, report } from './output';
-import { addRehearse } from './rehearse';
-import { addRules } from './rules';
+import { addAdopt } from './apps/adopt';
+import { addInit } from './apps/init';
+import { addCheck } from './check/check';
+import { addRules } from './check/rules';
+import type * as corefile from './corefile/corefile-command';
+import { addDiff } from './diff/diff';
+import { addImages } from './images/images';
+import { Exit, Terminal, UNUSABLE_INPUT, report } from './process/output';
+import { addRehearse } from './rehearse/rehearse';
 import { packageVersion } from '../io/package';
 
 /** Makes a command and its subcommands write to the terminal, and throw instead of exiting the process. */
@@ -41,7 +41,7 @@ export async function run(args: readonly string[], terminal: Terminal): Promise<
   if (args.includes(command.name())) {
     // Loaded on demand, because the corefile options need every platform and would slow down other commands.
     // eslint-disable-next-line @typescript-eslint/no-require-imports
-    const { addCorefile }: typeof corefile = require('./corefile-command');
+    const { addCorefile }: typeof corefile = require('./corefile/corefile-command');
     addCorefile(command, terminal, ended);
   }
   prepare(program, terminal);

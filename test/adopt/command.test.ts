@@ -9,7 +9,7 @@ import { adopted, objectsIn } from '../../e2e/workload/adopt/adopted';
 import { RELEASE } from '../../e2e/workload/adopt/release';
 import * as library from '../../src';
 import { disproofs } from '../../src/adopt/proof';
-import { provideTarball, tarballName } from '../../src/cli/tarball';
+import { provideTarball, tarballName } from '../../src/cli/apps/tarball';
 import { ran } from '../cli/terminal';
 import { sampleSize, sampledTest } from '../sample';
 import { renderedToday } from '../servers/released';

@@ -1,8 +1,8 @@
 import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'fs';
 import { tmpdir } from 'os';
 import { dirname, join } from 'path';
-import { type CheckArguments, runCheck } from '../../src/cli/run-check';
-import { type DiffArguments, runDiff } from '../../src/cli/run-diff';
+import { type CheckArguments, runCheck } from '../../src/cli/check/run-check';
+import { type DiffArguments, runDiff } from '../../src/cli/diff/run-diff';
 
 export interface Outcome {
   readonly code: number;

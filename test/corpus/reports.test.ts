@@ -1,6 +1,6 @@
 import { readdirSync } from 'fs';
 import { corpusPath } from './corpus';
-import { type DiffArguments, runDiff } from '../../src/cli/run-diff';
+import { type DiffArguments, runDiff } from '../../src/cli/diff/run-diff';
 
 async function reportOf(file: string): Promise<string[]> {
   const paths = [file.replace(/\.\w+\.yaml$/, '.old.yaml'), file].map((each) => corpusPath('upgrades', each));

@@ -1,8 +1,8 @@
 import { readFileSync, readdirSync } from 'fs';
 import { corpusPath } from './corpus';
 import { REPORTS } from '../../src/check/engine';
-import { runCheck } from '../../src/cli/run-check';
-import { runDiff } from '../../src/cli/run-diff';
+import { runCheck } from '../../src/cli/check/run-check';
+import { runDiff } from '../../src/cli/diff/run-diff';
 import { CHANGE_REPORTS } from '../../src/diff/pipeline';
 import { PLANTED, allReports, objectsIn, planted, yamlOf } from '../model/secrets/planting';
 

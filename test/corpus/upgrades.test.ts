@@ -1,7 +1,7 @@
 import { readFileSync, readdirSync } from 'fs';
 import { corpusPath } from './corpus';
 import { ManifestDiff } from '../../src';
-import { type DiffArguments, runDiff } from '../../src/cli/run-diff';
+import { type DiffArguments, runDiff } from '../../src/cli/diff/run-diff';
 
 const REASONS: Record<string, RegExp> = {
   'claim-to-emptydir': /diff-data-moved .* is now on an emptyDir/,

@@ -2,7 +2,7 @@ import { execFileSync } from 'child_process';
 import { cpSync, mkdirSync, rmSync, writeFileSync } from 'fs';
 import { basename, join } from 'path';
 import type { ChartRepository, ManifestRepository } from './repositories';
-import type { DiffArguments } from '../../../src/cli/run-diff';
+import type { DiffArguments } from '../../../src/cli/diff/run-diff';
 import { cachedFolder } from '../../harness/build/cached-folder';
 import { helmBinary } from '../../harness/build/renderers';
 

@@ -4,7 +4,7 @@ import { tmpdir } from 'os';
 import { join } from 'path';
 import type { GitOpsRepository, MergedCommit } from './merged-commits';
 import { cloneNameOf } from './repositories';
-import { UsageError } from '../../../src/cli/usage-error';
+import { UsageError } from '../../../src/cli/process/usage-error';
 import { type Change, type NotJudged, needsManualSteps } from '../../../src/diff/engine/change';
 import { PLACES } from '../../harness/corpus/places';
 import { diff, git, switchTo } from '../kustomize/commands';

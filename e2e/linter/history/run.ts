@@ -7,7 +7,7 @@ import { type RealChange, changesOfCharts, changesOfManifests, git } from './cha
 import { CHART_REPOSITORY, MANIFEST_REPOSITORIES, type Repository, cloneNameOf } from './repositories';
 import { STOPS } from './stops';
 import { median } from '../../../bench/median';
-import { runDiff } from '../../../src/cli/run-diff';
+import { runDiff } from '../../../src/cli/diff/run-diff';
 import { type Change, type NotJudged, needsManualSteps } from '../../../src/diff/engine/change';
 import { PLACES } from '../../harness/corpus/places';
 import { shared, slowTest } from '../../harness/slow-test';

@@ -2,8 +2,8 @@
 import { execFileSync } from 'child_process';
 import { devNull } from 'os';
 import { delimiter, dirname } from 'path';
-import { type CheckArguments, runCheck } from '../../../src/cli/run-check';
-import { type DiffArguments, runDiff } from '../../../src/cli/run-diff';
+import { type CheckArguments, runCheck } from '../../../src/cli/check/run-check';
+import { type DiffArguments, runDiff } from '../../../src/cli/diff/run-diff';
 import type { Json } from '../../../src/model/values/json';
 import { kustomizeBinary } from '../../harness/build/renderers';
 

@@ -4,7 +4,7 @@ import { chmodSync, rmSync } from 'fs';
 import { delimiter, dirname, normalize } from 'path';
 import { App, type Files, appliedByArgo, appliedByFlux, overlay, withPath } from './app';
 import { check, git } from './commands';
-import type { CheckArguments } from '../../../src/cli/run-check';
+import type { CheckArguments } from '../../../src/cli/check/run-check';
 import type { Json } from '../../../src/model/values/json';
 import { slowTest } from '../../harness/slow-test';
 

@@ -4,10 +4,10 @@ import { Texts } from '../../../src/check/engine';
 import { load } from '../../../src/check/engine/input/load';
 import type { Kustomization } from '../../../src/check/engine/kustomize/kustomization';
 import { hindranceIn } from '../../../src/check/engine/kustomize/not-built';
-import { inputs } from '../../../src/cli/inputs';
+import { inputs } from '../../../src/cli/files/inputs';
+import { read } from '../../../src/cli/files/read-input';
 import { Builder } from '../../../src/cli/kustomize/builder';
 import { runBuild } from '../../../src/cli/kustomize/program';
-import { read } from '../../../src/cli/read-input';
 import type { Json } from '../../../src/model/values/json';
 import { kustomizeBinary } from '../../harness/build/renderers';
 

@@ -7,7 +7,7 @@ import { type RenderedApp, renderedApps } from './rendered-apps';
 import { reportOf } from './report';
 import { SAMPLES, type Sample, type Severity, repositoriesOf } from './repositories';
 import type { Finding } from '../../../src';
-import { runCheck } from '../../../src/cli/run-check';
+import { runCheck } from '../../../src/cli/check/run-check';
 import { type AppliedFixes, unannouncedRisks } from '../../../test/check/applied-fixes';
 import { slowTest } from '../../harness/slow-test';
 

@@ -14,11 +14,11 @@ import {
   hindranceIn,
   hugeAliasesIn,
 } from '../../check/engine/kustomize/not-built';
-import { attempt } from '../attempt';
-import { leavingNoProgram } from '../child-programs';
-import { requireMemory } from '../memory';
-import type { Progress } from '../progress';
-import { UsageError } from '../usage-error';
+import { attempt } from '../process/attempt';
+import { leavingNoProgram } from '../process/child-programs';
+import { requireMemory } from '../process/memory';
+import type { Progress } from '../process/progress';
+import { UsageError } from '../process/usage-error';
 
 const MIB = 1024 * 1024;
 const LARGEST_OUTPUT = 64 * MIB;

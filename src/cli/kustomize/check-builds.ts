@@ -24,8 +24,8 @@ import { isWithin } from '../../io/files';
 import { repositoryOf } from '../../io/project-path';
 import { groupBy } from '../../model/values/collections';
 import { type Json, list, text } from '../../model/values/json';
-import { attempt } from '../attempt';
-import { GitRepository } from '../git-repository';
+import { GitRepository } from '../git/git-repository';
+import { attempt } from '../process/attempt';
 
 /** A value that SOPS has encrypted, or the pointer that Git LFS leaves in the place of a file. */
 const STAND_IN = /ENC\[AES256_GCM,|^version https:\/\/git-lfs\./;

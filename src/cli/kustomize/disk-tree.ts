@@ -1,12 +1,12 @@
 import { readFileSync, readdirSync, realpathSync, statSync } from 'fs';
 import { dirname, join, relative, resolve } from 'path';
-import { entersGitDirectory, isInMissingSubmodule, ownRepositoryOf } from '../repositories';
 import { decode } from '../../check/engine';
 import type { FileTree, Resolved } from '../../check/engine/kustomize/file-tree';
 import { isWithin } from '../../io/files';
 import { repositoryOf } from '../../io/project-path';
 import type { InputProblem } from '../../model/yaml/input-problem';
-import { attempt } from '../attempt';
+import { entersGitDirectory, isInMissingSubmodule, ownRepositoryOf } from '../files/repositories';
+import { attempt } from '../process/attempt';
 
 /** A tree whose kustomizations the real program can build. */
 export interface BuildableTree extends FileTree {

@@ -2,8 +2,8 @@ import { resolve } from 'path';
 import { type BuildableTree, type DiskTree, textOf } from './disk-tree';
 import type { Resolved, TreeEntry } from '../../check/engine/kustomize/file-tree';
 import type { InputProblem } from '../../model/yaml/input-problem';
-import { gitName } from '../git-files';
-import type { GitRevision } from '../git-revision';
+import { gitName } from '../git/git-files';
+import type { GitRevision } from '../git/git-revision';
 
 /** The files of a Git revision, under the absolute paths that they would have in the working tree. */
 export class GitTree implements BuildableTree {

@@ -2,8 +2,8 @@
 import { accessSync, constants, statSync } from 'fs';
 import { devNull } from 'os';
 import { delimiter, isAbsolute, join } from 'path';
-import { attempt } from '../attempt';
-import { startProgram, stopProgram } from '../child-programs';
+import { attempt } from '../process/attempt';
+import { startProgram, stopProgram } from '../process/child-programs';
 
 export interface Program {
   readonly file: string;

@@ -3,7 +3,6 @@
 import { dirname, relative, resolve } from 'path';
 import type { Both, DiffSide } from './changed-files';
 import { GitTree } from './git-tree';
-import { ownRepositoryOf } from '../repositories';
 import {
   FILE_NAMES,
   type Kustomization,
@@ -13,8 +12,9 @@ import {
 } from '../../check/engine/kustomize/kustomization';
 import { type Reference, acceptsDirectory, isData } from '../../check/engine/kustomize/references';
 import { repositoryOf } from '../../io/project-path';
-import { attempt } from '../attempt';
-import { GitRepository } from '../git-repository';
+import { ownRepositoryOf } from '../files/repositories';
+import { GitRepository } from '../git/git-repository';
+import { attempt } from '../process/attempt';
 
 export class Repairs {
   private readonly repositories = new Map<string, GitRepository>();

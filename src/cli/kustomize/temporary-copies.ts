@@ -10,7 +10,7 @@ import { SyntaxTrials } from '../../check/engine/kustomize/syntax-trials';
 import { type CopiedFile, CopyTooLarge, VettedCopy } from '../../check/engine/kustomize/vetted-copy';
 import { addNew } from '../../model/values/collections';
 import { textsIn } from '../../model/values/json';
-import { attempt } from '../attempt';
+import { attempt } from '../process/attempt';
 
 const NEEDS_HASH = 'internal.config.kubernetes.io/needsHashSuffix';
 /** The limit in bytes for all files that exist at once. */

@@ -7,7 +7,7 @@ import type { PodChange } from '../../rehearse/checks/order';
 import type { Ended } from '../../rehearse/checks/words';
 import { type ObjectName, nameOf } from '../../rehearse/names';
 import type { LogSource } from '../../rehearse/report/evidence';
-import { attempt } from '../attempt';
+import { attempt } from '../process/attempt';
 
 /** How much of the beginning and of the end of a long log is read. */
 const LOG_BYTES = 500_000;

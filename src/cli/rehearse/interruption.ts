@@ -1,5 +1,5 @@
 import { constants } from 'os';
-import { ENDING_SIGNALS } from '../child-programs';
+import { ENDING_SIGNALS } from '../process/child-programs';
 
 /** Keeps Ctrl-C from ending the process, so that a rehearsal can delete its namespaces first. */
 export class Interruption {

@@ -3,8 +3,8 @@ import { createInterface } from 'readline';
 import { pause } from './waiting';
 import { isConnectionLost } from '../../rehearse/checks/connection';
 import type { Ended } from '../../rehearse/checks/words';
-import { startProgram, stopProgram } from '../child-programs';
-import { UsageError } from '../usage-error';
+import { startProgram, stopProgram } from '../process/child-programs';
+import { UsageError } from '../process/usage-error';
 
 const USUAL_SECONDS = 60;
 /** A command that prints without end must not fill the memory. */

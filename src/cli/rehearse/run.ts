@@ -25,11 +25,11 @@ import { Quoting } from '../../rehearse/report/quoting';
 import { type Report, planSummary } from '../../rehearse/report/report';
 import { reportText } from '../../rehearse/report/text';
 import { json, logged, oneLine } from '../../text/printable';
-import { Exit, type Terminal, report } from '../output';
-import { inputLine, readObjects } from '../read-objects';
-import { secondsOf } from '../seconds';
-import { fromFile } from '../settings-file';
-import { UsageError } from '../usage-error';
+import { inputLine, readObjects } from '../files/read-objects';
+import { secondsOf } from '../options/seconds';
+import { fromFile } from '../options/settings-file';
+import { Exit, type Terminal, report } from '../process/output';
+import { UsageError } from '../process/usage-error';
 
 export interface RehearseOptions extends DataOptions {
   readonly context: string;

@@ -1,0 +1,95 @@
+import { existsSync } from 'fs';
+import { basename, isAbsolute, join, relative, resolve } from 'path';
+import { installedFrom, library } from './installed-from';
+import { type NewFile, present, writeNew } from './new-files';
+import { readText } from '../../io/files';
+import { manualPage } from '../../text/manual';
+import { nearest } from '../../text/nearest';
+import { attempt } from '../process/attempt';
+import { UsageError } from '../process/usage-error';
+import { RENOVATE_FILE, TEMPLATES, WORKLOAD, appFiles, appName, nextSteps, templateNamed } from '../templates';
+
+const ATTRIBUTES = '.gitattributes';
+/** The places where Renovate looks for its configuration. It reads only the first that exists, which would be ours. */
+const RENOVATE_FILES = ['renovate', '.github/renovate', '.gitlab/renovate', '.renovaterc']
+  .flatMap((name) => [`${name}.json`, `${name}.jsonc`, `${name}.json5`])
+  .concat('.renovaterc');
+
+const width = Math.max(...TEMPLATES.map(({ id }) => id.length));
+
+/** Lists the apps that `init` can create, one per line. */
+export function listServers(): string {
+  return `${TEMPLATES.map(({ id, about }) => `${id.padEnd(width)}  ${about}\n`).join('')}
+To create an app for one of them in this directory, add its name: init ${WORKLOAD.id}
+`;
+}
+
+/** Creates the app for a server in a folder, and returns a message with the commands to run next. */
+export function runInit(software: string, out: string): string {
+  const server = templateNamed(software);
+  if (server === undefined) throw new UsageError(unknown(software));
+  const folder = resolve(out);
+  const isHere = relative(process.cwd(), folder) === '';
+  const ours = library();
+  const plan = { name: appName(basename(folder), server.id), server, library: ours, from: installedFrom(ours, folder) };
+  const all = appFiles(plan);
+  const files = all.filter((file) => !isLeftToUser(folder, file));
+  const there = present(
+    folder,
+    files.map(({ fileName }) => fileName),
+  );
+  if (there.length > 0) {
+    throw new UsageError(
+      `${isHere ? 'this directory' : out} already contains ${there.join(', ')}, and init never overwrites a file; ` +
+        `use a different directory: init ${server.id} --out ${isHere ? `my-${server.id}` : 'DIRECTORY'}`,
+    );
+  }
+  writeNew(folder, files);
+  const enter = isHere ? '' : `  cd ${/^[\w./-]+$/.test(out) ? out : JSON.stringify(out)}\n`;
+  return `Created a cdk8s app for ${server.title}: ${files.map(({ fileName }) => fileName).join(', ')}\n${sourceNote(ours.name, plan.from, folder)}\n${attributesNote(folder, all)}${renovateNote(files)}\nNext steps:\n\n${enter}${nextSteps(plan)}`;
+}
+
+/** Whether to keep a .gitattributes, a configuration of Renovate or a suitable .npmrc that a repository has before the app. */
+function isLeftToUser(folder: string, { fileName, text }: NewFile): boolean {
+  if (fileName === ATTRIBUTES) return present(folder, [fileName]).length > 0;
+  if (fileName === RENOVATE_FILE) return RENOVATE_FILES.some((name) => present(folder, [name]).includes(name));
+  return fileName === '.npmrc' && says(join(folder, fileName), text);
+}
+
+function attributesNote(folder: string, files: readonly NewFile[]): string {
+  const { text } = files.find(({ fileName }) => fileName === ATTRIBUTES)!;
+  if (says(join(folder, ATTRIBUTES), text)) return '';
+  return `To fold dist/ in pull requests, add this line to your ${ATTRIBUTES}: ${text}`;
+}
+
+function renovateNote(written: readonly NewFile[]): string {
+  if (written.some(({ fileName }) => fileName === RENOVATE_FILE)) return '';
+  const page = manualPage('guides/major-version.md#add-the-renovate-rules-to-an-existing-app');
+  return `Your configuration of Renovate is unchanged. To let it update the server, see ${page}\n`;
+}
+
+function sourceNote(name: string, from: string, folder: string): string {
+  const source = `It installs ${name} from ${from}`;
+  if (!from.startsWith('file:')) return source;
+  const file = from.slice('file:'.length);
+  if (!existsSync(resolve(folder, file))) {
+    return `${source}. Put that file there first: run npm pack in a clone of the library to create it`;
+  }
+  // A file outside the app's folder may not be in the app's repository.
+  return file.startsWith('..') || isAbsolute(file)
+    ? `npm ci installs the library from ${file}, so CI needs it at that path too.`
+    : `Commit ${file}, because npm ci installs the library from it.`;
+}
+
+/** Whether a file has this line. */
+function says(file: string, line: string): boolean {
+  const { value = '' } = attempt(() => readText(file));
+  return value.split(/\r?\n/).includes(line.trim());
+}
+
+function unknown(software: string): string {
+  const ids = TEMPLATES.map(({ id }) => id);
+  const near = nearest(software.toLowerCase(), ids).replace(/^.* /, '');
+  const hint = near === '' ? '' : ` (did you mean ${near}?)`;
+  return `init does not know the server ${JSON.stringify(software)}${hint}; choose one of ${ids.join(', ')}`;
+}

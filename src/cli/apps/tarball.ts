@@ -1,0 +1,42 @@
+import { spawnSync } from 'child_process';
+import { copyFileSync, existsSync, statSync } from 'fs';
+import { join, resolve } from 'path';
+import { ROOT } from './installed-from';
+import { attempt } from '../process/attempt';
+import type { Library } from '../templates';
+
+const PACK_TIMEOUT_MS = 120_000;
+
+/** The name that `npm pack` gives to the tarball of the library. */
+export function tarballName({ name, version }: Library): string {
+  return `${name}-${version}.tgz`;
+}
+
+/**
+ * Puts the tarball of the library into the folder of an app: a copy of the one that it was installed from, or else a new one.
+ *
+ * @param source a `file:` dependency, relative to the folder
+ * @param root the folder of the installed library
+ * @returns what the user still has to do, as the end of a sentence
+ */
+export function provideTarball(library: Library, source: string, folder: string, root = ROOT): string {
+  const target = join(folder, tarballName(library));
+  const original = resolve(folder, source.slice('file:'.length));
+  if (!existsSync(target)) {
+    if (attempt(() => statSync(original).isFile()).value) attempt(() => copyFileSync(original, target));
+    else pack(root, folder);
+  }
+  return existsSync(target)
+    ? '; commit that file with the app'
+    : '. Put that file there first: run npm pack in a clone of the library to create it';
+}
+
+function pack(root: string, folder: string): void {
+  // A clone that is not compiled has nothing to pack.
+  if (!existsSync(join(root, 'lib', 'index.js'))) return;
+  spawnSync('npm', ['pack', '--ignore-scripts', '--offline', root], {
+    cwd: folder,
+    stdio: 'ignore',
+    timeout: PACK_TIMEOUT_MS,
+  });
+}

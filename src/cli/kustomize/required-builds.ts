@@ -1,0 +1,71 @@
+// Decides whether the kustomizations that were not built fail `--require-build`.
+import type { BuildArguments } from './options';
+import type { Texts } from '../../check/engine';
+import { type Cause, type NotBuilt, obstacleCausesIn } from '../../check/engine/kustomize/not-built';
+import {
+  type AllowUnbuilt,
+  NONE_ALLOWED,
+  type Unbuilt,
+  allowedBy,
+  lineThatAllows,
+} from '../../check/engine/settings/allow-unbuilt';
+import { listed } from '../../check/reports/report';
+import { logged, oneLine } from '../../text/printable';
+import { pathsForSettings } from '../options/settings-file';
+
+/** These are cured on the machine, so a setting for everybody is the wrong way out. */
+const OF_THE_MACHINE: readonly Cause[] = ['no-program', 'old-program', 'interrupted'];
+
+export interface BuildRequirement extends BuildArguments {
+  /** The settings file that was read, if any. */
+  readonly file?: string;
+  /** The value of `--config`. */
+  readonly config?: string;
+  readonly allowUnbuilt?: AllowUnbuilt;
+}
+
+/**
+ * The message that goes with exit code 2 if `--require-build` is not met; undefined if it is met or not set.
+ *
+ * @param texts the manifests that have these kustomizations, in their new version
+ * @param mustBeRepaired the directories for which no setting is suggested
+ */
+export function complaintAbout(
+  notBuilt: readonly NotBuilt[],
+  texts: Texts,
+  requirement: BuildRequirement,
+  mustBeRepaired: ReadonlySet<string> = new Set(),
+): string | undefined {
+  if (!requirement.requireBuild) return undefined;
+  const { file, allowUnbuilt = NONE_ALLOWED } = requirement;
+  const describe = describer(texts, requirement);
+  const isAllowed = allowedBy(allowUnbuilt);
+  const failing = notBuilt.filter((each) => each.cause !== 'component' && !isAllowed(describe(each)));
+  if (failing.length === 0) return undefined;
+
+  const count = failing.length === 1 ? '1 kustomization was' : `${failing.length} kustomizations were`;
+  const failure = `--require-build is set, but ${count} not built: ${listed(failing.map(({ directory }) => directory))}`;
+  const allowable = failing.filter(
+    ({ cause, directory }) => !OF_THE_MACHINE.includes(cause) && !mustBeRepaired.has(directory),
+  );
+  if (allowable.length === 0) return logged(failure);
+  const where = file ?? '.cdk8s-stateful.yaml';
+  const action = allowUnbuilt === NONE_ALLOWED ? `add this line to ${where}` : `replace allowUnbuilt in ${where} with`;
+  return [
+    failure,
+    oneLine(`to pass without the build, which leaves the result unchecked, ${action}:`),
+    `  ${lineThatAllows(allowable.map(describe), allowUnbuilt)}`,
+  ]
+    .map(logged)
+    .join('\n');
+}
+
+function describer(texts: Texts, { file, config, allowExternal }: BuildRequirement): (each: NotBuilt) => Unbuilt {
+  const pathsOf = pathsForSettings(file, config);
+  const tops = new Map(texts.groups.map(({ top }) => [top?.folder, top]));
+  return ({ directory, cause }) => {
+    const top = tops.get(directory);
+    const others = top === undefined ? [] : obstacleCausesIn(top, allowExternal === true);
+    return { paths: pathsOf(directory), causes: [...new Set([cause, ...others])] };
+  };
+}

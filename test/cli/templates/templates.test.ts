@@ -1,0 +1,231 @@
+import { readFileSync } from 'fs';
+import { join } from 'path';
+import { parse } from 'yaml';
+import { Software } from '../../../src';
+import { appFiles, appName, AppPlan, nextSteps, serverNamed, SERVERS, WORKLOAD } from '../../../src/cli/templates';
+import { chartModule, createSecretCommand, declaration } from '../../../src/cli/templates/example';
+import { SOFTWARE } from '../../../src/facts';
+
+describe('the app that init writes', () => {
+  const ROOT = join(__dirname, '..', '..', '..');
+  const PLAN: AppPlan = {
+    name: 'my-app',
+    server: serverNamed('redis')!,
+    library: {
+      name: 'cdk8s-stateful',
+      version: '1.2.3',
+      peerDependencies: { 'cdk8s': '^2.1.0', 'cdk8s-plus-28': '^2.2.0', 'constructs': '^10.3.0' },
+    },
+    from: '^1.2.3',
+  };
+  const texts = (plan: Partial<AppPlan> = {}) =>
+    Object.fromEntries(appFiles({ ...PLAN, ...plan }).map(({ fileName, text }) => [fileName, text]));
+
+  test('has the files of cdk8s init, a GitHub workflow and a configuration for Renovate, and nothing else', () => {
+    expect(Object.keys(texts()).sort()).toEqual([
+      '.gitattributes',
+      '.github/workflows/ci.yml',
+      '.gitignore',
+      '__snapshots__/main.test.ts.snap',
+      'cdk8s.yaml',
+      'help',
+      'jest.config.js',
+      'main.test.ts',
+      'main.ts',
+      'package.json',
+      'renovate.json',
+      'tsconfig.json',
+    ]);
+  });
+
+  test('does not fail to compile because of an unused import', () => {
+    const { compilerOptions } = JSON.parse(texts()['tsconfig.json']);
+    expect(Object.keys(compilerOptions).filter((option) => option.startsWith('noUnused'))).toEqual([]);
+    expect(compilerOptions.strict).toBe(true);
+  });
+
+  test('can use the methods of ES2023, such as flatMap()', () => {
+    expect(JSON.parse(texts()['tsconfig.json']).compilerOptions.lib).toEqual(['es2023']);
+  });
+
+  test('imports the cdk8s-plus of the installed build, if it has a plain workload', () => {
+    const library = { name: 'cdk8s-stateful-33', version: '1.2.3', peerDependencies: { 'cdk8s-plus-33': '^2.0.0' } };
+    expect(texts({ server: WORKLOAD, library })['main.ts']).toContain(
+      "import * as kplus from 'cdk8s-plus-33';\nimport { StatefulWorkload } from 'cdk8s-stateful-33';\n",
+    );
+  });
+
+  test("has a .gitignore for the compiler's output, and for the files with Secrets that the guides create", () => {
+    expect(texts()['.gitignore'].split('\n')).toEqual(
+      expect.arrayContaining(['node_modules', 'tsconfig.tsbuildinfo', 'running.yaml', 'helm-records.yaml']),
+    );
+  });
+
+  test('declares everything in main.ts, and is named after its directory', () => {
+    expect(texts()['main.ts']).toBe(`import { App, Chart, Size } from 'cdk8s';
+import { Corrections, Credentials, Redis } from 'cdk8s-stateful';
+import { Construct } from 'constructs';
+
+/**
+ * Redis 8, as one pod that keeps its data on a volume.
+ *
+ * All settings, and how to change them: node_modules/cdk8s-stateful/docs/software/redis.md
+ */
+export class MyChart extends Chart {
+  constructor(scope: Construct, id: string) {
+    super(scope, id, { namespace: 'prod' });
+    new Redis(this, 'redis', {
+      // renovate: image=redis
+      version: '8.8.2',
+      corrections: Corrections.V2,
+      replicas: 1,
+      storage: Size.gibibytes(10),
+      credentials: Credentials.fromSecretName('redis-password'),
+    });
+  }
+}
+
+// Write only manifests to dist/, because the whole directory is applied.
+const app = new App({ recordConstructMetadata: false });
+new MyChart(app, 'my-app');
+app.synth();
+`);
+  });
+
+  test('has a package.json with the scripts of cdk8s init, the library and its peer dependencies', () => {
+    const manifest = JSON.parse(texts()['package.json']);
+    expect(manifest).toMatchObject({
+      name: 'my-app',
+      private: true,
+      scripts: { synth: 'cdk8s synth', test: 'jest', build: 'npm run compile && npm run test && npm run synth' },
+    });
+    expect(Object.entries(manifest.dependencies)).toEqual([
+      ['cdk8s', '^2.1.0'],
+      ['cdk8s-plus-28', '^2.2.0'],
+      ['cdk8s-stateful', '^1.2.3'],
+      ['constructs', '^10.3.0'],
+    ]);
+    expect(Object.keys(manifest.devDependencies)).toEqual(
+      expect.arrayContaining(['cdk8s-cli', 'jest', 'ts-jest', 'ts-node', 'typescript']),
+    );
+  });
+
+  test('imports the right package everywhere if the library is the build for another cdk8s-plus version', () => {
+    const files = texts({ library: { ...PLAN.library, name: 'cdk8s-stateful-33' } });
+    for (const file of ['main.ts', 'main.test.ts']) expect(files[file]).toContain("from 'cdk8s-stateful-33';");
+    expect(files['cdk8s.yaml']).toContain('./node_modules/cdk8s-stateful-33\n');
+  });
+
+  test('runs ManifestValidation on every synth', () => {
+    expect(parse(texts()['cdk8s.yaml'])).toEqual({
+      language: 'typescript',
+      app: 'npx ts-node main.ts',
+      imports: ['k8s'],
+      validations: [{ package: './node_modules/cdk8s-stateful', version: '1.2.3', class: 'ManifestValidation' }],
+    });
+  });
+
+  test('allows Git dependencies in .npmrc if the library comes from Git, and says that the first install is slow', () => {
+    for (const from of ['git+https://example.org/x/y.git', 'github:x/y#main', 'x/y', 'git@example.org:x/y.git']) {
+      expect(texts({ from })['.npmrc']).toBe('allow-git=root\n');
+      expect(nextSteps({ ...PLAN, from })).toContain('npm install     ');
+      expect(nextSteps({ ...PLAN, from })).toContain('takes a few minutes');
+    }
+    for (const from of ['^1.2.3', 'file:../x/y.tgz', 'https://example.org/x/y.tgz']) {
+      expect(texts({ from })['.npmrc']).toBeUndefined();
+    }
+  });
+
+  test('has the workflow that the guide to CI shows', () => {
+    const workflow = texts()['.github/workflows/ci.yml'];
+    expect(readFileSync(join(ROOT, 'docs/guides/ci.md'), 'utf8')).toContain(`\`\`\`yaml\n${workflow}\`\`\`\n`);
+  });
+
+  test.each(SERVERS)(
+    'comes with next steps for $id that create any Secret it needs and end with kubectl apply',
+    (server) => {
+      const commands = nextSteps({ ...PLAN, server })
+        .trimEnd()
+        .split('\n')
+        .map((line) => line.trim().split(/ {2,}/)[0]);
+      const secret = server.needsPassword
+        ? [expect.stringMatching(`^kubectl -n prod create secret generic ${server.id}-password `)]
+        : [];
+      expect(commands).toEqual([
+        'npm install',
+        'npm test',
+        'npm run synth',
+        'kubectl create namespace prod',
+        ...secret,
+        'kubectl apply -f dist/',
+      ]);
+    },
+  );
+});
+
+describe('the example declaration of a server', () => {
+  test('has only the required props and the newest corrections', () => {
+    expect(declaration(serverNamed('memcached')!)).toBe(
+      "new Memcached(this, 'memcached', {\n  version: '1.6.45',\n  corrections: Corrections.V2,\n});",
+    );
+  });
+
+  test('gives Postgres one member and a database, and comes with one command that creates both passwords', () => {
+    const postgres = serverNamed('postgres')!;
+    expect(declaration(postgres)).toContain('  replicas: 1,\n');
+    expect(declaration(postgres)).toContain(
+      "  database: { name: 'app', credentials: Credentials.fromSecretName('postgres-password', { key: 'app-password' }) },\n",
+    );
+    expect(createSecretCommand(postgres)).toBe(
+      'kubectl -n prod create secret generic postgres-password --from-literal=password="$(openssl rand -hex 24)" --from-literal=app-password="$(openssl rand -hex 24)"',
+    );
+  });
+
+  test('imports from the given package name when it is written as a module', () => {
+    expect(chartModule(serverNamed('redis')!, { packageName: 'cdk8s-stateful-33' })).toContain(
+      "\nimport { Corrections, Credentials, Redis } from 'cdk8s-stateful-33';\n",
+    );
+  });
+});
+
+describe('the names that init accepts', () => {
+  test('are every value of the enum Software, and mariadb', () => {
+    expect(SERVERS.map(({ id }) => id)).toEqual([...Object.values(Software), 'mariadb']);
+  });
+
+  test.each([
+    ['zookeeper', 'zookeeper'],
+    ['ZooKeeper', 'zookeeper'],
+    ['zk', 'zookeeper'],
+    ['postgresql', 'postgres'],
+    ['prom', 'prometheus'],
+  ])('include %s, which selects %s', (typed, id) => {
+    expect(serverNamed(typed)!.id).toBe(id);
+  });
+
+  test('do not include misspelled or unsupported servers', () => {
+    expect(['zookeper', 'mongodb', '', 'constructor'].map(serverNamed)).toEqual([
+      undefined,
+      undefined,
+      undefined,
+      undefined,
+    ]);
+  });
+
+  test.each([
+    ['my-app', 'my-app'],
+    ['My App_2', 'my-app-2'],
+    ['.hidden', 'hidden'],
+    ['數據', 'redis'],
+    ['', 'redis'],
+  ])('include %j as the output directory, which gives the app the name %s', (folder, name) => {
+    expect(appName(folder, 'redis')).toBe(name);
+  });
+});
+
+test('the reference names the image for Renovate of every server class', () => {
+  const page = readFileSync(join(__dirname, '../../../docs/reference/server-options.md'), 'utf8');
+  const [section] = page.split('\n### Images for Renovate\n')[1].split('\n## ');
+  const named = [...section.matchAll(/^\| \w+ \| `(.+?)` \|/gm)].map(([, image]) => image);
+  expect(named.sort()).toEqual(SOFTWARE.flatMap(({ serverClass }) => serverClass?.repository ?? []).sort());
+});
