@@ -71,7 +71,7 @@ test('the list of examples has a line for every example', () => {
 });
 
 test.each(SERVERS)('the page of $title links to the props of its class', ({ id, className }) => {
-  expect(read(`docs/software/${id}.md`)).toContain(`API.md#cdk8s-stateful.${className}Props)`);
+  expect(read(`docs/software/${id}.md`)).toContain(`api/servers.md#cdk8s-stateful.${className}Props)`);
 });
 
 test('the README has fewer than 1,000 words', () => {
