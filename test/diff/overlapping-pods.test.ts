@@ -166,10 +166,10 @@ describe('a change to the strategy Recreate', () => {
   });
 
   test.each<[string, AppliedBy | undefined, string[], ShortDeployment, ShortDeployment]>([
-    ['at once', 'flux', ['note'], {}, {}],
+    ['at once', 'flux', REJECTED, {}, {}],
     ['at once', 'argo-cd', ['note'], {}, {}],
     ['at once', 'kubectl', ['note'], {}, {}],
-    ['with rollingUpdate: null', 'flux', ['note'], {}, { strategy: { type: 'Recreate', rollingUpdate: null } }],
+    ['with rollingUpdate: null', 'flux', REJECTED, {}, { strategy: { type: 'Recreate', rollingUpdate: null } }],
     ['with ServerSideApply=true', undefined, REJECTED, {}, syncOptions('ServerSideApply=true')],
     ['with ServerSideApply=true', 'kubectl', ['note'], {}, syncOptions('ServerSideApply=true')],
     ['with Replace=true', 'argo-cd', [], {}, syncOptions('ServerSideApply=true, Replace=true')],
@@ -182,7 +182,7 @@ describe('a change to the strategy Recreate', () => {
     ],
     ['after rollingUpdate was stated', 'flux', [], NO_SURGE, {}],
     ['after the defaults were stated', 'flux', ['note'], { strategy: managed({}).strategy }, {}],
-    ['of a live object with defaults', 'argo-cd', REJECTED, managed({}), syncOptions('ServerSideApply=true')],
+    ['of a live object with defaults', 'flux', REJECTED, managed({}), {}],
     ['of a live object that owns them', 'flux', [], managed({ 'f:rollingUpdate': {} }), {}],
     [
       'that keeps rollingUpdate',
@@ -210,8 +210,8 @@ describe('a Deployment in a kustomization', () => {
     object('argoproj.io/v1alpha1', 'Application', { source: { path: 'apps/db' }, syncPolicy: { syncOptions } });
 
   test.each([
-    [[], 'Flux applies it', flux('./apps/db')],
-    [[], 'Flux applies the directory above it', flux('./apps')],
+    [['diff-strategy'], 'Flux applies it', flux('./apps/db')],
+    [['diff-strategy'], 'Flux applies the directory above it', flux('./apps')],
     [[], 'Flux applies another directory', flux('./cluster')],
     [['diff-strategy'], 'its Application has ServerSideApply=true', argoCd('ServerSideApply=true')],
     [[], 'its Application has no options', argoCd()],

@@ -91,8 +91,7 @@ function wrongPredictions(each: RecreateCase, { family }: Tool): string[] {
   const [old, next] = each.strategies.slice(-2).map((strategy) => [deployment(each, strategy)]);
   const settings = { ...DEFAULT_SETTINGS, appliedBy: family === 'Flux' ? 'flux' : 'argo-cd' } as const;
   const { changes, notices } = compare(old, next, { minor: 34, settings });
-  const isOnlyNoted = each.isOnlyNoted || family === 'Flux';
-  const isPredicted = isOnlyNoted ? notices.length > 0 : changes.some(({ effect }) => effect === 'rejected');
+  const isPredicted = each.isOnlyNoted ? notices.length > 0 : changes.some(({ effect }) => effect === 'rejected');
   return isPredicted === each.isRejected ? [] : ['diff predicts the opposite'];
 }
 

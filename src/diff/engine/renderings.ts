@@ -7,7 +7,6 @@ import { type ObjectChange, objectChanges } from './object-changes';
 import { keyOf } from './object-names';
 import { type Pair, type Pairs, kindOf, paired } from './pairs';
 import { Producers } from './producers';
-import type { ServerSideTool } from './server-side-apply';
 import { Sets } from './sets';
 import type { Doubts } from '../../check/engine/kustomize/object-doubts';
 import { DEFAULT_SETTINGS, type Settings } from '../../check/engine/settings/settings';
@@ -110,13 +109,12 @@ export class Renderings {
     return (file === undefined ? undefined : this.forcedAt?.(file)) ?? 'by none';
   }
 
-  /** The tool that applies a new object server-side, if the settings or an object of Flux or Argo CD show one. */
-  serverSideToolOf(next: Json): ServerSideTool | undefined {
+  /** Whether the settings, or an object of Flux or Argo CD, show that a new object is applied server-side. */
+  isAppliedServerSide(next: Json): boolean {
     const { appliedBy } = this.settings;
     const file = this.fileOf(next);
     const tool = file === undefined ? undefined : this.serverSideAt?.(file);
-    if (appliedBy === 'flux') return appliedBy;
-    return appliedBy === undefined || appliedBy === tool ? tool : undefined;
+    return appliedBy === 'flux' || (tool !== undefined && tool === (appliedBy ?? tool));
   }
 
   /** Whether an old object was beside a kustomization that did not list its file. */

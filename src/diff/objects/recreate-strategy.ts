@@ -59,9 +59,8 @@ function judge(pair: Pair, renderings: Renderings): Classification | 'uncertain'
   const isOwned = ownsRollingUpdate(old);
   const hasOption = (option: string): boolean => (appliedBy ?? 'argo-cd') === 'argo-cd' && hasSyncOption(next, option);
   if (isOwned || hasOption('Replace=true') || hasOption('ServerSideApply=false')) return undefined;
-  // Flux has its own code for applying objects, and no run has shown its result, so it only gets the note.
-  const isPredictable = renderings.serverSideToolOf(next) === 'argo-cd' || hasOption('ServerSideApply=true');
-  if (!isPredictable || isOwned === undefined) return 'uncertain';
+  const isServerSide = renderings.isAppliedServerSide(next) || hasOption('ServerSideApply=true');
+  if (!isServerSide || isOwned === undefined) return 'uncertain';
   const marker = markerOn(pair, renderings);
   if (marker !== undefined) return judgeMarked(marker, KEEPS_DEFAULTS, next.kind, appliedBy);
   return rejected(RULE, `the API server rejects the Deployment: ${KEEPS_DEFAULTS}`, OWN_ROLLING_UPDATE);

@@ -7,7 +7,7 @@ import { type FieldPath, type Json, list, shown } from '../../model/values/json'
 import { explained } from '../../text/message';
 import type { Rule } from '../rule';
 
-/** The values differ from the defaults, because Flux and Argo CD may skip a manifest that changes nothing. */
+/** The values differ from the defaults, because Flux and Argo CD do not apply a manifest that changes nothing. */
 export const OWN_ROLLING_UPDATE =
   'first apply only spec.strategy.rollingUpdate: { maxSurge: 0, maxUnavailable: 1 }, and replace it with type: Recreate in a second change';
 
