@@ -17,9 +17,11 @@ export interface Gate {
 }
 
 export async function createGateDatabases(server: Server): Promise<void> {
+  // The lock on an InnoDB table would already stop mysqldump when it lists the tablespaces.
+  const engine = isPostgres(server) ? '' : 'ENGINE = MEMORY';
   for (const { database, table } of [EARLIER_DATABASE, LATER_DATABASE]) {
     await server.ask(`CREATE DATABASE ${database}`);
-    await server.ask(`CREATE TABLE ${table} (n int)`, database);
+    await server.ask(`CREATE TABLE ${table} (n int) ${engine}`, database);
   }
 }
 

@@ -98,34 +98,42 @@ async function migratePostgres(fixture: Fixture, way: Way): Promise<void> {
 }
 
 const ORDERS = '`Or-dérs ü`';
-const SWAP = `INSERT INTO spare SELECT * FROM ${ORDERS}; RENAME TABLE ${ORDERS} TO old, spare TO ${ORDERS}; DROP TABLE old`;
+const FILL_SPARE = `INSERT INTO spare SELECT * FROM ${ORDERS}`;
+const REPLACE = `${FILL_SPARE}; RENAME TABLE ${ORDERS} TO old, spare TO ${ORDERS}; DROP TABLE old`;
+const SWAP = `${FILL_SPARE}; RENAME TABLE ${ORDERS} TO old, spare TO ${ORDERS}, old TO spare`;
 const MYSQL_SCHEMA = `DROP TABLE IF EXISTS ${ORDERS}, spare, purchases;
   CREATE TABLE ${ORDERS} (id int PRIMARY KEY, item text); INSERT INTO ${ORDERS} ${ROWS}; CREATE TABLE spare LIKE ${ORDERS};`;
 
 /** Each migration, with its result if it runs between the snapshot and the lock. The Job repeats a dump that fails. */
-const MYSQL_MIGRATIONS: ReadonlyArray<{ before?: string; migration: string; result: string }> = [
-  { migration: `ALTER TABLE ${ORDERS} MODIFY id bigint`, result: 'error 1412' },
-  { migration: `TRUNCATE ${ORDERS}; INSERT INTO ${ORDERS} ${ROWS}`, result: 'error 1412' },
-  { migration: `DROP TABLE spare; CREATE TABLE spare LIKE ${ORDERS}; ${SWAP}`, result: 'error 1412' },
-  { migration: `RENAME TABLE ${ORDERS} TO purchases`, result: '3 rows' },
-  {
-    migration: `INSERT INTO spare SELECT * FROM ${ORDERS}; RENAME TABLE spare TO purchases; DROP TABLE ${ORDERS}`,
-    result: '3 rows',
-  },
-  { before: 'ALTER TABLE spare PARTITION BY HASH (id) PARTITIONS 2', migration: SWAP, result: '3 rows' },
-  { migration: SWAP, result: '3 rows' },
-];
+function migrationsOf(engine: Engine): ReadonlyArray<{ before?: string; migration: string; result: string }> {
+  // MySQL also reads the list of tables from the snapshot, and so notices a name that is gone.
+  const ifNameIsGone = engine === MYSQL ? 'error 1146' : '3 rows';
+  return [
+    { migration: `ALTER TABLE ${ORDERS} MODIFY id bigint`, result: 'error 1412' },
+    { migration: `TRUNCATE ${ORDERS}; INSERT INTO ${ORDERS} ${ROWS}`, result: 'error 1412' },
+    { migration: `DROP TABLE spare; CREATE TABLE spare LIKE ${ORDERS}; ${REPLACE}`, result: 'error 1412' },
+    { migration: `RENAME TABLE ${ORDERS} TO purchases`, result: ifNameIsGone },
+    { migration: `${FILL_SPARE}; RENAME TABLE spare TO purchases; DROP TABLE ${ORDERS}`, result: ifNameIsGone },
+    { migration: REPLACE, result: ifNameIsGone },
+    { before: 'ALTER TABLE spare PARTITION BY HASH (id) PARTITIONS 2', migration: SWAP, result: '3 rows' },
+    { migration: SWAP, result: '3 rows' },
+  ];
+}
 
+/** The rows of the table spare do not count, because the application would not find them there. */
 function resultOf({ ok, output, file }: Dump): string {
-  if (!ok) return output.includes('Error 1412') ? 'error 1412' : output;
-  return `${gunzipSync(readFileSync(file)).toString().split('an-order').length - 1} rows`;
+  if (!ok) return `error ${/\b(1412|1146)\b/.exec(output)?.[0] ?? output}`;
+  const statements = gunzipSync(readFileSync(file))
+    .toString()
+    .replace(/^INSERT INTO `spare`[^;]*/gm, '');
+  return `${statements.split('an-order').length - 1} rows`;
 }
 
 async function migrateMySql(fixture: Fixture, engine: Engine): Promise<void> {
   const source = await startWithGates(fixture, engine);
   let last!: Dump;
   for (const way of WAYS) {
-    for (const { before = '', migration, result } of MYSQL_MIGRATIONS) {
+    for (const { before = '', migration, result } of migrationsOf(engine)) {
       const around = async (place: GatePlace) => {
         await source.ask(MYSQL_SCHEMA + before);
         return dumpAround(source, way, place, () => source.ask(migration));
