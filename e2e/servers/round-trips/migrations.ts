@@ -86,8 +86,9 @@ async function migratePostgres(fixture: Fixture, way: Way): Promise<void> {
   await source.stop();
 
   const counts = `SELECT concat_ws(' ', ${POSTGRES_TABLES.map((table) => `(SELECT count(*) FROM ${table})`).join()})`;
-  for (const dump of dumps)
+  for (const dump of dumps) {
     strictEqual(await new Server(fixture, POSTGRES).askAfterLoad(dump, counts), '3 3 3 3 3 3 3 3 3');
+  }
   const [beforeSnapshot, beforeLocks, afterLocks] = dumps.map(reasonsToRepeat);
   deepStrictEqual(beforeSnapshot, []);
   deepStrictEqual(beforeLocks, [
@@ -207,8 +208,9 @@ async function refillAllDay(fixture: Fixture, engine: Engine, { place, refill, n
   strictEqual(readFileSync(`${dump.file}.empty-tables`, 'utf8'), `${name}\n`);
   const restored = new Server(fixture, engine);
   const released = new Server({ ...fixture, library: releasedLibrary('0.10.0') }, engine);
-  for (const server of [restored, released])
+  for (const server of [restored, released]) {
     strictEqual(await server.askAfterLoad(dump, 'SELECT COUNT(*) FROM orders'), '3');
+  }
   expectInLog(restored.log, warning);
   const trialLog = await new Server(fixture, engine).tryRestore(dump);
   expectInLog(trialLog.slice(trialLog.indexOf('Tables in the database app: 4')), warning);

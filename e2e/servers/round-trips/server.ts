@@ -72,8 +72,9 @@ export class Server {
       mounts: { ...image.mounts, '/etc/hosts': hosts },
       writable: [...image.writable, '/notes', '/backup'],
     });
-    for (const [name, text] of Object.entries(configMapData(this.objects, 'scripts')))
+    for (const [name, text] of Object.entries(configMapData(this.objects, 'scripts'))) {
       this.container.write(`/scripts/${name}`, text);
+    }
     for (const [name, text] of Object.entries(engine.files ?? {})) this.container.write(`/tmp/${name}`, text);
   }
 

@@ -68,11 +68,13 @@ export class DataCheck {
     for (const [{ set }, writers] of this.writersOf) {
       if (set.pods.length < 2) continue;
       const pod = await writers.soleWriter();
-      if (pod) found.push(pod);
-      else
+      if (pod) {
+        found.push(pod);
+      } else {
         run.notes.push(
           `The pods of ${titleOf(set)} were stopped together, because none was the only one to accept writes.`,
         );
+      }
     }
     return found;
   }

@@ -29,8 +29,9 @@ export async function stopAndStartAll(run: StepRun, soleWriters: readonly Object
     run.notes.push(`${titleOf(set)} deletes its PVCs when it is scaled down, so they were retained for this stop.`);
   }
 
-  if (soleWriters.length > primaries.length)
+  if (soleWriters.length > primaries.length) {
     run.notes.push('The pods were stopped together, because of their partition.');
+  }
 
   for (const primary of primaries) await stopReplicas(run, primary);
   for (const set of sets) await scaleTo(run, set, []);
