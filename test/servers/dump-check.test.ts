@@ -28,7 +28,7 @@ function backUp(plan: readonly string[], limits = '21600') {
   for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
   const script = `${scriptOutsidePod('sql/dump-check.sh').replaceAll('/scripts/', './')}\nwrite_backup print_dump`;
   const env = { ...process.env, BACKUP_FILE: 'backup' };
-  const { status, stderr } = spawnSync('bash', ['-euo', 'pipefail', '-c', script], {
+  const { status, stderr } = spawnSync('bash', ['--norc', '-euo', 'pipefail', '-c', script], {
     cwd: folder,
     env,
     encoding: 'utf8',
