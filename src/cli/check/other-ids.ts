@@ -16,6 +16,7 @@ const DATA_HAZARDS = [
   'diff-memory-lowered',
   'diff-replicas-down',
   'diff-replicas-up',
+  'diff-pods-overlap',
   'diff-quorum-restart',
   'diff-sts-removed',
   'diff-kind-changed',
