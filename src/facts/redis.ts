@@ -1,5 +1,5 @@
+import { redisValues } from './on-demand';
 import { BITNAMI_REDIS_PASSWORD, CLUSTER_ADDRESSES, REDIS_REQUIRES } from './requirements/redis';
-import { bytesOf } from './settings/redis-values';
 import type { SoftwareWithClass } from './software';
 import { OUR_CLASS, UPGRADE_TEST, bitnamiReadme, peerLogin, peerTls } from './upgrades/common';
 import type { StoredSetting, Upgrades } from './upgrades/upgrades';
@@ -163,7 +163,7 @@ function redisOption(name: string, variable?: string): Pick<StoredSetting, 'what
 
 /** A `maxmemory` of 0 sets no limit. */
 function sizeLimitOf(maxmemory: string): number {
-  const bytes = Number(bytesOf(maxmemory));
+  const bytes = Number(redisValues().bytesOf(maxmemory));
   return bytes === 0 ? Infinity : bytes;
 }
 
