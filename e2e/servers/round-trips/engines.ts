@@ -6,6 +6,9 @@ import type { RootImage } from '../../harness/pod/root-container';
 import { MYSQL as MYSQL_BUILD } from '../databases/mysql-copies/flavor';
 import { postgresImage } from '../postgres-copies/container';
 
+/** The folder of a container that has the `files` of its engine. */
+export const OWN_FILES = '/image';
+
 /** A server class, and the programs that stand in for its image. */
 export interface Engine {
   readonly title: string;
@@ -13,7 +16,7 @@ export interface Engine {
   readonly version: string;
   /** Installs the programs at its first call. */
   readonly image: () => RootImage;
-  /** Further files of the image, which go into /tmp. */
+  /** Further files of the image, by their names. */
   readonly files?: Readonly<Record<string, string>>;
   /** A command that runs the statements on its standard input as the administrator. */
   readonly client: (database: string) => string[];
@@ -66,7 +69,7 @@ export const MARIADB_10: Engine = { ...MARIADB, version: '11.4', image: () => ma
 
 /** A build of conda-forge on Debian. The root of Postgres has the user 999, and no files of the other servers. */
 function condaImage(installed: string, writable: readonly string[]): RootImage {
-  const variables = { PATH: `/tmp:/opt/bin:${USUAL_PATH}`, MYSQL_HOME: '/tmp' };
+  const variables = { PATH: `${OWN_FILES}:/opt/bin:${USUAL_PATH}`, MYSQL_HOME: OWN_FILES };
   return { root: postgresRoot(), mounts: { '/opt': installed }, variables, writable };
 }
 

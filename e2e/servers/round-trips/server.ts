@@ -1,7 +1,7 @@
 import { ok } from 'assert';
 import { chownSync, copyFileSync, writeFileSync } from 'fs';
 import { Cron, Size } from 'cdk8s';
-import type { Engine } from './engines';
+import { Engine, OWN_FILES } from './engines';
 import { PASSWORD } from '../../harness/pod/local-pod';
 import { Variables, commandOf, configMapData, containersIn, render } from '../../harness/pod/rendered';
 import { RootContainer } from '../../harness/pod/root-container';
@@ -70,12 +70,12 @@ export class Server {
     this.container = new RootContainer(run, `server-${nextNumber++}`, {
       ...image,
       mounts: { ...image.mounts, '/etc/hosts': hosts },
-      writable: [...image.writable, '/notes', '/backup'],
+      writable: [...image.writable, OWN_FILES, '/notes', '/backup'],
     });
     for (const [name, text] of Object.entries(configMapData(this.objects, 'scripts'))) {
       this.container.write(`/scripts/${name}`, text);
     }
-    for (const [name, text] of Object.entries(engine.files ?? {})) this.container.write(`/tmp/${name}`, text);
+    for (const [name, text] of Object.entries(engine.files ?? {})) this.container.write(`${OWN_FILES}/${name}`, text);
   }
 
   public get log(): string {
