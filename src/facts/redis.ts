@@ -1,7 +1,7 @@
-import { redisValues } from './on-demand';
 import { BITNAMI_REDIS_PASSWORD, CLUSTER_ADDRESSES, REDIS_REQUIRES } from './requirements/redis';
 import type { SoftwareWithClass } from './software';
 import { OUR_CLASS, UPGRADE_TEST, bitnamiReadme, peerLogin, peerTls } from './upgrades/common';
+import { redisValues } from './upgrades/on-demand';
 import type { StoredSetting, Upgrades } from './upgrades/upgrades';
 import { downAcross, isBefore } from './upgrades/version';
 
