@@ -1,7 +1,7 @@
+import { bytesOf } from './catalogs/redis-sizes';
 import { BITNAMI_REDIS_PASSWORD, CLUSTER_ADDRESSES, REDIS_REQUIRES } from './requirements/redis';
 import type { SoftwareWithClass } from './software';
 import { OUR_CLASS, UPGRADE_TEST, bitnamiReadme, peerLogin, peerTls } from './upgrades/common';
-import { redisValues } from './upgrades/on-demand';
 import type { StoredSetting, Upgrades } from './upgrades/upgrades';
 import { downAcross, isBefore } from './upgrades/version';
 
@@ -163,7 +163,7 @@ function redisOption(name: string, variable?: string): Pick<StoredSetting, 'what
 
 /** A `maxmemory` of 0 sets no limit. */
 function sizeLimitOf(maxmemory: string): number {
-  const bytes = Number(redisValues().bytesOf(maxmemory));
+  const bytes = Number(bytesOf(maxmemory));
   return bytes === 0 ? Infinity : bytes;
 }
 

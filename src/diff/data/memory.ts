@@ -2,8 +2,8 @@ import type { ComparedContainer } from './compared-container';
 import type { DataOutcome } from './outcome';
 import { pageFor } from './page';
 import { dataMounts } from './volumes';
+import { bytesOf } from '../../facts/catalogs/redis-sizes';
 import { FULL_SHARE } from '../../facts/memory-use';
-import { bytesOf } from '../../facts/settings/redis-values';
 import { map } from '../../model/values/json';
 import { parseQuantity } from '../../model/values/quantity';
 

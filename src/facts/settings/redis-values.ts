@@ -1,10 +1,8 @@
 // Parses setting values as Redis and Valkey do. `npm run test:all -- settings` compares this with the real servers.
 import { bytesIn, quantityOf, withUnit } from './quantity';
 import { type InvalidValue, type KnownSetting, type ValueReader, choiceRefusal, synonymsOf } from './setting';
+import { bytesOf } from '../catalogs/redis-sizes';
 
-const UNITS: ReadonlyMap<string, number> = new Map(
-  Object.entries({ '': 1, 'b': 1, 'k': 1e3, 'kb': 2 ** 10, 'm': 1e6, 'mb': 2 ** 20, 'g': 1e9, 'gb': 2 ** 30 }),
-);
 const A_SIZE = 'a whole number with the unit b, k, kb, m, mb, g or gb';
 const INTEGER = /^(0|-?[1-9]\d*)$/;
 /** The upper limit of settings that have none of their own. */
@@ -72,13 +70,6 @@ function rangeRefusal({ min, max }: KnownSetting, number: bigint): InvalidValue 
   if (min === undefined || max === undefined) return undefined;
   if (number >= BigInt(min) && number <= BigInt(max)) return undefined;
   return { expected: max === LARGEST && number < BigInt(min) ? `at least ${min}` : `a value from ${min} to ${max}` };
-}
-
-/** Reads a size such as `100mb`. Undefined if the server does not accept the value. */
-export function bytesOf(value: string): bigint | undefined {
-  const [, digits, unit] = /^(\d*)(.*)$/s.exec(value)!;
-  const factor = UNITS.get(unit.toLowerCase());
-  return factor === undefined ? undefined : BigInt(digits) * BigInt(factor);
 }
 
 /** Rewrites a size such as `1Gi` with a Redis unit. Valid sizes and other values are returned unchanged. */

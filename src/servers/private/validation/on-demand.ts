@@ -2,7 +2,6 @@
 import type * as SettingMistakes from './setting-mistakes';
 import type * as LegacyZones from '../../../facts/settings/legacy-zones';
 import type * as PostgresValues from '../../../facts/settings/postgres-values';
-import type * as RedisValues from '../../../facts/settings/redis-values';
 import type * as Upgrades from '../../../facts/upgrades';
 
 /** Loads the upgrade rules of all servers at the first use, because loading modules is a large part of a small synth. */
@@ -13,4 +12,3 @@ export const settingMistakes = (): typeof SettingMistakes => require('./setting-
 
 export const legacyZones = (): typeof LegacyZones => require('../../../facts/settings/legacy-zones');
 export const postgresValues = (): typeof PostgresValues => require('../../../facts/settings/postgres-values');
-export const redisValues = (): typeof RedisValues => require('../../../facts/settings/redis-values');

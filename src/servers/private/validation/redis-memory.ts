@@ -1,5 +1,5 @@
-import { redisValues } from './on-demand';
 import { warning } from './warning';
+import { bytesOf } from '../../../facts/catalogs/redis-sizes';
 import { MEBIBYTE, fillsLimit } from '../../../facts/memory-use';
 import { BACKUP_MEMORY, MEMORY_LIMIT } from '../../../rules/rule';
 import type { DeclarationProblem } from '../../../workload/validation/problem';
@@ -21,7 +21,7 @@ export function* redisMemoryWarnings({
   if (limit === 0) return;
   const { name = 'maxmemory', value = '0' } = findSetting(settings, /^maxmemory$/i) ?? {};
   // A value that cannot be read is a placeholder, or gets a warning of its own. Every comparison with it is false.
-  const bytes = Number(redisValues().bytesOf(value));
+  const bytes = Number(bytesOf(value));
   const field = `settings[${JSON.stringify(name)}]`;
   const written = `the memory limit of ${limit / MEBIBYTE}Mi`;
   const lower = adviceOnMaxmemory(settings, limit);
