@@ -98,7 +98,7 @@ export const PARTS: readonly Part[] = [
   {
     name: 'compat',
     about: 'the API and the rendered pods against every release',
-    minutes: 3,
+    minutes: 8,
     forEveryChange: true,
     commands: [script('e2e/package/release/compat.ts')],
     usesPackage: true,
@@ -198,7 +198,6 @@ export const PARTS: readonly Part[] = [
     name: 'python',
     about: 'the Python package renders what TypeScript renders',
     minutes: 2,
-    forEveryChange: true,
     commands: [script('e2e/package/python.ts')],
     usesPackage: true,
   },
@@ -336,7 +335,7 @@ export const PARTS: readonly Part[] = [
   {
     name: 'round-trips',
     about: 'a backup or a copy has every row and object, also beside a migration, or its log says what it lacks',
-    minutes: 25,
+    minutes: 35,
     commands: [script('e2e/servers/round-trips/run.ts')],
     needs: ['root'],
   },

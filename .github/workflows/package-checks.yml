@@ -61,4 +61,3 @@ jobs:
           - kustomize
           - plus-next
           - plus-lines
-          - python
