@@ -12,17 +12,18 @@ export class WriteShell {
   private readonly conversation: Conversation;
   private onLine?: (line?: string) => void;
 
-  /** @param seconds how long the shell may take for an answer before it is given up */
-  constructor(
-    converse: (onLine: (line: string) => void) => Conversation,
-    private readonly seconds: number,
-  ) {
+  /** @param seconds how long the shell may take to start before it is given up */
+  constructor(converse: (onLine: (line: string) => void) => Conversation, seconds: number) {
     this.conversation = converse((line) => this.onLine?.(line));
     void this.conversation.ended.then(() => this.stop());
-    this.started = this.nextLine().then((line) => line === SHELL_HAS_STARTED);
+    const timer = setTimeout(() => this.stop(), seconds * 1000);
+    this.started = this.nextLine().then((line) => {
+      clearTimeout(timer);
+      return line === SHELL_HAS_STARTED;
+    });
   }
 
-  /** Returns whether the command has returned 0. */
+  /** Returns whether the command has returned 0. It waits for that until the shell ends or is stopped. */
   async write(word: string): Promise<boolean> {
     if (this.hasEnded) return false;
     const answer = this.nextLine();
@@ -37,10 +38,7 @@ export class WriteShell {
     this.onLine?.();
   }
 
-  private async nextLine(): Promise<string | undefined> {
-    const timer = setTimeout(() => this.stop(), this.seconds * 1000);
-    const line = await new Promise<string | undefined>((resolve) => (this.onLine = resolve));
-    clearTimeout(timer);
-    return line;
+  private nextLine(): Promise<string | undefined> {
+    return new Promise((resolve) => (this.onLine = resolve));
   }
 }

@@ -12,6 +12,11 @@ import type { DataHolder } from '../../rehearse/plan/data-plan';
 
 /** After this long, a pod gets its next words through another shell. The write that hangs still counts if it succeeds. */
 const HANGING_SECONDS = 10;
+/**
+ * Each write that still hangs in a pod multiplies that time. Stopping kubectl does not stop a command in a pod, so slow
+ * commands would otherwise pile up there, until the server gets too little CPU time to become ready.
+ */
+const SLOWDOWN_FOR_HANGING_WRITE = 3;
 /** A pod that refuses words is asked less often, because those tries take CPU time from a server that is starting. */
 const SLOWDOWN_AFTER_REFUSAL = 3;
 /** How long the pods get to show which of them accept words. */
@@ -30,6 +35,8 @@ export class Writers {
   private readonly unanswered: Set<ObjectName>;
   private readonly pods: readonly ObjectName[];
   private readonly shells: WriteShell[] = [];
+  /** The pod of each shell whose write still hangs. */
+  private readonly hanging = new Map<WriteShell, ObjectName>();
   private readonly ending = new AbortController();
   private loops: Promise<unknown> = Promise.resolve();
 
@@ -118,14 +125,23 @@ export class Writers {
     while (!shell.hasEnded && !this.isEnding) {
       const began = this.run.seconds;
       const writing = this.write(shell, pod);
-      if (!(await endsWithin(HANGING_SECONDS, writing))) {
-        void writing.then(() => shell.stop());
+      if (!(await endsWithin(this.patienceWith(pod), writing))) {
+        this.hanging.set(shell, pod);
+        void writing.then(() => {
+          this.hanging.delete(shell);
+          shell.stop();
+        });
         return;
       }
       const sharing = this.accepting.has(pod) ? this.accepting.size : SLOWDOWN_AFTER_REFUSAL;
       const next = began + secondsBetweenWrites(this.acknowledged.length, sharing);
       await pause(next - this.run.seconds, this.ending.signal);
     }
+  }
+
+  private patienceWith(pod: ObjectName): number {
+    const hangingWrites = [...this.hanging.values()].filter((each) => each === pod).length;
+    return HANGING_SECONDS * SLOWDOWN_FOR_HANGING_WRITE ** hangingWrites;
   }
 
   private async write(shell: WriteShell, pod: ObjectName): Promise<void> {

@@ -184,6 +184,19 @@ describe('a rehearsal with --hard', () => {
     ]);
   });
 
+  test('gives a pod its next word ever later while its writes hang, so that they do not pile up in it', async () => {
+    const tries: number[] = [];
+    kubectl.write = ({ metadata }, word) => {
+      if (metadata.name !== 'db-2') return kubectl.store(word);
+      tries.push(performance.now() / 1000);
+      // The step lasts until its time limit if a pod is not ready.
+      kubectl.cluster.find('Pod', 'db-2').status.conditions = [];
+      return undefined;
+    };
+    await rehearse({ ...HARD, ...only('delete-first-pod'), timeout: '140' });
+    expect(tries.map((moment) => Math.round(moment - tries[0]))).toEqual([0, 11, 42, 133]);
+  });
+
   sampledTest.each<[string, Json, string]>([
     ['db-0', { podManagementPolicy: 'Parallel' }, '-1 -2 -0 +1 +2 +0'],
     ['db-1', { podManagementPolicy: 'Parallel' }, '-0 -2 -1 +0 +1 +2'],
