@@ -125,6 +125,8 @@ const MONGOSH =
   'mongosh --quiet "mongodb://root:$ROOT_PASSWORD@127.0.0.1/shop?authSource=admin&readPreference=nearest&serverSelectionTimeoutMS=20000" --eval';
 const RABBITMQ = `${CURL} -u "$RABBITMQ_DEFAULT_USER:$RABBITMQ_DEFAULT_PASS" localhost:15672/api`;
 const GARAGE = `${CURL} -H "Authorization: Bearer $GARAGE_ADMIN_TOKEN" localhost:3903/v2`;
+/** Garage saves its peers once a minute, and can lose them if pods stop before that. The file has about 50 bytes for each. */
+const GARAGE_HAS_SAVED_PEERS = '[ "$(wc -c < /var/lib/garage/meta/peer_list)" -gt 75 ]';
 
 const EXAMPLES: readonly Server[] = [
   {
@@ -199,7 +201,7 @@ const EXAMPLES: readonly Server[] = [
     packages: CURL_PACKAGES,
     secrets: { garage: { 'rpc-secret': '5d'.repeat(32), 'admin-token': PASSWORD } },
     write: `${GARAGE}/CreateBucket --json '{"globalAlias":"'$WORD'"}'`,
-    read: `${GARAGE}/ListBuckets`,
+    read: `${GARAGE_HAS_SAVED_PEERS} && ${GARAGE}/ListBuckets`,
     options: [WITH_CURL, KEEP_DISK],
   },
 ];
