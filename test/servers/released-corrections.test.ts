@@ -5,6 +5,7 @@ import { podsOf } from '../../e2e/package/release/pods';
 import { v1Declarations } from '../../e2e/package/release/v1-declarations';
 import { v2Declarations } from '../../e2e/package/release/v2-declarations';
 import * as library from '../../src';
+import { sampledTest } from '../sample';
 
 /** The clients of each declaration, which cdk8s-plus renders. */
 const CLIENTS = ['Deployment prod/shop', 'Job prod/migrate'];
@@ -40,7 +41,7 @@ describe.each([
 ])('compared with release $release', ({ release, declarations }) => {
   const stored = Object.entries(releasedHashes(release));
 
-  test.each(stored)('the declaration "%s" still renders the same pod templates', (name, released) => {
+  sampledTest.each(stored)('the declaration "%s" still renders the same pod templates', (name, released) => {
     const { render } = declarations.find((declaration) => declaration.name === name)!;
     const pods = podsOf(render(), EARLY_STEPS);
     removeClientDefault(pods);

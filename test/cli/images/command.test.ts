@@ -5,7 +5,7 @@ import { basename, join } from 'path';
 import { Entry, StandIn, tar } from './stand-in';
 import { readConfig } from '../../../src/check/engine';
 import { compiled } from '../../compiled';
-import { sampledTest } from '../../sample';
+import { largeTest, sampledTest } from '../../sample';
 import { Ran, ran } from '../terminal';
 
 const APP = 'registry.invalid/team/app';
@@ -437,7 +437,7 @@ describe('a crane that hangs, and its credential helper,', () => {
     await until(() => crane.lines('pids').length === 2 && !crane.lines('pids').some(isRunning));
   }, 30_000);
 
-  test.each(['SIGINT', 'SIGTERM'] as const)(
+  largeTest.each(['SIGINT', 'SIGTERM'] as const)(
     'are ended when the command gets %s',
     async (signal) => {
       const args = [compiled("import './src/cli/main';"), 'images', manifest([APP])];
