@@ -9,7 +9,7 @@ export interface Outcome {
 
 export function execute(command: readonly string[], env: NodeJS.ProcessEnv, input = ''): Promise<Outcome> {
   return new Promise((resolve) => {
-    const options = { env, timeout: 300_000, maxBuffer: 256 * 1024 * 1024 };
+    const options = { env, timeout: 900_000, maxBuffer: 256 * 1024 * 1024 };
     const child = execFile(command[0], command.slice(1), options, (error, stdout, stderr) =>
       resolve({ ok: !error, output: `${stdout}${stderr}`.trim() }),
     );

@@ -6,17 +6,30 @@ import { releasedLibrary } from '../../package/release/released-sources';
 
 const TABLES = 10_000;
 const BATCH = 500;
-const PAIRS = 5;
 const HIGHEST_RATIO = 1.1;
 
 /** These only shorten the creation of the tables, except for the locks that Postgres needs to dump so many. */
-const POSTGRES_SETTINGS = { fsync: 'off', max_locks_per_transaction: '256' };
+const POSTGRES_SETTINGS = { synchronous_commit: 'off', max_locks_per_transaction: '256' };
 const MYSQL_SETTINGS = { 'innodb-flush-log-at-trx-commit': '0', 'innodb-file-per-table': 'OFF' };
 
 async function secondsOfBackup(server: Server): Promise<number> {
   const started = performance.now();
   succeeded(await server.dump('backup'));
   return (performance.now() - started) / 1000;
+}
+
+/** Each pair has the seconds of a backup with the released scripts, and of one with the current scripts. */
+async function timePairs(released: Server, current: Server): Promise<[number, number][]> {
+  // mysqldump needs minutes for so many tables. Backups that run at the same time see the same load, so one pair is enough.
+  if (current.engine === MYSQL) return [await Promise.all([secondsOfBackup(released), secondsOfBackup(current)])];
+
+  // The first backup fills the server's caches.
+  await secondsOfBackup(released);
+  // A backup of Postgres takes only seconds, so its time varies more.
+  const count = current.engine === POSTGRES ? 21 : 5;
+  const pairs: [number, number][] = [];
+  while (pairs.length < count) pairs.push([await secondsOfBackup(released), await secondsOfBackup(current)]);
+  return pairs;
 }
 
 /** The tables are nearly empty, which is the worst case for checks whose cost depends on their number. */
@@ -28,16 +41,14 @@ async function compareWithRelease(fixture: Fixture, engine: Engine): Promise<voi
   for (let first = 0; first < TABLES; first += BATCH) {
     await server.ask(Array.from({ length: BATCH }, (_, n) => create(first + n)).join('\n'));
   }
-  await secondsOfBackup(released);
 
-  const ratios: number[] = [];
-  for (let pair = 0; pair < PAIRS; pair++) {
-    const [before, now] = [await secondsOfBackup(released), await secondsOfBackup(server)];
-    fixture.report(`0.10.0 took ${before.toFixed(1)} s, and this version ${now.toFixed(1)} s`);
-    ratios.push(now / before);
-  }
+  const pairs = await timePairs(released, server);
   await server.stop();
-  const median = ratios.sort((a, b) => a - b)[Math.floor(PAIRS / 2)];
+  for (const [before, now] of pairs) {
+    fixture.report(`0.10.0 took ${before.toFixed(1)} s, and this version ${now.toFixed(1)} s`);
+  }
+  const ratios = pairs.map(([before, now]) => now / before).sort((a, b) => a - b);
+  const median = ratios[Math.floor(ratios.length / 2)];
   fixture.report(`the median ratio is ${median.toFixed(2)}`);
   ok(median <= HIGHEST_RATIO, `the backup takes ${median.toFixed(2)} times as long`);
 }
