@@ -12,6 +12,18 @@ set -euo pipefail
 export PGPASSWORD=${POSTGRES_PASSWORD:-}
 connection=(--no-password --dbname="$(login "$PRIMARY_HOST" postgres)")
 
+# The databases postgres and template1 are usually empty, and checking them would take six connections. They are skipped if no other role has
+# an object in them, and they have no file of a user's table. The numbers of such files begin at 16384, and a tablespace could hide them.
+# See https://www.postgresql.org/docs/17/storage-file-layout.html
+# The connection limit -2 marks a database whose DROP was interrupted, which pg_dumpall skips too.
+# See https://www.postgresql.org/docs/17/catalog-pg-database.html
+DATABASES_TO_CHECK="
+  SELECT datname FROM pg_database WHERE datallowconn AND datconnlimit <> -2 AND datname <> 'template0' AND CASE
+    WHEN datname NOT IN ('postgres', 'template1') THEN true
+    WHEN EXISTS (SELECT FROM pg_shdepend WHERE dbid = pg_database.oid) OR EXISTS (SELECT FROM pg_tablespace WHERE oid >= 16384) THEN true
+    ELSE EXISTS (SELECT FROM pg_ls_dir('base/' || oid, true, false) file WHERE substring(file FROM '^[0-9]+')::bigint >= 16384)
+  END ORDER BY 1"
+
 # query DATABASE SQL
 query() {
   PGDATABASE=$1 sql "${connection[@]}" --command='SET search_path = pg_catalog; SET jit = off' --command="$2"
@@ -33,10 +45,19 @@ left_out() {
   left_out_of_any_dump
 }
 
+log_and_print_omissions() {
+  local lines
+  lines=$(left_out | as_omissions backup)
+  [ -z "$lines" ] || printf '%s\n' "$lines" >&2
+  printf %s "$lines"
+}
+
 print_dump() {
+  # The first dump waits for this list. pg_dumpall needs two connections, and a busy server may not have a third.
+  omissions=${omissions-$(cat <&3)}
   {
     pg_dumpall "${connection[@]}"
-    dump_properties_of_postgres
+    printf '%s\n' "$properties"
     as_comments "$omissions"
     echo "$END_OF_SERVER_DUMP"
   } | gzip
@@ -45,11 +66,11 @@ print_dump() {
 export PGOPTIONS=$OWN_ROLE
 wait_before_backup "$PRIMARY_HOST"
 PGOPTIONS+=" $(query postgres "$NO_LIMITS_QUERY")"
-# The connection limit -2 marks a database whose DROP was interrupted, which pg_dumpall skips too.
-# See https://www.postgresql.org/docs/17/catalog-pg-database.html
-names=$(query postgres "SELECT datname FROM pg_database WHERE datallowconn AND datconnlimit <> -2 AND datname <> 'template0' ORDER BY 1")
+names=$(query postgres "$DATABASES_TO_CHECK")
 # shellcheck disable=SC2034 # dump-tables.sh and dump-omissions.sh read it.
-mapfile -t databases <<< "$names"
-omissions=$(left_out | as_omissions backup)
-[ -z "$omissions" ] || printf '%s\n' "$omissions"
+mapfile -t databases <<< "${names:-postgres}"
+# The list is made while the other preparations run, because each of them takes a noticeable part of a short backup.
+# e2e/servers/round-trips/speed.ts tests this.
+exec 3< <(log_and_print_omissions)
+properties=$(dump_properties_of_postgres)
 write_backup print_dump

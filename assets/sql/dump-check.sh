@@ -41,7 +41,7 @@ run_while() {
   set +m
   while kill -0 "$job" 2> /dev/null; do
     "$1" || kill -TERM -- "-$job" 2> /dev/null || true
-    sleep 0.05
+    sleep 0.02
   done
   wait "$job" || rm -f "$2"
 }

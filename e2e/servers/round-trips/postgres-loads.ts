@@ -99,7 +99,30 @@ async function loadsAfterRepair(fixture: Fixture): Promise<void> {
   await server.stop();
 }
 
+/** The check for empty tables covers the same databases as this list of omissions. */
+async function checksBuiltInDatabases(fixture: Fixture): Promise<void> {
+  const server = await new Server(fixture, POSTGRES).start();
+  const logOfBackup = async () => succeeded(await server.dump('backup'));
+  await server.ask('DROP DATABASE app; GRANT CREATE ON DATABASE postgres TO app', 'postgres');
+  strictEqual(await logOfBackup(), '');
+
+  await server.ask('CREATE TABLE events (id xid8)', 'template1');
+  await server.ask('SET ROLE app; CREATE EXTENSION citext', 'postgres');
+  expectInLog(await logOfBackup(), 'public.events.id in template1', 'the extension citext in postgres');
+
+  succeeded(await server.container.exec(['mkdir', SPACE]));
+  await server.ask(`DROP EXTENSION citext; CREATE TABLESPACE fast LOCATION '${SPACE}'`, 'postgres');
+  await server.ask('CREATE TABLE events (id xid8) TABLESPACE fast', 'postgres');
+  expectInLog(await logOfBackup(), 'public.events.id in postgres');
+  await server.stop();
+}
+
 export const POSTGRES_LOAD_CASES: readonly Case[] = [
+  {
+    title: 'Postgres: a backup also checks the databases postgres and template1 once they are in use',
+    engines: [POSTGRES],
+    test: checksBuiltInDatabases,
+  },
   {
     title: 'Postgres: a backup with a tablespace loads, and keeps it if its directory exists',
     engines: [POSTGRES],

@@ -94,6 +94,12 @@ data:
     . /scripts/dump-omissions.sh
     export PGPASSWORD=${POSTGRES_PASSWORD:-}
     connection=(--no-password --dbname="$(login "$PRIMARY_HOST" postgres)")
+    DATABASES_TO_CHECK="
+      SELECT datname FROM pg_database WHERE datallowconn AND datconnlimit <> -2 AND datname <> 'template0' AND CASE
+        WHEN datname NOT IN ('postgres', 'template1') THEN true
+        WHEN EXISTS (SELECT FROM pg_shdepend WHERE dbid = pg_database.oid) OR EXISTS (SELECT FROM pg_tablespace WHERE oid >= 16384) THEN true
+        ELSE EXISTS (SELECT FROM pg_ls_dir('base/' || oid, true, false) file WHERE substring(file FROM '^[0-9]+')::bigint >= 16384)
+      END ORDER BY 1"
     query() {
       PGDATABASE=$1 sql "${connection[@]}" --command='SET search_path = pg_catalog; SET jit = off' --command="$2"
     }
@@ -108,10 +114,17 @@ data:
         UNION ALL SELECT format('the progress of the subscription %s, which is disabled after a restore', subname) FROM pg_subscription"
       left_out_of_any_dump
     }
+    log_and_print_omissions() {
+      local lines
+      lines=$(left_out | as_omissions backup)
+      [ -z "$lines" ] || printf '%s\n' "$lines" >&2
+      printf %s "$lines"
+    }
     print_dump() {
+      omissions=${omissions-$(cat <&3)}
       {
         pg_dumpall "${connection[@]}"
-        dump_properties_of_postgres
+        printf '%s\n' "$properties"
         as_comments "$omissions"
         echo "$END_OF_SERVER_DUMP"
       } | gzip
@@ -119,10 +132,10 @@ data:
     export PGOPTIONS=$OWN_ROLE
     wait_before_backup "$PRIMARY_HOST"
     PGOPTIONS+=" $(query postgres "$NO_LIMITS_QUERY")"
-    names=$(query postgres "SELECT datname FROM pg_database WHERE datallowconn AND datconnlimit <> -2 AND datname <> 'template0' ORDER BY 1")
-    mapfile -t databases <<< "$names"
-    omissions=$(left_out | as_omissions backup)
-    [ -z "$omissions" ] || printf '%s\n' "$omissions"
+    names=$(query postgres "$DATABASES_TO_CHECK")
+    mapfile -t databases <<< "${names:-postgres}"
+    exec 3< <(log_and_print_omissions)
+    properties=$(dump_properties_of_postgres)
     write_backup print_dump
   change-password.sh: |
     #!/bin/bash
@@ -257,7 +270,7 @@ data:
       set +m
       while kill -0 "$job" 2> /dev/null; do
         "$1" || kill -TERM -- "-$job" 2> /dev/null || true
-        sleep 0.05
+        sleep 0.02
       done
       wait "$job" || rm -f "$2"
     }
