@@ -87,9 +87,18 @@ export class Writers {
     try {
       await endsWithin(LAST_WRITE_SECONDS, this.loops);
     } finally {
+      this.noteHangingWrites();
       for (const shell of this.shells) shell.stop();
     }
     await this.loops;
+  }
+
+  private noteHangingWrites(): void {
+    for (const { name } of new Set(this.hanging.values())) {
+      this.run.notChecked.push(
+        `${name} got fewer words during the step "${this.step}", because a write never returned. Give the command of --write a time limit.`,
+      );
+    }
   }
 
   private get isEnding(): boolean {

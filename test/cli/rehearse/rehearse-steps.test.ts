@@ -193,8 +193,11 @@ describe('a rehearsal with --hard', () => {
       kubectl.cluster.find('Pod', 'db-2').status.conditions = [];
       return undefined;
     };
-    await rehearse({ ...HARD, ...only('delete-first-pod'), timeout: '140' });
+    const { notChecked } = await rehearse({ ...HARD, ...only('delete-first-pod'), timeout: '140' });
     expect(tries.map((moment) => Math.round(moment - tries[0]))).toEqual([0, 11, 42, 133]);
+    expect(notChecked).toContain(
+      'db-2 got fewer words during the step "deleted first pod", because a write never returned. Give the command of --write a time limit.',
+    );
   });
 
   sampledTest.each<[string, Json, string]>([
