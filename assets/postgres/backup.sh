@@ -14,6 +14,7 @@ connection=(--no-password --dbname="$(login "$PRIMARY_HOST" postgres)")
 
 # The databases postgres and template1 are usually empty, and checking them would take six connections. They are skipped if no other role has
 # an object in them, and they have no file of a user's table. The numbers of such files begin at 16384, and a tablespace could hide them.
+# A table that they get later had no rows when the backup began.
 # See https://www.postgresql.org/docs/17/storage-file-layout.html
 # The connection limit -2 marks a database whose DROP was interrupted, which pg_dumpall skips too.
 # See https://www.postgresql.org/docs/17/catalog-pg-database.html
@@ -55,12 +56,15 @@ log_and_print_omissions() {
 print_dump() {
   # The first dump waits for this list. pg_dumpall needs two connections, and a busy server may not have a third.
   omissions=${omissions-$(cat <&3)}
+  properties=${properties-$(dump_properties_of_postgres)}
   {
     pg_dumpall "${connection[@]}"
     printf '%s\n' "$properties"
     as_comments "$omissions"
     echo "$END_OF_SERVER_DUMP"
   } | gzip
+  # A further dump reads them again, because they may name a role that has been dropped meanwhile.
+  unset properties
 }
 
 export PGOPTIONS=$OWN_ROLE

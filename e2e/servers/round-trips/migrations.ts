@@ -216,6 +216,16 @@ async function refillAllDay(fixture: Fixture, engine: Engine, { place, refill, n
   expectInLog(trialLog.slice(trialLog.indexOf('Tables in the database app: 4')), warning);
 }
 
+async function dropRoleDuringFirstDump(fixture: Fixture): Promise<void> {
+  const source = await new Server(fixture, POSTGRES).start();
+  await source.ask(POSTGRES_SCHEMA);
+  await source.ask('CREATE ROLE visitor; GRANT CREATE ON DATABASE postgres TO visitor');
+  const migrate = () => source.ask(`${POSTGRES_MIGRATIONS.retyped}; DROP OWNED BY visitor; DROP ROLE visitor`);
+  const dump = await dumpAround(source, 'backup', BEFORE_LOCKS, migrate);
+  await source.stop();
+  strictEqual(await new Server(fixture, POSTGRES).askAfterLoad(dump, 'SELECT count(*) FROM retyped'), '3');
+}
+
 const AT_ANY_POINT = 'a migration runs before the snapshot, between the snapshot and the lock, or after the lock';
 
 export const MIGRATION_CASES: readonly Case[] = [
@@ -224,6 +234,11 @@ export const MIGRATION_CASES: readonly Case[] = [
     engines: [POSTGRES],
     test: (fixture) => migratePostgres(fixture, way),
   })),
+  {
+    title: 'Postgres: a repeated dump loads although a role was dropped during the first one',
+    engines: [POSTGRES],
+    test: dropRoleDuringFirstDump,
+  },
   ...[MARIADB, MYSQL].map((engine): Case => ({
     title: `${engine.title}: a backup or a copy that succeeds has all rows if ${AT_ANY_POINT}`,
     engines: [engine],

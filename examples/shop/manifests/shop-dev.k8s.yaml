@@ -122,12 +122,14 @@ data:
     }
     print_dump() {
       omissions=${omissions-$(cat <&3)}
+      properties=${properties-$(dump_properties_of_postgres)}
       {
         pg_dumpall "${connection[@]}"
         printf '%s\n' "$properties"
         as_comments "$omissions"
         echo "$END_OF_SERVER_DUMP"
       } | gzip
+      unset properties
     }
     export PGOPTIONS=$OWN_ROLE
     wait_before_backup "$PRIMARY_HOST"
