@@ -198,6 +198,7 @@ export const PARTS: readonly Part[] = [
     name: 'python',
     about: 'the Python package renders what TypeScript renders',
     minutes: 2,
+    forEveryChange: true,
     commands: [script('e2e/package/python.ts')],
     usesPackage: true,
   },
@@ -335,7 +336,7 @@ export const PARTS: readonly Part[] = [
   {
     name: 'round-trips',
     about: 'a backup or a copy has every row and object, also beside a migration, or its log says what it lacks',
-    minutes: 35,
+    minutes: 45,
     commands: [script('e2e/servers/round-trips/run.ts')],
     needs: ['root'],
   },

@@ -61,3 +61,4 @@ jobs:
           - kustomize
           - plus-next
           - plus-lines
+          - python
