@@ -1,6 +1,7 @@
 import { ok } from 'assert';
 import { Engine, MARIADB, MYSQL, POSTGRES } from './engines';
 import { Case, Fixture, Server } from './server';
+import { median } from '../../../bench/median';
 import { succeeded } from '../../harness/process/execute';
 import { releasedLibrary } from '../../package/release/released-sources';
 
@@ -47,10 +48,9 @@ async function compareWithRelease(fixture: Fixture, engine: Engine): Promise<voi
   for (const [before, now] of pairs) {
     fixture.report(`0.10.0 took ${before.toFixed(1)} s, and this version ${now.toFixed(1)} s`);
   }
-  const ratios = pairs.map(([before, now]) => now / before).sort((a, b) => a - b);
-  const median = ratios[Math.floor(ratios.length / 2)];
-  fixture.report(`the median ratio is ${median.toFixed(2)}`);
-  ok(median <= HIGHEST_RATIO, `the backup takes ${median.toFixed(2)} times as long`);
+  const ratio = median(pairs.map(([before, now]) => now / before));
+  fixture.report(`the median ratio is ${ratio.toFixed(2)}`);
+  ok(ratio <= HIGHEST_RATIO, `the backup takes ${ratio.toFixed(2)} times as long`);
 }
 
 export const SPEED_CASES: readonly Case[] = [POSTGRES, MARIADB, MYSQL].map((engine) => ({
