@@ -59,8 +59,8 @@ export class RootContainer {
     writeFileSync(this.file(place), text, { mode: 0o755 });
   }
 
-  public exec(command: readonly string[], variables: Variables = {}, input = ''): Promise<Outcome> {
-    return execute(this.entered(command), { ...this.variables, ...variables }, input);
+  public exec(command: readonly string[], variables: Variables = {}, input = '', seconds?: number): Promise<Outcome> {
+    return execute(this.entered(command), { ...this.variables, ...variables }, input, seconds);
   }
 
   /** @param dialogue whether the caller writes to the standard input of the program */

@@ -7,9 +7,15 @@ export interface Outcome {
   readonly output: string;
 }
 
-export function execute(command: readonly string[], env: NodeJS.ProcessEnv, input = ''): Promise<Outcome> {
+/** @param seconds the time after which the program is stopped */
+export function execute(
+  command: readonly string[],
+  env: NodeJS.ProcessEnv,
+  input = '',
+  seconds = 300,
+): Promise<Outcome> {
   return new Promise((resolve) => {
-    const options = { env, timeout: 900_000, maxBuffer: 256 * 1024 * 1024 };
+    const options = { env, timeout: seconds * 1000, maxBuffer: 256 * 1024 * 1024 };
     const child = execFile(command[0], command.slice(1), options, (error, stdout, stderr) =>
       resolve({ ok: !error, output: `${stdout}${stderr}`.trim() }),
     );

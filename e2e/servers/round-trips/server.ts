@@ -117,11 +117,11 @@ export class Server {
   }
 
   /** Dumps whichever server runs, with the scripts and the programs of this one. */
-  public async dump(way: Way, overrides: Variables = {}): Promise<Dump> {
+  public async dump(way: Way, overrides: Variables = {}, seconds?: number): Promise<Dump> {
     const place = `/backup/${way}-${nextNumber++}`;
     const { command, variables } = this.rendered(`${way}.sh`);
     const dumping = way === 'backup' ? command : ['/scripts/source.sh', 'dump', place];
-    const outcome = await this.container.exec(dumping, { ...variables, BACKUP_FILE: place, ...overrides });
+    const outcome = await this.container.exec(dumping, { ...variables, BACKUP_FILE: place, ...overrides }, '', seconds);
     return { ...outcome, file: this.container.file(place) };
   }
 

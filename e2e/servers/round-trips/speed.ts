@@ -8,6 +8,8 @@ import { releasedLibrary } from '../../package/release/released-sources';
 const TABLES = 10_000;
 const BATCH = 500;
 const HIGHEST_RATIO = 1.1;
+/** On a busy machine, mysqldump can need a quarter of an hour for so many tables. */
+const LIMIT_SECONDS = 1800;
 
 /** These only shorten the creation of the tables, except for the locks that Postgres needs to dump so many. */
 const POSTGRES_SETTINGS = { synchronous_commit: 'off', max_locks_per_transaction: '256' };
@@ -15,7 +17,7 @@ const MYSQL_SETTINGS = { 'innodb-flush-log-at-trx-commit': '0', 'innodb-file-per
 
 async function secondsOfBackup(server: Server): Promise<number> {
   const started = performance.now();
-  succeeded(await server.dump('backup'));
+  succeeded(await server.dump('backup', {}, LIMIT_SECONDS));
   return (performance.now() - started) / 1000;
 }
 
