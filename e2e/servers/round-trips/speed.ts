@@ -9,7 +9,7 @@ const TABLES = 10_000;
 const BATCH = 500;
 const HIGHEST_RATIO = 1.1;
 /** On a busy machine, mysqldump can need a quarter of an hour for so many tables. */
-const LIMIT_SECONDS = 1800;
+const LIMIT_SECONDS = 900;
 
 /** These only shorten the creation of the tables, except for the locks that Postgres needs to dump so many. */
 const POSTGRES_SETTINGS = { synchronous_commit: 'off', max_locks_per_transaction: '256' };
