@@ -35,6 +35,8 @@ export interface DriverOf<Trial> {
   readonly restoresItself?: boolean;
   /** The first release that has the class, if that is later than the first release with server classes. */
   readonly firstRelease?: string;
+  /** A command that succeeds in a Job with the server's image, if that image has no shell. */
+  readonly jobCommand?: string[];
   /** The number of members; three when absent. */
   readonly replicas?: number;
   /** Another password, for a server that rejects the quotes, backslash or space in the suite's password. */

@@ -42,7 +42,7 @@ const DEFAULTS: PlatformDefaultsOptions = { labels: TEAM, podLabels: TEAM, readO
 
 const POD_FILE = { path: '/etc/member.conf', template: 'pod={name}\n' };
 const PEERS_FILE = '/etc/other-peers';
-const JOB = { command: ['sh', '-c', 'true'] };
+const JOB_COMMAND = ['sh', '-c', 'true'];
 
 /** The releases with the server classes, oldest first. */
 const RELEASES: readonly Release[] = [
@@ -70,7 +70,7 @@ export const fromRelease: Fault = {
       trial.imageFacts = release.statesFacts ? factsAbout(trial) : undefined;
       trial.podFile = release.hasPodFile ? POD_FILE : undefined;
       trial.peersFile = release.hasPeersFile ? PEERS_FILE : undefined;
-      trial.job = release.hasJob ? JOB : undefined;
+      trial.job = release.hasJob ? { command: trial.driver.jobCommand ?? JOB_COMMAND } : undefined;
       try {
         if (release.withBucket && trial.driver.hasBackups) await updateWithBucket(trial, release);
         else await update(trial, release);

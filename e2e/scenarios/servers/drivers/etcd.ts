@@ -93,6 +93,7 @@ const etcd: Driver = {
   name: 'etcd',
   images: () => [clientImage(), serverImage(), staticBusybox()],
   hasBackups: true,
+  jobCommand: ['etcdctl', 'version'],
   writer: everySecond('etcdctl --dial-timeout=10s --command-timeout=10s put numbers/$n $n'),
   tls: { ports: [2379, 2380] },
   metrics: [/^etcd_server_has_leader 1$/m],
