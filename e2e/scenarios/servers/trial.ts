@@ -140,7 +140,11 @@ export class Trial {
       const server = this.driver.declare(chart, this.driver.name, { ...this.props, ...change }, this.library);
       server.connect(this.writer.declare(chart));
       if (this.podFile) server.workload.addPodFile(this.podFile.path, this.podFile.template);
-      if (this.peersFile) server.workload.addPodFile(this.peersFile, `peers=${server.workload.otherPeers('{name}')}\n`);
+      if (this.peersFile) {
+        // A list of the initial members would need a `bootstrapSize` when `issueCertificate()` renders five replicas.
+        const peers = server.workload.otherPeers('{name}', { members: this.library.PeerSelection.all() });
+        server.workload.addPodFile(this.peersFile, `peers=${peers}\n`);
+      }
       if (this.job) server.workload.addJob('setup', this.job);
       if (this.restrictsNetwork) server.restrictNetwork?.({ bucket: [kplus.Namespaces.all(chart, 'bucket-peers')] });
       return server;
