@@ -13,6 +13,7 @@ import { jobNamesOf, podsOf } from './pods';
 import { Program, Rendering, releasedRenderings, renderingsOf, withoutWarnings } from './released-renderings';
 import { extract, releasedLibrary } from './released-sources';
 import { commitOf, RELEASES } from './releases';
+import { rootDeclarations } from './root-declarations';
 import { Library, serverDeclarations } from './server-declarations';
 import {
   expectBaselineToHold,
@@ -37,6 +38,7 @@ const PROGRAMS: Readonly<Record<string, Program>> = {
   '0.8.0': podFileDeclarations,
   '0.9.0': jobDeclarations,
   '0.10.0': peerDeclarations,
+  '0.11.0': rootDeclarations,
 };
 /** The programs whose identity snapshots are compared too. */
 const WITH_SNAPSHOTS: readonly Program[] = [
@@ -44,6 +46,7 @@ const WITH_SNAPSHOTS: readonly Program[] = [
   podFileDeclarations,
   jobDeclarations,
   peerDeclarations,
+  rootDeclarations,
 ];
 const hasCompleteSnapshots = (release: string) => RELEASES.indexOf(release) >= RELEASES.indexOf('0.6.0');
 const ROOT = resolve(__dirname, '../../..');
