@@ -14,13 +14,17 @@ export function passwordSecret({
 /** The key in the password Secret that holds the password of the application's user. */
 const APP_PASSWORD_KEY = 'app-password';
 
-/** The one command that creates all passwords of an example. Hexadecimal digits need no escaping in a URL. */
+/**
+ * The one command that creates all passwords of an example. Node draws them, because cmd.exe would store the text of a
+ * `$(…)` as the password. A UUID has 122 random bits, and needs no escaping in a URL.
+ */
 export function createSecretCommand(server: TemplateServer): string | undefined {
   const secret = passwordSecret(server);
   if (secret === undefined) return undefined;
-  const keys = server.hasDatabase ? ['password', APP_PASSWORD_KEY] : ['password'];
-  const values = keys.map((key) => `--from-literal=${key}="$(openssl rand -hex 24)"`);
-  return `kubectl -n ${NAMESPACE} create secret generic ${secret} ${values.join(' ')}`;
+  const keys = server.hasDatabase ? ['password', `'${APP_PASSWORD_KEY}'`] : ['password'];
+  const values = keys.map((key) => `${key}:crypto.randomUUID()`).join(', ');
+  const manifest = `{apiVersion:'v1', kind:'Secret', metadata:{name:'${secret}'}, stringData:{${values}}}`;
+  return `node -p "JSON.stringify(${manifest})" | kubectl -n ${NAMESPACE} create -f -`;
 }
 
 /** The TypeScript statement that creates the example's server, such as `new Postgres(…)`. */

@@ -1,3 +1,4 @@
+import { execSync } from 'child_process';
 import { readFileSync } from 'fs';
 import { join } from 'path';
 import { parse } from 'yaml';
@@ -149,7 +150,7 @@ app.synth();
         .split('\n')
         .map((line) => line.trim().split(/ {2,}/)[0]);
       const secret = server.needsPassword
-        ? [expect.stringMatching(`^kubectl -n prod create secret generic ${server.id}-password `)]
+        ? [expect.stringMatching(`name:'${server.id}-password'.* kubectl -n prod create -f -$`)]
         : [];
       expect(commands).toEqual([
         'npm install',
@@ -176,9 +177,17 @@ describe('the example declaration of a server', () => {
     expect(declaration(postgres)).toContain(
       "  database: { name: 'app', credentials: Credentials.fromSecretName('postgres-password', { key: 'app-password' }) },\n",
     );
-    expect(createSecretCommand(postgres)).toBe(
-      'kubectl -n prod create secret generic postgres-password --from-literal=password="$(openssl rand -hex 24)" --from-literal=app-password="$(openssl rand -hex 24)"',
-    );
+    const [print, create] = createSecretCommand(postgres)!.split(' | ');
+    const secret = JSON.parse(execSync(print, { encoding: 'utf8' }));
+    const random = expect.stringMatching(/^[0-9a-f-]{36}$/);
+    expect(secret).toEqual({
+      apiVersion: 'v1',
+      kind: 'Secret',
+      metadata: { name: 'postgres-password' },
+      stringData: { 'password': random, 'app-password': random },
+    });
+    expect(secret.stringData.password).not.toBe(secret.stringData['app-password']);
+    expect(create).toBe('kubectl -n prod create -f -');
   });
 
   test('imports from the given package name when it is written as a module', () => {
