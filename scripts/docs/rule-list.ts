@@ -223,6 +223,7 @@ export const OF_THE_DECLARATION: ReadonlyArray<
     true,
     'the pods of a server do not have the cloud identity of its bucket',
   ],
+  ['server-script-line-endings', 'warning', true, 'the shell scripts in `initScripts` do not have CRLF line endings'],
   ['server-config-map-size', 'warning', true, 'the ConfigMaps of a server are small enough to be applied'],
   [
     'software-empty-member',

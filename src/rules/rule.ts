@@ -245,6 +245,7 @@ export const WAL_SIZE = 'server-wal-size';
 export const BINARY_LOGS_KEPT = 'server-binary-logs-kept';
 export const STARTS_EMPTY = 'server-starts-empty';
 export const BUCKET_IDENTITY_SHARED = 'server-bucket-identity-shared';
+export const SCRIPT_LINE_ENDINGS = 'server-script-line-endings';
 export const CONFIG_MAP_SIZE = 'server-config-map-size';
 
 /** Ids that can be acknowledged although they are not manifest rules. */
@@ -295,6 +296,7 @@ export const OF_DECLARATIONS: readonly string[] = [
   VOLUME_MISSING,
   SETTING_INVALID,
   SETTING_OVERRIDES,
+  SCRIPT_LINE_ENDINGS,
   CONFIG_MAP_SIZE,
   BACKUP_UNTESTED,
   BACKUP_MEMORY,

@@ -2,12 +2,14 @@ import * as kplus from 'cdk8s-plus-28';
 import { databaseWords, ownerOptionProblems, rightsWords } from './owner-options';
 import { DASH_IN_VARIABLE } from '../../../model/identity/added-databases';
 import { NEVER_SUBSTITUTED } from '../../../model/identity/labels';
+import { SCRIPT_LINE_ENDINGS } from '../../../rules/rule';
 import { Corrections } from '../../../workload/corrections';
 import { MOST_DATA_BYTES } from '../../../workload/validation/config-map-size';
 import type { DeclarationProblem } from '../../../workload/validation/problem';
 import type { Credentials } from '../../credentials';
 import type { SqlServerProps } from '../../sql-server-props';
 import type { ServerSet } from '../server-set';
+import { warning } from '../validation/warning';
 
 /** Where containers find the files of `initScripts`. */
 export const INIT_SCRIPTS = '/init-scripts';
@@ -49,7 +51,7 @@ export function addApplication(
   const ofScripts = [...scriptProblems(initScripts)];
   const user = database?.user ?? database?.name;
   const ofOptions = database ? ownerOptionProblems('database', user!, database, isPostgres) : [];
-  set.report(...databaseProblems(props, limits), ...ofOptions, ...ofScripts);
+  set.report(...databaseProblems(props, limits), ...ofOptions, ...ofScripts, ...lineEndingWarnings(initScripts));
   const words = database && ofOptions.length === 0 ? [...rightsWords(database), ...databaseWords(database)] : [];
   return {
     database: database?.name,
@@ -141,6 +143,20 @@ function* scriptProblems(scripts: Readonly<Record<string, string>>): Iterable<De
       fix: 'load the data with a Job, or with restoreFrom',
     };
   }
+}
+
+/** Git for Windows checks files out with CRLF by default. SQL is not affected. */
+function lineEndingWarnings(scripts: Readonly<Record<string, string>>): DeclarationProblem[] {
+  return Object.entries(scripts)
+    .filter(([name, text]) => name.endsWith('.sh') && typeof text === 'string' && text.includes('\r\n'))
+    .map(([name]) =>
+      warning(SCRIPT_LINE_ENDINGS, {
+        field: `initScripts[${JSON.stringify(name)}]`,
+        message:
+          'the script has CRLF line endings, and the shell takes the CR for a part of each command, so the first start can fail',
+        fix: 'save the file with LF, and add the line "* text=auto eol=lf" to .gitattributes',
+      }),
+    );
 }
 
 /** The init scripts are in a ConfigMap, so that changing them restarts no pod. */
