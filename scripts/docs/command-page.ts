@@ -35,7 +35,7 @@ function wholeProgram(): Command {
   const program = new Command('cdk8s-stateful');
   addInit(program, neverCalled);
   addAdopt(program, terminal, neverCalled);
-  addCheck(program, neverCalled, neverCalled);
+  addCheck(program, terminal, neverCalled);
   addDiff(program, neverCalled, neverCalled);
   addRehearse(program, terminal, neverCalled);
   addImages(program, terminal, neverCalled);

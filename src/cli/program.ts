@@ -30,7 +30,7 @@ export async function run(args: readonly string[], terminal: Terminal): Promise<
     .version(packageVersion(), '--version', 'print the version');
   addInit(program, terminal.out);
   addAdopt(program, terminal, ended);
-  addCheck(program, terminal.out, ended);
+  addCheck(program, terminal, ended);
   addDiff(program, terminal.out, ended);
   addRehearse(program, terminal, ended);
   addImages(program, terminal, ended);

@@ -235,11 +235,7 @@ describe('the guides to checking and CI', () => {
   );
 
   const program = new Command();
-  addCheck(
-    program,
-    () => undefined,
-    () => undefined,
-  );
+  addCheck(program, { out: () => undefined, err: () => undefined }, () => undefined);
   const [check] = program.commands;
 
   test('every YAML block is valid YAML', () => {

@@ -1,9 +1,9 @@
-import type { Command } from 'commander';
+import { type Command, Option } from 'commander';
 import type * as running from './run-check';
 import { addBuildOptions } from '../kustomize/options';
 import { COVERED_VERSIONS } from '../options/covered-versions';
 import { addHideValues } from '../options/hide-values';
-import { Exit } from '../process/output';
+import { Exit, type Terminal } from '../process/output';
 
 const EXAMPLES = `
 Exit code: 0 if there are no errors, 1 if there are errors or too many warnings (--max-warnings),
@@ -25,7 +25,11 @@ const listed = (id: string, ids: readonly string[] = []) => [
     .filter((one) => one !== ''),
 ];
 
-export function addCheck(program: Command, out: (text: string) => void, ended: (exit: number) => void): void {
+export function addCheck(
+  program: Command,
+  { out, err }: Pick<Terminal, 'out' | 'err'>,
+  ended: (exit: number) => void,
+): void {
   const command = program
     .command('check')
     .description('find mistakes in StatefulSets and the objects around them')
@@ -59,6 +63,12 @@ export function addCheck(program: Command, out: (text: string) => void, ended: (
     .option('--record-baseline', 'save the findings of this run as known findings')
     .option('--record-rule <id>', 'save only the findings of this rule; repeatable', listed)
     .option('--prune-baseline', 'remove findings that have been fixed from the baseline')
+    .addOption(
+      new Option(
+        '--synth',
+        "as the last step of an app's command, check the output directory of cdk8s with the severities of a synth, and print errors and warnings to stderr",
+      ).implies({ minSeverity: 'warning' }),
+    )
     .option('--explain <id>', 'explain a rule, without reading any manifests')
     .addHelpText('after', EXAMPLES);
   addBuildOptions(command);
@@ -69,8 +79,10 @@ export function addCheck(program: Command, out: (text: string) => void, ended: (
       // eslint-disable-next-line @typescript-eslint/no-require-imports
       const { explain, runCheck }: typeof running = require('./run-check');
       const { explain: id, kubernetesVersion, config } = options;
+      // cdk8s-cli discards the standard output of an app.
+      const print = options.synth ? err : out;
       ended(
-        id === undefined ? await runCheck({ paths, ...options }, out) : explain(id, kubernetesVersion, out, config),
+        id === undefined ? await runCheck({ paths, ...options }, print) : explain(id, kubernetesVersion, out, config),
       );
     } catch (error) {
       command.error(`error: ${(error as Error).message}`, { exitCode: Exit.UNUSABLE });

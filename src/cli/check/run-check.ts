@@ -3,6 +3,7 @@ import { join, resolve } from 'path';
 import { BaselineArguments, openBaseline } from './baseline-file';
 import { reservation } from './list-rules';
 import { aboutOtherId } from './other-ids';
+import { synthesizedFiles, withSynthSeverities } from './synth-output';
 import {
   Check,
   CheckResult,
@@ -47,33 +48,34 @@ export interface CheckArguments extends BaselineArguments, BuildArguments {
   readonly maxWarnings?: string;
   readonly explain?: string;
   readonly hideValues?: boolean;
+  readonly synth?: boolean;
 }
 
 /** Runs `check`, writes the report and returns the exit code. */
 export async function runCheck(args: CheckArguments, out: (text: string) => void): Promise<number> {
-  const { paths, format, minSeverity } = args;
+  const { format, minSeverity } = args;
   if (REPORTS[format] === undefined) {
     throw new UsageError(`--format ${format} is not one of ${Object.keys(REPORTS).join(', ')}`);
   }
   const least = SEVERITIES.findIndex((severity) => severity === minSeverity);
   if (least < 0) throw new UsageError(`--min-severity ${minSeverity} is not one of ${SEVERITIES.join(', ')}`);
   const most = mostWarnings(args.maxWarnings);
-  if (paths.length === 0) throw new UsageError('nothing to check: pass files, directories or globs, or - for stdin');
+  const paths = pathsToCheck(args);
   const config = args.config ?? findConfig(process.cwd());
   const wanted = settings(args, config);
   const baseline = openBaseline(args);
   const check = new Check(wanted);
   const progress = new Progress(process.stderr);
   const builder = new Builder(args, progress);
-  await read([{ inputs: inputs(paths), into: withOrigins(check, paths) }], progress);
-  await buildKustomizations(check.texts, paths, builder, wanted);
+  await read([{ inputs: inputs(paths), into: args.synth ? check : withOrigins(check, paths) }], progress);
+  if (!args.synth) await buildKustomizations(check.texts, paths, builder, wanted);
   progress.show('checking');
   const found = check.runWithoutMerging();
   const requirement = { ...args, file: config, allowUnbuilt: wanted.allowUnbuilt };
   const complaint = complaintAbout(found.summary.notBuilt ?? [], check.texts, requirement);
   const judged = complaint === undefined ? found : { ...found, unusable: true };
   const { result: unrecorded = judged, said } = baseline?.settle(judged, { disabled: wanted.disabled, config }) ?? {};
-  const result = mergedForPrinting(unrecorded);
+  const result = mergedForPrinting(args.synth ? withSynthSeverities(unrecorded) : unrecorded);
   progress.clear();
   const shown = result.findings.filter(({ severity }) => SEVERITIES.findIndex((known) => known === severity) <= least);
   const pageOf = (id: string) => page(id, wanted.rules).trim();
@@ -94,6 +96,12 @@ export async function runCheck(args: CheckArguments, out: (text: string) => void
     process.stderr.write(`too many warnings: found ${result.summary.warnings}, but --max-warnings allows ${most}\n`);
   }
   return exitCode(result) || Number(isOver);
+}
+
+function pathsToCheck({ paths, synth }: CheckArguments): readonly string[] {
+  if (paths.length > 0) return paths;
+  if (synth) return synthesizedFiles();
+  throw new UsageError('nothing to check: pass files, directories or globs, or - for stdin');
 }
 
 /** Tells the check how each file was found, which decides whether it may hold the documents of other programs. */
