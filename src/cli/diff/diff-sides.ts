@@ -4,6 +4,7 @@ import picomatch from 'picomatch';
 import { sameDanglingLinks, wasDanglingIn } from './dangling-links';
 import { untouchedSince } from './untouched-files';
 import { Input, inputs } from '../files/inputs';
+import { withGlobSlashes } from '../files/path-argument';
 import { gitInputs, gitName, isAddedSince, wasFile } from '../git/git-files';
 import { GitRevision } from '../git/git-revision';
 import { attempt } from '../process/attempt';
@@ -31,7 +32,8 @@ export interface Sides {
   readonly notes?: readonly string[];
 }
 
-export function sides(paths: readonly string[], revision?: string): Sides {
+export function sides(typed: readonly string[], revision?: string): Sides {
+  const paths = typed.map((path) => withGlobSlashes(path));
   if (revision !== undefined) return gitSides(paths, revision);
   if (paths.length !== 2) {
     throw new UsageError(`diff needs two paths, but got ${paths.length}; write diff OLD NEW, or diff --git main dist/`);
@@ -72,9 +74,9 @@ function gitSides(paths: readonly string[], revision: string): Sides {
   if (paths.length === 0) throw new UsageError(`${miscounted}; write diff --git ${revision} dist/`);
   if (paths.length > 2) throw new UsageError(`${miscounted}; ${quoteIt}`);
 
-  const [from, to = from] = paths;
-  const isOnePath = paths.length === 1;
   const files = new GitRevision(revision);
+  const [from, to = from] = paths.map((path) => withGlobSlashes(files.withoutOuterLinks(path)));
+  const isOnePath = paths.length === 1;
   const old = isOnePath && isAddedSince(files, from) ? [] : gitInputs(files, from);
   const current = isOnePath ? inputsUnlessRemoved(to) : inputs([to]);
   // If Git ignores the argument itself, that is rendered output which the user wants to compare.

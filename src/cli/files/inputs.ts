@@ -1,6 +1,7 @@
 import { Stats, lstatSync, readFileSync, readdirSync, realpathSync, statSync } from 'fs';
 import { basename, join, resolve, sep } from 'path';
 import picomatch from 'picomatch';
+import { withGlobSlashes } from './path-argument';
 import { entersGitDirectory } from './repositories';
 import { letters } from '../../text/encoding';
 import { Attempt, CIRCLE, attempt } from '../process/attempt';
@@ -27,7 +28,9 @@ const ANNEXED = /[\\/]annex[\\/]objects[\\/]/;
 /** Expands paths, folders and globs: every file once, in the order of the arguments, then by name. */
 export function inputs(paths: readonly string[]): Input[] {
   const seen = new Set<string>();
-  return paths.flatMap((path) => named(path)).filter(({ file, real = file }) => seen.size !== seen.add(real).size);
+  return paths
+    .flatMap((path) => named(withGlobSlashes(path)))
+    .filter(({ file, real = file }) => seen.size !== seen.add(real).size);
 }
 
 export async function stdinText(): Promise<Buffer> {

@@ -41,6 +41,20 @@ export class GitRevision {
     return isWithin(this.repository.root, path);
   }
 
+  /**
+   * Resolves the symbolic links that lead a path into the repository, as the temporary folders of macOS do. Those within
+   * the repository stay, because the revision may have other ones.
+   */
+  withoutOuterLinks(path: string): string {
+    if (this.contains(path)) return path;
+    const names = resolve(path).split(sep);
+    for (let count = 2; count <= names.length; count++) {
+      const real = attempt(() => realpathSync(names.slice(0, count).join(sep))).value;
+      if (real !== undefined && this.contains(real)) return join(real, ...names.slice(count));
+    }
+    return path;
+  }
+
   /** Resolves the symbolic links of the revision in a path; undefined if they form a loop. */
   follow(path: string, depth = 0): string | undefined {
     if (!this.contains(path)) return path;

@@ -1,4 +1,6 @@
 import { execFileSync } from 'child_process';
+import { symlinkSync } from 'fs';
+import { resolve } from 'path';
 import { manifest, manifestWithClaim } from '../../check/manifests';
 import { sampledTest } from '../../sample';
 import { diff, useEmptyDirectory, write } from '../repository';
@@ -29,6 +31,22 @@ describe('diff --git', () => {
     expect((await diff(GIT)).code).toBe(1);
     write({ 'job.yaml': `# changed\n${broken}` });
     await expect(diff(GIT)).rejects.toThrow('the new manifests, job.yaml');
+  });
+
+  test.each([
+    ['real', 'link/dist'],
+    ['real', 'link/dist/db.yaml'],
+    ['real', 'link/dist/*.yaml'],
+    ['real/dist', 'link'],
+  ])('follows a symbolic link from outside the repository to %s in the absolute path of %s', async (target, path) => {
+    write({ 'real/.keep': '' });
+    symlinkSync(target, 'link', 'dir');
+    const paths = [resolve(path)];
+    process.chdir('real');
+    commit({ 'dist/db.yaml': manifestWithClaim() });
+    expect((await diff({ ...GIT, paths })).code).toBe(0);
+    write({ 'dist/db.yaml': manifestWithClaim({ 'replicas: 3': 'replicas: 2' }) });
+    expect((await diff({ ...GIT, paths })).code).toBe(1);
   });
 
   test('refuses an unchanged template once the values of its chart change', async () => {
