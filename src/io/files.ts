@@ -25,7 +25,10 @@ function makeOne(folder: string): void {
 /** Creates one level at a time: with `recursive`, Node.js retries forever on file systems such as /proc. */
 export function makeFolder(folder: string): void {
   const missing: string[] = [];
-  for (let at = resolve(folder); !existsSync(at); at = dirname(at)) missing.unshift(at);
+  for (let at = resolve(folder); !existsSync(at); at = dirname(at)) {
+    if (at === dirname(at)) throw new Error(`${folder} cannot be created, because the drive ${at} does not exist`);
+    missing.unshift(at);
+  }
   try {
     missing.forEach(makeOne);
   } catch (e) {

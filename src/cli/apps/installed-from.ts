@@ -22,6 +22,8 @@ export function library(): Library {
 
 /** Resolves symbolic links, even in a path that does not exist yet. After a link, `..` would lead somewhere else. */
 function real(path: string): string {
+  // On Windows, even the root may not exist.
+  if (path === dirname(path)) return path;
   return attempt(() => realpathSync(path)).value ?? join(real(dirname(path)), basename(path));
 }
 

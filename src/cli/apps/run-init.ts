@@ -7,7 +7,16 @@ import { manualPage } from '../../text/manual';
 import { nearest } from '../../text/nearest';
 import { attempt } from '../process/attempt';
 import { UsageError } from '../process/usage-error';
-import { RENOVATE_FILE, TEMPLATES, WORKLOAD, appFiles, appName, nextSteps, templateNamed } from '../templates';
+import {
+  GIT_ATTRIBUTES,
+  RENOVATE_FILE,
+  TEMPLATES,
+  WORKLOAD,
+  appFiles,
+  appName,
+  nextSteps,
+  templateNamed,
+} from '../templates';
 
 const ATTRIBUTES = '.gitattributes';
 /** The places where Renovate looks for its configuration. It reads only the first that exists, which would be ours. */
@@ -32,8 +41,7 @@ export function runInit(software: string, out: string): string {
   const isHere = relative(process.cwd(), folder) === '';
   const ours = library();
   const plan = { name: appName(basename(folder), server.id), server, library: ours, from: installedFrom(ours, folder) };
-  const all = appFiles(plan);
-  const files = all.filter((file) => !isLeftToUser(folder, file));
+  const files = appFiles(plan).filter((file) => !isLeftToUser(folder, file));
   const there = present(
     folder,
     files.map(({ fileName }) => fileName),
@@ -45,8 +53,14 @@ export function runInit(software: string, out: string): string {
     );
   }
   writeNew(folder, files);
-  const enter = isHere ? '' : `  cd ${/^[\w./-]+$/.test(out) ? out : JSON.stringify(out)}\n`;
-  return `Created a cdk8s app for ${server.title}: ${files.map(({ fileName }) => fileName).join(', ')}\n${sourceNote(ours.name, plan.from, folder)}\n${attributesNote(folder, all)}${renovateNote(files)}\nNext steps:\n\n${enter}${nextSteps(plan)}`;
+  const enter = isHere ? '' : `  cd ${shellPath(out)}\n`;
+  return `Created a cdk8s app for ${server.title}: ${files.map(({ fileName }) => fileName).join(', ')}\n${sourceNote(ours.name, plan.from, folder)}\n${attributesNote(folder)}${renovateNote(files)}\nNext steps:\n\n${enter}${nextSteps(plan)}`;
+}
+
+/** A path as the user's shell takes it. On Windows, a backslash escapes nothing. */
+function shellPath(path: string): string {
+  if (/^[\w./-]+$/.test(path)) return path;
+  return process.platform === 'win32' ? `"${path}"` : JSON.stringify(path);
 }
 
 /** Whether to keep a .gitattributes, a configuration of Renovate or a suitable .npmrc that a repository has before the app. */
@@ -56,10 +70,10 @@ function isLeftToUser(folder: string, { fileName, text }: NewFile): boolean {
   return fileName === '.npmrc' && says(join(folder, fileName), text);
 }
 
-function attributesNote(folder: string, files: readonly NewFile[]): string {
-  const { text } = files.find(({ fileName }) => fileName === ATTRIBUTES)!;
-  if (says(join(folder, ATTRIBUTES), text)) return '';
-  return `To fold dist/ in pull requests, add this line to your ${ATTRIBUTES}: ${text}`;
+function attributesNote(folder: string): string {
+  return GIT_ATTRIBUTES.filter(({ line }) => !says(join(folder, ATTRIBUTES), line))
+    .map(({ line, purpose }) => `To ${purpose}, add this line to your ${ATTRIBUTES}: ${line}\n`)
+    .join('');
 }
 
 function renovateNote(written: readonly NewFile[]): string {

@@ -34,8 +34,12 @@ export function provideTarball(library: Library, source: string, folder: string,
 function pack(root: string, folder: string): void {
   // A clone that is not compiled has nothing to pack.
   if (!existsSync(join(root, 'lib', 'index.js'))) return;
-  spawnSync('npm', ['pack', '--ignore-scripts', '--offline', root], {
+  // On Windows, npm is a batch file, which only a shell can start. In a variable, the path needs no escaping.
+  const library = process.platform === 'win32' ? '"%LIBRARY%"' : '"$LIBRARY"';
+  spawnSync(`npm pack --ignore-scripts --offline ${library}`, {
+    shell: true,
     cwd: folder,
+    env: { ...process.env, LIBRARY: root },
     stdio: 'ignore',
     timeout: PACK_TIMEOUT_MS,
   });

@@ -40,8 +40,13 @@ process.env.CDK8S_OUTDIR = 'node_modules/.cache/test-dist';
 /** Extra .gitignore entries. The guides tell users to save the two YAML files, which can contain Secrets. */
 const ALSO_IGNORED = 'tsconfig.tsbuildinfo\nrunning.yaml\nhelm-records.yaml\n';
 
-/** GitHub and GitLab fold these files in a pull request. Most of their lines are our scripts. */
-const FOLDS_MANIFESTS = 'dist/** linguist-generated gitlab-generated\n';
+/** The lines of .gitattributes. */
+export const GIT_ATTRIBUTES = [
+  // Git for Windows would give CRLF to the scripts and settings that an app reads into its manifests.
+  { line: '* text=auto eol=lf', purpose: 'get the same manifests on Windows' },
+  // Most lines of these files are our scripts.
+  { line: 'dist/** linguist-generated gitlab-generated', purpose: 'fold dist/ in pull requests' },
+];
 
 export const RENOVATE_FILE = 'renovate.json';
 
@@ -58,7 +63,7 @@ export function appFiles(plan: AppPlan): AppFile[] {
     'jest.config.js': `${TEST_OUTDIR}\n${CDK8S_APP['jest.config.js']}`,
     // The manifests are committed, so that `diff --git` has something to compare with.
     '.gitignore': CDK8S_APP['.gitignore'].replace('dist/\n', '') + ALSO_IGNORED,
-    '.gitattributes': FOLDS_MANIFESTS,
+    '.gitattributes': GIT_ATTRIBUTES.map(({ line }) => `${line}\n`).join(''),
     '.github/workflows/ci.yml': WORKFLOW,
     [RENOVATE_FILE]: RENOVATE_CONFIG,
     'help': nextSteps(plan),

@@ -1,4 +1,4 @@
-export { RENOVATE_FILE, appFiles, nextSteps, type AppFile, type AppPlan, type Library } from './app';
+export { GIT_ATTRIBUTES, RENOVATE_FILE, appFiles, nextSteps, type AppFile, type AppPlan, type Library } from './app';
 export { chartModule, declaration } from './example';
 export { TEMPLATES, appName, serverNamed, templateNamed } from './names';
 export type { TemplateServer } from './server';

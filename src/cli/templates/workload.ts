@@ -3,10 +3,13 @@ import { manualPage } from '../../text/manual';
 
 const AMTOOL = 'amtool --alertmanager.url=http://localhost:9093';
 
+/** cmd.exe knows only double quotes. A quote after the dollar sign keeps a POSIX shell from expanding the variable there. */
+const WORD = '$"WORD"';
+
 /** The app's script `rehearse`, which stores each word in a silence of Alertmanager. */
 export const REHEARSE_SCRIPT =
-  `cdk8s-stateful rehearse dist/ --write '${AMTOOL} silence add alertname=$WORD --author=test --comment=test'` +
-  ` --read '${AMTOOL} silence query'`;
+  `cdk8s-stateful rehearse dist/ --write "${AMTOOL} silence add alertname=${WORD} --author=test --comment=test"` +
+  ` --read "${AMTOOL} silence query"`;
 
 /** The chart of `init workload`, which is also the first program of the README. */
 export function workloadModule(packageName: string, plusName: string): string {

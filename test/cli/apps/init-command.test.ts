@@ -55,6 +55,17 @@ describe('the .gitattributes file of a new app', () => {
     );
   });
 
+  test('keeps Git from giving CRLF to a script', () => {
+    const git = (...args: string[]) => execFileSync('git', ['-c', 'core.autocrlf=true', ...args], { cwd: folder });
+    runInit('postgres', folder);
+    writeFileSync(join(folder, 'setup.sh'), 'set -eu\n');
+    git('init', '--quiet');
+    git('add', 'setup.sh');
+    rmSync(join(folder, 'setup.sh'));
+    git('checkout', '--quiet', 'setup.sh');
+    expect(readFileSync(join(folder, 'setup.sh'), 'utf8')).toBe('set -eu\n');
+  });
+
   test('is left unchanged if it already exists, and init prints the line to add', () => {
     writeFileSync(join(folder, '.gitattributes'), '* text=auto\n');
     expect(runInit('redis', folder)).toContain(

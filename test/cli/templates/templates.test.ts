@@ -137,6 +137,17 @@ app.synth();
     }
   });
 
+  test('passes whole commands to rehearse, with $WORD unexpanded', () => {
+    const { rehearse } = JSON.parse(texts({ server: WORKLOAD })['package.json']).scripts;
+    const printing = rehearse.replace('cdk8s-stateful', 'node -p "JSON.stringify(process.argv.slice(3))"');
+    expect(JSON.parse(execSync(printing, { encoding: 'utf8' }))).toEqual([
+      '--write',
+      'amtool --alertmanager.url=http://localhost:9093 silence add alertname=$WORD --author=test --comment=test',
+      '--read',
+      'amtool --alertmanager.url=http://localhost:9093 silence query',
+    ]);
+  });
+
   test('has the workflow that the guide to CI shows', () => {
     const workflow = texts()['.github/workflows/ci.yml'];
     expect(readFileSync(join(ROOT, 'docs/guides/ci.md'), 'utf8')).toContain(`\`\`\`yaml\n${workflow}\`\`\`\n`);
