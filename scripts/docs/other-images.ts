@@ -29,7 +29,7 @@ export function otherImagesSections(): string[] {
     '',
     '## Other common images',
     '',
-    'For these images, the rules know only the user and the data directory. They warn if the pod cannot start as that user, cannot write to its PVC, or keeps its data elsewhere.',
+    'For these images, the rules know only the user, the data directory and sometimes [the capabilities that the image needs](rules/image-capabilities.md). They warn if the pod cannot start as that user, cannot write to its PVC, or keeps its data elsewhere.',
     '',
     '| Software | Images | Starts as | `runAs` | Data directory |',
     '|---|---|---|---|---|',

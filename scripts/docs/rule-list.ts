@@ -260,6 +260,12 @@ export const OF_THE_DECLARATION: ReadonlyArray<
     'a container that you create yourself and attach does not have the defaults of cdk8s-plus, which are made for web servers',
   ],
   [
+    'root-without-capabilities',
+    'warning',
+    true,
+    'a container that runs as root [states its capabilities](guides/identities.md#run-a-container-as-root), because the defaults drop all of them',
+  ],
+  [
     'token-not-mounted',
     'warning',
     true,

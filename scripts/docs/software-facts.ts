@@ -52,7 +52,7 @@ function userRow(user: TaggedUser): Row {
   const said =
     start === number
       ? `runs as ${start}`
-      : `starts as ${typeof start === 'number' ? start : code(start)}, ${number === undefined ? 'and no other user is known to work' : `so write ${code(`runAs: ${number}`)}`}`;
+      : `starts as ${typeof start === 'number' ? start : code(start)}, ${number === undefined ? 'and no other user is known to work, so [run it as root](../guides/identities.md#run-a-container-as-root)' : `so write ${code(`runAs: ${number}`)}`}`;
   return [
     `user${tagsOf(user)}`,
     `${said}${variables.length > 0 ? `, and set ${many(variables)} to ${code('true')}` : ''}`,

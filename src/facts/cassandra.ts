@@ -1,3 +1,4 @@
+import { handsOver } from './privileges';
 import { LOOPBACK_IS_THE_POD, NO_JOIN_MEANWHILE, SEPARATE_SERVERS } from './requirements';
 import type { SoftwareFacts } from './software';
 import { bitnamiReadme, firstPassword, noDowngrade, peerTls } from './upgrades/common';
@@ -24,6 +25,9 @@ export const cassandra: SoftwareFacts = {
   users: [
     { start: 'root', runAs: 999, source: 'docker-library/cassandra 5.0/Dockerfile, docker-entrypoint.sh@7b9da8f' },
   ],
+  privileges: {
+    asRoot: handsOver(['/var/lib/cassandra'], { source: 'docker-library/cassandra docker-entrypoint.sh@7b9da8f' }),
+  },
   data: [
     {
       directory: '/var/lib/cassandra',

@@ -1,4 +1,5 @@
 import { KEEPER_PARTS, clickhouse } from './clickhouse';
+import { switchesUser } from './privileges';
 import { LOOPBACK_IS_THE_POD } from './requirements';
 import type { SoftwareFacts } from './software';
 import { peerTls } from './upgrades/common';
@@ -19,6 +20,15 @@ export const clickhouseKeeper: SoftwareFacts = {
       source: 'ClickHouse/ClickHouse docker/keeper/Dockerfile, docker/keeper/entrypoint.sh@1e72c5f',
     },
   ],
+  privileges: {
+    programs: [],
+    asRoot: [
+      switchesUser({
+        unlessVariables: ['CLICKHOUSE_RUN_AS_ROOT', 'CLICKHOUSE_UID'],
+        source: 'ClickHouse/ClickHouse docker/keeper/entrypoint.sh@1e72c5f',
+      }),
+    ],
+  },
   data: [
     {
       directory: '/var/lib/clickhouse',

@@ -1,3 +1,4 @@
+import { switchesUser } from './privileges';
 import type { SoftwareFacts } from './software';
 import { noDowngrade } from './upgrades/common';
 import { FORCE_RECOVERY } from './upgrades/force-recovery';
@@ -45,6 +46,17 @@ export const clickhouse: SoftwareFacts = {
       source: 'ClickHouse/docker-library server/26.7.3.19/Dockerfile.ubuntu, entrypoint.sh',
     },
   ],
+  privileges: {
+    // The entry point runs any program that the arguments name without switching the user.
+    programs: [],
+    asRoot: [
+      switchesUser({
+        tag: /^(?!.*distroless)/,
+        unlessVariables: ['CLICKHOUSE_RUN_AS_ROOT', 'CLICKHOUSE_UID'],
+        source: 'ClickHouse/docker-library server/26.7.3.19/entrypoint.sh@b347516',
+      }),
+    ],
+  },
   data: [
     {
       directory: '/var/lib/clickhouse',

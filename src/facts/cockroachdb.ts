@@ -23,6 +23,7 @@ export const cockroachdb: SoftwareFacts = {
         'cockroachdb/cockroach build/deploy/Dockerfile@05b7c04; cockroachdb/helm-charts cockroachdb/templates/statefulset.yaml',
     },
   ],
+  privileges: { needsNone: { source: 'cockroachdb/cockroach build/deploy/cockroach.sh' } },
   data: [
     {
       directory: '/cockroach/cockroach-data',

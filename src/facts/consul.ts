@@ -1,3 +1,4 @@
+import { handsOver, switchesUser } from './privileges';
 import { ownService } from './requirements';
 import type { SoftwareFacts } from './software';
 import { SPLIT, peerTls } from './upgrades/common';
@@ -19,6 +20,7 @@ const OF_SERVERS = {
   outcome: 'a new cluster never elects a leader',
   source: 'Consul documentation, Bootstrap a Consul datacenter',
 };
+const MANAGES_PERMISSIONS = { unlessVariables: ['CONSUL_DISABLE_PERM_MGMT'], source: ENTRY_POINT };
 
 export const consul: SoftwareFacts = {
   id: 'consul',
@@ -37,6 +39,10 @@ export const consul: SoftwareFacts = {
         'hashicorp/consul .release/docker/docker-entrypoint.sh@2964f4c: su-exec without it; hashicorp/consul-k8s charts/consul/templates/server-statefulset.yaml',
     },
   ],
+  privileges: {
+    asRoot: handsOver(['/consul/data'], MANAGES_PERMISSIONS),
+    needsRoot: [switchesUser(MANAGES_PERMISSIONS)],
+  },
   data: [
     {
       directory: '/consul/data',

@@ -1,4 +1,5 @@
 import { dotted } from './helpers';
+import { refusesRoot } from './privileges';
 import { DISCOVERY, FAILS_CHECK, IN_PRODUCTION, SEED_LIST, SINGLE_NODE, firstVoters } from './requirements/search';
 import type { SoftwareFacts } from './software';
 import { SPLIT, bitnamiReadme, firstPassword, noDowngrade, peerTls } from './upgrades/common';
@@ -52,6 +53,12 @@ export const elasticsearch: SoftwareFacts = {
   words: /elastic|\b9200\b/i,
   ports: { http: 9200, transport: 9300 },
   users: [{ start: 1000, source: 'elastic/dockerfiles elasticsearch/Dockerfile@8.19 (1000:0)' }],
+  privileges: {
+    refusesRoot: refusesRoot({
+      tag: /^([89]|\d\d)\./,
+      source: 'elastic/dockerfiles elasticsearch/Dockerfile and its entry point',
+    }),
+  },
   data: [
     {
       directory: '/usr/share/elasticsearch/data',

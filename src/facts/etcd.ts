@@ -53,6 +53,7 @@ export const etcd: SoftwareWithClass<keyof typeof PORTS> = {
       source: 'etcd-io/etcd Dockerfile (distroless/static without USER); run of etcd 3.6.16 as 1000: any number does',
     },
   ],
+  privileges: { needsNone: { source: 'run of etcd as root without capabilities' } },
   data: [
     {
       tag: /^v3\.[6-9]/,

@@ -11,6 +11,7 @@ export const grafana: SoftwareFacts = {
   words: /grafana/i,
   ports: { http: 3000 },
   users: [{ start: 472, source: 'grafana/grafana Dockerfile@9af98dc (GF_UID)' }],
+  privileges: { needsNone: { source: 'grafana/grafana packaging/docker/run.sh' } },
   data: [{ directory: '/var/lib/grafana', settings: ['GF_PATHS_DATA'], source: 'grafana/grafana Dockerfile@9af98dc' }],
   dataSettings: [
     {

@@ -1,3 +1,4 @@
+import { handsOver } from './privileges';
 import { EXITS_WHILE_EMPTY, variableOrFile } from './requirements';
 import type { SoftwareFacts } from './software';
 import { firstPassword, imageDocs } from './upgrades/common';
@@ -26,6 +27,12 @@ export const influxdb: SoftwareFacts = {
         'influxdata/influxdata-docker influxdb/3.9-core/Dockerfile; influxdata/helm-charts charts/influxdb3-core/values.yaml',
     },
   ],
+  privileges: {
+    asRoot: handsOver(['/var/lib/influxdb2'], {
+      tag: /^2/,
+      source: 'influxdata/influxdata-docker influxdb/2.9/entrypoint.sh@d457cb9',
+    }),
+  },
   data: [
     {
       tag: /^2/,

@@ -11,6 +11,7 @@ export const loki: SoftwareFacts = {
   words: /\bloki\b/i,
   ports: { http: 3100, memberlist: 7946 },
   users: [{ start: 10001, source: 'grafana/loki cmd/loki/Dockerfile' }],
+  privileges: { needsNone: { source: 'grafana/loki cmd/loki/Dockerfile' } },
   data: [
     {
       directory: '/loki',

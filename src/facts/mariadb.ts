@@ -1,4 +1,5 @@
 import { INNODB_PARTS, partOption, CLASS_DATABASE, GALERA, MYSQL_STORED, mysql } from './mysql';
+import { handsOver } from './privileges';
 import {
   EXITS_WHILE_EMPTY,
   LOOPBACK_IS_THE_POD,
@@ -40,6 +41,9 @@ export const mariadb: SoftwareWithClass = {
       source: 'MariaDB/mariadb-docker 11.8/Dockerfile@15e640e; run of mariadbd 10.11 as 999',
     },
   ],
+  privileges: {
+    asRoot: handsOver(['/var/lib/mysql'], { source: 'MariaDB/mariadb-docker docker-entrypoint.sh@1b6429b' }),
+  },
   data: [
     {
       directory: '/var/lib/mysql',

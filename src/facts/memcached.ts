@@ -1,3 +1,4 @@
+import { refusesRoot } from './privileges';
 import type { SoftwareWithClass } from './software';
 
 const IMAGE = 'memcached';
@@ -17,6 +18,9 @@ export const memcached: SoftwareWithClass<keyof typeof PORTS> = {
       source: 'docker-library/memcached 1/debian/Dockerfile and 1/alpine/Dockerfile; run of memcached 1.6.18 as 12345',
     },
   ],
+  privileges: {
+    refusesRoot: refusesRoot({ unlessArguments: / -[a-zA-Z]*u| --user/, source: 'run of memcached 1.6.18 as root' }),
+  },
   decides: 'nobody',
   atOnce: {
     source: 'run of memcached 1.6.18: it loads nothing, and stores and gives back a value with the first connection',

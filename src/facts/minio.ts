@@ -18,6 +18,7 @@ export const minio: SoftwareFacts = {
       source: 'minio/minio Dockerfile.release@0031b12, helm/minio/values.yaml (securityContext)',
     },
   ],
+  privileges: { needsNone: { source: 'run of minio as root without capabilities' } },
   data: [
     {
       volume: '/data',

@@ -1,3 +1,4 @@
+import { handsOver } from './privileges';
 import { EXITS, type Requirement, bitnamiPassword, fromSecret, pair, variableOrFile } from './requirements';
 import type { SoftwareFacts } from './software';
 import { SPLIT, bitnamiReadme, firstName, firstPassword, imageDocs, peerTls, sharesEntry } from './upgrades/common';
@@ -43,6 +44,7 @@ export const mongo: SoftwareFacts = {
   clients: ['mongo', 'mongosh'],
   ports: { mongodb: 27017 },
   users: [{ start: 'root', runAs: 999, source: 'docker-library/mongo 8.0/Dockerfile, docker-entrypoint.sh@2c69a57' }],
+  privileges: { asRoot: handsOver(['/data/db'], { source: 'docker-library/mongo docker-entrypoint.sh@2c69a57' }) },
   data: [
     {
       directory: '/data/db',

@@ -1,3 +1,4 @@
+import { handsOver } from './privileges';
 import {
   EXITS_WHILE_EMPTY,
   LOOPBACK_IS_THE_POD,
@@ -74,6 +75,9 @@ export const mysql: SoftwareWithClass<keyof typeof PORTS> = {
       source: 'docker-library/mysql 8.4/Dockerfile.oracle@7f30fdb; run of mysqld 8.0.15 as 999',
     },
   ],
+  privileges: {
+    asRoot: handsOver(['/var/lib/mysql'], { source: 'docker-library/mysql docker-entrypoint.sh@7f30fdb' }),
+  },
   data: [
     {
       tag: /^(5(?!\.[56])\b|8\.0\.([0-9]|1[0-5])\b)/,

@@ -1,4 +1,5 @@
 import { OWN_HOST } from './helpers';
+import { handsOver } from './privileges';
 import { EXITS, LOOPBACK_IS_THE_POD } from './requirements';
 import type { SoftwareFacts } from './software';
 import { bitnamiReadme, firstPassword, noDowngrade } from './upgrades/common';
@@ -62,6 +63,11 @@ export const neo4j: SoftwareFacts = {
       source: 'neo4j/docker-neo4j-publish 5.26.9/bullseye/community/Dockerfile; neo4j/helm-charts neo4j/values.yaml',
     },
   ],
+  privileges: {
+    asRoot: handsOver(['/data'], {
+      source: 'neo4j/docker-neo4j docker-image-src/calver/coredb/docker-entrypoint.sh@9df98ef',
+    }),
+  },
   data: [
     {
       directory: '/data',

@@ -1,6 +1,37 @@
+import { type Privileges, switchesUser } from './privileges';
 import type { SoftwareFacts } from './software';
 
 const READ_ONLY = 'docker-library/docs nginx/content.md (read-only mode)';
+
+/** @param temporary the directory of the image in which nginx creates those for its temporary files */
+export function nginxPrivileges(temporary: string, source: string): Privileges {
+  const configuration = ['/etc/nginx/nginx.conf', '/docker-entrypoint.d'];
+  const byDefault = {
+    byServer: true,
+    unlessMounted: configuration,
+    unlessVariables: ['NGINX_ENVSUBST_OUTPUT_DIR'],
+    unlessArguments: / -[cpvV]|\b(user|pid|master_process) /,
+    source,
+  } as const;
+  // Unlike the user and the file with the process ID, the temporary directories can also be set in an included file.
+  const inTemporary = { ...byDefault, unlessMounted: [...configuration, '/etc/nginx', temporary] };
+  return {
+    programs: ['nginx'],
+    asRoot: [
+      { ...inTemporary, action: `the server changes the owners in ${temporary}`, capabilities: ['CHOWN'] },
+      switchesUser(byDefault),
+    ],
+    needsRoot: [
+      { ...inTemporary, action: `the server writes to ${temporary}` },
+      {
+        ...byDefault,
+        action: 'the server writes its process ID to /run',
+        unlessMounted: [...configuration, '/run', '/var/run'],
+      },
+    ],
+    emptyDirs: [temporary, '/run'],
+  };
+}
 
 export const nginx: SoftwareFacts = {
   id: 'nginx',
@@ -16,6 +47,7 @@ export const nginx: SoftwareFacts = {
         'nginx/docker-nginx mainline/debian/Dockerfile; run of nginx 1.22 as 101: fails with the configuration of the image',
     },
   ],
+  privileges: nginxPrivileges('/var/cache/nginx', 'the scenario image-nginx'),
   decides: 'nobody',
   startup: {
     programs: ['nginx'],

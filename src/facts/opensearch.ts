@@ -1,5 +1,6 @@
 import { CLUSTER_NAME, DATA_ROLE, MASTER_ROLE, NO_NODE_DOWNGRADE, elasticsearch } from './elasticsearch';
 import { dotted } from './helpers';
+import { refusesRoot } from './privileges';
 import { EXITS, fromSecret } from './requirements';
 import { DISCOVERY, SEED_LIST, firstVoters } from './requirements/search';
 import type { SoftwareFacts } from './software';
@@ -37,6 +38,7 @@ export const opensearch: SoftwareFacts = {
       source: 'opensearch-project/opensearch-build docker/release/dockerfiles/opensearch.al2023.dockerfile',
     },
   ],
+  privileges: { refusesRoot: refusesRoot({ source: 'opensearch-project/OpenSearch Bootstrap.java' }) },
   data: [
     {
       directory: '/usr/share/opensearch/data',

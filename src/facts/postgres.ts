@@ -1,3 +1,4 @@
+import { handsOver } from './privileges';
 import { EXITS_WHILE_EMPTY, bitnamiPassword, fromSecret, variableOrFile } from './requirements';
 import type { SoftwareWithClass } from './software';
 import { manualPage } from '../text/manual';
@@ -70,6 +71,19 @@ export const postgres: SoftwareWithClass<keyof typeof PORTS> = {
     { tag: /alpine/, start: 'root', runAs: 70, source: 'docker-library/postgres 15/alpine3.24/Dockerfile@0aa5530' },
     { start: 'root', runAs: 999, source: 'docker-library/postgres 17/bookworm/Dockerfile, docker-entrypoint.sh' },
   ],
+  privileges: {
+    asRoot: [
+      ...handsOver(['/var/lib/postgresql', '/var/lib/postgresql/data'], {
+        source: 'docker-library/postgres docker-entrypoint.sh@6edb0a8',
+      }),
+      {
+        action: 'its entry point reads the private data directory at each restart',
+        capabilities: ['DAC_OVERRIDE'],
+        orCapability: 'DAC_READ_SEARCH',
+        source: 'the scenario image-entry-point',
+      },
+    ],
+  },
   data: [
     {
       // From version 18, the image keeps the data of each major version in its own directory inside the volume.

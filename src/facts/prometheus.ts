@@ -29,6 +29,7 @@ export const prometheus: SoftwareWithClass<keyof typeof PORTS> = {
   users: [
     { start: 'nobody', runAs: 65534, source: 'prometheus/prometheus Dockerfile; run of prometheus 2.42 as 65534' },
   ],
+  privileges: { needsNone: { source: 'run of prometheus as root without capabilities' } },
   data: [
     { ...DATA, directory: '/prometheus', source: 'prometheus/prometheus Dockerfile' },
     {

@@ -1,3 +1,4 @@
+import { handsOver } from './privileges';
 import { LOOPBACK_IS_THE_POD, fromSecret } from './requirements';
 import type { OwnSetting, SoftwareFacts } from './software';
 import { SPLIT, bitnamiReadme, firstName, firstPassword, imageDocs, noDowngrade, peerTls } from './upgrades/common';
@@ -42,6 +43,9 @@ export const rabbitmq: SoftwareFacts = {
       source: 'docker-library/rabbitmq 4.3/ubuntu/Dockerfile; run of rabbitmq-server 3.10.8 as 999',
     },
   ],
+  privileges: {
+    asRoot: handsOver(['/var/lib/rabbitmq'], { source: 'docker-library/rabbitmq docker-entrypoint.sh@9193c1d' }),
+  },
   data: [
     {
       directory: '/var/lib/rabbitmq/mnesia',

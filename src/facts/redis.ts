@@ -1,4 +1,5 @@
 import { bytesOf } from './catalogs/redis-sizes';
+import { handsOver } from './privileges';
 import { BITNAMI_REDIS_PASSWORD, CLUSTER_ADDRESSES, REDIS_REQUIRES } from './requirements/redis';
 import type { SoftwareWithClass } from './software';
 import { OUR_CLASS, UPGRADE_TEST, bitnamiReadme, peerLogin, peerTls } from './upgrades/common';
@@ -41,6 +42,17 @@ export const redis: SoftwareWithClass<keyof typeof PORTS> = {
         'redis/docker-library-redis debian/Dockerfile and alpine/Dockerfile@0076c90 (8.6.4); run of redis-server 7.0.15 as 999',
     },
   ],
+  privileges: {
+    asRoot: handsOver(['/data'], {
+      tag: /^[3-7]\b/,
+      source: 'redis/docker-library-redis 7.4/debian/docker-entrypoint.sh@e5650da',
+    }),
+    // These entry points stay root if they cannot switch. Once they can, the server may be unable to read root's files.
+    needsNone: {
+      tag: /^(8(?!\.0\.[01]\b)|latest|alpine|$)/,
+      source: 'redis/docker-library-redis debian/docker-entrypoint.sh@0a9f414',
+    },
+  },
   data: [
     {
       directory: '/data',

@@ -1,5 +1,6 @@
 import type { Condition, SettingNames, Sourced, Tagged } from './fact';
 import type { MemoryUse } from './memory-use';
+import type { Privileges } from './privileges';
 import type { Startup } from './startup';
 import type { Upgrades } from './upgrades/upgrades';
 
@@ -267,6 +268,7 @@ export interface SoftwareFacts {
   readonly clients?: readonly string[];
   readonly ports?: Readonly<Record<string, number>>;
   readonly users: readonly TaggedUser[];
+  readonly privileges?: Privileges;
   readonly data?: readonly DataDirectory[];
   /** A second directory that must also persist, such as that of its transaction log. */
   readonly changes?: readonly DataDirectory[];

@@ -1,3 +1,4 @@
+import { handsOver } from './privileges';
 import { OLDER_FORMAT, redis } from './redis';
 import { bitnamiPassword } from './requirements';
 import { REDIS_REQUIRES } from './requirements/redis';
@@ -23,6 +24,7 @@ export const valkey: SoftwareWithClass<keyof typeof PORTS> = {
       source: 'valkey-io/valkey-container 8.0/debian/Dockerfile and 8.0/alpine/Dockerfile@ae6141e',
     },
   ],
+  privileges: { asRoot: handsOver(['/data'], { source: 'valkey-io/valkey-container docker-entrypoint.sh@ae6141e' }) },
   data: [
     {
       directory: '/data',

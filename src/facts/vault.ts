@@ -1,3 +1,4 @@
+import { chownsVolume, fileCapability, switchesUser } from './privileges';
 import { EXITS, LOOPBACK_IS_THE_POD, NO_JOIN_MEANWHILE } from './requirements';
 import type { SoftwareFacts } from './software';
 import { noDowngrade } from './upgrades/common';
@@ -12,6 +13,19 @@ const REGISTRATION = {
 };
 /** The dotted paths of a listener key, in HCL and in JSON. */
 const listener = (key: string) => [`listener.${key}`, `listener.tcp.${key}`];
+
+/** From 2.0.1, the image sets the file capability when it is built. Enterprise builds of older lines may do so too. */
+const OF_ENTRY_POINT = {
+  tag: /^(1\.[\d.]+|2\.0\.0)$/,
+  source: 'hashicorp/vault .release/docker/docker-entrypoint.sh@2a6a3c5, issue 31919',
+};
+const CHOWN = chownsVolume(['/vault/file', '/vault/logs'], { ...OF_ENTRY_POINT, unlessVariables: ['SKIP_CHOWN'] });
+const SETCAP = {
+  ...OF_ENTRY_POINT,
+  action: 'its entry point gives the server a file capability',
+  capabilities: ['SETFCAP'],
+  unlessVariables: ['SKIP_SETCAP'],
+};
 
 export const vault: SoftwareFacts = {
   id: 'vault',
@@ -31,6 +45,13 @@ export const vault: SoftwareFacts = {
         'hashicorp/vault .release/docker/docker-entrypoint.sh@2a6a3c5: setcap without it; hashicorp/vault-helm templates/server-statefulset.yaml',
     },
   ],
+  privileges: {
+    asRoot: [CHOWN, SETCAP, switchesUser(OF_ENTRY_POINT)],
+    needsRoot: [CHOWN, SETCAP],
+    fileCapability: fileCapability('vault', 'IPC_LOCK', { tag: /^2\.0\.1$/, source: 'hashicorp/vault issue 31919' }),
+    // Without IPC_LOCK, Vault exits where the runtime limits how much memory a process may lock.
+    setting: 'disable_mlock = true',
+  },
   data: [
     {
       matches: /storage\W+(raft|file)/,

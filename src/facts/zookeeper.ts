@@ -1,3 +1,4 @@
+import { handsOver } from './privileges';
 import { EXITS, IN_ZOOKEEPER_SERVERS, LOOPBACK_IS_THE_POD, SEPARATE_SERVERS, YES } from './requirements';
 import type { SoftwareWithClass } from './software';
 import { OUR_CLASS, imageDocs, peerLogin, peerTls } from './upgrades/common';
@@ -45,6 +46,10 @@ export const zookeeper: SoftwareWithClass<keyof typeof PORTS> = {
       source: '31z4/zookeeper-docker 3.9.4/Dockerfile@52a8364; run of zookeeper 3.8.0 as 1000',
     },
   ],
+  privileges: {
+    programs: ['zkServer.sh'],
+    asRoot: handsOver(['/data', '/datalog'], { source: '31z4/zookeeper-docker 3.9.4/docker-entrypoint.sh@52a8364' }),
+  },
   data: [
     {
       directory: '/data',

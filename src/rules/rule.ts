@@ -166,6 +166,9 @@ export const PLUS_DEFAULTS = 'plus-defaults';
 /** The ServiceAccount of the pods has a role, but our default leaves them without a token. */
 export const TOKEN_NOT_MOUNTED = 'token-not-mounted';
 
+/** A container runs as root, and our default has dropped all its capabilities. */
+export const ROOT_WITHOUT_CAPABILITIES = 'root-without-capabilities';
+
 /** Reported for labels, annotations and variables without a value. */
 export const ENTRY_WITHOUT_VALUE = 'entry-without-value';
 
@@ -256,6 +259,7 @@ export const OF_DECLARATIONS: readonly string[] = [
   PEER_SERVICES_UNUSED,
   PLUS_DEFAULTS,
   TOKEN_NOT_MOUNTED,
+  ROOT_WITHOUT_CAPABILITIES,
   ENTRY_WITHOUT_VALUE,
   CLIENT_SELECTOR_REPLACED,
   CLIENT_GROUP_PORTS,

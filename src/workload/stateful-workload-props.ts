@@ -263,9 +263,11 @@ export interface StatefulWorkloadProps extends kplus.AbstractPodProps {
   /**
    * The user ID that the containers run as.
    *
-   * It is also used as their group ID and as `fsGroup`, so that they can write to their volumes.
+   * It is also used as their group ID and as `fsGroup`, so that they can write to their volumes. The image must support
+   * this user. For an image that must start as root, use `PodDefaults.baseline()` instead, because `runAs: 0` leaves
+   * root without capabilities.
    *
-   * @default - the user that `software` needs, otherwise the image's user, which must be numeric and not 0
+   * @default - the user that `software` needs, otherwise the image's user, which `PodDefaults.recommended()` requires to be numeric and not 0
    */
   readonly runAs?: number;
 

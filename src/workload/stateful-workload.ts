@@ -21,6 +21,7 @@ import { PodFiles } from './parts/pod-files';
 import { podProblems } from './parts/pod-parts';
 import { resolvedProps } from './parts/resolved-props';
 import { restoreClaims } from './parts/restored-claims';
+import { type DefaultsLevel, asPlusContext } from './parts/security-context';
 import { addServer, withSoftware } from './parts/server';
 import { setName } from './parts/set-name';
 import { type PolicyCheck, SetServices } from './parts/set-services';
@@ -57,15 +58,16 @@ import { Declaration } from './validation/declaration';
 import type { DefaultNamespaceUse } from './validation/default-namespace';
 import { labelProblems } from './validation/label-problems';
 import { ownNameProblems } from './validation/own-name-places';
+import { powerlessRootProblems } from './validation/powerless-root';
 import type { DeclarationProblem, SynthCheck } from './validation/problem';
 import { fewestReplicas, wholeSeconds } from './validation/scale-problems';
 import { scaleTarget } from './validation/scale-targets';
 import { ClusterSettings, settings } from './validation/settings';
 import { unknownUserProblems } from './validation/unknown-user';
-import type { StatedImages } from '../facts/stated/stated-images';
 import * as labels from '../model/identity/labels';
 import { serviceNames } from '../model/identity/names';
 import type { ObjectSet } from '../model/objects/object-set';
+import type { SetView } from '../model/objects/set-view';
 import { Finding } from '../rules/finding';
 import { Target } from '../rules/rule';
 
@@ -89,6 +91,14 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   public readonly budget?: ApiObject;
   /** Number of pods: `replicas`, or the minimum number if the workload is autoscaled, which is 1 if it can scale to zero. */
   public readonly replicas: number;
+  /**
+   * The prop `securityContext`, completed with the defaults of cdk8s-plus, which this library does not render.
+   *
+   * This property and the `securityContext` of each container match the manifest only with `PodDefaults.baseline()`.
+   * Otherwise they ignore `runAs`, `PodDefaults` and `PlatformDefaults`. To test what the pods get, including JSON
+   * patches, read `statefulSet.toJson().spec.template.spec`.
+   */
+  declare public readonly securityContext: kplus.PodSecurityContext;
   /** @internal */
   public readonly _objects: PlainObject[] = [];
   /** @internal */
@@ -109,7 +119,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   private readonly ownService?: ApiObject;
   private readonly settings: ClusterSettings;
   private readonly members: Members;
-  private readonly recommended: boolean;
+  private readonly level: DefaultsLevel;
   private readonly selectorLabels: { [key: string]: string };
   /** Recommended labels of the pods. */
   private readonly appLabels: { [key: string]: string };
@@ -151,7 +161,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
     this.settings = settings(this, props.kubernetesVersion, props.clusterDomain);
     this._target = this.settings.target;
     this.members = props.members ?? Members.independent();
-    this.recommended = (props.podDefaults ?? PodDefaults.recommended())._on;
+    this.level = (props.podDefaults ?? PodDefaults.recommended())._level;
     this.replicas = fewestReplicas(props);
     this.hasAutoscaler = props.autoscale !== undefined;
     this.registry = Registry.of(this);
@@ -184,7 +194,11 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
     this.declaration = new Declaration(this, props, this.settings, this.members, () => this.registry.changed());
     this.declaration.report(...ofName);
     this.declaration.report(...labelProblems(this.selectorLabels, props.podMetadata?.labels), ...ignoredOptions(props));
-    this.declaredPod = new DeclaredPod(this, props, this.recommended, this.declaration, this.registry);
+    this.declaredPod = new DeclaredPod(this, props, this.level, this.declaration, this.registry);
+    if (this.level === 'baseline') {
+      // cdk8s-plus assigns this property once, but fsGroup depends on the PVCs that are added later.
+      Object.defineProperty(this, 'securityContext', { get: () => asPlusContext(this.declaredPod.securityContext) });
+    }
     const make = (...object: Parameters<Make>) => this.object(...object);
     this.setServices = new SetServices(this, this.declaration, this.declaredPod, make, governing);
     this.memberClaims = new MemberClaims(this, make);
@@ -269,7 +283,8 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   /**
    * Adds a container, and adds its ports to the Services.
    *
-   * Fields that you do not set are omitted from the manifest, except those that `PodDefaults` adds.
+   * Fields that you do not set are omitted from the manifest, except those that `PodDefaults` adds. The container's
+   * `securityContext` may still report the defaults of cdk8s-plus, so read what is rendered from `statefulSet.toJson()`.
    *
    * Mistakes that cdk8s-plus rejects, such as two ports with the same name, are reported during the synth. The invalid
    * parts are left out of the returned container.
@@ -687,7 +702,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   /** @internal */
   public _tokenProblems(statefulSet: any, permissions: ObjectSet): readonly Finding[] {
     const { automountServiceAccountToken, serviceAccount } = this.props;
-    const isOurDefault = this.recommended && automountServiceAccountToken === undefined;
+    const isOurDefault = this.level !== 'none' && automountServiceAccountToken === undefined;
     // A role that is bound to the default ServiceAccount is meant for other pods, not for those of a server class.
     const needsNoApi = this._inServerClass && serviceAccount === undefined;
     return isOurDefault && !needsNoApi ? this.declaration.open(unusableRoleProblems(statefulSet, permissions)) : [];
@@ -699,13 +714,9 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   }
 
   /** @internal */
-  public _omissionProblems(statefulSet: any, inDefault: DefaultNamespaceUse, images: StatedImages): readonly Finding[] {
-    const ofUser =
-      this.recommended && !this._inServerClass ? unknownUserProblems(statefulSet, images, this._target) : [];
-    const ofJobs = this.recommended
-      ? this.jobs.flatMap((job) => job.userProblems(statefulSet, images, this._target))
-      : [];
-    return this.declaration.open([...ofUser, ...ofJobs, ...inDefault.problems(this, statefulSet)]);
+  public _omissionProblems(set: SetView, inDefault: DefaultNamespaceUse): readonly Finding[] {
+    const ofUser = this.level === 'restricted' ? this.userProblems(set) : [];
+    return this.declaration.open([...ofUser, ...inDefault.problems(this, set.object)]);
   }
 
   /** Reports mistakes in the props of a construct that is built on this one. @internal */
@@ -753,9 +764,23 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
     return this.declaredPod.spec();
   }
 
+  /** Warns about containers that may not start with the user and the capabilities that our defaults give them. */
+  private userProblems(set: SetView): DeclarationProblem[] {
+    const { _target: target, _inServerClass: inServerClass } = this;
+    const unstated = this.declaredPod.withUnstatedCapabilities;
+    const namesOf = (containers: readonly kplus.Container[]): string[] => containers.map(({ name }) => name);
+    // The containers of a server class have no user of their own, and bypass the steps of root in their images.
+    const ofUser = inServerClass ? unstated.filter(({ securityContext }) => securityContext.user === 0) : unstated;
+    return [
+      ...(inServerClass ? [] : unknownUserProblems(set, target)),
+      ...powerlessRootProblems(set, namesOf(ofUser), target),
+      ...this.jobs.flatMap((job) => job.userProblems(set, namesOf(unstated), target)),
+    ];
+  }
+
   /** The labels of the pods without those of `PlatformDefaults`. */
   private declaredPodLabels(): Record<string, string> {
-    const ours = this.recommended ? this.appLabels : {};
+    const ours = this.level === 'none' ? {} : this.appLabels;
     return { ...ours, ...this.selectorLabels, ...this.props.podMetadata?.labels };
   }
 

@@ -17,6 +17,7 @@ const all = readdirSync(join(__dirname, '../../src/facts'))
         'index.ts',
         'image.ts',
         'image-index.ts',
+        'privileges.ts',
         'recognition.ts',
         'memoized.ts',
         'memory-use.ts',

@@ -153,7 +153,10 @@ describe('the images of well-known applications', () => {
   test('runAsNonRoot with an image whose user is a name gets a fix with the numeric user id', () => {
     const nonRoot = (s: ValidSet) => (s.pod.securityContext = { runAsNonRoot: true });
     expect(found('run-as-user-known', 'graylog/graylog:6.1', nonRoot)).toMatchObject([
-      { severity: 'warning', fix: 'write runAsUser: 1100' },
+      {
+        severity: 'warning',
+        fix: `write runAsUser: 1100, and for the port below 1024 write sysctls: [{ name: net.ipv4.ip_unprivileged_port_start, value: "0" }] in the pod's securityContext`,
+      },
     ]);
   });
 

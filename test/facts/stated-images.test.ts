@@ -214,8 +214,8 @@ describe('check with stated facts', () => {
   test.each([
     [{ user: 'app', runAs: 10001 }, 'write runAsUser: 10001'],
     [{ builtFrom: 'postgres:17-alpine' }, 'write runAsUser: 70'],
-    [{ builtFrom: 'postgres', user: 'acme' }, 'write runAsUser with a user ID that the server can run as'],
-    [{ user: 'root', runAs: 0 }, 'write runAsUser with a user ID that the server can run as'],
+    [{ builtFrom: 'postgres', user: 'acme' }, 'if the image supports a user other than root'],
+    [{ user: 'root', runAs: 0 }, 'if the image supports a user other than root'],
   ])('for %j, the fix for a missing user is "%s"', (facts, fix) => {
     const finding = findings(facts, [noUser]).find(({ ruleId }) => ruleId === 'run-as-user-known');
     expect(finding!.fix.split(',')[0]).toBe(fix);

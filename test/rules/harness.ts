@@ -26,13 +26,13 @@ spec:
   template:
     metadata: { labels: { app: web } }
     spec:
-      securityContext: { runAsNonRoot: true, runAsUser: 1000, fsGroup: 1000, fsGroupChangePolicy: OnRootMismatch, seccompProfile: { type: RuntimeDefault } }
+      securityContext: { runAsNonRoot: true, runAsUser: 1000, fsGroup: 1000, fsGroupChangePolicy: OnRootMismatch, seccompProfile: { type: RuntimeDefault }, sysctls: [{ name: net.ipv4.ip_unprivileged_port_start, value: "0" }] }
       terminationGracePeriodSeconds: 30
       topologySpreadConstraints:
         - { maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: ScheduleAnyway, labelSelector: { matchLabels: { app: web } } }
       containers:
         - name: web
-          image: registry.k8s.io/nginx-slim:0.24
+          image: acme/nginx-slim:0.24
           ports: [{ name: http, containerPort: 80 }]
           readinessProbe: { httpGet: { path: /, port: http } }
           securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ALL] } }

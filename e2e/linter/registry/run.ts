@@ -87,7 +87,10 @@ const CASES: Readonly<Record<string, (site: Site) => Promise<void>>> = {
   'an image that starts as root gets a list of likely users': async (site) => {
     const ended = await site.images(['team/root:1']);
     assertPrints(ended, 0, { 'REGISTRY/team/root': { user: 'root' } });
-    match(ended.stdout, /unknown, because the image starts as root. Likely users: 10001 \("app"\)\.\n/);
+    match(
+      ended.stdout,
+      /unknown, because the image starts as root. Likely users, if it can start without root: 10001 \("app"\)\.\n/,
+    );
   },
   'an index is read for amd64, or for the only platform that it has': async (site) => {
     const ended = await site.images(['team/both:1', 'team/arm-only:1']);

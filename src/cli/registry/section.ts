@@ -123,7 +123,9 @@ function aboutLikelyUsers(accounts: NonNullable<Answer['accounts']>): string {
   if (accounts === 'unread') return 'Its /etc/passwd could not be read.';
   if (accounts === 'hardLink') return `Its ${WITHOUT_ACCOUNTS.hardLink}.`;
   const users = likelyUsers(accounts).map(({ name, id }) => `${id} (${shown(name)})`);
-  return users.length === 0 ? 'It has no user for a server.' : `Likely users: ${users.join(', ')}.`;
+  return users.length === 0
+    ? 'It has no user for a server.'
+    : `Likely users, if it can start without root: ${users.join(', ')}.`;
 }
 
 /** A value as YAML. Text is quoted unless every YAML reader takes it for text. */

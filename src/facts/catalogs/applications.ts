@@ -1,5 +1,16 @@
-// Images that are common in StatefulSets, and of which only the user and the data directory are known.
+// Images that are common in StatefulSets, and of which only the user, its rights and the data directory are known.
 // docs/software.md says how they were chosen.
+import {
+  OF_CADDY,
+  OF_GITEA,
+  OF_HTTPD,
+  OF_LINUXSERVER,
+  OF_MOSQUITTO,
+  OF_PGADMIN,
+  OF_PI_HOLE,
+} from './application-privileges';
+import { nginxPrivileges } from '../nginx';
+import { type Privileges, chownsVolume, handsOver, switchesUser } from '../privileges';
 import type { DataDirectory, ImageUser, Sourced } from '../software';
 
 export interface Application extends Sourced {
@@ -8,6 +19,7 @@ export interface Application extends Sourced {
   readonly images: readonly string[];
   /** The first entry whose `tag` matches applies. The user of a tag that no entry matches is unknown. */
   readonly users: ReadonlyArray<ImageUser & { readonly tag?: RegExp }>;
+  readonly privileges?: Privileges;
   /** Absent if the program keeps nothing, or only a cache, or if only its configuration file names the directory. */
   readonly data?: Omit<DataDirectory, 'source'>;
   /** Set if the program commonly runs without a PVC on purpose. */
@@ -34,10 +46,26 @@ export const APPLICATIONS: readonly Application[] = [
     source: 'prometheus/alertmanager@68fb2d5 Dockerfile',
   },
   {
+    title: 'Apache httpd',
+    images: ['httpd'],
+    users: ROOT,
+    privileges: OF_HTTPD,
+    oftenDisposable: true,
+    source: 'docker-library/httpd@9b63b37 2.4/Dockerfile',
+  },
+  {
     title: 'Argo CD',
     images: ['quay.io/argoproj/argocd', 'argoproj/argocd'],
     users: [named('argocd', 999, /^v(0\.|1\.[0-5]\.)/), numbered(999)],
     source: 'argoproj/argo-cd@37ee009 Dockerfile, @9bee00f',
+  },
+  {
+    title: 'Caddy',
+    images: ['caddy'],
+    users: ROOT,
+    privileges: OF_CADDY,
+    oftenDisposable: true,
+    source: 'caddyserver/caddy-docker@62d1326 2.11/alpine/Dockerfile',
   },
   {
     title: 'Cassandra of the Kubernetes examples',
@@ -51,6 +79,9 @@ export const APPLICATIONS: readonly Application[] = [
     images: ['couchdb', 'apache/couchdb'],
     users: [named('root', 5984)],
     data: { ...volume('/opt/couchdb/data'), keys: ['database_dir'] },
+    privileges: {
+      asRoot: handsOver(['/opt/couchdb/data'], { source: 'apache/couchdb-docker@4c82ee0 3.5.1/docker-entrypoint.sh' }),
+    },
     source: 'apache/couchdb-docker@4c82ee0 3.5.1/Dockerfile, docker-entrypoint.sh',
   },
   {
@@ -87,6 +118,7 @@ export const APPLICATIONS: readonly Application[] = [
     images: ['gitea/gitea', 'docker.gitea.com/gitea'],
     users: [numbered(1000, /rootless/), ...ROOT],
     data: { ...volume('/data'), parts: /^(git|gitea)$/, tag: /^(?!.*rootless)/ },
+    privileges: OF_GITEA,
     source: 'go-gitea/gitea@00d39b6 Dockerfile, @023ef49 Dockerfile.rootless',
   },
   {
@@ -154,6 +186,7 @@ export const APPLICATIONS: readonly Application[] = [
     images: ['jenkins/jenkins', 'jenkins'],
     users: [named('jenkins', 1000)],
     data: volume('/var/jenkins_home', 'JENKINS_HOME'),
+    privileges: { needsNone: { source: 'jenkinsci/docker jenkins.sh' } },
     source: 'jenkinsci/docker@ab3f5e0 debian/Dockerfile',
   },
   {
@@ -204,6 +237,14 @@ export const APPLICATIONS: readonly Application[] = [
     images: ['itzg/minecraft-server'],
     users: ROOT,
     data: { ...volume('/data'), parts: /^world/ },
+    privileges: {
+      asRoot: [
+        switchesUser({
+          unlessVariables: ['SKIP_SUDO', 'UID'],
+          source: 'itzg/docker-minecraft-server@f61f721 scripts/start',
+        }),
+      ],
+    },
     source: 'itzg/docker-minecraft-server@f61f721 Dockerfile',
   },
   {
@@ -212,6 +253,7 @@ export const APPLICATIONS: readonly Application[] = [
     users: [named('root', 1883)],
     data: { ...volume('/mosquitto/data'), keys: ['persistence_location'] },
     oftenDisposable: true,
+    privileges: OF_MOSQUITTO,
     source: 'eclipse-mosquitto/mosquitto@7b8aba1 docker/2.1-alpine/Dockerfile',
   },
   {
@@ -230,6 +272,7 @@ export const APPLICATIONS: readonly Application[] = [
     title: 'nginx of the Kubernetes tutorials',
     images: ['registry.k8s.io/nginx-slim', 'k8s.gcr.io/nginx-slim', 'gcr.io/google_containers/nginx-slim'],
     users: ROOT,
+    privileges: nginxPrivileges('/var/lib/nginx', 'kubernetes-retired/contrib@0ed517f images/nginx-slim/build.sh'),
     source: 'kubernetes-retired/contrib@61f4786 images/nginx-slim/Dockerfile',
   },
   {
@@ -253,6 +296,7 @@ export const APPLICATIONS: readonly Application[] = [
     users: [numbered(5050, /^(9\.\d\d|[1-9]\d|latest|$)/)],
     data: volume('/var/lib/pgadmin'),
     oftenDisposable: true,
+    privileges: OF_PGADMIN,
     source: 'pgadmin-org/pgadmin4@0132ce2 Dockerfile',
   },
   {
@@ -261,6 +305,7 @@ export const APPLICATIONS: readonly Application[] = [
     users: ROOT,
     data: plain('/etc/pihole'),
     oftenDisposable: true,
+    privileges: OF_PI_HOLE,
     source: 'pi-hole/docker-pi-hole@dd91b48 src/Dockerfile, README.md',
   },
   {
@@ -274,6 +319,7 @@ export const APPLICATIONS: readonly Application[] = [
     images: ['lscr.io/linuxserver/radarr', 'linuxserver/radarr'],
     users: ROOT,
     data: volume('/config'),
+    privileges: OF_LINUXSERVER,
     source: 'linuxserver/docker-radarr@c98aea4 Dockerfile',
   },
   {
@@ -309,6 +355,7 @@ export const APPLICATIONS: readonly Application[] = [
     images: ['lscr.io/linuxserver/sonarr', 'linuxserver/sonarr'],
     users: ROOT,
     data: volume('/config'),
+    privileges: OF_LINUXSERVER,
     source: 'linuxserver/docker-sonarr@70afae8 Dockerfile',
   },
   {
@@ -338,12 +385,14 @@ export const APPLICATIONS: readonly Application[] = [
     title: 'Tempo',
     images: ['grafana/tempo'],
     users: [numbered(10001, /^(2\.([5-9]|\d\d)|[3-9]\.|latest$|$)/)],
+    privileges: { needsNone: { source: 'grafana/tempo cmd/tempo/Dockerfile' } },
     source: 'grafana/tempo@03efc68 cmd/tempo/Dockerfile',
   },
   {
     title: 'Thanos',
     images: ['quay.io/thanos/thanos', 'thanosio/thanos'],
     users: [numbered(1001, /^v(0\.(3[2-9]|[4-9]\d)|[1-9])/), { start: 'root', tag: /^v0\./ }],
+    privileges: { needsNone: { source: 'thanos-io/thanos Dockerfile' } },
     source: 'thanos-io/thanos@e103a81 Dockerfile, CHANGELOG.md of 0.32.0',
   },
   {
@@ -399,6 +448,11 @@ export const APPLICATIONS: readonly Application[] = [
     users: [{ start: 'root', tag: /^(?!cli)/ }],
     data: volume('/var/www/html'),
     oftenDisposable: true,
+    privileges: {
+      asRoot: [
+        chownsVolume(['/var/www/html'], { tag: /^(?!cli)/, source: 'docker-library/wordpress docker-entrypoint.sh' }),
+      ],
+    },
     source: 'docker-library/wordpress@bf223d1 latest/php8.5/apache/Dockerfile',
   },
   {

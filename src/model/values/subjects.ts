@@ -1,3 +1,5 @@
+import type { Remedy } from './remedy';
+
 /** Structured details of a finding. Code that relates findings to each other reads these, never the message. */
 export interface Subjects {
   /** The value of the reported field. The runner fills it in. */
@@ -6,8 +8,10 @@ export interface Subjects {
   readonly workloads?: readonly string[];
   /** The Service that a wrong `serviceName` probably means. */
   readonly intendedService?: string;
-  /** The user ID that an image must run as, and the environment variables that it then needs. */
-  readonly imageUser?: { readonly image: string; readonly runAs: number; readonly variables: readonly string[] };
+  /** The user ID that an image must run as. */
+  readonly imageUser?: { readonly image: string; readonly runAs: number };
+  /** The fix as data, if it changes a security context. */
+  readonly remedy?: Remedy;
   /** Whether the finding only says that the platform fills in a field. */
   readonly isLeftToPlatform?: boolean;
   /** Whether the finding is about the mount of a ConfigMap or Secret. */

@@ -16,6 +16,10 @@ import { readinessProbePresent } from './readiness-probe-present';
 import { referencedObjectsExist } from './referenced-objects-exist';
 import { resourcesValid } from './resources-valid';
 import type { Rule } from '../rule';
+import { imageCapabilities } from './rights/image-capabilities';
+import { imageUserSupported } from './rights/image-user-supported';
+import { initCommandPermitted } from './rights/init-command-permitted';
+import { lowPortPermitted } from './rights/low-port-permitted';
 import { runAsNonRoot } from './run-as-non-root';
 import { runAsUserKnown } from './run-as-user-known';
 import { serverStorageCapped } from './server-storage-capped';
@@ -87,6 +91,10 @@ export const POD_RULES: readonly Rule[] = [
   podSecurityIds,
   runAsNonRoot,
   runAsUserKnown,
+  imageUserSupported,
+  imageCapabilities,
+  initCommandPermitted,
+  lowPortPermitted,
   imageBitnamiLegacy,
   imageTagFixed,
 ];

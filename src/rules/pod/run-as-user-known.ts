@@ -1,4 +1,6 @@
 import { leftToOpenShift } from './assigned-users';
+import { ImageSteps } from './rights/image-steps';
+import { besidesUser, fixedBy, forbidsRoot, setVariables, userOrOwn, withoutRoot } from './rights/remedies';
 import type { Recognised } from '../../facts';
 import { softwareWithUser } from '../../facts/catalogs/image-users';
 import type { ImageUser } from '../../facts/software';
@@ -6,7 +8,7 @@ import { assignsUsers } from '../../model/objects/completion/platform';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
 import { type Json, shown, text } from '../../model/values/json';
 import { causing } from '../../text/message';
-import type { Rule, Problem } from '../rule';
+import type { Rule, Problem, Target } from '../rule';
 
 /** A container that the kubelet will not start, because it cannot verify that the image's user is not root. */
 interface RejectedContainer {
@@ -24,16 +26,17 @@ export const runAsUserKnown: Rule = {
   source:
     'kubernetes v1.28.15 pkg/kubelet/kuberuntime/security_context_others.go (verifyRunAsNonRoot): CreateContainerConfigError; ' +
     'users of images: src/facts, each with its source',
-  set: (set, report, { platform }) => {
+  set: (set, report, target) => {
     const refused =
       set.pod.os?.name === 'windows' ? [] : set.containers.flatMap((holder) => refusal(set, holder) ?? []);
     // If all containers can run as the same user, suggest a single runAsUser on the pod.
     const servers = refused.filter(({ software }) => !software.anyUser);
     const shared =
       refused.length === set.containers.length && servers.every(({ user }) => user.runAs === servers[0].user.runAs);
-    for (const { holder, image, software, user } of shared ? [...servers, ...refused].slice(0, 1) : refused) {
+    for (const rejected of shared ? [...servers, ...refused].slice(0, 1) : refused) {
+      const { holder, image, software, user } = rejected;
       const path = [...(shared ? set.podPath() : holder.path), 'securityContext', 'runAsUser'];
-      if (assignsUsers(set, platform)) {
+      if (assignsUsers(set, target.platform)) {
         return report({ object: set.object, path, ...leftToOpenShift(set, 'runAsUser') });
       }
       report({
@@ -44,7 +47,7 @@ export const runAsUserKnown: Rule = {
           `container ${shown(holder.container.name)} must not run as root (runAsNonRoot), has no runAsUser, and image ${shown(image)} ${software.original ? 'starts' : `starts, if it is a copy of the ${software.id} image,`} as ${user.start === 'root' ? 'root' : `${shown(user.start)}, a user name that the kubelet cannot verify as non-root`}`,
           'the kubelet does not start it, unless the cluster assigns a user, as OpenShift does',
         ),
-        ...fixOf(image, software, user),
+        ...fixOf(set, rejected, shared, target),
       });
     }
   },
@@ -69,27 +72,25 @@ function isSaid(value: Json): boolean {
   return value !== undefined && value !== null;
 }
 
+/** @param isOfPod whether the user is to be set for the whole pod */
 function fixOf(
-  image: string,
-  software: Recognised,
-  { runAs, variables = [] }: ImageUser,
+  set: SetView,
+  { holder, image, software, user: { runAs, variables = [] } }: RejectedContainer,
+  isOfPod: boolean,
+  target: Target,
 ): Pick<Problem, 'fix' | 'correction' | 'subjects'> {
-  if (software.anyUser) return { fix: 'write runAsUser with the user ID of the server, or any other except 0' };
-  if (runAs === undefined) {
-    return {
-      fix: 'write runAsUser with a user ID that the server can run as, or use an image that is built to run without root',
-    };
+  const holders = isOfPod ? set.containers : [holder];
+  const besides = [...(variables.length > 0 ? [`, and ${setVariables(variables)}`] : []), ...besidesUser(set, holders)];
+  if (software.anyUser) {
+    return { fix: fixedBy(['write runAsUser with the user ID of the server, or any other except 0', ...besides]).fix };
   }
-  return {
-    fix: `write runAsUser: ${runAs}${andVariables(variables)}`,
-    correction: variables.length === 0 ? { set: { runAsUser: runAs } } : undefined,
-    subjects: { imageUser: { image, runAs, variables } },
-  };
-}
-
-/** The clause to append to a fix if the image needs environment variables to start as a non-root user. */
-export function andVariables(names: readonly string[]): string {
-  if (names.length === 0) return '';
-  const settings = names.map((name) => `${name}: "true"`).join(' and ');
-  return `, and set the environment ${names.length > 1 ? 'variables' : 'variable'} ${settings}`;
+  if (runAs !== undefined) {
+    const { fix, subjects } = fixedBy([{ kind: 'user', id: runAs, isOfPod }, ...besides]);
+    const correction = besides.length === 0 ? { set: { runAsUser: runAs } } : undefined;
+    return { fix, correction, subjects: { ...subjects, imageUser: { image, runAs } } };
+  }
+  const steps = ImageSteps.of(set, holder);
+  if (!steps?.withWrongUser({ isRoot: false })) return fixedBy(userOrOwn(set, holders, isOfPod, target));
+  if (!forbidsRoot(set, target)) return fixedBy([{ kind: 'user of image' }]);
+  return fixedBy(withoutRoot(set, holder, steps, ['choose any user but root, ', { kind: 'user', isOfPod }]));
 }

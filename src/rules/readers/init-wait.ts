@@ -3,6 +3,7 @@ import { hasProbe } from '../../model/objects/containers/probes';
 import { ordered } from '../../model/objects/disruption/update-strategy';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
 import { type FieldPath, list, map, text } from '../../model/values/json';
+import { ancestors, exits, isCommand, isFatal, isStrict } from '../../model/values/shell-failures';
 import {
   type Block,
   type Command,
@@ -282,35 +283,6 @@ function outsideLoop(naming: Naming, { commands, errexit }: InitScript, probe = 
   return asked === 'fails' && naming.full && isReached(command, true) ? 'certain' : 'possible';
 }
 
-/** Whether errexit is enabled when a command runs, according to the last `set -e` or `set +e` before it. */
-function isStrict(errexit: boolean, commands: readonly Command[], { order }: Command): boolean {
-  const setCommands = commands
-    .slice(0, order)
-    .filter(
-      ({ words, outer }) =>
-        words[0] === 'set' && (words.some((word) => /^\+[a-z]*[eo]/.test(word)) || outer.kind === 'script'),
-    );
-  return setCommands.reduce((strict, { words }) => {
-    if (words.some((word) => /^\+[a-z]*e|^\+o/.test(word))) return false;
-    return strict || words.some((word) => /^-[a-z]*e|^errexit$/.test(word));
-  }, errexit);
-}
-
-/** Whether the script fails if this command runs and fails. */
-function isFatal(command: Command, strict: boolean): boolean {
-  const chain: ScriptItem[] = [command, ...ancestors(command).filter(({ kind }) => kind !== 'script')];
-  const isTested = chain.some(({ after }) => after === '&&' || after === '||');
-  const isLast = chain.every(({ final }) => final);
-  return (strict && !isTested) || isLast || exits(command);
-}
-
-/** Whether the command is followed by `|| exit 1` or similar. */
-function exits(command: Command): boolean {
-  if (command.after !== '||') return false;
-  const next = command.outer.items[command.outer.items.indexOf(command) + 1];
-  return next !== undefined && isCommand(next) && next.words[0] === 'exit' && next.words[1] !== '0';
-}
-
 /** Whether the script continues after the command fails, as with `|| true`. */
 function isForgiven(command: Command): boolean {
   return command.after === '||' && !exits(command);
@@ -334,10 +306,6 @@ function hasLeftBefore(item: ScriptItem): boolean {
   return false;
 }
 
-function isCommand(item: ScriptItem): item is Command {
-  return 'words' in item;
-}
-
 function loopOf(command: Command): Block | undefined {
   return ancestors(command).find(({ kind }) => kind === 'until' || kind === 'while');
 }
@@ -345,11 +313,4 @@ function loopOf(command: Command): Block | undefined {
 /** Whether the script goes on without waiting for a command. */
 function inBackground(command: Command): boolean {
   return [command, ...ancestors(command)].some(({ after }) => after === '&');
-}
-
-/** The compound commands that enclose an item, innermost first. */
-function ancestors(item: ScriptItem): Block[] {
-  const found: Block[] = [];
-  for (let block = item.outer; block; block = block.outer) found.push(block);
-  return found;
 }

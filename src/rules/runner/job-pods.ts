@@ -11,6 +11,9 @@ import { type Rule, isConstraint } from '../rule';
 /** The relations that decide whether any pod can be created and started. */
 const RELATIONS_FOR_JOBS: ReadonlySet<string> = new Set([
   'file-mount-nested',
+  'image-capabilities',
+  'image-user-supported',
+  'init-command-permitted',
   'missing-value',
   'priority-from-class',
   'projected-sources-valid',

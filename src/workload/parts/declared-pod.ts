@@ -6,6 +6,7 @@ import { claimProblems, duplicateClaim, usableOptions } from './claim-options';
 import type { PodFiles } from './pod-files';
 import { type PodParts, podProblems } from './pod-parts';
 import { ContainerToRender, podSpec } from './pod-template';
+import { type DefaultsLevel, podSecurity, statesCapabilities } from './security-context';
 import { tolerantly, withoutLimits } from './tolerant-container';
 import type { Target } from '../../rules/rule';
 import { ClaimOptions, ClaimTemplate } from '../claim-template';
@@ -49,7 +50,7 @@ export class DeclaredPod {
   public constructor(
     private readonly owner: PodOwner,
     private readonly props: StatefulWorkloadProps,
-    private readonly recommended: boolean,
+    private readonly level: DefaultsLevel,
     private readonly declaration: Declaration,
     private readonly registry: Registry,
   ) {
@@ -74,6 +75,17 @@ export class DeclaredPod {
     return [...this.owner.containers, ...this.owner.initContainers].filter((container) => !this.said.has(container));
   }
 
+  /** The containers whose capabilities are left to the defaults. */
+  public get withUnstatedCapabilities(): kplus.Container[] {
+    return [...this.said].filter(([, props]) => !statesCapabilities(props)).map(([container]) => container);
+  }
+
+  public get securityContext(): kube.PodSecurityContext | undefined {
+    // With the other defaults, released pods have no fsGroup for such a PVC.
+    const hasClaim = this.claims.size > 0 || (this.level === 'baseline' && this.writesToOtherClaim());
+    return podSecurity(this.props, this.level, hasClaim);
+  }
+
   /** The ports of the containers and sidecars, which Services publish. */
   public ports(appProtocols: { [name: string]: string } = {}): ServicePort[] {
     const sidecars = this.owner.initContainers.filter((c) => c.restartPolicy !== undefined);
@@ -96,7 +108,9 @@ export class DeclaredPod {
     cont: kplus.ContainerProps,
     add: (props: kplus.ContainerProps) => kplus.Container,
   ): kplus.Container {
-    const { container, said, problems } = tolerantly(call, cont, (props) => add(withoutLimits(props)));
+    const { container, said, problems } = tolerantly(call, cont, (props) =>
+      add(withoutLimits(this.withTrueSecurity(props))),
+    );
     this.said.set(container, said);
     this.declaration.report(...problems);
     this.registry.changed();
@@ -153,25 +167,24 @@ export class DeclaredPod {
 
   /** The pod spec without pod files and `PlatformDefaults`. */
   public declaredSpec(): kube.PodSpec {
-    const { props, owner, recommended } = this;
+    const { props, owner, level } = this;
+    const hasDefaults = level !== 'none';
     const json = inApiSpelling(this.rendered());
     const several = owner.replicas > 1 || owner.hasAutoscaler;
-    const spread = props.spread ?? (recommended && several ? Spread.soft() : Spread.none());
+    const spread = props.spread ?? (hasDefaults && several ? Spread.soft() : Spread.none());
     return podSpec({
       json,
       props,
-      recommended,
-      identityEnv: recommended || this.declaration.use.ownIdentity,
+      level,
+      identityEnv: hasDefaults || this.declaration.use.ownIdentity,
       minor: owner._target.minor,
-      runAs: props.runAs,
+      securityContext: this.securityContext,
       claims: new Set(this.claims.keys()),
       shadowed: [...this.claims.values()].flatMap((claim) => claim._shadowed ?? []),
       volumeNames: owner.volumes.map((volume) => volume.name),
       containers: this.inputs(owner.containers, json.containers),
       initContainers: this.inputs(owner.initContainers, json.initContainers),
-      supplementalGroups: props.supplementalGroups,
-      seccompProfile: props.seccompProfile,
-      enableServiceLinks: props.enableServiceLinks ?? (recommended ? false : undefined),
+      enableServiceLinks: props.enableServiceLinks ?? (hasDefaults ? false : undefined),
       topologySpreadConstraints: spreadConstraints(spread._constraints, labelSelector(owner)),
       fields: withoutUndefined<Partial<kube.PodSpec>>({
         priorityClassName: props.priorityClassName,
@@ -181,6 +194,26 @@ export class DeclaredPod {
         shareProcessNamespace: props.shareProcessNamespace,
       }),
     });
+  }
+
+  private writesToOtherClaim(): boolean {
+    const mounts = [...this.owner.containers, ...this.owner.initContainers].flatMap((container) => container.mounts);
+    return mounts.some(({ volume, readOnly }) => !readOnly && volume._toKube().persistentVolumeClaim !== undefined);
+  }
+
+  /**
+   * Makes `container.securityContext` report what holds in the pod. With the other defaults, released programs may have
+   * copied the values of cdk8s-plus into their pods, so those stay.
+   */
+  private withTrueSecurity(props: kplus.ContainerProps): kplus.ContainerProps {
+    if (this.level !== 'baseline') return props;
+    const securityContext: kplus.ContainerSecurityContextProps = {
+      ensureNonRoot: this.props.securityContext?.ensureNonRoot ?? false,
+      readOnlyRootFilesystem: this.owner._defaults.readOnlyRootFilesystem ?? false,
+      allowPrivilegeEscalation: true,
+      ...withoutUndefined({ ...props.securityContext }),
+    };
+    return { ...props, securityContext };
   }
 
   private everyClaim(): ClaimTemplate[] {

@@ -1,13 +1,11 @@
 import * as kplus from 'cdk8s-plus-28';
+import { type DefaultsLevel, containerSecurity } from './security-context';
 import { restoreSpellings } from './spelled-size';
 import { POD_INDEX_LABEL, POD_INDEX_MINOR, POD_NAME_ENV, POD_ORDINAL_ENV } from '../../model/identity/labels';
 import { isMap } from '../../model/values/json';
 import { quantity } from '../renderers/claim-template';
 import { compact, nonEmpty } from '../renderers/json';
 import type * as kube from '../renderers/kubernetes';
-
-/** The `fsGroup` if no user is declared. Any group works, because Kubernetes adds the process to it. */
-const DEFAULT_FS_GROUP = 1000;
 
 /** The props that the user passed for a container. Fields that they do not set are not rendered. */
 export interface DeclaredContainer {
@@ -37,10 +35,10 @@ export interface PodInput {
   /** The pod spec as cdk8s-plus renders it. */
   readonly json: kube.PodSpec;
   readonly props: PodProps;
-  readonly recommended: boolean;
+  readonly level: DefaultsLevel;
   readonly identityEnv: boolean;
   readonly minor: number;
-  readonly runAs?: number;
+  readonly securityContext?: kube.PodSecurityContext;
   /** Names of the volume claim templates. Their placeholder volumes are not rendered. */
   readonly claims: ReadonlySet<string>;
   /** The volumes of the `shadowedVolume` option, which are rendered under the name of a volume claim template. */
@@ -49,8 +47,6 @@ export interface PodInput {
   readonly volumeNames: readonly string[];
   readonly containers: readonly ContainerToRender[];
   readonly initContainers: readonly ContainerToRender[];
-  readonly supplementalGroups?: readonly number[];
-  readonly seccompProfile?: kplus.SeccompProfile;
   readonly enableServiceLinks?: boolean;
   readonly topologySpreadConstraints: readonly kube.TopologySpreadConstraint[];
   /** Further fields of the pod spec, as they are in the manifest. */
@@ -80,12 +76,12 @@ export function podSpec(input: PodInput): kube.PodSpec {
   for (const [field, implied, said] of IMPLIED) {
     if (spec[field] === implied && said(props) === undefined) spec[field] = undefined;
   }
-  if (props.automountServiceAccountToken === undefined && !input.recommended) {
+  if (props.automountServiceAccountToken === undefined && input.level === 'none') {
     spec.automountServiceAccountToken = undefined;
   }
   if (input.enableServiceLinks !== undefined) spec.enableServiceLinks = input.enableServiceLinks;
   if (spec.affinity) spec.affinity = withoutEveryNamespace(spec.affinity);
-  spec.securityContext = podSecurity(input);
+  spec.securityContext = input.securityContext;
   spec.containers = input.containers.map((c) => container(c, input));
   spec.initContainers = nonEmpty(input.initContainers.map((c) => container(c, input)));
   spec.topologySpreadConstraints = nonEmpty(input.topologySpreadConstraints);
@@ -118,46 +114,24 @@ function withoutEveryNamespace<T>(value: T): T {
   return Object.fromEntries(every ? entries.filter(([key]) => key !== 'namespaceSelector') : entries) as T;
 }
 
-function podSecurity(input: PodInput): kube.PodSecurityContext | undefined {
-  const said = input.props.securityContext;
-  const { recommended, runAs } = input;
-  const nonRoot = (said?.user ?? runAs) !== 0;
-  const fsGroup = said?.fsGroup ?? runAs ?? (recommended && input.claims.size > 0 ? DEFAULT_FS_GROUP : undefined);
-  return compact<kube.PodSecurityContext>({
-    runAsNonRoot: said?.ensureNonRoot ?? (recommended ? nonRoot : undefined),
-    runAsUser: said?.user ?? runAs,
-    runAsGroup: said?.group ?? runAs,
-    fsGroup,
-    fsGroupChangePolicy:
-      said?.fsGroupChangePolicy ?? (recommended && fsGroup !== undefined ? 'OnRootMismatch' : undefined),
-    supplementalGroups: input.supplementalGroups,
-    seccompProfile: input.seccompProfile
-      ? { ...input.seccompProfile }
-      : recommended
-        ? { type: 'RuntimeDefault' }
-        : undefined,
-    sysctls: said?.sysctls?.length ? said.sysctls.map((s) => ({ ...s })) : undefined,
-  });
-}
-
 /** Renders a container that is not a member's. It has only the fields that `props` sets. */
 export function standaloneContainer(json: kube.Container, props: kplus.ContainerProps): kube.Container {
   return container(
     { json, declared: { props }, extras: {}, devices: [] },
-    { recommended: false, identityEnv: false, minor: 0 },
+    { level: 'none', identityEnv: false, minor: 0 },
   );
 }
 
 function container(
   { json, declared, extras, devices }: ContainerToRender,
-  input: Pick<PodInput, 'recommended' | 'identityEnv' | 'minor'>,
+  input: Pick<PodInput, 'level' | 'identityEnv' | 'minor'>,
 ): kube.Container {
   const result = json;
   if (declared) {
     const { props } = declared;
     if (props.imagePullPolicy === undefined) result.imagePullPolicy = undefined;
     if (props.startup === undefined) result.startupProbe = undefined;
-    result.securityContext = containerSecurity(json.securityContext ?? {}, props.securityContext, input.recommended);
+    result.securityContext = containerSecurity(json.securityContext ?? {}, props.securityContext, input.level);
   }
   if (json.resources) {
     result.resources = compact<kube.ResourceRequirements>({
@@ -180,38 +154,6 @@ function container(
 function sized(amounts?: kube.ResourceList): kube.ResourceList | undefined {
   const mebibytes = /^([0-9]+)Mi$/.exec(String(amounts?.memory));
   return mebibytes ? { ...amounts, memory: quantity(Number(mebibytes[1]) * 1024) } : amounts;
-}
-
-/** Maps each prop of `ContainerSecurityContextProps` to its field in the manifest. */
-const SECURITY_FIELDS: ReadonlyArray<
-  readonly [prop: keyof kplus.ContainerSecurityContextProps, field: keyof kube.SecurityContext]
-> = [
-  ['user', 'runAsUser'],
-  ['group', 'runAsGroup'],
-  ['ensureNonRoot', 'runAsNonRoot'],
-  ['privileged', 'privileged'],
-  ['readOnlyRootFilesystem', 'readOnlyRootFilesystem'],
-  ['allowPrivilegeEscalation', 'allowPrivilegeEscalation'],
-  ['capabilities', 'capabilities'],
-  ['seccompProfile', 'seccompProfile'],
-];
-
-function containerSecurity(
-  json: kube.SecurityContext,
-  said: kplus.ContainerSecurityContextProps | undefined,
-  recommended: boolean,
-): kube.SecurityContext | undefined {
-  // The API server rejects a privileged container with `allowPrivilegeEscalation: false`.
-  const result: kube.SecurityContext =
-    recommended && !said?.privileged ? { allowPrivilegeEscalation: false, capabilities: { drop: ['ALL'] } } : {};
-  for (const [prop, field] of SECURITY_FIELDS) {
-    if (said?.[prop] !== undefined) Object.assign(result, { [field]: json[field] });
-  }
-  // Adding a capability still drops all others.
-  if (recommended && !said?.privileged && said?.capabilities && !said.capabilities.drop) {
-    result.capabilities = { ...json.capabilities, drop: ['ALL'] };
-  }
-  return compact(result);
 }
 
 /** Puts POD_NAME and POD_ORDINAL first, so that the user's variables can refer to them, as in `$(POD_NAME)`. */

@@ -5,12 +5,12 @@ import { configurationHash } from './configuration';
 import { ENDLESS_RETRIES, HashedJob } from './hashed-job';
 import { jobProblems, laterSourceProblem } from './job-problems';
 import { standaloneContainer } from './pod-template';
+import { statesCapabilities } from './security-context';
 import { tolerantly, withoutLimits } from './tolerant-container';
-import type { StatedImages } from '../../facts/stated/stated-images';
 import { APP_NAME, CONFIG_HASH_ANNOTATION, JOB_OF_LABEL } from '../../model/identity/labels';
 import { jobName } from '../../model/identity/names';
 import { SYNC_WAVE } from '../../model/objects/ordering/sync-waves';
-import type { Json } from '../../model/values/json';
+import { SetView } from '../../model/objects/set-view';
 import type { Target } from '../../rules/rule';
 import { withPlatformDefaults } from '../defaults/pod';
 import type { Defaults } from '../defaults/scopes';
@@ -22,6 +22,7 @@ import type * as kube from '../renderers/kubernetes';
 import { dependsOn } from '../synth/dependencies';
 import { attempt } from '../synth/plain';
 import { AppObjects } from '../validation/app-objects';
+import { isPowerlessRoot, powerlessRootProblems } from '../validation/powerless-root';
 import type { DeclarationProblem } from '../validation/problem';
 import { unknownJobUserProblems } from '../validation/unknown-user';
 
@@ -97,11 +98,26 @@ export class WorkloadJob {
     ];
   }
 
-  /** Warns if the Job relies on the user of an image that we do not know. */
-  public userProblems(statefulSet: Json, images: StatedImages, target: Target): DeclarationProblem[] {
-    const job = attempt(() => this.object.toJson());
+  /**
+   * Warns if the Job relies on the user of an image that we do not know, or runs as root without capabilities.
+   *
+   * @param unstated the containers of the members whose capabilities the user has not stated
+   */
+  public userProblems(members: SetView, unstated: readonly string[], target: Target): DeclarationProblem[] {
+    const json = attempt(() => this.object.toJson());
+    if (json === undefined) return [];
+    const job = new SetView(json, members.all);
     const field = `addJob(${JSON.stringify(this.name)})`;
-    return job ? unknownJobUserProblems({ field, job }, statefulSet, images, target) : [];
+    const server = members.containers.find(({ init }) => !init);
+    // The Job inherits the capabilities of the server, and thereby also the fix for a warning about them.
+    const inheritsDefault =
+      server && unstated.includes(server.container.name) && !isPowerlessRoot(members, server, target);
+    const open = inheritsDefault ? this.containers.filter(({ said }) => !statesCapabilities(said)) : [];
+    const names = open.map(({ container }) => container.name);
+    return [
+      ...unknownJobUserProblems(field, job, members, target),
+      ...powerlessRootProblems(job, names, target, field),
+    ];
   }
 
   private waveOfMembers(): string | undefined {

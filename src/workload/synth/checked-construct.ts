@@ -1,7 +1,7 @@
 import type { IConstruct } from 'constructs';
 import type { JudgedObject } from './judged-object';
-import type { StatedImages } from '../../facts/stated/stated-images';
 import type { ObjectSet } from '../../model/objects/object-set';
+import type { SetView } from '../../model/objects/set-view';
 import type { Finding } from '../../rules/finding';
 import type { Target } from '../../rules/rule';
 import type { StatefulIdentity } from '../stateful-identity';
@@ -26,8 +26,8 @@ export interface CheckedConstruct extends IConstruct {
   _tokenProblems?(statefulSet: any, permissions: ObjectSet): readonly Finding[];
   /** Results of `self()` and `selfShell()` that nothing expands. Only workloads implement it. @internal */
   _ownNameProblems?(statefulSet: any, chart: ObjectSet): readonly Finding[];
-  /** Problems that come from a user or a namespace that the declaration leaves open. Only workloads implement it. @internal */
-  _omissionProblems?(statefulSet: any, inDefault: NamespaceCheck, images: StatedImages): readonly Finding[];
+  /** Problems that come from a user, capabilities or a namespace that the declaration leaves open. Only workloads implement it. @internal */
+  _omissionProblems?(set: SetView, inDefault: NamespaceCheck): readonly Finding[];
 }
 
 /** Finds the host names that depend on a namespace which a workload has not set. */

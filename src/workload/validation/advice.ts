@@ -40,7 +40,6 @@ const BY_RULE: Readonly<Record<string, PropAdvice>> = {
   'certificate-covers-services': { write: 'dnsNames: workload.certificateNames(), after adding the Services' },
   'file-mount-nested': { write: 'another path in addPodFile() or container.mount()' },
   'pod-file-exists': { write: 'addPodFile(), which writes a file for each pod' },
-  'run-as-non-root': { write: 'runAs, or securityContext: { ensureNonRoot: false } for a container that needs root' },
   'readiness-probe-present': { write: 'readiness of addContainer()' },
   'vct-unmounted': { write: 'mount() on the result of claim()' },
 };
@@ -151,8 +150,8 @@ export function adviceOn(finding: DetailedFinding, declarer: Declarer): string {
   if (finding.subjects?.isOfUsedObject) return '';
   const fields = declarer === 'server class' ? [...BY_FIELD_OF_SERVER, ...BY_FIELD] : BY_FIELD;
   const ofServer = declarer === 'server class' ? BY_RULE_OF_SERVER[finding.ruleId] : undefined;
-  // The fixes for the user of an image and for Kafka's controllers already name a prop.
-  const namesProp = finding.subjects?.imageUser || finding.path === 'controllers';
+  // The fixes for users, for capabilities and for Kafka's controllers already name a prop.
+  const namesProp = finding.subjects?.remedy || finding.path === 'controllers';
   const ofJob = finding.subjects?.isOfAddedJob ? adviceOnJob(finding) : undefined;
   const known = namesProp ? undefined : (ofJob ?? ofServer ?? BY_RULE[finding.ruleId] ?? byField(finding, fields));
   const parts = known ? [`in your code: ${known.write}`] : [];

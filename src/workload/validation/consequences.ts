@@ -1,6 +1,6 @@
-import type { Subjects } from '../../model/values/subjects';
+import { inCode } from './remedy-in-code';
+import type { Remedy } from '../../model/values/remedy';
 import { type DetailedFinding, messageFields } from '../../rules/details';
-import { andVariables } from '../../rules/pod/run-as-user-known';
 import { declaringWorkloads, isTwin, withoutConsequences } from '../../rules/runner/consequences';
 import { manualPage } from '../../text/manual';
 import { causing } from '../../text/message';
@@ -27,29 +27,22 @@ function isOfUsedObject({ subjects }: DetailedFinding): boolean {
 
 /** Adapts a manifest finding for the author of a declaration. */
 function forDeclaration(finding: DetailedFinding): DetailedFinding {
-  const { severity, subjects } = finding;
-  if (subjects?.imageUser && severity === 'warning') return missingUser(finding, subjects.imageUser);
+  if (finding.subjects?.remedy) return withRemedyInCode(finding, finding.subjects.remedy);
   if (hasPlaceholderNamespace(finding)) return placeholderNamespace(finding);
   if (isTwin(finding)) return duplicateWorkload(finding);
   return finding;
 }
 
-/** Rewrites the finding about a missing user ID to suggest one prop instead of three manifest fields. */
-function missingUser(
-  finding: DetailedFinding,
-  { image, runAs, variables }: NonNullable<Subjects['imageUser']>,
-): DetailedFinding {
-  // For a Job, `runAs` would also change the user of the members, who may have data.
-  const isOfJob = finding.subjects?.isOfAddedJob;
-  const isOfPod = !isOfJob && finding.path.startsWith('spec.template.spec.securityContext');
-  const prop = isOfPod
-    ? `runAs: ${runAs}`
-    : `securityContext: { user: ${runAs} } in ${isOfJob ? 'addJob()' : 'addContainer()'}`;
+/** Suggests props instead of the fields of a security context. */
+function withRemedyInCode(finding: DetailedFinding, remedy: Remedy): DetailedFinding {
+  const { imageUser, isOfAddedJob } = finding.subjects ?? {};
+  const fix = inCode(remedy, isOfAddedJob);
+  if (imageUser === undefined || finding.severity !== 'warning') return { ...finding, fix };
   const message = causing(
-    `${image} runs as user ${runAs}, but your code sets no user`,
+    `${imageUser.image} runs as user ${imageUser.runAs}, but your code sets no user`,
     'the kubelet does not start a container that might run as root',
   );
-  return { ...finding, ...messageFields(message), fix: `write ${prop}${andVariables(variables)}` };
+  return { ...finding, ...messageFields(message), fix };
 }
 
 /** Matches the variables of Flux, envsubst and Kustomize, and the expressions of Helm. */

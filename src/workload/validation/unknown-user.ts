@@ -1,10 +1,10 @@
 import type { DeclarationProblem } from './problem';
+import { inCode } from './remedy-in-code';
 import { nonRootUserOf } from '../../facts/catalogs/image-users';
-import type { StatedImages } from '../../facts/stated/stated-images';
 import { assignsUsers } from '../../model/objects/completion/platform';
-import { ObjectSet } from '../../model/objects/object-set';
-import { SetView } from '../../model/objects/set-view';
-import { type Json, shown, text } from '../../model/values/json';
+import type { SetView } from '../../model/objects/set-view';
+import { shown, text } from '../../model/values/json';
+import { besidesUser, userOrOwn } from '../../rules/pod/rights/remedies';
 import { needsUserOfImage, runAsUserKnown } from '../../rules/pod/run-as-user-known';
 import type { Target } from '../../rules/rule';
 import { manualPage } from '../../text/manual';
@@ -13,37 +13,36 @@ import { manualPage } from '../../text/manual';
  * Warns if our default `runAsNonRoot` relies on the user of an image that we do not know. The rule itself is silent
  * about such images, because whoever writes `runAsNonRoot` into a manifest has usually looked at the image.
  */
-export function unknownUserProblems(statefulSet: Json, stated: StatedImages, target: Target): DeclarationProblem[] {
-  return doubtfulImages(statefulSet, stated, target).map((image) => ({
+export function unknownUserProblems(set: SetView, target: Target): DeclarationProblem[] {
+  return doubtfulImages(set, target).map((image) => ({
     ...warningAbout(image),
     field: 'runAs',
-    fix: fixFor(stated.of(image)?.runAs),
+    fix: fixFor(image, set, target),
   }));
 }
 
 /** The same warning for those images of a Job that it does not share with the members. */
 export function unknownJobUserProblems(
-  { field, job }: { readonly field: string; readonly job: Json },
-  statefulSet: Json,
-  stated: StatedImages,
+  field: string,
+  job: SetView,
+  members: SetView,
   target: Target,
 ): DeclarationProblem[] {
-  const ofMembers = doubtfulImages(statefulSet, stated, target);
-  const ofJob = doubtfulImages(job, stated, target).filter((image) => !ofMembers.includes(image));
+  const ofMembers = doubtfulImages(members, target);
+  const ofJob = doubtfulImages(job, target).filter((image) => !ofMembers.includes(image));
   return ofJob.map((image) => ({
     ...warningAbout(image),
     field,
-    fix: 'write securityContext: { user } beside that image, with a user ID above 0',
+    fix: inCode(userOrOwn(job, [], false, target), true),
   }));
 }
 
-function doubtfulImages(workload: Json, stated: StatedImages, { platform }: Target): string[] {
-  const set = new SetView(workload, new ObjectSet([workload]));
+function doubtfulImages(set: SetView, { platform }: Target): string[] {
   if (assignsUsers(set, platform)) return [];
   const images = set.containers
     .filter((holder) => needsUserOfImage(set, holder))
     .flatMap(({ container }) => text(container.image) || []);
-  return [...new Set(images)].filter((image) => typeof nonRootUserOf(image, stated) !== 'number');
+  return [...new Set(images)].filter((image) => typeof nonRootUserOf(image, set.all.images) !== 'number');
 }
 
 function warningAbout(image: string): Omit<DeclarationProblem, 'field' | 'fix'> {
@@ -57,10 +56,9 @@ function warningAbout(image: string): Omit<DeclarationProblem, 'field' | 'fix'> 
   };
 }
 
-function fixFor(statedId: number | undefined): string {
-  if (statedId) return `write runAs: ${statedId}`;
-  return (
-    'write runAs with the user ID that the server should run as; ' +
-    `"cdk8s-stateful images dist/" prints the user of the image, and ${manualPage('guides/identities.md#find-the-user-of-an-image')} says what to do if that is root`
-  );
+function fixFor(image: string, set: SetView, target: Target): string {
+  const id = set.all.images.of(image)?.runAs;
+  if (id) return inCode([{ kind: 'user', id, isOfPod: true }, ...besidesUser(set, set.containers)]);
+  const choice = inCode(userOrOwn(set, set.containers, true, target));
+  return `${choice}; "cdk8s-stateful images dist/" prints the user of the image, and ${manualPage('guides/identities.md#find-the-user-of-an-image')} helps you choose`;
 }

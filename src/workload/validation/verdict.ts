@@ -13,6 +13,7 @@ import { UsedObjects } from './used-objects';
 import type { StatedImages } from '../../facts/stated/stated-images';
 import { isClusterDns } from '../../model/objects/hosts/cluster-dns-config';
 import { ObjectSet } from '../../model/objects/object-set';
+import { SetView } from '../../model/objects/set-view';
 import { kindOfVolume } from '../../model/objects/storage/volumes';
 import { Secrets } from '../../model/secrets';
 import { valueAt } from '../../model/values/json';
@@ -39,7 +40,8 @@ export interface SynthVerdict {
 type Findings = Map<CheckedConstruct, Finding[]>;
 
 interface SetToJudge extends RenderedSet {
-  readonly images: StatedImages;
+  /** The Namespaces of its chart, which may enforce a Pod Security level, with the stated facts about images. */
+  readonly context: ObjectSet;
 }
 
 /** The objects of our constructs in one chart. */
@@ -61,12 +63,14 @@ export function judgeCharts(all: readonly CheckedConstruct[]): SynthVerdict {
     const rulesReported = ruleIdsOf(constructs, findings);
     const ours = renderChart(constructs, findings);
     const images = imagesOfChart(constructs, findings);
-    for (const [json, { construct, object }] of ours.origins) {
-      rendered.set(object, json);
-      if (json.kind === 'StatefulSet') sets.push({ construct, json, images });
-    }
     const others = neighbours(chart);
     around.set(chart, others);
+    const namespaces = others.map(({ json }) => json).filter(({ kind }) => kind === 'Namespace');
+    const context = new ObjectSet(namespaces, images);
+    for (const [json, { construct, object }] of ours.origins) {
+      rendered.set(object, json);
+      if (json.kind === 'StatefulSet') sets.push({ construct, json, context });
+    }
     const scaled = scaleTargets(others.map(({ json }) => json));
     for (const construct of constructs) {
       findings.get(construct)!.push(...(construct._autoscalerProblems?.(scaled) ?? []));
@@ -108,10 +112,10 @@ function addOwnNameProblems(ours: RenderedChart, others: readonly Neighbour[], f
 
 /** These run after the rules, and add nothing if the rule of the same id has warned already. */
 function addOmissionProblems(sets: readonly SetToJudge[], inDefault: DefaultNamespaceUse, findings: Findings): void {
-  for (const { construct, json, images } of sets) {
+  for (const { construct, json, context } of sets) {
     const known = findings.get(construct)!;
     const isNew = ({ ruleId }: Finding) => !known.some((other) => other.ruleId === ruleId && other.severity !== 'info');
-    known.push(...(construct._omissionProblems?.(json, inDefault, images).filter(isNew) ?? []));
+    known.push(...(construct._omissionProblems?.(new SetView(json, context), inDefault).filter(isNew) ?? []));
   }
 }
 

@@ -91,7 +91,7 @@ describe('images', () => {
   });
 
   sampledTest.each<[string, string, Entry[]]>([
-    ['the image starts as root. Likely users: 10001 ("app").', '', [PASSWD]],
+    ['the image starts as root. Likely users, if it can start without root: 10001 ("app").', '', [PASSWD]],
     ['the image starts as root. It has no /etc/passwd.', '', []],
     ['the image starts as root. It has no user for a server.', '', [{ ...PASSWD, text: '_apt:x:42:0::/:' }]],
     ['the image has no /etc/passwd.', 'app', [{ ...PASSWD, path: 'usr/etc/passwd' }]],

@@ -797,7 +797,7 @@ describe('workload-selector-overlap', () => {
         }),
       ).map((finding) => [severityOf(finding), finding.message.split(';')[0]]);
     for (const kind of ['Deployment', 'ReplicationController']) {
-      expect(beside(kind, 'registry.k8s.io/nginx-slim:0.21')).toEqual([
+      expect(beside(kind, 'acme/nginx-slim:0.21')).toEqual([
         ['warning', `{"matchLabels":{"app":"web"}} also matches the pods of ${kind} web`],
       ]);
       expect(beside(kind, 'example/api:1')).toEqual([

@@ -371,12 +371,9 @@ describe('run-as-user-known', () => {
     ['postgres:17-alpine', 'write runAsUser: 70'],
     [
       'hashicorp/vault:1.20',
-      'write runAsUser: 100, and set the environment variables SKIP_CHOWN: "true" and SKIP_SETCAP: "true"',
+      'write runAsUser: 100, and set the environment variables SKIP_CHOWN: "true" and SKIP_SETCAP: "true", and make sure that the configuration of the server has disable_mlock = true',
     ],
-    [
-      'nginx:1.29',
-      'write runAsUser with a user ID that the server can run as, or use an image that is built to run without root',
-    ],
+    ['nginx:1.29', "write runAsNonRoot: false in the container's securityContext, and drop none of its capabilities"],
   ])('suggests the UID that fits the image %s, if one is known', (image, fix) => {
     expect(of(image)).toMatchObject([{ fix }]);
   });

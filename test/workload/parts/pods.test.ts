@@ -5,6 +5,7 @@ import { StatefulWorkload, StatefulWorkloadProps, TerminationMessagePolicy } fro
 import { FREE, inApiSpelling, RENAMED } from '../../../src/workload/parts/api-spelling';
 import { usableSizes } from '../../../src/workload/parts/container-sizes';
 import { PodInput, podSpec } from '../../../src/workload/parts/pod-template';
+import { podSecurity } from '../../../src/workload/parts/security-context';
 import { tolerantly } from '../../../src/workload/parts/tolerant-container';
 import { chart, db, mistakes, pod, refusal, rendered, set, WorkloadUnderTest } from '../../support';
 
@@ -440,7 +441,7 @@ describe('rendering the pod spec', () => {
         terminationGracePeriodSeconds: 30,
       },
       props: {},
-      recommended: false,
+      level: 'none',
       identityEnv: false,
       minor: 28,
       claims: new Set(),
@@ -544,7 +545,7 @@ describe('rendering the pod spec', () => {
     const secured = (securityContext: any, json: any) => {
       const base = input();
       return written({
-        recommended: true,
+        level: 'restricted',
         containers: [
           {
             ...base.containers[0],
@@ -594,7 +595,7 @@ describe('rendering the pod spec', () => {
   test('passes through the fields that cdk8s-plus does not support', () => {
     expect(
       written({
-        supplementalGroups: [5],
+        securityContext: podSecurity({ supplementalGroups: [5] }, 'none', false),
         enableServiceLinks: true,
         topologySpreadConstraints: [{ maxSkew: 1, topologyKey: 'zone', whenUnsatisfiable: 'ScheduleAnyway' }],
         fields: { priorityClassName: 'high' },

@@ -48,10 +48,17 @@ describe('the text of a finding in a synth', () => {
   });
 
   test.each([
-    ['spec.template.spec.securityContext.runAsUser', 'runAs: 999'],
-    ['spec.template.spec.containers[1].securityContext.runAsUser', 'securityContext: { user: 999 } in addContainer()'],
-  ])('suggests the prop that sets the user id of the image, for the field %s', (path, prop) => {
-    const subjects = { imageUser: { image: 'redis:8.2', runAs: 999, variables: [] } };
+    ['spec.template.spec.securityContext.runAsUser', 'runAs: 999', true],
+    [
+      'spec.template.spec.containers[1].securityContext.runAsUser',
+      'securityContext: { user: 999 } in addContainer()',
+      false,
+    ],
+  ])('suggests the prop that sets the user id of the image, for the field %s', (path, prop, isOfPod) => {
+    const subjects = {
+      imageUser: { image: 'redis:8.2', runAs: 999 },
+      remedy: [{ kind: 'user', id: 999, isOfPod }] as const,
+    };
     const findings = new Map([
       ['db', [{ ...finding({ ruleId: 'run-as-user-known', severity: 'warning', path }), subjects }]],
     ]);

@@ -1,4 +1,4 @@
-import { type MountView, mountHolding, normalPath, pathBelow } from './mounts';
+import { type MountView, claimNames, mountHolding, mountsOf, normalPath, pathBelow } from './mounts';
 import type { ContainerView, SetView } from '../set-view';
 import { type VolumeView, volumesOf } from './volumes';
 import { type FieldPath, type Json, list, map, text } from '../../values/json';
@@ -76,6 +76,19 @@ export function projectedFile(set: SetView, holder: ContainerView, file: string)
 /** A field of the container's security context, or else of the pod's. */
 export function securityField(set: SetView, { container }: ContainerView, field: string): Json {
   return map(container.securityContext)[field] ?? map(set.pod.securityContext)[field] ?? undefined;
+}
+
+/**
+ * Whether a directory is the mount point of a volume that Kubernetes creates for the pod, and that therefore belongs to
+ * root. `fsGroup` changes only its group, but an earlier init container may have changed its owner.
+ */
+export function isRootOfNewVolume(set: SetView, holder: ContainerView, directory: string): boolean {
+  const mount = directory.startsWith('/') ? mountHolding(holder, directory) : undefined;
+  if (mount === undefined || pathBelow(mount, directory) !== '') return false;
+  const isNew = claimNames(set).has(mount.name) || volumesOf(set).get(mount.name)?.kind === 'emptyDir';
+  const inits = set.containers.filter(({ init }) => init);
+  const earlier = holder.init ? inits.slice(0, inits.indexOf(holder)) : inits;
+  return isNew && !earlier.flatMap(mountsOf).some(({ name }) => name === mount.name);
 }
 
 function partsOf(volume: VolumeView): Part[] {

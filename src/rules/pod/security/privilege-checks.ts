@@ -8,25 +8,10 @@ import {
   ownUsers,
   podHolder,
 } from './check';
+import { DEFAULT_CAPABILITIES } from '../../../facts/privileges';
 import type { SetView } from '../../../model/objects/set-view';
 import { isSet, list, map, shown } from '../../../model/values/json';
 
-/** Capabilities that a container runtime gives by default. */
-const DEFAULT_CAPABILITIES = [
-  'AUDIT_WRITE',
-  'CHOWN',
-  'DAC_OVERRIDE',
-  'FOWNER',
-  'FSETID',
-  'KILL',
-  'MKNOD',
-  'NET_BIND_SERVICE',
-  'SETFCAP',
-  'SETGID',
-  'SETPCAP',
-  'SETUID',
-  'SYS_CHROOT',
-];
 /**
  * The first minor version in which the restricted level has its own capabilities check, which requires `drop: [ALL]`.
  */
@@ -73,7 +58,7 @@ export const PRIVILEGE_CHECKS: readonly PodSecurityCheck[] = [
     since: 23,
     breaches: (set, policy) =>
       ownUsers(set, policy) ? [] : forbidden(holders(set), 'runAsUser', (value) => value === 0, false),
-    fix: 'set runAsUser to a user other than 0',
+    fix: 'set runAsUser to a user other than 0 that the image supports',
   },
 ];
 
