@@ -2,6 +2,7 @@
 import { KubectlError } from './kubectl';
 import type { StepEnded, StepRun } from './step-run';
 import type { Json } from '../../model/values/json';
+import { deniedStartHint } from '../../rehearse/report/denied-start';
 import { type LogSource, evidenceFor } from '../../rehearse/report/evidence';
 import { digestOf } from '../../rehearse/report/log-digest';
 import type { Quoting } from '../../rehearse/report/quoting';
@@ -26,12 +27,16 @@ export async function failureOf(
     excerpts.push({ title: output.title, lines: logs.length > 0 ? lines.slice(-LINES.ofOutputBesideLogs) : lines });
   }
   if (events.length > 0) excerpts.push({ title: 'Events', lines: events.map((event) => eventLine(event, quoting)) });
+  let hint: string | undefined;
   for (const source of logs) {
-    excerpts.push(await logExcerpt(source, Math.floor(LINES.ofPod / logs.length), run, quoting, words));
+    const excerpt = await logExcerpt(source, Math.floor(LINES.ofPod / logs.length), run, quoting, words);
+    hint ??= deniedStartHint(source, excerpt.lines, run.live);
+    excerpts.push(excerpt);
   }
   for (const source of peerLogs) excerpts.push(await logExcerpt(source, LINES.ofPeer, run, quoting, words));
   const name = object && { kind: object.kind, namespace: object.namespace, name: object.name };
-  return { step, object: name, message, fix, timedOut: ended.timedOut, excerpts };
+  const advice = hint && fix ? `${hint}; otherwise ${fix}` : (hint ?? fix);
+  return { step, object: name, message, fix: advice, timedOut: ended.timedOut, excerpts };
 }
 
 function eventLine({ reason, message = '', count = 1 }: Json, quoting: Quoting): string {
