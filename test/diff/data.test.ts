@@ -40,15 +40,16 @@ const POSTGRES = { image: 'postgres:16.4', at: '/var/lib/postgresql/data' };
 const REDIS = { image: 'redis:7.4.2' };
 const script = (text: string) => ({ container: { command: ['sh', '-c', text] } });
 const fromSecret = (name = 'auth') => ({ secretKeyRef: { name, key: 'password' } });
-const init = (command: string, runAsUser = 0) => [
+const init = (command: string, runAsUser = 0, capabilities?: object) => [
   {
     name: 'prepare',
     image: 'busybox:1.36',
     command: ['sh', '-c', command],
-    securityContext: { runAsUser },
+    securityContext: { runAsUser, capabilities },
     volumeMounts: [{ name: 'data', mountPath: '/data' }],
   },
 ];
+const POWERLESS_CHOWN = { initContainers: init('chown -R 2 /data', 0, { drop: ['ALL'] }) };
 
 function etcd(replicas: number, scheme = 'http'): Short {
   const members = Array.from({ length: replicas }, (_, i) => `db-${i}=${scheme}://db-${i}.db:2380`);
@@ -398,6 +399,7 @@ describe('diff and the owner or the zone of the data:', () => {
       user(1),
       user(2, {}, { initContainers: init('chown -R 2 /data', 2) }),
     ],
+    ['runAsUser changes and chown lacks its capability', 'owner', user(1), user(2, {}, POWERLESS_CHOWN)],
     ['an unknown image gets its first runAsUser', 'not judged', {}, user(2)],
     ['the node affinity loses a zone', 'zone', zones('In', 'a', 'b'), zones('In', 'a')],
     ['the node affinity excludes the current zone', 'zone', zones('In', 'a'), zones('NotIn', 'a')],

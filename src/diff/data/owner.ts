@@ -2,8 +2,10 @@ import type { ComparedContainer } from './compared-container';
 import type { DataOutcome } from './outcome';
 import { type Mount, dataMounts, mounts } from './volumes';
 import { BITNAMI_USER } from '../../facts';
+import { FOR_FILES } from '../../facts/privileges';
 import type { StatedFacts } from '../../facts/stated/stated-images';
 import { shortName } from '../../facts/upgrades';
+import { lacksCapability } from '../../model/objects/containers/rights';
 import { list, map } from '../../model/values/json';
 import { containerField } from '../engine/field';
 
@@ -35,7 +37,8 @@ export function compareOwners(old: ComparedContainer, next: ComparedContainer, o
     : 'nothing changes their owner';
   const message =
     `container "${next.name}" runs as user ${user}, but its files on ${mount.title} belong to user ${owner}, ` +
-    `and ${cure}; keep the old user, or add an init container that runs chown -R ${user} ${mount.at} as root`;
+    `and ${cure}; keep the old user, or add an init container that runs chown -R ${user} ${mount.at} as root, ` +
+    `with runAsNonRoot: false and the capabilities ${FOR_FILES.join(', ')}`;
   outcome.hazard('diff-data-owner', userField(next), message, { what: mount.volume, values: [owner, user] });
 }
 
@@ -83,6 +86,7 @@ function statedFor({ set, holder }: ComparedContainer): StatedFacts {
 function isChowned(next: ComparedContainer, { volume }: Mount, user: number | undefined): boolean {
   return next.initContainers.some((init) => {
     if ((runAsUser(init) ?? ROOT) !== ROOT || !mounts(init).some((each) => each.volume === volume)) return false;
+    if (lacksCapability(init.holder.container, 'CHOWN')) return false;
     // If chown is given a user name or a variable instead of a number, assume that it is the right user.
     return [...init.text.matchAll(/\bchown(?: +-\S+)* +["']?(\d*)/g)].some(
       ([, id]) => id === '' || user === undefined || Number(id) === user,
