@@ -51,6 +51,7 @@ import { REDIS_7 } from './redis/version-7';
 import { HARD_FIELD_REHEARSALS } from './rehearse/hard-field';
 import { HARD_REHEARSALS } from './rehearse/hard-servers';
 import { REHEARSED_SERVERS } from './rehearse/servers';
+import { imageEntryPoint, imageNginx, rehearseRights } from './rights/servers';
 import { Scenario } from './scenario';
 import { slowApply } from './servers/slow-apply';
 import { STORED_ADDRESSES } from './stored-addresses';
@@ -102,6 +103,9 @@ export const SYSTEMS: readonly Scenario[] = [
   webOrder,
   webUpdatePolicies,
   webDeployment,
+  imageNginx,
+  rehearseRights,
+  imageEntryPoint,
   ...OVERLAPS,
   ...COPYING,
   firstApp,

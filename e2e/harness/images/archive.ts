@@ -11,7 +11,9 @@ import { PrivateFolder } from '../process/private-folder';
 
 const ARCHITECTURES: Readonly<Record<string, string>> = { x64: 'amd64', arm64: 'arm64' };
 /** tar options that make the archive reproducible. */
-const SAME_BYTES = ['--sort=name', '--mtime=@0', '--owner=0', '--group=0', '--numeric-owner'];
+const SAME_BYTES = ['--sort=name', '--mtime=@0', '--numeric-owner'];
+const OF_ROOT = ['--owner=0', '--group=0'];
+const WITH_CAPABILITIES = ['--xattrs', '--xattrs-include=security.capability'];
 
 /**
  * Builds and caches an image archive for `docker load` or `ctr images import`.
@@ -25,7 +27,7 @@ export function imageArchive(image: Image): string {
   try {
     writeArchive(work.path, image);
     const place = unfinished(archive);
-    tar(['-cf', place, ...SAME_BYTES, '-C', work.file('archive'), '.']);
+    tar(['-cf', place, ...SAME_BYTES, ...OF_ROOT, '-C', work.file('archive'), '.']);
     renameSync(place, archive);
     return archive;
   } finally {
@@ -37,7 +39,8 @@ function writeArchive(work: string, image: Image): void {
   const [root, archive] = [join(work, 'root'), join(work, 'archive')];
   fillRootFolder(root, image);
   mkdirSync(archive);
-  tar(['-cf', join(archive, 'layer.tar'), ...SAME_BYTES, '-C', root, '.']);
+  const attributes = [...(image.owners ? [] : OF_ROOT), ...(image.fileCapabilities ? WITH_CAPABILITIES : [])];
+  tar(['-cf', join(archive, 'layer.tar'), ...SAME_BYTES, ...attributes, '-C', root, '.']);
   const config = JSON.stringify(
     imageConfig(image, ARCHITECTURES[process.arch] ?? process.arch, digest(readFileSync(join(archive, 'layer.tar')))),
   );

@@ -35,6 +35,18 @@ export interface Image {
    */
   readonly writable?: readonly string[];
   /**
+   * Maps paths in the image to the ID of their user and group. The files of `root` then keep their owners too.
+   *
+   * @default - everything belongs to root
+   */
+  readonly owners?: Readonly<Record<string, number>>;
+  /**
+   * Maps programs in the image to their file capabilities, as `setcap` takes them.
+   *
+   * @default - none
+   */
+  readonly fileCapabilities?: Readonly<Record<string, string>>;
+  /**
    * The command that runs if the container specifies none.
    *
    * @default - none

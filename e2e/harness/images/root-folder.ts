@@ -1,4 +1,14 @@
-import { chmodSync, copyFileSync, cpSync, existsSync, mkdirSync, realpathSync, symlinkSync, writeFileSync } from 'fs';
+import {
+  chmodSync,
+  chownSync,
+  copyFileSync,
+  cpSync,
+  existsSync,
+  mkdirSync,
+  realpathSync,
+  symlinkSync,
+  writeFileSync,
+} from 'fs';
 import { dirname, join } from 'path';
 import { DEFAULT_TEXTS, EMPTY_FOLDERS, Image, WRITABLE_FOLDERS } from './image';
 import { sharedLibraries } from './shared-libraries';
@@ -7,7 +17,16 @@ import { runTool } from '../build/cached-folder';
 /** Writes the file system of an image into a folder. */
 export function fillRootFolder(
   root: string,
-  { root: base, programs, links = {}, texts = {}, folders = {}, writable = [] }: Image,
+  {
+    root: base,
+    programs,
+    links = {},
+    texts = {},
+    folders = {},
+    writable = [],
+    owners = {},
+    fileCapabilities = {},
+  }: Image,
 ): void {
   if (base) runTool('cp', '--archive', '--no-target-directory', base, root);
   for (const folder of [...(base ? [] : EMPTY_FOLDERS), ...WRITABLE_FOLDERS, ...writable]) {
@@ -26,6 +45,10 @@ export function fillRootFolder(
   for (const [place, text] of Object.entries({ ...(base ? {} : DEFAULT_TEXTS), ...texts })) {
     mkdirSync(dirname(join(root, place)), { recursive: true });
     writeFileSync(join(root, place), text);
+  }
+  for (const [place, id] of Object.entries(owners)) chownSync(join(root, place), id, id);
+  for (const [place, capabilities] of Object.entries(fileCapabilities)) {
+    runTool('/usr/sbin/setcap', capabilities, join(root, place));
   }
 }
 

@@ -22,6 +22,8 @@ import { secondVolume } from './second-volume';
 import { setupJob } from './setup-job';
 import { volumeGuide } from './volume-guide';
 import { REHEARSALS } from '../rehearse/command';
+import { imageFileCapability } from '../rights/servers';
+import { imageFsGroup, imageInitContainers } from '../rights/volumes';
 import { Scenario } from '../scenario';
 import { SYSTEMS } from '../systems';
 
@@ -44,6 +46,9 @@ export const SCENARIOS: readonly Scenario[] = [
   setupJob,
   bootstrapDeadlock,
   podSecurity,
+  imageFileCapability,
+  imageInitContainers,
+  imageFsGroup,
   peerServices,
   volumeGuide,
   drainEveryNode,
