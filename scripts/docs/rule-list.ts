@@ -106,6 +106,12 @@ export const OF_THE_DECLARATION: ReadonlyArray<
   ],
   ['claim-growth-autoscaled', 'warning', true, '`growTo` renders no PVCs for pods that an autoscaler may never start'],
   [
+    'prop-ignored',
+    'warning',
+    true,
+    'a workload gets no prop of cdk8s-plus that has no effect on it, such as `strategy`',
+  ],
+  [
     'pod-metadata-ignored',
     'warning',
     true,

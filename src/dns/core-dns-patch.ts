@@ -10,10 +10,12 @@ import { CoreDnsPatchProps } from './core-dns-patch-props';
 import { isWithin, writeAll } from '../io/files';
 import { dnsQuestion, serviceOf, workloadsBelow } from './private/dns-question';
 import { dnsAdvice, dnsAnswer, dnsDelivery } from './private/on-demand';
+import { type CheckedWorkload, isWorkload } from '../workload/synth/checked-construct';
+import { isInApp } from '../workload/synth/in-tree';
 import { Registry } from '../workload/synth/registry';
+import { printWarningLines } from '../workload/validation/report';
 
 interface PatchOutcome {
-  readonly constructs: number;
   readonly advice?: Advice;
   readonly refusals: readonly AdviceRefusal[];
 }
@@ -67,6 +69,8 @@ export class CoreDnsPatch extends Construct {
   private readonly registry: Registry;
   private readonly ops: JsonPatch[] = [];
   private outcome?: PatchOutcome;
+  /** The numbers of declared and of remaining workloads when the outcome was computed. */
+  private decidedFor?: string;
   /** The outcome from which the current child constructs were created. */
   private shown?: PatchOutcome;
   private main?: ApiObject;
@@ -280,15 +284,40 @@ export class CoreDnsPatch extends Construct {
     return advice;
   }
 
-  /** Computes the outcome, and caches it until a workload is added, because cdk8s validates the app once per chart. */
+  /** Caches the outcome until a workload is added or removed, because cdk8s validates the app once per chart. */
   private decide(): PatchOutcome {
-    const constructs = this.registry.size;
-    if (this.outcome?.constructs !== constructs) {
-      const { situation, refusals } = dnsQuestion(this, this.props);
-      const advice = situation && dnsAdvice().advise(situation);
-      this.outcome = { constructs, advice, refusals: advice?.refusals ?? refusals };
+    const { registered } = this.registry;
+    const declared: readonly CheckedWorkload[] = this.props.workloads ?? registered.filter(isWorkload);
+    const remaining = declared.filter(isInApp);
+    const state = `${registered.length} ${remaining.length}`;
+    if (this.outcome === undefined || this.decidedFor !== state) {
+      this.decidedFor = state;
+      this.outcome = this.outcomeWithoutRemoved(declared, remaining);
     }
     return this.outcome;
+  }
+
+  /**
+   * A synth that passed while removed workloads still counted must still pass. An empty chart is no way out, because a
+   * GitOps tool would then prune the ConfigMap of CoreDNS.
+   */
+  private outcomeWithoutRemoved(
+    declared: readonly CheckedWorkload[],
+    remaining: readonly CheckedWorkload[],
+  ): PatchOutcome {
+    const outcome = this.outcomeFor(remaining);
+    if (outcome.refusals.length === 0 || remaining.length === declared.length) return outcome;
+    const withRemoved = this.outcomeFor(declared);
+    if (withRemoved.refusals.length > 0) return outcome;
+    const warning = `warning [${this.node.path}] the patch still covers the removed workloads, because it cannot be generated without them`;
+    printWarningLines(outcome.refusals.map((refusal) => `${warning}: ${refusalLine(refusal)}`));
+    return withRemoved;
+  }
+
+  private outcomeFor(workloads: readonly CheckedWorkload[]): PatchOutcome {
+    const { situation, refusals } = dnsQuestion(this, this.props, workloads);
+    const advice = situation && dnsAdvice().advise(situation);
+    return { advice, refusals: advice?.refusals ?? refusals };
   }
 
   private validate(): string[] {
@@ -348,7 +377,7 @@ export class CoreDnsPatch extends Construct {
   /** Finds earlier patches that may change the same thing in the same cluster, since one would undo the other. */
   private collisions(): AdviceRefusal[] {
     const all = patches.get(this.node.root)!;
-    const before = all.slice(0, all.indexOf(this));
+    const before = all.slice(0, all.indexOf(this)).filter(isInApp);
     const own = before.length > 0 ? this.targets() : new Map<string, string>();
     return before.flatMap((earlier) => {
       const together = Chart.of(this) === Chart.of(earlier);

@@ -169,6 +169,9 @@ export const TOKEN_NOT_MOUNTED = 'token-not-mounted';
 /** A container runs as root, and our default has dropped all its capabilities. */
 export const ROOT_WITHOUT_CAPABILITIES = 'root-without-capabilities';
 
+/** A prop of a cdk8s-plus workload has no effect on ours. */
+export const PROP_IGNORED = 'prop-ignored';
+
 /** Reported for labels, annotations and variables without a value. */
 export const ENTRY_WITHOUT_VALUE = 'entry-without-value';
 
@@ -271,6 +274,7 @@ export const OF_DECLARATIONS: readonly string[] = [
   POD_FILE_LITERALS,
   POD_FILES_SIZE,
   POD_METADATA_IGNORED,
+  PROP_IGNORED,
   SOFTWARE_EMPTY_MEMBER,
   SOFTWARE_CRASH_LOSS,
   SOFTWARE_OPEN,

@@ -1,7 +1,7 @@
 import { IConstruct } from 'constructs';
 import { identityTables, tableText } from './output/identity-table';
 import { blocksText } from './output/snapshot-block';
-import type { CheckedConstruct } from './synth/checked-construct';
+import { type CheckedConstruct, remainingObjects } from './synth/checked-construct';
 import { hasInventedName } from './synth/invented-names';
 import { Registry } from './synth/registry';
 import { blocksBelow } from './synth/snapshot-scope';
@@ -49,7 +49,7 @@ export class IdentitySnapshot {
   public static of(scope: IConstruct): IdentitySnapshot {
     const byDomain = (construct: CheckedConstruct) =>
       identityTables(
-        construct._objects.map((object) => object._render()),
+        remainingObjects(construct).map((object) => object._render()),
         construct._target.clusterDomain,
       );
     const tables = Registry.of(scope).below(scope).flatMap(byDomain);

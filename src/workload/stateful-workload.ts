@@ -14,9 +14,10 @@ import { Configuration } from './parts/configuration';
 import { DeclaredPod, labelSelector } from './parts/declared-pod';
 import { protect } from './parts/deletion-protection';
 import { growClaims } from './parts/grown-claims';
-import { ignoredOptions } from './parts/ignored-options';
+import { ignoredOptions, ignoredPodMetadata } from './parts/ignored-options';
 import { MemberClaims } from './parts/member-claims';
 import { ordinalCases } from './parts/ordinal-cases';
+import { plusPropProblems } from './parts/plus-props';
 import { PodFiles } from './parts/pod-files';
 import { podProblems } from './parts/pod-parts';
 import { resolvedProps } from './parts/resolved-props';
@@ -60,6 +61,7 @@ import { labelProblems } from './validation/label-problems';
 import { ownNameProblems } from './validation/own-name-places';
 import { powerlessRootProblems } from './validation/powerless-root';
 import type { DeclarationProblem, SynthCheck } from './validation/problem';
+import { removedServiceProblems } from './validation/removed-service';
 import { fewestReplicas, wholeSeconds } from './validation/scale-problems';
 import { scaleTarget } from './validation/scale-targets';
 import { ClusterSettings, settings } from './validation/settings';
@@ -192,7 +194,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
     this.apiObject = this.statefulSet;
     this.node.defaultChild = this.statefulSet;
     this.declaration = new Declaration(this, props, this.settings, this.members, () => this.registry.changed());
-    this.declaration.report(...ofName);
+    this.declaration.report(...ofName, ...plusPropProblems(props));
     this.declaration.report(...labelProblems(this.selectorLabels, props.podMetadata?.labels), ...ignoredOptions(props));
     this.declaredPod = new DeclaredPod(this, props, this.level, this.declaration, this.registry);
     if (this.level === 'baseline') {
@@ -686,6 +688,8 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
     return this.declaration.findings(this.setServices.recordPorts(), this.hasAutoscaler, [
       ...put,
       ...exposed,
+      ...ignoredPodMetadata(this.podMetadata),
+      ...removedServiceProblems(this, this.ownService, app),
       ...attachedProblems(pod.attached),
       ...this.synthChecks.flatMap((check) => check(app)),
       ...this._corrections.problems(this._inServerClass ? 'server class' : 'workload'),

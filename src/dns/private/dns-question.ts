@@ -47,9 +47,9 @@ class PatchPropsReader {
     return undefined;
   }
 
-  public services(): ServiceName[] {
-    const { workloads, services = [], servicesFiles = [], clusterDomain } = this.props;
-    const own = (workloads ?? workloadsBelow(this.scope.node.root)).map(serviceOf);
+  public services(workloads: readonly CheckedWorkload[]): ServiceName[] {
+    const { services = [], servicesFiles = [], clusterDomain } = this.props;
+    const own = workloads.map(serviceOf);
     const { target, problems } = settings(this.scope, undefined, clusterDomain);
     const problem = problems.find(({ field }) => field === 'clusterDomain');
     if (problem) {
@@ -96,14 +96,18 @@ class PatchPropsReader {
 }
 
 /** Converts the props of a `CoreDnsPatch` into the input for `advise`. */
-export function dnsQuestion(scope: IConstruct, props: CoreDnsPatchProps): DnsQuestion {
+export function dnsQuestion(
+  scope: IConstruct,
+  props: CoreDnsPatchProps,
+  workloads: readonly CheckedWorkload[],
+): DnsQuestion {
   const { platform, scope: width, denialOnly, key } = props;
   const { kubernetesVersion, coreDnsVersion, nodeLocalDns, nodeLocalCoreDnsVersion, withoutNodeLocalDns } =
     platform._options;
   const reader = new PatchPropsReader(scope, props);
   const current = reader.current(props.current, 'current');
   const nodeLocal = reader.current(nodeLocalDns, 'nodeLocalDns');
-  const services = reader.services();
+  const services = reader.services(workloads);
   if (key !== undefined && !/^[-._a-zA-Z0-9]{1,240}$/.test(key)) {
     reader.refusals.push({
       code: 'key',

@@ -215,6 +215,11 @@ export function ofUsedObject<T extends SeverityCase>(subject: T): T {
   return afterStep(EARLIER_SYNTH, { ...subject, finding }, { synth: 'constructs' });
 }
 
+/** Lowers an error that only the removal of a construct has brought about. Earlier synths did not notice removals. */
+export function afterRemoval(finding: DetailedFinding): DetailedFinding {
+  return afterStep({ ...EARLIER_SYNTH, decide: () => 'warning' }, { finding }, {}).finding;
+}
+
 /** Whether a finding is a warning only because the input does not prove its harm. */
 export function lacksOnlyProof({ severityChanges }: DetailedFinding): boolean {
   return severityChanges?.at(-1)?.step === NO_PROOF.name;

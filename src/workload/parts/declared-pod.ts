@@ -171,7 +171,9 @@ export class DeclaredPod {
     const hasDefaults = level !== 'none';
     const json = inApiSpelling(this.rendered());
     const several = owner.replicas > 1 || owner.hasAutoscaler;
-    const spread = props.spread ?? (hasDefaults && several ? Spread.soft() : Spread.none());
+    // The boolean of cdk8s-plus is reported with the props.
+    const chosen = typeof props.spread === 'boolean' ? undefined : props.spread;
+    const spread = chosen ?? (hasDefaults && several ? Spread.soft() : Spread.none());
     return podSpec({
       json,
       props,

@@ -1,24 +1,13 @@
+import type { ApiObjectMetadataDefinition } from 'cdk8s';
 import { POD_METADATA_IGNORED } from '../../rules/rule';
 import type { ClientServiceOptions } from '../service-options';
 import type { StatefulWorkloadProps } from '../stateful-workload-props';
+import { attempt } from '../synth/plain';
 import type { DeclarationProblem } from '../validation/problem';
 
 /** Reports props that would not reach a manifest. */
-export function ignoredOptions({
-  podMetadata,
-  headlessService,
-  budget,
-  disruption,
-}: StatefulWorkloadProps): DeclarationProblem[] {
-  // These fields stay unrendered, because rendering them now would restart existing pods.
-  const problems = givenExcept(podMetadata, ['labels', 'annotations']).map((key): DeclarationProblem => ({
-    ruleId: POD_METADATA_IGNORED,
-    severity: 'warning',
-    acknowledgeable: true,
-    field: `podMetadata.${key}`,
-    message: 'this field is not rendered, because podMetadata sets only the labels and annotations of the pods',
-    fix: `leave it out; if the pod template of a running StatefulSet has it, keep it with ${key === 'name' ? 'podTemplateName' : 'a JSON patch'}`,
-  }));
+export function ignoredOptions({ headlessService, budget, disruption }: StatefulWorkloadProps): DeclarationProblem[] {
+  const problems: DeclarationProblem[] = [];
   if (headlessService?.create === false) {
     for (const key of givenExcept(headlessService, ['name', 'create'])) {
       problems.push({
@@ -36,6 +25,20 @@ export function ignoredOptions({
     });
   }
   return [...problems, ...servicePortProblems('headlessService', headlessService ?? {})];
+}
+
+/** Reports the fields of the pods' metadata that are not rendered, whether a prop or a later call has set them. */
+export function ignoredPodMetadata(podMetadata: ApiObjectMetadataDefinition): DeclarationProblem[] {
+  const fields = attempt(() => podMetadata.toJson());
+  // These fields stay unrendered, because rendering them now would restart existing pods.
+  return givenExcept(fields, ['labels', 'annotations']).map((key): DeclarationProblem => ({
+    ruleId: POD_METADATA_IGNORED,
+    severity: 'warning',
+    acknowledgeable: true,
+    field: `podMetadata.${key}`,
+    message: 'this field is not rendered, because podMetadata sets only the labels and annotations of the pods',
+    fix: `leave it out; if the pod template of a running StatefulSet has it, keep it with ${key === 'name' ? 'podTemplateName' : 'a JSON patch'}`,
+  }));
 }
 
 /** Reports conflicting options for the ports of a Service, such as `servicePorts` together with `ports`. */

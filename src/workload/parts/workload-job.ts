@@ -20,6 +20,7 @@ import { type JobPod, jobPodSpec, sourcesOf } from '../renderers/job-pod';
 import { compact } from '../renderers/json';
 import type * as kube from '../renderers/kubernetes';
 import { dependsOn } from '../synth/dependencies';
+import { isBelow } from '../synth/in-tree';
 import { attempt } from '../synth/plain';
 import { AppObjects } from '../validation/app-objects';
 import { isPowerlessRoot, powerlessRootProblems } from '../validation/powerless-root';
@@ -84,6 +85,7 @@ export class WorkloadJob {
   /** Runs at each synth, before the Job is rendered. */
   public check(app: AppObjects): DeclarationProblem[] {
     const { owner } = this.source;
+    if (!isBelow(this.object, owner)) return [];
     const { name, options } = this;
     const pod = this.pod();
     this.configMaps = this.find(app, pod, 'ConfigMap');
@@ -104,6 +106,7 @@ export class WorkloadJob {
    * @param unstated the containers of the members whose capabilities the user has not stated
    */
   public userProblems(members: SetView, unstated: readonly string[], target: Target): DeclarationProblem[] {
+    if (!isBelow(this.object, this.source.owner)) return [];
     const json = attempt(() => this.object.toJson());
     if (json === undefined) return [];
     const job = new SetView(json, members.all);

@@ -1,4 +1,5 @@
 import type { IConstruct } from 'constructs';
+import { isBelow } from './in-tree';
 import type { JudgedObject } from './judged-object';
 import type { ObjectSet } from '../../model/objects/object-set';
 import type { SetView } from '../../model/objects/set-view';
@@ -10,7 +11,7 @@ import type { DeclarationProblem } from '../validation/problem';
 
 /** A construct whose objects are checked: a StatefulWorkload, or a PodDisruptionBudget that stands alone. */
 export interface CheckedConstruct extends IConstruct {
-  /** @internal */
+  /** All objects that it has created, including removed ones. @internal */
   readonly _objects: readonly JudgedObject[];
   /** @internal */
   readonly _target: Target;
@@ -29,6 +30,13 @@ export interface CheckedConstruct extends IConstruct {
   /** Problems that come from a user, capabilities or a namespace that the declaration leaves open. Only workloads implement it. @internal */
   _omissionProblems?(set: SetView, inDefault: NamespaceCheck): readonly Finding[];
 }
+
+/** Chooses the objects of a construct that the rules see. */
+export type ObjectsOf = (construct: CheckedConstruct) => readonly JudgedObject[];
+
+/** The objects of a construct that the user has not removed from it. */
+export const remainingObjects: ObjectsOf = (construct) =>
+  construct._objects.filter((object) => isBelow(object, construct));
 
 /** Finds the host names that depend on a namespace which a workload has not set. */
 export interface NamespaceCheck {

@@ -1,6 +1,7 @@
 import { App } from 'cdk8s';
 import { IConstruct, RootConstruct } from 'constructs';
 import { CheckedConstruct } from './checked-construct';
+import { isBelow } from './in-tree';
 import type { JudgedObject } from './judged-object';
 import { announceCopy, warnAboutOlderCopy } from './package-copies';
 import { SynthProgress } from './synth-progress';
@@ -58,16 +59,14 @@ export class Registry {
     this.changed();
   }
 
-  /** The number of registered constructs, which never decreases. */
-  public get size(): number {
-    return this.constructs.length;
+  /** Every construct that was ever registered, including removed ones, in construction order. */
+  public get registered(): readonly CheckedConstruct[] {
+    return this.constructs;
   }
 
-  /** Every construct below a scope, in construction order. */
+  /** Every construct that is still below a scope, in construction order. */
   public below(scope: IConstruct): CheckedConstruct[] {
-    return this.constructs.filter(
-      (construct) => scope.node.scope === undefined || construct.node.scopes.includes(scope),
-    );
+    return this.constructs.filter((construct) => isBelow(construct, scope));
   }
 
   /** Returns an unused construct ID in the scope `aside`. */

@@ -23,11 +23,13 @@ import { singleReplica } from '../parts/budget';
 import { NamespaceToken, tokenProblems } from '../parts/resolved-props';
 import { ServicePort } from '../renderers/service';
 import type { StatefulWorkloadProps } from '../stateful-workload-props';
+import { isBelow } from '../synth/in-tree';
 import { inventedName } from '../synth/invented-names';
 import { resolvedValue } from '../synth/tokens';
 
 interface WorkloadToCheck extends IConstruct, WorkloadWithMaps {
   readonly statefulSet: ApiObject;
+  readonly budget?: ApiObject;
   readonly replicas: number;
 }
 
@@ -216,8 +218,10 @@ export class Declaration {
         fix: 'write autoscale: { min, max } instead of replicas, or remove the autoscaler',
       });
     }
+    const { budget } = this.owner;
+    const isBudgetRemoved = budget !== undefined && !isBelow(budget, this.owner);
     // With an autoscaler but no `autoscale` range, the number of replicas is unknown.
-    if (!autoscaled || props.autoscale) found.push(...singleReplica(props));
+    if ((!autoscaled || props.autoscale) && !isBudgetRemoved) found.push(...singleReplica(props));
     return found;
   }
 }

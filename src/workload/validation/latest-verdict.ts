@@ -1,7 +1,9 @@
 import { Chart } from 'cdk8s';
 import { neighbours } from './neighbours';
-import { SynthVerdict, judgeCharts } from './verdict';
-import type { CheckedConstruct } from '../synth/checked-construct';
+import { judgeRemaining } from './removals';
+import type { SynthVerdict } from './verdict';
+import { type CheckedConstruct, remainingObjects } from '../synth/checked-construct';
+import { isInApp } from '../synth/in-tree';
 import type { JudgedObject } from '../synth/judged-object';
 import { attempt } from '../synth/plain';
 import { same } from '../synth/plain-equality';
@@ -36,9 +38,9 @@ export class LatestVerdict {
     this.judgedIn = undefined;
     this.compared.clear();
     const { changes } = this;
-    const verdict = judgeCharts(this.constructs);
+    const verdict = judgeRemaining(this.constructs);
     // Run the rules again if resolving a lazy value changed a declaration, for example by requesting a peer list.
-    this.verdict = changes === this.changes ? verdict : judgeCharts(this.constructs);
+    this.verdict = changes === this.changes ? verdict : judgeRemaining(this.constructs);
     this.judgedIn = pass;
     return this.verdict;
   }
@@ -63,7 +65,9 @@ export class LatestVerdict {
       );
     return (
       verdict !== undefined &&
-      this.looking(() => construct._objects.every(asJudged) && this.sameNeighbours(verdict, Chart.of(construct)))
+      this.looking(
+        () => remainingObjects(construct).every(asJudged) && this.sameNeighbours(verdict, Chart.of(construct)),
+      )
     );
   }
 
@@ -80,6 +84,7 @@ export class LatestVerdict {
   }
 
   private sameNeighbours(verdict: SynthVerdict, chart: Chart): boolean {
+    if (!verdict.objects.get(chart)?.every(isInApp)) return false;
     const known = verdict.neighbours.get(chart);
     const now = neighbours(chart);
     return same(known, now) || same(known, now, neighbours(chart));

@@ -24,7 +24,7 @@ import { Target } from '../../rules/rule';
 import type { Judged } from '../../rules/runner/run';
 import { ofUsedObject } from '../../rules/runner/severity';
 import { withSuffix } from '../../text/message';
-import type { CheckedConstruct } from '../synth/checked-construct';
+import { type CheckedConstruct, type ObjectsOf, remainingObjects } from '../synth/checked-construct';
 import type { JudgedObject } from '../synth/judged-object';
 import { attempt } from '../synth/plain';
 
@@ -32,6 +32,8 @@ import { attempt } from '../synth/plain';
 export interface SynthVerdict {
   readonly rendered: ReadonlyMap<JudgedObject, any>;
   readonly findings: ReadonlyMap<CheckedConstruct, readonly Finding[]>;
+  /** The objects of our constructs in each chart. */
+  readonly objects: ReadonlyMap<Chart, readonly JudgedObject[]>;
   /** The other objects of each chart, as they were checked. */
   readonly neighbours: ReadonlyMap<Chart, readonly Neighbour[]>;
   readonly failed: boolean;
@@ -53,17 +55,19 @@ interface RenderedChart {
 }
 
 /** Renders every object once and runs the rules, chart by chart. */
-export function judgeCharts(all: readonly CheckedConstruct[]): SynthVerdict {
+export function judgeCharts(all: readonly CheckedConstruct[], objectsOf: ObjectsOf = remainingObjects): SynthVerdict {
   const rendered = new Map<JudgedObject, any>();
   const around = new Map<Chart, readonly Neighbour[]>();
+  const objects = new Map<Chart, readonly JudgedObject[]>();
   const sets: SetToJudge[] = [];
   const appObjects = new AppObjects();
   const findings: Findings = new Map(all.map((construct) => [construct, [...construct._problems(appObjects)]]));
   for (const [chart, constructs] of byChart(all)) {
     const rulesReported = ruleIdsOf(constructs, findings);
-    const ours = renderChart(constructs, findings);
+    const ours = renderChart(constructs, objectsOf, findings);
+    objects.set(chart, constructs.flatMap(objectsOf));
     const images = imagesOfChart(constructs, findings);
-    const others = neighbours(chart);
+    const others = neighbours(chart, objectsOf);
     around.set(chart, others);
     const namespaces = others.map(({ json }) => json).filter(({ kind }) => kind === 'Namespace');
     const context = new ObjectSet(namespaces, images);
@@ -82,8 +86,11 @@ export function judgeCharts(all: readonly CheckedConstruct[]): SynthVerdict {
   addOmissionProblems(sets, new DefaultNamespaceUse(rendered, appObjects), findings);
   for (const { construct, finding } of acrossCharts(sets)) findings.get(construct)!.push(finding);
   causesOnly(findings);
-  const failed = [...findings.values()].some((list) => list.some((f) => f.severity === 'error'));
-  return { rendered, neighbours: around, findings, failed };
+  return { rendered, objects, neighbours: around, findings, failed: hasErrors(findings) };
+}
+
+export function hasErrors(findings: SynthVerdict['findings']): boolean {
+  return [...findings.values()].some((list) => list.some((f) => f.severity === 'error'));
 }
 
 /** The stated facts about images. A mistake in them concerns every construct of the chart: the first one reports it. */
@@ -126,13 +133,13 @@ function ruleIdsOf(constructs: readonly CheckedConstruct[], findings: Findings):
 }
 
 /** Adds a finding for each object that cannot be rendered. */
-function renderChart(constructs: readonly CheckedConstruct[], findings: Findings): RenderedChart {
+function renderChart(constructs: readonly CheckedConstruct[], objectsOf: ObjectsOf, findings: Findings): RenderedChart {
   const origins = new Map<any, { construct: CheckedConstruct; object: JudgedObject }>();
   const groups: any[][] = [];
   for (const construct of constructs) {
     const group: any[] = [];
     let isComplete = true;
-    for (const object of construct._objects) {
+    for (const object of objectsOf(construct)) {
       try {
         const json = object._render();
         origins.set(json, { construct, object });

@@ -1,0 +1,143 @@
+import { ApiObject, App, Chart, Testing } from 'cdk8s';
+import { Construct } from 'constructs';
+import {
+  CoreDnsPatch,
+  CurrentCorefile,
+  Disruption,
+  DnsPlatform,
+  FastApp,
+  IdentitySnapshot,
+  Memcached,
+  type StatefulWorkload,
+} from '../../src';
+import { chart, db, mistakes, refusal, rendered, ruleIds } from '../support';
+
+let printed: jest.SpyInstance;
+beforeEach(() => (printed = jest.spyOn(process.stderr, 'write').mockReturnValue(true)));
+afterEach(() => printed.mockRestore());
+
+function ownBudget(scope: Construct, { matchLabels }: StatefulWorkload, limit: object = { maxUnavailable: 1 }): void {
+  const spec = { ...limit, selector: { matchLabels }, unhealthyPodEvictionPolicy: 'AlwaysAllow' };
+  new ApiObject(scope, 'mine', {
+    apiVersion: 'policy/v1',
+    kind: 'PodDisruptionBudget',
+    metadata: { name: 'mine' },
+    spec,
+  });
+}
+
+describe('the rules', () => {
+  test.each(['chart', 'workload'] as const)(
+    'accept a PodDisruptionBudget in the %s in place of the removed one',
+    (place) => {
+      const declared = db();
+      declared.workload.node.tryRemoveChild('PodDisruptionBudget');
+      ownBudget(declared[place], declared.workload);
+      expect(Object.keys(rendered(declared.chart))).toEqual([
+        'Service/db',
+        'StatefulSet/db',
+        'PodDisruptionBudget/mine',
+      ]);
+      expect(mistakes(declared.workload)).toEqual([]);
+    },
+  );
+
+  test('do not ask what the removed PodDisruptionBudget of a single pod should do', () => {
+    const { workload } = db({ replicas: 1 });
+    workload.node.tryRemoveChild('PodDisruptionBudget');
+    expect(ruleIds(workload)).toEqual([]);
+  });
+
+  test.each([App, FastApp])('accept a workload in place of a removed and broken one in %p', (Root) => {
+    const app = new Root();
+    const scope = new Chart(app, 'test', { namespace: 'prod' });
+    db({ replicas: -1 }, scope);
+    scope.node.tryRemoveChild('db');
+    db({ replicas: 5 }, scope);
+    expect(app.synthYaml()).toContain('replicas: 5');
+    expect(printed).not.toHaveBeenCalled();
+  });
+
+  test('accept a server in place of a removed one', () => {
+    const scope = chart();
+    new Memcached(scope, 'cache', { version: '1.6.39', replicas: 2 });
+    scope.node.tryRemoveChild('cache');
+    new Memcached(scope, 'cache', { version: '1.6.39', replicas: 3 });
+    expect(rendered(scope)['StatefulSet/cache'].spec.replicas).toBe(3);
+  });
+
+  test.each([1, 3])('warn about the removed headless Service of %d pods, even after an earlier synth', (replicas) => {
+    const { workload, chart: scope } = db({ replicas, disruption: Disruption.allowOutage('a test') });
+    Testing.synth(scope);
+    workload.node.tryRemoveChild('Service');
+    expect(mistakes(workload)).toMatchObject([{ severity: 'warning', path: 'spec.serviceName' }]);
+    expect(Object.keys(rendered(scope))).toEqual(['StatefulSet/db', 'PodDisruptionBudget/db']);
+  });
+
+  test('forget a removed Job', () => {
+    const { workload } = db();
+    workload.addJob('Not_valid', { command: ['true'], securityContext: { user: 0, ensureNonRoot: false } });
+    expect(ruleIds(workload)).not.toEqual([]);
+    workload.node.tryRemoveChild('Job-Not_valid');
+    expect(mistakes(workload)).toEqual([]);
+  });
+
+  test('only warn about a mistake that they did not see while the removed object counted', () => {
+    const { workload } = db();
+    workload.node.tryRemoveChild('PodDisruptionBudget');
+    ownBudget(workload, workload, { maxUnavailable: 0 });
+    expect(mistakes(workload)).toMatchObject([{ severity: 'warning', ruleId: 'pdb-never-evictable' }]);
+  });
+
+  test('still refuse a mistake in a workload that replaces another', () => {
+    const { chart: scope } = db();
+    scope.node.tryRemoveChild('db');
+    db({}, scope).workload.addContainer({ name: 'Not_valid', image: 'example/log:1' });
+    expect(refusal(scope)).toContain('container-name-valid');
+  });
+});
+
+test.each([IdentitySnapshot.of, IdentitySnapshot.complete])('%p leaves out removed workloads and objects', (take) => {
+  const { chart: scope, workload } = db();
+  db({}, scope, 'old');
+  expect(take(scope).text).toMatch(/maxUnavailable[^]*old-0/);
+  scope.node.tryRemoveChild('old');
+  workload.node.tryRemoveChild('PodDisruptionBudget');
+  expect(take(scope).text).not.toMatch(/maxUnavailable|old-0/);
+});
+
+describe('CoreDnsPatch', () => {
+  const COREFILE = '.:53 {\n  kubernetes cluster.local {\n    ttl 30\n  }\n  cache 30\n  reload\n}\n';
+  const patchIn = (scope: Chart, workloads?: StatefulWorkload[]): CoreDnsPatch =>
+    new CoreDnsPatch(new Chart(App.of(scope), 'dns'), 'coredns', {
+      platform: DnsPlatform.kubeadm({ kubernetesVersion: '1.31' }),
+      current: CurrentCorefile.fromText(COREFILE),
+      workloads,
+    });
+
+  test.each([false, true])('forgets a removed workload, if it was listed (%s)', (isListed) => {
+    const scope = chart();
+    const workloads = ['db', 'old'].map((id) => db({}, scope, id).workload);
+    const patch = patchIn(scope, isListed ? workloads : undefined);
+    expect(patch.corefile).toContain('old.prod');
+    scope.node.tryRemoveChild('old');
+    expect(patch.corefile).not.toContain('old.prod');
+    expect(CoreDnsPatch.servicesOf(scope)).toBe('db.prod\n');
+  });
+
+  test('does not collide with a removed patch', () => {
+    const { chart: scope } = db();
+    patchIn(scope);
+    App.of(scope).node.tryRemoveChild('dns');
+    patchIn(scope);
+    expect(App.of(scope).synthYaml()).toContain('disable denial db.prod');
+  });
+
+  test('keeps its ConfigMap and warns if no workload remains', () => {
+    const { chart: scope } = db();
+    patchIn(scope);
+    scope.node.tryRemoveChild('db');
+    expect(App.of(scope).synthYaml()).toContain('kind: ConfigMap');
+    expect(printed.mock.calls).toEqual([[expect.stringContaining('the patch still covers the removed workloads')]]);
+  });
+});
