@@ -1,5 +1,5 @@
 /**
- * The pages and sections that releases 0.1.0 to 0.10.0 name in messages, scripts, deployed alerts and doc comments, as
+ * The pages and sections that releases 0.1.0 to 0.11.0 name in messages, scripts, deployed alerts and doc comments, as
  * paths below docs. Running pods and stored reports keep these addresses, so never remove one from this list.
  *
  * A report also links to `rules/<id>.md` for each finding, which the test of the pages of all rules covers.
@@ -48,6 +48,7 @@ export const RELEASED_ADDRESSES: readonly string[] = [
   'guides/checking.md#yaml-template',
   'guides/ci.md',
   'guides/cluster-dns.md',
+  'guides/cluster-dns.md#give-each-pod-a-stable-address',
   'guides/cluster-dns.md#review-a-change',
   'guides/cluster-dns.md#switch-a-running-cluster',
   'guides/copying.md',
@@ -82,11 +83,13 @@ export const RELEASED_ADDRESSES: readonly string[] = [
   'guides/platform-defaults.md#describe-your-own-images',
   'guides/platform-defaults.md#put-a-server-into-one-sync-wave',
   'guides/recovery.md',
+  'guides/recovery.md#restore-from-volume-snapshots',
   'guides/recovery.md#roll-back',
   'guides/recovery.md#undo-a-rollback',
   'guides/recovery.md#why-a-server-waits',
   'guides/rehearsing.md',
   'guides/renovate.md#add-the-rules-to-an-existing-app',
+  'guides/servers.md#run-under-a-default-deny-networkpolicy',
   'guides/snapshot-tests.md',
   'guides/snapshots.md',
   'guides/software-prop.md',
@@ -100,8 +103,10 @@ export const RELEASED_ADDRESSES: readonly string[] = [
   'guides/software-prop.md#redis',
   'guides/software-prop.md#zookeeper',
   'guides/tls.md',
+  'reference/backups-and-restores.md#migrations-during-a-backup',
   'reference/hazards.md',
   'reference/hazards.md#change-the-members',
+  'reference/server-options.md#corrections',
   'reference/software-prop.md',
   'reference/software-prop.md#etcd',
   'reference/software-prop.md#kafka',

@@ -18,6 +18,7 @@ import { Library, serverDeclarations } from './server-declarations';
 import {
   expectBaselineToHold,
   expectHazardToStayAccepted,
+  expectOverlapToStayAccepted,
   expectRejectionToStayAccepted,
   expectUnbuiltToStayAllowed,
 } from './stored-files';
@@ -200,3 +201,4 @@ slowTest('0.9.0: its baseline of built overlays still holds', (run) => expectBas
 slowTest('0.9.0: its accepted change of a Job is still accepted', (run) => expectHazardToStayAccepted(run.folder.path));
 slowTest('0.10.0: its setting allowUnbuilt still holds', (run) => expectUnbuiltToStayAllowed(run.folder.path));
 slowTest('0.10.0: its accepted rejection is still accepted', (run) => expectRejectionToStayAccepted(run.folder.path));
+slowTest('0.11.0: its accepted overlap is still accepted', (run) => expectOverlapToStayAccepted(run.folder.path));

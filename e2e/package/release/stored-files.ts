@@ -63,3 +63,12 @@ export function expectRejectionToStayAccepted(folder: string): void {
   const ofAnnotation = ['none', 'uploads', false];
   deepStrictEqual([code, reported], [0, [ofAnnotation, ['rejected', 'uploads', true]]]);
 }
+
+export function expectOverlapToStayAccepted(folder: string): void {
+  checkOut('0.11.0', folder);
+  cpSync(join(folder, 'prod/cache.next'), join(folder, 'prod/cache.yaml'));
+  const { code, json } = report(folder, 'diff', '--git=HEAD');
+  const hazards = json.changes.filter(({ effect }: Json) => effect === 'hazard');
+  const reported = hazards.map(({ ruleId, accepted }: Json) => [ruleId, accepted !== undefined]);
+  deepStrictEqual([code, reported], [0, [['diff-pods-overlap', true]]]);
+}

@@ -1,4 +1,5 @@
 import { deepStrictEqual, ok, strictEqual } from 'assert';
+import { updateRootWorkload } from './root-workload';
 import { Driver, Fault, Trial } from './trial';
 import { usualProps } from './usual-props';
 import {
@@ -34,6 +35,8 @@ interface Release {
   readonly hasJob?: boolean;
   /** Whether the program writes the result of `otherPeers()` into a file of each pod. */
   readonly hasPeersFile?: boolean;
+  /** Whether the program also has a workload with `runAs: 0` and an accepted hazard. */
+  readonly hasRootWorkload?: boolean;
 }
 
 const TEAM = { 'example.com/team': 'shop' };
@@ -54,6 +57,7 @@ const RELEASES: readonly Release[] = [
   { version: '0.8.0', corrections: Corrections.V2, withBucket: true, hasPodFile: true },
   { version: '0.9.0', corrections: Corrections.V2, withBucket: true, hasJob: true },
   { version: '0.10.0', corrections: Corrections.V2, withBucket: true, hasPeersFile: true },
+  { version: '0.11.0', corrections: Corrections.V2, withBucket: true, hasRootWorkload: true },
 ];
 
 export const fromRelease: Fault = {
@@ -72,6 +76,7 @@ export const fromRelease: Fault = {
       trial.peersFile = release.hasPeersFile ? PEERS_FILE : undefined;
       trial.job = release.hasJob ? { command: trial.driver.jobCommand ?? JOB_COMMAND } : undefined;
       try {
+        if (release.hasRootWorkload) await updateRootWorkload(trial.context, releasedLibrary(release.version));
         if (release.withBucket && trial.driver.hasBackups) await updateWithBucket(trial, release);
         else await update(trial, release);
       } finally {
