@@ -30,7 +30,6 @@ const INHERITED: Readonly<Record<string, string>> = {
   'StatefulWorkload.permissions': 'Gives users and service accounts access to the StatefulSet object.',
   'StatefulWorkload.restartPolicy': 'When containers are restarted. A StatefulSet always restarts them.',
   'StatefulWorkload.scheduling': 'Rules about the nodes that the pods may run on.',
-  'StatefulWorkload.securityContext': 'Users, groups and other security settings of the pods.',
   'StatefulWorkload.serviceAccount': 'Service account that the pods use.',
   'StatefulWorkload.terminationGracePeriod': 'Time that containers get to stop before they are killed.',
   'StatefulWorkload.volumes': 'Volumes that were added to the pods.',
