@@ -9,6 +9,7 @@
  */
 import * as fs from 'node:fs';
 import * as path from 'node:path';
+import { EXCEPTION, INCLUDED_ERROR, TYPE_ERROR, expectCaught } from './synth-guards';
 import { expectGuardsToFail } from './template-guards';
 import { MINUTE, NO_UPGRADE_CHECK, expect, install, offline, pack, run, succeed, workFolder } from './user-start';
 import { SERVERS, TEMPLATES, WORKLOAD } from '../../src/cli/templates';
@@ -19,6 +20,24 @@ const NAME = 'cdk8s-stateful';
 const USUAL = ['workload', 'prometheus', 'mysql'];
 /** Methods that are newer than the `lib` of the app of `cdk8s init`. */
 const NEWER_METHODS = `export const last = [['a-b']].flatMap((words) => words).at(-1)?.replaceAll('-', '');\n`;
+
+const CRD = `apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata: { name: queues.example.com }
+spec:
+  group: example.com
+  scope: Namespaced
+  names: { kind: Queue, plural: queues }
+  versions:
+    - name: v1
+      served: true
+      storage: true
+      schema:
+        openAPIV3Schema: { type: object, properties: { mode: { type: string, enum: [fast, safe] } } }
+`;
+const USES_IMPORT = `import { Queue, QueueMode } from './imports/example.com';
+new Queue(new Chart(app, 'queues'), 'queue', { mode: QueueMode.FAST });
+`;
 
 /** Installs only the command, without the peer dependencies that an app needs. */
 async function installCommand(folder: string, tarball: string): Promise<void> {
@@ -53,7 +72,7 @@ async function write(command: string, server: string, app: string): Promise<void
 }
 
 /**
- * Runs the steps of the app's workflow. Compiling one app is enough, because jest and ts-node check the types of each.
+ * Runs the steps of the app's workflow. Compiling one app is enough, because the test and the synth check the types of each.
  */
 async function build(app: string, compile: boolean): Promise<void> {
   fs.appendFileSync(path.join(app, 'main.ts'), NEWER_METHODS);
@@ -61,7 +80,7 @@ async function build(app: string, compile: boolean): Promise<void> {
   const tested = await succeed(app, offline(['npm', 'test']), 3 * MINUTE);
   expect(/Snapshots: +1 passed/.test(tested), 'the test of the app compares no snapshot', tested);
   const synthesized = await succeed(app, offline(['npm', 'run', 'synth', '--', NO_UPGRADE_CHECK]), 3 * MINUTE);
-  expect(synthesized.includes('Performing validations'), 'the synth holds nothing against the rules', synthesized);
+  expect(synthesized.includes('0 errors, 0 warnings'), 'the synth holds nothing against the rules', synthesized);
   const written = fs.readdirSync(path.join(app, 'dist'));
   expect(
     written.every((file) => file.endsWith('.k8s.yaml')),
@@ -88,7 +107,7 @@ function declareTests(args: readonly string[]): void {
   // All apps have the same dependencies, so only the first one installs them.
   const firstApp = shared(async () => {
     const app = await writeApp(servers[0]);
-    await install(app);
+    await install(app, '--ignore-scripts');
     return app;
   });
   for (const [i, server] of servers.entries()) {
@@ -102,6 +121,25 @@ function declareTests(args: readonly string[]): void {
       if (i === 0 && hasClaim) await expectGuardsToFail(app);
     });
   }
+  slowTest('a plain cdk8s synth and the test fail on mistakes, and name their lines', async () => {
+    const app = await firstApp();
+    for (const mistake of [TYPE_ERROR, EXCEPTION, INCLUDED_ERROR]) {
+      await expectCaught(app, mistake, () => run(app, offline(['node_modules/.bin/cdk8s', 'synth']), 3 * MINUTE));
+    }
+    for (const mistake of [TYPE_ERROR, EXCEPTION]) {
+      await expectCaught(app, mistake, () => run(app, offline(['npm', 'test', 'main']), 3 * MINUTE));
+    }
+  });
+  slowTest('an app can use the classes of cdk8s import', async () => {
+    const app = await firstApp();
+    fs.writeFileSync(path.join(app, 'crd.yaml'), CRD);
+    await succeed(app, offline(['npm', 'run', 'import', '--', 'crd.yaml']), 3 * MINUTE);
+    const main = path.join(app, 'main.ts');
+    fs.writeFileSync(main, fs.readFileSync(main, 'utf8').replace('app.synth();', `${USES_IMPORT}$&`));
+    await succeed(app, offline(['npm', 'run', 'synth']), 3 * MINUTE);
+    const written = fs.readFileSync(path.join(app, 'dist/queues.k8s.yaml'), 'utf8');
+    expect(written.includes('mode: fast'), 'the imported class renders something else', written);
+  });
 }
 
 declareTests(process.argv.slice(2));

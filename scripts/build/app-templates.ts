@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { compileFunction } from 'node:vm';
 import { Chart, Size, Testing } from 'cdk8s';
+import { APP_COMMAND, COMPILER_OPTIONS, JEST_TRANSFORM, SCRIPTS, TOOLS } from './app-toolchain';
 import { renovateConfig } from './renovate-config';
 import * as library from '../../src';
 import { NAMESPACE, declaration } from '../../src/cli/templates/example';
@@ -17,13 +18,6 @@ import { bringFiles } from '../owned-files';
 const ROOT = resolve(__dirname, '../..');
 const COMMAND = 'ts-node -P scripts/tsconfig.json scripts/build/app-templates.ts';
 const CDK8S = join(ROOT, 'node_modules/cdk8s-cli/templates/typescript-app');
-/** Files of the app of `cdk8s init`, by the names that they have there; its package.json holds names of packages yet to come. */
-const TAKEN: Readonly<Record<string, string>> = {
-  'cdk8s.yaml': 'cdk8s.yaml',
-  'tsconfig.json': 'tsconfig.json',
-  'jest.config.js': 'jest.config.js',
-  '.gitignore': '{{}}.gitignore',
-};
 
 /** What the examples choose. Their class, version and password follow from src/facts. `about` has at most 80 characters. */
 const CHOICES: Readonly<Record<string, Pick<TemplateServer, 'about' | 'replicas' | 'hasDatabase' | 'gibibytes'>>> = {
@@ -122,32 +116,38 @@ export const WORKLOAD: Template = {
 
 /** What an app is developed with, the command of cdk8s in the version of this repository. */
 function manifest(): string {
-  const { dependencies: _, devDependencies, ...rest } = JSON.parse(read(join(CDK8S, 'package.json')));
-  const version = JSON.parse(read(join(ROOT, 'package.json'))).devDependencies['cdk8s-cli'];
-  return `${JSON.stringify({ ...rest, name: '', devDependencies: { ...devDependencies, 'cdk8s-cli': `^${version}` } }, undefined, 2)}\n`;
+  const { version, license, scripts } = JSON.parse(read(join(CDK8S, 'package.json')));
+  const cli = JSON.parse(read(join(ROOT, 'package.json'))).devDependencies['cdk8s-cli'];
+  const devDependencies = { 'cdk8s-cli': `^${cli}`, ...TOOLS };
+  const fields = { name: '', version, license, private: true, scripts: { ...scripts, ...SCRIPTS }, devDependencies };
+  return JSON.stringify(fields, undefined, 2);
 }
 
-/** The guides have users add and remove props, and an import that is left over must not fail the synth. */
-function allowingUnused(tsconfig: string): string {
-  return tsconfig.replace(/^ *"noUnused(Locals|Parameters)": true,\n/gm, '');
-}
-
-/** The app of `cdk8s init` knows only ES2016, which lacks methods such as `flatMap()` that every supported Node.js has. */
-function withCurrentLibrary(tsconfig: string): string {
-  return tsconfig.replace('"es2016"', '"es2023"');
+function tsconfig(): string {
+  const config = JSON.parse(read(join(CDK8S, 'tsconfig.json')));
+  const compilerOptions = {
+    ...config.compilerOptions,
+    ...COMPILER_OPTIONS,
+    // The app of `cdk8s init` knows only ES2016, which lacks methods such as `flatMap()` that every supported Node.js has.
+    lib: ['es2023'],
+    // The guides have users add and remove props, and an import that is left over must not fail the synth.
+    noUnusedLocals: undefined,
+    noUnusedParameters: undefined,
+  };
+  return JSON.stringify({ ...config, compilerOptions }, undefined, 2);
 }
 
 function cdk8sAppText(): string {
   const texts = [
-    ...Object.entries(TAKEN).map(([name, file]) => {
-      const text = read(join(CDK8S, file));
-      return [name, name === 'tsconfig.json' ? withCurrentLibrary(allowingUnused(text)) : text];
-    }),
+    ['cdk8s.yaml', read(join(CDK8S, 'cdk8s.yaml')).replace(/^app: .*/m, `app: ${APP_COMMAND}`)],
+    ['tsconfig.json', tsconfig()],
+    ['jest.config.js', read(join(CDK8S, 'jest.config.js')).replace('"ts-jest"', JEST_TRANSFORM)],
+    ['.gitignore', read(join(CDK8S, '{{}}.gitignore'))],
     ['package.json', manifest()],
   ];
   return `// Written from the app of \`cdk8s init\`. Do not edit: run ${COMMAND}
 
-/** Files that every app of cdk8s has, by name. */
+/** Files that every app of cdk8s has, by name, with our choice of tools. */
 export const CDK8S_APP = {
 ${texts.map(([name, text]) => `  ${quoted(name)}: ${literal(`${text.trimEnd()}\n`)},`).join('\n')}
 };

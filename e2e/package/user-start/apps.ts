@@ -31,13 +31,18 @@ export function createApp(
   name = 'cdk8s-stateful',
   versions = current('cdk8s-plus-28'),
 ): void {
+  createPlainApp(app, { ...versions, [name]: `file:${tarball}` });
+}
+
+/** Writes the app of `cdk8s init` with only these dependencies. */
+export function createPlainApp(app: string, dependencies: Versions): void {
   fs.mkdirSync(app, { recursive: true });
   for (const file of ['cdk8s.yaml', 'tsconfig.json', 'jest.config.js']) {
     fs.copyFileSync(path.join(TEMPLATE, file), path.join(app, file));
   }
   const manifest = JSON.parse(read(path.join(TEMPLATE, 'package.json')));
   manifest.name = 'user-start';
-  manifest.dependencies = { ...versions, [name]: `file:${tarball}` };
+  manifest.dependencies = dependencies;
   manifest.devDependencies['cdk8s-cli'] = ours().devDependencies['cdk8s-cli'];
   fs.writeFileSync(path.join(app, 'package.json'), JSON.stringify(manifest, undefined, 2));
 }

@@ -39,7 +39,7 @@ export async function startPlatform(work: string, tarball: string): Promise<void
   );
   const { code, output } = await run(folder, offline(['npm', 'run', 'staging']), 3 * MINUTE);
   expect(
-    code !== 0 && output.includes('acme/storage-class (error)'),
+    code !== 0 && output.includes('error acme/storage-class'),
     `cdk8s synth takes a class that is not allowed: ${code}`,
     output,
   );

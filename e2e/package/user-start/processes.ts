@@ -39,8 +39,13 @@ function userEnvironment(): NodeJS.ProcessEnv {
   return { ...env, PATH: bins.join(path.delimiter), CI: 'true', FORCE_COLOR: '0', ...USER_SETTINGS };
 }
 
-export function run(cwd: string, command: readonly string[], limit: number): Promise<Outcome> {
-  console.log(`  $ ${command.join(' ')}`);
+export function run(
+  cwd: string,
+  command: readonly string[],
+  limit: number,
+  shown: string = command.join(' '),
+): Promise<Outcome> {
+  console.log(`  $ ${shown}`);
   return new Promise((resolve, reject) => {
     const child = spawn(command[0], command.slice(1), {
       cwd,

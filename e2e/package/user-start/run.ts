@@ -8,6 +8,7 @@
  *   README's quick start, or the file named by USER_START_MAIN. The app's own test must pass.
  * - `oldest` does the same with the oldest versions that package.json allows.
  * - `plus-33` installs cdk8s-stateful-33 into the unchanged app, and expects the same bytes.
+ * - `toolchain` follows the guide that replaces ts-node in that app, and expects the same bytes.
  * - `nodes` installs into an empty folder, and runs with Node 20, 22 and 24.
  * - `git` installs into an empty folder from the repository.
  * - `platform` sets up `examples/platform-template` in an empty folder with the commands of its README.
@@ -33,6 +34,7 @@ import { pack, packNext, repository } from './packages';
 import { startPlatform } from './platform';
 import { MINUTE, ROOT, expect, offline, run, succeed } from './processes';
 import { startByReadme } from './readme';
+import { switchToolchain } from './toolchain';
 import { workFolder } from './work-folder';
 import { selectTests, shared, slowTest } from '../../harness/slow-test';
 import { packedFile } from '../release/packed-files';
@@ -128,7 +130,7 @@ function declareTests(args: readonly string[]): void {
   selectTests(args.filter((arg) => !arg.startsWith('--')).map((name) => `${name}:`));
   let text: string | undefined;
   slowTest('readme: the commands of the README, in a clone', async () =>
-    startByReadme(path.join(work, 'readme'), args.includes('--fresh') ? undefined : await tarball()),
+    startByReadme(path.join(work, 'Jürgen Müller', 'my code'), args.includes('--fresh') ? undefined : await tarball()),
   );
   slowTest('tarball: the quick start in the app of cdk8s init', async () => {
     text = await startInTemplate(app, await published(current(PLUS)));
@@ -149,6 +151,11 @@ function declareTests(args: readonly string[]): void {
       versions: current(PLUS_NEXT),
     });
     expect(text === undefined || text === same, 'cdk8s-plus-33 renders other bytes', same);
+  });
+  slowTest('toolchain: the app of cdk8s init, changed as the guides say', async () => {
+    const before = await startInTemplate(app, await published(current(PLUS)));
+    await switchToolchain(app);
+    expect([...manifests(app).values()].join('---\n') === before, 'the new tools render other bytes');
   });
   slowTest('nodes: an empty folder, on each line of Node', async () => startOnEveryNode(work, await tarball()));
   slowTest('git: an empty folder, from the repository', async () => startFromGit(work, await repository(work)));

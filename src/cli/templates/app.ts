@@ -50,7 +50,7 @@ export const GIT_ATTRIBUTES = [
 
 export const RENOVATE_FILE = 'renovate.json';
 
-/** The files of an app: those of `cdk8s init`, with a server in the chart and our rules as a validation plugin. */
+/** The files of an app: those of `cdk8s init`, with a server in the chart and our rules in every synth. */
 export function appFiles(plan: AppPlan): AppFile[] {
   const { library, from } = plan;
   const files: Record<string, string> = {
@@ -58,7 +58,7 @@ export function appFiles(plan: AppPlan): AppFile[] {
     'main.test.ts': test(library.name),
     '__snapshots__/main.test.ts.snap': snapshot(plan.server),
     'package.json': manifest(plan),
-    'cdk8s.yaml': `${CDK8S_APP['cdk8s.yaml']}validations:\n  - package: ./node_modules/${library.name}\n    version: ${library.version}\n    class: ManifestValidation\n`,
+    'cdk8s.yaml': CDK8S_APP['cdk8s.yaml'],
     'tsconfig.json': CDK8S_APP['tsconfig.json'],
     'jest.config.js': `${TEST_OUTDIR}\n${CDK8S_APP['jest.config.js']}`,
     // The manifests are committed, so that `diff --git` has something to compare with.
@@ -110,7 +110,7 @@ test('${TEST}', () => {
 function snapshot({ identities }: Template): string {
   const escaped = (text: string) => text.replace(/[\\`]|\$\{/g, '\\$&');
   return [
-    '// Jest Snapshot v1, https://goo.gl/fbAQLP\n',
+    '// Jest Snapshot v1, https://jestjs.io/docs/snapshot-testing\n',
     `exports[\`${TEST} 1\`] = \`\n"${escaped(identities)}"\n\`;\n`,
   ].join('\n');
 }

@@ -1,9 +1,9 @@
 // Written from the app of `cdk8s init`. Do not edit: run ts-node -P scripts/tsconfig.json scripts/build/app-templates.ts
 
-/** Files that every app of cdk8s has, by name. */
+/** Files that every app of cdk8s has, by name, with our choice of tools. */
 export const CDK8S_APP = {
   'cdk8s.yaml': `language: typescript
-app: npx ts-node main.ts
+app: npm run --silent app
 imports:
   - k8s
 `,
@@ -18,7 +18,7 @@ imports:
       "es2023"
     ],
     "module": "CommonJS",
-    "noEmit": false,
+    "noEmit": true,
     "noEmitOnError": true,
     "noFallthroughCasesInSwitch": true,
     "noImplicitAny": true,
@@ -29,7 +29,13 @@ imports:
     "strictNullChecks": true,
     "strictPropertyInitialization": true,
     "stripInternal": true,
-    "target": "ES2017"
+    "target": "ES2017",
+    "isolatedModules": true,
+    "skipLibCheck": true,
+    "types": [
+      "node",
+      "jest"
+    ]
   },
   "include": [
     "**/*.ts"
@@ -46,7 +52,7 @@ imports:
     moduleFileExtensions: ["ts", "tsx", "js", "mjs", "cjs", "jsx", "json", "node"],
     testMatch: [ '**/*.test.ts'],
     "transform": {
-        "^.+\\\\.tsx?$": "ts-jest"
+        "^.+\\\\.tsx?$": ["@swc/jest", { jsc: { parser: { syntax: "typescript", decorators: true }, transform: { useDefineForClassFields: false } } }]
     },
 }
 `,
@@ -59,28 +65,28 @@ dist/
   'package.json': `{
   "name": "",
   "version": "1.0.0",
-  "main": "main.js",
-  "types": "main.ts",
   "license": "Apache-2.0",
   "private": true,
   "scripts": {
     "import": "cdk8s import",
     "synth": "cdk8s synth",
-    "compile": "tsc --build",
-    "watch": "tsc --build -w",
-    "test": "jest",
+    "compile": "tsc --noEmit",
+    "watch": "tsc --noEmit --watch",
+    "test": "tsc --noEmit && jest",
     "build": "npm run compile && npm run test && npm run synth",
     "upgrade": "npm i cdk8s@latest cdk8s-cli@latest",
-    "upgrade:next": "npm i cdk8s@next cdk8s-cli@next"
+    "upgrade:next": "npm i cdk8s@next cdk8s-cli@next",
+    "app": "tsc --noEmit 1>&2 && node --require tsx/cjs main.ts && cdk8s-stateful check --synth"
   },
   "devDependencies": {
     "cdk8s-cli": "^2.207.60",
-    "@types/node": "^14",
-    "@types/jest": "^29",
-    "jest": "^29",
-    "ts-jest": "^29",
-    "typescript": "5.9.x",
-    "ts-node": "^10"
+    "@swc/core": "^1.16.32",
+    "@swc/jest": "^0.2.39",
+    "@types/jest": "^30.0.0",
+    "@types/node": "^20.19.43",
+    "jest": "^30.5.2",
+    "tsx": "^4.23.18",
+    "typescript": "^7.1.2"
   }
 }
 `,

@@ -98,7 +98,11 @@ app.synth();
     expect(manifest).toMatchObject({
       name: 'my-app',
       private: true,
-      scripts: { synth: 'cdk8s synth', test: 'jest', build: 'npm run compile && npm run test && npm run synth' },
+      scripts: {
+        synth: 'cdk8s synth',
+        test: 'tsc --noEmit && jest',
+        build: 'npm run compile && npm run test && npm run synth',
+      },
     });
     expect(Object.entries(manifest.dependencies)).toEqual([
       ['cdk8s', '^2.1.0'],
@@ -107,23 +111,30 @@ app.synth();
       ['constructs', '^10.3.0'],
     ]);
     expect(Object.keys(manifest.devDependencies)).toEqual(
-      expect.arrayContaining(['cdk8s-cli', 'jest', 'ts-jest', 'ts-node', 'typescript']),
+      expect.arrayContaining(['cdk8s-cli', 'jest', '@swc/jest', 'tsx', 'typescript']),
     );
   });
 
   test('imports the right package everywhere if the library is the build for another cdk8s-plus version', () => {
     const files = texts({ library: { ...PLAN.library, name: 'cdk8s-stateful-33' } });
     for (const file of ['main.ts', 'main.test.ts']) expect(files[file]).toContain("from 'cdk8s-stateful-33';");
-    expect(files['cdk8s.yaml']).toContain('./node_modules/cdk8s-stateful-33\n');
   });
 
-  test('runs ManifestValidation on every synth', () => {
+  test('checks the types and the manifests in every synth, without a plugin that cdk8s would try to install', () => {
     expect(parse(texts()['cdk8s.yaml'])).toEqual({
       language: 'typescript',
-      app: 'npx ts-node main.ts',
+      app: 'npm run --silent app',
       imports: ['k8s'],
-      validations: [{ package: './node_modules/cdk8s-stateful', version: '1.2.3', class: 'ManifestValidation' }],
     });
+    expect(JSON.parse(texts()['package.json']).scripts.app).toBe(
+      'tsc --noEmit 1>&2 && node --require tsx/cjs main.ts && cdk8s-stateful check --synth',
+    );
+  });
+
+  test('has the same tools and the same command as the platform template', () => {
+    const platform = JSON.parse(readFileSync(join(ROOT, 'examples/platform-template/package.json'), 'utf8'));
+    const { devDependencies, scripts } = JSON.parse(texts()['package.json']);
+    expect(platform).toMatchObject({ devDependencies, scripts: { app: scripts.app, test: scripts.test } });
   });
 
   test('allows Git dependencies in .npmrc if the library comes from Git, and says that the first install is slow', () => {

@@ -1,0 +1,29 @@
+// What an app of `init` has in place of the ts-node and ts-jest of `cdk8s init`. bench/README.md says how it was chosen.
+
+export const TOOLS = {
+  '@swc/core': '^1.16.32',
+  '@swc/jest': '^0.2.39',
+  '@types/jest': '^30.0.0',
+  '@types/node': '^20.19.43',
+  'jest': '^30.5.2',
+  'tsx': '^4.23.18',
+  'typescript': '^7.1.2',
+};
+
+/** Unlike npx, `npm run` never looks for a missing command in a registry. It also finds the tools for a global cdk8s. */
+export const APP_COMMAND = 'npm run --silent app';
+
+/** tsx and swc only remove the types, so tsc runs first. cdk8s-cli would discard its errors on the standard output. */
+export const SCRIPTS = {
+  app: 'tsc --noEmit 1>&2 && node --require tsx/cjs main.ts && cdk8s-stateful check --synth',
+  compile: 'tsc --noEmit',
+  watch: 'tsc --noEmit --watch',
+  test: 'tsc --noEmit && jest',
+};
+
+/** `isolatedModules` refuses the code that tsx and swc cannot translate one file at a time. */
+export const COMPILER_OPTIONS = { isolatedModules: true, noEmit: true, skipLibCheck: true, types: ['node', 'jest'] };
+
+/** swc does not read tsconfig.json. Without these options, a class could behave differently in a test and in a synth. */
+export const JEST_TRANSFORM =
+  '["@swc/jest", { jsc: { parser: { syntax: "typescript", decorators: true }, transform: { useDefineForClassFields: false } } }]';
