@@ -1,6 +1,17 @@
 import { spawnSync } from 'child_process';
-import { copyFileSync, existsSync, statSync } from 'fs';
-import { join, resolve } from 'path';
+import {
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  readdirSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'fs';
+import { tmpdir } from 'os';
+import { dirname, join, resolve } from 'path';
 import { ROOT } from './installed-from';
 import { attempt } from '../process/attempt';
 import type { Library } from '../templates';
@@ -24,7 +35,7 @@ export function provideTarball(library: Library, source: string, folder: string,
   const original = resolve(folder, source.slice('file:'.length));
   if (!existsSync(target)) {
     if (attempt(() => statSync(original).isFile()).value) attempt(() => copyFileSync(original, target));
-    else pack(root, folder);
+    else attempt(() => pack(root, folder));
   }
   return existsSync(target)
     ? '; commit that file with the app'
@@ -34,6 +45,34 @@ export function provideTarball(library: Library, source: string, folder: string,
 function pack(root: string, folder: string): void {
   // A clone that is not compiled has nothing to pack.
   if (!existsSync(join(root, 'lib', 'index.js'))) return;
+  const isClone = existsSync(join(root, 'src'));
+  if (isClone) runNpmPack(root, folder);
+  else packWithoutScripts(root, folder);
+}
+
+/** npm 10 runs `prepare` despite --ignore-scripts, and an installed package lacks the file that this script runs. */
+function packWithoutScripts(root: string, folder: string): void {
+  const copy = mkdtempSync(join(tmpdir(), 'cdk8s-stateful-'));
+  try {
+    copyFolder(root, copy);
+    const manifest = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+    writeFileSync(join(copy, 'package.json'), JSON.stringify({ ...manifest, scripts: undefined }, undefined, 2));
+    runNpmPack(copy, folder);
+  } finally {
+    rmSync(copy, { recursive: true, force: true });
+  }
+}
+
+/** `cpSync()` is still experimental in Node 20. */
+function copyFolder(from: string, to: string): void {
+  for (const name of readdirSync(from, { recursive: true, encoding: 'utf8' })) {
+    if (!statSync(join(from, name)).isFile()) continue;
+    mkdirSync(dirname(join(to, name)), { recursive: true });
+    copyFileSync(join(from, name), join(to, name));
+  }
+}
+
+function runNpmPack(root: string, folder: string): void {
   // On Windows, npm is a batch file, which only a shell can start. In a variable, the path needs no escaping.
   const library = process.platform === 'win32' ? '"%LIBRARY%"' : '"$LIBRARY"';
   spawnSync(`npm pack --ignore-scripts --offline ${library}`, {
