@@ -7,6 +7,7 @@ import { completed, withIndex, withLinksToManual } from '../scripts/docs/api-pag
 import { files as softwarePagesFiles } from '../scripts/docs/software-pages';
 import { starter } from '../scripts/docs/software-starters';
 import { batchSnapshots, batchText, inBatches } from '../scripts/test/batches';
+import { needsLinux } from '../scripts/test/linux-files';
 import { SLOW_FILES, isIncluded, longestFirst } from '../scripts/test/slow-files';
 import { Disruption, StatefulWorkload } from '../src';
 import { Check } from '../src/check/engine/check';
@@ -214,4 +215,13 @@ describe('the files that npm test runs', () => {
     expect(files).not.toEqual([]);
     expect(files.filter((file) => readFileSync(file, 'utf8').includes('sampledTest'))).toEqual([]);
   });
+});
+
+test.each([
+  ['test/servers/volume-lock.test.ts', true],
+  ['test/servers/kafka.test.ts', false],
+  ['test/servers/postgres.test.ts', false],
+  ['test/cli/diff/diff-command.test.ts', false],
+])('whether npm test leaves out all of %s on another system than Linux is %s', (path, expected) => {
+  expect(needsLinux({ path, text: readFileSync(join(__dirname, '..', path), 'utf8') })).toBe(expected);
 });

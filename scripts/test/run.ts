@@ -2,6 +2,7 @@
 import { spawnSync } from 'child_process';
 import { resolve } from 'path';
 import { TestFile } from './batches';
+import { IS_LINUX, needsLinux } from './linux-files';
 import { isIncluded, longestFirst } from './slow-files';
 import { JEST, batchedTests, testFiles } from './write-batches';
 
@@ -13,7 +14,9 @@ function filesToRun(): TestFile[] {
   // Jest needs seconds to find these files, and only the rest depends on them.
   const sampling = ALL_CASES === 'rest' ? testFiles(['--findRelatedTests', 'test/sample.ts']) : [];
   const takesSample = new Set(sampling.map(({ path }) => path));
-  return testFiles().filter(({ path }) => isIncluded(ALL_CASES, path, takesSample.has(path)));
+  return testFiles()
+    .filter((file) => IS_LINUX || !needsLinux(file))
+    .filter(({ path }) => isIncluded(ALL_CASES, path, takesSample.has(path)));
 }
 
 const batches = runsEveryFile ? batchedTests('batches', longestFirst(filesToRun())) : [];
@@ -26,5 +29,8 @@ const { status, error } = spawnSync(process.execPath, [JEST, '--ci', ...args, ..
 if (error) throw error;
 if (ALL_CASES === '0') {
   console.log('The slowest tests were left out or ran a sample. `ALL_CASES=1 npm test` runs everything.');
+}
+if (!IS_LINUX && runsEveryFile) {
+  console.log("The tests of the pods' shell scripts were left out, because they need Linux.");
 }
 process.exitCode = status ?? 1;

@@ -14,6 +14,7 @@ import {
   StatefulWorkload,
   Tls,
 } from '../../src';
+import { describeOnLinux } from '../on-linux';
 import { sampledTest } from '../sample';
 
 const BASE = {
@@ -166,7 +167,7 @@ describe('the url option of connect()', () => {
   });
 });
 
-describe('the init container that checks whether a password fits into a URL', () => {
+describeOnLinux('the init container that checks whether a password fits into a URL', () => {
   function check(
     options: ConnectOptions,
     variables: Record<string, string>,

@@ -22,6 +22,7 @@ import {
   Tls,
 } from '../../src';
 import { compare } from '../../src/diff/pipeline/compare';
+import { testOnLinux } from '../on-linux';
 
 const USUAL = {
   version: '3.6.16',
@@ -232,14 +233,17 @@ test("with Corrections.V1, etcd's liveness probe excludes the serializable_read 
   ]);
 });
 
-test("etcd's scripts flush a file with fsync if it is available, because sync may wait for all file systems of the node", () => {
-  const folder = mkdtempSync(join(tmpdir(), 'etcd-'));
-  const program = `${scriptOutsidePod('etcd/lib.sh')}
+testOnLinux(
+  "etcd's scripts flush a file with fsync if it is available, because sync may wait for all file systems of the node",
+  () => {
+    const folder = mkdtempSync(join(tmpdir(), 'etcd-'));
+    const program = `${scriptOutsidePod('etcd/lib.sh')}
     sync() { echo "sync $*"; }
     write ./old text
     fsync() { echo "fsync $*"; }
     write ./new text`;
-  const { stdout } = spawnSync('sh', ['-c', program], { cwd: folder, encoding: 'utf8' });
-  rmSync(folder, { recursive: true });
-  expect(stdout).toBe('sync ./old.new\nsync .\nfsync ./new.new\nfsync .\n');
-});
+    const { stdout } = spawnSync('sh', ['-c', program], { cwd: folder, encoding: 'utf8' });
+    rmSync(folder, { recursive: true });
+    expect(stdout).toBe('sync ./old.new\nsync .\nfsync ./new.new\nfsync .\n');
+  },
+);

@@ -24,7 +24,7 @@ function inMember(commands: string, stored: Record<string, number>, ports: Recor
     others() { printf 'kafka-%s\\n' 1 2 3; }
     is_controller() { [ "\${1:-0}" -lt 3 ]; }
     ask() { [ -e "$1_$2" ] || return 124; "$3" < "$1_$2"; }
-    . ${SCRIPT}
+    . '${SCRIPT}'
     ${commands}`;
   return spawnSync('bash', ['-c', program], { cwd: disk, encoding: 'utf8' }).stdout.trim();
 }

@@ -19,6 +19,7 @@ import {
   Tls,
 } from '../../src';
 import { compare } from '../../src/diff/pipeline/compare';
+import { describeOnLinux, testOnLinux } from '../on-linux';
 import { sampleSize, sampledTest } from '../sample';
 
 const USUAL = {
@@ -310,7 +311,7 @@ describe('Kafka with little memory', () => {
   });
 });
 
-test('the probe parses any generated Kafka Metadata response, and fails on a truncated one', () => {
+testOnLinux('the probe parses any generated Kafka Metadata response, and fails on a truncated one', () => {
   const int = (size: number, value: number) =>
     Array.from({ length: size }, (_, at) => Math.floor(value / 256 ** (size - 1 - at)) % 256);
   const text = (value: string | null) =>
@@ -363,7 +364,7 @@ test('the probe parses any generated Kafka Metadata response, and fails on a tru
   );
 });
 
-describe('member.sh', () => {
+describeOnLinux('member.sh', () => {
   /** Runs it with a broker that gives this answer, or none. */
   function member(action: string, known?: string) {
     const stubs = `metadata() { ${known === undefined ? 'false' : `echo '${known}'`}; }; admin() { echo "$*"; }; CONTROLLERS=0@kafka-0`;

@@ -15,6 +15,7 @@ import {
   RestoreSource,
   Tls,
 } from '../../src';
+import { describeOnLinux } from '../on-linux';
 
 const declare = (chart: Chart, props: Partial<MySqlProps>) =>
   new MySql(chart, 'mysql', {
@@ -191,7 +192,7 @@ describe('diff', () => {
   });
 });
 
-describe("MySQL's shell scripts", () => {
+describeOnLinux("MySQL's shell scripts", () => {
   const call = (...args: string[]) =>
     spawnSync('bash', ['-c', '. "$0" && "$@"', join(__dirname, '../../assets/mysql/shared.sh'), ...args], {
       encoding: 'utf8',

@@ -15,6 +15,7 @@ import {
   RestoreSource,
   Tls,
 } from '../../src';
+import { describeOnLinux } from '../on-linux';
 import { sampledTest } from '../sample';
 
 const redis = (props: Partial<RedisProps> = {}) =>
@@ -171,7 +172,7 @@ test('diff reports that the update of Redis gets stuck if the password in its Se
   );
 });
 
-describe('a Redis member that compares its write history with that of the primary', () => {
+describeOnLinux('a Redis member that compares its write history with that of the primary', () => {
   function keepsItsData(member: string, primary: string, keys = 5): boolean {
     const script = join(__dirname, '../../assets/redis/history.sh');
     const program = '. "$0"; if is_newer "$@"; then echo yes; else echo no; fi';

@@ -7,6 +7,7 @@ import { rendered } from './support';
 import { Corrections, Credentials, Postgres } from '../../src';
 import { asset, renderedAsset } from '../../src/io/assets';
 import { withoutCommentLines } from '../../src/model/values/shell-script';
+import { testOnLinux } from '../on-linux';
 
 /** How bash prints the scripts after it has parsed them. They are the bodies of functions, so nothing runs. */
 function asBashReads(scripts: readonly string[]): string {
@@ -37,7 +38,7 @@ describe('withoutCommentLines()', () => {
     expect(withoutCommentLines(script)).toBe(script);
   });
 
-  test('does not change how bash reads a generated script', () => {
+  testOnLinux('does not change how bash reads a generated script', () => {
     const filler = fc.constantFrom('', '\n', '  \n', '# why\n', "  # it's\n", '# "\n', '# cat <<END\n', '# \\\n');
     const command = fc.constantFrom<(lines: string) => string>(
       (lines) => `one |\n${lines}two\n`,
@@ -84,7 +85,7 @@ describe('a script that is rendered into a ConfigMap without its comments', () =
     ]);
   });
 
-  test('is parsed by bash exactly like its source file in assets/', () => {
+  testOnLinux('is parsed by bash exactly like its source file in assets/', () => {
     const paths = readdirSync(join(__dirname, '../../assets'), { recursive: true, encoding: 'utf8' });
     const scripts = paths.filter((path) => path.endsWith('.sh'));
     expect(scripts).toContain('postgres/start.sh');

@@ -7,6 +7,7 @@ import { read } from '../../../src/cli/files/read-input';
 import { ADOPTING, requireMemory } from '../../../src/cli/process/memory';
 import { Terminal } from '../../../src/cli/process/output';
 import { kubeadm } from '../../model/corefile/corefiles';
+import { testOnLinux } from '../../on-linux';
 
 describe('reading the input of the corefile commands', () => {
   const TEXT = kubeadm('cache 30').replaceAll('cluster.local', 'k8s.example.org');
@@ -176,7 +177,7 @@ describe('finding the input files', () => {
     ]);
   });
 
-  test('reads every file whose name is not valid UTF-8', () => {
+  testOnLinux('reads every file whose name is not valid UTF-8', () => {
     for (const letter of ['ä', 'ö']) {
       writeFileSync(
         Buffer.concat([Buffer.from(join(folder, 'empty/')), Buffer.from(`str${letter}.yaml`, 'latin1')]),
