@@ -38,7 +38,7 @@ export function options(args: string[]): Options {
   };
 }
 
-function positive(option: string, text: string): number {
+export function positive(option: string, text: string): number {
   if (!/^[1-9][0-9]*$/.test(text)) throw new Error(`${option} ${text} is not a positive whole number`);
   return Number(text);
 }
