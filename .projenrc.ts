@@ -197,6 +197,7 @@ project.package.addField('exports', {
   './.jsii': './.jsii',
 });
 
+project.compileTask.reset('node scripts/build/jsii.js --silence-warnings=reserved-word');
 // jsii leaves the output of deleted sources in place, and it would be packed.
 // An install from git compiles on the user's machine, whose shell may have no rm.
 project.compileTask.prependExec('rm -rf lib', { shell: TaskShell.projen() });
@@ -222,6 +223,11 @@ synth.exec(scriptWithArgs('scripts/docs/synth-examples.ts'), { receiveArgs: true
 project.addTask('bench', {
   description: 'Compare with cdk8s-plus and raw objects; --check fails on a missed goal',
   exec: scriptWithArgs('bench/run.ts'),
+  receiveArgs: true,
+});
+project.addTask('bench:apps', {
+  description: 'Compare the synth and the test of a new app with those of `cdk8s init`; --check fails on a missed goal',
+  exec: scriptWithArgs('bench/apps/run.ts'),
   receiveArgs: true,
 });
 project.addTask('bench:checker', {

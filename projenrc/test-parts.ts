@@ -124,6 +124,19 @@ export const PARTS: readonly Part[] = [
     commands: [script('e2e/package/templates.ts')],
   },
   {
+    name: 'windows',
+    about: "the commands, new apps and the platform template with Windows' Node under Wine",
+    minutes: 6,
+    commands: [script('e2e/package/windows/run.ts')],
+    needs: ['root'],
+  },
+  {
+    name: 'macos',
+    about: 'npm test without the programs and options that macOS lacks',
+    minutes: 4,
+    commands: [script('e2e/package/macos.ts')],
+  },
+  {
     name: 'validation',
     about: 'the validation plugin and the Helm format in the real cdk8s-cli',
     minutes: 1,
@@ -205,9 +218,10 @@ export const PARTS: readonly Part[] = [
   {
     name: 'benchmarks',
     about: 'one small round of each benchmark',
-    minutes: 2,
+    minutes: 4,
     commands: [
       script('bench/run.ts', ...SMALL_BENCHMARK),
+      script('bench/apps/run.ts', '--rounds', '1'),
       script('bench/checker/run.ts', ...SMALL_BENCHMARK),
       script('bench/checker/kustomize-cost.ts', '--n', '10', '--rounds', '1'),
     ],
@@ -475,6 +489,8 @@ export const GROUPS: readonly Group[] = [
       'server-scripts',
       'user-start',
       'templates',
+      'windows',
+      'macos',
       'validation',
       'pipes',
       'tools',

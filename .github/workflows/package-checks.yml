@@ -62,3 +62,77 @@ jobs:
           - plus-next
           - plus-lines
           - python
+  macos:
+    runs-on: macos-15
+    permissions:
+      contents: read
+    steps:
+      - name: Checkout
+        id: checkout
+        uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1
+      - id: auto_eed99646
+        uses: actions/setup-node@v7.0.0
+        with:
+          node-version: 22.x
+      - id: auto_9db3f780
+        run: npm ci
+      - id: auto_0d670c53
+        run: npm run synth
+      - id: auto_328e123c
+        run: npm test
+      - id: auto_3f10c898
+        run: node bin/cdk8s-stateful init workload --out ../my-app
+      - id: auto_ebadea67
+        run: npm pack --pack-destination ../my-app
+      - id: auto_3a2dc0ae
+        run: npm install
+        working-directory: ../my-app
+      - id: auto_16c0e430
+        run: npm run build
+        working-directory: ../my-app
+      - id: auto_3174aeed
+        run: npx --no cdk8s-stateful check dist
+        working-directory: ../my-app
+      - id: auto_d1001f58
+        run: npx --no cdk8s-stateful diff dist dist
+        working-directory: ../my-app
+      - id: auto_546d611d
+        run: npx --no cdk8s-stateful adopt dist --out ../adopted
+        working-directory: ../my-app
+    timeout-minutes: 45
+  windows:
+    runs-on: windows-2025
+    permissions:
+      contents: read
+    steps:
+      - name: Checkout
+        id: checkout
+        uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1
+      - id: auto_eed99646
+        uses: actions/setup-node@v7.0.0
+        with:
+          node-version: 22.x
+      - id: auto_9db3f780
+        run: npm ci
+      - id: auto_0d670c53
+        run: npm run synth
+      - id: auto_3f10c898
+        run: node bin/cdk8s-stateful init workload --out ../my-app
+      - id: auto_ebadea67
+        run: npm pack --pack-destination ../my-app
+      - id: auto_3a2dc0ae
+        run: npm install
+        working-directory: ../my-app
+      - id: auto_16c0e430
+        run: npm run build
+        working-directory: ../my-app
+      - id: auto_3174aeed
+        run: npx --no cdk8s-stateful check dist
+        working-directory: ../my-app
+      - id: auto_d1001f58
+        run: npx --no cdk8s-stateful diff dist dist
+        working-directory: ../my-app
+      - id: auto_546d611d
+        run: npx --no cdk8s-stateful adopt dist --out ../adopted
+        working-directory: ../my-app
+    timeout-minutes: 45

@@ -48,6 +48,8 @@ jobs:
       fail-fast: false
       matrix:
         include:
+          - part: windows
+            root: true
           - part: alerts
             root: true
           - part: upgrades
@@ -87,6 +89,8 @@ jobs:
           - server-scripts
           - user-start
           - templates
+          - windows
+          - macos
           - validation
           - pipes
           - kustomize

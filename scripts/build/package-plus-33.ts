@@ -86,7 +86,7 @@ function copyBundledDependencies(): void {
 async function main(destination: string): Promise<void> {
   writeSources();
   copyBundledDependencies();
-  run(process.execPath, [require.resolve('jsii/bin/jsii'), '--silence-warnings=reserved-word'], WORK);
+  run(process.execPath, [require.resolve('./jsii.js'), '--silence-warnings=reserved-word'], WORK);
   await bundlePackage(WORK);
   mkdirSync(destination, { recursive: true });
   run('npm', ['pack', '--pack-destination', destination], WORK);
