@@ -120,7 +120,8 @@ function platform(id: string | undefined): Platform | undefined {
     throw new UnusableInput(
       '--platform',
       `"${id}" is not a known platform`,
-      `write one of ${PLATFORMS.map((each) => each.id).join(', ')}`,
+      `write one of ${PLATFORMS.map((each) => each.id).join(', ')}; ` +
+        'if yours is not among them and lets you edit the ConfigMap of CoreDNS, write self-managed',
     );
   }
   return found;

@@ -7,6 +7,9 @@ const KUBEADM_KEEPS =
   'kubeadm upgrade replaces a Corefile that equals one of its old defaults, ignoring comments, and keeps any other Corefile; ' +
   'if it has to migrate the Corefile, it drops comments and all other keys of the ConfigMap';
 
+const REGENERATED =
+  'the Corefile is generated from this configuration, so any edit that you make only in the ConfigMap can be lost';
+
 const CUSTOM_BECAUSE =
   'the platform reverts changes to the Corefile, and a cache in *.override would be a second cache in the server block, ' +
   'which prevents CoreDNS from starting: only a separate server block in coredns-custom works';
@@ -100,7 +103,7 @@ const values: Platform[] = [
     bundle: 'eks',
     probes: { health: 'the add-on', ready: 'the add-on (since v1.9.3-eksbuild.3 and v1.10.1-eksbuild.6)' },
     because: 'the add-on overwrites an edited ConfigMap, but accepts a whole Corefile as a configuration value',
-    notes: ['you then manage the whole Corefile, and no longer get the defaults of later add-on versions'],
+    notes: ['you then manage the whole Corefile, and no longer get the defaults of later add-on versions', REGENERATED],
     source:
       'aws/containers-roadmap#1159, #1275, #1597, #2669; EKS user guide, Manage CoreDNS for DNS (readinessProbe); the Deployment of v1.10.1-eksbuild.4',
   },
@@ -116,6 +119,7 @@ const values: Platform[] = [
     },
     because:
       'RKE2 installs CoreDNS with its Helm chart, which cannot change a single plugin, so the whole servers list is written',
+    notes: [REGENERATED],
     ownNodeCache: {
       unknown:
         "RKE2's own NodeLocal DNSCache (nodelocal.enabled) caches negative answers for another 5 s; the values of its chart cannot change that",
@@ -136,7 +140,7 @@ const values: Platform[] = [
     },
     because:
       'the chart renders the Corefile from its servers list and cannot change a single plugin, so the whole list is written',
-    notes: [],
+    notes: [REGENERATED],
     source: 'coredns/helm charts/coredns/templates/configmap.yaml, values.yaml:145',
   },
   {
@@ -147,7 +151,7 @@ const values: Platform[] = [
     probes: { health: 'kOps', ready: 'kOps' },
     because:
       'kOps overwrites an edited ConfigMap whenever its CoreDNS manifest changes, for example with a new kOps version, but accepts a whole Corefile in its cluster spec',
-    notes: ['you then manage the whole Corefile, and no longer get the defaults of later kOps versions'],
+    notes: ['you then manage the whole Corefile, and no longer get the defaults of later kOps versions', REGENERATED],
     source:
       'kubernetes/kops channels/pkg/channels/channel_version.go (replaces), upup k8s-1.12.yaml.template:74-89,213-230',
   },
@@ -167,6 +171,7 @@ const values: Platform[] = [
     notes: [
       'this needs k0s 1.36.1 or later, which calls such patches experimental',
       'you then manage the whole Corefile, and no longer get the defaults of later k0s versions',
+      REGENERATED,
     ],
     source:
       'k0sproject/k0s pkg/component/controller/coredns.go, pkg/applier/stack.go (Apply), internal/pkg/patches/patches.go, docs/configuration.md@dff90ce',
@@ -180,7 +185,10 @@ const values: Platform[] = [
     nodeCache: NODE_CACHE,
     probes: { health: 'kubespray', ready: 'kubespray' },
     because: 'kubespray rewrites the ConfigMap on every run, and takes the cache block from a variable',
-    notes: ['kubespray does not restart the CoreDNS pods (kubernetes-sigs/kubespray#12400)'],
+    notes: [
+      'the playbook generates the whole Corefile, so your own edits of the ConfigMap are lost; move them into the variables of kubespray first',
+      'kubespray does not restart the CoreDNS pods (kubernetes-sigs/kubespray#12400)',
+    ],
     source:
       'kubernetes-sigs/kubespray roles/kubernetes-apps/ansible/templates/coredns-config.yml.j2, nodelocaldns-config.yml.j2; ' +
       'roles/kubespray_defaults/defaults/main/main.yml:142 (enable_nodelocaldns); roles/kubernetes/control-plane/tasks/kubeadm-upgrade.yml',

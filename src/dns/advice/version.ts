@@ -6,9 +6,11 @@ export type { CoreDnsRelease } from '../../model/corefile/version';
 /** The first CoreDNS whose cache plugin knows `disable`: coredns v1.9.4 plugin/cache/setup.go. */
 export const DISABLE_SINCE: CoreDnsRelease = [1, 9, 4];
 
-/** Reads `1.11.3`, `v1.11.1-eksbuild.4`, `1.9` or an image with such a tag; undefined for anything else. */
+/** Reads `1.11.3`, `v1.11.1-eksbuild.4`, `1.9`, a vendor's `v1.9.3.10-aliyun` or an image with such a tag, and nothing else. */
 export function coreDnsVersion(text: string): CoreDnsRelease | undefined {
-  const match = /^(?:\S+:)?v?([0-9]{1,4})\.([0-9]{1,4})(?:\.([0-9]{1,4}))?(?:[-+@].*)?$/.exec(text.trim());
+  const match = /^(?:\S+:)?v?([0-9]{1,4})\.([0-9]{1,4})(?:\.([0-9]{1,4})(?:\.[0-9]+)?)?(?:[-+@_].*)?$/.exec(
+    text.trim(),
+  );
   return match ? [Number(match[1]), Number(match[2]), Number(match[3] ?? 0)] : undefined;
 }
 

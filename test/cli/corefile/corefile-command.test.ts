@@ -424,6 +424,7 @@ describe('corefile patch', () => {
       '--platform nomad --for redis.prod Corefile',
       'unusable: --platform: "nomad" is not a known platform; write one of kubeadm, kind',
     ],
+    ['a platform without a name of its own', '--platform ack --for redis.prod Corefile', 'write self-managed'],
     ['a missing Service', `${known} Corefile`, 'unusable: --for: no Service is given'],
     [
       'a Service without a namespace',

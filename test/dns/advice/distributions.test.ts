@@ -462,6 +462,8 @@ describe('parsing versions', () => {
     ['registry.k8s.io/coredns/coredns:v1.11.1', [1, 11, 1]],
     ['host:5000/eks/coredns:v1.10.1-eksbuild.4', [1, 10, 1]],
     ['coredns:1.9.3@sha256:ab', [1, 9, 3]],
+    ['v1.9.3.10-7dfca203-aliyun', [1, 9, 3]],
+    ['v1.10.1_vmware.13', [1, 10, 1]],
     ['host:5000/coredns', undefined],
     ['coredns:latest', undefined],
     ['coredns@sha256:0a1b', undefined],
