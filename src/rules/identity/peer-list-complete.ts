@@ -2,6 +2,7 @@ import { mayBeDeclared } from '../../model/objects/declared';
 import {
   type PodName,
   MEMBERSHIP,
+  NAME,
   lastOf,
   memberNames,
   namespaceOfName,
@@ -101,7 +102,9 @@ function lists(set: SetView): Array<[PodName, Set<number>]> {
 
 /** Whether the text before a pod name shows that it is in a list of all members, rather than in a seed list. */
 export function isMembership({ context }: PodName): boolean {
-  return lastOf(MEMBERSHIP, context) !== -1 && !PART.test(context);
+  // An earlier host such as `db-0.db-peers` is no setting. If it counted as one, the list would begin after it.
+  const setting = context.replace(NAME, '');
+  return lastOf(MEMBERSHIP, setting) !== -1 && !PART.test(setting);
 }
 
 /** Up to three members that a list lacks. None if it names a nonexistent ordinal, which `peer-list-ordinals` reports. */

@@ -57,17 +57,24 @@ function wrongDomain(set: SetView, peer: Peer, clusterDomain: string): Fault | u
   };
 }
 
-function shortName({ name, short }: Peer): Pick<Fault, 'fix' | 'correction'> {
+/** The name without its namespace and domain. Unlike `short`, it keeps a range such as `{0...3}`. */
+function withoutDomain({ name, rest, short }: Peer): string {
+  return /\{\d+\.\./.test(name) ? name.slice(0, -`.${rest.join('.')}`.length) : short;
+}
+
+function shortName(peer: Peer): Pick<Fault, 'fix' | 'correction'> {
+  const short = withoutDomain(peer);
   return {
     fix: `write ${short}, which resolves in the pod's own namespace under any cluster domain`,
-    correction: { word: name, by: short },
+    correction: { word: peer.name, by: short },
   };
 }
 
 function fullName(peer: Peer, namespace: string, clusterDomain: string): Pick<Fault, 'fix' | 'correction'> {
-  const full = `${peer.short}.${namespace || '<namespace>'}.svc.${clusterDomain}.`;
+  const short = withoutDomain(peer);
+  const full = `${short}.${namespace || '<namespace>'}.svc.${clusterDomain}.`;
   return {
-    fix: `write ${full} with the final dot, or ${peer.short} without one`,
+    fix: `write ${full} with the final dot, or ${short} without one`,
     correction: namespace === '' ? undefined : { word: asWritten(peer), by: full },
   };
 }

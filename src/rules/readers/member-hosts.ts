@@ -14,7 +14,7 @@ export interface MemberHost extends Pick<Literal, 'object' | 'path'> {
 
 const VARIABLE = /\$\(([\w.]+)\)|\$\{(\w+)\}|\$(\w+)/g;
 const HOST =
-  /(?<![\w.})-])([a-z0-9-]+-(?:\d+|\{\d+\.{2,3}\d+\}|\$[ijn]|\$\{(?:[ijn]|ordinal|ORDINAL)\})|\$\([\w.]+\)|\$\{\w+\}|\$\w+)((?:\.(?:[a-z0-9-]+|<namespace>))*)(?![\w$-]|\.[\w<{%])(\.\$|:\d\d)?/g;
+  /(?<![\w.})-])([a-z0-9-]+-(?:\d+|\{\d+\.{2,3}\d+\}|\$[ijn]|\$\{(?:[ijn]|ordinal|ORDINAL)\})|\$\([\w.]+\)|\$\{\w+\}|\$\w+)((?:\.{1,3}(?:[a-z0-9-]+|<namespace>))*)(?![\w$-]|\.[\w<{%])(\.\$|:\d\d)?/g;
 /** How many characters before a host name are examined to find out what the name is used for. */
 const CONTEXT = 300;
 
@@ -88,7 +88,7 @@ function hostsIn(
       ? podVariables.has(pod.replace(/[$(){}]/g, ''))
       : pod.slice(0, pod.lastIndexOf('-')) === set.name;
     if (!isMember) return [];
-    const labels = domain.split('.').slice(1);
+    const labels = labelsOf(set, domain);
     const context = `${called} ${literal
       .slice(Math.max(0, index - CONTEXT), index)
       .split('\n')
@@ -99,7 +99,16 @@ function hostsIn(
     const setting = context.split(/\s-/).at(-1)!;
     const isForMembers = most(set) > 1 && (!isVariable || /advertise/i.test(setting));
     const isForClients = /advertised[._]listeners/i.test(setting);
-    const isForOthers = after !== undefined && (isForMembers || isForClients);
+    const isForOthers = after !== undefined && !domain.includes('..') && (isForMembers || isForClients);
     return labels.length > 0 || isForOthers ? [{ object, path, pod, labels }] : [];
   });
+}
+
+/** Several dots mean an empty part only before `svc`. Otherwise they are a range or an ellipsis, as in `db-0..db-2`. */
+function labelsOf(set: SetView, domain: string): string[] {
+  const labels = domain.split('.').slice(1);
+  const gap = labels.indexOf('');
+  if (gap < 0) return labels;
+  const isRange = /^\d+$/.test(labels.slice(gap).find(Boolean)!.replace(`${set.name}-`, ''));
+  return labels.indexOf('svc') > gap && !isRange ? labels : labels.slice(0, gap);
 }

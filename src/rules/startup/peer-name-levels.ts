@@ -36,6 +36,7 @@ export const peerNameLevels: Rule = {
 
 function faultOf(set: SetView, { labels }: MemberHost, clusterDomain: string): string | undefined {
   const { serviceName, namespace } = set;
+  if (labels.includes('')) return 'has an empty part';
   const svc = labels.indexOf('svc');
   // Skip ambiguous names, and multi-cluster (clusterset) names, which have an extra label for the cluster.
   if (serviceName === 'svc' || namespace === 'svc' || labels.includes('clusterset')) return undefined;
