@@ -77,12 +77,11 @@ function faultOf(reference: RequiredObject, set: SetView, { closedWorld }: Targe
       ? undefined
       : { what: `was given no value for ${unset}`, outcome: 'the pods start without it' };
   }
+  if (isCreatedElsewhere(set.all, set.namespace, reference)) return undefined;
   const others = set.all.findAnywhere(kind, name);
   if (others.length === 0) {
     // A construct only refers to an external object on purpose.
-    const silent =
-      (closedWorld !== true && mayBeDeclared(set)) || isCreatedElsewhere(set.all, set.namespace, reference);
-    if (silent) return undefined;
+    if (closedWorld !== true && mayBeDeclared(set)) return undefined;
     const meant = intendedName(reference, set);
     return {
       what: `is not in the manifests${meant === undefined ? '' : `, but ${shown(meant)} is, and no StatefulSet refers to that`}`,
