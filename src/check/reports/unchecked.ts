@@ -46,12 +46,14 @@ export function closingNotes(summary: Summary): string[] {
 export function notBuiltNotes(notBuilt: readonly NotBuilt[], done: 'checked' | 'compared'): string[] {
   // A component that nothing includes is seldom a mistake, so it comes last.
   const sorted = [...notBuilt].sort((a, b) => Number(a.cause === 'component') - Number(b.cause === 'component'));
-  return [...groupBy(sorted, ({ cause }) => cause)].map(([cause, all]) => {
+  const ownFixOf = ({ cause, directory, fix }: NotBuilt): string => (fix === wayOut(cause, directory) ? '' : fix);
+  return [...groupBy(sorted, (each) => each.cause + ownFixOf(each)).values()].map((all) => {
+    const [{ cause }] = all;
     const what =
       all.length === 1
         ? `the kustomization in ${directoriesOf(all)} was not built, so its files were`
         : `the kustomizations in ${directoriesOf(all)} were not built, so their files were`;
-    const fix = wayOut(cause, all.length === 1 ? all[0].directory : 'DIRECTORY');
+    const fix = ownFixOf(all[0]) || wayOut(cause, all.length === 1 ? all[0].directory : 'DIRECTORY');
     return oneLine(`${what} only ${done} as they are written: ${reasonsOf(cause, all)}; ${fix}`);
   });
 }

@@ -1,5 +1,6 @@
 import { availableParallelism } from 'os';
 import { type BuildableTree, DiskTree } from './disk-tree';
+import { explainIgnoredInputs } from './ignored-inputs';
 import { type BuildArguments, DEFAULT_BUILD_SECONDS } from './options';
 import { type Limits, type Program, findProgram, runBuild } from './program';
 import { type Extent, TemporaryCopies } from './temporary-copies';
@@ -131,5 +132,6 @@ function mayHaveSyntaxError(top: Kustomization): boolean {
 function outcomeOfFailure({ top, mayBeEmpty }: Job, message: string): Outcome {
   const hindrance = failureOf(top, message);
   const fault = hindrance.cause === 'failed' ? faultOf(top, message) : undefined;
+  if (fault?.kind === 'missing') return { ...hindrance, ...explainIgnoredInputs(top), fault };
   return mayBeEmpty && fault?.kind === 'empty' ? { text: '', sourceOf: () => undefined } : { ...hindrance, fault };
 }

@@ -35,6 +35,8 @@ export interface Fault {
 export interface Hindrance {
   readonly cause: Cause;
   readonly reason: string;
+  /** What the user can do, if that is not the usual way out for the cause. */
+  readonly fix?: string;
   /** Set if Kustomize has rejected the files themselves. Reports do not show it. */
   readonly fault?: Fault;
 }
@@ -150,6 +152,6 @@ export function wayOut(cause: Cause, directory: string): string {
   }
 }
 
-export function notBuilt(directory: string, { cause, reason }: Hindrance): NotBuilt {
-  return { directory, cause, reason, fix: wayOut(cause, directory) };
+export function notBuilt(directory: string, { cause, reason, fix }: Hindrance): NotBuilt {
+  return { directory, cause, reason, fix: fix ?? wayOut(cause, directory) };
 }
