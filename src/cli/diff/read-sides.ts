@@ -66,6 +66,7 @@ export async function readSides(inputs: Sides, options: ReadOptions): Promise<Re
       hideValues,
       isUntouched,
       repairedFiles: built.repairedFiles,
+      successor: after,
     }),
     problemsIn('new', after, 'diff OLD -', { mayBeEmpty, hideValues, isUntouched }),
   ];

@@ -36,8 +36,12 @@ type PairingStep = (unpaired: Unpaired, predecessors: Map<Json, Json>) => void;
 /** Pairs the old and the new objects by kind, namespace and name. Lists are flattened. */
 export function paired(before: readonly Json[], after: readonly Json[]): Pairs {
   const [old, next] = [indexed(before), indexed(after)];
+  // An old object without a name has never been applied, so it is neither removed nor renamed.
+  const named = [...old.objects].filter(
+    ([key, { metadata }]) => metadata?.name || metadata?.generateName || next.objects.has(key),
+  );
   return {
-    pairs: pairAll(old.objects, next.objects, [pairWithoutNamespace, pairRenamed]),
+    pairs: pairAll(new Map(named), next.objects, [pairWithoutNamespace, pairRenamed]),
     others: pairAll(old.others, next.others, [pairWithoutNamespace]),
     repeated: next.repeated,
     repeatedBefore: old.repeated,

@@ -29,7 +29,12 @@ export interface ProblemOptions extends Pick<Settings, 'hideValues'> {
   readonly isUntouched?: (file: string) => boolean;
   /** The files of kustomizations that the change repairs. Those that have changed are listed for review instead. */
   readonly repairedFiles?: ReadonlySet<string>;
+  /** The new manifests, if these are the old ones. */
+  readonly successor?: Texts;
 }
+
+const COUNTS_AS_NEW =
+  'its repaired version counts as new, so if an earlier version is running, compare with the objects in the cluster';
 
 const HOLDS_DATA = new Set(['StatefulSet', 'PersistentVolumeClaim']);
 
@@ -43,7 +48,7 @@ const NOTED = new Set(['yaml-document-end']);
  * @param command the subcommand and arguments that read this side from stdin, for use in suggested fixes
  */
 export function problemsOf(which: string, all: Texts, command: string, options: ProblemOptions = {}): Problems {
-  const { mayBeEmpty, hideValues, isUntouched = () => false, repairedFiles } = options;
+  const { mayBeEmpty, hideValues, isUntouched = () => false, repairedFiles, successor } = options;
   const isEmpty = all.loaded.length === 0 && !mayBeEmpty;
   const redactor = new Redactor(
     all.allSources,
@@ -62,11 +67,16 @@ export function problemsOf(which: string, all: Texts, command: string, options: 
   };
   const line = (finding: Finding): string => `the ${which} manifests, ${described(finding)}`;
   const isTouched = ({ file }: Finding): boolean => !isUntouched(file!);
+  const withoutIdentity = unpairable(all, places);
+  const isRepaired =
+    withoutIdentity.length > 0 && successor !== undefined && !unpairable(successor, places).some(isTouched);
+  // No tool can have applied such an old object, and the change that repairs it must be able to pass.
+  const neverApplied = isRepaired ? withoutIdentity.filter(isTouched) : [];
   // An object that has no kind, or is not read, would be reported as removed or as new.
   const broken = [
     ...found.filter(({ ruleId }) => ruleId === 'input-kind'),
     ...all.unreadObjects(places).map(hidden),
-    ...unpairable(all, places).filter((finding) => which === 'old' || !isTouched(finding)),
+    ...withoutIdentity.filter((finding) => (which === 'old' && !isRepaired) || !isTouched(finding)),
   ];
   const unreadable = found.filter(isUnusable);
   const stops = (finding: Finding): boolean => isTouched(finding) && !repairedFiles?.has(finding.file!);
@@ -78,12 +88,15 @@ export function problemsOf(which: string, all: Texts, command: string, options: 
       (finding) =>
         `a file that has not changed cannot be read completely, so only the rest was compared: ${described(finding)}`,
     ),
-    notes: found.filter(({ ruleId }) => NOTED.has(ruleId)).map(line),
+    notes: [
+      ...found.filter(({ ruleId }) => NOTED.has(ruleId)),
+      ...neverApplied.map((each) => ({ ...each, fix: COUNTS_AS_NEW })),
+    ].map(line),
   };
 }
 
 /**
- * Old StatefulSets and PVCs that cannot be paired with their new versions, which would then count as new. In the new manifests, the same
+ * Old StatefulSets and PVCs that cannot be paired with their new versions, which then count as new. In the new manifests, the same
  * mistake is reported as a removal.
  */
 function unpairable({ loaded }: Texts, places: PositionFinder): Finding[] {

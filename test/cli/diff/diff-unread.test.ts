@@ -44,13 +44,22 @@ describe.each<[string, (set: string) => string]>([
   ['keys in capitals', (set) => set.replace(/^\w/gm, (letter) => letter.toUpperCase())],
   ['a Markdown fence', (set) => `\`\`\`yaml\n${set}\`\`\`\n`],
   ['the line markers of a patch', (set) => set.replace(/^(?=.)/gm, '+')],
-  ['no apiVersion', (set) => set.replace('apiVersion: apps/v1\n', '')],
   ['only a Git LFS pointer', () => 'version https://git-lfs.github.com/spec/v1\noid sha256:0\nsize 1\n'],
 ])('diff, given a manifest file with %s,', (_, spoil) => {
   test('exits with 2 if the old file has the defect, whether or not the new file has it too', async () => {
     const old = { 'db.yaml': spoil(OLD) };
     expect([await exitCode(old, { 'db.yaml': NEW }), await exitCode(old, { 'db.yaml': spoil(NEW) })]).toEqual([2, 2]);
   });
+});
+
+test.each([
+  ['apiVersion:', 'apiVerion:'],
+  ['  name: db', '  nmae: db'],
+])('diff passes the repair of a misspelt %j with a note, and exits with 2 while it stays', async (right, wrong) => {
+  const old = { 'db.yaml': OLD.replace(right, wrong) };
+  expect(await exitCode(old, { 'db.yaml': NEW.replace(right, wrong) })).toBe(2);
+  expect(await exitCode(old, { 'db.yaml': OLD })).toBe(0);
+  expect(notices).toContainEqual(expect.stringContaining('its repaired version counts as new'));
 });
 
 test('diff exits with 2 if an old manifest file contains an HTTP error page', async () => {
