@@ -7,7 +7,7 @@ import { Sets } from './sets';
 import { isPlaceholder } from '../../check/engine/findings/placeholders';
 import { stableField } from '../../check/engine/findings/stable-field';
 import { Suppressor } from '../../check/engine/findings/suppressions';
-import { missesUnseenObject, withDoubtsAsGrounds } from '../../check/engine/kustomize/doubts';
+import { isAboutRewrittenValue, missesUnseenObject, withDoubtsAsGrounds } from '../../check/engine/kustomize/doubts';
 import { Origins } from '../../check/engine/kustomize/shared-findings';
 import { severityContextOf } from '../../check/engine/settings/settings';
 import { append } from '../../model/values/collections';
@@ -117,6 +117,7 @@ function errorsIn(
     const judged = withDecidedSeverity(withDoubtsAsGrounds(found, doubtsOf), context);
     const { finding, object, path } = judged;
     if (isPlaceholder(finding.ruleId, object, path) || missesUnseenObject(judged, doubtsOf)) return [];
+    if (isAboutRewrittenValue(judged, doubtsOf)) return [];
     const origin = origins.of(kustomized(original(object)), finding.ruleId, path);
     const isHidden = suppressor.hides({ ...finding, file: fileOf(original(object)), ...(origin && { origin }) });
     return !isHidden && isSerious(finding) ? judged : [];

@@ -3,7 +3,7 @@ import type { FieldChange } from './change';
 import { NEW_ERROR, UNKNOWN_FIELD } from './new-errors';
 import type { Renderings } from './renderings';
 import { isPartial } from '../../check/engine/input/unapplied';
-import type { Json } from '../../model/values/json';
+import { type Json, valueAt } from '../../model/values/json';
 import type { Finding } from '../../rules/finding';
 import { withDecidedSeverity } from '../../rules/runner/severity';
 
@@ -21,6 +21,11 @@ export function asWarningIfUnapplied(
   if (effect === 'hazard' && isUnlistedAndRemoved(object, renderings)) {
     const doubt = 'no kustomization listed this file, so this only matters if something else has applied it';
     return { ...change, effect: 'none', severity: 'warning', message: `${doubt}: ${message}`, page: undefined };
+  }
+  if (effect === 'hazard' && isUndoneByBuild(object, change, renderings)) {
+    const doubt =
+      'a kustomization that was not built sets this value, so only its build shows whether anything changes';
+    return { ...change, effect: 'none', severity: 'warning', message: doubt, page: undefined };
   }
   if (effect !== 'rejected' && !(effect === 'hazard' && HAZARDS_OF_APPLYING.has(ruleId))) return undefined;
   // If the old version was whole and in use, it may well be in the cluster.
@@ -43,6 +48,19 @@ export function asWarningIfUnapplied(
     page: undefined,
     ...(ofCheck && { finding: { ...ofCheck, message: decide(ofCheck.message).message } }),
   };
+}
+
+/** Whether a name or a tag changes only in the file, because both versions of the kustomization override it alike. */
+function isUndoneByBuild(next: Json, { path, before }: FieldChange, renderings: Renderings): boolean {
+  const old = renderings.predecessorOf(next);
+  const [oldDoubts, newDoubts] = [old, next].map((object) => object && renderings.kustomized(object)?.doubts);
+  if (oldDoubts === undefined || newDoubts === undefined) return false;
+  if (path.at(-1) === 'image') {
+    const pinned = newDoubts.pinned(valueAt(next, path));
+    return pinned !== undefined && pinned === oldDoubts.pinned(valueAt(old, before));
+  }
+  const isOfIdentity = path[0] === 'metadata' && (path[1] === 'name' || path[1] === 'namespace');
+  return isOfIdentity && oldDoubts.identity === newDoubts.identity;
 }
 
 function isUnlistedAndRemoved(object: Json, renderings: Renderings): boolean {

@@ -36,7 +36,7 @@ export function reportRenamedClaim(old: Json, next: Json, { settings }: Renderin
 }
 
 /** Reports the removed Namespaces that contain a StatefulSet or a PVC. */
-export function reportRemovedNamespaces({ live, before, paired }: Renderings, results: Results): void {
+export function reportRemovedNamespaces({ live, before, paired, kustomized }: Renderings, results: Results): void {
   if (live) return;
   const inUse = new Set([
     ...before.all.sets.map(({ namespace }) => namespace),
@@ -47,8 +47,10 @@ export function reportRemovedNamespaces({ live, before, paired }: Renderings, re
     'the Namespace is removed from the manifests: pruning deletes it with every StatefulSet and PVC in it, ' +
       'regardless of their retention policy',
   );
+  const builtNameOf = (namespace: Json): string => kustomized(namespace)?.doubts?.identity ?? nameOf(namespace);
+  const remaining = new Set(paired.others.flatMap(({ next }) => (next?.kind === 'Namespace' ? builtNameOf(next) : [])));
   for (const { old, next } of paired.others) {
-    if (next !== undefined || old.kind !== 'Namespace') continue;
+    if (next !== undefined || old.kind !== 'Namespace' || remaining.has(builtNameOf(old))) continue;
     // A StatefulSet without a namespace may be applied to the removed Namespace.
     if (inUse.has(nameOf(old)) || inUse.has('')) results.add(old, ofWholeObject(verdict));
   }
@@ -75,7 +77,12 @@ function judgeWithoutStorage(oldPods: SetView, what: string): Classification {
     const software = softwareWithData(oldPods, holder);
     return software && mustKeepData(oldPods, holder, software) ? software : [];
   });
-  if (loss) return hazard('diff-kind-changed', `${what}: the data of ${loss.title} is deleted with the old pods`);
+  if (loss) {
+    return hazard(
+      'diff-kind-changed',
+      `${what}: the data of ${loss.title} is deleted with the old pods; copy it out first, and load it into the new ones`,
+    );
+  }
   return inPlace(
     'diff-kind-changed',
     `${what}: the old pods have no persistent volume, and the new ones start empty`,

@@ -15,8 +15,15 @@ import { inputRule } from '../input/input-rules';
 import type { LoadedObject } from '../input/load';
 import type { PositionFinder } from '../input/place';
 import { isPartial, unusedObjects } from '../input/unapplied';
-import { missesUnseenObject, withDoubtsAsGrounds } from '../kustomize/doubts';
+import { resolvedByDestinations } from '../kustomize/destinations';
+import {
+  isAboutRewrittenValue,
+  isAboutPluginInput,
+  missesUnseenObject,
+  withDoubtsAsGrounds,
+} from '../kustomize/doubts';
 import { type RunRules, resolvedByNeighbours } from '../kustomize/neighbours';
+import { adviceOnPatch } from '../kustomize/patch-origin';
 import { Origins } from '../kustomize/shared-findings';
 import { ruleIds } from '../rule-ids';
 import { type Settings, severityContextOf } from '../settings/settings';
@@ -59,13 +66,14 @@ function judgeGroups(groups: readonly Group[], custom: GuardedRules, { target, i
   // A custom rule may demand an object, so it also runs on an input that has none.
   const all = groups.length > 0 ? groups : [{ kind: 'loose', objects: [] } as const];
   const found = new Map(all.map((group): [Group, Judged[]] => [group, run(objectsOf(group), rules)]));
-  const resolved = resolvedByNeighbours(found, run);
+  const resolved = new Set([...resolvedByNeighbours(found, run), ...resolvedByDestinations(found, run)]);
   return [...found].map(([group, ofGroup]) => {
     const doubts = new Map(group.objects.map((loaded) => [loaded.object, loaded.doubts]));
     const doubtsOf = (object: Json) => doubts.get(object);
     const unused = unusedObjects([group]);
     const holding = ofGroup
       .filter((one) => !resolved.has(one) && !missesUnseenObject(one, doubtsOf))
+      .filter((one) => !isAboutRewrittenValue(one, doubtsOf) && !(group.kind === 'unlisted' && isAboutPluginInput(one)))
       .map((one) => withUseAsGrounds(withDoubtsAsGrounds(one, doubtsOf), unused));
     // Sort by document, so that finding the positions parses each document at most once more.
     const order = new Map(objectsOf(group).map((object, i) => [object, i]));
@@ -99,7 +107,7 @@ class FindingMaker {
 
   ofRule(judged: Judged, groupIndex: number): CheckedFinding {
     const { object, path, word, set, oneOf } = judged;
-    const finding = this.decided(judged);
+    const finding = this.withPatchNamed(this.decided(judged), judged, this.input.groups[groupIndex]);
     const locate = (): Partial<FilePosition> => this.place(object, path, word) ?? {};
     const provisional = oneOf === undefined ? undefined : this.provisionalPlace(finding, object);
     return {
@@ -157,6 +165,12 @@ class FindingMaker {
     const { source, build } = this.loaded.get(subject.object) ?? {};
     const files = [source?.file, build && `${build}/kustomization.yaml`].filter((file) => file !== undefined);
     return withDecidedSeverity({ ...subject, files }, severityContextOf(this.settings)).finding;
+  }
+
+  private withPatchNamed(finding: DetailedFinding, { object, path }: Judged, group?: Group): DetailedFinding {
+    const loaded = group?.kind === 'built' ? this.loaded.get(object) : undefined;
+    const advice = loaded && adviceOnPatch(group!.top!, loaded, path);
+    return advice === undefined ? finding : { ...finding, fix: `${finding.fix}; ${advice}` };
   }
 
   private alike(group: string, label: string): Alike {

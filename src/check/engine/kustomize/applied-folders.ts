@@ -10,6 +10,9 @@ export interface Use {
   readonly tool: 'flux' | 'argo-cd' | 'plugin';
   /** The components that are added to its build, written from this directory. */
   readonly components: readonly Json[];
+  /** The namespace that the tool gives to the objects that state none. */
+  readonly namespace?: string;
+  readonly syncOptions?: readonly Json[];
 }
 
 /** A directory, written from the root of a repository. In an ApplicationSet, `*` stands for any part of a name. */
@@ -98,7 +101,15 @@ function fitsPart(name: string, pattern: string): boolean {
 
 function appliedPathsIn({ kind, spec }: Json): AppliedPath[] {
   if (kind === 'Kustomization') {
-    return [{ tool: 'flux', path: text(spec?.path) ?? '.', isRecursive: true, components: list(spec?.components) }];
+    return [
+      {
+        tool: 'flux',
+        path: text(spec?.path) ?? '.',
+        isRecursive: true,
+        components: list(spec?.components),
+        namespace: text(spec?.targetNamespace),
+      },
+    ];
   }
   if (kind === 'Application') return sourcesOf(spec);
   if (kind !== 'ApplicationSet') return [];
@@ -121,5 +132,7 @@ function sourcesOf(application: Json): AppliedPath[] {
       path: text(path) ?? '.',
       isRecursive: directory?.recurse === true,
       components: list(kustomize?.components),
+      namespace: text(application?.destination?.namespace),
+      syncOptions: list(application?.syncPolicy?.syncOptions),
     }));
 }

@@ -6,6 +6,7 @@ import type { BuildSources } from './output';
 import { type Patchable, isTarget, patchTargetsOf } from './patch-targets';
 import { itemsIn } from './references';
 import { nameOf } from '../../../model/objects/object-name';
+import { namespaceOf } from '../../../model/objects/object-set';
 import { addNew, groupBy } from '../../../model/values/collections';
 import { type Json, list, map, text } from '../../../model/values/json';
 import type { LoadedObject } from '../input/load';
@@ -28,6 +29,7 @@ class Resource implements Doubts {
   /** The base with which it is judged, if that is not the whole kustomization. */
   part?: Kustomization;
   private seen: Patchable;
+  private namespace?: string;
   private isOpenToAnything = false;
   private readonly patchings: Array<readonly [Kustomization, Patchable]> = [];
 
@@ -49,6 +51,7 @@ class Resource implements Doubts {
     const addedLabels = [commonLabels, ...list(value.labels).map((entry) => entry?.pairs)].map(map);
     this.seen = { object, names: [...new Set([...names, name])], labels: Object.assign({}, labels, ...addedLabels) };
     this.isMoved ||= Boolean(namespace || namePrefix || nameSuffix);
+    this.namespace = text(namespace) || this.namespace;
     this.isOpenToAnything ||= mayChangeAnything(kustomization);
     this.patchings.push([kustomization, this.seen]);
   }
@@ -58,6 +61,25 @@ class Resource implements Doubts {
       this.isOpenToAnything ||
       this.patchings.some(([kustomization, seen]) => targetsOf(kustomization).some((each) => isTarget(each, seen)))
     );
+  }
+
+  get identity(): string {
+    const { object, names } = this.seen;
+    // A Namespace gets the namespace of its kustomization as its name, and no prefix or suffix.
+    if (object.kind === 'Namespace') return this.namespace ?? names[0];
+    return `${this.namespace ?? namespaceOf(object)}/${names.at(-1)}`;
+  }
+
+  pinned(image: unknown): string | undefined {
+    let name = withoutVersion(image);
+    let version: unknown;
+    for (const entry of this.patchings.flatMap(([{ value }]) => itemsIn(value, 'images')).map(map)) {
+      if (entry.name !== name && entry.name !== image) continue;
+      const newName = text(entry.newName) || name;
+      name = withoutVersion(newName);
+      version = entry.digest || entry.newTag || newName.slice(name.length + 1) || version;
+    }
+    return version === undefined ? undefined : `${name}:${version}`;
   }
 
   generates(name: unknown): boolean {
@@ -113,6 +135,10 @@ class Collector {
       return resources;
     });
   }
+}
+
+function withoutVersion(image: unknown): string {
+  return (text(image) ?? '').split('@')[0].replace(/:[^/:]*$/, '');
 }
 
 const knownTargets = new WeakMap<Kustomization, Json[]>();

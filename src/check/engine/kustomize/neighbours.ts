@@ -62,9 +62,18 @@ function isAboutAbsence({ finding: { ruleId } }: Judged): boolean {
   return MISSES_WORKLOAD.has(ruleId) || MISSES_COMPANION.has(ruleId);
 }
 
-/** The suspects that their rules no longer report if they see all of these objects. */
-function goneAmong(objects: readonly Json[], suspects: readonly Judged[], run: RunRules): Judged[] {
-  const copies = objects.map((object) => ({ ...object }));
+/**
+ * The suspects that their rules no longer report if they see all of these objects.
+ *
+ * @param replacements what the rules see in the place of some of the objects
+ */
+export function goneAmong(
+  objects: readonly Json[],
+  suspects: readonly Judged[],
+  run: RunRules,
+  replacements?: ReadonlyMap<Json, Json>,
+): Judged[] {
+  const copies = objects.map((object) => replacements?.get(object) ?? { ...object });
   joinOmitted(copies);
   const indexOf = new Map([...objects.entries(), ...copies.entries()].map(([index, object]) => [object, index]));
   const keyOf = ({ finding, object, path }: Judged): string =>

@@ -5,8 +5,12 @@ export type Gap = 'base' | 'generated';
 export interface Doubts {
   /** The gaps in which the objects that belong to it may be. */
   readonly gaps: ReadonlySet<Gap>;
+  /** Its name and namespace after the prefixes, suffixes and namespaces of the kustomizations, if no patch changes them. */
+  readonly identity: string;
   /** Whether a patch targets the object, or a plugin or a remote component may change it. */
   mayChange(): boolean;
+  /** What the field `images` of the kustomizations makes of an image; undefined unless it gives it a tag or a digest. */
+  pinned(image: unknown): string | undefined;
   /** Whether the build generates a ConfigMap or Secret with this name. */
   generates(name: unknown): boolean;
 }

@@ -1,0 +1,56 @@
+// Finds the object of Flux or Argo CD in the input that applies a file.
+import { AppliedFolders, type Use } from './applied-folders';
+import { foldersAbove, normal, treeOfSources } from './file-tree';
+import { isDnsLabel } from '../../../model/identity/dns-names';
+import type { Group } from '../input/groups';
+
+export interface Applier {
+  readonly tool: 'flux' | 'argo-cd';
+  readonly syncOptions: readonly unknown[];
+  /** The namespace of the objects that state none, if all that apply the file agree on it. */
+  readonly namespace?: string;
+}
+
+export class Appliers {
+  private folders?: AppliedFolders;
+
+  /** @param built the directories that have a kustomization file */
+  constructor(
+    private readonly groups: readonly Group[],
+    private readonly built: ReadonlySet<string>,
+  ) {}
+
+  /** Tells what applies the files of a group, if that is known. */
+  in({ top }: Group): (file: string) => Applier | undefined {
+    return (file) => {
+      const uses = this.usesOf(normal(top?.source.file ?? file));
+      // If several objects apply the file, one that has chosen its kind of apply counts before one that has not.
+      const use = uses.find(isServerSide) ?? uses.at(0);
+      const [named, ...others] = new Set(uses.flatMap((each) => each.namespace ?? []));
+      const namespace = others.length === 0 && isDnsLabel(named ?? '') ? named : undefined;
+      return use && { namespace, tool: use.tool === 'flux' ? 'flux' : 'argo-cd', syncOptions: use.syncOptions ?? [] };
+    };
+  }
+
+  private usesOf(file: string): readonly Use[] {
+    const applied = (this.folders ??= this.findFolders());
+    const [own, ...above] = foldersAbove(file);
+    const reachesBelow = (folder: string): boolean => applied.isRecursive(folder) && !this.built.has(folder);
+    return [own, ...above.filter(reachesBelow)].flatMap((folder) => applied.usesOf(folder));
+  }
+
+  private findFolders(): AppliedFolders {
+    const loaded = this.groups.flatMap(({ objects }) => objects);
+    const sources = [...loaded, ...this.groups.flatMap(({ top }) => top ?? [])].map(({ source }) => source);
+    const folders = new AppliedFolders(
+      sources.map(({ file }) => normal(file)),
+      treeOfSources(sources),
+    );
+    for (const { object, source } of loaded) folders.add(object, normal(source.file));
+    return folders;
+  }
+}
+
+function isServerSide({ tool, syncOptions = [] }: Use): boolean {
+  return tool === 'flux' || (syncOptions.includes('ServerSideApply=true') && !syncOptions.includes('Replace=true'));
+}
