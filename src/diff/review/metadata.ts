@@ -29,6 +29,9 @@ const DESCRIBING_ANNOTATION = new RegExp(
   'i',
 );
 
+/** Annotations that only switch off the checks of a linter or a scanner. */
+const LINTER_ANNOTATION = /^(kube-score|(ignore-check\.)?kube-linter\.io|checkov\.io|datree\.skip)\//;
+
 /** Annotations that tell Helm, Argo CD or Flux how to apply and delete an object. */
 const APPLYING_ANNOTATION = /^(helm\.sh|argocd\.argoproj\.io|kustomize\.toolkit\.fluxcd\.io)\//;
 
@@ -75,6 +78,7 @@ function reviewLabel(key: string, change: MetadataChange, selected: SelectedLabe
 
 function reviewAnnotation(key: string, change: MetadataChange): Concern[] {
   const { owner = {}, isPodTemplate, path = ['metadata'], from, to } = change;
+  if (LINTER_ANNOTATION.test(key)) return harmless('description');
   const isOfController = /sidecar/.test(key) || (CONTROLLING_LABEL.test(key) && !/checksum/.test(key));
   if (DESCRIBING_ANNOTATION.test(key) && !isOfController) return harmless('description');
   const [old, next] = [map(from?.annotations)[key], map(to?.annotations)[key]];

@@ -5,18 +5,28 @@ import { changedKeys } from '../engine/differences';
 import { type Field, fieldIn } from '../engine/field';
 
 const confinement = review('privileges', 'the container may be denied system calls or files that it uses');
+const otherUser = review(
+  'ownership',
+  'the existing files belong to the old user, and the new one may not read or write them',
+);
+const rootUser = review(
+  'ownership',
+  'new files belong to root, so a container with another user may be unable to write to them',
+);
+const rootForbidden = review(
+  'privileges',
+  'the kubelet does not start an image that runs as root, or an admission controller rejects the pod',
+);
+const rootAllowed = review(
+  'privileges',
+  'the container may now run as root, so an admission controller may reject the pod',
+);
 
 /** Fields that a container takes from the pod unless it sets them itself. */
 const INHERITED_FIELDS: Classes = {
-  runAsUser: review(
-    'ownership',
-    'the existing files belong to the old user, and the new one may not read or write them',
-  ),
+  runAsUser: (change) => (change.to === 0 ? rootUser : otherUser)(change),
   runAsGroup: review('ownership', 'the existing files belong to the old group, and new files get a different one'),
-  runAsNonRoot: review(
-    'privileges',
-    'the kubelet does not start an image that runs as root, or an admission controller rejects the pod',
-  ),
+  runAsNonRoot: (change) => (change.to === true ? rootForbidden : rootAllowed)(change),
   appArmorProfile: confinement,
   seLinuxOptions: confinement,
   seccompProfile: confinement,
