@@ -6,6 +6,7 @@ type AllowedImports = Record<string, readonly string[]>;
 const FOUNDATION = ['text', 'facts', 'model', 'rules'];
 const CHECK_LOGIC = ['check/engine', 'check/reports'];
 const DIFF_FOLDERS = [
+  'apply',
   'builds',
   'engine',
   'data',

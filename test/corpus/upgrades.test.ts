@@ -6,6 +6,7 @@ import { type DiffArguments, runDiff } from '../../src/cli/diff/run-diff';
 const REASONS: Record<string, RegExp> = {
   'claim-to-emptydir': /diff-data-moved .* is now on an emptyDir/,
   'consul-ten-to-five': /diff-replicas-down .* a majority of the 10 members is removed at once/,
+  'default-strategy-becomes-on-delete': /diff-strategy .* not allowed with OnDelete/,
   'dgraph-selects-chart': /diff-service-selector/,
   'etcd-policy-follows-version': /diff-old-pods-cut-off .* its members cannot all reach each other on ports 2379, 2380/,
   'galera-set-renamed': /diff-sts-rename .* start empty/,

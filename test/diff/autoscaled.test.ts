@@ -87,6 +87,15 @@ describe('an autoscaler of a StatefulSet that retains its PVCs', () => {
     ]);
   });
 
+  test('is a hazard if it is replaced by fewer replicas than its maximum, and no new pods are announced', () => {
+    const old = [...set('Retain'), horizontal(3, 6)];
+    expect(compare(old, set('Retain', 3)).changes.map(({ message }) => message)).toEqual([
+      'sets the number of pods to 3, whatever the autoscaler has chosen',
+      expect.stringMatching(/may scale StatefulSet db from 6 to 3.*to keep all pods, set replicas to 6/),
+    ]);
+    expect(hazardsOf(old, set('Retain', 6))).toEqual([]);
+  });
+
   test('is only listed for review if it gets a lower maximum, because it could always remove those pods', () => {
     const { changes, notJudged } = compare([...set('Retain'), horizontal(3, 5)], [...set('Retain'), horizontal(3, 4)]);
     expect([changes, notJudged]).toEqual([[], [expect.stringContaining('maxReplicas')]]);

@@ -116,8 +116,9 @@ describe('comparing two sets of objects', () => {
     expect(placeOf(change)).toEqual({ object: next, path: ['spec', 'template', 'spec', 'containers', 0, 'image'] });
   });
 
-  test('does not report the default imagePullPolicy as a separate change when the image changes', () => {
+  test('says that the default imagePullPolicy stays when the image changes', () => {
     expect(reported([set()], [set({ template: template('db:latest') })])).toEqual([
+      'none diff-field-stays spec.template.spec.containers[0].imagePullPolicy',
       'rolling-restart diff-template spec.template.spec.containers[0].image',
     ]);
   });

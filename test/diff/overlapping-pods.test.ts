@@ -69,6 +69,12 @@ describe('a rolling update of a Deployment with a PVC', () => {
       { image: 'example.org/shop:1', at: '/var/lib', env: { POSTGRES_DB: 'a' } },
     ],
     ['MariaDB', ['review'], MARIADB],
+    ['MariaDB with maxUnavailable: 1', [], { ...MARIADB, strategy: { rollingUpdate: { maxUnavailable: 1 } } }],
+    [
+      'MariaDB with maxUnavailable: 50%',
+      ['review'],
+      { ...MARIADB, strategy: { rollingUpdate: { maxUnavailable: '50%' } } },
+    ],
     ['MongoDB', ['review'], { image: 'mongo:8.0', at: '/data/db' }],
     ['Grafana', ['review'], GRAFANA],
     ['Grafana with a database', [], { ...GRAFANA, env: { GF_DATABASE_HOST: 'db' } }],
@@ -92,6 +98,11 @@ describe('a rolling update of a Deployment with a PVC', () => {
     expect(findings(deploymentPodsOverlap, recreated)).toEqual([]);
   });
 
+  test('that comes with the first step towards Recreate is told to wait for the second', () => {
+    const [{ message }] = compare(postgres(), postgres({ ...NO_SURGE, ...RESTART }), { minor: 37 }).changes;
+    expect(message).toContain('apply it alone first, and change the pods in a second change');
+  });
+
   test('is safe on a ReadWriteOncePod volume', () => {
     const claim = object('v1', 'PersistentVolumeClaim', { accessModes: ['ReadWriteOncePod'] });
     expect(verdictsOf([...postgres(), claim], [...postgres(RESTART), claim])).toEqual([]);
@@ -101,8 +112,8 @@ describe('a rolling update of a Deployment with a PVC', () => {
   test.each<[string, string[], ShortDeployment]>([
     ['changes nothing', [], {}],
     ['only states rollingUpdate', [], NO_SURGE],
-    ['sets Recreate and restarts the pod', ['note'], { ...RECREATE, ...RESTART }],
-    ['sets Recreate and an older version', ['diff-data-format', 'note'], { ...RECREATE, image: 'postgres:16' }],
+    ['sets Recreate and restarts the pod', ['review'], { ...RECREATE, ...RESTART }],
+    ['sets Recreate and an older version', ['diff-data-format', 'review'], { ...RECREATE, image: 'postgres:16' }],
     ['uses another PVC', ['diff-data-moved'], { claim: 'other' }],
   ])('is not reported for a change that %s, which gets %j', (_, expected, short) => {
     expect(verdictsOf(postgres(), postgres(short))).toEqual(expected);
@@ -181,7 +192,7 @@ describe('a change to the strategy Recreate', () => {
       { strategy: { type: 'Recreate', ...NO_SURGE.strategy } },
     ],
     ['after rollingUpdate was stated', 'flux', [], NO_SURGE, {}],
-    ['after the defaults were stated', 'flux', ['note'], { strategy: managed({}).strategy }, {}],
+    ['after the defaults were stated', 'flux', ['review'], { strategy: managed({}).strategy }, {}],
     ['of a live object with defaults', 'flux', REJECTED, managed({}), {}],
     ['of a live object that owns them', 'flux', [], managed({ 'f:rollingUpdate': {} }), {}],
     [

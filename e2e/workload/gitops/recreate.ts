@@ -11,8 +11,8 @@ export interface RecreateCase extends Named {
   /** The strategy in each commit. The last one is Recreate. */
   readonly strategies: ReadonlyArray<object | undefined>;
   readonly isRejected: boolean;
-  /** Set if the last two commits do not show the rejection, so that `diff` only adds a note. */
-  readonly isOnlyNoted?: boolean;
+  /** Set if the last two commits do not show the rejection, so that `diff` only lists it for review. */
+  readonly isOnlyReviewed?: boolean;
   /** The sync options of Argo CD, if they are not `ServerSideApply=true`. Such a case does not run under Flux. */
   readonly syncOptions?: string;
 }
@@ -47,7 +47,7 @@ export const RECREATE_CASES: readonly RecreateCase[] = [
     what: 'after a commit that states the defaults',
     strategies: [undefined, DEFAULTS, RECREATE],
     isRejected: true,
-    isOnlyNoted: true,
+    isOnlyReviewed: true,
   },
   {
     name: 'client-side',
@@ -90,8 +90,8 @@ function deployment({ name, syncOptions = 'ServerSideApply=true' }: RecreateCase
 function wrongPredictions(each: RecreateCase, { family }: Tool): string[] {
   const [old, next] = each.strategies.slice(-2).map((strategy) => [deployment(each, strategy)]);
   const settings = { ...DEFAULT_SETTINGS, appliedBy: family === 'Flux' ? 'flux' : 'argo-cd' } as const;
-  const { changes, notices } = compare(old, next, { minor: 34, settings });
-  const isPredicted = each.isOnlyNoted ? notices.length > 0 : changes.some(({ effect }) => effect === 'rejected');
+  const { changes, notJudged } = compare(old, next, { minor: 34, settings });
+  const isPredicted = each.isOnlyReviewed ? notJudged.length > 0 : changes.some(({ effect }) => effect === 'rejected');
   return isPredicted === each.isRejected ? [] : ['diff predicts the opposite'];
 }
 

@@ -110,6 +110,8 @@ export interface FieldChange extends Pick<Change, 'ruleId' | 'severity' | 'effec
   readonly finding?: { readonly ruleId: string; readonly message: string };
   /** Set if the API server rejects the pods. No report then offers to accept the hazard, but an acceptance still counts. */
   readonly neverWorks?: true;
+  /** Set if the new object is valid, and only the way in which it is applied makes the change fail. */
+  readonly dependsOnApply?: true;
 }
 
 /** The warning about an object that is in the manifests twice. It does not mean that the object changes. */

@@ -3,8 +3,8 @@ import type { Change, FieldChange, InBuilds, NotJudged } from './change';
 import type { DeploymentCounts } from './deployment-counts';
 import type { ChangePlace, Edit } from './edit';
 import type { Forced } from './flux-force';
-import type { ServerSideTool } from './server-side-apply';
 import type { LoadedObject } from '../../check/engine/input/load';
+import type { Applier } from '../../check/engine/kustomize/appliers';
 import type { Settings } from '../../check/engine/settings/settings';
 import type { Json } from '../../model/values/json';
 import type { Procedure } from '../procedures';
@@ -100,8 +100,8 @@ export interface CompareOptions {
   readonly unlistedFiles?: ReadonlySet<string | undefined>;
   /** Tells whether Flux applies the objects of a file with `spec.force`. */
   readonly forcedAt?: (file: string) => Forced;
-  /** Tells which tool applies the objects of a file server-side, as far as the input shows that. */
-  readonly serverSideAt?: (file: string) => ServerSideTool | undefined;
+  /** Tells which tool applies the objects of a file, as far as the input shows that. */
+  readonly applierAt?: (file: string) => Applier | undefined;
   /** Returns the file that an object of the new manifests was read from. */
   readonly fileOf?: (object: Json) => string | undefined;
 }

@@ -255,7 +255,7 @@ function container(found: FieldsToFill): void {
  *
  * @see kubernetes v1.37.3 pkg/util/parsers/parsers.go (ParseImageName)
  */
-function pullPolicy(value: unknown): string {
+export function pullPolicy(value: unknown): string {
   const image = String(value ?? '');
   const { tag, digest } = parseImage(image);
   if (!isValidImage(image)) return 'IfNotPresent';

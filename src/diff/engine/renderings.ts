@@ -8,6 +8,7 @@ import { keyOf } from './object-names';
 import { type Pair, type Pairs, kindOf, paired } from './pairs';
 import { Producers } from './producers';
 import { Sets } from './sets';
+import type { Applier } from '../../check/engine/kustomize/appliers';
 import type { Doubts } from '../../check/engine/kustomize/object-doubts';
 import { DEFAULT_SETTINGS, type Settings } from '../../check/engine/settings/settings';
 import { type Json, isMap } from '../../model/values/json';
@@ -39,7 +40,7 @@ export class Renderings {
   /** Those of any one new object, if its kustomization was not built. They know the names that it generates. */
   private doubts?: readonly Doubts[];
   private readonly forcedAt: CompareOptions['forcedAt'];
-  private readonly serverSideAt: CompareOptions['serverSideAt'];
+  private readonly applierAt: CompareOptions['applierAt'];
   private readonly unlistedFiles: CompareOptions['unlistedFiles'];
   private readonly predecessors = new Map<Json, Json>();
   private readonly successors = new Map<Json, Json>();
@@ -53,7 +54,7 @@ export class Renderings {
     this.kustomized = options.kustomized ?? (() => undefined);
     this.unused = options.unused ?? new Set();
     this.forcedAt = options.forcedAt;
-    this.serverSideAt = options.serverSideAt;
+    this.applierAt = options.applierAt;
     this.unlistedFiles = options.unlistedFiles;
     this.acceptances = options.acceptances;
     this.shippedScripts = options.shippedScripts ?? (() => new Map());
@@ -109,12 +110,10 @@ export class Renderings {
     return (file === undefined ? undefined : this.forcedAt?.(file)) ?? 'by none';
   }
 
-  /** Whether the settings, or an object of Flux or Argo CD, show that a new object is applied server-side. */
-  isAppliedServerSide(next: Json): boolean {
-    const { appliedBy } = this.settings;
+  /** The object of Flux or Argo CD that applies a new object, if the input has it. */
+  applierOf(next: Json): Applier | undefined {
     const file = this.fileOf(next);
-    const tool = file === undefined ? undefined : this.serverSideAt?.(file);
-    return appliedBy === 'flux' || (tool !== undefined && tool === (appliedBy ?? tool));
+    return file === undefined ? undefined : this.applierAt?.(file);
   }
 
   /** Whether an old object was beside a kustomization that did not list its file. */

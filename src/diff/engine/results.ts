@@ -7,6 +7,7 @@ import type { DeploymentCounts } from './deployment-counts';
 import type { ChangePlace } from './edit';
 import { formatField } from './field';
 import { NewErrors } from './new-errors';
+import { titleOf } from './notices';
 import { keyOf, nameOf } from './object-names';
 import { ProcedureList } from './procedure-list';
 import { namespaceOf } from '../../model/objects/object-set';
@@ -15,9 +16,10 @@ import { NO_TESTED_STEPS, type Obstacle, type Procedure, isObstacle } from '../p
 import type { Renderings } from './renderings';
 import { asWarningIfUnapplied } from './unapplied-changes';
 import { commandToConfirm, identityOfRejected, whyNotAcceptable } from './undone-rejections';
-import { type Json, formatPath } from '../../model/values/json';
+import { append } from '../../model/values/collections';
+import { type FieldPath, type Json, formatPath, isSame } from '../../model/values/json';
 import { containersIn } from '../review/class-server';
-import type { Concern } from '../review/concern';
+import { type Concern, listed } from '../review/concern';
 import { podSpecIn } from '../review/users';
 
 /** Collects what the steps of a comparison find. */
@@ -48,6 +50,10 @@ export class Results {
   private readonly reviewedPods = new Set<Json>();
   private readonly details = new Map<Change, ChangeDetails>();
   private readonly places = new Map<Change, ChangePlace>();
+  /** The titles of the objects that each note is about. */
+  private readonly notes = new Map<string, string[]>();
+  /** The fields of each object that an apply does not change as they are written. */
+  private readonly failing = new Map<Json, FieldPath[]>();
   private readonly causes: Causes;
   private readonly acceptances: Acceptances;
 
@@ -104,6 +110,7 @@ export class Results {
     if (severity !== 'info' && ruleId !== DUPLICATE) {
       this.mention([{ object, path }, ...details.causes.map(({ place }) => place)]);
     }
+    if (fieldChange.dependsOnApply) append(this.failing, object, to === null ? fieldChange.before : path);
     if (effect === 'rejected' && isManual) this.rejected.add(object);
     if (ruleId === 'diff-kind-changed' || warning !== undefined) this.reported.add(object);
     if (effect === 'hazard' || effect === 'rejected') {
@@ -153,6 +160,17 @@ export class Results {
     }
   }
 
+  /** Adds a note, which appears once for all the objects that get it. */
+  addNote(object: Json, note: string): void {
+    append(this.notes, note, titleOf(object));
+  }
+
+  /** Whether a hazard or a rejection already says that an apply does not carry out this change. */
+  failsInApply(object: Json, change: FieldChange): boolean {
+    const path = change.to === undefined ? change.before : change.path;
+    return this.failing.get(object)?.some((failing) => isSame(failing, path.slice(0, failing.length))) === true;
+  }
+
   markReported(object: Json): void {
     this.reported.add(object);
   }
@@ -187,6 +205,7 @@ export class Results {
   }
 
   toComparison(notices: readonly string[], deployments: DeploymentCounts): Comparison {
+    const notes = [...this.notes].map(([note, titles]) => `for ${listed(titles)}, ${note}`);
     return {
       changes: this.changes,
       forecasts: this.forecasts,
@@ -197,7 +216,7 @@ export class Results {
       setOf: (change) => this.setOf(this.places.get(change)?.object),
       sets: this.countSets(),
       deployments,
-      notices: [...notices, ...this.acceptances.notices()],
+      notices: [...notes, ...notices, ...this.acceptances.notices()],
       notJudged: this.notJudged,
       reviews: this.reviews,
       ownParts: this.ownParts,

@@ -20,15 +20,18 @@ const WITH_SELECTOR = ['StatefulSet', 'Deployment', 'DaemonSet', 'ReplicaSet'];
 
 export function whyNotAcceptable(
   pair: Pair,
-  { ruleId }: FieldChange,
+  { ruleId, dependsOnApply }: FieldChange,
   renderings: Renderings,
   errors: NewErrors,
 ): NotAcceptable | undefined {
   const { old, next } = pair;
-  if (ruleId === NEW_ERROR || old === undefined || hasMismatchedSelector(next) || hasBothStrategies(next)) {
+  const cannotBeCreated = old === undefined && !dependsOnApply;
+  if (ruleId === NEW_ERROR || cannotBeCreated || hasMismatchedSelector(next) || hasBothStrategies(next)) {
     return { because: 'the new object is invalid, whatever the cluster has' };
   }
-  if (isLive(old)) return { because: 'the old object was read from the cluster, so it does have the old value' };
+  if (isLive(old) && !dependsOnApply) {
+    return { because: 'the old object was read from the cluster, so it does have the old value' };
+  }
   const brokenRule = errors.ruleThatRejects(next);
   if (brokenRule !== undefined) {
     return {
@@ -36,7 +39,7 @@ export function whyNotAcceptable(
       isNews: true,
     };
   }
-  const marker = forcingMarkerOn(pair, renderings);
+  const marker = old && forcingMarkerOn(pair, renderings);
   if (marker === undefined) return undefined;
   const because = `${marker.key} lets the sync delete the object and create it again; remove that in a separate change first`;
   return { because, isNews: true };

@@ -50,14 +50,16 @@ export function reportAutoscaled(renderings: Renderings, results: Results): void
       minor: renderings.minor,
       images: renderings.settings.images,
       dropsReplicas: false,
+      statedRetention: newSet.spec.persistentVolumeClaimRetentionPolicy,
       ...scalingOf(oldSet, newSet),
     };
-    if (kind === 'maximum' && !isCostly(change)) continue;
+    const losesAutoscaler = newSet.scaler === undefined;
+    if (kind === 'maximum' && !losesAutoscaler && !isCostly(change)) continue;
     const verdict = judgeScaleDown(change, from, to.replicas);
     const object = after.original(to.object);
     results.add(object, {
       ...verdict,
-      message: `${causeOf(reduction, newSet)}, which ${verdict.message}`,
+      message: `${causeOf(reduction, newSet)}, which ${verdict.message}${losesAutoscaler ? cureOf(oldSet) : ''}`,
       path: to.path,
       before: to.path,
       from: valueAt(renderings.predecessorOf(object), to.path),
@@ -70,7 +72,9 @@ export function reportAutoscaled(renderings: Renderings, results: Results): void
 /** After its autoscaler is removed, a StatefulSet keeps its size unless it states one. A lower `replicas` is reported anyway. */
 function isDecidedByAutoscaler(old: SetView, next: SetView): boolean {
   if (next.scaler !== undefined) return true;
-  return old.scaler !== undefined && next.replicasWritten && next.replicas >= (integer(old.spec.replicas) ?? 1);
+  // The prop `autoscale` states a range even if the autoscaler is in other manifests.
+  const wasAutoscaled = old.scaler !== undefined || (old.range !== undefined && !old.replicasWritten);
+  return wasAutoscaled && next.replicasWritten && next.replicas >= (integer(old.spec.replicas) ?? 1);
 }
 
 function reductionOf(old: SetView, next: SetView): Reduction | undefined {
@@ -118,6 +122,12 @@ function causeOf({ kind, from, to }: Reduction, { name, scaler }: SetView): stri
   const scales = kind === 'certain' ? 'scales' : 'may scale';
   const actor = scaler === undefined ? 'without its autoscaler, the apply' : scaler.title;
   return `${actor} ${scales} StatefulSet ${name} from ${from} to ${to.replicas}`;
+}
+
+function cureOf(old: SetView): string {
+  if (isLive(old.object)) return `; to keep all pods, set replicas to ${old.replicas}`;
+  const { replicas } = boundsOf(old).highest;
+  return `; to keep all pods, set replicas to ${replicas}, or set it to the number that is running and accept this change`;
 }
 
 function withReplicas(set: Json, replicas: number): Json {

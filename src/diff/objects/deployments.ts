@@ -4,23 +4,23 @@ import { isRenamed } from './renamed';
 import { reportRollingUpdate, reportSecondReplica } from './second-pod';
 import { append } from '../../model/values/collections';
 import { type Json, map } from '../../model/values/json';
+import { asApplied } from '../apply';
 import { isDeploymentWithClaim, mountedClaimsOf } from '../data/deployments';
 import { judgeRestartOfDeployment } from '../data/ephemeral';
 import type { DeploymentCounts } from '../engine/deployment-counts';
 import { isSame } from '../engine/differences';
 import { filledPart } from '../engine/filled-in';
-import { withKept } from '../engine/kept';
 import type { Pair } from '../engine/pairs';
 import type { Renderings } from '../engine/renderings';
 import type { Results } from '../engine/results';
 
 /** Reports what a restart, more replicas or a new name do to the data of these Deployments, and counts them. */
 export function reportDeployments(renderings: Renderings, results: Results): DeploymentCounts {
-  const { paired, objectChanges, before, after, minor } = renderings;
+  const { paired, objectChanges, before, after } = renderings;
   const pairs = paired.pairs.filter(
     ({ old, next }) => (isDeploymentWithClaim(old) || isDeploymentWithClaim(next)) && !(renderings.live && !next),
   );
-  const restarting = new Set(pairs.filter((pair) => restarts(pair, minor) && !results.isRejected(pair.next)));
+  const restarting = new Set(pairs.filter((pair) => restarts(pair, renderings) && !results.isRejected(pair.next)));
   for (const { old, next } of restarting) {
     const { hazards, concerns } = judgeRestartOfDeployment(before.viewOf(old), after.viewOf(next));
     results.addAll(next, hazards);
@@ -38,13 +38,13 @@ export function reportDeployments(renderings: Renderings, results: Results): Dep
   return { total: pairs.length, changed: changed.length, restarting: restarting.size };
 }
 
-function restarts({ old, next }: Pair, minor: number): boolean {
+function restarts({ old, next }: Pair, renderings: Renderings): boolean {
   if (old === undefined || next === undefined || isRenamed(old, next) || isSame(old, next)) return false;
-  const applied = withKept(old, next);
+  const applied = asApplied({ old, next }, renderings);
   if ([old, applied].some(({ spec }) => spec?.replicas === 0) || applied.spec?.paused === true) return false;
   const [from, to] = [old, applied].map(({ spec }) => {
     const { labels, annotations } = map(spec?.template?.metadata);
-    return [map(labels), map(annotations), filledPart(spec?.template?.spec, 'PodSpec', minor)];
+    return [map(labels), map(annotations), filledPart(spec?.template?.spec, 'PodSpec', renderings.minor)];
   });
   return !isSame(from, to);
 }

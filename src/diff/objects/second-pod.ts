@@ -13,6 +13,7 @@ import {
   STRATEGY_PATH,
   adviceOnRecreate,
   deploymentPodsOverlap,
+  onlyWaitsForLock,
   outcomeOfOverlap,
 } from '../../rules/storage/deployment-pods-overlap';
 import { claimedDataOfServers, describeSharing, judgeOverlap, possiblyClaimedDataOf } from '../data/shared-claim';
@@ -21,6 +22,9 @@ import { withKept } from '../engine/kept';
 import type { Pair } from '../engine/pairs';
 import type { Renderings } from '../engine/renderings';
 import type { Results } from '../engine/results';
+
+const PODS_MUST_WAIT =
+  'rollingUpdate does not prevent that, so apply it alone first, and change the pods in a second change that replaces it with type: Recreate';
 
 /** Reports a Deployment of a known server that gets a second replica, or an autoscaler that allows one. */
 export function reportSecondReplica({ old, next }: Pair, renderings: Renderings, results: Results): void {
@@ -71,6 +75,7 @@ export function reportRollingUpdate(
   const advice = adviceFor({ old, next }, restarts);
   for (const data of claimedDataOfServers(deployment)) {
     if (isForOnePod(data, deployment) || !(losesRecreate || isInUse(data))) continue;
+    if (onlyWaitsForLock(data.software, deployment)) continue;
     const message =
       `${update} a new pod of ${data.software.title} while the old one still uses the PVC ${shown(data.claim)}: ` +
       `${outcomeOfOverlap(data.software)}; ${advice}`;
@@ -81,7 +86,10 @@ export function reportRollingUpdate(
 }
 
 function adviceFor({ old, next }: Pair, restarts: boolean): string {
-  if (!hasRecreateStrategy(old)) return adviceOnRecreate(old);
+  if (!hasRecreateStrategy(old)) {
+    const takesFirstStep = statesRollingUpdate(next) && !statesRollingUpdate(old);
+    return takesFirstStep ? PODS_MUST_WAIT : adviceOnRecreate(old);
+  }
   const mayRepairRejection = !restarts && statesRollingUpdate(next);
   const exception = '; if the API server has rejected it, accept this change, and set it again in your next one';
   return `keep the strategy Recreate${mayRepairRejection ? exception : ''}`;

@@ -1,4 +1,4 @@
-import type { Update } from './update';
+import { type Update, updateOf } from './update';
 import { namespaceOf } from '../../model/objects/object-set';
 import type { SetView } from '../../model/objects/set-view';
 import { type Json, formatPath, map } from '../../model/values/json';
@@ -7,7 +7,7 @@ import { keepsData } from '../data/volumes';
 import { type FieldChange, none } from '../engine/change';
 import { type Difference, differences } from '../engine/differences';
 import { filledIn } from '../engine/filled-in';
-import { withKept } from '../engine/kept';
+import { isLive, withKept } from '../engine/kept';
 import { UNKNOWN_FIELD } from '../engine/new-errors';
 import { nameOf } from '../engine/object-names';
 import type { Renderings } from '../engine/renderings';
@@ -26,6 +26,8 @@ export function judgeSet(update: Update, renderings: Renderings, results: Result
     minor: renderings.minor,
     images: renderings.settings.images,
     dropsReplicas: map(old.spec).replicas !== undefined && map(next.spec).replicas === undefined,
+    statedRetention: map(next.spec).persistentVolumeClaimRetentionPolicy,
+    autoscaledFrom: isLive(old) ? undefined : lowestOfAutoscaler(renderings.before.viewOf(old)),
     ...changedScaling(old, next, renderings),
   };
   const found = changesOfSet(change);
@@ -35,7 +37,7 @@ export function judgeSet(update: Update, renderings: Renderings, results: Result
   const effective = isUndo ? { ...change, old: withRejectedFieldsOf(newStored, oldStored, rejections) } : change;
   const fieldChanges = isUndo ? [...rejections, ...changesOfSet(effective)] : found;
   const hasNewError = results.newErrors.of(next).some(({ effect }) => effect === 'rejected');
-  const isRefused = hasNewError || (rejections.length > 0 && !isUndo);
+  const isRefused = hasNewError || results.isRejected(next) || (rejections.length > 0 && !isUndo);
 
   const restarts = isRefused ? [] : restartsOf(effective);
   if (restarts.length > 0) results.podsDownAtOnce.set(renderings.after.viewOf(next), restarts[0].length);
@@ -58,6 +60,10 @@ export function judgeSet(update: Update, renderings: Renderings, results: Result
     ...(isRefused ? fieldChanges.map(asBlockedByRefusal) : fieldChanges),
     ...droppedFields(update, renderings.minor).filter(({ path }) => !withHazard.has(formatPath(path))),
   ];
+}
+
+function lowestOfAutoscaler({ scaler, range, replicasWritten }: SetView): number | undefined {
+  return replicasWritten ? undefined : (scaler?.min ?? range?.[0]);
 }
 
 function withRejectedFieldsOf(next: Json, old: Json, rejections: readonly FieldChange[]): Json {
@@ -106,9 +112,10 @@ function asBlockedByRefusal(fieldChange: FieldChange): FieldChange {
 }
 
 /** The differences in fields that this version of the API server does not store. */
-function droppedFields({ old, next, oldStored, newStored, hasDroppedFields }: Update, minor: number): FieldChange[] {
+function droppedFields({ old, next, hasDroppedFields }: Update, minor: number): FieldChange[] {
   if (!hasDroppedFields) return [];
   const fieldOf = ({ path, before }: Difference): string => formatPath([...before, ...path]);
+  const { oldStored, newStored } = updateOf(old, next, minor);
   const stored = new Set(differences(oldStored, newStored).map(fieldOf));
   const verdict = none(UNKNOWN_FIELD, `the API server of Kubernetes 1.${minor} drops this field`, 'warning');
   return differences(filledIn(old), filledIn(withKept(old, next)))

@@ -16,9 +16,10 @@ export interface Update {
   readonly hasDroppedFields: boolean;
 }
 
-export function updateOf(old: Json, next: Json, minor: number): Update {
+/** @param applied the new manifest with the fields that stay */
+export function updateOf(old: Json, next: Json, minor: number, applied: Json = withKept(old, next)): Update {
   let hasDroppedFields = false;
-  const [oldStored, newStored] = [old, withKept(old, next)].map((object) =>
+  const [oldStored, newStored] = [old, applied].map((object) =>
     filledIn(object, minor, () => {
       hasDroppedFields = true;
     }),

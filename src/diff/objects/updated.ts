@@ -5,12 +5,13 @@ import { isRenamed, reportRenamed } from './renamed';
 import { judgeSet, transitionOf } from './stateful-set';
 import { type Update, updateOf } from './update';
 import { type Json, valueAt } from '../../model/values/json';
+import { asApplied, reportMerge } from '../apply';
 import { type FieldChange, needsManualSteps } from '../engine/change';
 import { isSame } from '../engine/differences';
 import { withWrittenQuantities } from '../engine/quantity';
 import type { Renderings } from '../engine/renderings';
 import type { Results } from '../engine/results';
-import { ENDANGERS_DATA, HAS_NEW_ERRORS, type Obstacle, procedureOf } from '../procedures';
+import { ENDANGERS_DATA, HAS_NEW_ERRORS, type Obstacle, type Transition, procedureOf } from '../procedures';
 import { reviewStatefulSet } from '../review';
 
 /** Rules of `check` whose errors say the same as the hazard `diff-data-moved`. */
@@ -32,7 +33,9 @@ export function reportUpdated(old: Json, next: Json, renderings: Renderings, res
   const dataHazards = judgeData(old, next, renderings, results);
   // Every procedure ends with the new pods using the old data, so none is offered if there is a data hazard.
   const obstacle = dataHazards.length > 0 ? ENDANGERS_DATA : undefined;
-  const update = isRenamed(old, next) ? undefined : updateOf(old, next, renderings.minor);
+  const update = isRenamed(old, next)
+    ? undefined
+    : updateOf(old, next, renderings.minor, asApplied({ old, next }, renderings));
   if (update === undefined) reportRenamed(old, next, obstacle, renderings, results);
   else reportFields(update, obstacle, renderings, results);
   results.addAll(next, dataHazards);
@@ -47,7 +50,9 @@ export function reportUpdated(old: Json, next: Json, renderings: Renderings, res
 }
 
 function reportFields(update: Update, obstacle: Obstacle | undefined, renderings: Renderings, results: Results): void {
-  const { next } = update;
+  const { old, next } = update;
+  // A Deployment's turn comes after the hazards of its restart.
+  if (next.kind !== 'Deployment') reportMerge(update, renderings, results);
   const fieldChanges =
     next.kind === 'StatefulSet' ? judgeSet(update, renderings, results) : judgeNeighbour(update, renderings);
   const open = fieldChanges.filter((each) => each.effect !== 'rejected' || !results.isAccepted(next, each));
@@ -55,10 +60,15 @@ function reportFields(update: Update, obstacle: Obstacle | undefined, renderings
 
   const needsProcedure = next.kind === 'StatefulSet' && open.some(needsManualSteps);
   const knownObstacle = obstacle ?? (results.newErrors.of(next).length > 0 ? HAS_NEW_ERRORS : undefined);
-  const procedure = needsProcedure ? (knownObstacle ?? procedureOf(transitionOf(update, renderings), open)) : undefined;
+  // The steps may create the StatefulSet anew, and then nothing stays from the old one.
+  const transition = (): Transition => transitionOf(updateOf(old, next, renderings.minor), renderings);
+  const procedure = needsProcedure ? (knownObstacle ?? procedureOf(transition(), open)) : undefined;
   results.addProcedure(procedure);
 
   for (const fieldChange of fieldChanges) {
+    if (fieldChange.effect === 'in-place' && next.kind === 'Service' && results.failsInApply(next, fieldChange)) {
+      continue;
+    }
     if (!isDerivedDefault(fieldChange, update)) results.add(next, withWrittenValues(fieldChange, update), procedure);
   }
 }
@@ -83,7 +93,9 @@ export function withWrittenValues(fieldChange: FieldChange, { old, next }: Updat
     // The id of a hazard is made from its values, so those must stay as they are.
     return fieldChange.effect === 'hazard' ? stored : withWrittenQuantities(stored, written);
   };
-  return { ...fieldChange, from: spelled(fieldChange.from, from), to: spelled(fieldChange.to, to) };
+  // The default would promise a retention that only a stated value gives.
+  const shownTo = fieldChange.ruleId === 'diff-retention' ? to : spelled(fieldChange.to, to);
+  return { ...fieldChange, from: spelled(fieldChange.from, from), to: shownTo };
 }
 
 function isScalar(value: unknown): boolean {

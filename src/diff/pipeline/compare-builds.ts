@@ -1,5 +1,6 @@
 import { type TextOptions, compareRenderings } from './compare-texts';
 import type { Group } from '../../check/engine/input/groups';
+import { Appliers } from '../../check/engine/kustomize/appliers';
 import { folderOf } from '../../check/engine/kustomize/file-tree';
 import { shellPath } from '../../model/identity/shell-word';
 import { Secrets } from '../../model/secrets';
@@ -11,7 +12,6 @@ import { isDeploymentWithClaim } from '../data/deployments';
 import { AcceptanceLog } from '../engine/acceptance';
 import type { ComparedTexts } from '../engine/compared-texts';
 import { FluxForce } from '../engine/flux-force';
-import { ServerSideApplies } from '../engine/server-side-apply';
 
 /** Compares each build, and the loose files, with the old version. */
 export function compareBuilds(
@@ -27,11 +27,11 @@ export function compareBuilds(
     after.folders,
     before.groups.flatMap((group) => group.objects),
   );
-  const serverSide = new ServerSideApplies(after.groups, after.folders);
+  const appliers = new Appliers(after.groups, after.folders);
   const unlistedFiles = new Set(before.groups.flatMap(unlistedFilesOf));
   const howApplied = (group: Group) => ({
     forcedAt: flux.in(group),
-    serverSideAt: serverSide.in(group),
+    applierAt: appliers.in(group),
     unlistedFiles,
   });
   if (pairs.length === 1 && only.group.top === undefined) {

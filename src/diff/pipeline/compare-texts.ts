@@ -28,7 +28,7 @@ export interface Rendering {
 
 export interface TextOptions extends Pick<
   CompareOptions,
-  'minor' | 'settings' | 'shippedScripts' | 'acceptances' | 'forcedAt' | 'serverSideAt' | 'unused' | 'unlistedFiles'
+  'minor' | 'settings' | 'shippedScripts' | 'acceptances' | 'forcedAt' | 'applierAt' | 'unused' | 'unlistedFiles'
 > {
   /** @default - the secrets of the compared objects */
   readonly secrets?: Secrets;

@@ -1,4 +1,5 @@
 import type { Json } from '../../model/values/json';
+import { reportMergesOfOtherWorkloads, reportMovedNodePorts } from '../apply';
 import { restartingTogether } from '../data/members';
 import { DUPLICATE, hazard, none, ofWholeObject } from '../engine/change';
 import type { CompareOptions, Comparison } from '../engine/comparison';
@@ -8,6 +9,7 @@ import { Renderings } from '../engine/renderings';
 import { Results } from '../engine/results';
 import { reportAdded } from '../objects/added';
 import { reportAutoscaled } from '../objects/autoscaled';
+import { reportBothStrategies } from '../objects/both-strategies';
 import { reportProgramsOfClients } from '../objects/client-programs';
 import { reportClusterDns } from '../objects/cluster-dns';
 import { reportRemovedCustomResources } from '../objects/custom-resources';
@@ -16,7 +18,6 @@ import { reportDeployments } from '../objects/deployments';
 import { reportHeldPodFiles } from '../objects/held-pod-files';
 import { reportImmutableObjects } from '../objects/immutable-objects';
 import { reportRemovedDependencies, reportRemovedVolumes } from '../objects/needed-objects';
-import { reportNewRecreateStrategies } from '../objects/recreate-strategy';
 import { reportRemoved, reportRemovedNamespaces, reportRenamedClaim } from '../objects/removed';
 import { renamedClaims } from '../objects/renamed-claims';
 import { reportSecondWorkloads } from '../objects/second-workload';
@@ -44,6 +45,7 @@ export function compare(before: readonly Json[], after: readonly Json[], options
 
   reportOwnParts(renderings, results);
   reportDuplicates(renderings, results);
+  reportMovedNodePorts(renderings, results);
   for (const { old, next } of renderings.paired.pairs) {
     if (replacingClaims.has(next)) continue;
     if (claimSuccessors.has(old)) reportRenamedClaim(old, claimSuccessors.get(old), renderings, results);
@@ -55,8 +57,9 @@ export function compare(before: readonly Json[], after: readonly Json[], options
   reportNewErrors(results);
   reportImmutableObjects(renderings, results);
   const deployments = reportDeployments(renderings, results);
-  // This comes second, because a rejected strategy must not hide the hazards of the restart that follows its repair.
-  const strategyNotes = reportNewRecreateStrategies(renderings, results);
+  // These come second, because a rejected strategy must not hide the hazards of the restart that follows its repair.
+  reportBothStrategies(renderings, results);
+  reportMergesOfOtherWorkloads(renderings, results);
   reportSecondWorkloads(renderings, results);
   reportHeldPodFiles(renderings, results);
   reportAutoscaled(renderings, results);
@@ -77,7 +80,7 @@ export function compare(before: readonly Json[], after: readonly Json[], options
   reportRemovedCustomResources(renderings, results);
   reviewUnrendered(renderings, results);
 
-  return results.toComparison([...strategyNotes, ...notices(renderings, results)], deployments);
+  return results.toComparison(notices(renderings, results), deployments);
 }
 
 function reportDuplicates({ paired }: Renderings, results: Results): void {

@@ -5,6 +5,7 @@ import type { Topic } from '../engine/change';
 
 const OF_RULES: ReadonlyMap<string, string> = new Map(
   Object.entries({
+    'diff-account-stays': 'the pods keep a ServiceAccount that is removed from the manifests',
     'diff-backups-moved': 'the backups go to another place',
     'diff-backups-removed': 'the server is no longer backed up',
     'diff-backups-suspended': 'the backups are suspended',
@@ -24,15 +25,18 @@ const OF_RULES: ReadonlyMap<string, string> = new Map(
     'diff-dns-cache': 'only comments, spacing or the caching of names in the cluster change',
     'diff-dns-invalid': 'CoreDNS rejects the new Corefile',
     'diff-dns-removed': "a ConfigMap of the cluster's DNS is removed from the manifests",
+    'diff-field-stays': 'the existing object keeps the old value of this field',
     'diff-immutable': 'the API server rejects a change to an immutable object or field',
     'diff-immutable-encrypted': 'an encrypted value of an immutable object may change',
     'diff-init-scripts': 'the init scripts change, but they only run on an empty volume',
     'diff-job-exists': 'the API server rejects the changed Job until the old one has been deleted',
     'diff-kind-changed': 'the StatefulSet is replaced by another kind of workload',
     'diff-memory-lowered': 'the new memory limit may be too low for the data that the server loads at its start',
+    'diff-merge-key': 'an apply cannot tell two entries of this list apart',
     'diff-namespace': 'the StatefulSet moves to another namespace',
     'diff-unknown-field': 'the API server does not know this field, so kubectl refuses it and other tools may drop it',
     'diff-new-error': 'check finds a new error, or a new reason why a pod cannot start',
+    'diff-node-port': 'another Service still has this node port',
     'diff-not-updated': 'an immutable object or field changes, but the old object stays in place',
     'diff-object-removed': 'an object that pods still need is removed',
     'diff-old-pods-cut-off': 'the old pods lose traffic during the rollout',
@@ -46,9 +50,11 @@ const OF_RULES: ReadonlyMap<string, string> = new Map(
     'diff-rollback': 'the data is replaced with a backup',
     'diff-setting-removed': 'the new version no longer starts with one of the settings',
     'diff-stored-setting': 'a setting changes that is stored with the data, shared by all members, or limits retention',
+    'diff-strategy': 'the API server does not allow rollingUpdate with the new strategy',
     'diff-sts-removed': 'the StatefulSet is removed',
     'diff-sts-rename': 'the StatefulSet gets a new name',
     'diff-template': 'the pod template changes',
+    'diff-volume-source': 'the volume keeps its default emptyDir beside the new source',
   }),
 );
 

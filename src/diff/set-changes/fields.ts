@@ -1,7 +1,7 @@
 import { claimTemplateRule, withRenamedClaimTemplates } from './claim-templates';
 import { fixOfDefault, fixOfRejected } from './rejected-fields';
 import { deletesClaimsWithSet } from './removal';
-import { judgeOrdinals, judgeReplicas } from './replicas';
+import { deleteMayStay, judgeOrdinals, judgeReplicas } from './replicas';
 import { judgeTemplate, judgeUpdateStrategy } from './rollout';
 import type { SetChange } from './set-change';
 import { APP_MANAGED_BY } from '../../model/identity/labels';
@@ -85,13 +85,16 @@ function judgeField(change: SetChange, difference: Difference): Classification {
     case 'revisionHistoryLimit':
       return inPlace('diff-revision-history-limit', 'changes how many old revisions are kept; no pod restarts');
     case 'persistentVolumeClaimRetentionPolicy':
-      return judgeRetentionPolicy(difference);
+      return judgeRetentionPolicy(change, difference);
     default:
       return inPlace('diff-field', 'takes effect without a restart');
   }
 }
 
-function judgeRetentionPolicy({ path, to }: Difference): Classification {
+function judgeRetentionPolicy({ statedRetention }: SetChange, { path, to }: Difference): Classification {
+  if (to !== 'Delete' && statedRetention?.[path[2]] !== 'Retain') {
+    return inPlace('diff-retention', deleteMayStay(String(path[2])), 'warning');
+  }
   if (to !== 'Delete') return inPlace('diff-retention', 'the PVCs are retained from now on');
   const message =
     path[2] === 'whenScaled'

@@ -12,6 +12,7 @@ import { ordinalsOnlyIn } from '../engine/restarts';
 
 /** The effect of changing `spec.replicas`. */
 export function judgeReplicas(change: SetChange, { from, to }: Difference): Classification {
+  if (change.autoscaledFrom !== undefined && to > from) return judgeAfterAutoscaler(change, change.autoscaledFrom, to);
   return to > from ? judgeScaleUp(change, from) : judgeScaleDown(change, from, to);
 }
 
@@ -24,6 +25,15 @@ export function judgeOrdinals(change: SetChange): Classification {
     `pods are replaced by new ones that start empty (added: ${podNames(name, added) ?? 'none'}; removed: ` +
       `${podNames(name, removed) ?? 'none'})${fateOfClaims(change, removed)}`,
   );
+}
+
+/** Pods that this removes are reported together with the other changes of autoscalers. */
+function judgeAfterAutoscaler(change: SetChange, fewest: number, to: number): Classification {
+  const sets = `sets the number of pods to ${to}, whatever the autoscaler has chosen`;
+  if (to <= fewest) return inPlace('diff-field', sets);
+  const old = { ...change.old, spec: { ...change.old.spec, replicas: fewest } };
+  const verdict = judgeScaleUp({ ...change, old }, fewest);
+  return { ...verdict, message: `${sets}; if that is its minimum, there are ${verdict.message}` };
 }
 
 function judgeScaleUp({ name, old, next, newMembers }: SetChange, from: number): Classification {
@@ -85,7 +95,7 @@ function podNames(set: string, ordinals: readonly number[]): string | undefined 
 }
 
 /** The end of a message that says what happens to the PVCs of removed pods. */
-function fateOfClaims({ name, old, next }: SetChange, ordinals: readonly number[]): string {
+function fateOfClaims({ name, old, next, statedRetention }: SetChange, ordinals: readonly number[]): string {
   const [template] = list(old.spec.volumeClaimTemplates);
   if (template === undefined) return '';
   const names = upToThree(
@@ -93,7 +103,17 @@ function fateOfClaims({ name, old, next }: SetChange, ordinals: readonly number[
     () => true,
     (ordinal) => claimName(String(template.metadata?.name), name, ordinal),
   );
-  return next.spec.persistentVolumeClaimRetentionPolicy.whenScaled === 'Delete'
-    ? `; their PVCs are deleted with the data, because whenScaled is Delete (${names})`
-    : `; their PVCs are kept (${names}), so scaling up later brings the old data back`;
+  const [deleted, deletes] = [old, next].map(
+    ({ spec }) => spec.persistentVolumeClaimRetentionPolicy.whenScaled === 'Delete',
+  );
+  if (deletes) return `; their PVCs are deleted with the data, because whenScaled is Delete (${names})`;
+  if (deleted && statedRetention?.whenScaled !== 'Retain') {
+    return `; their PVCs may be deleted with the data (${names}), because ${deleteMayStay('whenScaled')}`;
+  }
+  return `; their PVCs are kept (${names}), so scaling up later brings the old data back`;
+}
+
+/** Leaving out a field of the retention policy removes it only if nothing else owns it. */
+export function deleteMayStay(field: string): string {
+  return `${field} stays Delete if another tool, such as Helm, has also set it; to be sure that the PVCs are retained, set ${field}: Retain`;
 }

@@ -23,4 +23,8 @@ export interface SetChange extends Scaling {
   readonly images?: StatedImages;
   /** Whether the old manifest has `spec.replicas` and the new one does not. */
   readonly dropsReplicas: boolean;
+  /** The `persistentVolumeClaimRetentionPolicy` of the new manifest, without defaults. */
+  readonly statedRetention?: Json;
+  /** The minimum of the old autoscaler. If it is set, the number of running pods is not known. */
+  readonly autoscaledFrom?: number;
 }

@@ -34,3 +34,11 @@ export function statesRollingUpdate({ spec }: Json): boolean {
   const stated = spec?.strategy?.rollingUpdate;
   return (stated?.maxSurge ?? stated?.maxUnavailable ?? undefined) !== undefined;
 }
+
+/** Whether a rolling update stops the only pod without waiting until the new one is ready. */
+export function stopsOnlyPodAtOnce(deployment: SetView): boolean {
+  const { maxSurge, maxUnavailable } = deployment.spec.strategy?.rollingUpdate ?? {};
+  // A percentage is rounded down, but one pod may always be unavailable if none may be added.
+  const mayBeUnavailable = maxUnavailable === '100%' || (integer(maxUnavailable) ?? 0) > 0;
+  return mostReplicasOf(deployment) === 1 && (mayBeUnavailable || maxSurge === 0 || maxSurge === '0%');
+}

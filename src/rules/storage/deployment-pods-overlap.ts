@@ -1,5 +1,10 @@
 import type { SoftwareFacts } from '../../facts/software';
-import { hasRecreateStrategy, mostReplicasOf, statesRollingUpdate } from '../../model/objects/deployment-pods';
+import {
+  hasRecreateStrategy,
+  mostReplicasOf,
+  statesRollingUpdate,
+  stopsOnlyPodAtOnce,
+} from '../../model/objects/deployment-pods';
 import { SetView } from '../../model/objects/set-view';
 import { claimedDataOf, isForOnePod } from '../../model/paths/claimed-data';
 import { runningContainers } from '../../model/paths/server-role';
@@ -23,7 +28,7 @@ export const deploymentPodsOverlap: Rule = {
       const replicas = mostReplicasOf(deployment);
       const data = runningContainers(deployment)
         .flatMap((holder) => claimedDataOf(deployment, holder) ?? [])
-        .find((each) => !isForOnePod(each, deployment));
+        .find((each) => !isForOnePod(each, deployment) && !onlyWaitsForLock(each.software, deployment));
       if (data === undefined || replicas === 0) continue;
       report({
         object,
@@ -42,6 +47,11 @@ export const STRATEGY_PATH: FieldPath = ['spec', 'strategy'];
 
 function hasClaim({ spec }: Json): boolean {
   return list(spec?.template?.spec?.volumes).some((volume) => volume?.persistentVolumeClaim);
+}
+
+/** Whether the new server is kept out by a lock, which the old one gives up without waiting for it. */
+export function onlyWaitsForLock({ secondServer }: SoftwareFacts, deployment: SetView): boolean {
+  return secondServer?.isLockedOut === true && secondServer.damage === undefined && stopsOnlyPodAtOnce(deployment);
 }
 
 /** What happens while two pods of a server have the same data directory. */

@@ -1,0 +1,23 @@
+import type { ApplyKind } from './method';
+import type { FieldChange, Topic } from '../engine/change';
+import type { Difference } from '../engine/differences';
+
+/** What one kind of apply does in place of the change. */
+export interface Failure {
+  readonly effect: 'rejected' | 'hazard';
+  readonly reason: string;
+}
+
+/** A change that an apply does not carry out as it is written. */
+export interface ApplyFault extends Difference, Pick<FieldChange, 'ruleId' | 'identity'> {
+  readonly topic: Topic;
+  /** A kind of apply that carries out the change has no entry. */
+  readonly failures: Partial<Record<ApplyKind, Failure>>;
+  readonly cure: string;
+  /** A condition of the failure that the manifests do not show. The text follows the word "if". */
+  readonly condition?: string;
+}
+
+export function withBothKinds(failure: Failure): ApplyFault['failures'] {
+  return { 'client-side': failure, 'server-side': failure };
+}

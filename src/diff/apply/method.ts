@@ -1,0 +1,34 @@
+// How the user's tool brings a changed object into the cluster.
+import type { AppliedBy } from '../../check/engine/settings/applied-by';
+import type { Json } from '../../model/values/json';
+import type { Renderings } from '../engine/renderings';
+import { hasSyncOption } from '../objects/update-markers';
+
+export const APPLY_KINDS = ['client-side', 'server-side'] as const;
+export type ApplyKind = (typeof APPLY_KINDS)[number];
+
+export interface ApplyMethod {
+  readonly tool?: AppliedBy;
+  /** With `replace`, nothing is merged. It is undefined for an unknown tool, and for Helm, whose versions differ. */
+  readonly kind?: ApplyKind | 'replace';
+  /** Set if the kind is only the default of the tool. */
+  readonly isAssumed?: boolean;
+}
+
+/** The sync options of Argo CD that choose the kind. The first match applies. */
+const SYNC_OPTIONS = [
+  ['Replace=true', 'replace'],
+  ['ServerSideApply=false', 'client-side'],
+  ['ServerSideApply=true', 'server-side'],
+] as const;
+
+export function methodOf(next: Json, renderings: Renderings): ApplyMethod {
+  const applier = renderings.applierOf(next);
+  const tool = renderings.settings.appliedBy ?? applier?.tool;
+  if (tool === 'flux') return { tool, kind: 'server-side' };
+  if (tool === 'kubectl') return { tool, kind: 'client-side', isAssumed: true };
+  if (tool === 'helm') return { tool };
+  const chosen = SYNC_OPTIONS.find(([option]) => hasSyncOption(next, option) || applier?.syncOptions.includes(option));
+  if (chosen !== undefined) return { tool: 'argo-cd', kind: chosen[1] };
+  return tool === undefined ? {} : { tool, kind: 'client-side', isAssumed: true };
+}

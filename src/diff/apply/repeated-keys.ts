@@ -1,0 +1,212 @@
+// Client-side apply finds an entry of a list by one field, its merge key. If several entries have the same key, it writes
+// every change to the first of them, and removes them only together. Server-side apply may use more fields, and rejects
+// entries that it cannot tell apart.
+import type { ApplyFault, Failure } from './fault';
+import { type Part, containersOf, fieldOf, podSpecsOf, serviceSpecsOf } from './parts';
+import { append } from '../../model/values/collections';
+import { type Json, formatPath, isMap, list, shown } from '../../model/values/json';
+import type { Topic } from '../engine/change';
+import { type Difference, isSame } from '../engine/differences';
+import { filledPart } from '../engine/filled-in';
+import { isLive } from '../engine/kept';
+import type { Pair } from '../engine/pairs';
+import { ARGO_OPTIONS } from '../objects/update-markers';
+
+interface KeyedList {
+  readonly field: string;
+  /** The API type of an entry. */
+  readonly type: string;
+  readonly mergeKey: string;
+  /** The field that server-side apply uses in addition. */
+  readonly secondKey?: string;
+  readonly topic: Topic;
+}
+
+/** The lists in which the API server allows a merge key to repeat, by the part of an object that has them. */
+const KEYED_LISTS: ReadonlyArray<readonly [partsOf: (pair: Pair) => Part[], lists: readonly KeyedList[]]> = [
+  [
+    serviceSpecsOf,
+    [{ field: 'ports', type: 'ServicePort', mergeKey: 'port', secondKey: 'protocol', topic: 'network' }],
+  ],
+  [
+    containersOf,
+    [
+      { field: 'ports', type: 'ContainerPort', mergeKey: 'containerPort', secondKey: 'protocol', topic: 'network' },
+      { field: 'env', type: 'EnvVar', mergeKey: 'name', topic: 'settings' },
+    ],
+  ],
+  [
+    podSpecsOf,
+    [
+      { field: 'hostAliases', type: 'HostAlias', mergeKey: 'ip', topic: 'network' },
+      { field: 'imagePullSecrets', type: 'LocalObjectReference', mergeKey: 'name', topic: 'privileges' },
+      {
+        field: 'topologySpreadConstraints',
+        type: 'TopologySpreadConstraint',
+        mergeKey: 'topologyKey',
+        secondKey: 'whenUnsatisfiable',
+        topic: 'scheduling',
+      },
+    ],
+  ],
+];
+
+const WITH_KUBECTL = 'apply this change with kubectl apply --server-side --force-conflicts';
+
+interface Entry {
+  readonly index: number;
+  readonly written: Json;
+  readonly stored: Json;
+}
+
+/** The entries of a list that have one merge key, before and after the change. */
+interface Twins {
+  readonly key: string;
+  readonly old: readonly Entry[];
+  readonly next: readonly Entry[];
+}
+
+export function faultsOfRepeatedKeys(pair: Pair): ApplyFault[] {
+  return KEYED_LISTS.flatMap(([partsOf, lists]) =>
+    partsOf(pair).flatMap((owner) =>
+      lists
+        .filter((keyed) => hasRepeatedKey(owner.from, keyed) || hasRepeatedKey(owner.to, keyed))
+        .flatMap((keyed) => faultsOfList(fieldOf(owner, keyed.field), keyed, pair)),
+    ),
+  );
+}
+
+function hasRepeatedKey(owner: Json, { field, mergeKey }: KeyedList): boolean {
+  const entries = list(owner?.[field]);
+  return entries.length > 1 && new Set(entries.map((entry) => entry?.[mergeKey])).size < entries.length;
+}
+
+function faultsOfList(part: Part, keyed: KeyedList, pair: Pair): ApplyFault[] {
+  const oldByKey = entriesByKey(part.from, keyed);
+  return [...entriesByKey(part.to, keyed)].flatMap(([key, next]) => {
+    const old = oldByKey.get(key) ?? [];
+    const comparable = isLive(pair.old) ? old.map((entry, i) => withoutFieldsOfCluster(entry, next[i])) : old;
+    return faultOfTwins({ key, old: comparable, next }, part, keyed, pair.next) ?? [];
+  });
+}
+
+function entriesByKey(entries: Json, { type, mergeKey }: KeyedList): Map<string, Entry[]> {
+  const byKey = new Map<string, Entry[]>();
+  list(entries).forEach((written, index) => {
+    if (!isMap(written) || written[mergeKey] === undefined) return;
+    append(byKey, JSON.stringify(written[mergeKey]), { index, written, stored: filledPart(written, type) });
+  });
+  return byKey;
+}
+
+/** A live entry does not show which of its fields were written, and may have a node port that the cluster chose. */
+function withoutFieldsOfCluster({ index, stored }: Entry, next: Entry | undefined): Entry {
+  const { nodePort: _allocated, ...others } = stored;
+  return { index, written: {}, stored: next?.stored.nodePort === undefined ? others : stored };
+}
+
+function faultOfTwins(twins: Twins, part: Part, keyed: KeyedList, object: Json): ApplyFault | undefined {
+  const key = `${keyed.mergeKey} ${shown(twins.next[0].written[keyed.mergeKey])}`;
+  // A list that did not exist is stored as a whole.
+  const loss = list(part.from).length > 0 ? lossOf(twins, keyed) : undefined;
+  const isAmbiguous = hasDuplicates(twins.next, keyed);
+  const isNewlyAmbiguous = isAmbiguous && !hasDuplicates(twins.old, keyed);
+  if (loss === undefined && !isNewlyAmbiguous) return undefined;
+
+  const clientSide: Failure = {
+    effect: 'hazard',
+    reason: `client-side apply cannot tell apart the entries with the ${key}, so ${loss}`,
+  };
+  const serverSide: Failure = {
+    effect: 'rejected',
+    reason: `server-side apply does not allow two entries with the ${key}`,
+  };
+  const changed = changedEntry(twins, part);
+  const mayBeSecret = keyed.field === 'env';
+  return {
+    ...changed,
+    ruleId: 'diff-merge-key',
+    topic: keyed.topic,
+    identity: {
+      what: `${formatPath(part.path)} ${twins.key}`,
+      values: mayBeSecret ? undefined : [changed.from, changed.to],
+    },
+    failures: { ...(loss && { 'client-side': clientSide }), ...(isAmbiguous && { 'server-side': serverSide }) },
+    cure: cureOf(twins, keyed, object),
+  };
+}
+
+function cureOf({ old, next }: Twins, keyed: KeyedList, object: Json): string {
+  const apply = wayToApply(hasDuplicates(old, keyed), object);
+  if (!hasDuplicates(next, keyed)) return apply;
+  return old.length > 1 ? `write them as one entry, and ${apply}` : 'write them as one entry';
+}
+
+/** With `ServerSideApply=true`, Argo CD cannot compare a stored object that has duplicates, and stops syncing. */
+export function wayToApply(isStoredAmbiguous: boolean, { spec }: Json): string {
+  const annotate = `add the annotation ${ARGO_OPTIONS}`;
+  if (!isStoredAmbiguous) return `${annotate}: ServerSideApply=true under Argo CD, or ${WITH_KUBECTL}`;
+  // Replacing a workload that states no replicas would scale it to one pod.
+  if (spec.replicas === undefined) return WITH_KUBECTL;
+  return `${annotate}: Replace=true for this one change under Argo CD, or ${WITH_KUBECTL}`;
+}
+
+/** What client-side apply does wrong; undefined if nothing is lost. */
+function lossOf(twins: Twins, keyed: KeyedList): string | undefined {
+  const { old, next } = twins;
+  if (next.length < old.length) {
+    return isAddedAgain(twins, keyed)
+      ? undefined
+      : 'it also removes or changes the one that should stay, or the apply fails';
+  }
+  if (next.length > old.length) {
+    const areAllEqual = [...old.slice(1), ...next].every(({ stored }) => isSame(stored, next[0].stored));
+    return areAllEqual ? undefined : 'one of them is lost, or the apply fails';
+  }
+  return indexOfChangedTwin(twins) < 0 ? undefined : 'it changes the first one instead, or the apply fails';
+}
+
+/**
+ * If the last of two entries has a field that the remaining one lacks, the apply removes both, and adds an entry with the
+ * fields in which the two differ. That may be all that the remaining one needs.
+ */
+function isAddedAgain({ old, next: [remaining] }: Twins, { type, mergeKey }: KeyedList): boolean {
+  const [, last] = old;
+  if (old.length > 2 || Object.keys(last.written).every((field) => field in remaining.written)) return false;
+  const added = Object.entries(remaining.written).filter(
+    ([field, value]) => field === mergeKey || !isSame(value, last.stored[field]),
+  );
+  return added.length > 1 && isSame(filledPart(Object.fromEntries(added), type), remaining.stored);
+}
+
+/** The position of the first changed entry after the first one, or -1. */
+function indexOfChangedTwin({ old, next }: Twins): number {
+  // Leaving out a default changes nothing in the entry itself, but removes that field from the first one.
+  const dropsFieldOfFirst = (i: number): boolean =>
+    Object.keys(old[i].written).some((field) => !(field in next[i].written) && field in next[0].written);
+  return next.findIndex(({ stored }, i) => i > 0 && (!isSame(old[i]?.stored, stored) || dropsFieldOfFirst(i)));
+}
+
+function hasDuplicates(entries: readonly Entry[], { secondKey }: KeyedList): boolean {
+  return new Set(entries.map(({ stored }) => secondKey && stored[secondKey])).size < entries.length;
+}
+
+/** The entry that a report shows. */
+function changedEntry(twins: Twins, { path, before }: Part): Difference {
+  const { old, next } = twins;
+  if (next.length < old.length) {
+    const { index, stored } = lastOnlyIn(old, next);
+    return { path, before: [...before, index], from: stored, to: undefined };
+  }
+  if (next.length > old.length) {
+    const { index, stored } = lastOnlyIn(next, old);
+    return { path: [...path, index], before, from: undefined, to: stored };
+  }
+  const i = Math.max(indexOfChangedTwin(twins), 0);
+  return { path: [...path, next[i].index], before: [...before, old[i].index], from: old[i].stored, to: next[i].stored };
+}
+
+function lastOnlyIn(entries: readonly Entry[], others: readonly Entry[]): Entry {
+  const unmatched = entries.filter(({ stored }) => !others.some((other) => isSame(stored, other.stored)));
+  return unmatched.at(-1) ?? entries.at(-1)!;
+}

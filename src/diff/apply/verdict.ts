@@ -1,0 +1,86 @@
+// Decides whether a fault of an apply stops the change, is listed for review, or only gets a note.
+import type { ApplyFault, Failure } from './fault';
+import { APPLY_KINDS, type ApplyMethod, methodOf } from './method';
+import { APPLIED_BY } from '../../check/engine/settings/applied-by';
+import type { Json } from '../../model/values/json';
+import { type Classification, hazard, rejected } from '../engine/change';
+import type { Pair } from '../engine/pairs';
+import type { Renderings } from '../engine/renderings';
+import type { Results } from '../engine/results';
+import { judgeMarked } from '../objects/immutable-objects';
+import { isHook, markerOn } from '../objects/update-markers';
+import { fieldAt } from '../reports/field-name';
+
+/** A rejection of these kinds stops the change even if the tool would recreate the object. */
+const NEVER_RECREATED = ['StatefulSet', 'Service'];
+
+/** How a reader knows which kind of apply is in use. */
+const USES: Readonly<Record<string, string>> = {
+  'client-side': 'you use kubectl, Argo CD or Helm 3 with their defaults',
+  'server-side': 'you use Flux or another server-side apply',
+};
+
+export function reportFault(pair: Pair, fault: ApplyFault, renderings: Renderings, results: Results): void {
+  const { next } = pair;
+  const method = methodOf(next, renderings);
+  const kinds = method.kind === undefined || method.kind === 'replace' ? APPLY_KINDS : [method.kind];
+  const failures = kinds.flatMap((kind) => fault.failures[kind] ?? []);
+  if (failures.length === 0) {
+    if (method.isAssumed) results.addNote(next, noteOnServerSide(fault, method, next));
+  } else if (failures.length < kinds.length || fault.condition !== undefined) {
+    listForReview(pair, fault, failures[0], renderings, results);
+  } else {
+    const verdict = verdictOf(pair, fault, failures, method, renderings);
+    const { path, before, from, to, identity } = fault;
+    if (verdict) results.add(next, { ...verdict, path, before, from, to, identity, dependsOnApply: true });
+  }
+}
+
+function verdictOf(
+  pair: Pair,
+  fault: ApplyFault,
+  failures: readonly Failure[],
+  method: ApplyMethod,
+  renderings: Renderings,
+): Classification | undefined {
+  const { kind } = pair.next;
+  const [{ effect }] = failures;
+  const reasons = [...new Set(failures.map(({ reason }) => reason))].join('; ');
+  const marker = NEVER_RECREATED.includes(kind) ? undefined : markerOn(pair, renderings);
+  if (effect === 'rejected') {
+    if (marker !== undefined) return judgeMarked(marker, reasons, kind, renderings.settings.appliedBy);
+    return rejected(fault.ruleId, outcomeOf(failures[0], pair.next), fault.cure);
+  }
+  // A hook is created anew, so nothing is merged.
+  if (marker !== undefined && isHook(marker)) return undefined;
+  return hazard(fault.ruleId, [reasons, ...(method.isAssumed ? [assumptionOf(method)] : []), fault.cure].join('; '));
+}
+
+function listForReview(
+  { old, next }: Pair,
+  fault: ApplyFault,
+  failure: Failure,
+  { after }: Renderings,
+  results: Results,
+): void {
+  const { topic, path, before, from, to, cure } = fault;
+  const kinds = Object.keys(fault.failures);
+  const conditions = [...(kinds.length === 1 ? [USES[kinds[0]]] : []), ...(fault.condition ? [fault.condition] : [])];
+  const risk = `if ${conditions.join(', and if ')}, ${outcomeOf(failure, next)}; in that case, ${cure}`;
+  const place = to === undefined ? { object: old, path: before } : { object: next, path };
+  const owner = after.of(next) ?? next;
+  const field = { ...fieldAt(place), ...(owner === next && { object: undefined }) };
+  results.addConcerns(owner, [{ topic, field, message: risk, risk, values: { from, to, place } }]);
+}
+
+function noteOnServerSide({ failures, cure }: ApplyFault, method: ApplyMethod, next: Json): string {
+  return `${assumptionOf(method)}; otherwise ${outcomeOf(failures['server-side']!, next)}; in that case, ${cure}`;
+}
+
+function outcomeOf({ effect, reason }: Failure, { kind }: Json): string {
+  return effect === 'rejected' ? `the API server rejects the ${kind}: ${reason}` : reason;
+}
+
+function assumptionOf({ tool }: ApplyMethod): string {
+  return `diff assumes that ${APPLIED_BY[tool!]} applies client-side, which is its default`;
+}

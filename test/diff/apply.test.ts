@@ -1,0 +1,170 @@
+import {
+  ACCOUNT,
+  APPLY_CASES,
+  ON_DELETE,
+  TCP,
+  UDP,
+  pod,
+  ports,
+  service,
+  strategy,
+  variables,
+  workload,
+} from './apply-cases';
+import { builtSide } from './built-side';
+import { rendering } from './short-set';
+import { ManifestDiff } from '../../src';
+import { DEFAULT_SETTINGS } from '../../src/check/engine';
+import type { AppliedBy } from '../../src/check/engine/settings/applied-by';
+import { needsManualSteps } from '../../src/diff/engine/change';
+import type { Comparison } from '../../src/diff/engine/comparison';
+import { compareBuilds } from '../../src/diff/pipeline';
+import { compare } from '../../src/diff/pipeline/compare';
+
+const OF_APPLY = /^diff-(merge-key|strategy|volume-source|field-stays|account-stays|node-port)$/;
+
+function compared(old: any, next: any, appliedBy?: AppliedBy): Comparison {
+  const [before, after] = JSON.parse(JSON.stringify([[old].flat(), [next].flat()]));
+  return compare(before, after, { minor: 34, settings: { ...DEFAULT_SETTINGS, appliedBy } });
+}
+
+function verdictOf(
+  { changes, notJudged }: Pick<Comparison, 'changes' | 'notJudged'>,
+  reviewed = /in that case/,
+): string {
+  const ids = changes.map(({ ruleId }) => ruleId).filter((id) => OF_APPLY.test(id));
+  return [...ids, ...notJudged.filter(({ message }) => reviewed.test(message)).map(() => 'review')].join();
+}
+
+const annotated = (object: any, annotations: object) => ({ ...object, metadata: { ...object.metadata, annotations } });
+const live = (stored: any, manifest: any) =>
+  annotated(
+    { ...stored, metadata: { ...stored.metadata, uid: 'x' } },
+    { 'kubectl.kubernetes.io/last-applied-configuration': JSON.stringify(manifest) },
+  );
+const withOptions = (object: any, options: string) => annotated(object, { 'argocd.argoproj.io/sync-options': options });
+const nodePort = (name: string, number?: number) =>
+  service({ type: 'NodePort', ports: [{ port: 80, nodePort: number }] }, name);
+const READER = { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: 'reader', namespace: 'prod' } };
+
+test.each(APPLY_CASES)('each kind of apply gets its own verdict if %s', (_, old, next, clientSide, serverSide) => {
+  const verdicts = (['kubectl', 'flux'] as const).map((tool) =>
+    verdictOf(compared(old, next, tool), /keep the ServiceAccount/),
+  );
+  expect(verdicts).toEqual([clientSide, serverSide]);
+});
+
+describe('a twin that client-side apply loses', () => {
+  test.each<[AppliedBy | undefined, string, string]>([
+    [undefined, '', 'review'],
+    ['helm', '', 'review'],
+    ['argo-cd', '', 'diff-merge-key'],
+    ['argo-cd', 'ServerSideApply=true', ''],
+    [undefined, 'ServerSideApply=true', ''],
+    ['argo-cd', 'Replace=true', ''],
+    ['kubectl', 'ServerSideApply=true', 'diff-merge-key'],
+  ])('with the tool %s and the options %j gets %j', (tool, options, expected) => {
+    expect(verdictOf(compared(ports(TCP), withOptions(ports(TCP, UDP), options), tool))).toBe(expected);
+  });
+
+  test.each([
+    [[], 'diff-merge-key'],
+    [['ServerSideApply=true'], ''],
+  ])('under an Application with the options %j gets %j', (syncOptions, expected) => {
+    const spec = { source: { path: 'db' }, syncPolicy: { syncOptions } };
+    const app = JSON.stringify({
+      apiVersion: 'argoproj.io/v1alpha1',
+      kind: 'Application',
+      metadata: { name: 'db' },
+      spec,
+    });
+    const [before, after] = [ports(TCP), ports(TCP, UDP)].map((each) =>
+      builtSide({ 'app.yaml': app, 'db/service.yaml': JSON.stringify(each) }),
+    );
+    expect(verdictOf(compareBuilds(before, after, { minor: 34 }))).toBe(expected);
+  });
+
+  test('is not also said to take effect, and its message names the assumed kind of apply', () => {
+    expect(compared(ports(TCP), ports(TCP, UDP), 'argo-cd').changes.map(({ message }) => message)).toEqual([
+      expect.stringContaining('diff assumes that Argo CD applies client-side, which is its default'),
+    ]);
+  });
+
+  test('is not seen in unchanged twins to which the cluster has given node ports', () => {
+    const manifest = service({ type: 'NodePort', ports: [TCP, UDP] });
+    const stored = service({ type: 'NodePort', ports: [TCP, UDP].map((port) => ({ ...port, nodePort: 30053 })) });
+    expect(verdictOf(compared(live(stored, manifest), manifest, 'kubectl'))).toBe('');
+  });
+});
+
+test.each(['StatefulSet', 'Deployment', 'CronJob'])('a repeated password of a %s is not printed', (kind) => {
+  const [one, two] = [['FAKE-first'], ['FAKE-first', 'FAKE-second']].map((values) => [
+    workload(kind, {}, {}, { env: values.map((value) => ({ name: 'DB_PASSWORD', value })) }),
+  ]);
+  const printed = JSON.stringify([
+    new ManifestDiff().compareObjects(one, two),
+    new ManifestDiff().compareObjects(two, one),
+  ]);
+  expect(printed).toContain('diff-merge-key');
+  expect(printed).not.toContain('FAKE-');
+});
+
+test.each<[string, any, any]>([
+  ['a lost twin', ports(TCP), ports(TCP, UDP)],
+  ['a repeated variable', variables('a'), variables('a', 'b')],
+  ['OnDelete', strategy(), ON_DELETE],
+  ['OnDelete for a live object', live(strategy({ rollingUpdate: { partition: 0 } }), strategy()), ON_DELETE],
+  ['a missing account', [pod(ACCOUNT), READER], pod({})],
+  ['a new Service with an old node port', nodePort('a', 30001), nodePort('b', 30001)],
+])('%s stops the change until it is accepted', (_, old, next) => {
+  const stopsOf = (object: any) => compared(old, object, 'kubectl').changes.filter(needsManualSteps);
+  const [key] = stopsOf(next)[0].accept!.annotation!.split(':');
+  expect(stopsOf(annotated(next, { [key]: 'a test' }))).toEqual([]);
+});
+
+test('no pod restarts if only the account is removed, or if the apply is rejected', () => {
+  expect(compared(pod(ACCOUNT), pod({})).forecasts).toEqual([]);
+  expect(compared(variables('a'), variables('a', 'b'), 'flux').forecasts).toMatchObject([{ restarts: 'none' }]);
+});
+
+test.each([
+  [3, /Replace=true for this one change/],
+  [undefined, /its default; apply this change with kubectl/],
+])('the cure for a stored duplicate, with the replicas %s, matches %s', (replicas, cure) => {
+  const [old, next] = [variables('a', 'b'), variables('b')].map((set) => ({ ...set, spec: { ...set.spec, replicas } }));
+  expect(compared(old, next, 'argo-cd').changes[0].message).toMatch(cure);
+});
+
+test('an account that is protected from pruning is no hazard', () => {
+  expect(verdictOf(compared([pod(ACCOUNT), withOptions(READER, 'Prune=false')], pod({})))).toBe('');
+});
+
+test('OnDelete after a stated type is listed for review, unless this library has created the StatefulSet', () => {
+  const old = strategy({ type: 'RollingUpdate' });
+  const ours = { ...old, metadata: { ...old.metadata, labels: { 'app.kubernetes.io/managed-by': 'cdk8s' } } };
+  expect([old, ours].map((each) => verdictOf(compared(each, ON_DELETE)))).toEqual(['review', '']);
+});
+
+test.each<[string, AppliedBy | undefined, string, any[]]>([
+  ['a later Service gives up', undefined, 'diff-node-port', [nodePort('a', 30002), nodePort('b', 30003)]],
+  ['an earlier Service gives up', 'kubectl', '', [nodePort('a', 30000), nodePort('b', 30001)]],
+  ['an earlier Service gives up', 'flux', 'diff-node-port', [nodePort('a', 30000), nodePort('b', 30001)]],
+  ['an earlier Service gives up', undefined, 'review', [nodePort('a', 30000), nodePort('b', 30001)]],
+  ['an earlier Service no longer states', 'kubectl', 'diff-node-port', [nodePort('a'), nodePort('b', 30001)]],
+  ['a removed Service has', 'argo-cd', '', [nodePort('a', 30002)]],
+  ['a removed Service has', 'flux', 'diff-node-port', [nodePort('a', 30002)]],
+  ['no Service has', 'flux', '', [nodePort('a', 30011), nodePort('b', 30012)]],
+])('a node port that %s, applied by %s, gets %j', (_, tool, expected, next) => {
+  expect(verdictOf(compared([nodePort('a', 30001), nodePort('b', 30002)], next, tool))).toBe(expected);
+});
+
+test('retention is promised only if the new manifest states it', () => {
+  const set = (replicas: number, whenScaled?: string) =>
+    rendering({ replicas, spec: { persistentVolumeClaimRetentionPolicy: { whenScaled } } });
+  const messagesOf = (next: any) => compared(set(3, 'Delete'), next).changes.map(({ message }) => message);
+  expect(messagesOf(set(3, 'Retain'))).toEqual(['the PVCs are retained from now on']);
+  expect(messagesOf(set(2))).toEqual([
+    expect.stringContaining('whenScaled stays Delete if another tool'),
+    expect.stringContaining('their PVCs may be deleted with the data'),
+  ]);
+});
