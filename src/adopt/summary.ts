@@ -1,11 +1,14 @@
 import type { Adoption } from './adopt';
 import { costOfCure } from './cures';
 import { essentials } from './essentials';
+import { commandsToEndOwnership } from './helm-ownership';
 import { HELM_HOOK, hasForeignReplicas, isStatefulSet, titleOf } from './selection';
 import { ONLY_AT_SYNTH } from './severities';
 import { classThatCopiesSet } from '../diff/engine/copy-advice';
 import { isLive } from '../diff/engine/kept';
 import { COPYING_PAGE, LEAVING_DEPLOYMENT_PAGE } from '../facts/copying';
+import { shellWord } from '../model/identity/shell-word';
+import { namespaceOf } from '../model/objects/object-set';
 import { isChecksum, literalPasswordsIn } from '../model/secrets';
 import { append } from '../model/values/collections';
 import { Json, formatPath, list, map } from '../model/values/json';
@@ -69,6 +72,7 @@ function warnings({ selection: { kept, secrets, generated, hooks } }: Adoption):
       'warning: Helm manages these StatefulSets, and helm uninstall would delete them.',
       `See ${manualPage('guides/adopting.md#adopt-a-helm-release')}.`,
     ),
+    stepAfterHelm(sets.filter(isOfHelm)),
     section(
       titles(sets.filter(({ metadata }) => /operator/i.test(metadata.labels?.[MANAGED_BY] ?? ''))),
       `warning: the label ${MANAGED_BY} of these StatefulSets names an operator. If it is still running, it will undo what you apply.`,
@@ -104,6 +108,17 @@ function warnings({ selection: { kept, secrets, generated, hooks } }: Adoption):
     section(titles(hooks), 'Left out, because Helm only runs them for a test, rollback or uninstall:'),
     section(countsByKind(generated), 'Left out, because the cluster or a controller creates them:'),
   ];
+}
+
+function stepAfterHelm(sets: readonly Json[]): string[] {
+  if (sets.length === 0) return [];
+  const [namespace, ...others] = new Set(sets.map(namespaceOf));
+  return section(
+    commandsToEndOwnership(namespace && others.length === 0 ? shellWord(namespace) : 'NAMESPACE'),
+    'warning: Helm also owns their fields, so a field that you remove from the code can stay in the cluster.',
+    'Apply the code once without edits, in the way that you will apply it from now on. Then end that ownership' +
+      (others.length === 0 ? ':' : ' in each namespace, with only its files in the place of dist/:'),
+  );
 }
 
 function nextSteps(findings: readonly Finding[]): string[][] {

@@ -2,7 +2,8 @@
 import assert from 'assert/strict';
 import { adopted, objectsIn } from './adopted';
 import { adoptCorpus, corpusFiles } from './corpus';
-import { leaveHelm } from './helm';
+import { editAfterHelm, leaveHelm } from './helm';
+import { HELM_VERSIONS } from './helm-release';
 import { compilePrograms, forgetPrograms } from './programs';
 import { RELEASE } from './release';
 import { adoptStyles } from './styles';
@@ -45,6 +46,13 @@ const controlPlane = shared(
 selectTests(parts);
 slowTest('cost: the time grows linearly with the number of StatefulSets', measureCost);
 slowTest('helm: an adopted StatefulSet can leave its Helm release', async () => leaveHelm(await controlPlane()));
+for (const version of HELM_VERSIONS) {
+  for (const kind of ['client-side', 'server-side']) {
+    slowTest(`helm: a ${kind} apply removes the fields that Helm ${version} no longer owns`, async () =>
+      editAfterHelm(await controlPlane(), version, kind),
+    );
+  }
+}
 slowTest('styles: each way to write a StatefulSet keeps its revision', async () => adoptStyles(await controlPlane()));
 slowTest('corpus: published StatefulSets keep their revision', async () => adoptCorpus(await controlPlane(), files));
 slowTest('the programs of styles and corpus compile', compilePrograms);
