@@ -15,6 +15,7 @@ import {
 } from './health';
 import { HealthyApp } from './healthy-app';
 import { assertLoopbackAlone, CUT_OFF, withLoopbackAlone } from './loopback-alone';
+import { MERGE_CASES, MergeCase, mergeCases, runMergeCase } from './merges';
 import { procedureNamed, runProcedure } from './procedures';
 import { RECREATE_CASES, RecreateCase, recreateCases, runRecreateCase } from './recreate';
 import { Named, Result } from './result';
@@ -34,6 +35,7 @@ import { stopOnSignals } from '../../harness/process/on-signal';
 import { reportCase, slowTest } from '../../harness/slow-test';
 import { Case, casesOn, CLASS } from '../../linter/procedures/cases';
 import { Volumes } from '../../linter/procedures/volumes';
+import { HELM_VERSIONS, helmOf } from '../adopt/helm-release';
 
 const PACKAGES: ReadonlyMap<string, string> = new Map([
   ['redis-server', 'redis-server'],
@@ -69,6 +71,7 @@ async function runCutOff(tools: readonly Tool[], version: KubernetesVersion): Pr
     }
     goSources(program, sources);
   }
+  HELM_VERSIONS.forEach(helmOf);
   const inside = new RunInside(withLoopbackAlone(thisCommand()), {
     env: { [CUT_OFF]: 'true' },
     what: 'the run without a network',
@@ -91,6 +94,7 @@ interface Chosen {
   readonly setupJob: boolean;
   readonly waves: readonly WaveCase[];
   readonly strategies: readonly RecreateCase[];
+  readonly merges: readonly MergeCase[];
 }
 
 function choose(tool: Tool, version: KubernetesVersion, only: readonly string[]): Chosen {
@@ -107,6 +111,7 @@ function choose(tool: Tool, version: KubernetesVersion, only: readonly string[])
     SETUP_JOB,
     ...WAVE_CASES,
     ...RECREATE_CASES,
+    ...MERGE_CASES,
   ].map(({ name }) => name);
   const unknown = only.find((text) => !names.some((name) => name.includes(text)));
   if (unknown !== undefined) throw new Error(`no case holds "${unknown}" in its name: ${names.join(', ')}`);
@@ -123,6 +128,7 @@ function choose(tool: Tool, version: KubernetesVersion, only: readonly string[])
     setupJob: wanted(SETUP_JOB),
     waves: tool.family === 'Argo CD' ? WAVE_CASES.filter(wanted) : [],
     strategies: recreateCases(tool).filter(wanted),
+    merges: mergeCases(tool).filter(wanted),
   };
 }
 
@@ -143,6 +149,7 @@ async function runUnder(
     setupJob,
     waves,
     strategies,
+    merges,
   }: Chosen,
 ): Promise<void> {
   const [binary, sources] = [goBinary(tool.program), goSources(tool.program, tool.sources)];
@@ -178,6 +185,7 @@ async function runUnder(
     await runTogether(growth.map((each) => runGrowth(plane, controller, each)));
     await runTogether(waves.map((each) => runWaveCase(plane, kubelet, controller, each)));
     await runTogether(strategies.map((each) => runRecreateCase(plane, tool, controller, each)));
+    await runTogether(merges.map((each) => runMergeCase(plane, tool, controller, each)));
     waitingVolumes.stop();
     volumes.stop();
     await kubelet.stop();

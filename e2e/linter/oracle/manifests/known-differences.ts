@@ -1,3 +1,7 @@
+import { isDeepStrictEqual } from 'util';
+import type { Difference } from '../../../../src/diff/engine/differences';
+import { valueAt } from '../../../../src/model/values/json';
+
 /** An intended difference between our verdict and the API server's. */
 export interface KnownDifference {
   readonly name: string;
@@ -124,3 +128,51 @@ export const PROVED_ELSEWHERE: ReadonlyMap<string, string> = new Map([
   ['psa-restricted', 'the part standards, in namespaces that enforce the level; those of this part enforce none'],
   ['service-allocation-unique', 'its page, whose Services are made: a dry run gives no port and no address away'],
 ]);
+
+/** A difference between an applied and a new object, about which `diff` says nothing. */
+export interface HarmlessDifference {
+  readonly name: string;
+  /** Why it does no harm. */
+  readonly reason: string;
+  /** @param difference has the value of a new object in `from`, and the stored one in `to` */
+  readonly covers: (field: string, difference: Difference, manifest: any) => boolean;
+}
+
+export const HARMLESS_AFTER_APPLY: readonly HarmlessDifference[] = [
+  {
+    name: 'allocated addresses and ports',
+    reason: 'the manifest leaves the choice to the cluster, and clients keep the value that they know',
+    covers: (field, { path, from, to }, manifest) =>
+      /^spec\.(clusterIPs?|healthCheckNodePort|ports\[\d+\]\.nodePort)$/.test(field) &&
+      !String(valueAt(manifest, path) || '') &&
+      [from, to].every((value) => value !== undefined && String(value) !== 'None'),
+  },
+  {
+    name: 'the order of ports',
+    reason: 'client-side apply moves twins next to each other, and ports are found by their names or numbers',
+    covers: (field, { from, to }) => field.endsWith('.ports') && haveSameEntries(from, to),
+  },
+  {
+    name: 'a repeated pull secret',
+    reason: 'client-side apply stores it once, which gives the same credentials',
+    covers: (field, { from, to }) => field.endsWith('.imagePullSecrets') && haveSameEntries(from, to),
+  },
+  {
+    name: 'a partition of 0',
+    reason: 'it holds back no pod',
+    covers: (field, { from, to }) =>
+      field === 'spec.updateStrategy.rollingUpdate' &&
+      [from, to].every((value) => !value?.partition && (value?.maxUnavailable ?? 1) === 1),
+  },
+  {
+    name: 'the ServiceAccount default',
+    reason: 'a pod that names no account gets the same one',
+    covers: (field, { from, to }) => /\.serviceAccount(Name)?$/.test(field) && from === undefined && to === 'default',
+  },
+];
+
+function haveSameEntries(one: unknown, other: unknown): boolean {
+  if (!Array.isArray(one) || !Array.isArray(other)) return false;
+  const entriesOf = (entries: unknown[]) => new Set(entries.map((entry) => JSON.stringify(entry)));
+  return isDeepStrictEqual(entriesOf(one), entriesOf(other));
+}

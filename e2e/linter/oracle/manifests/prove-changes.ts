@@ -1,17 +1,18 @@
 import { isDeepStrictEqual } from 'util';
-import { refusal } from './bench';
+import { Applied, Applier, ApplyKind } from './applies/applier';
+import { forecastOf, losesEntry, surprisesIn } from './applies/stored-result';
 import { Cluster } from './cluster';
 import { ensureNamespace } from './ensure';
 import { Edit } from './fields/edits';
 import { valueAt } from './fields/field-path';
 import { refusalOf } from './fields/verdicts';
+import { Kubectl } from './rendering/kubectl';
 import { Version } from './versions';
 import type { Change } from '../../../../src/diff/engine/change';
 import { NEW_ERROR } from '../../../../src/diff/engine/new-errors';
 import { compare } from '../../../../src/diff/pipeline/compare';
 import { PODS_OF_A_CLUSTER } from '../../../../src/diff/pipeline/compare-texts';
-import { list } from '../../../../src/model/values/json';
-import { ApiError } from '../../../harness/control-plane/api-error';
+import { list, map } from '../../../../src/model/values/json';
 import { KubernetesObject } from '../../../harness/control-plane/resource-paths';
 import { waitFor } from '../../../harness/process/wait';
 import { Progress } from '../progress';
@@ -32,27 +33,37 @@ const PORT_NOT_AVAILABLE = /already allocated|provided port is not in the valid 
 const NODE_PORTS = ['30379', '30380', '30432', '30500'];
 /** Why a Service that was created with both IP families is refused, in a cluster that has only IPv4. */
 const HAS_BOTH_FAMILIES = /not configured (on this cluster|for dual-stack)|release the secondary IP family/;
+/** The errors of the API server for the rejections that `diff` explains in its own words. */
+const EXPLAINED: Readonly<Record<string, RegExp | undefined>> = {
+  'diff-strategy': /only allowed for updateStrategy 'RollingUpdate'/,
+  'diff-volume-source': /may not specify more than 1 volume type/,
+};
 const MAX_UNAVAILABLE = ['spec', 'updateStrategy', 'rollingUpdate', 'maxUnavailable'];
 
 /**
- * Creates objects, updates them on an API server of this version, and compares the result with the forecast of `diff`.
+ * Applies objects and then their edits to an API server of this version, and compares the result with the forecast of `diff`.
  * It checks whether the update is rejected and with which message, whether the stored spec changes, and whether the
- * controller creates a new revision, which would replace the pods.
+ * controller creates a new revision, which would replace the pods. It also compares the result with a new object.
  *
  * @param count the number of edits to test; edits whose result is invalid regardless of the old object do not count
  */
-export async function proveChanges(version: Version, edits: Iterable<Edit>, count: number): Promise<Part> {
+export async function proveChanges(
+  version: Version,
+  kind: ApplyKind,
+  edits: Iterable<Edit>,
+  count: number,
+): Promise<Part> {
   const cluster = await Cluster.start(version);
   try {
-    return await new Trial(cluster, count).run(edits);
+    const applier = new Applier(cluster.plane, new Kubectl(cluster.plane, version), kind);
+    return await new Trial(cluster, applier, count).run(edits);
   } finally {
     await cluster.stop();
   }
 }
 
 /** What the server did with an edit. */
-interface Seen {
-  readonly refused?: string;
+interface Seen extends Applied {
   /** Whether the stored spec has changed. */
   readonly changes?: boolean;
   /** Whether there is a new ControllerRevision. */
@@ -70,13 +81,14 @@ class Trial {
 
   public constructor(
     private readonly cluster: Cluster,
+    private readonly applier: Applier,
     private readonly count: number,
   ) {
     this.minor = Number(cluster.version.split('.')[1]);
   }
 
   public async run(edits: Iterable<Edit>): Promise<Part> {
-    const progress = new Progress(`changes on Kubernetes ${this.cluster.version}`, this.count);
+    const progress = new Progress(`${this.applier.kind} changes on Kubernetes ${this.cluster.version}`, this.count);
     for (let i = 0; i < NAMESPACES; i++) await ensureNamespace(this.cluster.plane.client, `n${i}`);
     const queue = edits[Symbol.iterator]();
     await Promise.all(
@@ -92,7 +104,7 @@ class Trial {
       }),
     );
     return {
-      name: `changes, Kubernetes ${this.cluster.version}`,
+      name: `${this.applier.kind} changes, Kubernetes ${this.cluster.version}`,
       passed: this.proved,
       failed: this.failed,
       detail: `${this.fields.size} fields; ${this.kinds}`,
@@ -110,11 +122,13 @@ class Trial {
     const i = this.made++;
     const [old, now] = [edit.old, edit.now].map((object) => placed(object, i));
     const { client } = this.cluster.plane;
-    if ((await refusalOf(client, now)) !== undefined || (await refusalOf(client, old)) !== undefined) return false;
-    const live = await client.create(old);
+    if (!(await this.canCreate(now)) || !(await this.canCreate(old))) return false;
+    const fresh = await client.create(now, { dryRun: true });
+    if (this.applier.kind === 'client-side' && [old, now].some(hasNullInMap)) return false;
+    const live = await this.applier.store(old);
     const seen = await this.change(live, now);
     if (PORT_NOT_AVAILABLE.test(seen.refused ?? '') || isResizeOfUnboundClaim(edit, seen)) return false;
-    const { changes } = compare([edit.old], [edit.now], { minor: this.minor });
+    const forecast = forecastOf([edit.old], [edit.now], this.applier.kind, this.cluster.version);
     const adopted = compare([live], [old], { minor: this.minor }).changes.filter(
       (change) => change.effect !== 'none' && !isErrorInDroppedField(change, live) && !isCopiedNodePort(change, old),
     );
@@ -124,7 +138,9 @@ class Trial {
         `what the server has made of the old object differs from it by ${describeChanges(adopted)}`,
       );
     }
-    const difference = contradiction(changes, seen, edit);
+    const difference =
+      contradiction(forecast.changes, seen, edit) ??
+      (seen.stored && surprisesIn(seen.stored, fresh, edit.now, forecast).at(0));
     if (difference !== undefined) return this.differs(edit, difference);
     this.kinds.add(seen.refused !== undefined ? 'refused' : seen.revises ? 'with a new revision' : 'taken without one');
     for (const field of edit.fields) this.fields.add(field);
@@ -132,41 +148,39 @@ class Trial {
     return true;
   }
 
+  /** Server-side apply is stricter than a create, for example about unknown fields. */
+  private async canCreate(object: KubernetesObject): Promise<boolean> {
+    const { client } = this.cluster.plane;
+    if ((await refusalOf(client, object)) !== undefined) return false;
+    return (
+      this.applier.kind === 'client-side' ||
+      client.apply([object], { dryRun: true }).then(
+        () => true,
+        () => false,
+      )
+    );
+  }
+
   private async change(live: KubernetesObject, now: KubernetesObject): Promise<Seen> {
     const { client } = this.cluster.plane;
     const isSet = live.kind === 'StatefulSet';
     const before = isSet ? await this.settled(live) : live;
     try {
-      const changed = isSet ? await client.replace(now) : await this.replaced(live, now);
+      const { stored: changed, refused } = await this.applier.apply(now);
+      if (changed === undefined) return { refused };
       const changes =
         live.metadata.generation === undefined ? undefined : changed.metadata.generation !== live.metadata.generation;
       return {
+        stored: changed,
         changes,
         revises: isSet
           ? (await this.settled(changed)).status.updateRevision !== before.status.updateRevision
           : undefined,
       };
-    } catch (error) {
-      return { refused: refusal(error) };
     } finally {
       // Delete the object, because the cluster has only a limited number of node ports.
       if (!isSet) await client.delete(await client.pathOf(live));
     }
-  }
-
-  /**
-   * Replaces an object with its current resourceVersion, which some kinds require and which their controllers keep
-   * changing.
-   */
-  private async replaced(live: KubernetesObject, now: KubernetesObject): Promise<KubernetesObject> {
-    const { client } = this.cluster.plane;
-    const {
-      metadata: { resourceVersion },
-    } = await client.get<KubernetesObject>(await client.pathOf(live));
-    return client.replace({ ...now, metadata: { ...now.metadata, resourceVersion } }).catch((error) => {
-      if (error instanceof ApiError && error.reason === 'Conflict') return this.replaced(live, now);
-      throw error;
-    });
   }
 
   /** Returns the StatefulSet once its controller has observed the current generation. */
@@ -193,6 +207,18 @@ class Trial {
     this.failed++;
     return true;
   }
+}
+
+/** The maps whose keys the user chooses. */
+const MAPS =
+  /^(labels|annotations|selector|matchLabels|nodeSelector|limits|requests|overhead|volumeAttributes|options)$/;
+
+/** `diff` reads such a null as the API server does, which is as an empty value, but client-side apply drops the key. */
+function hasNullInMap(value: unknown): boolean {
+  if (typeof value !== 'object' || value === null) return false;
+  return Object.entries(value).some(
+    ([key, held]) => (MAPS.test(key) && Object.values(map(held)).includes(null)) || hasNullInMap(held),
+  );
 }
 
 /** `diff` takes a PVC to be bound. None is bound here, so the server refuses every other size. */
@@ -227,6 +253,8 @@ export function contradiction(
   if (refused === undefined && refusals.length > 0) {
     return `the server takes it, and diff says: ${describeChanges(refusals)}`;
   }
+  // The result of a wrong merge may be invalid, or equal to the old object.
+  if (changes.some(losesEntry)) return undefined;
   if (refused !== undefined) {
     const uncertain = changes.filter((change) => isHazardOfAllocatedValue(change, old));
     if (uncertain.some(({ message }) => says(refused, message))) return undefined;
@@ -235,7 +263,7 @@ export function contradiction(
     );
     if (warnsOfFamilies && HAS_BOTH_FAMILIES.test(refused)) return undefined;
     if (refusals.length === 0) return `diff has no refusal, and the server says: ${refused}`;
-    return refusals.some(({ message }) => says(refused, message))
+    return refusals.some(({ ruleId, message }) => EXPLAINED[ruleId]?.test(refused) ?? says(refused, message))
       ? undefined
       : `diff says ${describeChanges(refusals)}, and the server: ${refused}`;
   }

@@ -1,9 +1,11 @@
+import { Applier, ApplyKind } from './applies/applier';
+import { forecastOf } from './applies/stored-result';
 import { Cluster } from './cluster';
 import { ensureNamespace } from './ensure';
 import { randomOf, some } from './fields/random';
 import { isReady, wantedPods } from './pods';
+import { Kubectl } from './rendering/kubectl';
 import { Version } from './versions';
-import { compare } from '../../../../src/diff/pipeline/compare';
 import { Follow } from '../../../harness/control-plane/follow';
 import { KubernetesObject } from '../../../harness/control-plane/resource-paths';
 import { pause, waitFor } from '../../../harness/process/wait';
@@ -80,13 +82,14 @@ function set(spec: object, image: string): any {
  * Updates the pod template of running StatefulSets, and compares the order in which their pods are deleted with the
  * forecast.
  */
-export async function proveRestarts(version: Version, all: readonly Update[]): Promise<Part> {
-  const name = `restarts, Kubernetes ${version}`;
+export async function proveRestarts(version: Version, kind: ApplyKind, all: readonly Update[]): Promise<Part> {
+  const name = `${kind} restarts, Kubernetes ${version}`;
   const cluster = await Cluster.start(version);
+  const applier = new Applier(cluster.plane, new Kubectl(cluster.plane, version), kind);
   const deleted = new Map<string, string[]>();
   const seen = new Set<string>();
   const failures: string[] = [];
-  const progress = new Progress(`restarts on Kubernetes ${version}`, all.length);
+  const progress = new Progress(name, all.length);
   const follow = await Follow.start(
     cluster.plane.client,
     '/api/v1/pods',
@@ -99,11 +102,15 @@ export async function proveRestarts(version: Version, all: readonly Update[]): P
     await atATime(
       [...all.entries()],
       async ([i, update]) => {
-        const predicted = compare([update.old], [update.now], { minor: Number(version.split('.')[1]) }).forecasts[0]
-          .restarts;
-        const found = await replaced(cluster, `r${i}`, update, predicted, () => deleted.get(`r${i}`) ?? []).catch(
-          (error: Error) => error.message,
-        );
+        const predicted = forecastOf([update.old], [update.now], kind, version).forecasts[0].restarts;
+        const found = await replaced(
+          cluster,
+          applier,
+          `r${i}`,
+          update,
+          predicted,
+          () => deleted.get(`r${i}`) ?? [],
+        ).catch((error: Error) => error.message);
         if (found !== inOrder(predicted)) {
           failures.push(`${update.what}: diff says ${predicted}, and the pods are deleted in this order: ${found}`);
         }
@@ -126,6 +133,7 @@ export async function proveRestarts(version: Version, all: readonly Update[]): P
 
 async function replaced(
   cluster: Cluster,
+  applier: Applier,
   namespace: string,
   { old, now }: Update,
   predicted: string,
@@ -133,19 +141,19 @@ async function replaced(
 ): Promise<string> {
   const { client } = cluster.plane;
   await ensureNamespace(client, namespace);
-  const at = (object: any): KubernetesObject => ({ ...object, metadata: { ...object.metadata, namespace } });
+  const at = (object: any): KubernetesObject => ({ ...object, metadata: { name: namespace, namespace } });
   const runs = ({ metadata: { generation } }: KubernetesObject) =>
     waitFor(`the pods in ${namespace}`, SECONDS, () => {
-      const live = cluster.one('StatefulSet', namespace, 'db');
+      const live = cluster.one('StatefulSet', namespace, namespace);
       return (
         live?.status?.observedGeneration >= generation! &&
         live!.status.replicas === live!.spec.replicas &&
         wantedPods(live!).every((pod) => isReady(cluster.one('Pod', namespace, pod)))
       );
     });
-  await runs(await client.create(at(old)));
+  await runs(await applier.store(at(old)));
   const wanted = predicted === 'none' ? [] : predicted.split(/, |\+/);
-  const changed = await client.replace(at(now));
+  const changed = await applier.store(at(now));
   const staying = new Set(wantedPods(changed));
   const of = () =>
     deleted()

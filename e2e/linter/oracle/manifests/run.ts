@@ -1,10 +1,12 @@
 /** Compares what the rules and their pages say about manifests with real API servers and controllers. */
 import { relative, resolve } from 'path';
 import { Command, InvalidArgumentError, Option } from 'commander';
+import { APPLY_KINDS } from './applies/applier';
 import { edits } from './fields/edits';
 import { KnownFields, knownFields } from './fields/known-fields';
-import { KNOWN_DIFFERENCES, UNREADABLE } from './known-differences';
+import { HARMLESS_AFTER_APPLY, KNOWN_DIFFERENCES, UNREADABLE } from './known-differences';
 import { PageBlock, pagesIn, readBlocks } from './page-blocks';
+import { proveApplies } from './prove-applies';
 import { proveChanges } from './prove-changes';
 import { proveEvictions } from './prove-evictions';
 import { mutantsOf, proveFields, relatedMutants } from './prove-fields';
@@ -41,6 +43,7 @@ interface Options {
   readonly seed: number;
   readonly fields?: boolean;
   readonly kinds?: readonly string[];
+  readonly edits?: string;
   readonly parts: readonly string[];
 }
 
@@ -76,6 +79,7 @@ const PARTS: ReadonlyMap<string, (options: Options) => Promise<Part[]>> = new Ma
   ['relations', relationParts],
   ['standards', standardParts],
   ['changes', changeParts],
+  ['applies', applyParts],
   ['immutable', immutableParts],
   ['fixes', fixParts],
   ['evictions', evictionParts],
@@ -193,18 +197,23 @@ async function changeParts({ count, seed, kubernetes: versions, kinds }: Options
   const wanted = function* () {
     for (const edit of edits(seed)) if (kinds?.includes(edit.old.kind) ?? true) yield edit;
   };
-  return [
-    ...(await Promise.all(
-      versions.map((version) =>
-        attempt(`changes, Kubernetes ${version}`, () => proveChanges(version, wanted(), Math.ceil(count / 4))),
-      ),
-    )),
-    ...(await Promise.all(
-      versions.map((version) =>
-        attempt(`restarts, Kubernetes ${version}`, () => proveRestarts(version, updates(Math.ceil(count / 100), seed))),
-      ),
-    )),
-  ];
+  const parts: Part[] = [];
+  for (const kind of APPLY_KINDS) {
+    const onEachVersion = (what: string, prove: (version: Version) => Promise<Part>): Promise<Part[]> =>
+      Promise.all(versions.map((version) => attempt(`${kind} ${what}, Kubernetes ${version}`, () => prove(version))));
+    parts.push(
+      ...(await onEachVersion('changes', (version) => proveChanges(version, kind, wanted(), Math.ceil(count / 4)))),
+      ...(await onEachVersion('restarts', (version) =>
+        proveRestarts(version, kind, updates(Math.ceil(count / 100), seed)),
+      )),
+    );
+  }
+  return parts;
+}
+
+/** Tests what an apply stores after one edit of a program or a manifest. */
+async function applyParts({ kubernetes: versions, edits: only }: Options): Promise<Part[]> {
+  return (await Promise.all(versions.map((version) => proveApplies(version, only)))).flat();
 }
 
 /** Tests the updates of Secrets, StorageClasses and other objects that `diff` calls rejected. */
@@ -281,6 +290,7 @@ function main(): void {
     )
     .option('--seed <number>', 'what they are made from', positive, 1 + (Date.now() % 1e9))
     .option('--kinds <kind...>', 'mistakes in objects of these kinds alone')
+    .option('--edits <text>', 'in the part applies, the edits with this text in their names alone')
     .option('--fields', 'list the fields in which mistakes are made')
     .parse()
     .opts<Options>();
@@ -290,6 +300,9 @@ function main(): void {
     for (const { name, reason, proof } of [...KNOWN_DIFFERENCES, UNREADABLE]) {
       console.log(`known: ${name}: ${reason}; ${proof}\n`);
     }
+  }
+  if (wanted.includes('changes') || wanted.includes('applies')) {
+    for (const { name, reason } of HARMLESS_AFTER_APPLY) console.log(`known: ${name}: ${reason}\n`);
   }
   for (const name of wanted) comparisonTest(name, () => PARTS.get(name)!(options));
 }
