@@ -9,7 +9,7 @@ import { starter } from '../scripts/docs/software-starters';
 import { batchSnapshots, batchText, inBatches } from '../scripts/test/batches';
 import { needsLinux } from '../scripts/test/linux-files';
 import { SLOW_FILES, isIncluded, longestFirst } from '../scripts/test/slow-files';
-import { Disruption, StatefulWorkload } from '../src';
+import { Disruption, PodDefaults, StatefulWorkload } from '../src';
 import { Check } from '../src/check/engine/check';
 import { SOFTWARE } from '../src/facts';
 
@@ -79,7 +79,7 @@ describe('the generated pages about servers', () => {
     (server) => {
       const [, code] = /```ts\n([^]*)```/.exec(starter(server).join('\n'))!;
       const chart = new Chart(Testing.app(), 'docs', { namespace: 'prod' });
-      const names = { chart, kplus, Disruption, Duration, Size, StatefulWorkload };
+      const names = { chart, kplus, Disruption, Duration, PodDefaults, Size, StatefulWorkload };
       new Function(...Object.keys(names), code)(...Object.values(names));
       const text = Testing.synth(chart)
         .map((object) => JSON.stringify(object))

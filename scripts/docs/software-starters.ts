@@ -121,7 +121,7 @@ export function starter({ id, images, users, ports = {}, data, changes, stop }: 
     '  replicas: 1,',
     user
       ? `  runAs: ${user.runAs ?? user.start},`
-      : '  runAs: 1000, // check this against the output of `id` in the image',
+      : '  podDefaults: PodDefaults.baseline(), // runs the image as its own user',
     '  untracked: true,',
     "  disruption: Disruption.allowOutage('there is only one pod'),",
     ...(stop ? [`  terminationGracePeriod: Duration.seconds(${stop.seconds}),`] : []),
