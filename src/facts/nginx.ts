@@ -26,7 +26,7 @@ export function nginxPrivileges(temporary: string, source: string): Privileges {
       {
         ...byDefault,
         action: 'the server writes its process ID to /run',
-        unlessMounted: [...configuration, '/run', '/var/run'],
+        unlessMounted: [...configuration, '/run/nginx.pid'],
       },
     ],
     emptyDirs: [temporary, '/run'],

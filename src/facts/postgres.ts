@@ -1,4 +1,4 @@
-import { handsOver } from './privileges';
+import { handsOver, refusesRoot } from './privileges';
 import { EXITS_WHILE_EMPTY, bitnamiPassword, fromSecret, variableOrFile } from './requirements';
 import type { SoftwareWithClass } from './software';
 import { manualPage } from '../text/manual';
@@ -72,6 +72,11 @@ export const postgres: SoftwareWithClass<keyof typeof PORTS> = {
     { start: 'root', runAs: 999, source: 'docker-library/postgres 17/bookworm/Dockerfile, docker-entrypoint.sh' },
   ],
   privileges: {
+    refusesRoot: refusesRoot({
+      withoutEntryPoint: true,
+      unlessArguments: / (-[CV]|--version)/,
+      source: 'run of postgres 17 as root',
+    }),
     asRoot: [
       ...handsOver(['/var/lib/postgresql', '/var/lib/postgresql/data'], {
         source: 'docker-library/postgres docker-entrypoint.sh@6edb0a8',

@@ -30,6 +30,8 @@ export interface StartStep extends Tagged {
   readonly action: string;
   /** Set if the server itself takes the step, so that it also happens if `command` bypasses the entry point. */
   readonly byServer?: true;
+  /** Set if the entry point avoids the step, so that it only happens if `command` starts the server. */
+  readonly withoutEntryPoint?: true;
   /** Each of these variables may skip the step. */
   readonly unlessVariables?: readonly string[];
   /** A mount at, above or below one of these paths may remove the need. */

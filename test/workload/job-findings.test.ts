@@ -120,7 +120,7 @@ describe('a Job of a workload without runAs', () => {
   }
 
   test.each([
-    ['busybox:1.37.0', 'write runAsUser'],
+    ['busybox:1.37.0', 'securityContext: { user } beside that image'],
     ['postgres:17', 'securityContext: { user: 999 } in addJob()'],
     ['example/tool:1', 'securityContext: { user } beside that image'],
   ])('gets a warning with the image %s, unless it has a user', (image, fix) => {

@@ -45,7 +45,7 @@ export const OF_LINUXSERVER: Privileges = {
     {
       action: 'its supervisor changes the owner of /run',
       bySetuid: true,
-      unlessMounted: ['/run'],
+      unlessMounted: ['/run/s6'],
       source: 'just-containers/s6-overlay@0c4e78c libexec/preinit',
     },
   ],

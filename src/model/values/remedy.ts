@@ -11,12 +11,16 @@ export interface Rights {
   readonly isOrdinaryPod?: boolean;
 }
 
+/** The user of a pod or of one container. Without an ID, the sentence around it says which user is meant. */
+export interface UserChoice {
+  readonly kind: 'user';
+  readonly id?: number;
+  readonly isOfPod: boolean;
+  readonly isOfInit?: boolean;
+}
+
 /** A change of a security context, which a manifest and a program spell differently. */
-export type SecurityEdit =
-  | Rights
-  | { readonly kind: 'user'; readonly id?: number; readonly isOfPod: boolean }
-  | { readonly kind: 'user of image' }
-  | { readonly kind: 'low ports' };
+export type SecurityEdit = Rights | UserChoice | { readonly kind: 'user of image' } | { readonly kind: 'low ports' };
 
 /** A fix, as the parts of its sentence. */
 export type Remedy = ReadonlyArray<string | SecurityEdit>;

@@ -36,7 +36,7 @@ export const runAsNonRoot: Rule = {
 function remedyFor(set: SetView, holder: ContainerView, isOfPod: boolean, target: Target): Remedy {
   const asOtherUser: Remedy = [
     'choose another user that the image supports, and ',
-    { kind: 'user', isOfPod },
+    { kind: 'user', isOfPod, isOfInit: holder.init },
     ...besidesUser(set, [holder]),
   ];
   if (forbidsRoot(set, target)) return asOtherUser;

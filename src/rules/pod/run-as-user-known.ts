@@ -1,6 +1,16 @@
 import { leftToOpenShift } from './assigned-users';
+import { deniedCommand } from './rights/denied-commands';
 import { ImageSteps } from './rights/image-steps';
-import { besidesUser, fixedBy, forbidsRoot, setVariables, userOrOwn, withoutRoot } from './rights/remedies';
+import { remedyForCommand } from './rights/init-command-permitted';
+import {
+  besidesUser,
+  fixedBy,
+  forEntryPoint,
+  forbidsRoot,
+  setVariables,
+  userOrOwn,
+  withoutRoot,
+} from './rights/remedies';
 import type { Recognised } from '../../facts';
 import { softwareWithUser } from '../../facts/catalogs/image-users';
 import type { ImageUser } from '../../facts/software';
@@ -81,16 +91,18 @@ function fixOf(
 ): Pick<Problem, 'fix' | 'correction' | 'subjects'> {
   const holders = isOfPod ? set.containers : [holder];
   const besides = [...(variables.length > 0 ? [`, and ${setVariables(variables)}`] : []), ...besidesUser(set, holders)];
-  if (software.anyUser) {
-    return { fix: fixedBy(['write runAsUser with the user ID of the server, or any other except 0', ...besides]).fix };
-  }
+  const denied = isOfPod ? undefined : deniedCommand(set, holder, { isRoot: false });
+  if (denied?.endsContainer && !forbidsRoot(set, target)) return fixedBy(remedyForCommand(denied, set, holder, target));
+  const user = { kind: 'user', isOfPod, isOfInit: holder.init } as const;
+  if (software.anyUser) return fixedBy(['choose the user of the server or any other but root, and ', user, ...besides]);
   if (runAs !== undefined) {
-    const { fix, subjects } = fixedBy([{ kind: 'user', id: runAs, isOfPod }, ...besides]);
+    const { fix, subjects } = fixedBy([{ ...user, id: runAs }, ...besides]);
     const correction = besides.length === 0 ? { set: { runAsUser: runAs } } : undefined;
     return { fix, correction, subjects: { ...subjects, imageUser: { image, runAs } } };
   }
   const steps = ImageSteps.of(set, holder);
   if (!steps?.withWrongUser({ isRoot: false })) return fixedBy(userOrOwn(set, holders, isOfPod, target));
-  if (!forbidsRoot(set, target)) return fixedBy([{ kind: 'user of image' }]);
-  return fixedBy(withoutRoot(set, holder, steps, ['choose any user but root, ', { kind: 'user', isOfPod }]));
+  if (forbidsRoot(set, target)) return fixedBy(withoutRoot(set, holder, steps, ['choose any user but root, ', user]));
+  // The other containers of the pod keep their restrictions.
+  return fixedBy([isOfPod ? { kind: 'user of image' } : { ...forEntryPoint(set, holder), isRoot: true }]);
 }

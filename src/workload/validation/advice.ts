@@ -40,12 +40,14 @@ const BY_RULE: Readonly<Record<string, PropAdvice>> = {
   'certificate-covers-services': { write: 'dnsNames: workload.certificateNames(), after adding the Services' },
   'file-mount-nested': { write: 'another path in addPodFile() or container.mount()' },
   'pod-file-exists': { write: 'addPodFile(), which writes a file for each pod' },
+  'psa-restricted': { write: 'PodDefaults.recommended(), and a runAs and securityContext that keep its restrictions' },
   'readiness-probe-present': { write: 'readiness of addContainer()' },
   'vct-unmounted': { write: 'mount() on the result of claim()' },
 };
 
 /** For a server class, these entries take precedence over BY_RULE. */
 const BY_RULE_OF_SERVER: Readonly<Record<string, PropAdvice>> = {
+  'psa-restricted': { write: 'runAs or securityContext' },
   'network-policy-admits-clients': {
     write:
       'connect() for each client, or clients of restrictNetwork() if you call it, and otherwise of workload.addNetworkPolicy(), which also replaces isolate',

@@ -1,5 +1,5 @@
 import { LOW_PORTS_SYSCTL } from '../../model/objects/containers/rights';
-import { type Remedy, type Rights, type SecurityEdit, spelled } from '../../model/values/remedy';
+import { type Remedy, type Rights, type SecurityEdit, type UserChoice, spelled } from '../../model/values/remedy';
 import { inContainer } from '../../rules/pod/rights/remedies';
 
 const BASELINE = 'write podDefaults: PodDefaults.baseline()';
@@ -16,24 +16,25 @@ export function inCode(remedy: Remedy, isOfJob = false): string {
 function editInCode(edit: SecurityEdit, isOfJob: boolean): string {
   switch (edit.kind) {
     case 'user':
-      if (isOfJob && edit.id === undefined)
-        return 'write securityContext: { user } beside that image, with the ID of that user';
-      return userInCode(edit.id, edit.isOfPod && !isOfJob, isOfJob ? 'addJob()' : 'addContainer()');
+      return userInCode(edit, isOfJob);
     case 'user of image':
       return isOfJob
         ? 'write securityContext: { ensureNonRoot: false, capabilities: { drop: [] } } beside that image'
-        : `${BASELINE}, which runs the image as its own user`;
+        : `${BASELINE} without ensureNonRoot, which runs the image as its own user`;
     case 'low ports':
       return `write securityContext: { sysctls: [{ name: '${LOW_PORTS_SYSCTL}', value: '0' }] } on the workload`;
     case 'rights':
       if (isOfJob) return `${rightsInCode(edit)} in addJob()`;
-      return edit.isOrdinaryPod ? `${BASELINE}, and remove runAs and any other user` : rightsInCode(edit);
+      return edit.isOrdinaryPod ? `${BASELINE} without runAs, user or ensureNonRoot` : rightsInCode(edit);
   }
 }
 
-function userInCode(id: number | undefined, isOfPod: boolean, call: string): string {
+function userInCode({ id, isOfPod, isOfInit }: UserChoice, isOfJob: boolean): string {
+  if (isOfJob && id === undefined) return 'write securityContext: { user } beside that image, with the ID of that user';
   const value = id === undefined ? '' : `: ${id}`;
-  const prop = isOfPod ? `runAs${value}` : `securityContext: { user${value} } in ${call}`;
+  const ofMember = isOfInit ? 'addInitContainer()' : 'addContainer()';
+  const prop =
+    isOfPod && !isOfJob ? `runAs${value}` : `securityContext: { user${value} } in ${isOfJob ? 'addJob()' : ofMember}`;
   return `write ${prop}${id === undefined ? ' with the ID of that user' : ''}`;
 }
 

@@ -158,12 +158,16 @@ describe('image-user-supported', () => {
     ['elasticsearch:9.2.0', { user: 0 }],
     ['opensearchproject/opensearch:3.0.0', { user: 0 }],
     ['memcached:1.6', { user: 0 }],
+    ['postgres:17', { container: { command: ['postgres'] } }],
+    ['nginx:1.29', { user: 101, emptyDirs: ['/var/cache/nginx', '/run/secrets/tls'] }],
   ])('%s gets a warning with %j', (image, setup) => {
     expect(severities(imageUserSupported, image, setup)).toEqual(['warning']);
   });
 
   test.each<[string, Setup]>([
     ['nginx:1.29', { user: 0 }],
+    ['postgres:17', { container: { args: ['postgres'] } }],
+    ['postgres:17', { container: { command: ['gosu', 'postgres', 'postgres'] } }],
     ['nginx:1.29', { user: 101, emptyDirs: ['/var/cache/nginx', '/var/run'] }],
     ['nginx:1.29', { user: 101, emptyDirs: ['/etc/nginx/nginx.conf'] }],
     ['nginx:1.29', { user: 101, container: { args: ['nginx', '-c', '/data/nginx.conf'] } }],
@@ -236,13 +240,18 @@ describe('init-command-permitted', () => {
     expect(ofScript(script, context)).toEqual([]);
   });
 
+  test("the fix offers the pod's sysctls only for a parameter that belongs to the pod", () => {
+    expect(ofScript('sysctl -w vm.max_map_count=262144', {})[0].fix).toMatch(/set the parameter on the nodes$/);
+    expect(ofScript('sysctl -w net.core.somaxconn=1024', {})[0].fix).toMatch(/pod's sysctls if your kubelets/);
+  });
+
   test('the fix offers only what the Pod Security level allows', () => {
     expect([
       ofScript('chown 1 /data', USER, 'restricted')[0].fix,
       ofScript('sysctl a=1', {}, 'baseline')[0].fix,
     ]).toEqual([
       'remove the command, if the server only has to write to the volume, which fsGroup allows',
-      "remove the command, and set the parameter on the nodes or in the pod's sysctls",
+      'remove the command, and set the parameter on the nodes',
     ]);
   });
 });

@@ -82,7 +82,7 @@ describe('a root container whose capabilities our defaults drop', () => {
 describe('the advice of a synth', () => {
   test('offers only the baseline defaults for nginx without a user', () => {
     expect(fixesOf(declare({}, { image: 'nginx:1.29' }))).toEqual([
-      'write podDefaults: PodDefaults.baseline(), which runs the image as its own user',
+      'write podDefaults: PodDefaults.baseline() without ensureNonRoot, which runs the image as its own user',
     ]);
   });
 
@@ -94,6 +94,16 @@ describe('the advice of a synth', () => {
       expect(fix).not.toContain('baseline');
     },
   );
+
+  test.each<[Container, string]>([
+    [{ command: ['true'] }, 'write securityContext: { user } in addInitContainer()'],
+    [{ command: ['chown', 'root', '/data'] }, 'write user: 0, ensureNonRoot: false'],
+    [{ image: 'nginx:1.29' }, 'write user: 0, ensureNonRoot: false'],
+  ])('changes only an init container with %j if the server needs no runAs', (container, fix) => {
+    const workload = declare({}, { image: 'grafana/tempo:2.8.2' });
+    workload.addInitContainer({ image: 'busybox:1.37', ...container });
+    expect(mistakes(workload).find(({ ruleId }) => ruleId === 'run-as-user-known')!.fix).toContain(fix);
+  });
 
   test('names the sysctl beside a known user', () => {
     expect(fixesOf(declare({}, { image: 'redis:7.4', portNumber: 379 }))[0]).toBe(`write runAs: 999, and ${SYSCTL}`);

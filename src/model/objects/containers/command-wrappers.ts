@@ -1,4 +1,4 @@
-import { baseName } from './container-commands';
+import { type ContainerCommand, baseName } from './container-commands';
 
 /** Programs that run the rest of their command line, with the number of operands that come before it. */
 const WRAPPERS: ReadonlyMap<string, number> = new Map([
@@ -21,4 +21,9 @@ export function withoutWrappers(words: readonly string[]): readonly string[] {
     while (words[start]?.startsWith('-')) start += WITH_VALUE.test(words[start]) ? 2 : 1;
     start += operands;
   }
+}
+
+/** Whether a command may run its program as a user other than that of the container. */
+export function changesUser({ words }: ContainerCommand): boolean {
+  return words.some(({ word }) => /^(sudo|gosu|su-exec|su|runuser|setpriv|chroot)$/.test(baseName(word)));
 }

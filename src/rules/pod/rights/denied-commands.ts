@@ -1,6 +1,6 @@
 // Finds the commands of an init container that change owners, modes or kernel parameters without the right to do so.
 import { isHelperImage } from '../../../facts/helpers';
-import { withoutWrappers } from '../../../model/objects/containers/command-wrappers';
+import { changesUser, withoutWrappers } from '../../../model/objects/containers/command-wrappers';
 import {
   type ContainerCommand,
   baseName,
@@ -19,13 +19,15 @@ import { isFatal, isStrict } from '../../../model/values/shell-failures';
 
 export interface DeniedCommand {
   readonly program: 'chown' | 'chmod' | 'sysctl';
+  /** Whether it sets a kernel parameter of which each pod has its own value. */
+  readonly isNamespaced: boolean;
   /** Whether the container ends with the status of the command. */
   readonly endsContainer: boolean;
 }
 
 /** Most init containers have none of these words, so their scripts need not be parsed. */
 const CANDIDATE = /chown|chmod|sysctl|\/proc\/sys\//;
-const CHANGES_USER = /^(sudo|gosu|su-exec)$/;
+const NAMESPACED = /^(\/proc\/sys\/)?(net[./]|kernel[./](shm|msg|sem)|fs[./]mqueue)/;
 /** After one of these, a script may have ended, or may see other files. */
 const CHANGES_COURSE = /^(exit|return|mount|source|\.)$/;
 const CONDITION = /^(\[+|test|grep|!)$/;
@@ -34,7 +36,10 @@ const CONDITION = /^(\[+|test|grep|!)$/;
 export function deniedCommand(set: SetView, holder: ContainerView, user?: StartUser): DeniedCommand | undefined {
   const denied = certainCommands(set, holder).flatMap((command): DeniedCommand[] => {
     const program = deniedProgram(set, holder, command, user);
-    return program ? [{ program, endsContainer: endsContainer(set, holder, command) }] : [];
+    const isNamespaced = [...command.words.map(({ word }) => word), ...command.outputs].some((word) =>
+      NAMESPACED.test(word),
+    );
+    return program ? [{ program, isNamespaced, endsContainer: endsContainer(set, holder, command) }] : [];
   });
   return denied.find((each) => each.endsContainer) ?? denied[0];
 }
@@ -54,7 +59,7 @@ function certainCommands(set: SetView, holder: ContainerView): ContainerCommand[
     if (CHANGES_COURSE.test(program)) break;
     followsCondition = CONDITION.test(program) || (followsCondition && inScript?.before === '&&');
     const isUnguarded = !inScript || (inScript.outer.kind === 'script' && mustSucceed(inScript) && !followsCondition);
-    if (isUnguarded && !words.some(({ word }) => CHANGES_USER.test(baseName(word)))) certain.push(each);
+    if (isUnguarded && !changesUser(each)) certain.push(each);
   }
   return certain;
 }

@@ -4,6 +4,7 @@ import { type KnownPrivileges, privilegesOf } from '../../../facts/catalogs/imag
 import { parseImage } from '../../../facts/image';
 import type { StartStep, StepWithCapabilities } from '../../../facts/privileges';
 import type { Tagged } from '../../../facts/software';
+import { changesUser } from '../../../model/objects/containers/command-wrappers';
 import { containerCommands, environmentOf, scriptOf } from '../../../model/objects/containers/container-commands';
 import { commandLine, hasUnknownVariables } from '../../../model/objects/containers/container-inputs';
 import { type StartUser, lacksCapability } from '../../../model/objects/containers/rights';
@@ -82,6 +83,7 @@ export class ImageSteps {
   private takes(step: StartStep): boolean {
     const { set, holder, startedBy } = this;
     if (!this.hasTag(step) || startedBy === 'unknown' || (startedBy === 'command' && !step.byServer)) return false;
+    if (step.withoutEntryPoint && startedBy === 'entry point') return false;
     const { unlessVariables = [], unlessMounted = [], unlessArguments, onNewVolume } = step;
     const line = ['', ...commandLine(holder).map(({ word }) => word), scriptOf(set, holder)?.word ?? ''].join(' ');
     const mayBeSkipped =
@@ -97,6 +99,7 @@ export class ImageSteps {
     const commands = containerCommands(set, holder);
     // The other commands of a script may prepare whatever the server needs.
     if (commands.length > 1 || mountsOf(holder).some(({ at = '' }) => CHANGES_START.test(at))) return 'unknown';
+    if (commands.some(changesUser)) return 'unknown';
     const { by, lines } = startOf(holder, commands, facts.programs);
     const first = lines[0]?.[0]?.word ?? '';
     if (!facts.programs.some((program) => first.endsWith(`/${program}`))) return by;

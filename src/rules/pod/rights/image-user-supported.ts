@@ -22,13 +22,12 @@ export const imageUserSupported: Rule = {
       if (!steps || !step) continue;
       const { container } = holder;
       const { original, title } = steps.facts;
-      const obstacle = user.isRoot ? 'another user' : 'root';
       report({
         object: set.object,
         path: [...(hasOwnUser(holder) ? holder.path : set.podPath()), 'securityContext', 'runAsUser'],
         severity: original ? 'warning' : 'info',
         message: explained(
-          `container ${shown(container.name)} runs as user ${user.id}, but image ${shown(container.image)} needs ${obstacle} because ${step.action}`,
+          `container ${shown(container.name)} runs as user ${user.id}, which fails with image ${shown(container.image)} because ${step.action}`,
           original ? 'the server does not start' : `if it is a copy of the ${title} image, the server does not start`,
         ),
         ...fixedBy(user.isRoot ? leaveRoot(set, holder, steps) : copeWithRootSteps(set, holder, steps, target)),
@@ -45,7 +44,11 @@ function hasOwnUser({ container }: ContainerView): boolean {
 function leaveRoot(set: SetView, holder: ContainerView, { facts: { user } }: ImageSteps): Remedy {
   const id = typeof user?.start === 'number' ? user.start : user?.runAs;
   const isOfPod = set.containers.length === 1 && !hasOwnUser(holder);
-  return [isOfPod ? '' : 'for this container, ', { kind: 'user', id, isOfPod }, ...besidesUser(set, [holder])];
+  return [
+    isOfPod ? '' : 'for this container, ',
+    { kind: 'user', id, isOfPod, isOfInit: holder.init },
+    ...besidesUser(set, [holder]),
+  ];
 }
 
 function copeWithRootSteps(set: SetView, holder: ContainerView, steps: ImageSteps, target: Target): Remedy {

@@ -10,7 +10,9 @@ import { CONTAINER, SECURITY_CONTEXT, SETTINGS } from '../../constraints/rows';
 import type { Rule, Target } from '../../rule';
 import { policyOf } from '../security/enforced';
 
-const ON_NODES = "remove the command, and set the parameter on the nodes or in the pod's sysctls";
+const ON_NODES = 'remove the command, and set the parameter on the nodes';
+const IN_POD =
+  "remove the command, and set the parameter in the pod's sysctls if your kubelets and the namespace allow it";
 const BY_FS_GROUP = 'remove the command, if the server only has to write to the volume, which fsGroup allows';
 
 export const initCommandPermitted: Rule = {
@@ -34,7 +36,7 @@ export const initCommandPermitted: Rule = {
             ? 'the kernel denies that, and the pod does not start while the command fails'
             : 'the kernel denies that, and the script continues without the change',
         ),
-        ...fixedBy(remedyFor(denied, set, holder, target)),
+        ...fixedBy(remedyForCommand(denied, set, holder, target)),
       });
     }
   },
@@ -46,10 +48,18 @@ function mistakeOf({ program }: DeniedCommand, user: StartUser | undefined): str
   return `${action} without ${program === 'sysctl' ? 'being privileged' : 'the capability CHOWN'}`;
 }
 
-function remedyFor({ program }: DeniedCommand, set: SetView, holder: ContainerView, target: Target): Remedy {
+export function remedyForCommand(
+  { program, isNamespaced }: DeniedCommand,
+  set: SetView,
+  holder: ContainerView,
+  target: Target,
+): Remedy {
   if (program === 'sysctl') {
     const forbidsPrivileged = policyOf(set, target.minor) !== undefined;
-    return forbidsPrivileged ? [ON_NODES] : [{ kind: 'rights', isRoot: true, isPrivileged: true }, `; or ${ON_NODES}`];
+    const withoutCommand = isNamespaced ? IN_POD : ON_NODES;
+    return forbidsPrivileged
+      ? [withoutCommand]
+      : [{ kind: 'rights', isRoot: true, isPrivileged: true }, `; or ${withoutCommand}`];
   }
   if (forbidsRoot(set, target)) return [BY_FS_GROUP];
   return [{ ...withCapabilities(holder, FOR_FILES), isRoot: true }, `; or ${BY_FS_GROUP}`];

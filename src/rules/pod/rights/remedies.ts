@@ -61,7 +61,7 @@ export function setVariables(names: readonly string[]): string {
 export function userOrOwn(set: SetView, holders: readonly ContainerView[], isOfPod: boolean, target: Target): Remedy {
   return [
     'if the image supports a user other than root, ',
-    { kind: 'user', isOfPod },
+    { kind: 'user', isOfPod, isOfInit: holders[0]?.init },
     ...besidesUser(set, holders),
     '; otherwise ',
     forbidsRoot(set, target) ? ROOTLESS_IMAGE : { kind: 'user of image' },
