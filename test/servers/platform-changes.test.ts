@@ -84,7 +84,7 @@ describe('replacing a Deployment with a server class', () => {
 
   test('is a hazard for a database that has its data only in its pod', () => {
     expect(verdictFor({ image: 'postgres:17.6' })).toEqual([
-      'hazard: this Deployment becomes a StatefulSet: the data of Postgres is deleted with the old pods',
+      'hazard: this Deployment becomes a StatefulSet: the data of Postgres is deleted with the old pods; copy it out first, and load it into the new ones',
     ]);
   });
 
