@@ -51,7 +51,7 @@ export const loki: SoftwareFacts = {
     ],
     joins: { keys: ['memberlist.join_members'] },
     joinsBeforeReady: {
-      outcome: 'its first pod can start minutes late, or never with abort_if_cluster_join_fails',
+      exitsIf: { keys: ['memberlist.abort_if_cluster_join_fails'] },
       source: 'grafana/loki issue 7907; thaum-xyz/ankhmorpork pull request 1039',
     },
     memberList: { keys: ['memberlist.join_members'], onlyOne: NO_JOIN_MEANWHILE, source: LOOPBACK_IS_THE_POD },

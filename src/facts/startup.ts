@@ -153,8 +153,8 @@ export interface Startup {
   readonly memberCounts?: readonly MemberCount[];
   /** The setting that lists the hosts to join. A host outside the manifests may add more members. */
   readonly joins?: Setting;
-  /** Set if even a single pod looks up those hosts before it becomes ready. `outcome` is what happens if it finds none. */
-  readonly joinsBeforeReady?: { readonly outcome: string; readonly source: string };
+  /** Set if even a single pod looks up those hosts before it becomes ready. With `exitsIf`, it exits if it finds none. */
+  readonly joinsBeforeReady?: { readonly exitsIf: Setting; readonly source: string };
   /** The setting with the suffix that the server appends to a pod's name to form its host name. */
   readonly hostSuffix?: Setting;
   readonly requires?: readonly Requirement[];

@@ -47,9 +47,14 @@ function hiddenSeeds(config: ServerConfig): Problem | undefined {
   const hidesPods = (service: Json): boolean =>
     service?.spec?.clusterIP === 'None' && service.spec.publishNotReadyAddresses !== true;
   if (services.length === 0 || !services.every(hidesPods)) return undefined;
+  const exits = config.valuesOf(startup.joinsBeforeReady.exitsIf)?.some(({ value }) => value === 'true');
+  const [first, ...others] = set.all.setsServedBy(set.namespace, services[0].spec.selector);
+  // Among several StatefulSets, one is nearly always ready, so a mere delay is not worth a finding.
+  if (others.length > 0 && !(exits && first.name === set.name)) return undefined;
+  const outcome = exits ? 'exit before it is ever ready' : 'start minutes late';
   return problemOf(
     services[0],
-    `${software.title} joins through this Service before that, so ${startup.joinsBeforeReady.outcome}`,
+    `${software.title} joins through this Service before that, so its first pod can ${outcome}`,
   );
 }
 

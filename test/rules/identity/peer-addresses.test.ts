@@ -1,3 +1,4 @@
+import { stringify } from 'yaml';
 import { RULES } from '../../../src/rules/engine';
 import { type Short, rendering } from '../../diff/short-set';
 import { findings } from '../harness';
@@ -50,7 +51,21 @@ test.each([
   [['gossip'], true, []],
   [['gossip.other.svc'], false, []],
   [['gossip', 'loki.example.org'], false, []],
-])('a Loki that joins %j with publishNotReadyAddresses %s gets %j', (hosts, publishNotReadyAddresses, severities) => {
+])('a Loki that joins %j with publishNotReadyAddresses %s gets %j', (hosts, publishes, severities) => {
+  expect(foundForLoki(hosts, { publishes }).map(({ severity }) => severity)).toEqual(severities);
+});
+
+test.each([
+  [false, 0],
+  [true, 1],
+])('two StatefulSets of Loki with abort_if_cluster_join_fails: %s get %d findings', (aborts, count) => {
+  expect(foundForLoki(['gossip'], { aborts, hasSecond: true })).toHaveLength(count);
+});
+
+function foundForLoki(
+  hosts: string[],
+  { publishes = false, aborts = false, hasSecond = false },
+): ReturnType<typeof found> {
   const loki = {
     image: 'grafana/loki:3.5.3',
     replicas: 1,
@@ -59,10 +74,15 @@ test.each([
     pod: { volumes: [{ name: 'config', configMap: { name: 'gossip' } }] },
   };
   const common = { apiVersion: 'v1', metadata: { name: 'gossip', namespace: 'prod' } };
-  const config = `memberlist:\n  join_members:\n${hosts.map((host) => `    - ${host}\n`).join('')}`;
+  const config = stringify({ memberlist: { abort_if_cluster_join_fails: aborts, join_members: hosts } });
+  const [second] = rendering({ ...loki, metadata: { name: 'second' } });
   const others = [
     { ...common, kind: 'ConfigMap', data: { 'config.yaml': config } },
-    { ...common, kind: 'Service', spec: { clusterIP: 'None', selector: { app: 'db' }, publishNotReadyAddresses } },
+    {
+      ...common,
+      kind: 'Service',
+      spec: { clusterIP: 'None', selector: { app: 'db' }, publishNotReadyAddresses: publishes },
+    },
   ];
-  expect(found('publish-not-ready-addresses', loki, ...others).map(({ severity }) => severity)).toEqual(severities);
-});
+  return found('publish-not-ready-addresses', loki, ...others, ...(hasSecond ? [second] : []));
+}

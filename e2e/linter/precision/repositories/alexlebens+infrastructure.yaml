@@ -186,3 +186,9 @@ labels:
     label: unwanted
     cause: ollama
     why: Ollama has no crash recovery, and the probe waits 60 s.
+  - app: loki
+    rule: publish-not-ready-addresses
+    object: Service/loki-memberlist
+    label: useful
+    cause: loki-joins-itself
+    why: The only StatefulSet joins through this Service with abort_if_cluster_join_fails, so a slow start ends in a crash loop (not run).

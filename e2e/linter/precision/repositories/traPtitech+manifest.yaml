@@ -136,3 +136,9 @@ labels:
     label: unwanted
     cause: no-history
     why: Set to 0 on purpose; commit messages say that Git is the history.
+  - app: monitor
+    rule: publish-not-ready-addresses
+    object: Service/loki-memberlist
+    label: unwanted
+    cause: loki-joins-itself
+    why: It is the chart's default, and without abort_if_cluster_join_fails it can only delay the start.
