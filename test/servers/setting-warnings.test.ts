@@ -237,3 +237,31 @@ describe('the memory of Redis during a backup', () => {
     expect(aboutMemory(name, props)).toEqual([]);
   });
 });
+
+describe('a setting that conflicts with the modules of Redis 8', () => {
+  const JSON_MODULE = '/usr/local/lib/redis/modules/rejson.so';
+  const version = '8.8.0';
+
+  test.each<[Case, string]>([
+    [
+      ['Redis', 'aof-use-rdb-preamble', 'no'],
+      'loads the search module, which keeps the server from starting with "no"',
+    ],
+    [
+      ['Redis', 'loadmodule', JSON_MODULE],
+      'already loads this module, and the server does not start if it is loaded twice',
+    ],
+  ])('%j gets a warning', (given, reason) => {
+    expect(about(given, { version })).toEqual([`the image of Redis 8.8.0 ${reason}; leave the setting out`]);
+  });
+
+  test.each<[Case, object]>([
+    [['Redis', 'aof-use-rdb-preamble', 'yes'], { version }],
+    [['Redis', 'aof-use-rdb-preamble', 'no'], { version: '7.4.1' }],
+    [['Valkey', 'aof-use-rdb-preamble', 'no'], {}],
+    [['Redis', 'loadmodule', '/modules/own.so'], { version }],
+    [['Redis', 'loadmodule', JSON_MODULE], { version, image: 'registry.example.com/own/redis:8.8.0' }],
+  ])('%j gets no warning with %j', (given, props) => {
+    expect(about(given, props)).toEqual([]);
+  });
+});

@@ -1,4 +1,5 @@
 import { settingMistakes } from './on-demand';
+import { moduleMistake } from './redis-modules';
 import { warning } from './warning';
 import { versionOf } from '../../../facts/upgrades/version';
 import { SETTING_INVALID } from '../../../rules/rule';
@@ -13,6 +14,9 @@ export function* settingWarnings(
 ): Iterable<DeclarationProblem> {
   if (typeof version !== 'string' || versionOf(version) === undefined || takesText?.(name)) return;
   const isExtended = image !== undefined || 'loadmodule' in settings;
-  const mistake = settingMistakes().settingMistake({ id, title, version, isExtended }, name, value);
+  const target = { id, title, version, isExtended };
+  // Another image may come without modules.
+  const ofModules = image === undefined ? moduleMistake(target, name, value) : undefined;
+  const mistake = ofModules ?? settingMistakes().settingMistake(target, name, value);
   if (mistake) yield warning(SETTING_INVALID, { field, message: mistake.message, fix: mistake.fix });
 }
