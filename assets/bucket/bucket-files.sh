@@ -6,7 +6,7 @@
 # and a server that has started empty gets a new ID. CLUSTER tells Kubernetes clusters apart, which can have the same origin after a
 # restore.
 # A file NAME.verified says that the backup NAME has passed a trial restore. A file NAME.empty-tables lists the tables that a migration may
-# have left empty in it, and a backup without that file is clean.
+# have falsified in it, and a backup without that file is clean. NAME.dump-1 and NAME.dump-2 are earlier dumps that dump-check.sh has kept.
 #
 # Besides backups, the folder has notes, which are empty files:
 #   NAME.loaded-TIME-CLUSTER    a user replaced the server's data with NAME, so backups before TIME contain abandoned data. NAME is a file in

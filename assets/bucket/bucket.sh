@@ -100,10 +100,14 @@ put() {
   fi
 }
 
-# put_backup FILE NAME: the list of a backup's empty tables goes first, so that such a backup never counts as a clean one.
+# put_backup FILE NAME: the list of a backup's changed tables goes first, so that such a backup never counts as a clean one.
 put_backup() {
   [ ! -e "$1.empty-tables" ] || put "$1.empty-tables" "$2.empty-tables" || return
-  put "$1" "$2"
+  put "$1" "$2" || return
+  for suffix in dump-1 dump-2; do
+    [ -e "$1.$suffix" ] || continue
+    put "$1.$suffix" "$2.$suffix" || echo "Warning: the earlier dump $2.$suffix cannot be uploaded, for the reason above."
+  done
 }
 
 # upload EXTENSION: needs no temporary name, because S3 shows a file only when all of it has arrived. /notes/origin is missing for a server
@@ -144,13 +148,13 @@ prune() {
     case $verdict in
       recent) echo "$name" ;;
       verified) echo "$name stays, since it is the last one that has passed a trial restore." ;;
-      clean) echo "$name stays, since all newer backups have tables that a migration may have left empty." ;;
+      clean) echo "$name stays, since all newer backups have tables that a migration changed during the dump." ;;
       skipped) echo "$name stays, since it is the last backup before the server's data was replaced. Delete it if you do not need its writes." ;;
       large) echo "$name stays, since all newer backups have less than half its size. Delete it if no data was lost." ;;
       foreign) echo "$name stays, since another database or another cluster has written it. See $PAGE#which-backups-are-deleted." ;;
       outdated)
         delete "$name"
-        for mark in "$name.verified" "$name.empty-tables"; do
+        for mark in "$name.verified" "$name.empty-tables" "$name.dump-1" "$name.dump-2"; do
           if has_file "$listing" "$mark"; then delete "$mark"; fi
         done
         ;;

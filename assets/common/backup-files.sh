@@ -20,8 +20,12 @@ commit() {
   rm -f "$BACKUP_FILE.began"
   name="$1-$(date -u -d "@$began" +%Y%m%dT%H%M%SZ).$2"
   flush "$BACKUP_FILE"
-  # dump-check.sh leaves this file if a migration may have emptied tables in the dump. It moves first, so that the backup never lacks it.
-  [ ! -e "$BACKUP_FILE.empty-tables" ] || mv "$BACKUP_FILE.empty-tables" "$name.empty-tables"
+  # After a migration, dump-check.sh may leave a list of tables, and earlier dumps. They move first, so that the backup never lacks them.
+  for suffix in empty-tables dump-1 dump-2; do
+    [ -e "$BACKUP_FILE.$suffix" ] || continue
+    flush "$BACKUP_FILE.$suffix"
+    mv "$BACKUP_FILE.$suffix" "$name.$suffix"
+  done
   mv "$BACKUP_FILE" "$name"
   ln -s "$name" "$BACKUP_FILE"
   mv "$BACKUP_FILE" latest
@@ -51,9 +55,9 @@ prune() {
     if is_large "$@"; then
       echo "$1 stays, since all newer backups have less than half its size. Delete it if no data was lost."
     elif [ "$1" = "$last_clean" ]; then
-      echo "$1 stays, since all newer backups have tables that a migration may have left empty."
+      echo "$1 stays, since all newer backups have tables that a migration changed during the dump."
     elif [ "$1" != "$(readlink latest)" ]; then
-      rm -f "$1" "$1.empty-tables"
+      rm -f "$1" "$1.empty-tables" "$1".dump-[12]
     fi
     shift
   done

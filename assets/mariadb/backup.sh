@@ -6,6 +6,8 @@ set -euo pipefail
 . /scripts/dump-check.sh
 . /scripts/dump-omissions.sh
 
+dumped_tables="table_schema NOT IN ($SYSTEM_DATABASES)"
+
 query() {
   client --host="$PRIMARY_HOST" "${TLS_OPTIONS[@]}" --raw <<< "$SESSION $1"
 }
@@ -24,6 +26,6 @@ print_dump() {
 wait_before_backup "$PRIMARY_HOST"
 check_row_limit --user=root --host="$PRIMARY_HOST" "${TLS_OPTIONS[@]}"
 history=$(history_option query TRUE)
-name_unsafe_tables query "table_schema NOT IN ($SYSTEM_DATABASES)"
-name_changed_columns "table_schema NOT IN ($SYSTEM_DATABASES)"
-write_backup print_dump
+name_unsafe_tables query "$dumped_tables"
+name_changed_columns "$dumped_tables"
+write_backup

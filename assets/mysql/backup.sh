@@ -6,6 +6,8 @@ set -euo pipefail
 . /scripts/dump-check.sh
 . /scripts/dump-omissions.sh
 
+dumped_tables="table_schema NOT IN ($SYSTEM_DATABASES)"
+
 query() {
   client --host="$PRIMARY_HOST" "${TLS_OPTIONS[@]}" --raw <<< "$SESSION $1"
 }
@@ -19,6 +21,6 @@ print_dump() {
 }
 
 wait_before_backup "$PRIMARY_HOST"
-name_changed_columns "table_schema NOT IN ($SYSTEM_DATABASES)"
+name_changed_columns "$dumped_tables"
 name_persisted_settings backup
-write_backup print_dump
+write_backup

@@ -1,42 +1,96 @@
-# shellcheck shell=bash
-# The part of dump-check.sh that is specific to MySQL and MariaDB. The caller defines the function `query SQL`.
+# shellcheck shell=bash disable=SC2154
+# The part of dump-check.sh that is specific to MySQL and MariaDB. It compares the InnoDB tables before and after the dump. The caller defines
+# `query SQL`, print_dump, and $dumped_tables, which is a condition on information_schema.tables.
 #
-# The dump programs fail on a table that was rebuilt or truncated after their snapshot. They do not notice an older table that was filled
-# since, and has taken the name of another one.
+# The dump programs fail with error 1412 on a table that was rebuilt or truncated after their snapshot. They do not notice an older table that
+# has taken the name of another one, a dropped or exchanged partition, or, in MariaDB, a replaced column.
+# e2e/servers/round-trips/mysql-migrations.ts tests this.
 
-# InnoDB's list of tables has an ID that follows a table through RENAME. MySQL 8 opens each table to make that list, so it is asked for the
-# IDs of the tables' files instead. The creation times, which are exact to a second, cover the tables that share a file. They are also all
-# that the user of a copy sees without the privilege PROCESS.
-table_storage() {
-  if ! query "SELECT name, table_id FROM information_schema.innodb_sys_tables" 2> /dev/null; then
-    query "SELECT name, space FROM information_schema.innodb_tablespaces_brief" 2> /dev/null || true
-    query "SELECT CONCAT(table_schema, '/', table_name), create_time FROM information_schema.tables
-      WHERE table_schema NOT IN ($SYSTEM_DATABASES) AND engine = 'InnoDB'"
-  fi | with_keys
+STATEMENT_COUNTS="SHOW GLOBAL STATUS WHERE variable_name IN ('Com_alter_table', 'Com_rename_table', 'Com_optimize', 'Com_truncate', 'Com_drop_table')"
+
+# as_field SQL
+as_field() {
+  printf %s "REPLACE(REPLACE(REPLACE($1, '\\n', ' '), '\\r', ' '), '\\t', ' ')"
 }
 
-# Turns the first field of each line, DATABASE/TABLE, into a key. InnoDB lists each partition, and spells names as in its file names, with
-# codes such as @002d. Each run of codes or unusual characters therefore becomes a question mark. If that gives two tables the same key, the
-# worst result is a needless dump and warning.
+TABLE_KEY=$(as_field "CONCAT(table_schema, '/', table_name)")
+TABLE_NAME=$(as_field "CONCAT(table_schema, '.', table_name)")
+
+# decoded SQL: InnoDB spells names as in its file names, with codes such as @002d, and with @@@ after a name that Windows reserves.
 # See https://dev.mysql.com/doc/refman/8.0/en/identifier-mapping.html
-with_keys() {
-  LC_ALL=C awk -F '\t' '{
-    key = tolower($1)
-    sub(/(@@@)?(#p#.*)?$/, "", key)
-    gsub(/(@[0-9a-f][0-9a-f][0-9a-f][0-9a-f]|@..|[^a-z0-9_])+/, "?", key)
-    print key "\t" $2
-  }'
+decoded() {
+  as_field "CONVERT(CONVERT(CAST(TRIM(TRAILING '@@@' FROM $1) AS BINARY) USING filename) USING utf8mb4)"
+}
+
+# Prints an ID for each table or partition, which follows it through a RENAME and changes with a rebuild. MySQL 8 opens each table to list
+# InnoDB's tables, so it is asked for their files instead. Without the privilege PROCESS, the user of a copy sees neither list.
+print_storage() {
+  local database table partition="IF(LOCATE('#', name), LOWER(SUBSTRING(name, LOCATE('#', name))), '')"
+  database=$(decoded "SUBSTRING_INDEX(name, '/', 1)")
+  table=$(decoded "SUBSTRING_INDEX(SUBSTRING_INDEX(name, '/', -1), '#', 1)")
+  query "SELECT 'storage', CONCAT($database, '/', $table, $partition), table_id FROM information_schema.innodb_sys_tables" ||
+    query "SELECT 'storage', $(as_field name), space FROM information_schema.innodb_tablespaces_brief" || true
+} 2> /dev/null
+
+# Despite its name, create_time changes with every ALTER TABLE. In MariaDB, nothing else shows a column that was replaced by an equal one.
+print_catalog() {
+  query "SET time_zone = '+00:00'; SELECT 'now', UNIX_TIMESTAMP(NOW(6)); $STATEMENT_COUNTS;
+    SELECT 'table', $TABLE_KEY, UNIX_TIMESTAMP(create_time), $TABLE_NAME FROM information_schema.tables WHERE $dumped_tables AND engine = 'InnoDB';
+    $STATEMENT_COUNTS"
+  print_storage
+}
+
+# create_time is exact to a second. The pause gives every change after the snapshot a later time than the catalog has.
+print_catalog_before() {
+  print_catalog
+  if awk -F '\t' '$1 == "now" { now = $2 } $1 == "table" && $3 + 1 >= now { found = 1 } END { exit !found }' "$notes/before"; then sleep 1; fi
+}
+
+# Two swaps of the same tables leave no trace in the catalog of MySQL 8, but its statistics of statements have the names.
+print_renamed_tables() {
+  local since
+  since=$(awk '$1 == "now" { print $2 }' "$notes/before")
+  query "SET time_zone = '+00:00'; /*!80000 SELECT STRAIGHT_JOIN $TABLE_NAME FROM performance_schema.events_statements_summary_by_digest, information_schema.tables
+    WHERE digest_text LIKE 'RENAME TABLE%' AND last_seen >= FROM_UNIXTIME($since) AND count_star > sum_errors AND $dumped_tables AND engine = 'InnoDB'
+      AND (LOCATE(CAST(CONCAT('TO \`', table_schema, '\` . \`', table_name, '\`') AS BINARY), CAST(digest_text AS BINARY))
+        OR CAST(schema_name AS BINARY) = CAST(table_schema AS BINARY)
+          AND LOCATE(CAST(CONCAT('TO \`', table_name, '\` ,') AS BINARY), CAST(CONCAT(TRIM(digest_text), ' ,') AS BINARY))) */" 2> /dev/null || true
+}
+
+print_changed_tables() {
+  print_catalog > "$notes/after"
+  LC_ALL=C awk -F '\t' -f /scripts/dump-changes.awk "$notes/before" "$notes/after"
+  print_renamed_tables
+}
+
+# Besides error 1412, a dropped or renamed table and a changed number of columns fail a dump.
+may_have_failed_by_migration() {
+  grep -qE 'Error 1412|\(1412\)' "$notes/errors" && return
+  [ -e "$notes/changed" ] && [ "$(sed 1d "$notes/before" | sort -u)" != "$(sed 1d "$notes/after" | sort -u)" ]
+}
+
+write_dump() {
+  local is_complete=true
+  run_part_of_check "$notes/before" print_catalog_before
+  # In the background, an error ends print_dump but not this function.
+  (print_dump 2>&1 > "$1" | { tee "$notes/errors" >&2 || true; }) &
+  wait "$!" || is_complete=false
+  if [ -e "$notes/before" ]; then run_part_of_check "$notes/changed" print_changed_tables; fi
+  if ! $is_complete; then
+    if may_have_failed_by_migration; then touch "$notes/repeat"; fi
+    return 1
+  fi
+  [ -e "$notes/changed" ] || note_unchecked 'the dump'
+  [ ! -s "$notes/changed" ] || touch "$notes/repeat"
 }
 
 # cut keeps the long lines of rows from awk. No row can look like a heading, because the dump escapes line breaks.
-empty_tables() {
+tables_with_rows() {
   # shellcheck disable=SC2016
   cut -b 1-500 | awk '
     function unquoted(text) { gsub(/^[^`]*`|`$/, "", text); gsub(/``/, "`", text); return text }
-    function end_table() { if (table != "") print database "/" table "\t" database "." table; table = "" }
-    /^-- Current Database: `/ { end_table(); database = unquoted($0) }
-    /^-- Dumping data for table `/ { end_table(); table = unquoted($0) }
-    /^INSERT / { table = "" }
-    /^DELIMITER / { end_table() }
-    END { end_table() }' | with_keys
+    /^-- Current Database: `/ { database = unquoted($0); table = "" }
+    /^-- Dumping data for table `/ { table = unquoted($0) }
+    /^INSERT / && table != "" && database != "mysql" { print database "." table }
+    /^(INSERT|DELIMITER) / { table = "" }'
 }

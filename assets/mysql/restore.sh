@@ -137,8 +137,8 @@ load_other_dump() {
   name_broken_views
 }
 
-# dump-check.sh appends this warning to a dump in which a migration may have left tables empty.
-name_empty_tables() {
+# dump-check.sh appends this warning to a dump in which a migration may have falsified tables.
+name_changed_tables() {
   local warning
   warning=$(copied incomplete)
   [ -n "$warning" ] || return 0
@@ -162,4 +162,4 @@ elif [ -n "$(copied account)$(copied right)" ]; then
 else
   load_other_dump
 fi
-name_empty_tables
+name_changed_tables

@@ -126,7 +126,7 @@ name_what_is_left_out() {
     has_everywhere SELECT || has_everywhere "$ROUTINE_PRIVILEGE" || has_in "$database" EXECUTE ||
       echo "Not copied: any routines of $database that this user cannot see. It lacks $ROUTINE_PRIVILEGE." >&2
   done
-  name_changed_columns "table_schema IN ($(listed))"
+  name_changed_columns "$dumped_tables"
   name_differences
   name_settings
   echo "Not copied: plugins, loadable functions, and anything that was added to the databases mysql and sys." >&2
@@ -140,7 +140,9 @@ print_dump() {
 }
 
 dump() {
-  write_copy print_dump "$1"
+  local dumped_tables
+  dumped_tables="table_schema IN ($(listed))"
+  write_copy "$1"
   echo "Copied databases: ${databases[*]}." >&2
   name_what_is_left_out
 }

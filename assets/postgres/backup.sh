@@ -7,19 +7,22 @@ set -euo pipefail
 . /scripts/login.sh
 . /scripts/dumps.sh
 . /scripts/dump-check.sh
+. /scripts/dump-databases.sh
 . /scripts/dump-omissions.sh
 
 export PGPASSWORD=${POSTGRES_PASSWORD:-}
 connection=(--no-password --dbname="$(login "$PRIMARY_HOST" postgres)")
 
-# The databases postgres and template1 are usually empty, and checking them would take six connections. They are skipped if no other role has
+# The connection limit -2 marks a database whose DROP was interrupted.
+# See https://www.postgresql.org/docs/17/catalog-pg-database.html
+IS_DUMPED="datallowconn AND datconnlimit <> -2 AND datname <> 'template0'"
+
+# The databases postgres and template1 are usually empty, and checking them would take four connections. They are skipped if no other role has
 # an object in them, and they have no file of a user's table. The numbers of such files begin at 16384, and a tablespace could hide them.
 # A table that they get later had no rows when the backup began.
 # See https://www.postgresql.org/docs/17/storage-file-layout.html
-# The connection limit -2 marks a database whose DROP was interrupted, which pg_dumpall skips too.
-# See https://www.postgresql.org/docs/17/catalog-pg-database.html
 DATABASES_TO_CHECK="
-  SELECT datname FROM pg_database WHERE datallowconn AND datconnlimit <> -2 AND datname <> 'template0' AND CASE
+  SELECT datname FROM pg_database WHERE $IS_DUMPED AND CASE
     WHEN datname NOT IN ('postgres', 'template1') THEN true
     WHEN EXISTS (SELECT FROM pg_shdepend WHERE dbid = pg_database.oid) OR EXISTS (SELECT FROM pg_tablespace WHERE oid >= 16384) THEN true
     ELSE EXISTS (SELECT FROM pg_ls_dir('base/' || oid, true, false) file WHERE substring(file FROM '^[0-9]+')::bigint >= 16384)
@@ -30,7 +33,11 @@ query() {
   PGDATABASE=$1 sql "${connection[@]}" --command='SET search_path = pg_catalog; SET jit = off' --command="$2"
 }
 
-# pg_dumpall leaves out the encoding, the settings and the privileges of the database postgres.
+query_server() {
+  query postgres "$1"
+}
+
+# Without --create, pg_dump leaves out the encoding, the settings and the privileges of the database postgres.
 # See https://github.com/postgres/postgres/blob/REL_17_2/src/bin/pg_dump/pg_dumpall.c#L1536
 dump_properties_of_postgres() {
   PGDATABASE=postgres pg_dump "${connection[@]}" --format=custom --schema-only | archive_properties | without_creation
@@ -53,28 +60,52 @@ log_and_print_omissions() {
   printf %s "$lines"
 }
 
-print_dump() {
-  # The first dump waits for this list. pg_dumpall needs two connections, and a busy server may not have a third.
-  omissions=${omissions-$(cat <&3)}
-  properties=${properties-$(dump_properties_of_postgres)}
-  {
-    pg_dumpall "${connection[@]}"
-    printf '%s\n' "$properties"
-    as_comments "$omissions"
-    echo "$END_OF_SERVER_DUMP"
-  } | gzip
-  # A further dump reads them again, because they may name a role that has been dropped meanwhile.
-  unset properties
+# The file has the form of pg_dumpall, which does not create these two databases.
+is_built_in() {
+  [[ $PGDATABASE = postgres || $PGDATABASE = template1 ]]
+}
+
+run_pg_dump() {
+  is_built_in || set -- --create "$@"
+  pg_dump "${connection[@]}" "$@"
+}
+
+pack_database() {
+  if is_built_in; then printf -- '--\n-- Database "%s" dump\n--\n\n\\connect %s\n\n' "$PGDATABASE" "$PGDATABASE" | gzip || return; fi
+  gzip
+}
+
+write_dump() {
+  local listing all database outcome
+  remember_server
+  listing=$(query_server "SELECT datname FROM pg_database WHERE $IS_DUMPED ORDER BY datname <> 'template1', 1")
+  mapfile -t all <<< "$listing"
+  # A further dump reads the properties again, because they may name a role that has been dropped meanwhile.
+  # shellcheck disable=SC2154 # dump-check.sh counts the dumps.
+  ((dumps == 1)) || properties=$(dump_properties_of_postgres)
+  pg_dumpall "${connection[@]}" --globals-only | without_closing_line | gzip > "$1"
+  for database in "${all[@]}"; do
+    export PGDATABASE=$database
+    if is_built_in && ! grep -qxF "$database" <<< "$names"; then
+      append_unchecked_database "$1"
+    else
+      append_database "$1"
+      [ "$outcome" != failed ]
+    fi
+  done
+  printf '%s\n' "$properties" "$(as_comments "$omissions")" "$END_OF_SERVER_DUMP" | gzip >> "$1"
 }
 
 export PGOPTIONS=$OWN_ROLE
 wait_before_backup "$PRIMARY_HOST"
 PGOPTIONS+=" $(query postgres "$NO_LIMITS_QUERY")"
 names=$(query postgres "$DATABASES_TO_CHECK")
-# shellcheck disable=SC2034 # dump-tables.sh and dump-omissions.sh read it.
+# shellcheck disable=SC2034 # dump-omissions.sh reads it.
 mapfile -t databases <<< "${names:-postgres}"
 # The list is made while the other preparations run, because each of them takes a noticeable part of a short backup.
 # e2e/servers/round-trips/speed.ts tests this.
 exec 3< <(log_and_print_omissions)
 properties=$(dump_properties_of_postgres)
-write_backup print_dump
+# The dump and its check need two connections, and a busy server may not have a third.
+omissions=$(cat <&3)
+write_backup

@@ -1,23 +1,109 @@
-# shellcheck shell=bash disable=SC2154
-# The part of dump-check.sh that is specific to Postgres. The caller defines the array $databases and the function `query DATABASE SQL`.
+# shellcheck shell=bash disable=SC2034,SC2154
+# Reads and compares the catalog of the database $PGDATABASE for dump-databases.sh. The caller defines the array $connection.
+#
+# One session answers all questions about a database, because a login takes longer than they do. It locks no table of the user, and has no
+# open transaction between the questions. It reads from the file descriptor 5, and answers on 6.
 
-# A table gets a new relfilenode when it is rewritten or truncated, and a table that takes its name has another one. Reading pg_class locks
-# none of these tables. The key is the name as the headings of pg_dump have it, without quotes and line breaks.
+# Both lists have these fields: an ID, a name, a state, what to report if one of them changes, and whether to report the object if it is new.
+#
+# A table gets a new relfilenode when it is rewritten or truncated. The xmin of a row in the catalog changes with every change of that row,
+# so it also shows a name that was changed and then changed back. A table is renamed together with its row type.
+# A new table matters only if pg_dump has locked it, because it was created just before the snapshot, and if it has been changed since.
+# pg_dump leaves out the tables of extensions, unless they are in extconfig.
 # See https://www.postgresql.org/docs/17/storage-file-layout.html
-table_storage() {
-  local database status=1
-  # A database that was dropped meanwhile must not turn the check off for the others.
-  for database in "${databases[@]}"; do
-    query "$database" "SELECT translate(concat_ws('.', current_database(), nspname, relname), E'\n\r\t', '   ') || E'\t' || relfilenode
-      FROM pg_class JOIN pg_namespace ON pg_namespace.oid = relnamespace
-      WHERE relkind = 'r' AND relpersistence <> 't' AND pg_class.oid >= 16384" && status=0 ||
-      echo "Warning: the tables of the database $database could not be checked, for the reason above." >&2
-  done
-  return "$status"
+TABLE_STATES="
+  SELECT tables.oid, name, concat_ws(' ', relfilenode, pg_type.xmin, 'parents', parents, 'columns', columns), name,
+    CASE WHEN relfilenode NOT IN (0, tables.oid) OR columns LIKE '%dropped%'
+      THEN tables.oid IN (SELECT relation FROM pg_locks WHERE mode = 'AccessShareLock' AND granted) END
+  FROM pg_class tables JOIN pg_namespace ON pg_namespace.oid = relnamespace JOIN pg_type ON pg_type.oid = reltype,
+    translate(concat_ws('.', current_database(), nspname, relname), E'\n\r\t', '   ') name,
+    LATERAL (SELECT string_agg(xmin::text, ',' ORDER BY inhseqno) FROM pg_inherits WHERE inhrelid = tables.oid) inherited (parents),
+    LATERAL (SELECT string_agg(CASE WHEN attisdropped THEN 'dropped' ELSE xmin::text END || ',', '' ORDER BY attnum)
+      FROM pg_attribute WHERE attrelid = tables.oid AND attnum > 0) attributes (columns)
+  WHERE relkind IN ('r', 'p') AND relpersistence <> 't' AND tables.oid >= 16384 AND tables.oid NOT IN (
+    SELECT objid FROM pg_depend WHERE refclassid = 'pg_extension'::regclass AND classid = 'pg_class'::regclass AND deptype = 'e'
+    EXCEPT SELECT unnest(extconfig) FROM pg_extension)"
+
+# The locks of pg_dump do not keep schemas and the values of enums from being renamed. What is reported is a row for tables_that_use.
+NAME_STATES="
+  SELECT 'schema ' || oid, encode(textsend(nspname), 'hex'), 'exists', format('(%s::oid, %s::oid)', tableoid, oid), false FROM pg_namespace
+  UNION ALL SELECT 'value ' || oid, 'value ' || oid, xmin::text || ',', format('(%s::oid, %s::oid)', 'pg_type'::regclass::oid, enumtypid), false
+  FROM pg_enum"
+
+# pg_dump waits for the answers. Without lock_timeout, they could wait behind a VACUUM FULL of the catalog that waits for pg_dump.
+BEGIN_QUESTION="BEGIN ISOLATION LEVEL READ COMMITTED; SET LOCAL search_path = pg_catalog; SET LOCAL lock_timeout = '5s';"
+NO_JIT="SELECT set_config('jit', 'off', true) WHERE current_setting('server_version_num')::int >= 110000"
+
+session=
+
+open_session() {
+  [ -p "$notes/answers" ] || mkfifo "$notes/rows" "$notes/questions" "$notes/answers" || return 0
+  psql "${connection[@]}" --no-psqlrc --quiet --no-align --tuples-only --field-separator=$'\t' --set ON_ERROR_STOP=1 \
+    < "$notes/questions" > "$notes/answers" &
+  session=$!
+  exec 5> "$notes/questions" 6< "$notes/answers"
 }
 
-# sed prints the heading of each database, and that of each table whose COPY ends at once. It skips all rows, which could look like headings.
-empty_tables() {
+close_session() {
+  [ -n "$session" ] || return 0
+  exec 5>&- 6<&-
+  wait "$session" || true
+  session=
+}
+
+# ask_session NAME SQL: writes the rows to that file in $notes. It has as much time as run_part_of_check allows.
+ask_session() {
+  [ -n "$session" ] || return
+  # If psql has ended, SIGPIPE ends only the subshell.
+  (printf '%s\n' "$BEGIN_QUESTION" "$NO_JIT \\g /dev/null" "$2 \\g '$notes/$1'" 'COMMIT;' '\echo' >&5) &&
+    read -r -t $(((JOB_SECONDS - SECONDS) / 4 + 1)) -u 6 && return
+  kill "$session" 2> /dev/null || true
+  close_session
+  return 1
+}
+
+# read_catalog MOMENT
+read_catalog() {
+  ask_session "tables-$1" "$TABLE_STATES" && ask_session "names-$1" "$NAME_STATES"
+}
+
+# differences EARLIER LATER: compares two lists. A state may grow by new columns. An object that is gone is not reported: either the snapshot
+# lacks it too, or pg_dump fails.
+differences() {
+  LC_ALL=C awk -F '\t' '
+    function has_only_grown(old, new) { return substr(new, 1, length(old)) == old && substr(new, length(old) + 1) !~ /dropped/ }
+    FILENAME == ARGV[1] { name[$1] = $2 ""; state[$1] = $3; was_taken[$2] = 1; next }
+    $1 in name { if (name[$1] != $2 || !has_only_grown(state[$1], $3)) print $4; next }
+    $2 in was_taken || $5 == "t" { print $4 }' "$notes/$1" "$notes/$2"
+}
+
+# tables_that_use OBJECTS: writes their names to $notes/users. The recursion also finds an enum within an array, a domain or a composite type.
+tables_that_use() {
+  : > "$notes/users"
+  [ -z "$1" ] || ask_session users "
+    WITH RECURSIVE used (catalog, id) AS (VALUES ${1//$'\n'/, }
+      UNION SELECT classid, objid FROM used LEFT JOIN pg_class ON catalog = 'pg_class'::regclass AND pg_class.oid = id
+        JOIN pg_depend ON refclassid = CASE WHEN reltype IS NULL THEN catalog ELSE 'pg_type'::regclass::oid END AND refobjid = coalesce(reltype, id))
+    SELECT translate(concat_ws('.', current_database(), nspname, relname), E'\n\r\t', '   ')
+    FROM used JOIN pg_class ON catalog = 'pg_class'::regclass AND pg_class.oid = id JOIN pg_namespace ON pg_namespace.oid = relnamespace
+    WHERE relkind IN ('r', 'p') AND relpersistence <> 't'"
+}
+
+# Sets $changed to the tables that a migration has changed since `read_catalog before`.
+compare_at_locks() {
+  read_catalog locked && tables_that_use "$(differences names-before names-locked)" &&
+    changed=$(differences tables-before tables-locked | LC_ALL=C sort -u - "$notes/users")
+}
+
+# Sets $renamed to the tables whose schema or enum values were renamed since compare_at_locks.
+compare_at_end() {
+  # A proxy may have closed the idle session during a long dump.
+  ask_session names-end "$NAME_STATES" || { open_session && ask_session names-end "$NAME_STATES"; } || return
+  tables_that_use "$(differences names-locked names-end)" && renamed=$(< "$notes/users")
+}
+
+# sed prints the heading of each database, and that of each table whose COPY has a row. It skips all rows, which could look like headings.
+tables_with_rows() {
   sed -nE '
     s/^-- Database "(.*)" dump$/database \1/p
     s/^-- Name: (.*); Type: DATABASE; Schema: -; Owner: .*/database \1/p
@@ -28,10 +114,12 @@ empty_tables() {
     n
     / FROM stdin;$/!b statement
     n
-    /^\\\.$/{g;p;d;}
+    /^\\\.$/d
+    g
+    p
     :rows
     n
     /^\\\.$/!b rows' | tr '\t' ' ' | awk '
     sub(/^database /, "") { database = $0; next }
-    sub(/^table /, "") { print database "." $0 "\t" database "." $0 }'
+    sub(/^table /, "") { print database "." $0 }'
 }

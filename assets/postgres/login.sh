@@ -4,7 +4,7 @@
 
 WRONG_PASSWORD='password authentication failed|no password supplied'
 
-# pg_dumpall needs two connections at once. \connect proves that both are free, because it opens the second before it closes the first.
+# A dump and its check need two connections at once. \connect proves that both are free, because it opens the second before it closes the first.
 # e2e/databases/backups/cases.ts tests this.
 try_login() {
   PGPASSWORD=${POSTGRES_PASSWORD:-} sql --dbname="$(login "$1" postgres) dbname=postgres" --command='\connect'

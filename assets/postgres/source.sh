@@ -5,6 +5,7 @@ set -euo pipefail
 shopt -s inherit_errexit
 . /scripts/dumps.sh
 . /scripts/dump-check.sh
+. /scripts/dump-databases.sh
 . /scripts/dump-omissions.sh
 
 export PGHOST=$SOURCE_HOST PGPORT=${SOURCE_PORT:-5432} PGUSER=${SOURCE_USER:-postgres} PGPASSWORD=${SOURCE_PASSWORD:-}
@@ -13,6 +14,7 @@ export PGCONNECT_TIMEOUT=10 PGAPPNAME=cdk8s-stateful-copy
 [ -z "${SOURCE_CA:-}" ] || export PGSSLMODE=verify-full PGSSLROOTCERT=$SOURCE_CA
 # The keepalives make a dump fail instead of hang if the source disappears.
 KEEPALIVES='keepalives_idle=15 keepalives_interval=5 keepalives_count=3'
+connection=(--no-password --dbname="$KEEPALIVES")
 
 # The databases that managed services keep for themselves.
 OF_PROVIDERS="'rdsadmin', 'cloudsqladmin', 'alloydbadmin', 'alloydbmetadata', 'azure_maintenance', 'azure_sys', '_aiven', '_dodb'"
@@ -41,6 +43,11 @@ first_database() {
   fi
   # No connection has succeeded. The caller's query on postgres will fail too, and log the reason.
   echo postgres
+}
+
+# query_server SQL: the first database may have been dropped meanwhile.
+query_server() {
+  query "${databases[0]}" "$1" 2> /dev/null || query "$(first_database)" "$1"
 }
 
 image_has_extension() {
@@ -93,7 +100,7 @@ changes() {
 # pg_dumpall reads the roles from pg_authid, which ordinary users may not read. With --no-role-passwords, it reads pg_roles instead.
 # See https://www.postgresql.org/docs/17/app-pg-dumpall.html
 dump_roles() {
-  local options=(--roles-only --no-password --dbname="$KEEPALIVES" --database="${databases[0]}")
+  local options=(--roles-only "${connection[@]}" --database="${databases[0]}")
   if [ "$(query "${databases[0]}" "SELECT has_table_privilege('pg_authid', 'SELECT')")" = t ] &&
     pg_dumpall "${options[@]}" > "$1" 2> /dev/null; then return; fi
   echo "$PGUSER cannot read the passwords of the roles, so they are copied without them." >&2
@@ -102,12 +109,12 @@ dump_roles() {
 
 # Subscriptions are left out, because they would keep applying the changes of a third server. Tablespaces are left out, because their paths
 # do not exist in the new pod.
-dump_database() {
-  local filter=cat
-  [ "$1" != postgres ] || filter=without_creation
-  PGDATABASE=$1 pg_dump --no-password --dbname="$KEEPALIVES" --create --no-subscriptions --no-tablespaces | $filter && return
-  echo "Give $PGUSER the right to read all of the database $1, or name the databases to copy in the option databases." >&2
-  return 1
+run_pg_dump() {
+  pg_dump "${connection[@]}" --create --no-subscriptions --no-tablespaces "$@"
+}
+
+pack_database() {
+  if [ "$PGDATABASE" = postgres ]; then without_creation | gzip --fast; else gzip --fast; fi
 }
 
 # Prints a line for each thing that the source has and the dump lacks.
@@ -128,24 +135,31 @@ left_out() {
   left_out_of_any_dump
 }
 
-print_dump() {
-  local database
+write_dump() {
+  local database outcome copied=()
   dump_roles "$roles_file"
-  {
-    echo --
-    as_comments "$omissions"
-    cat "$roles_file"
-    for database in "${databases[@]}"; do dump_database "$database"; done
-    echo "$END_OF_SERVER_DUMP"
-  } | gzip --fast
+  { echo -- && as_comments "$omissions" && without_closing_line < "$roles_file"; } | gzip --fast > "$1"
+  for database in "${databases[@]}"; do
+    export PGDATABASE=$database
+    append_database "$1"
+    if [ "$outcome" = failed ]; then
+      echo "Give $PGUSER the right to read all of the database $database, or name the databases to copy in the option databases." >&2
+      return 1
+    fi
+    [ "$outcome" = dropped ] || copied+=("$database")
+  done
+  ((${#copied[@]} > 0))
+  echo "$END_OF_SERVER_DUMP" | gzip >> "$1"
+  echo "Copied databases: ${copied[*]}." >&2
 }
 
 dump() {
   local omissions roles_file=$1.roles
+  remember_server
   omissions=$(left_out | as_omissions copy)
-  write_copy print_dump "$1"
+  write_copy "$1"
   rm "$roles_file"
-  printf '%s\n' "Copied databases: ${databases[*]}." "$omissions" >&2
+  printf '%s\n' "$omissions" >&2
 }
 
 # The options are tried first, because a connection pooler may refuse a login that has them.

@@ -1,14 +1,16 @@
 # shellcheck shell=bash
-# Writes the dump of a backup or a copy, and repeats it if a migration may have left a table in it empty.
+# Writes the dump of a backup or a copy, and repeats it if a migration may have falsified it.
 #
-# A dump takes its snapshot before it locks a table. If the table is rewritten, truncated or replaced in between, the snapshot cannot see
-# its rows, and the dump program reports no error.
+# A dump takes its snapshot before it locks a table. If the table or one of its columns is replaced in between, the snapshot cannot see the
+# new values, and the dump program reports no error.
 # See https://www.postgresql.org/docs/17/mvcc-caveats.html
-# e2e/servers/round-trips/migrations.ts tests this.
+# e2e/servers/round-trips/random-migrations.ts tests this.
 #
-# The server's dump-tables.sh defines two functions, which separate their fields with tabs:
-#   table_storage  prints the key of each table, and an ID that changes when the table gets other storage
-#   empty_tables   reads a dump, and prints the key and the name of each table that has no rows in it
+# The server's dump-tables.sh defines tables_with_rows, which reads a dump and prints the name of each table that has rows in it.
+# The caller defines `write_dump FILE`, which writes a compressed dump. It leaves its verdict in these files of the folder $notes:
+#   changed    has the names of the tables that may be wrong in the dump
+#   repeat     exists if another dump may be better, even if this one has failed
+#   unchecked  exists if a part of the check could not run
 . /scripts/dump-tables.sh
 
 MOST_DUMPS=3
@@ -17,18 +19,6 @@ JOB_SECONDS=$((365 * 24 * 3600))
 # Set if a backup is written to an emptyDir: the pod's limit for ephemeral storage, or 0 if it has none.
 EPHEMERAL_KIBIBYTES=
 DUMP_PAGE=node_modules/cdk8s-stateful/docs/reference/backups-and-restores.md#migrations-during-a-backup
-
-# affected_tables FILE: prints the names of the tables that have no rows in the dump, and have changed since table_storage wrote FILE.before.
-# That includes a table that is gone, because a migration may rewrite a table and later rename or drop it. The dump is read only if a table
-# has changed.
-affected_tables() {
-  local -x LC_ALL=C
-  local changed
-  changed=$(table_storage | cat - "$1.before" | sort | uniq -u | cut -f 1)
-  [ -n "$changed" ] || return 0
-  { printf '%s\n' "$changed" && gzip -dc "$1" | empty_tables; } |
-    awk -F '\t' 'NF == 1 { is_changed[$1] = 1 } NF == 2 && $1 in is_changed { print $2 }' | sort -u
-}
 
 # run_while GUARD OUTPUT COMMAND...: runs the command with its output in the file OUTPUT, for as long as the function GUARD succeeds. The file
 # remains only if the command has succeeded. Do not call this function in a condition, where bash would ignore errors within the command.
@@ -56,21 +46,15 @@ run_part_of_check() {
   run_while is_before_deadline "$@"
 }
 
-# begin_dump FILE
-begin_dump() {
-  run_part_of_check "$1.before" table_storage
-  date +%s > "$1.began"
+# has_time_for SECONDS: further attempts get only the first half of the Job's time. The upload needs time too, and this pod may have started late.
+has_time_for() {
+  ((SECONDS + $1 <= JOB_SECONDS / 2))
 }
 
-# check_dump FILE [EARLIER_NAMES]: writes the names of the affected tables to FILE.empty-tables. If the check cannot run, the tables that an
-# earlier dump lacked remain in doubt.
-check_dump() {
-  rm -f "$1.empty-tables"
-  if [ -e "$1.before" ]; then run_part_of_check "$1.empty-tables" affected_tables "$1"; fi
-  rm -f "$1.before"
-  [ ! -e "$1.empty-tables" ] || return 0
-  echo "Warning: the dump could not be checked for tables that a migration has left empty. The check has failed, or has run out of time." >&2
-  printf %s "${2:+$2$'\n'}" > "$1.empty-tables"
+# note_unchecked WHAT
+note_unchecked() {
+  echo "Warning: $1 could not be checked for tables that a migration has changed. The check has failed, or has run out of time." >&2
+  touch "$notes/unchecked" || true
 }
 
 # kibibytes_of FILE...
@@ -85,80 +69,136 @@ has_room_for() {
   read -r _ total _ free _ < <(df -Pk "$dump_file" | tail -n 1)
   [ -z "$EPHEMERAL_KIBIBYTES" ] || reserve=$((total * 16 / 100))
   (($1 + reserve < free)) || return
-  ((EPHEMERAL_KIBIBYTES == 0 || $(kibibytes_of "$dump_file" "$dump_file.next") + $1 < EPHEMERAL_KIBIBYTES * 9 / 10))
+  ((EPHEMERAL_KIBIBYTES == 0 || $(kibibytes_of "$dump_file"*) + $1 < EPHEMERAL_KIBIBYTES * 9 / 10))
 }
 
 # The pause keeps a long dump from starting these programs all the time.
 has_time_and_room() {
   sleep 0.3
-  is_before_deadline && has_room_for 0
+  has_time_for 0 && has_room_for 0
 }
 
-take_next_dump() {
-  local suffix
-  for suffix in '' .began .empty-tables; do mv "$dump_file.next$suffix" "$dump_file$suffix"; done
+# begin_dump FILE
+begin_dump() {
+  rm -f "$notes"/*
+  date +%s > "$1.began"
 }
 
-# repeat_dump WRITER SECONDS_FOR_ONE: further dumps get only the first half of the Job's time. The upload needs time too, and this pod may
-# have started late.
+changed_names() {
+  [ ! -e "$notes/changed" ] || LC_ALL=C sort -u "$notes/changed"
+}
+
+# Counts its attempts in $dumps. No limit on time or room stops them, because there is no finished dump to lose yet.
+write_first_dump() {
+  while :; do
+    dumps=$((dumps + 1)) dump_started=$SECONDS
+    begin_dump "$dump_file"
+    # In the background, an error ends write_dump but not this script.
+    write_dump "$dump_file" &
+    if wait "$!"; then return; fi
+    [[ -e $notes/repeat && $dumps -lt $MOST_DUMPS ]] || return 1
+    echo "Dumping again, because a migration has made the dump fail." >&2
+  done
+}
+
+# Prints the tables that have rows in the dump, but not in its repeat.
+emptied_tables() {
+  local -x LC_ALL=C
+  gzip -dc "$dump_file.next" | tables_with_rows > "$notes/filled"
+  gzip -dc "$dump_file" | tables_with_rows | awk 'FILENAME == ARGV[1] { is_filled[$0] = 1; next } !($0 in is_filled)' "$notes/filled" -
+}
+
+# The repeat may have met an import between its TRUNCATE and its INSERT. The earlier dump then stays, as FILE.dump-1 or FILE.dump-2.
+keep_dump_with_more_rows() {
+  local emptied reason='The two dumps could not be compared' suffix=.dump-$((dumps - 1))
+  run_part_of_check "$notes/emptied" emptied_tables
+  if emptied=$(cat "$notes/emptied" 2> /dev/null); then
+    [ -n "$emptied" ] || return 0
+    reason="These tables have rows in the earlier dump, and are empty or gone in the new one: ${emptied//$'\n'/, }"
+  fi
+  if $is_backup; then
+    echo "$reason. The earlier dump therefore stays beside the backup, with $suffix added to its name." >&2
+    append_warning
+    mv "$dump_file" "$dump_file$suffix"
+  else
+    echo "$reason. The copy uses the new dump." >&2
+  fi
+}
+
+# Replaces the dump with its repeat, unless that is worse. If the check has not run, the tables of the earlier dump remain in doubt.
+choose_better_dump() {
+  local next_doubtful
+  next_doubtful=$({ changed_names; [ ! -e "$notes/unchecked" ] || printf '%s\n' "$doubtful"; } | LC_ALL=C sort -u)
+  if [ ! -e "$notes/repeat" ] || (($(wc -l <<< "$next_doubtful") <= $(wc -l <<< "$doubtful"))); then
+    keep_dump_with_more_rows
+    mv "$dump_file.next" "$dump_file"
+    mv "$dump_file.next.began" "$dump_file.began"
+    doubtful=$next_doubtful
+  fi
+}
+
+# repeat_dump SECONDS_FOR_ONE
 repeat_dump() {
-  local count names earlier_names='' next=$dump_file.next deadline=$((JOB_SECONDS / 2))
-  names=$(cat "$dump_file.empty-tables")
-  for ((count = 1; count < MOST_DUMPS; count++)); do
-    [[ -n $names && $names != "$earlier_names" ]] || return 0
-    if ((SECONDS + $2 > deadline)) || ! has_room_for "$(kibibytes_of "$dump_file")"; then
+  while [[ -e $notes/repeat && $dumps -lt $MOST_DUMPS ]]; do
+    if ! { has_time_for "$1" && has_room_for "$(kibibytes_of "$dump_file")" && begin_dump "$dump_file.next"; }; then
       echo "There is not enough time or disk space for another dump." >&2
       return
     fi
-    echo "Dumping again, because these tables were rewritten, truncated or replaced during the dump, and have no rows in it: ${names//$'\n'/, }." >&2
-    begin_dump "$next"
-    run_while has_time_and_room "$next" "$1"
-    if [ ! -e "$next" ]; then
+    echo "Dumping again, because a migration has changed these tables during the dump: ${doubtful//$'\n'/, }." >&2
+    dumps=$((dumps + 1))
+    run_while has_time_and_room "$dump_file.next" write_dump "$dump_file.next"
+    if [ -e "$dump_file.next" ]; then
+      choose_better_dump
+    else
       echo "That dump has failed, or has run out of time or disk space, so the earlier one is kept." >&2
-      return
     fi
-    check_dump "$next" "$names"
-    earlier_names=$names
-    names=$(cat "$next.empty-tables")
-    # Tables that are affected twice are refilled all the time, so they matter less than one that a single migration has hit.
-    if [ "$names" = "$earlier_names" ] || (($(wc -l < "$next.empty-tables") <= $(wc -l < "$dump_file.empty-tables"))); then take_next_dump; fi
-    rm -f "$next"
+    rm -f "$dump_file.next"
   done
+}
+
+print_warning() {
+  printf '%s %s\n' "Warning: these tables may lack rows or values in this dump, because a migration changed them while it was made:" \
+    "${doubtful//$'\n'/, }. See $DUMP_PAGE."
 }
 
 # Appends the warning to the dump, so that every restore can log it. It is an SQL comment, which the scripts of earlier releases ignore.
 # gzip reads concatenated files as one.
 # See https://www.rfc-editor.org/rfc/rfc1952#section-2.2
-note_affected_tables() {
-  local names warning size
-  size=$(stat -c %s "$1")
-  names=$(cat "$1.empty-tables")
-  warning="Warning: these tables are empty in this dump, although they may have had rows, because they were rewritten, truncated or replaced"
-  warning+=" while it was made: ${names//$'\n'/, }. See $DUMP_PAGE."
-  printf '%s\n' "$warning" >&2
+append_warning() {
+  local size
+  size=$(stat -c %s "$dump_file")
   # On a full disk, a part of the comment would damage the file.
-  printf '%s\n' "-- cdk8s-stateful incomplete $warning" | gzip >> "$1" || truncate -s "$size" "$1"
+  printf '%s\n' "-- cdk8s-stateful incomplete $(print_warning)" | gzip >> "$dump_file" || truncate -s "$size" "$dump_file"
 }
 
-# write_checked_dump WRITER FILE: the command WRITER prints a compressed dump. FILE.empty-tables remains only if no dump was clean.
+# write_checked_dump FILE: if no dump was clean, FILE.empty-tables names the tables that are in doubt.
 write_checked_dump() {
-  local dump_file=$2 started=$SECONDS
-  begin_dump "$2"
-  "$1" > "$2"
-  check_dump "$2"
-  repeat_dump "$1" $((SECONDS - started))
-  rm -f "$2".next*
-  if [ -s "$2.empty-tables" ]; then note_affected_tables "$2"; else rm "$2.empty-tables"; fi
+  local dump_file=$1 dumps=0 dump_started doubtful
+  # The notes avoid the volume of the dump, which may be full or lack named pipes. With a read-only root file system, /dev/shm is writable.
+  notes=$(mktemp -d 2> /dev/null || mktemp -d /dev/shm/dump.XXXXXX || mktemp -d "$1.XXXXXX")
+  # The container of a copy outlasts failed dumps. In a backup, a trap would let SIGTERM end a dump that could finish in the grace period.
+  $is_backup || trap 'rm -rf "$notes"' EXIT
+  write_first_dump
+  doubtful=$(changed_names)
+  repeat_dump $((SECONDS - dump_started))
+  rm -rf "$1".next* "$notes"
+  [ -n "$doubtful" ] || return 0
+  print_warning >&2
+  # On a full disk, the empty file still marks the backup.
+  printf '%s\n' "$doubtful" > "$1.empty-tables" || true
+  append_warning
 }
 
-# write_backup WRITER: backup-files.sh reads the two files beside the dump. The synth writes dump-limits.
+# backup-files.sh reads the files beside the dump. The synth writes dump-limits.
 write_backup() {
+  local is_backup=true
   [ ! -e /scripts/dump-limits ] || read -r JOB_SECONDS EPHEMERAL_KIBIBYTES < /scripts/dump-limits
-  write_checked_dump "$1" "$BACKUP_FILE"
+  write_checked_dump "$BACKUP_FILE"
 }
 
-# write_copy WRITER FILE
+# write_copy FILE
 write_copy() {
-  write_checked_dump "$1" "$2"
-  rm -f "$2.began" "$2.empty-tables"
+  local is_backup=false
+  write_checked_dump "$1"
+  rm -f "$1.began" "$1.empty-tables"
 }

@@ -19,7 +19,7 @@ try_restore() {
   echo "A server has started from $(cat /notes/name)."
 }
 
-# restore.sh notes the tables that a migration may have left empty in the backup. They are named again at the end, where users read the log.
+# restore.sh notes the tables that a migration may have falsified in the backup. They are named again at the end, where users read the log.
 repeat_warning() {
   [ ! -e /notes/incomplete ] || cat /notes/incomplete
 }

@@ -274,6 +274,7 @@ function definition(dataMount: string): ServerDefinition {
       ...['accounts', 'declared', 'demote-objects', 'demote-roles', 'handover', 'loaded'].map(
         (name) => `postgres/${name}.sql`,
       ),
+      'postgres/dump-databases.sh',
       'postgres/dump-omissions.sh',
       'postgres/dump-tables.sh',
       'sql/dump-check.sh',

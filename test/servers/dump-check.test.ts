@@ -7,15 +7,14 @@ import { Cron, Duration, Size, Testing } from 'cdk8s';
 import { scriptOutsidePod } from './script-text';
 import { BackupOptions, Bucket, BucketCredentials, Credentials, Postgres } from '../../src';
 
-/** A server with the tables a, b and c, which are empty in every dump, and the table full, which has rows. */
+/** Stands in for the scripts of a server. Its dumps have a line "rows TABLE" for each table that has rows. */
 const SERVER = String.raw`
-table_storage() { [ ! -e unreachable ] && for table in a b c full; do printf '%s\t%s\n' $table "$(grep -c "^$table" changes)"; done; }
 df() { if [ -e crowded ]; then echo disk 1000000 0 150000; else echo disk 1000000 0 900000; fi; }
-empty_tables() { cat > /dev/null; [ ! -e slow ] || sleep 600; printf '%s\tapp.%s\n' a a b b c c; }
-rewrite() { printf '%s\n' "$@" >> changes; }
-print_dump() {
+tables_with_rows() { sed -n 's/^rows //p'; [ ! -e slow ] || sleep 600; }
+rewrite() { printf 'app.%s\n' "$@" >> "$notes/changed"; touch "$notes/repeat"; }
+write_dump() {
   echo >> dumps
-  { eval "$(sed -n "$(wc -l < dumps)p" plan)"; echo "dump $(wc -l < dumps)"; } | gzip
+  { eval "$(sed -n "$(wc -l < dumps)p" plan)"; echo "dump $(wc -l < dumps)"; } | gzip > "$1"
 }`;
 
 let folder: string;
@@ -24,10 +23,10 @@ afterEach(() => rmSync(folder, { recursive: true }));
 
 /** @param plan for each dump, the shell commands that run while it is made */
 function backUp(plan: readonly string[], limits = '21600') {
-  const files = { 'dump-tables.sh': SERVER, 'dump-limits': `${limits}\n`, 'plan': plan.join('\n'), 'changes': '' };
+  const files = { 'dump-tables.sh': SERVER, 'dump-limits': `${limits}\n`, 'plan': plan.join('\n') };
   for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
-  const script = `${scriptOutsidePod('sql/dump-check.sh').replaceAll('/scripts/', './')}\nwrite_backup print_dump`;
-  const env = { ...process.env, BACKUP_FILE: 'backup' };
+  const script = `${scriptOutsidePod('sql/dump-check.sh').replaceAll('/scripts/', './')}\nwrite_backup`;
+  const env = { ...process.env, BACKUP_FILE: 'backup', TMPDIR: folder };
   const { status, stderr } = spawnSync('bash', ['--norc', '-euo', 'pipefail', '-c', script], {
     cwd: folder,
     env,
@@ -53,13 +52,21 @@ const LARGE = 'head -c 100000 /dev/urandom';
 describe('a backup', () => {
   test.each<[string, string[], object]>([
     ['dumps once and says nothing if no table changes', [], { ...CLEAN, dumps: 1, log: '' }],
-    ['dumps once if the changed table has rows', ['rewrite full'], { ...CLEAN, dumps: 1, log: '' }],
-    ['dumps again if a changed table is empty', ['rewrite a'], { ...CLEAN, dumps: 2, kept: 2 }],
+    ['dumps again if a table changes', ['rewrite a'], { ...CLEAN, dumps: 2, kept: 2 }],
     ['takes a clean third dump', ['rewrite a', 'rewrite b'], { ...CLEAN, dumps: 3, kept: 3 }],
+    ['outlasts a migration that affects two dumps', ['rewrite a', 'rewrite a'], { ...CLEAN, dumps: 3, kept: 3 }],
+    ['repeats a dump that a migration has failed', ['rewrite a; false'], { ...CLEAN, dumps: 2, kept: 2 }],
+    ['fails if migrations fail three dumps', Array(4).fill('rewrite a; false'), { status: 1, dumps: 3 }],
+    ['goes on if a migration fails the second dump', ['rewrite a', 'rewrite a; false'], { ...CLEAN, kept: 3 }],
     [
-      'stops if the same tables are affected twice',
-      ['rewrite a b', 'rewrite b a'],
-      { ...MARKED, dumps: 2, kept: 2, named: 'app.a, app.b' },
+      'deletes the first dump if the second has rows for the same tables',
+      ['rewrite a; echo rows b', 'echo rows b'],
+      { ...CLEAN, kept: 2 },
+    ],
+    [
+      'keeps each dump that has rows for a table that the next one lacks',
+      ['rewrite a; echo rows b', 'rewrite a; echo rows c'],
+      { ...CLEAN, kept: 3, files: [...CLEAN.files, 'backup.dump-1', 'backup.dump-2'] },
     ],
     [
       'stops after three dumps, and keeps the one with the fewest affected tables',
@@ -73,18 +80,13 @@ describe('a backup', () => {
     ],
     [
       'only warns if the check cannot run',
-      ['touch unreachable'],
+      ['note_unchecked "the dump"'],
       { ...CLEAN, dumps: 1, log: expect.stringMatching(/^Warning: the dump could not be checked/) },
     ],
     [
       'does not call a second dump clean if it cannot check it',
-      ['rewrite a', 'touch unreachable'],
+      ['rewrite a', 'note_unchecked "the dump"'],
       { ...MARKED, dumps: 2, kept: 2, named: 'app.a' },
-    ],
-    [
-      'prefers the tables that are affected twice to a single other one',
-      ['rewrite a', 'rewrite b c', 'rewrite b c'],
-      { ...MARKED, dumps: 3, kept: 3, named: 'app.b, app.c' },
     ],
     ['dumps again on a PVC with little free space', ['rewrite a; touch crowded'], { ...CLEAN, dumps: 2, kept: 2 }],
     ['fails if its first dump fails', ['false'], { status: 1, dumps: 1 }],
@@ -108,9 +110,10 @@ describe('a backup', () => {
     expect(backUp(plan, limits)).toMatchObject({ ...MARKED, dumps, kept: 1, named: 'app.a' });
   });
 
-  test('gives up a check that would run into the timeout, and keeps the dump', () => {
-    const log = expect.stringContaining('Warning: the dump could not be checked');
-    expect(backUp(['rewrite a; touch slow'], '8')).toMatchObject({ ...CLEAN, dumps: 1, kept: 1, log });
+  test('gives up a comparison that would run into the timeout, and keeps both dumps', () => {
+    const log = expect.stringContaining('The two dumps could not be compared');
+    const files = [...CLEAN.files, 'backup.dump-1'];
+    expect(backUp(['rewrite a; touch slow'], '16')).toMatchObject({ ...CLEAN, kept: 2, files, log });
   });
 });
 

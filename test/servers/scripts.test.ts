@@ -50,6 +50,18 @@ describe('the backup files on a PVC', () => {
     expect(backUp(1600000002)).toEqual(['db-20200913T122642Z.rdb']);
   });
 
+  test('an earlier dump stays beside its backup, and is deleted with it', () => {
+    const backUp = (began: number) => {
+      writeFileSync(join(folder, '.incomplete-pod'), 'new');
+      writeFileSync(join(folder, '.incomplete-pod.began'), `${began}`);
+      expect([step('commit', 'db', 'rdb'), step('prune', 'db', 'rdb', '1')]).toEqual([0, 0]);
+      return readdirSync(folder).filter((name) => name.includes('.dump-'));
+    };
+    writeFileSync(join(folder, '.incomplete-pod.dump-1'), 'earlier');
+    expect(backUp(1600000000)).toEqual(['db-20200913T122640Z.rdb.dump-1']);
+    expect(backUp(1600000001)).toEqual([]);
+  });
+
   describe('after the backups have shrunk because the server lost its data', () => {
     const SMALL = ['db-20200103T000000Z.rdb', 'db-20200104T000000Z.rdb'];
     const write = (names: string[], bytes: number) =>

@@ -137,6 +137,20 @@ const CASES: ReadonlyArray<readonly [description: string, StoreOptions, (pod: Po
       deepStrictEqual(names.sort(), ['db-20260102.sql.gz', 'db-20260104.sql.gz', 'db-20260104.sql.gz.empty-tables']);
     },
   ],
+  [
+    'an earlier dump is uploaded beside its backup, and is deleted with it',
+    {},
+    async (pod) => {
+      for (const name of ['db-20260102T000000Z.sql.gz', 'db-20260103T000000Z.sql.gz']) {
+        pod.write(name, 'dump');
+        pod.write(`${name}.dump-1`, 'earlier');
+        await pod.succeed(UPLOAD, { BACKUP_FILE: pod.file(name) });
+        await pod.succeed(['prune', '1']);
+      }
+      const names = [...pod.store.objects.keys()].map((key) => basename(key).replace(/T[^.]*/, ''));
+      deepStrictEqual(names.sort(), ['db-20260103.sql.gz', 'db-20260103.sql.gz.dump-1']);
+    },
+  ],
   ['a damaged upload fails', { kms: true, damagesUploads: true }, uploadFails],
   ['a damaged part fails the upload', { kms: true, damagesUploads: true }, (pod) => uploadFails(pod, IN_PARTS)],
   [

@@ -21,7 +21,8 @@ const TABLES = [
 
 /** Stands in for gzip. It stops reading in the middle of the large table, until the file /notes/continue exists. */
 const PAUSING_GZIP = `#!/bin/sh
-head -c 8000000 > /dev/null; touch /notes/paused
+[ "$(head -c 8000000 | wc -c)" = 8000000 ] || exit 0
+touch /notes/paused
 until [ -e /notes/continue ]; do sleep 0.2; done; cat > /dev/null
 `;
 
@@ -69,11 +70,10 @@ async function mysqlLocksOneTable(pod: Member, client: string): Promise<void> {
     match((await migrate('b_large')).output, /Lock wait timeout exceeded/);
     succeeded(await migrate('c_last'));
   });
-  strictEqual(backup.ok, false);
-  match(backup.output, /Table definition has changed|Error in field count/);
+  match(succeeded(backup), /(Table definition has changed|Error in field count)[^]*Dumping again/);
 }
 
-const ONE_TABLE = 'a backup blocks a migration of the table that it reads, and fails if a later table is rebuilt';
+const ONE_TABLE = 'a backup blocks a migration of the table that it reads, and dumps again if a later table is rebuilt';
 
 export const MIGRATION_CASES: readonly Case[] = [
   {

@@ -1,7 +1,8 @@
 import { condaPackages } from '../../harness/build/conda-packages';
+import { debianRoot } from '../../harness/build/debian-root';
 import { USUAL_PATH } from '../../harness/images/image';
 import { mariaDbRoot, oldMariaDbRoot } from '../../harness/images/mariadb/debian';
-import { postgresRoot, postgresRootWithSchedulers } from '../../harness/images/postgres/debian';
+import { DEBIAN_MAJOR, postgresRoot, postgresRootWithSchedulers } from '../../harness/images/postgres/debian';
 import type { RootImage } from '../../harness/pod/root-container';
 import { MYSQL as MYSQL_BUILD } from '../databases/mysql-copies/flavor';
 import { postgresImage } from '../postgres-copies/container';
@@ -18,6 +19,8 @@ export interface Engine {
   readonly image: () => RootImage;
   /** Further files of the image, by their names. */
   readonly files?: Readonly<Record<string, string>>;
+  /** Further props of the class. */
+  readonly props?: object;
   /** A command that runs the statements on its standard input as the administrator. */
   readonly client: (database: string) => string[];
 }
@@ -47,6 +50,20 @@ export const POSTGRES_18: Engine = {
   ...POSTGRES,
   version: '18.6-trixie',
   image: () => postgresImage(postgresRoot(), 18),
+};
+
+export const OTHER_POSTGRES_VERSIONS: readonly Engine[] = [
+  { ...POSTGRES, version: '15.18-trixie', image: () => postgresImage(postgresRoot(), 15) },
+  { ...POSTGRES, version: '16.14-trixie', image: () => postgresImage(postgresRoot(), 16) },
+  POSTGRES_18,
+];
+
+export const POSTGRES_WITH_REPACK: Engine = {
+  ...POSTGRES,
+  image: () => {
+    const commands = [`install_packages postgresql-${DEBIAN_MAJOR}-repack`];
+    return postgresImage(debianRoot({ name: 'postgres-repack', commands }, postgresRoot()));
+  },
 };
 
 const MYSQL_FOLDERS = ['/var/lib/mysql', '/var/run/mysqld'];
@@ -91,4 +108,13 @@ export const REDIS: Engine = {
   image: () => condaImage(condaPackages('redis-server=8.8.0'), ['/data', '/run/redis']),
   files: { 'docker-entrypoint.sh': '#!/bin/sh\nexec "$@"\n' },
   client: () => ['redis-cli', '--csv'],
+};
+
+export const VALKEY: Engine = {
+  ...REDIS,
+  title: 'Valkey',
+  version: '9.1.0',
+  props: { engine: 'valkey' },
+  image: () => condaImage(condaPackages('valkey-server=9.1.0'), ['/data', '/run/redis']),
+  client: () => ['valkey-cli', '--csv'],
 };

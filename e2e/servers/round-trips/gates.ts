@@ -1,4 +1,6 @@
-import type { Server } from './server';
+import type { Engine } from './engines';
+import { Dump, Fixture, Server, Way } from './server';
+import type { Variables } from '../../harness/pod/rendered';
 import { waitFor } from '../../harness/process/wait';
 
 /** A table whose lock stops a dump at a known point. */
@@ -11,18 +13,24 @@ export interface GatePlace {
 export const EARLIER_DATABASE: GatePlace = { database: 'ahead', table: 'earlier_gate' };
 export const LATER_DATABASE: GatePlace = { database: 'behind', table: 'later_gate' };
 
+/** pg_dump takes its snapshot, and then locks the tables in the order of their creation. */
+export const BEFORE_LOCKS: GatePlace = { database: 'app', table: 'first_gate' };
+export const AFTER_LOCKS: GatePlace = { database: 'app', table: 'last_gate' };
+
 export interface Gate {
   readonly untilDumpWaits: () => Promise<unknown>;
   readonly open: () => Promise<void>;
 }
 
-export async function createGateDatabases(server: Server): Promise<void> {
+export async function startWithGates(fixture: Fixture, engine: Engine, settings?: Variables): Promise<Server> {
+  const server = await new Server(fixture, engine, settings).start();
   // The lock on an InnoDB table would already stop mysqldump when it lists the tablespaces.
-  const engine = isPostgres(server) ? '' : 'ENGINE = MEMORY';
+  const storage = isPostgres(server) ? '' : 'ENGINE = MEMORY';
   for (const { database, table } of [EARLIER_DATABASE, LATER_DATABASE]) {
     await server.ask(`CREATE DATABASE ${database}`);
-    await server.ask(`CREATE TABLE ${table} (n int) ${engine}`, database);
+    await server.ask(`CREATE TABLE ${table} (n int) ${storage}`, database);
   }
+  return server;
 }
 
 export async function closeGate(server: Server, place: GatePlace): Promise<Gate> {
@@ -38,6 +46,40 @@ export function untilSomeoneWaits(server: Server, { database, table }: GatePlace
   return waitFor(`a session to wait for ${table}`, 120, async () => (await server.ask(waiting, database)) === '1', 300);
 }
 
-function isPostgres({ engine }: Server): boolean {
+/** Runs `migrate` while the dump waits at the gate. */
+export async function dumpAround(
+  server: Server,
+  way: Way,
+  place: GatePlace,
+  migrate: () => Promise<unknown>,
+  login?: Variables,
+): Promise<Dump> {
+  const gate = await closeGate(server, place);
+  const dump = server.dump(way, login);
+  await gate.untilDumpWaits();
+  await migrate();
+  await gate.open();
+  return dump;
+}
+
+/** Runs each migration during one of the dumps of a backup. The later gate holds a dump while the earlier one is closed again. */
+export async function migrateDuringEachDump(server: Server, migrations: readonly string[]): Promise<Dump> {
+  let gate = await closeGate(server, EARLIER_DATABASE);
+  const dump = server.dump('backup');
+  for (const [index, migration] of migrations.entries()) {
+    await gate.untilDumpWaits();
+    await server.ask(migration);
+    if (index === migrations.length - 1) break;
+    const end = await closeGate(server, LATER_DATABASE);
+    await gate.open();
+    await end.untilDumpWaits();
+    gate = await closeGate(server, EARLIER_DATABASE);
+    await end.open();
+  }
+  await gate.open();
+  return dump;
+}
+
+export function isPostgres({ engine }: Server): boolean {
   return engine.serverClass === 'Postgres';
 }

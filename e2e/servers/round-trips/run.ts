@@ -2,14 +2,17 @@
  * A backup or a copy brings everything back, or says what it lacks. The rendered containers run in Debian's file system,
  * in a network namespace that has only a loopback interface.
  *
- * `--release 0.10.0` runs the scripts of that release. Other arguments choose tests by a part of their names.
+ * `--release 0.10.0` runs the scripts of that release. `--seed` and `--count` choose the random migrations.
+ * Other arguments choose tests by a part of their names.
  */
 import { parseArgs } from 'util';
-import { MIGRATION_CASES } from './migrations';
+import { MYSQL_MIGRATION_CASES } from './mysql-migrations';
 import { OBJECT_CASES } from './objects';
 import { POSTGRES_LOAD_CASES } from './postgres-loads';
+import { POSTGRES_MIGRATION_CASES } from './postgres-migrations';
+import { RANDOM_MIGRATION_CASES } from './random-migrations';
 import { SCHEDULER_CASES } from './schedulers';
-import type { Case } from './server';
+import type { Case, Fixture } from './server';
 import { SPEED_CASES } from './speed';
 import { VERSIONED_TABLE_CASES } from './versioned-tables';
 import * as current from '../../../src';
@@ -19,7 +22,9 @@ import { releasedLibrary } from '../../package/release/released-sources';
 import { assertLoopbackAlone } from '../../workload/gitops/loopback-alone';
 
 const CASES: readonly Case[] = [
-  ...MIGRATION_CASES,
+  ...POSTGRES_MIGRATION_CASES,
+  ...MYSQL_MIGRATION_CASES,
+  ...RANDOM_MIGRATION_CASES,
   ...OBJECT_CASES,
   ...POSTGRES_LOAD_CASES,
   ...SCHEDULER_CASES,
@@ -29,22 +34,29 @@ const CASES: readonly Case[] = [
 /** Set for the process that runs in the namespace. */
 const INSIDE = 'CDK8S_STATEFUL_ROUND_TRIPS';
 
-function declareTests(release?: string): void {
+function declareTests(sample: Fixture['sample'], release?: string): void {
   assertLoopbackAlone();
   const library = release === undefined ? current : releasedLibrary(release);
   for (const { title, test } of CASES) {
-    slowTest(title, (run, context) => test({ run, library, report: (text) => context.diagnostic(text) }));
+    slowTest(title, (run, context) => test({ run, library, sample, report: (text) => context.diagnostic(text) }));
   }
 }
 
 async function runWithoutNetwork(): Promise<void> {
   for (const { image } of CASES.filter(({ title }) => isSelected(title)).flatMap(({ engines }) => engines)) image();
   // withLoopbackAlone() would also create a user namespace, which has no user 999.
-  const command = ['unshare', '--net', 'sh', '-c', 'ip link set lo up && exec "$@"', 'sh', ...thisCommand()];
-  process.exitCode = await new RunInside(command, { env: { [INSIDE]: 'true' }, what: 'the cases', limit: 5400 }).ended;
+  const command = ['unshare', '--net', '--mount', 'sh', '-c', 'ip link set lo up && exec "$@"', 'sh', ...thisCommand()];
+  process.exitCode = await new RunInside(command, { env: { [INSIDE]: 'true' }, what: 'the cases', limit: 9000 }).ended;
 }
 
-const { values, positionals } = parseArgs({ options: { release: { type: 'string' } }, allowPositionals: true });
+const { values, positionals } = parseArgs({
+  options: {
+    release: { type: 'string' },
+    seed: { type: 'string', default: '1' },
+    count: { type: 'string', default: '24' },
+  },
+  allowPositionals: true,
+});
 selectTests(positionals);
-if (process.env[INSIDE]) declareTests(values.release);
+if (process.env[INSIDE]) declareTests({ seed: Number(values.seed), count: Number(values.count) }, values.release);
 else void runWithoutNetwork();

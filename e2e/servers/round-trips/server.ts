@@ -18,6 +18,8 @@ export interface Fixture {
   /** The library whose scripts the servers run. */
   readonly library: Library;
   readonly report: (measurement: string) => void;
+  /** The seed and the number of the generated cases. */
+  readonly sample: { readonly seed: number; readonly count: number };
 }
 
 export interface Case {
@@ -58,6 +60,7 @@ export class Server {
       settings,
       backup: { schedule: Cron.daily(), verify: Cron.weekly(), storage: Size.gibibytes(1) },
       restoreFrom: library.RestoreSource.fromServer({ host: '127.0.0.1', credentials }),
+      ...engine.props,
       ...(engine.serverClass !== 'Redis' && {
         database: { name: 'app', credentials: library.Credentials.fromSecretName('app') },
       }),

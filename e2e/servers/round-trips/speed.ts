@@ -22,41 +22,61 @@ async function secondsOfBackup(server: Server): Promise<number> {
 }
 
 /** Each pair has the seconds of a backup with the released scripts, and of one with the current scripts. */
-async function timePairs(released: Server, current: Server): Promise<[number, number][]> {
+async function timePairs(released: Server, current: Server, isLarge: boolean): Promise<[number, number][]> {
   // mysqldump needs minutes for so many tables. Backups that run at the same time see the same load, so one pair is enough.
-  if (current.engine === MYSQL) return [await Promise.all([secondsOfBackup(released), secondsOfBackup(current)])];
+  if (current.engine === MYSQL && isLarge) {
+    return [await Promise.all([secondsOfBackup(released), secondsOfBackup(current)])];
+  }
 
   // The first backup fills the server's caches.
   await secondsOfBackup(released);
-  // A backup of Postgres takes only seconds, so its time varies more.
-  const count = current.engine === POSTGRES ? 21 : 5;
+  // The time of a backup that takes only seconds varies more.
+  const count = current.engine === POSTGRES || !isLarge ? 21 : 5;
   const pairs: [number, number][] = [];
   while (pairs.length < count) pairs.push([await secondsOfBackup(released), await secondsOfBackup(current)]);
   return pairs;
 }
 
-/** The tables are nearly empty, which is the worst case for checks whose cost depends on their number. */
-async function compareWithRelease(fixture: Fixture, engine: Engine): Promise<void> {
-  const server = await new Server(fixture, engine, engine === POSTGRES ? POSTGRES_SETTINGS : MYSQL_SETTINGS).start();
-  const released = new Server({ ...fixture, library: releasedLibrary('0.10.0') }, engine);
+function createTables(first: number, count: number): string {
   const create = (n: number) =>
     `CREATE TABLE t${n} (id int PRIMARY KEY, item varchar(99), at timestamp); INSERT INTO t${n} VALUES (1, 'a', now());`;
-  for (let first = 0; first < TABLES; first += BATCH) {
-    await server.ask(Array.from({ length: BATCH }, (_, n) => create(first + n)).join('\n'));
-  }
+  return Array.from({ length: count }, (_, n) => create(first + n)).join('\n');
+}
 
-  const pairs = await timePairs(released, server);
+type Fill = (server: Server) => Promise<void>;
+
+/** The tables are nearly empty, which is the worst case for checks whose cost depends on their number. */
+const CONTENTS: Readonly<Record<string, Fill>> = {
+  '10,000 tables': async (server) => {
+    for (let first = 0; first < TABLES; first += BATCH) await server.ask(createTables(first, BATCH));
+  },
+  '20 small databases': async (server) => {
+    for (let n = 0; n < 20; n++) {
+      await server.ask(`CREATE DATABASE tenant${n}`);
+      await server.ask(createTables(0, 30), `tenant${n}`);
+    }
+  },
+};
+
+async function compareWithRelease(fixture: Fixture, engine: Engine, fill: Fill): Promise<void> {
+  const server = await new Server(fixture, engine, engine === POSTGRES ? POSTGRES_SETTINGS : MYSQL_SETTINGS).start();
+  const released = new Server({ ...fixture, library: releasedLibrary('0.11.0') }, engine);
+  await fill(server);
+
+  const pairs = await timePairs(released, server, fill === CONTENTS['10,000 tables']);
   await server.stop();
   for (const [before, now] of pairs) {
-    fixture.report(`0.10.0 took ${before.toFixed(1)} s, and this version ${now.toFixed(1)} s`);
+    fixture.report(`0.11.0 took ${before.toFixed(1)} s, and this version ${now.toFixed(1)} s`);
   }
   const ratio = median(pairs.map(([before, now]) => now / before));
   fixture.report(`the median ratio is ${ratio.toFixed(2)}`);
   ok(ratio <= HIGHEST_RATIO, `the backup takes ${ratio.toFixed(2)} times as long`);
 }
 
-export const SPEED_CASES: readonly Case[] = [POSTGRES, MARIADB, MYSQL].map((engine) => ({
-  title: `${engine.title}: 10,000 tables take at most 10% longer to back up than with 0.10.0`,
-  engines: [engine],
-  test: (fixture) => compareWithRelease(fixture, engine),
-}));
+export const SPEED_CASES: readonly Case[] = [POSTGRES, MARIADB, MYSQL].flatMap((engine) =>
+  Object.entries(CONTENTS).map(([content, fill]): Case => ({
+    title: `${engine.title}: ${content} take at most 10% longer to back up than with 0.11.0`,
+    engines: [engine],
+    test: (fixture) => compareWithRelease(fixture, engine, fill),
+  })),
+);

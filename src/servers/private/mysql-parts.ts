@@ -29,6 +29,7 @@ const METRICS_USER = 'cdk8s_metrics';
 export const SHARED_SCRIPTS: readonly string[] = [
   ...['shared', 'login', 'rights', 'restore', 'restore-accounts', 'definers'].map((name) => `mysql/${name}.sh`),
   'mysql/exporter.cnf',
+  'mysql/dump-changes.awk',
   'mysql/dump-omissions.sh',
   'mysql/dump-tables.sh',
   'sql/dump-check.sh',

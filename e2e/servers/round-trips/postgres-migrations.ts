@@ -1,0 +1,243 @@
+import { deepStrictEqual, doesNotMatch, rejects, strictEqual } from 'assert';
+import { writeFileSync } from 'fs';
+import { Engine, OTHER_POSTGRES_VERSIONS, POSTGRES } from './engines';
+import {
+  AFTER_LOCKS,
+  BEFORE_LOCKS,
+  EARLIER_DATABASE,
+  closeGate,
+  dumpAround,
+  startWithGates,
+  untilSomeoneWaits,
+} from './gates';
+import { Case, Dump, Fixture, Server, WAYS, Way, expectInLog } from './server';
+import { ROWS, expectNamedEverywhere, namedTables, reasonsToRepeat, textOf } from './verdicts';
+import { succeeded } from '../../harness/process/execute';
+import { waitFor } from '../../harness/process/wait';
+import { releasedLibrary } from '../../package/release/released-sources';
+
+/** Each migration has its own table, which has three rows before and after it. */
+const POSTGRES_MIGRATIONS: Readonly<Record<string, string>> = {
+  'retyped': 'ALTER TABLE retyped ALTER id TYPE bigint',
+  '"Odd; ""ü"".name"': 'ALTER TABLE "Odd; ""ü"".name" ADD token uuid DEFAULT gen_random_uuid()',
+  'refilled': `TRUNCATE refilled; INSERT INTO refilled ${ROWS}`,
+  'unlogged_now': 'ALTER TABLE unlogged_now SET UNLOGGED',
+  'replaced': 'CREATE TABLE new AS TABLE replaced; DROP TABLE replaced; ALTER TABLE new RENAME TO replaced',
+  'swapped': `INSERT INTO spare TABLE swapped; ALTER TABLE swapped RENAME TO old;
+    ALTER TABLE spare RENAME TO swapped; ALTER TABLE old RENAME TO spare`,
+  'part': 'ALTER TABLE whole ALTER item TYPE varchar(20)',
+  'converted': `ALTER TABLE converted ADD new text; UPDATE converted SET new = item;
+    ALTER TABLE converted DROP item; ALTER TABLE converted RENAME new TO item`,
+  // These keep the rows visible to an older snapshot.
+  'vacuumed': 'VACUUM FULL vacuumed',
+  'widened': 'ALTER TABLE widened ADD note text',
+  'indexed': 'CREATE INDEX ON indexed (id); CREATE TABLE added (n int); TRUNCATE added',
+};
+const POSTGRES_TABLES = Object.keys(POSTGRES_MIGRATIONS);
+const POSTGRES_SCHEMA = `SET client_min_messages = warning; DROP SCHEMA public CASCADE; CREATE SCHEMA public; CREATE TABLE first_gate ();
+  ${POSTGRES_TABLES.map((table) => `CREATE TABLE ${table} (id int, item text); INSERT INTO ${table} ${ROWS};`).join('\n')}
+  CREATE TABLE spare (LIKE swapped); CREATE TABLE whole (LIKE part) PARTITION BY LIST (id); ALTER TABLE whole ATTACH PARTITION part DEFAULT;
+  CREATE TABLE last_gate ()`;
+
+async function migratePostgres(fixture: Fixture, way: Way): Promise<void> {
+  const source = await startWithGates(fixture, POSTGRES);
+  const dumps: Dump[] = [];
+  for (const place of [EARLIER_DATABASE, BEFORE_LOCKS, AFTER_LOCKS]) {
+    await source.ask(POSTGRES_SCHEMA);
+    if (way === 'backup') await source.ask('CREATE DATABASE abandoned');
+    let migration!: Promise<string>;
+    const migrate = async () => {
+      // This database has been dumped by now. The check must go on without it.
+      if (way === 'backup') await source.ask('DROP DATABASE abandoned');
+      migration = source.ask(Object.values(POSTGRES_MIGRATIONS).join(';\n'));
+      return place === AFTER_LOCKS ? untilSomeoneWaits(source, { database: 'app', table: 'retyped' }) : migration;
+    };
+    dumps.push(await dumpAround(source, way, place, migrate));
+    await migration;
+  }
+  await source.stop();
+
+  const counts = `SELECT concat_ws(' ', ${POSTGRES_TABLES.map((table) => `(SELECT count(item) FROM ${table})`).join()})`;
+  for (const dump of dumps) {
+    strictEqual(await new Server(fixture, POSTGRES).askAfterLoad(dump, counts), '3 3 3 3 3 3 3 3 3 3 3');
+  }
+  const [beforeSnapshot, beforeLocks, afterLocks] = dumps.map(reasonsToRepeat);
+  deepStrictEqual(beforeSnapshot, []);
+  deepStrictEqual(
+    beforeLocks.map((tables) => tables.replaceAll('app.public.', '')),
+    ['Odd; "ü".name, converted, part, refilled, replaced, retyped, spare, swapped, unlogged_now, vacuumed, whole'],
+  );
+  deepStrictEqual(afterLocks, []);
+  deepStrictEqual(dumps.flatMap(namedTables), []);
+}
+
+const ORDERS = `CREATE TABLE first_gate (); CREATE TABLE orders (id int, item text); INSERT INTO orders ${ROWS};`;
+
+/** The check relies on the moment at which pg_dump opens its file, so each version is tried. */
+async function holdsTinyDump(fixture: Fixture, engine: Engine): Promise<void> {
+  const source = await new Server(fixture, engine).start();
+  await source.ask(`${ORDERS} CREATE TABLE last_gate ()`);
+  const early = await dumpAround(source, 'backup', BEFORE_LOCKS, () =>
+    source.ask('ALTER TABLE orders ALTER id TYPE bigint'),
+  );
+  let truncation!: Promise<string>;
+  const late = await dumpAround(source, 'backup', AFTER_LOCKS, () => {
+    truncation = source.ask('TRUNCATE orders');
+    return untilSomeoneWaits(source, { database: 'app', table: 'orders' });
+  });
+  await truncation;
+  await source.stop();
+  deepStrictEqual([reasonsToRepeat(early), succeeded(late)], [['app.public.orders'], '']);
+  strictEqual(await new Server(fixture, engine).askAfterLoad(late, 'SELECT count(*) FROM orders'), '3');
+}
+
+async function refillAllDay(fixture: Fixture): Promise<void> {
+  const source = await new Server(fixture, POSTGRES).start();
+  await source.ask(`${ORDERS} CREATE TABLE staging (n int); CREATE TABLE large AS SELECT generate_series(1, 3000000)`);
+  // Each transaction commits only when a dump waits for it.
+  const worker = await source.hold('SET lock_timeout = 0', 'app');
+  worker.write(`DO $$ BEGIN FOR attempt IN 1..5 LOOP TRUNCATE staging; INSERT INTO staging VALUES (1);
+    WHILE NOT EXISTS (SELECT FROM pg_locks WHERE relation = 'staging'::regclass AND NOT granted) LOOP PERFORM pg_sleep(0.05); END LOOP;
+    COMMIT; END LOOP; END $$;\n`);
+  const dump = await source.dump('backup');
+  const scans = await source.ask("SELECT seq_tup_read / 3000000 FROM pg_stat_user_tables WHERE relname = 'large'");
+  await worker.stop();
+  await source.stop();
+  deepStrictEqual([reasonsToRepeat(dump), scans], [Array(4).fill('app.public.staging'), '1']);
+  await expectNamedEverywhere(fixture, POSTGRES, dump, ['app.public.staging']);
+}
+
+async function keepsAttemptWithoutTime(fixture: Fixture): Promise<void> {
+  const source = await new Server(fixture, POSTGRES).start();
+  await source.ask(ORDERS);
+  source.container.write('/scripts/dump-limits', '20\n');
+  const dump = await dumpAround(source, 'backup', BEFORE_LOCKS, () =>
+    source.ask('TRUNCATE orders; SELECT pg_sleep(6)'),
+  );
+  await source.stop();
+  deepStrictEqual([dump.ok, reasonsToRepeat(dump), namedTables(dump)], [true, [], ['app.public.orders']]);
+}
+
+async function dropsAndCreates(fixture: Fixture, way: Way): Promise<void> {
+  const source = await startWithGates(fixture, POSTGRES);
+  await source.ask(`${ORDERS} CREATE TABLE events (n int) PARTITION BY LIST (n); CREATE TABLE old PARTITION OF events DEFAULT;
+    CREATE ROLE visitor; GRANT CREATE ON DATABASE postgres TO visitor; CREATE DATABASE later`);
+  const migrate = () =>
+    source.ask(`DROP TABLE old; DROP DATABASE behind; DROP OWNED BY visitor; DROP ROLE visitor;
+    CREATE ROLE "Ne'w"; GRANT SELECT ON orders TO "Ne'w"`);
+  const dump = await dumpAround(source, way, BEFORE_LOCKS, migrate);
+  const renamed = await dumpAround(source, way, BEFORE_LOCKS, () => source.ask('ALTER DATABASE later RENAME TO moved'));
+  await source.stop();
+  expectInLog(
+    succeeded(dump),
+    'The database behind is left out, because it has been dropped.',
+    "the role Ne'w, which was created",
+  );
+  deepStrictEqual([reasonsToRepeat(dump), renamed.ok], [['failure'], false]);
+  strictEqual(
+    await new Server(fixture, POSTGRES).askAfterLoad(dump, `SET ROLE "Ne'w"; SELECT count(*) FROM orders`),
+    '3',
+  );
+}
+
+/** Each of these changes what the table `shop.moods` returns, without a lock on it. */
+const RENAMES = [
+  {
+    migration: "ALTER TYPE mood RENAME VALUE 'fine' TO 'good'",
+    tables: 'app.next.moods, app.shop.moods',
+    value: '{good}',
+  },
+  {
+    migration: 'BEGIN; ALTER SCHEMA shop RENAME TO old; ALTER SCHEMA next RENAME TO shop; COMMIT',
+    tables: 'app.old.moods, app.shop.moods',
+    value: '{bad}',
+  },
+];
+
+async function renamesBehindLocks(fixture: Fixture): Promise<void> {
+  const source = await new Server(fixture, POSTGRES).start();
+  await source.ask(`CREATE TABLE large AS SELECT md5(n::text) FROM generate_series(1, 2000000) n;
+    CREATE TYPE mood AS ENUM ('fine', 'bad'); CREATE SCHEMA shop; CREATE SCHEMA next;
+    CREATE TABLE shop.moods AS SELECT '{fine}'::mood[]; CREATE TABLE next.moods AS SELECT '{bad}'::mood[]`);
+  const isReading = async () =>
+    (await source.ask('SELECT tuples_processed > 300000 FROM pg_stat_progress_copy')) === 't';
+  const dumps: Dump[] = [];
+  for (const { migration } of RENAMES) {
+    const running = source.dump('backup');
+    await waitFor('the dump to read the large table', 120, isReading, 50);
+    await source.ask(migration);
+    dumps.push(await running);
+  }
+  await source.stop();
+  for (const [index, { tables, value }] of RENAMES.entries()) {
+    deepStrictEqual([reasonsToRepeat(dumps[index]), namedTables(dumps[index])], [[tables], []]);
+    strictEqual(await new Server(fixture, POSTGRES).askAfterLoad(dumps[index], 'TABLE shop.moods'), value);
+  }
+  expectInLog(dumps[1].output, 'empty or gone in the new one: app.next.moods. The earlier dump therefore stays');
+}
+
+async function refusesCutFile(fixture: Fixture, way: Way): Promise<void> {
+  const source = await startWithGates(fixture, POSTGRES);
+  const dump = await source.dump(way);
+  await source.stop();
+  const released = { ...fixture, library: releasedLibrary('0.11.0') };
+  strictEqual(await new Server(released, POSTGRES).askAfterLoad(dump, 'SELECT 1'), '1');
+  const text = textOf(dump.file);
+  const heading = '--\n-- PostgreSQL database dump\n';
+  for (const end of [text.indexOf(heading), text.lastIndexOf(heading)]) {
+    writeFileSync(dump.file, text.slice(0, end));
+    const server = new Server(released, POSTGRES);
+    await rejects(server.start(dump), /The dump is cut off/);
+    await server.stop();
+  }
+}
+
+async function survivesWithoutCheck(fixture: Fixture): Promise<void> {
+  const source = await new Server(fixture, POSTGRES).start();
+  await source.ask(`SET ROLE app; ${ORDERS}`);
+  const login = { SOURCE_USER: 'app', SOURCE_DATABASES: 'app' };
+  doesNotMatch(succeeded(await source.dump('copy', login)), /could not be checked/);
+  await source.ask('ALTER ROLE app CONNECTION LIMIT 1');
+  const withOneConnection = await source.dump('copy', login);
+
+  const gate = await closeGate(source, BEFORE_LOCKS);
+  const withLostSession = source.dump('backup');
+  await gate.untilDumpWaits();
+  await source.ask("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = 'app' AND state = 'idle'");
+  await gate.open();
+  const dumps = [withOneConnection, await withLostSession];
+  await source.stop();
+  for (const dump of dumps) {
+    expectInLog(succeeded(dump), 'Warning: the database app could not be checked');
+    strictEqual(await new Server(fixture, POSTGRES).askAfterLoad(dump, 'SELECT count(*) FROM orders'), '3');
+  }
+}
+
+function ofPostgres(behaviour: string, test: Case['test']): Case {
+  return { title: `Postgres: ${behaviour}`, engines: [POSTGRES], test };
+}
+
+export const POSTGRES_MIGRATION_CASES: readonly Case[] = [
+  ...WAYS.flatMap((way) => [
+    ofPostgres(
+      `a ${way} has all rows if a migration runs before the snapshot, between the snapshot and the lock, or after the lock`,
+      (fixture) => migratePostgres(fixture, way),
+    ),
+    ofPostgres(
+      `a ${way} survives a dropped partition, database or role and a new role, but never skips a renamed database`,
+      (fixture) => dropsAndCreates(fixture, way),
+    ),
+    ofPostgres(`0.11.0 loads a ${way}, unless it is cut off between two databases`, (fixture) =>
+      refusesCutFile(fixture, way),
+    ),
+  ]),
+  ...[POSTGRES, ...OTHER_POSTGRES_VERSIONS].map((engine): Case => ({
+    title: `Postgres: a TRUNCATE that waits for the dump of a tiny database causes no restart in ${engine.version}`,
+    engines: [engine],
+    test: (fixture) => holdsTinyDump(fixture, engine),
+  })),
+  ofPostgres('a table that is refilled all day is named in every log, and no large table is read twice', refillAllDay),
+  ofPostgres('an attempt is kept if there is no time for another one', keepsAttemptWithoutTime),
+  ofPostgres('a dump is repeated if a schema or an enum value is renamed while it reads the rows', renamesBehindLocks),
+  ofPostgres('a dump only warns if its check has no connection', survivesWithoutCheck),
+];
