@@ -24,6 +24,7 @@ LEFT_OUT='The (copy|backup) leaves out '
 INCOMPLETE='cdk8s-stateful incomplete '
 # Matches the end of a statement that sets the options of a column, up to the option pg_attver.
 COLUMN_VERSION='( SET \(([a-z_]+=[^ ,]+, )*)pg_attver=[0-9]+'
+REPACK_TRIGGER='^CREATE TRIGGER "?(z_)?repack_trigger"? '
 # TRY and END_TRY enclose a DO block that can catch the error of a statement. The dollar quotes are random, so that no
 # name in a dump contains them.
 quotes=\$q$(od -An -N8 -tx1 /dev/urandom | tr -d ' \n')\$
@@ -67,7 +68,7 @@ write_outline() {
     -e '/^COPY .* FROM stdin;$/,/^\\\.$/d' -e 's/^(CREATE POLICY .*) (USING|WITH CHECK) \(.*/\1/' \
     -e '/^(-- PostgreSQL database |\\connect |CREATE (ROLE|USER|POLICY|SCHEMA|TABLESPACE) |ALTER .* OWNER TO |ALTER DEFAULT |GRANT |REVOKE |SET SESSION AUTH)/p' \
     -e "/^(-- $LEFT_OUT|-- $INCOMPLETE|(-- )?CREATE DATABASE |SET client_encoding |REFRESH MATERIALIZED VIEW |CREATE INDEX .* USING ivfflat )/p" \
-    -e '/^CREATE VIEW /,/;$/s/^/view /p' > "$OUTLINE"
+    -e "/$REPACK_TRIGGER/p" -e '/^CREATE VIEW /,/;$/s/^/view /p' > "$OUTLINE"
 }
 
 has() {
@@ -381,6 +382,23 @@ fit_roles() {
   hand_over "$POSTGRES_DB" "$APP_USER" "$options"
 }
 
+# While pg_repack works on a table, a trigger copies each write to a log table. A dump has the trigger but not that table, so every write
+# would fail. session_replication_role keeps the user's event triggers from firing.
+# e2e/servers/round-trips/postgres-loads.ts tests this.
+drop_repack_triggers() {
+  local databases database
+  databases=$(as_administrator postgres --command='SELECT datname FROM pg_database WHERE datallowconn')
+  while IFS= read -r database; do
+    as_administrator "$database" --file=- <<'END'
+SET session_replication_role = replica;
+SELECT format('DROP TRIGGER %I ON %s; SELECT %L', tgname, tgrelid::regclass,
+  format('In %s, the trigger %s on %s is dropped, because it belongs to an unfinished run of pg_repack.', current_database(), tgname, tgrelid::regclass))
+FROM pg_trigger JOIN pg_depend ON classid = 'pg_proc'::regclass AND objid = tgfoid AND deptype = 'e'
+  JOIN pg_extension ON pg_extension.oid = refobjid WHERE extname = 'pg_repack' \gexec
+END
+  done <<< "$databases"
+}
+
 name_what_the_dump_lacks() {
   sed -nE -e "/^-- $LEFT_OUT/s/^-- //p" -e "s/^-- $INCOMPLETE//p" "$OUTLINE"
   if [ -n "${IS_TRIAL:-}" ] && has "^-- $INCOMPLETE"; then sed -n "s/^-- $INCOMPLETE//p" "$OUTLINE" > /notes/incomplete; fi
@@ -401,6 +419,7 @@ if has '^(-- PostgreSQL database |CREATE ROLE "?postgres"?;$)'; then
 else
   statements | private_sql > /dev/null
 fi
+if has "$REPACK_TRIGGER"; then drop_repack_triggers; fi
 name_what_the_dump_lacks
 fit_roles
 as_administrator postgres --set app_user="${APP_USER:-}" --set app_database="${POSTGRES_DB:-}" --file=/scripts/loaded.sql

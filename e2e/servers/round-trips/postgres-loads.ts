@@ -1,8 +1,9 @@
 import { match, rejects, strictEqual } from 'assert';
 import { copyFileSync } from 'fs';
-import { POSTGRES, POSTGRES_18 } from './engines';
+import { POSTGRES, POSTGRES_18, POSTGRES_WITH_REPACK } from './engines';
 import { Case, Dump, Fixture, Server, expectInLog } from './server';
 import { execute, succeeded } from '../../harness/process/execute';
+import { waitFor } from '../../harness/process/wait';
 import { releasedLibrary } from '../../package/release/released-sources';
 import { filledIn, pageBlock } from '../../scenarios/servers/page-commands';
 
@@ -99,7 +100,7 @@ async function loadsAfterRepair(fixture: Fixture): Promise<void> {
   await server.stop();
 }
 
-/** The check for empty tables covers the same databases as this list of omissions. */
+/** The check for migrations covers the same databases as this list of omissions. */
 async function checksBuiltInDatabases(fixture: Fixture): Promise<void> {
   const server = await new Server(fixture, POSTGRES).start();
   const logOfBackup = async () => succeeded(await server.dump('backup'));
@@ -117,7 +118,32 @@ async function checksBuiltInDatabases(fixture: Fixture): Promise<void> {
   await server.stop();
 }
 
+async function loadsDuringRepack(fixture: Fixture): Promise<void> {
+  const source = await new Server(fixture, POSTGRES_WITH_REPACK).start();
+  await source.ask(`CREATE EXTENSION pg_repack; CREATE TABLE orders (id int PRIMARY KEY); INSERT INTO orders VALUES (1);
+    CREATE TRIGGER own BEFORE UPDATE ON orders FOR EACH ROW EXECUTE FUNCTION suppress_redundant_updates_trigger()`);
+  // pg_repack waits for older transactions after it has created its trigger.
+  const older = await source.hold('BEGIN', 'app');
+  const repack = source.container.exec(['pg_repack', '--dbname=app', '--table=orders']);
+  await waitFor('the trigger', 60, async () => (await source.ask('SELECT count(*) FROM pg_trigger')) === '2');
+  const dumps = [await source.dump('backup'), await source.dump('copy')];
+  await older.stop();
+  succeeded(await repack);
+  await source.stop();
+  for (const dump of dumps) {
+    const target = new Server(fixture, POSTGRES_WITH_REPACK);
+    const statements = 'INSERT INTO orders VALUES (2); TABLE orders; SELECT tgname FROM pg_trigger';
+    strictEqual(await target.askAfterLoad(dump, statements), '1\n2\nown');
+    expectInLog(target.log, 'In app, the trigger repack_trigger on public.orders is dropped');
+  }
+}
+
 export const POSTGRES_LOAD_CASES: readonly Case[] = [
+  {
+    title: 'Postgres: a table that was dumped during pg_repack accepts writes after a restore',
+    engines: [POSTGRES_WITH_REPACK],
+    test: loadsDuringRepack,
+  },
   {
     title: 'Postgres: a backup also checks the databases postgres and template1 once they are in use',
     engines: [POSTGRES],
