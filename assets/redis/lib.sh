@@ -136,6 +136,27 @@ make_log() {
   sync "$1"/* "$1"
 }
 
+# The server of try_load has no password.
+ask_loading_server() {
+  env -u REDISCLI_AUTH "$ENGINE-cli" -e -s /run/redis/load.sock "$@"
+}
+
+# try_load FILE SETTING...: ends the script unless a server without clients can load the snapshot. A file that is not damaged may still need
+# a module, more databases or more memory.
+try_load() {
+  snapshot=$1
+  shift
+  docker-entrypoint.sh "$ENGINE-server" "$@" --appendonly no --dir "$(dirname "$snapshot")" --dbfilename "$(basename "$snapshot")" \
+    --port 0 --unixsocket /run/redis/load.sock &
+  loading_server=$!
+  until has_line loading:0 "$(ask_loading_server info persistence 2> /dev/null)"; do
+    kill -0 "$loading_server" 2> /dev/null || fail "The server cannot load the backup, for the reason above."
+    sleep 1
+  done
+  ask_loading_server shutdown nosave
+  wait "$loading_server"
+}
+
 # download HOST FILE: downloads a snapshot from a member, and checks that the file is not damaged.
 download() {
   "$ENGINE-cli" ${TLS_DIR:+--tls --cacert "$TLS_DIR/ca.crt"} -h "$1" --rdb "$2"

@@ -126,8 +126,8 @@ elif has_data; then
 elif [ -s dump.rdb ]; then
   start_log_with dump.rdb
 elif [ -s restore.rdb ] && [ "$primary" = "$own_host" ]; then
-  # A backup from the bucket is tested first, because once the log exists, the member has data and no other backup can be chosen.
-  [ ! -e restore.fetched ] || /scripts/try-load.sh /data/restore.rdb "$@"
+  # The snapshot is tried first, because once the log exists, the member has data and takes no other snapshot. A trial discards its volume.
+  [ -n "${IS_TRIAL:-}" ] || try_load /data/restore.rdb "$@"
   start_log_with restore.rdb
 elif [ -e restore.pending ] && [ "$primary" = "$own_host" ]; then
   fail "$(cat restore.pending)"

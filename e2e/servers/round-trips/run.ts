@@ -11,6 +11,7 @@ import { OBJECT_CASES } from './objects';
 import { POSTGRES_LOAD_CASES } from './postgres-loads';
 import { POSTGRES_MIGRATION_CASES } from './postgres-migrations';
 import { RANDOM_MIGRATION_CASES } from './random-migrations';
+import { REDIS_LOAD_CASES } from './redis-loads';
 import { SCHEDULER_CASES } from './schedulers';
 import type { Case, Fixture } from './server';
 import { SPEED_CASES } from './speed';
@@ -25,6 +26,7 @@ const CASES: readonly Case[] = [
   ...POSTGRES_MIGRATION_CASES,
   ...MYSQL_MIGRATION_CASES,
   ...RANDOM_MIGRATION_CASES,
+  ...REDIS_LOAD_CASES,
   ...OBJECT_CASES,
   ...POSTGRES_LOAD_CASES,
   ...SCHEDULER_CASES,
