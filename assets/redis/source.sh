@@ -7,6 +7,7 @@ export LC_ALL=C
 # Commands that do not count as writes, because probes, exporters, Sentinels, replicas and this script send them. FUNCTION is included
 # because clock.sh calls it every second on a server of the class Redis.
 HARMLESS='acl|auth|client|cluster|command|config|dbsize|dump|echo|function|hello|info|latency|memory|module|ping|psync|pttl|publish|quit|replconf|role|scan|select|slowlog|subscribe|sync|time'
+HARMLESS="$HARMLESS|_?ft[.]_list|ts[.]info"
 
 fail() {
   echo "$*" >&2
@@ -23,7 +24,10 @@ source_cli() {
   [ -z "${SOURCE_USER:-}" ] || set -- --user "$SOURCE_USER" "$@"
   (
     [ -z "${SOURCE_PASSWORD:-}" ] || export REDISCLI_AUTH="$SOURCE_PASSWORD"
-    exec timeout "${SECONDS_TO_ANSWER:-30}" "$ENGINE-cli" -h "$SOURCE_HOST" -p "${SOURCE_PORT:-6379}" "$@"
+    set -- "$ENGINE-cli" -h "$SOURCE_HOST" -p "${SOURCE_PORT:-6379}" "$@"
+    # BusyBox's `timeout 0` would end the client at once.
+    [ "${SECONDS_TO_ANSWER:-}" = 0 ] || set -- timeout "${SECONDS_TO_ANSWER:-30}" "$@"
+    exec "$@"
   )
 }
 
@@ -50,7 +54,7 @@ writers() {
 # See https://github.com/redis/redis/blob/7.4.1/src/rdb.c#L3752
 changes() {
   statistics=$(info commandstats)
-  echo "$statistics" | grep -vE "^cmdstat_($HARMLESS)[:|]" | cut -d , -f 1 | sort
+  echo "$statistics" | grep -viE "^cmdstat_($HARMLESS)[:|]" | cut -d , -f 1 | sort
 }
 
 own_cli() {
@@ -82,6 +86,37 @@ copy_functions() {
   esac
 }
 
+# A search index is not a key. A source without the module does not know the command.
+name_search_indexes() {
+  indexes=$(source_cli --csv ft._list 2>&1) || indexes=failed
+  case $indexes in
+    \"*) printf '%s\n' "The copy leaves out these search indexes: $indexes. Create them again with FT.CREATE." >&2 ;;
+    '' | *'unknown command'*) ;;
+    *) echo "The copy leaves out any search indexes, which could not be listed." >&2 ;;
+  esac
+}
+
+LIST_TIME_SERIES="local found, cursor = {}, '0'
+  repeat
+    local page = redis.call('scan', cursor, 'count', 1000, 'type', 'TSDB-TYPE')
+    for _, key in ipairs(page[2]) do found[#found + 1] = key end
+    cursor = page[1]
+  until cursor == '0'
+  return found"
+
+# name_time_series_rules DATABASE: DUMP omits the rules that aggregate one series into another. A series that a rule fills has a sourceKey.
+name_time_series_rules() {
+  own_cli -n "$1" --no-raw eval "$LIST_TIME_SERIES" 0 | sed -n 's/^ *[0-9]*) //p' > "$work/series"
+  [ -s "$work/series" ] || return 0
+  sed 's/^/ts.info /' "$work/series" | SECONDS_TO_ANSWER=0 source_cli -n "$1" --csv | paste "$work/series" - | awk -F '\t' -v database="$1" '
+    $2 ~ /"sourceKey","/ { filled = filled separator $1; separator = "," }
+    $2 !~ /"sourceKey",/ { is_unknown = 1 }
+    END {
+      if (filled) print "The copy leaves out the rules that fill these time series of database " database ": " filled ". Create them again with TS.CREATERULE."
+      if (is_unknown) print "The copy leaves out any rules of the time series in database " database ", which could not all be listed."
+    }' >&2
+}
+
 # dump_by_keys FILE: used when the source does not allow replication. A temporary server collects the keys and writes the snapshot.
 dump_by_keys() {
   databases=$(info keyspace)
@@ -98,7 +133,11 @@ dump_by_keys() {
     kill -0 "$server" || fail "The temporary server has stopped: $(cat "$work/log")"
     sleep 1
   done
-  for database in $(echo "$databases" | sed -n 's/^db\([0-9]*\):.*/\1/p'); do copy_keys "$database"; done
+  for database in $(echo "$databases" | sed -n 's/^db\([0-9]*\):.*/\1/p'); do
+    copy_keys "$database"
+    name_time_series_rules "$database"
+  done
+  name_search_indexes
   copy_functions
   own_cli -e save > /dev/null
   mv "$work/dump.rdb" "$1"

@@ -114,3 +114,46 @@ describe('clock.sh and guard.sh', () => {
     expect(changedSettings()).toBe('');
   });
 });
+
+describe('source.sh with modules', () => {
+  /** Runs a function of the script against a source that gives these answers, which are shortened from those of Redis Stack 7.4. */
+  function outputOf(command: string[], ...answers: string[]): string {
+    const series = `printf '%s\\n' '1) "raw"' '2) "hourly"'`;
+    writeStandIn('redis-cli', `cat > /dev/null; if [ "$1" = -s ]; then ${series}; else echo "$ANSWERS"; fi`);
+    writeStandIn('timeout', 'shift; exec "$@"');
+    const env = environment({ SOURCE_HOST: '127.0.0.1', ANSWERS: answers.join('\n'), work: folder });
+    const { stdout, stderr } = spawnSync('sh', [join(folder, 'source.sh'), ...command], { env, encoding: 'utf8' });
+    return (stdout + stderr).trim();
+  }
+
+  test.each([
+    [
+      '"books","people"',
+      'The copy leaves out these search indexes: "books","people". Create them again with FT.CREATE.',
+    ],
+    ['ERROR,"NOPERM"', 'The copy leaves out any search indexes, which could not be listed.'],
+    ['ERROR,"ERR unknown command"', ''],
+    ['', ''],
+  ])('if FT._LIST answers %j, the copy logs %j', (answer, log) => {
+    expect(outputOf(['name_search_indexes'], answer)).toBe(log);
+  });
+
+  test.each([
+    [
+      '"sourceKey","raw","rules"',
+      'The copy leaves out the rules that fill these time series of database 0: "hourly". Create them again with TS.CREATERULE.',
+    ],
+    [
+      'ERROR,"NOPERM"',
+      'The copy leaves out any rules of the time series in database 0, which could not all be listed.',
+    ],
+    ['"sourceKey",NULL,"rules"', ''],
+  ])('if TS.INFO answers %j, the copy logs %j', (answer, log) => {
+    expect(outputOf(['name_time_series_rules', '0'], '"sourceKey",NULL,"rules"', answer)).toBe(log);
+  });
+
+  test('the copy does not take its own questions for writes', () => {
+    const calls = ['FT._LIST', 'ts.info', 'ts.add'].map((name) => `cmdstat_${name}:calls=1,usec=9`);
+    expect(outputOf(['changes'], '# Commandstats', ...calls)).toBe('# Commandstats\ncmdstat_ts.add:calls=1');
+  });
+});

@@ -6,6 +6,7 @@
  * Other arguments choose tests by a part of their names.
  */
 import { parseArgs } from 'util';
+import { ALPINE_CASES } from './alpine';
 import { MYSQL_MIGRATION_CASES } from './mysql-migrations';
 import { OBJECT_CASES } from './objects';
 import { POSTGRES_LOAD_CASES } from './postgres-loads';
@@ -26,6 +27,7 @@ const CASES: readonly Case[] = [
   ...POSTGRES_MIGRATION_CASES,
   ...MYSQL_MIGRATION_CASES,
   ...RANDOM_MIGRATION_CASES,
+  ...ALPINE_CASES,
   ...REDIS_LOAD_CASES,
   ...OBJECT_CASES,
   ...POSTGRES_LOAD_CASES,
