@@ -91,17 +91,22 @@ data:
     . /scripts/login.sh
     . /scripts/dumps.sh
     . /scripts/dump-check.sh
+    . /scripts/dump-databases.sh
     . /scripts/dump-omissions.sh
     export PGPASSWORD=${POSTGRES_PASSWORD:-}
     connection=(--no-password --dbname="$(login "$PRIMARY_HOST" postgres)")
+    IS_DUMPED="datallowconn AND datconnlimit <> -2 AND datname <> 'template0'"
     DATABASES_TO_CHECK="
-      SELECT datname FROM pg_database WHERE datallowconn AND datconnlimit <> -2 AND datname <> 'template0' AND CASE
+      SELECT datname FROM pg_database WHERE $IS_DUMPED AND CASE
         WHEN datname NOT IN ('postgres', 'template1') THEN true
         WHEN EXISTS (SELECT FROM pg_shdepend WHERE dbid = pg_database.oid) OR EXISTS (SELECT FROM pg_tablespace WHERE oid >= 16384) THEN true
         ELSE EXISTS (SELECT FROM pg_ls_dir('base/' || oid, true, false) file WHERE substring(file FROM '^[0-9]+')::bigint >= 16384)
       END ORDER BY 1"
     query() {
       PGDATABASE=$1 sql "${connection[@]}" --command='SET search_path = pg_catalog; SET jit = off' --command="$2"
+    }
+    query_server() {
+      query postgres "$1"
     }
     dump_properties_of_postgres() {
       PGDATABASE=postgres pg_dump "${connection[@]}" --format=custom --schema-only | archive_properties | without_creation
@@ -120,16 +125,34 @@ data:
       [ -z "$lines" ] || printf '%s\n' "$lines" >&2
       printf %s "$lines"
     }
-    print_dump() {
-      omissions=${omissions-$(cat <&3)}
-      properties=${properties-$(dump_properties_of_postgres)}
-      {
-        pg_dumpall "${connection[@]}"
-        printf '%s\n' "$properties"
-        as_comments "$omissions"
-        echo "$END_OF_SERVER_DUMP"
-      } | gzip
-      unset properties
+    is_built_in() {
+      [[ $PGDATABASE = postgres || $PGDATABASE = template1 ]]
+    }
+    run_pg_dump() {
+      is_built_in || set -- --create "$@"
+      pg_dump "${connection[@]}" "$@"
+    }
+    pack_database() {
+      if is_built_in; then printf -- '--\n-- Database "%s" dump\n--\n\n\\connect %s\n\n' "$PGDATABASE" "$PGDATABASE" | gzip || return; fi
+      gzip
+    }
+    write_dump() {
+      local listing all database outcome
+      remember_server
+      listing=$(query_server "SELECT datname FROM pg_database WHERE $IS_DUMPED ORDER BY datname <> 'template1', 1")
+      mapfile -t all <<< "$listing"
+      ((dumps == 1)) || properties=$(dump_properties_of_postgres)
+      pg_dumpall "${connection[@]}" --globals-only | without_closing_line | gzip > "$1"
+      for database in "${all[@]}"; do
+        export PGDATABASE=$database
+        if is_built_in && ! grep -qxF "$database" <<< "$names"; then
+          append_unchecked_database "$1"
+        else
+          append_database "$1"
+          [ "$outcome" != failed ]
+        fi
+      done
+      printf '%s\n' "$properties" "$(as_comments "$omissions")" "$END_OF_SERVER_DUMP" | gzip >> "$1"
     }
     export PGOPTIONS=$OWN_ROLE
     wait_before_backup "$PRIMARY_HOST"
@@ -138,7 +161,8 @@ data:
     mapfile -t databases <<< "${names:-postgres}"
     exec 3< <(log_and_print_omissions)
     properties=$(dump_properties_of_postgres)
-    write_backup print_dump
+    omissions=$(cat <&3)
+    write_backup
   change-password.sh: |
     #!/bin/bash
     # For the comments, see assets/postgres/change-password.sh in the package cdk8s-stateful.
@@ -256,14 +280,6 @@ data:
     JOB_SECONDS=$((365 * 24 * 3600))
     EPHEMERAL_KIBIBYTES=
     DUMP_PAGE=node_modules/cdk8s-stateful/docs/reference/backups-and-restores.md#migrations-during-a-backup
-    affected_tables() {
-      local -x LC_ALL=C
-      local changed
-      changed=$(table_storage | cat - "$1.before" | sort | uniq -u | cut -f 1)
-      [ -n "$changed" ] || return 0
-      { printf '%s\n' "$changed" && gzip -dc "$1" | empty_tables; } |
-        awk -F '\t' 'NF == 1 { is_changed[$1] = 1 } NF == 2 && $1 in is_changed { print $2 }' | sort -u
-    }
     run_while() {
       local job
       set -m
@@ -283,17 +299,12 @@ data:
       local deadline=$((SECONDS + (JOB_SECONDS - SECONDS) / 4))
       run_while is_before_deadline "$@"
     }
-    begin_dump() {
-      run_part_of_check "$1.before" table_storage
-      date +%s > "$1.began"
+    has_time_for() {
+      ((SECONDS + $1 <= JOB_SECONDS / 2))
     }
-    check_dump() {
-      rm -f "$1.empty-tables"
-      if [ -e "$1.before" ]; then run_part_of_check "$1.empty-tables" affected_tables "$1"; fi
-      rm -f "$1.before"
-      [ ! -e "$1.empty-tables" ] || return 0
-      echo "Warning: the dump could not be checked for tables that a migration has left empty. The check has failed, or has run out of time." >&2
-      printf %s "${2:+$2$'\n'}" > "$1.empty-tables"
+    note_unchecked() {
+      echo "Warning: $1 could not be checked for tables that a migration has changed. The check has failed, or has run out of time." >&2
+      touch "$notes/unchecked" || true
     }
     kibibytes_of() {
       stat -c %s "$@" 2> /dev/null | awk '{ sum += $1 } END { printf "%d", sum / 1024 }'
@@ -303,64 +314,222 @@ data:
       read -r _ total _ free _ < <(df -Pk "$dump_file" | tail -n 1)
       [ -z "$EPHEMERAL_KIBIBYTES" ] || reserve=$((total * 16 / 100))
       (($1 + reserve < free)) || return
-      ((EPHEMERAL_KIBIBYTES == 0 || $(kibibytes_of "$dump_file" "$dump_file.next") + $1 < EPHEMERAL_KIBIBYTES * 9 / 10))
+      ((EPHEMERAL_KIBIBYTES == 0 || $(kibibytes_of "$dump_file"*) + $1 < EPHEMERAL_KIBIBYTES * 9 / 10))
     }
     has_time_and_room() {
       sleep 0.3
-      is_before_deadline && has_room_for 0
+      has_time_for 0 && has_room_for 0
     }
-    take_next_dump() {
-      local suffix
-      for suffix in '' .began .empty-tables; do mv "$dump_file.next$suffix" "$dump_file$suffix"; done
+    begin_dump() {
+      rm -f "$notes"/*
+      date +%s > "$1.began"
+    }
+    changed_names() {
+      [ ! -e "$notes/changed" ] || LC_ALL=C sort -u "$notes/changed"
+    }
+    write_first_dump() {
+      while :; do
+        dumps=$((dumps + 1)) dump_started=$SECONDS
+        begin_dump "$dump_file"
+        write_dump "$dump_file" &
+        if wait "$!"; then return; fi
+        [[ -e $notes/repeat && $dumps -lt $MOST_DUMPS ]] || return 1
+        echo "Dumping again, because a migration has made the dump fail." >&2
+      done
+    }
+    emptied_tables() {
+      local -x LC_ALL=C
+      gzip -dc "$dump_file.next" | tables_with_rows > "$notes/filled"
+      gzip -dc "$dump_file" | tables_with_rows | awk 'FILENAME == ARGV[1] { is_filled[$0] = 1; next } !($0 in is_filled)' "$notes/filled" -
+    }
+    keep_dump_with_more_rows() {
+      local emptied reason='The two dumps could not be compared' suffix=.dump-$((dumps - 1))
+      run_part_of_check "$notes/emptied" emptied_tables
+      if emptied=$(cat "$notes/emptied" 2> /dev/null); then
+        [ -n "$emptied" ] || return 0
+        reason="These tables have rows in the earlier dump, and are empty or gone in the new one: ${emptied//$'\n'/, }"
+      fi
+      if $is_backup; then
+        echo "$reason. The earlier dump therefore stays beside the backup, with $suffix added to its name." >&2
+        append_warning
+        mv "$dump_file" "$dump_file$suffix"
+      else
+        echo "$reason. The copy uses the new dump." >&2
+      fi
+    }
+    choose_better_dump() {
+      local next_doubtful
+      next_doubtful=$({ changed_names; [ ! -e "$notes/unchecked" ] || printf '%s\n' "$doubtful"; } | LC_ALL=C sort -u)
+      if [ ! -e "$notes/repeat" ] || (($(wc -l <<< "$next_doubtful") <= $(wc -l <<< "$doubtful"))); then
+        keep_dump_with_more_rows
+        mv "$dump_file.next" "$dump_file"
+        mv "$dump_file.next.began" "$dump_file.began"
+        doubtful=$next_doubtful
+      fi
     }
     repeat_dump() {
-      local count names earlier_names='' next=$dump_file.next deadline=$((JOB_SECONDS / 2))
-      names=$(cat "$dump_file.empty-tables")
-      for ((count = 1; count < MOST_DUMPS; count++)); do
-        [[ -n $names && $names != "$earlier_names" ]] || return 0
-        if ((SECONDS + $2 > deadline)) || ! has_room_for "$(kibibytes_of "$dump_file")"; then
+      while [[ -e $notes/repeat && $dumps -lt $MOST_DUMPS ]]; do
+        if ! { has_time_for "$1" && has_room_for "$(kibibytes_of "$dump_file")" && begin_dump "$dump_file.next"; }; then
           echo "There is not enough time or disk space for another dump." >&2
           return
         fi
-        echo "Dumping again, because these tables were rewritten, truncated or replaced during the dump, and have no rows in it: ${names//$'\n'/, }." >&2
-        begin_dump "$next"
-        run_while has_time_and_room "$next" "$1"
-        if [ ! -e "$next" ]; then
+        echo "Dumping again, because a migration has changed these tables during the dump: ${doubtful//$'\n'/, }." >&2
+        dumps=$((dumps + 1))
+        run_while has_time_and_room "$dump_file.next" write_dump "$dump_file.next"
+        if [ -e "$dump_file.next" ]; then
+          choose_better_dump
+        else
           echo "That dump has failed, or has run out of time or disk space, so the earlier one is kept." >&2
-          return
         fi
-        check_dump "$next" "$names"
-        earlier_names=$names
-        names=$(cat "$next.empty-tables")
-        if [ "$names" = "$earlier_names" ] || (($(wc -l < "$next.empty-tables") <= $(wc -l < "$dump_file.empty-tables"))); then take_next_dump; fi
-        rm -f "$next"
+        rm -f "$dump_file.next"
       done
     }
-    note_affected_tables() {
-      local names warning size
-      size=$(stat -c %s "$1")
-      names=$(cat "$1.empty-tables")
-      warning="Warning: these tables are empty in this dump, although they may have had rows, because they were rewritten, truncated or replaced"
-      warning+=" while it was made: ${names//$'\n'/, }. See $DUMP_PAGE."
-      printf '%s\n' "$warning" >&2
-      printf '%s\n' "-- cdk8s-stateful incomplete $warning" | gzip >> "$1" || truncate -s "$size" "$1"
+    print_warning() {
+      printf '%s %s\n' "Warning: these tables may lack rows or values in this dump, because a migration changed them while it was made:" \
+        "${doubtful//$'\n'/, }. See $DUMP_PAGE."
+    }
+    append_warning() {
+      local size
+      size=$(stat -c %s "$dump_file")
+      printf '%s\n' "-- cdk8s-stateful incomplete $(print_warning)" | gzip >> "$dump_file" || truncate -s "$size" "$dump_file"
     }
     write_checked_dump() {
-      local dump_file=$2 started=$SECONDS
-      begin_dump "$2"
-      "$1" > "$2"
-      check_dump "$2"
-      repeat_dump "$1" $((SECONDS - started))
-      rm -f "$2".next*
-      if [ -s "$2.empty-tables" ]; then note_affected_tables "$2"; else rm "$2.empty-tables"; fi
+      local dump_file=$1 dumps=0 dump_started doubtful
+      notes=$(mktemp -d 2> /dev/null || mktemp -d /dev/shm/dump.XXXXXX || mktemp -d "$1.XXXXXX")
+      $is_backup || trap 'rm -rf "$notes"' EXIT
+      write_first_dump
+      doubtful=$(changed_names)
+      repeat_dump $((SECONDS - dump_started))
+      rm -rf "$1".next* "$notes"
+      [ -n "$doubtful" ] || return 0
+      print_warning >&2
+      printf '%s\n' "$doubtful" > "$1.empty-tables" || true
+      append_warning
     }
     write_backup() {
+      local is_backup=true
       [ ! -e /scripts/dump-limits ] || read -r JOB_SECONDS EPHEMERAL_KIBIBYTES < /scripts/dump-limits
-      write_checked_dump "$1" "$BACKUP_FILE"
+      write_checked_dump "$BACKUP_FILE"
     }
     write_copy() {
-      write_checked_dump "$1" "$2"
-      rm -f "$2.began" "$2.empty-tables"
+      local is_backup=false
+      write_checked_dump "$1"
+      rm -f "$1.began" "$1.empty-tables"
+    }
+  dump-databases.sh: |
+    # For the comments, see assets/postgres/dump-databases.sh in the package cdk8s-stateful.
+    MOST_ATTEMPTS=5
+    remember_server() {
+      local answer
+      answer=$(query_server "SELECT format('%L %L', ARRAY(SELECT oid FROM pg_roles),
+        (SELECT json_object_agg(encode(textsend(datname), 'hex'), oid) FROM pg_database))")
+      read -r known_roles known_databases <<< "$answer"
+    }
+    is_dropped() {
+      local name
+      name=$(printf %s "$PGDATABASE" | od -An -v -tx1 | tr -d ' \n')
+      [ "$(query_server "SELECT NOT EXISTS (SELECT FROM pg_database WHERE datconnlimit <> -2 AND (oid::text = value OR encode(textsend(datname), 'hex') = key))
+        FROM json_each_text($known_databases) WHERE key = '$name'")" = t ]
+    }
+    without_closing_line() {
+      LC_ALL=C sed "/^$END_OF_SERVER_DUMP\$/d"
+    }
+    append_new_roles() {
+      local kind=copy
+      ! $is_backup || kind=backup
+      ask_session roles "SELECT format(E'-- The $kind leaves out the password, attributes and memberships of the role %s, which was created meanwhile.\n'
+          'SELECT pg_catalog.format(''CREATE ROLE %%I'', name) FROM pg_catalog.convert_from(pg_catalog.decode(%L, ''hex''), pg_catalog.getdatabaseencoding()) name'
+          ' WHERE name NOT IN (SELECT rolname FROM pg_catalog.pg_roles) \\\\gexec', translate(rolname, E'\n\r', '  '), encode(textsend(rolname), 'hex'))
+        FROM pg_roles WHERE oid <> ALL ($known_roles) AND EXISTS (SELECT FROM pg_shdepend, pg_database
+          WHERE refobjid = pg_roles.oid AND datname = current_database() AND pg_database.oid IN (dbid, objid))" || return 0
+      [ -s "$notes/roles" ] || return 0
+      sed -n 's/^-- //p' "$notes/roles" >&2
+      gzip < "$notes/roles" >> "$1"
+    }
+    fill_pipe() {
+      dd if=/dev/zero bs=2048k count=1 > "$notes/rows" &
+      exec 7< "$notes/rows"
+      read -r -d '' -u 7 || true
+      kill "$!" || true
+      wait "$!" 2> /dev/null || true
+    }
+    start_held_dump() {
+      local opener status
+      fill_pipe
+      (exec 5>&- 6<&- 7<&- && run_pg_dump --no-sync --file="$notes/rows") &
+      dumper=$!
+      exec 8< <(exec 5>&- 6<&- 7<&- < "$notes/rows")
+      opener=$!
+      while kill -0 "$dumper" 2> /dev/null; do
+        read -r -t 0.1 -u 8 || status=$?
+        ((status > 128)) || return 0
+      done
+      kill "$opener" 2> /dev/null || true
+      return 1
+    }
+    end_held_dump() {
+      exec 7<&- 8<&-
+      wait "$dumper"
+    }
+    append_unchecked_database() {
+      run_pg_dump | pack_database >> "$1"
+    }
+    may_restart() {
+      ((attempt < MOST_ATTEMPTS)) && has_time_for $((SECONDS - attempt_started))
+    }
+    finish_held_dump() {
+      local is_complete=true is_checked=$2 renamed=''
+      append_new_roles "$1" && tr -d '\000' <&7 | pack_database >> "$1" || is_complete=false
+      end_held_dump || is_complete=false
+      $is_checked && compare_at_end || is_checked=false
+      if ! $is_complete; then
+        if [ -n "$changed$renamed" ]; then outcome=disturbed; else outcome=failed; fi
+        return
+      fi
+      outcome=complete
+      $is_checked || note_unchecked "the database $PGDATABASE"
+      [ -z "$changed" ] || printf '%s\n' "$changed" >> "$notes/changed"
+      [ -z "$renamed" ] || printf '%s\n' "$renamed" | tee -a "$notes/changed" > "$notes/repeat"
+    }
+    attempt_database() {
+      local dumper attempt_started=$SECONDS
+      changed=
+      if ! read_catalog before; then
+        outcome=failed
+        if append_unchecked_database "$1"; then outcome=complete && note_unchecked "the database $PGDATABASE"; fi
+      elif ! start_held_dump; then
+        end_held_dump || true
+        outcome=disturbed
+        query "$PGDATABASE" SELECT &> /dev/null || close_session
+      elif ! compare_at_locks; then
+        finish_held_dump "$1" false
+      elif [ -n "$changed" ] && may_restart; then
+        end_held_dump || true
+        outcome=stopped
+      else
+        finish_held_dump "$1" true
+      fi
+    }
+    append_database() {
+      local attempt size changed
+      size=$(stat -c %s "$1")
+      open_session
+      for ((attempt = 1; ; attempt++)); do
+        attempt_database "$1"
+        [ "$outcome" != complete ] || break
+        truncate -s "$size" "$1"
+        if [ "$outcome" = stopped ]; then
+          echo "Restarting the dump of the database $PGDATABASE, because a migration has changed these tables: ${changed//$'\n'/, }." >&2
+        elif is_dropped; then
+          echo "The database $PGDATABASE is left out, because it has been dropped." >&2
+          outcome=dropped && break
+        elif [[ $outcome = disturbed && $attempt -lt $MOST_ATTEMPTS ]]; then
+          echo "Restarting the dump of the database $PGDATABASE, because a migration may have caused the error above." >&2
+        else
+          outcome=failed && break
+        fi
+      done
+      close_session
     }
   dump-omissions.sh: |
     # For the comments, see assets/postgres/dump-omissions.sh in the package cdk8s-stateful.
@@ -410,17 +579,75 @@ data:
     }
   dump-tables.sh: |
     # For the comments, see assets/postgres/dump-tables.sh in the package cdk8s-stateful.
-    table_storage() {
-      local database status=1
-      for database in "${databases[@]}"; do
-        query "$database" "SELECT translate(concat_ws('.', current_database(), nspname, relname), E'\n\r\t', '   ') || E'\t' || relfilenode
-          FROM pg_class JOIN pg_namespace ON pg_namespace.oid = relnamespace
-          WHERE relkind = 'r' AND relpersistence <> 't' AND pg_class.oid >= 16384" && status=0 ||
-          echo "Warning: the tables of the database $database could not be checked, for the reason above." >&2
-      done
-      return "$status"
+    TABLE_STATES="
+      SELECT tables.oid, name, concat_ws(' ', relfilenode, pg_type.xmin, 'parents', parents, 'columns', columns), name,
+        CASE WHEN relfilenode NOT IN (0, tables.oid) OR columns LIKE '%dropped%'
+          THEN tables.oid IN (SELECT relation FROM pg_locks WHERE mode = 'AccessShareLock' AND granted) END
+      FROM pg_class tables JOIN pg_namespace ON pg_namespace.oid = relnamespace JOIN pg_type ON pg_type.oid = reltype,
+        translate(concat_ws('.', current_database(), nspname, relname), E'\n\r\t', '   ') name,
+        LATERAL (SELECT string_agg(xmin::text, ',' ORDER BY inhseqno) FROM pg_inherits WHERE inhrelid = tables.oid) inherited (parents),
+        LATERAL (SELECT string_agg(CASE WHEN attisdropped THEN 'dropped' ELSE xmin::text END || ',', '' ORDER BY attnum)
+          FROM pg_attribute WHERE attrelid = tables.oid AND attnum > 0) attributes (columns)
+      WHERE relkind IN ('r', 'p') AND relpersistence <> 't' AND tables.oid >= 16384 AND tables.oid NOT IN (
+        SELECT objid FROM pg_depend WHERE refclassid = 'pg_extension'::regclass AND classid = 'pg_class'::regclass AND deptype = 'e'
+        EXCEPT SELECT unnest(extconfig) FROM pg_extension)"
+    NAME_STATES="
+      SELECT 'schema ' || oid, encode(textsend(nspname), 'hex'), 'exists', format('(%s::oid, %s::oid)', tableoid, oid), false FROM pg_namespace
+      UNION ALL SELECT 'value ' || oid, 'value ' || oid, xmin::text || ',', format('(%s::oid, %s::oid)', 'pg_type'::regclass::oid, enumtypid), false
+      FROM pg_enum"
+    BEGIN_QUESTION="BEGIN ISOLATION LEVEL READ COMMITTED; SET LOCAL search_path = pg_catalog; SET LOCAL lock_timeout = '5s';"
+    NO_JIT="SELECT set_config('jit', 'off', true) WHERE current_setting('server_version_num')::int >= 110000"
+    session=
+    open_session() {
+      [ -p "$notes/answers" ] || mkfifo "$notes/rows" "$notes/questions" "$notes/answers" || return 0
+      psql "${connection[@]}" --no-psqlrc --quiet --no-align --tuples-only --field-separator=$'\t' --set ON_ERROR_STOP=1 \
+        < "$notes/questions" > "$notes/answers" &
+      session=$!
+      exec 5> "$notes/questions" 6< "$notes/answers"
     }
-    empty_tables() {
+    close_session() {
+      [ -n "$session" ] || return 0
+      exec 5>&- 6<&-
+      wait "$session" || true
+      session=
+    }
+    ask_session() {
+      [ -n "$session" ] || return
+      (printf '%s\n' "$BEGIN_QUESTION" "$NO_JIT \\g /dev/null" "$2 \\g '$notes/$1'" 'COMMIT;' '\echo' >&5) &&
+        read -r -t $(((JOB_SECONDS - SECONDS) / 4 + 1)) -u 6 && return
+      kill "$session" 2> /dev/null || true
+      close_session
+      return 1
+    }
+    read_catalog() {
+      ask_session "tables-$1" "$TABLE_STATES" && ask_session "names-$1" "$NAME_STATES"
+    }
+    differences() {
+      LC_ALL=C awk -F '\t' '
+        function has_only_grown(old, new) { return substr(new, 1, length(old)) == old && substr(new, length(old) + 1) !~ /dropped/ }
+        FILENAME == ARGV[1] { name[$1] = $2 ""; state[$1] = $3; was_taken[$2] = 1; next }
+        $1 in name { if (name[$1] != $2 || !has_only_grown(state[$1], $3)) print $4; next }
+        $2 in was_taken || $5 == "t" { print $4 }' "$notes/$1" "$notes/$2"
+    }
+    tables_that_use() {
+      : > "$notes/users"
+      [ -z "$1" ] || ask_session users "
+        WITH RECURSIVE used (catalog, id) AS (VALUES ${1//$'\n'/, }
+          UNION SELECT classid, objid FROM used LEFT JOIN pg_class ON catalog = 'pg_class'::regclass AND pg_class.oid = id
+            JOIN pg_depend ON refclassid = CASE WHEN reltype IS NULL THEN catalog ELSE 'pg_type'::regclass::oid END AND refobjid = coalesce(reltype, id))
+        SELECT translate(concat_ws('.', current_database(), nspname, relname), E'\n\r\t', '   ')
+        FROM used JOIN pg_class ON catalog = 'pg_class'::regclass AND pg_class.oid = id JOIN pg_namespace ON pg_namespace.oid = relnamespace
+        WHERE relkind IN ('r', 'p') AND relpersistence <> 't'"
+    }
+    compare_at_locks() {
+      read_catalog locked && tables_that_use "$(differences names-before names-locked)" &&
+        changed=$(differences tables-before tables-locked | LC_ALL=C sort -u - "$notes/users")
+    }
+    compare_at_end() {
+      ask_session names-end "$NAME_STATES" || { open_session && ask_session names-end "$NAME_STATES"; } || return
+      tables_that_use "$(differences names-locked names-end)" && renamed=$(< "$notes/users")
+    }
+    tables_with_rows() {
       sed -nE '
         s/^-- Database "(.*)" dump$/database \1/p
         s/^-- Name: (.*); Type: DATABASE; Schema: -; Owner: .*/database \1/p
@@ -431,12 +658,14 @@ data:
         n
         / FROM stdin;$/!b statement
         n
-        /^\\\.$/{g;p;d;}
+        /^\\\.$/d
+        g
+        p
         :rows
         n
         /^\\\.$/!b rows' | tr '\t' ' ' | awk '
         sub(/^database /, "") { database = $0; next }
-        sub(/^table /, "") { print database "." $0 "\t" database "." $0 }'
+        sub(/^table /, "") { print database "." $0 }'
     }
   dumps.sh: |
     # For the comments, see assets/postgres/dumps.sh in the package cdk8s-stateful.
@@ -1202,6 +1431,7 @@ data:
     LEFT_OUT='The (copy|backup) leaves out '
     INCOMPLETE='cdk8s-stateful incomplete '
     COLUMN_VERSION='( SET \(([a-z_]+=[^ ,]+, )*)pg_attver=[0-9]+'
+    REPACK_TRIGGER='^CREATE TRIGGER "?(z_)?repack_trigger"? '
     quotes=\$q$(od -An -N8 -tx1 /dev/urandom | tr -d ' \n')\$
     TRY="DO $quotes BEGIN"
     END_TRY="END $quotes;"
@@ -1229,7 +1459,7 @@ data:
         -e '/^COPY .* FROM stdin;$/,/^\\\.$/d' -e 's/^(CREATE POLICY .*) (USING|WITH CHECK) \(.*/\1/' \
         -e '/^(-- PostgreSQL database |\\connect |CREATE (ROLE|USER|POLICY|SCHEMA|TABLESPACE) |ALTER .* OWNER TO |ALTER DEFAULT |GRANT |REVOKE |SET SESSION AUTH)/p' \
         -e "/^(-- $LEFT_OUT|-- $INCOMPLETE|(-- )?CREATE DATABASE |SET client_encoding |REFRESH MATERIALIZED VIEW |CREATE INDEX .* USING ivfflat )/p" \
-        -e '/^CREATE VIEW /,/;$/s/^/view /p' > "$OUTLINE"
+        -e "/$REPACK_TRIGGER/p" -e '/^CREATE VIEW /,/;$/s/^/view /p' > "$OUTLINE"
     }
     has() {
       grep -qaE "$1" "$OUTLINE"
@@ -1442,6 +1672,19 @@ data:
       [ -z "$reason" ] || note_new_user "$POSTGRES_DB" "$APP_USER" "$options" "$reason"
       hand_over "$POSTGRES_DB" "$APP_USER" "$options"
     }
+    drop_repack_triggers() {
+      local databases database
+      databases=$(as_administrator postgres --command='SELECT datname FROM pg_database WHERE datallowconn')
+      while IFS= read -r database; do
+        as_administrator "$database" --file=- <<'END'
+    SET session_replication_role = replica;
+    SELECT format('DROP TRIGGER %I ON %s; SELECT %L', tgname, tgrelid::regclass,
+      format('In %s, the trigger %s on %s is dropped, because it belongs to an unfinished run of pg_repack.', current_database(), tgname, tgrelid::regclass))
+    FROM pg_trigger JOIN pg_depend ON classid = 'pg_proc'::regclass AND objid = tgfoid AND deptype = 'e'
+      JOIN pg_extension ON pg_extension.oid = refobjid WHERE extname = 'pg_repack' \gexec
+    END
+      done <<< "$databases"
+    }
     name_what_the_dump_lacks() {
       sed -nE -e "/^-- $LEFT_OUT/s/^-- //p" -e "s/^-- $INCOMPLETE//p" "$OUTLINE"
       if [ -n "${IS_TRIAL:-}" ] && has "^-- $INCOMPLETE"; then sed -n "s/^-- $INCOMPLETE//p" "$OUTLINE" > /notes/incomplete; fi
@@ -1458,6 +1701,7 @@ data:
     else
       statements | private_sql > /dev/null
     fi
+    if has "$REPACK_TRIGGER"; then drop_repack_triggers; fi
     name_what_the_dump_lacks
     fit_roles
     as_administrator postgres --set app_user="${APP_USER:-}" --set app_database="${POSTGRES_DB:-}" --file=/scripts/loaded.sql
@@ -2411,6 +2655,22 @@ data:
       cp "$2" "$1/appendonly.aof.1.base.rdb"
       echo "file appendonly.aof.1.base.rdb seq 1 type b" > "$1/appendonly.aof.manifest"
       sync "$1"/* "$1"
+    }
+    ask_loading_server() {
+      env -u REDISCLI_AUTH "$ENGINE-cli" -e -s /run/redis/load.sock "$@"
+    }
+    try_load() {
+      snapshot=$1
+      shift
+      docker-entrypoint.sh "$ENGINE-server" "$@" --appendonly no --dir "$(dirname "$snapshot")" --dbfilename "$(basename "$snapshot")" \
+        --port 0 --unixsocket /run/redis/load.sock &
+      loading_server=$!
+      until has_line loading:0 "$(ask_loading_server info persistence 2> /dev/null)"; do
+        kill -0 "$loading_server" 2> /dev/null || fail "The server cannot load the backup, for the reason above."
+        sleep 1
+      done
+      ask_loading_server shutdown nosave
+      wait "$loading_server"
     }
     download() {
       "$ENGINE-cli" ${TLS_DIR:+--tls --cacert "$TLS_DIR/ca.crt"} -h "$1" --rdb "$2"
