@@ -10,7 +10,6 @@ import {
   UDP,
   pod,
   ports,
-  pullSecrets,
   service,
   strategy,
   variables,
@@ -107,14 +106,6 @@ async function removesRepeatedVariable(commits: Commits): Promise<string> {
   return 'applied in one commit';
 }
 
-async function namesPullSecret(commits: Commits): Promise<string> {
-  await (await commits.push(pullSecrets(''))).refresh();
-  await waitFor('the apply', LIMIT, () => commits.podSpec().catch(() => undefined));
-  await commits.merge(annotated(pullSecrets('a'), 'argocd.argoproj.io/sync-options', 'Replace=true'));
-  assert.deepEqual((await commits.podSpec()).imagePullSecrets, [{ name: 'a' }]);
-  return 'applied in one commit';
-}
-
 async function getsOnDelete(commits: Commits): Promise<string> {
   await commits.merge(strategy());
   // Argo CD would retry the rejected commit for five minutes before it takes the next one.
@@ -187,7 +178,6 @@ const CASES: ReadonlyArray<readonly [name: string, what: string, run: MergeCase[
   ['twin-removed', 'the UDP twin of a port is removed', (commits) => changesTwin(commits, false)],
   ['twin-repaired', 'a twin is added client-side', repairsTwin, 'Argo CD'],
   ['variable', 'a repeated variable is removed', removesRepeatedVariable, 'Argo CD'],
-  ['pull-secret', 'a pull secret gets its missing name', namesPullSecret, 'Argo CD'],
   ['on-delete', 'the default strategy becomes OnDelete', getsOnDelete],
   ['account', 'serviceAccountName is removed', losesAccount],
   ['node-ports', 'node ports move onto each other', movesNodePorts],

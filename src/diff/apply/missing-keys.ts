@@ -2,7 +2,7 @@
 // key of that list, so client-side apply cannot merge it.
 import type { ApplyFault } from './fault';
 import { fieldOf, podSpecsOf } from './parts';
-import { wayToApply } from './repeated-keys';
+import { WITH_KUBECTL } from './repeated-keys';
 import { isSame, list } from '../../model/values/json';
 import type { Pair } from '../engine/pairs';
 
@@ -21,7 +21,7 @@ export function faultsOfMissingKeys(pair: Pair): ApplyFault[] {
         topic: 'privileges',
         identity: { what: 'imagePullSecrets', values: [old, next] },
         failures: { 'client-side': { effect: 'hazard', reason } },
-        cure: isStored ? wayToApply(true, pair.next) : 'remove that entry',
+        cure: isStored ? WITH_KUBECTL : 'remove that entry',
       },
     ];
   });

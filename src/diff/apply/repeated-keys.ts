@@ -51,7 +51,7 @@ const KEYED_LISTS: ReadonlyArray<readonly [partsOf: (pair: Pair) => Part[], list
   ],
 ];
 
-const WITH_KUBECTL = 'apply this change with kubectl apply --server-side --force-conflicts';
+export const WITH_KUBECTL = 'apply this change with kubectl apply --server-side --force-conflicts';
 
 interface Entry {
   readonly index: number;
@@ -143,7 +143,7 @@ function cureOf({ old, next }: Twins, keyed: KeyedList, object: Json): string {
 }
 
 /** With `ServerSideApply=true`, Argo CD cannot compare a stored object that has duplicates, and stops syncing. */
-export function wayToApply(isStoredAmbiguous: boolean, { spec }: Json): string {
+function wayToApply(isStoredAmbiguous: boolean, { spec }: Json): string {
   const annotate = `add the annotation ${ARGO_OPTIONS}`;
   if (!isStoredAmbiguous) return `${annotate}: ServerSideApply=true under Argo CD, or ${WITH_KUBECTL}`;
   // Replacing a workload that states no replicas would scale it to one pod.
