@@ -75,7 +75,7 @@ export async function runCheck(args: CheckArguments, out: (text: string) => void
   const complaint = complaintAbout(found.summary.notBuilt ?? [], check.texts, requirement);
   const judged = complaint === undefined ? found : { ...found, unusable: true };
   const { result: unrecorded = judged, said } = baseline?.settle(judged, { disabled: wanted.disabled, config }) ?? {};
-  const result = mergedForPrinting(args.synth ? withSynthSeverities(unrecorded) : unrecorded);
+  const result = mergedForPrinting(args.synth ? withSynthSeverities(unrecorded, wanted.severities) : unrecorded);
   progress.clear();
   const shown = result.findings.filter(({ severity }) => SEVERITIES.findIndex((known) => known === severity) <= least);
   const pageOf = (id: string) => page(id, wanted.rules).trim();

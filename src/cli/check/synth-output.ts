@@ -2,11 +2,12 @@
 import { readdirSync, statSync } from 'fs';
 import { join } from 'path';
 import type { CheckResult } from '../../check/engine';
+import type { Severity } from '../../rules/rule';
 import { withDecidedSeverity } from '../../rules/runner/severity';
 import { attempt } from '../process/attempt';
 import { UsageError } from '../process/usage-error';
 
-/** The files that cdk8s-cli would pass to a validation plugin. */
+/** The manifests that the app has written. It may have chosen their extension. */
 export function synthesizedFiles(): string[] {
   const folder = process.env.CDK8S_OUTDIR ?? 'dist';
   const { value: names, problem } = attempt(() => readdirSync(folder, { recursive: true, encoding: 'utf8' }));
@@ -15,11 +16,14 @@ export function synthesizedFiles(): string[] {
   }
   return names
     .map((name) => join(folder, name))
-    .filter((file) => file.endsWith('.yaml') && statSync(file).isFile())
+    .filter((file) => /\.ya?ml$/.test(file) && statSync(file).isFile())
     .sort();
 }
 
-export function withSynthSeverities(result: CheckResult): CheckResult {
-  const findings = result.findings.map((finding) => withDecidedSeverity({ finding }, { synth: 'files' }).finding);
+/** @param configured the severities that the user has chosen, which stay */
+export function withSynthSeverities(result: CheckResult, configured: ReadonlyMap<string, Severity>): CheckResult {
+  const findings = result.findings.map((finding) =>
+    configured.has(finding.ruleId) ? finding : withDecidedSeverity({ finding }, { synth: 'files' }).finding,
+  );
   return { ...result, findings };
 }

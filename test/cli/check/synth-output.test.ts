@@ -54,6 +54,19 @@ describe('check --synth', () => {
     expect((await ran('check --synth')).status).toBe(1);
   });
 
+  test('keeps an error that the settings ask for, although a synth only warns by default', async () => {
+    write({
+      'dist/a.yaml': `${manifest()}\n---\n${CONFLICTING_DNS}\n`,
+      '.cdk8s-stateful.yaml': 'severities: { corefile-custom-conflict: error }',
+    });
+    expect((await ran('check --synth')).status).toBe(1);
+  });
+
+  test('reads the manifests of an app that has chosen the extension .yml', async () => {
+    write({ 'dist/a.yml': NOT_HEADLESS });
+    expect((await ran('check --synth')).status).toBe(1);
+  });
+
   test('fails if the app has not run', async () => {
     expect(await ran('check --synth')).toMatchObject({ status: 2, err: expect.stringContaining('cannot read dist') });
   });
