@@ -31,6 +31,6 @@ if (ALL_CASES === '0') {
   console.log('The slowest tests were left out or ran a sample. `ALL_CASES=1 npm test` runs everything.');
 }
 if (!IS_LINUX && runsEveryFile) {
-  console.log("The tests of the pods' shell scripts were left out, because they need Linux.");
+  console.log("The tests of the pods' shell scripts and of the test cluster were left out, because they need Linux.");
 }
 process.exitCode = status ?? 1;

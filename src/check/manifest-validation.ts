@@ -26,6 +26,8 @@ const MOST_IMAGES = 3;
  *       kubernetesVersion: '1.31'
  * ```
  *
+ * This path does not work on Windows, so an app that is also used there should run `check --synth` instead.
+ *
  * Errors fail the synth, and warnings appear in the report. Findings with the severity `info` are omitted. All
  * manifests of the app are checked together.
  *
