@@ -1,4 +1,4 @@
-import type { DefaultsLevel } from './parts/security-context';
+import type { DefaultsLevel } from './defaults/level';
 
 /**
  * The defaults that the library adds to the pod template.

@@ -2,6 +2,7 @@ import { ApiObject, ApiObjectMetadata, ApiObjectMetadataDefinition } from 'cdk8s
 import * as kplus from 'cdk8s-plus-28';
 import { Construct, IConstruct } from 'constructs';
 import { ClaimOptions, ClaimTemplate, RestoreClaimsOptions } from './claim-template';
+import type { DefaultsLevel } from './defaults/level';
 import { withDefaultMetadata } from './defaults/metadata';
 import { type Defaults, defaultsOf } from './defaults/scopes';
 import { memberSelectorCheck } from './defaults/selected-by-defaults';
@@ -22,7 +23,7 @@ import { PodFiles } from './parts/pod-files';
 import { podProblems } from './parts/pod-parts';
 import { resolvedProps } from './parts/resolved-props';
 import { restoreClaims } from './parts/restored-claims';
-import { type DefaultsLevel, asPlusContext } from './parts/security-context';
+import { asPlusContext } from './parts/security-context';
 import { addServer, withSoftware } from './parts/server';
 import { setName } from './parts/set-name';
 import { type PolicyCheck, SetServices } from './parts/set-services';

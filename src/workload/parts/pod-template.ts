@@ -1,8 +1,9 @@
 import * as kplus from 'cdk8s-plus-28';
-import { type DefaultsLevel, containerSecurity } from './security-context';
+import { containerSecurity } from './security-context';
 import { restoreSpellings } from './spelled-size';
 import { POD_INDEX_LABEL, POD_INDEX_MINOR, POD_NAME_ENV, POD_ORDINAL_ENV } from '../../model/identity/labels';
 import { isMap } from '../../model/values/json';
+import type { DefaultsLevel } from '../defaults/level';
 import { quantity } from '../renderers/claim-template';
 import { compact, nonEmpty } from '../renderers/json';
 import type * as kube from '../renderers/kubernetes';

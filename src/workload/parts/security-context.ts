@@ -1,10 +1,8 @@
 // Renders the security contexts of a pod and its containers from the props and the `PodDefaults`.
 import * as kplus from 'cdk8s-plus-28';
+import type { DefaultsLevel } from '../defaults/level';
 import { compact } from '../renderers/json';
 import type * as kube from '../renderers/kubernetes';
-
-/** The Pod Security level that the defaults meet, or `none` if there are no defaults. */
-export type DefaultsLevel = 'restricted' | 'baseline' | 'none';
 
 /** The `fsGroup` if no user is declared. Any group works, because Kubernetes adds the process to it. */
 const DEFAULT_FS_GROUP = 1000;
