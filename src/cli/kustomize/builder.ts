@@ -6,7 +6,7 @@ import { type Limits, type Program, findProgram, runBuild } from './program';
 import { type Extent, TemporaryCopies } from './temporary-copies';
 import { type Outcome, isHindrance } from '../../check/engine/kustomize/builds';
 import { valuesOf } from '../../check/engine/kustomize/documents';
-import { failureOf, faultOf } from '../../check/engine/kustomize/failure';
+import { failureOf, faultOf, withoutLogFormat } from '../../check/engine/kustomize/failure';
 import { type Kustomization, isComponent, yamlFilesOf } from '../../check/engine/kustomize/kustomization';
 import {
   COMPONENT,
@@ -113,7 +113,7 @@ export class Builder {
         this.outputs.push(run.output);
         return { text: run.output, sourceOf: prepared.sourceOf };
       case 'failed':
-        return outcomeOfFailure(job, run.message);
+        return outcomeOfFailure(job, withoutLogFormat(run.message));
       case 'interrupted':
         return { cause: run.end, reason: 'the program could not be started, or was killed' };
       case 'too-slow':

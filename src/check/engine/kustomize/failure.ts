@@ -65,6 +65,14 @@ const OF_THE_MACHINE = /^error: must build at directory|too many open files|perm
 /** Kustomize 5.7.1 looks for images in every list at `spec.volumes`, and fails for objects that 5.4.3 builds. */
 const OF_THE_VERSION = /considering field 'spec\/volumes\[\]\/image\/reference'/;
 
+/** Some builds of kubectl log their error as a quoted string. */
+const LOGGED_ERROR = /^E\d{4} [^\]\n]*\] "command failed" err=(?:"(.*)"$|<\s*)/m;
+
+/** Returns a message in the form that Kustomize itself prints. */
+export function withoutLogFormat(message: string): string {
+  return message.replace(LOGGED_ERROR, (_, quoted: string = '') => `error: ${quoted.replace(/\\(["\\])/g, '$1')}`);
+}
+
 /** Says why Kustomize has failed, without quoting it. */
 export function failureOf(top: Kustomization, message: string): Hindrance {
   if (TOO_OLD.test(message)) return { cause: 'old-program', reason: 'the kustomize or kubectl on the PATH is too old' };
