@@ -67,7 +67,7 @@ describe('the fix for a field that a patch has broken', () => {
   ])('names the file of %s', (overlay, advice) => {
     const files = { ...overlaid(yamlOf(...rendering({})), overlay), 'prod/class.yaml': patch };
     const [{ fix }] = findings('vct-access-modes', files, { prod: output(yamlOf(...rendering({ spec }))) });
-    expect(fix).toContain(`make that change in ${advice}`);
+    expect(fix).toMatch(new RegExp(`^make this change in ${advice}`));
   });
 });
 

@@ -170,7 +170,7 @@ class FindingMaker {
   private withPatchNamed(finding: DetailedFinding, { object, path }: Judged, group?: Group): DetailedFinding {
     const loaded = group?.kind === 'built' ? this.loaded.get(object) : undefined;
     const advice = loaded && adviceOnPatch(group!.top!, loaded, path);
-    return advice === undefined ? finding : { ...finding, fix: `${finding.fix}; ${advice}` };
+    return advice === undefined ? finding : { ...finding, fix: `${advice}: ${finding.fix}` };
   }
 
   private alike(group: string, label: string): Alike {

@@ -20,7 +20,7 @@ interface Patch {
   readonly content: Json;
 }
 
-/** The end of a fix that names the patch which sets a field of a built object; undefined if none is known to. */
+/** The start of a fix that names the patch which sets a field of a built object; undefined if none is known to. */
 export function adviceOnPatch(top: Kustomization, loaded: LoadedObject, path: FieldPath): string | undefined {
   const { object, written, source } = loaded;
   if (written === undefined || fieldInSource(object, written, path) !== undefined) return undefined;
@@ -30,7 +30,7 @@ export function adviceOnPatch(top: Kustomization, loaded: LoadedObject, path: Fi
     for (const { file, target, content } of patchesOf(kustomization)) {
       const effect = isTarget(target, patchable) ? effectOf(content, object, path) : undefined;
       if (effect === undefined || !resourceFilesOf(kustomization).some((each) => each.file === source.file)) continue;
-      return `make that change in ${file}, because the patch there ${effect}`;
+      return `make this change in ${file}, because the patch there ${effect}`;
     }
   }
   return undefined;
