@@ -88,7 +88,7 @@ function hostsIn(
       ? podVariables.has(pod.replace(/[$(){}]/g, ''))
       : pod.slice(0, pod.lastIndexOf('-')) === set.name;
     if (!isMember) return [];
-    const labels = labelsOf(set, domain);
+    const labels = labelsOf(set, domain, after?.startsWith(':') === true);
     const context = `${called} ${literal
       .slice(Math.max(0, index - CONTEXT), index)
       .split('\n')
@@ -104,11 +104,11 @@ function hostsIn(
   });
 }
 
-/** Several dots mean an empty part only before `svc`. Otherwise they are a range or an ellipsis, as in `db-0..db-2`. */
-function labelsOf(set: SetView, domain: string): string[] {
+/** Several dots mean an empty part only before `svc` or a port. Otherwise they are a range or an ellipsis, as in `db-0..db-2`. */
+function labelsOf(set: SetView, domain: string, hasPort: boolean): string[] {
   const labels = domain.split('.').slice(1);
   const gap = labels.indexOf('');
   if (gap < 0) return labels;
   const isRange = /^\d+$/.test(labels.slice(gap).find(Boolean)!.replace(`${set.name}-`, ''));
-  return labels.indexOf('svc') > gap && !isRange ? labels : labels.slice(0, gap);
+  return (hasPort || labels.indexOf('svc') > gap) && !isRange ? labels : labels.slice(0, gap);
 }
