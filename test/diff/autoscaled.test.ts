@@ -90,7 +90,6 @@ describe('an autoscaler of a StatefulSet that retains its PVCs', () => {
   test('is a hazard if it is replaced by fewer replicas than its maximum, and no new pods are announced', () => {
     const old = [...set('Retain'), horizontal(3, 6)];
     expect(compare(old, set('Retain', 3)).changes.map(({ message }) => message)).toEqual([
-      'sets the number of pods to 3, whatever the autoscaler has chosen',
       expect.stringMatching(/may scale StatefulSet db from 6 to 3.*to keep all pods, set replicas to 6/),
     ]);
     expect(hazardsOf(old, set('Retain', 6))).toEqual([]);
@@ -108,4 +107,40 @@ test('a lower range is no hazard for pods that store no data', () => {
     container: { volumeMounts: [] },
   });
   expect(hazardsOf([...stateless, horizontal(3, 5)], [...stateless, horizontal(1, 2)])).toEqual([]);
+});
+
+describe('replicas that are added to an autoscaled StatefulSet', () => {
+  const old = [...set('Retain'), horizontal(3, 6)];
+
+  test.each([1, 3])('are a hazard at %d even if the autoscaler stays, and no new pods are announced', (replicas) => {
+    const next = [...set('Retain', replicas), horizontal(3, 6)];
+    expect(hazardsOf(old, next)).toEqual([
+      expect.stringMatching(/the apply may scale .* from 6 .*do not add replicas$/),
+    ]);
+    expect(compare(old, next).notJudged).toBeUndefined();
+  });
+
+  test('are not said to start from one pod', () => {
+    const { changes, notJudged } = compare(old, set('Retain', 6));
+    expect(changes).toHaveLength(1);
+    expect(changes[0].from).toBeUndefined();
+    expect(notJudged?.join()).toContain('if the autoscaler has chosen fewer pods');
+  });
+
+  test('stop all pods at 0, which the key of 0.11.0 accepts', () => {
+    expect(hazardsOf(old, set('Retain', 0))).toEqual([
+      expect.stringContaining('stops all pods; if the autoscaler has chosen 6, that removes db-0, db-1'),
+    ]);
+    const annotations = { 'accept.cdk8s-stateful.dev/diff-replicas-down-0456a96a': 'a test' };
+    const { changes } = compare(old, set('Retain', 0, { metadata: { annotations } }));
+    expect(changes.filter(({ effect }) => effect === 'hazard')).toMatchObject([{ accepted: 'a test' }]);
+  });
+
+  test.each([undefined, 3])('are listed once after %s, with nothing to accept, if the pods store no data', (from) => {
+    const stateless = (replicas?: number) =>
+      rendering({ spec: { replicas, volumeClaimTemplates: [] }, container: { volumeMounts: [] } });
+    expect(compare([...stateless(from), keda(3, 6)], stateless(3)).changes.map(({ message }) => message)).toEqual([
+      expect.stringMatching(/from 6 to 3.*the number that is running$/),
+    ]);
+  });
 });

@@ -1,13 +1,17 @@
 import { scalingOf } from './stateful-set';
 import { PAUSED_REPLICAS } from '../../model/objects/autoscalers';
-import { most } from '../../model/objects/scale';
+import { lowestOfAutoscaler, most } from '../../model/objects/scale';
 import type { SetView } from '../../model/objects/set-view';
-import { type FieldPath, type Json, integer, valueAt } from '../../model/values/json';
+import { type FieldPath, type Json, integer, isSame, valueAt } from '../../model/values/json';
+import type { FieldChange } from '../engine/change';
 import { filledIn } from '../engine/filled-in';
 import { isLive, lastApplied } from '../engine/kept';
+import type { Pair } from '../engine/pairs';
 import type { Renderings } from '../engine/renderings';
 import type { Results } from '../engine/results';
 import { type SetChange, isQuorum, judgeScaleDown } from '../set-changes';
+
+const REPLICAS = ['spec', 'replicas'];
 
 /** The fewest or the most pods that a StatefulSet can have, and the field that says so. */
 interface Bound {
@@ -39,34 +43,72 @@ export function reportAutoscaled(renderings: Renderings, results: Results): void
   for (const { old, next } of paired.pairs) {
     if (old?.kind !== 'StatefulSet' || next === undefined) continue;
     const [oldSet, newSet] = [before.viewOf(old), after.viewOf(next)];
-    const reduction = isDecidedByAutoscaler(oldSet, newSet) ? reductionOf(oldSet, newSet) : undefined;
-    if (reduction === undefined) continue;
-
-    const { from, to, kind } = reduction;
-    const change: SetChange = {
-      name: newSet.name,
-      old: withReplicas(old, from),
-      next: withReplicas(next, to.replicas),
-      minor: renderings.minor,
-      images: renderings.settings.images,
-      dropsReplicas: false,
-      statedRetention: newSet.spec.persistentVolumeClaimRetentionPolicy,
-      ...scalingOf(oldSet, newSet),
-    };
-    const losesAutoscaler = newSet.scaler === undefined;
-    if (kind === 'maximum' && !losesAutoscaler && !isCostly(change)) continue;
-    const verdict = judgeScaleDown(change, from, to.replicas);
-    const object = after.original(to.object);
-    results.add(object, {
-      ...verdict,
-      message: `${causeOf(reduction, newSet)}, which ${verdict.message}${losesAutoscaler ? cureOf(oldSet) : ''}`,
-      path: to.path,
-      before: to.path,
-      from: valueAt(renderings.predecessorOf(object), to.path),
-      to: valueAt(object, to.path),
-      identity: { what: 'autoscaler', values: [from, to.replicas] },
-    });
+    const ofRange = isDecidedByAutoscaler(oldSet, newSet) ? reductionOf(oldSet, newSet) : undefined;
+    if (ofRange) reportReduction({ old, next }, ofRange, renderings, results);
+    const besideAutoscaler = newSet.scaler && newSet.replicas > 0 && reductionByNewReplicas(oldSet, newSet);
+    if (besideAutoscaler) reportReduction({ old, next }, besideAutoscaler, renderings, results);
   }
+}
+
+/** Whether a change adds `replicas` to a StatefulSet whose size was left to an autoscaler. */
+export function overridesAutoscaler({ path }: FieldChange, { old }: Pair, { before }: Renderings): boolean {
+  return old.kind === 'StatefulSet' && isSame(path, REPLICAS) && lowestOfAutoscaler(before.viewOf(old)) !== undefined;
+}
+
+/** Restates such a change, which does not start from the default of one pod; undefined if `reportAutoscaled` reports it. */
+export function fromAutoscaledSize(change: FieldChange, pair: Pair, renderings: Renderings): FieldChange | undefined {
+  const newSet = renderings.after.viewOf(pair.next);
+  const reduction = reductionByNewReplicas(renderings.before.viewOf(pair.old), newSet);
+  // Users have stored acceptances whose ids were made from the default.
+  const identity = { what: 'spec.replicas', values: [change.from, change.to] };
+  const restated = { ...change, from: undefined, identity };
+  if (reduction === undefined) return restated;
+  if (change.to !== 0) return change.effect === 'in-place' ? undefined : restated;
+  const { message } = judgeScaleDown(setChangeOf(pair, reduction, renderings), reduction.from, 0);
+  return { ...restated, message: `stops all pods; if the autoscaler has chosen ${reduction.from}, that ${message}` };
+}
+
+function reportReduction(pair: Pair, reduction: Reduction, renderings: Renderings, results: Results): void {
+  const { before, after } = renderings;
+  const [oldSet, newSet] = [before.viewOf(pair.old), after.viewOf(pair.next)];
+  const { from, to, kind } = reduction;
+  const change = setChangeOf(pair, reduction, renderings);
+  const isByApply = to.object === newSet.object;
+  if (kind === 'maximum' && !isByApply && !isCostly(change)) return;
+  const verdict = judgeScaleDown(change, from, to.replicas);
+  const cure = isByApply ? cureOf(oldSet, newSet, verdict.effect === 'hazard') : '';
+  const object = after.original(to.object);
+  results.add(object, {
+    ...verdict,
+    message: `${causeOf(reduction, newSet)}, which ${verdict.message}${cure}`,
+    path: to.path,
+    before: to.path,
+    from: valueAt(renderings.predecessorOf(object), to.path),
+    to: valueAt(object, to.path),
+    identity: { what: 'autoscaler', values: [from, to.replicas] },
+  });
+}
+
+function setChangeOf({ old, next }: Pair, { from, to }: Reduction, renderings: Renderings): SetChange {
+  const [oldSet, newSet] = [renderings.before.viewOf(old), renderings.after.viewOf(next)];
+  return {
+    name: newSet.name,
+    old: withReplicas(old, from),
+    next: withReplicas(next, to.replicas),
+    minor: renderings.minor,
+    images: renderings.settings.images,
+    dropsReplicas: false,
+    statedRetention: newSet.spec.persistentVolumeClaimRetentionPolicy,
+    ...scalingOf(oldSet, newSet),
+  };
+}
+
+/** An apply sets newly stated `replicas` at once, even if the autoscaler stays. */
+function reductionByNewReplicas(old: SetView, next: SetView): Reduction | undefined {
+  if (lowestOfAutoscaler(old) === undefined || !next.replicasWritten) return undefined;
+  const from = boundsOf(old).highest.replicas;
+  const to = { object: next.object, path: REPLICAS, replicas: next.replicas };
+  return to.replicas < from ? { kind: 'maximum', from, to } : undefined;
 }
 
 /** After its autoscaler is removed, a StatefulSet keeps its size unless it states one. A lower `replicas` is reported anyway. */
@@ -97,7 +139,7 @@ function reductionOf(old: SetView, next: SetView): Reduction | undefined {
 function boundsOf(set: SetView): Bounds {
   const { scaler } = set;
   if (scaler === undefined) {
-    const place = { object: set.object, path: ['spec', 'replicas'] };
+    const place = { object: set.object, path: REPLICAS };
     return { lowest: { ...place, replicas: set.replicas }, highest: { ...place, replicas: most(set) } };
   }
   const { object, paused, min, lowestField, maxField } = scaler;
@@ -118,16 +160,18 @@ function isCostly({ old, next, members, images }: SetChange): boolean {
   return deletesClaims || members !== undefined || isQuorum(next, images);
 }
 
-function causeOf({ kind, from, to }: Reduction, { name, scaler }: SetView): string {
+function causeOf({ kind, from, to }: Reduction, { name, scaler, object }: SetView): string {
   const scales = kind === 'certain' ? 'scales' : 'may scale';
-  const actor = scaler === undefined ? 'without its autoscaler, the apply' : scaler.title;
+  const apply = scaler === undefined ? 'without its autoscaler, the apply' : 'the apply';
+  const actor = to.object === object ? apply : scaler!.title;
   return `${actor} ${scales} StatefulSet ${name} from ${from} to ${to.replicas}`;
 }
 
-function cureOf(old: SetView): string {
+function cureOf(old: SetView, next: SetView, isHazard: boolean): string {
+  if (next.scaler !== undefined) return '; to keep all pods, do not add replicas';
   if (isLive(old.object)) return `; to keep all pods, set replicas to ${old.replicas}`;
   const { replicas } = boundsOf(old).highest;
-  return `; to keep all pods, set replicas to ${replicas}, or set it to the number that is running and accept this change`;
+  return `; to keep all pods, set replicas to ${replicas}, or set it to the number that is running${isHazard ? ' and accept this change' : ''}`;
 }
 
 function withReplicas(set: Json, replicas: number): Json {

@@ -1,5 +1,6 @@
 import { type Update, updateOf } from './update';
 import { namespaceOf } from '../../model/objects/object-set';
+import { lowestOfAutoscaler } from '../../model/objects/scale';
 import type { SetView } from '../../model/objects/set-view';
 import { type Json, formatPath, map } from '../../model/values/json';
 import { isOutsideQuorum, membersOf } from '../data/members';
@@ -60,10 +61,6 @@ export function judgeSet(update: Update, renderings: Renderings, results: Result
     ...(isRefused ? fieldChanges.map(asBlockedByRefusal) : fieldChanges),
     ...droppedFields(update, renderings.minor).filter(({ path }) => !withHazard.has(formatPath(path))),
   ];
-}
-
-function lowestOfAutoscaler({ scaler, range, replicasWritten }: SetView): number | undefined {
-  return replicasWritten ? undefined : (scaler?.min ?? range?.[0]);
 }
 
 function withRejectedFieldsOf(next: Json, old: Json, rejections: readonly FieldChange[]): Json {

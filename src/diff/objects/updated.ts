@@ -1,3 +1,4 @@
+import { fromAutoscaledSize, overridesAutoscaler } from './autoscaled';
 import { judgeData, reportDataLostInRestart } from './data-hazards';
 import { judgeNeighbour } from './neighbour';
 import { reportOldPodsCutOff } from './old-pods';
@@ -11,7 +12,14 @@ import { isSame } from '../engine/differences';
 import { withWrittenQuantities } from '../engine/quantity';
 import type { Renderings } from '../engine/renderings';
 import type { Results } from '../engine/results';
-import { ENDANGERS_DATA, HAS_NEW_ERRORS, type Obstacle, type Transition, procedureOf } from '../procedures';
+import {
+  ENDANGERS_DATA,
+  HAS_NEW_ERRORS,
+  NO_TESTED_STEPS,
+  type Obstacle,
+  type Transition,
+  procedureOf,
+} from '../procedures';
 import { reviewStatefulSet } from '../review';
 
 /** Rules of `check` whose errors say the same as the hazard `diff-data-moved`. */
@@ -62,14 +70,22 @@ function reportFields(update: Update, obstacle: Obstacle | undefined, renderings
   const knownObstacle = obstacle ?? (results.newErrors.of(next).length > 0 ? HAS_NEW_ERRORS : undefined);
   // The steps may create the StatefulSet anew, and then nothing stays from the old one.
   const transition = (): Transition => transitionOf(updateOf(old, next, renderings.minor), renderings);
-  const procedure = needsProcedure ? (knownObstacle ?? procedureOf(transition(), open)) : undefined;
+  // The steps of a scale-down need the number of running pods.
+  const stopsUnknownPods = open.some((each) => each.to === 0 && overridesAutoscaler(each, update, renderings));
+  const steps = () => (stopsUnknownPods ? NO_TESTED_STEPS : procedureOf(transition(), open));
+  const procedure = needsProcedure ? (knownObstacle ?? steps()) : undefined;
   results.addProcedure(procedure);
 
   for (const fieldChange of fieldChanges) {
     if (fieldChange.effect === 'in-place' && next.kind === 'Service' && results.failsInApply(next, fieldChange)) {
       continue;
     }
-    if (!isDerivedDefault(fieldChange, update)) results.add(next, withWrittenValues(fieldChange, update), procedure);
+    if (isDerivedDefault(fieldChange, update)) continue;
+    const written = withWrittenValues(fieldChange, update);
+    const shown = overridesAutoscaler(written, update, renderings)
+      ? fromAutoscaledSize(written, update, renderings)
+      : written;
+    if (shown !== undefined) results.add(next, shown, procedure);
   }
 }
 

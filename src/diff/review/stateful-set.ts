@@ -7,6 +7,7 @@ import { reviewPodSecurity } from './security';
 import type { SelectedLabels } from './selected-labels';
 import { type SetSide, type SetUpdate, podSpecOf } from './set-update';
 import { CLASS_ANNOTATION } from '../../model/identity/labels';
+import { lowestOfAutoscaler } from '../../model/objects/scale';
 import { type Json, map, text } from '../../model/values/json';
 import { mergedPods, pairsByPod } from '../data/configuration';
 import { membersOf } from '../data/members';
@@ -111,7 +112,8 @@ function reviewDownwardLabels({ old, next }: SetUpdate): Concern[] {
 
 /** Reviews added replicas. Scaling down with data, and adding pods that are known not to join, are hazards instead. */
 function reviewScaleUp({ old, next }: SetUpdate): Concern[] {
-  const [from, to] = [old.stored.spec.replicas, next.stored.spec.replicas];
+  const lowest = lowestOfAutoscaler(old.view);
+  const [from, to] = [Math.max(old.stored.spec.replicas, lowest ?? 0), next.stored.spec.replicas];
   if (!(to > from)) return [];
   const isKnownToJoin = (): boolean =>
     next.view.annotations[CLASS_ANNOTATION] !== undefined || membersOf(next.view, old.view) !== undefined;
@@ -121,5 +123,7 @@ function reviewScaleUp({ old, next }: SetUpdate): Concern[] {
       ? 'the new pods start with empty volumes; unless they copy the data, clients get different answers from different pods'
       : 'several pods then write to the same volume, or cannot attach it';
   const path = ['spec', 'replicas'];
-  return review('rollout', risk)({ field: { path }, path, from, to });
+  const change = { field: { path }, path, from, to };
+  if (lowest === undefined) return review('rollout', risk)(change);
+  return review('rollout', `if the autoscaler has chosen fewer pods, ${risk}`)({ ...change, from: undefined });
 }

@@ -15,3 +15,8 @@ export function most(set: SetView): number {
 export function scalesToZero({ scaler, range }: SetView): boolean {
   return scaler?.min === 0 || range?.[0] === 0;
 }
+
+/** The minimum of the autoscaler of a StatefulSet that leaves `replicas` to it. */
+export function lowestOfAutoscaler({ scaler, range, replicasWritten }: SetView): number | undefined {
+  return replicasWritten ? undefined : (scaler?.min ?? range?.[0]);
+}
