@@ -20,6 +20,7 @@ import { needsManualSteps } from '../../src/diff/engine/change';
 import type { Comparison } from '../../src/diff/engine/comparison';
 import { compareBuilds } from '../../src/diff/pipeline';
 import { compare } from '../../src/diff/pipeline/compare';
+import { overlaid } from '../check/kustomize/sources';
 
 const OF_APPLY = /^diff-(merge-key|strategy|volume-source|field-stays|account-stays|node-port)$/;
 
@@ -129,7 +130,7 @@ test('no pod restarts if only the account is removed, or if the apply is rejecte
 
 test.each([
   [3, /Replace=true for this one change/],
-  [undefined, /its default; apply this change with kubectl/],
+  [undefined, /its default; give the container another name in the same change, which restarts the pods;/],
 ])('the cure for a stored duplicate, with the replicas %s, matches %s', (replicas, cure) => {
   const [old, next] = [variables('a', 'b'), variables('b')].map((set) => ({ ...set, spec: { ...set.spec, replicas } }));
   expect(compared(old, next, 'argo-cd').changes[0].message).toMatch(cure);
@@ -167,4 +168,59 @@ test('retention is promised only if the new manifest states it', () => {
     expect.stringContaining('whenScaled stays Delete if another tool'),
     expect.stringContaining('their PVCs may be deleted with the data'),
   ]);
+});
+
+test.each<[string, AppliedBy, any, any, RegExp]>([
+  ['a changed duplicate', 'flux', variables('a', 'b'), variables('a', 'c'), /^write them as one entry$/],
+  ['a twin', 'kubectl', ports(TCP), ports(TCP, UDP), /default; apply this .*-conflicts, and accept the hazard$/],
+  ['a twin', 'argo-cd', ports(TCP), ports(TCP, UDP), /=true; if your Application .* that has its file too/],
+  ['reordered twins', 'argo-cd', ports(TCP, UDP), ports(UDP, TCP), /^only the order changes.*keep the old order/],
+  ['a renamed Service', 'flux', nodePort('a', 30001), nodePort('b', 30001), /or remove Service prod.a first/],
+])('the advice for %s fits %s', (_, tool, old, next, advice) => {
+  const { fix, message } = compared(old, next, tool).changes.find(needsManualSteps)!;
+  expect(fix ?? message).toMatch(advice);
+});
+
+test('a rejection of a new Service is confirmed without asking for that Service', () => {
+  const { changes } = compared(nodePort('a', 30001), nodePort('b', 30001), 'flux');
+  expect(changes.find(needsManualSteps)!.accept!.confirm).toBe('kubectl get service -n prod');
+});
+
+test('adding, changing and removing a repeated variable are accepted with different keys', () => {
+  const steps = [variables('a'), variables('a', 'b'), variables('a', 'c'), variables('a')];
+  const hazards = steps.slice(1).map((next, i) => compared(steps[i], next, 'kubectl').changes.find(needsManualSteps)!);
+  expect(new Set(hazards.map(({ accept }) => accept!.annotation)).size).toBe(3);
+});
+
+test('a lost permission is not ascribed to an account that never had it', () => {
+  const binding = {
+    apiVersion: 'rbac.authorization.k8s.io/v1',
+    kind: 'RoleBinding',
+    metadata: READER.metadata,
+    roleRef: { kind: 'ClusterRole', name: 'view' },
+    subjects: [{ kind: 'ServiceAccount', ...READER.metadata }],
+  };
+  expect(compared([pod(ACCOUNT), READER, binding], pod({})).notJudged.map(({ message }) => message)).toContainEqual(
+    expect.stringContaining('ClusterRole view, which ServiceAccount reader had'),
+  );
+});
+
+describe('a kustomization that was not built', () => {
+  const patch = (kind: string) => `patches: [{target: {kind: ${kind}}, patch: "[]"}]`;
+  const options = (value: string) => `commonAnnotations: {argocd.argoproj.io/sync-options: ${value}}`;
+  const account = [[pod(ACCOUNT), READER], [pod({})]];
+  const twin = [[ports(TCP)], [ports(TCP, UDP)]];
+
+  test.each([
+    [patch('StatefulSet'), 'review', account],
+    [patch('Service'), 'diff-account-stays', account],
+    [patch('Service'), 'review', twin],
+    [options('ServerSideApply=true'), 'review', twin],
+    [options('Prune=false'), 'diff-merge-key', twin],
+  ])('with %s gets %j', (overlay, expected, sides) => {
+    const texts = sides.map((objects) => objects.map((each) => JSON.stringify(each)).join('\n---\n'));
+    const [before, after] = texts.map((text) => builtSide(overlaid(text, overlay)));
+    const settings = { ...DEFAULT_SETTINGS, appliedBy: 'argo-cd' as const };
+    expect(verdictOf(compareBuilds(before, after, { minor: 34, settings }), /that was not built/)).toBe(expected);
+  });
 });

@@ -14,6 +14,8 @@ export interface ApplyFault extends Difference, Pick<FieldChange, 'ruleId' | 'id
   /** A kind of apply that carries out the change has no entry. */
   readonly failures: Partial<Record<ApplyKind, Failure>>;
   readonly cure: string;
+  /** Set if the cure does not show in the manifests, so that the hazard must also be accepted. */
+  readonly isCuredByHand?: boolean;
   /** A condition of the failure that the manifests do not show. The text follows the word "if". */
   readonly condition?: string;
 }

@@ -2,7 +2,7 @@
 import type { AppliedBy } from '../../check/engine/settings/applied-by';
 import type { Json } from '../../model/values/json';
 import type { Renderings } from '../engine/renderings';
-import { hasSyncOption } from '../objects/update-markers';
+import { ARGO_OPTIONS, hasSyncOption } from '../objects/update-markers';
 
 export const APPLY_KINDS = ['client-side', 'server-side'] as const;
 export type ApplyKind = (typeof APPLY_KINDS)[number];
@@ -13,6 +13,10 @@ export interface ApplyMethod {
   readonly kind?: ApplyKind | 'replace';
   /** Set if the kind is only the default of the tool. */
   readonly isAssumed?: boolean;
+  /** Set if the kind is undefined because a kustomization that was not built chooses it. */
+  readonly dependsOnBuild?: boolean;
+  /** Set if an Application that is not among the compared files may choose another kind. */
+  readonly missesApplication?: boolean;
 }
 
 /** The sync options of Argo CD that choose the kind. The first match applies. */
@@ -28,7 +32,10 @@ export function methodOf(next: Json, renderings: Renderings): ApplyMethod {
   if (tool === 'flux') return { tool, kind: 'server-side' };
   if (tool === 'kubectl') return { tool, kind: 'client-side', isAssumed: true };
   if (tool === 'helm') return { tool };
+  const ofBuild = renderings.kustomized(next)?.doubts?.commonAnnotation(ARGO_OPTIONS);
+  if (SYNC_OPTIONS.some(([option]) => ofBuild?.includes(option))) return { tool: 'argo-cd', dependsOnBuild: true };
   const chosen = SYNC_OPTIONS.find(([option]) => hasSyncOption(next, option) || applier?.syncOptions.includes(option));
   if (chosen !== undefined) return { tool: 'argo-cd', kind: chosen[1] };
-  return tool === undefined ? {} : { tool, kind: 'client-side', isAssumed: true };
+  if (tool === undefined) return {};
+  return { tool, kind: 'client-side', isAssumed: true, missesApplication: applier === undefined };
 }

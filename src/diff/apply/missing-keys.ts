@@ -1,8 +1,8 @@
 // The API server stores a pull secret without a name, which a chart renders for an empty value. But the name is the merge
 // key of that list, so client-side apply cannot merge it.
 import type { ApplyFault } from './fault';
+import { WITH_KUBECTL } from './key-cures';
 import { fieldOf, podSpecsOf } from './parts';
-import { WITH_KUBECTL } from './repeated-keys';
 import { isSame, list } from '../../model/values/json';
 import type { Pair } from '../engine/pairs';
 
@@ -22,6 +22,7 @@ export function faultsOfMissingKeys(pair: Pair): ApplyFault[] {
         identity: { what: 'imagePullSecrets', values: [old, next] },
         failures: { 'client-side': { effect: 'hazard', reason } },
         cure: isStored ? WITH_KUBECTL : 'remove that entry',
+        isCuredByHand: isStored,
       },
     ];
   });

@@ -2,6 +2,8 @@
 // every change to the first of them, and removes them only together. Server-side apply may use more fields, and rejects
 // entries that it cannot tell apart.
 import type { ApplyFault, Failure } from './fault';
+import { type Cure, wayToApply } from './key-cures';
+import { type ApplyMethod, methodOf } from './method';
 import { type Part, containersOf, fieldOf, podSpecsOf, serviceSpecsOf } from './parts';
 import { append } from '../../model/values/collections';
 import { type Json, formatPath, isMap, list, shown } from '../../model/values/json';
@@ -10,7 +12,7 @@ import { type Difference, isSame } from '../engine/differences';
 import { filledPart } from '../engine/filled-in';
 import { isLive } from '../engine/kept';
 import type { Pair } from '../engine/pairs';
-import { ARGO_OPTIONS } from '../objects/update-markers';
+import type { Renderings } from '../engine/renderings';
 
 interface KeyedList {
   readonly field: string;
@@ -51,7 +53,8 @@ const KEYED_LISTS: ReadonlyArray<readonly [partsOf: (pair: Pair) => Part[], list
   ],
 ];
 
-export const WITH_KUBECTL = 'apply this change with kubectl apply --server-side --force-conflicts';
+const OF_CONTAINERS = ['ContainerPort', 'EnvVar'];
+const AS_ONE = 'write them as one entry';
 
 interface Entry {
   readonly index: number;
@@ -66,12 +69,12 @@ interface Twins {
   readonly next: readonly Entry[];
 }
 
-export function faultsOfRepeatedKeys(pair: Pair): ApplyFault[] {
+export function faultsOfRepeatedKeys(pair: Pair, renderings: Renderings): ApplyFault[] {
   return KEYED_LISTS.flatMap(([partsOf, lists]) =>
     partsOf(pair).flatMap((owner) =>
       lists
         .filter((keyed) => hasRepeatedKey(owner.from, keyed) || hasRepeatedKey(owner.to, keyed))
-        .flatMap((keyed) => faultsOfList(fieldOf(owner, keyed.field), keyed, pair)),
+        .flatMap((keyed) => faultsOfList(fieldOf(owner, keyed.field), keyed, pair, renderings)),
     ),
   );
 }
@@ -81,12 +84,14 @@ function hasRepeatedKey(owner: Json, { field, mergeKey }: KeyedList): boolean {
   return entries.length > 1 && new Set(entries.map((entry) => entry?.[mergeKey])).size < entries.length;
 }
 
-function faultsOfList(part: Part, keyed: KeyedList, pair: Pair): ApplyFault[] {
+function faultsOfList(part: Part, keyed: KeyedList, pair: Pair, renderings: Renderings): ApplyFault[] {
   const oldByKey = entriesByKey(part.from, keyed);
   return [...entriesByKey(part.to, keyed)].flatMap(([key, next]) => {
     const old = oldByKey.get(key) ?? [];
     const comparable = isLive(pair.old) ? old.map((entry, i) => withoutFieldsOfCluster(entry, next[i])) : old;
-    return faultOfTwins({ key, old: comparable, next }, part, keyed, pair.next) ?? [];
+    const twins = { key, old: comparable, next };
+    const fault = faultOfTwins(twins, part, keyed);
+    return fault ? { ...fault, ...cureOf(twins, keyed, pair.next, methodOf(pair.next, renderings)) } : [];
   });
 }
 
@@ -105,7 +110,7 @@ function withoutFieldsOfCluster({ index, stored }: Entry, next: Entry | undefine
   return { index, written: {}, stored: next?.stored.nodePort === undefined ? others : stored };
 }
 
-function faultOfTwins(twins: Twins, part: Part, keyed: KeyedList, object: Json): ApplyFault | undefined {
+function faultOfTwins(twins: Twins, part: Part, keyed: KeyedList): Omit<ApplyFault, 'cure'> | undefined {
   const key = `${keyed.mergeKey} ${shown(twins.next[0].written[keyed.mergeKey])}`;
   // A list that did not exist is stored as a whole.
   const loss = list(part.from).length > 0 ? lossOf(twins, keyed) : undefined;
@@ -113,9 +118,10 @@ function faultOfTwins(twins: Twins, part: Part, keyed: KeyedList, object: Json):
   const isNewlyAmbiguous = isAmbiguous && !hasDuplicates(twins.old, keyed);
   if (loss === undefined && !isNewlyAmbiguous) return undefined;
 
+  const onlyOrder = isReordered(twins) ? 'only the order changes, but ' : '';
   const clientSide: Failure = {
     effect: 'hazard',
-    reason: `client-side apply cannot tell apart the entries with the ${key}, so ${loss}`,
+    reason: `${onlyOrder}client-side apply cannot tell apart the entries with the ${key}, so ${loss}`,
   };
   const serverSide: Failure = {
     effect: 'rejected',
@@ -128,27 +134,32 @@ function faultOfTwins(twins: Twins, part: Part, keyed: KeyedList, object: Json):
     ruleId: 'diff-merge-key',
     topic: keyed.topic,
     identity: {
-      what: `${formatPath(part.path)} ${twins.key}`,
+      what: `${formatPath(part.path)} ${twins.key} from ${twins.old.length} to ${twins.next.length}`,
       values: mayBeSecret ? undefined : [changed.from, changed.to],
     },
     failures: { ...(loss && { 'client-side': clientSide }), ...(isAmbiguous && { 'server-side': serverSide }) },
-    cure: cureOf(twins, keyed, object),
   };
 }
 
-function cureOf({ old, next }: Twins, keyed: KeyedList, object: Json): string {
-  const apply = wayToApply(hasDuplicates(old, keyed), object);
-  if (!hasDuplicates(next, keyed)) return apply;
-  return old.length > 1 ? `write them as one entry, and ${apply}` : 'write them as one entry';
+function cureOf(twins: Twins, keyed: KeyedList, { spec }: Json, method: ApplyMethod): Cure {
+  const { old, next } = twins;
+  const changed = {
+    isStoredAmbiguous: hasDuplicates(old, keyed),
+    isInContainer: OF_CONTAINERS.includes(keyed.type),
+    statesReplicas: spec.replicas !== undefined,
+  };
+  const way = wayToApply(changed, method);
+  if (hasDuplicates(next, keyed)) {
+    return old.length > 1 && method.tool !== 'flux' ? { ...way, cure: `${AS_ONE}, and ${way.cure}` } : { cure: AS_ONE };
+  }
+  return isReordered(twins) ? { ...way, cure: `keep the old order, or ${way.cure}` } : way;
 }
 
-/** With `ServerSideApply=true`, Argo CD cannot compare a stored object that has duplicates, and stops syncing. */
-function wayToApply(isStoredAmbiguous: boolean, { spec }: Json): string {
-  const annotate = `add the annotation ${ARGO_OPTIONS}`;
-  if (!isStoredAmbiguous) return `${annotate}: ServerSideApply=true under Argo CD, or ${WITH_KUBECTL}`;
-  // Replacing a workload that states no replicas would scale it to one pod.
-  if (spec.replicas === undefined) return WITH_KUBECTL;
-  return `${annotate}: Replace=true for this one change under Argo CD, or ${WITH_KUBECTL}`;
+function isReordered({ old, next }: Twins): boolean {
+  const countIn = (entries: readonly Entry[], { stored }: Entry): number =>
+    entries.filter((other) => isSame(stored, other.stored)).length;
+  const hasSameEntries = old.length === next.length && old.every((each) => countIn(old, each) === countIn(next, each));
+  return hasSameEntries && old.some(({ stored }, i) => !isSame(stored, next[i].stored));
 }
 
 /** What client-side apply does wrong; undefined if nothing is lost. */

@@ -1,4 +1,5 @@
 import type { StayingValue } from './staying-fields';
+import { NOT_PATCHED, mayBePatched } from './verdict';
 import { APP_MANAGED_BY, CLASS_ANNOTATION } from '../../model/identity/labels';
 import { type Json, shown } from '../../model/values/json';
 import { hazard } from '../engine/change';
@@ -23,12 +24,15 @@ export function reportStayingAccount(
   const stays = `the pods keep the ServiceAccount ${shown(account.from)}, because the API server stores its name in two fields`;
   const cure = cureOf(account, pair.next);
   const removed = removedAccount(account.from, pair, renderings);
-  if (removed === undefined) {
+  const loss = removed && 'it is removed from the manifests, so no new pod can be created once it is pruned';
+  const message = [stays, loss, cure].filter(Boolean).join('; ');
+  const isInDoubt = mayBePatched(pair, renderings);
+  if (removed === undefined || isInDoubt) {
     const field = { path: ['serviceAccountName'] };
-    results.addConcerns(pair.next, review('privileges', `${stays}; ${cure}`)({ ...account, field }));
+    const risk = isInDoubt ? `if ${NOT_PATCHED}, ${message}` : message;
+    results.addConcerns(pair.next, review('privileges', risk)({ ...account, field }));
     return;
   }
-  const message = `${stays}; it is removed from the manifests, so no new pod can be created once it is pruned; ${cure}`;
   const identity = { what: 'serviceAccountName', values: [account.from] };
   results.add(pair.next, { ...account, ...hazard('diff-account-stays', message), identity });
   results.markReported(removed);

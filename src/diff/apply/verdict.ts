@@ -14,11 +14,21 @@ import { fieldAt } from '../reports/field-name';
 /** A rejection of these kinds stops the change even if the tool would recreate the object. */
 const NEVER_RECREATED = ['StatefulSet', 'Service'];
 
+const COMPARE_APPLICATION =
+  'if your Application already has ServerSideApply=true, compare a directory that has its file too, which resolves this hazard';
+
 /** How a reader knows which kind of apply is in use. */
 const USES: Readonly<Record<string, string>> = {
   'client-side': 'you use kubectl, Argo CD or Helm 3 with their defaults',
   'server-side': 'you use Flux or another server-side apply',
 };
+
+/** The condition of a failure that rests on an object which `mayBePatched`. The text follows the word "if". */
+export const NOT_PATCHED = 'the kustomization that was not built leaves this as it is written';
+
+export function mayBePatched({ old, next }: Pair, renderings: Renderings): boolean {
+  return [old, next].some((object) => object && renderings.kustomized(object)?.doubts?.mayChange());
+}
 
 export function reportFault(pair: Pair, fault: ApplyFault, renderings: Renderings, results: Results): void {
   const { next } = pair;
@@ -27,7 +37,7 @@ export function reportFault(pair: Pair, fault: ApplyFault, renderings: Rendering
   const failures = kinds.flatMap((kind) => fault.failures[kind] ?? []);
   if (failures.length === 0) {
     if (method.isAssumed) results.addNote(next, noteOnServerSide(fault, method, next));
-  } else if (failures.length < kinds.length || fault.condition !== undefined) {
+  } else if (failures.length < kinds.length || fault.condition !== undefined || mayBePatched(pair, renderings)) {
     listForReview(pair, fault, failures[0], renderings, results);
   } else {
     const verdict = verdictOf(pair, fault, failures, method, renderings);
@@ -53,24 +63,38 @@ function verdictOf(
   }
   // A hook is created anew, so nothing is merged.
   if (marker !== undefined && isHook(marker)) return undefined;
-  return hazard(fault.ruleId, [reasons, ...(method.isAssumed ? [assumptionOf(method)] : []), fault.cure].join('; '));
+  const cure = fault.isCuredByHand ? `${fault.cure}, and accept the hazard` : fault.cure;
+  const assumption = method.isAssumed && assumptionOf(method);
+  const otherWay = method.missesApplication && fault.failures['server-side'] === undefined && COMPARE_APPLICATION;
+  return hazard(fault.ruleId, [reasons, assumption, cure, otherWay].filter(Boolean).join('; '));
 }
 
 function listForReview(
   { old, next }: Pair,
   fault: ApplyFault,
   failure: Failure,
-  { after }: Renderings,
+  renderings: Renderings,
   results: Results,
 ): void {
   const { topic, path, before, from, to, cure } = fault;
-  const kinds = Object.keys(fault.failures);
-  const conditions = [...(kinds.length === 1 ? [USES[kinds[0]]] : []), ...(fault.condition ? [fault.condition] : [])];
+  const conditions = conditionsOf({ old, next }, fault, renderings);
   const risk = `if ${conditions.join(', and if ')}, ${outcomeOf(failure, next)}; in that case, ${cure}`;
   const place = to === undefined ? { object: old, path: before } : { object: next, path };
-  const owner = after.of(next) ?? next;
+  const owner = renderings.after.of(next) ?? next;
   const field = { ...fieldAt(place), ...(owner === next && { object: undefined }) };
   results.addConcerns(owner, [{ topic, field, message: risk, risk, values: { from, to, place } }]);
+}
+
+function conditionsOf(pair: Pair, { failures, condition }: ApplyFault, renderings: Renderings): string[] {
+  const kinds = Object.keys(failures);
+  const usesKind = methodOf(pair.next, renderings).dependsOnBuild
+    ? `the sync options in the kustomization that was not built make Argo CD apply ${kinds[0]}`
+    : USES[kinds[0]];
+  return [
+    ...(kinds.length === 1 ? [usesKind] : []),
+    ...(condition ? [condition] : []),
+    ...(mayBePatched(pair, renderings) ? [NOT_PATCHED] : []),
+  ];
 }
 
 function noteOnServerSide({ failures, cure }: ApplyFault, method: ApplyMethod, next: Json): string {

@@ -249,7 +249,7 @@ export class Results {
       return {};
     }
     const { accept, accepted } = acceptances.of(object, rejection, true, source);
-    return accept ? { accept: { ...accept, confirm: commandToConfirm(object, fieldChange) } } : { accepted };
+    return accept ? { accept: { ...accept, confirm: commandToConfirm(pair, fieldChange) } } : { accepted };
   }
 
   private mention(places: readonly ChangePlace[]): void {

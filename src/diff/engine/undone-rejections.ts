@@ -54,11 +54,15 @@ export function identityOfRejected({ old, next }: Pair, { path }: FieldChange): 
 }
 
 /** The command that prints the rejected field as the cluster has it. */
-export function commandToConfirm(object: Json, { path }: FieldChange): string {
-  const namespace = namespaceOf(object);
-  const target = `${shellWord(object.kind.toLowerCase())} ${shellWord(nameOf(object))}`;
+export function commandToConfirm({ old, next }: Pair, { path }: FieldChange): string {
+  const namespace = namespaceOf(next);
+  const get = `kubectl get ${shellWord(next.kind.toLowerCase())}`;
+  const inNamespace = namespace && ` -n ${shellWord(namespace)}`;
+  // A new Service may not exist yet, and the list shows which one has its node port.
+  const isNewService = next.kind === 'Service' && (old === undefined || nameOf(old) !== nameOf(next));
+  if (isNewService) return get + inNamespace;
   const output = shellWord(`jsonpath={.${wholeFieldOf(path).join('.')}}`);
-  return `kubectl get ${target}${namespace && ` -n ${shellWord(namespace)}`} -o ${output}`;
+  return `${get} ${shellWord(nameOf(next))}${inNamespace} -o ${output}`;
 }
 
 /** The API server stores the `stringData` of a Secret in `data`. */

@@ -24,11 +24,16 @@ export function reviewPermissions(old: SetView, next: SetView): Concern[] {
   const lost = permissionsOf(old).filter((permission) => !granted.some((other) => covers(other, permission)));
   if (lost.length === 0) return harmless('moreAccess');
   const titles = [...new Set(lost.map(({ title }) => title))];
+  // The new account never had these permissions, and an apply may even leave the old one in place.
+  const loses =
+    accountOf(old) === accountOf(next)
+      ? `ServiceAccount ${accountOf(next)} loses ${listed(titles)}`
+      : `the new manifests do not grant the pods ${listed(titles)}, which ServiceAccount ${accountOf(old)} had`;
   return [
     {
       topic: 'privileges',
       field: describedField(listed([...new Set(lost.map(({ grantedBy }) => grantedBy))])),
-      message: `ServiceAccount ${accountOf(next)} loses ${listed(titles)}; the pods may no longer find their peers or elect a leader`,
+      message: `${loses}; the pods may no longer find their peers or elect a leader`,
     },
   ];
 }

@@ -82,6 +82,10 @@ class Resource implements Doubts {
     return version === undefined ? undefined : `${name}:${version}`;
   }
 
+  commonAnnotation(key: string): string | undefined {
+    return this.patchings.flatMap(([{ value }]) => text(map(value.commonAnnotations)[key]) ?? []).at(-1);
+  }
+
   generates(name: unknown): boolean {
     return this.generatedNames.has(name);
   }

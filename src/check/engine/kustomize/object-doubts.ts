@@ -11,6 +11,8 @@ export interface Doubts {
   mayChange(): boolean;
   /** What the field `images` of the kustomizations makes of an image; undefined unless it gives it a tag or a digest. */
   pinned(image: unknown): string | undefined;
+  /** The value that the field `commonAnnotations` of the kustomizations gives an annotation. */
+  commonAnnotation(key: string): string | undefined;
   /** Whether the build generates a ConfigMap or Secret with this name. */
   generates(name: unknown): boolean;
 }

@@ -1,0 +1,35 @@
+// How each tool can apply a change to the entries of a list that share a merge key.
+import type { ApplyFault } from './fault';
+import type { ApplyMethod } from './method';
+import { ARGO_OPTIONS } from '../objects/update-markers';
+
+export type Cure = Pick<ApplyFault, 'cure' | 'isCuredByHand'>;
+
+export interface ChangedList {
+  /** Whether the stored list has entries that server-side apply cannot tell apart. */
+  readonly isStoredAmbiguous: boolean;
+  readonly isInContainer: boolean;
+  /** Whether the object that has the list states `spec.replicas`. */
+  readonly statesReplicas: boolean;
+}
+
+export const WITH_KUBECTL = 'apply this change with kubectl apply --server-side --force-conflicts';
+const ANNOTATE = `add the annotation ${ARGO_OPTIONS}`;
+/** A container with a new name is stored as a whole. */
+const RENAME = 'give the container another name in the same change, which restarts the pods';
+
+export function wayToApply(list: ChangedList, { tool, kind }: ApplyMethod): Cure {
+  const annotation = annotationFor(list);
+  if (tool === undefined && annotation) return { cure: `${annotation} under Argo CD, or ${WITH_KUBECTL}` };
+  const needsRename = list.isStoredAmbiguous && list.isInContainer && kind === 'client-side';
+  const inManifest = [needsRename && RENAME, annotation].filter(Boolean);
+  if (tool === 'argo-cd' && inManifest.length > 0) return { cure: inManifest.join(', or ') };
+  return { cure: WITH_KUBECTL, isCuredByHand: true };
+}
+
+/** With `ServerSideApply=true`, Argo CD cannot compare a stored object that has duplicates, and stops syncing. */
+function annotationFor({ isStoredAmbiguous, statesReplicas }: ChangedList): string | undefined {
+  if (!isStoredAmbiguous) return `${ANNOTATE}: ServerSideApply=true`;
+  // Replacing a workload that states no replicas would scale it to one pod.
+  return statesReplicas ? `${ANNOTATE}: Replace=true for this one change` : undefined;
+}
