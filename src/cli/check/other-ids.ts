@@ -17,6 +17,8 @@ const DATA_HAZARDS = [
   'diff-replicas-down',
   'diff-replicas-up',
   'diff-pods-overlap',
+  'diff-merge-key',
+  'diff-account-stays',
   'diff-quorum-restart',
   'diff-sts-removed',
   'diff-kind-changed',
