@@ -6,7 +6,8 @@
 # has taken the name of another one, a dropped or exchanged partition, or, in MariaDB, a replaced column.
 # e2e/servers/round-trips/mysql-migrations.ts tests this.
 
-STATEMENT_COUNTS="SHOW GLOBAL STATUS WHERE variable_name IN ('Com_alter_table', 'Com_rename_table', 'Com_optimize', 'Com_truncate', 'Com_drop_table')"
+STATEMENT_COUNTS="SHOW GLOBAL STATUS WHERE variable_name IN (
+  'Com_alter_table', 'Com_rename_table', 'Com_optimize', 'Com_truncate', 'Com_drop_table', 'Com_create_index', 'Com_drop_index')"
 
 # as_field SQL
 as_field() {

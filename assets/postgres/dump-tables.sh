@@ -4,7 +4,7 @@
 # One session answers all questions about a database, because a login takes longer than they do. It locks no table of the user, and has no
 # open transaction between the questions. It reads from the file descriptor 5, and answers on 6.
 
-# Both lists have these fields: an ID, a name, a state, what to report if one of them changes, and whether to report the object if it is new.
+# All three lists have these fields: an ID, a name, a state, what to report if one of them changes, and whether to report the object if it is new.
 #
 # A table gets a new relfilenode when it is rewritten or truncated. The xmin of a row in the catalog changes with every change of that row,
 # so it also shows a name that was changed and then changed back. A table is renamed together with its row type.
@@ -12,7 +12,7 @@
 # pg_dump leaves out the tables of extensions, unless they are in extconfig.
 # See https://www.postgresql.org/docs/17/storage-file-layout.html
 TABLE_STATES="
-  SELECT tables.oid, name, concat_ws(' ', relfilenode, pg_type.xmin, 'parents', parents, 'columns', columns), name,
+  SELECT tables.oid::text, name, concat_ws(' ', relfilenode, pg_type.xmin, 'parents', parents, 'columns', columns), name,
     CASE WHEN relfilenode NOT IN (0, tables.oid) OR columns LIKE '%dropped%'
       THEN tables.oid IN (SELECT relation FROM pg_locks WHERE mode = 'AccessShareLock' AND granted) END
   FROM pg_class tables JOIN pg_namespace ON pg_namespace.oid = relnamespace JOIN pg_type ON pg_type.oid = reltype,
@@ -24,11 +24,26 @@ TABLE_STATES="
     SELECT objid FROM pg_depend WHERE refclassid = 'pg_extension'::regclass AND classid = 'pg_class'::regclass AND deptype = 'e'
     EXCEPT SELECT unnest(extconfig) FROM pg_extension)"
 
-# The locks of pg_dump do not keep schemas and the values of enums from being renamed. What is reported is a row for tables_that_use.
+# pg_dump creates these objects under their names in its snapshot, but refers to them by their current names, so the dump would not load after
+# a rename. It has read all definitions when it opens its file. This list is compared together with the tables, whose names a view can take.
+DEFINITION_STATES="
+  SELECT kind || ' ' || id, name || arguments, 'exists', format('%s (%s)', name, kind), false
+  FROM (SELECT 'type', oid, typnamespace, typname, '' FROM pg_type WHERE typrelid = 0 AND typelem = 0
+    UNION ALL SELECT 'function', oid, pronamespace, proname, format('(%s)', proargtypes) FROM pg_proc
+    UNION ALL SELECT CASE relkind WHEN 'c' THEN 'type' WHEN 'S' THEN 'sequence' WHEN 'f' THEN 'foreign table' ELSE 'view' END, oid, relnamespace, relname, ''
+      FROM pg_class WHERE relkind IN ('c', 'S', 'f', 'v', 'm')) objects (kind, id, namespace, own_name, arguments)
+    JOIN pg_namespace ON pg_namespace.oid = namespace, translate(concat_ws('.', current_database(), nspname, own_name), E'\n\r\t', '   ') name
+  WHERE id >= 16384 AND nspname !~ '^pg_temp_'"
+
+# The locks of pg_dump do not protect the names of schemas, the values of enums, or the attributes of composite types. Even a new attribute
+# changes how rows are printed, so that state is an array, whose closing brace keeps it from growing.
+# What is reported is a row for tables_that_use.
 NAME_STATES="
   SELECT 'schema ' || oid, encode(textsend(nspname), 'hex'), 'exists', format('(%s::oid, %s::oid)', tableoid, oid), false FROM pg_namespace
   UNION ALL SELECT 'value ' || oid, 'value ' || oid, xmin::text || ',', format('(%s::oid, %s::oid)', 'pg_type'::regclass::oid, enumtypid), false
-  FROM pg_enum"
+  FROM pg_enum
+  UNION ALL SELECT 'type ' || oid, 'type ' || oid, ARRAY(SELECT xmin::text FROM pg_attribute WHERE attrelid = pg_class.oid ORDER BY attnum)::text,
+    format('(%s::oid, %s::oid)', 'pg_type'::regclass::oid, reltype), false FROM pg_class WHERE relkind = 'c'"
 
 # pg_dump waits for the answers. Without lock_timeout, they could wait behind a VACUUM FULL of the catalog that waits for pg_dump.
 BEGIN_QUESTION="BEGIN ISOLATION LEVEL READ COMMITTED; SET LOCAL search_path = pg_catalog; SET LOCAL lock_timeout = '5s';"
@@ -64,7 +79,7 @@ ask_session() {
 
 # read_catalog MOMENT
 read_catalog() {
-  ask_session "tables-$1" "$TABLE_STATES" && ask_session "names-$1" "$NAME_STATES"
+  ask_session "tables-$1" "$TABLE_STATES UNION ALL $DEFINITION_STATES" && ask_session "names-$1" "$NAME_STATES"
 }
 
 # differences EARLIER LATER: compares two lists. A state may grow by new columns. An object that is gone is not reported: either the snapshot
@@ -95,11 +110,21 @@ compare_at_locks() {
     changed=$(differences tables-before tables-locked | LC_ALL=C sort -u - "$notes/users")
 }
 
-# Sets $renamed to the tables whose schema or enum values were renamed since compare_at_locks.
+# Prints the names under which the dump has the tables of $notes/users.
+former_names() {
+  LC_ALL=C awk -F '\t' '
+    FILENAME == ARGV[1] { is_user[$0] = 1; next }
+    FILENAME == ARGV[2] { former[$1] = $2; next }
+    $2 in is_user && $1 in former { print former[$1] }' "$notes/users" "$notes/tables-locked" "$notes/tables-end"
+}
+
+# Sets $renamed to the tables whose schema, enum values or composite types have changed since compare_at_locks.
 compare_at_end() {
   # A proxy may have closed the idle session during a long dump.
   ask_session names-end "$NAME_STATES" || { open_session && ask_session names-end "$NAME_STATES"; } || return
-  tables_that_use "$(differences names-locked names-end)" && renamed=$(< "$notes/users")
+  tables_that_use "$(differences names-locked names-end)" && renamed=$(< "$notes/users") || return
+  [ -n "$renamed" ] || return 0
+  ask_session tables-end "$TABLE_STATES" && renamed=$(former_names | LC_ALL=C sort -u - "$notes/users")
 }
 
 # sed prints the heading of each database, and that of each table whose COPY has a row. It skips all rows, which could look like headings.

@@ -108,21 +108,38 @@ emptied_tables() {
   gzip -dc "$dump_file" | tables_with_rows | awk 'FILENAME == ARGV[1] { is_filled[$0] = 1; next } !($0 in is_filled)' "$notes/filled" -
 }
 
+# describe_emptied TABLES
+describe_emptied() {
+  printf %s "These tables have rows in the earlier dump, and are empty or gone in the new one: ${1//$'\n'/, }"
+}
+
 # The repeat may have met an import between its TRUNCATE and its INSERT. The earlier dump then stays, as FILE.dump-1 or FILE.dump-2.
 keep_dump_with_more_rows() {
   local emptied reason='The two dumps could not be compared' suffix=.dump-$((dumps - 1))
-  run_part_of_check "$notes/emptied" emptied_tables
   if emptied=$(cat "$notes/emptied" 2> /dev/null); then
     [ -n "$emptied" ] || return 0
-    reason="These tables have rows in the earlier dump, and are empty or gone in the new one: ${emptied//$'\n'/, }"
+    reason=$(describe_emptied "$emptied")
   fi
-  if $is_backup; then
-    echo "$reason. The earlier dump therefore stays beside the backup, with $suffix added to its name." >&2
-    append_warning
-    mv "$dump_file" "$dump_file$suffix"
-  else
-    echo "$reason. The copy uses the new dump." >&2
+  reason+=". The earlier dump therefore stays beside the backup, with $suffix added to its name."
+  echo "$reason" >&2
+  kept_dumps+=("$reason")
+  append_warning "$(print_warning)"
+  mv "$dump_file" "$dump_file$suffix"
+}
+
+# A copy loads only one dump, so its repeat must not lose the rows of a table that was right in the earlier one.
+may_copy_use_repeat() {
+  local emptied lost
+  if ! emptied=$(cat "$notes/emptied" 2> /dev/null); then
+    echo "The two dumps could not be compared. The copy uses the earlier dump." >&2
+    return 1
   fi
+  [ -n "$emptied" ] || return 0
+  if lost=$(LC_ALL=C grep -vxFf <(printf '%s\n' "$doubtful") "$notes/emptied"); then
+    echo "$(describe_emptied "$lost"). The copy uses the earlier dump." >&2
+    return 1
+  fi
+  echo "$(describe_emptied "$emptied"). The copy uses the new dump." >&2
 }
 
 # Replaces the dump with its repeat, unless that is worse. If the check has not run, the tables of the earlier dump remain in doubt.
@@ -130,7 +147,8 @@ choose_better_dump() {
   local next_doubtful
   next_doubtful=$({ changed_names; [ ! -e "$notes/unchecked" ] || printf '%s\n' "$doubtful"; } | LC_ALL=C sort -u)
   if [ ! -e "$notes/repeat" ] || (($(wc -l <<< "$next_doubtful") <= $(wc -l <<< "$doubtful"))); then
-    keep_dump_with_more_rows
+    run_part_of_check "$notes/emptied" emptied_tables
+    if $is_backup; then keep_dump_with_more_rows; else may_copy_use_repeat || return 0; fi
     mv "$dump_file.next" "$dump_file"
     mv "$dump_file.next.began" "$dump_file.began"
     doubtful=$next_doubtful
@@ -161,19 +179,19 @@ print_warning() {
     "${doubtful//$'\n'/, }. See $DUMP_PAGE."
 }
 
-# Appends the warning to the dump, so that every restore can log it. It is an SQL comment, which the scripts of earlier releases ignore.
+# append_warning TEXT: appends it to the dump, so that every restore can log it. It is an SQL comment, which the scripts of earlier releases ignore.
 # gzip reads concatenated files as one.
 # See https://www.rfc-editor.org/rfc/rfc1952#section-2.2
 append_warning() {
   local size
   size=$(stat -c %s "$dump_file")
   # On a full disk, a part of the comment would damage the file.
-  printf '%s\n' "-- cdk8s-stateful incomplete $(print_warning)" | gzip >> "$dump_file" || truncate -s "$size" "$dump_file"
+  printf '%s\n' "-- cdk8s-stateful incomplete $1" | gzip >> "$dump_file" || truncate -s "$size" "$dump_file"
 }
 
 # write_checked_dump FILE: if no dump was clean, FILE.empty-tables names the tables that are in doubt.
 write_checked_dump() {
-  local dump_file=$1 dumps=0 dump_started doubtful
+  local dump_file=$1 dumps=0 dump_started doubtful kept kept_dumps=()
   # The notes avoid the volume of the dump, which may be full or lack named pipes. With a read-only root file system, /dev/shm is writable.
   notes=$(mktemp -d 2> /dev/null || mktemp -d /dev/shm/dump.XXXXXX || mktemp -d "$1.XXXXXX")
   # The container of a copy outlasts failed dumps. In a backup, a trap would let SIGTERM end a dump that could finish in the grace period.
@@ -182,11 +200,12 @@ write_checked_dump() {
   doubtful=$(changed_names)
   repeat_dump $((SECONDS - dump_started))
   rm -rf "$1".next* "$notes"
+  for kept in ${kept_dumps[@]+"${kept_dumps[@]}"}; do append_warning "Warning: this backup had to repeat its dump. $kept"; done
   [ -n "$doubtful" ] || return 0
   print_warning >&2
   # On a full disk, the empty file still marks the backup.
   printf '%s\n' "$doubtful" > "$1.empty-tables" || true
-  append_warning
+  append_warning "$(print_warning)"
 }
 
 # backup-files.sh reads the files beside the dump. The synth writes dump-limits.

@@ -11,7 +11,7 @@ type Catalog = Partial<Record<'times' | 'ids' | 'counts', Record<string, number 
 const BEFORE: Catalog = {
   times: { заказы: 100, отзывы: 100, events: 100 },
   ids: { 'заказы': 1, 'отзывы': 2, 'events#p#low': 3, 'events#p#high': 4 },
-  counts: { alter_table: 0, rename_table: 0, optimize: 0, truncate: 0 },
+  counts: { alter_table: 0, rename_table: 0, optimize: 0, truncate: 0, create_index: 0, drop_index: 0 },
 };
 
 function printed(changes: Catalog): string {
@@ -28,12 +28,27 @@ let folder: string;
 beforeEach(() => (folder = mkdtempSync(join(tmpdir(), 'changes-'))));
 afterEach(() => rmSync(folder, { recursive: true }));
 
+const DROPPED = { times: { заказы: undefined }, ids: { заказы: undefined } };
 const REBUILT = { times: { заказы: 101 }, ids: { заказы: 9 } };
 
 test.each<[string, string[], Catalog]>([
   ['no change', [], {}],
   ['a new table', [], { times: { added: 101 }, ids: { added: 9 } }],
-  ['a dropped table', [], { times: { заказы: undefined }, ids: { заказы: undefined } }],
+  ['a dropped table', [], DROPPED],
+  ['a dropped table and an ALTER', ['заказы'], { ...DROPPED, counts: { alter_table: 1 } }],
+  ['a dropped table and a RENAME', ['заказы'], { ...DROPPED, counts: { rename_table: 1 } }],
+  ['a dropped table and a new one', ['заказы'], { ...DROPPED, times: { заказы: undefined, added: 101 } }],
+  [
+    'a new and a dropped index',
+    [],
+    { times: { заказы: 101, отзывы: 101 }, counts: { create_index: 1, drop_index: 1 } },
+  ],
+  ['a new index and an ALTER', ['заказы'], { times: { заказы: 101 }, counts: { create_index: 1, alter_table: 1 } }],
+  [
+    'more changes than new indexes',
+    ['заказы', 'отзывы'],
+    { times: { заказы: 101, отзывы: 101 }, counts: { create_index: 1 } },
+  ],
   ['a TRUNCATE', [], { ids: { заказы: 9 }, counts: { truncate: 5 } }],
   ['a single rebuild', [], { ...REBUILT, counts: { alter_table: 1 } }],
   ['a rebuild and a further ALTER', ['заказы'], { ...REBUILT, counts: { alter_table: 2 } }],

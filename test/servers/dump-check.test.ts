@@ -22,10 +22,10 @@ beforeEach(() => (folder = mkdtempSync(join(tmpdir(), 'dump-'))));
 afterEach(() => rmSync(folder, { recursive: true }));
 
 /** @param plan for each dump, the shell commands that run while it is made */
-function backUp(plan: readonly string[], limits = '21600') {
+function backUp(plan: readonly string[], limits = '21600', command = 'write_backup') {
   const files = { 'dump-tables.sh': SERVER, 'dump-limits': `${limits}\n`, 'plan': plan.join('\n') };
   for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
-  const script = `${scriptOutsidePod('sql/dump-check.sh').replaceAll('/scripts/', './')}\nwrite_backup`;
+  const script = `${scriptOutsidePod('sql/dump-check.sh').replaceAll('/scripts/', './')}\n${command}`;
   const env = { ...process.env, BACKUP_FILE: 'backup', TMPDIR: folder };
   const { status, stderr } = spawnSync('bash', ['--norc', '-euo', 'pipefail', '-c', script], {
     cwd: folder,
@@ -39,6 +39,7 @@ function backUp(plan: readonly string[], limits = '21600') {
     dumps: readFileSync(join(folder, 'dumps')).length,
     kept: Number(/dump (\d)\n/.exec(content)?.[1]),
     named: /^-- cdk8s-stateful incomplete .* was made: (.*)\. See /m.exec(content)?.[1],
+    mentioned: content.match(/(?<=^-- cdk8s-stateful incomplete .*)\.dump-\d/gm),
     files: readdirSync(folder)
       .filter((name) => name.startsWith('backup'))
       .sort(),
@@ -66,7 +67,12 @@ describe('a backup', () => {
     [
       'keeps each dump that has rows for a table that the next one lacks',
       ['rewrite a; echo rows b', 'rewrite a; echo rows c'],
-      { ...CLEAN, kept: 3, files: [...CLEAN.files, 'backup.dump-1', 'backup.dump-2'] },
+      {
+        ...CLEAN,
+        kept: 3,
+        files: [...CLEAN.files, 'backup.dump-1', 'backup.dump-2'],
+        mentioned: ['.dump-1', '.dump-2'],
+      },
     ],
     [
       'stops after three dumps, and keeps the one with the fewest affected tables',
@@ -114,6 +120,28 @@ describe('a backup', () => {
     const log = expect.stringContaining('The two dumps could not be compared');
     const files = [...CLEAN.files, 'backup.dump-1'];
     expect(backUp(['rewrite a; touch slow'], '16')).toMatchObject({ ...CLEAN, kept: 2, files, log });
+  });
+});
+
+describe('a copy', () => {
+  test.each<[string, string[], object]>([
+    [
+      'rejects a repeat that empties a table which was right',
+      ['rewrite a; echo rows app.ab'],
+      { kept: 1, named: 'app.a' },
+    ],
+    [
+      'takes a repeat that empties only a doubtful table',
+      ['rewrite a; echo rows app.a'],
+      { kept: 2, named: undefined },
+    ],
+    [
+      'takes a third dump that has the rows again',
+      ['rewrite a; echo rows app.b', 'rewrite b', 'echo rows app.b'],
+      { kept: 3, named: undefined },
+    ],
+  ])('%s', (_, plan, expected) => {
+    expect(backUp(plan, '', 'write_copy backup')).toMatchObject({ status: 0, files: ['backup'], ...expected });
   });
 });
 

@@ -40,10 +40,13 @@ const MIGRATIONS: ReadonlyArray<{ before?: string; migration: string; reasons: s
     reasons: [],
   },
   { migration: CONVERT, reasons: ONE },
-  { migration: `DROP TABLE spare; CREATE TABLE spare LIKE ${ORDERS}; ${REPLACE}`, reasons: ONE },
-  { migration: `RENAME TABLE ${ORDERS} TO purchases`, reasons: ['app.purchases'] },
-  { migration: `${FILL_SPARE}; RENAME TABLE spare TO purchases; DROP TABLE ${ORDERS}`, reasons: ['app.purchases'] },
-  { before: `${FILL_SPARE} LIMIT 1`, migration: REPLACE, reasons: ONE },
+  { migration: `DROP TABLE spare; CREATE TABLE spare LIKE ${ORDERS}; ${REPLACE}`, reasons: BOTH },
+  { migration: `RENAME TABLE ${ORDERS} TO purchases`, reasons: ['app.purchases, app.за-казы'] },
+  {
+    migration: `${FILL_SPARE}; RENAME TABLE spare TO purchases; DROP TABLE ${ORDERS}`,
+    reasons: ['app.purchases, app.spare, app.за-казы'],
+  },
+  { before: `${FILL_SPARE} LIMIT 1`, migration: REPLACE, reasons: BOTH },
   {
     before: PARTITION,
     migration: `UPDATE ${ORDERS} SET id = id + 10; ALTER TABLE ${ORDERS} DROP PARTITION low`,
@@ -143,21 +146,49 @@ async function importBegins(fixture: Fixture, engine: Engine): Promise<void> {
   }
 }
 
+async function movesRows(fixture: Fixture, engine: Engine): Promise<void> {
+  const source = await startWithGates(fixture, engine);
+  const around = async (way: Way, place: GatePlace, migration: string) => {
+    await source.ask(`DROP TABLE IF EXISTS orders, ahead.moved; ${SCHEMA} ${OTHER_TABLE}`);
+    return dumpAround(source, way, place, () => source.ask(migration));
+  };
+  const indexed = await around('backup', LATER_DATABASE, 'CREATE INDEX by_id ON orders (id)');
+  const copy = await around('copy', LATER_DATABASE, `${CONVERT}; TRUNCATE orders`);
+  const moved = await around(
+    'backup',
+    EARLIER_DATABASE,
+    'CREATE TABLE ahead.moved AS SELECT * FROM orders; DROP TABLE orders',
+  );
+  const emptied = await around('backup', LATER_DATABASE, `${CONVERT}; TRUNCATE orders`);
+  await source.stop();
+  deepStrictEqual([valuesIn(indexed), reasonsToRepeat(indexed)], [6, []]);
+  deepStrictEqual([valuesIn(copy), namedTables(copy)], [6, ONE]);
+  // In MySQL, this migration makes the first dump fail.
+  const reason = engine === MYSQL ? 'failure' : 'app.orders';
+  deepStrictEqual([valuesIn(moved), reasonsToRepeat(moved), namedTables(moved)], [6, [reason], []]);
+  const restored = new Server(fixture, engine);
+  strictEqual(await restored.askAfterLoad(emptied, 'SELECT COUNT(*) FROM orders'), '0');
+  expectInLog(restored.log, 'app.orders. The earlier dump therefore stays beside the backup, with .dump-1 added');
+}
+
 /** The second dump fails on a broken view, or on a disk that has room for three dumps of the first one's size. */
 async function repeatFails(fixture: Fixture): Promise<void> {
   const source = await startWithGates(fixture, MARIADB);
-  const backUpAround = async (statements: string) => {
+  const backUpAround = async (statements: string, named: string[]) => {
     await source.ask(SCHEMA);
     const dump = await dumpAround(source, 'backup', LATER_DATABASE, () => source.ask(`${CONVERT}; ${statements}`));
     expectInLog(dump.output, 'so the earlier one is kept');
-    deepStrictEqual([valuesIn(dump), namedTables(dump), existsSync(`${dump.file}.next`)], [3, ONE, false]);
+    deepStrictEqual([valuesIn(dump), namedTables(dump), existsSync(`${dump.file}.next`)], [3, named, false]);
     return dump;
   };
-  const { file } = await backUpAround('CREATE VIEW broken AS SELECT id FROM spare; DROP TABLE spare');
+  const { file } = await backUpAround('CREATE VIEW broken AS SELECT id FROM spare; DROP TABLE spare', [
+    'app.spare',
+    ...ONE,
+  ]);
   const disk = source.container.file('/backup');
   runTool('mount', '-t', 'tmpfs', '-o', `size=${3 * statSync(file).size + 20_000}`, 'tmpfs', disk);
   try {
-    await backUpAround('CREATE TABLE noise AS SELECT RANDOM_BYTES(1000) AS bytes FROM seq_1_to_5000');
+    await backUpAround('CREATE TABLE noise AS SELECT RANDOM_BYTES(1000) AS bytes FROM seq_1_to_5000', ONE);
   } finally {
     runTool('umount', '--lazy', disk);
   }
@@ -178,6 +209,9 @@ function casesOf(engine: Engine): Case[] {
     ),
     of('a backup is right although a second migration erases the traces of the first', (fixture) =>
       erasesTraces(fixture, engine),
+    ),
+    of('moved rows and truncated rows are kept, and a new index causes no repeat', (fixture) =>
+      movesRows(fixture, engine),
     ),
     of('tables that are swapped all day are named in every log', (fixture) => swapAllDay(fixture, engine)),
     of('an import that begins during a backup does not cost the rows that were dumped', (fixture) =>

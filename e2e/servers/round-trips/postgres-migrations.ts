@@ -149,7 +149,7 @@ const RENAMES = [
   },
   {
     migration: 'BEGIN; ALTER SCHEMA shop RENAME TO old; ALTER SCHEMA next RENAME TO shop; COMMIT',
-    tables: 'app.old.moods, app.shop.moods',
+    tables: 'app.next.moods, app.old.moods, app.shop.moods',
     value: '{bad}',
   },
 ];
@@ -174,6 +174,39 @@ async function renamesBehindLocks(fixture: Fixture): Promise<void> {
     strictEqual(await new Server(fixture, POSTGRES).askAfterLoad(dumps[index], 'TABLE shop.moods'), value);
   }
   expectInLog(dumps[1].output, 'empty or gone in the new one: app.next.moods. The earlier dump therefore stays');
+}
+
+/** These migrations run one after the other. Each has the reason that the log gives for the restart. */
+const DEFINITION_CHANGES = [
+  ['ALTER TYPE mood RENAME TO feeling', 'app.public.feeling (type)'],
+  ['ALTER FUNCTION one RENAME TO unit', 'app.public.unit (function)'],
+  ['ALTER SEQUENCE counter RENAME TO tally', 'failure'],
+  [
+    'CREATE TABLE moved AS TABLE orders; DROP TABLE orders; CREATE VIEW orders AS TABLE moved',
+    'app.public.orders (view)',
+  ],
+  [
+    `ALTER TYPE price ADD ATTRIBUTE new int; UPDATE offers SET cost.new = (cost).cents;
+    ALTER TYPE price DROP ATTRIBUTE cents; ALTER TYPE price RENAME ATTRIBUTE new TO cents`,
+    'app.public.offers',
+  ],
+  ['ALTER TYPE price ADD ATTRIBUTE currency text', 'app.public.offers'],
+];
+
+async function changesDefinitions(fixture: Fixture): Promise<void> {
+  const source = await new Server(fixture, POSTGRES).start();
+  await source.ask(`${ORDERS} CREATE TYPE mood AS ENUM ('fine'); CREATE TYPE price AS (cents int); CREATE SEQUENCE counter;
+    CREATE FUNCTION one() RETURNS int LANGUAGE sql AS 'SELECT 1';
+    CREATE TABLE offers (cost price, state mood, id int DEFAULT nextval('counter') + one()); INSERT INTO offers VALUES ('(70)', 'fine')`);
+  const dumps: Dump[] = [];
+  for (const [migration, reason] of DEFINITION_CHANGES) {
+    const dump = await dumpAround(source, 'backup', BEFORE_LOCKS, () => source.ask(migration));
+    deepStrictEqual([migration, reasonsToRepeat(dump), namedTables(dump)], [migration, [reason], []]);
+    dumps.push(dump);
+  }
+  await source.stop();
+  const values = "SELECT (cost).cents || ' ' || (SELECT count(item) FROM orders) FROM offers";
+  for (const dump of dumps) strictEqual(await new Server(fixture, POSTGRES).askAfterLoad(dump, values), '70 3');
 }
 
 async function refusesCutFile(fixture: Fixture, way: Way): Promise<void> {
@@ -239,5 +272,6 @@ export const POSTGRES_MIGRATION_CASES: readonly Case[] = [
   ofPostgres('a table that is refilled all day is named in every log, and no large table is read twice', refillAllDay),
   ofPostgres('an attempt is kept if there is no time for another one', keepsAttemptWithoutTime),
   ofPostgres('a dump is repeated if a schema or an enum value is renamed while it reads the rows', renamesBehindLocks),
+  ofPostgres('a dump restarts if functions, sequences, types and views change before its locks', changesDefinitions),
   ofPostgres('a dump only warns if its check has no connection', survivesWithoutCheck),
 ];

@@ -342,26 +342,40 @@ data:
       gzip -dc "$dump_file.next" | tables_with_rows > "$notes/filled"
       gzip -dc "$dump_file" | tables_with_rows | awk 'FILENAME == ARGV[1] { is_filled[$0] = 1; next } !($0 in is_filled)' "$notes/filled" -
     }
+    describe_emptied() {
+      printf %s "These tables have rows in the earlier dump, and are empty or gone in the new one: ${1//$'\n'/, }"
+    }
     keep_dump_with_more_rows() {
       local emptied reason='The two dumps could not be compared' suffix=.dump-$((dumps - 1))
-      run_part_of_check "$notes/emptied" emptied_tables
       if emptied=$(cat "$notes/emptied" 2> /dev/null); then
         [ -n "$emptied" ] || return 0
-        reason="These tables have rows in the earlier dump, and are empty or gone in the new one: ${emptied//$'\n'/, }"
+        reason=$(describe_emptied "$emptied")
       fi
-      if $is_backup; then
-        echo "$reason. The earlier dump therefore stays beside the backup, with $suffix added to its name." >&2
-        append_warning
-        mv "$dump_file" "$dump_file$suffix"
-      else
-        echo "$reason. The copy uses the new dump." >&2
+      reason+=". The earlier dump therefore stays beside the backup, with $suffix added to its name."
+      echo "$reason" >&2
+      kept_dumps+=("$reason")
+      append_warning "$(print_warning)"
+      mv "$dump_file" "$dump_file$suffix"
+    }
+    may_copy_use_repeat() {
+      local emptied lost
+      if ! emptied=$(cat "$notes/emptied" 2> /dev/null); then
+        echo "The two dumps could not be compared. The copy uses the earlier dump." >&2
+        return 1
       fi
+      [ -n "$emptied" ] || return 0
+      if lost=$(LC_ALL=C grep -vxFf <(printf '%s\n' "$doubtful") "$notes/emptied"); then
+        echo "$(describe_emptied "$lost"). The copy uses the earlier dump." >&2
+        return 1
+      fi
+      echo "$(describe_emptied "$emptied"). The copy uses the new dump." >&2
     }
     choose_better_dump() {
       local next_doubtful
       next_doubtful=$({ changed_names; [ ! -e "$notes/unchecked" ] || printf '%s\n' "$doubtful"; } | LC_ALL=C sort -u)
       if [ ! -e "$notes/repeat" ] || (($(wc -l <<< "$next_doubtful") <= $(wc -l <<< "$doubtful"))); then
-        keep_dump_with_more_rows
+        run_part_of_check "$notes/emptied" emptied_tables
+        if $is_backup; then keep_dump_with_more_rows; else may_copy_use_repeat || return 0; fi
         mv "$dump_file.next" "$dump_file"
         mv "$dump_file.next.began" "$dump_file.began"
         doubtful=$next_doubtful
@@ -391,20 +405,21 @@ data:
     append_warning() {
       local size
       size=$(stat -c %s "$dump_file")
-      printf '%s\n' "-- cdk8s-stateful incomplete $(print_warning)" | gzip >> "$dump_file" || truncate -s "$size" "$dump_file"
+      printf '%s\n' "-- cdk8s-stateful incomplete $1" | gzip >> "$dump_file" || truncate -s "$size" "$dump_file"
     }
     write_checked_dump() {
-      local dump_file=$1 dumps=0 dump_started doubtful
+      local dump_file=$1 dumps=0 dump_started doubtful kept kept_dumps=()
       notes=$(mktemp -d 2> /dev/null || mktemp -d /dev/shm/dump.XXXXXX || mktemp -d "$1.XXXXXX")
       $is_backup || trap 'rm -rf "$notes"' EXIT
       write_first_dump
       doubtful=$(changed_names)
       repeat_dump $((SECONDS - dump_started))
       rm -rf "$1".next* "$notes"
+      for kept in ${kept_dumps[@]+"${kept_dumps[@]}"}; do append_warning "Warning: this backup had to repeat its dump. $kept"; done
       [ -n "$doubtful" ] || return 0
       print_warning >&2
       printf '%s\n' "$doubtful" > "$1.empty-tables" || true
-      append_warning
+      append_warning "$(print_warning)"
     }
     write_backup() {
       local is_backup=true
@@ -580,7 +595,7 @@ data:
   dump-tables.sh: |
     # For the comments, see assets/postgres/dump-tables.sh in the package cdk8s-stateful.
     TABLE_STATES="
-      SELECT tables.oid, name, concat_ws(' ', relfilenode, pg_type.xmin, 'parents', parents, 'columns', columns), name,
+      SELECT tables.oid::text, name, concat_ws(' ', relfilenode, pg_type.xmin, 'parents', parents, 'columns', columns), name,
         CASE WHEN relfilenode NOT IN (0, tables.oid) OR columns LIKE '%dropped%'
           THEN tables.oid IN (SELECT relation FROM pg_locks WHERE mode = 'AccessShareLock' AND granted) END
       FROM pg_class tables JOIN pg_namespace ON pg_namespace.oid = relnamespace JOIN pg_type ON pg_type.oid = reltype,
@@ -591,10 +606,20 @@ data:
       WHERE relkind IN ('r', 'p') AND relpersistence <> 't' AND tables.oid >= 16384 AND tables.oid NOT IN (
         SELECT objid FROM pg_depend WHERE refclassid = 'pg_extension'::regclass AND classid = 'pg_class'::regclass AND deptype = 'e'
         EXCEPT SELECT unnest(extconfig) FROM pg_extension)"
+    DEFINITION_STATES="
+      SELECT kind || ' ' || id, name || arguments, 'exists', format('%s (%s)', name, kind), false
+      FROM (SELECT 'type', oid, typnamespace, typname, '' FROM pg_type WHERE typrelid = 0 AND typelem = 0
+        UNION ALL SELECT 'function', oid, pronamespace, proname, format('(%s)', proargtypes) FROM pg_proc
+        UNION ALL SELECT CASE relkind WHEN 'c' THEN 'type' WHEN 'S' THEN 'sequence' WHEN 'f' THEN 'foreign table' ELSE 'view' END, oid, relnamespace, relname, ''
+          FROM pg_class WHERE relkind IN ('c', 'S', 'f', 'v', 'm')) objects (kind, id, namespace, own_name, arguments)
+        JOIN pg_namespace ON pg_namespace.oid = namespace, translate(concat_ws('.', current_database(), nspname, own_name), E'\n\r\t', '   ') name
+      WHERE id >= 16384 AND nspname !~ '^pg_temp_'"
     NAME_STATES="
       SELECT 'schema ' || oid, encode(textsend(nspname), 'hex'), 'exists', format('(%s::oid, %s::oid)', tableoid, oid), false FROM pg_namespace
       UNION ALL SELECT 'value ' || oid, 'value ' || oid, xmin::text || ',', format('(%s::oid, %s::oid)', 'pg_type'::regclass::oid, enumtypid), false
-      FROM pg_enum"
+      FROM pg_enum
+      UNION ALL SELECT 'type ' || oid, 'type ' || oid, ARRAY(SELECT xmin::text FROM pg_attribute WHERE attrelid = pg_class.oid ORDER BY attnum)::text,
+        format('(%s::oid, %s::oid)', 'pg_type'::regclass::oid, reltype), false FROM pg_class WHERE relkind = 'c'"
     BEGIN_QUESTION="BEGIN ISOLATION LEVEL READ COMMITTED; SET LOCAL search_path = pg_catalog; SET LOCAL lock_timeout = '5s';"
     NO_JIT="SELECT set_config('jit', 'off', true) WHERE current_setting('server_version_num')::int >= 110000"
     session=
@@ -620,7 +645,7 @@ data:
       return 1
     }
     read_catalog() {
-      ask_session "tables-$1" "$TABLE_STATES" && ask_session "names-$1" "$NAME_STATES"
+      ask_session "tables-$1" "$TABLE_STATES UNION ALL $DEFINITION_STATES" && ask_session "names-$1" "$NAME_STATES"
     }
     differences() {
       LC_ALL=C awk -F '\t' '
@@ -643,9 +668,17 @@ data:
       read_catalog locked && tables_that_use "$(differences names-before names-locked)" &&
         changed=$(differences tables-before tables-locked | LC_ALL=C sort -u - "$notes/users")
     }
+    former_names() {
+      LC_ALL=C awk -F '\t' '
+        FILENAME == ARGV[1] { is_user[$0] = 1; next }
+        FILENAME == ARGV[2] { former[$1] = $2; next }
+        $2 in is_user && $1 in former { print former[$1] }' "$notes/users" "$notes/tables-locked" "$notes/tables-end"
+    }
     compare_at_end() {
       ask_session names-end "$NAME_STATES" || { open_session && ask_session names-end "$NAME_STATES"; } || return
-      tables_that_use "$(differences names-locked names-end)" && renamed=$(< "$notes/users")
+      tables_that_use "$(differences names-locked names-end)" && renamed=$(< "$notes/users") || return
+      [ -n "$renamed" ] || return 0
+      ask_session tables-end "$TABLE_STATES" && renamed=$(former_names | LC_ALL=C sort -u - "$notes/users")
     }
     tables_with_rows() {
       sed -nE '
