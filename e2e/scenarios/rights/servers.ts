@@ -82,7 +82,7 @@ const OF_POSTGRES: Server = {
 export const imageEntryPoint: Scenario = {
   name: 'image-entry-point',
   description:
-    'an entry point that changes the owner and switches the user fails without capabilities, starts only once with three of them, and keeps its rows with the fix and with `PodDefaults.baseline()`',
+    'an entry point that changes the owner and switches the user fails without capabilities, starts only once with three of them, and keeps its rows with the fix and with the baseline defaults',
   system: 'Postgres',
   slow: true,
   ours: true,
@@ -103,7 +103,7 @@ export const imageEntryPoint: Scenario = {
 export const imageFileCapability: Scenario = {
   name: 'image-file-capability',
   description:
-    'Caddy, whose program has a file capability, cannot be executed by any user without it, and serves port 80 with the fix and with `PodDefaults.baseline()`',
+    'Caddy, whose program has a file capability, cannot be executed by any user without it, and serves port 80 with the fix and with the baseline defaults',
   slow: true,
   ours: true,
   images: () => [caddyImage()],
@@ -133,7 +133,7 @@ function declareWithHelpers(chart: Chart): void {
 export const rehearseRights: Scenario = {
   name: 'rehearse-rights',
   description:
-    '`rehearse` passes `PodDefaults.baseline()` with an init container, a Job, a pod file and `PlatformDefaults`, and names the security context if nginx ends with a permission error',
+    '`rehearse` passes the baseline defaults with an init container, a Job, a pod file and `PlatformDefaults`, and names the security context if nginx ends with a permission error',
   system: 'nginx',
   slow: true,
   ours: true,

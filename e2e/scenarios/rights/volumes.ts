@@ -65,7 +65,7 @@ export const imageInitContainers: Scenario = {
 export const imageFsGroup: Scenario = {
   name: 'image-fs-group',
   description:
-    'with `PodDefaults.baseline()`, any user can write to its PVC and private files stay private, unless the image changes the group or the mode of the mount point, which a `subPath` cures',
+    'with the baseline defaults, any user can write to its PVC and private files stay private, unless the image changes the group or the mode of the mount point, which a `subPath` cures',
   slow: true,
   ours: true,
   images: () => [namedUserImage()],
