@@ -106,6 +106,26 @@ async function removesRepeatedVariable(commits: Commits): Promise<string> {
   return 'applied in one commit';
 }
 
+async function renamesContainer(commits: Commits): Promise<string> {
+  await commits.merge(variables('a', 'a'));
+  const env = [{ name: 'MODE', value: 'a' }];
+  await commits.merge(pod({}, { name: 'server', env }));
+  const { containers } = await commits.podSpec();
+  assert.deepEqual([containers.length, containers[0].env], [1, env]);
+  return 'applied in one commit';
+}
+
+/** Flux cannot create an object with a repeated variable, but it can take one over. */
+async function takesOverRepeatedVariable(commits: Commits): Promise<string> {
+  const { plane, namespace } = commits;
+  await commits.merge(ports());
+  const set = { ...variables('a', 'b'), metadata: { name: 'db', namespace } };
+  await plane.client.post(`/apis/apps/v1/namespaces/${namespace}/statefulsets`, set);
+  await commits.merge(ports(), variables('c'));
+  assert.deepEqual((await commits.podSpec()).containers[0].env.slice(1), [{ name: 'MODE', value: 'c' }]);
+  return 'applied in one commit';
+}
+
 async function getsOnDelete(commits: Commits): Promise<string> {
   await commits.merge(strategy());
   // Argo CD would retry the rejected commit for five minutes before it takes the next one.
@@ -143,6 +163,14 @@ async function renamesWithNodePort(commits: Commits): Promise<string> {
   return commits.family === 'Flux' ? 'rejected' : 'applied';
 }
 
+async function freesNodePort(commits: Commits): Promise<string> {
+  await commits.merge(ports(), withNodePort('a', 30040));
+  await commits.merge(ports());
+  await commits.merge(ports(), withNodePort('b', 30040));
+  assert.equal((await commits.stored('services', 'b')).spec.ports[0].nodePort, 30040);
+  return 'applied in two commits';
+}
+
 async function editsAfterHelm(commits: Commits, version: HelmVersion, isServerSide: boolean): Promise<string> {
   const release = new HelmRelease(commits.plane, commits.namespace, version);
   await release.install();
@@ -178,10 +206,13 @@ const CASES: ReadonlyArray<readonly [name: string, what: string, run: MergeCase[
   ['twin-removed', 'the UDP twin of a port is removed', (commits) => changesTwin(commits, false)],
   ['twin-repaired', 'a twin is added client-side', repairsTwin, 'Argo CD'],
   ['variable', 'a repeated variable is removed', removesRepeatedVariable, 'Argo CD'],
+  ['variable-container', 'a container with a repeated variable is renamed', renamesContainer, 'Argo CD'],
+  ['variable-stored', 'a repeated variable of another tool is removed', takesOverRepeatedVariable, 'Flux'],
   ['on-delete', 'the default strategy becomes OnDelete', getsOnDelete],
   ['account', 'serviceAccountName is removed', losesAccount],
   ['node-ports', 'node ports move onto each other', movesNodePorts],
   ['node-port-kept', 'a Service with a node port is renamed', renamesWithNodePort],
+  ['node-port-freed', 'a Service is removed before another gets its node port', freesNodePort],
   ...HELM_VERSIONS.flatMap((version): typeof CASES => [
     [
       `helm-${version}-server`,
