@@ -6,8 +6,8 @@ const BUNDLED_MODULE = /(^|\/)(redisbloom|redisearch|redistimeseries|rejson)\.so
 const FIRST_WITH_MODULES = 8;
 
 /** Explains why a valid setting keeps the official image of Redis from starting with its modules. */
-export function moduleMistake({ id, version }: SettingTarget, name: string, value: string): SettingMistake | undefined {
-  if (id !== 'redis' || versionOf(version)![0] < FIRST_WITH_MODULES) return undefined;
+export function moduleMistake({ version }: SettingTarget, name: string, value: string): SettingMistake | undefined {
+  if (versionOf(version)![0] < FIRST_WITH_MODULES) return undefined;
   const fix = 'leave the setting out';
   if (name.toLowerCase() === 'loadmodule' && BUNDLED_MODULE.test(value)) {
     return {

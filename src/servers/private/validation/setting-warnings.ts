@@ -1,5 +1,4 @@
-import { settingMistakes } from './on-demand';
-import { moduleMistake } from './redis-modules';
+import { redisModules, settingMistakes } from './on-demand';
 import { warning } from './warning';
 import { versionOf } from '../../../facts/upgrades/version';
 import { SETTING_INVALID } from '../../../rules/rule';
@@ -16,7 +15,8 @@ export function* settingWarnings(
   const isExtended = image !== undefined || 'loadmodule' in settings;
   const target = { id, title, version, isExtended };
   // Another image may come without modules.
-  const ofModules = image === undefined ? moduleMistake(target, name, value) : undefined;
+  const isOfficialRedis = id === 'redis' && image === undefined;
+  const ofModules = isOfficialRedis ? redisModules().moduleMistake(target, name, value) : undefined;
   const mistake = ofModules ?? settingMistakes().settingMistake(target, name, value);
   if (mistake) yield warning(SETTING_INVALID, { field, message: mistake.message, fix: mistake.fix });
 }
