@@ -64,7 +64,7 @@ export function allSeveritiesOf(rule: Rule): Severity[] {
 function severitySentences(rule: Rule): string {
   const { severities, mayLackProof, mayMissObject } = severityRangeOf(rule);
   return [
-    `Its severity is ${inBold(severities)}, unless [a general step](../reference/check.md#what-decides-a-severity) changes it.`,
+    `Its severity is ${inBold(severities)}.`,
     ...(mayLackProof
       ? ['Outside the constructs of this library, an error needs [proof](../reference/check.md#an-error-needs-proof).']
       : []),

@@ -163,14 +163,25 @@ describe('the documentation pages of the rules', () => {
       );
       expect(headings).toEqual(SECTIONS);
       const read = DNS_RULES.some((rule) => rule.id === id) ? claimOf : claimsOf;
-      expect(read(incorrect.statement)).not.toEqual(read(correct.statement));
+      expect(read(incorrect.outcomes)).not.toEqual(read(correct.outcomes));
     },
   );
 
-  test('parsing the stated outcome of a CoreDNS example throws if the end-to-end tests cannot verify that sentence', () => {
-    expect(() => claimOf('CoreDNS 1.15.0 starts and is fine')).toThrow(
-      'nothing proves "CoreDNS 1.15.0 starts and is fine": write one of the sentences of e2e/dns/corefile/page-claim.ts',
+  test.each(pages())('the page of %s tells the reader the messages, versions and times that are tested', (id) => {
+    const { result, incorrect, correct } = page(id);
+    const outcomes = [...incorrect.outcomes, ...correct.outcomes];
+    const notable = outcomes.filter(({ kind, seen }) => kind !== 'runs' || seen !== undefined);
+    const facts = notable.flatMap(({ text, event, version, since, seconds }) => [text, event, version, since, seconds]);
+    expect(result).toMatch(/^Without the fix, .+\.$/);
+    expect(facts.filter((fact) => fact && !result.includes(String(fact)))).toEqual([]);
+    expect(/rejects? the manifest/.test(result)).toBe(outcomes.some(({ kind }) => kind === 'rejected'));
+  });
+
+  test('reading the outcome of a CoreDNS example throws if the end-to-end tests cannot verify it', () => {
+    expect(() => claimOf([{ kind: 'fine' }])).toThrow(
+      'the kind "fine" is unknown: write one of refused, kept, answers, denies-return',
     );
+    expect(() => claimOf([])).toThrow('a Corefile needs one outcome, but it has 0');
   });
 });
 

@@ -1,5 +1,5 @@
 import { findings, parse } from './harness';
-import { blocksOf, type PageBlock } from '../../e2e/linter/oracle/manifests/page-blocks';
+import { blocksOf, type Outcome, type PageBlock } from '../../e2e/linter/oracle/manifests/page-blocks';
 import { readPage, SECTIONS } from '../../scripts/docs/rule-page';
 import { RULES } from '../../src/rules';
 import type { Finding } from '../../src/rules/finding';
@@ -10,6 +10,8 @@ import { judge } from '../../src/rules/runner/run';
 export interface Page {
   readonly incorrect: Example;
   readonly correct: Example;
+  /** The paragraph that tells the reader what happens, as one line. */
+  readonly result: string;
   readonly headings: readonly string[];
   readonly source: string;
 }
@@ -17,7 +19,7 @@ export interface Page {
 export interface Example {
   readonly yaml: string;
   readonly objects: readonly any[];
-  readonly statement: string;
+  readonly outcomes: readonly Outcome[];
 }
 
 /** The page of a rule in docs/rules. */
@@ -28,19 +30,20 @@ export function page(id: string): Page {
   return {
     incorrect,
     correct,
+    result: /^Without the fix, [^]*?(?=\n\n)/m.exec(text)?.[0].replaceAll('\n', ' ') ?? '',
     headings: [...text.matchAll(/^## (.+)$/gm)].map(([, heading]) => heading),
     source: section('Source').slice('Source\n\n'.length).trim(),
   };
 }
 
-function example({ yaml, statement }: PageBlock): Example {
+function example({ yaml, outcomes }: PageBlock): Example {
   let objects: any[] | undefined;
   return {
     yaml,
     get objects() {
       return (objects ??= parse(yaml));
     },
-    statement,
+    outcomes,
   };
 }
 

@@ -45,7 +45,7 @@ describe.each(sample(withPage, 25))('the documentation page of the rule %s', (id
     ).toEqual([]);
   });
 
-  const claims = [...claimsOf(incorrect.statement, VERSIONS, VERSIONS_BETWEEN)];
+  const claims = [...claimsOf(incorrect.outcomes, VERSIONS, VERSIONS_BETWEEN)];
   test.each(claims)(
     "says that Kubernetes %s rejects the incorrect example if, and only if, the rule's finding cannot be acknowledged",
     (version, { verdict }) => {
@@ -55,13 +55,13 @@ describe.each(sample(withPage, 25))('the documentation page of the rule %s', (id
   );
 
   test('states the outcome of both examples for a range of versions that includes the next Kubernetes release', () => {
-    for (const { statement } of [incorrect, correct]) expect(() => claimsOf(statement, NEXT_VERSIONS)).not.toThrow();
+    for (const { outcomes } of [incorrect, correct]) expect(() => claimsOf(outcomes, NEXT_VERSIONS)).not.toThrow();
   });
 
   test('gives the outcome of both examples for each tested Kubernetes version, and none rejects the correct example', () => {
-    expect([...claimsOf(incorrect.statement).keys()].sort()).toEqual(VERSIONS);
-    expect([...claimsOf(correct.statement).keys()].sort()).toEqual(VERSIONS);
-    expect(correct.statement).not.toMatch(/rejects? it|creates? (no|only)/);
+    expect([...claimsOf(incorrect.outcomes).keys()].sort()).toEqual(VERSIONS);
+    expect([...claimsOf(correct.outcomes).keys()].sort()).toEqual(VERSIONS);
+    expect(correct.outcomes.filter(({ kind }) => kind !== 'runs' && kind !== 'accepted')).toEqual([]);
   });
 });
 

@@ -1,3 +1,6 @@
+import { checkKeys, OutcomeKeys } from '../../linter/oracle/manifests/outcome-keys';
+import type { Outcome } from '../../linter/oracle/manifests/page-blocks';
+
 /** What a page in docs/rules claims that CoreDNS does with a Corefile. */
 export type Claim =
   | { readonly kind: 'refused'; readonly text: string }
@@ -5,24 +8,19 @@ export type Claim =
   | { readonly kind: 'answers'; readonly rcode: string; readonly name: string }
   | { readonly kind: 'denies-return'; readonly denied: boolean };
 
-const FORMS: ReadonlyArray<readonly [form: RegExp, read: (match: RegExpExecArray) => Claim]> = [
-  [/^does not start: (.+)$/, ([, text]) => ({ kind: 'refused', text })],
-  [
-    /^starts and keeps a missing name for (\d+) seconds?$/,
-    ([, seconds]) => ({ kind: 'kept', seconds: Number(seconds) }),
-  ],
-  [/^starts and keeps no missing name$/, () => ({ kind: 'kept', seconds: 0 })],
-  [/^starts and answers ([A-Z]+) for (\S+)$/, ([, rcode, name]) => ({ kind: 'answers', rcode, name })],
-  [/^starts and denies (a|no) pod that came back$/, ([, word]) => ({ kind: 'denies-return', denied: word === 'a' })],
-];
+const KEYS: Readonly<Record<Claim['kind'], OutcomeKeys>> = {
+  // CoreDNS does not start, and logs this text.
+  'refused': { required: ['text'] },
+  // A negative answer for a pod stays in the cache for this long.
+  'kept': { required: ['seconds'] },
+  'answers': { required: ['rcode', 'name'] },
+  // Whether a pod that has come back still gets a negative answer.
+  'denies-return': { required: ['denied'] },
+};
 
-const SUBJECT = 'CoreDNS 1.15.0 ';
-
-/** Parses a page's statement, and throws if it is not in a form that can be tested. */
-export function claimOf(statement: string): Claim {
-  for (const [form, read] of FORMS) {
-    const match = statement.startsWith(SUBJECT) ? form.exec(statement.slice(SUBJECT.length)) : null;
-    if (match) return read(match);
-  }
-  throw new Error(`nothing proves "${statement}": write one of the sentences of e2e/dns/corefile/page-claim.ts`);
+/** Reads the outcome of an example, and throws if it cannot be tested. */
+export function claimOf(outcomes: readonly Outcome[]): Claim {
+  if (outcomes.length !== 1) throw new Error(`a Corefile needs one outcome, but it has ${outcomes.length}`);
+  checkKeys(outcomes[0], KEYS);
+  return outcomes[0] as Claim;
 }

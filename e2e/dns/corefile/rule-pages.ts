@@ -78,7 +78,7 @@ function trials(): Trial[] {
       id: block.id,
       name: `${block.id}, ${block.heading.toLowerCase()}`,
       files: inFolder(Object.assign({}, ...objectsOf(block).map(({ data }) => data))),
-      claim: claimOf(block.statement),
+      claim: claimOf(block.outcomes),
     }));
 }
 

@@ -185,13 +185,14 @@ function exitCode({ unusable, summary }: CheckResult): number {
   return unusable ? Exit.UNUSABLE : summary.errors > 0 ? 1 : 0;
 }
 
-/** A rule's documentation without its heading and its Source section; empty if it has none. */
+/** A rule's documentation without its heading, its comments and its Source section; empty if it has none. */
 function page(id: string, others: readonly ForeignRule[] = []): string {
   const own = others.find((rule) => rule.id === id);
   if (own) return own.help?.trim() ? `${own.help.trim()}\n\n` : '';
   const { docsUrl = '' } = describe(id);
   const text = attempt(() => readFileSync(join(packageRoot(), 'docs', 'rules', `${id}.md`), 'utf8')).value ?? '';
-  const body = text.slice(text.indexOf('\n## Why\n') + 1, text.lastIndexOf('\n## Source\n') + 1).trim();
+  const sections = text.slice(text.indexOf('\n## Why\n') + 1, text.lastIndexOf('\n## Source\n') + 1);
+  const body = sections.replace(/^<!--[^]*?-->\n+/gm, '').trim();
   const docs = docsUrl.slice(0, docsUrl.indexOf('/rules/'));
   // Make relative links absolute, because the guides that they point to are not part of the output.
   return body === '' ? '' : `${body.replace(/\]\(\.\.\//g, `](${docs}/`)}\n\n`;

@@ -383,7 +383,7 @@ describe('running check', () => {
     const parts = [
       'mount-volume-exists (error; the API server of 1.34 rejects a manifest that breaks this rule)\n\nevery volume mount and volume device names a pod volume or a volume claim template\n\n## Why\n\n',
       '\n## Example\n\n```diff\n',
-      '\nBefore the fix:\n\n```text\n',
+      '\nWithout the fix, Kubernetes 1.28 accepts the manifest, but cannot create the pods.',
       '\n## When to turn it off\n',
       'source: kubernetes v1.36.3',
       'page:   https://github.com/cdk8s-stateful/cdk8s-stateful/blob/main/docs/rules/mount-volume-exists.md\n',

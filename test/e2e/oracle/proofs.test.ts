@@ -10,7 +10,7 @@ import {
   PROVED_ELSEWHERE,
   UNREADABLE,
 } from '../../../e2e/linter/oracle/manifests/known-differences';
-import { blocksOf, objectsOf } from '../../../e2e/linter/oracle/manifests/page-blocks';
+import { blocksOf, objectsOf, type Outcome } from '../../../e2e/linter/oracle/manifests/page-blocks';
 import { isReady, wantedPods } from '../../../e2e/linter/oracle/manifests/pods';
 import {
   contradiction,
@@ -289,31 +289,32 @@ describe('the known differences between the rules and the API server', () => {
 
 describe("reading the examples on a rule's page", () => {
   const DIFF = '```diff\n- a: 1\n+ a: 3\n  list:\n  - x\n\n- ---\n- b: 2\n```\n';
-  const says = (name: string) => `\`\`\`text\nKubernetes says ${name}\n\`\`\`\n`;
-  const PAGE = `# a-rule\n\n## Example\n\n${DIFF}\nBefore the fix:\n\n${says('Incorrect')}\nAfter the fix:\n\n${says('Correct')}`;
+  const BEFORE = 'before: [{ kind: rejected, text: too long }]\n';
+  const AFTER = 'after: [{ kind: accepted }]\n';
+  const PAGE = `# a-rule\n\n## Example\n\n${DIFF}\nWithout the fix, it fails.\n\n<!-- outcomes\n${BEFORE}${AFTER}-->\n`;
 
-  test('returns the incorrect and the correct example, each with its statement about Kubernetes and its line', () => {
+  test('returns the incorrect and the correct example, each with its outcomes and their line', () => {
     const blocks = blocksOf('a-rule', 'a-rule.md', PAGE);
-    expect(blocks.map(({ heading, statement }) => `${heading}: ${statement}`)).toEqual([
-      'Incorrect: Kubernetes says Incorrect',
-      'Correct: Kubernetes says Correct',
-    ]);
-    expect(blocks.map(({ line }) => PAGE.split('\n')[line - 1])).toEqual([
-      'Kubernetes says Incorrect',
-      'Kubernetes says Correct',
+    expect(blocks).toMatchObject([
+      { heading: 'Incorrect', line: 17, outcomes: [{ kind: 'rejected', text: 'too long' }] },
+      { heading: 'Correct', line: 17, outcomes: [{ kind: 'accepted' }] },
     ]);
     expect(blocks.map(objectsOf)).toEqual([[{ a: 1, list: ['x'] }, { b: 2 }], [{ a: 3, list: ['x'] }]]);
   });
 
-  test('assumes that the pods run if the correct example does not say what Kubernetes does, and fails if the incorrect example does not', () => {
-    const without = (name: string) => PAGE.replace(says(name), '');
-    expect(blocksOf('a-rule', 'a-rule.md', without('Correct'))[1]).toMatchObject({
+  test('assumes that the pods run if the correct example has no outcome', () => {
+    expect(blocksOf('a-rule', 'a-rule.md', PAGE.replace(AFTER, ''))[1]).toMatchObject({
       yaml: 'a: 3\nlist:\n- x\n\n',
-      statement: 'Kubernetes accepts it and runs its pods',
+      outcomes: [{ kind: 'runs' }],
     });
-    expect(() => blocksOf('a-rule', 'a-rule.md', without('Incorrect'))).toThrow(
-      'no text block after "Before the fix:"',
-    );
+  });
+
+  test.each([
+    ['no outcomes', PAGE.replace('outcomes', 'note'), 'has no comment that begins with "<!-- outcomes"'],
+    ['no outcome of the incorrect example', PAGE.replace(BEFORE, ''), 'must be a list named "before"'],
+    ['a misspelt list', PAGE.replace('after', 'afetr'), 'optionally one named "after"'],
+  ])('fails for a page with %s', (_, page, message) => {
+    expect(() => blocksOf('a-rule', 'a-rule.md', page)).toThrow(message);
   });
 
   test('fails for a page with no diff or with two', () => {
@@ -558,23 +559,20 @@ describe('the synthesized manifests that are applied to the API server', () => {
   });
 });
 
-describe("parsing a rule page's statement about what Kubernetes does", () => {
-  const read = (statement: string) =>
-    Object.fromEntries(
-      [...claimsOf(statement, ['1.28', '1.36'])].map(([version, { verdict, seen, beyond }]) => [
-        version,
-        { ...verdict, ...(seen.length > 0 && { seen: seen.map(({ words }) => words) }), ...(beyond && { beyond }) },
-      ]),
-    );
+describe("reading the outcomes of a rule's example", () => {
+  const read = (...outcomes: Outcome[]) => Object.fromEntries(claimsOf(outcomes, ['1.28', '1.36']));
 
-  test('applies a line without a version to every version', () => {
-    const runs = { kind: 'runs' };
-    expect(read('Kubernetes accepts it and runs its pods')).toEqual({ 1.28: runs, 1.36: runs });
+  test('applies an outcome without a version to every version', () => {
+    const runs = { verdict: { kind: 'runs' }, seen: [], needs: 'a kubelet' };
+    expect(read({ kind: 'runs', needs: 'a kubelet' })).toEqual({ 1.28: runs, 1.36: runs });
   });
 
-  test('applies "and later" to the named version and all newer ones, but not to older ones', () => {
-    const statement = 'Kubernetes 1.28 accepts it\nKubernetes 1.34 and later reject it: no';
-    const claims = [...claimsOf(statement, ['1.28', '1.100'], ['1.33', '1.34'])];
+  test('applies "since" to the named version and all newer ones, but not to older ones', () => {
+    const outcomes = [
+      { version: '1.28', kind: 'accepted' },
+      { since: '1.34', kind: 'rejected', text: 'no' },
+    ];
+    const claims = [...claimsOf(outcomes, ['1.28', '1.100'], ['1.33', '1.34'])];
     expect(claims.map(([version, { verdict }]) => `${version} ${verdict.kind}`)).toEqual([
       '1.28 accepted',
       '1.100 rejected',
@@ -583,96 +581,48 @@ describe("parsing a rule page's statement about what Kubernetes does", () => {
   });
 
   test('allows a different outcome for each version', () => {
-    expect(
-      read(
-        [
-          'Kubernetes 1.28 accepts it and creates no pod: spec.subdomain: Invalid value: "a.b"',
-          'Kubernetes 1.36 rejects it: spec.serviceName: Invalid value: "a.b"',
-        ].join('\n'),
-      ),
-    ).toEqual({
-      1.28: { kind: 'stops', pods: 0, set: undefined, event: 'spec.subdomain: Invalid value: "a.b"' },
-      1.36: { kind: 'rejected', text: 'spec.serviceName: Invalid value: "a.b"' },
+    const stops = { kind: 'stops', pods: 1, of: 3, set: 'db', event: 'is invalid' };
+    const crashes = { kind: 'crashes', text: 'slice bounds' };
+    expect(read({ version: '1.28', ...stops }, { version: '1.36', ...crashes })).toEqual({
+      1.28: { verdict: stops, seen: [] },
+      1.36: { verdict: crashes, seen: [] },
     });
   });
 
-  test.each<[string, object]>([
-    ['accepts it', { kind: 'accepted' }],
-    ['accepts it and creates no pod', { kind: 'stops', pods: 0 }],
+  test.each<[string[], unknown[]]>([
+    [['evictions are refused: needs 3 healthy pods'], [['needs 3 healthy pods']]],
+    [['the budget allows 0 disruptions'], [[undefined, '0']]],
+    [['the field spec.template.spec.hostnameOverride is dropped'], [['spec.template.spec.hostnameOverride']]],
+    [['a new value of the label helm.sh/chart is refused: updates to'], [['helm.sh/chart', 'updates to']]],
+    [['deleting the set with --cascade=orphan loses a pod'], [[]]],
+    [['pod zk-2 does not exist'], [['pod', 'zk-2']]],
     [
-      'accepts it and creates no pod of StatefulSet db-0: is invalid',
-      { kind: 'stops', pods: 0, set: 'db-0', event: 'is invalid' },
-    ],
-    ['accepts it and creates only 1 of 3 pods: exists', { kind: 'stops', pods: 1, of: 3, event: 'exists' }],
-    ['accepts it and crashes kube-controller-manager: slice bounds', { kind: 'crashes', text: 'slice bounds' }],
-    [
-      'accepts it and runs its pods; the failure needs a kubelet: the mount fails',
-      { kind: 'runs', beyond: 'the failure needs a kubelet: the mount fails' },
+      ['PersistentVolumeClaim data-db-0 has spec.resources.requests.storage 7Gi'],
+      [['PersistentVolumeClaim', 'data-db-0', 'spec.resources.requests.storage', '7Gi']],
     ],
     [
-      'accepts it and runs its pods; the failure needs cluster DNS: no name resolves',
-      { kind: 'runs', beyond: 'the failure needs cluster DNS: no name resolves' },
+      ['Service db has 0 ready endpoints', 'pod db-0 has no hostname in the EndpointSlice of db'],
+      [
+        ['db', '0'],
+        ['db-0', 'db'],
+      ],
     ],
-    [
-      'accepts it and runs its pods, but evictions are refused: needs 3 healthy pods',
-      { kind: 'runs', seen: [['needs 3 healthy pods']] },
-    ],
-    ['accepts it and runs its pods, but the budget allows 0 disruptions', { kind: 'runs', seen: [[undefined, '0']] }],
-    [
-      'accepts it and runs its pods, but the field spec.template.spec.hostnameOverride is dropped',
-      { kind: 'runs', seen: [['spec.template.spec.hostnameOverride']] },
-    ],
-    [
-      'accepts it and runs its pods, but a new value of the label helm.sh/chart is refused: updates to',
-      { kind: 'runs', seen: [['helm.sh/chart', 'updates to']] },
-    ],
-    [
-      'accepts it and runs its pods, but deleting the set with --cascade=orphan loses a pod',
-      { kind: 'runs', seen: [[]] },
-    ],
-    ['accepts it and runs its pods, but pod zk-2 does not exist', { kind: 'runs', seen: [['pod', 'zk-2']] }],
-    [
-      'accepts it and runs its pods, but PersistentVolumeClaim data-db-0 has spec.resources.requests.storage 7Gi',
-      { kind: 'runs', seen: [['PersistentVolumeClaim', 'data-db-0', 'spec.resources.requests.storage', '7Gi']] },
-    ],
-  ])('understands "%s"', (sentence, expected) => {
-    expect(read(`Kubernetes ${sentence}`)['1.36']).toEqual(expected);
+  ])('understands the observations %j', (seen, expected) => {
+    expect(read({ kind: 'runs', seen })['1.36'].seen.map(({ words }) => words)).toEqual(expected);
   });
 
-  test('adds the observation in a line such as "Kubernetes 1.36 then: ..." to the expected outcome of that version only', () => {
-    expect(
-      read(
-        [
-          'Kubernetes accepts it and runs its pods, but Service db has 0 ready endpoints',
-          'Kubernetes 1.36 then: pod db-0 has no hostname in the EndpointSlice of db',
-        ].join('\n'),
-      ),
-    ).toEqual({
-      1.28: { kind: 'runs', seen: [['db', '0']] },
-      1.36: {
-        kind: 'runs',
-        seen: [
-          ['db', '0'],
-          ['db-0', 'db'],
-        ],
-      },
-    });
-  });
-
-  test.each<[string, string]>([
-    ['Kubernetes 1.28 rejects it: no', 'nothing is said of Kubernetes 1.36'],
-    ['Kubernetes 1.34 and later reject it: no', 'nothing is said of Kubernetes 1.28'],
-    ['Kubernetes 1.37 and later accept it', 'nothing proves "Kubernetes 1.37 and later accept it"'],
-    ['Kubernetes 1.27 rejects it: no', 'nothing proves "Kubernetes 1.27 rejects it: no"'],
+  test.each<[Outcome[], string]>([
+    [[{ version: '1.28', kind: 'runs' }], 'nothing is said of Kubernetes 1.36'],
+    [[{ since: '1.34', kind: 'runs' }], 'nothing is said of Kubernetes 1.28'],
+    [[{ since: '1.37', kind: 'runs' }], 'Kubernetes 1.37 is not tested'],
+    [[{ version: '1.27', kind: 'runs' }], 'Kubernetes 1.27 is not tested'],
+    [[{ kind: 'disliked' }], 'the kind "disliked" is unknown: write one of rejected, accepted, runs, stops, crashes'],
+    [[{ kind: 'rejected', text: '' }], 'the kind "rejected" needs the key "text"'],
+    [[{ kind: 'stops', pods: 0, evnt: 'no' }], 'the kind "stops" has no key "evnt"'],
     [
-      'Kubernetes dislikes it',
-      'nothing proves "Kubernetes dislikes it": write one of the sentences of e2e/linter/oracle/manifests/server-claim.ts',
-    ],
-    [
-      'Kubernetes accepts it and runs its pods, but all is lost',
+      [{ kind: 'runs', seen: ['all is lost'] }],
       'nothing proves "all is lost": write one of the forms of e2e/linter/oracle/manifests/forms',
     ],
-    ['Kubernetes accepts it\nKubernetes 1.28 rejects it: no', 'Kubernetes 1.28 has two verdicts'],
-    ['Kubernetes 1.28 then: every pod can be evicted at once', 'comes before the verdict of Kubernetes 1.28'],
-  ])('fails for %j', (statement, message) => expect(() => claimsOf(statement, ['1.28', '1.36'])).toThrow(message));
+    [[{ kind: 'accepted' }, { version: '1.28', kind: 'runs' }], 'Kubernetes 1.28 has two outcomes'],
+  ])('fails for %j', (outcomes, message) => expect(() => read(...outcomes)).toThrow(message));
 });

@@ -1,19 +1,26 @@
 import { readFileSync, readdirSync } from 'fs';
 import { join } from 'path';
-import { parseAllDocuments } from 'yaml';
+import { parse, parseAllDocuments } from 'yaml';
 
-/** The example on a rule's page before or after its fix, with the page's statement about what Kubernetes does. */
+/** One entry of the comment `outcomes` on a page. Each oracle knows its own kinds, and the keys that they need. */
+export interface Outcome {
+  readonly kind: string;
+  readonly [key: string]: unknown;
+}
+
+/** The example on a rule's page before or after its fix, with what Kubernetes or CoreDNS does with it. */
 export interface PageBlock {
   readonly id: string;
   readonly heading: 'Incorrect' | 'Correct';
   readonly file: string;
-  /** The line of the statement in the page, starting at 1. */
+  /** The line of the outcomes in the page, starting at 1. */
   readonly line: number;
   readonly yaml: string;
-  readonly statement: string;
+  readonly outcomes: readonly Outcome[];
 }
 
-const USUAL_STATEMENT = 'Kubernetes accepts it and runs its pods';
+const USUAL_OUTCOMES: readonly Outcome[] = [{ kind: 'runs' }];
+const OUTCOMES = /^<!-- outcomes\n([^]*?)^-->$/m;
 const DIFF = /^```diff\n([^]*?)\n```$/gm;
 /** Each line of the diff begins with a mark and a space, unless it is empty. */
 const MARK = /^[-+ ] |^[-+]?$/;
@@ -26,28 +33,22 @@ export function blocksOf(id: string, file: string, text: string): PageBlock[] {
   const unmarked = lines.find((line) => !MARK.test(line));
   if (unmarked) throw new Error(`${file}: "${unmarked}" must begin with "- ", "+ " or two spaces`);
 
-  const before = statementAfter('Before the fix:', text);
-  if (!before) throw new Error(`${file} has no text block after "Before the fix:"`);
-  const after = statementAfter('After the fix:', text) ?? {
-    line: lineAt(diffs[0].index, text),
-    statement: USUAL_STATEMENT,
-  };
+  const comment = OUTCOMES.exec(text);
+  if (!comment) throw new Error(`${file} has no comment that begins with "<!-- outcomes"`);
+  const { before, after = USUAL_OUTCOMES, ...others } = parse(comment[1]) ?? {};
+  if (!Array.isArray(before) || !Array.isArray(after) || Object.keys(others).length > 0) {
+    throw new Error(`${file}: the outcomes must be a list named "before", and optionally one named "after"`);
+  }
+  const line = lineAt(comment.index, text);
   return [
-    { id, heading: 'Incorrect', file, yaml: without('+', lines), ...before },
-    { id, heading: 'Correct', file, yaml: without('-', lines), ...after },
+    { id, heading: 'Incorrect', file, line, yaml: without('+', lines), outcomes: before },
+    { id, heading: 'Correct', file, line, yaml: without('-', lines), outcomes: after },
   ];
 }
 
 function without(mark: '+' | '-', lines: readonly string[]): string {
   const kept = lines.filter((line) => !line.startsWith(mark));
   return kept.map((line) => `${line.replace(MARK, '')}\n`).join('');
-}
-
-function statementAfter(label: string, text: string): Pick<PageBlock, 'line' | 'statement'> | undefined {
-  const opening = `\n${label}\n\n\`\`\`text\n`;
-  if (!text.includes(opening)) return undefined;
-  const start = text.indexOf(opening) + opening.length;
-  return { line: lineAt(start, text), statement: text.slice(start, text.indexOf('\n```', start)) };
 }
 
 function lineAt(offset: number, text: string): number {

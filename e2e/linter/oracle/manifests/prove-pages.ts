@@ -34,7 +34,7 @@ function trialsOf(blocks: readonly PageBlock[], version: Version): { trials: Tri
   for (const block of blocks) {
     const name = `${block.file}:${block.line} (${block.heading}, Kubernetes ${version})`;
     try {
-      const claim = claimsOf(block.statement, VERSIONS, VERSIONS_BETWEEN).get(version);
+      const claim = claimsOf(block.outcomes, VERSIONS, VERSIONS_BETWEEN).get(version);
       if (claim !== undefined) trials.push({ block, name, claim });
     } catch (error) {
       unread.push(`${name}: ${(error as Error).message}`);
@@ -65,7 +65,7 @@ export async function provePages(blocks: readonly PageBlock[], version: Version)
     ),
     lonely(),
   ]);
-  const beyond = trials.filter(({ claim }) => claim.beyond !== undefined).length;
+  const beyond = trials.filter(({ claim }) => claim.needs !== undefined).length;
   const pages = new Set(trials.map(({ block }) => block.id)).size;
   return {
     name: `pages, Kubernetes ${version}`,

@@ -1,5 +1,7 @@
 import { FORMS } from './forms';
 import { Form } from './forms/form';
+import { checkKeys, OutcomeKeys } from './outcome-keys';
+import type { Outcome } from './page-blocks';
 import { VERSIONS } from './versions';
 
 /** What Kubernetes does with the objects of an example. */
@@ -27,65 +29,42 @@ export interface Seen {
 export interface ServerClaim {
   readonly verdict: Verdict;
   readonly seen: readonly Seen[];
-  /** The part of the claim that the API alone cannot show, with the component that it needs, such as a kubelet. */
-  readonly beyond?: string;
+  /** What the test cluster lacks to show the failure, such as a real kubelet. */
+  readonly needs?: string;
 }
 
-const VERDICTS: ReadonlyArray<readonly [RegExp, (words: string[]) => Partial<ServerClaim>]> = [
-  [/^rejects? it: (.+)$/, ([text]) => ({ verdict: { kind: 'rejected', text } })],
-  [/^accepts? it$/, () => ({ verdict: { kind: 'accepted' } })],
-  [
-    /^accepts? it and crash(?:es)? kube-controller-manager: (.+)$/,
-    ([text]) => ({ verdict: { kind: 'crashes', text } }),
-  ],
-  [/^accepts? it and runs? its pods$/, () => ({ verdict: { kind: 'runs' } })],
-  [/^accepts? it and runs? its pods, but (.+)$/, ([text]) => ({ verdict: { kind: 'runs' }, seen: [seenOf(text)] })],
-  [
-    /^accepts? it and runs? its pods; (the failure needs (?:a|an|the)? ?[^:]+: .+)$/,
-    ([beyond]) => ({ verdict: { kind: 'runs' }, beyond }),
-  ],
-  [
-    /^accepts? it; (the failure needs (?:a|an|the)? ?[^:]+: .+)$/,
-    ([beyond]) => ({ verdict: { kind: 'accepted' }, beyond }),
-  ],
-  [/^accepts? it, but (.+)$/, ([text]) => ({ verdict: { kind: 'accepted' }, seen: [seenOf(text)] })],
-  [
-    /^accepts? it and creates? no pod(?: of StatefulSet ([^\s:]+))?(?:: (.+))?$/,
-    ([set, event]) => ({ verdict: { kind: 'stops', pods: 0, set, event } }),
-  ],
-  [
-    /^accepts? it and creates? only (\d+) of (\d+) pods(?: of StatefulSet ([^\s:]+))?(?:: (.+))?$/,
-    ([pods, of, set, event]) => ({ verdict: { kind: 'stops', pods: Number(pods), of: Number(of), set, event } }),
-  ],
-];
-
-const LINE = /^Kubernetes (?:(1\.\d+) (and later )?)?(.+)$/;
-const THEN = /^then: (.+)$/;
+const KEYS: Readonly<Record<Verdict['kind'], OutcomeKeys>> = {
+  rejected: { required: ['text'] },
+  accepted: { optional: ['seen', 'needs'] },
+  runs: { optional: ['seen', 'needs'] },
+  stops: { required: ['pods'], optional: ['of', 'set', 'event'] },
+  crashes: { required: ['text'] },
+};
 
 const minorOf = (version: string): number => Number(version.split('.')[1]);
 
 /**
- * Reads the statement below an example. A line is about every version, unless it names one ("Kubernetes 1.28 …") or the
- * first of several ("Kubernetes 1.34 and later …"). Throws if a line cannot be proved with these versions.
+ * Reads the outcomes of an example. Each is about every version, unless it has `version` or `since`. Throws if one
+ * cannot be proved with these versions.
  *
  * @param required the versions that must have a verdict
- * @param optional further versions, which get a claim only if a line covers them
+ * @param optional further versions, which get a claim only if an outcome covers them
  */
 export function claimsOf(
-  statement: string,
+  outcomes: readonly Outcome[],
   required: readonly string[] = VERSIONS,
   optional: readonly string[] = [],
 ): Map<string, ServerClaim> {
   const claims = new Map<string, ServerClaim>();
-  for (const line of statement.trim().split('\n')) {
-    const [, named, andLater, sentence] = LINE.exec(line) ?? refuse(line);
+  for (const { version: only, since, ...outcome } of outcomes) {
     const isCovered = (version: string): boolean => {
-      if (named === undefined) return true;
-      return andLater ? minorOf(version) >= minorOf(named) : version === named;
+      if (only !== undefined) return version === only;
+      return since === undefined || minorOf(version) >= minorOf(String(since));
     };
-    if (!required.some(isCovered)) refuse(line);
+    if (!required.some(isCovered)) throw new Error(`Kubernetes ${only ?? since} is not tested`);
     for (const version of [...required, ...optional].filter(isCovered)) {
-      claims.set(version, withLine(claims.get(version), version, line, sentence));
+      if (claims.has(version)) throw new Error(`Kubernetes ${version} has two outcomes`);
+      claims.set(version, claimOf(outcome));
     }
   }
   const missing = required.filter((version) => !claims.has(version));
@@ -93,20 +72,10 @@ export function claimsOf(
   return claims;
 }
 
-function withLine(known: ServerClaim | undefined, version: string, line: string, sentence: string): ServerClaim {
-  const then = THEN.exec(sentence);
-  if (then && !known) throw new Error(`"${line}" comes before the verdict of Kubernetes ${version}`);
-  if (then) return { ...known!, seen: [...known!.seen, seenOf(then[1])] };
-  if (known) {
-    throw new Error(
-      `Kubernetes ${version} has two verdicts; write what is seen afterwards as "Kubernetes ${version} then: …"`,
-    );
-  }
-  for (const [form, read] of VERDICTS) {
-    const match = form.exec(sentence);
-    if (match) return { seen: [], verdict: { kind: 'accepted' }, ...read(match.slice(1)) };
-  }
-  return refuse(line);
+function claimOf(outcome: Outcome): ServerClaim {
+  checkKeys(outcome, KEYS);
+  const { seen = [], needs, ...verdict } = outcome as Verdict & { seen?: string[]; needs?: string };
+  return { verdict, seen: seen.map(seenOf), needs };
 }
 
 function seenOf(text: string): Seen {
@@ -115,10 +84,4 @@ function seenOf(text: string): Seen {
     if (match) return { text, form, words: match.slice(1) };
   }
   throw new Error(`nothing proves "${text}": write one of the forms of e2e/linter/oracle/manifests/forms`);
-}
-
-function refuse(line: string): never {
-  throw new Error(
-    `nothing proves "${line}": write one of the sentences of e2e/linter/oracle/manifests/server-claim.ts`,
-  );
 }
