@@ -24,6 +24,8 @@ export class ImageSteps {
     return facts && !onWindows(set) ? new ImageSteps(set, holder, facts) : undefined;
   }
 
+  private knownStart?: Start['by'];
+
   private constructor(
     private readonly set: SetView,
     private readonly holder: ContainerView,
@@ -95,6 +97,10 @@ export class ImageSteps {
   }
 
   private get startedBy(): Start['by'] {
+    return (this.knownStart ??= this.findStart());
+  }
+
+  private findStart(): Start['by'] {
     const { set, holder, facts } = this;
     const commands = containerCommands(set, holder);
     // The other commands of a script may prepare whatever the server needs.
