@@ -85,7 +85,7 @@ export async function runCheck(args: CheckArguments, out: (text: string) => void
       findings: shown,
       verbose: args.verbose,
       version: packageVersion(),
-      ...screenOf(process.stdout, process.env),
+      ...screenOf(args.synth ? process.stderr : process.stdout, process.env),
       pageOf,
     }),
   );

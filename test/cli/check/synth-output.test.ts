@@ -44,6 +44,18 @@ describe('check --synth', () => {
     expect(await ran('check --synth')).toMatchObject({ status: 0, err: expect.stringContaining('1 StatefulSet') });
   });
 
+  test('fits the report to the terminal of stderr, because cdk8s makes stdout a pipe', async () => {
+    write({ 'dist/a.yaml': NOT_HEADLESS });
+    const terminal = { isTTY: true, columns: 60, hasColors: () => false, write: () => true };
+    const stderr = jest.spyOn(process, 'stderr', 'get').mockReturnValue(terminal as any);
+    const env = jest.replaceProperty(process, 'env', {});
+    const { err } = await ran('check --synth');
+    stderr.mockRestore();
+    env.restore();
+    expect(err).toContain('\n  fix: ');
+    expect(err).not.toMatch(/^ {2}.{59}/m);
+  });
+
   test('passes an app without charts', async () => {
     write({ 'dist/.keep': '' });
     expect((await ran('check --synth')).status).toBe(0);
