@@ -8,12 +8,12 @@ import type { KubernetesObject } from './advice/delivery/rendered';
 import { targets } from './advice/targets';
 import { CoreDnsPatchProps } from './core-dns-patch-props';
 import { isWithin, writeAll } from '../io/files';
+import { type SynthMessage, errorLine, printMessages } from '../io/synth-messages';
 import { dnsQuestion, serviceOf, workloadsBelow } from './private/dns-question';
 import { dnsAdvice, dnsAnswer, dnsDelivery } from './private/on-demand';
 import { type CheckedWorkload, isWorkload } from '../workload/synth/checked-construct';
 import { isInApp } from '../workload/synth/in-tree';
 import { Registry } from '../workload/synth/registry';
-import { printWarningLines } from '../workload/validation/report';
 
 interface PatchOutcome {
   readonly advice?: Advice;
@@ -310,7 +310,7 @@ export class CoreDnsPatch extends Construct {
     const withRemoved = this.outcomeFor(declared);
     if (withRemoved.refusals.length > 0) return outcome;
     const warning = `warning [${this.node.path}] the patch still covers the removed workloads, because it cannot be generated without them`;
-    printWarningLines(outcome.refusals.map((refusal) => `${warning}: ${refusalLine(refusal)}`));
+    printMessages(outcome.refusals.map((refusal) => refusalMessage(refusal, `${warning}: `)));
     return withRemoved;
   }
 
@@ -444,6 +444,10 @@ export class CoreDnsPatch extends Construct {
   }
 }
 
-function refusalLine({ code, where, message, fix }: AdviceRefusal): string {
-  return `${code}: ${where}: ${message}; ${fix}`;
+function refusalMessage({ code, where, message, fix }: AdviceRefusal, prefix = ''): SynthMessage {
+  return { problem: `${prefix}${code}: ${where}: ${message}`, fix };
+}
+
+function refusalLine(refusal: AdviceRefusal): string {
+  return errorLine(refusalMessage(refusal));
 }

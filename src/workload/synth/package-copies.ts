@@ -1,8 +1,8 @@
 // Each copy of this package keeps its own records of an app, so the constructs of one copy are invisible to another.
 import type { IConstruct } from 'constructs';
 import { findPackageRoot, packageVersion } from '../../io/package';
+import { printMessages } from '../../io/synth-messages';
 import { manualPage } from '../../text/manual';
-import { printWarningLines } from '../validation/report';
 
 /** The global key under which all copies list the apps that use them. Later releases must keep it and its format. */
 const COPIES = Symbol.for('cdk8s-stateful.copies');
@@ -47,10 +47,10 @@ function copiesIn(root: IConstruct): Copy[] {
 }
 
 function warn(one: string, other: string): void {
-  printWarningLines([
+  const problem =
     `warning [app] this app uses two copies of cdk8s-stateful: ${one}, and ${other}. ` +
-      'Each copy sees only its own workloads, so those of the other miss its PlatformDefaults, its CoreDnsPatch, IdentitySnapshot.of() and the check for duplicate names. ' +
-      'Run "npm ls cdk8s-stateful" to find the library that brings its own copy, and list cdk8s-stateful in its peerDependencies instead: ' +
-      `see ${manualPage('guides/installing.md#use-only-one-copy')}`,
-  ]);
+    'Each copy sees only its own workloads, so those of the other miss its PlatformDefaults, its CoreDnsPatch, IdentitySnapshot.of() and the check for duplicate names. ' +
+    'Run "npm ls cdk8s-stateful" to find the library that brings its own copy, and list cdk8s-stateful in its peerDependencies instead: ' +
+    `see ${manualPage('guides/installing.md#use-only-one-copy')}`;
+  printMessages([{ problem }]);
 }

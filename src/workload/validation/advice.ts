@@ -147,9 +147,9 @@ export function acknowledgementOf(ruleId: string, declarer: Declarer): string {
     : `acknowledge('${ruleId}', '<why>')`;
 }
 
-/** The suffix for a finding's message: which prop to change, and how to accept the finding. It may be empty. */
-export function adviceOn(finding: DetailedFinding, declarer: Declarer): string {
-  if (finding.subjects?.isOfUsedObject) return '';
+/** What follows the fix of a finding: which prop to change, and how to accept the finding. It may be empty. */
+export function adviceOn(finding: DetailedFinding, declarer: Declarer): string[] {
+  if (finding.subjects?.isOfUsedObject) return [];
   const fields = declarer === 'server class' ? [...BY_FIELD_OF_SERVER, ...BY_FIELD] : BY_FIELD;
   const ofServer = declarer === 'server class' ? BY_RULE_OF_SERVER[finding.ruleId] : undefined;
   // The fixes for users, for capabilities and for Kafka's controllers already name a prop.
@@ -162,7 +162,7 @@ export function adviceOn(finding: DetailedFinding, declarer: Declarer): string {
   if (finding.severity === 'error' && canBeAccepted && !known?.accepts) {
     parts.push(`or accept it: ${acknowledgementOf(finding.ruleId, declarer)}`);
   }
-  return parts.map((part) => `; ${part}`).join('');
+  return parts;
 }
 
 function adviceOnJob({ path }: DetailedFinding): PropAdvice {

@@ -1,18 +1,16 @@
 import { Declarer, adviceOn } from './advice';
-import { screenOf } from '../../io/screen';
+import { type SynthMessage, errorLine, messageLine, printMessages } from '../../io/synth-messages';
 import { Finding } from '../../rules/finding';
-import { findingLine } from '../../rules/finding-line';
-import { wrapped } from '../../text/columns';
+import { problemLine } from '../../rules/finding-line';
+import { oneLine } from '../../text/printable';
 
-const INDENT = '  ';
-
-/** Formats a finding as one line. If `declarer` is set, the line also suggests the props to change. */
+/** Formats a finding as one line of an Error. If `declarer` is set, the line also suggests the props to change. */
 export function advisedLine(finding: Finding, declarer: Declarer | undefined): string {
-  return findingLine(finding, declarer && adviceOn(finding, declarer));
+  return errorLine(advisedMessage(finding, declarer));
 }
 
 /**
- * Prints warnings to stderr, because the manifests may be piped from stdout.
+ * Prints those of the findings that are warnings.
  *
  * @param declarers the kind of construct that each finding belongs to
  * @param reported lines that must not be printed again; this call adds its own
@@ -22,21 +20,18 @@ export function printWarnings(
   declarers: ReadonlyMap<Finding, Declarer | undefined> = new Map(),
   reported = new Set<string>(),
 ): void {
-  const lines = findings
+  const warnings = findings
     .filter((f) => f.severity === 'warning')
-    .map((f) => `warning [${f.constructPath}] ${advisedLine(f, declarers.get(f))}`)
-    .filter((line) => !reported.has(line));
-  printWarningLines(lines);
-  lines.forEach((line) => reported.add(line));
+    .map((f) => advisedMessage(f, declarers.get(f), `warning [${f.constructPath}] `))
+    .filter((warning) => !reported.has(messageLine(warning)));
+  printMessages(warnings);
+  warnings.forEach((warning) => reported.add(messageLine(warning)));
 }
 
-export function printWarningLines(lines: readonly string[]): void {
-  if (lines.length > 0) process.stderr.write(lines.map(fitted).join(''));
-}
-
-/** Wraps a warning to the terminal's width. In a log, it stays on one line, so that it can be searched. */
-function fitted(line: string): string {
-  const { width } = screenOf(process.stderr, process.env);
-  const lines = width === undefined ? [line] : wrapped(line, width - INDENT.length);
-  return `${lines.join(`\n${INDENT}`)}\n`;
+function advisedMessage(finding: Finding, declarer: Declarer | undefined, prefix = ''): SynthMessage {
+  return {
+    problem: prefix + problemLine(finding),
+    fix: oneLine(finding.fix),
+    advice: declarer && adviceOn(finding, declarer),
+  };
 }
