@@ -4,7 +4,7 @@ import { BITNAMI_USER } from '../../src/facts';
 import { dataSettingsOf } from '../../src/facts/catalogs/data-settings';
 import type {
   DataDirectory,
-  Decides,
+  WriteAuthority,
   Misread,
   OwnSetting,
   SoftwareFacts,
@@ -12,7 +12,7 @@ import type {
   Tagged,
 } from '../../src/facts/software';
 
-export const DECIDES: Readonly<Record<Decides, string>> = {
+export const DECIDES: Readonly<Record<WriteAuthority, string>> = {
   majority: 'a majority',
   primary: 'the primary',
   shards: 'the member that owns the key',
@@ -80,10 +80,10 @@ function dataRow(data: DataDirectory): Row {
   ];
 }
 
-function ownRow({ keys = [], settings = keys, shared, cure, source }: OwnSetting): Row {
+function ownRow({ keys = [], settings = keys, shared, remedy, source }: OwnSetting): Row {
   return [
     many(settings),
-    `must be different in each pod. Do not share one value: ${shared}. Instead, ${cure.replace(/`| instead\b/g, '')}`,
+    `must be different in each pod. Do not share one value: ${shared}. Instead, ${remedy.replace(/`| instead\b/g, '')}`,
     source,
   ];
 }

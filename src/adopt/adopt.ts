@@ -6,7 +6,7 @@ import { familiesOf, objectsOf } from './families';
 import { HeldFinding, acknowledge, findingsOf, rejectionsOf } from './findings';
 import type { PatchOperation } from './patches';
 import { Packages, Program } from './program';
-import { disproofs, missingFrom } from './proof';
+import { differencesFromOriginals, missingFrom } from './proof';
 import { Selection, isStatefulSet, keyOf, select, titleOf } from './selection';
 import { type CheckedInput, withSeverityOfCheck } from './severities';
 import { load } from '../check/engine/input/load';
@@ -89,7 +89,7 @@ export function adopt(input: readonly Json[], options: AdoptOptions): Adoption {
   const manifests = load({ file: chartName, text: rendering(() => App.of(chart).synthYaml()) }).objects.map(
     ({ object }) => object,
   );
-  refuseFor(disproofs(selection.kept, manifests, target.minor));
+  refuseFor(differencesFromOriginals(selection.kept, manifests, target.minor));
   return {
     program: program.text(packages),
     selection,

@@ -16,7 +16,11 @@ export function missingFrom(rendered: Json, original: Json): PatchOperation[] {
  * and then compares every field, because `diff` covers only a few kinds. Values are not printed, because they may be
  * passwords.
  */
-export function disproofs(originals: readonly Json[], rendered: readonly Json[], minor: number): string[] {
+export function differencesFromOriginals(
+  originals: readonly Json[],
+  rendered: readonly Json[],
+  minor: number,
+): string[] {
   const effects = compare(originals, rendered, { minor }).changes.filter(
     ({ effect }) => effect !== 'none' && effect !== 'in-place',
   );

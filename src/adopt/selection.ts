@@ -25,7 +25,9 @@ export function select(objects: readonly Json[]): Selection {
   const autoscaled = new Set(objects.flatMap((object) => scaledBy(object) ?? []));
   for (const given of objects) {
     const object =
-      hasForeignReplicas(given) && autoscaled.has(nameOf(given)) ? withoutReplicas(given) : besideItsSet(given, sets);
+      hasForeignReplicas(given) && autoscaled.has(nameOf(given))
+        ? withoutReplicas(given)
+        : withNamespaceOfItsSet(given, sets);
     const twin = seen.get(keyOf(object));
     seen.set(keyOf(object), object);
     if (twin !== undefined && isSame(twin, object)) continue;
@@ -84,7 +86,7 @@ function withoutReplicas({ spec: { replicas: _, ...spec }, ...set }: Json): Json
  * Gives a Service or PodDisruptionBudget without a namespace the namespace of its StatefulSet. Helm charts often leave
  * it to `helm install -n`.
  */
-function besideItsSet(object: Json, sets: Sets): Json {
+function withNamespaceOfItsSet(object: Json, sets: Sets): Json {
   if (namespaceOf(object) !== '' || !['Service', 'PodDisruptionBudget'].includes(object.kind)) return object;
   const namespace = sets.of(object)?.metadata?.namespace;
   return namespace ? { ...object, metadata: { ...object.metadata, namespace } } : object;

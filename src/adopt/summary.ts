@@ -1,6 +1,6 @@
 import type { Adoption } from './adopt';
-import { costOfCure } from './cures';
 import { essentials } from './essentials';
+import { impactOfFix } from './fix-impact';
 import { commandsToEndOwnership } from './helm-ownership';
 import { HELM_HOOK, hasForeignReplicas, isStatefulSet, titleOf } from './selection';
 import { ONLY_AT_SYNTH } from './severities';
@@ -128,7 +128,7 @@ function nextSteps(findings: readonly Finding[]): string[][] {
     findings.filter((finding) => finding.severity === severity),
   );
   for (const finding of errorsFirst) {
-    append(alike, `${finding.ruleId} (${finding.severity}; ${costOfCure(finding)})`, finding);
+    append(alike, `${finding.ruleId} (${finding.severity}; ${impactOfFix(finding)})`, finding);
   }
   const steps = [...alike].map(([heading, some]) => [
     `  ${heading}`,

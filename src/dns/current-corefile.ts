@@ -56,6 +56,6 @@ export class CurrentCorefile {
     /** The name in messages. @internal */ public readonly _name: string,
     read: Current | Unusable,
   ) {
-    this._read = currentDns().lostLetter(read) ?? read;
+    this._read = currentDns().undecodedCharacter(read) ?? read;
   }
 }

@@ -1,9 +1,9 @@
-import { handsOver } from './privileges';
+import { chownsAndSwitchesUser } from './privileges';
 import { LOOPBACK_IS_THE_POD, NO_JOIN_MEANWHILE, SEPARATE_SERVERS } from './requirements';
 import type { SoftwareFacts } from './software';
 import { bitnamiReadme, firstPassword, noDowngrade, peerTls } from './upgrades/common';
 import type { Upgrades } from './upgrades/upgrades';
-import { skips, upAcross } from './upgrades/version';
+import { skips, upgradeAcross } from './upgrades/version';
 
 const ENTRY_POINT = 'docker-library/cassandra docker-entrypoint.sh@0e270a9';
 
@@ -26,7 +26,9 @@ export const cassandra: SoftwareFacts = {
     { start: 'root', runAs: 999, source: 'docker-library/cassandra 5.0/Dockerfile, docker-entrypoint.sh@7b9da8f' },
   ],
   privileges: {
-    asRoot: handsOver(['/var/lib/cassandra'], { source: 'docker-library/cassandra docker-entrypoint.sh@7b9da8f' }),
+    asRoot: chownsAndSwitchesUser(['/var/lib/cassandra'], {
+      source: 'docker-library/cassandra docker-entrypoint.sh@7b9da8f',
+    }),
   },
   data: [
     {
@@ -43,7 +45,7 @@ export const cassandra: SoftwareFacts = {
       settings: ['CASSANDRA_BROADCAST_ADDRESS', 'CASSANDRA_LISTEN_ADDRESS'],
       free: /^auto$/,
       shared: 'the ring identifies each node by this address, so the nodes do not form a cluster',
-      cure: 'remove the setting, so that the image uses the IP address of the pod',
+      remedy: 'remove the setting, so that the image uses the IP address of the pod',
       source: 'docker-library/cassandra docker-entrypoint.sh@0e270a9',
     },
   ],
@@ -131,7 +133,7 @@ function upgrades(): Upgrades {
       },
       noDowngrade(CASSANDRA_UPGRADE),
       {
-        step: upAcross('4'),
+        step: upgradeAcross('4'),
         unless: /num_tokens/i,
         outcome: 'the default of num_tokens changes from 256 to 16, so the node does not start; set it to 256',
         source: 'k8ssandra/k8ssandra issue 1029',
@@ -165,7 +167,7 @@ function upgrades(): Upgrades {
         keys: ['endpoint_snitch'],
         otherwise: 'SimpleSnitch',
         unless: /datacenter1/,
-        hurts: (from, to) => from.endsWith('SimpleSnitch') !== to.endsWith('SimpleSnitch'),
+        isHarmful: (from, to) => from.endsWith('SimpleSnitch') !== to.endsWith('SimpleSnitch'),
         ...CASSANDRA_CHECKS,
       },
       { what: 'the number of tokens', settings: ['CASSANDRA_NUM_TOKENS'], keys: ['num_tokens'], ...CASSANDRA_CHECKS },

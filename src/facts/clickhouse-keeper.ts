@@ -48,7 +48,7 @@ export const clickhouseKeeper: SoftwareFacts = {
       keys: ['server_id'],
       listed: true,
       shared: 'they all claim the same entry in raft_configuration, so no quorum forms',
-      cure: 'set it for each pod in an init container, from the ordinal at the end of the pod name',
+      remedy: 'set it for each pod in an init container, from the ordinal at the end of the pod name',
       source: 'Altinity/clickhouse-operator pkg/model/chk/config/generator.go',
     },
   ],

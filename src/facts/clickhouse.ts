@@ -74,8 +74,8 @@ export const clickhouse: SoftwareFacts = {
       // Replicas of different shards may have the same name.
       unless: /<shard\s+from_env/,
       shared: 'a replicated table accepts each replica name only once',
-      cure: 'write <replica from_env="HOSTNAME"/>',
-      bearable: true,
+      remedy: 'write <replica from_env="HOSTNAME"/>',
+      isTolerable: true,
       source: 'ClickHouse/ClickHouse docs/en/engines/table-engines/mergetree-family/replication.md',
     },
   ],

@@ -41,7 +41,7 @@ export const cockroachdb: SoftwareFacts = {
     {
       variables: /^COCKROACH_PORT$/,
       outcome: 'cockroach init and other commands in the container fail with "too many colons in address"',
-      bearable: true,
+      isTolerable: true,
       source: 'cockroachdb/cockroach#20427, #8876',
     },
   ],
@@ -59,7 +59,7 @@ export const cockroachdb: SoftwareFacts = {
       matches: /--join/,
       free: /^:/,
       shared: 'the other nodes use it to reach this specific node, but reach an arbitrary one',
-      cure: OWN_HOST,
+      remedy: OWN_HOST,
       source: 'cockroachdb/helm-charts cockroachdb/templates/statefulset.yaml',
     },
   ],

@@ -1,4 +1,4 @@
-import { handsOver, switchesUser } from './privileges';
+import { chownsAndSwitchesUser, switchesUser } from './privileges';
 import { ownService } from './requirements';
 import type { SoftwareFacts } from './software';
 import { SPLIT, peerTls } from './upgrades/common';
@@ -40,7 +40,7 @@ export const consul: SoftwareFacts = {
     },
   ],
   privileges: {
-    asRoot: handsOver(['/consul/data'], MANAGES_PERMISSIONS),
+    asRoot: chownsAndSwitchesUser(['/consul/data'], MANAGES_PERMISSIONS),
     needsRoot: [switchesUser(MANAGES_PERMISSIONS)],
   },
   data: [
@@ -66,7 +66,7 @@ export const consul: SoftwareFacts = {
       settings: ['-node'],
       keys: ['node_name'],
       shared: 'a cluster accepts each node name only once, and rejects the other members',
-      cure: 'remove the setting, because the default is the pod name',
+      remedy: 'remove the setting, because the default is the pod name',
       source: 'hashicorp/consul issue 3070',
     },
   ],

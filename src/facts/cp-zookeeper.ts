@@ -28,7 +28,7 @@ export const cpZookeeper: SoftwareFacts = {
       settings: ['ZOOKEEPER_SERVER_ID'],
       listed: true,
       shared: 'they all claim the same entry in the server list, so no quorum forms',
-      cure: OWN_ID,
+      remedy: OWN_ID,
       source: CONFIGURE,
     },
   ],

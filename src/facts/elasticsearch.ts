@@ -107,7 +107,7 @@ export const elasticsearch: SoftwareFacts = {
       listed: FOUNDERS,
       expands: true,
       shared: 'a new cluster waits for nodes with the names in its list of initial master nodes, so it never forms',
-      cure: 'remove the setting, because the default is the pod name',
+      remedy: 'remove the setting, because the default is the pod name',
       source:
         'elastic/elasticsearch server/src/main/java/org/elasticsearch/cluster/coordination/ClusterBootstrapService.java',
     },
@@ -228,14 +228,14 @@ export const DATA_ROLE: StoredSetting = {
   what: 'the list of roles',
   ...searchSetting('node.roles', 'NODE_ROLES'),
   otherwise: 'master,data',
-  hurts: (from, to) => from.includes('data') && !to.includes('data'),
+  isHarmful: (from, to) => from.includes('data') && !to.includes('data'),
   outcome: 'a node without the data role does not start while it has shards; move them to other nodes first',
   source: 'Elasticsearch Guide, Changing the role of a node',
 };
 
 export const MASTER_ROLE: StoredSetting = {
   ...DATA_ROLE,
-  hurts: (from, to) => /master|manager/.test(from) && !/master|manager/.test(to),
+  isHarmful: (from, to) => /master|manager/.test(from) && !/master|manager/.test(to),
   uncertain: true,
   outcome: 'these nodes no longer vote, so the cluster needs other nodes that do',
 };

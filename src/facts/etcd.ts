@@ -89,7 +89,7 @@ export const etcd: SoftwareWithClass<keyof typeof PORTS> = {
       keyIn: { list: /initial[-_]cluster/i, separator: '=' },
       listed: true,
       shared: 'the member list has only one address for this name, so all members but one exit',
-      cure: 'use $(POD_NAME), and set POD_NAME from the field metadata.name',
+      remedy: 'use $(POD_NAME), and set POD_NAME from the field metadata.name',
       source: 'run of etcd 3.6.16: --initial-cluster has a=… but missing from --initial-advertise-peer-urls',
     },
     {
@@ -97,7 +97,7 @@ export const etcd: SoftwareWithClass<keyof typeof PORTS> = {
       keys: ['initial-advertise-peer-urls'],
       listed: true,
       shared: 'it differs from their addresses in the member list, so all members but one exit',
-      cure: OWN_HOST,
+      remedy: OWN_HOST,
       source: 'run of etcd 3.6.16: --initial-cluster has b=… but missing from --initial-advertise-peer-urls',
     },
   ],
@@ -333,7 +333,7 @@ function upgrades(): Upgrades {
         presence: true,
         otherwise: 'off',
         matches: OUR_CLASS,
-        hurts: (_, to) => to === 'off',
+        isHarmful: (_, to) => to === 'off',
         outcome:
           'the cluster still requires the password, but clients, backups and new members no longer get it; keep authentication enabled',
         source: 'assets/etcd/start.sh',

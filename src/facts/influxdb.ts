@@ -1,4 +1,4 @@
-import { handsOver } from './privileges';
+import { chownsAndSwitchesUser } from './privileges';
 import { EXITS_WHILE_EMPTY, variableOrFile } from './requirements';
 import type { SoftwareFacts } from './software';
 import { firstPassword, imageDocs } from './upgrades/common';
@@ -28,7 +28,7 @@ export const influxdb: SoftwareFacts = {
     },
   ],
   privileges: {
-    asRoot: handsOver(['/var/lib/influxdb2'], {
+    asRoot: chownsAndSwitchesUser(['/var/lib/influxdb2'], {
       tag: /^2/,
       source: 'influxdata/influxdata-docker influxdb/2.9/entrypoint.sh@d457cb9',
     }),

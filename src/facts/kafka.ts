@@ -5,7 +5,7 @@ import { manualPage } from '../text/manual';
 import { OUR_CLASS, SPLIT, bitnamiReadme, losesEntry, peerTls, sharesEntry } from './upgrades/common';
 import { durationOf, retention, sizeOf } from './upgrades/retention';
 import type { MemberSteps, SettingPatterns, Upgrades, VersionLimit } from './upgrades/upgrades';
-import { needs, olderMinor, upAcross } from './upgrades/version';
+import { needs, olderMinor, upgradeAcross } from './upgrades/version';
 
 const OWN: readonly OwnSetting[] = [
   {
@@ -15,7 +15,7 @@ const OWN: readonly OwnSetting[] = [
     free: /:\/\/:/,
     shared:
       'with ZooKeeper, the second broker is rejected and exits, and without it, clients that need a specific broker reach an arbitrary one',
-    cure: OWN_HOST,
+    remedy: OWN_HOST,
     source: 'apache/kafka core/src/main/scala/kafka/server/KafkaServer.scala (createBrokerInfo)',
   },
   {
@@ -24,7 +24,8 @@ const OWN: readonly OwnSetting[] = [
     // A controller's ID "must be included in the set of voters" (KafkaConfig.scala).
     keyIn: { list: /quorum[._]voters/i, separator: '@' },
     shared: 'only one broker can have this ID, so the others are rejected',
-    cure: "take it from the pod's index label: valueFrom: { fieldRef: { fieldPath: metadata.labels['apps.kubernetes.io/pod-index'] } }",
+    remedy:
+      "take it from the pod's index label: valueFrom: { fieldRef: { fieldPath: metadata.labels['apps.kubernetes.io/pod-index'] } }",
     source: 'apache/kafka core/src/main/scala/kafka/zk/KafkaZkClient.scala (registerBroker)@00864f4',
   },
 ];
@@ -253,7 +254,7 @@ const CLASS_STEPS: MemberSteps = {
 export function kafkaVersions(kraftOnly: string, least: string): VersionLimit[] {
   return [
     {
-      step: upAcross(kraftOnly),
+      step: upgradeAcross(kraftOnly),
       matches: WITH_ZOOKEEPER,
       outcome: 'this version has no ZooKeeper mode; migrate to KRaft first',
       source: KAFKA_UPGRADE,
@@ -308,7 +309,7 @@ function upgrades(): Upgrades {
       {
         what: "a member's id",
         ...anyOfProperties('node.id', 'broker.id'),
-        hurts: (from, to) => from !== '-1' && to !== '-1',
+        isHarmful: (from, to) => from !== '-1' && to !== '-1',
         ...META,
       },
       { what: 'the first node ID', settings: ['KAFKA_MIN_ID'], ...META },
@@ -324,7 +325,7 @@ function upgrades(): Upgrades {
         what: 'the address of ZooKeeper',
         pattern: /zookeeper[._]connect *= *([^\s/]+)/i,
         unless: /process[._]roles/i,
-        hurts: (from, to) => !sharesEntry(from.split(','), to.split(',')),
+        isHarmful: (from, to) => !sharesEntry(from.split(','), to.split(',')),
         uncertain: true,
         outcome: 'a different ZooKeeper ensemble has a different cluster ID, with which the server does not start',
         source: META.source,
@@ -334,14 +335,14 @@ function upgrades(): Upgrades {
         ...anyOfProperties('process.roles'),
         otherwise: 'none',
         matches: /^(?![^]*migration[._]enable\W+true)[^]*zookeeper[._]connect\b/i,
-        hurts: (from) => from === 'none',
+        isHarmful: (from) => from === 'none',
         outcome: 'the metadata is in ZooKeeper, and must be migrated first',
         source: KAFKA_UPGRADE,
       },
       {
         what: 'the list of voters',
         ...VOTERS,
-        hurts: (from, to) => {
+        isHarmful: (from, to) => {
           const [was, is] = [from, to].map((voters) => voters.replace(/@[^,]*/g, ''));
           return losesEntry(was, is) || losesEntry(is, was);
         },
@@ -353,7 +354,7 @@ function upgrades(): Upgrades {
         what: 'the list of controllers',
         ...CLASS_CONTROLLERS,
         matches: OUR_CLASS,
-        hurts: losesEntry,
+        isHarmful: losesEntry,
         outcome:
           'controllers that are left out still count toward the quorum, so it can be lost; keep them in the list',
         source: 'KIP-853',
@@ -370,7 +371,7 @@ function upgrades(): Upgrades {
           what: 'the protocol between members',
           pattern: /\b((?:CONTROLLER|INTERNAL):(?:SASL_)?(?:PLAINTEXT|SSL))\b/,
           otherwise: undefined,
-          hurts: losesEntry,
+          isHarmful: losesEntry,
           page: { matches: OUR_CLASS, section: 'software/kafka.md#switch-credentials-or-tls' },
         },
         KAFKA_SECURITY,
@@ -381,7 +382,7 @@ function upgrades(): Upgrades {
           ...anyOfProperties('security.inter.broker.protocol', 'inter.broker.listener.name'),
           otherwise: 'PLAINTEXT',
           matches: /^(?![^]*(SSL|SASL_PLAINTEXT):\/\/)/,
-          hurts: (_, to) => /^(SSL|SASL_)/.test(to),
+          isHarmful: (_, to) => /^(SSL|SASL_)/.test(to),
           outcome: `${SPLIT}; add the listener in an update of its own first`,
         },
         KAFKA_SECURITY,

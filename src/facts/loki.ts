@@ -98,7 +98,7 @@ function upgrades(): Upgrades {
         what: `"${key}" of a period in schema_config`,
         pattern: new RegExp(`\\b${key}"?: *["']?(${value})`),
         matches: /schema_config/,
-        hurts: losesEntry,
+        isHarmful: losesEntry,
         outcome:
           'logs of that period can no longer be read; keep the old value, and add a period that begins in the future',
         source: 'Loki documentation, Storage schema',

@@ -1,5 +1,5 @@
 import { INNODB_PARTS, partOption, CLASS_DATABASE, GALERA, MYSQL_STORED, mysql } from './mysql';
-import { handsOver } from './privileges';
+import { chownsAndSwitchesUser } from './privileges';
 import {
   EXITS_WHILE_EMPTY,
   LOOPBACK_IS_THE_POD,
@@ -42,7 +42,9 @@ export const mariadb: SoftwareWithClass = {
     },
   ],
   privileges: {
-    asRoot: handsOver(['/var/lib/mysql'], { source: 'MariaDB/mariadb-docker docker-entrypoint.sh@1b6429b' }),
+    asRoot: chownsAndSwitchesUser(['/var/lib/mysql'], {
+      source: 'MariaDB/mariadb-docker docker-entrypoint.sh@1b6429b',
+    }),
   },
   data: [
     {

@@ -2,7 +2,7 @@ import { pair } from './requirements';
 import type { SoftwareFacts } from './software';
 import { SPLIT, losesEntry, peerTls } from './upgrades/common';
 import type { Upgrades } from './upgrades/upgrades';
-import { upAcross } from './upgrades/version';
+import { upgradeAcross } from './upgrades/version';
 
 export const minio: SoftwareFacts = {
   id: 'minio',
@@ -71,7 +71,7 @@ function upgrades(): Upgrades {
     tag: /^RELEASE\.(\d+-\d+-\d+)/,
     versions: [
       {
-        step: upAcross('2022.10.29'),
+        step: upgradeAcross('2022.10.29'),
         unless: /\.\.\.|DISTRIBUTED_NODES/,
         outcome:
           'it no longer opens a single drive whose .minio.sys/format.json says "fs"; if yours does, copy the objects to a new server',
@@ -84,7 +84,7 @@ function upgrades(): Upgrades {
         what: 'the size of a pool',
         pattern: /(\{\d+\.\.\.\d+\})/,
         otherwise: 'one drive',
-        hurts: losesEntry,
+        isHarmful: losesEntry,
         outcome:
           'each drive has stored the number of drives, and the server does not start with a different number; ' +
           'keep the pool, and add a second one',

@@ -1,4 +1,4 @@
-import { handsOver } from './privileges';
+import { chownsAndSwitchesUser } from './privileges';
 import { EXITS, type Requirement, bitnamiPassword, fromSecret, pair, variableOrFile } from './requirements';
 import type { SoftwareFacts } from './software';
 import { SPLIT, bitnamiReadme, firstName, firstPassword, imageDocs, peerTls, sharesEntry } from './upgrades/common';
@@ -44,7 +44,9 @@ export const mongo: SoftwareFacts = {
   clients: ['mongo', 'mongosh'],
   ports: { mongodb: 27017 },
   users: [{ start: 'root', runAs: 999, source: 'docker-library/mongo 8.0/Dockerfile, docker-entrypoint.sh@2c69a57' }],
-  privileges: { asRoot: handsOver(['/data/db'], { source: 'docker-library/mongo docker-entrypoint.sh@2c69a57' }) },
+  privileges: {
+    asRoot: chownsAndSwitchesUser(['/data/db'], { source: 'docker-library/mongo docker-entrypoint.sh@2c69a57' }),
+  },
   data: [
     {
       directory: '/data/db',
@@ -238,7 +240,7 @@ function upgrades(): Upgrades {
         pattern: /^(MONGO_INITDB_ROOT_USERNAME)(?:_FILE)?=./,
         otherwise: 'off',
         matches: /^(?![^]*(--auth\b|keyFile|authorization\W+enabled))/,
-        hurts: (from) => from === 'off',
+        isHarmful: (from) => from === 'off',
         outcome:
           'the image then requires a password, but only creates the user at the first start; create the user in the server first',
         source: MONGO_IMAGE,
@@ -247,7 +249,7 @@ function upgrades(): Upgrades {
         what: 'the name of the replica set',
         ...REPLICA_SET_NAME,
         otherwise: 'none',
-        hurts: (from) => from !== 'none',
+        isHarmful: (from) => from !== 'none',
         outcome: 'the stored configuration has the old name, so the members no longer form a replica set',
         source: MONGO_MEMBERS,
       },
@@ -255,7 +257,7 @@ function upgrades(): Upgrades {
         what: 'the name of the replica set',
         ...REPLICA_SET_NAME,
         otherwise: 'none',
-        hurts: (from) => from === 'none',
+        isHarmful: (from) => from === 'none',
         uncertain: true,
         outcome: 'the server accepts no writes until rs.initiate() is run',
         source: 'MongoDB manual, Convert a Standalone mongod to a Replica Set',
@@ -282,7 +284,7 @@ function upgrades(): Upgrades {
         keys: ['directoryPerDB'],
         pattern: /(--directoryperdb)/,
         otherwise: 'off',
-        hurts: (from, to) => from === 'off' || to === 'off',
+        isHarmful: (from, to) => from === 'off' || to === 'off',
         outcome: 'it is fixed when the data is created, and the server does not start with a different value',
         source: 'mongodb/mongo storage_engine_metadata.cpp',
       },
@@ -299,7 +301,7 @@ function upgrades(): Upgrades {
         file: /key-?file[^/]*$|\/(mongo(db)?\.key|key\.txt)$/i,
         secret: true,
         betweenMembers: true,
-        hurts: (from, to) => !sharesEntry(keysIn(from), keysIn(to)),
+        isHarmful: (from, to) => !sharesEntry(keysIn(from), keysIn(to)),
         outcome: `${SPLIT}; first give every member a key file that lists both keys`,
         source: 'MongoDB manual, Rotate Keys for Replica Sets',
       },
@@ -317,7 +319,7 @@ function upgrades(): Upgrades {
         {
           pattern: /\b(allow|prefer|require)(?:TLS|SSL)\b/,
           matches: REPLICA_SET,
-          hurts: (from, to) => {
+          isHarmful: (from, to) => {
             const modes = ['off', 'allow', 'prefer', 'require'];
             return Math.abs(modes.indexOf(from) - modes.indexOf(to)) > 1;
           },

@@ -1,4 +1,4 @@
-import { handsOver } from './privileges';
+import { chownsAndSwitchesUser } from './privileges';
 import {
   EXITS_WHILE_EMPTY,
   LOOPBACK_IS_THE_POD,
@@ -76,7 +76,7 @@ export const mysql: SoftwareWithClass<keyof typeof PORTS> = {
     },
   ],
   privileges: {
-    asRoot: handsOver(['/var/lib/mysql'], { source: 'docker-library/mysql docker-entrypoint.sh@7f30fdb' }),
+    asRoot: chownsAndSwitchesUser(['/var/lib/mysql'], { source: 'docker-library/mysql docker-entrypoint.sh@7f30fdb' }),
   },
   data: [
     {
@@ -122,8 +122,8 @@ export const mysql: SoftwareWithClass<keyof typeof PORTS> = {
       // Members of a Galera cluster may share a server ID.
       unless: /wsrep|galera/i,
       shared: 'a replica does not replicate from a source that has the same ID',
-      cure: 'pass it from a shell instead: --server-id=$((100 + ${HOSTNAME##*-}))',
-      bearable: true,
+      remedy: 'pass it from a shell instead: --server-id=$((100 + ${HOSTNAME##*-}))',
+      isTolerable: true,
       source: 'run of mysqld 8.4.2: "source and replica have equal MySQL server ids"',
     },
   ],
@@ -220,7 +220,7 @@ export const MYSQL_STORED: readonly StoredSetting[] = [
   {
     ...fixedAtFirstStart('innodb_page_size'),
     otherwise: '16k',
-    hurts: (from, to) => kibibytes(from) !== kibibytes(to),
+    isHarmful: (from, to) => kibibytes(from) !== kibibytes(to),
   },
   {
     what: 'the name of the Galera cluster',
@@ -316,7 +316,7 @@ function upgrades(): Upgrades {
         {
           matches: OUR_CLASS,
           settings: ['TLS_DIR'],
-          hurts: (from) => from === 'off',
+          isHarmful: (from) => from === 'off',
           outcome:
             'replicas restart first and reject a primary without the certificate, so the update gets stuck; ' +
             'restore a backup into a new server instead',

@@ -68,7 +68,7 @@ export const nats: SoftwareWithClass<keyof typeof PORTS> = {
       matches: JETSTREAM,
       listed: true,
       shared: 'JetStream identifies its servers by this name, so they do not form a cluster',
-      cure: 'pass --name=$(POD_NAME) instead, and set POD_NAME from the field metadata.name',
+      remedy: 'pass --name=$(POD_NAME) instead, and set POD_NAME from the field metadata.name',
       source:
         'nats-io/nats.docs running-a-nats-service/configuration/clustering/jetstream_clustering/README.md; run of nats-server 2.9.10: three of one name are not healthy',
     },

@@ -1,10 +1,10 @@
 import { OWN_HOST } from './helpers';
-import { handsOver } from './privileges';
+import { chownsAndSwitchesUser } from './privileges';
 import { EXITS, LOOPBACK_IS_THE_POD } from './requirements';
 import type { SoftwareFacts } from './software';
 import { bitnamiReadme, firstPassword, noDowngrade } from './upgrades/common';
 import type { Upgrades } from './upgrades/upgrades';
-import { upAcross } from './upgrades/version';
+import { upgradeAcross } from './upgrades/version';
 
 const ENDPOINTS = /cluster[._](discovery[._](v2[._])?)?endpoints/;
 const CLUSTERING = 'neo4j/docs-operations modules/ROOT/pages/clustering/setup/deploy.adoc';
@@ -64,7 +64,7 @@ export const neo4j: SoftwareFacts = {
     },
   ],
   privileges: {
-    asRoot: handsOver(['/data'], {
+    asRoot: chownsAndSwitchesUser(['/data'], {
       source: 'neo4j/docker-neo4j docker-image-src/calver/coredb/docker-entrypoint.sh@9df98ef',
     }),
   },
@@ -107,8 +107,8 @@ export const neo4j: SoftwareFacts = {
       listed: ENDPOINTS,
       free: /^:/,
       shared: 'the other servers use it to reach this specific server, but reach an arbitrary one',
-      cure: OWN_HOST,
-      bearable: true,
+      remedy: OWN_HOST,
+      isTolerable: true,
       source: CLUSTERING,
     },
   ],
@@ -198,7 +198,7 @@ function upgrades(): Upgrades {
   return {
     versions: [
       {
-        step: upAcross('4', '5'),
+        step: upgradeAcross('4', '5'),
         outcome: 'the databases must be migrated to the new major version, with downtime',
         source: NEO4J_GUIDE,
       },

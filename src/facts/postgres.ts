@@ -1,4 +1,4 @@
-import { handsOver, refusesRoot } from './privileges';
+import { chownsAndSwitchesUser, refusesRoot } from './privileges';
 import { EXITS_WHILE_EMPTY, bitnamiPassword, fromSecret, variableOrFile } from './requirements';
 import type { SoftwareWithClass } from './software';
 import { manualPage } from '../text/manual';
@@ -78,7 +78,7 @@ export const postgres: SoftwareWithClass<keyof typeof PORTS> = {
       source: 'run of postgres 17 as root',
     }),
     asRoot: [
-      ...handsOver(['/var/lib/postgresql', '/var/lib/postgresql/data'], {
+      ...chownsAndSwitchesUser(['/var/lib/postgresql', '/var/lib/postgresql/data'], {
         source: 'docker-library/postgres docker-entrypoint.sh@6edb0a8',
       }),
       {
@@ -404,7 +404,7 @@ function upgrades(): Upgrades {
         settings: ['wal_level', '--wal_level', 'POSTGRESQL_WAL_LEVEL'],
         keys: ['wal_level'],
         otherwise: 'replica',
-        hurts: (from, to) => /logical/i.test(from) && !/logical/i.test(to),
+        isHarmful: (from, to) => /logical/i.test(from) && !/logical/i.test(to),
         uncertain: true,
         outcome:
           'the server does not start while a logical replication slot exists; ' +
@@ -419,7 +419,7 @@ function upgrades(): Upgrades {
         matches: /pg_basebackup|primary_conninfo|REPLICATION_MODE=slave|REPMGR_/,
         unless: OUR_CLASS,
         betweenMembers: true,
-        hurts: (from, to) => Number(to) < Number(from),
+        isHarmful: (from, to) => Number(to) < Number(from),
         outcome:
           "a standby exits if its limit is lower than the primary's, and standbys restart first; lower it on the primary first",
         source: 'run of postgres 17.10 with a standby',

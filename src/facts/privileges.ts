@@ -86,7 +86,7 @@ export function chownsVolume(onNewVolume: readonly string[], conditions: Conditi
 }
 
 /** The usual entry point, which gives these directories to the user of the server and then switches to that user. */
-export function handsOver(directories: readonly string[], conditions: Conditions): StepWithCapabilities[] {
+export function chownsAndSwitchesUser(directories: readonly string[], conditions: Conditions): StepWithCapabilities[] {
   return [chownsVolume(directories, conditions), switchesUser(conditions)];
 }
 

@@ -1,7 +1,7 @@
 import type { SoftwareWithClass } from './software';
 import { durationOf, retention, sizeOf } from './upgrades/retention';
 import type { Upgrades } from './upgrades/upgrades';
-import { isBefore, olderMajor, upAcross, within } from './upgrades/version';
+import { isBefore, olderMajor, upgradeAcross, within } from './upgrades/version';
 
 const DATA = { volume: '/prometheus', settings: ['--storage.tsdb.path', '--storage.agent.path'], keys: [] };
 
@@ -92,7 +92,7 @@ function upgrades(): Upgrades {
         outcome: 'versions before 2.55 cannot read the newer data',
         source: MIGRATION,
       },
-      { step: upAcross('2'), outcome: 'it cannot read the data format of version 1', source: MIGRATION },
+      { step: upgradeAcross('2'), outcome: 'it cannot read the data format of version 1', source: MIGRATION },
     ],
     safeDowngrades: [{ step: within('2.55', '4'), source: MIGRATION }],
     removed: [

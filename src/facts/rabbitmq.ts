@@ -1,4 +1,4 @@
-import { handsOver } from './privileges';
+import { chownsAndSwitchesUser } from './privileges';
 import { LOOPBACK_IS_THE_POD, fromSecret } from './requirements';
 import type { OwnSetting, SoftwareFacts } from './software';
 import { SPLIT, bitnamiReadme, firstName, firstPassword, imageDocs, noDowngrade, peerTls } from './upgrades/common';
@@ -13,10 +13,10 @@ const OWN_NAME: OwnSetting = {
   shared: 'a cluster accepts each node name only once, so each member runs alone with its own messages',
   changes: 'RabbitMQ stores its data under this name, so the new pod starts empty and is unknown to the other members',
   changesAlone: 'RabbitMQ stores its data under this name, so the new pod starts without its queues and users',
-  cure:
+  remedy:
     'use rabbit@$(POD_NAME) followed by the domain of the headless Service, ' +
     'set POD_NAME from the field metadata.name, and set RABBITMQ_USE_LONGNAME: "true"',
-  bearable: true,
+  isTolerable: true,
   source: 'rabbitmq/rabbitmq-website docs/clustering.md; rabbitmq/cluster-operator internal/resource/statefulset.go',
 };
 
@@ -44,7 +44,9 @@ export const rabbitmq: SoftwareFacts = {
     },
   ],
   privileges: {
-    asRoot: handsOver(['/var/lib/rabbitmq'], { source: 'docker-library/rabbitmq docker-entrypoint.sh@9193c1d' }),
+    asRoot: chownsAndSwitchesUser(['/var/lib/rabbitmq'], {
+      source: 'docker-library/rabbitmq docker-entrypoint.sh@9193c1d',
+    }),
   },
   data: [
     {

@@ -1,10 +1,10 @@
 import { bytesOf } from './catalogs/redis-sizes';
-import { handsOver } from './privileges';
+import { chownsAndSwitchesUser } from './privileges';
 import { BITNAMI_REDIS_PASSWORD, CLUSTER_ADDRESSES, REDIS_REQUIRES } from './requirements/redis';
 import type { SoftwareWithClass } from './software';
 import { OUR_CLASS, UPGRADE_TEST, bitnamiReadme, peerLogin, peerTls } from './upgrades/common';
 import type { StoredSetting, Upgrades } from './upgrades/upgrades';
-import { downAcross, isBefore } from './upgrades/version';
+import { downgradeAcross, isBefore } from './upgrades/version';
 
 const RUN = 'run of redis-server 7.0.15';
 const BIND = { settings: ['--bind'], keys: ['bind'], source: RUN };
@@ -43,7 +43,7 @@ export const redis: SoftwareWithClass<keyof typeof PORTS> = {
     },
   ],
   privileges: {
-    asRoot: handsOver(['/data'], {
+    asRoot: chownsAndSwitchesUser(['/data'], {
       tag: /^[3-7]\b/,
       source: 'redis/docker-library-redis 7.4/debian/docker-entrypoint.sh@e5650da',
     }),
@@ -85,8 +85,8 @@ export const redis: SoftwareWithClass<keyof typeof PORTS> = {
       unless: /announce-port/,
       shared:
         'they all announce the same address, so a client that is redirected to a specific member reaches an arbitrary one',
-      cure: 'pass it as an argument that is built from the name or IP address of the pod',
-      bearable: true,
+      remedy: 'pass it as an argument that is built from the name or IP address of the pod',
+      isTolerable: true,
       source: 'run of redis-server 7.0.15: ROLE of the primary gives the announced address for each replica',
     },
   ],
@@ -190,7 +190,7 @@ function upgrades(): Upgrades {
     names: ['redis-stack', 'redis-stack-server'],
     versions: [
       {
-        step: downAcross('7.0', '7.2', '7.4', '8.6', '8.8'),
+        step: downgradeAcross('7.0', '7.2', '7.4', '8.6', '8.8'),
         outcome: OLDER_FORMAT,
         source: `redis/redis issue 14064; valkey-io/valkey pull requests 665 and 4216; ${UPGRADE_TEST}`,
       },
@@ -238,7 +238,7 @@ function upgrades(): Upgrades {
         inBitnami: 'on',
         // A start script may turn dump.rdb into the initial append-only file.
         unless: /\b(cp|ln|mv) .*dump\.rdb.*appendonly/,
-        hurts: (_, to) => to === 'on',
+        isHarmful: (_, to) => to === 'on',
         outcome:
           'it then ignores dump.rdb and starts empty; first run CONFIG SET appendonly yes on every member, ' +
           'and wait until the rewrite has finished',
@@ -249,7 +249,7 @@ function upgrades(): Upgrades {
         otherwise: 'off',
         inBitnami: 'on',
         matches: /\bsave +(""|'')/,
-        hurts: (_, to) => to === 'off',
+        isHarmful: (_, to) => to === 'off',
         outcome: 'it then ignores its append-only file and has no snapshots, so it starts empty',
         source: UPGRADE_TEST,
       },
@@ -257,7 +257,7 @@ function upgrades(): Upgrades {
         ...redisOption('maxmemory'),
         otherwise: '0',
         unless: /maxmemory-policy\W+allkeys/,
-        hurts: (from, to) => sizeLimitOf(to) < sizeLimitOf(from),
+        isHarmful: (from, to) => sizeLimitOf(to) < sizeLimitOf(from),
         uncertain: true,
         outcome:
           'if the server holds more than that and cannot evict it, it refuses writes; compare the new value with used_memory in INFO memory',
@@ -269,7 +269,7 @@ function upgrades(): Upgrades {
       {
         ...redisOption('cluster-enabled'),
         otherwise: 'off',
-        hurts: (_, to) => to === 'on',
+        isHarmful: (_, to) => to === 'on',
         outcome:
           'it answers CLUSTERDOWN until all slots are assigned; create the cluster as a new StatefulSet, and copy the keys',
         source: UPGRADE_TEST,

@@ -55,7 +55,7 @@ export interface ProbeTarget {
 }
 
 /** Which members decide on a write: a majority, the primary, the shards that own the key, or each on its own. */
-export type Decides = 'majority' | 'primary' | 'shards' | 'nobody';
+export type WriteAuthority = 'majority' | 'primary' | 'shards' | 'nobody';
 
 /** The HTTP API of a server, most of which needs the other members. */
 export interface ClusterApi {
@@ -65,7 +65,7 @@ export interface ClusterApi {
 }
 
 /** Describes a server whose members cannot serve until other members are running. */
-export interface Together extends Sourced {
+export interface JointStart extends Sourced {
   /** Probe targets that fail until the other members are running. */
   readonly checks: readonly ProbeTarget[];
   /** Any other request of a probe to this API may fail too, which justifies only a warning. */
@@ -117,7 +117,7 @@ export interface OwnSetting extends Sourced, SettingNames, Condition {
   /** What happens if several members have the same value. */
   readonly shared: string;
   /** The suggested fix that gives each member its own value. */
-  readonly cure: string;
+  readonly remedy: string;
   /** Whether the value is a comma-separated list of addresses, each of which must be unique to the member. */
   readonly addresses?: boolean;
   /** Whether the server itself expands `${NAME}` in the value. */
@@ -133,7 +133,7 @@ export interface OwnSetting extends Sourced, SettingNames, Condition {
   /** The member list that must contain the value, and the character that follows the value in each entry. */
   readonly keyIn?: { readonly list: RegExp; readonly separator: string };
   /** Whether the members still run if they have the same value. */
-  readonly bearable?: boolean;
+  readonly isTolerable?: boolean;
 }
 
 /** Service link variables that the image misreads as its settings. */
@@ -144,7 +144,7 @@ export interface Misread extends Tagged {
   /** What breaks when the image misreads the variables. */
   readonly outcome: string;
   /** Whether the server still works, and only something secondary fails. */
-  readonly bearable?: boolean;
+  readonly isTolerable?: boolean;
 }
 
 /** A command that checks only the local process, so it does not fail when other members are down. */
@@ -287,10 +287,10 @@ export interface SoftwareFacts {
   readonly secondServer?: SecondServer;
   /** The ports for traffic between members. */
   readonly peerPorts?: readonly number[];
-  readonly decides?: Decides;
+  readonly decides?: WriteAuthority;
   readonly voters?: Voters;
   readonly roles?: Roles;
-  readonly together?: Together;
+  readonly together?: JointStart;
   /** The name of the setting with the hosts or the Service where a member discovers the others. */
   readonly seeds?: RegExp;
   /** Matches the name of a setting that lists all members, or the text before such a list. */

@@ -1,10 +1,10 @@
-import { handsOver } from './privileges';
+import { chownsAndSwitchesUser } from './privileges';
 import { OLDER_FORMAT, redis } from './redis';
 import { bitnamiPassword } from './requirements';
 import { REDIS_REQUIRES } from './requirements/redis';
 import type { SoftwareWithClass } from './software';
 import type { Upgrades } from './upgrades/upgrades';
-import { downAcross, isBefore, within } from './upgrades/version';
+import { downgradeAcross, isBefore, within } from './upgrades/version';
 
 const IMAGE = 'valkey/valkey';
 const PORTS = { valkey: 6379 };
@@ -24,7 +24,9 @@ export const valkey: SoftwareWithClass<keyof typeof PORTS> = {
       source: 'valkey-io/valkey-container 8.0/debian/Dockerfile and 8.0/alpine/Dockerfile@ae6141e',
     },
   ],
-  privileges: { asRoot: handsOver(['/data'], { source: 'valkey-io/valkey-container docker-entrypoint.sh@ae6141e' }) },
+  privileges: {
+    asRoot: chownsAndSwitchesUser(['/data'], { source: 'valkey-io/valkey-container docker-entrypoint.sh@ae6141e' }),
+  },
   data: [
     {
       directory: '/data',
@@ -71,7 +73,7 @@ function upgrades(): Upgrades {
   return {
     ...redis.upgrades(),
     names: ['valkey-cluster'],
-    versions: [{ step: downAcross('9'), outcome: OLDER_FORMAT, source: 'valkey-io/valkey issue 2917' }],
+    versions: [{ step: downgradeAcross('9'), outcome: OLDER_FORMAT, source: 'valkey-io/valkey issue 2917' }],
     safeDowngrades: [{ step: within('7.2', '9'), source: 'valkey-io/valkey pull request 665: all write format 11' }],
     opens: {
       redis: {

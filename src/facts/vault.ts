@@ -70,7 +70,7 @@ export const vault: SoftwareFacts = {
       keys: ['node_id'],
       matches: RAFT,
       shared: 'Raft treats them as one node, so they do not form a cluster',
-      cure: 'remove the setting, so that each member generates an ID and stores it with its data',
+      remedy: 'remove the setting, so that each member generates an ID and stores it with its data',
       source: 'hashicorp/vault website/content/docs/configuration/storage/raft.mdx; hashicorp/vault-helm issue 908',
     },
     {
@@ -80,8 +80,9 @@ export const vault: SoftwareFacts = {
       shared: 'the other nodes use it to reach this specific node, but reach an arbitrary one',
       changes: 'Raft keeps the old addresses, so after a restart of all pods no leader is elected',
       changesAlone: 'Raft keeps the old address, so members that are added later cannot reach this one',
-      cure: 'set VAULT_CLUSTER_ADDR to https://$(POD_NAME).<headless Service>:8201, and set POD_NAME from the field metadata.name',
-      bearable: true,
+      remedy:
+        'set VAULT_CLUSTER_ADDR to https://$(POD_NAME).<headless Service>:8201, and set POD_NAME from the field metadata.name',
+      isTolerable: true,
       source: 'hashicorp/vault issues 8162 and 8489; hashicorp/vault-helm templates/server-statefulset.yaml',
     },
   ],

@@ -1,9 +1,9 @@
-import { handsOver } from './privileges';
+import { chownsAndSwitchesUser } from './privileges';
 import { EXITS, IN_ZOOKEEPER_SERVERS, LOOPBACK_IS_THE_POD, SEPARATE_SERVERS, YES } from './requirements';
 import type { SoftwareWithClass } from './software';
 import { OUR_CLASS, imageDocs, peerLogin, peerTls } from './upgrades/common';
 import type { Joiner, MemberSteps, ServerStep, Upgrades, VersionLimit } from './upgrades/upgrades';
-import { upAcross } from './upgrades/version';
+import { upgradeAcross } from './upgrades/version';
 
 const TUTORIAL = 'kubernetes/website content/en/examples/application/zookeeper/zookeeper.yaml';
 
@@ -31,7 +31,8 @@ export const zookeeper: SoftwareWithClass<keyof typeof PORTS> = {
         listed: true,
         otherwise: '1',
         shared: 'they all claim the same entry in the server list, so no quorum forms',
-        cure: 'set it in a command that runs before the entrypoint of the image: export ZOO_SERVER_ID=$((${HOSTNAME##*-} + 1))',
+        remedy:
+          'set it in a command that runs before the entrypoint of the image: export ZOO_SERVER_ID=$((${HOSTNAME##*-} + 1))',
         source:
           'bitnami/containers bitnami/zookeeper/3.9/debian-12/rootfs/opt/bitnami/scripts/zookeeper-env.sh@2d4af38',
       },
@@ -48,7 +49,9 @@ export const zookeeper: SoftwareWithClass<keyof typeof PORTS> = {
   ],
   privileges: {
     programs: ['zkServer.sh'],
-    asRoot: handsOver(['/data', '/datalog'], { source: '31z4/zookeeper-docker 3.9.4/docker-entrypoint.sh@52a8364' }),
+    asRoot: chownsAndSwitchesUser(['/data', '/datalog'], {
+      source: '31z4/zookeeper-docker 3.9.4/docker-entrypoint.sh@52a8364',
+    }),
   },
   data: [
     {
@@ -84,7 +87,7 @@ export const zookeeper: SoftwareWithClass<keyof typeof PORTS> = {
       listed: true,
       otherwise: '1',
       shared: 'they all claim the first entry in the server list, so no quorum forms',
-      cure:
+      remedy:
         'set it before the server starts, as in command: [sh, -c, ' +
         "'ZOO_MY_ID=$((${HOSTNAME##*-} + 1)) exec /docker-entrypoint.sh zkServer.sh start-foreground']",
       source: '31z4/zookeeper-docker 3.9.4/docker-entrypoint.sh; run of zookeeper 3.9.4',
@@ -171,7 +174,7 @@ export const RECONFIGURATION = 'ZooKeeper documentation, Dynamic Reconfiguration
 
 export function needsSnapshot(version: string): VersionLimit {
   return {
-    step: upAcross(version),
+    step: upgradeAcross(version),
     unless: /snapshot[._]trust[._]empty/i,
     outcome: 'it does not start with a transaction log that has no snapshot; set snapshot.trust.empty for this upgrade',
     source: 'apache/zookeeper FileTxnSnapLog.java (ZOOKEEPER-3056)',

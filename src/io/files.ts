@@ -13,7 +13,7 @@ export function isWithin(folder: string, path: string): boolean {
   return way === '' || !(way === '..' || /^\.\.[\\/]/.test(way) || resolve(way) === way);
 }
 
-function makeOne(folder: string): void {
+function makeSingleFolder(folder: string): void {
   try {
     mkdirSync(folder);
   } catch (e) {
@@ -30,7 +30,7 @@ export function makeFolder(folder: string): void {
     missing.unshift(at);
   }
   try {
-    missing.forEach(makeOne);
+    missing.forEach(makeSingleFolder);
   } catch (e) {
     if ((e as NodeJS.ErrnoException).code !== 'ENOTDIR') throw e;
   }

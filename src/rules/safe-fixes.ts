@@ -62,7 +62,7 @@ function mayMeanOthers(object: Json, selector: Json, set: SetView): boolean {
 }
 
 /** Names the objects that use a Service, at the end of a fix that renames, recreates or redirects it. */
-export function andItsUsers(all: ObjectSet, service: Json): string {
+export function noteOnUsersOfService(all: ObjectSet, service: Json): string {
   const users = usersOfHost(all, namespaceOf(service), text(service.metadata?.name) ?? '');
   return users.length === 0 ? '' : `; this affects ${namesOfUsers(users)}, where the Service is used`;
 }

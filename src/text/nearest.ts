@@ -24,6 +24,6 @@ export function closest(word: string, known: Iterable<string>, limit: number): s
 }
 
 /** Whether two words differ by one character, or by a swap of adjacent characters. */
-export function differsBySlip(a: string, b: string): boolean {
+export function differsByTypo(a: string, b: string): boolean {
   return distance(a, b, 2) === 1;
 }

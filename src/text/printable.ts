@@ -2,7 +2,8 @@ import { invisibleAt } from './invisible';
 
 /** Characters that control a terminal, change the text direction, or are invalid in XML. */
 // eslint-disable-next-line no-control-regex
-const OBEYED = /[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u2028\u2029\u202a-\u202e\u2066-\u2069\ufffe\uffff]/g;
+const UNSAFE_CHARACTERS =
+  /[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u2028\u2029\u202a-\u202e\u2066-\u2069\ufffe\uffff]/g;
 const CONTROLS: Readonly<Record<string, string>> = { '\n': '\\n', '\r': '\\r', '\t': '\\t' };
 /** A non-ASCII character next to an ASCII one. Elsewhere, as within emoji, invisible characters are intentional. */
 const BESIDE_ASCII = /(?<=[ -~]|^)[^ -~]|[^ -~](?=[ -~]|$)/g;
@@ -14,14 +15,14 @@ const escaped = (letter: string) => CONTROLS[letter] ?? `\\u${letter.charCodeAt(
 
 /** Replaces characters that control a terminal or are invalid in XML. Line feeds and tabs are kept. */
 export function printable(text: string): string {
-  return text.replace(OBEYED, '\ufffd');
+  return text.replace(UNSAFE_CHARACTERS, '\ufffd');
 }
 
 /** Makes user input safe to print within one line, by escaping line breaks, control and invisible characters. */
 export function oneLine(text: string): string {
   return text
     .replace(/[\n\t]/g, escaped)
-    .replace(OBEYED, escaped)
+    .replace(UNSAFE_CHARACTERS, escaped)
     .replace(BESIDE_ASCII, (letter) => (invisibleAt(letter) < 0 ? letter : escaped(letter)));
 }
 
@@ -32,7 +33,7 @@ export function logged(line: string): string {
 
 /** Serializes JSON, escaping terminal control characters and CI log commands without changing the value. */
 export function json(value: unknown): string {
-  return JSON.stringify(value, undefined, 2).replace(OBEYED, escaped).replace(INNER_COMMAND, escaped);
+  return JSON.stringify(value, undefined, 2).replace(UNSAFE_CHARACTERS, escaped).replace(INNER_COMMAND, escaped);
 }
 
 /** Escapes a string for XML, including sequences that a CI log would run as commands. */

@@ -50,7 +50,7 @@ import {
   StatefulWorkloadProps,
 } from './stateful-workload-props';
 import { declaredEntries, plain } from './synth/plain';
-import { Make, PlainObject } from './synth/plain-object';
+import { ObjectFactory, PlainObject } from './synth/plain-object';
 import { Registry } from './synth/registry';
 import { UpdatePolicy } from './update-policy';
 import { unusableRoleProblems } from './validation/api-token';
@@ -60,9 +60,9 @@ import { Declaration } from './validation/declaration';
 import type { DefaultNamespaceUse } from './validation/default-namespace';
 import { labelProblems } from './validation/label-problems';
 import { ownNameProblems } from './validation/own-name-places';
-import { powerlessRootProblems } from './validation/powerless-root';
 import type { DeclarationProblem, SynthCheck } from './validation/problem';
 import { removedServiceProblems } from './validation/removed-service';
+import { rootWithoutCapabilitiesProblems } from './validation/root-without-capabilities';
 import { fewestReplicas, wholeSeconds } from './validation/scale-problems';
 import { scaleTarget } from './validation/scale-targets';
 import { ClusterSettings, settings } from './validation/settings';
@@ -202,7 +202,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
       // cdk8s-plus assigns this property once, but fsGroup depends on the PVCs that are added later.
       Object.defineProperty(this, 'securityContext', { get: () => asPlusContext(this.declaredPod.securityContext) });
     }
-    const make = (...object: Parameters<Make>) => this.object(...object);
+    const make = (...object: Parameters<ObjectFactory>) => this.object(...object);
     this.setServices = new SetServices(this, this.declaration, this.declaredPod, make, governing);
     this.memberClaims = new MemberClaims(this, make);
     this.budget = this.addBudget(name);
@@ -778,7 +778,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
     const ofUser = inServerClass ? unstated.filter(({ securityContext }) => securityContext.user === 0) : unstated;
     return [
       ...(inServerClass ? [] : unknownUserProblems(set, target)),
-      ...powerlessRootProblems(set, namesOf(ofUser), target),
+      ...rootWithoutCapabilitiesProblems(set, namesOf(ofUser), target),
       ...this.jobs.flatMap((job) => job.userProblems(set, namesOf(unstated), target)),
     ];
   }

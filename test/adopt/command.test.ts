@@ -8,7 +8,7 @@ import * as fc from 'fast-check';
 import { adopted, objectsIn } from '../../e2e/workload/adopt/adopted';
 import { RELEASE } from '../../e2e/workload/adopt/release';
 import * as library from '../../src';
-import { disproofs } from '../../src/adopt/proof';
+import { differencesFromOriginals } from '../../src/adopt/proof';
 import { provideTarball, tarballName } from '../../src/cli/apps/tarball';
 import { ran } from '../cli/terminal';
 import { sampleSize, sampledTest } from '../sample';
@@ -350,7 +350,7 @@ test.each<[string, Change]>([
   ],
   ['Service prod/db: metadata.labels', ({ objects }) => (objects[1].metadata.labels = { more: 'yes' })],
 ])('adopt reports "%s" if the generated code does not render the original manifests', (line, change) => {
-  expect(disproofs(release(), release(change), 34)).toEqual([expect.stringContaining(line)]);
+  expect(differencesFromOriginals(release(), release(change), 34)).toEqual([expect.stringContaining(line)]);
 });
 
 test('adopt --out writes an app with a snapshot of the adopted StatefulSet, and never overwrites a file', async () => {

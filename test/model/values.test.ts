@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import { isDnsLabel, isDnsSubdomain, isLetterLabel, labelFault } from '../../src/model/identity/dns-names';
+import { isDnsLabel, isDnsSubdomain, isRfc1035Label, labelFault } from '../../src/model/identity/dns-names';
 import { tolerated } from '../../src/model/identity/quorum';
 import { allowedDisruptions, desiredHealthy, isBudgetValue } from '../../src/model/values/budget-arithmetic';
 import { formatPath, list, map, shown, text } from '../../src/model/values/json';
@@ -139,11 +139,11 @@ describe('the edit distance', () => {
 
 describe('validating DNS labels', () => {
   test('an RFC 1123 label may start with a digit, but an RFC 1035 label may not', () => {
-    expect([isDnsLabel('0a'), isLetterLabel('0a'), isLetterLabel('a0')]).toEqual([true, false, true]);
+    expect([isDnsLabel('0a'), isRfc1035Label('0a'), isRfc1035Label('a0')]).toEqual([true, false, true]);
   });
 
   test('a label may have 63 characters, but not 64', () => {
-    expect([63, 64].map((length) => isDnsLabel('a'.repeat(length)) && isLetterLabel('a'.repeat(length)))).toEqual([
+    expect([63, 64].map((length) => isDnsLabel('a'.repeat(length)) && isRfc1035Label('a'.repeat(length)))).toEqual([
       true,
       false,
     ]);

@@ -10,7 +10,7 @@ import { shortened } from '../../../src/dns/advice/remedy';
 import { patchCache } from '../../../src/model/corefile/edit';
 import { parse } from '../../../src/model/corefile/parse';
 import { print } from '../../../src/model/corefile/print';
-import { answering, directives } from '../../../src/model/corefile/server-block';
+import { blocksServing, directives } from '../../../src/model/corefile/server-block';
 import { zoneOf } from '../../../src/model/corefile/zone';
 
 /** A cluster's DNS configuration after the generated files are applied. Unchanged parts are absent. */
@@ -53,7 +53,7 @@ function rendered(values: string, { platform }: Advice, current: string): string
 /** Replaces the cache directive with `block` as kubespray's template does, indenting all lines but the first. */
 function withCacheBlock(block: string, { zones }: Advice, current: string): string {
   const file = parse(current);
-  const [cache] = answering(file, zoneOf(zones[0])).flatMap((each) => directives(each, 'cache'));
+  const [cache] = blocksServing(file, zoneOf(zones[0])).flatMap((each) => directives(each, 'cache'));
   return print(file, [
     { start: cache.name.start, end: cache.tokens.at(-1)!.end, text: block.trimEnd().replace(/\n/g, '\n    ') },
   ]);

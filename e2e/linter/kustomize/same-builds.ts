@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'util';
 import { Texts } from '../../../src/check/engine';
 import { load } from '../../../src/check/engine/input/load';
 import type { Kustomization } from '../../../src/check/engine/kustomize/kustomization';
-import { hindranceIn } from '../../../src/check/engine/kustomize/not-built';
+import { reasonNotToBuild } from '../../../src/check/engine/kustomize/not-built';
 import { inputs } from '../../../src/cli/files/inputs';
 import { read } from '../../../src/cli/files/read-input';
 import { Builder } from '../../../src/cli/kustomize/builder';
@@ -36,7 +36,7 @@ export async function compareWithOriginals(paths: readonly string[]): Promise<Ma
     const isBuilt = outcome !== 'skipped' && 'text' in outcome;
     const ours = isBuilt ? builds.groupOf(top, outcome).objects.map(({ object }) => object) : undefined;
     // Only what our own search for addresses has let through is given to Kustomize.
-    const isSafe = top.value.kind !== 'Component' && hindranceIn(top, false) === undefined;
+    const isSafe = top.value.kind !== 'Component' && reasonNotToBuild(top, false) === undefined;
     results.set(top.folder, isSafe ? await likenessOf(top, ours) : 'not run');
   }
   return results;

@@ -11,19 +11,19 @@ export class VariableNames {
   private readonly taken = new Map<string, number>();
 
   /** Reserves the first name that is free. If all are taken, appends a number to the last one. */
-  take(...wishes: string[]): string {
-    const wish = wishes.find((name) => !this.taken.has(name)) ?? wishes.at(-1)!;
-    const count = (this.taken.get(wish) ?? 0) + 1;
-    this.taken.set(wish, count);
-    return count === 1 ? wish : this.take(`${wish}${count}`);
+  take(...candidates: string[]): string {
+    const preferred = candidates.find((name) => !this.taken.has(name)) ?? candidates.at(-1)!;
+    const count = (this.taken.get(preferred) ?? 0) + 1;
+    this.taken.set(preferred, count);
+    return count === 1 ? preferred : this.take(`${preferred}${count}`);
   }
 
   /** Reserves a variable name such as `redis`. If that is taken or invalid, adds the kind: `redisContainer`. */
   variable(name: string, kind: string): string {
-    const wishes = [name, withKind(name, kind)]
+    const candidates = [name, withKind(name, kind)]
       .map(camelCase)
-      .filter((wish) => /^[a-z]/.test(wish) && !RESERVED.has(wish));
-    return wishes.length > 0 ? this.take(...wishes) : this.take(camelCase(`${kind} ${name || 'unnamed'}`));
+      .filter((preferred) => /^[a-z]/.test(preferred) && !RESERVED.has(preferred));
+    return candidates.length > 0 ? this.take(...candidates) : this.take(camelCase(`${kind} ${name || 'unnamed'}`));
   }
 }
 

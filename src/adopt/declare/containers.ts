@@ -5,7 +5,7 @@ import { compact } from '../../workload/renderers/json';
 import { Code, call, code } from '../code/code';
 
 /** Names that cannot be keys of `envVariables`: JavaScript reorders numeric keys and treats `__proto__` specially. */
-const UNFIT_KEY = /^(\d+|__proto__)$/;
+const UNUSABLE_KEY = /^(\d+|__proto__)$/;
 
 /** Declares a container with its mounts. */
 export function declareContainer(
@@ -101,7 +101,7 @@ function envSource({ configMapRef, secretRef, prefix }: Json, context: SetContex
 function envVariables(env: readonly Json[], context: SetContext): object | undefined {
   const variables = new Map<string, Code | undefined>();
   for (const variable of env) {
-    if (!variables.has(variable.name) && !UNFIT_KEY.test(variable.name)) {
+    if (!variables.has(variable.name) && !UNUSABLE_KEY.test(variable.name)) {
       variables.set(variable.name, envValue(variable, context));
     }
   }

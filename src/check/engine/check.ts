@@ -167,7 +167,7 @@ export class Check {
     return findings.map((finding) => {
       // A file that cannot be read keeps its error, because that explains the exit code.
       const isUnused = finding.acknowledgeable && this.texts.unusedFiles.has(finding.file!);
-      return withDecidedSeverity({ finding, grounds: { isUnused } }, context).finding;
+      return withDecidedSeverity({ finding, severityFacts: { isUnused } }, context).finding;
     });
   }
 

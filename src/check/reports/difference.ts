@@ -24,11 +24,11 @@ export function difference(printed: string, printedOf: string, text: string, of:
 }
 
 /** Replaces the object's name in a text with a placeholder. */
-export function ofItself(text: string, name: string): string {
+export function withNamePlaceholder(text: string, name: string): string {
   return name === '' ? text : text.split(`"${name}"`).join(ITSELF);
 }
 
 /** Splits a message into words and masks the object's name. A name with spaces is kept, so that no word moves. */
 function wordsOf(text: string, name: string): string[] {
-  return (name.includes(' ') ? text : ofItself(text, name)).split(' ');
+  return (name.includes(' ') ? text : withNamePlaceholder(text, name)).split(' ');
 }

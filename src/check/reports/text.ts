@@ -1,5 +1,5 @@
 import { correctedLine } from './corrected-line';
-import { difference, ofItself } from './difference';
+import { difference, withNamePlaceholder } from './difference';
 import { CheckReport, counted, inBuilds, listed, position, subject } from './report';
 import { closingNotes, leadingNotes } from './unchecked';
 import { HIDDEN } from '../../model/secrets';
@@ -100,14 +100,14 @@ function missingFactsNotes({ summary }: CheckReport): string[] {
             `no facts about ${about}${counted(images.length, 'image')}, so ${effect} without a finding: ${listed(images)}`,
           ),
         ];
-  const curable = [
+  const withMissingFacts = [
     ...note(unknownImages, '', `${whose} and settings may be wrong`),
     ...note(unknownDataDirectories, 'the data directories of ', 'data may be lost'),
   ];
-  const cure = `you can state facts under images in .cdk8s-stateful.yaml; see ${manualPage('guides/platform-defaults.md#describe-your-own-images')}`;
+  const remedy = `you can state facts under images in .cdk8s-stateful.yaml; see ${manualPage('guides/platform-defaults.md#describe-your-own-images')}`;
   return [
-    ...curable,
-    ...(curable.length > 0 ? [cure] : []),
+    ...withMissingFacts,
+    ...(withMissingFacts.length > 0 ? [remedy] : []),
     ...note(unknownSettings, 'the settings of ', 'a setting may be wrong'),
     ...uncheckedClustering.map((server) =>
       logged(`the clustering of ${server} is not checked, so its pods may run as separate servers without a finding`),
@@ -124,8 +124,8 @@ function groups({ findings, verbose }: CheckReport): FindingGroup[] {
     const key = JSON.stringify([
       finding.severity,
       finding.ruleId,
-      ofItself(why ?? '', finding.name),
-      ofItself(finding.fix, finding.name),
+      withNamePlaceholder(why ?? '', finding.name),
+      withNamePlaceholder(finding.fix, finding.name),
       verbose && severityNotes(finding),
     ]);
     const place = JSON.stringify([
@@ -182,7 +182,8 @@ class FindingsPage {
   /** One line for each occurrence, which is never wrapped. A terminal gets only the places of mere repetitions. */
   brief({ first, what, others }: FindingGroup): string[] {
     const isRepetition = (other: Occurrence): boolean =>
-      this.columns !== undefined && ofItself(other.what, other.finding.name) === ofItself(what, first.name);
+      this.columns !== undefined &&
+      withNamePlaceholder(other.what, other.finding.name) === withNamePlaceholder(what, first.name);
     const different = others.filter((other) => !isRepetition(other));
     const shown = this.shownOf(different);
     const lineOf = (each: Occurrence): string => this.head(each.finding, `: ${oneLine(each.what)}`);

@@ -67,11 +67,11 @@ function shellPath(path: string): string {
 function isLeftToUser(folder: string, { fileName, text }: NewFile): boolean {
   if (fileName === ATTRIBUTES) return present(folder, [fileName]).length > 0;
   if (fileName === RENOVATE_FILE) return RENOVATE_FILES.some((name) => present(folder, [name]).includes(name));
-  return fileName === '.npmrc' && says(join(folder, fileName), text);
+  return fileName === '.npmrc' && hasLine(join(folder, fileName), text);
 }
 
 function attributesNote(folder: string): string {
-  return GIT_ATTRIBUTES.filter(({ line }) => !says(join(folder, ATTRIBUTES), line))
+  return GIT_ATTRIBUTES.filter(({ line }) => !hasLine(join(folder, ATTRIBUTES), line))
     .map(({ line, purpose }) => `To ${purpose}, add this line to your ${ATTRIBUTES}: ${line}\n`)
     .join('');
 }
@@ -96,7 +96,7 @@ function sourceNote(name: string, from: string, folder: string): string {
 }
 
 /** Whether a file has this line. */
-function says(file: string, line: string): boolean {
+function hasLine(file: string, line: string): boolean {
   const { value = '' } = attempt(() => readText(file));
   return value.split(/\r?\n/).includes(line.trim());
 }

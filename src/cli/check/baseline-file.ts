@@ -47,7 +47,7 @@ export interface Settled {
 }
 
 type Found = CurrentFinding & { readonly findings: readonly Finding[] };
-type Holds = (known: KnownFinding) => boolean;
+type FindingFilter = (known: KnownFinding) => boolean;
 
 interface Changed {
   readonly baseline?: Baseline;
@@ -135,7 +135,7 @@ export class BaselineFile {
         findings: remaining,
         summary: { ...result.summary, ...countsOf(remaining), baseline: left.size },
       },
-      said: said ?? this.goneNotice(gone.where(isJudged), isJudged),
+      said: said ?? this.noticeOfFixedFindings(gone.where(isJudged), isJudged),
     };
   }
 
@@ -170,7 +170,7 @@ export class BaselineFile {
     }));
   }
 
-  private changed(found: readonly Found[], { unusable }: CheckResult, isJudged: Holds): Changed {
+  private changed(found: readonly Found[], { unusable }: CheckResult, isJudged: FindingFilter): Changed {
     const { recordBaseline, recordRule, pruneBaseline } = this.args;
     if (!recordBaseline && !recordRule && !pruneBaseline) return {};
     if (unusable) return { said: `${this.file}: nothing was written, because some of the input could not be read` };
@@ -202,7 +202,7 @@ export class BaselineFile {
    * Returns a test of whether this run could have found a baseline entry again: its rule is enabled, and its file was
    * read or no longer exists. For stdin, the object must have been read, because each run may pipe in other objects.
    */
-  private judged(result: CheckResult, { disabled, config = '' }: RunCoverage): Holds {
+  private judged(result: CheckResult, { disabled, config = '' }: RunCoverage): FindingFilter {
     const files = new Set(['', ...[...result.files, config].map(this.pathOf)]);
     // Without a build, the findings of an overlay cannot be found again.
     const kustomizations = kustomizationFilesOf(result);
@@ -222,7 +222,7 @@ export class BaselineFile {
   /**
    * A notice about fixed findings. It skips partly checked folders, because a finding may depend on the other files.
    */
-  private goneNotice(gone: Baseline, isJudged: Holds): string | undefined {
+  private noticeOfFixedFindings(gone: Baseline, isJudged: FindingFilter): string | undefined {
     if (gone.size === 0) return undefined;
     const parts = new Set(this.before.findings.filter((known) => !isJudged(known)).map(({ file }) => dirname(file)));
     const corrected = gone.where(({ file }) => file === '-' || !parts.has(dirname(file)));

@@ -18,11 +18,11 @@ export function listRules(format: string, version: string | undefined, config?: 
     ({ id, severity, title, rejected }) =>
       `${id.padEnd(width)}  ${severity.padEnd(7)}  ${title}${rejected ? ' *' : ''}`,
   );
-  return `${rows.join('\n')}\n\n${rules.length} rules; * marks what the API server of Kubernetes 1.${minor} also rejects${reservation(minor)}\n`;
+  return `${rows.join('\n')}\n\n${rules.length} rules; * marks what the API server of Kubernetes 1.${minor} also rejects${untestedVersionNote(minor)}\n`;
 }
 
 /** A caveat to append if the rules were not tested against this Kubernetes version; otherwise empty. */
-export function reservation(minor: number): string {
+export function untestedVersionNote(minor: number): string {
   const [first, last] = PROVED_MINORS;
   return minor < first || minor > last ? `, based on tests with 1.${first} to 1.${last}` : '';
 }

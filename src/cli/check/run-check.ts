@@ -1,7 +1,7 @@
 import { readFileSync } from 'fs';
 import { join, resolve } from 'path';
 import { BaselineArguments, openBaseline } from './baseline-file';
-import { reservation } from './list-rules';
+import { untestedVersionNote } from './list-rules';
 import { aboutOtherId } from './other-ids';
 import { synthesizedFiles, withSynthSeverities } from './synth-output';
 import {
@@ -133,7 +133,7 @@ export function explain(
   }
   // Mention the API server only for manifest rules. It plays no part in rules about input or acknowledgements.
   const verdict = rule.docsUrl?.includes('/docs/rules/')
-    ? `; the API server of 1.${minor} ${rule.rejected ? 'rejects' : 'accepts'} a manifest that breaks this rule${reservation(minor)}`
+    ? `; the API server of 1.${minor} ${rule.rejected ? 'rejects' : 'accepts'} a manifest that breaks this rule${untestedVersionNote(minor)}`
     : rule.rejected
       ? '; the cluster rejects a manifest that breaks this rule'
       : '';

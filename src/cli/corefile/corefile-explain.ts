@@ -114,7 +114,7 @@ function read(input: CorefileInput, options: ExplainOptions): Explained {
   };
 }
 
-function tell(input: CorefileInput, options: ExplainOptions): Explained {
+function explainInput(input: CorefileInput, options: ExplainOptions): Explained {
   const asked = input.services.length > 0 ? situation(input, options) : undefined;
   if (!asked) return read(input, options);
   const advice = advise(asked);
@@ -143,7 +143,7 @@ export async function corefileExplain(
     advice,
     refusals,
     ...explained
-  } = tell(input, options);
+  } = explainInput(input, options);
   const { reasons = [], costs = [] } = advice ?? {};
   const then = advice && advice.kind !== 'nothing' ? (advice.after?.sentences ?? []) : [];
   const notes = [...versionNotes(input.platform, options.kubernetesVersion), ...explained.notes, CLIENTS];

@@ -2,7 +2,7 @@ import { join, resolve } from 'path';
 import { CorefileOptions, readInput, situation, STDIN } from './input';
 import { Advice } from '../../dns/advice/advice';
 import { advise } from '../../dns/advice/advise';
-import { Current, lostLetter } from '../../dns/advice/current';
+import { Current, undecodedCharacter } from '../../dns/advice/current';
 import { deliver, Format, formatsOf } from '../../dns/advice/deliver';
 import { Rendered } from '../../dns/advice/delivery/rendered';
 import { PLATFORMS } from '../../dns/advice/platforms';
@@ -70,8 +70,8 @@ function stepsToApply(files: readonly Rendered[], out: string | undefined): stri
 }
 
 /** Rejects input with a character that could not be decoded, because the output would contain it in corrupted form. */
-function needsLetters(current: Current | undefined, path: string | undefined): void {
-  const lost = current && lostLetter(current);
+function requireDecodedText(current: Current | undefined, path: string | undefined): void {
+  const lost = current && undecodedCharacter(current);
   if (lost) throw new UnusableInput(path === STDIN ? 'standard input' : path!, lost.unusable, lost.fix);
 }
 
@@ -82,8 +82,8 @@ export async function corefilePatch(
   options: PatchOptions,
 ): Promise<Exit> {
   const input = await readInput(terminal, path, options);
-  needsLetters(input.current, path);
-  needsLetters(input.nodeLocal, options.nodeLocalDns || undefined);
+  requireDecodedText(input.current, path);
+  requireDecodedText(input.nodeLocal, options.nodeLocalDns || undefined);
   const asked = situation(input, options);
   if (!asked) {
     throw new UnusableInput(

@@ -60,7 +60,7 @@ function failureOf(child: ChildProcess): Promise<Error | undefined> {
     // After a success, do not wait for standard error, which an agent for credentials may keep open.
     child.once('exit', (code) => code === 0 && resolve(undefined));
     child.once('close', (code, signal) => {
-      const words = lastWords(complaint);
+      const words = finalErrorLine(complaint);
       const message = words ? `crane says: ${words}` : `crane ended with ${signal ?? `exit code ${code}`}`;
       resolve(new Error(message));
     });
@@ -68,7 +68,7 @@ function failureOf(child: ChildProcess): Promise<Error | undefined> {
 }
 
 /** crane's error as one line, without the log of the retries that came before it. */
-function lastWords(complaint: string): string {
+function finalErrorLine(complaint: string): string {
   const error = complaint.split(/^Error: /m).at(-1)!;
   return error.trim().replace(/\s+/g, ' ');
 }

@@ -7,7 +7,7 @@ import type { Json } from '../../model/values/json';
 import { inputLine, readObjects } from '../files/read-objects';
 import { secondsOf } from '../options/seconds';
 import { fromFile } from '../options/settings-file';
-import { leavingNoProgram } from '../process/child-programs';
+import { withChildCleanup } from '../process/child-programs';
 import { Exit, Terminal, report } from '../process/output';
 import { UsageError } from '../process/usage-error';
 import { assumedUserOf, differences } from '../registry/comparison';
@@ -43,8 +43,8 @@ export async function runImages(args: ImagesArguments, { out, err }: Pick<Termin
   if (images.length + problems.length === 0) note('the input contains no StatefulSet, so there is no image to ask for');
   if (images.length > 0) note(`asking the registry for ${counted(images.length, 'image')}`);
 
-  const outcomes = await leavingNoProgram(() =>
-    fewAtOnce(images, (image) => ask(craneWithin(seconds), image, stated, note)),
+  const outcomes = await withChildCleanup(() =>
+    mapWithLimitedConcurrency(images, (image) => ask(craneWithin(seconds), image, stated, note)),
   );
   const answers = outcomes.flatMap(({ answer }) => answer ?? []);
   const withoutAnswer = outcomes.filter(({ answer }) => answer === undefined).map(({ image }) => image);
@@ -99,7 +99,10 @@ function reasonOf(error: unknown): string {
 }
 
 /** Maps the images, a few at a time, and keeps their order. */
-async function fewAtOnce<T>(images: readonly string[], work: (image: string) => Promise<T>): Promise<T[]> {
+async function mapWithLimitedConcurrency<T>(
+  images: readonly string[],
+  work: (image: string) => Promise<T>,
+): Promise<T[]> {
   const results: T[] = [];
   const queue = images.entries();
   const worker = async () => {

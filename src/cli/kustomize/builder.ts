@@ -4,19 +4,19 @@ import { explainIgnoredInputs } from './ignored-inputs';
 import { type BuildArguments, DEFAULT_BUILD_SECONDS } from './options';
 import { type Limits, type Program, findProgram, runBuild } from './program';
 import { type Extent, TemporaryCopies } from './temporary-copies';
-import { type Outcome, isHindrance } from '../../check/engine/kustomize/builds';
+import { type Outcome, isNotBuiltReason } from '../../check/engine/kustomize/builds';
 import { valuesOf } from '../../check/engine/kustomize/documents';
 import { failureOf, faultOf, withoutLogFormat } from '../../check/engine/kustomize/failure';
 import { type Kustomization, isComponent, yamlFilesOf } from '../../check/engine/kustomize/kustomization';
 import {
   COMPONENT,
-  type Hindrance,
+  type NotBuiltReason,
   TURNED_OFF,
-  hindranceIn,
+  reasonNotToBuild,
   hugeAliasesIn,
 } from '../../check/engine/kustomize/not-built';
 import { attempt } from '../process/attempt';
-import { leavingNoProgram } from '../process/child-programs';
+import { withChildCleanup } from '../process/child-programs';
 import { requireMemory } from '../process/memory';
 import type { Progress } from '../process/progress';
 import { UsageError } from '../process/usage-error';
@@ -27,7 +27,7 @@ const LARGEST_OUTPUT = 64 * MIB;
 const MOST_AT_ONCE = 8;
 /** The longest delay of a timer is about 24 days. */
 const MOST_SECONDS = 86_400;
-const NO_PROGRAM: Hindrance = { cause: 'no-program', reason: 'neither kustomize nor kubectl is on the PATH' };
+const NO_PROGRAM: NotBuiltReason = { cause: 'no-program', reason: 'neither kustomize nor kubectl is on the PATH' };
 
 /** A kustomization to build, and the tree that has its files. */
 export interface Job {
@@ -79,7 +79,7 @@ export class Builder {
       }
     };
     const workers = Math.min(availableParallelism(), MOST_AT_ONCE);
-    await leavingNoProgram(
+    await withChildCleanup(
       () => Promise.all(Array.from({ length: workers }, work)),
       () => copies.remove(),
     );
@@ -88,17 +88,17 @@ export class Builder {
   }
 
   private async outcomeOf(job: Job, program: Program | undefined, copies: TemporaryCopies): Promise<Outcome> {
-    const hindrance = this.hindranceOf(job.top);
-    if (program === undefined) return hindrance ?? NO_PROGRAM;
-    if (hindrance === undefined) return this.run(program, job, copies, 'whole');
-    if (hindrance.cause !== 'unknown-files' || !mayHaveSyntaxError(job.top)) return hindrance;
+    const notBuiltReason = this.whyNotBuildable(job.top);
+    if (program === undefined) return notBuiltReason ?? NO_PROGRAM;
+    if (notBuiltReason === undefined) return this.run(program, job, copies, 'whole');
+    if (notBuiltReason.cause !== 'unknown-files' || !mayHaveSyntaxError(job.top)) return notBuiltReason;
     const trial = await this.run(program, job, copies, 'syntax');
-    return isHindrance(trial) && trial.fault?.kind === 'syntax' ? trial : hindrance;
+    return isNotBuiltReason(trial) && trial.fault?.kind === 'syntax' ? trial : notBuiltReason;
   }
 
-  private hindranceOf(top: Kustomization): Hindrance | undefined {
+  private whyNotBuildable(top: Kustomization): NotBuiltReason | undefined {
     if (isComponent(top)) return COMPONENT;
-    return this.args.build === false ? TURNED_OFF : hindranceIn(top, this.limits.allowsExternal);
+    return this.args.build === false ? TURNED_OFF : reasonNotToBuild(top, this.limits.allowsExternal);
   }
 
   private async run(program: Program, job: Job, copies: TemporaryCopies, extent: Extent): Promise<Outcome> {
@@ -130,8 +130,8 @@ function mayHaveSyntaxError(top: Kustomization): boolean {
 }
 
 function outcomeOfFailure({ top, mayBeEmpty }: Job, message: string): Outcome {
-  const hindrance = failureOf(top, message);
-  const fault = hindrance.cause === 'failed' ? faultOf(top, message) : undefined;
-  if (fault?.kind === 'missing') return { ...hindrance, ...explainIgnoredInputs(top), fault };
-  return mayBeEmpty && fault?.kind === 'empty' ? { text: '', sourceOf: () => undefined } : { ...hindrance, fault };
+  const notBuiltReason = failureOf(top, message);
+  const fault = notBuiltReason.cause === 'failed' ? faultOf(top, message) : undefined;
+  if (fault?.kind === 'missing') return { ...notBuiltReason, ...explainIgnoredInputs(top), fault };
+  return mayBeEmpty && fault?.kind === 'empty' ? { text: '', sourceOf: () => undefined } : { ...notBuiltReason, fault };
 }

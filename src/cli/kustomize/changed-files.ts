@@ -67,7 +67,7 @@ function filesOf(top: Kustomization | undefined, side: DiffSide, partsOf: PartsO
 }
 
 /** Whether each path in the two versions leads to the same place, which a changed symbolic link would alter. */
-export function leadAlike(tops: Both<Kustomization | undefined>): boolean {
+export function resolveToSamePaths(tops: Both<Kustomization | undefined>): boolean {
   const [old, next] = tops.map((top) => top && linksFrom(top).map(({ path }) => path && relative(top.path, path)));
   return isSame(old, next);
 }

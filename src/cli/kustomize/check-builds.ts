@@ -5,7 +5,7 @@ import type { DiskTree } from './disk-tree';
 import type { Settings, Texts } from '../../check/engine';
 import { decryptionOf } from '../../check/engine/input/unrendered-files';
 import type { Use } from '../../check/engine/kustomize/applied-folders';
-import { type Outcome, isHindrance } from '../../check/engine/kustomize/builds';
+import { type Outcome, isNotBuiltReason } from '../../check/engine/kustomize/builds';
 import { foldersAbove } from '../../check/engine/kustomize/file-tree';
 import {
   FILE_NAMES,
@@ -16,7 +16,7 @@ import {
   reachedFrom,
   resourceFilesOf,
 } from '../../check/engine/kustomize/kustomization';
-import { type Fault, type Hindrance, obstacleCausesIn } from '../../check/engine/kustomize/not-built';
+import { type Fault, type NotBuiltReason, obstacleCausesIn } from '../../check/engine/kustomize/not-built';
 import { acceptsDirectory } from '../../check/engine/kustomize/references';
 import { mayBeEmpty } from '../../check/engine/kustomize/tools';
 import { NONE_ALLOWED, allowedBy } from '../../check/engine/settings/allow-unbuilt';
@@ -51,20 +51,22 @@ export async function buildKustomizations(
 
   // A directory that the user has passed may be the base of an overlay that was not built.
   const passed = new Set(paths.map((path) => tree.locate(path)));
-  const built = new Set(reachedFrom(...kustomizations.tops.filter((top) => !isHindrance(outcomes.get(top)))));
+  const built = new Set(reachedFrom(...kustomizations.tops.filter((top) => !isNotBuiltReason(outcomes.get(top)))));
   const untried = kustomizations.inInput.filter(
     (each) => passed.has(each.path) && !outcomes.has(each) && !built.has(each),
   );
   const included = texts.loaded.flatMap(({ object }) => directoriesIncludedBy(object));
   for (const [top, outcome] of [...outcomes, ...(await build(untried))]) {
-    if (!isHindrance(outcome) || !mustBuildAlone(kustomizations.usesOf(top), passed.has(top.path), outcome)) continue;
+    if (!isNotBuiltReason(outcome) || !mustBuildAlone(kustomizations.usesOf(top), passed.has(top.path), outcome)) {
+      continue;
+    }
     if (needsOtherRepository(top, included)) continue;
     if (isOwnFault(top, outcome, tree) && !isAllowed(top, settings)) builds.reject(top, outcome);
   }
 }
 
 /** Any other kustomization may be a leftover, or a base that only builds inside an overlay. */
-function mustBuildAlone(uses: readonly Use[], isPassed: boolean, { fault }: Hindrance): boolean {
+function mustBuildAlone(uses: readonly Use[], isPassed: boolean, { fault }: NotBuiltReason): boolean {
   if (uses.length === 0) return isPassed;
   // A component that the tool adds may have the target of a patch, but it cannot supply a missing file.
   return uses.some(
@@ -92,7 +94,7 @@ function needsOtherRepository(top: Kustomization, included: readonly string[]): 
 }
 
 /** Whether the build would also fail where it is deployed, which may have files and programs that are not here. */
-function isOwnFault(top: Kustomization, { fault }: Hindrance, tree: DiskTree): boolean {
+function isOwnFault(top: Kustomization, { fault }: NotBuiltReason, tree: DiskTree): boolean {
   if (fault === undefined || isOnlyEmpty(top, fault)) return false;
   const ofFault = fault.kind === 'syntax' ? 'unknown-files' : 'several-files';
   if (obstacleCausesIn(top, false).some((cause) => cause !== ofFault)) return false;

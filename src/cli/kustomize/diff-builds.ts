@@ -7,13 +7,13 @@ import {
   type FileChange,
   changedFilesOf,
   changesOfSkippedFiles,
-  leadAlike,
+  resolveToSamePaths,
   unreadableChanges,
 } from './changed-files';
 import { GitTree } from './git-tree';
 import { judgeOutsideFiles } from './outside-files';
 import { Repairs } from './repairs';
-import { type Outcome, isHindrance } from '../../check/engine/kustomize/builds';
+import { type Outcome, isNotBuiltReason } from '../../check/engine/kustomize/builds';
 import {
   type Kustomization,
   isComponent,
@@ -21,7 +21,7 @@ import {
   linksFrom,
   reachedFrom,
 } from '../../check/engine/kustomize/kustomization';
-import { type Hindrance, type NotBuilt, notBuilt } from '../../check/engine/kustomize/not-built';
+import { type NotBuiltReason, type NotBuilt, notBuilt } from '../../check/engine/kustomize/not-built';
 import { mayBeEmpty } from '../../check/engine/kustomize/tools';
 import type { AppliedBy } from '../../check/engine/settings/applied-by';
 import { neededUnchanged } from '../../diff/builds/borrowed';
@@ -84,13 +84,17 @@ export async function buildSides(
   });
   const jobs = changed.flatMap(({ tops }) => sides.flatMap((side, i) => (tops[i] ? jobFor(tops[i]!, side) : [])));
   const outcomes = new Map((await builder.build(jobs)).map((outcome, i) => [jobs[i].top, outcome]));
-  const hindered = new Map<TopPair, NotBuilt>();
+  const unbuiltPairs = new Map<TopPair, NotBuilt>();
   for (const pair of changed) {
     const [ofOld, ofNew] = pair.tops.map((top) => top && outcomes.get(top));
-    const hindrance = isHindrance(ofNew) ? ofNew : isHindrance(ofOld) ? inOldVersion(ofOld, pair, sides) : undefined;
+    const notBuiltReason = isNotBuiltReason(ofNew)
+      ? ofNew
+      : isNotBuiltReason(ofOld)
+        ? inOldVersion(ofOld, pair, sides)
+        : undefined;
     // A build cannot be compared with files as they are written, so neither side counts as built then.
-    record(pair, hindrance === undefined ? [ofOld, ofNew] : [hindrance, hindrance]);
-    if (hindrance !== undefined) hindered.set(pair, notBuilt(directoryOf(pair, sides), hindrance));
+    record(pair, notBuiltReason === undefined ? [ofOld, ofNew] : [notBuiltReason, notBuiltReason]);
+    if (notBuiltReason !== undefined) unbuiltPairs.set(pair, notBuilt(directoryOf(pair, sides), notBuiltReason));
   }
   for (const pair of unchanged) record(pair, ['skipped', 'skipped']);
   settle();
@@ -101,17 +105,18 @@ export async function buildSides(
   neighbours.forEach((pair, i) => record(pair, [ofNeighbours[i], ofNeighbours[i]]));
   if (neighbours.length > 0) settle();
 
-  const built = changed.filter((pair) => !hindered.has(pair)).flatMap(({ tops }) => tops[1] ?? []);
+  const built = changed.filter((pair) => !unbuiltPairs.has(pair)).flatMap(({ tops }) => tops[1] ?? []);
   const included = await buildIncluded(built, sides, builder);
-  const wasBuilt = (top: Kustomization | undefined): boolean => top !== undefined && !isHindrance(outcomes.get(top));
-  const ofKustomizations = [...hindered].flatMap(([{ changes }, { directory }]) =>
+  const wasBuilt = (top: Kustomization | undefined): boolean =>
+    top !== undefined && !isNotBuiltReason(outcomes.get(top));
+  const ofKustomizations = [...unbuiltPairs].flatMap(([{ changes }, { directory }]) =>
     changes.map((change): UnrenderedChange => ({ kind: 'Kustomization', name: directory, ...change })),
   );
   const repairs = new Repairs(sides);
-  const repaired = [...hindered].filter(
+  const repaired = [...unbuiltPairs].filter(
     ([{ tops }, { cause }]) => cause === 'failed-before' && repairs.isProven(tops[0]!, tops[1]),
   );
-  const failing = [...hindered].filter(([{ tops }, { cause }]) => cause === 'failed' && wasBuilt(tops[0]));
+  const failing = [...unbuiltPairs].filter(([{ tops }, { cause }]) => cause === 'failed' && wasBuilt(tops[0]));
   const outside = judgeOutsideFiles(
     changed.map(({ tops }) => tops),
     sides,
@@ -119,7 +124,7 @@ export async function buildSides(
   );
   const unrendered = [...corrected, ...ofKustomizations, ...changesOfSkippedFiles(sides), ...unreadableChanges(sides)];
   return {
-    notBuilt: [...hindered.values()],
+    notBuilt: [...unbuiltPairs.values()],
     failing: new Set(failing.map(([, each]) => each)),
     broken: [...failing.map(([pair, each]) => brokenBuild(pair, each, outcomes.get(pair.tops[1]!))), ...outside.broken],
     repaired: new Set(repaired.map(([, each]) => each)),
@@ -181,7 +186,7 @@ function pairTops(sides: Both<DiffSide>): TopPair[] {
     const changes = changedFilesOf(tops, sides, reachedFrom);
     // A new overlay may take the place of its base, and is then compared with the build of that base.
     const hasBecomeBase = sides[1].texts.builds().kustomizations.builtBases.has(tops[1]!);
-    return { tops, changes, isNeeded: changes.length > 0 || !leadAlike(tops) || hasBecomeBase };
+    return { tops, changes, isNeeded: changes.length > 0 || !resolveToSamePaths(tops) || hasBecomeBase };
   });
 }
 
@@ -209,7 +214,9 @@ async function buildIncluded(
   return changed.flatMap((versions, index) => {
     const [from, to] = sides.map(({ texts }, i) => {
       const outcome = outcomes[2 * index + i];
-      return outcome === 'skipped' || isHindrance(outcome) ? undefined : texts.builds().groupOf(versions[i], outcome);
+      return outcome === 'skipped' || isNotBuiltReason(outcome)
+        ? undefined
+        : texts.builds().groupOf(versions[i], outcome);
     });
     // What cannot be built alone is not deployed alone.
     return from && to ? { old: from, next: to, overlays: overlaysOf.get(versions[1])! } : [];
@@ -223,7 +230,7 @@ function withComponents(kustomization: Kustomization): Kustomization[] {
 }
 
 function brokenBuild({ tops, changes }: TopPair, { directory, reason, fix }: NotBuilt, outcome?: Outcome): BrokenBuild {
-  const { kind = 'other', missing = [] } = (isHindrance(outcome) && outcome.fault) || {};
+  const { kind = 'other', missing = [] } = (isNotBuiltReason(outcome) && outcome.fault) || {};
   const changedFiles = changes
     .filter(({ change }) => change !== 'removed')
     .map(({ file }) => relative(directory, file).replaceAll(sep, '/'));
@@ -237,16 +244,16 @@ function brokenBuild({ tops, changes }: TopPair, { directory, reason, fix }: Not
   };
 }
 
-function inOldVersion(found: Hindrance, { tops: [old] }: TopPair, [before]: Both<DiffSide>): Hindrance {
-  const hindrance = (found.cause === 'failed' && missingFilterIn(old!, before)) || found;
+function inOldVersion(found: NotBuiltReason, { tops: [old] }: TopPair, [before]: Both<DiffSide>): NotBuiltReason {
+  const notBuiltReason = (found.cause === 'failed' && missingFilterIn(old!, before)) || found;
   return {
-    cause: hindrance.cause === 'failed' ? 'failed-before' : hindrance.cause,
-    reason: `in the old manifests, ${hindrance.reason}`,
+    cause: notBuiltReason.cause === 'failed' ? 'failed-before' : notBuiltReason.cause,
+    reason: `in the old manifests, ${notBuiltReason.reason}`,
   };
 }
 
 /** Kustomize cannot read the blob of a file that git-crypt has encrypted, although the old version was not broken. */
-function missingFilterIn(top: Kustomization, { tree }: DiffSide): Hindrance | undefined {
+function missingFilterIn(top: Kustomization, { tree }: DiffSide): NotBuiltReason | undefined {
   if (!(tree instanceof GitTree)) return undefined;
   const filtered = linksFrom(top).find(({ path }) => path !== undefined && tree.revision.needsFilter(path));
   return (

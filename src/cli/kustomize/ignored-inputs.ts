@@ -1,7 +1,7 @@
 // Teams keep the inputs of their generators out of Git, so a fresh checkout does not build.
 import { join, resolve } from 'path';
 import { type Kustomization, missingEntriesIn } from '../../check/engine/kustomize/kustomization';
-import type { Hindrance } from '../../check/engine/kustomize/not-built';
+import type { NotBuiltReason } from '../../check/engine/kustomize/not-built';
 import { isData } from '../../check/engine/kustomize/references';
 import { listed } from '../../check/reports/report';
 import { repositoryOf } from '../../io/project-path';
@@ -13,7 +13,7 @@ const CREATE_THEM =
   'create each ignored file before you run this command; an empty one is usually enough, but never apply a build that uses it';
 
 /** Explains a failed build, if all that it misses are inputs of generators that Git ignores. */
-export function explainIgnoredInputs(top: Kustomization): Pick<Hindrance, 'reason' | 'fix'> | undefined {
+export function explainIgnoredInputs(top: Kustomization): Pick<NotBuiltReason, 'reason' | 'fix'> | undefined {
   const missing = missingEntriesIn(top);
   const areIgnored = missing.every(({ role, owner, written }) => isData(role) && isIgnored(owner.path, written));
   if (missing.length === 0 || !areIgnored) return undefined;

@@ -44,7 +44,7 @@ export function stopProgram(child: ChildProcess): void {
  *
  * @param cleanUp runs after the programs have been ended, however `work` ends
  */
-export async function leavingNoProgram<T>(work: () => Promise<T>, cleanUp?: () => void): Promise<T> {
+export async function withChildCleanup<T>(work: () => Promise<T>, cleanUp?: () => void): Promise<T> {
   const end = () => {
     running.forEach(stopProgram);
     cleanUp?.();

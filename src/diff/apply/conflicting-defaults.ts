@@ -24,7 +24,7 @@ interface ConflictingDefault {
   readonly isFilledIn: (old: Json) => boolean | undefined;
   /** The kinds of apply that leave the default in place. */
   readonly keptBy: (next: Json) => readonly ApplyKind[];
-  readonly cure: (next: Json) => string;
+  readonly remedy: (next: Json) => string;
 }
 
 const CONFLICTING_DEFAULTS: readonly ConflictingDefault[] = [
@@ -36,7 +36,7 @@ const CONFLICTING_DEFAULTS: readonly ConflictingDefault[] = [
     changesIn: (pair) => changesOfStrategy(pair, 'Deployment', 'strategy', 'Recreate'),
     isFilledIn: hasDefaultsOfDeployment,
     keptBy: () => ['server-side'],
-    cure: () => OWN_ROLLING_UPDATE,
+    remedy: () => OWN_ROLLING_UPDATE,
   },
   {
     ruleId: 'diff-strategy',
@@ -47,7 +47,7 @@ const CONFLICTING_DEFAULTS: readonly ConflictingDefault[] = [
     isFilledIn: hasDefaultsOfSet,
     keptBy: ({ spec }) => (spec.updateStrategy.rollingUpdate === null ? ['server-side'] : APPLY_KINDS),
     // The partition must not be the default of 0, because Flux and Argo CD do not apply a manifest that changes nothing.
-    cure: ({ spec }) =>
+    remedy: ({ spec }) =>
       `first apply only spec.updateStrategy.rollingUpdate: { partition: ${integer(spec.replicas) || 1} }, ` +
       'and replace it with type: OnDelete in a second change',
   },
@@ -59,7 +59,7 @@ const CONFLICTING_DEFAULTS: readonly ConflictingDefault[] = [
     changesIn: (pair) => podSpecsOf(pair).flatMap((pod) => namedItemsOf(pod, 'volumes').filter(getsFirstSource)),
     isFilledIn: () => true,
     keptBy: () => ['server-side'],
-    cure: () => 'give the volume another name',
+    remedy: () => 'give the volume another name',
   },
 ];
 
@@ -84,7 +84,7 @@ function faultOf(conflict: ConflictingDefault, change: Part, { old, next }: Pair
     ruleId,
     topic,
     failures: Object.fromEntries(kinds.map((kind) => [kind, failure])),
-    cure: conflict.cure(next),
+    remedy: conflict.remedy(next),
     condition: isFilledIn ? undefined : `the cluster has filled in ${stored} for an earlier manifest`,
   };
 }

@@ -13,9 +13,9 @@ export interface ApplyFault extends Difference, Pick<FieldChange, 'ruleId' | 'id
   readonly topic: Topic;
   /** A kind of apply that carries out the change has no entry. */
   readonly failures: Partial<Record<ApplyKind, Failure>>;
-  readonly cure: string;
-  /** Set if the cure does not show in the manifests, so that the hazard must also be accepted. */
-  readonly isCuredByHand?: boolean;
+  readonly remedy: string;
+  /** Set if the remedy does not show in the manifests, so that the hazard must also be accepted. */
+  readonly isFixedByHand?: boolean;
   /** A condition of the failure that the manifests do not show. The text follows the word "if". */
   readonly condition?: string;
 }

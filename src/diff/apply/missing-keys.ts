@@ -1,7 +1,7 @@
 // The API server stores a pull secret without a name, which a chart renders for an empty value. But the name is the merge
 // key of that list, so client-side apply cannot merge it.
 import type { ApplyFault } from './fault';
-import { WITH_KUBECTL } from './key-cures';
+import { WITH_KUBECTL } from './key-fixes';
 import { fieldOf, podSpecsOf } from './parts';
 import { isSame, list } from '../../model/values/json';
 import type { Pair } from '../engine/pairs';
@@ -21,8 +21,8 @@ export function faultsOfMissingKeys(pair: Pair): ApplyFault[] {
         topic: 'privileges',
         identity: { what: 'imagePullSecrets', values: [old, next] },
         failures: { 'client-side': { effect: 'hazard', reason } },
-        cure: isStored ? WITH_KUBECTL : 'remove that entry',
-        isCuredByHand: isStored,
+        remedy: isStored ? WITH_KUBECTL : 'remove that entry',
+        isFixedByHand: isStored,
       },
     ];
   });

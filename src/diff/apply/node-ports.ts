@@ -72,7 +72,7 @@ function faultOf({ old }: Pair, { number, path }: NodePort, holder: Pair, isCert
     from: valueAt(old, path),
     to: number,
     failures: withBothKinds({ effect: 'rejected', reason: `${titleOf(holder.old)} still has the node port ${number}` }),
-    cure:
+    remedy:
       holder.next === undefined
         ? `choose a node port that no Service has now, or remove ${titleOf(holder.old)} first and use its port in a second change, which leaves the port closed in between`
         : 'choose node ports that no Service has now, or move to such ports first and to these in a second change',

@@ -2,7 +2,7 @@
 // every change to the first of them, and removes them only together. Server-side apply may use more fields, and rejects
 // entries that it cannot tell apart.
 import type { ApplyFault, Failure } from './fault';
-import { type Cure, wayToApply } from './key-cures';
+import { type ApplyFix, wayToApply } from './key-fixes';
 import { type ApplyMethod, methodOf } from './method';
 import { type Part, containersOf, fieldOf, podSpecsOf, serviceSpecsOf } from './parts';
 import { append } from '../../model/values/collections';
@@ -91,7 +91,7 @@ function faultsOfList(part: Part, keyed: KeyedList, pair: Pair, renderings: Rend
     const comparable = isLive(pair.old) ? old.map((entry, i) => withoutFieldsOfCluster(entry, next[i])) : old;
     const twins = { key, old: comparable, next };
     const fault = faultOfTwins(twins, part, keyed);
-    return fault ? { ...fault, ...cureOf(twins, keyed, pair.next, methodOf(pair.next, renderings)) } : [];
+    return fault ? { ...fault, ...remedyOf(twins, keyed, pair.next, methodOf(pair.next, renderings)) } : [];
   });
 }
 
@@ -110,7 +110,7 @@ function withoutFieldsOfCluster({ index, stored }: Entry, next: Entry | undefine
   return { index, written: {}, stored: next?.stored.nodePort === undefined ? others : stored };
 }
 
-function faultOfTwins(twins: Twins, part: Part, keyed: KeyedList): Omit<ApplyFault, 'cure'> | undefined {
+function faultOfTwins(twins: Twins, part: Part, keyed: KeyedList): Omit<ApplyFault, 'remedy'> | undefined {
   const key = `${keyed.mergeKey} ${shown(twins.next[0].written[keyed.mergeKey])}`;
   // A list that did not exist is stored as a whole.
   const loss = list(part.from).length > 0 ? lossOf(twins, keyed) : undefined;
@@ -141,7 +141,7 @@ function faultOfTwins(twins: Twins, part: Part, keyed: KeyedList): Omit<ApplyFau
   };
 }
 
-function cureOf(twins: Twins, keyed: KeyedList, { spec }: Json, method: ApplyMethod): Cure {
+function remedyOf(twins: Twins, keyed: KeyedList, { spec }: Json, method: ApplyMethod): ApplyFix {
   const { old, next } = twins;
   const changed = {
     isStoredAmbiguous: hasDuplicates(old, keyed),
@@ -150,9 +150,11 @@ function cureOf(twins: Twins, keyed: KeyedList, { spec }: Json, method: ApplyMet
   };
   const way = wayToApply(changed, method);
   if (hasDuplicates(next, keyed)) {
-    return old.length > 1 && method.tool !== 'flux' ? { ...way, cure: `${AS_ONE}, and ${way.cure}` } : { cure: AS_ONE };
+    return old.length > 1 && method.tool !== 'flux'
+      ? { ...way, remedy: `${AS_ONE}, and ${way.remedy}` }
+      : { remedy: AS_ONE };
   }
-  return isReordered(twins) ? { ...way, cure: `keep the old order, or ${way.cure}` } : way;
+  return isReordered(twins) ? { ...way, remedy: `keep the old order, or ${way.remedy}` } : way;
 }
 
 function isReordered({ old, next }: Twins): boolean {

@@ -22,10 +22,10 @@ export function reportStayingAccount(
 ): void {
   if (account.from === (account.to ?? 'default')) return;
   const stays = `the pods keep the ServiceAccount ${shown(account.from)}, because the API server stores its name in two fields`;
-  const cure = cureOf(account, pair.next);
+  const remedy = remedyOf(account, pair.next);
   const removed = removedAccount(account.from, pair, renderings);
   const loss = removed && 'it is removed from the manifests, so no new pod can be created once it is pruned';
-  const message = [stays, loss, cure].filter(Boolean).join('; ');
+  const message = [stays, loss, remedy].filter(Boolean).join('; ');
   const isInDoubt = mayBePatched(pair, renderings);
   if (removed === undefined || isInDoubt) {
     const field = { path: ['serviceAccountName'] };
@@ -48,7 +48,7 @@ function removedAccount(name: string, { old, next }: Pair, renderings: Rendering
   return successor !== undefined && nameOf(successor) === name ? undefined : account;
 }
 
-function cureOf({ to }: StayingValue, { kind, metadata }: Json): string {
+function remedyOf({ to }: StayingValue, { kind, metadata }: Json): string {
   if (to !== undefined) return `set serviceAccountName: ${shown(to)}`;
   const inManifest = 'set serviceAccountName: default';
   if (kind !== 'StatefulSet' || metadata?.labels?.[APP_MANAGED_BY] !== 'cdk8s') return inManifest;

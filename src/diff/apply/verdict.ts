@@ -59,14 +59,14 @@ function verdictOf(
   const marker = NEVER_RECREATED.includes(kind) ? undefined : markerOn(pair, renderings);
   if (effect === 'rejected') {
     if (marker !== undefined) return judgeMarked(marker, reasons, kind, renderings.settings.appliedBy);
-    return rejected(fault.ruleId, outcomeOf(failures[0], pair.next), fault.cure);
+    return rejected(fault.ruleId, outcomeOf(failures[0], pair.next), fault.remedy);
   }
   // A hook is created anew, so nothing is merged.
   if (marker !== undefined && isHook(marker)) return undefined;
-  const cure = fault.isCuredByHand ? `${fault.cure}, and accept the hazard` : fault.cure;
+  const remedy = fault.isFixedByHand ? `${fault.remedy}, and accept the hazard` : fault.remedy;
   const assumption = method.isAssumed && assumptionOf(method);
   const otherWay = method.missesApplication && fault.failures['server-side'] === undefined && COMPARE_APPLICATION;
-  return hazard(fault.ruleId, [reasons, assumption, cure, otherWay].filter(Boolean).join('; '));
+  return hazard(fault.ruleId, [reasons, assumption, remedy, otherWay].filter(Boolean).join('; '));
 }
 
 function listForReview(
@@ -76,9 +76,9 @@ function listForReview(
   renderings: Renderings,
   results: Results,
 ): void {
-  const { topic, path, before, from, to, cure } = fault;
+  const { topic, path, before, from, to, remedy } = fault;
   const conditions = conditionsOf({ old, next }, fault, renderings);
-  const risk = `if ${conditions.join(', and if ')}, ${outcomeOf(failure, next)}; in that case, ${cure}`;
+  const risk = `if ${conditions.join(', and if ')}, ${outcomeOf(failure, next)}; in that case, ${remedy}`;
   const place = to === undefined ? { object: old, path: before } : { object: next, path };
   const owner = renderings.after.of(next) ?? next;
   const field = { ...fieldAt(place), ...(owner === next && { object: undefined }) };
@@ -97,8 +97,8 @@ function conditionsOf(pair: Pair, { failures, condition }: ApplyFault, rendering
   ];
 }
 
-function noteOnServerSide({ failures, cure }: ApplyFault, method: ApplyMethod, next: Json): string {
-  return `${assumptionOf(method)}; otherwise ${outcomeOf(failures['server-side']!, next)}; in that case, ${cure}`;
+function noteOnServerSide({ failures, remedy }: ApplyFault, method: ApplyMethod, next: Json): string {
+  return `${assumptionOf(method)}; otherwise ${outcomeOf(failures['server-side']!, next)}; in that case, ${remedy}`;
 }
 
 function outcomeOf({ effect, reason }: Failure, { kind }: Json): string {

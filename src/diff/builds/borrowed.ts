@@ -21,27 +21,27 @@ const NAMED_KINDS = ['ConfigMap', 'Secret', 'PersistentVolumeClaim', 'ServiceAcc
 const SELECTING_KINDS = ['NetworkPolicy', 'PodDisruptionBudget'];
 
 /** One object of a group, in its old and its new version. */
-interface Loan {
-  readonly lender: GroupPair;
+interface BorrowedObject {
+  readonly sourcePair: GroupPair;
   readonly old: readonly LoadedObject[];
   readonly next: readonly LoadedObject[];
 }
 
 /** A pair with the objects of both its versions. */
-interface Lender extends Member {
+interface SourcePair extends Member {
   readonly pair: GroupPair;
   readonly hasSets: boolean;
-  readonly loans: ReadonlyMap<string, Loan>;
+  readonly borrowable: ReadonlyMap<string, BorrowedObject>;
 }
 
 /** Adds to each pair the objects of other pairs that its StatefulSets use. */
 export function withBorrowedObjects(pairs: readonly GroupPair[]): GroupPair[] {
   if (pairs.length < 2) return [...pairs];
-  const { lenders, neighbourhood } = neighbourhoodOf(pairs);
-  return lenders.map((borrower) => {
+  const { sourcePairs, neighbourhood } = neighbourhoodOf(pairs);
+  return sourcePairs.map((borrower) => {
     const { pair, objects } = borrower;
     const scopes = neighbourhood.scopesAround([...setsIn(objects), ...serverDeploymentsIn(objects)]);
-    const borrowed = loansFor(borrower, needsOf(objects), neighbourhood).filter((loan) =>
+    const borrowed = objectsToBorrow(borrower, needsOf(objects), neighbourhood).filter((loan) =>
       scopes.has(scopeOf(objectOf(loan))),
     );
     // Of several variants of one object, none is known to be the right one, so the first is taken.
@@ -62,19 +62,19 @@ export function withBorrowedObjects(pairs: readonly GroupPair[]): GroupPair[] {
 export function neededUnchanged(pairs: readonly GroupPair[]): Set<Kustomization> {
   const needed = new Set<Kustomization>();
   if (!pairs.some(isSkipped)) return needed;
-  const { lenders, neighbourhood } = neighbourhoodOf(pairs);
-  for (const borrower of lenders) {
+  const { sourcePairs, neighbourhood } = neighbourhoodOf(pairs);
+  for (const borrower of sourcePairs) {
     const { pair } = borrower;
     if (isSkipped(pair)) {
       const namespaces = reachedFrom(pair.group.top!).flatMap(({ value }) => value.namespace ?? []);
       const needs = needsOf(pair.next, namespaces);
-      if (loansFor(borrower, needs, neighbourhood).some(isChanged)) needed.add(pair.group.top!);
+      if (objectsToBorrow(borrower, needs, neighbourhood).some(isChanged)) needed.add(pair.group.top!);
       continue;
     }
     const earlier = needsOf(pair.old);
     const added = [...needsOf(pair.next)].filter((need) => !earlier.has(need));
-    for (const { lender } of loansFor(borrower, added, neighbourhood)) {
-      if (isSkipped(lender)) needed.add(lender.group.top!);
+    for (const { sourcePair } of objectsToBorrow(borrower, added, neighbourhood)) {
+      if (isSkipped(sourcePair)) needed.add(sourcePair.group.top!);
     }
   }
   return needed;
@@ -84,28 +84,42 @@ export function isSkipped({ group }: GroupPair): boolean {
   return group.kind === 'skipped';
 }
 
-function neighbourhoodOf(pairs: readonly GroupPair[]): { lenders: Lender[]; neighbourhood: Neighbourhood<Lender> } {
-  const lenders = pairs.map(lenderOf);
+function neighbourhoodOf(pairs: readonly GroupPair[]): {
+  sourcePairs: SourcePair[];
+  neighbourhood: Neighbourhood<SourcePair>;
+} {
+  const sourcePairs = pairs.map(sourcePairOf);
   // The policies beside a StatefulSet are written for that one.
-  return { lenders, neighbourhood: new Neighbourhood(lenders, (object, { hasSets }) => needsMetBy(object, hasSets)) };
+  return {
+    sourcePairs,
+    neighbourhood: new Neighbourhood(sourcePairs, (object, { hasSets }) => needsMetBy(object, hasSets)),
+  };
 }
 
-function lenderOf(pair: GroupPair): Lender {
+function sourcePairOf(pair: GroupPair): SourcePair {
   const objects = [...pair.next, ...pair.old];
   const [old, next] = [pair.old, pair.next].map((version) => groupBy(version, ({ object }) => keyOf(object)));
-  const loans = new Map<string, Loan>();
+  const borrowable = new Map<string, BorrowedObject>();
   for (const key of [...next.keys(), ...old.keys()]) {
-    loans.set(key, { lender: pair, old: old.get(key) ?? [], next: next.get(key) ?? [] });
+    borrowable.set(key, { sourcePair: pair, old: old.get(key) ?? [], next: next.get(key) ?? [] });
   }
-  return { pair, kind: pair.group.kind, objects, hasSets: setsIn(objects).length > 0, loans };
+  return { pair, kind: pair.group.kind, objects, hasSets: setsIn(objects).length > 0, borrowable };
 }
 
 /** The objects of other pairs that meet needs which the borrower does not meet itself. */
-function loansFor(borrower: Lender, needs: Iterable<string>, neighbourhood: Neighbourhood<Lender>): Loan[] {
+function objectsToBorrow(
+  borrower: SourcePair,
+  needs: Iterable<string>,
+  neighbourhood: Neighbourhood<SourcePair>,
+): BorrowedObject[] {
   const met = new Set(borrower.objects.flatMap(({ object }) => needsMetBy(object, true)));
   const unmet = [...needs].filter((need) => !met.has(need));
   const offers = neighbourhood.offeredTo([borrower], unmet);
-  return [...new Set(offers.flatMap(([{ loans }, objects]) => objects.map(({ object }) => loans.get(keyOf(object))!)))];
+  return [
+    ...new Set(
+      offers.flatMap(([{ borrowable }, objects]) => objects.map(({ object }) => borrowable.get(keyOf(object))!)),
+    ),
+  ];
 }
 
 /** Any string in a StatefulSet may be the name of an object, so each counts as a need. */
@@ -130,11 +144,11 @@ function needsMetBy(object: Json, ignoresSelectors: boolean): string[] {
   return productsOf(object).map(({ name }) => `name ${name}`);
 }
 
-function isChanged({ lender, old, next }: Loan): boolean {
-  return !isSkipped(lender) && !isSame(old[0]?.object, next[0]?.object);
+function isChanged({ sourcePair, old, next }: BorrowedObject): boolean {
+  return !isSkipped(sourcePair) && !isSame(old[0]?.object, next[0]?.object);
 }
 
-function objectOf({ old, next }: Loan): Json {
+function objectOf({ old, next }: BorrowedObject): Json {
   return (next[0] ?? old[0]).object;
 }
 

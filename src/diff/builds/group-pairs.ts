@@ -93,7 +93,7 @@ function followMoves(pairs: readonly GroupPair[]): void {
     const gone = new Set(missingIn(next, old));
     for (const loaded of old) if (!gone.has(loaded)) moved.delete(loaded);
   }
-  const heirs = heirsOf(moves);
+  const successors = successorsOf(moves);
   for (const [pair, arrivals] of found) {
     const predecessors = moves.get(pair)!.filter((each) => !isEnabled(each, pair));
     pair.old = [...pair.old.filter((loaded) => !moved.has(loaded)), ...predecessors.map(({ loaded }) => loaded)];
@@ -103,10 +103,11 @@ function followMoves(pairs: readonly GroupPair[]): void {
   }
   // The rest of a group that is gone follows its other objects, so that a renamed object is still recognized.
   for (const gone of pairs.filter(({ old, next }) => next.length === 0 && old.length > 0)) {
-    if (gone.lastingTop !== undefined && !heirs.has(gone)) continue;
-    const heir = heirs.get(gone) ?? (added.length === 1 ? added[0] : added.find((each) => sharesSource(each, gone)));
-    if (heir === undefined) continue;
-    heir.old = [...heir.old, ...gone.old];
+    if (gone.lastingTop !== undefined && !successors.has(gone)) continue;
+    const successor =
+      successors.get(gone) ?? (added.length === 1 ? added[0] : added.find((each) => sharesSource(each, gone)));
+    if (successor === undefined) continue;
+    successor.old = [...successor.old, ...gone.old];
     gone.old = [];
   }
 }
@@ -169,8 +170,8 @@ function predecessorsOf(gained: readonly LoadedObject[], lost: ReadonlyMap<strin
 }
 
 /** For each group that has lost objects, the group that has taken most of them. */
-function heirsOf(moves: ReadonlyMap<GroupPair, readonly Lost[]>): Map<GroupPair, GroupPair> {
-  const heirs = new Map<GroupPair, GroupPair>();
+function successorsOf(moves: ReadonlyMap<GroupPair, readonly Lost[]>): Map<GroupPair, GroupPair> {
+  const successors = new Map<GroupPair, GroupPair>();
   const most = new Map<GroupPair, number>();
   for (const [pair, arrivals] of moves) {
     const counts = new Map<GroupPair, number>();
@@ -178,10 +179,10 @@ function heirsOf(moves: ReadonlyMap<GroupPair, readonly Lost[]>): Map<GroupPair,
     for (const [from, count] of counts) {
       if (count <= (most.get(from) ?? 0)) continue;
       most.set(from, count);
-      heirs.set(from, pair);
+      successors.set(from, pair);
     }
   }
-  return heirs;
+  return successors;
 }
 
 function sharesSource(added: GroupPair, gone: GroupPair): boolean {

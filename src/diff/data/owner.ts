@@ -32,12 +32,12 @@ export function compareOwners(old: ComparedContainer, next: ComparedContainer, o
     }
     return;
   }
-  const cure = next.release?.upgrades.mustOwn
+  const remedy = next.release?.upgrades.mustOwn
     ? `${next.release.software.title} must own them, so fsGroup is not enough`
     : 'nothing changes their owner';
   const message =
     `container "${next.name}" runs as user ${user}, but its files on ${mount.title} belong to user ${owner}, ` +
-    `and ${cure}; keep the old user, or add an init container that runs chown -R ${user} ${mount.at} as root, ` +
+    `and ${remedy}; keep the old user, or add an init container that runs chown -R ${user} ${mount.at} as root, ` +
     `with runAsNonRoot: false and the capabilities ${FOR_FILES.join(', ')}`;
   outcome.hazard('diff-data-owner', userField(next), message, { what: mount.volume, values: [owner, user] });
 }

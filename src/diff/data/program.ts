@@ -19,7 +19,7 @@ import { VERSION_ANNOTATION } from '../../model/identity/labels';
 import { containerField } from '../engine/field';
 
 /** The reason why the new image cannot open the data or, if `uncertain`, might not be able to. */
-interface Objection {
+interface Incompatibility {
   readonly message: string;
   /** The message without the image names. */
   readonly risk?: string;
@@ -38,9 +38,9 @@ export function comparePrograms(old: ComparedContainer, next: ComparedContainer,
     );
   }
   if (isSameBuild(old, next)) return;
-  const objection = objectionTo(old, next);
-  const isCertain = objection !== undefined && !objection.uncertain;
-  report(isCertain ? objection : (ofUntestedLine(old, next) ?? objection), old, next, outcome);
+  const incompatibility = incompatibilityBetween(old, next);
+  const isCertain = incompatibility !== undefined && !incompatibility.uncertain;
+  report(isCertain ? incompatibility : (ofUntestedLine(old, next) ?? incompatibility), old, next, outcome);
 }
 
 /** Reports an untested release of a server without data, whose scripts and settings must still work. */
@@ -49,18 +49,18 @@ export function compareReleaseLines(old: ComparedContainer, next: ComparedContai
 }
 
 function report(
-  objection: Objection | undefined,
+  incompatibility: Incompatibility | undefined,
   old: ComparedContainer,
   next: ComparedContainer,
   outcome: DataOutcome,
 ): void {
-  if (objection === undefined) return;
-  if (objection.uncertain) {
+  if (incompatibility === undefined) return;
+  if (incompatibility.uncertain) {
     outcome.review(
       containerField(next.name, 'image'),
-      objection.message,
+      incompatibility.message,
       [...next.holder.path, 'image'],
-      objection.risk,
+      incompatibility.risk,
     );
   } else {
     const path =
@@ -68,9 +68,9 @@ function report(
     outcome.hazard(
       'diff-data-format',
       path,
-      objection.message,
+      incompatibility.message,
       { what: 'image', values: [old, next].map(imageWithVersion) },
-      objection.page,
+      incompatibility.page,
     );
   }
 }
@@ -93,7 +93,7 @@ function isSameBuild(old: ComparedContainer, next: ComparedContainer): boolean {
   );
 }
 
-function objectionTo(old: ComparedContainer, next: ComparedContainer): Objection | undefined {
+function incompatibilityBetween(old: ComparedContainer, next: ComparedContainer): Incompatibility | undefined {
   const [previous, proposed] = [old.release, next.release];
   if (!previous || !proposed || previous.hidesVersion || proposed.hidesVersion) return ofUnknown(old, next);
   if (previous.software.id !== proposed.software.id) return ofOtherServer(previous, proposed);
@@ -108,7 +108,7 @@ function objectionTo(old: ComparedContainer, next: ComparedContainer): Objection
 }
 
 /** Detects an image that may have an older version of its extension than the one that the databases use. */
-function ofExtension(old: ComparedContainer, next: ComparedContainer): Objection | undefined {
+function ofExtension(old: ComparedContainer, next: ComparedContainer): Incompatibility | undefined {
   const extension = ownVersionsOf(next.image)?.extension;
   const [from, to] = [old, next].map(({ image }) => versionOf(parseImage(image).tag));
   if (extension === undefined || to === undefined || (from !== undefined && !olderPatch(from, to))) return undefined;
@@ -125,7 +125,7 @@ function ofExtension(old: ComparedContainer, next: ComparedContainer): Objection
 function ofUntestedLine(
   { release: previous }: ComparedContainer,
   { release }: ComparedContainer,
-): Objection | undefined {
+): Incompatibility | undefined {
   const lines = release?.software.serverClass?.versions.lines;
   if (!release?.isOfClass || !release.version || !previous?.version || !lines) return undefined;
   const [from, to] = [previous.version, release.version].map((version) => releaseLineOf(version, lines));
@@ -143,7 +143,7 @@ function ofUntestedLine(
 }
 
 /** Detects a server class whose image changes while its `version` does not, as after an update by Renovate. */
-function ofUnchangedVersion(old: ComparedContainer, next: ComparedContainer): Objection | undefined {
+function ofUnchangedVersion(old: ComparedContainer, next: ComparedContainer): Incompatibility | undefined {
   const declared = next.release?.declared;
   const isUnchanged = declared !== undefined && declared === old.set.annotations[VERSION_ANNOTATION];
   if (!isUnchanged || isLaterPatch(old, next)) return undefined;
@@ -159,7 +159,7 @@ function isLaterPatch(old: ComparedContainer, next: ComparedContainer): boolean 
   return !otherMinor(from, to) && !olderPatch(from, to);
 }
 
-function ofUnknown(old: ComparedContainer, next: ComparedContainer): Objection | undefined {
+function ofUnknown(old: ComparedContainer, next: ComparedContainer): Incompatibility | undefined {
   const step = imageStep(old, next);
   if (step === 'patch') return undefined;
   return {
@@ -175,7 +175,7 @@ export function titled({ software, upgrades: { distribution }, version }: Releas
   return `${software.title} ${distribution === undefined ? '' : `of ${distribution} `}${version.join('.')}`;
 }
 
-function ofOtherServer(previous: Release, proposed: Release): Objection | undefined {
+function ofOtherServer(previous: Release, proposed: Release): Incompatibility | undefined {
   const known = proposed.upgrades.opens?.[previous.software.id];
   if (known) {
     if (!known.step || !previous.version || !proposed.version) {
@@ -196,7 +196,7 @@ function ofBuilds(
   next: ComparedContainer,
   previous: Release,
   proposed: Release,
-): Objection | undefined {
+): Incompatibility | undefined {
   const isSameName = shortName(old.image) === shortName(next.image);
   const isComparable = previous.maker !== undefined && proposed.maker !== undefined;
   // The name of a mirrored image does not show who built it, and a digest alone does not show the variant.
@@ -237,7 +237,7 @@ function ofVersions(
   next: ComparedContainer,
   previous: Release,
   proposed: Release,
-): Objection | undefined {
+): Incompatibility | undefined {
   const [from, to] = [previous.version, proposed.version];
   if (!from || !to) {
     const { image } = from ? next : old;

@@ -91,7 +91,7 @@ function compareSetting(
     outcome.review(field, `${subject} may change, but the manifests do not show both values`, proposed.origin);
     return;
   }
-  if (fact.hurts && !fact.hurts(previous.value, proposed.value)) return;
+  if (fact.isHarmful && !fact.isHarmful(previous.value, proposed.value)) return;
   const isSecret = fact.secret || [previous, proposed].some(({ secret, value }) => secret || /:\/\/[^/]*@/.test(value));
   const isShown = !isSecret && previous.value.length + proposed.value.length < 150;
   const message = `${subject} changes${isShown ? ` from ${shown(previous.value)} to ${shown(proposed.value)}` : ''}: ${fact.outcome}`;

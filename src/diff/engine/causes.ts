@@ -102,7 +102,7 @@ function causesIn({ old, next }: Pair, cures: (variant: Json) => boolean): Edit[
 
   const causesAmong = (candidates: readonly Difference[]): Edit[] =>
     candidates.flatMap((difference) => {
-      if (!cures(takenBack(difference, old, next))) return [];
+      if (!cures(withDifferenceReverted(difference, old, next))) return [];
       const { from, to, path, before } = difference;
       const smaller = causesAmong(partsOf(difference));
       if (smaller.length > 0) return smaller;
@@ -139,7 +139,7 @@ function smallestPartOfFile(edit: Edit, cures: (text: string) => boolean): Edit 
 }
 
 /** The new object with one difference reverted. */
-function takenBack({ path, before, from, to }: Difference, old: Json, next: Json): Json {
+function withDifferenceReverted({ path, before, from, to }: Difference, old: Json, next: Json): Json {
   const oldValue = from === undefined ? undefined : valueAt(old, before);
   const isRemovedItem = to === undefined && typeof before.at(-1) === 'number';
   if (!isRemovedItem) return withValue(next, path, oldValue);

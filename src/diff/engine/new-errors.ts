@@ -7,7 +7,7 @@ import { Sets } from './sets';
 import { isPlaceholder } from '../../check/engine/findings/placeholders';
 import { stableField } from '../../check/engine/findings/stable-field';
 import { Suppressor } from '../../check/engine/findings/suppressions';
-import { isAboutRewrittenValue, missesUnseenObject, withDoubtsAsGrounds } from '../../check/engine/kustomize/doubts';
+import { isAboutRewrittenValue, missesUnseenObject, withBuildFacts } from '../../check/engine/kustomize/doubts';
 import { Origins } from '../../check/engine/kustomize/shared-findings';
 import { severityContextOf } from '../../check/engine/settings/settings';
 import { append } from '../../model/values/collections';
@@ -114,7 +114,7 @@ function errorsIn(
   const origins = new Origins();
   const context = severityContextOf(settings);
   return reportedBy(rendering.all.objects, rules, target, settings.images).flatMap((found) => {
-    const judged = withDecidedSeverity(withDoubtsAsGrounds(found, doubtsOf), context);
+    const judged = withDecidedSeverity(withBuildFacts(found, doubtsOf), context);
     const { finding, object, path } = judged;
     if (isPlaceholder(finding.ruleId, object, path) || missesUnseenObject(judged, doubtsOf)) return [];
     if (isAboutRewrittenValue(judged, doubtsOf)) return [];

@@ -1,6 +1,6 @@
 import type { Change } from './change';
 import type { Procedure } from '../procedures';
-import { isUnsettled, settleFirst } from '../procedures/unsettled';
+import { isOpenDataRisk, preconditionForOpenRisks } from '../procedures/open-risks';
 
 /** The rule ids of the procedures that move volumes. Their steps say how to run several of them together. */
 const RENAMES = ['diff-sts-rename', 'diff-namespace'];
@@ -37,15 +37,17 @@ export class ProcedureList {
   complete(changes: readonly Change[]): Procedure[] {
     for (const each of this.optional) if (this.handled.get(each)?.length === 0) this.handled.delete(each);
     if (this.handled.size === 0) return [];
-    const unsettled = changes.filter(isUnsettled);
+    const unsettled = changes.filter(isOpenDataRisk);
     const hazardsOf = (procedure: Procedure): Change[] =>
-      this.handled.get(procedure)!.flatMap(({ change }) => (isUnsettled(change) ? change : []));
+      this.handled.get(procedure)!.flatMap(({ change }) => (isOpenDataRisk(change) ? change : []));
     const isRename = ({ ruleIds }: Procedure): boolean => RENAMES.includes(ruleIds[0]);
     const ofRenames = new Set([...this.handled.keys()].filter(isRename).flatMap(hazardsOf));
-    const besideRenames = settleFirst(unsettled, ofRenames);
+    const besideRenames = preconditionForOpenRisks(unsettled, ofRenames);
 
     return [...this.handled].map(([procedure, own]) => {
-      const first = isRename(procedure) ? besideRenames : settleFirst(unsettled, new Set(hazardsOf(procedure)));
+      const first = isRename(procedure)
+        ? besideRenames
+        : preconditionForOpenRisks(unsettled, new Set(hazardsOf(procedure)));
       if (first === undefined) return procedure;
       for (const { commands } of own) commands?.unshift(`# ${first.what}`);
       return { ...procedure, before: [first, ...procedure.before] };

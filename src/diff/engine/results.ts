@@ -141,10 +141,11 @@ export class Results {
       const review = this.reviewOf(set, concern);
       if (this.isOwn(review.places[0])) continue;
       const keys = [path && formatPath(path), variable].filter((key) => key !== undefined);
-      const isSaid = covered.has(`${field}: ${message}`) || (!isAboutData && keys.some((key) => covered.has(key)));
+      const isAlreadyCovered =
+        covered.has(`${field}: ${message}`) || (!isAboutData && keys.some((key) => covered.has(key)));
       this.mention([{ object: set, path: [] }, ...review.places]);
-      this.reviews.push({ ...review, isListed: !isSaid });
-      if (isSaid) continue;
+      this.reviews.push({ ...review, isListed: !isAlreadyCovered });
+      if (isAlreadyCovered) continue;
       covered.add(`${field}: ${message}`);
       if (isAboutData) for (const key of keys) covered.add(key);
       this.notJudged.push({ namespace: namespaceOf(set), name: nameOf(set), topic, field, message });

@@ -30,13 +30,13 @@ export function asWarningIfUnapplied(
   if (effect !== 'rejected' && !(effect === 'hazard' && HAZARDS_OF_APPLYING.has(ruleId))) return undefined;
   // If the old version was whole and in use, it may well be in the cluster.
   const versions = [object, renderings.predecessorOf(object) ?? object];
-  const grounds = {
+  const severityFacts = {
     isUnused: versions.every((each) => renderings.unused.has(each)),
     isPartial: versions.every(isPartial),
   };
   const decide = (text: string): Finding => {
     const finding = { ...NO_OBJECT, ruleId, message: text, severity: 'error', acknowledgeable: false } as const;
-    return withDecidedSeverity({ finding, object, grounds }, {}).finding;
+    return withDecidedSeverity({ finding, object, severityFacts }, {}).finding;
   };
   const decided = decide(message);
   if (decided.severity === 'error') return undefined;

@@ -48,7 +48,7 @@ export function claimRemoved(claim: Json, appliedBy: AppliedBy | undefined): Cla
       'this PVC is removed from the manifests; it only recorded that a restore finished, and holds no data',
     );
   }
-  return hazard('diff-claim-removed', `the PVC is removed from the manifests: ${fateOfRemoved(claim, appliedBy)}`);
+  return hazard('diff-claim-removed', `the PVC is removed from the manifests: ${effectOfRemoval(claim, appliedBy)}`);
 }
 
 /** The effect of giving a PVC another name or namespace. It has the id of a removal, which users may have accepted. */
@@ -56,11 +56,11 @@ export function claimRenamed(old: Json, what: 'name' | 'namespace', appliedBy: A
   return hazard(
     'diff-claim-removed',
     `to keep the data, set metadata.${what} to ${JSON.stringify(old.metadata[what])}, also for the pods that mount the PVC; ` +
-      `otherwise the new PVC starts empty, and the old one leaves the manifests: ${fateOfRemoved(old, appliedBy)}`,
+      `otherwise the new PVC starts empty, and the old one leaves the manifests: ${effectOfRemoval(old, appliedBy)}`,
   );
 }
 
-function fateOfRemoved(claim: Json, appliedBy: AppliedBy | undefined): string {
+function effectOfRemoval(claim: Json, appliedBy: AppliedBy | undefined): string {
   const annotations = map(claim.metadata?.annotations);
   if (appliedBy === 'helm' && annotations['helm.sh/resource-policy'] === 'keep') {
     return 'Helm keeps it with its data, but no longer manages it';

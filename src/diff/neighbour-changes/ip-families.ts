@@ -25,13 +25,13 @@ export function familiesAgainstSelector(change: NeighbourChange): Classification
  *
  * @see kubernetes v1.37.3 pkg/apis/core/validation/validation.go (validateUpgradeDowngradeIPFamilies); runs of v1.28.15 and v1.37.3
  */
-export function objectionToFamilies(change: NeighbourChange): Classification | undefined {
+export function classifyIpFamilies(change: NeighbourChange): Classification | undefined {
   // The rule service-ip-families reports invalid values, and any family of a Service of type ExternalName.
   const { type, ipFamilies } = change.next.spec;
   if (type === 'ExternalName' || !IP_FAMILIES.includes(list(ipFamilies)[0])) return undefined;
   // The API server checks the first family before the number of families.
-  const toFirstFamily = objectionToFirstFamily(change);
-  return toFirstFamily?.effect === 'rejected' ? toFirstFamily : (objectionToRelease(change) ?? toFirstFamily);
+  const toFirstFamily = classifyFirstFamily(change);
+  return toFirstFamily?.effect === 'rejected' ? toFirstFamily : (classifyRemovedFamily(change) ?? toFirstFamily);
 }
 
 /** @see kubernetes v1.37.3 pkg/registry/core/service/storage/alloc.go (initIPFamilyFields) */
@@ -43,7 +43,7 @@ export function refusalToRelease(second: 'IP family' | 'cluster IP'): Classifica
   );
 }
 
-function objectionToRelease({ old, next, isSingleStack }: NeighbourChange): Classification | undefined {
+function classifyRemovedFamily({ old, next, isSingleStack }: NeighbourChange): Classification | undefined {
   if (isSingleStack || list(next.spec.ipFamilies).length !== 1) return undefined;
   if (showsBothFamilies(old)) return refusalToRelease('IP family');
   return isHeadlessWithoutSelector(old.spec) && old.spec.ipFamilyPolicy !== 'SingleStack'
@@ -56,7 +56,7 @@ function showsBothFamilies({ spec: { ipFamilyPolicy, ipFamilies, clusterIPs } }:
   return ipFamilyPolicy === 'RequireDualStack' || (ipFamilyPolicy === 'PreferDualStack' && listsBoth);
 }
 
-function objectionToFirstFamily({ old, next }: NeighbourChange): Classification | undefined {
+function classifyFirstFamily({ old, next }: NeighbourChange): Classification | undefined {
   const [oldFamily, newFamily] = [firstFamilyOf(old), list(next.spec.ipFamilies)[0]];
   if (newFamily === oldFamily || !hasClusterIp(old) || !hasClusterIp(next)) return undefined;
   const messageOfServer = `spec.clusterIPs[0]: Invalid value: …: expected an ${newFamily} value`;

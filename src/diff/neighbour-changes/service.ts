@@ -1,4 +1,4 @@
-import { familiesAgainstSelector, objectionToFamilies, refusalToRelease } from './ip-families';
+import { familiesAgainstSelector, classifyIpFamilies, refusalToRelease } from './ip-families';
 import { type NeighbourChange, podLabelsOf } from './neighbour-change';
 import { needsTwoClusterIps } from '../../model/objects/network/services';
 import { type Json, list } from '../../model/values/json';
@@ -16,10 +16,10 @@ export function changesOfService(change: NeighbourChange): FieldChange[] {
     ...judge(change, difference),
   }));
   const losesNone = dropsClusterIpNone && !fieldChanges.some(({ path }) => path[1] === 'clusterIP');
-  return losesNone ? [...fieldChanges, removalOfNone()] : fieldChanges;
+  return losesNone ? [...fieldChanges, removalOfClusterIpNone()] : fieldChanges;
 }
 
-function removalOfNone(): FieldChange {
+function removalOfClusterIpNone(): FieldChange {
   const path = ['spec', 'clusterIP'];
   const verdict = none(
     'diff-service-none-removed',
@@ -47,7 +47,7 @@ function judge(change: NeighbourChange, { path: [top, field], from, to }: Differ
     case 'selector':
       return familiesAgainstSelector(change) ?? judgeSelector(change);
     case 'ipFamilies':
-      return objectionToFamilies(change) ?? inPlace('diff-service', IMMEDIATE);
+      return classifyIpFamilies(change) ?? inPlace('diff-service', IMMEDIATE);
     case 'healthCheckNodePort':
       return bothSpecs.every((spec) => spec.type === 'LoadBalancer' && spec.externalTrafficPolicy === 'Local')
         ? judgeHealthPort(from)

@@ -76,11 +76,11 @@ function reportReduction(pair: Pair, reduction: Reduction, renderings: Rendering
   const isByApply = to.object === newSet.object;
   if (kind === 'maximum' && !isByApply && !isCostly(change)) return;
   const verdict = judgeScaleDown(change, from, to.replicas);
-  const cure = isByApply ? cureOf(oldSet, newSet, verdict.effect === 'hazard') : '';
+  const remedy = isByApply ? remedyOf(oldSet, newSet, verdict.effect === 'hazard') : '';
   const object = after.original(to.object);
   results.add(object, {
     ...verdict,
-    message: `${causeOf(reduction, newSet)}, which ${verdict.message}${cure}`,
+    message: `${causeOf(reduction, newSet)}, which ${verdict.message}${remedy}`,
     path: to.path,
     before: to.path,
     from: valueAt(renderings.predecessorOf(object), to.path),
@@ -167,7 +167,7 @@ function causeOf({ kind, from, to }: Reduction, { name, scaler, object }: SetVie
   return `${actor} ${scales} StatefulSet ${name} from ${from} to ${to.replicas}`;
 }
 
-function cureOf(old: SetView, next: SetView, isHazard: boolean): string {
+function remedyOf(old: SetView, next: SetView, isHazard: boolean): string {
   if (next.scaler !== undefined) return '; to keep all pods, do not add replicas';
   if (isLive(old.object)) return `; to keep all pods, set replicas to ${old.replicas}`;
   const { replicas } = boundsOf(old).highest;

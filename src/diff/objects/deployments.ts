@@ -31,7 +31,7 @@ export function reportDeployments(renderings: Renderings, results: Results): Dep
     reportSecondReplica(pair, renderings, results);
     if (pair.old !== undefined) reportRollingUpdate(pair, restarting.has(pair), renderings, results);
   }
-  compareWithHeirs(pairs, renderings, results);
+  compareWithSuccessors(pairs, renderings, results);
 
   const edited = new Set(objectChanges.map(({ old, next }) => next ?? old));
   const changed = pairs.filter(({ old, next }) => edited.has(next ?? old) || results.isMentioned(next));
@@ -50,7 +50,7 @@ function restarts({ old, next }: Pair, renderings: Renderings): boolean {
 }
 
 /** Compares a removed Deployment with the new workload of another name that takes over its PVC. */
-function compareWithHeirs(pairs: readonly Pair[], renderings: Renderings, results: Results): void {
+function compareWithSuccessors(pairs: readonly Pair[], renderings: Renderings, results: Results): void {
   const { paired, before, after } = renderings;
   const removed = pairs.filter(({ old, next }) => next === undefined && !renderings.addedAs('StatefulSet', old));
   if (removed.length === 0) return;
@@ -60,14 +60,14 @@ function compareWithHeirs(pairs: readonly Pair[], renderings: Renderings, result
   }
   const taken = new Set<Json>();
   for (const { old } of removed) {
-    const heirs = new Set(
+    const successors = new Set(
       mountedClaimsOf(old).flatMap((claim) => addedByClaim.get(`${before.namespaceOf(old)}/${claim}`) ?? []),
     );
-    const [heir] = heirs;
+    const [successor] = successors;
     // If several workloads share the PVC, none is known to be the successor.
-    if (heirs.size !== 1 || taken.has(heir)) continue;
-    taken.add(heir);
+    if (successors.size !== 1 || taken.has(successor)) continue;
+    taken.add(successor);
     results.markReported(old);
-    results.addAll(heir, judgeData(old, heir, renderings, results));
+    results.addAll(successor, judgeData(old, successor, renderings, results));
   }
 }

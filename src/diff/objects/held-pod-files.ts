@@ -13,18 +13,18 @@ import type { Renderings } from '../engine/renderings';
 import { ordinalsOnlyIn, replacedPods } from '../engine/restarts';
 import type { Results } from '../engine/results';
 
-type Fate = 'lost' | 'changed';
+type FileOutcome = 'lost' | 'changed';
 
 /** One pod's file that does not stay as it is. */
 interface TouchedFile {
-  readonly fate: Fate;
+  readonly outcome: FileOutcome;
   readonly pod: string;
   readonly path: string;
 }
 
 const KINDS: Readonly<Record<string, string>> = { configMap: 'ConfigMap', secret: 'Secret' };
 
-const OUTCOMES: Readonly<Record<Fate, Readonly<Record<'verb' | 'effect' | 'fix', string>>>> = {
+const OUTCOMES: Readonly<Record<FileOutcome, Readonly<Record<'verb' | 'effect' | 'fix', string>>>> = {
   lost: {
     verb: 'is removed',
     effect: 'a restarted container finds an empty directory there, or does not start',
@@ -49,13 +49,13 @@ export function reportHeldPodFiles(renderings: Renderings, results: Results): vo
     const held = heldOrdinals(old, next, minor);
     const touched = mounts.flatMap((mount) => touchedFiles(old, mount, held, renderings));
     const holder = next.spec.updateStrategy?.type === 'OnDelete' ? 'OnDelete' : 'the partition';
-    for (const fate of ['lost', 'changed'] as const) {
-      const files = touched.filter((file) => file.fate === fate);
+    for (const outcome of ['lost', 'changed'] as const) {
+      const files = touched.filter((file) => file.outcome === outcome);
       if (files.length === 0) continue;
       const [pods, paths] = [files.map(({ pod }) => pod), files.map(({ path }) => path)].map((all) =>
         abridged([...new Set(all)]),
       );
-      const { verb, effect, fix } = OUTCOMES[fate];
+      const { verb, effect, fix } = OUTCOMES[outcome];
       const message = `the file at ${paths} ${verb} for ${pods}, which ${holder} holds back, so ${effect}`;
       results.add(object, ofWholeObject({ ...inPlace('diff-held-pod-file', message, 'warning'), fix }));
     }
@@ -80,12 +80,12 @@ function touchedFiles(old: SetView, mount: MountView, held: readonly number[], r
   return held.flatMap((ordinal) => {
     const file = subPathOfPod(old, mount, ordinal);
     const key = file === undefined ? undefined : keyOfFile.get(file);
-    const fate = key === undefined ? undefined : fateOf(key, from, to);
-    return fate ? { fate, pod: old.podName(ordinal), path: mount.at ?? '' } : [];
+    const outcome = key === undefined ? undefined : fileOutcomeOf(key, from, to);
+    return outcome ? { outcome, pod: old.podName(ordinal), path: mount.at ?? '' } : [];
   });
 }
 
-function fateOf(key: string, from: Json, to: Json | undefined): Fate | undefined {
+function fileOutcomeOf(key: string, from: Json, to: Json | undefined): FileOutcome | undefined {
   const [was, is] = [from, to].map(
     (object) => map(object?.stringData)[key] ?? map(object?.data)[key] ?? map(object?.binaryData)[key],
   );

@@ -1,4 +1,4 @@
-import type { ReportEntry, Gist, EntryLevel, EntryOwner } from './entry';
+import type { ReportEntry, ShortForm, EntryLevel, EntryOwner } from './entry';
 import { fieldAt, isInPodTemplate } from './field-name';
 import { ownPartEntries } from './own-part-entries';
 import { reviewEntries } from './review-entries';
@@ -149,7 +149,13 @@ class Sorting {
       : this.rows.of(edit);
     const isDescription = change.ruleId === 'diff-metadata' && edit.place.path[1] === 'labels';
     if (isDescription || (this.comparison.isReviewed(change) && (!isWhole || isAdded))) {
-      const entry: ReportEntry = { owner, level: 'harmless', rows, message: '', gist: gistOf(edit.place, rows[0]) };
+      const entry: ReportEntry = {
+        owner,
+        level: 'harmless',
+        rows,
+        message: '',
+        shortForm: shortFormOf(edit.place, rows[0]),
+      };
       const isRelease = edit.place.path.at(-1) === 'image' && typeof edit.place.path.at(-2) === 'number';
       return isRelease ? { ...entry, isRelease, message: 'no hazard is known' } : entry;
     }
@@ -197,9 +203,9 @@ function levelOf({ effect, accepted }: Change): EntryLevel {
   return effect === 'rejected' ? 'rejected' : 'hazard';
 }
 
-function gistOf(place: ChangePlace, { values }: ReportRow): Gist {
+function shortFormOf(place: ChangePlace, { values }: ReportRow): ShortForm {
   const { object, path } = place;
-  const named = (text: string): Gist => ({ text, hasValues: false });
+  const named = (text: string): ShortForm => ({ text, hasValues: false });
   if (path.length === 0) return named(`new ${formatField(fieldAt(place))}`);
   if (path.includes('metadata')) return named(path.includes('annotations') ? 'annotations' : 'labels');
   const last = String(path.at(-1));

@@ -50,12 +50,12 @@ export interface ReportEntry {
   /** Entries of one level are listed by this number, the lowest first. */
   readonly order?: number;
   /** A short description of a harmless change, for the line that summarizes such changes. */
-  readonly gist?: Gist;
+  readonly shortForm?: ShortForm;
   /** Set for another release of an image. It needs no review, but it may have bugs, so no report calls it harmless. */
   readonly isRelease?: boolean;
 }
 
-export interface Gist {
+export interface ShortForm {
   readonly text: string;
   /** Whether the text includes values, such as an image or a size. These are always shown, as context for the rest. */
   readonly hasValues: boolean;

@@ -82,7 +82,7 @@ export function titleOfSet({ namespace, name }: Pick<EntryOwner, 'namespace' | '
 
 /** Whether only harmless labels change and no pod restarts. A chart upgrade changes such a label on every object. */
 function isOnlyRelabelled(entries: readonly ReportEntry[], forecast?: Forecast): boolean {
-  return entries.every(({ gist }) => gist?.text === 'labels') && (forecast?.restarts ?? 'none') === 'none';
+  return entries.every(({ shortForm }) => shortForm?.text === 'labels') && (forecast?.restarts ?? 'none') === 'none';
 }
 
 export function worstFirst(a: ReportEntry, b: ReportEntry): number {

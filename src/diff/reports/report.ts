@@ -120,7 +120,7 @@ export function harmlessLines({ sharedBy }: ReportPart, entries: readonly Report
   const bySet = groupBy(entries, ({ owner }) => shortNameOf(owner, withNamespaces));
   const byFields = new Map<string, string[]>();
   for (const [name, own] of bySet) {
-    append(byFields, [...new Set(own.map(({ gist }) => gist?.text))].sort().join(), name);
+    append(byFields, [...new Set(own.map(({ shortForm }) => shortForm?.text))].sort().join(), name);
   }
   return [...byFields.values()].map((names) => {
     const counts = names.map((name) => `${bySet.get(name)!.flatMap(({ rows }) => rows).length} in ${name}`);
@@ -139,9 +139,9 @@ function harmlessLine(entries: readonly ReportEntry[], room: number): string {
   const count = entries.some(({ isRelease }) => isRelease)
     ? `${counted(changes, 'change')} with no known hazard`
     : counted(changes, 'harmless change');
-  const gists = entries.flatMap(({ gist }) => gist ?? []);
+  const shortForms = entries.flatMap(({ shortForm }) => shortForm ?? []);
   const namesOf = (hasValues: boolean): string[] => [
-    ...new Set(gists.filter((gist) => gist.hasValues === hasValues).map(({ text }) => text)),
+    ...new Set(shortForms.filter((shortForm) => shortForm.hasValues === hasValues).map(({ text }) => text)),
   ];
   const [always, others] = [namesOf(true), namesOf(false)];
   const lineWith = (most: number): string => {

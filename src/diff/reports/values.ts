@@ -42,11 +42,12 @@ export function valuesOf({ from, to }: Pick<Change, 'from' | 'to'>, secretChange
 export function summary(value: Json): string {
   const isSummarized = Array.isArray(value) && (value.length > 1 || value[0]?.image !== undefined);
   if (isSummarized && value.every(nameOfItem)) return value.map(nameOfItem).join(', ');
-  const essence = nameOfItem(value) === undefined ? value : (value.value ?? value.valueFrom ?? value.image ?? value);
-  if (typeof essence === 'string') return shown(shortenDigests(essence));
-  if (typeof essence !== 'object' || JSON.stringify(essence).length <= LONGEST) return shown(essence);
+  const relevantPart =
+    nameOfItem(value) === undefined ? value : (value.value ?? value.valueFrom ?? value.image ?? value);
+  if (typeof relevantPart === 'string') return shown(shortenDigests(relevantPart));
+  if (typeof relevantPart !== 'object' || JSON.stringify(relevantPart).length <= LONGEST) return shown(relevantPart);
   // Cutting the JSON would hide the last fields, and any of them may be the one that matters.
-  return fieldsOf(essence);
+  return fieldsOf(relevantPart);
 }
 
 /** Summarizes a volume by its type and options, as in `emptyDir (sizeLimit: "1Gi")`. The field's name has its name. */

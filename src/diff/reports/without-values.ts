@@ -168,7 +168,7 @@ class ValueFilter {
   }
 
   private entry(entry: ReportEntry): ReportEntry {
-    const { rows, level, ruleId, topic, message, remarks, accept, gist, ...others } = entry;
+    const { rows, level, ruleId, topic, message, remarks, accept, shortForm, ...others } = entry;
     const safeVersion = (text: string): string | undefined => this.safe.versionOf(text, entry.owner.name);
     return {
       ...this.safe.data(others),
@@ -177,9 +177,9 @@ class ValueFilter {
       message: this.message(message, entry.owner.name) ?? generalMessageOf(entry),
       remarks: remarks?.flatMap((remark) => safeVersion(remark) ?? []),
       accept: accept && { ...this.accept(accept, accept.object.name), object: this.safe.data(accept.object) },
-      gist: gist && {
-        hasValues: gist.hasValues,
-        text: safeVersion(gist.text) ?? this.safe.name(gist.text, FIELD_WORDS),
+      shortForm: shortForm && {
+        hasValues: shortForm.hasValues,
+        text: safeVersion(shortForm.text) ?? this.safe.name(shortForm.text, FIELD_WORDS),
       },
     };
   }

@@ -72,9 +72,10 @@ function movesBetween(
 ): Map<string, string> {
   const moves = new Map<string, string>();
   const gone = new Map([...before].filter(([at]) => !after.has(at)));
-  const essence = ({ name, options, source }: MountedVolume) => ({ name, options, source });
+  const relevantPart = ({ name, options, source }: MountedVolume) => ({ name, options, source });
   for (const [at, mount] of after) {
-    const [oldPath] = (!before.has(at) && [...gone].find(([, old]) => isSame(essence(old), essence(mount)))) || [];
+    const [oldPath] =
+      (!before.has(at) && [...gone].find(([, old]) => isSame(relevantPart(old), relevantPart(mount)))) || [];
     if (oldPath === undefined) continue;
     moves.set(at, oldPath);
     gone.delete(oldPath);

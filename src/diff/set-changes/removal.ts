@@ -5,7 +5,7 @@ import { type Classification, hazard } from '../engine/change';
 
 /** The effect of removing a StatefulSet from the manifests. */
 export function setRemoved(name: string, old: Json): Classification {
-  const claims = fateOfClaims(name, old);
+  const claims = effectOnClaims(name, old);
   return hazard(
     'diff-sts-removed',
     `the StatefulSet is removed from the manifests: pruning deletes its pods${claims && `; ${claims}`}`,
@@ -19,7 +19,7 @@ export function setRenamed(
   isMoved: boolean,
   otherFields: readonly string[] = [],
 ): Classification {
-  const claims = fateOfClaims(name, old);
+  const claims = effectOnClaims(name, old);
   const remedy = isMoved
     ? 'to keep the running StatefulSet, keep its namespace; otherwise '
     : `to keep the running StatefulSet, set metadata.name to ${JSON.stringify(name)}; otherwise `;
@@ -38,7 +38,7 @@ export function deletesClaimsWithSet({ spec }: Json): boolean {
 }
 
 /** What happens to the PVCs when the StatefulSet is deleted; empty if it has none. */
-function fateOfClaims(name: string, { spec }: Json): string {
+function effectOnClaims(name: string, { spec }: Json): string {
   const claims = upToThree(
     list(spec.volumeClaimTemplates),
     () => true,

@@ -23,7 +23,7 @@ export function judgeOrdinals(change: SetChange): Classification {
   return hazard(
     'diff-ordinals-start',
     `pods are replaced by new ones that start empty (added: ${podNames(name, added) ?? 'none'}; removed: ` +
-      `${podNames(name, removed) ?? 'none'})${fateOfClaims(change, removed)}`,
+      `${podNames(name, removed) ?? 'none'})${effectOnClaims(change, removed)}`,
   );
 }
 
@@ -46,7 +46,7 @@ function judgeScaleUp({ name, old, next, newMembers }: SetChange, from: number):
 export function judgeScaleDown(change: SetChange, from: number, to: number): Classification {
   const { name, old, next, dropsReplicas, isStateless, isOutsideQuorum, members, newMembers } = change;
   const removed = ordinalsOnlyIn(old.spec, next.spec);
-  const what = `removes ${podNames(name, removed) ?? 'pods'}${fateOfClaims(change, removed)}`;
+  const what = `removes ${podNames(name, removed) ?? 'pods'}${effectOnClaims(change, removed)}`;
   if (dropsReplicas) {
     return hazard(
       'diff-replicas-removed',
@@ -95,7 +95,7 @@ function podNames(set: string, ordinals: readonly number[]): string | undefined 
 }
 
 /** The end of a message that says what happens to the PVCs of removed pods. */
-function fateOfClaims({ name, old, next, statedRetention }: SetChange, ordinals: readonly number[]): string {
+function effectOnClaims({ name, old, next, statedRetention }: SetChange, ordinals: readonly number[]): string {
   const [template] = list(old.spec.volumeClaimTemplates);
   if (template === undefined) return '';
   const names = upToThree(

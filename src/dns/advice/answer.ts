@@ -8,7 +8,7 @@ export interface Answer {
   readonly afterwards: string;
 }
 
-function late({ seconds }: CacheWait): string {
+function delayText({ seconds }: CacheWait): string {
   if (seconds === undefined) return 'after an unknown time';
   return seconds === 0 ? 'at once' : `up to ${seconds} s late`;
 }
@@ -30,16 +30,16 @@ export function found({ services }: WaitExplanation): string {
     worst(services.map((each) => each.positive)),
   ];
   const differs = services.some(
-    (each) => late(each.negative) !== late(negative) || late(each.positive) !== late(positive),
+    (each) => delayText(each.negative) !== delayText(negative) || delayText(each.positive) !== delayText(positive),
   );
-  const hedge = [negative, positive].every(({ exact, seconds }) => exact || seconds === undefined)
+  const caveat = [negative, positive].every(({ exact, seconds }) => exact || seconds === undefined)
     ? ''
     : ', as far as the Corefiles show';
   const times =
-    late(negative) === late(positive)
-      ? `a peer that was looked up too early and one that restarted are both found ${late(negative)}`
-      : `a peer that was looked up too early is found ${late(negative)}, one that restarted ${late(positive)}`;
-  return `${times}${hedge}${differs ? ' (the worst of the Services; each is explained below)' : ''}`;
+    delayText(negative) === delayText(positive)
+      ? `a peer that was looked up too early and one that restarted are both found ${delayText(negative)}`
+      : `a peer that was looked up too early is found ${delayText(negative)}, one that restarted ${delayText(positive)}`;
+  return `${times}${caveat}${differs ? ' (the worst of the Services; each is explained below)' : ''}`;
 }
 
 function isAtOnce({ negative, positive }: ServiceWait): boolean {

@@ -144,7 +144,7 @@ export function readCurrent(text: string): Current | Unusable {
 }
 
 /** Reports a character that was lost because the file is not UTF-8. Such input can be analyzed, but not rewritten. */
-export function lostLetter(read: Current | Unusable): Unusable | undefined {
+export function undecodedCharacter(read: Current | Unusable): Unusable | undefined {
   if ('unusable' in read) return undefined;
   const [key, text] =
     [[KEY, read.corefile], ...Object.entries(read.otherData)].find(([, each]) => each.includes('\ufffd')) ?? [];

@@ -1,11 +1,11 @@
 import { CacheWait, wait } from './chain';
 import { Readings } from './known-version';
 import { memberName, searchedName, ServiceName, serviceText } from './service-name';
-import { keepsSearched } from '../../model/corefile/autopath';
+import { cachesAutopathAnswer } from '../../model/corefile/autopath';
 import { Corefile } from '../../model/corefile/cst';
 import { interceptions } from '../../model/corefile/interception';
 import { parse } from '../../model/corefile/parse';
-import { answering } from '../../model/corefile/server-block';
+import { blocksServing } from '../../model/corefile/server-block';
 import { zoneOf } from '../../model/corefile/zone';
 
 /** How long the caches keep the members of one Service from finding each other. */
@@ -28,9 +28,9 @@ const NAMED = 3;
 
 function describeWait({ seconds, exact, because }: CacheWait, subject: string, stays: string, gone: string): string {
   if (seconds === undefined) return `how long ${subject} ${stays} is unknown, because ${because}`;
-  const hedge = exact ? '' : ', as far as the Corefile shows';
-  if (seconds === 0) return `${subject} ${gone}${hedge}, because ${because}`;
-  return `${subject} ${stays} for up to ${seconds} s${hedge}, because ${because}`;
+  const caveat = exact ? '' : ', as far as the Corefile shows';
+  if (seconds === 0) return `${subject} ${gone}${caveat}, because ${because}`;
+  return `${subject} ${stays} for up to ${seconds} s${caveat}, because ${because}`;
 }
 
 export function negativeSentence(negative: CacheWait): string {
@@ -51,7 +51,7 @@ export function positiveSentence(positive: CacheWait): string {
   );
 }
 
-function who(waits: readonly ServiceWait[], alone: boolean): string {
+function servicesPrefix(waits: readonly ServiceWait[], alone: boolean): string {
   if (alone) return '';
   const names = waits
     .slice(0, NAMED)
@@ -63,7 +63,7 @@ function who(waits: readonly ServiceWait[], alone: boolean): string {
 /** How long a member's old IP address is returned, for its full or its short name, whichever takes longer. */
 export function positiveWait(coreDns: Corefile, front: Corefile | undefined, service: ServiceName): CacheWait {
   const own = wait(coreDns, front, memberName(service), 'success');
-  if (own.seconds === undefined || !keepsSearched(coreDns, searchedName(service))) return own;
+  if (own.seconds === undefined || !cachesAutopathAnswer(coreDns, searchedName(service))) return own;
   const searched = wait(coreDns, front, searchedName(service), 'success');
   if (searched.seconds !== undefined && searched.seconds <= own.seconds) return own;
   const { version } = coreDns.reading;
@@ -79,7 +79,7 @@ export function positiveWait(coreDns: Corefile, front: Corefile | undefined, ser
 /** The result for a Service whose names never reach the kubernetes plugin; undefined for all others. */
 function interceptedWait(coreDns: Corefile, service: ServiceName): CacheWait | undefined {
   const zone = zoneOf(`svc.${service.domain}`);
-  const blocks = answering(coreDns, zoneOf(memberName(service)));
+  const blocks = blocksServing(coreDns, zoneOf(memberName(service)));
   const [first] = blocks.flatMap((block) => interceptions(block, zone));
   if (first === undefined) return undefined;
   const because = `line ${first.directive.name.line}: ${first.message}; ${first.fix}`;
@@ -113,7 +113,7 @@ export function explain(
     else groups.set(sentences, [each]);
   }
   const sentences = [...groups.values()].flatMap((group) => {
-    const prefix = who(group, groups.size === 1);
+    const prefix = servicesPrefix(group, groups.size === 1);
     if (group[0].negative.isIntercepted) return [prefix + group[0].negative.because];
     return [prefix + negativeSentence(group[0].negative), prefix + positiveSentence(group[0].positive)];
   });

@@ -27,19 +27,19 @@ const HOW =
   'specify the Gardener version (--gardener-version, gardenerVersion), which is in status.gardener.version of the Shoot, ' +
   'or specify that there is no NodeLocal DNSCache (--no-node-local-dns, withoutNodeLocalDns)';
 
-type Asked = Pick<Situation, 'platform' | 'gardenerVersion' | 'withoutNodeLocal' | 'nodeLocal'>;
+type GardenerSituation = Pick<Situation, 'platform' | 'gardenerVersion' | 'withoutNodeLocal' | 'nodeLocal'>;
 
 /** Whether the Corefile of NodeLocal DNSCache imports the server blocks that Gardener copies from coredns-custom. */
 export function hasCopiedBlocks(nodeLocalFile: Corefile | undefined): boolean {
   return nodeLocalFile?.imports.some(({ pattern }) => COPIED.test(pattern.text)) ?? false;
 }
 
-function known({ gardenerVersion }: Asked): CoreDnsRelease | undefined {
+function known({ gardenerVersion }: GardenerSituation): CoreDnsRelease | undefined {
   return gardenerVersion === undefined ? undefined : coreDnsVersion(gardenerVersion);
 }
 
 /** Rejects an invalid `gardenerVersion`, and a change that would keep Gardener's NodeLocal DNSCache from starting. */
-export function gardenerRefusals(asked: Asked, nodeLocalFile: Corefile | undefined): AdviceRefusal[] {
+export function gardenerRefusals(asked: GardenerSituation, nodeLocalFile: Corefile | undefined): AdviceRefusal[] {
   const { platform, gardenerVersion, withoutNodeLocal, nodeLocal } = asked;
   const version = known(asked);
   if (gardenerVersion !== undefined && platform.id !== 'gardener') {
@@ -80,7 +80,7 @@ export function gardenerRefusals(asked: Asked, nodeLocalFile: Corefile | undefin
 }
 
 /** Warns that the change may break Gardener's NodeLocal DNSCache, if the input is not enough to decide that. */
-export function gardenerDangers(asked: Asked): string[] {
+export function gardenerDangers(asked: GardenerSituation): string[] {
   const { platform, withoutNodeLocal, nodeLocal } = asked;
   if (platform.id !== 'gardener' || withoutNodeLocal || nodeLocal || known(asked)) return [];
   return [`${SAID}; ${HOW}`];
@@ -88,7 +88,7 @@ export function gardenerDangers(asked: Asked): string[] {
 
 /** The server block that Gardener 1.145 and later adds to NodeLocal DNSCache. It forwards the zones uncached. */
 export function copiedBlocks(
-  asked: Asked,
+  asked: GardenerSituation,
   nodeLocalFile: Corefile | undefined,
   zones: readonly string[],
 ): string | undefined {

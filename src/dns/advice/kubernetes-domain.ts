@@ -2,7 +2,7 @@ import { AdviceRefusal } from './advice';
 import { memberName, ServiceName } from './service-name';
 import { fallsThrough, kubernetesOf } from '../../model/corefile/answer-ttl';
 import { Corefile, ServerBlock } from '../../model/corefile/cst';
-import { answering, blockZones, directives } from '../../model/corefile/server-block';
+import { blocksServing, blockZones, directives } from '../../model/corefile/server-block';
 import { hasForeignPlugin } from '../../model/corefile/start-problem';
 import { hasVariable, ROOT, zoneOf } from '../../model/corefile/zone';
 import { DEFAULT_CLUSTER_DOMAIN } from '../../model/identity/names';
@@ -56,7 +56,7 @@ export function likelyDomains(file: Corefile): readonly string[] {
 
 /** Whether the kubernetes plugin passes a name that it cannot resolve to the next plugin (`fallthrough`). */
 export function missesFallThrough(file: Corefile, name: string): boolean {
-  return answering(file, zoneOf(name)).some((block) => {
+  return blocksServing(file, zoneOf(name)).some((block) => {
     const kubernetes = kubernetesOf(block, zoneOf(name));
     return kubernetes !== undefined && fallsThrough(kubernetes, zoneOf(name));
   });
@@ -108,11 +108,11 @@ function looksLikeNodeCache(file: Corefile): boolean {
  */
 export function answerRefusals(file: Corefile, services: readonly ServiceName[]): AdviceRefusal[] {
   const name = services.map(memberName).find((each) => {
-    const blocks = answering(file, zoneOf(each));
+    const blocks = blocksServing(file, zoneOf(each));
     return !blocks.some((block) => kubernetesOf(block, zoneOf(each)) !== undefined || mayHoldMore(file, block));
   });
   if (name === undefined) return [];
-  const [block] = answering(file, zoneOf(name));
+  const [block] = blocksServing(file, zoneOf(name));
   if (!block) {
     return [
       {
@@ -150,7 +150,7 @@ function fixWithoutKubernetes(file: Corefile, block: ServerBlock): string {
 export function nodeCacheRefusals(file: Corefile, services: readonly ServiceName[], what: string): AdviceRefusal[] {
   const domains = nodeCacheDomains(file);
   for (const [name, domain] of services.map((service) => [memberName(service), service.domain])) {
-    const blocks = answering(file, zoneOf(name));
+    const blocks = blocksServing(file, zoneOf(name));
     const where = blocks.length > 0 ? `${what} line ${blocks[0].keys[0].token.line}` : what;
     if (blocks.some((block) => kubernetesOf(block, zoneOf(name)))) {
       return [
@@ -164,7 +164,7 @@ export function nodeCacheRefusals(file: Corefile, services: readonly ServiceName
     }
     const outside =
       blocks.length > 0 && domains.length > 0 && blocks.every((block) => blockZones(block).includes(ROOT));
-    if (outside && !blocks.some((block) => forwardsTo(block) === forwardsTo(answering(file, domains[0])[0]))) {
+    if (outside && !blocks.some((block) => forwardsTo(block) === forwardsTo(blocksServing(file, domains[0])[0]))) {
       return [
         {
           code: 'cluster-domain',

@@ -2,7 +2,7 @@ import { AdviceRefusal } from './advice';
 import { Platform } from './platform';
 import { kubernetesOf } from '../../model/corefile/answer-ttl';
 import { Corefile, Option, ServerBlock } from '../../model/corefile/cst';
-import { answering, blockZones } from '../../model/corefile/server-block';
+import { blocksServing, blockZones } from '../../model/corefile/server-block';
 import { zoneOf } from '../../model/corefile/zone';
 
 /**
@@ -80,7 +80,7 @@ function portOf(block: ServerBlock): string | undefined {
 
 /** The server block that currently answers for the zones. */
 function mainBlock(file: Corefile, zones: readonly string[]): ServerBlock | undefined {
-  return answering(file, zoneOf(zones[0]))[0];
+  return blocksServing(file, zoneOf(zones[0]))[0];
 }
 
 /** The options of the kubernetes plugin that currently answers for the zones. */

@@ -1,4 +1,4 @@
-import { isDnsLabel, isDomain, isLetterLabel } from '../../model/identity/dns-names';
+import { isDnsLabel, isDomain, isRfc1035Label } from '../../model/identity/dns-names';
 import { hostFqdn, namespaceFqdn, podName, serviceFqdn } from '../../model/identity/names';
 
 /** The parts of a headless Service's DNS name. */
@@ -30,7 +30,7 @@ export function serviceLines(text: string): { readonly text: string; readonly li
 
 /** Whether the Service name, namespace and cluster domain are all valid. */
 export function isService({ service, namespace, domain }: Partial<ServiceName>): boolean {
-  return isLetterLabel(service ?? '') && isDnsLabel(namespace ?? '') && isDomain(domain ?? '');
+  return isRfc1035Label(service ?? '') && isDnsLabel(namespace ?? '') && isDomain(domain ?? '');
 }
 
 /** Formats a Service as `<service>.<namespace>`, as in flags and messages. */

@@ -10,7 +10,7 @@ import {
   OF_PI_HOLE,
 } from './application-privileges';
 import { nginxPrivileges } from '../nginx';
-import { type Privileges, chownsVolume, handsOver, switchesUser } from '../privileges';
+import { type Privileges, chownsVolume, chownsAndSwitchesUser, switchesUser } from '../privileges';
 import type { DataDirectory, ImageUser, Sourced } from '../software';
 
 export interface Application extends Sourced {
@@ -80,7 +80,9 @@ export const APPLICATIONS: readonly Application[] = [
     users: [named('root', 5984)],
     data: { ...volume('/opt/couchdb/data'), keys: ['database_dir'] },
     privileges: {
-      asRoot: handsOver(['/opt/couchdb/data'], { source: 'apache/couchdb-docker@4c82ee0 3.5.1/docker-entrypoint.sh' }),
+      asRoot: chownsAndSwitchesUser(['/opt/couchdb/data'], {
+        source: 'apache/couchdb-docker@4c82ee0 3.5.1/docker-entrypoint.sh',
+      }),
     },
     source: 'apache/couchdb-docker@4c82ee0 3.5.1/Dockerfile, docker-entrypoint.sh',
   },

@@ -37,7 +37,7 @@ export interface Requirement extends Tagged, Condition {
 /** A setting with the addresses of the other members. */
 export interface MemberList extends Setting, Sourced {
   /** What happens if the list of members to join names only one pod. Absent if one pod may be enough. */
-  readonly onlyOne?: { readonly outcome: string; readonly bearable?: boolean };
+  readonly onlyOne?: { readonly outcome: string; readonly isTolerable?: boolean };
   /** Set if each member must find itself in the list. */
   readonly namesEach?: FixedMembers;
 }
@@ -73,7 +73,7 @@ export const SEPARATE_SERVERS = 'each pod runs a separate server with its own da
 export const LOOPBACK_IS_THE_POD =
   'kubernetes.io/docs/concepts/workloads/pods, Pod networking: localhost is the pod itself';
 /** The `onlyOne` outcome for servers that remember the other members once they have joined. */
-export const NO_JOIN_MEANWHILE = { outcome: 'while that pod is down, no new pod can join', bearable: true };
+export const NO_JOIN_MEANWHILE = { outcome: 'while that pod is down, no new pod can join', isTolerable: true };
 /** The values that Bitnami's scripts treat as true. */
 export const YES = /^(yes|true|1)$/i;
 

@@ -30,7 +30,7 @@ export function retention(
   const limitOf = (value: string): number => (amountOf(value) <= 0 ? Infinity : amountOf(value));
   return {
     what,
-    hurts: (from, to) => limitOf(to) < limitOf(from),
+    isHarmful: (from, to) => limitOf(to) < limitOf(from),
     outcome:
       'the server deletes the data that exceeds the new limit, and a rollback does not bring it back; keep the limit, or make a backup first',
     ...names,

@@ -63,7 +63,7 @@ export interface StoredSetting extends Sourced, SettingPatterns, Configured {
   /** Set if all members must agree on the value. A change then matters even without a volume, but not for one pod. */
   readonly betweenMembers?: true;
   /** Whether a change is harmful; by default, every change is. Boolean values are passed as `on` and `off`. */
-  readonly hurts?: (from: string, to: string) => boolean;
+  readonly isHarmful?: (from: string, to: string) => boolean;
   /** Set if the outcome depends on something that manifests do not show, so `diff` reports that it cannot tell. */
   readonly uncertain?: true;
 }
@@ -111,11 +111,11 @@ export interface DestructiveSetting extends Sourced, Configured {
   /** Set if the setting is harmful even if the pods have no persistent volume. */
   readonly withoutVolume?: true;
   /** Set if having the setting is a mistake, and not only switching it on. `destructive-setting` then reports it. */
-  readonly atEveryStart?: StandingHarm;
+  readonly atEveryStart?: OngoingRisk;
 }
 
 /** The harm of a destructive setting that stays in the manifests. */
-export interface StandingHarm {
+export interface OngoingRisk {
   readonly harm: string;
   /** What to do, which must be safe for a server that already runs with the setting. */
   readonly fix: string;

@@ -35,12 +35,12 @@ export const olderMinor: VersionTest = (from, to) => order(to, from, 2) < 0;
 export const olderPatch: VersionTest = (from, to) => order(to, from) < 0;
 
 /** An upgrade from before one of these versions to it or a later one. */
-export function upAcross(...limits: string[]): VersionTest {
+export function upgradeAcross(...limits: string[]): VersionTest {
   return (from, to) => limits.some((limit) => isBefore(from, limit) && !isBefore(to, limit));
 }
 
 /** A downgrade from one of these versions or a later one to before it. */
-export function downAcross(...limits: string[]): VersionTest {
+export function downgradeAcross(...limits: string[]): VersionTest {
   return (from, to) => limits.some((limit) => isAtLeast(from, limit) && isBefore(to, limit));
 }
 

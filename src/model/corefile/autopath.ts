@@ -1,5 +1,5 @@
 import { Corefile, Directive, ServerBlock } from './cst';
-import { answering, blockZones, directives } from './server-block';
+import { blocksServing, blockZones, directives } from './server-block';
 import { atLeast, CoreDnsRelease } from './version';
 import { covers, zoneOf } from './zone';
 
@@ -23,10 +23,10 @@ function works({ args }: Directive, block: ServerBlock, name: string): boolean {
  * Whether autopath walks the client's search path and the cache stores the result under the name of the original query.
  * That name is outside the zones of the answer.
  */
-export function keepsSearched(file: Corefile, name: string): boolean {
+export function cachesAutopathAnswer(file: Corefile, name: string): boolean {
   const { version } = file.reading;
   if (version && atLeast(version, BEFORE_CACHE)) return false;
-  return answering(file, zoneOf(name)).some((block) =>
+  return blocksServing(file, zoneOf(name)).some((block) =>
     directives(block, 'autopath').some((autopath) => works(autopath, block, zoneOf(name))),
   );
 }

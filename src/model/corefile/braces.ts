@@ -16,7 +16,7 @@ export function openedOnNextLine({ tokens, args, block }: Directive): Token | un
 }
 
 /** Whether a word ends in `{` with no space before it, as in `cache{`. */
-export function gluedBrace(token: Token | undefined): boolean {
+export function endsInUnspacedBrace(token: Token | undefined): boolean {
   return token !== undefined && !token.quoted && /[^{]\{$/.test(token.text);
 }
 

@@ -3,7 +3,7 @@ import { CacheKind } from './cache-options';
 import { cacheReading } from './cache-reading';
 import { Corefile, ServerBlock } from './cst';
 import { parse } from './parse';
-import { answering, directives } from './server-block';
+import { blocksServing, directives } from './server-block';
 import { startProblems } from './start-problem';
 import { CoreDnsRelease } from './version';
 import { hasVariable, zoneOf } from './zone';
@@ -96,7 +96,7 @@ export function caching(file: Corefile, name: string, kind: CacheKind, upstream?
   if (variable) return unknown(`the zone ${variable.text} depends on the environment of CoreDNS`);
   const [problem] = startProblems(file);
   if (problem) return unknown(`line ${problem.token.line}: ${problem.message}`);
-  const readings = answering(file, zoneOf(name)).map((block) =>
+  const readings = blocksServing(file, zoneOf(name)).map((block) =>
     ofBlock(block, zoneOf(name), kind, upstream, file.reading.version),
   );
   if (readings.length === 0) return unknown('no server block answers for the name');

@@ -6,14 +6,14 @@ import { print } from './print';
 import {
   ownCache,
   refuse,
-  refuseBroken,
-  refuseGlued,
-  refuseLeak,
+  throwIfUneditable,
+  throwIfCommentLacksSpace,
+  throwIfRefreshCachesDenials,
   refuseUnreadable,
   EditRefusal,
   EditRefusedError,
 } from './refusal';
-import { answering, answeringWithin } from './server-block';
+import { blocksServing, answeringWithin } from './server-block';
 import { verify } from './verify';
 import { coveredBy, covers, zoneOf } from './zone';
 
@@ -74,7 +74,7 @@ function tidy(request: CacheRequest): CacheRequest {
 function zonesByBlock(file: Corefile, zones: readonly string[]): Map<ServerBlock, string[]> {
   const found = new Map<ServerBlock, string[]>();
   for (const zone of zones) {
-    if (answering(file, zoneOf(zone)).length === 0) {
+    if (blocksServing(file, zoneOf(zone)).length === 0) {
       refuse(
         'zone-not-served',
         file.blocks[0].keys[0].token,
@@ -119,7 +119,7 @@ class Editor {
 
   public run(): PatchResult {
     const { file } = this;
-    refuseBroken(file);
+    throwIfUneditable(file);
     const byBlock = zonesByBlock(file, this.request.zones);
     for (const [block, zones] of byBlock) {
       this.blocks.push({
@@ -162,10 +162,10 @@ class Editor {
     if (cached.length === 0) return 'zones-not-cached';
     const request = { ...this.request, zones: cached };
     if (request.disable.includes('denial') && !request.disable.includes('success')) {
-      refuseLeak(cache, cached.map(zoneOf));
+      throwIfRefreshCachesDenials(cache, cached.map(zoneOf));
     }
     const patch = cachePatch(this.file, cache, request);
-    refuseGlued(this.file, patch.lines);
+    throwIfCommentLacksSpace(this.file, patch.lines);
     this.patches.push(patch);
     this.caches.set(cache, request);
     return patch.splices.length > 0 ? 'edited' : 'as-requested';

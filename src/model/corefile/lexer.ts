@@ -12,7 +12,7 @@ export interface Token {
   readonly end: number;
   readonly quoted: boolean;
   /** Whether `#` follows with no space. Such a comment ends at the next whitespace, not at the end of the line. */
-  readonly glued: boolean;
+  readonly touchesComment: boolean;
 }
 
 export interface Lexed {
@@ -71,17 +71,17 @@ class Lexer {
     const place = this.place();
     let text = '';
     let end = this.at;
-    let glued = false;
+    let touchesComment = false;
     for (; this.at < this.source.length; this.at++) {
       const char = this.source[this.at];
       if (char === '\r') continue;
       if (WHITE.test(char)) break;
-      glued ||= char === '#';
-      if (glued) continue;
+      touchesComment ||= char === '#';
+      if (touchesComment) continue;
       text += char;
       end = this.at + 1;
     }
-    return { text, ...place, end, quoted: false, glued };
+    return { text, ...place, end, quoted: false, touchesComment };
   }
 
   private quoted(): Token | undefined {
@@ -93,7 +93,7 @@ class Lexer {
       const char = source[this.at];
       if (!escaped && char === '"') {
         this.at++;
-        return { text, ...place, end: this.at, quoted: true, glued: false };
+        return { text, ...place, end: this.at, quoted: true, touchesComment: false };
       }
       if (char === '\n') this.newLine();
       if (!escaped && char === '\\') {
@@ -103,7 +103,7 @@ class Lexer {
       text += escaped && char !== '"' ? `\\${char}` : char;
       escaped = false;
     }
-    this.openQuote = { text, ...place, end: source.length, quoted: true, glued: false };
+    this.openQuote = { text, ...place, end: source.length, quoted: true, touchesComment: false };
     return text === '' ? undefined : this.openQuote;
   }
 }

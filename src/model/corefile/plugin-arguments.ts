@@ -49,15 +49,15 @@ function unsigned(text: string): boolean {
   return /^\d+$/.test(text) && Number(text) <= 0xffffffff;
 }
 
-function lasting(text: string, least: number): boolean {
+function isDurationOfAtLeast(text: string, least: number): boolean {
   return (goDuration(text) ?? -Infinity) >= least;
 }
 
 /** See plugin/reload/setup.go. CoreDNS rejects a jitter of 0 up to 1.11 and accepts it in later versions. */
 function reload(args: PluginArguments): boolean {
   const [interval, jitter] = args;
-  if (args.length > 2 || (interval !== undefined && !lasting(interval, 2))) return false;
-  return jitter === undefined || goDuration(jitter) === 0 || lasting(jitter, 1);
+  if (args.length > 2 || (interval !== undefined && !isDurationOfAtLeast(interval, 2))) return false;
+  return jitter === undefined || goDuration(jitter) === 0 || isDurationOfAtLeast(jitter, 1);
 }
 
 /** See plugin/loadbalance/setup.go. CoreDNS 1.8.0 does not have the `weighted` policy yet. */
@@ -103,15 +103,15 @@ const FORWARD: PluginShape = {
     except: SOME,
     max_fails: only('an integer of at least 0', unsigned),
     max_connect_attempts: only('an integer of at least 0', unsigned),
-    health_check: first('a duration such as 0.5s', (text) => lasting(text, 0)),
+    health_check: first('a duration such as 0.5s', (text) => isDurationOfAtLeast(text, 0)),
     force_tcp: NOTHING,
     prefer_udp: NOTHING,
     tls: { takes: 'at most three files', accepts: (args) => args.length <= 3 },
     tls_servername: only('a name', () => true),
-    expire: only('a duration such as 10s', (text) => lasting(text, 0)),
-    max_age: only('a duration such as 10s', (text) => lasting(text, 0)),
+    expire: only('a duration such as 10s', (text) => isDurationOfAtLeast(text, 0)),
+    max_age: only('a duration such as 10s', (text) => isDurationOfAtLeast(text, 0)),
     max_idle_conns: COUNT,
-    read_timeout: only('a duration such as 2s', (text) => lasting(text, 1e-9)),
+    read_timeout: only('a duration such as 2s', (text) => isDurationOfAtLeast(text, 1e-9)),
     doh_method: only('GET or POST', (text) => ['GET', 'POST'].includes(text)),
     policy: only('random, round_robin or sequential', (text) => ['random', 'round_robin', 'sequential'].includes(text)),
     max_concurrent: COUNT,

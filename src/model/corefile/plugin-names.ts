@@ -70,7 +70,7 @@ function distance(from: string, to: string, most: number): number {
 }
 
 /** The stock plugin that a name is a misspelling of. */
-function meant(name: string): string | undefined {
+function intendedPlugin(name: string): string | undefined {
   const word = name.toLowerCase();
   if (STOCK.has(word)) return word;
   const most = word.length < 4 ? 0 : word.length < 8 ? 1 : 2;
@@ -99,7 +99,7 @@ export function nameProblem(name: string, version?: CoreDnsRelease): NameProblem
     };
   }
   if (!EXTERNAL.has(name)) {
-    const plugin = meant(name);
+    const plugin = intendedPlugin(name);
     if (plugin !== undefined) return { surely: true, message: unknown, fix: `write ${plugin}` };
     if (!/^[a-z][-_a-z0-9]*$/.test(name)) {
       return { surely: true, message: unknown, fix: 'write one plugin per line, with spaces around "{" and "}"' };

@@ -69,7 +69,7 @@ export function unreadable({ errors, warnings, blocks }: Corefile): EditRefusal 
 }
 
 /** Throws if the Corefile has a syntax problem, no server block, or an environment variable in a zone. */
-export function refuseBroken(file: Corefile): void {
+export function throwIfUneditable(file: Corefile): void {
   const problem = unreadable(file);
   if (problem) throw new EditRefusedError(problem);
   for (const { token } of file.blocks.flatMap(({ keys }) => keys)) {
@@ -116,7 +116,7 @@ export function ownCache(block: ServerBlock): Directive | undefined {
 }
 
 /** Throws if a `cache` directive has an argument or option that stops CoreDNS from starting. */
-export function refuseWord(cache: Directive): void {
+export function throwIfCacheIsInvalid(cache: Directive): void {
   const word = refusedWord(cache);
   if (word) {
     refuse(
@@ -157,11 +157,11 @@ export function refuseUnreadable(cache: Directive): void {
       'write "{" on the line of the cache, each option on its own line, and "}" alone on the last',
     );
   }
-  refuseWord(cache);
+  throwIfCacheIsInvalid(cache);
 }
 
 /** Throws if `prefetch` or `serve_stale` would store negative answers despite `disable denial`. */
-export function refuseLeak(
+export function throwIfRefreshCachesDenials(
   cache: Directive,
   zones: readonly string[],
   { refresh, disabled }: CacheOptions = cacheOptions(cache),
@@ -176,10 +176,10 @@ export function refuseLeak(
 }
 
 /** Throws if an edited line has a `#` directly after a word, since CoreDNS may parse the words that follow. */
-export function refuseGlued(file: Corefile, lines: ReadonlySet<number>): void {
+export function throwIfCommentLacksSpace(file: Corefile, lines: ReadonlySet<number>): void {
   // A closing quote ends the token, so `"30"#` starts a normal comment until an edit inserts a word before the `#`.
-  const glued = (word: Token) => word.glued || (word.quoted && file.source[word.end] === '#');
-  const token = file.tokens.find((word) => glued(word) && (lines.has(word.line) || lines.has(lastLine(word))));
+  const touchesComment = (word: Token) => word.touchesComment || (word.quoted && file.source[word.end] === '#');
+  const token = file.tokens.find((word) => touchesComment(word) && (lines.has(word.line) || lines.has(lastLine(word))));
   if (token) {
     refuse(
       'glued-comment',

@@ -26,13 +26,13 @@ function match(block: ServerBlock, name: string): number {
 }
 
 /** The server blocks with the longest zone that contains the name. Several may listen on different addresses. */
-export function answering(file: Corefile, name: string): readonly ServerBlock[] {
+export function blocksServing(file: Corefile, name: string): readonly ServerBlock[] {
   const longest = Math.max(...file.blocks.map((block) => match(block, name)));
   return longest < 0 ? [] : file.blocks.filter((block) => match(block, name) === longest);
 }
 
 /** The server blocks that answer for a zone or for any of its subdomains. */
 export function answeringWithin(file: Corefile, zone: string): readonly ServerBlock[] {
-  const own = answering(file, zone);
+  const own = blocksServing(file, zone);
   return file.blocks.filter((block) => own.includes(block) || blockZones(block).some((inner) => covers(zone, inner)));
 }

@@ -92,7 +92,7 @@ function taken({ accepts }: ArgumentShape, args: readonly Token[]): boolean {
 class StartProblemFinder {
   public readonly problems: StartProblem[] = [];
   public readonly foreign: ForeignPlugin[] = [];
-  private readonly said = new Set<Token>();
+  private readonly reportedTokens = new Set<Token>();
   private readonly served = new Map<string, number>();
 
   public constructor(private readonly file: Corefile) {}
@@ -105,7 +105,7 @@ class StartProblemFinder {
         const { name } = directive;
         const again = seen.size === seen.add(name.text).size;
         if (again && ONCE.has(name.text)) {
-          this.say(
+          this.addProblem(
             'plugin-twice',
             name,
             `a second ${name.text} in one server block: CoreDNS does not start`,
@@ -123,8 +123,14 @@ class StartProblemFinder {
   }
 
   /** Records a problem once per token, even if several server blocks import the snippet that contains it. */
-  private say(code: StartProblem['code'], token: Token, message: string, fix: string, until?: CoreDnsRelease): void {
-    if (this.said.size !== this.said.add(token).size) {
+  private addProblem(
+    code: StartProblem['code'],
+    token: Token,
+    message: string,
+    fix: string,
+    until?: CoreDnsRelease,
+  ): void {
+    if (this.reportedTokens.size !== this.reportedTokens.add(token).size) {
       this.problems.push({ code, token, message, fix, ...(until && { until }) });
     }
   }
@@ -133,7 +139,7 @@ class StartProblemFinder {
     for (const { text, token } of block.keys.filter((key) => !hasVariable(key.text))) {
       const problem = keyProblem(text);
       if (problem !== undefined) {
-        this.say(
+        this.addProblem(
           'zone-name',
           token,
           `${text}: ${problem}, and CoreDNS does not start`,
@@ -144,7 +150,7 @@ class StartProblemFinder {
         if (before === undefined) {
           this.served.set(keyAddress(text), token.line);
         } else {
-          this.say(
+          this.addProblem(
             'zone-twice',
             token,
             `${text} is already served by the server block on line ${before}: CoreDNS does not start`,
@@ -156,7 +162,7 @@ class StartProblemFinder {
   }
 
   private openedLate({ name, args, tokens }: Directive): void {
-    this.say(
+    this.addProblem(
       name.text === 'cache' ? 'cache-malformed' : 'brace-next-line',
       tokens[args.length + 1],
       `the "{" of ${name.text} is on the next line: CoreDNS does not start`,
@@ -168,8 +174,11 @@ class StartProblemFinder {
     const problem = nameProblem(name.text, this.file.reading.version);
     if (!problem) return;
     const message = `${name.text || '""'}: ${problem.message}`;
-    if (problem.surely) this.say('unknown-plugin', name, message, problem.fix, problem.until);
-    else if (this.said.size !== this.said.add(name).size) this.foreign.push({ token: name, message, fix: problem.fix });
+    if (problem.surely) {
+      this.addProblem('unknown-plugin', name, message, problem.fix, problem.until);
+    } else if (this.reportedTokens.size !== this.reportedTokens.add(name).size) {
+      this.foreign.push({ token: name, message, fix: problem.fix });
+    }
   }
 
   private arguments(directive: Directive): void {
@@ -185,7 +194,7 @@ class StartProblemFinder {
     // An imported file may add options that are not visible here.
     if (!shape || imports.some((line) => !line.snippet)) return;
     if (shape.args && isKnown(args) && !taken(shape.args, args)) {
-      this.say(
+      this.addProblem(
         code,
         args[0] ?? name,
         `CoreDNS does not start with ${written([name, ...args])}`,
@@ -206,7 +215,7 @@ class StartProblemFinder {
       if (until) {
         const { version } = this.file.reading;
         if (version && !atLeast(version, until)) continue;
-        this.say(
+        this.addProblem(
           code,
           option.name,
           `${plugin} no longer has the option ${option.name.text}: CoreDNS ${versionText(until)} and later does not start`,
@@ -214,14 +223,14 @@ class StartProblemFinder {
           until,
         );
       } else if (!known) {
-        this.say(
+        this.addProblem(
           code,
           option.name,
           `${plugin} has no option ${written([option.name, ...words])}: CoreDNS does not start`,
           `write one of ${Object.keys(shape.options).join(', ')}`,
         );
       } else if (!taken(known, words)) {
-        this.say(
+        this.addProblem(
           last && code !== 'cache-malformed' ? 'one-line-block' : code,
           option.name,
           `CoreDNS does not start with ${written([option.name, ...words])} of ${plugin}`,
@@ -239,7 +248,7 @@ class StartProblemFinder {
     if (!isKnown(args) || (args.length === 0 && block.keys.some(({ text }) => hasVariable(text)))) return;
     const zones = args.length > 0 ? args.map(({ text }) => zoneOf(text)) : blockZones(block);
     if (zones.every((zone) => REVERSE.test(zone))) {
-      this.say(
+      this.addProblem(
         'kubernetes-zone',
         args[0] ?? name,
         `${written([name, ...args])} has only reverse zones: CoreDNS does not start`,

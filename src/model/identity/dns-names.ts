@@ -13,7 +13,7 @@ export function isDnsLabel(value: string): boolean {
 }
 
 /** Whether a string is a label by RFC 1035, which starts with a letter, as the name of a Service must be. */
-export function isLetterLabel(value: string): boolean {
+export function isRfc1035Label(value: string): boolean {
   return isDnsLabel(value) && /^[a-z]/.test(value);
 }
 

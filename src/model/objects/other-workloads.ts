@@ -28,7 +28,7 @@ function events(object: Json): string[] {
 }
 
 /** Whether a workload is scaled to zero, often as a disabled alternative, so that no selector can match its pods. */
-export function isParked({ object }: Workload): boolean {
+export function isScaledToZero({ object }: Workload): boolean {
   return map(object.spec).replicas === 0;
 }
 

@@ -6,7 +6,7 @@ export interface Rights {
   /** All capabilities to add, including those that it adds already. */
   readonly add?: readonly string[];
   /** The capabilities that it has to stop dropping by name. */
-  readonly undrop?: readonly string[];
+  readonly stopDropping?: readonly string[];
   /** Whether the container only has to run as its image expects, and has the pod to itself. */
   readonly isOrdinaryPod?: boolean;
 }

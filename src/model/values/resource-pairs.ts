@@ -55,7 +55,7 @@ export function holder(
             : 'write a whole number, because a device cannot be split',
         );
       }
-      if (field === 'requests' && !isShareable(name)) unequal(name, value, map(limits)[name], at, of, fault);
+      if (field === 'requests' && !isShareable(name)) overcommitFault(name, value, map(limits)[name], at, of, fault);
     }
   }
   if (pages && !shares) {
@@ -64,7 +64,7 @@ export function holder(
 }
 
 /** A resource that cannot be overcommitted needs a limit, and no smaller request. */
-function unequal(
+function overcommitFault(
   name: string,
   request: unknown,
   limit: unknown,

@@ -340,7 +340,7 @@ function* tokens(script: string): Generator<ShellToken> {
       at += operator.length;
       for (const end of operator === '\n' ? here.splice(0) : []) {
         const start = at;
-        at = behind(script, at, end);
+        at = endOfHereDocument(script, at, end);
         const written = script.slice(start, at);
         yield { written, document: written.replace(/(?<=^|\n).*$/, (last) => (last.trim() === end ? '' : last)) };
       }
@@ -375,7 +375,7 @@ function endOfLine(script: string, from: number): number {
 }
 
 /** The offset at the end of a here-document's delimiter line. */
-function behind(script: string, from: number, end: string): number {
+function endOfHereDocument(script: string, from: number, end: string): number {
   for (let at = from; at < script.length;) {
     const stop = endOfLine(script, at);
     if (script.slice(at, stop).trim() === end) return stop;

@@ -1,4 +1,4 @@
-interface Spent {
+interface AliasUsage {
   readonly nodes: number;
   readonly characters: number;
 }
@@ -37,7 +37,7 @@ export class AliasBudget {
   private nodes = 0;
   private aliased = 0;
   private characters = 0;
-  private readonly sizes = new Map<string, Spent>();
+  private readonly sizes = new Map<string, AliasUsage>();
 
   constructor(readonly text: AliasedText = new AliasedText('')) {}
 

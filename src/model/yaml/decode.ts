@@ -1,4 +1,4 @@
-import { type InputProblem, quotingNothing } from './input-problem';
+import { type InputProblem, markedAsFreeOfInput } from './input-problem';
 import { encodingOf, letters } from '../../text/encoding';
 
 const UTF32_MARKS = [
@@ -22,5 +22,5 @@ export function decode(bytes: Uint8Array): string | InputProblem {
 }
 
 function notText(message: string, fix: string): InputProblem {
-  return quotingNothing({ id: 'input-not-text', message, fix });
+  return markedAsFreeOfInput({ id: 'input-not-text', message, fix });
 }

@@ -21,7 +21,7 @@ export interface InputProblem {
 }
 
 /** Marks a problem whose message and fix contain no text of the input. */
-export function quotingNothing(problem: InputProblem): InputProblem {
+export function markedAsFreeOfInput(problem: InputProblem): InputProblem {
   return { ...problem, safe: { message: problem.message, fix: problem.fix } };
 }
 

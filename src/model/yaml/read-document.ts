@@ -1,6 +1,6 @@
 import { SCALAR_STYLE_DOUBLE_QUOTED } from 'js-yaml';
 import { AliasBudget, AliasedText } from './alias-budget';
-import { type SyntaxWords, Unreadable, quotingNothing, syntaxProblem } from './input-problem';
+import { type SyntaxWords, Unreadable, markedAsFreeOfInput, syntaxProblem } from './input-problem';
 import { Scalar, plainScalar } from './plain-scalar';
 import { taggedScalar } from './tagged-scalar';
 import {
@@ -225,7 +225,7 @@ function refusal(event: YamlEvent, words: SyntaxWords): Unreadable {
 function tooMuchText(alias: YamlEvent): Unreadable {
   const message = causing('aliases expand this file to many times its size', 'it is too large to be read');
   const fix = 'use fewer aliases of long values, or split the file';
-  return new Unreadable(quotingNothing({ id: 'yaml-syntax', offset: offsetOf(alias), message, fix }));
+  return new Unreadable(markedAsFreeOfInput({ id: 'yaml-syntax', offset: offsetOf(alias), message, fix }));
 }
 
 /** The offset at which a node starts, including the opening quote of a quoted scalar. */

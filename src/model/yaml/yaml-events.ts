@@ -15,7 +15,7 @@ import {
   getScalarValue,
   parseEvents,
 } from 'js-yaml';
-import { Unreadable, quotingNothing, syntaxProblem } from './input-problem';
+import { Unreadable, markedAsFreeOfInput, syntaxProblem } from './input-problem';
 import { strictText } from './strict-text';
 import { invisibleAt, nameOf, typed } from '../../text/invisible';
 import { explained } from '../../text/message';
@@ -77,11 +77,11 @@ function parsed(text: string): YamlEvents {
 }
 
 function eventsOf(text: string): YamlEvent[] {
-  return parseEvents(withLetters(text), { maxDepth: MAX_DEPTH });
+  return parseEvents(withInnerBomsReplaced(text), { maxDepth: MAX_DEPTH });
 }
 
 /** Replaces byte order marks after the first character: kubectl reads them as text, but js-yaml may skip them. */
-function withLetters(text: string): string {
+function withInnerBomsReplaced(text: string): string {
   return text.includes('\ufeff', 1) ? text[0] + text.slice(1).replaceAll('\ufeff', '\u2060') : text;
 }
 
@@ -164,7 +164,7 @@ function problemOf(error: unknown, text: string): Unreadable['problem'] {
   const offset = placeOf(error, text);
   // js-yaml's errors have no codes. In the bundled version, the message for this error names the option.
   if (reason.includes('maxDepth')) {
-    return quotingNothing({
+    return markedAsFreeOfInput({
       id: 'yaml-syntax',
       offset,
       message: explained(

@@ -1,5 +1,5 @@
 import { NO_SERVICE, among, constraintRule, isFilled, never, ofSet, repeated } from './rows';
-import { isDnsLabel, isDnsSubdomain, isLetterLabel, labelFault } from '../../model/identity/dns-names';
+import { isDnsLabel, isDnsSubdomain, isRfc1035Label, labelFault } from '../../model/identity/dns-names';
 import { mayBeDeclared } from '../../model/objects/declared';
 import { IP_FAMILIES, serviceView } from '../../model/objects/network/services';
 import { type Json, isSet, list, map, shown, text } from '../../model/values/json';
@@ -18,7 +18,7 @@ const viewAt = ({ set, object }: FieldContext) => set && serviceView(set.all, ob
 
 function nameFaults(value: unknown, at: FieldContext, minor: number): Fault[] {
   const name = text(value) ?? '';
-  if (isLetterLabel(name) || (!value && text(at.parent.generateName))) return [];
+  if (isRfc1035Label(name) || (!value && text(at.parent.generateName))) return [];
   const fault =
     labelFault(name) ??
     (minor < DIGITS_FIRST

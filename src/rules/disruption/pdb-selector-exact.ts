@@ -1,7 +1,7 @@
 import { RELAX_LIMIT } from './blocking-budget';
 import { dependsOnOwners } from './pdb-unmanaged-pods';
 import { budgetViews } from '../../model/objects/disruption/budget-view';
-import { isHook, isParked, title } from '../../model/objects/other-workloads';
+import { isHook, isScaledToZero, title } from '../../model/objects/other-workloads';
 import type { Workload } from '../../model/objects/workloads';
 import { shown, text } from '../../model/values/json';
 import { causing } from '../../text/message';
@@ -59,6 +59,6 @@ function named(workloads: readonly Workload[]): string {
 }
 
 function severityOf(others: readonly Workload[]): Severity {
-  if (others.every(isParked)) return 'info';
-  return others.every((other) => isParked(other) || isHook(other)) ? 'warning' : 'error';
+  if (others.every(isScaledToZero)) return 'info';
+  return others.every((other) => isScaledToZero(other) || isHook(other)) ? 'warning' : 'error';
 }

@@ -31,7 +31,7 @@ export const spreadSelectorSelf: Rule = {
       // Another rule reports a StatefulSet selector that misses its own pods. Do not report copies of it again.
       if (set.selector !== undefined && !selects(cleaned(set.selector), set.templateLabels)) continue;
       const constraints = spreadConstraints(set).filter(
-        (term) => !spreadsItself(set, term) || countsNothing(set, term),
+        (term) => !spreadsItself(set, term) || missesOwnPods(set, term),
       );
       const own = [...spreadConstraints(set), ...antiAffinityTerms(set)].some((term) => spreadsItself(set, term));
       const missed = [
@@ -100,7 +100,7 @@ function reading(set: SetView, labelSelector: unknown): string {
  * Whether a spread constraint has an empty selector to which matchLabelKeys adds no label. The scheduler then counts no
  * pods, although an empty selector matches all pods elsewhere.
  */
-function countsNothing({ templateLabels }: SetView, { term }: SpreadTerm): boolean {
+function missesOwnPods({ templateLabels }: SetView, { term }: SpreadTerm): boolean {
   return (
     isEmpty(term.labelSelector) &&
     !list(term.matchLabelKeys).some((key) => key in templateLabels || CONTROLLER_LABELS.includes(key))

@@ -2,11 +2,11 @@ import type { Corefile, ServerBlock } from '../../model/corefile/cst';
 import type { Token } from '../../model/corefile/lexer';
 import { shown } from '../../model/values/json';
 import { causing } from '../../text/message';
-import { gluedBrace, overCorefiles } from '../readers/corefiles';
+import { endsInUnspacedBrace, overCorefiles } from '../readers/corefiles';
 import type { Rule } from '../rule';
 
 /** A token that ends in `{` without a space, such as `cache{`, and whether CoreDNS fails to start because of it. */
-interface Glued {
+interface UnspacedBrace {
   readonly token: Token;
   readonly refused: boolean;
 }
@@ -18,20 +18,20 @@ const ALSO_PLUGINS = new Set(['reload', 'tls']);
 const ROOT_KEY = /^(?:[a-z0-9]+:\/\/)?\./i;
 
 /** Finds the tokens whose `{` opens no block because there is no space before it. */
-export function gluedBraces(file: Corefile): Glued[] {
+export function unspacedBraces(file: Corefile): UnspacedBrace[] {
   return file.blocks.flatMap((block) => {
     const key = block.open ? undefined : block.keys.at(-1)?.token;
     return [
-      ...(key && gluedBrace(key) ? [{ token: key, refused: ROOT_KEY.test(key.text) }] : []),
-      ...gluedInside(block),
+      ...(key && endsInUnspacedBrace(key) ? [{ token: key, refused: ROOT_KEY.test(key.text) }] : []),
+      ...unspacedBracesInBlock(block),
     ];
   });
 }
 
-function gluedInside({ directives }: ServerBlock): Glued[] {
+function unspacedBracesInBlock({ directives }: ServerBlock): UnspacedBrace[] {
   return directives.flatMap(({ name, args, block }, at) => {
     const token = args.at(-1) ?? name;
-    if (block || !gluedBrace(token)) return [];
+    if (block || !endsInUnspacedBrace(token)) return [];
     const options = directives.slice(at + 1, at + 3);
     return [{ token, refused: token === name || options.some((option) => !ALSO_PLUGINS.has(option.name.text)) }];
   });
@@ -46,7 +46,7 @@ export const corefileBraceGlued: Rule = {
     'coredns/caddy v1.1.4 caddyfile/lexer.go: white space alone ends a word; each form started in CoreDNS 1.15.0, ".:53{" refused by 1.11.1 too',
   all: (all, report) =>
     overCorefiles(all, report, ({ file }, say) => {
-      for (const { token, refused } of gluedBraces(file)) {
+      for (const { token, refused } of unspacedBraces(file)) {
         say(token, {
           severity: refused ? 'error' : 'warning',
           message: causing(

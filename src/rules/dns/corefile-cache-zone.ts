@@ -8,11 +8,12 @@ import { overCorefiles, parsedCaches } from '../readers/corefiles';
 import type { Rule } from '../rule';
 
 /** The first argument of `cache` that CoreDNS reads as a zone but that was probably not meant as one, such as `30s`. */
-function strange({ args }: Directive): Token | undefined {
+function unintendedZone({ args }: Directive): Token | undefined {
   const zones = args.slice(integer(args[0]?.text) === undefined ? 0 : 1).filter(({ text }) => !hasVariable(text));
-  const glued = args.find((token) => token.glued);
+  const beforeComment = args.find((token) => token.touchesComment);
   return zones.find(
-    (token) => (glued && token.start > glued.start) || /^$|^\d+[a-z%]*$|['"`{}<>()=,;\\\s]/i.test(token.text),
+    (token) =>
+      (beforeComment && token.start > beforeComment.start) || /^$|^\d+[a-z%]*$|['"`{}<>()=,;\\\s]/i.test(token.text),
   );
 }
 
@@ -25,7 +26,7 @@ export const corefileCacheZone: Rule = {
   all: (all, report) =>
     overCorefiles(all, report, (view, say) => {
       for (const { cache } of parsedCaches(view)) {
-        const token = strange(cache);
+        const token = unintendedZone(cache);
         if (!token) continue;
         say(token, {
           message: causing(

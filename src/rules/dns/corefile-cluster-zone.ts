@@ -1,5 +1,5 @@
 import type { Corefile, Directive, ServerBlock } from '../../model/corefile/cst';
-import { answering, blockZones, directives } from '../../model/corefile/server-block';
+import { blocksServing, blockZones, directives } from '../../model/corefile/server-block';
 import { covers, hasVariable, zoneOf } from '../../model/corefile/zone';
 import { causing } from '../../text/message';
 import { type CorefileView, corefileViews, problemAt } from '../readers/corefiles';
@@ -29,7 +29,7 @@ export const corefileClusterZone: Rule = {
         continue;
       }
       const domain = zoneOf(clusterDomain);
-      if (answering(file, domain).some((block) => serves(block, domain))) continue;
+      if (blocksServing(file, domain).some((block) => serves(block, domain))) continue;
       const written = served(view);
       // A kubernetes plugin covers the cluster domain, so the domain is right even if its server block's zones are not.
       if (written.some(({ zones }) => zones.some((zone) => covers(zone, domain)))) continue;

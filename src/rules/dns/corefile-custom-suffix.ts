@@ -1,4 +1,4 @@
-import { gluedBraces } from './corefile-brace-glued';
+import { unspacedBraces } from './corefile-brace-glued';
 import { hasVariable } from '../../model/corefile/zone';
 import { shown } from '../../model/values/json';
 import { causing } from '../../text/message';
@@ -29,7 +29,7 @@ export const corefileCustomSuffix: Rule = {
       for (const {
         keys: [first],
         open,
-      } of role === 'server' && gluedBraces(file).length === 0 ? file.blocks : []) {
+      } of role === 'server' && unspacedBraces(file).length === 0 ? file.blocks : []) {
         if (open) continue;
         say(first.token, {
           severity: 'warning',

@@ -5,7 +5,7 @@ import { hasForeignPlugin } from '../../model/corefile/start-problem';
 import { ROOT, covers, hasVariable, keyAddress, keyZone, zoneOf } from '../../model/corefile/zone';
 import { shown } from '../../model/values/json';
 import { causing } from '../../text/message';
-import { type CorefileView, type Say, corefileViews, overCorefiles } from '../readers/corefiles';
+import { type CorefileView, type ReportRemark, corefileViews, overCorefiles } from '../readers/corefiles';
 import { ImportingCorefile } from '../readers/custom-imports';
 import type { Rule } from '../rule';
 
@@ -73,7 +73,12 @@ function domainOf(block: ServerBlock, clusterDomain: string): string | undefined
   return own === ROOT || (own !== undefined && hasVariable(own)) ? clusterDomain : own;
 }
 
-function reportPlugins(block: ServerBlock, written: readonly Directive[], clusterDomain: string, say: Say): void {
+function reportPlugins(
+  block: ServerBlock,
+  written: readonly Directive[],
+  clusterDomain: string,
+  say: ReportRemark,
+): void {
   for (const { zone } of servedZones([block], clusterDomain)) {
     for (const { directive, message, fix } of interceptions(block, zone, written)) {
       say(directive.name, { message: causing(message, OUTAGE), fix });
@@ -82,7 +87,7 @@ function reportPlugins(block: ServerBlock, written: readonly Directive[], cluste
 }
 
 /** CoreDNS gives a query to the server block with the longest zone, so a stub domain such as `local` wins over `.`. */
-function reportBlocks({ file }: CorefileView, served: readonly ServedZone[], say: Say): void {
+function reportBlocks({ file }: CorefileView, served: readonly ServedZone[], say: ReportRemark): void {
   const ofWholeCluster = served.filter(({ zone, key }) => keyZone(key) !== zone);
   for (const block of file.blocks) {
     const mayAnswer = directives(block, 'kubernetes').length > 0 || block.imports.some(({ snippet }) => !snippet);

@@ -1,4 +1,4 @@
-import { gluedBraces } from './corefile-brace-glued';
+import { unspacedBraces } from './corefile-brace-glued';
 import { foreignPlugins, StartProblem, startProblems } from '../../model/corefile/start-problem';
 import { causing } from '../../text/message';
 import { overCorefiles } from '../readers/corefiles';
@@ -12,7 +12,10 @@ const OWN: ReadonlySet<StartProblem['code']> = new Set<StartProblem['code']>([
   'zone-name',
 ]);
 /** Problems that can follow from a missing space before `{`, which `corefile-brace-glued` already reports. */
-const OF_GLUED: ReadonlySet<StartProblem['code']> = new Set<StartProblem['code']>(['unknown-plugin', 'zone-name']);
+const CAUSED_BY_UNSPACED_BRACE: ReadonlySet<StartProblem['code']> = new Set<StartProblem['code']>([
+  'unknown-plugin',
+  'zone-name',
+]);
 
 export const corefilePluginSetup: Rule = {
   id: 'corefile-plugin-setup',
@@ -24,16 +27,16 @@ export const corefilePluginSetup: Rule = {
     'the lines of test/model/corefile/start-cases.ts, each started in CoreDNS 1.15.0',
   all: (all, report) =>
     overCorefiles(all, report, ({ file, role }, say) => {
-      const glued = gluedBraces(file).length > 0;
+      const hasUnspacedBrace = unspacedBraces(file).length > 0;
       for (const { code, token, message, fix } of startProblems(file)) {
         const isZone = role === 'override' && code === 'unknown-plugin' && /[.:/]/.test(token.text);
-        if (!OWN.has(code) || isZone || (glued && OF_GLUED.has(code))) continue;
+        if (!OWN.has(code) || isZone || (hasUnspacedBrace && CAUSED_BY_UNSPACED_BRACE.has(code))) continue;
         say(token, {
           message: causing(message, 'running CoreDNS pods keep their old Corefile, and new ones exit'),
           fix,
         });
       }
-      for (const { token, message, fix } of glued ? [] : foreignPlugins(file)) {
+      for (const { token, message, fix } of hasUnspacedBrace ? [] : foreignPlugins(file)) {
         say(token, { severity: 'info', message, fix });
       }
     }),

@@ -1,4 +1,4 @@
-import { gluedBraces } from './corefile-brace-glued';
+import { unspacedBraces } from './corefile-brace-glued';
 import { causing } from '../../text/message';
 import { corefileViews, problemAt } from '../readers/corefiles';
 import type { Rule } from '../rule';
@@ -12,7 +12,7 @@ export const corefileUnpaired: Rule = {
   all: (all, report) => {
     for (const view of corefileViews(all)) {
       // Report the cause first: a "{" without a space before it leaves an unpaired "}", and parse errors stop CoreDNS.
-      if (gluedBraces(view.file).length > 0 || (view.role !== 'override' && view.file.errors.length > 0)) continue;
+      if (unspacedBraces(view.file).length > 0 || (view.role !== 'override' && view.file.errors.length > 0)) continue;
       for (const problem of view.unpaired) {
         report(
           problemAt(view, problem, {

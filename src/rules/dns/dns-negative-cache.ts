@@ -20,7 +20,7 @@ export const dnsNegativeCache: Rule = {
   dependsOn: [`${SPEC}.serviceName`],
   all: (all, report, { clusterDomain }) => {
     for (const { object, path, role, file } of corefileViews(all)) {
-      const set = role === 'main' ? all.sets.find(asksEarly) : undefined;
+      const set = role === 'main' ? all.sets.find(resolvesPeersAtStartup) : undefined;
       if (set === undefined) continue;
       const name = hostFqdn(
         { service: set.serviceName!, namespace: set.namespace || DEFAULT_NAMESPACE, domain: clusterDomain },
@@ -43,7 +43,7 @@ export const dnsNegativeCache: Rule = {
 };
 
 /** Whether the pods of a StatefulSet look each other up in DNS at startup, before all of them exist. */
-export function asksEarly(set: SetView): boolean {
+export function resolvesPeersAtStartup(set: SetView): boolean {
   if (set.serviceName === undefined || set.replicas < 2) return false;
   return set.bootstrapTogether || (set.parallel && (set.quorum || peerNames(set).length > 0));
 }

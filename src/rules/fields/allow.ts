@@ -74,7 +74,7 @@ export const port: Allow = (value) => {
   return isPortName ? undefined : 'a number from 1 to 65535 or the name of a port';
 };
 /** Like `port`, but also accepts 0 and '', with which a targetPort defaults to the Service's port. */
-export const portOrNothing: Allow = (value, minor) => (value === 0 || value === '' ? undefined : port(value, minor));
+export const optionalPort: Allow = (value, minor) => (value === 0 || value === '' ? undefined : port(value, minor));
 export const configKey = exact(
   'a key: letters, digits, "-", "_" and "."',
   (value) => /^[-._a-zA-Z0-9]{1,253}$/.test(value) && value !== '.' && !value.startsWith('..'),
@@ -106,7 +106,7 @@ export const projectedPath = exact(
 );
 export const pathSegment = exact('a name without "/" and "%"', (value) => /^(?!\.{1,2}$)[^/%]*$/.test(value));
 export const fileMode = range(0, 511);
-export const noLessThanNothing: Allow = (value) =>
+export const nonNegativeQuantity: Allow = (value) =>
   /^\s*-/.test(String(value)) ? 'a quantity that is not negative' : undefined;
 export const positive: Allow = (value) => ((parseQuantity(value) ?? 0) > 0 ? undefined : 'a quantity greater than 0');
 export const some: Allow = (value) => (value.length > 0 ? undefined : 'at least one entry');

@@ -1,4 +1,4 @@
-import { dnsLabel, exactWords, noLessThanNothing, pathSegment, positive, qualified, range } from './allow';
+import { dnsLabel, exactWords, nonNegativeQuantity, pathSegment, positive, qualified, range } from './allow';
 import { metadata } from './metadata';
 import type { Allow, AllowWhole, Shape, Struct } from './shape';
 import { ValueCheck, typed } from './typed';
@@ -114,7 +114,7 @@ const SCALING = typed('HPAScalingRules', {
     each: POLICY,
     all: (value) => (value.length > 0 ? undefined : 'at least one policy, or leave the list out'),
   },
-  tolerance: noLessThanNothing,
+  tolerance: nonNegativeQuantity,
 });
 
 /** The first minor version that accepts `minReplicas: 0` (feature gate HPAScaleToZero). */

@@ -167,7 +167,7 @@ function unknown(
 ): UnknownField {
   const path = [...steps[steps.length - 1].path, name];
   if (field === undefined) {
-    return { path, meant: elsewhere(name, steps, minor) ?? nearlyHere(name, steps[steps.length - 1], minor) };
+    return { path, meant: elsewhere(name, steps, minor) ?? similarFieldOfStruct(name, steps[steps.length - 1], minor) };
   }
   return minor < field.since ? { path, since: field.since } : { path, until: field.until };
 }
@@ -182,9 +182,9 @@ function elsewhere(name: string, steps: readonly EnclosingStruct[], minor: numbe
       return field && isKnownIn(field, minor);
     });
     if (found) return [...found.path, name];
-    const asking =
+    const withRequests =
       depth <= 1 && QUANTITIES.has(name) ? level.find(({ type }) => fieldsOf(type)?.has('requests')) : undefined;
-    if (asking) return [...asking.path, 'requests', name];
+    if (withRequests) return [...withRequests.path, 'requests', name];
     for (const { type } of level) seen.add(type);
     level = [false, true]
       .flatMap((list) => level.flatMap((step) => inside(step, list)))
@@ -202,7 +202,7 @@ function inside({ type: holder, path }: EnclosingStruct, ofLists: boolean): Encl
 }
 
 /** Finds a similarly named field of the same struct: a near spelling, or `updateStrategy` for `strategy`. */
-function nearlyHere(name: string, { type, path }: EnclosingStruct, minor: number): FieldPath | undefined {
+function similarFieldOfStruct(name: string, { type, path }: EnclosingStruct, minor: number): FieldPath | undefined {
   let best: string | undefined;
   let least = Math.max(1, Math.floor(name.length / WRONG)) + 1;
   for (const [other, field] of fieldsOf(type)!) {

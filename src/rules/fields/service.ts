@@ -6,7 +6,7 @@ import {
   filled,
   labels,
   notEmpty,
-  portOrNothing,
+  optionalPort,
   qualified,
   range,
   words,
@@ -30,7 +30,7 @@ const PORT = typed(
   {
     name: filled('a DNS label', isDnsLabel),
     port: range(1, 65535),
-    targetPort: portOrNothing,
+    targetPort: optionalPort,
     protocol: words(...PROTOCOLS),
     appProtocol: qualified,
   },

@@ -7,7 +7,7 @@ import {
   fileMode,
   filled,
   labels,
-  noLessThanNothing,
+  nonNegativeQuantity,
   oneOf,
   projectedPath,
   range,
@@ -161,9 +161,9 @@ const CLAIM_SPEC = typed('PersistentVolumeClaimSpec', CLAIM_FIELDS, [], (value, 
 /** `PersistentVolumeClaim` below `volumeClaimTemplates`. */
 export const CLAIM = typed('PersistentVolumeClaim', { metadata: CLAIM_METADATA, spec: CLAIM_SPEC });
 
-const stored: AllowWhole = (value) =>
+const positiveStorageRequest: AllowWhole = (value) =>
   (parseQuantity(map(map(value).requests).storage) ?? 0) > 0 ? undefined : 'a size above zero in requests.storage';
-const alone: Allow = (value) => {
+const exclusiveAccessMode: Allow = (value) => {
   const modes = listOf(map(value).accessModes);
   return modes.length > 1 && modes.includes('ReadWriteOncePod')
     ? 'ReadWriteOncePod without other access modes'
@@ -181,7 +181,7 @@ export const ALONE: Readonly<Record<string, ValueCheck>> = {
   ...CLAIM_FIELDS,
   volumeMode: exactWords('Filesystem', 'Block'),
   storageClassName: className,
-  resources: typed('VolumeResourceRequirements', {}, [], stored),
+  resources: typed('VolumeResourceRequirements', {}, [], positiveStorageRequest),
 };
 export const ALONE_NEEDS = ['accessModes', 'resources'];
 export const MODE = exactWords('ReadWriteOnce', 'ReadOnlyMany', 'ReadWriteMany', 'ReadWriteOncePod');
@@ -189,7 +189,7 @@ const EPHEMERAL = typed(
   'PersistentVolumeClaimSpec',
   { ...ALONE, accessModes: { each: MODE, all: some } },
   ALONE_NEEDS,
-  (value, minor) => sourcesOf(() => false)(value, minor) ?? alone(value, minor),
+  (value, minor) => sourcesOf(() => false)(value, minor) ?? exclusiveAccessMode(value, minor),
 );
 
 const HOST_TYPES = ['DirectoryOrCreate', 'Directory', 'FileOrCreate', 'File', 'Socket', 'CharDevice', 'BlockDevice'];
@@ -224,7 +224,7 @@ export const VOLUME = typed(
     ...IN_TREE_SOURCES,
     configMap: typed('ConfigMapVolumeSource', { defaultMode: fileMode, ...ITEMS }),
     secret: typed('SecretVolumeSource', { defaultMode: fileMode, ...ITEMS }),
-    emptyDir: typed('EmptyDirVolumeSource', { sizeLimit: noLessThanNothing }),
+    emptyDir: typed('EmptyDirVolumeSource', { sizeLimit: nonNegativeQuantity }),
     downwardAPI: typed('DownwardAPIVolumeSource', { defaultMode: fileMode, items: DOWNWARD }),
     hostPath: typed('HostPathVolumeSource', {
       path: (value) => (value.split('/').includes('..') ? 'a path without ".."' : undefined),

@@ -8,7 +8,7 @@ import type { Labels } from '../../model/values/selector';
 import { explained } from '../../text/message';
 import { arePodNamesUsed, proofOfUse } from '../readers/uses';
 import type { Rule, Severity } from '../rule';
-import { BY_RECREATING_SERVICE, andItsUsers } from '../safe-fixes';
+import { BY_RECREATING_SERVICE, noteOnUsersOfService } from '../safe-fixes';
 
 export const governingServiceHeadless: Rule = {
   id: 'governing-service-headless',
@@ -31,7 +31,7 @@ export const governingServiceHeadless: Rule = {
           `clusterIP is ${stated(spec.clusterIP)}, so ${shown(name)} is not headless`,
           `its name resolves to one virtual IP instead of the pod IPs, and whether per-pod DNS names resolve depends on the DNS server${needed === undefined ? '' : `, although ${needed}`}`,
         ),
-        fix: `${headlessBeside(text(spec.type))}; ${BY_RECREATING_SERVICE}${andItsUsers(all, service)}`,
+        fix: `${headlessBeside(text(spec.type))}; ${BY_RECREATING_SERVICE}${noteOnUsersOfService(all, service)}`,
       });
     }
   },

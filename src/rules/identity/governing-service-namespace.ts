@@ -9,7 +9,7 @@ import { upToThree } from '../../model/values/up-to-three';
 import { explained } from '../../text/message';
 import { isGoverningServiceUsed, proofOfUse } from '../readers/uses';
 import type { Rule } from '../rule';
-import { andItsUsers } from '../safe-fixes';
+import { noteOnUsersOfService } from '../safe-fixes';
 
 export const governingServiceNamespace: Rule = {
   id: 'governing-service-namespace',
@@ -46,7 +46,7 @@ export const governingServiceNamespace: Rule = {
       ),
       fix: !isItsService
         ? `add a headless Service ${shown(serviceName)} to the namespace of the StatefulSet`
-        : `write the same metadata.namespace on the Service as on the StatefulSet (${namespace === '' ? 'none' : shown(namespace)})${andItsUsers(set.all, others[0])}`,
+        : `write the same metadata.namespace on the Service as on the StatefulSet (${namespace === '' ? 'none' : shown(namespace)})${noteOnUsersOfService(set.all, others[0])}`,
     });
   },
 };

@@ -4,7 +4,7 @@ import { shown } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { arePodNamesUsed, proofOfUse } from '../readers/uses';
 import type { Rule } from '../rule';
-import { andItsUsers } from '../safe-fixes';
+import { noteOnUsersOfService } from '../safe-fixes';
 
 export const governingServiceNotExternalname: Rule = {
   id: 'governing-service-not-externalname',
@@ -27,7 +27,7 @@ export const governingServiceNotExternalname: Rule = {
           `${shown(name)} is of type "ExternalName"`,
           'it is an alias without endpoints, so no pod of the StatefulSet has a DNS name',
         ),
-        fix: `set type: ClusterIP and clusterIP: None, and give the alias another name${andItsUsers(all, service)}`,
+        fix: `set type: ClusterIP and clusterIP: None, and give the alias another name${noteOnUsersOfService(all, service)}`,
       });
     }
   },

@@ -14,7 +14,7 @@ export const hostNetworkIdentity: Rule = {
   set: (set, report) => {
     if (set.pod.hostNetwork !== true) return;
     const nodeDns = (set.pod.dnsPolicy ?? 'ClusterFirst') === 'ClusterFirst';
-    const shared = set.replicas > 1 && !takesNodePort(set) && !oneToANode(set);
+    const shared = set.replicas > 1 && !takesNodePort(set) && !hasOnePodPerNode(set);
     if (!nodeDns && !shared) return;
     report({
       object: set.object,
@@ -38,7 +38,7 @@ export const hostNetworkIdentity: Rule = {
   },
 };
 
-function oneToANode({ pod }: SetView): boolean {
+function hasOnePodPerNode({ pod }: SetView): boolean {
   const required = map(map(pod.affinity).podAntiAffinity).requiredDuringSchedulingIgnoredDuringExecution;
   return list(required).some((term) => term?.topologyKey === 'kubernetes.io/hostname');
 }

@@ -60,9 +60,9 @@ function faultOf(
     const repeated = ofPodFiles(config, own, setting);
     return repeated && meets(set, own) ? { problem: repeated, isWarning: true } : undefined;
   }
-  const problem = setting ? ofValue(set, holder, own, setting, hasNoScript) : ofNothing(set, holder, own);
+  const problem = setting ? ofValue(set, holder, own, setting, hasNoScript) : ofMissingSetting(set, holder, own);
   if (problem) {
-    const isWarning = own.bearable === true || setting?.indirection === 'more';
+    const isWarning = own.isTolerable === true || setting?.indirection === 'more';
     return meets(set, own) ? { problem, isWarning } : undefined;
   }
   if (!setting || !startsPlainly(config)) return undefined;
@@ -118,7 +118,7 @@ function ofValue(
   const where = `${name} of container ${shown(holder.container.name)}`;
   const variables = variablesOf(set, holder);
   const shared = `${where} is ${shown(value)} for each of the ${most(set)} members`;
-  if (isConstant(value, variables)) return { object, path, message: explained(shared, own.shared), fix: own.cure };
+  if (isConstant(value, variables)) return { object, path, message: explained(shared, own.shared), fix: own.remedy };
   const left = plain && setting.form === 'variable' ? unexpanded(holder, own, setting, variables) : undefined;
   return left && { object, path, message: explained(`${shared}, since ${left.why}`, own.shared), fix: left.fix };
 }
@@ -127,7 +127,7 @@ function ofValue(
 function ofPodAddress(
   set: SetView,
   holder: ContainerView,
-  { changes, changesAlone = changes, cure }: OwnSetting,
+  { changes, changesAlone = changes, remedy }: OwnSetting,
   setting: AgreedValue,
 ): SharedSettingProblem | undefined {
   const { name, value = '', object, path } = setting;
@@ -139,7 +139,7 @@ function ofPodAddress(
   );
   if (!hasAddress) return undefined;
   const what = `${name} of container ${shown(holder.container.name)} contains the IP address of the pod, which changes whenever the pod is replaced`;
-  return { object, path, message: explained(what, outcome), fix: cure };
+  return { object, path, message: explained(what, outcome), fix: remedy };
 }
 
 /** A script that reads a variable may derive a per-pod value from it. */
@@ -194,7 +194,7 @@ function ofAddresses(
         object,
         path,
         message: explained(`${name} has ${shown(shared)} for each of the ${most(set)} members`, own.shared),
-        fix: own.cure,
+        fix: own.remedy,
       };
 }
 
@@ -220,7 +220,7 @@ function unexpanded(
   if (value.includes('${')) {
     return own.expands || !/\$\{\w+[}#]/.test(value)
       ? undefined
-      : { why: 'no shell reads it and Kubernetes expands only $(NAME)', fix: own.cure };
+      : { why: 'no shell reads it and Kubernetes expands only $(NAME)', fix: own.remedy };
   }
   const missing = [...value.matchAll(REFERENCE)].find(([, each]) => !defined.has(each))?.[1];
   return missing === undefined
@@ -232,7 +232,7 @@ function unexpanded(
 }
 
 /** Reports a missing setting whose default is the same for every member. */
-function ofNothing(
+function ofMissingSetting(
   set: SetView,
   { container, path }: ContainerView,
   own: OwnSetting,
@@ -248,6 +248,6 @@ function ofNothing(
       `container ${shown(container.name)} has no ${own.settings?.[0]}, which makes it ${own.otherwise} for each of the ${most(set)} members`,
       own.shared,
     ),
-    fix: own.cure,
+    fix: own.remedy,
   };
 }

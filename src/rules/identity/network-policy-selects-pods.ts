@@ -22,7 +22,7 @@ export const networkPolicySelectsPods: Rule = {
     const byName = new Map(all.sets.map((set) => [`${set.namespace}/${set.name}`, set]));
     for (const policy of policies) {
       const podSelector = map(map(policy.spec).podSelector);
-      const selector = asked(podSelector);
+      const selector = labelsOfSelector(podSelector);
       const namespace = namespaceOf(policy);
       if (Object.keys(selector).length === 0 || workloadsOf(all).selectedBy(namespace, podSelector).length > 0) {
         continue;
@@ -58,7 +58,7 @@ export const networkPolicySelectsPods: Rule = {
 };
 
 /** Converts a selector to a plain label map. Empty if it has an expression other than `In` with a single value. */
-function asked({ matchLabels, matchExpressions }: Json): Readonly<Record<string, unknown>> {
+function labelsOfSelector({ matchLabels, matchExpressions }: Json): Readonly<Record<string, unknown>> {
   const single = list(matchExpressions)
     .map(map)
     .map(({ key, operator, values }) =>

@@ -24,7 +24,7 @@ export const peerListDomain: Rule = {
     const reported = new Set<string>();
     const own = ownNames(set).filter(({ service }) => service === set.serviceName);
     for (const peer of [...peerNames(set), ...peerServiceNames(set), ...own]) {
-      const fault = wrongDomain(set, peer, clusterDomain) ?? earlyDot(set, peer, clusterDomain);
+      const fault = wrongDomain(set, peer, clusterDomain) ?? misplacedFinalDot(set, peer, clusterDomain);
       if (fault === undefined || !addNew(reported, placeOf(peer))) continue;
       const { isElsewhere, ...advice } = fault;
       // A construct's members are all in its own namespace, but other manifests may join a cluster in another one.
@@ -80,7 +80,7 @@ function fullName(peer: Peer, namespace: string, clusterDomain: string): Pick<Fa
 }
 
 /** Reports a name such as `web-0.web.`, which is absolute although it lacks the cluster domain. */
-function earlyDot(set: SetView, peer: Peer, clusterDomain: string): Fault | undefined {
+function misplacedFinalDot(set: SetView, peer: Peer, clusterDomain: string): Fault | undefined {
   const { name, rest, isAbsolute } = peer;
   const endsEarly = rest.length === 0 || (rest.length === 1 && rest[0] === set.namespace) || rest.at(-1) === 'svc';
   if (!isAbsolute || !endsEarly) return undefined;

@@ -26,7 +26,7 @@ export const serviceAllocationUnique: Rule = {
   rejected: ALWAYS,
   all: (all, report) => {
     const holders = new Map<string, Json>();
-    for (const [service, allocations] of asking(all.services)) {
+    for (const [service, allocations] of allocationsByService(all.services)) {
       for (const { key, field, path, value } of allocations) {
         const holder = holders.get(key);
         if (!holder) {
@@ -49,7 +49,7 @@ export const serviceAllocationUnique: Rule = {
 };
 
 /** The Services that request a cluster IP or node port. Among duplicates of a Service, the last one wins. */
-function asking(services: readonly Json[]): Map<Json, Allocation[]> {
+function allocationsByService(services: readonly Json[]): Map<Json, Allocation[]> {
   const last = new Map<unknown, readonly [Json, Allocation[]]>();
   for (const service of services) {
     const allocations = allocationsOf(service);

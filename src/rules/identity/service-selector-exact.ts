@@ -1,5 +1,5 @@
 import { serviceViews } from '../../model/objects/network/services';
-import { isHook, isIndependent, isJob, isParked, title } from '../../model/objects/other-workloads';
+import { isHook, isIndependent, isJob, isScaledToZero, title } from '../../model/objects/other-workloads';
 import { governedBy, isPodNameUnused } from '../../model/objects/purpose/purpose';
 import { type Workload, workloadsOf } from '../../model/objects/workloads';
 import { shown } from '../../model/values/json';
@@ -10,9 +10,9 @@ import type { Rule } from '../rule';
 
 /** Categories of other workloads that the selector may match, the most harmful first. */
 const OVERLAPS = [
-  { applies: (workload: Workload) => !isParked(workload) && !isHook(workload), severity: 'error', when: '' },
+  { applies: (workload: Workload) => !isScaledToZero(workload) && !isHook(workload), severity: 'error', when: '' },
   { applies: isHook, severity: 'warning', when: 'while Helm runs them, ' },
-  { applies: isParked, severity: 'info', when: 'once they are scaled up from 0, ' },
+  { applies: isScaledToZero, severity: 'info', when: 'once they are scaled up from 0, ' },
 ] as const;
 
 export const serviceSelectorExact: Rule = {

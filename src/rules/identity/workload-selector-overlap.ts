@@ -1,6 +1,6 @@
 import { isDeclared } from '../../model/objects/declared';
 import { namespaceOf } from '../../model/objects/object-set';
-import { isHook, isIndependent, isJob, isParked, title } from '../../model/objects/other-workloads';
+import { isHook, isIndependent, isJob, isScaledToZero, title } from '../../model/objects/other-workloads';
 import { hasNamedMembers, runsPods } from '../../model/objects/purpose/purpose';
 import type { SetView } from '../../model/objects/set-view';
 import { type Workload, cleaned, workloadsOf } from '../../model/objects/workloads';
@@ -59,13 +59,13 @@ export const workloadSelectorOverlap: Rule = {
         (workload) => workload.object.kind !== 'Pod' && isIndependent(workload),
       );
       const foreign = (other: Workload) => other.set?.name !== name;
-      const runs = (other: Workload) => foreign(other) && !isParked(other) && !isHook(other);
+      const runs = (other: Workload) => foreign(other) && !isScaledToZero(other) && !isHook(other);
       const bothRun = set.spec.replicas !== 0 && found.some(runs);
       const workloads = firstFew(found, bothRun ? runs : foreign).map(title);
       if (workloads.length === 0) continue;
       const { severity, why, fix } = bothRun
         ? ofRunning(set, found.length > MANY ? undefined : found.filter(runs))
-        : ofResting(firstFew(found, (other) => foreign(other) && isHook(other)));
+        : verdictOnIdleWorkloads(firstFew(found, (other) => foreign(other) && isHook(other)));
       report({
         object,
         set,
@@ -114,7 +114,7 @@ interface Verdict {
 }
 
 /** The overlap only does harm while both run, so it is milder for Helm hooks and workloads that are scaled to 0. */
-function ofResting(hooks: readonly Workload[]): Verdict {
+function verdictOnIdleWorkloads(hooks: readonly Workload[]): Verdict {
   if (hooks.length === 0) return { severity: 'info', why: BREAKS, fix: FIX };
   return { severity: 'warning', why: BREAKS, fix: hooks.every(isJob) ? OF_JOB.fix : FIX };
 }

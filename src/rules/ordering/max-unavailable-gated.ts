@@ -4,7 +4,7 @@ import {
   rollingUpdate,
   rolls,
   takenDown,
-  takesQuorum,
+  updateCanLoseQuorum,
 } from '../../model/objects/disruption/update-strategy';
 import { most } from '../../model/objects/scale';
 import { shown } from '../../model/values/json';
@@ -19,7 +19,14 @@ export const maxUnavailableGated: Rule = {
     'kubernetes v1.28.15 pkg/registry/apps/statefulset/strategy.go dropStatefulSetDisabledFields; kubernetes#137904, kubernetes#139466',
   set: (set, report, { minor }) => {
     const maxUnavailable = rollingUpdate(set).maxUnavailable ?? undefined;
-    if (!isMaxUnavailable(maxUnavailable) || minor >= MAX_UNAVAILABLE || !rolls(set) || takesQuorum(set, minor)) return;
+    if (
+      !isMaxUnavailable(maxUnavailable) ||
+      minor >= MAX_UNAVAILABLE ||
+      !rolls(set) ||
+      updateCanLoseQuorum(set, minor)
+    ) {
+      return;
+    }
     // If maxUnavailable amounts to one pod, dropping the field changes nothing.
     if (Math.min(takenDown(set, most(set)), most(set)) < 2) return;
     const off = minor === 35 ? 'Kubernetes 1.35, from 1.35.4 on,' : `Kubernetes 1.${minor}`;

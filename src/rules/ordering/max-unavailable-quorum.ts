@@ -1,5 +1,10 @@
 import { majority, tolerated } from '../../model/identity/quorum';
-import { MAX_UNAVAILABLE, rollingUpdate, takenDown, takesQuorum } from '../../model/objects/disruption/update-strategy';
+import {
+  MAX_UNAVAILABLE,
+  rollingUpdate,
+  takenDown,
+  updateCanLoseQuorum,
+} from '../../model/objects/disruption/update-strategy';
 import { voterCount } from '../../model/objects/servers/server-conditions';
 import { shown } from '../../model/values/json';
 import { explained } from '../../text/message';
@@ -12,7 +17,7 @@ export const maxUnavailableQuorum: Rule = {
   title: 'a rolling update keeps a majority of the members running if they need a quorum',
   source: 'inferred from kubernetes v1.36.3 pkg/controller/statefulset/stateful_set_utils.go L688',
   set: (set, report, { minor }) => {
-    if (!takesQuorum(set, minor)) return;
+    if (!updateCanLoseQuorum(set, minor)) return;
     const taken = takenDown(set);
     const voters = voterCount(set);
     report({

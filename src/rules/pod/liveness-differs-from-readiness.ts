@@ -12,7 +12,7 @@ import { keepsData } from '../../model/objects/storage/keeps-data';
 import { type Json, list, map, shown, text } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { isMembership } from '../identity/peer-list-complete';
-import { asks } from '../readers/needs-members';
+import { probeUses } from '../readers/needs-members';
 import type { Rule, Severity } from '../rule';
 
 /** Probe commands that check only the local process, or have "live" in their name. They pass without other members. */
@@ -32,7 +32,7 @@ export const livenessDiffersFromReadiness: Rule = {
     for (const holder of set.containers) {
       const { livenessProbe } = holder.container;
       if (probesOf(holder).filter(({ kind }) => kind !== 'startupProbe').length < 2) continue;
-      if (!asksTheSame(holder)) continue;
+      if (!hasIdenticalProbes(holder)) continue;
       const command = list(map(map(livenessProbe).exec).command).join(' ');
       const port = Boolean(map(livenessProbe).tcpSocket);
       const want = most(set) > 1 && !port && !OF_ITSELF.test(command) ? wantOf(set, holder) : undefined;
@@ -92,7 +92,7 @@ function waitsForRecovery(set: SetView, holder: ContainerView): boolean {
 }
 
 /** Whether the liveness and readiness probes of a container have identical handlers. */
-export function asksTheSame({ container: { livenessProbe, readinessProbe } }: ContainerView): boolean {
+export function hasIdenticalProbes({ container: { livenessProbe, readinessProbe } }: ContainerView): boolean {
   const asked = canonical(handlers(livenessProbe));
   return asked !== '{}' && asked === canonical(handlers(readinessProbe));
 }
@@ -103,7 +103,7 @@ function wantOf(set: SetView, holder: ContainerView): string | undefined {
   const software = set.all.serverIn(holder.container)?.software;
   if (software?.decides !== undefined) {
     const { decides, voters, together } = software;
-    if (asks(holder.container, 'livenessProbe', { http: together?.alone })) return undefined;
+    if (probeUses(holder.container, 'livenessProbe', { http: together?.alone })) return undefined;
     if (votingServer(set) === software || (decides === 'majority' && (set.quorum || !voters?.optional))) {
       return 'no quorum, no leader';
     }

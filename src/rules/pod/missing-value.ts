@@ -70,7 +70,9 @@ export const missingValue: Rule = {
         [set.serviceName, set.name].some(
           (own) => own !== undefined && unfilledPart(own, 'name') !== undefined && name.startsWith(own),
         );
-      if (!isCovered) report({ object: service, path: ['metadata', 'name'], word, set, ...said('name', name, word) });
+      if (!isCovered) {
+        report({ object: service, path: ['metadata', 'name'], word, set, ...messageAndFix('name', name, word) });
+      }
     }
     const read = new Set<Json>();
     for (const set of all.sets) {
@@ -91,7 +93,9 @@ function ofConfigMap(object: Json, set: SetView, report: Report): void {
     const word = unfilledPart(text(value) ?? '', 'text');
     const field = `${key} of ConfigMap ${object.metadata.name}`;
     const problem =
-      word === undefined ? ofTemplate(field, text(value) ?? '') : { word, ...said(field, String(value), word) };
+      word === undefined
+        ? ofTemplate(field, text(value) ?? '')
+        : { word, ...messageAndFix(field, String(value), word) };
     if (problem !== undefined) report({ object, path: ['data', key], set, ...problem });
   }
 }
@@ -133,7 +137,7 @@ function ofSet(set: SetView, report: Report): void {
         path: [...path],
         word,
         severity: isPointer(word) ? 'warning' : undefined,
-        ...said(fieldOf(path), value, word),
+        ...messageAndFix(fieldOf(path), value, word),
       });
     } else if (Array.isArray(value)) {
       const texts = value.every((item) => item === null || typeof item !== 'object');
@@ -175,10 +179,12 @@ function fieldOf(path: FieldPath): string {
 
 function ofTemplate(field: string, value: string): Pick<Problem, 'word' | 'severity' | 'message' | 'fix'> | undefined {
   const { word, fault } = templateLeftover(value) ?? {};
-  return word && fault ? { word, severity: 'warning', ...said(field, value, word, OF_TEMPLATE[fault]) } : undefined;
+  return word && fault
+    ? { word, severity: 'warning', ...messageAndFix(field, value, word, OF_TEMPLATE[fault]) }
+    : undefined;
 }
 
-function said(
+function messageAndFix(
   field: string,
   value: string,
   word: string,

@@ -8,7 +8,7 @@ import { CONTAINER } from '../constraints/rows';
 import type { Problem, Rule, Severity } from '../rule';
 
 /** The port that a probe or lifecycle hook connects to. */
-interface Asking {
+interface ProbedPort {
   readonly kind: string;
   readonly port: unknown;
   readonly path: FieldPath;
@@ -64,7 +64,7 @@ export const probePortExists: Rule = {
 
 type PortProblem = Omit<Problem, 'object' | 'path'>;
 
-function unknownName({ container }: ContainerView, { kind, port }: Asking): PortProblem | undefined {
+function unknownName({ container }: ContainerView, { kind, port }: ProbedPort): PortProblem | undefined {
   const name = text(port) ?? '';
   const names = portNames(container);
   // Skip invalid names, such as a quoted number, which other rules report.
@@ -92,14 +92,14 @@ function unknownName({ container }: ContainerView, { kind, port }: Asking): Port
 function undeclaredNumber(
   set: SetView,
   holder: ContainerView,
-  { kind, port, toOtherHost }: Asking,
+  { kind, port, toOtherHost }: ProbedPort,
   declaring: ReadonlyMap<unknown, unknown>,
 ): PortProblem | undefined {
   const { container } = holder;
   const numbers = list(container.ports)
     .map((each) => map(each).containerPort)
     .filter(isPortNumber);
-  if (numbers.includes(port) || speaksOf(container, Number(port))) return undefined;
+  if (numbers.includes(port) || mentionsPort(container, Number(port))) return undefined;
   const uses = `${kind} of container ${shown(container.name)} uses port ${String(port)}`;
   if (declaring.has(port)) {
     return {
@@ -132,7 +132,7 @@ function undeclaredNumber(
   };
 }
 
-function askingOf(holder: ContainerView): Asking[] {
+function askingOf(holder: ContainerView): ProbedPort[] {
   const hooks = ['postStart', 'preStop'].map((kind) => ({
     kind,
     handler: map(map(holder.container.lifecycle)[kind]),
@@ -157,6 +157,6 @@ function askingOf(holder: ContainerView): Asking[] {
 }
 
 /** Whether the container's command, arguments or variables mention the port. */
-function speaksOf({ command, args, env }: Json, port: number): boolean {
+function mentionsPort({ command, args, env }: Json, port: number): boolean {
   return new RegExp(`(?<!\\d)${port}(?!\\d)`).test(JSON.stringify([command, args, env]));
 }

@@ -66,7 +66,9 @@ export const runAsUserKnown: Rule = {
 /** Whether a container must not run as root and has no runAsUser, so that the kubelet checks the user of its image. */
 export function needsUserOfImage({ pod }: SetView, { container }: ContainerView): boolean {
   const [own, ofPod] = [container.securityContext, pod.securityContext];
-  return (own?.runAsNonRoot ?? ofPod?.runAsNonRoot) === true && !isSaid(own?.runAsUser) && !isSaid(ofPod?.runAsUser);
+  return (
+    (own?.runAsNonRoot ?? ofPod?.runAsNonRoot) === true && !isStated(own?.runAsUser) && !isStated(ofPod?.runAsUser)
+  );
 }
 
 function refusal(set: SetView, holder: ContainerView): RejectedContainer | undefined {
@@ -78,7 +80,7 @@ function refusal(set: SetView, holder: ContainerView): RejectedContainer | undef
     : { holder, image, software, user: software.user };
 }
 
-function isSaid(value: Json): boolean {
+function isStated(value: Json): boolean {
   return value !== undefined && value !== null;
 }
 

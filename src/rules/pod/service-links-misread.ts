@@ -34,7 +34,7 @@ export const serviceLinksMisread: Rule = {
           object: set.object,
           set,
           path: set.podPath('enableServiceLinks'),
-          severity: misread.bearable ? 'warning' : 'error',
+          severity: misread.isTolerable ? 'warning' : 'error',
           message: explained(
             `Service ${shown(link.service)} gives each container in the namespace the environment variable ${link.variable}, which image ${shown(container.image)} misreads as one of its settings`,
             misread.outcome,

@@ -1,4 +1,4 @@
-import { USUAL_RECOVERY, asksTheSame } from './liveness-differs-from-readiness';
+import { USUAL_RECOVERY, hasIdenticalProbes } from './liveness-differs-from-readiness';
 import { SOFTWARE } from '../../facts';
 import { SENTINEL, WEB_SERVER, isHelperImage } from '../../facts/helpers';
 import { commandLine } from '../../model/objects/containers/container-inputs';
@@ -9,11 +9,11 @@ import { keepsData } from '../../model/objects/storage/keeps-data';
 import { list, map, shown, text } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { CONTAINER } from '../constraints/rows';
-import { asks } from '../readers/needs-members';
+import { probeUses } from '../readers/needs-members';
 import type { Report, Rule } from '../rule';
 
 /** For how many seconds a probe with the default period and threshold tolerates failures. */
-const DEFAULT_PATIENCE = 30;
+const DEFAULT_TOLERATED_SECONDS = 30;
 /** From this many seconds on, `initialDelaySeconds` is taken as the time that was meant for the start. */
 const LONG_DELAY = 60;
 
@@ -40,13 +40,13 @@ export const startupProbeRecovery: Rule = {
         continue;
       }
       // `liveness-differs-from-readiness` reports a copy of the readiness probe, unless it is a tcpSocket probe.
-      if (asksTheSame(holder) && !map(container.livenessProbe).tcpSocket) continue;
+      if (hasIdenticalProbes(holder) && !map(container.livenessProbe).tcpSocket) continue;
       const { seconds, checks } = server.recovery;
       const limitSeconds = secondsUntilKilled(map(container.livenessProbe));
       if (
         limitSeconds === undefined ||
         limitSeconds >= seconds ||
-        !checks.some((check) => asks(container, 'livenessProbe', check))
+        !checks.some((check) => probeUses(container, 'livenessProbe', check))
       ) {
         continue;
       }
@@ -70,7 +70,7 @@ function checkStartupProbe(set: SetView, holder: ContainerView, report: Report):
   const probe = map(container.startupProbe);
   const limitSeconds = secondsUntilKilled(probe);
   const delay = probe.initialDelaySeconds ?? 0;
-  if (limitSeconds === undefined || delay >= LONG_DELAY || limitSeconds - delay > DEFAULT_PATIENCE) return;
+  if (limitSeconds === undefined || delay >= LONG_DELAY || limitSeconds - delay > DEFAULT_TOLERATED_SECONDS) return;
 
   const image = text(container.image) ?? '';
   const server = set.all.serverIn(container)?.software;

@@ -2,7 +2,7 @@
 // `pdb-overlap` judge only the pods of StatefulSets, so the rule that reports the selector has this as its proof.
 import { type BudgetView, budgetViews, setsByNamespace } from '../../model/objects/disruption/budget-view';
 import { type ObjectSet, namespaceOf } from '../../model/objects/object-set';
-import { isHook, isParked } from '../../model/objects/other-workloads';
+import { isHook, isScaledToZero } from '../../model/objects/other-workloads';
 import { oncePerInput } from '../../model/objects/per-container';
 import { runsPods } from '../../model/objects/purpose/purpose';
 import { fewest, most } from '../../model/objects/scale';
@@ -47,7 +47,7 @@ export class BlockedDrains {
         isOfLimit: true,
       };
     }
-    const rival = this.rivalOf(budget);
+    const rival = this.overlappingBudgetOf(budget);
     if (rival === undefined) return undefined;
     const consequence = `the PodDisruptionBudget ${shown(rival.name)} selects some of these pods too, so the API server fails their eviction, and node drains hang`;
     return { consequence, isOfLimit: false };
@@ -85,7 +85,7 @@ export class BlockedDrains {
   }
 
   /** Another budget for some of the same pods. A copy with the same name is none, because it overwrites this one. */
-  private rivalOf({ everything, namespace, name, others }: BudgetView): BudgetView | undefined {
+  private overlappingBudgetOf({ everything, namespace, name, others }: BudgetView): BudgetView | undefined {
     const isOther = (other: BudgetView): boolean => other.name !== name;
     if (everything) return this.inNamespace.get(namespace)?.find(isOther);
     return others.flatMap(({ object }) => this.byWorkload.get(object)?.find(isOther) ?? [])[0];
@@ -94,7 +94,7 @@ export class BlockedDrains {
 
 /** Whether a PodDisruptionBudget selects workloads, but all of them are scaled to 0 and nothing scales them up. */
 export function selectsOnlyStoppedWorkloads({ sets, others }: BudgetView, all: ObjectSet): boolean {
-  const isStopped = (other: Workload): boolean => isParked(other) && !isAutoscaled(all, other);
+  const isStopped = (other: Workload): boolean => isScaledToZero(other) && !isAutoscaled(all, other);
   return sets.length + others.length > 0 && !sets.some(runsPods) && others.every(isStopped);
 }
 
@@ -108,5 +108,5 @@ function isAutoscaled(all: ObjectSet, { object, namespace }: Workload): boolean 
 }
 
 function isRunning(workload: Workload): boolean {
-  return !isParked(workload) && !isHook(workload);
+  return !isScaledToZero(workload) && !isHook(workload);
 }

@@ -1,4 +1,4 @@
-import { closedOnOptionLine, gluedBrace, openedOnNextLine } from '../../model/corefile/braces';
+import { closedOnOptionLine, endsInUnspacedBrace, openedOnNextLine } from '../../model/corefile/braces';
 import type { Corefile, Directive, CorefileProblem, ServerBlock } from '../../model/corefile/cst';
 import { parse } from '../../model/corefile/parse';
 import { directives } from '../../model/corefile/server-block';
@@ -9,7 +9,7 @@ import { addNew } from '../../model/values/collections';
 import { type FieldPath, type Json, map, text } from '../../model/values/json';
 import { type Message, withPrefix } from '../../text/message';
 
-export { closedOnOptionLine, gluedBrace, openedOnNextLine };
+export { closedOnOptionLine, endsInUnspacedBrace, openedOnNextLine };
 
 /** A position in a Corefile. Lines and columns start at 1. */
 export interface CorefilePosition {
@@ -39,7 +39,7 @@ export interface Remark {
   readonly severity?: 'error' | 'warning' | 'info';
 }
 
-export type Say = (at: CorefilePosition, remark: Remark) => void;
+export type ReportRemark = (at: CorefilePosition, remark: Remark) => void;
 
 const known = new WeakMap<ObjectSet, readonly CorefileView[]>();
 
@@ -54,7 +54,7 @@ export function corefileViews(all: ObjectSet): readonly CorefileView[] {
 export function overCorefiles(
   all: ObjectSet,
   report: (problem: ReturnType<typeof problemAt>) => void,
-  check: (view: CorefileView, say: Say) => void,
+  check: (view: CorefileView, say: ReportRemark) => void,
 ): void {
   for (const view of corefileViews(all)) {
     if (view.file.errors.length > 0) continue;
@@ -76,7 +76,9 @@ export function problemAt(view: CorefileView, at: CorefilePosition, { message, .
 export function parsedCaches(view: CorefileView): Array<{ readonly block: ServerBlock; readonly cache: Directive }> {
   return view.file.blocks.flatMap((block) =>
     directives(block, 'cache')
-      .filter((cache) => !closedOnOptionLine(cache) && !openedOnNextLine(cache) && !gluedBrace(cache.args.at(-1)))
+      .filter(
+        (cache) => !closedOnOptionLine(cache) && !openedOnNextLine(cache) && !endsInUnspacedBrace(cache.args.at(-1)),
+      )
       .map((cache) => ({ block, cache })),
   );
 }

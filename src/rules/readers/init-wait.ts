@@ -213,7 +213,7 @@ function valuesOf({ header }: Block): number[] {
 }
 
 /** How a command behaves while the pod does not exist. Undefined if the command does not contact the pod. */
-function asks({ command: { words }, at, before }: Naming): 'fails' | 'waits' | 'unknown' | undefined {
+function behaviourWithoutPod({ command: { words }, at, before }: Naming): 'fails' | 'waits' | 'unknown' | undefined {
   const [program, position] = programOf(words);
   if (words.some((word) => WAITS.test(word)) || /\b(until|while)\b/.test(words[at])) return 'waits';
   if (QUIET.test(program)) return undefined;
@@ -237,10 +237,10 @@ function programOf(words: readonly string[]): [program: string, position: number
 /** Whether the loop around a command keeps running until the pod responds. */
 function inLoop(naming: Naming): WaitCertainty {
   const { command } = naming;
-  const asked = asks(naming);
+  const asked = behaviourWithoutPod(naming);
   if (asked === undefined || inBackground(command)) return undefined;
   const loop = loopOf(command);
-  if (loop === undefined) return asked === 'waits' && !isForgiven(command) ? 'possible' : undefined;
+  if (loop === undefined) return asked === 'waits' && !isFailureIgnored(command) ? 'possible' : undefined;
   const sure = asked === 'fails' && naming.full && loop.after !== '|' && isReached(loop);
   if (command.outer === loop && command.inCondition) {
     const negated = command.words[0] === '!';
@@ -267,8 +267,8 @@ function inLoop(naming: Naming): WaitCertainty {
 /** Whether a command outside a loop fails the whole script while the pod is missing, causing endless retries. */
 function outsideLoop(naming: Naming, { commands, errexit }: InitScript, probe = false): WaitCertainty {
   const { command } = naming;
-  const asked = asks(naming);
-  if (asked === undefined || loopOf(command) || inBackground(command) || isForgiven(command)) return undefined;
+  const asked = behaviourWithoutPod(naming);
+  if (asked === undefined || loopOf(command) || inBackground(command) || isFailureIgnored(command)) return undefined;
   const negated = command.words[0] === '!';
   // Recognize `if ! nslookup db-1.db; then exit 1; fi`.
   if (command.inCondition) return negated && asked === 'fails' && command.outer.leaves > 0 ? 'possible' : undefined;
@@ -284,7 +284,7 @@ function outsideLoop(naming: Naming, { commands, errexit }: InitScript, probe = 
 }
 
 /** Whether the script continues after the command fails, as with `|| true`. */
-function isForgiven(command: Command): boolean {
+function isFailureIgnored(command: Command): boolean {
   return command.after === '||' && !exits(command);
 }
 

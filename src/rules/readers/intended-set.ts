@@ -15,7 +15,7 @@ const NAME_KEYS = ['app', 'app.kubernetes.io/name', 'k8s-app', 'name'];
 const TRIED = 8;
 
 /** The StatefulSet that a selector was probably written for, and the selector's labels that its pods lack. */
-export interface Meant {
+export interface IntendedSet {
   readonly set: SetView;
   readonly missing: Labels;
 }
@@ -30,7 +30,7 @@ export function intendedSet(
   all: ObjectSet,
   namespace: string,
   sameName?: SetView,
-): Meant | undefined {
+): IntendedSet | undefined {
   const candidates = sameName ? [sameName] : [];
   candidates.push(...setsSharingALabel(selector, all, namespace));
   if (all.sets.length === 1 && all.sets[0].namespace === namespace) candidates.push(all.sets[0]);

@@ -52,7 +52,7 @@ function find(set: SetView): PeerDependency | undefined {
     const when = together?.when.find((condition) => meets(set, condition));
     if (!software || !together || !when) continue;
     const probes = (['readinessProbe', 'startupProbe'] as const).filter((kind) => hasProbe(view, kind));
-    const probe = probes.find((kind) => together.checks.some((check) => asks(view.container, kind, check)));
+    const probe = probes.find((kind) => together.checks.some((check) => probeUses(view.container, kind, check)));
     const { api } = together;
     const doubtfulProbe = api && probes.find((kind) => mayAskCluster(view.container, kind, api));
     return { software, view, probe, doubtfulProbe, restartOnly: when.restartOnly === true };
@@ -78,7 +78,7 @@ export function mayNeedMajority(set: SetView, { container }: ContainerView): boo
 }
 
 /** Whether a container's probe uses the given HTTP path, command or TCP port. */
-export function asks(container: Json, kind: ProbeKind, { http, command, port }: ProbeTarget): boolean {
+export function probeUses(container: Json, kind: ProbeKind, { http, command, port }: ProbeTarget): boolean {
   const { httpGet, exec, tcpSocket } = map(container[kind]);
   if (http?.test(text(map(httpGet).path) ?? '')) return true;
   if (command?.test(list(map(exec).command).join(' '))) return true;

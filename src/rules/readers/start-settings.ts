@@ -60,12 +60,12 @@ function programOf({ words }: ContainerCommand): string {
 /** A condition on the name of the pod has the same result at every start, so it only chooses the pod. */
 function runsAtEveryStart(config: ServerConfig, { inScript }: ContainerCommand): boolean {
   if (inScript === undefined) return true;
-  const guards = guardsOf(inScript, (earlier) => endsScript(earlier) && !givesUp(earlier));
+  const guards = guardsOf(inScript, (earlier) => endsScript(earlier) && !exitsWithError(earlier));
   return guards !== undefined && guards.every((guard) => testsPodName(guard, podNameVariables(config)));
 }
 
 /** After `exit 1`, the server does not start in some other way. */
-function givesUp({ words: [program, status = '0'] }: Command): boolean {
+function exitsWithError({ words: [program, status = '0'] }: Command): boolean {
   return program === 'return' || (program === 'exit' && /^[1-9]/.test(status));
 }
 

@@ -1,7 +1,7 @@
 import { checkConstraints } from './constraints';
 import { docsUrl } from './docs-url';
 import { RefusedFields } from './refused-fields';
-import type { Grounds } from './severity';
+import type { SeverityFacts } from './severity';
 import { withSharedVariableKept } from './shared-settings';
 import { PROVED_MINORS } from './target';
 import { type RuleResult, runRule } from './versions';
@@ -32,7 +32,7 @@ export interface Judged {
   readonly related?: Json;
   /** A short name of the subject. Findings of one rule that have such names are merged into one. */
   readonly oneOf?: string;
-  readonly grounds: Grounds;
+  readonly severityFacts: SeverityFacts;
 }
 
 /** Collects the findings of one run of the rules, with the severities that the rules give them. */
@@ -48,7 +48,7 @@ export class Collector {
     for (const [rule, problems] of ofConstraints) for (const result of problems) this.refuse(rule, result);
     for (const rule of rules) {
       if (isConstraint(rule)) {
-        ofConstraints.get(rule)?.forEach((result) => this.report(rule, withWayForExisting(result)));
+        ofConstraints.get(rule)?.forEach((result) => this.report(rule, withFixForExistingSet(result)));
       } else {
         for (const result of runRule(rule, all, this.target)) {
           if (this.isKnown(rule, result)) this.report(rule, withSharedVariableKept(rule, result));
@@ -98,7 +98,7 @@ function isErrorInEveryVersion({ severity, isOfSomeVersions }: RuleResult): bool
 }
 
 /** Older API servers accept an invalid volume claim template. Its pods never start, and it cannot be corrected in place. */
-function withWayForExisting(result: RuleResult): RuleResult {
+function withFixForExistingSet(result: RuleResult): RuleResult {
   const { problem, rejected } = result;
   const isInClaimTemplate = problem.object.kind === 'StatefulSet' && problem.path[1] === 'volumeClaimTemplates';
   // The error has kept a construct from being synthesized, so its StatefulSet does not exist.
@@ -151,7 +151,7 @@ function judged(rule: Rule, result: RuleResult): Judged {
     set,
     related: problem.related,
     oneOf: problem.oneOf,
-    grounds: groundsOf(rule, result),
+    severityFacts: severityFactsOf(rule, result),
     finding: {
       ruleId: rule.id,
       severity,
@@ -172,7 +172,7 @@ function judged(rule: Rule, result: RuleResult): Judged {
   };
 }
 
-function groundsOf(rule: Rule, result: RuleResult): Grounds {
+function severityFactsOf(rule: Rule, result: RuleResult): SeverityFacts {
   const { problem, isOfSomeVersions } = result;
   const mayBeRejected = rule.rejected !== undefined || problem.rejected === true || problem.rejectsPods === true;
   return {

@@ -24,7 +24,7 @@ const ofReplicas = (cause: Finding) => cause.path === 'spec.replicas';
 const ofMembers = (cause: Finding, effect: Finding) =>
   cause.name === effect.name && ['spec.replicas', 'spec.ordinals.start'].includes(cause.path);
 /** By default the Service, `serviceName` and the labels are named after the StatefulSet. */
-const ofItsName = (cause: Finding, effect: Finding) =>
+const followsFromSetName = (cause: Finding, effect: Finding) =>
   JSON.stringify(valueOf(effect) ?? null).includes(JSON.stringify(cause.name));
 
 /** One invalid number was used for runAsUser, runAsGroup and fsGroup. */
@@ -142,9 +142,9 @@ const CHAINS: readonly Chain[] = [
       'field-values',
       'pod-fqdn-253',
     ],
-    follows: ofItsName,
+    follows: followsFromSetName,
   },
-  { cause: 'service-name-dns1035', effects: ['service-name-label'], follows: ofItsName },
+  { cause: 'service-name-dns1035', effects: ['service-name-label'], follows: followsFromSetName },
   { cause: 'integer-fields', effects: ['integer-fields'], follows: ofOneUser },
   { cause: 'pod-security-ids', effects: ['pod-security-ids'], follows: ofOneUser },
   { cause: 'integer-fields', effects: OF_MEMBERS, follows: ofMembers },

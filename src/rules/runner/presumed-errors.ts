@@ -37,9 +37,11 @@ export function withPresumedErrorsMarked(
   return found.map((each) => {
     if (!errors.has(each)) return each;
     const without = certain.get(each.object)?.get(keyOf(each));
-    if (without === undefined) return { ...each, grounds: { ...each.grounds, restsOnPresumedFacts: true } };
+    if (without === undefined) return { ...each, severityFacts: { ...each.severityFacts, restsOnPresumedFacts: true } };
     // A proof that needs these facts does not count either.
-    return without.grounds.proof === 'none' ? { ...each, grounds: { ...each.grounds, proof: 'none' } } : each;
+    return without.severityFacts.proof === 'none'
+      ? { ...each, severityFacts: { ...each.severityFacts, proof: 'none' } }
+      : each;
   });
 }
 

@@ -36,7 +36,7 @@ export function judgeEach(
   return reportedBy(objects, rules, target, images).map((each) => withDecidedSeverity(each, forSteps));
 }
 
-/** The findings with the severities that the rules give them, for a caller that adds grounds before the steps decide. */
+/** The findings with the severities that the rules give them, for a caller that adds facts before the steps decide. */
 export function reportedBy(
   objects: readonly Json[],
   rules: readonly Rule[],

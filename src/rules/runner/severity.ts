@@ -9,7 +9,7 @@ import { type DetailedFinding, messageFields, messageOf } from '../details';
 import type { Proof, Severity } from '../rule';
 
 /** What the runner has found out about a finding, which the steps decide by. */
-export interface Grounds {
+export interface SeverityFacts {
   /** What proves the harm. Custom rules and findings about the input itself need no proof. */
   readonly proof?: Proof;
   /** The finding is about an object that is not in the input, but may exist in the cluster. */
@@ -38,7 +38,7 @@ export interface SeverityCase {
   readonly object?: Json;
   /** The StatefulSet that the finding is about, if any. */
   readonly set?: SetView;
-  readonly grounds?: Grounds;
+  readonly severityFacts?: SeverityFacts;
   /** The file of the object, and that of the kustomization that has built it. */
   readonly files?: readonly string[];
 }
@@ -81,8 +81,8 @@ const warningIf = (applies: boolean | undefined): Severity | undefined => (appli
 const MISSING_OBJECT: SeverityStep = {
   name: 'missing-object',
   reason: 'a missing object is certainly missing only in a closed world',
-  decide: ({ grounds }, { closedWorld }) => {
-    if (!grounds?.mayExistElsewhere) return undefined;
+  decide: ({ severityFacts }, { closedWorld }) => {
+    if (!severityFacts?.mayExistElsewhere) return undefined;
     return closedWorld ? 'error' : 'warning';
   },
 };
@@ -90,13 +90,13 @@ const MISSING_OBJECT: SeverityStep = {
 const SOME_VERSIONS: SeverityStep = {
   name: 'some-versions',
   reason: 'only some of the assumed Kubernetes versions have the problem',
-  decide: (subject) => warningIf(isError(subject) && subject.grounds?.isOfSomeVersions),
+  decide: (subject) => warningIf(isError(subject) && subject.severityFacts?.isOfSomeVersions),
 };
 
 const PRESUMED_FACTS: SeverityStep = {
   name: 'presumed-facts',
   reason: 'the error rests on presumed or stated facts about an image, on a ScaledObject, or on the files of one pod',
-  decide: (subject) => warningIf(isError(subject) && subject.grounds?.restsOnPresumedFacts),
+  decide: (subject) => warningIf(isError(subject) && subject.severityFacts?.restsOnPresumedFacts),
 };
 
 const NO_PODS: SeverityStep = {
@@ -111,7 +111,7 @@ const UNUSED_FILE: SeverityStep = {
   reason: 'its kustomization does not list the file, or no kustomization includes its component',
   remark: 'this matters only if the file is applied, and no overlay in the input uses it',
   makesAcknowledgeable: true,
-  decide: (subject) => warningIf(isError(subject) && subject.grounds?.isUnused),
+  decide: (subject) => warningIf(isError(subject) && subject.severityFacts?.isUnused),
 };
 
 const PARTIAL_OBJECT: SeverityStep = {
@@ -119,7 +119,7 @@ const PARTIAL_OBJECT: SeverityStep = {
   reason: 'the workload has neither a selector nor an image',
   remark: 'the workload has neither a selector nor an image, so it may be a patch for another object',
   makesAcknowledgeable: true,
-  decide: (subject) => warningIf(isError(subject) && subject.grounds?.isPartial),
+  decide: (subject) => warningIf(isError(subject) && subject.severityFacts?.isPartial),
 };
 
 const UNBUILT_PATCH: SeverityStep = {
@@ -127,26 +127,26 @@ const UNBUILT_PATCH: SeverityStep = {
   reason: 'the kustomization was not built, and it changes this object',
   remark: 'a patch or a plugin of the kustomization, which was not built, may correct this',
   makesAcknowledgeable: true,
-  decide: (subject) => warningIf(isError(subject) && subject.grounds?.mayBeCorrected),
+  decide: (subject) => warningIf(isError(subject) && subject.severityFacts?.mayBeCorrected),
 };
 
 const NO_PROOF: SeverityStep = {
   name: 'no-proof',
   reason: 'the input does not prove the harm, and none of our constructs wrote the object',
   decide: (subject, { closedWorld }) =>
-    warningIf(isError(subject) && subject.grounds?.proof === 'none' && !closedWorld && !isOfConstruct(subject)),
+    warningIf(isError(subject) && subject.severityFacts?.proof === 'none' && !closedWorld && !isOfConstruct(subject)),
 };
 
 const HARMLESS_PLACEHOLDER: SeverityStep = {
   name: 'harmless-placeholder',
   reason: 'the placeholders would cause no error if they were not filled in',
-  decide: ({ grounds }) => (grounds?.isHarmlessPlaceholder ? 'info' : undefined),
+  decide: ({ severityFacts }) => (severityFacts?.isHarmlessPlaceholder ? 'info' : undefined),
 };
 
 const STARTER: SeverityStep = {
   name: 'starter',
   reason: 'the name of the object asks to be replaced, so the file is probably a template to copy',
-  decide: (subject) => warningIf(isError(subject) && subject.grounds?.isStarter),
+  decide: (subject) => warningIf(isError(subject) && subject.severityFacts?.isStarter),
 };
 
 const LOCAL_CLUSTER: SeverityStep = {
@@ -198,7 +198,7 @@ export function withDecidedSeverity<T extends SeverityCase>(subject: T, context:
   return SEVERITY_STEPS.reduce((current, step) => afterStep(step, current, context), subject);
 }
 
-/** Whether a finding is an error when it reaches the step `presumed-facts`, whose grounds are costly to work out. */
+/** Whether a finding is an error when it reaches the step `presumed-facts`, whose facts are costly to work out. */
 export function isErrorBeforePresumedFacts(subject: SeverityCase, context: SeverityContext): boolean {
   const earlier = SEVERITY_STEPS.slice(0, SEVERITY_STEPS.indexOf(PRESUMED_FACTS));
   return isError(earlier.reduce((current, step) => afterStep(step, current, context), subject));

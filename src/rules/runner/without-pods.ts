@@ -9,7 +9,7 @@ interface Subject {
   readonly finding: Finding;
   readonly object?: Json;
   readonly set?: SetView;
-  readonly grounds?: { readonly mayFailApply?: boolean };
+  readonly severityFacts?: { readonly mayFailApply?: boolean };
 }
 
 /** Rules whose findings do harm even if no pod runs: an apply fails, overwrites an object, or deletes PVCs. */
@@ -29,9 +29,9 @@ const EVEN_WITHOUT_PODS: ReadonlySet<string> = new Set([
 ]);
 
 /** Whether a finding concerns only the pods of a StatefulSet that runs none. */
-export function concernsOnlyAbsentPods({ finding, object, set, grounds }: Subject): boolean {
+export function concernsOnlyAbsentPods({ finding, object, set, severityFacts }: Subject): boolean {
   if (finding.severity === 'info' || set === undefined || runsPods(set)) return false;
-  if (grounds?.mayFailApply || isForeign(finding.ruleId) || EVEN_WITHOUT_PODS.has(finding.ruleId)) return false;
+  if (severityFacts?.mayFailApply || isForeign(finding.ruleId) || EVEN_WITHOUT_PODS.has(finding.ruleId)) return false;
   return isOnlyFor(set, object);
 }
 

@@ -44,11 +44,11 @@ function checkList(config: ServerConfig, report: Report): void {
       fix: `list each pod by its DNS name, such as ${set.podName(set.start)}.${service}`,
     });
   } else if (memberList.onlyOne && hosts.length === 1 && ordinalOfHost(set, hosts[0]) !== undefined) {
-    const { outcome, bearable } = memberList.onlyOne;
+    const { outcome, isTolerable } = memberList.onlyOne;
     report({
       object,
       path,
-      severity: bearable ? 'info' : 'warning',
+      severity: isTolerable ? 'info' : 'warning',
       message: explained(`${name} names only ${shown(hosts[0])} of the ${most(set)} pods`, outcome),
       fix: `add more pods, such as ${otherPod(set, hosts[0])}`,
     });

@@ -14,7 +14,7 @@ export const mountPathNested: Rule = {
       const mounts = mountsOf(holder).filter(({ name, at }) => claims.has(name) && at?.startsWith('/'));
       const byPath = new Map(mounts.map((mount) => [normalPath(mount.at ?? ''), mount]));
       for (const { name, at, path } of mounts) {
-        const outer = above(normalPath(at ?? ''))
+        const outer = parentDirectories(normalPath(at ?? ''))
           .map((directory) => byPath.get(directory))
           .find((mount) => mount && mount.name !== name);
         if (!outer) continue;
@@ -33,7 +33,7 @@ export const mountPathNested: Rule = {
 };
 
 /** The directories above a path, the nearest first, without the root. */
-function above(path: string): string[] {
+function parentDirectories(path: string): string[] {
   const parts = path.split('/').slice(1, -1);
   return parts.map((_, i) => `/${parts.slice(0, parts.length - i).join('/')}`);
 }

@@ -23,7 +23,7 @@ export const mountRootNotEmpty: Rule = {
     const claims = lastingVolumes(set);
     for (const holder of runningContainers(set)) {
       const [data] = dataPlaces(set, holder);
-      if (data?.refuses === undefined || clearsIt(set)) continue;
+      if (data?.refuses === undefined || handlesLostAndFound(set)) continue;
       const {
         directory,
         refuses: { says, below },
@@ -62,7 +62,7 @@ function decidingVariable(set: SetView, holder: ContainerView, data: DataPlace):
 }
 
 /** Whether a command removes `lost+found`, or has the server ignore it. */
-function clearsIt(set: SetView): boolean {
+function handlesLostAndFound(set: SetView): boolean {
   return (
     literalsOf(set).some(({ literal }) => /\b(rm|rmdir|ignore-db-dir)\b/.test(literal)) &&
     literalsOf(set).some(({ literal }) => literal.includes('lost+found'))

@@ -32,7 +32,7 @@ export const volumeFitsClaim: Rule = {
     const volumes = all.ofKind('PersistentVolume').filter((volume) => !isProvisioned(volume, all));
     if (volumes.length === 0) return;
     const byClass = claimants(all);
-    const spare = new Spare(volumes);
+    const spare = new SpareVolumes(volumes);
     for (const volume of volumes) {
       const reserved = map(map(volume.spec).claimRef);
       const named =
@@ -67,7 +67,7 @@ export const volumeFitsClaim: Rule = {
 };
 
 /** Determines whether every pod already has a matching PersistentVolume, so that a mismatched one is just a spare. */
-class Spare {
+class SpareVolumes {
   private readonly byClass = new Map<string, Json[]>();
   private readonly served = new Map<Claimant, boolean>();
 

@@ -27,7 +27,7 @@ export function clientSelectorProblems(service: ClientSelector, workload: kplus.
       },
     ];
   }
-  if (selector === undefined || isTied(service, workload)) return [];
+  if (selector === undefined || isSpecificToWorkload(service, workload)) return [];
   return [
     {
       ruleId: CLIENT_SELECTOR_REPLACED,
@@ -41,7 +41,7 @@ export function clientSelectorProblems(service: ClientSelector, workload: kplus.
 }
 
 /** Whether the selector has the workload's whole selector, names one pod, or has a label with the workload's name. */
-function isTied({ selector, podLabels, ordinal }: ClientSelector, workload: kplus.Workload): boolean {
+function isSpecificToWorkload({ selector, podLabels, ordinal }: ClientSelector, workload: kplus.Workload): boolean {
   const labels = { ...selector, ...podLabels };
   if (ordinal !== undefined || POD_NAME_LABEL in labels || mapSelects(workload.matchLabels, labels)) return true;
   const ofPods: Record<string, string> = workload.podMetadata.toJson()?.labels ?? {};

@@ -7,7 +7,7 @@ import type { PodFiles } from './pod-files';
 import { type PodParts, podProblems } from './pod-parts';
 import { ContainerToRender, podSpec } from './pod-template';
 import { podSecurity, statesCapabilities } from './security-context';
-import { tolerantly, withoutLimits } from './tolerant-container';
+import { buildAndCollectProblems, withoutLimits } from './tolerant-container';
 import type { Target } from '../../rules/rule';
 import { ClaimOptions, ClaimTemplate } from '../claim-template';
 import type { DefaultsLevel } from '../defaults/level';
@@ -45,7 +45,7 @@ export class DeclaredPod {
   private readonly claims = new Map<string, ClaimTemplate>();
   /** Volume claim templates whose name duplicates an earlier one. */
   private readonly doubles: ClaimTemplate[] = [];
-  private readonly said = new Map<kplus.Container, kplus.ContainerProps>();
+  private readonly declaredProps = new Map<kplus.Container, kplus.ContainerProps>();
   private readonly extras = new Map<kplus.Container, ContainerExtrasOptions>();
 
   public constructor(
@@ -73,12 +73,14 @@ export class DeclaredPod {
 
   /** Containers that were added with `attachContainer()`, rather than created by the workload. */
   public get attached(): kplus.Container[] {
-    return [...this.owner.containers, ...this.owner.initContainers].filter((container) => !this.said.has(container));
+    return [...this.owner.containers, ...this.owner.initContainers].filter(
+      (container) => !this.declaredProps.has(container),
+    );
   }
 
   /** The containers whose capabilities are left to the defaults. */
   public get withUnstatedCapabilities(): kplus.Container[] {
-    return [...this.said].filter(([, props]) => !statesCapabilities(props)).map(([container]) => container);
+    return [...this.declaredProps].filter(([, props]) => !statesCapabilities(props)).map(([container]) => container);
   }
 
   public get securityContext(): kube.PodSecurityContext | undefined {
@@ -109,10 +111,10 @@ export class DeclaredPod {
     cont: kplus.ContainerProps,
     add: (props: kplus.ContainerProps) => kplus.Container,
   ): kplus.Container {
-    const { container, said, problems } = tolerantly(call, cont, (props) =>
-      add(withoutLimits(this.withTrueSecurity(props))),
+    const { container, declaredProps, problems } = buildAndCollectProblems(call, cont, (props) =>
+      add(withoutLimits(this.withRenderedSecurityContext(props))),
     );
-    this.said.set(container, said);
+    this.declaredProps.set(container, declaredProps);
     this.declaration.report(...problems);
     this.registry.changed();
     return container;
@@ -208,7 +210,7 @@ export class DeclaredPod {
    * Makes `container.securityContext` report what holds in the pod. With the other defaults, released programs may have
    * copied the values of cdk8s-plus into their pods, so those stay.
    */
-  private withTrueSecurity(props: kplus.ContainerProps): kplus.ContainerProps {
+  private withRenderedSecurityContext(props: kplus.ContainerProps): kplus.ContainerProps {
     if (this.level !== 'baseline') return props;
     const securityContext: kplus.ContainerSecurityContextProps = {
       ensureNonRoot: this.props.securityContext?.ensureNonRoot ?? false,
@@ -237,10 +239,10 @@ export class DeclaredPod {
     rendered: readonly kube.Container[] | undefined,
   ): ContainerToRender[] {
     return containers.map((container, i) => {
-      const said = this.said.get(container);
+      const declaredProps = this.declaredProps.get(container);
       return {
         json: rendered![i],
-        declared: said && { props: said },
+        declared: declaredProps && { props: declaredProps },
         extras: this.extras.get(container) ?? {},
         devices: this.everyClaim().flatMap((claim) => claim._devicesOf(container)),
       };

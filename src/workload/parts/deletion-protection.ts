@@ -6,7 +6,7 @@ import {
   protectionBindingSpec,
   protectionPolicySpec,
 } from '../renderers/deletion-protection';
-import type { Make } from '../synth/plain-object';
+import type { ObjectFactory } from '../synth/plain-object';
 import { DeclarationProblem } from '../validation/problem';
 
 const FIELD = 'deletionProtection';
@@ -21,7 +21,7 @@ const API = 'admissionregistration.k8s.io/v1';
  * @returns the problems that prevent adding the policy
  */
 export function protect(
-  make: Make,
+  make: ObjectFactory,
   place: { readonly set: string; readonly namespace?: string },
   minor: number,
   claims: () => readonly string[],

@@ -5,7 +5,7 @@ import { withDefaultMetadata } from '../defaults/metadata';
 import { defaultsOf } from '../defaults/scopes';
 import type * as kube from '../renderers/kubernetes';
 import { ServicePort } from '../renderers/service';
-import type { Make } from '../synth/plain-object';
+import type { ObjectFactory } from '../synth/plain-object';
 import type { DeclarationProblem } from '../validation/problem';
 
 /** The options of an `ExposedService`, and its callbacks into the workload. */
@@ -29,7 +29,7 @@ export class ExposedService extends kplus.Service {
   public constructor(
     private readonly set: kplus.Workload,
     id: string,
-    make: Make,
+    make: ObjectFactory,
     private readonly exposed: Exposed,
   ) {
     super(set, id, { type: exposed.type, ports: exposed.ports && [...exposed.ports] });

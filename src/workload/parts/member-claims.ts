@@ -4,7 +4,7 @@ import { GROWN_LABEL, NEVER_PRUNED, RESTORED_LABEL } from '../../model/identity/
 import { claimName } from '../../model/identity/names';
 import type * as kube from '../renderers/kubernetes';
 import type { StatefulIdentity } from '../stateful-identity';
-import type { Make } from '../synth/plain-object';
+import type { ObjectFactory } from '../synth/plain-object';
 import type { DeclarationProblem } from '../validation/problem';
 
 export interface WorkloadWithClaims extends IConstruct {
@@ -32,7 +32,7 @@ export class MemberClaims {
 
   public constructor(
     public readonly owner: WorkloadWithClaims,
-    private readonly make: Make,
+    private readonly make: ObjectFactory,
   ) {}
 
   public grow(template: kube.PersistentVolumeClaim, ordinal: number, storage: string): ApiObject {

@@ -1,6 +1,6 @@
 import { bracedWords, mistypedPlaceholders } from '../../model/identity/template';
 import { POD_FILE_LITERALS, POD_FILE_PLACEHOLDER } from '../../rules/rule';
-import { differsBySlip } from '../../text/nearest';
+import { differsByTypo } from '../../text/nearest';
 import type { DeclarationProblem } from '../validation/problem';
 
 const WARNING = { severity: 'warning', acknowledgeable: true } as const;
@@ -15,7 +15,7 @@ export function braceProblems(
   templates: readonly string[],
   literals: readonly string[] | undefined,
 ): DeclarationProblem[] {
-  const typos = mistypedPlaceholders(templates.join('\n'), differsBySlip);
+  const typos = mistypedPlaceholders(templates.join('\n'), differsByTypo);
   const ofTypos = [...typos]
     .filter(([text]) => !literals?.includes(text))
     .map(([text, meant]) => ({

@@ -12,7 +12,7 @@ import { POD_FILES_SIZE, POD_FILE_UNUSED } from '../../rules/rule';
 import type * as kube from '../renderers/kubernetes';
 import type { StatefulIdentity } from '../stateful-identity';
 import type { PodFileOptions } from '../stateful-workload-props';
-import type { Make } from '../synth/plain-object';
+import type { ObjectFactory } from '../synth/plain-object';
 import { resolvedValue, withoutTokenNumbers } from '../synth/tokens';
 import { MOST_DATA_BYTES, configMapWarnings } from '../validation/config-map-size';
 import { AlreadyReported, type DeclarationProblem } from '../validation/problem';
@@ -35,7 +35,7 @@ export class PodFiles {
 
   public constructor(
     private readonly owner: WorkloadWithFiles,
-    make: Make,
+    make: ObjectFactory,
   ) {
     const metadata = { name: podFilesName(owner.identity.setName) };
     this.configMap = make('PodFiles', 'v1', 'ConfigMap', metadata, () => {

@@ -29,7 +29,7 @@ import type {
   PeerServicesOptions,
 } from '../service-options';
 import type { StatefulIdentity } from '../stateful-identity';
-import type { Make } from '../synth/plain-object';
+import type { ObjectFactory } from '../synth/plain-object';
 import type { Declaration } from '../validation/declaration';
 import { DeclarationProblem } from '../validation/problem';
 
@@ -68,7 +68,7 @@ export class SetServices {
     private readonly owner: ServicesOwner,
     private readonly declaration: Declaration,
     private readonly pod: DeclaredPod,
-    private readonly make: Make,
+    private readonly make: ObjectFactory,
     private readonly governing: HeadlessServiceOptions,
   ) {
     this.exposures = [{ field: 'headlessService', appProtocols: governing.appProtocols }];

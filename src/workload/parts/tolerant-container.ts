@@ -1,12 +1,12 @@
 import * as kplus from 'cdk8s-plus-28';
 import { usableSizes } from './container-sizes';
 import { roundedForPlus } from './spelled-size';
+import { missingProbePorts } from '../validation/missing-probe-ports';
 import { DeclarationProblem } from '../validation/problem';
-import { unsaidPorts } from '../validation/unsaid-ports';
 
 type Built = {
   readonly container: kplus.Container;
-  readonly said: kplus.ContainerProps;
+  readonly declaredProps: kplus.ContainerProps;
   readonly problems: DeclarationProblem[];
 };
 
@@ -18,19 +18,19 @@ type Built = {
  * @param props as declared
  * @param build adds the container and returns it
  */
-export function tolerantly(
+export function buildAndCollectProblems(
   call: string,
   props: kplus.ContainerProps,
   build: (props: kplus.ContainerProps) => kplus.Container,
 ): Built {
   const field = props.name === undefined ? call : `${call}(${JSON.stringify(props.name)})`;
   const { usable, problems } = usableSizes(field, props);
-  let said = usable;
+  let declaredProps = usable;
   try {
-    if (call === 'addInitContainer') said = withoutInitProbes(field, said, problems);
-    said = withoutDuplicatePorts(field, said, problems);
-    const container = build(said);
-    return { container, said, problems: [...problems, ...unsaidPorts(field, said, container)] };
+    if (call === 'addInitContainer') declaredProps = withoutInitProbes(field, declaredProps, problems);
+    declaredProps = withoutDuplicatePorts(field, declaredProps, problems);
+    const container = build(declaredProps);
+    return { container, declaredProps, problems: [...problems, ...missingProbePorts(field, declaredProps, container)] };
   } catch (e) {
     problems.push({
       field,
@@ -46,8 +46,8 @@ function bare(
   { name, image }: kplus.ContainerProps,
   build: (props: kplus.ContainerProps) => kplus.Container,
 ): Omit<Built, 'problems'> {
-  const said = { name, image };
-  return { container: build(said), said };
+  const declaredProps = { name, image };
+  return { container: build(declaredProps), declaredProps };
 }
 
 /** Removes and reports the probes of an init container, unless it is a sidecar. */

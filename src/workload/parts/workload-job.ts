@@ -6,7 +6,7 @@ import { ENDLESS_RETRIES, HashedJob } from './hashed-job';
 import { jobProblems, laterSourceProblem } from './job-problems';
 import { standaloneContainer } from './pod-template';
 import { statesCapabilities } from './security-context';
-import { tolerantly, withoutLimits } from './tolerant-container';
+import { buildAndCollectProblems, withoutLimits } from './tolerant-container';
 import { APP_NAME, CONFIG_HASH_ANNOTATION, JOB_OF_LABEL } from '../../model/identity/labels';
 import { jobName } from '../../model/identity/names';
 import { SYNC_WAVE } from '../../model/objects/ordering/sync-waves';
@@ -23,8 +23,8 @@ import { dependsOn } from '../synth/dependencies';
 import { isBelow } from '../synth/in-tree';
 import { attempt } from '../synth/plain';
 import { AppObjects } from '../validation/app-objects';
-import { isPowerlessRoot, powerlessRootProblems } from '../validation/powerless-root';
 import type { DeclarationProblem } from '../validation/problem';
+import { isRootWithoutCapabilities, rootWithoutCapabilitiesProblems } from '../validation/root-without-capabilities';
 import { unknownJobUserProblems } from '../validation/unknown-user';
 
 type Labels = Record<string, string>;
@@ -55,7 +55,7 @@ const SMALL: kplus.ContainerResources = {
 export class WorkloadJob {
   public readonly object: ApiObject;
   private readonly ownLabels: Labels;
-  private readonly containers: Array<ReturnType<typeof tolerantly>>;
+  private readonly containers: Array<ReturnType<typeof buildAndCollectProblems>>;
   /** Each synth finds them once for all Jobs, so that rendering a Job does not search the app. */
   private configMaps?: ApiObject[];
 
@@ -114,12 +114,14 @@ export class WorkloadJob {
     const server = members.containers.find(({ init }) => !init);
     // The Job inherits the capabilities of the server, and thereby also the fix for a warning about them.
     const inheritsDefault =
-      server && unstated.includes(server.container.name) && !isPowerlessRoot(members, server, target);
-    const open = inheritsDefault ? this.containers.filter(({ said }) => !statesCapabilities(said)) : [];
+      server && unstated.includes(server.container.name) && !isRootWithoutCapabilities(members, server, target);
+    const open = inheritsDefault
+      ? this.containers.filter(({ declaredProps }) => !statesCapabilities(declaredProps))
+      : [];
     const names = open.map(({ container }) => container.name);
     return [
       ...unknownJobUserProblems(field, job, members, target),
-      ...powerlessRootProblems(job, names, target, field),
+      ...rootWithoutCapabilitiesProblems(job, names, target, field),
     ];
   }
 
@@ -128,7 +130,7 @@ export class WorkloadJob {
     return statefulSet.metadata.toJson()?.annotations?.[SYNC_WAVE] ?? defaults.annotations?.[SYNC_WAVE];
   }
 
-  private container(name: string, options: JobContainerOptions): ReturnType<typeof tolerantly> {
+  private container(name: string, options: JobContainerOptions): ReturnType<typeof buildAndCollectProblems> {
     const { image = '', command, args, workingDir, envVariables, envFrom, volumeMounts, securityContext } = options;
     const resources = {
       ...SMALL,
@@ -137,7 +139,7 @@ export class WorkloadJob {
     };
     const props = { name, image, command, args, workingDir, envVariables, envFrom, securityContext, resources };
     // cdk8s-plus keeps the list that it is given.
-    return tolerantly(
+    return buildAndCollectProblems(
       `addJob(${JSON.stringify(this.name)}).container`,
       { ...props, volumeMounts: [...(volumeMounts ?? [])] },
       (usable) => new kplus.Container(withoutLimits(usable)),
@@ -146,8 +148,8 @@ export class WorkloadJob {
 
   private pod(): JobPod {
     const { serviceAccount, automountServiceAccountToken } = this.options;
-    const rendered = this.containers.map(({ container, said }) =>
-      standaloneContainer(inApiSpelling(container._toKube()), said),
+    const rendered = this.containers.map(({ container, declaredProps }) =>
+      standaloneContainer(inApiSpelling(container._toKube()), declaredProps),
     );
     const mounted = new Set(this.containers.flatMap(({ container }) => container.mounts.map(({ volume }) => volume)));
     return {

@@ -99,13 +99,15 @@ function scalarsWrittenBy(stringify: (object: unknown) => string): Scalars {
     return text.includes('\n') ? undefined : text;
   };
   return {
-    value: once((scalar) => (isPlaceless(scalar) ? between('k:\n  k: ', { k: { k: scalar } }, '\n') : undefined)),
-    key: once((key) => (isPlaceless(key) ? between('k:\n  ', { k: { [`${key}`]: 0 } }, ': 0\n') : undefined)),
+    value: once((scalar) =>
+      isPositionIndependent(scalar) ? between('k:\n  k: ', { k: { k: scalar } }, '\n') : undefined,
+    ),
+    key: once((key) => (isPositionIndependent(key) ? between('k:\n  ', { k: { [`${key}`]: 0 } }, ': 0\n') : undefined)),
   };
 }
 
 /** Whether a scalar is written the same in any position: it has one line, and does not look like a document marker or a merge key. */
-function isPlaceless(scalar: unknown): boolean {
+function isPositionIndependent(scalar: unknown): boolean {
   return typeof scalar !== 'string' || (scalar !== '<<' && !/\n|^(?:%|---|\.\.\.)/.test(scalar));
 }
 

@@ -6,7 +6,7 @@ import { Registry } from './registry';
 import { maskedPatch } from '../../model/secrets';
 
 /** Creates an API object that belongs to the workload. `body` returns its `spec`, or the `data` of a ConfigMap. */
-export type Make = (
+export type ObjectFactory = (
   id: string,
   apiVersion: string,
   kind: string,

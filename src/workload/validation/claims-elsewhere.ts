@@ -12,7 +12,7 @@ type Pod = Pick<kplus.AbstractPod, 'node' | 'name' | 'containers' | 'initContain
  */
 export function claimsElsewhere(owner: CheckedConstruct & Pod, claims: readonly ClaimTemplate[]): DeclarationProblem[] {
   const volumes = [...new Set(claims.map((claim) => claim._volume))];
-  const own = volumes.reduce((sum, volume) => sum + mounting(owner, volume).length, 0);
+  const own = volumes.reduce((sum, volume) => sum + containersMounting(owner, volume).length, 0);
   // Search the whole app only if the templates were mounted more often than this workload accounts for.
   if (claims.reduce((sum, claim) => sum + claim._mountCount, 0) <= own) return [];
   const { path, root } = owner.node;
@@ -23,7 +23,7 @@ export function claimsElsewhere(owner: CheckedConstruct & Pod, claims: readonly 
     ) as unknown as Pod[];
   return pods.flatMap((pod) =>
     volumes.flatMap((volume) =>
-      mounting(pod, volume)
+      containersMounting(pod, volume)
         .slice(0, 1)
         .map((container) => ({
           field: `claim(${JSON.stringify(volume.name)}).mount`,
@@ -38,7 +38,7 @@ export function claimsElsewhere(owner: CheckedConstruct & Pod, claims: readonly 
 }
 
 /** The containers that mount a volume, once for each mount. */
-function mounting({ containers, initContainers }: Pod, volume: kplus.Volume): kplus.Container[] {
+function containersMounting({ containers, initContainers }: Pod, volume: kplus.Volume): kplus.Container[] {
   return [...containers, ...initContainers].flatMap((container) =>
     container.mounts.filter((mount) => mount.volume === volume).map(() => container),
   );

@@ -31,7 +31,7 @@ export class IdentityUse implements IdentityWatch {
   private certificateNamed = false;
   private clientsInCertificate = false;
   private readonly records = new Map<string, { readonly port: string; readonly protocol: string }>();
-  private readonly said = new Set<string>();
+  private readonly reported = new Set<string>();
 
   public constructor(
     private readonly report: (problem: DeclarationProblem) => void,
@@ -128,8 +128,8 @@ export class IdentityUse implements IdentityWatch {
 
   /** A lazy value repeats its calls each time it is resolved, so only the first call counts as a change. */
   private once(what: string, note: () => void): void {
-    if (this.said.has(what)) return;
-    this.said.add(what);
+    if (this.reported.has(what)) return;
+    this.reported.add(what);
     note();
     this.changed();
   }

@@ -38,11 +38,11 @@ function userInCode({ id, isOfPod, isOfInit }: UserChoice, isOfJob: boolean): st
   return `write ${prop}${id === undefined ? ' with the ID of that user' : ''}`;
 }
 
-function rightsInCode({ isRoot, isPrivileged, add, undrop }: Rights): string {
+function rightsInCode({ isRoot, isPrivileged, add, stopDropping }: Rights): string {
   const fields = [
     ...(isRoot ? ['user: 0', 'ensureNonRoot: false'] : []),
     ...(isPrivileged ? ['privileged: true'] : []),
     ...(add ? [`capabilities: { add: [${add.map((name) => `kplus.Capability.${name}`).join(', ')}] }`] : []),
   ];
-  return inContainer(fields, undrop);
+  return inContainer(fields, stopDropping);
 }

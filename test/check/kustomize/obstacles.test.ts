@@ -2,7 +2,7 @@ import { type Files, fill } from './sources';
 import { Texts } from '../../../src/check/engine';
 import { failureOf } from '../../../src/check/engine/kustomize/failure';
 import type { Kustomization } from '../../../src/check/engine/kustomize/kustomization';
-import { hindranceIn } from '../../../src/check/engine/kustomize/not-built';
+import { reasonNotToBuild } from '../../../src/check/engine/kustomize/not-built';
 
 const URL = 'https://user:hunter2@example.com/a.yaml';
 const plugin = (fields: string): string => `{apiVersion: builtin, kind: A, metadata: {name: a}, ${fields}}`;
@@ -37,10 +37,10 @@ describe('a kustomization is not given to Kustomize', () => {
       { 'set/kustomization.yaml': 'resources: [a.txt]', 'set/a.txt': plugin(`envs: ['${URL}']`) },
     ],
   ])('if it reaches an address through %j', (kustomization, others = {}) => {
-    const hindrance = hindranceIn(topOf(kustomization, others), false);
+    const hindrance = reasonNotToBuild(topOf(kustomization, others), false);
     expect(hindrance?.cause).toBe('address');
     expect(hindrance!.reason).not.toContain('hunter2');
-    expect(hindranceIn(topOf(kustomization, others), true)).toBeUndefined();
+    expect(reasonNotToBuild(topOf(kustomization, others), true)).toBeUndefined();
   });
 
   test.each<[string, Files]>([
@@ -50,7 +50,7 @@ describe('a kustomization is not given to Kustomize', () => {
     ['text after the end of a document', { 'app/t': `${plugin('')}\n...\n${plugin(`path: '${URL}'`)}` }],
     ['invalid YAML', { 'app/t/kustomization.yaml': 'resources: [' }],
   ])('if %s may hide an address', (_, files) => {
-    expect(hindranceIn(topOf('transformers: [t]', files), false)?.cause).toBe('unknown-files');
+    expect(reasonNotToBuild(topOf('transformers: [t]', files), false)?.cause).toBe('unknown-files');
   });
 
   test.each([
@@ -58,7 +58,7 @@ describe('a kustomization is not given to Kustomize', () => {
     ['generators: ["{apiVersion: builtin, kind: HelmChartInflationGenerator}"]', 'helm'],
     [`resources: ["${URL}"]\ngenerators: ["{apiVersion: viaduct.ai/v1, kind: ksops}"]`, 'plugin'],
   ])('if it has %j, even with the option for addresses', (kustomization, cause) => {
-    expect(hindranceIn(topOf(kustomization), true)?.cause).toBe(cause);
+    expect(reasonNotToBuild(topOf(kustomization), true)?.cause).toBe(cause);
   });
 });
 
@@ -68,7 +68,7 @@ test.each([
   `patchesStrategicMerge: ["kind: ConfigMap\\ndata: {url: '${URL}'}"]`,
   `transformers: ["${plugin("fieldSpecs: [{path: /spec/a}], patch: 'cat <<END'")}"]`,
 ])('a kustomization with %j is given to Kustomize', (kustomization) => {
-  expect(hindranceIn(topOf(kustomization), false)).toBeUndefined();
+  expect(reasonNotToBuild(topOf(kustomization), false)).toBeUndefined();
 });
 
 test.each([

@@ -9,7 +9,7 @@ import { Texts } from '../../../src/check/engine';
 import { jsonForYaml } from '../../../src/check/engine/kustomize/documents';
 import { type FileTree, treeOfSources } from '../../../src/check/engine/kustomize/file-tree';
 import type { Kustomization } from '../../../src/check/engine/kustomize/kustomization';
-import { hindranceIn } from '../../../src/check/engine/kustomize/not-built';
+import { reasonNotToBuild } from '../../../src/check/engine/kustomize/not-built';
 import { type CopiedFile, VettedCopy } from '../../../src/check/engine/kustomize/vetted-copy';
 import { type Json, isMap, textsIn } from '../../../src/model/values/json';
 import { sampleSize } from '../../sample';
@@ -108,7 +108,7 @@ test.each<[string, Files]>([
   ['failed', { 'app/kustomization.yaml': 'resources: []', 'app/Kustomization': 'resources: [../outside]' }],
   ['failed', { 'app/kustomization.yaml': 'resources: [../base]', 'base/kustomization.yml': 'resources: [../outside]' }],
 ])('the cause %s keeps %j from being built', (cause, files) => {
-  expect(hindranceIn(topOf(files), false)?.cause).toBe(cause);
+  expect(reasonNotToBuild(topOf(files), false)?.cause).toBe(cause);
 });
 
 test('another YAML parser reads the same value from the JSON that we write', () => {
@@ -228,7 +228,7 @@ describe('however its YAML is spelled', () => {
     fc.assert(
       fc.property(fc.constantFrom(...targets).chain(filesFor), (files) => {
         const top = topOf(files);
-        const cause = hindranceIn(top, false)?.cause;
+        const cause = reasonNotToBuild(top, false)?.cause;
         causes.add(cause);
         // We cannot tell what such a file says, so there is no copy of it.
         if (cause === 'unknown-files') return;

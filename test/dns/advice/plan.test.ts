@@ -2,7 +2,7 @@ import { DEFAULTS, ETCD, NODE_LOCAL, REDIS, situation, text, ZONE } from './situ
 import { nodeLocalPlan } from '../../../src/dns/advice/plan/node-local';
 import { operatorField } from '../../../src/dns/advice/plan/operator-field';
 import { ownServerBlock } from '../../../src/dns/advice/plan/own-server-block';
-import { isCured, unreadReasons } from '../../../src/dns/advice/plan/plan';
+import { hasEffectAlready, unreadReasons } from '../../../src/dns/advice/plan/plan';
 import { editText } from '../../../src/dns/advice/plan/text-edit';
 import { wholeText } from '../../../src/dns/advice/plan/whole-text';
 import { question } from '../../../src/dns/advice/question';
@@ -92,7 +92,7 @@ describe('the plan to give Services their own CoreDNS server block', () => {
 describe('deciding whether a Corefile already needs no change', () => {
   const cured = (cache: string, coreDnsVersion: string, denialOnly = false) => {
     const asked = question(situation('kubeadm', { coreDnsVersion, denialOnly, current: text(kubeadm(cache)) }));
-    return isCured(asked.file, asked, remedy(asked.situation, asked.zones, undefined));
+    return hasEffectAlready(asked.file, asked, remedy(asked.situation, asked.zones, undefined));
   };
   const block = (...options: string[]) => `cache 30 {\n${options.join('\n')}\n}`;
 
@@ -123,7 +123,10 @@ describe('deciding whether a Corefile already needs no change', () => {
   test('says no for a Corefile that is invalid or missing', () => {
     const asked = question(situation('kubeadm', { coreDnsVersion: '1.11.1', current: text('. {') }));
     const cure = remedy(asked.situation, asked.zones, undefined);
-    expect([isCured(asked.file, asked, cure), isCured(undefined, asked, cure)]).toEqual([false, false]);
+    expect([hasEffectAlready(asked.file, asked, cure), hasEffectAlready(undefined, asked, cure)]).toEqual([
+      false,
+      false,
+    ]);
   });
 
   test('names the imported files that were not read, if there are any', () => {

@@ -3,7 +3,7 @@ import { advise } from '../../../src/dns/advice/advise';
 import { readCurrent } from '../../../src/dns/advice/current';
 import { platformOf } from '../../../src/dns/advice/platforms';
 import { answerTtl, fallsThrough, kubernetesOf } from '../../../src/model/corefile/answer-ttl';
-import { keepsSearched } from '../../../src/model/corefile/autopath';
+import { cachesAutopathAnswer } from '../../../src/model/corefile/autopath';
 import { refusedWord } from '../../../src/model/corefile/cache-arguments';
 import { cacheOptions, disableLines, integer } from '../../../src/model/corefile/cache-options';
 import { cacheReading } from '../../../src/model/corefile/cache-reading';
@@ -62,7 +62,7 @@ describe('the TTL of an answer from CoreDNS', () => {
 describe('the autopath plugin of CoreDNS', () => {
   const NAME = 'redis-0.redis.prod.svc.cluster.local';
   const keeps = (autopath: string, pods = 'verified', reading = {}) =>
-    keepsSearched(
+    cachesAutopathAnswer(
       parse(`. {\n kubernetes cluster.local {\n pods ${pods}\n }\n ${autopath}\n cache 30\n}`, reading),
       NAME,
     );

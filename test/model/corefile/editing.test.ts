@@ -10,10 +10,10 @@ import { parse } from '../../../src/model/corefile/parse';
 import { print } from '../../../src/model/corefile/print';
 import {
   ownCache,
-  refuseBroken,
+  throwIfUneditable,
   EditRefusedError,
-  refuseGlued,
-  refuseLeak,
+  throwIfCommentLacksSpace,
+  throwIfRefreshCachesDenials,
   refuseUnreadable,
 } from '../../../src/model/corefile/refusal';
 import { startProblems } from '../../../src/model/corefile/start-problem';
@@ -518,7 +518,7 @@ describe('the safety check before a Corefile is edited', () => {
   const cacheOf = (lines: string) => parse(`. {\n${lines}\n}\n`).blocks[0].directives[0];
 
   test('accepts a well-formed Corefile', () => {
-    expect(refused(() => refuseBroken(parse('. {\n  cache 30\n}\n')))).toBeUndefined();
+    expect(refused(() => throwIfUneditable(parse('. {\n  cache 30\n}\n')))).toBeUndefined();
   });
 
   test.each([
@@ -528,7 +528,7 @@ describe('the safety check before a Corefile is edited', () => {
     ['{$ZONE} {\n}\n', 'environment-variable', 1],
     ['. {\n  log "x\n}\n', 'expected-close-brace', 2],
   ])('rejects the Corefile %j, with an error code and a line', (text, code, line) => {
-    expect(refused(() => refuseBroken(parse(text)))).toEqual([code, line]);
+    expect(refused(() => throwIfUneditable(parse(text)))).toEqual([code, line]);
   });
 
   test.each([
@@ -555,7 +555,7 @@ describe('the safety check before a Corefile is edited', () => {
   });
 
   test('rejects a cache with prefetch, which would cache negative answers again, unless "disable success" is set', () => {
-    const leak = (lines: string) => refused(() => refuseLeak(cacheOf(lines), ['cluster.local']));
+    const leak = (lines: string) => refused(() => throwIfRefreshCachesDenials(cacheOf(lines), ['cluster.local']));
     expect(leak('cache {\n  prefetch 10\n}')).toEqual(['refresh-leaks', 3]);
     expect(leak('cache {\n  prefetch 10\n  disable success cluster.local\n}')).toBeUndefined();
     expect(leak('cache 30')).toBeUndefined();
@@ -564,8 +564,8 @@ describe('the safety check before a Corefile is edited', () => {
 
   test('rejects a comment without a space before it only if it is on a line that would change', () => {
     const file = parse('. {\n  cache 30#now\n  log\n}\n');
-    expect(refused(() => refuseGlued(file, new Set([2])))).toEqual(['glued-comment', 2]);
-    expect(refused(() => refuseGlued(file, new Set([3])))).toBeUndefined();
+    expect(refused(() => throwIfCommentLacksSpace(file, new Set([2])))).toEqual(['glued-comment', 2]);
+    expect(refused(() => throwIfCommentLacksSpace(file, new Set([3])))).toBeUndefined();
   });
 });
 

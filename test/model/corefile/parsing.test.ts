@@ -3,7 +3,12 @@ import { corefiles, soup } from './arbitraries';
 import cases from './cases.json';
 import { corefile, platforms } from './corefiles';
 import { STARTING, STOPPING, withLine } from './start-cases';
-import { closedOnOptionLine, gluedBrace, misplaced, openedOnNextLine } from '../../../src/model/corefile/braces';
+import {
+  closedOnOptionLine,
+  endsInUnspacedBrace,
+  misplaced,
+  openedOnNextLine,
+} from '../../../src/model/corefile/braces';
 import { Cursor, lastLine } from '../../../src/model/corefile/cursor';
 import { tokenise } from '../../../src/model/corefile/lexer';
 import { optionBlock } from '../../../src/model/corefile/option-block';
@@ -11,7 +16,7 @@ import { parse, patternProblem, problem, unbalanced } from '../../../src/model/c
 import { OPTION_OWNERS, PLUGIN_SHAPES } from '../../../src/model/corefile/plugin-arguments';
 import { nameProblem } from '../../../src/model/corefile/plugin-names';
 import { print } from '../../../src/model/corefile/print';
-import { answering, answeringWithin, blockZones, directives } from '../../../src/model/corefile/server-block';
+import { blocksServing, answeringWithin, blockZones, directives } from '../../../src/model/corefile/server-block';
 import { foreignPlugins, hasForeignPlugin, startProblems } from '../../../src/model/corefile/start-problem';
 import { domainWord } from '../../../src/model/corefile/template-words';
 import { atLeast, versionText } from '../../../src/model/corefile/version';
@@ -47,10 +52,10 @@ describe('finding misplaced braces in a Corefile', () => {
   test('finds a "{" that ends an unquoted word without a space before it', () => {
     const token = (text: string) => directive(`cache ${text}`).args[0];
     expect([
-      gluedBrace(token('30{')),
-      gluedBrace(token('"30{"')),
-      gluedBrace(token('30')),
-      gluedBrace(undefined),
+      endsInUnspacedBrace(token('30{')),
+      endsInUnspacedBrace(token('"30{"')),
+      endsInUnspacedBrace(token('30')),
+      endsInUnspacedBrace(undefined),
     ]).toEqual([true, false, false, false]);
   });
 
@@ -513,14 +518,14 @@ example.org:5353 {
   });
 
   test('a name is served by all blocks that have the longest matching zone', () => {
-    expect(keys(answering(FILE, 'cluster.local'))).toEqual(['.:53']);
-    expect(keys(answering(FILE, 'a.example.org'))).toEqual(['example.org', 'example.org:5353']);
-    expect(keys(answering(FILE, 'a.sub.example.org'))).toEqual(['example.org']);
-    expect(keys(answering(FILE, 'notexample.org'))).toEqual(['.:53']);
+    expect(keys(blocksServing(FILE, 'cluster.local'))).toEqual(['.:53']);
+    expect(keys(blocksServing(FILE, 'a.example.org'))).toEqual(['example.org', 'example.org:5353']);
+    expect(keys(blocksServing(FILE, 'a.sub.example.org'))).toEqual(['example.org']);
+    expect(keys(blocksServing(FILE, 'notexample.org'))).toEqual(['.:53']);
   });
 
   test('no block serves a name that is outside all their zones', () => {
-    expect(answering(parse('example.org {\n}\n'), 'cluster.local')).toEqual([]);
+    expect(blocksServing(parse('example.org {\n}\n'), 'cluster.local')).toEqual([]);
   });
 
   test('the blocks that serve a zone include the blocks for its subdomains', () => {

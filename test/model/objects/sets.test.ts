@@ -9,11 +9,17 @@ import {
   partition,
   rolls,
   takenDown,
-  takesQuorum,
+  updateCanLoseQuorum,
 } from '../../../src/model/objects/disruption/update-strategy';
 import { identityOf, namespaceOf, ObjectSet } from '../../../src/model/objects/object-set';
 import { ordinalRange } from '../../../src/model/objects/ordinal-range';
-import { isHook, isIndependent, isParked, isTestOnlyHook, title } from '../../../src/model/objects/other-workloads';
+import {
+  isHook,
+  isIndependent,
+  isScaledToZero,
+  isTestOnlyHook,
+  title,
+} from '../../../src/model/objects/other-workloads';
 import { RequiredObject } from '../../../src/model/objects/references';
 import { fewest, most } from '../../../src/model/objects/scale';
 import { LabelIndex, SelectorIndex } from '../../../src/model/objects/selector-index';
@@ -486,8 +492,8 @@ describe('classifying workloads other than StatefulSets', () => {
   });
 
   test('a workload counts as scaled down only if replicas is the number 0', () => {
-    const replicas = (value: unknown) => isParked(workload({ spec: { replicas: value } }));
-    expect([replicas(0), replicas(1), replicas(null), replicas('0'), isParked(workload({}))]).toEqual([
+    const replicas = (value: unknown) => isScaledToZero(workload({ spec: { replicas: value } }));
+    expect([replicas(0), replicas(1), replicas(null), replicas('0'), isScaledToZero(workload({}))]).toEqual([
       true,
       false,
       false,
@@ -808,7 +814,7 @@ describe('reading the update strategy of a StatefulSet', () => {
 
   test('maxUnavailable breaks a quorum only if the Kubernetes version applies it and it exceeds the tolerated failures', () => {
     const taken = (maxUnavailable: any, minor: number, quorum = true) =>
-      takesQuorum(of({ replicas: 3, ...rolling({ maxUnavailable }) }, quorum), minor);
+      updateCanLoseQuorum(of({ replicas: 3, ...rolling({ maxUnavailable }) }, quorum), minor);
     expect([taken(2, 35), taken(2, 34), taken(1, 35), taken(2, 35, false)]).toEqual([true, false, false, false]);
   });
 

@@ -4,10 +4,10 @@ import { AliasBudget } from '../../../src/model/yaml/alias-budget';
 import { decode } from '../../../src/model/yaml/decode';
 import { documents } from '../../../src/model/yaml/documents';
 import { Unreadable } from '../../../src/model/yaml/input-problem';
-import { oddLetters } from '../../../src/model/yaml/odd-letters';
 import { plainScalar } from '../../../src/model/yaml/plain-scalar';
 import { readDocument } from '../../../src/model/yaml/read-document';
 import { taggedScalar } from '../../../src/model/yaml/tagged-scalar';
+import { unexpectedCharacters } from '../../../src/model/yaml/unexpected-characters';
 import {
   anchorName,
   isAlias,
@@ -110,7 +110,7 @@ describe('decoding the bytes of a manifest file', () => {
 
 describe('detecting unusual characters in YAML', () => {
   const reported = (text: string) =>
-    [...oddLetters(text)].map(({ id, offset, message }) => `${offset} ${id}: ${message}`);
+    [...unexpectedCharacters(text)].map(({ id, offset, message }) => `${offset} ${id}: ${message}`);
 
   test('reports an invisible character in a name, a number, a key or a command, with its position', () => {
     expect(reported('replicas: 3\u00a0\n')).toEqual([

@@ -2,7 +2,7 @@ import { readFileSync } from 'fs';
 import { join } from 'path';
 import type { DetailedFinding } from '../../../src/rules/details';
 import {
-  type Grounds,
+  type SeverityFacts,
   SEVERITY_STEPS,
   type SeverityContext,
   withDecidedSeverity,
@@ -11,7 +11,7 @@ import {
 const BLANK = { message: '', fix: '', apiVersion: '', kind: '', namespace: '', name: '', path: '' };
 
 /** The steps that change a finding, each with the severity that it leaves. */
-function steps(given: Partial<DetailedFinding>, grounds: Grounds, context: SeverityContext): string[] {
+function steps(given: Partial<DetailedFinding>, severityFacts: SeverityFacts, context: SeverityContext): string[] {
   const finding: DetailedFinding = {
     ...BLANK,
     ruleId: 'pdb-present',
@@ -19,14 +19,14 @@ function steps(given: Partial<DetailedFinding>, grounds: Grounds, context: Sever
     acknowledgeable: true,
     ...given,
   };
-  const decided = withDecidedSeverity({ finding, object: {}, grounds, files: ['db.yaml'] }, context).finding;
+  const decided = withDecidedSeverity({ finding, object: {}, severityFacts, files: ['db.yaml'] }, context).finding;
   return (decided.severityChanges ?? []).map(({ step, to }) => `${step} ${to}`);
 }
 
 const raised = (id: string) => ({ configured: new Map([[id, 'error' as const]]) });
 const inKind = { projectPathOf: () => 'kind/db.yaml' };
 
-test.each<[string, Partial<DetailedFinding>, Grounds, SeverityContext, string[]]>([
+test.each<[string, Partial<DetailedFinding>, SeverityFacts, SeverityContext, string[]]>([
   ['a proven error', {}, { proof: 'data-loss' }, {}, []],
   ['a missing object', {}, { mayExistElsewhere: true }, {}, ['missing-object warning']],
   [
@@ -74,9 +74,12 @@ test.each<[string, Partial<DetailedFinding>, Grounds, SeverityContext, string[]]
     { synth: 'files' },
     ['earlier-synth warning'],
   ],
-])('the steps that change the severity of %s are recorded in their order', (_, finding, grounds, context, expected) => {
-  expect(steps(finding, grounds, context)).toEqual(expected);
-});
+])(
+  'the steps that change the severity of %s are recorded in their order',
+  (_, finding, severityFacts, context, expected) => {
+    expect(steps(finding, severityFacts, context)).toEqual(expected);
+  },
+);
 
 test.each(['contributing/rules.md', 'reference/check.md'])('docs/%s lists every step in its order', (page) => {
   const text = readFileSync(join(__dirname, '../../../docs', page), 'utf8');

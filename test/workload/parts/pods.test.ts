@@ -6,7 +6,7 @@ import { FREE, inApiSpelling, RENAMED } from '../../../src/workload/parts/api-sp
 import { usableSizes } from '../../../src/workload/parts/container-sizes';
 import { PodInput, podSpec } from '../../../src/workload/parts/pod-template';
 import { podSecurity } from '../../../src/workload/parts/security-context';
-import { tolerantly } from '../../../src/workload/parts/tolerant-container';
+import { buildAndCollectProblems } from '../../../src/workload/parts/tolerant-container';
 import { chart, db, mistakes, pod, refusal, rendered, set, WorkloadUnderTest } from '../../support';
 
 describe('converting a cdk8s-plus pod spec to the field names of the Kubernetes API', () => {
@@ -693,7 +693,7 @@ describe('validating the props of a container', () => {
   });
 
   test('reports an unexpected exception from cdk8s-plus with its original message, and still returns a container', () => {
-    const { container, problems } = tolerantly(
+    const { container, problems } = buildAndCollectProblems(
       'addContainer',
       { name: 'x', image: 'example/x:1', args: ['boom'] },
       (props) => {
@@ -713,7 +713,7 @@ describe('validating the props of a container', () => {
 
   test('quotes an exception from cdk8s-plus unchanged, even if its text resembles a known mistake with probes', () => {
     let calls = 0;
-    const { problems } = tolerantly(
+    const { problems } = buildAndCollectProblems(
       'addContainer',
       { image: 'example/x:1', readiness: kplus.Probe.fromCommand(['true']) },
       (props) => {

@@ -32,27 +32,27 @@ export function foreignRules(files: readonly string[], load: LoadModule): Foreig
   const rules: ForeignRule[] = [];
   const problems: Array<ForeignRules['problems'][number]> = [];
   files.forEach((file, index) => {
-    const tell = (message: string) => problems.push({ index, message: `${file}: ${message}` });
+    const addProblem = (message: string) => problems.push({ index, message: `${file}: ${message}` });
     if (files.indexOf(file) < index) {
-      tell('the file is already in the list; remove one of the two');
+      addProblem('the file is already in the list; remove one of the two');
       return;
     }
     const loaded = load(file);
     if (loaded.problem !== undefined) {
-      tell(loaded.problem);
+      addProblem(loaded.problem);
       return;
     }
     const found = [...new Set(rulesAmong(loaded.exported))];
     const others = Object.keys(map(loaded.exported)).join(', ');
-    if (found.length === 0) tell(`it exports ${others && `${others}, and `}no rule; ${SHAPE}`);
+    if (found.length === 0) addProblem(`it exports ${others && `${others}, and `}no rule; ${SHAPE}`);
     found.forEach((rule, i) => {
       const wrong = problemsOf(rule);
       const name = (isMap(rule) && text(rule.id)) || `rule ${i + 1} of ${found.length}`;
-      for (const problem of wrong) tell(`${name}: ${problem}`);
+      for (const problem of wrong) addProblem(`${name}: ${problem}`);
       if (wrong.length > 0) return;
       const known = rules.find(({ id }) => id === name);
       if (known) {
-        tell(
+        addProblem(
           `${name}: ${known.file === file ? 'the file' : known.file} already exports a rule with this id; give one of them a different id`,
         );
       } else {

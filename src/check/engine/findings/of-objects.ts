@@ -8,7 +8,7 @@ import { type FieldPath, type Json, shown } from '../../../model/values/json';
 import type { DetailedFinding } from '../../../rules/details';
 import { type Judged, RULES, reportedBy } from '../../../rules/engine';
 import { ACKNOWLEDGEMENT } from '../../../rules/rule';
-import { type Grounds, lacksOnlyProof, withDecidedSeverity } from '../../../rules/runner/severity';
+import { type SeverityFacts, lacksOnlyProof, withDecidedSeverity } from '../../../rules/runner/severity';
 import { GuardedRules } from '../custom-rules/guarded-rules';
 import { type Group, objectsOf } from '../input/groups';
 import { inputRule } from '../input/input-rules';
@@ -16,12 +16,7 @@ import type { LoadedObject } from '../input/load';
 import type { PositionFinder } from '../input/place';
 import { isPartial, unusedObjects } from '../input/unapplied';
 import { resolvedByDestinations } from '../kustomize/destinations';
-import {
-  isAboutRewrittenValue,
-  isAboutPluginInput,
-  missesUnseenObject,
-  withDoubtsAsGrounds,
-} from '../kustomize/doubts';
+import { isAboutRewrittenValue, isAboutPluginInput, missesUnseenObject, withBuildFacts } from '../kustomize/doubts';
 import { type RunRules, resolvedByNeighbours } from '../kustomize/neighbours';
 import { adviceOnPatch } from '../kustomize/patch-origin';
 import { Origins } from '../kustomize/shared-findings';
@@ -74,7 +69,7 @@ function judgeGroups(groups: readonly Group[], custom: GuardedRules, { target, i
     const holding = ofGroup
       .filter((one) => !resolved.has(one) && !missesUnseenObject(one, doubtsOf))
       .filter((one) => !isAboutRewrittenValue(one, doubtsOf) && !(group.kind === 'unlisted' && isAboutPluginInput(one)))
-      .map((one) => withUseAsGrounds(withDoubtsAsGrounds(one, doubtsOf), unused));
+      .map((one) => withUsageFacts(withBuildFacts(one, doubtsOf), unused));
     // Sort by document, so that finding the positions parses each document at most once more.
     const order = new Map(objectsOf(group).map((object, i) => [object, i]));
     return holding.sort((a, b) => order.get(a.object)! - order.get(b.object)!);
@@ -82,12 +77,12 @@ function judgeGroups(groups: readonly Group[], custom: GuardedRules, { target, i
 }
 
 /** Tells the steps that decide the severity whether the objects of a finding are applied as they are written. */
-function withUseAsGrounds(judged: Judged, unused: ReadonlySet<Json>): Judged {
-  const { finding, object, set, grounds } = judged;
+function withUsageFacts(judged: Judged, unused: ReadonlySet<Json>): Judged {
+  const { finding, object, set, severityFacts } = judged;
   // What the API server rejects depends on one object alone.
   const involved = finding.acknowledgeable && set !== undefined ? [object, set.object] : [object];
   const use = { isUnused: involved.some((each) => unused.has(each)), isPartial: involved.some(isPartial) };
-  return use.isUnused || use.isPartial ? { ...judged, grounds: { ...grounds, ...use } } : judged;
+  return use.isUnused || use.isPartial ? { ...judged, severityFacts: { ...severityFacts, ...use } } : judged;
 }
 
 class FindingMaker {
@@ -120,7 +115,7 @@ class FindingMaker {
 
   /** One finding takes the place of all findings about the placeholders of an object, such as `${NAME}`. */
   ofPlaceholders(replaced: readonly Judged[]): CheckedFinding {
-    const [{ object, path, grounds: ofFirst }] = replaced;
+    const [{ object, path, severityFacts: ofFirst }] = replaced;
     const { severity } = inputRule(PLACEHOLDER)!;
     const build = this.loaded.get(object)?.build;
     const problem = placeholderProblem(
@@ -130,13 +125,13 @@ class FindingMaker {
     );
     const at = this.place(object, path);
     const reported = made(object, path, { ...problem, ruleId: PLACEHOLDER, severity, acknowledgeable: true }, at);
-    const grounds = {
+    const severityFacts = {
       isHarmlessPlaceholder: !replaced.some((each) => this.wouldBreak(each)),
       isStarter: isStarter(object),
       isUnused: ofFirst.isUnused,
       isPartial: ofFirst.isPartial,
     };
-    const finding = this.decided({ finding: reported, object, grounds });
+    const finding = this.decided({ finding: reported, object, severityFacts });
     return {
       ...(build !== undefined ? this.completed(finding, object, path) : finding),
       alike: this.alike(`${PLACEHOLDER} ${at?.file}`, `${finding.kind} ${shown(finding.name)}`),
@@ -156,12 +151,14 @@ class FindingMaker {
 
   /** Whether the value is wrong as it stands, whatever the settings say, so that a failed substitution must fail the run. */
   private wouldBreak(judged: Judged): boolean {
-    const ifApplied = { ...judged, grounds: { ...judged.grounds, isUnused: false, isPartial: false } };
+    const ifApplied = { ...judged, severityFacts: { ...judged.severityFacts, isUnused: false, isPartial: false } };
     const { finding } = withDecidedSeverity(ifApplied, { closedWorld: this.settings.target.closedWorld });
     return finding.severity === 'error' || lacksOnlyProof(finding);
   }
 
-  private decided(subject: Pick<Judged, 'finding' | 'object' | 'set'> & { grounds: Grounds }): DetailedFinding {
+  private decided(
+    subject: Pick<Judged, 'finding' | 'object' | 'set'> & { severityFacts: SeverityFacts },
+  ): DetailedFinding {
     const { source, build } = this.loaded.get(subject.object) ?? {};
     const files = [source?.file, build && `${build}/kustomization.yaml`].filter((file) => file !== undefined);
     return withDecidedSeverity({ ...subject, files }, severityContextOf(this.settings)).finding;

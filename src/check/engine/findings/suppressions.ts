@@ -11,7 +11,7 @@ import { SettingPlace, Settings, Suppression } from '../settings/settings';
 /** Tells which findings the settings hide, and reports settings that have no effect. */
 export class Suppressor {
   /** The settings that tried to hide a finding that cannot be hidden, each with the finding's rule id. */
-  private readonly futile = new Map<SettingPlace, string>();
+  private readonly ineffectiveSettings = new Map<SettingPlace, string>();
   private readonly used = new Set<Suppression>();
   private readonly byRule = new Map<string, Array<readonly [Suppression, (finding: Finding) => boolean]>>();
 
@@ -35,7 +35,7 @@ export class Suppressor {
     const hiding = [this.settings.disabled.get(ruleId), ...suppressions.map(({ at }) => at)].find(
       (at) => at !== undefined,
     );
-    if (hiding && !acknowledgeable) this.futile.set(hiding, ruleId);
+    if (hiding && !acknowledgeable) this.ineffectiveSettings.set(hiding, ruleId);
     return hiding !== undefined && acknowledgeable;
   }
 
@@ -43,7 +43,7 @@ export class Suppressor {
   findings(): Finding[] {
     const { minor } = this.settings.target;
     return [
-      ...[...this.futile].map(([at, rule]) =>
+      ...[...this.ineffectiveSettings].map(([at, rule]) =>
         settingsFinding(
           at,
           `${rule} reports something that cannot be applied to Kubernetes 1.${minor}, so suppressing the finding does not help`,

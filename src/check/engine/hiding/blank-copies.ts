@@ -11,7 +11,7 @@ import {
 import { type Json, isMap, map } from '../../../model/values/json';
 import { isKnownChart } from '../../../model/values/server-words';
 import { type KnownField, allFieldNames, fieldsOf, typeOfKind } from '../../../rules/fields/known-fields';
-import { differsBySlip } from '../../../text/nearest';
+import { differsByTypo } from '../../../text/nearest';
 
 /** Matches a stand-in. It is a valid name, label value and Base64 string, so that it causes few findings of its own. */
 export const STAND_IN = /hidden\d{6,}/;
@@ -62,7 +62,7 @@ export class BlankCopies {
       const field = fields.get(key);
       if (field !== undefined) return [this.keep(key), this.field(item, field, contentOf(type, key))];
       // An unknown key may be the rest of a value with a colon or comma, or a line of a file that is not indented.
-      const isMeantAsField = allFieldNames().has(key) || [...fields.keys()].some((name) => differsBySlip(key, name));
+      const isMeantAsField = allFieldNames().has(key) || [...fields.keys()].some((name) => differsByTypo(key, name));
       return [isMeantAsField ? this.keep(key) : this.hidden(key), this.undescribed(item)];
     });
   }

@@ -1,6 +1,6 @@
 import { CHECK_STDIN } from './input-rules';
 import type { Located } from './load';
-import { quotingNothing } from '../../../model/yaml/input-problem';
+import { markedAsFreeOfInput } from '../../../model/yaml/input-problem';
 import { causing } from '../../../text/message';
 
 /** Captures the folder of a Helm chart from the path of a file below its `templates` folder. */
@@ -30,7 +30,7 @@ export function oncePerChart(problems: readonly Located[]): Located[] {
 function ofChart(chart: string, all: readonly Located[]): Located['problem'] {
   const files = new Set(all.map(({ source }) => source)).size - 1;
   const more = files > 0 ? `, and so ${files === 1 ? 'is 1 more file' : `are ${files} more files`} of the chart` : '';
-  return quotingNothing({
+  return markedAsFreeOfInput({
     ...all[0].problem,
     message: causing(
       `this is a template, not the YAML that is applied${more}`,

@@ -2,7 +2,7 @@ import type { LoadedObject } from './load';
 import type { Source } from './source';
 import { type Json } from '../../../model/values/json';
 import type { Kustomization } from '../kustomize/kustomization';
-import type { Hindrance } from '../kustomize/not-built';
+import type { NotBuiltReason } from '../kustomize/not-built';
 
 /** Objects that are applied together, and are therefore judged together. */
 export interface Group {
@@ -21,7 +21,7 @@ export interface Group {
   readonly top?: Kustomization;
   /** Whether another kustomization includes it, so that `diff` only builds it because the other side does. */
   readonly isBase?: boolean;
-  readonly hindrance?: Hindrance;
+  readonly notBuiltReason?: NotBuiltReason;
 }
 
 export function objectsOf({ objects }: Group): Json[] {

@@ -7,11 +7,11 @@ import type { FieldPath, Json } from '../../../model/values/json';
 import { AliasedText } from '../../../model/yaml/alias-budget';
 import { Chunk, documents } from '../../../model/yaml/documents';
 import { duplicateKeyProblems } from '../../../model/yaml/duplicate-keys';
-import { InputProblem, Unreadable, quotingNothing } from '../../../model/yaml/input-problem';
+import { InputProblem, Unreadable, markedAsFreeOfInput } from '../../../model/yaml/input-problem';
 import { CutList, cutList } from '../../../model/yaml/large-list';
 import { Locator } from '../../../model/yaml/locate';
-import { oddLetters } from '../../../model/yaml/odd-letters';
 import { YamlDocument, readDocument } from '../../../model/yaml/read-document';
+import { unexpectedCharacters } from '../../../model/yaml/unexpected-characters';
 import { causing, explained } from '../../../text/message';
 import type { Doubts } from '../kustomize/object-doubts';
 
@@ -126,7 +126,7 @@ function withoutKind(value: Json, { text }: Chunk, within = 0): WithoutKind[] {
 
 /** Suspicious characters are only reported in documents that hold objects. */
 function letters({ text }: Chunk, objects: readonly unknown[]): Iterable<InputProblem> {
-  return objects.length > 0 ? oddLetters(text) : [];
+  return objects.length > 0 ? unexpectedCharacters(text) : [];
 }
 
 /** Parses the items of a split List one by one. Undefined if that fails, as with a YAML alias to another item. */
@@ -167,7 +167,7 @@ function* documentProblems({ value, duplicates, unread }: YamlDocument, text: st
   yield* duplicateKeyProblems(duplicates, text);
   if (unread !== undefined) {
     const ended = /^\.\.\.(?:\s|$)/m.test(text.slice(0, unread));
-    yield quotingNothing({
+    yield markedAsFreeOfInput({
       id: 'yaml-document-end',
       offset: unread,
       hidesObject: hasTypeKeys(text.slice(unread)),
@@ -186,7 +186,7 @@ function* documentProblems({ value, duplicates, unread }: YamlDocument, text: st
     });
   }
   if (value !== undefined && value !== null && typeof value !== 'object') {
-    yield quotingNothing({
+    yield markedAsFreeOfInput({
       id: 'yaml-syntax',
       offset: 0,
       message: explained('this document is a single value, not a Kubernetes object', 'kubectl rejects it'),

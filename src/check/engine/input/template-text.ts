@@ -1,6 +1,6 @@
 import { CHECK_STDIN } from './input-rules';
 import type { Json } from '../../../model/values/json';
-import { type InputProblem, quotingNothing } from '../../../model/yaml/input-problem';
+import { type InputProblem, markedAsFreeOfInput } from '../../../model/yaml/input-problem';
 import { causing } from '../../../text/message';
 
 const ACTION = /\{\{|\{%/;
@@ -10,7 +10,7 @@ export function templateProblem(text: string): InputProblem | undefined {
   const found = ACTION.exec(text);
   return found === null
     ? undefined
-    : quotingNothing({
+    : markedAsFreeOfInput({
         id: 'yaml-template',
         offset: found.index,
         message: causing('this is a template, not the YAML that is applied', 'its names and values are not known yet'),

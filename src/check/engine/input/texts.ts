@@ -8,7 +8,7 @@ import type { Source } from './source';
 import { unusedFiles } from './unapplied';
 import { type UnrenderedFile, unrenderedFiles } from './unrendered-files';
 import { groupBy, uniqueBy } from '../../../model/values/collections';
-import { type InputProblem, quotingNothing } from '../../../model/yaml/input-problem';
+import { type InputProblem, markedAsFreeOfInput } from '../../../model/yaml/input-problem';
 import { acknowledged } from '../../../rules/engine';
 import type { Finding } from '../../../rules/finding';
 import { causing } from '../../../text/message';
@@ -50,8 +50,8 @@ export class Texts {
 
   /** The kustomizations that no other one includes, and that were not built. */
   get notBuilt(): NotBuilt[] {
-    return uniqueBy(this.groups, ({ top }) => top).flatMap(({ top, hindrance }) =>
-      hindrance === undefined ? [] : notBuilt(top!.folder, hindrance),
+    return uniqueBy(this.groups, ({ top }) => top).flatMap(({ top, notBuiltReason }) =>
+      notBuiltReason === undefined ? [] : notBuilt(top!.folder, notBuiltReason),
     );
   }
 
@@ -177,20 +177,23 @@ export class Texts {
     this.loaded = this.groups.flatMap(({ objects }) => objects);
     for (const [source, { command }] of encrypted) {
       const message = causing('the file is encrypted', 'its objects are not known');
-      this.problems.push({ source, problem: quotingNothing({ id: 'input-not-text', message, fix: `run ${command}` }) });
+      this.problems.push({
+        source,
+        problem: markedAsFreeOfInput({ id: 'input-not-text', message, fix: `run ${command}` }),
+      });
     }
   }
 
   private addNoticeAboutBuilds(builds: Builds): void {
     const [first, ...others] = this.notBuilt;
     if (first === undefined) return;
-    const { source } = this.groups.find(({ hindrance }) => hindrance !== undefined)!.top!;
+    const { source } = this.groups.find(({ notBuiltReason }) => notBuiltReason !== undefined)!.top!;
     const which = others.length === 0 ? 'this kustomization was' : `this kustomization and ${others.length} more were`;
     const message = causing(
       `${which} not built`,
       'the manifests that are applied may have different names, namespaces, labels and values',
     );
-    const problem = quotingNothing({ id: KUSTOMIZED, message, fix: first.fix });
+    const problem = markedAsFreeOfInput({ id: KUSTOMIZED, message, fix: first.fix });
     this.problems.push({ source, problem, object: builds.objectsIn(source)[0]?.object });
   }
 

@@ -24,9 +24,9 @@ export function unusedFiles(groups: readonly Group[]): Set<string> {
 }
 
 /** Whoever names a file may apply it by hand. */
-function isUnusedIn({ kind, hindrance, top }: Group, source: Source): boolean {
+function isUnusedIn({ kind, notBuiltReason, top }: Group, source: Source): boolean {
   if (kind === 'unlisted') return wasFound(source);
-  if (hindrance?.cause !== 'component' || reachedFrom(top!).some((each) => each.isAddedComponent)) return false;
+  if (notBuiltReason?.cause !== 'component' || reachedFrom(top!).some((each) => each.isAddedComponent)) return false;
   return wasFound(top!.source) && source.origin !== 'argument';
 }
 

@@ -1,10 +1,10 @@
 import { objectsAsWritten } from './as-written';
 import type { Kustomizations } from './graph';
 import { type Kustomization, isComponent, linksFrom } from './kustomization';
-import { BUILD_FAILED, COMPONENT, type Hindrance, TURNED_OFF, wayOut } from './not-built';
+import { BUILD_FAILED, COMPONENT, type NotBuiltReason, TURNED_OFF, wayOut } from './not-built';
 import { type BuildOutput, type BuildSources, readOutput } from './output';
 import { type Role, isData } from './references';
-import { quotingNothing } from '../../../model/yaml/input-problem';
+import { markedAsFreeOfInput } from '../../../model/yaml/input-problem';
 import { causing } from '../../../text/message';
 import type { Group } from '../input/groups';
 import { inputRule } from '../input/input-rules';
@@ -12,9 +12,9 @@ import { type LoadedObject, type LoadedSource, type Located, load } from '../inp
 import type { Source } from '../input/source';
 
 /** What has become of a kustomization that is to be built. */
-export type Outcome = BuildOutput | Hindrance | 'skipped';
+export type Outcome = BuildOutput | NotBuiltReason | 'skipped';
 
-export function isHindrance(outcome: Outcome | undefined): outcome is Hindrance {
+export function isNotBuiltReason(outcome: Outcome | undefined): outcome is NotBuiltReason {
   return typeof outcome === 'object' && 'cause' in outcome;
 }
 
@@ -50,10 +50,10 @@ export class Builds implements BuildSources {
   }
 
   /** Reports the failed build of a kustomization as an error. */
-  reject({ source, folder }: Kustomization, { cause, reason }: Hindrance): void {
+  reject({ source, folder }: Kustomization, { cause, reason }: NotBuiltReason): void {
     const message = causing(reason, 'Kustomize produces no manifests for this directory');
     const fix = `${wayOut(cause, folder)}; if it is never built as it is, list the directory in the setting allowUnbuilt`;
-    const problem = quotingNothing({ id: BUILD_FAILED, message, fix });
+    const problem = markedAsFreeOfInput({ id: BUILD_FAILED, message, fix });
     this.rejections.push({ source, problem, object: this.objectsIn(source)[0]?.object });
   }
 
@@ -105,7 +105,7 @@ export class Builds implements BuildSources {
       return { outcome, problems, groups: [{ kind: 'built', objects, folder: top.folder, top }] };
     }
     const state =
-      outcome === 'skipped' ? ({ kind: outcome } as const) : ({ kind: 'not-built', hindrance: outcome } as const);
+      outcome === 'skipped' ? ({ kind: outcome } as const) : ({ kind: 'not-built', notBuiltReason: outcome } as const);
     const parts = objectsAsWritten(top, this);
     if (parts.size === 0) parts.set(top.folder, []);
     return {

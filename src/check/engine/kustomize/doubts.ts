@@ -47,9 +47,9 @@ function mayBeCorrected(judged: Judged, doubtsOf: DoubtsOf): boolean {
 }
 
 /** Tells the steps that decide the severity whether the build may correct a finding. */
-export function withDoubtsAsGrounds(judged: Judged, doubtsOf: DoubtsOf): Judged {
+export function withBuildFacts(judged: Judged, doubtsOf: DoubtsOf): Judged {
   return mayBeCorrected(judged, doubtsOf)
-    ? { ...judged, grounds: { ...judged.grounds, mayBeCorrected: true } }
+    ? { ...judged, severityFacts: { ...judged.severityFacts, mayBeCorrected: true } }
     : judged;
 }
 

@@ -1,7 +1,7 @@
 // Kustomize's messages quote literals, patches and the lines of env files. So no part of a message is passed on: it only
 // chooses one of our own sentences.
 import { type Kustomization, isEmpty, missingEntriesIn, reachedFrom, resourceFilesOf } from './kustomization';
-import type { Fault, Hindrance } from './not-built';
+import type { Fault, NotBuiltReason } from './not-built';
 import { type Reference, acceptsDirectory, isData } from './references';
 import { decryptionOf } from '../input/unrendered-files';
 
@@ -74,7 +74,7 @@ export function withoutLogFormat(message: string): string {
 }
 
 /** Says why Kustomize has failed, without quoting it. */
-export function failureOf(top: Kustomization, message: string): Hindrance {
+export function failureOf(top: Kustomization, message: string): NotBuiltReason {
   if (TOO_OLD.test(message)) return { cause: 'old-program', reason: 'the kustomize or kubectl on the PATH is too old' };
   const encrypted = resourceFilesOf(top).find(({ text }) => decryptionOf(text) !== undefined);
   if (encrypted !== undefined) return { cause: 'encrypted', reason: `${encrypted.file} is encrypted` };

@@ -32,7 +32,7 @@ export interface Fault {
 }
 
 /** Why a kustomization was not built. It never quotes a value. */
-export interface Hindrance {
+export interface NotBuiltReason {
   readonly cause: Cause;
   readonly reason: string;
   /** What the user can do, if that is not the usual way out for the cause. */
@@ -42,13 +42,13 @@ export interface Hindrance {
 }
 
 /** A kustomization that was not built, as reports show it. */
-export interface NotBuilt extends Omit<Hindrance, 'fault'> {
+export interface NotBuilt extends Omit<NotBuiltReason, 'fault'> {
   readonly directory: string;
   readonly fix: string;
 }
 
-export const TURNED_OFF: Hindrance = { cause: 'turned-off', reason: 'building is turned off' };
-export const COMPONENT: Hindrance = {
+export const TURNED_OFF: NotBuiltReason = { cause: 'turned-off', reason: 'building is turned off' };
+export const COMPONENT: NotBuiltReason = {
   cause: 'component',
   reason: 'a component is never built alone, and no kustomization in the input includes it',
 };
@@ -59,7 +59,7 @@ const EXTERNAL: ReadonlyArray<Obstacle['cause']> = ['address', 'outside', 'unkno
 const TRUSTED: typeof EXTERNAL = EXTERNAL.filter((cause) => cause !== 'outside');
 
 /** The reason not to run Kustomize for a kustomization; undefined if there is none. */
-export function hindranceIn(top: Kustomization, allowsExternal: boolean): Hindrance | undefined {
+export function reasonNotToBuild(top: Kustomization, allowsExternal: boolean): NotBuiltReason | undefined {
   const obstacles = obstaclesIn(top, allowsExternal);
   // An obstacle that the option cannot remove comes first, so that nobody sets the option in vain.
   const obstacle = obstacles.find(({ cause }) => !EXTERNAL.includes(cause)) ?? obstacles.at(0);
@@ -72,7 +72,7 @@ export function hindranceIn(top: Kustomization, allowsExternal: boolean): Hindra
 /** Many overlays may share a file, which is parsed only once. */
 const hasHugeAliases = new WeakMap<Source, boolean>();
 
-export function hugeAliasesIn(top: Kustomization): Hindrance | undefined {
+export function hugeAliasesIn(top: Kustomization): NotBuiltReason | undefined {
   const files = yamlFilesOf(top);
   for (const file of files) if (!hasHugeAliases.has(file)) hasHugeAliases.set(file, expandsTooFar(file.text));
   const withInlinePatch = reachedFrom(top).find(({ value, plugins }) => textsIn([value, plugins]).some(expandsTooFar));
@@ -152,6 +152,6 @@ export function wayOut(cause: Cause, directory: string): string {
   }
 }
 
-export function notBuilt(directory: string, { cause, reason, fix }: Hindrance): NotBuilt {
+export function notBuilt(directory: string, { cause, reason, fix }: NotBuiltReason): NotBuilt {
   return { directory, cause, reason, fix: fix ?? wayOut(cause, directory) };
 }

@@ -1,13 +1,13 @@
 import { Rendered } from './rendered';
 import { parse } from '../../../model/corefile/parse';
-import { answering, directives } from '../../../model/corefile/server-block';
+import { blocksServing, directives } from '../../../model/corefile/server-block';
 import { zoneOf } from '../../../model/corefile/zone';
 import { ConfigMapEdit } from '../advice';
 import { yamlText } from '../yaml-text';
 
 /** The cache directive of the server block that answers for a zone, without its indentation. */
 function cacheBlock(text: string, zone: string): string {
-  const [block] = answering(parse(text), zoneOf(zone));
+  const [block] = blocksServing(parse(text), zoneOf(zone));
   const [cache] = directives(block, 'cache');
   const last = cache.tokens[cache.tokens.length - 1];
   const lineStart = text.lastIndexOf('\n', cache.name.start) + 1;

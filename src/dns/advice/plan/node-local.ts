@@ -1,4 +1,4 @@
-import { isCured } from './plan';
+import { hasEffectAlready } from './plan';
 import { editText, TextEdit } from './text-edit';
 import { hasCopiedBlocks } from '../gardener';
 import { Delivery } from '../platform';
@@ -28,16 +28,16 @@ export function nodeLocalPlan(question: Question): NodeLocalPlan {
   const { situation, zones, nodeLocalFile } = question;
   if (!nodeLocalFile) return NONE;
   if (situation.platform.id === 'gardener' && hasCopiedBlocks(nodeLocalFile)) return { ...NONE, costs: [OF_GARDENER] };
-  const cure = nodeLocalRemedy(situation, zones, nodeLocalFile);
-  if (isCured(nodeLocalFile, question, cure)) return NONE;
+  const wantedChange = nodeLocalRemedy(situation, zones, nodeLocalFile);
+  if (hasEffectAlready(nodeLocalFile, question, wantedChange)) return NONE;
   const { edit, refusals } = editText(
     situation.nodeLocal!,
-    cure,
+    wantedChange,
     { what: WHAT, configMap: NAMES[situation.platform.delivery] ?? 'node-local-dns', namespace: 'kube-system' },
     question.readings.nodeLocal,
   );
   if (!edit) return { ...NONE, refusals };
   const undone = situation.platform.delivery === 'kubespray-variable' ? REWRITTEN : RECONCILED;
   const about = (text: string) => `NodeLocal DNSCache: ${text}`;
-  return { edit, refusals, reasons: [about(cure.reason)], costs: [...cure.costs, undone].map(about) };
+  return { edit, refusals, reasons: [about(wantedChange.reason)], costs: [...wantedChange.costs, undone].map(about) };
 }

@@ -1,4 +1,4 @@
-import { CURED, isCured, nothing, DeliveryPlan } from './plan';
+import { NEEDS_NO_CHANGE, hasEffectAlready, nothing, DeliveryPlan } from './plan';
 import { SHORTEST_TTL } from '../../../model/corefile/own-cache-lines';
 import { Question } from '../question';
 import { remedy } from '../remedy';
@@ -6,7 +6,9 @@ import { remedy } from '../remedy';
 /** Plans a shorter TTL for negative answers, set through OpenShift's DNS operator. */
 export function operatorField(question: Question): DeliveryPlan {
   const { situation, zones, file } = question;
-  if (isCured(file, question, { ...remedy(situation, zones, file), disables: false })) return nothing(CURED);
+  if (hasEffectAlready(file, question, { ...remedy(situation, zones, file), disables: false })) {
+    return nothing(NEEDS_NO_CHANGE);
+  }
   return {
     kind: 'operator-field',
     negativeTtl: SHORTEST_TTL,

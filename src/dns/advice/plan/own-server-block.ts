@@ -1,4 +1,4 @@
-import { CURED, isCured, nothing, DeliveryPlan, refused } from './plan';
+import { NEEDS_NO_CHANGE, hasEffectAlready, nothing, DeliveryPlan, refused } from './plan';
 import { lostOptions, lostPlugins, serverBlock, serverBlockRefusals } from '../own-server-block';
 import { Question } from '../question';
 import { remedy } from '../remedy';
@@ -30,7 +30,9 @@ export function ownServerBlock(question: Question): DeliveryPlan {
     file,
     situation,
   } = question;
-  if (isCured(file, question, { ...remedy(situation, zones, file), disables: true })) return nothing(CURED);
+  if (hasEffectAlready(file, question, { ...remedy(situation, zones, file), disables: true })) {
+    return nothing(NEEDS_NO_CHANGE);
+  }
   const refusals = file ? serverBlockRefusals(file, zones) : [];
   if (refusals.length > 0) return refused(refusals);
   const domains = [...new Set(services.map(({ domain }) => domain))];

@@ -20,7 +20,7 @@ export function nothing(reason: string, ...reasons: readonly string[]): Delivery
   return { kind: 'nothing', reasons: [reason, ...reasons], costs: [], refusals: [] };
 }
 
-export const CURED = 'CoreDNS already expires these names soon enough: its Corefile needs no change';
+export const NEEDS_NO_CHANGE = 'CoreDNS already expires these names soon enough: its Corefile needs no change';
 
 export function refused(refusals: readonly AdviceRefusal[]): DeliveryPlan {
   return { kind: 'refused', reasons: [], costs: [], refusals };
@@ -37,7 +37,11 @@ export function unreadReasons({ between, inside }: Unread): string[] {
 }
 
 /** Whether the Corefile is certain to have the effect of the remedy already, so that it needs no change. */
-export function isCured(file: Corefile | undefined, { services, situation }: Question, { disables }: Remedy): boolean {
+export function hasEffectAlready(
+  file: Corefile | undefined,
+  { services, situation }: Question,
+  { disables }: Remedy,
+): boolean {
   if (!file || file.errors.length > 0) return false;
   const longest = disables ? 0 : SHORTEST_TTL;
   return services.every((service) => {

@@ -1,4 +1,4 @@
-import { CURED, isCured, nothing, DeliveryPlan, refused, unreadReasons } from './plan';
+import { NEEDS_NO_CHANGE, hasEffectAlready, nothing, DeliveryPlan, refused, unreadReasons } from './plan';
 import { editText, TextEdit } from './text-edit';
 import { parse } from '../../../model/corefile/parse';
 import { AdviceRefusal } from '../advice';
@@ -63,14 +63,14 @@ function deliverable(
 export function wholeText(question: Question): DeliveryPlan {
   const { situation, zones, names, file } = question;
   const { platform, current } = situation;
-  const cure = remedy(situation, zones, file);
-  const clears = cure.request.withoutDisable ?? false;
+  const wantedChange = remedy(situation, zones, file);
+  const clears = wantedChange.request.withoutDisable ?? false;
   const stopped = clears ? [] : upgradeRefusals(situation, file);
   if (stopped.length > 0) return refused(stopped);
-  if (!clears && isCured(file, question, cure)) return nothing(CURED);
+  if (!clears && hasEffectAlready(file, question, wantedChange)) return nothing(NEEDS_NO_CHANGE);
   const found = editText(
     current!,
-    cure,
+    wantedChange,
     { what: 'Corefile', configMap: platform.configMap, namespace: platform.namespace },
     question.readings.coreDns,
   );
@@ -79,15 +79,15 @@ export function wholeText(question: Question): DeliveryPlan {
     ? upgradeRefusals(situation, found.edit ? parse(found.edit.text, question.readings.coreDns) : file)
     : [];
   if (left.length > 0) return refused(left);
-  if (!found.edit) return nothing(CURED, ...unreadReasons(found.unread));
+  if (!found.edit) return nothing(NEEDS_NO_CHANGE, ...unreadReasons(found.unread));
   const { refusals, costs } = deliverable(question, found);
   if (refusals.length > 0) return refused(refusals);
-  const fallsThrough = cure.disables && names.some((name) => missesFallThrough(file!, name));
+  const fallsThrough = wantedChange.disables && names.some((name) => missesFallThrough(file!, name));
   return {
     kind: 'edit',
     edit: found.edit,
-    reasons: [cure.reason, platform.because, ...unreadReasons(found.unread)],
-    costs: [...cure.costs, ...(fallsThrough ? [FALLTHROUGH_COST] : []), ...costs],
+    reasons: [wantedChange.reason, platform.because, ...unreadReasons(found.unread)],
+    costs: [...wantedChange.costs, ...(fallsThrough ? [FALLTHROUGH_COST] : []), ...costs],
     refusals,
   };
 }

@@ -34,7 +34,7 @@ export function takenDown(set: SetView, replicas = set.replicas): number {
 }
 
 /** Whether `maxUnavailable`, if it takes effect, lets an update take down more pods than the quorum tolerates. */
-export function takesQuorum(set: SetView, minor: number): boolean {
+export function updateCanLoseQuorum(set: SetView, minor: number): boolean {
   return minor >= 35 && takenDown(set) > 1 && takenDown(set) > tolerated(voterCount(set)) && needsMajority(set);
 }
 

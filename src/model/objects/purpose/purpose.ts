@@ -10,7 +10,7 @@ import { usersOfHost } from '../hosts/host-users';
 import { namesNeeded } from '../hosts/names-used';
 import type { ServiceView } from '../network/services';
 import { namespaceOf } from '../object-set';
-import { isParked } from '../other-workloads';
+import { isScaledToZero } from '../other-workloads';
 import { oncePerInput } from '../per-container';
 import { most } from '../scale';
 import { meets } from '../servers/server-conditions';
@@ -124,7 +124,7 @@ export function otherBackendOf(service: Json, set: SetView): Workload | undefine
     const selected = workloadsOf(set.all).selectedBy(namespaceOf(service), { matchLabels });
     known.set(
       key,
-      selected.filter((workload) => !isParked(workload)),
+      selected.filter((workload) => !isScaledToZero(workload)),
     );
   }
   return known.get(key)!.find((workload) => workload.set !== set);

@@ -30,7 +30,7 @@ export const imageUserSupported: Rule = {
           `container ${shown(container.name)} runs as user ${user.id}, which fails with image ${shown(container.image)} because ${step.action}`,
           original ? 'the server does not start' : `if it is a copy of the ${title} image, the server does not start`,
         ),
-        ...fixedBy(user.isRoot ? leaveRoot(set, holder, steps) : copeWithRootSteps(set, holder, steps, target)),
+        ...fixedBy(user.isRoot ? leaveRoot(set, holder, steps) : fixForRootSteps(set, holder, steps, target)),
       });
     }
   },
@@ -51,7 +51,7 @@ function leaveRoot(set: SetView, holder: ContainerView, { facts: { user } }: Ima
   ];
 }
 
-function copeWithRootSteps(set: SetView, holder: ContainerView, steps: ImageSteps, target: Target): Remedy {
+function fixForRootSteps(set: SetView, holder: ContainerView, steps: ImageSteps, target: Target): Remedy {
   const variables = steps.facts.user?.variables;
   if (variables) return [setVariables(variables), ...besidesUser(set, [holder])];
   const asOtherUser = withoutRoot(set, holder, steps, ['keep the user']);

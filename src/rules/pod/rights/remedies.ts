@@ -27,8 +27,8 @@ export function forbidsRoot(set: SetView, { minor }: Target): boolean {
 export function withCapabilities({ container }: ContainerView, wanted: readonly string[]): Rights {
   const missing = [...new Set(wanted)].filter((name) => lacksCapability(container, name));
   if (missing.length === 0) return { kind: 'rights' };
-  const undrop = droppedCapabilities(container).filter((name) => missing.includes(name));
-  return { kind: 'rights', add: [...addedCapabilities(container), ...missing].sort(), undrop };
+  const stopDropping = droppedCapabilities(container).filter((name) => missing.includes(name));
+  return { kind: 'rights', add: [...addedCapabilities(container), ...missing].sort(), stopDropping };
 }
 
 /** What the image of a container needs as root. A restart and a stop need more than the first step that fails. */
@@ -91,16 +91,16 @@ function inManifest(edit: SecurityEdit): string {
   }
 }
 
-function rightsInManifest({ isRoot, isPrivileged, add, undrop }: Rights): string {
+function rightsInManifest({ isRoot, isPrivileged, add, stopDropping }: Rights): string {
   const fields = [
     ...(isRoot ? ['runAsUser: 0', 'runAsNonRoot: false'] : []),
     ...(isPrivileged ? ['privileged: true', 'allowPrivilegeEscalation: true'] : []),
     ...(add ? [`capabilities.add: [${add.join(', ')}]`] : []),
   ];
-  return inContainer(fields, undrop);
+  return inContainer(fields, stopDropping);
 }
 
-export function inContainer(fields: readonly string[], undrop: readonly string[] = []): string {
-  const removal = undrop.length > 0 ? `, and remove ${undrop.join(', ')} from capabilities.drop` : '';
+export function inContainer(fields: readonly string[], stopDropping: readonly string[] = []): string {
+  const removal = stopDropping.length > 0 ? `, and remove ${stopDropping.join(', ')} from capabilities.drop` : '';
   return `write ${fields.join(', ')} in the container's securityContext${removal}`;
 }

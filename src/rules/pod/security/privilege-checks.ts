@@ -36,7 +36,7 @@ export const PRIVILEGE_CHECKS: readonly PodSecurityCheck[] = [
     level: 'restricted',
     since: DROP_ALL,
     breaches: (set, policy) =>
-      ofWindows(set, policy) ? [] : [...keeping(set), ...added(set, RESTRICTED_CAPABILITIES)],
+      ofWindows(set, policy) ? [] : [...undroppedCapabilities(set), ...added(set, RESTRICTED_CAPABILITIES)],
     fix: 'set capabilities: { drop: [ALL] } for every container and add only NET_BIND_SERVICE',
   },
   {
@@ -71,7 +71,7 @@ function added(set: SetView, allowed: readonly string[]): Breach[] {
   });
 }
 
-function keeping(set: SetView): Breach[] {
+function undroppedCapabilities(set: SetView): Breach[] {
   return containerHolders(set)
     .filter(({ context }) => !list(map(context.capabilities).drop).includes('ALL'))
     .map(({ who, path }) => ({ path: [...path, 'capabilities', 'drop'], text: `${who} does not drop ALL` }));
@@ -86,11 +86,11 @@ function escalating(set: SetView): Breach[] {
 /** Finds every `runAsNonRoot: false`, and containers that neither set the field nor inherit `true` from the pod. */
 function maybeRoot(set: SetView): Breach[] {
   const pod = podHolder(set);
-  const unsaid = containerHolders(set).filter(
+  const unstated = containerHolders(set).filter(
     ({ context }) => !isSet(context.runAsNonRoot) && pod.context.runAsNonRoot !== true,
   );
   return [
     ...forbidden(holders(set), 'runAsNonRoot', (value) => value === false),
-    ...unsaid.map(({ who, path }) => ({ path: [...path, 'runAsNonRoot'], text: who })),
+    ...unstated.map(({ who, path }) => ({ path: [...path, 'runAsNonRoot'], text: who })),
   ];
 }

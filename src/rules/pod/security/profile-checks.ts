@@ -76,8 +76,8 @@ function seccomp(set: SetView, policy: Policy): Breach[] {
   if (policy.level === 'restricted' && ofWindows(set, policy)) return [];
   const wrong = forbidden(holders(set), 'seccompProfile', badProfile);
   if (policy.level === 'baseline' || isSet(podHolder(set).context.seccompProfile)) return wrong;
-  const unsaid = containerHolders(set).filter(({ context }) => !isSet(context.seccompProfile));
-  return [...wrong, ...unsaid.map(({ who, path }) => ({ path: [...path, 'seccompProfile'], text: who }))];
+  const unstated = containerHolders(set).filter(({ context }) => !isSet(context.seccompProfile));
+  return [...wrong, ...unstated.map(({ who, path }) => ({ path: [...path, 'seccompProfile'], text: who }))];
 }
 
 function seccompAnnotations(set: SetView): Breach[] {

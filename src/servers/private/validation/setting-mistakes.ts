@@ -2,7 +2,7 @@ import { type KnownSettings, knownSettings } from './known-settings';
 import type { KnownSetting } from '../../../facts/settings/setting';
 import { sizeMistake } from '../../../facts/settings/sizes';
 import { versionOf } from '../../../facts/upgrades/version';
-import { closest, differsBySlip } from '../../../text/nearest';
+import { closest, differsByTypo } from '../../../text/nearest';
 
 /** The server that gets a setting. */
 export interface SettingTarget {
@@ -62,7 +62,7 @@ export function misspeltOf(given: string, words: readonly string[]): string | un
   const outline = (word: string) => word.toLowerCase().replace(/(?<=.)\D/g, '');
   return (
     words.find((word) => letters(word) === letters(given)) ??
-    words.find((word) => outline(word) === outline(given) && differsBySlip(given.toLowerCase(), word.toLowerCase()))
+    words.find((word) => outline(word) === outline(given) && differsByTypo(given.toLowerCase(), word.toLowerCase()))
   );
 }
 

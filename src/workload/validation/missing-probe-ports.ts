@@ -8,7 +8,7 @@ const ASSUMED = 80;
 const MARK = Number.MAX_SAFE_INTEGER;
 
 /** Reports probes and hooks without a port, in a container that only has `ports`: they would use port 80. */
-export function unsaidPorts(
+export function missingProbePorts(
   call: string,
   props: kplus.ContainerProps,
   container: kplus.Container,
@@ -17,14 +17,14 @@ export function unsaidPorts(
   // A port without a number is reported separately, and the probe usually lacks the same number.
   if (container.portNumber !== undefined || numbers.includes(ASSUMED) || numbers.some((number) => !number)) return [];
   const { readiness, liveness, startup, lifecycle } = props;
-  const asking = {
+  const probesAndHooks = {
     readiness,
     liveness,
     startup,
     'lifecycle.postStart': lifecycle?.postStart,
     'lifecycle.preStop': lifecycle?.preStop,
   };
-  return Object.entries(asking)
+  return Object.entries(probesAndHooks)
     .filter(([, handler]) => asksContainer(handler))
     .map(([field]) => ({
       ruleId: 'probe-port-exists',

@@ -22,7 +22,7 @@ interface WrittenScalar {
 }
 
 /** Finds invisible characters, and those that an editor or a wrong encoding has replaced. */
-export function* oddLetters(text: string): Generator<InputProblem> {
+export function* unexpectedCharacters(text: string): Generator<InputProblem> {
   if (!ODD.test(text) && invisibleAt(text) < 0) return;
   const read = yamlEvents(text);
   for (const written of scalars(read.text, read.events)) {
@@ -30,10 +30,10 @@ export function* oddLetters(text: string): Generator<InputProblem> {
     if (start < 0) continue;
     const raw = read.text.slice(start, end);
     const lost = raw.indexOf(LOST);
-    if (lost >= 0) yield lostLetter(raw, lost, start);
+    if (lost >= 0) yield undecodedCharacter(raw, lost, start);
     const hidden = invisibleAt(raw);
-    if (hidden >= 0 && matters(written, raw)) yield invisibleLetter(raw, hidden, start, written.isKey);
-    else if (TYPESET.test(raw) && !written.keys.some((key) => TEXTS.has(key))) yield typesetLetter(raw, start);
+    if (hidden >= 0 && matters(written, raw)) yield invisibleCharacter(raw, hidden, start, written.isKey);
+    else if (TYPESET.test(raw) && !written.keys.some((key) => TEXTS.has(key))) yield typographicCharacter(raw, start);
   }
 }
 
@@ -44,7 +44,7 @@ function matters({ isKey, keys }: WrittenScalar, raw: string): boolean {
   );
 }
 
-function lostLetter(raw: string, at: number, start: number): InputProblem {
+function undecodedCharacter(raw: string, at: number, start: number): InputProblem {
   return {
     id: 'yaml-lost-letter',
     offset: start + at,
@@ -56,7 +56,7 @@ function lostLetter(raw: string, at: number, start: number): InputProblem {
   };
 }
 
-function invisibleLetter(raw: string, at: number, start: number, isKey: boolean): InputProblem {
+function invisibleCharacter(raw: string, at: number, start: number, isKey: boolean): InputProblem {
   return {
     id: 'yaml-odd-letter',
     offset: start + at,
@@ -68,7 +68,7 @@ function invisibleLetter(raw: string, at: number, start: number, isKey: boolean)
   };
 }
 
-function typesetLetter(raw: string, start: number): InputProblem {
+function typographicCharacter(raw: string, start: number): InputProblem {
   return {
     id: 'yaml-odd-letter',
     offset: start,

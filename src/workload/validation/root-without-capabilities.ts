@@ -20,16 +20,16 @@ import { ROOT_WITHOUT_CAPABILITIES, type Target } from '../../rules/rule';
  * @param names the containers whose capabilities the user has not stated
  * @param job the call of `addJob()`, if the pod is that of a Job
  */
-export function powerlessRootProblems(
+export function rootWithoutCapabilitiesProblems(
   set: SetView,
   names: readonly string[],
   target: Target,
   job?: string,
 ): DeclarationProblem[] {
-  const powerless = set.containers.filter(
-    (holder) => names.includes(holder.container.name) && isPowerlessRoot(set, holder, target),
+  const withoutCapabilities = set.containers.filter(
+    (holder) => names.includes(holder.container.name) && isRootWithoutCapabilities(set, holder, target),
   );
-  return powerless
+  return withoutCapabilities
     .filter((holder) => !isReportedByRule(set, holder, target))
     .map((holder) => {
       const name = shown(holder.container.name);
@@ -50,7 +50,7 @@ export function powerlessRootProblems(
 }
 
 /** Whether a container may run as root without any capability, and is not known to work that way. */
-export function isPowerlessRoot(set: SetView, holder: ContainerView, { platform }: Target): boolean {
+export function isRootWithoutCapabilities(set: SetView, holder: ContainerView, { platform }: Target): boolean {
   const { container } = holder;
   if (securityField(set, holder, 'runAsNonRoot') === true || container.securityContext?.privileged) return false;
   const mayBeRoot = startUserIn(set, holder, platform)?.isRoot ?? !assignsUsers(set, platform);

@@ -3,7 +3,7 @@ import type { ApplyFault } from './fault';
 import type { ApplyMethod } from './method';
 import { ARGO_OPTIONS } from '../objects/update-markers';
 
-export type Cure = Pick<ApplyFault, 'cure' | 'isCuredByHand'>;
+export type ApplyFix = Pick<ApplyFault, 'remedy' | 'isFixedByHand'>;
 
 export interface ChangedList {
   /** Whether the stored list has entries that server-side apply cannot tell apart. */
@@ -18,13 +18,13 @@ const ANNOTATE = `add the annotation ${ARGO_OPTIONS}`;
 /** A container with a new name is stored as a whole. */
 const RENAME = 'give the container another name in the same change, which restarts the pods';
 
-export function wayToApply(list: ChangedList, { tool, kind }: ApplyMethod): Cure {
+export function wayToApply(list: ChangedList, { tool, kind }: ApplyMethod): ApplyFix {
   const annotation = annotationFor(list);
-  if (tool === undefined && annotation) return { cure: `${annotation} under Argo CD, or ${WITH_KUBECTL}` };
+  if (tool === undefined && annotation) return { remedy: `${annotation} under Argo CD, or ${WITH_KUBECTL}` };
   const needsRename = list.isStoredAmbiguous && list.isInContainer && kind === 'client-side';
   const inManifest = [needsRename && RENAME, annotation].filter(Boolean);
-  if (tool === 'argo-cd' && inManifest.length > 0) return { cure: inManifest.join(', or ') };
-  return { cure: WITH_KUBECTL, isCuredByHand: true };
+  if (tool === 'argo-cd' && inManifest.length > 0) return { remedy: inManifest.join(', or ') };
+  return { remedy: WITH_KUBECTL, isFixedByHand: true };
 }
 
 /** With `ServerSideApply=true`, Argo CD cannot compare a stored object that has duplicates, and stops syncing. */

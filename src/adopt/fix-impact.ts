@@ -12,7 +12,7 @@ const EDIT_FIRST =
 const IMMUTABLE = /^(metadata\.name|spec\.(selector|serviceName|podManagementPolicy|volumeClaimTemplates))/;
 
 /** Rules whose fix changes a different field than the one that they report, with the impact of that fix. */
-const CURED_ELSEWHERE = new Map<string, string>([
+const FIXED_IN_OTHER_FIELD = new Map<string, string>([
   ['data-path-ephemeral', NEW_SET],
   ['stateful-without-storage', NEW_SET],
   ['governing-service-exists', IN_PLACE],
@@ -24,8 +24,8 @@ const CURED_ELSEWHERE = new Map<string, string>([
 ]);
 
 /** Describes how fixing a finding affects the running pods. */
-export function costOfCure({ ruleId, kind, path }: Finding): string {
-  const known = CURED_ELSEWHERE.get(ruleId);
+export function impactOfFix({ ruleId, kind, path }: Finding): string {
+  const known = FIXED_IN_OTHER_FIELD.get(ruleId);
   if (known) return known;
   if (path.startsWith('spec.template')) return RESTART;
   if (kind === 'StatefulSet' && IMMUTABLE.test(path)) return NEW_SET;

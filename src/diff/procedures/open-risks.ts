@@ -6,7 +6,7 @@ import type { Change } from '../engine/change';
 const MOST_NAMED = 8;
 
 /** Whether applying a change endangers data. A forced sync deletes and recreates a PVC whose update is rejected. */
-export function isUnsettled({ effect, accepted, kind }: Change): boolean {
+export function isOpenDataRisk({ effect, accepted, kind }: Change): boolean {
   return accepted === undefined && (effect === 'hazard' || (effect === 'rejected' && kind === 'PersistentVolumeClaim'));
 }
 
@@ -17,7 +17,10 @@ export function isUnsettled({ effect, accepted, kind }: Change): boolean {
  * @param unsettled the hazards of the whole comparison
  * @param handled those among them that the procedure makes safe
  */
-export function settleFirst(unsettled: readonly Change[], handled: ReadonlySet<Change>): Precondition | undefined {
+export function preconditionForOpenRisks(
+  unsettled: readonly Change[],
+  handled: ReadonlySet<Change>,
+): Precondition | undefined {
   const count = unsettled.length - handled.size;
   if (count === 0) return undefined;
   const named: string[] = [];
