@@ -17,7 +17,7 @@ connection=(--no-password --dbname="$(login "$PRIMARY_HOST" postgres)")
 # See https://www.postgresql.org/docs/17/catalog-pg-database.html
 IS_DUMPED="datallowconn AND datconnlimit <> -2 AND datname <> 'template0'"
 
-# The databases postgres and template1 are usually empty, and checking them would take four connections. They are skipped if no other role has
+# The databases postgres and template1 are usually empty, and checking them would take two more logins. They are skipped if no other role has
 # an object in them, and they have no file of a user's table. The numbers of such files begin at 16384, and a tablespace could hide them.
 # A table that they get later had no rows when the backup began.
 # See https://www.postgresql.org/docs/17/storage-file-layout.html
@@ -50,7 +50,7 @@ left_out() {
     UNION ALL SELECT format('these settings of ALTER SYSTEM: %s. To keep them if the volume is lost, add them to the settings prop',
       string_agg(DISTINCT name, ', ')) FROM pg_file_settings WHERE sourcefile LIKE '%/postgresql.auto.conf' HAVING count(name) > 0
     UNION ALL SELECT format('the progress of the subscription %s, which is disabled after a restore', subname) FROM pg_subscription"
-  left_out_of_any_dump
+  ask_for_omissions postgres "$OMISSIONS_OF_SERVER"
 }
 
 log_and_print_omissions() {
@@ -100,8 +100,6 @@ export PGOPTIONS=$OWN_ROLE
 wait_before_backup "$PRIMARY_HOST"
 PGOPTIONS+=" $(query postgres "$NO_LIMITS_QUERY")"
 names=$(query postgres "$DATABASES_TO_CHECK")
-# shellcheck disable=SC2034 # dump-omissions.sh reads it.
-mapfile -t databases <<< "${names:-postgres}"
 # The list is made while the other preparations run, because each of them takes a noticeable part of a short backup.
 # e2e/servers/round-trips/speed.ts tests this.
 exec 3< <(log_and_print_omissions)

@@ -31,8 +31,6 @@ without_closing_line() {
 
 # append_new_roles FILE: a migration may have created a role since the roles were dumped. The database would not load without it.
 append_new_roles() {
-  local kind=copy
-  ! $is_backup || kind=backup
   ask_session roles "SELECT format(E'-- The $kind leaves out the password, attributes and memberships of the role %s, which was created meanwhile.\n'
       'SELECT pg_catalog.format(''CREATE ROLE %%I'', name) FROM pg_catalog.convert_from(pg_catalog.decode(%L, ''hex''), pg_catalog.getdatabaseencoding()) name'
       ' WHERE name NOT IN (SELECT rolname FROM pg_catalog.pg_roles) \\\\gexec', translate(rolname, E'\n\r', '  '), encode(textsend(rolname), 'hex'))
@@ -41,6 +39,15 @@ append_new_roles() {
   [ -s "$notes/roles" ] || return 0
   sed -n 's/^-- //p' "$notes/roles" >&2
   gzip < "$notes/roles" >> "$1"
+}
+
+# append_omissions FILE
+append_omissions() {
+  local lines
+  note_omissions_of_database && [ -s "$notes/omissions" ] || return 0
+  lines=$(as_omissions "$kind" < "$notes/omissions")
+  printf '%s\n' "$lines" >&2
+  as_comments "$lines" | gzip >> "$1"
 }
 
 # Leaves the named pipe full of zero bytes, without a writer, and open for reading as the file descriptor 7. The single write of dd is larger
@@ -133,7 +140,8 @@ attempt_database() {
 
 # append_database FILE: sets $outcome to complete, dropped or failed.
 append_database() {
-  local attempt size changed
+  local attempt size changed kind=copy
+  ! $is_backup || kind=backup
   size=$(stat -c %s "$1")
   open_session
   for ((attempt = 1; ; attempt++)); do
@@ -151,5 +159,6 @@ append_database() {
       outcome=failed && break
     fi
   done
+  [ "$outcome" != complete ] || append_omissions "$1"
   close_session
 }

@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2154
-# Finds what neither a backup nor a copy can hold. The caller defines the array $databases and the function `query DATABASE SQL`.
+# Finds what neither a backup nor a copy can hold. The caller defines the function `query DATABASE SQL`.
 # e2e/servers/round-trips/objects.ts tests this.
 
 # The primary creates the slots of its standbys again. By default, the only privilege on template1 is CONNECT for PUBLIC, which is the role 0.
@@ -43,13 +43,12 @@ ask_for_omissions() {
   query "$@" || echo "Warning: the list of what the dump leaves out may be incomplete, for the reason above." >&2
 }
 
-# Prints a line for each thing that the server has and every kind of dump lacks.
-left_out_of_any_dump() {
-  local database
-  ask_for_omissions "${databases[0]}" "$OMISSIONS_OF_SERVER"
-  for database in "${databases[@]}"; do
-    ask_for_omissions "$database" "($EXTENSION_OWNERS) UNION ALL ($TRANSACTION_ID_COLUMNS) UNION ALL ($GENERATED_COLUMNS)"
-  done
+# Writes a line to $notes/omissions for each thing that the database $PGDATABASE has and every kind of dump lacks. It asks the session of
+# dump-tables.sh if that is still open, because a login takes a noticeable part of the time for a small database.
+# e2e/servers/round-trips/speed.ts tests this.
+note_omissions_of_database() {
+  local question="($EXTENSION_OWNERS) UNION ALL ($TRANSACTION_ID_COLUMNS) UNION ALL ($GENERATED_COLUMNS)"
+  ask_session omissions "$question" || ask_for_omissions "$PGDATABASE" "$question" > "$notes/omissions"
 }
 
 # as_omissions backup|copy: turns each line into a sentence. A carriage return in a name would end the comment that holds the sentence.

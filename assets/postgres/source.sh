@@ -132,7 +132,7 @@ left_out() {
     SELECT format('the tablespace %s, but not its tables', spcname) FROM pg_tablespace WHERE oid >= 16384
     UNION ALL SELECT format('the subscription %s', subname) FROM pg_subscription
     UNION ALL SELECT 'the configuration files of the server, and what ALTER SYSTEM has set'"
-  left_out_of_any_dump
+  ask_for_omissions "${databases[0]}" "$OMISSIONS_OF_SERVER"
 }
 
 write_dump() {
