@@ -7,11 +7,13 @@
 #   pack_database          reads the output of pg_dump, and prints it compressed
 
 MOST_ATTEMPTS=5
+# This changes if a role is renamed. Unlike the name, it reads the same in databases of any encoding.
+ROLE_KEY="oid || ':' || hashname(rolname)"
 
-# Call this before the roles are dumped. The OIDs tell a dropped database from a renamed one, and show which roles the dump lacks.
+# Call this before the roles are dumped. The OIDs tell a dropped database from a renamed one, and the keys show which roles the dump lacks.
 remember_server() {
   local answer
-  answer=$(query_server "SELECT format('%L %L', ARRAY(SELECT oid FROM pg_roles),
+  answer=$(query_server "SELECT format('%L %L', ARRAY(SELECT $ROLE_KEY FROM pg_roles),
     (SELECT json_object_agg(encode(textsend(datname), 'hex'), oid) FROM pg_database))")
   read -r known_roles known_databases <<< "$answer"
 }
@@ -29,12 +31,12 @@ without_closing_line() {
   LC_ALL=C sed "/^$END_OF_SERVER_DUMP\$/d"
 }
 
-# append_new_roles FILE: a migration may have created a role since the roles were dumped. The database would not load without it.
+# append_new_roles FILE: a migration may have created or renamed a role since the roles were dumped. The database would not load without it.
 append_new_roles() {
-  ask_session roles "SELECT format(E'-- The $kind leaves out the password, attributes and memberships of the role %s, which was created meanwhile.\n'
+  ask_session roles "SELECT format(E'-- The $kind leaves out the password, attributes and memberships of the role %s, which was created or renamed meanwhile.\n'
       'SELECT pg_catalog.format(''CREATE ROLE %%I'', name) FROM pg_catalog.convert_from(pg_catalog.decode(%L, ''hex''), pg_catalog.getdatabaseencoding()) name'
       ' WHERE name NOT IN (SELECT rolname FROM pg_catalog.pg_roles) \\\\gexec', translate(rolname, E'\n\r', '  '), encode(textsend(rolname), 'hex'))
-    FROM pg_roles WHERE oid <> ALL ($known_roles) AND EXISTS (SELECT FROM pg_shdepend, pg_database
+    FROM pg_roles WHERE $ROLE_KEY <> ALL ($known_roles) AND EXISTS (SELECT FROM pg_shdepend, pg_database
       WHERE refobjid = pg_roles.oid AND datname = current_database() AND pg_database.oid IN (dbid, objid))" || return 0
   [ -s "$notes/roles" ] || return 0
   sed -n 's/^-- //p' "$notes/roles" >&2

@@ -4,7 +4,7 @@
 # One session answers all questions about a database, because a login takes longer than they do. It locks no table of the user, and has no
 # open transaction between the questions. It reads from the file descriptor 5, and answers on 6.
 
-# All three lists have these fields: an ID, a name, a state, what to report if one of them changes, and whether to report the object if it is new.
+# All four lists have these fields: an ID, a name, a state, what to report if one of them changes, and whether to report the object if it is new.
 #
 # A table gets a new relfilenode when it is rewritten or truncated. The xmin of a row in the catalog changes with every change of that row,
 # so it also shows a name that was changed and then changed back. A table is renamed together with its row type.
@@ -34,6 +34,20 @@ DEFINITION_STATES="
       FROM pg_class WHERE relkind IN ('c', 'S', 'f', 'v', 'm')) objects (kind, id, namespace, own_name, arguments)
     JOIN pg_namespace ON pg_namespace.oid = namespace, translate(concat_ws('.', current_database(), nspname, own_name), E'\n\r\t', '   ') name
   WHERE id >= 16384 AND nspname !~ '^pg_temp_'"
+
+# A rename does the same harm to all other objects of a schema, such as collations, operator classes and text search configurations. An index
+# or a trigger matters only if a second statement of the dump names it. The name includes the OID, because these objects may be replaced.
+OTHER_DEFINITION_STATES="
+  SELECT catalog || ' ' || id, id || ' ' || full_name, 'exists', format('%s (%s)', full_name, described.type), false
+  FROM (SELECT classid, objid FROM pg_depend
+      WHERE refclassid = 'pg_namespace'::regclass AND classid NOT IN ('pg_class'::regclass, 'pg_type'::regclass, 'pg_proc'::regclass)
+    UNION SELECT 'pg_class'::regclass::oid, indexrelid FROM pg_index WHERE indisclustered OR indisreplident
+    UNION SELECT 'pg_class'::regclass::oid, indexrelid FROM pg_index
+      WHERE indexrelid IN (SELECT unnest(ARRAY[inhrelid, inhparent]) FROM pg_inherits UNION ALL SELECT objoid FROM pg_description WHERE objoid >= 16384)
+    UNION SELECT tableoid, oid FROM pg_trigger
+      WHERE NOT tgisinternal AND (tgenabled <> 'O' OR oid IN (SELECT objoid FROM pg_description WHERE objoid >= 16384))) objects (catalog, id),
+    pg_identify_object(catalog, id, 0) described, translate(current_database() || '.' || described.identity, E'\n\r\t', '   ') full_name
+  WHERE id >= 16384 AND full_name IS NOT NULL"
 
 # The locks of pg_dump do not protect the names of schemas, the values of enums, or the attributes of composite types. Even a new attribute
 # changes how rows are printed, so that state is an array, whose closing brace keeps it from growing.
@@ -79,7 +93,7 @@ ask_session() {
 
 # read_catalog MOMENT
 read_catalog() {
-  ask_session "tables-$1" "$TABLE_STATES UNION ALL $DEFINITION_STATES" && ask_session "names-$1" "$NAME_STATES"
+  ask_session "tables-$1" "$TABLE_STATES UNION ALL $DEFINITION_STATES UNION ALL $OTHER_DEFINITION_STATES" && ask_session "names-$1" "$NAME_STATES"
 }
 
 # differences EARLIER LATER: compares two lists. A state may grow by new columns. An object that is gone is not reported: either the snapshot

@@ -5,6 +5,7 @@ import {
   AFTER_LOCKS,
   BEFORE_LOCKS,
   EARLIER_DATABASE,
+  GatePlace,
   closeGate,
   dumpAround,
   startWithGates,
@@ -209,6 +210,44 @@ async function changesDefinitions(fixture: Fixture): Promise<void> {
   for (const dump of dumps) strictEqual(await new Server(fixture, POSTGRES).askAfterLoad(dump, values), '70 3');
 }
 
+/** The dump names each of these objects twice. */
+const OTHER_OBJECTS = `CREATE COLLATION sorting FROM "C"; CREATE TEXT SEARCH CONFIGURATION words (COPY = english);
+  CREATE OPERATOR CLASS hashing FOR TYPE int USING hash AS OPERATOR 1 =, FUNCTION 1 hashint4(int);
+  CREATE INDEX ON orders (item COLLATE sorting); CREATE INDEX ON orders (to_tsvector('words', item));
+  CREATE INDEX ON orders USING hash (id hashing); CREATE STATISTICS pairs ON id, item FROM orders;
+  CREATE INDEX clustered ON orders (id); CLUSTER orders USING clustered;
+  CREATE INDEX commented ON orders (id); COMMENT ON INDEX commented IS 'For reports';
+  CREATE TABLE events (n int) PARTITION BY LIST (n); CREATE TABLE rest PARTITION OF events DEFAULT; CREATE INDEX divided ON events (n);
+  CREATE TRIGGER paused BEFORE UPDATE ON orders FOR EACH ROW EXECUTE FUNCTION suppress_redundant_updates_trigger();
+  ALTER TABLE orders DISABLE TRIGGER paused; CREATE ROLE clerk; GRANT SELECT ON orders TO clerk;`;
+
+/** Each migration has the reason that the log gives for the restart, unless it needs none. */
+const OTHER_RENAMES = [
+  ['ALTER COLLATION sorting RENAME TO a', 'app.public.a (collation)'],
+  ['ALTER TEXT SEARCH CONFIGURATION words RENAME TO b', 'app.public.b (text search configuration)'],
+  ['ALTER OPERATOR CLASS hashing USING hash RENAME TO c', 'app.public.c USING hash (operator class)'],
+  ['ALTER STATISTICS pairs RENAME TO d', 'app.public.d (statistics object)'],
+  ['ALTER INDEX clustered RENAME TO e', 'app.public.e (index)'],
+  ['ALTER INDEX commented RENAME TO f', 'app.public.f (index)'],
+  ['ALTER INDEX divided RENAME TO g', 'app.public.g (index)'],
+  ['ALTER TRIGGER paused ON orders RENAME TO h', 'app.h on public.orders (trigger)'],
+  ['ALTER INDEX orders_item_idx RENAME TO i'],
+];
+
+async function renamesOtherObjects(fixture: Fixture): Promise<void> {
+  const source = await startWithGates(fixture, POSTGRES);
+  await source.ask(ORDERS + OTHER_OBJECTS);
+  const around = (place: GatePlace, migration: string) => dumpAround(source, 'backup', place, () => source.ask(migration));
+  const dumps = [await around(EARLIER_DATABASE, 'ALTER ROLE clerk RENAME TO seller')];
+  for (const [migration] of OTHER_RENAMES) dumps.push(await around(BEFORE_LOCKS, migration));
+  await source.stop();
+  const count = 'SET ROLE seller; SELECT count(item) FROM orders';
+  for (const dump of dumps) strictEqual(await new Server(fixture, POSTGRES).askAfterLoad(dump, count), '3');
+  expectInLog(dumps[0].output, 'the role seller, which was created or renamed meanwhile');
+  deepStrictEqual(dumps.slice(1).map(reasonsToRepeat), OTHER_RENAMES.map(([, ...reasons]) => reasons));
+  deepStrictEqual(dumps.flatMap(namedTables), []);
+}
+
 async function refusesCutFile(fixture: Fixture, way: Way): Promise<void> {
   const source = await startWithGates(fixture, POSTGRES);
   const dump = await source.dump(way);
@@ -273,5 +312,6 @@ export const POSTGRES_MIGRATION_CASES: readonly Case[] = [
   ofPostgres('an attempt is kept if there is no time for another one', keepsAttemptWithoutTime),
   ofPostgres('a dump is repeated if a schema or an enum value is renamed while it reads the rows', renamesBehindLocks),
   ofPostgres('a dump restarts if functions, sequences, types and views change before its locks', changesDefinitions),
+  ofPostgres('a dump loads although a role, a collation, an index or another object is renamed', renamesOtherObjects),
   ofPostgres('a dump only warns if its check has no connection', survivesWithoutCheck),
 ];
