@@ -39,6 +39,11 @@ const MIGRATIONS: ReadonlyArray<{ before?: string; migration: string; reasons: s
     migration: `ALTER TABLE ${ORDERS} ADD PARTITION (PARTITION top VALUES LESS THAN (999))`,
     reasons: [],
   },
+  {
+    before: PARTITION,
+    migration: `UPDATE ${ORDERS} SET id = id + 10; ALTER TABLE ${ORDERS} TRUNCATE PARTITION low`,
+    reasons: [],
+  },
   { migration: CONVERT, reasons: ONE },
   { migration: `DROP TABLE spare; CREATE TABLE spare LIKE ${ORDERS}; ${REPLACE}`, reasons: BOTH },
   { migration: `RENAME TABLE ${ORDERS} TO purchases`, reasons: ['app.purchases, app.за-казы'] },

@@ -1,5 +1,5 @@
 /** Runs random migrations and writes beside dumps. Each dump is restored, and compared with all states that the source had. */
-import { deepStrictEqual, ok } from 'assert';
+import { deepStrictEqual, match, ok, strictEqual } from 'assert';
 import { Engine, MARIADB, MYSQL, POSTGRES } from './engines';
 import { BEFORE_LOCKS, EARLIER_DATABASE, closeGate, isPostgres, startWithGates } from './gates';
 import { RandomSteps, Step, TABLES, tablesOf } from './random-steps';
@@ -68,6 +68,18 @@ async function play(server: Server, schema: string, plan: Plan): Promise<Round> 
   return { ...plan, states, dump: await running };
 }
 
+/** Migrations can fail the dump program itself in every attempt. The check must never be the reason why there is no dump. */
+function expectOnlyFailedAttempts(server: Server, dump: Dump): void {
+  if (isPostgres(server)) {
+    const attempts = dump.output.split(/^Restarting the dump /m);
+    strictEqual(attempts.length, 5, 'the dump has failed without using its attempts');
+    match(attempts[4], /^pg_dump: error: /m);
+  } else {
+    deepStrictEqual(reasonsToRepeat(dump), ['failure', 'failure']);
+    for (const attempt of dump.output.split(/^Dumping again/m)) match(attempt, /^(mysql|mariadb-)dump: (Error|Couldn't|Got error)/m);
+  }
+}
+
 async function judge(target: Server, { gated, racing, dump, states }: Round): Promise<void> {
   const migrations = [...gated, ...racing].filter(({ touched }) => touched.length > 0);
   const named = namedTables(dump).flatMap(tablesOf);
@@ -82,7 +94,7 @@ async function judge(target: Server, { gated, racing, dump, states }: Round): Pr
       `the log names the untouched table ${table}`,
     );
   }
-  if (!dump.ok) return ok(reasonsToRepeat(dump).length >= 2, 'the dump has failed without using its attempts');
+  if (!dump.ok) return expectOnlyFailedAttempts(target, dump);
 
   const restored = parseState(await target.askAfterLoad(dump, stateQuery(target)));
   const promised = [...TABLES.keys()].filter((index) => !named.includes(TABLES[index]));
@@ -101,14 +113,16 @@ async function migrateAtRandom(fixture: Fixture, engine: Engine): Promise<void> 
   while (rounds.length < count) rounds.push(await play(source, steps.schema(), planOf(rounds.length, steps, random)));
   await source.stop();
 
+  const failures: string[] = [];
   for (const [index, round] of rounds.entries()) {
     await judge(new Server(fixture, engine), round).catch(({ message }) => {
       const statements = [...round.gated, ...round.racing].flatMap(({ transactions }) => transactions);
-      throw new Error(
+      failures.push(
         [`round ${index + 1} of the seed ${seed}: ${message}`, round.dump.output, ...statements].join('\n'),
       );
     });
   }
+  ok(failures.length === 0, failures.join('\n\n'));
   const countOf = (matches: (dump: Dump) => boolean) => rounds.filter(({ dump }) => matches(dump)).length;
   const repeated = countOf((dump) => reasonsToRepeat(dump).length > 0);
   const marked = countOf((dump) => namedTables(dump).length > 0);
