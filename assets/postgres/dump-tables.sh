@@ -60,8 +60,9 @@ NAME_STATES="
     format('(%s::oid, %s::oid)', 'pg_type'::regclass::oid, reltype), false FROM pg_class WHERE relkind = 'c'"
 
 # pg_dump waits for the answers. Without lock_timeout, they could wait behind a VACUUM FULL of the catalog that waits for pg_dump.
-BEGIN_QUESTION="BEGIN ISOLATION LEVEL READ COMMITTED; SET LOCAL search_path = pg_catalog; SET LOCAL lock_timeout = '5s';"
-NO_JIT="SELECT set_config('jit', 'off', true) WHERE current_setting('server_version_num')::int >= 110000"
+# psql sends statements that are joined by \; in one request.
+BEGIN_QUESTION="BEGIN ISOLATION LEVEL READ COMMITTED \\; SET LOCAL search_path = pg_catalog \\; SET LOCAL lock_timeout = '5s' \\;
+  SELECT set_config('jit', 'off', true) WHERE current_setting('server_version_num')::int >= 110000"
 
 session=
 
@@ -80,11 +81,19 @@ close_session() {
   session=
 }
 
+# send_to_session LINE...: fails if psql has ended, where SIGPIPE would end this script.
+send_to_session() {
+  local status=0
+  trap '' PIPE
+  printf '%s\n' "$@" >&5 2> /dev/null || status=$?
+  trap - PIPE
+  return "$status"
+}
+
 # ask_session NAME SQL: writes the rows to that file in $notes. It has as much time as run_part_of_check allows.
 ask_session() {
   [ -n "$session" ] || return
-  # If psql has ended, SIGPIPE ends only the subshell.
-  (printf '%s\n' "$BEGIN_QUESTION" "$NO_JIT \\g /dev/null" "$2 \\g '$notes/$1'" 'COMMIT;' '\echo' >&5) &&
+  send_to_session "$BEGIN_QUESTION \\g /dev/null" "$2 \\g '$notes/$1'" 'COMMIT;' '\echo' &&
     read -r -t $(((JOB_SECONDS - SECONDS) / 4 + 1)) -u 6 && return
   kill "$session" 2> /dev/null || true
   close_session
@@ -94,6 +103,14 @@ ask_session() {
 # read_catalog MOMENT
 read_catalog() {
   ask_session "tables-$1" "$TABLE_STATES UNION ALL $DEFINITION_STATES UNION ALL $OTHER_DEFINITION_STATES" && ask_session "names-$1" "$NAME_STATES"
+}
+
+# are_equal EARLIER LATER: the lists are usually equal, and this finds that out without starting a process.
+are_equal() {
+  local LC_ALL=C earlier later
+  IFS= read -r -d '' earlier < "$notes/$1" || true
+  IFS= read -r -d '' later < "$notes/$2" || true
+  [ "$earlier" = "$later" ]
 }
 
 # differences EARLIER LATER: compares two lists. A state may grow by new columns. An object that is gone is not reported: either the snapshot
@@ -120,7 +137,9 @@ tables_that_use() {
 
 # Sets $changed to the tables that a migration has changed since `read_catalog before`.
 compare_at_locks() {
-  read_catalog locked && tables_that_use "$(differences names-before names-locked)" &&
+  read_catalog locked || return
+  if are_equal tables-before tables-locked && are_equal names-before names-locked; then return 0; fi
+  tables_that_use "$(differences names-before names-locked)" &&
     changed=$(differences tables-before tables-locked | LC_ALL=C sort -u - "$notes/users")
 }
 
@@ -136,6 +155,7 @@ former_names() {
 compare_at_end() {
   # A proxy may have closed the idle session during a long dump.
   ask_session names-end "$NAME_STATES" || { open_session && ask_session names-end "$NAME_STATES"; } || return
+  if are_equal names-locked names-end; then return 0; fi
   tables_that_use "$(differences names-locked names-end)" && renamed=$(< "$notes/users") || return
   [ -n "$renamed" ] || return 0
   ask_session tables-end "$TABLE_STATES" && renamed=$(former_names | LC_ALL=C sort -u - "$notes/users")
