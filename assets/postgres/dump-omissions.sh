@@ -1,4 +1,4 @@
-# shellcheck shell=bash disable=SC2154
+# shellcheck shell=bash disable=SC2034,SC2154
 # Finds what neither a backup nor a copy can hold. The caller defines the function `query DATABASE SQL`.
 # e2e/servers/round-trips/objects.ts tests this.
 

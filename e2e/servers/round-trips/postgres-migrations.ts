@@ -237,14 +237,18 @@ const OTHER_RENAMES = [
 async function renamesOtherObjects(fixture: Fixture): Promise<void> {
   const source = await startWithGates(fixture, POSTGRES);
   await source.ask(ORDERS + OTHER_OBJECTS);
-  const around = (place: GatePlace, migration: string) => dumpAround(source, 'backup', place, () => source.ask(migration));
+  const around = (place: GatePlace, migration: string) =>
+    dumpAround(source, 'backup', place, () => source.ask(migration));
   const dumps = [await around(EARLIER_DATABASE, 'ALTER ROLE clerk RENAME TO seller')];
   for (const [migration] of OTHER_RENAMES) dumps.push(await around(BEFORE_LOCKS, migration));
   await source.stop();
   const count = 'SET ROLE seller; SELECT count(item) FROM orders';
   for (const dump of dumps) strictEqual(await new Server(fixture, POSTGRES).askAfterLoad(dump, count), '3');
   expectInLog(dumps[0].output, 'the role seller, which was created or renamed meanwhile');
-  deepStrictEqual(dumps.slice(1).map(reasonsToRepeat), OTHER_RENAMES.map(([, ...reasons]) => reasons));
+  deepStrictEqual(
+    dumps.slice(1).map(reasonsToRepeat),
+    OTHER_RENAMES.map(([, ...reasons]) => reasons),
+  );
   deepStrictEqual(dumps.flatMap(namedTables), []);
 }
 

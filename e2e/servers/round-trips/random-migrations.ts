@@ -76,7 +76,9 @@ function expectOnlyFailedAttempts(server: Server, dump: Dump): void {
     match(attempts[4], /^pg_dump: error: /m);
   } else {
     deepStrictEqual(reasonsToRepeat(dump), ['failure', 'failure']);
-    for (const attempt of dump.output.split(/^Dumping again/m)) match(attempt, /^(mysql|mariadb-)dump: (Error|Couldn't|Got error)/m);
+    for (const attempt of dump.output.split(/^Dumping again/m)) {
+      match(attempt, /^(mysql|mariadb-)dump: (Error|Couldn't|Got error)/m);
+    }
   }
 }
 
