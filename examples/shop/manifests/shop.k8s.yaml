@@ -176,7 +176,7 @@ data:
         UNION ALL SELECT format('these settings of ALTER SYSTEM: %s. To keep them if the volume is lost, add them to the settings prop',
           string_agg(DISTINCT name, ', ')) FROM pg_file_settings WHERE sourcefile LIKE '%/postgresql.auto.conf' HAVING count(name) > 0
         UNION ALL SELECT format('the progress of the subscription %s, which is disabled after a restore', subname) FROM pg_subscription"
-      left_out_of_any_dump
+      ask_for_omissions postgres "$OMISSIONS_OF_SERVER"
     }
     log_and_print_omissions() {
       local lines
@@ -217,7 +217,6 @@ data:
     wait_before_backup "$PRIMARY_HOST"
     PGOPTIONS+=" $(query postgres "$NO_LIMITS_QUERY")"
     names=$(query postgres "$DATABASES_TO_CHECK")
-    mapfile -t databases <<< "${names:-postgres}"
     exec 3< <(log_and_print_omissions)
     properties=$(dump_properties_of_postgres)
     omissions=$(cat <&3)
@@ -1018,9 +1017,10 @@ data:
   dump-databases.sh: |
     # For the comments, see assets/postgres/dump-databases.sh in the package cdk8s-stateful.
     MOST_ATTEMPTS=5
+    ROLE_KEY="oid || ':' || hashname(rolname)"
     remember_server() {
       local answer
-      answer=$(query_server "SELECT format('%L %L', ARRAY(SELECT oid FROM pg_roles),
+      answer=$(query_server "SELECT format('%L %L', ARRAY(SELECT $ROLE_KEY FROM pg_roles),
         (SELECT json_object_agg(encode(textsend(datname), 'hex'), oid) FROM pg_database))")
       read -r known_roles known_databases <<< "$answer"
     }
@@ -1034,16 +1034,21 @@ data:
       LC_ALL=C sed "/^$END_OF_SERVER_DUMP\$/d"
     }
     append_new_roles() {
-      local kind=copy
-      ! $is_backup || kind=backup
-      ask_session roles "SELECT format(E'-- The $kind leaves out the password, attributes and memberships of the role %s, which was created meanwhile.\n'
+      ask_session roles "SELECT format(E'-- The $kind leaves out the password, attributes and memberships of the role %s, which was created or renamed meanwhile.\n'
           'SELECT pg_catalog.format(''CREATE ROLE %%I'', name) FROM pg_catalog.convert_from(pg_catalog.decode(%L, ''hex''), pg_catalog.getdatabaseencoding()) name'
           ' WHERE name NOT IN (SELECT rolname FROM pg_catalog.pg_roles) \\\\gexec', translate(rolname, E'\n\r', '  '), encode(textsend(rolname), 'hex'))
-        FROM pg_roles WHERE oid <> ALL ($known_roles) AND EXISTS (SELECT FROM pg_shdepend, pg_database
+        FROM pg_roles WHERE $ROLE_KEY <> ALL ($known_roles) AND EXISTS (SELECT FROM pg_shdepend, pg_database
           WHERE refobjid = pg_roles.oid AND datname = current_database() AND pg_database.oid IN (dbid, objid))" || return 0
       [ -s "$notes/roles" ] || return 0
       sed -n 's/^-- //p' "$notes/roles" >&2
       gzip < "$notes/roles" >> "$1"
+    }
+    append_omissions() {
+      local lines
+      note_omissions_of_database && [ -s "$notes/omissions" ] || return 0
+      lines=$(as_omissions "$kind" < "$notes/omissions")
+      printf '%s\n' "$lines" >&2
+      as_comments "$lines" | gzip >> "$1"
     }
     fill_pipe() {
       dd if=/dev/zero bs=2048k count=1 > "$notes/rows" &
@@ -1110,7 +1115,8 @@ data:
       fi
     }
     append_database() {
-      local attempt size changed
+      local attempt size changed kind=copy
+      ! $is_backup || kind=backup
       size=$(stat -c %s "$1")
       open_session
       for ((attempt = 1; ; attempt++)); do
@@ -1128,6 +1134,7 @@ data:
           outcome=failed && break
         fi
       done
+      [ "$outcome" != complete ] || append_omissions "$1"
       close_session
     }
   dump-limits: |
@@ -1165,12 +1172,9 @@ data:
     ask_for_omissions() {
       query "$@" || echo "Warning: the list of what the dump leaves out may be incomplete, for the reason above." >&2
     }
-    left_out_of_any_dump() {
-      local database
-      ask_for_omissions "${databases[0]}" "$OMISSIONS_OF_SERVER"
-      for database in "${databases[@]}"; do
-        ask_for_omissions "$database" "($EXTENSION_OWNERS) UNION ALL ($TRANSACTION_ID_COLUMNS) UNION ALL ($GENERATED_COLUMNS)"
-      done
+    note_omissions_of_database() {
+      local question="($EXTENSION_OWNERS) UNION ALL ($TRANSACTION_ID_COLUMNS) UNION ALL ($GENERATED_COLUMNS)"
+      ask_session omissions "$question" || ask_for_omissions "$PGDATABASE" "$question" > "$notes/omissions"
     }
     as_omissions() {
       tr -d '\r' | LC_ALL=C sed "s/.*/The $1 leaves out &./"
@@ -1200,14 +1204,25 @@ data:
           FROM pg_class WHERE relkind IN ('c', 'S', 'f', 'v', 'm')) objects (kind, id, namespace, own_name, arguments)
         JOIN pg_namespace ON pg_namespace.oid = namespace, translate(concat_ws('.', current_database(), nspname, own_name), E'\n\r\t', '   ') name
       WHERE id >= 16384 AND nspname !~ '^pg_temp_'"
+    OTHER_DEFINITION_STATES="
+      SELECT catalog || ' ' || id, id || ' ' || full_name, 'exists', format('%s (%s)', full_name, described.type), false
+      FROM (SELECT classid, objid FROM pg_depend
+          WHERE refclassid = 'pg_namespace'::regclass AND classid NOT IN ('pg_class'::regclass, 'pg_type'::regclass, 'pg_proc'::regclass)
+        UNION SELECT 'pg_class'::regclass::oid, indexrelid FROM pg_index WHERE indisclustered OR indisreplident
+        UNION SELECT 'pg_class'::regclass::oid, indexrelid FROM pg_index
+          WHERE indexrelid IN (SELECT unnest(ARRAY[inhrelid, inhparent]) FROM pg_inherits UNION ALL SELECT objoid FROM pg_description WHERE objoid >= 16384)
+        UNION SELECT tableoid, oid FROM pg_trigger
+          WHERE NOT tgisinternal AND (tgenabled <> 'O' OR oid IN (SELECT objoid FROM pg_description WHERE objoid >= 16384))) objects (catalog, id),
+        pg_identify_object(catalog, id, 0) described, translate(current_database() || '.' || described.identity, E'\n\r\t', '   ') full_name
+      WHERE id >= 16384 AND full_name IS NOT NULL"
     NAME_STATES="
       SELECT 'schema ' || oid, encode(textsend(nspname), 'hex'), 'exists', format('(%s::oid, %s::oid)', tableoid, oid), false FROM pg_namespace
       UNION ALL SELECT 'value ' || oid, 'value ' || oid, xmin::text || ',', format('(%s::oid, %s::oid)', 'pg_type'::regclass::oid, enumtypid), false
       FROM pg_enum
       UNION ALL SELECT 'type ' || oid, 'type ' || oid, ARRAY(SELECT xmin::text FROM pg_attribute WHERE attrelid = pg_class.oid ORDER BY attnum)::text,
         format('(%s::oid, %s::oid)', 'pg_type'::regclass::oid, reltype), false FROM pg_class WHERE relkind = 'c'"
-    BEGIN_QUESTION="BEGIN ISOLATION LEVEL READ COMMITTED; SET LOCAL search_path = pg_catalog; SET LOCAL lock_timeout = '5s';"
-    NO_JIT="SELECT set_config('jit', 'off', true) WHERE current_setting('server_version_num')::int >= 110000"
+    BEGIN_QUESTION="BEGIN ISOLATION LEVEL READ COMMITTED \\; SET LOCAL search_path = pg_catalog \\; SET LOCAL lock_timeout = '5s' \\;
+      SELECT set_config('jit', 'off', true) WHERE current_setting('server_version_num')::int >= 110000"
     session=
     open_session() {
       [ -p "$notes/answers" ] || mkfifo "$notes/rows" "$notes/questions" "$notes/answers" || return 0
@@ -1222,16 +1237,29 @@ data:
       wait "$session" || true
       session=
     }
+    send_to_session() {
+      local status=0
+      trap '' PIPE
+      printf '%s\n' "$@" >&5 2> /dev/null || status=$?
+      trap - PIPE
+      return "$status"
+    }
     ask_session() {
       [ -n "$session" ] || return
-      (printf '%s\n' "$BEGIN_QUESTION" "$NO_JIT \\g /dev/null" "$2 \\g '$notes/$1'" 'COMMIT;' '\echo' >&5) &&
+      send_to_session "$BEGIN_QUESTION \\g /dev/null" "$2 \\g '$notes/$1'" 'COMMIT;' '\echo' &&
         read -r -t $(((JOB_SECONDS - SECONDS) / 4 + 1)) -u 6 && return
       kill "$session" 2> /dev/null || true
       close_session
       return 1
     }
     read_catalog() {
-      ask_session "tables-$1" "$TABLE_STATES UNION ALL $DEFINITION_STATES" && ask_session "names-$1" "$NAME_STATES"
+      ask_session "tables-$1" "$TABLE_STATES UNION ALL $DEFINITION_STATES UNION ALL $OTHER_DEFINITION_STATES" && ask_session "names-$1" "$NAME_STATES"
+    }
+    are_equal() {
+      local LC_ALL=C earlier later
+      IFS= read -r -d '' earlier < "$notes/$1" || true
+      IFS= read -r -d '' later < "$notes/$2" || true
+      [ "$earlier" = "$later" ]
     }
     differences() {
       LC_ALL=C awk -F '\t' '
@@ -1251,7 +1279,9 @@ data:
         WHERE relkind IN ('r', 'p') AND relpersistence <> 't'"
     }
     compare_at_locks() {
-      read_catalog locked && tables_that_use "$(differences names-before names-locked)" &&
+      read_catalog locked || return
+      if are_equal tables-before tables-locked && are_equal names-before names-locked; then return 0; fi
+      tables_that_use "$(differences names-before names-locked)" &&
         changed=$(differences tables-before tables-locked | LC_ALL=C sort -u - "$notes/users")
     }
     former_names() {
@@ -1262,6 +1292,7 @@ data:
     }
     compare_at_end() {
       ask_session names-end "$NAME_STATES" || { open_session && ask_session names-end "$NAME_STATES"; } || return
+      if are_equal names-locked names-end; then return 0; fi
       tables_that_use "$(differences names-locked names-end)" && renamed=$(< "$notes/users") || return
       [ -n "$renamed" ] || return 0
       ask_session tables-end "$TABLE_STATES" && renamed=$(former_names | LC_ALL=C sort -u - "$notes/users")
