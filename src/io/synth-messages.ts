@@ -3,8 +3,8 @@ import { screenOf } from './screen';
 import { wrapped } from '../text/columns';
 
 const INDENT = '  ';
-/** cdk8s lists each error of a validation after the path of its construct. */
-const LISTED_ERROR = /^ {2}(\[.*?\] |)(.+)$/gm;
+/** cdk8s lists each error of a validation after the path of its construct. A single one follows `Error: `. */
+const LISTED_ERROR = /^( {2}|Error: )(\[.*?\] |)(.+)$/gm;
 
 export interface SynthMessage {
   readonly problem: string;
@@ -50,9 +50,11 @@ function layOutStack(error: unknown): void {
   const width = terminalWidth();
   const isHandled = process.listenerCount('uncaughtException') > 0 || process.hasUncaughtExceptionCaptureCallback();
   if (width === undefined || isHandled || !(error instanceof Error) || typeof error.stack !== 'string') return;
-  const stack = error.stack.replace(LISTED_ERROR, (listed, path: string, line: string) => {
+  const stack = error.stack.replace(LISTED_ERROR, (listed, start: string, path: string, line: string) => {
     const message = errors.get(line);
-    return message ? paragraphs({ ...message, problem: path + message.problem }, width, INDENT) : listed;
+    if (!message) return listed;
+    const [margin, label] = start === INDENT ? [INDENT, ''] : ['', start];
+    return paragraphs({ ...message, problem: label + path + message.problem }, width, margin);
   });
   // An assignment would throw for a frozen error, and hide it.
   Reflect.set(error, 'stack', stack);

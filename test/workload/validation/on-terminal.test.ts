@@ -4,8 +4,9 @@ import { compiled } from '../../compiled';
 
 const program = compiled(`
   import { Chart, Testing } from 'cdk8s';
-  import { CoreDnsPatch, DnsPlatform, FastApp, StatefulWorkload } from './src';
+  import { CoreDnsPatch, CurrentCorefile, DnsPlatform, FastApp, StatefulWorkload } from './src';
 
+  const COREFILE = '.:53 {\\n kubernetes cluster.local\\n cache 30\\n}';
   const has = (word) => process.argv.includes(word);
   if (has('terminal')) Object.assign(process.stderr, { isTTY: true, hasColors: () => false });
   if (has('captured')) process.stderr.write = (text) => process.stdout.write(text);
@@ -15,6 +16,11 @@ const program = compiled(`
   const chart = new Chart(app, 'shop', { namespace: 'prod' });
   new StatefulWorkload(chart, 'db', { replicas: 1 }).addContainer({ image: 'example.com/db:1.0' });
   if (has('dns')) new CoreDnsPatch(chart, 'dns', { platform: DnsPlatform.kubeadm() });
+  if (has('files')) {
+    const props = { platform: DnsPlatform.kubeadm(), current: CurrentCorefile.fromText(COREFILE) };
+    new CoreDnsPatch(chart, 'first', props);
+    new CoreDnsPatch(chart, 'second', props).writeFiles(app.outdir + '-dns');
+  }
   try {
     app.synthYaml();
   } catch (error) {
@@ -41,6 +47,10 @@ describe('a synth on a terminal', () => {
 
   test('does the same for an error of CoreDnsPatch, and wraps it', () => {
     expect(synth(['terminal', 'dns'], 60).stderr).toMatch(/^ {2}\[shop\/dns\] .{1,47}\n( {4}.{1,56}\n)+ {4}fix: /m);
+  });
+
+  test('does the same for an error that writeFiles() throws', () => {
+    expect(synth(['terminal', 'files']).stderr).toMatch(/^Error: \[shop\/second\] second-patch: .+\n {2}fix: /m);
   });
 
   test.each([
