@@ -3,7 +3,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'fs';
 import { join, relative, resolve } from 'path';
 import { constructSeveritiesOf } from './construct-severities';
-import { allSeveritiesOf, hasOwnVerdicts, pageFile, pages, readPage, withRule } from './rule-page';
+import { allSeveritiesOf, hasOwnVerdicts, pageFile, pages, readPage, withoutTags, withRule } from './rule-page';
 import { RULES } from '../../src/rules';
 import { DISRUPTION_RULES } from '../../src/rules/disruption';
 import { DNS_RULES } from '../../src/rules/dns';
@@ -342,7 +342,7 @@ function rejection({ rejected }: Rule): string {
 
 /** Text inside a cell of a table. */
 function cell(text: string): string {
-  return text.replace(/\|/g, '\\|').replace(/</g, '&lt;');
+  return withoutTags(text).replace(/\|/g, '\\|');
 }
 
 function ruleTable(rules: readonly Rule[]): string[] {

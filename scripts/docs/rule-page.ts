@@ -73,6 +73,11 @@ function severitySentences(rule: Rule): string {
   ].join('\n');
 }
 
+/** Keeps Markdown from reading `<name>` as a tag. Code stays as it is, because an entity would be printed there. */
+export function withoutTags(text: string): string {
+  return text.replace(/`[^`]*`|</g, (match) => (match === '<' ? '&lt;' : match));
+}
+
 /** The page with the heading, the first sentence and the source of its rule. The rest is written by hand. */
 export function withRule(page: string, rule: Rule): string {
   const { id, title, source } = rule;
@@ -81,9 +86,9 @@ export function withRule(page: string, rule: Rule): string {
     '',
     `# ${id}`,
     '',
-    `This rule checks that ${title.replace(/</g, '&lt;')}.`,
+    `This rule checks that ${withoutTags(title)}.`,
     severitySentences(rule),
   ].join('\n');
   const body = page.slice(page.indexOf('\n## Why\n'), page.indexOf('\n## Source\n'));
-  return `${head}\n${body}\n## Source\n\n${source.replace(/</g, '&lt;')}\n`;
+  return `${head}\n${body}\n## Source\n\n${withoutTags(source)}\n`;
 }

@@ -177,6 +177,11 @@ describe('the documentation pages of the rules', () => {
     expect(/rejects? the manifest/.test(result)).toBe(outcomes.some(({ kind }) => kind === 'rejected'));
   });
 
+  test('a page escapes a placeholder in text, but not in code', () => {
+    const rule = { ...RULES[0], title: '`<set>-0` is a pod of <set>' };
+    expect(withRule(readPage(rule.id), rule)).toContain('This rule checks that `<set>-0` is a pod of &lt;set>.');
+  });
+
   test('reading the outcome of a CoreDNS example throws if the end-to-end tests cannot verify it', () => {
     expect(() => claimOf([{ kind: 'fine' }])).toThrow(
       'the kind "fine" is unknown: write one of refused, kept, answers, denies-return',
