@@ -145,6 +145,33 @@ describe('a quoted log', () => {
     expect(new Quoting([secret], false).lastLines(text)).toEqual([shown]);
   });
 
+  test.each([
+    'Starting MariaDB 10.11.19-MariaDB-0+deb12u1 as process 1',
+    "Version: '11.8.9-MariaDB-ubu2404-log'  socket: '/run/mysqld/mysqld.sock'",
+    'mariadbd  Ver 11.8.3-MariaDB-0+deb13u1-log for debian-linux-gnu',
+    'wsrep_load(): Galera 26.4.23(r78ffb1f7) by Codership Oy',
+    'starting PostgreSQL 17.12 (Debian 17.12-1.pgdg13+1) on x86_64-pc-linux-gnu',
+    'mysqld (mysqld 8.0.42-0ubuntu0.24.04.1) starting as process 1',
+    'running MinIO RELEASE.2025-04-22T22-12-26Z (go1.24.2 linux/amd64)',
+    'pulled DEVELOPMENT.2025-09-07T16-13-09Z-cpuv1',
+    '@(#) $OpenLDAP: slapd 2.5.13+dfsg-5 (Feb  8 2023 01:56:12) $',
+    'OS[Linux/6.1.0-1.el9_4.x86_64/amd64], JVM[OpenJDK 64-Bit Server VM/21.0.4+7-LTS]',
+    'running OpenSSH_9.2p1-2+deb12u3 on v1.34.3+k3s1',
+  ])('shows the version in %j', (line) => {
+    expect(new Quoting([], false).lastLines(line)).toEqual([line]);
+  });
+
+  test.each([
+    ['got 1.2.3-xK9mQ2vL7pZ4wB', 'got [hidden]'],
+    ['got v1.0-xK9mQ2v-L7pZ4wB_9fG3hJ', 'got [hidden]'],
+    ['GET http://10.0.0.5/hook/xK9mQ2v-L7pZ4wB_9fG3hJ-k2Lq8', 'GET http:[hidden]'],
+    ['GET /v1.0/xKqmQzv-L7Z4B_9f3h-kLq', 'GET [hidden]'],
+    ['got 4.7-xK9#mQ2$vL7!pZ', 'got [hidden]'],
+    ['password=10.11.19-MariaDB-0+deb12u1', 'password=[hidden]'],
+  ])('still hides the secret in %j, which follows a version or an address', (line, shown) => {
+    expect(new Quoting([], false).lastLines(line)).toEqual([shown]);
+  });
+
   test('has only its last fifteen lines', () => {
     const lines = new Quoting([], false).lastLines(Array.from({ length: 40 }, (_, i) => `line ${i}`).join('\n'));
     expect([lines.length, lines[0]]).toEqual([15, 'line 25']);

@@ -20,6 +20,9 @@ const LETTERS_AND_DIGITS = /[A-Za-z\d]{10,}/g;
 const PIECE = /[A-Z]?[a-z]+|[A-Z]+(?![a-z])|\d+/g;
 const HEX = /^(?:[\da-f]+|[\dA-F]+)$/;
 const UUID = /^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/i;
+/** A version or the date of a release within a word, as in `10.11.19-MariaDB-0+deb12u1`. Base64 has no dots. */
+const VERSION = /(?:^|[-/_+])v?\d{1,4}(?:\.\d{1,4}){1,3}(?:[a-z]{1,5}\d{1,3})?(?:$|[-+~_./])|\d{4}-\d\d-\d\dT\d\d/;
+const URL_OR_PASSWORD = /^\/|[!#$%&*@^]/;
 const DIGEST_WORD = /checksum|digest|sha-?\d|shasum|md5|hash|commit|revision|fingerprint|thumbprint|integrity/i;
 /** The end of a name whose value identifies something, or is public. */
 const IDENTIFIER = /(?:name|namespace|image|tag|version|ref|handle|ca_?bundle|uu?id|(?<![a-z])id)s?$/i;
@@ -54,7 +57,8 @@ const randomTokensIn = memoizedForFiles((text: string): readonly Span[] => {
 
 /** The random tokens in a word: either the whole word, as with Base64, or parts of it, as in a URL. */
 function tokensOfWord(word: string, start: number): Span[] {
-  const isWhole = UUID.test(word) || (hasBothCases(word) && /[\d+=]/.test(word) && isGibberish(word));
+  const isWhole =
+    UUID.test(word) || (hasBothCases(word) && /[\d+=]/.test(word) && isGibberish(word) && !isVersion(word));
   if (isWhole) return [{ start, end: start + word.length }];
   return [...word.matchAll(LETTERS_AND_DIGITS)]
     .filter(([part]) => looksRandom(part))
@@ -67,6 +71,12 @@ const looksRandom = memoized((part: string): boolean => {
   if (HEX.test(part)) return part.length >= SHORTEST_HEX && /\D/.test(part);
   return (hasBothCases(part) || part.length >= SHORTEST_IN_ONE_CASE) && isGibberish(part);
 });
+
+/** A token may follow an address or a version in a URL. Unlike a token, no part of a version mixes cases and digits. */
+function isVersion(word: string): boolean {
+  const isMixed = (part: string) => hasBothCases(part) && /\d/.test(part);
+  return VERSION.test(word) && !URL_OR_PASSWORD.test(word) && !word.split(/[^A-Za-z\d]/).some(isMixed);
+}
 
 function hasBothCases(word: string): boolean {
   return /[a-z]/.test(word) && /[A-Z]/.test(word);
