@@ -317,7 +317,7 @@ describe('the words', () => {
   ])('do not count as lost if the read only prints %j', (stderr, isOfSetup) => {
     const readBack = new ReadBack([POD], { older: [{ word: OLD, step: '' }], during: [], after: [] }, new Set([OLD]));
     readBack.add(POD, { stdout: '', stderr, exitCode: 1, hasStarted: true }, 0);
-    expect([readBack.lost, readBack.problems[0].isOfSetup]).toEqual([undefined, isOfSetup]);
+    expect([readBack.missingWords.lost, readBack.problems[0].isOfSetup]).toEqual([undefined, isOfSetup]);
   });
 
   test('are acknowledged one by one by a real shell, whatever the command reads, prints or exits with', () => {

@@ -61,8 +61,7 @@ export class ScriptedCluster {
   private reconcileSet(set: Json): void {
     const revision = JSON.stringify(set.spec.template);
     set.status = { observedGeneration: 1, updateRevision: revision };
-    const start = set.spec.ordinals?.start ?? 0;
-    const names = Array.from({ length: set.spec.replicas }, (_, i) => `${set.metadata.name}-${start + i}`);
+    const names = podNamesOf(set);
     for (const name of names.filter((each) => !this.find('Pod', each))) {
       this.put(object('PersistentVolumeClaim', `data-${name}`));
       this.put(livePod(name, { uid: `uid-${++this.serial}`, revision }));
@@ -75,11 +74,23 @@ export class ScriptedCluster {
   private removePod(pod: Json): void {
     this.remove(pod);
     const claim = this.find('PersistentVolumeClaim', `data-${pod.metadata.name}`);
-    if (claim.metadata.deletionTimestamp) this.remove(claim);
+    if (claim.metadata.deletionTimestamp || this.ownsItsClaim(pod)) this.remove(claim);
+  }
+
+  /** With `whenScaled: Delete`, the controller makes a surplus pod the owner of its PVCs. */
+  private ownsItsClaim({ metadata }: Json): boolean {
+    const set = this.find('StatefulSet', metadata.ownerReferences[0].name);
+    const policy = set?.spec.persistentVolumeClaimRetentionPolicy;
+    return policy?.whenScaled === 'Delete' && !podNamesOf(set).includes(metadata.name);
   }
 
   private remove(gone: Json): void {
     this.objects = this.objects.filter((each) => each !== gone);
     this.onGone?.(gone);
   }
+}
+
+function podNamesOf({ metadata, spec }: Json): string[] {
+  const start = spec.ordinals?.start ?? 0;
+  return Array.from({ length: spec.replicas }, (_, i) => `${metadata.name}-${start + i}`);
 }

@@ -22,6 +22,11 @@ export class Cluster {
     readonly signal: AbortSignal,
   ) {}
 
+  /** The same operations with a time limit in place of the signal, so that they work after an interruption. */
+  forSeconds(seconds: number): Cluster {
+    return new Cluster(this.kubectl, this.namespaces, AbortSignal.timeout(seconds * 1000));
+  }
+
   async read(resources: readonly string[] = LIVE_RESOURCES): Promise<ObjectSet> {
     const objects: Json[] = [];
     for (const namespace of this.namespaces) {

@@ -3,11 +3,20 @@ import { StepEnded, type StepRun } from './step-run';
 import { Writers } from './writers';
 import { counted } from '../../check/reports/report';
 import { isCutOff } from '../../rehearse/checks/connection';
-import type { Problem } from '../../rehearse/checks/live';
-import { type ExpectedWords, ReadBack } from '../../rehearse/checks/read-back';
-import { type Answer, type StoredWord, faultOfCommand, outputOf, shellCommand } from '../../rehearse/checks/words';
+import { type Problem, isReady, liveObject } from '../../rehearse/checks/live';
+import type { MissingWords } from '../../rehearse/checks/missing-words';
+import { ReadBack } from '../../rehearse/checks/read-back';
+import {
+  type Answer,
+  type ExpectedWords,
+  type StoredWord,
+  faultOfCommand,
+  outputOf,
+  shellCommand,
+} from '../../rehearse/checks/words';
 import { type ObjectName, enumerated, titleOf } from '../../rehearse/names';
 import type { DataHolder, DataPlan } from '../../rehearse/plan/data-plan';
+import type { ExpectedSet } from '../../rehearse/plan/expected-set';
 
 /** With `--allow-lost-writes`, words count as lost when no pod has caught up with any of them for this long. */
 const CATCH_UP_SECONDS = 30;
@@ -62,21 +71,9 @@ export class DataCheck {
     }
   }
 
-  /** The pods that accept the words of this step while all their peers refuse them. There are none without `--hard`. */
-  async soleWriters(run: StepRun): Promise<ObjectName[]> {
-    const found: ObjectName[] = [];
-    for (const [{ set }, writers] of this.writersOf) {
-      if (set.pods.length < 2) continue;
-      const pod = await writers.soleWriter();
-      if (pod) {
-        found.push(pod);
-      } else {
-        run.notes.push(
-          `The pods of ${titleOf(set)} were stopped together, because none was the only one to accept writes.`,
-        );
-      }
-    }
-    return found;
+  /** The writers of the current step for each StatefulSet. There are none without `--hard`. */
+  get writersOfSets(): Map<ExpectedSet, Writers> {
+    return new Map([...this.writersOf].map(([{ set }, writers]) => [set, writers]));
   }
 
   get triedWords(): ReadonlySet<string> {
@@ -104,6 +101,26 @@ export class DataCheck {
       this.wordsOf.set(holder, await this.read(run, holder, expected, step));
     }
     return this.wordsOf.get(holders[0])!.length;
+  }
+
+  /**
+   * Members may refuse to join a first pod that has started with stale data. The step then fails before any word is
+   * read, so this reads that pod alone.
+   */
+  async adviceAboutFirstPod(run: StepRun): Promise<string | undefined> {
+    for (const [holder, { acknowledged }] of this.writersOf) {
+      const [first] = holder.set.pods;
+      if (!run.isGone(first) || !isReady(liveObject(run.live, first))) continue;
+      const reading = this.commands.exec(run, holder, first, shellCommand(this.plan.read));
+      // Another error must not replace the failure of the step.
+      const answer = await reading.catch(() => undefined);
+      if (answer === undefined || 'object' in answer) continue;
+      const readBack = new ReadBack([first], { older: [], during: acknowledged, after: [] }, this.triedWords);
+      readBack.add(first, answer, run.seconds);
+      const advice = readBack.missingWords.adviceAboutFirstPod;
+      if (advice) return advice;
+    }
+    return undefined;
   }
 
   private async whenShellRuns(run: StepRun, holder: DataHolder): Promise<void> {
@@ -172,40 +189,45 @@ export class DataCheck {
           const { word } = await this.offerWord(run, holder);
           if (word) readBack.beginPageTest({ word, step });
         }
-        const problems = await this.readUnproven(run, holder, readBack);
+        const problems = await this.readPods(run, holder, readBack);
         const hasSettled = run.seconds - readBack.changedAt >= CATCH_UP_SECONDS || run.secondsLeft <= 0;
-        return this.plan.allowLostWrites && hasSettled && readBack.lacksOnlyWritesOfStep ? [] : problems;
+        return this.plan.allowLostWrites && hasSettled && readBack.lacksOnlyAllowedWrites ? [] : problems;
       });
     } finally {
-      countLosses(run, readBack);
+      countLosses(run, readBack.missingWords);
     }
-    const lost = new Set(readBack.lost?.during);
-    if (lost.size > 0) run.notes.push(lossNote([...lost], readBack.keepersOfLostWords));
+    const lost = new Set(readBack.missingWords.onNoPod);
+    if (lost.size > 0) run.notes.push(lossNote(readBack.missingWords));
     return readBack.words.filter((word) => !lost.has(word));
   }
 
-  private async readUnproven(run: StepRun, holder: DataHolder, readBack: ReadBack): Promise<Problem[]> {
+  private async readPods(run: StepRun, holder: DataHolder, readBack: ReadBack): Promise<Problem[]> {
     const waiting: Problem[] = [];
-    for (const pod of readBack.unproven) {
+    const read = async (pod: ObjectName) => {
       const answer = await this.commands.exec(run, holder, pod, shellCommand(this.plan.read));
       if ('object' in answer) waiting.push(answer);
       else if (!readBack.add(pod, answer, run.seconds)) requireUsable('--read', pod, answer);
+    };
+    const { unproven } = readBack;
+    for (const pod of unproven) await read(pod);
+    // A pod that had every word may since have copied the data of one that lacks some.
+    if (readBack.missingWords.podsDiffer) {
+      for (const pod of holder.set.pods.filter((each) => !unproven.includes(each))) await read(pod);
     }
     return [...waiting, ...readBack.problems];
   }
 }
 
-function countLosses(run: StepRun, { lost }: ReadBack): void {
+function countLosses(run: StepRun, { lost }: MissingWords): void {
   if (run.writes === undefined || lost === undefined) return;
   const { lost: ofOtherHolders = 0 } = run.writes;
   run.writes = { ...run.writes, lost: ofOtherHolders + lost.during.length, lostOlder: lost.older.length };
 }
 
-function lossNote(lost: readonly StoredWord[], keepers: readonly ObjectName[]): string {
+function lossNote({ onNoPod: lost, staleFirstPod }: MissingWords): string {
   const acceptors = enumerated([...new Set(lost.flatMap(({ acceptedBy }) => acceptedBy ?? []))].sort());
   const loss = `The server lost ${counted(lost.length, 'write')} that ${acceptors} had acknowledged.`;
-  if (keepers.length === 0) return loss;
-  return `${loss} The pods now differ, because such words are still on ${enumerated(keepers.map(({ name }) => name))}.`;
+  return staleFirstPod ? `${loss} ${staleFirstPod}.` : loss;
 }
 
 function requireUsable(option: string, object: ObjectName, answer: Answer): void {

@@ -14,8 +14,8 @@ const LINES = { ofPod: 21, ofPeer: 7, ofOutputBesideLogs: 3 };
 
 export async function failureOf(
   step: StepId,
-  ended: StepEnded,
-  run: StepRun,
+  ended: Pick<StepEnded, 'problem' | 'timedOut'>,
+  run: Pick<StepRun, 'cluster' | 'version' | 'live'>,
   quoting: Quoting,
   words?: ReadonlySet<string>,
 ): Promise<Failure> {
@@ -46,7 +46,7 @@ function eventLine({ reason, message = '', count = 1 }: Json, quoting: Quoting):
 async function logExcerpt(
   source: LogSource,
   most: number,
-  { cluster }: StepRun,
+  { cluster }: Pick<StepRun, 'cluster'>,
   quoting: Quoting,
   words?: ReadonlySet<string>,
 ): Promise<Excerpt> {

@@ -3,7 +3,7 @@ import { DataCheck } from './data-check';
 import { failureOf } from './failure';
 import { KubectlError } from './kubectl';
 import { outlastLivenessProbes, requireServedServices } from './late-checks';
-import { StepEnded, StepRun } from './step-run';
+import { type Quote, StepEnded, StepRun } from './step-run';
 import { type Step, stepsOf } from './steps';
 import { ObjectSet } from '../../model/objects/object-set';
 import { isSame } from '../../model/values/json';
@@ -16,11 +16,13 @@ import type { DataHolder } from '../../rehearse/plan/data-plan';
 import type { Plan } from '../../rehearse/plan/plan';
 import type { Quoting } from '../../rehearse/report/quoting';
 import { type Failure, type Report, type StepReport } from '../../rehearse/report/report';
-import { duration } from '../../rehearse/report/text';
+import { duration, interruptionLines } from '../../rehearse/report/text';
 import { STEP_TITLES } from '../../rehearse/step-ids';
 
 /** A pod without a strict readiness probe may be ready for a moment before it crashes. */
 const READY_SECONDS = 2;
+/** After Ctrl-C, the logs may delay the clean-up by this long. */
+const LAST_LOGS_SECONDS = 5;
 
 export interface RehearsalOptions {
   /** The time limit of each step, in seconds. */
@@ -75,12 +77,10 @@ export class Rehearsal {
   private async runStep(step: Step): Promise<StepReport> {
     const { limit, progress } = this.options;
     const quoting = (): Quoting => this.options.quoting.including(run.live.ofKind('Secret'));
-    const tell = (seconds: number, line: string, output = '') => {
-      const printed = quoting()
-        .lastLines(output)
-        .slice(-1)
-        .map((last) => `; the command printed: ${last}`);
-      progress(`  ${duration(seconds).padStart(10)}  ${line}${printed.join('')}`);
+    const tell = (seconds: number, line: string, quote?: Quote) => {
+      const lines = quote ? quoting().lastLines(quote.text).slice(-quote.lines) : [];
+      const quoted = quote && lines.length > 0 ? `; ${quote.introduction}: ${lines.join(' ')}` : '';
+      progress(`  ${duration(seconds).padStart(10)}  ${line}${quoted}`);
     };
     const run = new StepRun(this.cluster, step.version, this.live, limit, tell);
     const reportAs = (result: StepReport['result'], words?: number): StepReport => {
@@ -103,12 +103,23 @@ export class Rehearsal {
     } catch (error) {
       const ended = this.endedBy(error);
       const report = reportAs(ended.result);
+      if (this.cluster.signal.aborted) await this.tellInterruption(report, run, quoting());
       const failure = await failureOf(step.id, ended, run, quoting(), this.data?.triedWords);
       const isOfPod = ended.result === 'failed' && failure.object?.kind === 'Pod';
-      const advice = [failure.fix, isOfPod && step.wayOut].filter(Boolean);
+      const fix = failure.fix ?? (isOfPod && (await step.explain?.(run, this.data)));
+      const advice = [fix, isOfPod && step.wayOut].filter(Boolean);
       this.failure = { ...failure, fix: advice.join('; ') || undefined };
       return report;
     }
+  }
+
+  /** The clean-up deletes the logs and takes a while, so this cannot wait for the report. */
+  private async tellInterruption(report: StepReport, run: StepRun, quoting: Quoting): Promise<void> {
+    const { pending: problem, version, live } = run;
+    const source = { cluster: this.cluster.forSeconds(LAST_LOGS_SECONDS), version, live };
+    const pending =
+      problem && (await failureOf(report.step, { problem, timedOut: false }, source, quoting, this.data?.triedWords));
+    for (const line of ['', ...interruptionLines(report, pending), '']) this.options.progress(line);
   }
 
   /** Returns the number of words that every pod has printed. */

@@ -36,7 +36,7 @@ export function addRehearse(program: Command, terminal: Terminal, ended: (exit: 
     )
     .option('--read <command>', 'a shell command that prints all stored words')
     .option('--hard', 'also write words during the steps, and delete the first pod together with its PVCs')
-    .option('--allow-lost-writes', 'with --hard, only report the loss of words that were written during the same step')
+    .option('--allow-lost-writes', 'with --hard, only report words of the same step that are on no pod')
     .option('--skip <step>', 'leave out a step that needs manual work, such as lost-disk; can be repeated', collect)
     .option('--stateful-set <name>', 'the StatefulSet that runs the two commands, if there are several')
     .option('--container <name>', "the container that runs them (default: the pod's first container)")

@@ -3,13 +3,16 @@ import { pause } from './waiting';
 import { ObjectSet } from '../../model/objects/object-set';
 import type { Json } from '../../model/values/json';
 import { DeadEndTimer, deadEndsIn } from '../../rehearse/checks/dead-ends';
-import { LIVE_RESOURCES, type Problem, podsOf } from '../../rehearse/checks/live';
+import { LIVE_RESOURCES, type Problem, liveObject, podsOf } from '../../rehearse/checks/live';
 import { type Restart, restartsIn } from '../../rehearse/checks/outcome';
-import { titleOf } from '../../rehearse/names';
+import { ProbeFailures } from '../../rehearse/checks/probe-failures';
+import { type ObjectName, titleOf } from '../../rehearse/names';
 import type { Version } from '../../rehearse/plan/version';
 import type { Writes } from '../../rehearse/report/report';
 
 const POLL_SECONDS = 1;
+/** A probe's script often ends with a summary, after the line with the cause. */
+const PROBE_LINES = 5;
 
 /** Ends a step. `not-finished` says that the rehearsal cannot go on, through no fault of the server. */
 export class StepEnded extends Error {
@@ -26,6 +29,14 @@ function endedBy(problem: Problem, timedOut: boolean): StepEnded {
   return new StepEnded(problem.isOfSetup ? 'not-finished' : 'failed', problem, timedOut);
 }
 
+/** Text from the cluster for a line of progress. It may contain secrets. */
+export interface Quote {
+  readonly introduction: string;
+  readonly text: string;
+  /** How many of its last lines are shown. */
+  readonly lines: number;
+}
+
 type Check = (live: ObjectSet) => readonly Problem[] | Promise<readonly Problem[]>;
 
 /** One step while it runs: its time limit, and what it has seen of the cluster. */
@@ -35,9 +46,12 @@ export class StepRun {
   writes?: Writes;
   /** The cluster when it was last read. */
   live: ObjectSet;
+  /** What the step is waiting for. */
+  pending?: Problem;
   private readonly began = performance.now();
   private readonly seenPods = new Map<string, Json>();
   private readonly deadEnds = new DeadEndTimer();
+  private readonly probeFailures = new ProbeFailures();
   private lastTold?: string;
 
   /** @param before the cluster at the start of the step */
@@ -46,7 +60,7 @@ export class StepRun {
     readonly version: Version,
     readonly before: ObjectSet,
     private limit: number,
-    private readonly progress: (seconds: number, line: string, output?: string) => void,
+    private readonly progress: (seconds: number, line: string, quote?: Quote) => void,
   ) {
     this.live = before;
   }
@@ -68,8 +82,10 @@ export class StepRun {
    *
    * @param output what a command has printed, which may contain secrets
    */
-  tell(line: string, output?: string): void {
-    if (line !== this.lastTold) this.progress(this.seconds, line, output);
+  tell(line: string, output = ''): void {
+    if (line !== this.lastTold) {
+      this.progress(this.seconds, line, { introduction: 'the command printed', text: output, lines: 1 });
+    }
     this.lastTold = line;
   }
 
@@ -88,6 +104,9 @@ export class StepRun {
       if (deadEnd) throw endedBy(deadEnd, false);
 
       const [problem] = await check(this.live);
+      // A command that Ctrl-C has ended says nothing about the server.
+      this.cluster.signal.throwIfAborted();
+      this.pending = problem;
       fineSince = problem ? undefined : (fineSince ?? this.seconds);
       if (fineSince !== undefined && this.seconds - fineSince >= lasting) return;
       // A short time limit must not turn a fault of the test cluster into one of the server.
@@ -98,8 +117,19 @@ export class StepRun {
           problem.object.kind === 'Pod' ? problem.output?.text : undefined,
         );
       }
+      this.tellProbeFailures();
       await pause(POLL_SECONDS, this.cluster.signal);
     }
+  }
+
+  /** Whether the object that had this name at the start of the step no longer exists. It may have a successor. */
+  isGone(object: ObjectName): boolean {
+    return liveObject(this.live, object)?.metadata.uid !== liveObject(this.before, object)?.metadata.uid;
+  }
+
+  untilGone(objects: readonly ObjectName[]): Promise<void> {
+    const remaining = () => objects.filter((object) => !this.isGone(object));
+    return this.until(() => remaining().map((object) => ({ object, message: 'is being deleted' })));
   }
 
   /** Raises the time limit if fewer seconds are left. */
@@ -107,10 +137,25 @@ export class StepRun {
     this.limit = Math.max(this.limit, this.seconds + seconds);
   }
 
-  /** Like `until()`, but goes on after these seconds even if the check still finds a problem. */
-  atMost(seconds: number, check: Check): Promise<void> {
+  /**
+   * Like `until()`, but goes on after these seconds even if the check still finds a problem. The server is not to blame
+   * for such a wait, so it does not count towards the time limit.
+   */
+  async atMost(seconds: number, check: Check): Promise<void> {
+    const { secondsLeft } = this;
     const end = this.seconds + seconds;
-    return this.until((live) => (this.seconds < end ? check(live) : []));
+    this.limit = Infinity;
+    await this.until((live) => (this.seconds < end ? check(live) : []));
+    this.limit = this.seconds + secondsLeft;
+  }
+
+  private tellProbeFailures(): void {
+    for (const { pod, text } of this.probeFailures.newIn(this.live, this.seconds)) {
+      this.progress(this.seconds, `${titleOf(pod)} keeps failing a probe`, {
+        introduction: 'the last failure was', lines: PROBE_LINES,
+        text,
+      });
+    }
   }
 
   private async refresh(): Promise<void> {

@@ -8,7 +8,7 @@ import { isConnectionLost } from '../../rehearse/checks/connection';
 import { liveObject } from '../../rehearse/checks/live';
 import type { Effect } from '../../rehearse/checks/outcome';
 import { absentPods, isOutdated, unreadChanges, unreadyPods } from '../../rehearse/checks/pending';
-import { type ObjectName, enumerated, nameOf, titleOf } from '../../rehearse/names';
+import { enumerated, nameOf, titleOf } from '../../rehearse/names';
 import type { ExpectedSet } from '../../rehearse/plan/expected-set';
 import type { Plan } from '../../rehearse/plan/plan';
 import { changedJobs, changesNothing, prunedObjects } from '../../rehearse/plan/update';
@@ -24,6 +24,8 @@ export interface Step {
   /** What to do if the step fails, besides mending the cause. */
   readonly wayOut?: string;
   act(run: StepRun, data?: DataCheck): Promise<void>;
+  /** Looks for the cause of a failure that has no advice of its own. */
+  explain?(run: StepRun, data?: DataCheck): Promise<string | undefined>;
   effectOn(set: ExpectedSet): Effect;
 }
 
@@ -80,7 +82,8 @@ function stopAndStart(version: Version): Step {
   return {
     id: 'stop-and-start',
     version,
-    act: async (run, data) => stopAndStartAll(run, (await data?.soleWriters(run)) ?? []),
+    act: (run, data) => stopAndStartAll(run, data?.writersOfSets),
+    explain: async (run, data) => data?.adviceAboutFirstPod(run),
     effectOn: ({ pods }) => ({ mayReplace: pods, order: 'start' }),
   };
 }
@@ -103,11 +106,7 @@ function lostDisk(version: Version): Step {
       // A PVC stays for as long as its pod does. In the other order, the next pod could get the old PVC.
       await run.cluster.delete(claims);
       await run.cluster.delete(pods, { isRecreated: true });
-      const isOld = (object: ObjectName) =>
-        liveObject(run.live, object)?.metadata.uid === liveObject(run.before, object).metadata.uid;
-      await run.until(() =>
-        [...pods, ...claims].filter(isOld).map((object) => ({ object, message: 'is being deleted' })),
-      );
+      await run.untilGone([...pods, ...claims]);
     },
     effectOn: (set) => ({ mayReplace: emptiedOf(set), emptied: emptiedOf(set) }),
   };

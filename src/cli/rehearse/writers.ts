@@ -21,6 +21,8 @@ const SLOWDOWN_FOR_HANGING_WRITE = 3;
 const SLOWDOWN_AFTER_REFUSAL = 3;
 /** How long the pods get to show which of them accept words. */
 const ANSWER_SECONDS = 30;
+/** One refusal does not show that a pod is a replica, because a conflict or a late sync causes one too. */
+const REFUSALS_OF_REPLICA = 3;
 const RECONNECT_SECONDS = 1;
 /** How long the last writes of a step may take to be acknowledged. */
 const LAST_WRITE_SECONDS = 2;
@@ -32,7 +34,8 @@ export class Writers {
   hasConnected = false;
   private readonly moments: number[] = [];
   private readonly accepting = new Set<ObjectName>();
-  private readonly unanswered: Set<ObjectName>;
+  private readonly haveAccepted = new Set<ObjectName>();
+  private readonly refusals = new Map<ObjectName, number>();
   private readonly pods: readonly ObjectName[];
   private readonly shells: WriteShell[] = [];
   /** The pod of each shell whose write still hangs. */
@@ -51,7 +54,6 @@ export class Writers {
       holders.flatMap(({ set }) => set.pods),
       titleOf,
     );
-    this.unanswered = new Set(this.pods);
     // The writer of each pod listens to these signals.
     setMaxListeners(0, this.ending.signal, run.cluster.signal);
   }
@@ -70,14 +72,15 @@ export class Writers {
     this.loops.catch(() => undefined);
   }
 
-  /** The pod that accepts words, if there is exactly one. */
-  async soleWriter(): Promise<ObjectName | undefined> {
+  /** Waits until the pods have shown which of them accept words. */
+  async acceptingPods(): Promise<ObjectName[]> {
     const deadline = this.run.seconds + Math.min(ANSWER_SECONDS, this.run.secondsLeft / 4);
-    while ((this.unanswered.size > 0 || this.accepting.size === 0) && this.run.seconds < deadline) {
+    const isUnknown = (pod: ObjectName) => !this.haveAccepted.has(pod) && this.refusalsOf(pod) < REFUSALS_OF_REPLICA;
+    while ((this.pods.some(isUnknown) || this.haveAccepted.size === 0) && this.run.seconds < deadline) {
       this.run.cluster.signal.throwIfAborted();
       await pause(secondsBetweenWrites(0, 1));
     }
-    return this.accepting.size === 1 ? [...this.accepting][0] : undefined;
+    return [...this.haveAccepted];
   }
 
   async stop(): Promise<void> {
@@ -156,13 +159,19 @@ export class Writers {
   private async write(shell: WriteShell, pod: ObjectName): Promise<void> {
     const word = this.commands.newWord();
     const isAcknowledged = await shell.write(word);
-    this.unanswered.delete(pod);
     if (isAcknowledged) {
       this.accepting.add(pod);
-      this.acknowledged.push({ word, step: this.step, acceptedBy: pod.name });
+      this.haveAccepted.add(pod);
+      const hadFirstPodStopped = this.run.isGone(this.pods[0]);
+      this.acknowledged.push({ word, step: this.step, acceptedBy: pod.name, hadFirstPodStopped });
       if (!this.isEnding) this.moments.push(this.run.seconds);
     } else {
       this.accepting.delete(pod);
+      this.refusals.set(pod, this.refusalsOf(pod) + 1);
     }
+  }
+
+  private refusalsOf(pod: ObjectName): number {
+    return this.refusals.get(pod) ?? 0;
   }
 }

@@ -4,7 +4,7 @@ import { absentEndpoints, absentPorts } from './endpoints';
 import { type Problem, containerStatuses, hasCondition, isReady, isStopping, liveObject, podsOf } from './live';
 import { REVISION_LABEL } from '../../model/identity/labels';
 import type { ObjectSet } from '../../model/objects/object-set';
-import type { Json } from '../../model/values/json';
+import { type Json, list } from '../../model/values/json';
 import { type ObjectName, enumerated, nameOf } from '../names';
 import type { ExpectedPod, ExpectedSet } from '../plan/expected-set';
 import type { Version } from '../plan/version';
@@ -60,7 +60,9 @@ function whyUnready(pod: Json): string {
   const unready = containerStatuses(pod).filter(({ ready }) => !ready);
   const restarted = unready.filter(({ restartCount }) => restartCount > 0).map(({ name }) => name);
   if (restarted.length > 0) return `is not ready, and has restarted its container ${enumerated(restarted)}`;
-  return pod.status?.phase === 'Pending' ? 'is starting' : 'is running, but not ready';
+  if (pod.status?.phase !== 'Pending') return 'is running, but not ready';
+  const running = list(pod.status.initContainerStatuses).filter(({ state, ready }) => state?.running && !ready).at(-1);
+  return running ? `is starting, and waits for its init container ${running.name}` : 'is starting';
 }
 
 function unfinishedUpdate(set: ExpectedSet, live: ObjectSet): Problem[] {

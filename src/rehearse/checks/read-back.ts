@@ -1,20 +1,12 @@
 // Compares what the pods print after a step with the words that the server has accepted.
 import { isCutOff } from './connection';
 import type { Problem } from './live';
-import { type Answer, type StoredWord, WORD_LENGTH, outputOf } from './words';
+import { MissingWords } from './missing-words';
+import { type Answer, type ExpectedWords, type StoredWord, WORD_LENGTH, outputOf } from './words';
 import { counted } from '../../check/reports/report';
 import type { ObjectName } from '../names';
-import { STEP_TITLES } from '../step-ids';
 
 const NAMED_WORDS = 3;
-
-/** The words that every pod must print after a step. */
-export interface ExpectedWords {
-  readonly older: readonly StoredWord[];
-  /** Only `--hard` writes during a step. */
-  readonly during: readonly StoredWord[];
-  readonly after: readonly StoredWord[];
-}
 
 interface Reading {
   readonly answer: Answer;
@@ -49,32 +41,23 @@ export class ReadBack {
 
   /** A pod that lacks only words of this step comes last, because that loss may be allowed. */
   get problems(): Problem[] {
-    const rank = ({ missing }: Reading) => Number(this.areOfStep(missing));
+    const { missingWords } = this;
+    const rank = ({ missing }: Reading) => Number(missingWords.areOfStep(missing));
     return [...this.readings]
       .filter(([, { missing }]) => missing.length > 0)
       .sort(([, a], [, b]) => rank(a) - rank(b))
-      .map(([pod, { missing, answer }]) => this.problemOf(pod, missing, answer));
+      .map(([pod, reading]) => this.problemOf(pod, reading, missingWords));
   }
 
-  /** The words that at least one pod does not print. Undefined unless every pod has answered. */
-  get lost(): Pick<ExpectedWords, 'older' | 'during'> | undefined {
-    const readings = [...this.readings.values()].filter(isComplete);
-    if (readings.length < this.pods.length) return undefined;
-    const missing = new Set(readings.flatMap((reading) => reading.missing));
-    const isMissing = (word: StoredWord) => missing.has(word);
-    return { older: this.expected.older.filter(isMissing), during: this.expected.during.filter(isMissing) };
-  }
-
-  /** The pods that print some of the lost words, and therefore have other data than their peers. */
-  get keepersOfLostWords(): ObjectName[] {
-    const lost = this.lost?.during.length ?? 0;
-    return this.pods.filter((pod) => (this.readings.get(pod)?.missing.length ?? lost) < lost);
+  get missingWords(): MissingWords {
+    const complete = [...this.readings].filter(([, reading]) => isComplete(reading));
+    const missingOn = new Map(complete.map(([pod, { missing }]) => [pod, new Set(missing)]));
+    return new MissingWords(this.pods, missingOn, this.expected);
   }
 
   /** Whether all that is missing is what `--allow-lost-writes` allows. */
-  get lacksOnlyWritesOfStep(): boolean {
-    const isAllowed = ({ missing }: Reading) => this.areOfStep(missing);
-    return this.lost !== undefined && !this.pageSize && [...this.readings.values()].every(isAllowed);
+  get lacksOnlyAllowedWrites(): boolean {
+    return !this.pageSize && this.missingWords.areAllowed;
   }
 
   /** Whether a pod keeps printing too few words, and it is not known yet whether it could print more. */
@@ -112,7 +95,7 @@ export class ReadBack {
     return this.pods.every((pod) => this.readings.get(pod)?.printed === size) ? size : undefined;
   }
 
-  private problemOf(object: ObjectName, missing: readonly StoredWord[], answer: Answer): Problem {
+  private problemOf(object: ObjectName, { missing, answer }: Reading, missingWords: MissingWords): Problem {
     const output = outputOf('--read', answer);
     if (isCutOff(answer)) {
       return { object, message: 'cannot be reached by kubectl exec', output, isOfSetup: true };
@@ -121,36 +104,18 @@ export class ReadBack {
     const share = total === 1 ? 'the word' : `${missing.length} of ${counted(total, 'word')}`;
     const named = missing.slice(0, NAMED_WORDS).map(described).join(', ');
     const others = missing.length > NAMED_WORDS ? `, and ${missing.length - NAMED_WORDS} more` : '';
+    const counts = this.pods.length > 1 ? `; ${missingWords.countsOfPods}` : '';
     return {
       object,
-      message: `does not print ${share} that the server had accepted: ${named}${others}`,
-      fix: answer.exitCode === 0 || this.pageSize ? this.causeOf(missing) : undefined,
+      message: `does not print ${share} that the server had accepted: ${named}${others}${counts}`,
+      fix: this.adviceAboutPages ?? (answer.exitCode === 0 ? missingWords.adviceFor(object) : undefined),
       output,
     };
   }
 
-  private causeOf(missing: readonly StoredWord[]): string {
-    if (this.pageSize) {
-      return `every pod prints exactly ${counted(this.pageSize, 'word')}, even after another write, so --read probably prints only one page of results; raise its limit to 10000, or let it fetch every page; otherwise --write exits with 0 although the word is not stored`;
-    }
-    if (this.areOfStep(missing)) {
-      return 'all of them were written during this step, so check that --write fails whenever the server refuses a word, and that the server replicates a write before it acknowledges it; if it replicates asynchronously by design, pass --allow-lost-writes';
-    }
-    const { older, after } = this.expected;
-    if (older.length === 0) {
-      return 'check that --write fails unless it has stored the word, that --read lists all words without being told them, and that the members have found each other';
-    }
-    if (after[0]?.step === STEP_TITLES['lost-disk']) {
-      return 'check that the server keeps more than one copy of its data, and that an empty pod copies the data from the others instead of founding a new cluster';
-    }
-    return missing.includes(after[0])
-      ? 'check that the pod has joined the other members again, and that --read prints more than one page of results'
-      : 'the pod has lost data, so check that the server keeps all its data on a PVC';
-  }
-
-  private areOfStep(words: readonly StoredWord[]): boolean {
-    const ofStep = new Set(this.expected.during);
-    return words.every((word) => ofStep.has(word));
+  private get adviceAboutPages(): string | undefined {
+    if (!this.pageSize) return undefined;
+    return `every pod prints exactly ${counted(this.pageSize, 'word')}, even after another write, so --read probably prints only one page of results; raise its limit to 10000, or let it fetch every page; otherwise --write exits with 0 although the word is not stored`;
   }
 }
 

@@ -38,6 +38,16 @@ export interface StoredWord {
   readonly step: string;
   /** The pod that has accepted it, if that was during the step. */
   readonly acceptedBy?: string;
+  /** Whether the step had stopped the first pod before the word was acknowledged. */
+  readonly hadFirstPodStopped?: boolean;
+}
+
+/** The words that every pod must print after a step. */
+export interface ExpectedWords {
+  readonly older: readonly StoredWord[];
+  /** Only `--hard` writes during a step. */
+  readonly during: readonly StoredWord[];
+  readonly after: readonly StoredWord[];
 }
 
 /** Lower-case letters need no quoting in a shell, in SQL, in a URL or in a name. */

@@ -48,6 +48,16 @@ function leftOutLines({ leftOut }: Report): string[] {
   return ['Left out:', ...groups.map(([reason, objects]) => `  ${LEFT_OUT[reason]}: ${listed(objects.map(titleOf))}`)];
 }
 
+/** What is known about a step that Ctrl-C has ended. */
+export function interruptionLines(report: StepReport, pending?: Failure): string[] {
+  const writes = report.writes ? ` and ${counted(report.writes.acknowledged, 'acknowledged write')}` : '';
+  return [
+    `The step "${STEP_TITLES[report.step]}" was interrupted after ${duration(report.seconds ?? 0)}${writes}.`,
+    ...(pending ? failureLines(pending) : []),
+    ...noteLines(report),
+  ];
+}
+
 function failureLines({ step, object, message, fix, timedOut, excerpts }: Failure): string[] {
   const when = timedOut ? `At the time limit of the step "${STEP_TITLES[step]}"` : `In the step "${STEP_TITLES[step]}"`;
   return [

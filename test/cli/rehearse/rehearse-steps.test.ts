@@ -10,7 +10,7 @@ import { sampledTest } from '../../sample';
 let kubectl: ScriptedKubectl;
 
 jest.mock('../../../src/cli/process/child-programs', () => ({
-  ENDING_SIGNALS: [],
+  ENDING_SIGNALS: ['SIGINT'],
   startProgram: (_file: string, args: string[], _env: unknown, input?: string) => kubectl.start(args, input),
   stopProgram: (child: ScriptedProcess) => child.end(null),
 }));
@@ -253,6 +253,187 @@ describe('a rehearsal with --hard', () => {
     forgetWordsWith('PersistentVolumeClaim');
     const { status, text } = await rehearse({ ...HARD, skip: ['lost disk'] });
     expect([status, text.split('\n')[0]]).toEqual([0, 'The step "lost disk" was left out with --skip.']);
+  });
+});
+
+describe('the stop of all pods', () => {
+  const PARALLEL = { podManagementPolicy: 'Parallel' };
+  const stop = (options: Partial<RehearseOptions>, spec: Json = PARALLEL) =>
+    rehearse({ ...options, ...only('stop-and-start'), keep: true }, [statefulSet({ spec })]);
+
+  /** Returns a function that prints each stop and start of a pod, with its seconds since the first stop. */
+  function followPods(changeFirstPod?: (pod: Json) => unknown): () => string {
+    const changes: string[] = [];
+    let firstStop: number | undefined;
+    const note = (sign: string, { metadata }: Json) =>
+      changes.push(`${metadata.name.replace('db-', sign)}@${Math.round((performance.now() - firstStop!) / 1000)}`);
+    kubectl.cluster.onGone = (pod) => {
+      firstStop ??= performance.now();
+      note('-', pod);
+    };
+    kubectl.cluster.onPod = (pod) => {
+      if (firstStop === undefined) return;
+      note('+', pod);
+      if (pod.metadata.name === 'db-0') changeFirstPod?.(pod);
+      else if (changeFirstPod) kubectl.cluster.find('Pod', 'db-0').status = pod.status;
+    };
+    return () => changes.join(' ');
+  }
+
+  function letFirstPodFoundCluster(): void {
+    let onFirstPod: string[] = [];
+    kubectl.cluster.onGone = ({ metadata }) => metadata.name === 'db-0' && (onFirstPod = [...kubectl.words]);
+    kubectl.cluster.onPod = ({ metadata }) => metadata.name === 'db-0' && (kubectl.words = onFirstPod);
+  }
+
+  sampledTest.each<[Json, string]>([
+    [PARALLEL, '-0@0 -1@4 -2@4 +0@4 +1@4 +2@4'],
+    [{ ...PARALLEL, ordinals: { start: 5 } }, '-5@0 -6@4 -7@4 +5@4 +6@4 +7@4'],
+    [{}, '-0@0 -1@4 -2@4 +0@4 +1@4 +2@4'],
+    [{ ...PARALLEL, updateStrategy: { rollingUpdate: { partition: 1 } } }, '-0@0 -1@0 -2@0 +0@0 +1@0 +2@0'],
+  ])('stops and starts several writers with %j at the seconds %s', async (spec, moments) => {
+    const changes = followPods();
+    expect([(await stop(HARD, spec)).status, changes()]).toEqual([0, moments]);
+  });
+
+  test.each([
+    ['waits for its peers', 0, '-0@0 -1@4 -2@4 +0@4 +1@34 +2@34'],
+    ['exits without its peers', 1, '-0@0 -1@4 -2@4 +0@4 +1@4 +2@4'],
+  ])(
+    'ends the head start of a first pod that %s, and passes it within a short time limit',
+    async (_, restarts, moments) => {
+      const changes = followPods(({ status }) => {
+        status.conditions.pop();
+        status.containerStatuses[0].restartCount = restarts;
+      });
+      expect([(await stop(HARD)).status, changes()]).toEqual([0, moments]);
+    },
+  );
+
+  test('only notes that the other pods accept no write without the first', async () => {
+    kubectl.write = (_, word) => (kubectl.cluster.find('Pod', 'db-0') ? kubectl.store(word) : 1);
+    const { status, steps } = await stop(HARD);
+    expect([status, steps[3].notes[1]]).toEqual([
+      0,
+      'The other pods acknowledged no write within 30 seconds, so db-0 may not have missed any.',
+    ]);
+  });
+
+  test('fails a first pod that founds the cluster with stale data, and does not suggest allowing that', async () => {
+    letFirstPodFoundCluster();
+    const { status, failure, text } = await stop(HARD);
+    expect(status).toBe(1);
+    expect(failure!.message).toMatch(/db-0 lacks (\d\d), db-1 lacks \1 and db-2 lacks \1; \1 words are on no pod$/);
+    expect(failure!.fix).toContain('a stale first pod is the likely cause');
+    expect(text).not.toContain('--allow-lost-writes');
+  });
+
+  test.each([true, false])('names the first pod for a peer that stays unready only if it is stale: %s', async (isStale) => {
+    if (isStale) letFirstPodFoundCluster();
+    const { onPod } = kubectl.cluster;
+    kubectl.cluster.onPod = (pod) => {
+      onPod?.(pod);
+      if (pod.metadata.name === 'db-1' && kubectl.words.length > 0) pod.status.conditions.pop();
+    };
+    const { message, fix = '' } = (await stop(HARD)).failure!;
+    expect([message, fix.includes('a stale first pod')]).toEqual(['is running, but not ready', isStale]);
+  });
+
+  test('finds a stale first pod although each other pod has refused its first word', async () => {
+    letFirstPodFoundCluster();
+    const refusing = new Set(['db-1', 'db-2']);
+    kubectl.write = ({ metadata }, word) => (refusing.delete(metadata.name) ? 1 : kubectl.store(word));
+    expect((await stop(HARD)).failure?.fix).toContain('a stale first pod is the likely cause');
+  });
+
+  test('names the stale first pod in a note if --allow-lost-writes excuses the loss', async () => {
+    letFirstPodFoundCluster();
+    const { status, text } = await stop(LENIENT);
+    expect(status).toBe(0);
+    expect(text).toMatch(/The server lost \d+ writes that db-1 and db-2 had acknowledged.*a stale first pod/);
+  });
+
+  test.each<[string, Partial<RehearseOptions>, string[]]>([
+    ['together', DATA, ['db-0']],
+    ['before their primary', HARD, ['db-1']],
+    ['after the first pod', HARD, ['db-0', 'db-1', 'db-2']],
+  ])(
+    'keeps the PVCs of pods with whenScaled: Delete that stop %s, and restores that policy',
+    async (_, options, writers) => {
+      kubectl.write = ({ metadata }, word) => (writers.includes(metadata.name) ? kubectl.store(word) : 1);
+      const gone: string[] = [];
+      kubectl.cluster.onGone = ({ kind }) => gone.push(kind);
+      const { status } = await stop(options, {
+        ...PARALLEL,
+        persistentVolumeClaimRetentionPolicy: { whenScaled: 'Delete' },
+      });
+      const { whenScaled } = kubectl.cluster.find('StatefulSet', 'db').spec.persistentVolumeClaimRetentionPolicy;
+      expect([status, gone, whenScaled]).toEqual([0, ['Pod', 'Pod', 'Pod'], 'Delete']);
+    },
+  );
+});
+
+describe('pods that hold different words', () => {
+  const withoutSecondWord = () => kubectl.words.filter((_, i) => i !== 1);
+
+  test.each([HARD, LENIENT])('fail at the time limit with %j, and get no advice to allow that', async (options) => {
+    kubectl.read = (pod) => (pod === 'db-1' ? withoutSecondWord() : kubectl.words);
+    const { status, failure, text } = await rehearse({ ...options, timeout: '60' });
+    expect([status, failure!.step, failure!.timedOut]).toEqual([1, 'delete-first-pod', true]);
+    expect(failure!.message).toMatch(/; db-0 lacks none, db-1 lacks 1 and db-2 lacks none; every word is on at least one pod$/);
+    expect(text).not.toContain('--allow-lost-writes');
+  });
+
+  test('pass with --allow-lost-writes once the last of them has dropped the word too', async () => {
+    kubectl.read = (pod) => (pod === 'db-1' ? kubectl.words : withoutSecondWord());
+    setTimeout(() => (kubectl.read = withoutSecondWord), 50_000);
+    const { status, steps } = await rehearse({ ...LENIENT, ...only('delete-first-pod'), timeout: '100' });
+    expect([status, steps[1].writes!.lost]).toEqual([0, 1]);
+  });
+});
+
+describe('a pod that stays unready', () => {
+  const app = [...APP, object('Secret', 'login', { stringData: { key: 'tulip' } })];
+
+  beforeEach(() => {
+    kubectl.log = (pod) => `${pod} has refused tulip`;
+    kubectl.cluster.onPod = ({ metadata: { name, uid }, status }) => {
+      if (name !== 'db-1') return;
+      status.conditions.pop();
+      for (const [i, output] of ['connection refused', 'access denied for tulip\ncheck failed'].entries()) {
+        const message = `Readiness probe failed: ${output}\n`;
+        const failure = { reason: 'Unhealthy', involvedObject: { uid }, lastTimestamp: `${i}`, message };
+        kubectl.cluster.put(object('Event', `probe-${i}`, failure));
+      }
+    };
+  });
+
+  test.each([
+    [false, 'Readiness probe failed: access denied for [hidden] check failed'],
+    [true, '[hidden]'],
+  ])("has its probe's last failure in the progress once, with hideValues: %s", async (hideValues, shown) => {
+    const { err } = await rehearse({ timeout: '90', hideValues }, app);
+    expect(err.match(/\d+ s .*probe.*/g)).toEqual([
+      `20 s  Pod prod/db-1 keeps failing a probe; the last failure was: ${shown}`,
+    ]);
+  });
+
+  test('has its running init container named in the progress', async () => {
+    kubectl.cluster.onPod = ({ status }) => {
+      status.conditions.pop();
+      status.phase = 'Pending';
+      status.initContainerStatuses = [{ name: 'wait', restartCount: 0, state: { running: {} } }];
+    };
+    expect((await rehearse()).err).toContain('Pod prod/db-0 is starting, and waits for its init container wait\n');
+  });
+
+  test('has its events and its log printed after Ctrl-C, before the clean-up', async () => {
+    setTimeout(() => process.listeners('SIGINT').at(-1)!('SIGINT'), 5200);
+    const { status, err, failure } = await rehearse({}, app);
+    expect([status, failure!.message, namespaces()]).toEqual([130, 'the rehearsal was interrupted', ['payments']]);
+    expect(err).toMatch(
+      /interrupted after 5 s.\n.*db-1 is running, but not ready[^]*access denied[^]*db-1 has refused \[hidden\][^]*Deleting what/,
+    );
   });
 });
 
