@@ -104,7 +104,7 @@ describe('waiting cannot help', () => {
     status: { conditions: [{ type: 'PodScheduled', status: 'False', reason: 'Unschedulable' }] },
   };
   const found = (live: ObjectSet, version = versionOf(), before = EMPTY) =>
-    deadEndsIn(version, live, before).map((each) => `${sentences([each])} after ${each.patience} s`);
+    deadEndsIn(version, live, before).map((each) => `${sentences([each])} after ${each.graceSeconds} s`);
   const first = (parts: PodParts, others?: Json[]) => cluster([livePod('db-0', parts)], others);
 
   test.each<[string, ObjectSet]>([
@@ -176,7 +176,7 @@ describe('waiting cannot help', () => {
 
   test('once a state has lasted without a break', () => {
     const timer = new DeadEndTimer();
-    const state = [{ key: 'a', patience: 10 } as DeadEnd];
+    const state = [{ key: 'a', graceSeconds: 10 } as DeadEnd];
     const seen: Array<[DeadEnd[], number]> = [
       [state, 0],
       [[], 9],

@@ -3,7 +3,12 @@ import type { StoredWord } from '../../src/rehearse/checks/words';
 
 /** @param lacking the words that each pod lacks, or nothing for a pod that could not be read */
 function describeLoss(lacking: ReadonlyArray<string | undefined>, step = 'stop of all pods') {
-  const stored = (word: string): StoredWord => ({ word, step, acceptedBy: `db-${lacking.length - 1}`, hadFirstPodStopped: word === 'late' });
+  const stored = (word: string): StoredWord => ({
+    word,
+    step,
+    acceptedBy: `db-${lacking.length - 1}`,
+    hadFirstPodStopped: word === 'late',
+  });
   const expected = {
     older: ['old1', 'old2'].map(stored),
     during: ['early', 'late'].map(stored),

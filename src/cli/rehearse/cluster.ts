@@ -1,4 +1,4 @@
-import type { Conversation, Kubectl, RunOptions } from './kubectl';
+import type { RunningKubectl, Kubectl, RunOptions } from './kubectl';
 import { ObjectSet } from '../../model/objects/object-set';
 import { groupBy } from '../../model/values/collections';
 import type { Json } from '../../model/values/json';
@@ -45,7 +45,7 @@ export class Cluster {
       watches.push(`--raw=${pods}?watch=true&resourceVersion=${resourceVersion}&timeoutSeconds=${seconds}`);
     }
     const running = watches.map((watch) =>
-      this.kubectl.converse(['get', watch], (line) => {
+      this.kubectl.startInteractive(['get', watch], (line) => {
         // The last line is cut off if the connection ends.
         const { value: change } = attempt((): PodChange => JSON.parse(line));
         if (change) onChange(change);
@@ -98,13 +98,13 @@ export class Cluster {
     return this.kubectl.attempt([...execIn(pod, container), '--', ...command], { seconds, signal: this.signal });
   }
 
-  converse(
+  startInteractive(
     pod: ObjectName,
     container: string,
     command: readonly string[],
     onLine: (line: string) => void,
-  ): Conversation {
-    return this.kubectl.converse([...execIn(pod, container), '--stdin', '--', ...command], onLine);
+  ): RunningKubectl {
+    return this.kubectl.startInteractive([...execIn(pod, container), '--stdin', '--', ...command], onLine);
   }
 
   /** There is an `end` only if the log is too long to be read whole. */
@@ -122,7 +122,7 @@ export class Cluster {
   }
 
   private run(args: readonly string[], options: RunOptions = {}): Promise<string> {
-    return this.kubectl.runPatiently(args, { ...options, signal: this.signal });
+    return this.kubectl.runWithRetries(args, { ...options, signal: this.signal });
   }
 }
 

@@ -148,7 +148,7 @@ export class DataCheck {
   private async write(run: StepRun, holder: DataHolder): Promise<string> {
     let written: string | undefined;
     await run.until(async () => {
-      const { word, refusals } = await this.offerWord(run, holder);
+      const { word, refusals } = await this.writeToAnyPod(run, holder);
       written = word;
       return refusals;
     });
@@ -156,7 +156,7 @@ export class DataCheck {
   }
 
   /** Asks one pod after the other to store a word, until one does. */
-  private async offerWord(run: StepRun, holder: DataHolder): Promise<{ word?: string; refusals: Problem[] }> {
+  private async writeToAnyPod(run: StepRun, holder: DataHolder): Promise<{ word?: string; refusals: Problem[] }> {
     const refusals: Problem[] = [];
     for (const pod of holder.set.pods) {
       const word = this.commands.newWord();
@@ -186,7 +186,7 @@ export class DataCheck {
     try {
       await run.until(async () => {
         if (this.plan.hard && readBack.needsPageTest) {
-          const { word } = await this.offerWord(run, holder);
+          const { word } = await this.writeToAnyPod(run, holder);
           if (word) readBack.beginPageTest({ word, step });
         }
         const problems = await this.readPods(run, holder, readBack);

@@ -54,7 +54,7 @@ async function logExcerpt(
   try {
     const { beginning, end } = await cluster.log(source);
     const first = quoting.lines(beginning);
-    const lines = digestOf(end === undefined ? first : outerHalves(first, quoting.lines(end)), most, words);
+    const lines = digestOf(end === undefined ? first : withoutLinesNearCuts(first, quoting.lines(end)), most, words);
     return { title: lines.length > 0 ? `From ${log}` : `There is nothing in ${log}`, lines };
   } catch (error) {
     if (!(error instanceof KubectlError) && !cluster.signal.aborted) throw error;
@@ -63,6 +63,6 @@ async function logExcerpt(
 }
 
 /** Leaves out the lines near the two cuts of a long log, where a part of a secret would not have been recognized. */
-function outerHalves(beginning: readonly string[], end: readonly string[]): string[] {
+function withoutLinesNearCuts(beginning: readonly string[], end: readonly string[]): string[] {
   return [...beginning.slice(0, Math.floor(beginning.length / 2)), ...end.slice(Math.floor(end.length / 2))];
 }

@@ -15,7 +15,7 @@ const RETRY_PAUSES = [1, 2, 4, 8];
 const RETRY_SECONDS = 100;
 
 /** A kubectl that goes on running. */
-export interface Conversation {
+export interface RunningKubectl {
   /** Resolves after the last line of its output. */
   readonly ended: Promise<unknown>;
   say(line: string): void;
@@ -50,7 +50,7 @@ export class Kubectl {
   }
 
   /** Like `run()`, but tries again after a lost connection. The call must be safe to repeat even if it has arrived. */
-  async runPatiently(args: readonly string[], options: RunOptions = {}): Promise<string> {
+  async runWithRetries(args: readonly string[], options: RunOptions = {}): Promise<string> {
     const deadline = performance.now() + RETRY_SECONDS * 1000;
     for (const seconds of RETRY_PAUSES) {
       const ended = await this.attempt(args, options);
@@ -88,7 +88,7 @@ export class Kubectl {
   }
 
   /** Starts a command that goes on reading and printing lines. */
-  converse(args: readonly string[], onLine: (line: string) => void): Conversation {
+  startInteractive(args: readonly string[], onLine: (line: string) => void): RunningKubectl {
     const child = this.start(args, null);
     child.on('error', () => undefined).stderr.resume();
     createInterface({ input: child.stdout }).on('line', onLine);

@@ -27,7 +27,7 @@ export class Namespaces {
   }
 
   async existing(): Promise<string[]> {
-    const list = await this.kubectl.runPatiently(['get', 'namespaces', this.selector, '--output=json']);
+    const list = await this.kubectl.runWithRetries(['get', 'namespaces', this.selector, '--output=json']);
     return JSON.parse(list).items.map(({ metadata }: Json) => metadata.name);
   }
 
@@ -36,7 +36,7 @@ export class Namespaces {
     const names = await this.existing();
     if (names.length === 0) return;
     const deleteAll = ['delete', 'namespaces', this.selector];
-    await this.kubectl.runPatiently([...deleteAll, '--wait=false']);
+    await this.kubectl.runWithRetries([...deleteAll, '--wait=false']);
     this.areBeingDeleted = true;
     for (const name of names) {
       // The data is deleted too, so the servers need no time for a clean stop.
@@ -49,7 +49,7 @@ export class Namespaces {
         '--wait=false',
       ]);
     }
-    await this.kubectl.runPatiently(deleteAll, { seconds: REMOVAL_SECONDS, signal: stopWaiting });
+    await this.kubectl.runWithRetries(deleteAll, { seconds: REMOVAL_SECONDS, signal: stopWaiting });
   }
 
   private get selector(): string {

@@ -62,7 +62,7 @@ export class PodCommands {
     if (state !== undefined) return undefined;
     const command = writeLoop(this.plan.write);
     return new WriteShell(
-      (onLine) => run.cluster.converse(name, this.containerOf(holder), command, onLine),
+      (onLine) => run.cluster.startInteractive(name, this.containerOf(holder), command, onLine),
       COMMAND_SECONDS,
     );
   }

@@ -136,7 +136,7 @@ async function objectsIn(paths: readonly string[]): Promise<Json[]> {
 /** Only reads from the cluster. */
 async function inspect(kubectl: Kubectl, plan: Plan): Promise<{ cluster: ObjectSet; refusals: Refusal[] }> {
   try {
-    const list = await kubectl.runPatiently(['get', CLUSTER_RESOURCES.join(), '--output=json']);
+    const list = await kubectl.runWithRetries(['get', CLUSTER_RESOURCES.join(), '--output=json']);
     const cluster = new ObjectSet(JSON.parse(list).items);
     return { cluster, refusals: clusterRefusals(plan, cluster, kubectl.context) };
   } catch (error) {
@@ -155,17 +155,17 @@ interface Session extends RehearsalOptions {
   readonly keep?: boolean;
 }
 
-interface Ran extends Pick<Report, 'result' | 'steps' | 'failure' | 'notChecked' | 'remainingNamespaces'> {
+interface RunOutcome extends Pick<Report, 'result' | 'steps' | 'failure' | 'notChecked' | 'remainingNamespaces'> {
   /** Whether the namespaces should have been deleted, but the cluster could not be told so. */
   readonly isAbandoned: boolean;
 }
 
 /** Creates the namespaces, runs the steps, and deletes the namespaces however the steps have ended. */
-async function inNewNamespaces(plan: Plan, session: Session): Promise<Ran> {
+async function inNewNamespaces(plan: Plan, session: Session): Promise<RunOutcome> {
   const { kubectl, id, interruption, progress } = session;
   const namespaces = new Namespaces(kubectl, id);
   const names = plan.namespaces.map(({ metadata }) => metadata.name);
-  let ran: Omit<Ran, 'remainingNamespaces' | 'isAbandoned'>;
+  let ran: Omit<RunOutcome, 'remainingNamespaces' | 'isAbandoned'>;
   let isGone = false;
   try {
     progress(

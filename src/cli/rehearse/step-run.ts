@@ -152,7 +152,8 @@ export class StepRun {
   private tellProbeFailures(): void {
     for (const { pod, text } of this.probeFailures.newIn(this.live, this.seconds)) {
       this.progress(this.seconds, `${titleOf(pod)} keeps failing a probe`, {
-        introduction: 'the last failure was', lines: PROBE_LINES,
+        introduction: 'the last failure was',
+        lines: PROBE_LINES,
         text,
       });
     }

@@ -84,7 +84,9 @@ async function stopFirstPod(run: StepRun, set: ExpectedSet, { acknowledged }: Wr
 
   const missed = () => acknowledged.filter(({ hadFirstPodStopped }) => hadFirstPodStopped).length;
   await run.atMost(WITHOUT_FIRST_POD.seconds, () =>
-    missed() < WITHOUT_FIRST_POD.words ? [{ object: set, message: `gets more words while ${first.name} is stopped` }] : [],
+    missed() < WITHOUT_FIRST_POD.words
+      ? [{ object: set, message: `gets more words while ${first.name} is stopped` }]
+      : [],
   );
   run.notes.push(`Several pods accepted writes, so ${first.name} was stopped and started before the others.`);
   if (missed() === 0) {

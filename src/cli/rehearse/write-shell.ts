@@ -1,4 +1,4 @@
-import type { Conversation } from './kubectl';
+import type { RunningKubectl } from './kubectl';
 import { SHELL_HAS_STARTED, acknowledgementOf } from '../../rehearse/checks/words';
 
 /**
@@ -9,13 +9,13 @@ export class WriteShell {
   /** Says whether the shell has started. */
   readonly started: Promise<boolean>;
   hasEnded = false;
-  private readonly conversation: Conversation;
+  private readonly kubectl: RunningKubectl;
   private onLine?: (line?: string) => void;
 
   /** @param seconds how long the shell may take to start before it is given up */
-  constructor(converse: (onLine: (line: string) => void) => Conversation, seconds: number) {
-    this.conversation = converse((line) => this.onLine?.(line));
-    void this.conversation.ended.then(() => this.stop());
+  constructor(startKubectl: (onLine: (line: string) => void) => RunningKubectl, seconds: number) {
+    this.kubectl = startKubectl((line) => this.onLine?.(line));
+    void this.kubectl.ended.then(() => this.stop());
     const timer = setTimeout(() => this.stop(), seconds * 1000);
     this.started = this.nextLine().then((line) => {
       clearTimeout(timer);
@@ -27,14 +27,14 @@ export class WriteShell {
   async write(word: string): Promise<boolean> {
     if (this.hasEnded) return false;
     const answer = this.nextLine();
-    this.conversation.say(word);
+    this.kubectl.say(word);
     return (await answer) === acknowledgementOf(word);
   }
 
   stop(): void {
     if (this.hasEnded) return;
     this.hasEnded = true;
-    this.conversation.stop();
+    this.kubectl.stop();
     this.onLine?.();
   }
 

@@ -137,7 +137,7 @@ export class Writers {
     while (!shell.hasEnded && !this.isEnding) {
       const began = this.run.seconds;
       const writing = this.write(shell, pod);
-      if (!(await endsWithin(this.patienceWith(pod), writing))) {
+      if (!(await endsWithin(this.timeoutFor(pod), writing))) {
         this.hanging.set(shell, pod);
         void writing.then(() => {
           this.hanging.delete(shell);
@@ -151,7 +151,7 @@ export class Writers {
     }
   }
 
-  private patienceWith(pod: ObjectName): number {
+  private timeoutFor(pod: ObjectName): number {
     const hangingWrites = [...this.hanging.values()].filter((each) => each === pod).length;
     return HANGING_SECONDS * SLOWDOWN_FOR_HANGING_WRITE ** hangingWrites;
   }

@@ -58,7 +58,7 @@ const randomTokensIn = memoizedForFiles((text: string): readonly Span[] => {
 /** The random tokens in a word: either the whole word, as with Base64, or parts of it, as in a URL. */
 function tokensOfWord(word: string, start: number): Span[] {
   const isWhole =
-    UUID.test(word) || (hasBothCases(word) && /[\d+=]/.test(word) && isGibberish(word) && !isVersion(word));
+    UUID.test(word) || (hasBothCases(word) && /[\d+=]/.test(word) && isUnpronounceable(word) && !isVersion(word));
   if (isWhole) return [{ start, end: start + word.length }];
   return [...word.matchAll(LETTERS_AND_DIGITS)]
     .filter(([part]) => looksRandom(part))
@@ -69,7 +69,7 @@ function tokensOfWord(word: string, start: number): Span[] {
 const looksRandom = memoized((part: string): boolean => {
   if (new Set(part).size < FEWEST_DIFFERENT) return false;
   if (HEX.test(part)) return part.length >= SHORTEST_HEX && /\D/.test(part);
-  return (hasBothCases(part) || part.length >= SHORTEST_IN_ONE_CASE) && isGibberish(part);
+  return (hasBothCases(part) || part.length >= SHORTEST_IN_ONE_CASE) && isUnpronounceable(part);
 });
 
 /** A token may follow an address or a version in a URL. Unlike a token, no part of a version mixes cases and digits. */
@@ -83,7 +83,7 @@ function hasBothCases(word: string): boolean {
 }
 
 /** Whether a word is mostly unpronounceable, and switches often between letters and digits or between cases. */
-function isGibberish(word: string): boolean {
+function isUnpronounceable(word: string): boolean {
   const parts = word.split(/[^A-Za-z\d]+/).filter((part) => part !== '');
   const pieces = parts.flatMap((part) => part.match(PIECE)!);
   const length = parts.join('').length;

@@ -24,17 +24,17 @@ export interface DeadEnd extends Problem {
   /** Identifies the state, although its description may change. */
   readonly key: string;
   /** For how many seconds the state must last. Some states are also normal for a moment. */
-  readonly patience: number;
+  readonly graceSeconds: number;
 }
 
 const LOAD_IMAGE = 'correct the name of the image, or load the image into the cluster, as kind load docker-image does';
-const CANNOT_PULL = { what: 'cannot pull its image', fix: LOAD_IMAGE, patience: 30 };
-const CANNOT_CREATE = { what: 'cannot be created', patience: 15 };
+const CANNOT_PULL = { what: 'cannot pull its image', fix: LOAD_IMAGE, graceSeconds: 30 };
+const CANNOT_CREATE = { what: 'cannot be created', graceSeconds: 15 };
 
 /** The reasons that the kubelet gives for a container that it cannot start. */
-const WAITING = new Map<string, { what: string; fix?: string; patience: number }>([
-  ['InvalidImageName', { ...CANNOT_PULL, patience: 0 }],
-  ['ErrImageNeverPull', { ...CANNOT_PULL, patience: 0 }],
+const WAITING = new Map<string, { what: string; fix?: string; graceSeconds: number }>([
+  ['InvalidImageName', { ...CANNOT_PULL, graceSeconds: 0 }],
+  ['ErrImageNeverPull', { ...CANNOT_PULL, graceSeconds: 0 }],
   ['ErrImagePull', CANNOT_PULL],
   ['ImagePullBackOff', CANNOT_PULL],
   ['CreateContainerConfigError', CANNOT_CREATE],
@@ -46,7 +46,7 @@ const WAITING = new Map<string, { what: string; fix?: string; patience: number }
  * more than a minute, which outlasts a cached DNS answer.
  */
 const MOST_RESTARTS = 4;
-const PATIENCE = { rejectedPod: 10, unscheduledPod: 30, absentPort: 20, absentSecret: 10 };
+const GRACE_SECONDS = { rejectedPod: 10, unscheduledPod: 30, absentPort: 20, absentSecret: 10 };
 
 /** The events by which the Cluster Autoscaler and Karpenter announce a new node. */
 const NEW_NODE = ['TriggeredScaleUp', 'Nominated'];
@@ -60,8 +60,10 @@ export function deadEndsIn(version: Version, live: ObjectSet, before: ObjectSet)
   const jobs = applied.ofKind('Job').map(nameOf);
   const overdueSecrets = awaitedSecrets.filter((secret) => haveJobsEnded(secret, live));
   return [
-    ...absentSecrets(overdueSecrets, live).map((problem) => lasting(problem, PATIENCE.absentSecret)),
-    ...(areServersReady ? absentPorts(version, live).map((problem) => lasting(problem, PATIENCE.absentPort)) : []),
+    ...absentSecrets(overdueSecrets, live).map((problem) => deadEndAfter(problem, GRACE_SECONDS.absentSecret)),
+    ...(areServersReady
+      ? absentPorts(version, live).map((problem) => deadEndAfter(problem, GRACE_SECONDS.absentPort))
+      : []),
     ...sets.flatMap((set) => unselectedPods(set)),
     ...pods.flatMap((pod) => [
       ...unstartableContainers(pod, awaitedSecrets.length > 0),
@@ -78,12 +80,12 @@ export function deadEndsIn(version: Version, live: ObjectSet, before: ObjectSet)
   ];
 }
 
-function deadEnd(object: ObjectName, message: string, patience: number, fix?: string): DeadEnd {
-  return lasting({ object, message, fix }, patience);
+function deadEnd(object: ObjectName, message: string, graceSeconds: number, fix?: string): DeadEnd {
+  return deadEndAfter({ object, message, fix }, graceSeconds);
 }
 
-function lasting(problem: Problem, patience: number): DeadEnd {
-  return { ...problem, patience, key: `${titleOf(problem.object)} ${problem.message}` };
+function deadEndAfter(problem: Problem, graceSeconds: number): DeadEnd {
+  return { ...problem, graceSeconds, key: `${titleOf(problem.object)} ${problem.message}` };
 }
 
 function unselectedPods({ view, pods }: ExpectedSet): DeadEnd[] {
@@ -99,7 +101,9 @@ function unstartableContainers(pod: Json, awaitsSecret: boolean): DeadEnd[] {
     // The kubelet reports a missing Secret in this way, and notices only after a while that a Job has created it.
     if (awaitsSecret && state?.waiting?.reason === 'CreateContainerConfigError') return [];
     const known = WAITING.get(state?.waiting?.reason);
-    return known ? [deadEnd(nameOf(pod), `has a container ${name} that ${known.what}`, known.patience, known.fix)] : [];
+    return known
+      ? [deadEnd(nameOf(pod), `has a container ${name} that ${known.what}`, known.graceSeconds, known.fix)]
+      : [];
   });
 }
 
@@ -112,7 +116,12 @@ function unschedulablePod(pod: Json, live: ObjectSet): DeadEnd[] {
   if (getsNode || claims.some(isBeingProvisioned)) return [];
   const fix =
     'give the test cluster the nodes that the pods ask for, or ask for less in a test variant of the manifests';
-  return [lasting({ object: nameOf(pod), message: 'fits on no node', fix, isOfSetup: true }, PATIENCE.unscheduledPod)];
+  return [
+    deadEndAfter(
+      { object: nameOf(pod), message: 'fits on no node', fix, isOfSetup: true },
+      GRACE_SECONDS.unscheduledPod,
+    ),
+  ];
 }
 
 function crashLoops(owner: ObjectName, live: ObjectSet, before: ObjectSet): DeadEnd[] {
@@ -163,16 +172,16 @@ function rejectedPods(owner: ObjectName, live: ObjectSet): DeadEnd[] {
   const object = liveObject(live, owner);
   const newest = object && eventsOf(live, object).at(-1);
   if (newest?.reason !== 'FailedCreate') return [];
-  return [deadEnd(owner, 'cannot create a pod, because the API server rejects it', PATIENCE.rejectedPod)];
+  return [deadEnd(owner, 'cannot create a pod, because the API server rejects it', GRACE_SECONDS.rejectedPod)];
 }
 
-/** Tells when a dead end has lasted for its patience. */
+/** Tells when a dead end has outlasted its `graceSeconds`. */
 export class DeadEndTimer {
   private since = new Map<string, number>();
 
   /** @param now the time in seconds */
   firstLasting(deadEnds: readonly DeadEnd[], now: number): DeadEnd | undefined {
     this.since = new Map(deadEnds.map(({ key }) => [key, this.since.get(key) ?? now]));
-    return deadEnds.find(({ key, patience }) => now - this.since.get(key)! >= patience);
+    return deadEnds.find(({ key, graceSeconds }) => now - this.since.get(key)! >= graceSeconds);
   }
 }

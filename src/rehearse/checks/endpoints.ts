@@ -37,7 +37,7 @@ export class ServiceHistory {
 
   neverServed({ services }: Version, live: ObjectSet): Problem[] {
     return services
-      .filter((service) => service.excuse === undefined && !this.served.has(service))
+      .filter((service) => service.whyMayBeEmpty === undefined && !this.served.has(service))
       .map((service) => ({
         object: service,
         message:
@@ -54,8 +54,8 @@ export class ServiceHistory {
       const lacks = isEmpty
         ? ['has no ready endpoint']
         : absentPortsOf(service, service.ports, live).map(({ message }) => message);
-      const excuse = service.excuse ?? 'it had one after an earlier step';
-      return lacks.map((lack) => `${titleOf(service)} ${lack}. That is not a failure, because ${excuse}.`);
+      const whyMayBeEmpty = service.whyMayBeEmpty ?? 'it had one after an earlier step';
+      return lacks.map((lack) => `${titleOf(service)} ${lack}. That is not a failure, because ${whyMayBeEmpty}.`);
     });
     return notes.filter((note) => addNew(this.noted, note));
   }

@@ -61,7 +61,7 @@ export class MissingWords {
 
   get adviceAboutFirstPod(): string | undefined {
     if (!this.staleFirstPod) return undefined;
-      return `${this.staleFirstPod}; check that it catches up with the pod that has the newest data, and never founds the cluster or becomes the primary without that data; otherwise ${CHECK_WRITE}, and that the server saves each write before it stops`;
+    return `${this.staleFirstPod}; check that it catches up with the pod that has the newest data, and never founds the cluster or becomes the primary without that data; otherwise ${CHECK_WRITE}, and that the server saves each write before it stops`;
   }
 
   areOfStep(words: Iterable<StoredWord>): boolean {

@@ -41,21 +41,21 @@ export function isComplete(history: PodHistory, newPods: readonly ExpectedPod[])
 }
 
 export function startedOutOfOrder(history: PodHistory, pods: readonly ExpectedPod[]): Problem[] {
-  return tooEarly(history, pods, 'created').map(({ object, earlier }) => ({
+  return podsOutOfOrder(history, pods, 'created').map(({ object, earlier }) => ({
     object,
     message: `was created before ${earlier.name} was ready`,
   }));
 }
 
 export function replacedOutOfOrder(history: PodHistory, pods: readonly ExpectedPod[]): Problem[] {
-  return tooEarly(history, pods, 'stopping').map(({ object, earlier }) => ({
+  return podsOutOfOrder(history, pods, 'stopping').map(({ object, earlier }) => ({
     object,
     message: `was stopped before the new ${earlier.name} was ready`,
   }));
 }
 
 /** The pods that reached a moment before the pod ahead of them was ready. */
-function tooEarly(history: PodHistory, pods: readonly ExpectedPod[], moment: Moment) {
+function podsOutOfOrder(history: PodHistory, pods: readonly ExpectedPod[], moment: Moment) {
   return pods
     .slice(1)
     .map((object, i) => ({ object, earlier: pods[i] }))

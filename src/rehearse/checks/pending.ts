@@ -61,7 +61,9 @@ function whyUnready(pod: Json): string {
   const restarted = unready.filter(({ restartCount }) => restartCount > 0).map(({ name }) => name);
   if (restarted.length > 0) return `is not ready, and has restarted its container ${enumerated(restarted)}`;
   if (pod.status?.phase !== 'Pending') return 'is running, but not ready';
-  const running = list(pod.status.initContainerStatuses).filter(({ state, ready }) => state?.running && !ready).at(-1);
+  const running = list(pod.status.initContainerStatuses)
+    .filter(({ state, ready }) => state?.running && !ready)
+    .at(-1);
   return running ? `is starting, and waits for its init container ${running.name}` : 'is starting';
 }
 

@@ -138,6 +138,6 @@ export function ephemeralState(pod: Json): 'absent' | 'starting' | 'unusable' | 
   if (!list(pod.spec.ephemeralContainers).some(isOurs)) return 'absent';
   const { running, terminated, waiting } = map(list(pod.status?.ephemeralContainerStatuses).find(isOurs)?.state);
   if (running) return undefined;
-  const isHopeless = ['InvalidImageName', 'ImagePullBackOff', 'CreateContainerConfigError'].includes(waiting?.reason);
-  return terminated || isHopeless ? 'unusable' : 'starting';
+  const cannotStart = ['InvalidImageName', 'ImagePullBackOff', 'CreateContainerConfigError'].includes(waiting?.reason);
+  return terminated || cannotStart ? 'unusable' : 'starting';
 }

@@ -16,7 +16,7 @@ export interface ExpectedService extends ObjectName {
   /** The ports that do not lead to another workload of the input, which a rehearsal may not run. */
   readonly ownPorts: readonly Json[];
   /** Why the Service may be correct without an endpoint. */
-  readonly excuse?: string;
+  readonly whyMayBeEmpty?: string;
 }
 
 /** @param input all objects of the manifests, including those that a rehearsal leaves out */
@@ -29,11 +29,13 @@ export function expectedServices(sets: readonly ExpectedSet[], input: ObjectSet)
     const runTimeLabels = fewestUnmatchedKeys(selector, owners);
     const others = otherWorkloadsOf(service, owners, input);
     const [other] = others;
-    const excuse = other ? `it selects the pods of ${titleOfObject(other.object)}` : excuseOf(runTimeLabels, owners);
+    const whyMayBeEmpty = other
+      ? `it selects the pods of ${titleOfObject(other.object)}`
+      : reasonForNoEndpoints(runTimeLabels, owners);
     const ports = list(service.spec.ports).map(map);
     const namesOfOthers = others.flatMap((workload) => portNamesOf(workload, input));
     const ownPorts = ports.filter(({ targetPort }) => !namesOfOthers.includes(targetPort));
-    return [{ ...nameOf(service), selector, ports, runTimeLabels, ownPorts, excuse }];
+    return [{ ...nameOf(service), selector, ports, runTimeLabels, ownPorts, whyMayBeEmpty }];
   });
 }
 
@@ -66,7 +68,7 @@ function otherWorkloadsOf(service: Json, owners: readonly ExpectedSet[], input: 
     .filter(isOther);
 }
 
-function excuseOf(unmatched: readonly string[], owners: readonly ExpectedSet[]): string | undefined {
+function reasonForNoEndpoints(unmatched: readonly string[], owners: readonly ExpectedSet[]): string | undefined {
   if (owners.length === 0 || unmatched.includes(POD_NAME_LABEL) || unmatched.includes(POD_INDEX_LABEL)) {
     return 'it selects a pod that does not exist yet';
   }

@@ -1,5 +1,5 @@
 import { DEFAULT_CLUSTER_DOMAIN } from '../../model/identity/names';
-import { takenDown } from '../../model/objects/disruption/update-strategy';
+import { podsUpdatedAtOnce } from '../../model/objects/disruption/update-strategy';
 import type { ObjectSet } from '../../model/objects/object-set';
 import type { SetView } from '../../model/objects/set-view';
 import type { Json } from '../../model/values/json';
@@ -42,7 +42,7 @@ export function expectedSets(all: ObjectSet): ExpectedSet[] {
       pods,
       startsOneAtATime: !view.parallel,
       updatedPods: (updated ?? []).map((ordinal) => pods[ordinal - view.start]),
-      updatesOneAtATime: takenDown(view) === 1,
+      updatesOneAtATime: podsUpdatedAtOnce(view) === 1,
       isOnDelete: updated === undefined,
       services: [...new Set([...(service ? [service] : []), ...(servicesOf.get(view) ?? [])])],
     };

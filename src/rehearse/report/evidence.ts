@@ -27,7 +27,7 @@ export interface Evidence {
 export function evidenceFor(object: ObjectName, sets: readonly ExpectedSet[], live: ObjectSet): Evidence {
   const found = liveObject(live, object);
   const hasPods = object.kind === 'Job' || object.kind === 'Deployment';
-  const pod = hasPods ? mostTellingPod(podsOf(live, object)) : object.kind === 'Pod' ? found : undefined;
+  const pod = hasPods ? podWithLogs(podsOf(live, object)) : object.kind === 'Pod' ? found : undefined;
   // Only its StatefulSet can say why a pod does not exist.
   const owner = sets.find(
     ({ namespace, pods }) => namespace === object.namespace && pods.some(({ name }) => name === object.name),
@@ -47,7 +47,7 @@ function peerLog(pod: Json | undefined, { view }: ExpectedSet): LogSource | unde
 }
 
 /** The newest pod of a Job may not have printed anything yet. */
-function mostTellingPod(pods: readonly Json[]): Json | undefined {
+function podWithLogs(pods: readonly Json[]): Json | undefined {
   return pods.filter(({ status }) => status?.phase === 'Failed').at(-1) ?? pods.at(-1);
 }
 

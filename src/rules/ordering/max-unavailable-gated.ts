@@ -3,7 +3,7 @@ import {
   isMaxUnavailable,
   rollingUpdate,
   rolls,
-  takenDown,
+  podsUpdatedAtOnce,
   updateCanLoseQuorum,
 } from '../../model/objects/disruption/update-strategy';
 import { most } from '../../model/objects/scale';
@@ -28,7 +28,7 @@ export const maxUnavailableGated: Rule = {
       return;
     }
     // If maxUnavailable amounts to one pod, dropping the field changes nothing.
-    if (Math.min(takenDown(set, most(set)), most(set)) < 2) return;
+    if (Math.min(podsUpdatedAtOnce(set, most(set)), most(set)) < 2) return;
     const off = minor === 35 ? 'Kubernetes 1.35, from 1.35.4 on,' : `Kubernetes 1.${minor}`;
     report({
       object: set.object,

@@ -2,7 +2,7 @@ import { majority, tolerated } from '../../model/identity/quorum';
 import {
   MAX_UNAVAILABLE,
   rollingUpdate,
-  takenDown,
+  podsUpdatedAtOnce,
   updateCanLoseQuorum,
 } from '../../model/objects/disruption/update-strategy';
 import { voterCount } from '../../model/objects/servers/server-conditions';
@@ -18,7 +18,7 @@ export const maxUnavailableQuorum: Rule = {
   source: 'inferred from kubernetes v1.36.3 pkg/controller/statefulset/stateful_set_utils.go L688',
   set: (set, report, { minor }) => {
     if (!updateCanLoseQuorum(set, minor)) return;
-    const taken = takenDown(set);
+    const taken = podsUpdatedAtOnce(set);
     const voters = voterCount(set);
     report({
       object: set.object,

@@ -2,7 +2,7 @@ import { type IdentityTable, budgetText, identityTable, selectorText } from './i
 import { serviceFacts, servicesBySet } from './service-facts';
 import { type Fact, type SnapshotBlock, fact, sortedBy } from './snapshot-block';
 import { claimLines, persistentVolumeLines, volumeFacts } from './volume-facts';
-import { partition, rollingUpdate, rolls, takenDown } from '../../model/objects/disruption/update-strategy';
+import { partition, rollingUpdate, rolls, podsUpdatedAtOnce } from '../../model/objects/disruption/update-strategy';
 import { ObjectSet, namespaceOf } from '../../model/objects/object-set';
 import type { SetView } from '../../model/objects/set-view';
 import { type Json, isSet } from '../../model/values/json';
@@ -87,8 +87,8 @@ function policy(set: SetView, table: IdentityTable): string {
 
 function updateOrder(set: SetView, table: IdentityTable): string {
   const first = set.start + partition(set);
-  if (takenDown(set) === 1 || first >= set.last) return table.update;
-  return `${set.last} down to ${first}, up to ${takenDown(set)} at once if the cluster supports maxUnavailable`;
+  if (podsUpdatedAtOnce(set) === 1 || first >= set.last) return table.update;
+  return `${set.last} down to ${first}, up to ${podsUpdatedAtOnce(set)} at once if the cluster supports maxUnavailable`;
 }
 
 function budgetFacts(set: SetView, table: IdentityTable): Fact[] {

@@ -328,16 +328,19 @@ describe('the stop of all pods', () => {
     expect(text).not.toContain('--allow-lost-writes');
   });
 
-  test.each([true, false])('names the first pod for a peer that stays unready only if it is stale: %s', async (isStale) => {
-    if (isStale) letFirstPodFoundCluster();
-    const { onPod } = kubectl.cluster;
-    kubectl.cluster.onPod = (pod) => {
-      onPod?.(pod);
-      if (pod.metadata.name === 'db-1' && kubectl.words.length > 0) pod.status.conditions.pop();
-    };
-    const { message, fix = '' } = (await stop(HARD)).failure!;
-    expect([message, fix.includes('a stale first pod')]).toEqual(['is running, but not ready', isStale]);
-  });
+  test.each([true, false])(
+    'names the first pod for a peer that stays unready only if it is stale: %s',
+    async (isStale) => {
+      if (isStale) letFirstPodFoundCluster();
+      const { onPod } = kubectl.cluster;
+      kubectl.cluster.onPod = (pod) => {
+        onPod?.(pod);
+        if (pod.metadata.name === 'db-1' && kubectl.words.length > 0) pod.status.conditions.pop();
+      };
+      const { message, fix = '' } = (await stop(HARD)).failure!;
+      expect([message, fix.includes('a stale first pod')]).toEqual(['is running, but not ready', isStale]);
+    },
+  );
 
   test('finds a stale first pod although each other pod has refused its first word', async () => {
     letFirstPodFoundCluster();
@@ -380,7 +383,9 @@ describe('pods that hold different words', () => {
     kubectl.read = (pod) => (pod === 'db-1' ? withoutSecondWord() : kubectl.words);
     const { status, failure, text } = await rehearse({ ...options, timeout: '60' });
     expect([status, failure!.step, failure!.timedOut]).toEqual([1, 'delete-first-pod', true]);
-    expect(failure!.message).toMatch(/; db-0 lacks none, db-1 lacks 1 and db-2 lacks none; every word is on at least one pod$/);
+    expect(failure!.message).toMatch(
+      /; db-0 lacks none, db-1 lacks 1 and db-2 lacks none; every word is on at least one pod$/,
+    );
     expect(text).not.toContain('--allow-lost-writes');
   });
 

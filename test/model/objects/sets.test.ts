@@ -8,7 +8,7 @@ import {
   ordered,
   partition,
   rolls,
-  takenDown,
+  podsUpdatedAtOnce,
   updateCanLoseQuorum,
 } from '../../../src/model/objects/disruption/update-strategy';
 import { identityOf, namespaceOf, ObjectSet } from '../../../src/model/objects/object-set';
@@ -808,7 +808,7 @@ describe('reading the update strategy of a StatefulSet', () => {
   });
 
   test('a percentage in maxUnavailable is rounded down, but to at least one pod', () => {
-    const taken = (maxUnavailable: any) => takenDown(of({ replicas: 5, ...rolling({ maxUnavailable }) }));
+    const taken = (maxUnavailable: any) => podsUpdatedAtOnce(of({ replicas: 5, ...rolling({ maxUnavailable }) }));
     expect([taken(undefined), taken(2), taken('50%'), taken('1%'), taken('x')]).toEqual([1, 2, 2, 1, 1]);
   });
 

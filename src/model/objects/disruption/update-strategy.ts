@@ -27,7 +27,7 @@ export function ordered(set: SetView): boolean {
 }
 
 /** How many pods a rolling update takes down at once. Percentages round down, to a minimum of one. */
-export function takenDown(set: SetView, replicas = set.replicas): number {
+export function podsUpdatedAtOnce(set: SetView, replicas = set.replicas): number {
   const value = rolls(set) ? rollingUpdate(set).maxUnavailable : undefined;
   const percent = typeof value === 'string' ? /^([0-9]+)%$/.exec(value) : null;
   return Math.max(1, percent ? Math.floor((Number(percent[1]) * replicas) / 100) : (integer(value) ?? 1));
@@ -35,7 +35,12 @@ export function takenDown(set: SetView, replicas = set.replicas): number {
 
 /** Whether `maxUnavailable`, if it takes effect, lets an update take down more pods than the quorum tolerates. */
 export function updateCanLoseQuorum(set: SetView, minor: number): boolean {
-  return minor >= 35 && takenDown(set) > 1 && takenDown(set) > tolerated(voterCount(set)) && needsMajority(set);
+  return (
+    minor >= 35 &&
+    podsUpdatedAtOnce(set) > 1 &&
+    podsUpdatedAtOnce(set) > tolerated(voterCount(set)) &&
+    needsMajority(set)
+  );
 }
 
 /** Whether a value is valid for a StatefulSet's `maxUnavailable`: a positive integer, or 1% to 100%. */
