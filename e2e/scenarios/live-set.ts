@@ -95,6 +95,14 @@ export class LiveSet {
     await this.context.client.delete(this.context.path(`pods/${name}`));
   }
 
+  /** Deletes a pod and its PVCs, so that the next pod gets empty volumes. */
+  public async loseDisk(pod: Pod): Promise<void> {
+    for (const claim of this.identity.pod(pod.ordinal).claims) {
+      await this.context.client.delete(this.context.path(`persistentvolumeclaims/${claim}`));
+    }
+    await this.remove(pod);
+  }
+
   /** Requests an eviction, and returns the HTTP status: 201, or 429 if a PodDisruptionBudget forbids it. */
   public evict({ name }: Pod): Promise<201 | 429> {
     const eviction = {

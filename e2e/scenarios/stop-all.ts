@@ -6,8 +6,6 @@ import { LiveSet } from './live-set';
 const PATIENCE = 900;
 
 export interface StopAllSteps {
-  /** Runs after the StatefulSet was scaled to zero. */
-  readonly whileStopping?: () => Promise<unknown>;
   /** Runs after the StatefulSet was scaled up again, before its pods have to be ready. */
   readonly whileStarting?: () => Promise<unknown>;
 }
@@ -17,7 +15,6 @@ export async function showStopOfAll(context: Context, set: LiveSet, steps: StopA
   const [before, volumes] = [await set.pods(), await set.volumes()];
   context.step('stopping all pods');
   await set.scale(0);
-  await steps.whileStopping?.();
   await context.until('all pods to be gone', PATIENCE, async () => (await set.pods()).length === 0, 1000);
   await set.scale(before.length);
   await steps.whileStarting?.();

@@ -41,15 +41,16 @@ import { containerGuide, firstWorkloadGuide, readmeApp } from './readme-app';
 import { redisCache } from './redis/cache';
 import { redisCluster } from './redis/cluster';
 import { redisClusterNfs } from './redis/cluster-nfs';
-import { redisEmptyMaster } from './redis/empty-master';
+import { redisColdEmptyMaster, redisEmptyMaster } from './redis/empty-master';
 import { misplacedPaths } from './redis/misplaced-paths';
 import { redisReconnect } from './redis/reconnect';
-import { redisReplication } from './redis/replication';
+import { redisReplication, redisPartialCopy } from './redis/replication';
 import { statedImage } from './redis/stated-image';
 import { redisUpkeep } from './redis/upkeep';
 import { REDIS_7 } from './redis/version-7';
 import { HARD_FIELD_REHEARSALS } from './rehearse/hard-field';
 import { HARD_REHEARSALS } from './rehearse/hard-servers';
+import { HARD_WRITER_REHEARSALS } from './rehearse/hard-writers';
 import { REHEARSED_SERVERS } from './rehearse/servers';
 import { imageEntryPoint, imageNginx, rehearseRights } from './rights/servers';
 import { Scenario } from './scenario';
@@ -63,6 +64,8 @@ import { webUpdatePolicies } from './web/update-policies';
 /** The scenarios that run real servers. */
 export const SYSTEMS: readonly Scenario[] = [
   redisReplication,
+  redisPartialCopy,
+  redisColdEmptyMaster,
   redisEmptyMaster,
   misplacedPaths,
   statedImage,
@@ -115,6 +118,7 @@ export const SYSTEMS: readonly Scenario[] = [
   ...REHEARSED_SERVERS,
   ...HARD_REHEARSALS,
   ...HARD_FIELD_REHEARSALS,
+  ...HARD_WRITER_REHEARSALS,
   giteaLifeCycle,
   giteaOnMariaDb,
   giteaOrdinaryYear,

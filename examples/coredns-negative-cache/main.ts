@@ -29,6 +29,7 @@ export class CoreDnsNegativeCacheChart extends Chart {
         `--initial-advertise-peer-urls=${workload.self('http://{fqdn}:2380')}`,
         `--advertise-client-urls=${workload.self('http://{fqdn}:2379')}`,
         `--initial-cluster=${workload.peers('{name}=http://{fqdn}:2380')}`,
+        '--auto-compaction-retention=1h',
       ],
       ports: [
         { name: 'client', number: 2379 },
@@ -38,6 +39,10 @@ export class CoreDnsNegativeCacheChart extends Chart {
       readiness: kplus.Probe.fromHttpGet('/readyz', { port: 2379 }),
     });
     etcd.mount('/data', workload.claim('data', { storage: Size.gibibytes(10) }));
+    workload.addNetworkPolicy({
+      clients: [kplus.Pods.select(this, 'Clients', { labels: { 'etcd-client': 'true' } })],
+      clientPorts: ['client'],
+    });
   }
 }
 

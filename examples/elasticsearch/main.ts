@@ -76,6 +76,11 @@ export class ElasticsearchChart extends Chart {
     es.mount(`${HOME}/data`, workload.claim('data', { storage: Size.gibibytes(30) }));
 
     workload.addClientService({ ports: ['http'] });
+    // Security is off, so only this keeps other pods from reading or deleting the data.
+    workload.addNetworkPolicy({
+      clients: [kplus.Pods.select(this, 'Clients', { labels: { 'es-client': 'true' } })],
+      clientPorts: ['http'],
+    });
   }
 }
 

@@ -8,7 +8,7 @@ const DATA = '/var/lib/etcd';
 export interface EtcdChartProps extends ChartProps {
   /** Members now, three at the first start. Each one more is announced by `etcdctl member add --learner` before. */
   readonly members?: number;
-  /** True after the first start: a member whose disk is lost can then come back. */
+  /** Lets an empty member join the running cluster. See the README before you set it. */
   readonly bootstrapped?: boolean;
 }
 
@@ -28,6 +28,11 @@ export class EtcdChart extends Chart {
       runAs: 1000,
     }));
 
+    // Only an empty member needs the state. It is in a ConfigMap, so that a change does not restart the others.
+    const config = new kplus.ConfigMap(this, 'Config', {
+      metadata: { name: 'etcd-cluster' },
+      data: { state: bootstrapped ? 'existing' : 'new' },
+    });
     const metrics = { port: 2381, periodSeconds: Duration.seconds(5), timeoutSeconds: Duration.seconds(3) };
     const etcd = workload.addContainer({
       name: 'etcd',
@@ -44,10 +49,12 @@ export class EtcdChart extends Chart {
         `--initial-advertise-peer-urls=${workload.self('http://{fqdn}:2380')}`,
         `--advertise-client-urls=${workload.self('http://{fqdn}:2379')}`,
         `--initial-cluster=${workload.peers('{name}=http://{fqdn}:2380', { members: PeerSelection.all() })}`,
-        `--initial-cluster-state=${bootstrapped ? 'existing' : 'new'}`,
+        '--initial-cluster-state=$(CLUSTER_STATE)',
         '--initial-cluster-token=etcd/etcd',
         '--strict-reconfig-check=true',
+        '--auto-compaction-retention=1h',
       ],
+      envVariables: { CLUSTER_STATE: kplus.EnvValue.fromConfigMap(config, 'state') },
       ports: [
         { name: 'client', number: 2379 },
         { name: 'peer', number: 2380 },

@@ -48,6 +48,13 @@ exec glusterd --no-daemon --log-file=/dev/stdout`;
     // The id of the server and its list of peers: without them it comes back as a stranger.
     gluster.mount('/var/lib/glusterd', workload.claim('state', { storage: Size.gibibytes(1) }));
     gluster.mount('/bricks', workload.claim('bricks', { storage: Size.gibibytes(50) }));
+
+    // GlusterFS asks for no password. Its bricks choose their ports when they start, so clients may use any port.
+    workload.addNetworkPolicy();
+    workload.connections.allowFrom(kplus.Pods.select(this, 'Clients', { labels: { 'gluster-client': 'true' } }), {
+      ports: [kplus.NetworkPolicyPort.tcpRange(1, 65535)],
+      isolation: kplus.PodConnectionsIsolation.POD,
+    });
   }
 }
 

@@ -1,4 +1,5 @@
 import { App, Chart, ChartProps, Size } from 'cdk8s';
+import * as kplus from 'cdk8s-plus-28';
 import { Construct } from 'constructs';
 import { Corrections, Prometheus, StatefulWorkload } from 'cdk8s-stateful';
 
@@ -25,6 +26,8 @@ export class PrometheusChart extends Chart {
       ],
     });
     this.workload = prometheus.workload;
+    // Prometheus asks for no password.
+    this.workload.addNetworkPolicy({ clients: [kplus.Pods.all(this, 'Clients')] });
   }
 }
 

@@ -1,5 +1,5 @@
-from cdk8s import Chart, Duration, Size
-from cdk8s_plus_28 import ContainerPort, ContainerResources, Cpu, CpuResources, MemoryResources, Pods, Probe
+from cdk8s import ApiObjectMetadata, Chart, Duration, Size
+from cdk8s_plus_28 import ConfigMap, ContainerPort, ContainerResources, Cpu, CpuResources, EnvValue, MemoryResources, Pods, Probe
 from cdk8s_stateful import Members, PeerSelection, Spread, StatefulWorkload
 from constructs import Construct
 
@@ -9,7 +9,7 @@ DATA = "/var/lib/etcd"
 class EtcdChart(Chart):
     """Three etcd members that know each other by name before any of them has an address."""
 
-    def __init__(self, scope: Construct, id: str, *, namespace: str = "etcd") -> None:
+    def __init__(self, scope: Construct, id: str, *, namespace: str = "etcd", bootstrapped: bool = False) -> None:
         super().__init__(scope, id, namespace=namespace)
         workload = self.workload = StatefulWorkload(
             self, "etcd",
@@ -20,6 +20,9 @@ class EtcdChart(Chart):
             spread=Spread.per_host(),
             run_as=1000,
         )
+
+        # Only an empty member needs the state. It is in a ConfigMap, so that a change does not restart the others.
+        config = ConfigMap(self, "Config", metadata=ApiObjectMetadata(name="etcd-cluster"), data={"state": "existing" if bootstrapped else "new"})
 
         def probe(path: str, failure_threshold: int) -> Probe:
             return Probe.from_http_get(
@@ -42,10 +45,12 @@ class EtcdChart(Chart):
                 f"--initial-advertise-peer-urls={workload.self('http://{fqdn}:2380')}",
                 f"--advertise-client-urls={workload.self('http://{fqdn}:2379')}",
                 f"--initial-cluster={initial_cluster}",
-                "--initial-cluster-state=new",
+                "--initial-cluster-state=$(CLUSTER_STATE)",
                 "--initial-cluster-token=etcd/etcd",
                 "--strict-reconfig-check=true",
+                "--auto-compaction-retention=1h",
             ],
+            env_variables={"CLUSTER_STATE": EnvValue.from_config_map(config, "state")},
             ports=[
                 ContainerPort(name="client", number=2379),
                 ContainerPort(name="peer", number=2380),

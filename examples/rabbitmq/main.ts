@@ -5,10 +5,14 @@ import { Members, Spread, StatefulWorkload } from 'cdk8s-stateful';
 
 const IMAGE = 'rabbitmq:4.2.5-management';
 
-const PLUGINS = '[rabbitmq_peer_discovery_k8s,rabbitmq_management,rabbitmq_prometheus].\n';
-// Since RabbitMQ 4.1, this backend joins the pod with ordinal 0, and needs no access to the Kubernetes API.
+const PLUGINS = '[rabbitmq_management,rabbitmq_prometheus].\n';
+// An empty node waits for its peers, and joins their cluster. With the backend k8s, an empty pod 0 would found a second one.
+// The reconciliation adds copies to the quorum queues that have fewer than three.
 const SETTINGS = `cluster_name = rabbitmq
-cluster_formation.peer_discovery_backend = k8s
+cluster_formation.peer_discovery_backend = classic_config
+cluster_formation.discovery_retry_limit = unlimited
+quorum_queue.continuous_membership_reconciliation.enabled = true
+quorum_queue.continuous_membership_reconciliation.target_group_size = 3
 default_queue_type = quorum
 queue_leader_locator = balanced
 total_memory_available_override_value = 1600MB
@@ -28,12 +32,12 @@ export class RabbitMqChart extends Chart {
       // After a stop of all pods, a node becomes ready only when a majority is back.
       members: Members.quorum({ bootstrapTogether: true }),
       spread: Spread.perHost(),
-      terminationGracePeriod: Duration.minutes(15),
+      terminationGracePeriod: Duration.minutes(3),
     }));
 
     const secret = kplus.Secret.fromSecretName(this, 'Secret', 'rabbitmq');
-    // A node waits up to ten minutes until every queue can spare it, and then hands its leaders to the other nodes.
-    const handOver = 'rabbitmq-upgrade await_online_quorum_plus_one -t 600; rabbitmq-upgrade drain -t 120';
+    // A node waits up to a minute until every queue can spare it, and then hands its leaders to the other nodes.
+    const handOver = 'rabbitmq-upgrade await_online_quorum_plus_one -t 60; rabbitmq-upgrade drain -t 30';
     const server = workload.addContainer({
       name: 'rabbitmq',
       image: IMAGE,
@@ -58,9 +62,12 @@ export class RabbitMqChart extends Chart {
       },
     });
 
+    const nodes = workload.peers('cluster_formation.classic_config.nodes.{ordinal+1} = rabbit@{fqdn}', {
+      separator: '\n',
+    });
     const config = new kplus.ConfigMap(this, 'Config', {
       metadata: { name: 'rabbitmq-config' },
-      data: { 'enabled_plugins': PLUGINS, '20-cluster.conf': SETTINGS },
+      data: { 'enabled_plugins': PLUGINS, '20-cluster.conf': `${SETTINGS}${nodes}\n` },
     });
     const files = kplus.Volume.fromConfigMap(this, 'ConfigVolume', config, { name: 'config' });
     server.mount('/etc/rabbitmq/enabled_plugins', files, { subPath: 'enabled_plugins' });

@@ -84,6 +84,8 @@ exec docker-entrypoint.sh redis-server /tmp/redis.conf "$@"`;
     })
     .mount('/data', workload.claim('data', { storage: STORAGE, storageClassName }));
   workload.addClientService({ ports: ['redis'] });
+  // The bus asks for no password.
+  workload.addNetworkPolicy({ clients: [kplus.Pods.all(chart, 'Clients')], clientPorts: ['redis'] });
   return workload;
 }
 

@@ -4,7 +4,6 @@ import { EtcdChart } from '../../../examples/etcd/main';
 import { Context } from '../context';
 import { example, startExample } from '../example';
 import { LiveSet } from '../live-set';
-import { whenUpdated } from '../rollout';
 import { Scenario } from '../scenario';
 
 const LOST = 2;
@@ -19,16 +18,15 @@ export const etcdDiskLost: Scenario = {
     const etcd = await Etcd.start(context, set.identity);
     await etcd.run('put', 'k', 'v');
     await context.apply(example(context, EtcdChart, { bootstrapped: true }));
-    await whenUpdated(context, set, 240);
 
     const [before, volumes] = [await etcd.member('etcd-2'), await set.volumes()];
-    await loseDisk(context, set);
+    await set.loseDisk(await set.pod(LOST));
     // A member with an empty disk either panics or rejoins as if nothing was lost, depending on what the leader
     // remembers. In both cases it has forgotten its earlier votes, so it must be removed.
     await etcd.remove(before);
     // Wipe the disk before the member is added again. Once it is added, it may start at any time, and it must not lose
     // data that the leader believes it has.
-    await loseDisk(context, set);
+    await set.loseDisk(await set.pod(LOST));
     await etcd.join('etcd-2', before.peerUrl, () => startAgain(context, set));
     await set.whenComplete();
     const { 'data-etcd-2': empty, ...others } = await set.volumes();
@@ -54,11 +52,4 @@ async function startAgain(context: Context, set: LiveSet): Promise<void> {
     (await set.pods()).find(({ ordinal, ending }) => ordinal === LOST && !ending),
   );
   await set.remove(pod);
-}
-
-/** Deletes a member's PVC and its pod, so that the next pod gets an empty volume. */
-async function loseDisk(context: Context, set: LiveSet): Promise<void> {
-  const claim = set.identity.pod(LOST).claims[0];
-  await context.client.delete(context.path(`persistentvolumeclaims/${claim}`));
-  await set.remove(await set.pod(LOST));
 }

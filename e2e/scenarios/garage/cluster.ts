@@ -10,14 +10,14 @@ import { CURL_PACKAGES, curlImage, startCurl } from '../curl';
 import { example } from '../example';
 import { Ledger } from '../ledger';
 import { LiveSet } from '../live-set';
-import { followReadme } from '../readme-steps';
+import { followReadme, whenWaiting } from '../readme-steps';
 import { Scenario } from '../scenario';
 import { showStopOfAll } from '../stop-all';
 
 export const garageCluster: Scenario = {
   name: 'garage-cluster',
   description:
-    'A Job connects three Garage nodes and creates their layout once, and they keep their objects through a rolling update and a stop of all pods',
+    'A Job connects three Garage nodes and creates their layout once, and they keep their objects through a rolling update, a stop of all pods and the lost disks of one node',
   system: 'Garage',
   images: () => [garageImage(), staticBusybox(), curlImage()],
   packages: CURL_PACKAGES,
@@ -71,6 +71,14 @@ export const garageCluster: Scenario = {
     await whenJobIsComplete(context);
     deepStrictEqual(await admin('GetClusterLayout'), layout);
     await ledger.verify();
+
+    const first = await set.pod(0);
+    await set.loseDisk(first);
+    await whenWaiting(context, first.name, first.uid);
+    await followReadme(context, 'garage', 'empty-node');
+    await set.whenComplete(600);
+    await whenAllAreUp();
+    await ledger.replicate('emptied');
   },
 };
 

@@ -15,7 +15,7 @@ const QUEUE = 'queues/%2F/words';
 export const rabbitMqCluster: Scenario = {
   name: 'rabbitmq-cluster',
   description:
-    'Three RabbitMQ nodes form one cluster, and keep the messages of a quorum queue through a rolling update and a stop of all pods',
+    'Three RabbitMQ nodes form one cluster, and keep the messages of a quorum queue through a rolling update, a stop of all pods and a lost disk',
   system: 'RabbitMQ',
   images: () => [rabbitMqImage(), curlImage()],
   packages: CURL_PACKAGES,
@@ -65,11 +65,15 @@ export const rabbitMqCluster: Scenario = {
     await ledger.showUpdate();
     await whenQueueHasThreeCopies();
 
-    await showStopOfAll(context, set, { whileStopping: () => followReadme(context, 'rabbitmq', 'stop') });
+    await showStopOfAll(context, set);
     await ledger.verify();
     await ledger.replicate('restarted');
     await whenQueueHasThreeCopies();
-    // Otherwise the pods wait for each other while the namespace is deleted.
-    await followReadme(context, 'rabbitmq', 'stop');
+
+    const first = await set.pod(0);
+    await set.loseDisk(first);
+    await set.whenReplaced(first, 900);
+    await ledger.replicate('emptied');
+    await whenQueueHasThreeCopies();
   },
 };

@@ -9,6 +9,7 @@ import { LiveSet } from '../live-set';
 import { isDenied, whenForgotten } from '../lookup';
 import { cordon, nodeNames, uncordon } from '../nodes';
 import { Prober } from '../prober';
+import { followReadme } from '../readme-steps';
 import { Scenario } from '../scenario';
 
 /**
@@ -40,6 +41,7 @@ export const redisReconnect: Scenario = {
   slow: true,
   run: async (context) => {
     await keepAnswers(context);
+    await followReadme(context, 'redis-replication', 'secret');
     const rendered = example(context, RedisReplicationChart);
     const set = await startRendered(context, rendered);
     const endpoints = await Endpoints.start(context.client);

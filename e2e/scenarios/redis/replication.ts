@@ -3,18 +3,21 @@ import { info, redis, REDIS_PACKAGES, redisImage } from './redis';
 import { RedisReplicationChart } from '../../../examples/redis-replication/main';
 import { showKill } from '../columns';
 import { Context } from '../context';
-import { startExample } from '../example';
+import { example, startExample, startRendered } from '../example';
 import { LiveSet } from '../live-set';
+import { followReadme } from '../readme-steps';
+import { whenUpdated } from '../rollout';
 import { Scenario } from '../scenario';
 
 export const redisReplication: Scenario = {
   name: 'redis-replication',
   description:
-    'the replicas follow pod 0 by its name, and a replaced replica keeps its data and resumes where it stopped',
+    'the replicas follow pod 0 by its name, and a replaced replica copies everything again because of the append-only log',
   system: 'Redis replication',
   images: () => [redisImage()],
   packages: REDIS_PACKAGES,
   run: async (context) => {
+    await followReadme(context, 'redis-replication', 'secret');
     const set = await startExample(context, RedisReplicationChart);
     const [master, ...replicas] = await set.pods();
     context.runs('redis', (await info(context, master.name, 'server')).redis_version);
@@ -45,12 +48,40 @@ export const redisReplication: Scenario = {
     strictEqual(await redis(context, 'test-redis-pod-2', '-h', masterName, 'get', 'k'), 'v1');
     strictEqual(await redis(context, 'test-redis-pod-2', '-h', 'test-redis-master', 'set', 'by-service', 'v'), 'OK');
     strictEqual(await redis(context, 'test-redis-pod-2', '-h', 'test-redis-read', 'get', 'k'), 'v1');
-    await replicaReplaced(context, set);
+    await replicaReplaced(context, set, { partial: 0, full: 1 });
   },
 };
 
-/** Checks that a replaced replica keeps its data, and only needs a partial resync. */
-async function replicaReplaced(context: Context, set: LiveSet): Promise<void> {
+export const redisPartialCopy: Scenario = {
+  ...redisReplication,
+  name: 'redis-partial-copy',
+  description:
+    'without the append-only log, a replaced replica resumes where it stopped, and the example keeps the data of such pods when it turns the log on',
+  run: async (context) => {
+    await followReadme(context, 'redis-replication', 'secret');
+    const rendered = example(context, RedisReplicationChart);
+    const statefulSet = rendered.objects.find(({ kind }) => kind === 'StatefulSet')!;
+    statefulSet.spec.template.spec.containers[0].args.push('--appendonly', 'no');
+    delete statefulSet.spec.template.spec.initContainers;
+    const set = await startRendered(context, rendered);
+    strictEqual(await redis(context, 'test-redis-pod-0', 'set', 'k', 'v1'), 'OK');
+    await replicaReplaced(context, set, { partial: 1, full: 0 });
+
+    await context.apply(example(context, RedisReplicationChart));
+    await whenUpdated(context, set, 400);
+    for (const { name } of await set.pods()) {
+      strictEqual((await info(context, name, 'persistence')).aof_enabled, '1');
+      strictEqual(await redis(context, name, 'get', 'while-away'), 'v');
+    }
+  },
+};
+
+/** Checks that a replaced replica has all data, and which kind of resync it has needed. */
+async function replicaReplaced(
+  context: Context,
+  set: LiveSet,
+  resyncs: { partial: number; full: number },
+): Promise<void> {
   const [before, syncs] = [await set.pod(1), await info(context, 'test-redis-pod-0', 'stats')];
   await showKill(set, before, {
     away: async () => strictEqual(await redis(context, 'test-redis-pod-0', 'set', 'while-away', 'v'), 'OK'),
@@ -61,7 +92,7 @@ async function replicaReplaced(context: Context, set: LiveSet): Promise<void> {
       const { sync_partial_ok: partial, sync_full: full } = await info(context, 'test-redis-pod-0', 'stats');
       deepStrictEqual(
         { partial: Number(partial) - Number(syncs.sync_partial_ok), full: Number(full) - Number(syncs.sync_full) },
-        { partial: 1, full: 0 },
+        resyncs,
       );
     },
   });

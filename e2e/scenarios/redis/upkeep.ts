@@ -5,6 +5,7 @@ import { showDrain, showScale, showUpdate } from '../columns';
 import { Context } from '../context';
 import { startExample } from '../example';
 import { LiveSet } from '../live-set';
+import { followReadme } from '../readme-steps';
 import { restart } from '../rollout';
 import { Scenario } from '../scenario';
 
@@ -18,6 +19,7 @@ export const redisUpkeep: Scenario = {
   packages: REDIS_PACKAGES,
   disturbs: true,
   run: async (context) => {
+    await followReadme(context, 'redis-replication', 'secret');
     const set = await startExample(context, RedisReplicationChart);
     context.runs('redis', (await info(context, 'test-redis-pod-0', 'server')).redis_version);
     strictEqual(await redis(context, 'test-redis-pod-0', 'set', 'k', 'v'), 'OK');

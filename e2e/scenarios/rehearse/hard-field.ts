@@ -36,13 +36,8 @@ const COUCHDB: Words = {
   },
 };
 
-/** Turns a program with its own app into a chart of the stage, and synthesizes it. */
 function synthField(stage: Stage, file: string, change = (program: string) => program): string {
-  const program = change(readFileSync(PLACES.corpusPath(CORPUS, file), 'utf8'))
-    .replace(/namespace: 'new-\w+'/, "namespace: 'prod'")
-    .replace(/^const app = .*/m, 'export function MyChart(app: App) {')
-    .replace('app.synth();', '}');
-  return stage.synthProgram('app.yaml', program);
+  return stage.synthApp(change(readFileSync(PLACES.corpusPath(CORPUS, file), 'utf8')));
 }
 
 const synchronousPatroni: Scenario = {

@@ -2,6 +2,7 @@
 import { strictEqual } from 'assert';
 import { App, ChartProps, Size } from 'cdk8s';
 import { HardRuns, Words, tolerances, wordOptions } from './hard-run';
+import { copyRedisReplica, followRedisPartner, replaceEtcdMember, replaceGarageNode } from './manual-steps';
 import { Stage } from './stage';
 import { ElasticsearchChart } from '../../../examples/elasticsearch/main';
 import { EtcdChart } from '../../../examples/etcd/main';
@@ -13,10 +14,12 @@ import { RedisClusterChart } from '../../../examples/redis-cluster/main';
 import { RedisReplicationChart } from '../../../examples/redis-replication/main';
 import { Corrections, Credentials, Etcd, Postgres, Redis } from '../../../src';
 import { REHEARSE_SCRIPT } from '../../../src/cli/templates/workload';
+import type { Json } from '../../../src/model/values/json';
 import { STEP_TITLES, StepId } from '../../../src/rehearse/step-ids';
 import { JAVA_PACKAGES } from '../../harness/build/java-libraries';
 import { readmeProgram } from '../../harness/build/readme-program';
 import { staticBusybox } from '../../harness/images/library';
+import { Context } from '../context';
 import { CURL_IMAGE, CURL_PACKAGES, curlImage } from '../curl';
 import { elasticsearchImage } from '../elasticsearch/image';
 import * as etcd from '../etcd/images';
@@ -27,6 +30,7 @@ import { EXAMPLE_PROGRAMS, exampleImage as mariaDbImage } from '../mysql/mariadb
 import * as postgres from '../postgres/images';
 import { rabbitMqImage } from '../rabbitmq/image';
 import { PACKAGES as ALERTMANAGER_PACKAGES, alertmanagerImage } from '../readme-app';
+import { whenWaiting } from '../readme-steps';
 import { clusterImage } from '../redis/cluster';
 import * as redis from '../redis/images';
 import { Scenario } from '../scenario';
@@ -37,14 +41,14 @@ interface Server extends Words, Pick<Scenario, 'system' | 'images' | 'packages'>
   readonly options?: readonly string[];
   /** The step that the server is known not to survive by itself. */
   readonly failsAt?: StepId;
+  /** What an administrator does while the step "lost disk" waits. */
+  readonly manualSteps?: (context: Context) => Promise<void>;
   /** Returns the file with the manifests. */
   synth(stage: Stage): string;
 }
 
 const PASSWORD = 'only-for-tests';
 const ASYNCHRONOUS = '--allow-lost-writes';
-/** For the examples whose README has manual steps for a lost disk. */
-const KEEP_DISK = '--skip=lost-disk';
 const WITH_CURL = `--image=${CURL_IMAGE}`;
 const CURL = 'curl -fsS --max-time 20';
 
@@ -134,8 +138,9 @@ const EXAMPLES: readonly Server[] = [
     system: 'Redis',
     images: () => [clusterImage()],
     ...REDIS_WORDS,
-    options: ['--timeout=150'],
-    failsAt: 'lost-disk',
+    secrets: { 'redis-password': { password: PASSWORD } },
+    options: [ASYNCHRONOUS],
+    manualSteps: copyRedisReplica,
   },
   {
     ...ofExample('redis-cluster', RedisClusterChart),
@@ -144,14 +149,16 @@ const EXAMPLES: readonly Server[] = [
     secrets: { 'redis-password': { password: PASSWORD } },
     write: 'redis-cli -c set $WORD 1 | grep -x OK',
     read: 'redis-cli --cluster call 127.0.0.1:6379 keys "*" --cluster-only-masters',
-    options: [ASYNCHRONOUS, KEEP_DISK],
+    options: [ASYNCHRONOUS],
+    manualSteps: followRedisPartner,
   },
   {
     ...ofExample('etcd', EtcdChart),
     system: 'etcd',
     images: () => [etcd.serverImage(), etcd.clientImage()],
     ...ETCD_WORDS,
-    options: [`--image=${etcd.CLIENT_IMAGE}`, KEEP_DISK],
+    options: [`--image=${etcd.CLIENT_IMAGE}`],
+    manualSteps: replaceEtcdMember,
   },
   {
     ...ofExample('mariadb', MariaDbChart),
@@ -191,8 +198,7 @@ const EXAMPLES: readonly Server[] = [
     write: `${RABBITMQ}/queues/%2F/words -X PUT --json '{"durable":true,"arguments":{"x-delivery-limit":-1}}' &&
       ${RABBITMQ}/exchanges/%2F/amq.default/publish --json '{"routing_key":"words","payload":"'$WORD'","payload_encoding":"string","properties":{}}' | grep true`,
     read: `${RABBITMQ}/queues/%2F/words/get --json '{"count":10000,"ackmode":"ack_requeue_true","encoding":"auto"}'`,
-    // The README has manual steps for a stop too, because the preStop hook would wait ten minutes for a quorum.
-    options: [WITH_CURL, '--skip=stop-and-start', KEEP_DISK],
+    options: [WITH_CURL],
   },
   {
     ...ofExample('garage', GarageChart),
@@ -202,12 +208,14 @@ const EXAMPLES: readonly Server[] = [
     secrets: { garage: { 'rpc-secret': '5d'.repeat(32), 'admin-token': PASSWORD } },
     write: `${GARAGE}/CreateBucket --json '{"globalAlias":"'$WORD'"}'`,
     read: `${GARAGE_HAS_SAVED_PEERS} && ${GARAGE}/ListBuckets`,
-    options: [WITH_CURL, KEEP_DISK],
+    options: [WITH_CURL],
+    manualSteps: replaceGarageNode,
   },
 ];
 
 function scenarioOf(server: Server): Scenario {
-  const { id, title, system, images, packages, options = [], failsAt } = server;
+  const { id, system, images, packages, options = [], failsAt, manualSteps } = server;
+  const title = manualSteps ? `${server.title} with the manual steps for a lost disk` : server.title;
   const command = ['rehearse --hard', ...tolerances(options)].join(' ');
   const verdict = failsAt ? `fails ${title} in the step "${STEP_TITLES[failsAt]}"` : `passes ${title}`;
   return {
@@ -220,10 +228,24 @@ function scenarioOf(server: Server): Scenario {
     run: async (context) => {
       const stage = await Stage.of(context);
       const args = [server.synth(stage), ...wordOptions(stage, server), ...options];
-      const { failure } = await new HardRuns(stage, id, title).run(args);
-      strictEqual(failure?.step, failsAt);
+      const rehearsing = new HardRuns(stage, id, title)
+        .run(args)
+        .then(({ failure }) => strictEqual(failure?.step, failsAt));
+      await Promise.all([rehearsing, manualSteps && afterLostDisk(stage.inside(), manualSteps)]);
     },
   };
+}
+
+/** The rehearsal keeps writing during the manual steps, and reads every word after them. */
+async function afterLostDisk(context: Context, manualSteps: (context: Context) => Promise<void>): Promise<void> {
+  const items = async (resource: string): Promise<Json[]> => (await context.client.get(context.path(resource))).items;
+  const firstClaimId = async (): Promise<string | undefined> =>
+    (await items('persistentvolumeclaims')).find(({ metadata }) => /^data-.*-0$/.test(metadata.name))?.metadata.uid;
+  const original = await context.until('the first PVC', 600, firstClaimId, 1000);
+  await context.until('its successor', 3600, async () => ((await firstClaimId()) ?? original) !== original, 1000);
+  const [set] = await items('apps/v1/statefulsets');
+  await whenWaiting(context, `${set.metadata.name}-0`);
+  await manualSteps(context);
 }
 
 const readme: Scenario = {

@@ -1,8 +1,9 @@
-// Images of clustered servers that have no class, made of BusyBox and conda-forge's builds.
+// Images of clustered servers that have no class, made of BusyBox and conda-forge's builds, or of Debian's packages.
 import { readFileSync, readdirSync } from 'fs';
 import { join, resolve } from 'path';
 import { cachedFolder, runTool } from '../../harness/build/cached-folder';
 import { condaPackages } from '../../harness/build/conda-packages';
+import { debianRoot, minimalRoot } from '../../harness/build/debian-root';
 import { condaPrograms } from '../../harness/images/conda';
 import { Image } from '../../harness/images/image';
 import { curlImage } from '../curl';
@@ -83,6 +84,29 @@ export function couchDbImage(): Image {
     entrypoint: ['/entrypoint.sh', home],
     variables: { HOME: '/tmp' },
   };
+}
+
+/** The image of the example `mariadb` has the plain tag, and lacks Galera. */
+export const GALERA_IMAGE = 'mariadb:10.11.19-galera';
+
+export function galeraImage(): Image {
+  const commands = [
+    'groupadd --system --gid 999 mysql && useradd --system --uid 999 --gid mysql mysql',
+    'install_packages mariadb-server',
+    'rm -r /var/lib/mysql',
+    "sed -i 's/^bind-address/#&/' /etc/mysql/mariadb.conf.d/*.cnf",
+  ];
+  const root = debianRoot(
+    { name: 'galera', commands, without: ['/usr/bin/aria_*', '/usr/bin/myisam*'] },
+    minimalRoot('bookworm'),
+  );
+  return { name: GALERA_IMAGE, root, programs: {}, writable: ['/run/mysqld', '/var/lib/mysql'] };
+}
+
+export function openLdapImage(): Image {
+  const commands = ['install_packages slapd ldap-utils', 'rm -r /var/lib/ldap'];
+  const root = debianRoot({ name: 'openldap', commands }, minimalRoot('bookworm'));
+  return { name: 'example.com/openldap:2.5.13', root, programs: {} };
 }
 
 function filesIn(folder: string, pattern: RegExp): string[] {

@@ -73,6 +73,14 @@ export class Stage {
     return this.folder.path;
   }
 
+  /** A context for the namespace of the rehearsal. */
+  public inside(): Context {
+    const { context } = this;
+    const inside = new Context(this.namespace, context.client, context.kubectl, (line) => context.step(line));
+    context.atEnd(async () => inside.halt());
+    return inside;
+  }
+
   /** Writes a file, and returns its name. */
   public write(name: string, text: string): string {
     mkdirSync(dirname(this.folder.file(name)), { recursive: true });
@@ -92,6 +100,15 @@ export class Stage {
     const app = new App();
     declareProgram(app, program, this.namespace);
     return this.write(name, app.synthYaml());
+  }
+
+  /** The same for a program that has its own app and namespace. */
+  public synthApp(program: string): string {
+    const asChart = program
+      .replace(/namespace: '[\w-]+'/, "namespace: 'prod'")
+      .replace(/^const app = .*/m, 'export function MyChart(app: App) {')
+      .replace('app.synth();', '}');
+    return this.synthProgram('app.yaml', asChart);
   }
 
   /** Runs a line of shell in which `cdk8s-stateful` is this checkout's command. The arguments are appended to it. */

@@ -61,6 +61,7 @@ spec:
             - --initial-advertise-peer-urls=http://$(POD_NAME).etcd.default.svc.cluster.local:2380
             - --advertise-client-urls=http://$(POD_NAME).etcd.default.svc.cluster.local:2379
             - --initial-cluster=etcd-0=http://etcd-0.etcd.default.svc.cluster.local:2380,etcd-1=http://etcd-1.etcd.default.svc.cluster.local:2380,etcd-2=http://etcd-2.etcd.default.svc.cluster.local:2380
+            - --auto-compaction-retention=1h
           command:
             - /usr/local/bin/etcd
           env:
@@ -154,3 +155,33 @@ spec:
       app.kubernetes.io/name: etcd
       cdk8s-stateful.dev/set: etcd
   unhealthyPodEvictionPolicy: IfHealthyBudget
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/instance: etcd
+    app.kubernetes.io/managed-by: cdk8s
+    app.kubernetes.io/name: etcd
+  name: etcd
+  namespace: default
+spec:
+  ingress:
+    - from:
+        - podSelector:
+            matchLabels:
+              app.kubernetes.io/name: etcd
+              cdk8s-stateful.dev/set: etcd
+    - from:
+        - podSelector:
+            matchLabels:
+              etcd-client: "true"
+      ports:
+        - port: 2379
+          protocol: TCP
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/name: etcd
+      cdk8s-stateful.dev/set: etcd
+  policyTypes:
+    - Ingress

@@ -192,6 +192,36 @@ spec:
     cdk8s-stateful.dev/set: es
   type: ClusterIP
 ---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/instance: es
+    app.kubernetes.io/managed-by: cdk8s
+    app.kubernetes.io/name: es
+  name: es
+  namespace: elasticsearch
+spec:
+  ingress:
+    - from:
+        - podSelector:
+            matchLabels:
+              app.kubernetes.io/name: es
+              cdk8s-stateful.dev/set: es
+    - from:
+        - podSelector:
+            matchLabels:
+              es-client: "true"
+      ports:
+        - port: 9200
+          protocol: TCP
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/name: es
+      cdk8s-stateful.dev/set: es
+  policyTypes:
+    - Ingress
+---
 apiVersion: v1
 kind: ConfigMap
 metadata:

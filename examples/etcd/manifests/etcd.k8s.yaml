@@ -66,9 +66,10 @@ spec:
             - --initial-advertise-peer-urls=http://$(POD_NAME).etcd.etcd.svc.cluster.local:2380
             - --advertise-client-urls=http://$(POD_NAME).etcd.etcd.svc.cluster.local:2379
             - --initial-cluster=etcd-0=http://etcd-0.etcd.etcd.svc.cluster.local:2380,etcd-1=http://etcd-1.etcd.etcd.svc.cluster.local:2380,etcd-2=http://etcd-2.etcd.etcd.svc.cluster.local:2380
-            - --initial-cluster-state=new
+            - --initial-cluster-state=$(CLUSTER_STATE)
             - --initial-cluster-token=etcd/etcd
             - --strict-reconfig-check=true
+            - --auto-compaction-retention=1h
           command:
             - /usr/local/bin/etcd
           env:
@@ -80,6 +81,11 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.labels['apps.kubernetes.io/pod-index']
+            - name: CLUSTER_STATE
+              valueFrom:
+                configMapKeyRef:
+                  key: state
+                  name: etcd-cluster
           image: gcr.io/etcd-development/etcd:v3.6.16
           livenessProbe:
             failureThreshold: 6
@@ -260,3 +266,12 @@ spec:
   policyTypes:
     - Ingress
     - Egress
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: etcd-cluster
+  namespace: etcd
+data:
+  state: new
+immutable: false

@@ -163,3 +163,48 @@ spec:
       app.kubernetes.io/name: gluster
       cdk8s-stateful.dev/set: gluster
   unhealthyPodEvictionPolicy: IfHealthyBudget
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/instance: gluster
+    app.kubernetes.io/managed-by: cdk8s
+    app.kubernetes.io/name: gluster
+  name: gluster
+  namespace: glusterfs
+spec:
+  ingress:
+    - from:
+        - podSelector:
+            matchLabels:
+              app.kubernetes.io/name: gluster
+              cdk8s-stateful.dev/set: gluster
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/name: gluster
+      cdk8s-stateful.dev/set: gluster
+  policyTypes:
+    - Ingress
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: allowingressc804a4d204068ee6c5cd76123028bfb0e-c89a0b49
+  namespace: glusterfs
+spec:
+  ingress:
+    - from:
+        - podSelector:
+            matchLabels:
+              gluster-client: "true"
+      ports:
+        - endPort: 65535
+          port: 1
+          protocol: TCP
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/name: gluster
+      cdk8s-stateful.dev/set: gluster
+  policyTypes:
+    - Ingress

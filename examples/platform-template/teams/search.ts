@@ -17,5 +17,6 @@ export class SearchChart extends TeamChart {
       resources: resources(500, 2048),
     });
     index.claim('index', { storage: Size.gibibytes(100) }).mount(server, '/var/lib/index');
+    index.addNetworkPolicy({ clients: [kplus.Pods.all(this, 'Clients')] });
   }
 }

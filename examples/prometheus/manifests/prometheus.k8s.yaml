@@ -227,3 +227,31 @@ spec:
     app.kubernetes.io/name: prometheus
     cdk8s-stateful.dev/set: prometheus
   type: ClusterIP
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/instance: prometheus
+    app.kubernetes.io/managed-by: cdk8s
+    app.kubernetes.io/name: prometheus
+  name: prometheus
+  namespace: monitoring
+spec:
+  ingress:
+    - from:
+        - podSelector:
+            matchLabels:
+              app.kubernetes.io/name: prometheus
+              cdk8s-stateful.dev/set: prometheus
+    - from:
+        - podSelector: {}
+      ports:
+        - port: 9090
+          protocol: TCP
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/name: prometheus
+      cdk8s-stateful.dev/set: prometheus
+  policyTypes:
+    - Ingress

@@ -60,7 +60,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-stateful.dev/config-hash: 3218b6da80503cc0a7eb59db4aa7fe1f
+        cdk8s-stateful.dev/config-hash: fde6116a3097f9fb801baa7ae8e2cb6c
       labels:
         app.kubernetes.io/name: rabbitmq
         cdk8s-stateful.dev/set: rabbitmq
@@ -97,7 +97,7 @@ spec:
                 command:
                   - sh
                   - -c
-                  - rabbitmq-upgrade await_online_quorum_plus_one -t 600; rabbitmq-upgrade drain -t 120
+                  - rabbitmq-upgrade await_online_quorum_plus_one -t 60; rabbitmq-upgrade drain -t 30
           name: rabbitmq
           ports:
             - containerPort: 5672
@@ -176,7 +176,7 @@ spec:
         runAsUser: 999
         seccompProfile:
           type: RuntimeDefault
-      terminationGracePeriodSeconds: 900
+      terminationGracePeriodSeconds: 180
       topologySpreadConstraints:
         - labelSelector:
             matchLabels:
@@ -265,11 +265,17 @@ metadata:
 data:
   20-cluster.conf: |
     cluster_name = rabbitmq
-    cluster_formation.peer_discovery_backend = k8s
+    cluster_formation.peer_discovery_backend = classic_config
+    cluster_formation.discovery_retry_limit = unlimited
+    quorum_queue.continuous_membership_reconciliation.enabled = true
+    quorum_queue.continuous_membership_reconciliation.target_group_size = 3
     default_queue_type = quorum
     queue_leader_locator = balanced
     total_memory_available_override_value = 1600MB
     disk_free_limit.absolute = 2GB
+    cluster_formation.classic_config.nodes.1 = rabbit@rabbitmq-0.rabbitmq.rabbitmq.svc.cluster.local
+    cluster_formation.classic_config.nodes.2 = rabbit@rabbitmq-1.rabbitmq.rabbitmq.svc.cluster.local
+    cluster_formation.classic_config.nodes.3 = rabbit@rabbitmq-2.rabbitmq.rabbitmq.svc.cluster.local
   enabled_plugins: |
-    [rabbitmq_peer_discovery_k8s,rabbitmq_management,rabbitmq_prometheus].
+    [rabbitmq_management,rabbitmq_prometheus].
 immutable: false

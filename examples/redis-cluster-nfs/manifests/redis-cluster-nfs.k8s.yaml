@@ -211,6 +211,34 @@ spec:
     cdk8s-stateful.dev/set: redis-app
   type: ClusterIP
 ---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/instance: redis-app
+    app.kubernetes.io/managed-by: cdk8s
+    app.kubernetes.io/name: redis-app
+  name: redis-app
+  namespace: redis-cluster-nfs
+spec:
+  ingress:
+    - from:
+        - podSelector:
+            matchLabels:
+              app.kubernetes.io/name: redis-app
+              cdk8s-stateful.dev/set: redis-app
+    - from:
+        - podSelector: {}
+      ports:
+        - port: 6379
+          protocol: TCP
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/name: redis-app
+      cdk8s-stateful.dev/set: redis-app
+  policyTypes:
+    - Ingress
+---
 apiVersion: v1
 kind: PersistentVolume
 metadata:

@@ -30,7 +30,7 @@ metadata:
   name: test-redis-pod
   namespace: default
 spec:
-  podManagementPolicy: OrderedReady
+  podManagementPolicy: Parallel
   replicas: 3
   selector:
     matchLabels:
@@ -48,13 +48,16 @@ spec:
         - args:
             - --dir
             - /data
-            - --save
-            - "60"
-            - "1"
+            - --appendonly
+            - "yes"
+            - --repl-diskless-sync-delay
+            - "0"
             - --replica-announce-ip
             - $(POD_NAME).test-redis-service.default.svc.cluster.local
-            - --protected-mode
-            - "no"
+            - --requirepass
+            - $(REDISCLI_AUTH)
+            - --masterauth
+            - $(REDISCLI_AUTH)
           command:
             - /bin/sh
             - -c
@@ -73,6 +76,11 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.labels['apps.kubernetes.io/pod-index']
+            - name: REDISCLI_AUTH
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: redis-password
           image: redis:8.10.2
           livenessProbe:
             exec:
@@ -109,6 +117,53 @@ spec:
             - mountPath: /data
               name: data
       enableServiceLinks: false
+      initContainers:
+        - args:
+            - test-redis-pod-1.test-redis-service.default.svc.cluster.local
+            - test-redis-pod-2.test-redis-service.default.svc.cluster.local
+          command:
+            - sh
+            - -c
+            - |-
+              has_data() { [ -e /data/appendonlydir ] || [ -e /data/appendonly.aof ]; }
+              is_empty() { info=$(timeout 5 redis-cli -h "$1" info) && echo "$info" | grep -q ^loading:0 && ! echo "$info" | grep -q '^db[0-9]'; }
+              if ! has_data && [ -e /data/dump.rdb ]; then cp /data/dump.rdb /data/copy.rdb && mv /data/copy.rdb /data/appendonly.aof || exit; fi
+              [ "$POD_ORDINAL" = 0 ] || exit 0
+              trap 'exit 1' TERM
+              for replica; do
+                until has_data || is_empty "$replica"; do
+                  echo "This disk is empty, but $replica has keys or does not answer. Waiting for a copy of the data."
+                  sleep 3
+                done
+              done
+            - wait-for-data
+          env:
+            - name: POD_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.name
+            - name: POD_ORDINAL
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.labels['apps.kubernetes.io/pod-index']
+            - name: REDISCLI_AUTH
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: redis-password
+          image: redis:8.10.2
+          name: wait-for-data
+          resources:
+            requests:
+              memory: 32Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+          volumeMounts:
+            - mountPath: /data
+              name: data
       securityContext:
         fsGroup: 999
         fsGroupChangePolicy: OnRootMismatch
