@@ -1,4 +1,4 @@
-import { deepStrictEqual, rejects, strictEqual } from 'assert';
+import { deepStrictEqual, match, rejects, strictEqual } from 'assert';
 import { createHash } from 'crypto';
 import { join } from 'path';
 import { GarageChart } from '../../../examples/garage/main';
@@ -79,6 +79,9 @@ export const garageCluster: Scenario = {
     await set.whenComplete(600);
     await whenAllAreUp();
     await ledger.replicate('emptied');
+    await context.eventually('only the new layout to be in use', async () =>
+      match(await context.exec('garage-1', ['/garage', 'layout', 'history']), /in a stable state/),
+    );
   },
 };
 
