@@ -165,8 +165,12 @@ start_private_server() {
   done
 }
 
+# Returns the exit code of the server. The signal is INT, because with TERM, Postgres would wait for its clients to leave. It is repeated,
+# because a background process ignores INT until it has set its own handler. e2e/operation/postgres-stops.ts tests this.
+# See https://www.postgresql.org/docs/17/server-shutdown.html
+# and https://www.gnu.org/software/bash/manual/html_node/Signals.html
 stop_server() {
-  kill -INT "$server"
+  while kill -INT "$server" 2> /dev/null; do sleep 0.2; done
   wait "$server"
 }
 

@@ -92,16 +92,8 @@ fi
 
 env "${SERVER_ENVIRONMENT[@]}" postgres "${settings[@]}" &
 server=$!
-# With TERM, Postgres would wait for its clients to leave.
-# See https://www.postgresql.org/docs/17/server-shutdown.html
-trap 'kill -INT "$server"' INT TERM
+trap 'stop_server; exit $?' INT TERM
 /scripts/upkeep.sh "$server" &
+# One signal is enough here, because the server has just answered the comparison.
 watch_unseen kill -INT "$server" &
-
-status=1
-# A signal also ends `wait`, so the loop continues until the server has exited.
-# See https://www.gnu.org/software/bash/manual/html_node/Signals.html
-while kill -0 "$server" 2> /dev/null; do
-  wait "$server" && status=0 || status=$?
-done
-exit "$status"
+wait "$server"

@@ -31,7 +31,7 @@ function members(run: Run, namespace: string, image = IMAGES.postgres): Member[]
   return [0, 1].map((ordinal) => new Member(run, image, objects, ordinal));
 }
 
-async function sql(pod: Member, statement: string): Promise<string> {
+export async function sql(pod: Member, statement: string): Promise<string> {
   return succeeded(await pod.exec(['psql', '-XAtq', '--command', statement]));
 }
 
@@ -44,7 +44,7 @@ async function store(pods: readonly Member[], word: string): Promise<void> {
 }
 
 /** The children of Postgres have their own process groups, so killing the container's group would not end them at once. */
-async function stop(pod: Member): Promise<void> {
+export async function stop(pod: Member): Promise<void> {
   await pod.exec(['pg_ctl', 'stop', '--mode=fast']);
   await pod.kill();
 }

@@ -13,6 +13,7 @@ import { addressOf } from './member';
 import { MIGRATION_CASES } from './migrations';
 import { IMAGE_CASES } from './postgres-image';
 import { MEMBER_CASES } from './postgres-members';
+import { STOP_CASES } from './postgres-stops';
 import { CLOCK_CASES } from './redis-clock';
 import { RECOVERY_CASES } from './redis-recovery';
 import { runTool } from '../../harness/build/cached-folder';
@@ -26,6 +27,7 @@ const CASES: readonly Case[] = [
   ...MIGRATION_CASES,
   ...IMAGE_CASES,
   ...MEMBER_CASES,
+  ...STOP_CASES,
   ...START_CASES,
   ...CLOCK_CASES,
   ...RECOVERY_CASES,

@@ -1987,7 +1987,7 @@ data:
       done
     }
     stop_server() {
-      kill -INT "$server"
+      while kill -INT "$server" 2> /dev/null; do sleep 0.2; done
       wait "$server"
     }
     standby_limits() {
@@ -2814,14 +2814,10 @@ data:
     fi
     env "${SERVER_ENVIRONMENT[@]}" postgres "${settings[@]}" &
     server=$!
-    trap 'kill -INT "$server"' INT TERM
+    trap 'stop_server; exit $?' INT TERM
     /scripts/upkeep.sh "$server" &
     watch_unseen kill -INT "$server" &
-    status=1
-    while kill -0 "$server" 2> /dev/null; do
-      wait "$server" && status=0 || status=$?
-    done
-    exit "$status"
+    wait "$server"
   trial-members: |
     db-0
   trial.sh: |
