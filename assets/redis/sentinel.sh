@@ -64,12 +64,41 @@ start() {
   exec "$ENGINE-server" /data/sentinel.conf --sentinel
 }
 
-# A primary that is about to stop first refuses writes, because its successor would not receive them.
+# Prints the hosts of the replicas that this pod's Sentinel could promote.
+# See sentinelSelectSlave in https://github.com/redis/redis/blob/7.4.1/src/sentinel.c
+candidates() {
+  ask_own_sentinel sentinel replicas "$MASTER_NAME" | awk '
+    NR % 2 { name = $0; next }
+    { of[name] = $0 }
+    name == "slave-priority" && $0 > 0 {
+      answers = of["flags"] !~ /s_down|disconnected/
+      followed_recently = of["master-link-down-time"] + 0 <= 10 * of["down-after-milliseconds"]
+      if (answers && followed_recently) print of["ip"]
+    }'
+}
+
+# Succeeds if there are candidates, and each has confirmed the offset that this server had at the first call. The offset keeps growing
+# without writes, because the messages of the Sentinels are also replicated.
+candidates_have_caught_up() {
+  replication=$(ask_own_server info replication) || return
+  last_write=${last_write:-$(field master_repl_offset "$replication")}
+  hosts=$(candidates)
+  [ -n "$hosts" ] || return
+  for host in $hosts; do
+    confirmed=$(echo "$replication" | sed -n "s/.*:ip=$host,port=6379,state=online,offset=\([0-9]*\).*/\1/p" | tail -n 1)
+    [ "${confirmed:--1}" -ge "$last_write" ] || return
+  done
+}
+
+# A primary that is about to stop first refuses writes, because its successor would not receive them. A Sentinel that is asked for a
+# failover chooses by offsets that can be 30 seconds old, so it is asked only when every candidate has all writes. If that does not happen,
+# the primary stops anyway, and the Sentinels replace it as they do after a crash.
 hand_over() {
-  ask_own_server config set min-replicas-to-write 1000 || return 0
+  # With min-replicas-max-lag 0, the server would ignore min-replicas-to-write.
+  ask_own_server config set min-replicas-to-write 1000 min-replicas-max-lag 10 || return 0
   for _ in $(seq 25); do
     is_named_by_own_sentinel || return 0
-    ask_own_sentinel sentinel failover "$MASTER_NAME" || true
+    if candidates_have_caught_up; then ask_own_sentinel sentinel failover "$MASTER_NAME" || true; fi
     sleep 1
   done
 }

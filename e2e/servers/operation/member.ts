@@ -55,6 +55,11 @@ export class Member extends LocalPod {
     return this.exec(container.readinessProbe.exec.command, { container });
   }
 
+  /** Runs the preStop hook of the server's container. */
+  public preStop(): Promise<Outcome> {
+    return this.exec(this.memberContainers[0].lifecycle.preStop.exec.command);
+  }
+
   public async untilReady(): Promise<void> {
     const isReady = async () => {
       for (const container of this.running.values()) container.check();

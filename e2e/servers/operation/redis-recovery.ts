@@ -4,7 +4,7 @@ import { Duration } from 'cdk8s';
 import type { Case } from './case';
 import { IMAGES } from './images';
 import type { Member } from './member';
-import { ask, clockOf, redisMembers, startAll } from './redis-members';
+import { ask, clockOf, namedPrimary, redisMembers, startAll } from './redis-members';
 import { succeeded } from '../../harness/process/execute';
 import type { Run } from '../../harness/process/run';
 import { waitFor } from '../../harness/process/wait';
@@ -29,12 +29,6 @@ async function returnWithOlderDisk(run: Run, pods: readonly Member[]): Promise<v
   cpSync(copy, log, { recursive: true });
   for (const pod of pods) pod.start();
   await waitFor('the primary to ask', 180, () => existsSync(primary.file('run/redis/undecided')));
-}
-
-/** The primary that the Sentinel of a member names. */
-async function namedPrimary(pod: Member): Promise<string> {
-  const command = ['redis-cli', '-s', '/run/redis/sentinel.sock', 'sentinel', 'get-master-addr-by-name', 'db'];
-  return succeeded(await pod.exec(command)).split('-peer.')[0];
 }
 
 /** Holds recover.sh at the end of its download, until the returned function is called. */

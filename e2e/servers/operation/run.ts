@@ -15,6 +15,7 @@ import { IMAGE_CASES } from './postgres-image';
 import { MEMBER_CASES } from './postgres-members';
 import { STOP_CASES } from './postgres-stops';
 import { CLOCK_CASES } from './redis-clock';
+import { HAND_OVER_CASES } from './redis-hand-over';
 import { RECOVERY_CASES } from './redis-recovery';
 import { runTool } from '../../harness/build/cached-folder';
 import { RunInside, thisCommand } from '../../harness/process/inside';
@@ -30,6 +31,7 @@ const CASES: readonly Case[] = [
   ...STOP_CASES,
   ...START_CASES,
   ...CLOCK_CASES,
+  ...HAND_OVER_CASES,
   ...RECOVERY_CASES,
 ];
 /** Set for the process that runs in the namespaces. */
