@@ -96,6 +96,7 @@ const options: Options = new Command('test:e2e')
   .option('--servers <ids>', 'run the fault suite for these servers instead, with commas between them, or for all')
   .option('--faults <names>', 'with --servers: only these faults, in this order')
   .option('--record', 'with --servers: write each result into docs/measured/servers, and rewrite its page')
+  .option('--resume', 'with --servers: skip the faults whose record is up to date and has the expected result')
   .option(
     '--group <number>',
     'use only this group of nodes, so that several runs can share the cluster of e2e:up',

@@ -1,7 +1,7 @@
 import { DRIVERS } from './drivers';
 import { faultsOf, whySkipped } from './faults';
 import { longestPause } from './pause';
-import { FaultRecords } from './records';
+import { FaultRecord, FaultRecords } from './records';
 import { serverHash } from './server-hash';
 import { Driver, Fault, Trial } from './trial';
 import * as thisCheckout from '../../../src';
@@ -20,6 +20,8 @@ export interface SuiteOptions {
   readonly faults?: string;
   /** Whether each result is written into docs/measured/servers and docs/measured/faults.md. */
   readonly record?: boolean;
+  /** Whether to leave out the faults whose record is up to date and has the expected result. */
+  readonly resume?: boolean;
   /** The only group of nodes that is used, so that several runs can share a cluster. */
   readonly group?: number;
 }
@@ -29,12 +31,36 @@ export function faultScenarios(options: SuiteOptions): Scenario[] {
   const drivers = options.servers === 'all' ? DRIVERS : named(DRIVERS, ({ id }) => id, options.servers);
   const offered = new Set(drivers.flatMap((driver) => faultsOf(driver)).map(({ name }) => name));
   const names = options.faults === undefined ? undefined : named([...offered], String, options.faults);
-  return drivers.map((driver) => faultScenario(driver, names, options));
+  if (!options.resume) return drivers.map((driver) => faultScenario(driver, names, options));
+  const scenarios = drivers.flatMap((driver) => {
+    const left = faultsLeft(driver, new FaultRecords().of(driver.id), names);
+    return left.length === 0 ? [] : [faultScenario(driver, left, options)];
+  });
+  if (scenarios.length === 0) throw new Error('no fault is left to run; leave out --resume to repeat recorded ones');
+  return scenarios;
+}
+
+/** The names of the chosen faults whose record is missing, out of date or not the expected result, in order. */
+export function faultsLeft(
+  driver: Driver,
+  records: Readonly<Record<string, Pick<FaultRecord, 'passed' | 'note' | 'hash'>>>,
+  names?: readonly string[],
+): string[] {
+  const hash = serverHash(driver);
+  const isDone = (name: string) => {
+    if (records[name]?.hash !== hash) return false;
+    const { passed, note } = records[name];
+    // A control must lose writes, and a failed run has a note only if it has lost some.
+    return driver.losesWritesIn?.includes(name) ? !passed && note !== undefined : passed;
+  };
+  return applicableFaults(driver, names)
+    .map(({ name }) => name)
+    .filter((name) => !isDone(name));
 }
 
 /** @param names the faults to run, in order; all faults if undefined */
 export function faultScenario(driver: Driver, names?: readonly string[], options: SuiteOptions = {}): Scenario {
-  const faults = chosenFaults(driver, names).filter((fault) => whySkipped(driver, fault) === undefined);
+  const faults = applicableFaults(driver, names);
   if (faults.length === 0) throw new Error(`none of these faults applies to ${driver.id}`);
   return {
     name: `faults-${driver.id}`,
@@ -49,6 +75,10 @@ export function faultScenario(driver: Driver, names?: readonly string[], options
     ours: true,
     run: (context) => runFaults(context, driver, faults, options.record ?? false),
   };
+}
+
+function applicableFaults(driver: Driver, names?: readonly string[]): readonly Fault[] {
+  return chosenFaults(driver, names).filter((fault) => whySkipped(driver, fault) === undefined);
 }
 
 /** Ignores the names of faults that this driver lacks, because they can belong to another of the chosen servers. */

@@ -8,6 +8,7 @@ import { DRIVERS } from '../../../e2e/scenarios/servers/drivers';
 import { longestPause } from '../../../e2e/scenarios/servers/pause';
 import { FaultRecord, FaultRecords } from '../../../e2e/scenarios/servers/records';
 import { serverHash } from '../../../e2e/scenarios/servers/server-hash';
+import { faultsLeft } from '../../../e2e/scenarios/servers/suite';
 import { Driver } from '../../../e2e/scenarios/servers/trial';
 import { usualProps } from '../../../e2e/scenarios/servers/usual-props';
 import * as containers from '../../../src/servers/private/containers';
@@ -273,5 +274,33 @@ describe('recording the results of the fault suite', () => {
     };
     await expect(records.add('redis', 'drain', RESULT, fail)).rejects.toThrow('the disk is full');
     expect(existsSync(folder.file('.lock'))).toBe(false);
+  });
+});
+
+describe('resuming a recording of the fault suite', () => {
+  test('a fault runs again unless it has passed with the current scripts', () => {
+    const hash = serverHash(redis);
+    const records = {
+      'first-start': { passed: true, hash },
+      'kill-all': { passed: false, hash },
+      'drain': { passed: true, hash: 'of-older-scripts' },
+      'update': { passed: true },
+    };
+    const chosen = ['scale', 'first-start', 'kill-all', 'drain', 'update'];
+    expect(faultsLeft(redis, records, chosen)).toEqual(['scale', 'kill-all', 'drain', 'update']);
+  });
+
+  test.each([
+    ['has lost writes is done', { passed: false, note: 'lacks 3 of 9 confirmed writes' }, []],
+    ['has lost nothing runs again', { passed: true }, ['empty-first']],
+    ['has failed for another reason runs again', { passed: false }, ['empty-first']],
+  ])('a control that %s', (_, result, left) => {
+    const control = driverOf('software-redis');
+    const records = { 'empty-first': { ...result, hash: serverHash(control) } };
+    expect(faultsLeft(control, records, ['empty-first'])).toEqual(left);
+  });
+
+  test('a fault that does not apply to the server is not left to run', () => {
+    expect(faultsLeft(driverOf('redis-single'), {}, ['broken-replica', 'quota', 'restore'])).toEqual(['restore']);
   });
 });
