@@ -45,6 +45,8 @@ function whenLogged(trial: Trial, ordinal: number, line: RegExp): Promise<unknow
 }
 
 async function assertVoters(trial: Trial): Promise<void> {
+  // A new member can be promoted before it has published its name, but it becomes ready only afterwards.
+  await trial.until('all members to be ready', () => trial.isComplete());
   const members = parseMembers((await etcdctl(trial, trial.podName(), 'member', 'list')).trim());
   deepStrictEqual(
     members.map(({ name, learner }) => [name, learner]).sort(),
