@@ -1,5 +1,6 @@
-import { deepStrictEqual, doesNotMatch, rejects, strictEqual } from 'assert';
-import { writeFileSync } from 'fs';
+import { deepStrictEqual, doesNotMatch, rejects, strictEqual, throws } from 'assert';
+import { readdirSync, writeFileSync } from 'fs';
+import { join } from 'path';
 import { Engine, OTHER_POSTGRES_VERSIONS, POSTGRES } from './engines';
 import {
   AFTER_LOCKS,
@@ -13,6 +14,7 @@ import {
 } from './gates';
 import { Case, Dump, Fixture, Server, WAYS, Way, expectInLog } from './server';
 import { ROWS, expectNamedEverywhere, namedTables, reasonsToRepeat, textOf } from './verdicts';
+import { runTool } from '../../harness/build/cached-folder';
 import { succeeded } from '../../harness/process/execute';
 import { waitFor } from '../../harness/process/wait';
 import { releasedLibrary } from '../../package/release/released-sources';
@@ -155,26 +157,52 @@ const RENAMES = [
   },
 ];
 
-async function renamesBehindLocks(fixture: Fixture): Promise<void> {
-  const source = await new Server(fixture, POSTGRES).start();
-  await source.ask(`CREATE TABLE large AS SELECT md5(n::text) FROM generate_series(1, 2000000) n;
-    CREATE TYPE mood AS ENUM ('fine', 'bad'); CREATE SCHEMA shop; CREATE SCHEMA next;
-    CREATE TABLE shop.moods AS SELECT '{fine}'::mood[]; CREATE TABLE next.moods AS SELECT '{bad}'::mood[]`);
+const LARGE_TABLE = 'CREATE TABLE large AS SELECT md5(n::text) FROM generate_series(1, 2000000) n;';
+
+/** Makes a backup, and runs the migration while the dump reads the rows of `LARGE_TABLE`. */
+async function migrateWhileReading(source: Server, migration: string): Promise<Dump> {
   const isReading = async () =>
     (await source.ask('SELECT tuples_processed > 300000 FROM pg_stat_progress_copy')) === 't';
+  const running = source.dump('backup');
+  await waitFor('the dump to read the large table', 120, isReading, 50);
+  await source.ask(migration);
+  return running;
+}
+
+async function renamesBehindLocks(fixture: Fixture): Promise<void> {
+  const source = await new Server(fixture, POSTGRES).start();
+  await source.ask(`${LARGE_TABLE}
+    CREATE TYPE mood AS ENUM ('fine', 'bad'); CREATE SCHEMA shop; CREATE SCHEMA next;
+    CREATE TABLE shop.moods AS SELECT '{fine}'::mood[]; CREATE TABLE next.moods AS SELECT '{bad}'::mood[]`);
   const dumps: Dump[] = [];
-  for (const { migration } of RENAMES) {
-    const running = source.dump('backup');
-    await waitFor('the dump to read the large table', 120, isReading, 50);
-    await source.ask(migration);
-    dumps.push(await running);
-  }
+  for (const { migration } of RENAMES) dumps.push(await migrateWhileReading(source, migration));
   await source.stop();
   for (const [index, { tables, value }] of RENAMES.entries()) {
     deepStrictEqual([reasonsToRepeat(dumps[index]), namedTables(dumps[index])], [[tables], []]);
     strictEqual(await new Server(fixture, POSTGRES).askAfterLoad(dumps[index], 'TABLE shop.moods'), value);
   }
   expectInLog(dumps[1].output, 'empty or gone in the new one: app.next.moods. The earlier dump therefore stays');
+}
+
+/** The disk has room when the repeat begins, and another file then takes that room. */
+async function fillsDisk(fixture: Fixture): Promise<void> {
+  const source = await new Server(fixture, POSTGRES).start();
+  await source.ask(`${ORDERS} ${LARGE_TABLE} CREATE TYPE mood AS ENUM ('fine'); CREATE TABLE moods (state mood)`);
+  const disk = source.container.file('/backup');
+  runTool('mount', '-t', 'tmpfs', '-o', 'size=200m', 'tmpfs', disk);
+  try {
+    const running = migrateWhileReading(source, RENAMES[0].migration);
+    await waitFor('the repeat to begin', 120, () => readdirSync(disk).some((name) => name.endsWith('.next')), 20);
+    throws(() => writeFileSync(join(disk, 'filler'), Buffer.alloc(200 * 2 ** 20)), { code: 'ENOSPC' });
+    const kept = await running;
+    const next = await source.dump('backup');
+    await source.stop();
+    expectInLog(succeeded(kept), 'No space left on device', 'so the earlier one is kept');
+    deepStrictEqual([namedTables(kept), next.ok], [['app.public.moods'], false]);
+    strictEqual(await new Server(fixture, POSTGRES).askAfterLoad(kept, 'SELECT count(item) FROM orders'), '3');
+  } finally {
+    runTool('umount', '--lazy', disk);
+  }
 }
 
 /** These migrations run one after the other. Each has the reason that the log gives for the restart. */
@@ -315,6 +343,7 @@ export const POSTGRES_MIGRATION_CASES: readonly Case[] = [
   ofPostgres('a table that is refilled all day is named in every log, and no large table is read twice', refillAllDay),
   ofPostgres('an attempt is kept if there is no time for another one', keepsAttemptWithoutTime),
   ofPostgres('a dump is repeated if a schema or an enum value is renamed while it reads the rows', renamesBehindLocks),
+  ofPostgres('the first dump stays if its repeat fills the disk, and a first dump that fills it fails', fillsDisk),
   ofPostgres('a dump restarts if functions, sequences, types and views change before its locks', changesDefinitions),
   ofPostgres('a dump loads although a role, a collation, an index or another object is renamed', renamesOtherObjects),
   ofPostgres('a dump only warns if its check has no connection', survivesWithoutCheck),
