@@ -1,4 +1,5 @@
 import { rejects, strictEqual } from 'assert';
+import { chownSync, copyFileSync } from 'fs';
 import { REDIS } from './engines';
 import { Case, Fixture, Server } from './server';
 
@@ -16,6 +17,14 @@ async function takesSecondSnapshot(fixture: Fixture): Promise<void> {
   await target.stop();
   strictEqual(await target.askAfterLoad(loadable, 'incr order'), '43');
   strictEqual(await target.askAfterLoad(unloadable, 'get order'), '"43"');
+
+  // A snapshot that was already on the volume is data even if it does not load, so the fetched one must not replace it.
+  const occupied = new Server(fixture, REDIS);
+  const existing = occupied.container.file('/data/dump.rdb');
+  copyFileSync(unloadable.file, existing);
+  chownSync(existing, 999, 999);
+  await rejects(occupied.start(loadable), /more than 16 databases/);
+  await occupied.stop();
 }
 
 export const REDIS_LOAD_CASES: readonly Case[] = [
