@@ -8,10 +8,12 @@ import { filledIn, markedBlocks } from '../../e2e/scenarios/servers/page-command
 describe('the backup files on a PVC', () => {
   const OLD = ['db-20200101T000000Z.rdb', 'db-20200102T000000Z.rdb'];
   let folder: string;
-  const step = (...args: string[]) =>
+  const run = (...args: string[]) =>
     spawnSync('sh', ['-c', scriptOutsidePod('common/backup-files.sh'), 'backup-files.sh', ...args], {
       env: { ...process.env, BACKUP_FILE: join(folder, '.incomplete-pod') },
-    }).status;
+      encoding: 'utf8',
+    });
+  const step = (...args: string[]) => run(...args).status;
 
   beforeEach(() => {
     folder = mkdtempSync(join(tmpdir(), 'backups-'));
@@ -47,6 +49,9 @@ describe('the backup files on a PVC', () => {
       'db-20200913T122641Z.rdb',
       'db-20200913T122641Z.rdb.empty-tables',
     ]);
+    expect(run('prune', 'db', 'rdb', '1').stdout).toContain(
+      `${OLD[1]} stays, since all newer backups have tables that a migration changed during the dump.`,
+    );
     expect(backUp(1600000002)).toEqual(['db-20200913T122642Z.rdb']);
   });
 
