@@ -197,7 +197,9 @@ async function fillsDisk(fixture: Fixture): Promise<void> {
     const kept = await running;
     const next = await source.dump('backup');
     await source.stop();
-    expectInLog(succeeded(kept), 'No space left on device', 'so the earlier one is kept');
+    // The repeat ends either by a failed write, or because the script notices the full disk first.
+    expectInLog(succeeded(kept), 'has run out of time or disk space, so the earlier one is kept');
+    expectInLog(next.output, 'No space left on device');
     deepStrictEqual([namedTables(kept), next.ok], [['app.public.moods'], false]);
     strictEqual(await new Server(fixture, POSTGRES).askAfterLoad(kept, 'SELECT count(item) FROM orders'), '3');
   } finally {
