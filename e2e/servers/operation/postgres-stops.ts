@@ -58,7 +58,9 @@ async function stopWhileServerStarts(run: Run, signal: string): Promise<void> {
   const container = pod.startContainer(pod.containerOf('start.sh'));
   await within(60, 'the container to end', container.ended);
   throws(() => container.check(), /ended with code 0/);
-  match(container.log, /database system is shut down\n$/);
+  // A client that upkeep.sh has started may still log an error after the server's last line.
+  const sinceLastStart = container.log.slice(container.log.lastIndexOf('starting PostgreSQL'));
+  match(sinceLastStart, /database system is shut down\n/);
 
   await startAll([pod]);
   strictEqual(await sql(pod, 'TABLE words'), 'kept');
