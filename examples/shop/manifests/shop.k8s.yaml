@@ -1187,7 +1187,7 @@ data:
     TABLE_STATES="
       SELECT tables.oid::text, name, concat_ws(' ', relfilenode, pg_type.xmin, 'parents', parents, 'columns', columns), name,
         CASE WHEN relfilenode NOT IN (0, tables.oid) OR columns LIKE '%dropped%'
-          THEN tables.oid IN (SELECT relation FROM pg_locks WHERE mode = 'AccessShareLock' AND granted) END
+          THEN tables.oid IN (SELECT relation FROM pg_locks WHERE mode = 'AccessShareLock' AND granted) END, false
       FROM pg_class tables JOIN pg_namespace ON pg_namespace.oid = relnamespace JOIN pg_type ON pg_type.oid = reltype,
         translate(concat_ws('.', current_database(), nspname, relname), E'\n\r\t', '   ') name,
         LATERAL (SELECT string_agg(xmin::text, ',' ORDER BY inhseqno) FROM pg_inherits WHERE inhrelid = tables.oid) inherited (parents),
@@ -1197,15 +1197,19 @@ data:
         SELECT objid FROM pg_depend WHERE refclassid = 'pg_extension'::regclass AND classid = 'pg_class'::regclass AND deptype = 'e'
         EXCEPT SELECT unnest(extconfig) FROM pg_extension)"
     DEFINITION_STATES="
-      SELECT kind || ' ' || id, name || arguments, 'exists', format('%s (%s)', name, kind), false
-      FROM (SELECT 'type', oid, typnamespace, typname, '' FROM pg_type WHERE typrelid = 0 AND typelem = 0
-        UNION ALL SELECT 'function', oid, pronamespace, proname, format('(%s)', proargtypes) FROM pg_proc
-        UNION ALL SELECT CASE relkind WHEN 'c' THEN 'type' WHEN 'S' THEN 'sequence' WHEN 'f' THEN 'foreign table' ELSE 'view' END, oid, relnamespace, relname, ''
-          FROM pg_class WHERE relkind IN ('c', 'S', 'f', 'v', 'm')) objects (kind, id, namespace, own_name, arguments)
+      SELECT kind || ' ' || id, name || arguments, state || ',', format('%s (%s)', name, kind), false, true
+      FROM (SELECT 'type', oid, typnamespace, typname, '', '' FROM pg_type WHERE typrelid = 0 AND typelem = 0
+        UNION ALL SELECT 'function', oid, pronamespace, proname, format('(%s)', proargtypes),
+          CASE WHEN prosrc = '' OR proargdefaults IS NOT NULL THEN xmin::text ELSE '' END FROM pg_proc
+        UNION ALL SELECT CASE relkind WHEN 'c' THEN 'type' WHEN 'S' THEN 'sequence' WHEN 'f' THEN 'foreign table' ELSE 'view' END,
+          oid, relnamespace, relname, '', array_to_string(ARRAY(SELECT hashname(attname) FROM pg_attribute
+            WHERE attrelid = pg_class.oid AND attnum > 0 AND relkind <> 'c' ORDER BY attnum), ',')
+          FROM pg_class WHERE relkind IN ('c', 'S', 'f', 'v', 'm')) objects (kind, id, namespace, own_name, arguments, state)
         JOIN pg_namespace ON pg_namespace.oid = namespace, translate(concat_ws('.', current_database(), nspname, own_name), E'\n\r\t', '   ') name
       WHERE id >= 16384 AND nspname !~ '^pg_temp_'"
     OTHER_DEFINITION_STATES="
-      SELECT catalog || ' ' || id, id || ' ' || full_name, 'exists', format('%s (%s)', full_name, described.type), false
+      SELECT catalog || ' ' || id, id || ' ' || full_name, 'exists', format('%s (%s)', full_name, described.type), false,
+        catalog NOT IN ('pg_class'::regclass, 'pg_trigger'::regclass)
       FROM (SELECT classid, objid FROM pg_depend
           WHERE refclassid = 'pg_namespace'::regclass AND classid NOT IN ('pg_class'::regclass, 'pg_type'::regclass, 'pg_proc'::regclass)
         UNION SELECT 'pg_class'::regclass::oid, indexrelid FROM pg_index WHERE indisclustered OR indisreplident
@@ -1215,12 +1219,23 @@ data:
           WHERE NOT tgisinternal AND (tgenabled <> 'O' OR oid IN (SELECT objoid FROM pg_description WHERE objoid >= 16384))) objects (catalog, id),
         pg_identify_object(catalog, id, 0) described, translate(current_database() || '.' || described.identity, E'\n\r\t', '   ') full_name
       WHERE id >= 16384 AND full_name IS NOT NULL"
+    ROLE_STATES="
+      SELECT 'role ' || oid, 'role ' || oid, 'exists', translate(rolname, E'\n\r\t', '   ') || ' (role)', false,
+        oid IN (SELECT refobjid FROM pg_shdepend WHERE dbid = (SELECT oid FROM pg_database WHERE datname = current_database())) FROM pg_roles"
     NAME_STATES="
-      SELECT 'schema ' || oid, encode(textsend(nspname), 'hex'), 'exists', format('(%s::oid, %s::oid)', tableoid, oid), false FROM pg_namespace
-      UNION ALL SELECT 'value ' || oid, 'value ' || oid, xmin::text || ',', format('(%s::oid, %s::oid)', 'pg_type'::regclass::oid, enumtypid), false
+      SELECT 'schema ' || oid, encode(textsend(nspname), 'hex'), 'exists', format('(%s::oid, %s::oid)', tableoid, oid), false, false FROM pg_namespace
+      UNION ALL SELECT 'value ' || oid, 'value ' || oid, xmin::text || ',', format('(%s::oid, %s::oid)', 'pg_type'::regclass::oid, enumtypid), false, false
       FROM pg_enum
       UNION ALL SELECT 'type ' || oid, 'type ' || oid, ARRAY(SELECT xmin::text FROM pg_attribute WHERE attrelid = pg_class.oid ORDER BY attnum)::text,
-        format('(%s::oid, %s::oid)', 'pg_type'::regclass::oid, reltype), false FROM pg_class WHERE relkind = 'c'"
+        format('(%s::oid, %s::oid)', 'pg_type'::regclass::oid, reltype), false, false FROM pg_class WHERE relkind = 'c'"
+    INDEXES_AND_TRIGGERS="
+      SELECT id, relation || ' ' || encode(textsend(own_name), 'hex'), translate(concat_ws('.', current_database(), nspname, relname), E'\n\r\t', '   '),
+        is_valid OR relkind = 'p', age(writer) > (SELECT max(age(backend_xmin)) FROM pg_stat_activity WHERE datname = current_database())
+      FROM (SELECT indexrelid::text, indrelid, relname, indisvalid, pg_class.xmin FROM pg_index JOIN pg_class ON pg_class.oid = indexrelid
+        UNION ALL SELECT oid || ' ' || md5((to_jsonb(pg_trigger) - 'tgname' - 'tgenabled')::text), tgrelid, tgname, true, xmin
+          FROM pg_trigger WHERE NOT tgisinternal) objects (id, relation, own_name, is_valid, writer)
+        JOIN pg_class ON pg_class.oid = relation JOIN pg_namespace ON pg_namespace.oid = relnamespace
+      WHERE relation >= 16384 AND relkind <> 't' AND relpersistence <> 't'"
     BEGIN_QUESTION="BEGIN ISOLATION LEVEL READ COMMITTED \\; SET LOCAL search_path = pg_catalog \\; SET LOCAL lock_timeout = '5s' \\;
       SELECT set_config('jit', 'off', true) WHERE current_setting('server_version_num')::int >= 110000"
     session=
@@ -1253,7 +1268,8 @@ data:
       return 1
     }
     read_catalog() {
-      ask_session "tables-$1" "$TABLE_STATES UNION ALL $DEFINITION_STATES UNION ALL $OTHER_DEFINITION_STATES" && ask_session "names-$1" "$NAME_STATES"
+      ask_session "tables-$1" "$TABLE_STATES UNION ALL $DEFINITION_STATES UNION ALL $OTHER_DEFINITION_STATES UNION ALL $ROLE_STATES" &&
+        ask_session "indexes-$1" "$INDEXES_AND_TRIGGERS" && ask_session "names-$1" "$NAME_STATES"
     }
     are_equal() {
       local LC_ALL=C earlier later
@@ -1264,9 +1280,17 @@ data:
     differences() {
       LC_ALL=C awk -F '\t' '
         function has_only_grown(old, new) { return substr(new, 1, length(old)) == old && substr(new, length(old) + 1) !~ /dropped/ }
-        FILENAME == ARGV[1] { name[$1] = $2 ""; state[$1] = $3; was_taken[$2] = 1; next }
-        $1 in name { if (name[$1] != $2 || !has_only_grown(state[$1], $3)) print $4; next }
-        $2 in was_taken || $5 == "t" { print $4 }' "$notes/$1" "$notes/$2"
+        FILENAME == ARGV[1] { name[$1] = $2 ""; state[$1] = $3; was_taken[$2] = 1; if ($6 == "t") gone[$1] = $4; next }
+        $1 in name { delete gone[$1]; if (name[$1] != $2 || !has_only_grown(state[$1], $3)) print $4; next }
+        $2 in was_taken || $5 == "t" { print $4 }
+        END { for (id in gone) print gone[id] }' "$notes/$1" "$notes/$2"
+    }
+    tables_with_losses() {
+      LC_ALL=C awk -F '\t' '
+        FILENAME == ARGV[1] { is_listed[$2] = 1; next }
+        FILENAME == ARGV[2] { remains[$1] = 1; if ($5 == "t") is_in_snapshot[$2] = 1; next }
+        $4 == "t" && !($1 in remains) && !($2 in is_in_snapshot) && $3 in is_listed { print $3 }
+      ' "$notes/tables-locked" "$notes/indexes-locked" "$notes/indexes-before"
     }
     tables_that_use() {
       : > "$notes/users"
@@ -1280,9 +1304,9 @@ data:
     }
     compare_at_locks() {
       read_catalog locked || return
-      if are_equal tables-before tables-locked && are_equal names-before names-locked; then return 0; fi
+      if are_equal tables-before tables-locked && are_equal indexes-before indexes-locked && are_equal names-before names-locked; then return 0; fi
       tables_that_use "$(differences names-before names-locked)" &&
-        changed=$(differences tables-before tables-locked | LC_ALL=C sort -u - "$notes/users")
+        changed=$({ differences tables-before tables-locked && tables_with_losses; } | LC_ALL=C sort -u - "$notes/users")
     }
     former_names() {
       LC_ALL=C awk -F '\t' '
