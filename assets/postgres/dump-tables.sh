@@ -4,6 +4,9 @@
 # One session answers all questions about a database, because a login takes longer than they do. It locks no table of the user, and has no
 # open transaction between the questions. It reads from the file descriptor 5, and answers on 6.
 
+# The lists refer to each other's tables by this name. A tab or a line break in it would end its field.
+TABLE_NAME="translate(concat_ws('.', current_database(), nspname, relname), E'\n\r\t', '   ')"
+
 # The lists of states have these fields: an ID, a name, a state, what to report if one of them changes, whether to report the object if it is
 # new, and whether to report it if it is gone.
 #
@@ -18,7 +21,7 @@ TABLE_STATES="
     CASE WHEN relfilenode NOT IN (0, tables.oid) OR columns LIKE '%dropped%'
       THEN tables.oid IN (SELECT relation FROM pg_locks WHERE mode = 'AccessShareLock' AND granted) END, false
   FROM pg_class tables JOIN pg_namespace ON pg_namespace.oid = relnamespace JOIN pg_type ON pg_type.oid = reltype,
-    translate(concat_ws('.', current_database(), nspname, relname), E'\n\r\t', '   ') name,
+    $TABLE_NAME name,
     LATERAL (SELECT string_agg(xmin::text, ',' ORDER BY inhseqno) FROM pg_inherits WHERE inhrelid = tables.oid) inherited (parents),
     LATERAL (SELECT string_agg(CASE WHEN attisdropped THEN 'dropped' ELSE xmin::text END || ',', '' ORDER BY attnum)
       FROM pg_attribute WHERE attrelid = tables.oid AND attnum > 0) attributes (columns)
@@ -77,7 +80,7 @@ NAME_STATES="
 # The fields are an ID with the state, a name, the table or view, whether pg_dump would dump the object, and whether every snapshot has it.
 # e2e/servers/round-trips/postgres-drops.ts tests this.
 INDEXES_AND_TRIGGERS="
-  SELECT id, relation || ' ' || encode(textsend(own_name), 'hex'), translate(concat_ws('.', current_database(), nspname, relname), E'\n\r\t', '   '),
+  SELECT id, relation || ' ' || encode(textsend(own_name), 'hex'), $TABLE_NAME,
     is_valid OR relkind = 'p', age(writer) > (SELECT max(age(backend_xmin)) FROM pg_stat_activity WHERE datname = current_database())
   FROM (SELECT indexrelid::text, indrelid, relname, indisvalid, pg_class.xmin FROM pg_index JOIN pg_class ON pg_class.oid = indexrelid
     UNION ALL SELECT oid || ' ' || md5((to_jsonb(pg_trigger) - 'tgname' - 'tgenabled')::text), tgrelid, tgname, true, xmin
@@ -167,7 +170,7 @@ tables_that_use() {
     WITH RECURSIVE used (catalog, id) AS (VALUES ${1//$'\n'/, }
       UNION SELECT classid, objid FROM used LEFT JOIN pg_class ON catalog = 'pg_class'::regclass AND pg_class.oid = id
         JOIN pg_depend ON refclassid = CASE WHEN reltype IS NULL THEN catalog ELSE 'pg_type'::regclass::oid END AND refobjid = coalesce(reltype, id))
-    SELECT translate(concat_ws('.', current_database(), nspname, relname), E'\n\r\t', '   ')
+    SELECT $TABLE_NAME
     FROM used JOIN pg_class ON catalog = 'pg_class'::regclass AND pg_class.oid = id JOIN pg_namespace ON pg_namespace.oid = relnamespace
     WHERE relkind IN ('r', 'p') AND relpersistence <> 't'"
 }

@@ -1184,12 +1184,13 @@ data:
     }
   dump-tables.sh: |
     # For the comments, see assets/postgres/dump-tables.sh in the package cdk8s-stateful.
+    TABLE_NAME="translate(concat_ws('.', current_database(), nspname, relname), E'\n\r\t', '   ')"
     TABLE_STATES="
       SELECT tables.oid::text, name, concat_ws(' ', relfilenode, pg_type.xmin, 'parents', parents, 'columns', columns), name,
         CASE WHEN relfilenode NOT IN (0, tables.oid) OR columns LIKE '%dropped%'
           THEN tables.oid IN (SELECT relation FROM pg_locks WHERE mode = 'AccessShareLock' AND granted) END, false
       FROM pg_class tables JOIN pg_namespace ON pg_namespace.oid = relnamespace JOIN pg_type ON pg_type.oid = reltype,
-        translate(concat_ws('.', current_database(), nspname, relname), E'\n\r\t', '   ') name,
+        $TABLE_NAME name,
         LATERAL (SELECT string_agg(xmin::text, ',' ORDER BY inhseqno) FROM pg_inherits WHERE inhrelid = tables.oid) inherited (parents),
         LATERAL (SELECT string_agg(CASE WHEN attisdropped THEN 'dropped' ELSE xmin::text END || ',', '' ORDER BY attnum)
           FROM pg_attribute WHERE attrelid = tables.oid AND attnum > 0) attributes (columns)
@@ -1229,7 +1230,7 @@ data:
       UNION ALL SELECT 'type ' || oid, 'type ' || oid, ARRAY(SELECT xmin::text FROM pg_attribute WHERE attrelid = pg_class.oid ORDER BY attnum)::text,
         format('(%s::oid, %s::oid)', 'pg_type'::regclass::oid, reltype), false, false FROM pg_class WHERE relkind = 'c'"
     INDEXES_AND_TRIGGERS="
-      SELECT id, relation || ' ' || encode(textsend(own_name), 'hex'), translate(concat_ws('.', current_database(), nspname, relname), E'\n\r\t', '   '),
+      SELECT id, relation || ' ' || encode(textsend(own_name), 'hex'), $TABLE_NAME,
         is_valid OR relkind = 'p', age(writer) > (SELECT max(age(backend_xmin)) FROM pg_stat_activity WHERE datname = current_database())
       FROM (SELECT indexrelid::text, indrelid, relname, indisvalid, pg_class.xmin FROM pg_index JOIN pg_class ON pg_class.oid = indexrelid
         UNION ALL SELECT oid || ' ' || md5((to_jsonb(pg_trigger) - 'tgname' - 'tgenabled')::text), tgrelid, tgname, true, xmin
@@ -1298,7 +1299,7 @@ data:
         WITH RECURSIVE used (catalog, id) AS (VALUES ${1//$'\n'/, }
           UNION SELECT classid, objid FROM used LEFT JOIN pg_class ON catalog = 'pg_class'::regclass AND pg_class.oid = id
             JOIN pg_depend ON refclassid = CASE WHEN reltype IS NULL THEN catalog ELSE 'pg_type'::regclass::oid END AND refobjid = coalesce(reltype, id))
-        SELECT translate(concat_ws('.', current_database(), nspname, relname), E'\n\r\t', '   ')
+        SELECT $TABLE_NAME
         FROM used JOIN pg_class ON catalog = 'pg_class'::regclass AND pg_class.oid = id JOIN pg_namespace ON pg_namespace.oid = relnamespace
         WHERE relkind IN ('r', 'p') AND relpersistence <> 't'"
     }
