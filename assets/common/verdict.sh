@@ -4,7 +4,7 @@
 # The script that sources this file sets:
 #   WAS_READY         a file that exists while the last verdict is "ready". The server's start removes it.
 #   CONNECTION_LIMIT  a regular expression for the errors with which the client reports that no connection is free
-# e2e/operation/connections.ts tests this.
+# e2e/servers/operation/connections.ts tests this.
 
 # The exit code with which a query ends the probe if no connection is free.
 NO_CONNECTION=75

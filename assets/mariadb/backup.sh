@@ -15,7 +15,7 @@ query() {
 print_dump() {
   {
     # With LOCK TABLES in the dump, a client could not fill a table whose default uses a sequence.
-    # e2e/databases/mysql-copies/loads.ts tests this.
+    # e2e/servers/databases/mysql-copies/loads.ts tests this.
     mariadb-dump --user=root --host="$PRIMARY_HOST" "${TLS_OPTIONS[@]}" --default-character-set=utf8mb4 --max-allowed-packet=1G \
       --max-statement-time=0 --all-databases --routines --events --hex-blob --single-transaction --skip-add-locks "$history"
     # restore.sh changes no rights in a dump with this line.

@@ -75,7 +75,7 @@ has_sequences() {
 }
 
 # The default of a column may use a sequence of a database that comes later in the dump. The dump replaces each sequence when it gets there.
-# e2e/databases/mysql-copies/loads.ts tests this.
+# e2e/servers/databases/mysql-copies/loads.ts tests this.
 create_sequences() {
   has_sequences || return 0
   { echo "SET sql_mode = '', innodb_strict_mode = OFF;" && sed -E '/^(CREATE TABLE|\)) /d' <<< "$layout"; } |
@@ -156,7 +156,7 @@ skipped_lines() {
 }
 
 # The history can have a row that began and ended in the same microsecond, but the server refuses to insert such a row.
-# e2e/databases/mysql-copies/loads.ts tests this.
+# e2e/servers/databases/mysql-copies/loads.ts tests this.
 adapt_empty_periods() {
   [ -n "$(facts empty)" ] || return 0
   echo "Warning: rows in the history of system-versioned tables now begin one microsecond earlier if they began and ended at the same time." >&2
@@ -165,7 +165,7 @@ adapt_empty_periods() {
 
 # A table cannot be filled under LOCK TABLES if its default uses a sequence, which the dump does not lock.
 # See https://mariadb.com/docs/server/reference/sql-structure/sequences/sequence-overview
-# e2e/databases/mysql-copies/loads.ts tests this.
+# e2e/servers/databases/mysql-copies/loads.ts tests this.
 # shellcheck disable=SC2016
 adapt_sequences() {
   has_sequences || return 0
@@ -176,7 +176,7 @@ adapt_sequences() {
 # place. That table keeps the definition and the views that use it, and refuses writes.
 # The sed command collects the lines of each CREATE TABLE. It replaces the statement of a FEDERATED table with two: the original in a block
 # that ignores errors, and a CREATE TABLE IF NOT EXISTS with the engine MRG_MyISAM.
-# e2e/databases/mysql-copies/loads.ts tests this.
+# e2e/servers/databases/mysql-copies/loads.ts tests this.
 # See test_connection() in https://github.com/MariaDB/server/blob/0076eb3d4eee/storage/federatedx/ha_federatedx.cc
 adapt_federated_tables() {
   local attempt='DELIMITER ;;\nBEGIN NOT ATOMIC DECLARE EXIT HANDLER FOR SQLEXCEPTION BEGIN END; & END;;\nDELIMITER ;\n'

@@ -103,7 +103,7 @@ empty_role() {
 # is_empty POD: succeeds if the listener of wait_as_empty in fill.sh answers for that very member. The listener lets nobody in, so the proof
 # is in its refusal, which only a server that has the role can give. psql shows no error code for a failed login, but the listener always
 # answers in English.
-# e2e/operation/postgres-members.ts tests this.
+# e2e/servers/operation/postgres-members.ts tests this.
 is_empty() {
   local role refusal
   role=$(empty_role "$1")

@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # Functions for what a new image leaves out of date: the collations and the extensions of existing databases. The caller must have sourced
 # rights.sh.
-# e2e/operation/postgres-image.ts tests this.
+# e2e/servers/operation/postgres-image.ts tests this.
 
 # An SQL condition for a row of pg_database. Another release of the system's libraries may sort text differently, and indexes on text then
 # miss rows.

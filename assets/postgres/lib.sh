@@ -24,7 +24,7 @@ AVOID_POSTGRES=$RUN/avoid-postgres
 # The arguments of env for a server process. In a trial restore, the server looks for a connection service that does not exist. That makes
 # every connection of libpq fail before it is opened, such as those of dblink and postgres_fdw.
 # See https://github.com/postgres/postgres/blob/REL_17_2/src/interfaces/libpq/fe-connect.c#L5550
-# e2e/postgres-copies/loads.ts tests this.
+# e2e/servers/postgres-copies/loads.ts tests this.
 SERVER_ENVIRONMENT=(-u POSTGRES_PASSWORD -u APP_PASSWORD)
 [ -z "${IS_TRIAL:-}" ] || SERVER_ENVIRONMENT+=(PGSERVICE='a trial restore connects to no other server' PGSERVICEFILE=/dev/null PGSYSCONFDIR=/dev/null)
 
@@ -166,7 +166,7 @@ start_private_server() {
 }
 
 # Returns the exit code of the server. The signal is INT, because with TERM, Postgres would wait for its clients to leave. It is repeated,
-# because a background process ignores INT until it has set its own handler. e2e/operation/postgres-stops.ts tests this.
+# because a background process ignores INT until it has set its own handler. e2e/servers/operation/postgres-stops.ts tests this.
 # See https://www.postgresql.org/docs/17/server-shutdown.html
 # and https://www.gnu.org/software/bash/manual/html_node/Signals.html
 stop_server() {

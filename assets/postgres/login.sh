@@ -5,7 +5,7 @@
 WRONG_PASSWORD='password authentication failed|no password supplied'
 
 # A dump and its check need two connections at once. \connect proves that both are free, because it opens the second before it closes the first.
-# e2e/databases/backups/cases.ts tests this.
+# e2e/servers/databases/backups/cases.ts tests this.
 try_login() {
   PGPASSWORD=${POSTGRES_PASSWORD:-} sql --dbname="$(login "$1" postgres) dbname=postgres" --command='\connect'
 }

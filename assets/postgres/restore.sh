@@ -275,7 +275,7 @@ quoted() {
 
 # CREATE OR REPLACE VIEW can make a view select from itself. Every query on that view fails, and so does the statement that pg_dump writes.
 # See https://github.com/postgres/postgres/blob/REL_17_2/src/backend/rewrite/rewriteHandler.c#L2144
-# e2e/postgres-copies/loads.ts tests this.
+# e2e/servers/postgres-copies/loads.ts tests this.
 has_recursive_view() {
   awk '/^view CREATE VIEW / { name = $4; next }
     /^view / { gsub(/[(),;]/, " "); for (i = 2; i <= NF; i++) if ($i == name) found = 1 }

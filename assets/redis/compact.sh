@@ -2,7 +2,7 @@
 # Runs beside each server, and has it rewrite its append-only log when that log holds many ticks of clock.sh.
 # A start compiles every tick in the log, which takes ten times as long as a SET. The server rewrites its log only when the log has doubled
 # in size, so a quiet server would start more slowly from day to day.
-# e2e/operation/redis-clock.ts tests this.
+# e2e/servers/operation/redis-clock.ts tests this.
 set -u
 . /scripts/lib.sh
 

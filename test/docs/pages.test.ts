@@ -101,6 +101,12 @@ test('no source file contains a machine-specific path or the host of a package r
   expect(named).toEqual([]);
 });
 
+test('every test file that a comment in a server script names exists', () => {
+  const named = files('assets', '').flatMap((script) => read(script).match(/\be2e\/[\w/-]+\.ts\b/g) ?? []);
+  expect(named).toContain('e2e/servers/round-trips/postgres-drops.ts');
+  expect(named.filter((path) => !existsSync(join(ROOT, path)))).toEqual([]);
+});
+
 describe.each(DOCS)('the documentation page %s', (file) => {
   test('links only to files and headings that exist', () => {
     expect(deadLinks(file, (path) => existsSync(join(ROOT, path)))).toEqual([]);
