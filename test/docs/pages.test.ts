@@ -101,8 +101,9 @@ test('no source file contains a machine-specific path or the host of a package r
   expect(named).toEqual([]);
 });
 
-test('every test file that a comment in a server script names exists', () => {
-  const named = files('assets', '').flatMap((script) => read(script).match(/\be2e\/[\w/-]+\.ts\b/g) ?? []);
+test('the scripts and the library refer only to slow tests that exist', () => {
+  const sources = [...files('assets', ''), ...files('src', '.ts')];
+  const named = sources.flatMap((file) => read(file).match(/\be2e\/[\w/-]+\.ts\b/g) ?? []);
   expect(named).toContain('e2e/servers/round-trips/postgres-drops.ts');
   expect(named.filter((path) => !existsSync(join(ROOT, path)))).toEqual([]);
 });
