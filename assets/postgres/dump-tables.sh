@@ -4,7 +4,8 @@
 # One session answers all questions about a database, because a login takes longer than they do. It locks no table of the user, and has no
 # open transaction between the questions. It reads from the file descriptor 5, and answers on 6.
 
-# The lists refer to each other's tables by this name. A tab or a line break in it would end its field.
+# The queries must all name a table in the same way, because their rows are matched by that name. Tabs and line breaks become spaces,
+# because they separate the fields and rows of a list.
 TABLE_NAME="translate(concat_ws('.', current_database(), nspname, relname), E'\n\r\t', '   ')"
 
 # The lists of states have these fields: an ID, a name, a state, what to report if one of them changes, whether to report the object if it is
