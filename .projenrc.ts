@@ -7,7 +7,7 @@ import { addScheduledTests } from './projenrc/scheduled-tests';
 import { addSmokeTests } from './projenrc/smoke-tests';
 
 /** The version that the next release publishes. See docs/contributing/releasing.md. */
-const VERSION = '0.12.0';
+const VERSION = '0.13.0';
 /** The cdk8s-plus line that the published package is built on. */
 const PLUS = '28';
 /** The cdk8s-plus line that `cdk8s init` gives today; the same sources are compiled and tested against it. */

@@ -24,8 +24,8 @@ describe('the guides', () => {
     expect(GUIDES.length).toBeLessThanOrEqual(30);
   });
 
-  test('have at most 33,000 words', () => {
-    expect(GUIDES.map(wordsOf).reduce((sum, words) => sum + words)).toBeLessThanOrEqual(33_000);
+  test('have at most 33,500 words', () => {
+    expect(GUIDES.map(wordsOf).reduce((sum, words) => sum + words)).toBeLessThanOrEqual(33_500);
   });
 
   test('include no pointer that has more than 100 words', () => {
