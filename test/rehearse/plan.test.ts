@@ -482,6 +482,18 @@ describe('an update', () => {
     expect(changesNothing(before, after)).toBe(false);
   });
 
+  test.each([
+    ['argocd.argoproj.io/sync-options', 'Prune=false', []],
+    ['argocd.argoproj.io/sync-options', 'Delete=false,Prune=false', []],
+    ['argocd.argoproj.io/sync-options', 'Delete=false', ['ConfigMap prod/gone']],
+    ['kustomize.toolkit.fluxcd.io/prune', 'disabled', []],
+    ['kustomize.toolkit.fluxcd.io/prune', 'enabled', ['ConfigMap prod/gone']],
+  ])('that drops an object with %s: %s deletes %j', (key, value, deleted) => {
+    const gone = object('ConfigMap', 'gone', { metadata: { annotations: { [key]: value } } });
+    const [before, after] = planOf([DB, gone], {}, [DB]).versions;
+    expect(prunedObjects(before, after).map(titleOfObject)).toEqual(deleted);
+  });
+
   const ofClass = (storageClassName?: string) => [statefulSet({ claim: { storageClassName } })];
   const claimOfClass = (storageClassName?: string) => [
     DB,

@@ -1,13 +1,13 @@
 import type { StayingValue } from './staying-fields';
 import { NOT_PATCHED, mayBePatched } from './verdict';
 import { APP_MANAGED_BY, CLASS_ANNOTATION } from '../../model/identity/labels';
+import { isKept } from '../../model/objects/pruning';
 import { type Json, shown } from '../../model/values/json';
 import { hazard } from '../engine/change';
 import { nameOf } from '../engine/object-names';
 import type { Pair } from '../engine/pairs';
 import type { Renderings } from '../engine/renderings';
 import type { Results } from '../engine/results';
-import { isKept } from '../objects/needed-objects';
 import { review } from '../review/concern';
 
 const DEFAULT_ACCOUNT_PROP =

@@ -1,4 +1,3 @@
-import { isKept } from './needed-objects';
 import { keysOfOthers, reportLiveConflicts } from './shared-custom';
 import type { Corefile, ServerBlock } from '../../model/corefile/cst';
 import { differOnlyInOwnCacheLines, isZoneOfServices } from '../../model/corefile/own-cache-lines';
@@ -8,6 +7,7 @@ import { startProblems } from '../../model/corefile/start-problem';
 import { keyAddress, keyZone } from '../../model/corefile/zone';
 import { corefileRole, isClusterDns, isNodeCache } from '../../model/objects/hosts/cluster-dns-config';
 import { namespaceOf } from '../../model/objects/object-set';
+import { isKept } from '../../model/objects/pruning';
 import { type Json, map, text } from '../../model/values/json';
 import { manualPage } from '../../text/manual';
 import { hazard, none, ofWholeObject } from '../engine/change';

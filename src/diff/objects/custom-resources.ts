@@ -2,12 +2,12 @@
 // manifests do not show that.
 import { type ChartRelease, releasesOf } from './chart-releases';
 import { isWithoutPersistence, switchesOf } from './chart-values';
-import { isKept } from './needed-objects';
 import { reportTurnedOff } from './turned-off';
 import { dataOfChart } from '../../facts/catalogs/charts';
 import { isKnownToHaveNoData } from '../../facts/catalogs/dataless-resources';
 import { type Operator, operatorOf } from '../../facts/catalogs/operators';
 import { COPYING_PAGE } from '../../facts/copying';
+import { isKept } from '../../model/objects/pruning';
 import { append } from '../../model/values/collections';
 import { type Json, list, map } from '../../model/values/json';
 import { hazard, inPlace, ofWholeObject } from '../engine/change';

@@ -1,5 +1,5 @@
-import type { AppliedBy } from '../../check/engine/settings/applied-by';
 import { RECEIPT_SUFFIX } from '../../model/identity/backups';
+import { isKept } from '../../model/objects/pruning';
 import { type RequiredObject, referencesOf } from '../../model/objects/references';
 import type { SetView } from '../../model/objects/set-view';
 import { type Json, map } from '../../model/values/json';
@@ -15,14 +15,6 @@ const OUTCOMES: Partial<Record<RequiredObject['kind'], string>> = {
   ServiceAccount: 'the tokens of the running pods stop working, and no new pod can be created',
   PriorityClass: 'no new pod can be created',
   RuntimeClass: 'no new pod can be created',
-};
-
-/** The annotation with which each tool leaves a removed object in the cluster. */
-const KEEPS: Readonly<Record<AppliedBy, readonly [key: string, value: RegExp] | undefined>> = {
-  'helm': ['helm.sh/resource-policy', /^keep$/],
-  'argo-cd': ['argocd.argoproj.io/sync-options', /\bPrune=false\b/],
-  'flux': ['kustomize.toolkit.fluxcd.io/prune', /^disabled$/],
-  'kubectl': undefined,
 };
 
 /** Reports objects that leave the manifests while the pods of a StatefulSet still need them. */
@@ -115,11 +107,4 @@ function lostRenamedSource(
       const writtenName = kustomized(source)?.writtenName;
       return writtenName !== undefined && name.includes(writtenName) && renderings.successorOf(source) === undefined;
     });
-}
-
-/** Whether an annotation protects the object from pruning. If `appliedBy` is unknown, any tool's annotation counts. */
-export function isKept(object: Json, appliedBy: AppliedBy | undefined): boolean {
-  const annotations = map(object.metadata?.annotations);
-  const markers = appliedBy === undefined ? Object.values(KEEPS) : [KEEPS[appliedBy]];
-  return markers.some((marker) => marker?.[1].test(String(annotations[marker[0]])));
 }

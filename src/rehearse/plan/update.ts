@@ -1,7 +1,7 @@
 // Decides what an update to the second input does, apart from applying its objects.
 import type { Version } from './version';
-import { NEVER_PRUNED } from '../../model/identity/labels';
-import { type Json, isSame, map } from '../../model/values/json';
+import { isKept } from '../../model/objects/pruning';
+import { type Json, isSame } from '../../model/values/json';
 import { nameOf } from '../names';
 
 export function changesNothing(old: Version, next: Version): boolean {
@@ -19,9 +19,9 @@ export function changedJobs(old: Version, next: Version): Json[] {
 
 /** The objects that a GitOps tool would delete, because the new version no longer has them. */
 export function prunedObjects(old: Version, next: Version): Json[] {
-  const isKept = ({ metadata }: Json) =>
-    Object.entries(NEVER_PRUNED).some(([key, value]) => map(metadata.annotations)[key] === value);
-  return old.applied.objects.filter((object) => counterpartIn(next, object) === undefined && !isKept(object));
+  return old.applied.objects.filter(
+    (object) => counterpartIn(next, object) === undefined && !isKept(object, undefined),
+  );
 }
 
 function counterpartIn({ applied }: Version, object: Json): Json | undefined {
