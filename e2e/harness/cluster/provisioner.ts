@@ -1,4 +1,4 @@
-import { mkdirSync, rmSync } from 'fs';
+import { rmSync } from 'fs';
 import { join } from 'path';
 import { isReleased, localVolume, PROVISIONER, wantedOn } from './local-volume';
 import { User } from '../control-plane/access';
@@ -6,6 +6,7 @@ import { ApiClient } from '../control-plane/api-client';
 import { isGone } from '../control-plane/api-error';
 import { Follow } from '../control-plane/follow';
 import { KubernetesObject } from '../control-plane/resource-paths';
+import { newDisk } from '../pod/new-disk';
 import { waitFor } from '../process/wait';
 
 /** Seconds for which creating or deleting a volume is retried, since the API server may be busy. */
@@ -69,7 +70,7 @@ export class Provisioner {
     );
     const path = join(this.folder, node, 'volumes', `pvc-${claim.metadata.uid}`);
     // Owned by root, like a new file system. A pod gets write access through `fsGroup`.
-    mkdirSync(path, { recursive: true, mode: 0o755 });
+    newDisk(path);
     await this.client.create(localVolume(claim, node, path, reclaimPolicy));
   }
 

@@ -1,4 +1,5 @@
 import { mkdirSync, writeFileSync } from 'fs';
+import { CLAIM_FOLDERS, newDisk } from './new-disk';
 import { POD_FOLDERS, withLocalPaths } from './paths';
 import { RenderedContainer, Variables, commandOf, configMapData, containersIn } from './rendered';
 import { Outcome, execute } from '../process/execute';
@@ -38,6 +39,7 @@ export class LocalPod {
     private readonly options: LocalPodOptions = {},
   ) {
     for (const folder of [...POD_FOLDERS, '/bin']) mkdirSync(this.file(folder), { recursive: true });
+    for (const folder of POD_FOLDERS.filter((each) => CLAIM_FOLDERS.includes(each))) newDisk(this.file(folder));
     const PATH = [this.file('bin'), options.programs, process.env.PATH].filter(Boolean).join(':');
     this.variables = { PATH, POD_NAME: name, ...options.variables };
   }

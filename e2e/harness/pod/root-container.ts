@@ -1,9 +1,12 @@
 import { chmodSync, mkdirSync, symlinkSync, writeFileSync } from 'fs';
 import { join } from 'path';
+import { CLAIM_FOLDERS, applyFsGroup, newDisk } from './new-disk';
 import type { Variables } from './rendered';
 import { Outcome, execute } from '../process/execute';
 import type { RunningProcess } from '../process/processes';
 import type { Run } from '../process/run';
+
+const USER = 999;
 
 /**
  * A script that enters the container. Its arguments are the root folder, pairs of a host folder and its mount point,
@@ -12,7 +15,7 @@ import type { Run } from '../process/run';
 const ENTER = `root=$1; shift
 while [ "$1" != -- ]; do mount --bind -o ro "$1" "$root$2"; shift 2; done; shift
 mount --rbind /dev "$root/dev"; mount -t tmpfs shm "$root/dev/shm"; mount -t proc proc "$root/proc"
-exec chroot --userspec=999:999 "$root" "$@"`;
+exec chroot --userspec=${USER}:${USER} "$root" "$@"`;
 
 export interface RootImage {
   /** A result of `debianRoot()`. */
@@ -44,10 +47,15 @@ export class RootContainer {
     }
     for (const folder of ['bin', 'sbin', 'lib', 'lib64']) symlinkSync(`usr/${folder}`, this.file(folder));
     symlinkSync('../run', this.file('/var/run'));
-    for (const folder of ['/tmp', ...image.writable]) {
-      mkdirSync(this.file(folder), { recursive: true });
-      chmodSync(this.file(folder), 0o777);
-    }
+    for (const folder of ['/tmp', ...image.writable]) this.addVolume(folder);
+  }
+
+  /** Creates a folder that the container may write to. Where the server classes mount a PVC, it is like a new disk. */
+  public addVolume(place: string): void {
+    const folder = this.file(place);
+    mkdirSync(folder, { recursive: true });
+    chmodSync(folder, 0o777);
+    if (CLAIM_FOLDERS.includes(place)) applyFsGroup(newDisk(folder), USER);
   }
 
   /** The path on this machine of a file in the container. */

@@ -1,5 +1,7 @@
 import { execFile } from 'child_process';
+import { chmodSync } from 'fs';
 import type { Server, Spec } from './server';
+import { newDisk } from '../../harness/pod/new-disk';
 import type { Processes, RunningProcess } from '../../harness/process/processes';
 
 /**
@@ -40,6 +42,7 @@ export class Pod {
       FS_GROUP: String(spec.fsGroup ?? ''),
       INIT: spec.init ?? '',
     };
+    chmodSync(newDisk(`${claims}/${ordinal}`), 0o777);
     const args = spec.args.map((arg) => arg.split('$(INDEX)').join(String(ordinal)));
     this.process = processes.start(
       `pod-${Pod.started++}`,

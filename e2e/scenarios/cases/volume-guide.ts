@@ -30,7 +30,8 @@ export const volumeGuide: Scenario = {
     const run = async (pod: string, script: string) => (await context.exec(pod, ['sh', '-ec', script])).trim();
     for (const pod of pods) await run(pod, 'touch "/shared/$POD_NAME" "/logs/$POD_NAME"');
     for (const pod of pods) {
-      deepStrictEqual([await run(pod, 'ls /shared'), await run(pod, 'ls /logs')], [pod, pod]);
+      strictEqual(await run(pod, 'ls /shared'), pod);
+      deepStrictEqual((await run(pod, 'ls /logs')).split('\n'), ['lost+found', pod].sort());
       strictEqual(await run(pod, 'echo $(ls /tls) $(cat /tls/tls.key)'), `ca.crt tls.crt tls.key key of ${pod}`);
       strictEqual(await run(pod, "df -m /dev/shm | awk 'END { print $2 }'"), '512');
     }

@@ -1,11 +1,12 @@
 import { match, ok, strictEqual } from 'assert';
-import { existsSync, readdirSync } from 'fs';
+import { existsSync } from 'fs';
 import { Chart } from 'cdk8s';
 import { SERVER_PROPS, ClientFixture, URL_PASSWORD, kubeClient, secret } from './fixture';
 import { MANUAL, makeVolume } from './hand-made';
 import { Corrections, Postgres, RestoreSource } from '../../../src';
 import { BUSYBOX } from '../../../src/servers/private/containers';
 import { busybox } from '../../harness/images/library';
+import { writtenFiles } from '../../harness/pod/new-disk';
 import { Context } from '../context';
 import { LEAP_DAY } from '../leap-day';
 import { LiveSet } from '../live-set';
@@ -94,7 +95,7 @@ async function run(context: Context): Promise<void> {
   strictEqual(await fixture.inClient('shop', COUNT_ORDERS), '2');
   strictEqual(await fixture.inClient('shop', 'echo "[$PGHOST$PGUSER$PGPASSWORD$PGDATABASE]"'), '[]');
   ok(existsSync(fixture.folder.file('data-db-0', 'pgdata', 'PG_VERSION')), 'the data is not in its directory');
-  await fixture.until('the receipt to be written', async () => readdirSync(fixture.folder.file(RECEIPT)).length > 0);
+  await fixture.until('the receipt to be written', async () => writtenFiles(fixture.folder.file(RECEIPT)).length > 0);
 
   await bindAgain(fixture, dataVolume);
 }

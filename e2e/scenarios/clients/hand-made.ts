@@ -1,5 +1,6 @@
-import { chownSync, mkdirSync } from 'fs';
+import { chownSync } from 'fs';
 import { basename } from 'path';
+import { newDisk } from '../../harness/pod/new-disk';
 import { PrivateFolder } from '../../harness/process/private-folder';
 import { Context } from '../context';
 
@@ -19,7 +20,7 @@ export async function makeVolume(
   claim: string,
 ): Promise<string> {
   const path = folder.file(claim);
-  mkdirSync(path);
+  newDisk(path);
   chownSync(path, SERVER_USER, SERVER_USER);
 
   // The volume of an earlier run may still be terminating.

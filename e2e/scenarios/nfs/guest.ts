@@ -42,6 +42,7 @@ mount -t proc proc /proc
 mount -t devtmpfs devtmpfs /dev
 for module in ${modules.join(' ')}; do insmod $module; done
 for folder in /run /volumes /var/lib/nfs ${EXPORT}; do mount -t tmpfs -o mode=755 tmpfs $folder; done
+mkdir -m 700 ${EXPORT}/lost+found
 ip link set lo up
 ip address add ${SERVER}/30 dev eth0
 ip link set eth0 up

@@ -1,5 +1,5 @@
 import { deepStrictEqual, notDeepStrictEqual, ok, strictEqual } from 'assert';
-import { readdirSync, writeFileSync } from 'fs';
+import { writeFileSync } from 'fs';
 import { Cron } from 'cdk8s';
 import { DISK_FAULTS } from './disk-faults';
 import { forceDelete } from './force-delete';
@@ -12,6 +12,7 @@ import { Driver, Fault, HARD_PASSWORD, PATIENCE, Trial } from './trial';
 import { UPDATE_FAULTS } from './update-faults';
 import { RestoreSource } from '../../../src';
 import { KubernetesObject } from '../../harness/control-plane/resource-paths';
+import { writtenFiles } from '../../harness/pod/new-disk';
 import { whenScraped } from '../metrics';
 import { cordon, drain, uncordon } from '../nodes';
 import { Pod } from '../pod';
@@ -264,5 +265,5 @@ async function tryHardestPassword(trial: Trial): Promise<void> {
 }
 
 async function filesOf(trial: Trial, claim: string): Promise<string[]> {
-  return readdirSync(await trial.folderOf(claim)).sort();
+  return writtenFiles(await trial.folderOf(claim)).sort();
 }

@@ -4,6 +4,7 @@ import { dirname, join } from 'path';
 import type { Machine, Started } from './machine';
 import type { Container, Manifests, Variables } from './manifests';
 import type { Interruption, JobStep } from './steps';
+import { newDisk } from '../../harness/pod/new-disk';
 import { Outcome, succeeded } from '../../harness/process/execute';
 import { freePort } from '../../harness/process/ports';
 import { waitFor } from '../../harness/process/wait';
@@ -36,8 +37,8 @@ export class LocalServer {
     public readonly cluster: string,
     private manifests: Manifests,
   ) {
-    this.volume = machine.workFolder();
-    this.receipts = machine.workFolder();
+    this.volume = newDisk(machine.workFolder());
+    this.receipts = newDisk(machine.workFolder());
     this.apply(manifests);
   }
 
@@ -60,11 +61,11 @@ export class LocalServer {
   public apply(manifests: Manifests): void {
     this.manifests = manifests;
     this.machine.install(manifests.scripts);
-    if (!this.hasRestoreFrom) this.receipts = this.machine.workFolder();
+    if (!this.hasRestoreFrom) this.receipts = newDisk(this.machine.workFolder());
   }
 
   public loseVolume(): void {
-    this.volume = this.machine.workFolder();
+    this.volume = newDisk(this.machine.workFolder());
   }
 
   /** Starts a new pod, and returns once the server has data or waits. A killed container is started again. */

@@ -1,5 +1,5 @@
 import { deepStrictEqual } from 'assert';
-import { chmodSync, copyFileSync, mkdirSync, renameSync, rmSync, symlinkSync } from 'fs';
+import { copyFileSync, renameSync, rmSync, symlinkSync } from 'fs';
 import { join } from 'path';
 import { Cron } from 'cdk8s';
 import { BackupOptions, Bucket, BucketCredentials, WhenEmpty } from '../../../src';
@@ -206,10 +206,9 @@ export class RecoveryFixture {
   }
 
   private empty(...places: string[]): void {
-    for (const folder of places.map((place) => this.container.file(place))) {
-      rmSync(folder, { recursive: true, force: true });
-      mkdirSync(folder, { recursive: true });
-      chmodSync(folder, 0o777);
+    for (const place of places) {
+      rmSync(this.container.file(place), { recursive: true, force: true });
+      this.container.addVolume(place);
     }
   }
 }

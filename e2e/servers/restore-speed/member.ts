@@ -5,6 +5,7 @@ import { Size } from 'cdk8s';
 import { Corrections, Credentials, Postgres } from '../../../src';
 import { condaPackages } from '../../harness/build/conda-packages';
 import { LocalPod } from '../../harness/pod/local-pod';
+import { newDisk } from '../../harness/pod/new-disk';
 import { render } from '../../harness/pod/rendered';
 import type { RunningProcess } from '../../harness/process/processes';
 import type { Run } from '../../harness/process/run';
@@ -29,9 +30,8 @@ export class Member {
     const pod = new LocalPod(run, name, { programs: join(installed, 'bin') }).apply(objectsOf(version));
     this.root = pod.file('');
     this.data = join(this.root, 'volume', 'pgdata');
-    for (const folder of ['volume', 'var/run/postgresql/private']) {
-      mkdirSync(join(this.root, folder), { recursive: true });
-    }
+    newDisk(join(this.root, 'volume'));
+    mkdirSync(join(this.root, 'var/run/postgresql/private'), { recursive: true });
     this.variables = {
       ...pod.variables,
       LC_ALL: 'C',

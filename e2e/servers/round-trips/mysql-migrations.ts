@@ -193,6 +193,7 @@ async function repeatFails(fixture: Fixture): Promise<void> {
   const disk = source.container.file('/backup');
   runTool('mount', '-t', 'tmpfs', '-o', `size=${3 * statSync(file).size + 20_000}`, 'tmpfs', disk);
   try {
+    source.container.addVolume('/backup');
     await backUpAround('CREATE TABLE noise AS SELECT RANDOM_BYTES(1000) AS bytes FROM seq_1_to_5000', ONE);
   } finally {
     runTool('umount', '--lazy', disk);

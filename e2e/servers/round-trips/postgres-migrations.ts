@@ -191,6 +191,7 @@ async function fillsDisk(fixture: Fixture): Promise<void> {
   const disk = source.container.file('/backup');
   runTool('mount', '-t', 'tmpfs', '-o', 'size=200m', 'tmpfs', disk);
   try {
+    source.container.addVolume('/backup');
     const running = migrateWhileReading(source, RENAMES[0].migration);
     await waitFor('the repeat to begin', 120, () => readdirSync(disk).some((name) => name.endsWith('.next')), 20);
     throws(() => writeFileSync(join(disk, 'filler'), Buffer.alloc(200 * 2 ** 20)), { code: 'ENOSPC' });
