@@ -10,6 +10,7 @@ import { peerDeclarations } from './peer-declarations';
 import { platformDeclarations } from './platform-declarations';
 import { podFileDeclarations } from './pod-file-declarations';
 import { jobNamesOf, podsOf } from './pods';
+import { protectedDeclarations } from './protected-declarations';
 import { Program, Rendering, releasedRenderings, renderingsOf, withoutWarnings } from './released-renderings';
 import { extract, releasedLibrary } from './released-sources';
 import { commitOf, RELEASES } from './releases';
@@ -40,6 +41,7 @@ const PROGRAMS: Readonly<Record<string, Program>> = {
   '0.9.0': jobDeclarations,
   '0.10.0': peerDeclarations,
   '0.11.0': rootDeclarations,
+  '0.12.0': protectedDeclarations,
 };
 /** The programs whose identity snapshots are compared too. */
 const WITH_SNAPSHOTS: readonly Program[] = [
@@ -48,6 +50,7 @@ const WITH_SNAPSHOTS: readonly Program[] = [
   jobDeclarations,
   peerDeclarations,
   rootDeclarations,
+  protectedDeclarations,
 ];
 const hasCompleteSnapshots = (release: string) => RELEASES.indexOf(release) >= RELEASES.indexOf('0.6.0');
 const ROOT = resolve(__dirname, '../../..');
@@ -202,3 +205,12 @@ slowTest('0.9.0: its accepted change of a Job is still accepted', (run) => expec
 slowTest('0.10.0: its setting allowUnbuilt still holds', (run) => expectUnbuiltToStayAllowed(run.folder.path));
 slowTest('0.10.0: its accepted rejection is still accepted', (run) => expectRejectionToStayAccepted(run.folder.path));
 slowTest('0.11.0: its accepted overlap is still accepted', (run) => expectOverlapToStayAccepted(run.folder.path));
+slowTest('0.12.0: deletionProtection renders the same policies, StatefulSets and Namespaces', () => {
+  const isOfProtection = ({ kind }: any) => /^(ValidatingAdmissionPolicy|StatefulSet|Namespace)/.test(kind);
+  const [released, current] = [
+    releasedRenderings('0.12.0', protectedDeclarations),
+    renderedNow(protectedDeclarations),
+  ].map((renderings) => renderings.flatMap(({ objects }) => objects.filter(isOfProtection)));
+  deepStrictEqual(released.length, 9);
+  deepStrictEqual(current, released);
+});
