@@ -139,6 +139,12 @@ export const OF_THE_DECLARATION: ReadonlyArray<
   ['server-client-pull-secret', 'warning', true, 'a client has the pull secret for the init container of `connect()`'],
   ['server-disruption-twice', 'warning', true, 'a server does not have both `disruption` and `workload.disruption`'],
   ['defaults-policy-selects', 'warning', true, 'a default pod label alone puts no workload under a NetworkPolicy'],
+  [
+    'deletion-protection-deprecated',
+    'warning',
+    true,
+    'a workload uses `preventDeletion` in place of `deletionProtection`',
+  ],
   ['server-image-not-found', 'warning', true, '`version`, `image` and `registry` together name images that exist'],
   [
     'server-image-distribution',

@@ -216,6 +216,9 @@ export const SOURCE_PLACEHOLDER = 'claim-source-placeholder';
 /** `growTo` renders PVCs for pods that an autoscaler may never start. */
 export const GROWTH_AUTOSCALED = 'claim-growth-autoscaled';
 
+/** The deprecated prop `deletionProtection` is set. */
+export const PROTECTION_DEPRECATED = 'deletion-protection-deprecated';
+
 /** A default pod label alone puts the pods under a NetworkPolicy. */
 export const DEFAULTS_POLICY = 'defaults-policy-selects';
 
@@ -298,6 +301,7 @@ export const OF_DECLARATIONS: readonly string[] = [
   DISRUPTION_TWICE,
   TOKEN_UNUSABLE,
   DEFAULTS_POLICY,
+  PROTECTION_DEPRECATED,
   COPY_DATABASE,
   COPY_VERSION,
   NAMESPACE_MISSING,

@@ -100,7 +100,7 @@ export interface StatefulServerProps {
 
   /**
    * Additional properties for the `StatefulWorkload`, such as `metadata`, `nodeSelector`, `spread` and
-   * `deletionProtection`.
+   * `preventDeletion`.
    *
    * @default - the values that the server needs
    */

@@ -214,16 +214,28 @@ export interface StatefulWorkloadProps extends kplus.AbstractPodProps {
   readonly claimRetention?: ClaimRetentionOptions;
 
   /**
-   * Protects the StatefulSet from deletion.
+   * Protects the StatefulSet, its PVCs and its namespace from deletion.
    *
-   * The API server rejects requests to delete the StatefulSet, its namespace or the PVCs of its pods, until you run
-   * `kubectl annotate statefulset <name> cdk8s-stateful.dev/allow-deletion=true`. Pods can still be deleted and
-   * evicted, and PVCs that remain after a scale-down can still be deleted.
+   * The API server refuses to delete each of them until you annotate it with `cdk8s-stateful.dev/allow-deletion=true`.
+   * Argo CD, Flux and Helm do not prune the StatefulSet, or its Namespace if your app declares it. To delete on
+   * purpose, deploy without this prop first. See docs/guides/volumes.md#protect-a-statefulset-from-deletion for what is
+   * not protected.
    *
    * Requires Kubernetes 1.30 or later, a namespace that is set in your code, and permission to create a
    * ValidatingAdmissionPolicy and its binding, which are cluster-scoped.
    *
    * @default false
+   */
+  readonly preventDeletion?: boolean;
+
+  /**
+   * Makes the API server refuse to delete the StatefulSet, its namespace and the PVCs of its current pods.
+   *
+   * It has no effect if `preventDeletion` is set.
+   *
+   * @default false
+   * @deprecated Use `preventDeletion`. Argo CD, Flux and Helm prune this protection together with the StatefulSet, and
+   * it silently stops working once the cluster's last such binding has been deleted.
    */
   readonly deletionProtection?: boolean;
 

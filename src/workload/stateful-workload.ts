@@ -114,6 +114,8 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   public readonly _defaults: Defaults;
   /** The KiB that an `emptyDir` may have to hold, if a server class knows that. @internal */
   public _roomOf?: (volume: string) => number;
+  /** The name of the PVC with the backups of a server class, which `preventDeletion` protects too. @internal */
+  public _backupClaim?: string;
   protected readonly apiObject: ApiObject;
 
   private readonly jobs: WorkloadJob[] = [];
@@ -208,13 +210,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
     this.budget = this.addBudget(name);
     const { podLabels } = this._defaults;
     if (podLabels) this._checkAtSynth(memberSelectorCheck(this, podLabels, this.declaredPodLabels()));
-    if (props.deletionProtection) {
-      const {
-        _target: { minor },
-        declaration: { namespace },
-      } = this;
-      this.declaration.report(...protect(make, { set: name, namespace }, minor, () => this.declaredPod.claimNames));
-    }
+    protect(this, props, make, this.declaration.namespace, () => this.declaredPod.claimNames);
 
     if (props.software !== undefined || props.server !== undefined) {
       this.declaration.report(...addServer(this, props));

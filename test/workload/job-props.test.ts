@@ -40,7 +40,7 @@ const NOT_SHARED: Readonly<Record<string, readonly Prop[]>> = {
   'it is metadata': ['app', 'commonLabels', 'podMetadata', 'podTemplateName', 'selector', 'untracked'],
   'it is about the members as a group': ['replicas', 'autoscale', 'ordinalsStart', 'members', 'podManagementPolicy'],
   'it is about updates': ['updatePolicy', 'minReady', 'revisionHistoryLimit', 'corrections'],
-  'it is about deletions': ['claimRetention', 'deletionProtection'],
+  'it is about deletions': ['claimRetention', 'preventDeletion', 'deletionProtection'],
   'it is about another object': ['headlessService', 'isolate', 'disruption', 'budget', 'unhealthyPodEviction'],
   'it is an input of the checks': ['acknowledge', 'kubernetesVersion', 'clusterDomain'],
 };

@@ -5,7 +5,7 @@ import { protectionName } from '../../src/model/identity/names';
 import { shellWord } from '../../src/model/identity/shell-word';
 import { byOrdinalCommand } from '../../src/workload/renderers/by-ordinal';
 import { claimTemplate, quantity } from '../../src/workload/renderers/claim-template';
-import { protectionBindingSpec, protectionPolicySpec } from '../../src/workload/renderers/deletion-protection';
+import { deprecatedBindingSpec, deprecatedPolicySpec } from '../../src/workload/renderers/deletion-protection';
 import { disruptionBudgetSpec } from '../../src/workload/renderers/disruption-budget';
 import { compact, nonEmpty } from '../../src/workload/renderers/json';
 import { networkPolicySpec } from '../../src/workload/renderers/network-policy';
@@ -106,11 +106,11 @@ describe('rendering a volume claim template', () => {
   });
 });
 
-describe('the ValidatingAdmissionPolicy for deletion protection', () => {
+describe('the ValidatingAdmissionPolicy of deletionProtection', () => {
   const redis = { set: 'redis', namespace: 'cache', claims: ['data', 'log'] };
 
   test('matches only deletions of the StatefulSet, its PVCs and its namespace', () => {
-    const { matchConstraints, matchConditions: [{ expression }] = [] } = protectionPolicySpec(redis);
+    const { matchConstraints, matchConditions: [{ expression }] = [] } = deprecatedPolicySpec(redis);
     expect(matchConstraints).toEqual({
       namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': 'cache' } },
       resourceRules: [
@@ -128,7 +128,7 @@ describe('the ValidatingAdmissionPolicy for deletion protection', () => {
 
   test('escapes a dot in the name of the StatefulSet, and matches no PVC if there are no claim templates', () => {
     const ofClaims = (claims: string[]) =>
-      protectionPolicySpec({ set: 'a.b', namespace: 'cache', claims }).matchConditions![0].expression;
+      deprecatedPolicySpec({ set: 'a.b', namespace: 'cache', claims }).matchConditions![0].expression;
     expect(ofClaims(['data'])).toContain("matches('^(data)-a[.]b-[0-9]+$')");
     expect(ofClaims([])).toContain("== 'persistentvolumeclaims' ? false :");
   });
@@ -136,7 +136,7 @@ describe('the ValidatingAdmissionPolicy for deletion protection', () => {
   // What API servers make of these expressions is shown by `npm run test:all -- oracle --parts protection`.
   test('allows a deletion if the deleted object or the StatefulSet has the allow-deletion annotation, but ignores it on a namespace', () => {
     const key = "'cdk8s-stateful.dev/allow-deletion'";
-    expect(protectionPolicySpec(redis).variables).toContainEqual({
+    expect(deprecatedPolicySpec(redis).variables).toContainEqual({
       name: 'allowed',
       expression:
         "(request.resource.resource != 'namespaces'" +
@@ -146,7 +146,7 @@ describe('the ValidatingAdmissionPolicy for deletion protection', () => {
   });
 
   test('always protects the StatefulSet, and protects a PVC only while its ordinal is in use', () => {
-    const { variables, validations } = protectionPolicySpec(redis);
+    const { variables, validations } = deprecatedPolicySpec(redis);
     expect(variables?.slice(1)).toEqual([
       {
         name: 'start',
@@ -170,7 +170,7 @@ describe('the ValidatingAdmissionPolicy for deletion protection', () => {
   });
 
   test('gives the kubectl command that allows the deletion in its message', () => {
-    const [ofSet, ofClaim] = protectionPolicySpec(redis).validations!;
+    const [ofSet, ofClaim] = deprecatedPolicySpec(redis).validations!;
     expect(ofSet.message).toBe(
       'StatefulSet redis is protected from deletion. To delete it nevertheless, run this first: ' +
         'kubectl -n cache annotate statefulset redis cdk8s-stateful.dev/allow-deletion=true',
@@ -182,7 +182,7 @@ describe('the ValidatingAdmissionPolicy for deletion protection', () => {
   });
 
   test('has a binding that takes the StatefulSet as its parameter, and allows everything once that is gone', () => {
-    expect(protectionBindingSpec(redis)).toEqual({
+    expect(deprecatedBindingSpec(redis)).toEqual({
       policyName: 'redis.cache.deletion-protection',
       paramRef: { name: 'redis', namespace: 'cache', parameterNotFoundAction: 'Allow' },
       validationActions: ['Deny'],
@@ -195,7 +195,7 @@ describe('the ValidatingAdmissionPolicy for deletion protection', () => {
   });
 
   test('takes a StatefulSet as its parameter, and denies the deletion if it cannot be evaluated', () => {
-    expect(protectionPolicySpec(redis)).toMatchObject({
+    expect(deprecatedPolicySpec(redis)).toMatchObject({
       failurePolicy: 'Fail',
       paramKind: { apiVersion: 'apps/v1', kind: 'StatefulSet' },
     });

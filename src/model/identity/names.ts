@@ -132,10 +132,13 @@ export function jobPolicyName(policy: string): string {
   return `${policy}-jobs`;
 }
 
-/** The name of the policy and the binding of `deletionProtection`. It is unique, because a namespace cannot contain a dot. */
+/** The name of the policy and the binding of `preventDeletion`. It is unique, because a namespace cannot contain a dot. */
 export function protectionName(set: string, namespace: string): string {
   return `${set}.${namespace}.deletion-protection`;
 }
+
+/** The name of that policy's match condition, by which we recognize the policy even if an overlay has renamed it. */
+export const PROTECTION_CONDITION = 'the-set-and-what-holds-its-data';
 
 /** The name of the volume with the files that differ between pods. */
 export const POD_FILES_VOLUME = 'pod-files';

@@ -1,36 +1,90 @@
 import { ApiObject, JsonPatch } from 'cdk8s';
+import { neverPrune } from './never-pruned';
 import { protectionName } from '../../model/identity/names';
+import { SYNC_WAVE } from '../../model/objects/ordering/sync-waves';
+import { PROTECTION_DEPRECATED } from '../../rules/rule';
+import { manualPage } from '../../text/manual';
 import {
   PROTECTION_MINOR,
-  Protected,
+  type Protected,
+  deprecatedBindingSpec,
+  deprecatedPolicySpec,
   protectionBindingSpec,
   protectionPolicySpec,
 } from '../renderers/deletion-protection';
+import type { StatefulWorkloadProps } from '../stateful-workload-props';
+import type { CheckedWorkload } from '../synth/checked-construct';
 import type { ObjectFactory } from '../synth/plain-object';
-import { DeclarationProblem } from '../validation/problem';
+import type { DeclarationProblem, SynthCheck } from '../validation/problem';
 
-const FIELD = 'deletionProtection';
 const API = 'admissionregistration.k8s.io/v1';
 
+/** Argo CD prunes the earliest wave last, and does not get there while a deletion in another wave is refused. */
+const PRUNED_LAST = { [SYNC_WAVE]: '-1000' };
+
+/** What each of the two props renders. The objects have the same names, so a switch updates them in place. */
+const DESIGNS = {
+  preventDeletion: { policy: protectionPolicySpec, binding: protectionBindingSpec, annotations: PRUNED_LAST },
+  deletionProtection: { policy: deprecatedPolicySpec, binding: deprecatedBindingSpec, annotations: undefined },
+};
+
+type ProtectingProp = keyof typeof DESIGNS;
+
+/** The part of `StatefulWorkload` that the protection uses. */
+interface Protectable extends CheckedWorkload {
+  readonly name: string;
+  readonly statefulSet: ApiObject;
+  readonly _backupClaim?: string;
+  _report(...problems: DeclarationProblem[]): void;
+  _checkAtSynth(check: SynthCheck): void;
+}
+
 /**
- * Adds the ValidatingAdmissionPolicy that protects a StatefulSet from deletion, and its binding.
+ * Adds the ValidatingAdmissionPolicy that protects a StatefulSet from deletion and its binding, if a prop asks for them.
  *
- * @param place the StatefulSet; its namespace must be known, because the policy is cluster-scoped
- * @param minor the minor version of Kubernetes
+ * @param namespace the namespace of the StatefulSet, which must be known because the policy is cluster-scoped
  * @param claims returns the final names of the volume claim templates
- * @returns the problems that prevent adding the policy
  */
 export function protect(
+  workload: Protectable,
+  props: Pick<StatefulWorkloadProps, ProtectingProp>,
   make: ObjectFactory,
-  place: { readonly set: string; readonly namespace?: string },
-  minor: number,
+  namespace: string | undefined,
   claims: () => readonly string[],
-): DeclarationProblem[] {
-  const { set, namespace } = place;
+): void {
+  const prop = props.preventDeletion == null ? 'deletionProtection' : 'preventDeletion';
+  if (props.deletionProtection) workload._checkAtSynth(() => [deprecation(prop, workload._inServerClass)]);
+  if (!props[prop]) return;
+  const problems = obstacles(prop, namespace, workload._target.minor);
+  if (namespace === undefined || problems.length > 0) return workload._report(...problems);
+
+  const { policy, binding, annotations } = DESIGNS[prop];
+  const metadata = { name: protectionName(workload.name, namespace), annotations };
+  const add = (id: string, kind: string, specOf: (subject: Protected) => object): void => {
+    const spec = () => specOf({ set: workload.name, namespace, claims: claims(), backupClaim: workload._backupClaim });
+    withoutNamespace(make(id, API, kind, metadata, spec));
+  };
+  add('DeletionProtection', 'ValidatingAdmissionPolicy', policy);
+  add('DeletionProtectionBinding', 'ValidatingAdmissionPolicyBinding', binding);
+  if (prop === 'preventDeletion') keepWithNamespace(workload, namespace);
+}
+
+/** A tool that prunes the StatefulSet also prunes its policy, so the policy alone cannot stop it. */
+function keepWithNamespace(workload: Protectable, namespace: string): void {
+  neverPrune(workload.statefulSet, workload);
+  // This is the first moment at which the whole app is declared, and nothing has been rendered yet.
+  workload._checkAtSynth((app) => {
+    const namespaces = app.namespaceObjects(workload, namespace);
+    for (const object of [workload.statefulSet, ...namespaces]) neverPrune(object, workload);
+    return [];
+  });
+}
+
+function obstacles(field: ProtectingProp, namespace: string | undefined, minor: number): DeclarationProblem[] {
   const problems: DeclarationProblem[] = [];
   if (namespace === undefined) {
     problems.push({
-      field: FIELD,
+      field,
       message:
         'the StatefulSet has no namespace: the policy is cluster-scoped, so it would also protect StatefulSets with the same name in other namespaces',
       fix: 'set namespace in the props of the chart, or set metadata.namespace',
@@ -38,23 +92,32 @@ export function protect(
   }
   if (minor < PROTECTION_MINOR) {
     problems.push({
-      field: FIELD,
+      field,
       message: `Kubernetes 1.${minor} has no v1 ValidatingAdmissionPolicy, so nothing would protect the StatefulSet`,
-      fix: `leave ${FIELD} out before Kubernetes 1.${PROTECTION_MINOR}`,
+      fix: `leave ${field} out before Kubernetes 1.${PROTECTION_MINOR}`,
     });
   }
-  if (namespace === undefined || problems.length > 0) return problems;
-  const protectedSet = (): Protected => ({ set, namespace, claims: claims() });
-  const name = protectionName(set, namespace);
-  withoutNamespace(
-    make('DeletionProtection', API, 'ValidatingAdmissionPolicy', { name }, () => protectionPolicySpec(protectedSet())),
-  );
-  withoutNamespace(
-    make('DeletionProtectionBinding', API, 'ValidatingAdmissionPolicyBinding', { name }, () =>
-      protectionBindingSpec(protectedSet()),
-    ),
-  );
-  return [];
+  return problems;
+}
+
+function deprecation(deciding: ProtectingProp, isInServerClass: boolean): DeclarationProblem {
+  const warning = {
+    ruleId: PROTECTION_DEPRECATED,
+    field: 'deletionProtection',
+    severity: 'warning',
+    acknowledgeable: true,
+  } as const;
+  if (deciding === 'preventDeletion') {
+    return { ...warning, message: 'this prop has no effect, because preventDeletion is set', fix: 'remove it' };
+  }
+  const line = isInServerClass ? 'workload: { preventDeletion: true }' : 'preventDeletion: true';
+  return {
+    ...warning,
+    message:
+      'this deprecated prop does not protect reliably: Argo CD, Flux and Helm prune its policy together with the StatefulSet, ' +
+      "and its policy silently stops working once the cluster's last such binding has been deleted",
+    fix: `write ${line} instead, in every protected app of the cluster; no pod restarts; see ${manualPage('reference/deletion-protection.md#switch-from-deletionprotection')}`,
+  };
 }
 
 /** cdk8s gives every object the namespace of its chart, even a cluster-scoped one. */

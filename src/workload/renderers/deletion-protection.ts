@@ -1,6 +1,6 @@
 import type * as kube from './kubernetes-beta';
 import { ALLOW_DELETION_ANNOTATION } from '../../model/identity/labels';
-import { protectionName } from '../../model/identity/names';
+import { PROTECTION_CONDITION, protectionName } from '../../model/identity/names';
 
 /** The StatefulSet to protect from deletion. */
 export interface Protected {
@@ -8,6 +8,8 @@ export interface Protected {
   readonly namespace: string;
   /** Names of the volume claim templates. */
   readonly claims: readonly string[];
+  /** The name of the PVC with the backups of a server. */
+  readonly backupClaim?: string;
 }
 
 /** The first Kubernetes minor version in which ValidatingAdmissionPolicy is enabled by default. */
@@ -20,18 +22,66 @@ const allowedBy = (object: string) =>
 /** Escapes a Kubernetes name for a regular expression. Only its dots are special. */
 const literal = (name: string) => name.replaceAll('.', '[.]');
 
+/** Names are read from `oldObject`, because a request to delete a collection has no name. */
+const [RESOURCE, NAME] = ['request.resource.resource', 'oldObject.metadata.name'];
+const IS_CLAIM = `${RESOURCE} == 'persistentvolumeclaims'`;
+const IS_NAMESPACE = `${RESOURCE} == 'namespaces'`;
+
+/** The users under which the garbage collector deletes the PVCs of `whenDeleted: Delete` and `whenScaled: Delete`. */
+const COLLECTORS = "['system:serviceaccount:kube-system:generic-garbage-collector', 'system:kube-controller-manager']";
+
+/** Flux removes the annotations that kubectl has written under any other field manager. */
+const UNDER_FLUX = 'If Flux manages the object, add --field-manager=flux-client-side-apply to the command.';
+
 /**
- * A ValidatingAdmissionPolicy that denies deleting the StatefulSet, its namespace and the PVCs of its current pods. It
- * reads the ordinals from the live StatefulSet, so PVCs become deletable after a scale-down or once the StatefulSet is
- * gone.
+ * The policy of `preventDeletion`, which denies deleting the StatefulSet, its PVCs and its namespace.
  *
- * Names are read from `oldObject`, because a request to delete a collection has no name.
+ * It has no parameter, because an API server stops watching a kind of parameter once its last binding is deleted. It
+ * uses only the CEL of Kubernetes 1.30.
+ *
+ * @see https://github.com/kubernetes/kubernetes/issues/130887
  */
-export function protectionPolicySpec({ set, namespace, claims }: Protected): kube.ValidatingAdmissionPolicySpec {
-  const [resource, name] = ['request.resource.resource', 'oldObject.metadata.name'];
-  const isClaim = `${resource} == 'persistentvolumeclaims'`;
-  const ofTheSet =
-    claims.length === 0 ? 'false' : `${name}.matches('^(${claims.map(literal).join('|')})-${literal(set)}-[0-9]+$')`;
+export function protectionPolicySpec(subject: Protected): kube.ValidatingAdmissionPolicySpec {
+  const { set, namespace } = subject;
+  const exceptions = [
+    allowedBy('oldObject'),
+    `${RESOURCE} != 'namespaces' && ${allowedBy('namespaceObject')}`,
+    `${IS_CLAIM} && request.userInfo.username in ${COLLECTORS}`,
+  ];
+  const messageParts = [
+    `'StatefulSet ${set} is protected from deletion, with its PVCs and its namespace. To delete '`,
+    `(${IS_NAMESPACE} ? 'the namespace with all data in it' : 'this object')`,
+    `' anyway, annotate it first. ${UNDER_FLUX} Run: kubectl -n ${namespace} annotate --overwrite '`,
+    RESOURCE,
+    "' '",
+    NAME,
+    `' ${ALLOW_DELETION_ANNOTATION}=true'`,
+  ];
+  return {
+    failurePolicy: 'Fail',
+    ...matchedDeletions(subject),
+    validations: [
+      {
+        expression: exceptions.map((exception) => `(${exception})`).join(' || '),
+        reason: 'Forbidden',
+        messageExpression: messageParts.join(' + '),
+      },
+    ],
+  };
+}
+
+export function protectionBindingSpec({ set, namespace }: Protected): kube.ValidatingAdmissionPolicyBindingSpec {
+  return { policyName: protectionName(set, namespace), validationActions: ['Deny'] };
+}
+
+/** The requests that a policy judges. `check` and `diff` read the StatefulSet and its namespace back from these fields. */
+function matchedDeletions({ set, namespace, claims, backupClaim }: Protected): kube.ValidatingAdmissionPolicySpec {
+  const ofMembers = `${NAME}.matches('^(${claims.map(literal).join('|')})-${literal(set)}-[0-9]+$')`;
+  const claimTests = [
+    ...(claims.length > 0 ? [ofMembers] : []),
+    ...(backupClaim ? [`${NAME} == '${backupClaim}'`] : []),
+  ];
+  const isProtectedClaim = claimTests.join(' || ') || 'false';
   const deletionOf = (group: string, resources: string[]): kube.NamedRuleWithOperations => ({
     apiGroups: [group],
     apiVersions: ['v1'],
@@ -39,52 +89,62 @@ export function protectionPolicySpec({ set, namespace, claims }: Protected): kub
     resources,
   });
   return {
-    failurePolicy: 'Fail',
-    paramKind: { apiVersion: 'apps/v1', kind: 'StatefulSet' },
     matchConstraints: {
       namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': namespace } },
       resourceRules: [deletionOf('apps', ['statefulsets']), deletionOf('', ['namespaces', 'persistentvolumeclaims'])],
     },
     matchConditions: [
       {
-        name: 'the-set-and-what-holds-its-data',
-        expression: `${resource} == 'namespaces' || (${isClaim} ? ${ofTheSet} : ${name} == '${set}')`,
+        name: PROTECTION_CONDITION,
+        expression: `${IS_NAMESPACE} || (${IS_CLAIM} ? ${isProtectedClaim} : ${NAME} == '${set}')`,
       },
     ],
+  };
+}
+
+/**
+ * The policy of `deletionProtection`. It reads the ordinals from the live StatefulSet, so PVCs become deletable after a
+ * scale-down or once the StatefulSet is gone.
+ */
+export function deprecatedPolicySpec({ set, namespace, claims }: Protected): kube.ValidatingAdmissionPolicySpec {
+  return {
+    failurePolicy: 'Fail',
+    paramKind: { apiVersion: 'apps/v1', kind: 'StatefulSet' },
+    ...matchedDeletions({ set, namespace, claims }),
     variables: [
       // Check `oldObject` as well, because `params` may not yet have an annotation that was just added.
       {
         name: 'allowed',
-        expression: `(${resource} != 'namespaces' && ${allowedBy('oldObject')}) || (${allowedBy('params')})`,
+        expression: `(${RESOURCE} != 'namespaces' && ${allowedBy('oldObject')}) || (${allowedBy('params')})`,
       },
       {
         name: 'start',
         expression:
           'has(params.spec.ordinals) && has(params.spec.ordinals.start) ? int(params.spec.ordinals.start) : 0',
       },
-      { name: 'ordinal', expression: `int(${name}.substring(${name}.lastIndexOf('-') + 1))` },
+      { name: 'ordinal', expression: `int(${NAME}.substring(${NAME}.lastIndexOf('-') + 1))` },
     ],
     validations: [
       {
-        expression: `${isClaim} || variables.allowed`,
+        expression: `${IS_CLAIM} || variables.allowed`,
         reason: 'Forbidden',
         message:
           `StatefulSet ${set} is protected from deletion. To delete it nevertheless, run this first: ` +
           `kubectl -n ${namespace} annotate statefulset ${set} ${ALLOW_DELETION_ANNOTATION}=true`,
       },
       {
-        expression: `!(${isClaim}) || variables.allowed || variables.ordinal < variables.start || variables.ordinal >= variables.start + int(params.spec.replicas)`,
+        expression: `!(${IS_CLAIM}) || variables.allowed || variables.ordinal < variables.start || variables.ordinal >= variables.start + int(params.spec.replicas)`,
         reason: 'Forbidden',
         messageExpression:
           `'pod ${set}-' + string(variables.ordinal) + ' keeps its data in this claim. To delete it nevertheless, run this first: ` +
-          `kubectl -n ${namespace} annotate pvc ' + ${name} + ' ${ALLOW_DELETION_ANNOTATION}=true'`,
+          `kubectl -n ${namespace} annotate pvc ' + ${NAME} + ' ${ALLOW_DELETION_ANNOTATION}=true'`,
       },
     ],
   };
 }
 
-/** The binding that enforces the policy, with the StatefulSet as its parameter. */
-export function protectionBindingSpec({ set, namespace }: Protected): kube.ValidatingAdmissionPolicyBindingSpec {
+/** The binding of `deletionProtection`, with the StatefulSet as its parameter. */
+export function deprecatedBindingSpec({ set, namespace }: Protected): kube.ValidatingAdmissionPolicyBindingSpec {
   return {
     policyName: protectionName(set, namespace),
     paramRef: { name: set, namespace, parameterNotFoundAction: 'Allow' },

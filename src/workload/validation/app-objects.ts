@@ -54,6 +54,14 @@ export class AppObjects {
     return [...new Set(byName.get(name)?.map(({ metadata }) => metadata.namespace))];
   }
 
+  /** The Namespaces with this name in the reader's cluster. A chart that names no cluster may be applied to each. */
+  public namespaceObjects(reader: IConstruct, name: string): ApiObject[] {
+    const placesOf = (object: ApiObject) => (object.apiVersion === 'v1' ? [placeOf(object, object.name)] : []);
+    const byPlace = this.index(reader, 'namespaces by cluster', ['Namespace'], placesOf);
+    const places = new Set([placeOf(reader, name), placeOf(undefined, name)]);
+    return [...places].flatMap((place) => byPlace.get(place) ?? []);
+  }
+
   /** The images of the pods that a Service selects. */
   public imagesBehind(reader: IConstruct, name: ObjectName): string[] {
     const service = this.find(reader, 'Service', name);
@@ -136,8 +144,8 @@ function selectingOf(object: ApiObject): Selecting[] {
 }
 
 /** Identifies a namespace of a cluster. */
-function placeOf(construct: IConstruct, namespace: string | undefined): string {
-  return `${construct.node.tryGetContext(ClusterContext.CLUSTER) ?? ''} ${resolvedValue(namespace) ?? ''}`;
+function placeOf(construct: IConstruct | undefined, namespace: string | undefined): string {
+  return `${construct?.node.tryGetContext(ClusterContext.CLUSTER) ?? ''} ${resolvedValue(namespace) ?? ''}`;
 }
 
 function isDeclaredWorkload(construct: IConstruct | undefined): construct is IConstruct & DeclaredWorkload {

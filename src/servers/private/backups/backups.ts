@@ -94,6 +94,7 @@ function addClaim(set: ServerSet, name: string, storage: Size, storageClassName?
     } satisfies kube.PersistentVolumeClaimSpec,
   });
   withClaimMetadata(set, claim);
+  set.workload._backupClaim = name;
   set.workload._checkAtSynth(handMadeVolumeCheck(set.workload, { field: 'backup.storage', name, storageClassName }));
   return claimVolume(set, 'BackupVolume', name);
 }

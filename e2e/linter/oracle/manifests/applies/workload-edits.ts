@@ -57,6 +57,7 @@ const WORKLOAD: ValuesOf<StatefulWorkloadProps> = {
   containers: [[SIDECAR]],
   corrections: 'it corrects the server classes, which have their own edits',
   deletionProtection: 'the part protection tests it',
+  preventDeletion: 'the part protection tests it',
   disruption: [Disruption.keepAtLeast(2), Disruption.atMostPercent(34)],
   dns: [{ searches: ['example.org'], options: [{ name: 'ndots', value: '2' }] }],
   dockerRegistryAuth: [secret],
