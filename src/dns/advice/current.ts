@@ -16,6 +16,8 @@ export interface Current {
   readonly otherData: Readonly<Record<string, string>>;
   readonly binaryData?: Readonly<Record<string, string>>;
   readonly immutable: boolean;
+  /** Set if the ConfigMap was read from a cluster, rather than written by hand or by a synth. */
+  readonly isFetched?: boolean;
 }
 
 /** Why an input is neither a Corefile nor a ConfigMap with one. */
@@ -82,6 +84,7 @@ function fromObject(object: Record<string, any>): Current | Unusable {
     ...read,
     otherData,
     immutable: object.immutable === true,
+    ...(metadata?.uid !== undefined && { isFetched: true }),
     ...(isMap(binaryData) && { binaryData: texts(binaryData) }),
     ...(name !== undefined && {
       metadata: {

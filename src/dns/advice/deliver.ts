@@ -17,6 +17,8 @@ import { kubernetesDomains } from './kubernetes-domain';
 import { Delivery } from './platform';
 import { parse } from '../../model/corefile/parse';
 
+export { configMapObject } from './delivery/config-map';
+
 /** An output format for the DNS change. */
 export type Format =
   | 'configmap'

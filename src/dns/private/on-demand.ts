@@ -1,4 +1,5 @@
 /* eslint-disable @typescript-eslint/no-require-imports -- an import would load these modules with the library */
+import type * as PatchedDns from './already-patched';
 import type * as DnsAdvice from '../advice/advise';
 import type * as DnsAnswer from '../advice/answer';
 import type * as CurrentDns from '../advice/current';
@@ -8,6 +9,7 @@ import type * as DnsDelivery from '../advice/deliver';
 // load these modules, and the YAML libraries behind them, when they are first used.
 
 export const currentDns = (): typeof CurrentDns => require('../advice/current');
+export const patchedDns = (): typeof PatchedDns => require('./already-patched');
 export const dnsAdvice = (): typeof DnsAdvice => require('../advice/advise');
 export const dnsAnswer = (): typeof DnsAnswer => require('../advice/answer');
 export const dnsDelivery = (): typeof DnsDelivery => require('../advice/deliver');

@@ -28,6 +28,21 @@ export function differOnlyInOwnCacheLines(old: Corefile, next: Corefile): boolea
   );
 }
 
+/**
+ * Whether a Corefile has a cache option that our patch writes, and that is the default of no platform.
+ *
+ * @param ownZones further zones that count besides those of Services and namespaces
+ */
+export function hasOwnCacheLines(file: Corefile, ownZones: readonly string[] = []): boolean {
+  const caches = cachesOf(file);
+  const disables = caches.flatMap(({ block }) => block?.options ?? []).filter(({ name }) => name.text === 'disable');
+  const zones = disables.flatMap(({ args }) => args.slice(1)).map(({ text }) => zoneOf(text));
+  return (
+    zones.some((zone) => isZoneOfServices(zone) || ownZones.includes(zone)) ||
+    caches.flatMap(denialsOf).some(([, ttl]) => integer(ttl) === SHORTEST_TTL)
+  );
+}
+
 /** Whether a zone has the names of a Service or of a namespace. */
 export function isZoneOfServices(zone: string): boolean {
   return OF_SERVICES.test(zone);

@@ -4,6 +4,7 @@ import { GROWN_LABEL, NEVER_PRUNED, RESTORED_LABEL } from '../../model/identity/
 import { claimName } from '../../model/identity/names';
 import type * as kube from '../renderers/kubernetes';
 import type { StatefulIdentity } from '../stateful-identity';
+import { guardInHelmChart } from '../synth/helm-chart';
 import type { ObjectFactory } from '../synth/plain-object';
 import type { DeclarationProblem } from '../validation/problem';
 
@@ -76,6 +77,7 @@ export class MemberClaims {
     const differences = {};
     const body = (): kube.PersistentVolumeClaimSpec => ({ ...spec, ...differences });
     const object = this.make(id, 'v1', 'PersistentVolumeClaim', { name, labels, annotations }, body);
+    guardInHelmChart(object);
     // The PVC must be applied first, or the StatefulSet controller creates it from the template.
     statefulSet.addDependency(object);
     return { object, differences };

@@ -8,6 +8,7 @@ import {
   REPLICAS_ANNOTATION,
   VERSION_ANNOTATION,
 } from '../../../model/identity/labels';
+import { HELM_GUARD_ANNOTATION } from '../../../model/objects/helm-policy';
 import type { FieldPath, Json } from '../../../model/values/json';
 import type { Severity } from '../../../rules/rule';
 import { causing, type Message, withPrefix } from '../../../text/message';
@@ -26,8 +27,8 @@ export const NO_REASON = 'an acknowledgement without a reason has no effect';
 export const NO_RULE = 'there is no rule with this id';
 
 const READ = [IGNORE_ANNOTATION, MEMBERS_ANNOTATION, BOOTSTRAP_ANNOTATION, REPLICAS_ANNOTATION];
-/** Annotations that no rule reads, but the API server (for deletion protection) or `diff` does. */
-const READ_ELSEWHERE = [ALLOW_DELETION_ANNOTATION, CLASS_ANNOTATION, VERSION_ANNOTATION];
+/** Annotations that no rule reads, but the API server (for deletion protection), Helm or `diff` does. */
+const READ_ELSEWHERE = [ALLOW_DELETION_ANNOTATION, CLASS_ANNOTATION, HELM_GUARD_ANNOTATION, VERSION_ANNOTATION];
 const PREFIX = IGNORE_ANNOTATION.slice(0, IGNORE_ANNOTATION.indexOf('/') + 1);
 
 /** Finds acknowledgements and other annotations of ours that have no effect. */

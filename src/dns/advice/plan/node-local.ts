@@ -1,7 +1,7 @@
 import { hasEffectAlready } from './plan';
-import { editText, TextEdit } from './text-edit';
+import { CorefileHome, editText, TextEdit } from './text-edit';
 import { hasCopiedBlocks } from '../gardener';
-import { Delivery } from '../platform';
+import { Delivery, Platform } from '../platform';
 import { Question } from '../question';
 import { nodeLocalRemedy } from '../remedy';
 
@@ -23,6 +23,10 @@ export interface NodeLocalPlan extends Pick<TextEdit, 'edit' | 'refusals'> {
 
 const NONE: NodeLocalPlan = { refusals: [], reasons: [], costs: [] };
 
+export function nodeLocalHome({ delivery }: Platform): CorefileHome {
+  return { what: WHAT, configMap: NAMES[delivery] ?? 'node-local-dns', namespace: 'kube-system' };
+}
+
 /** Plans the change to NodeLocal DNSCache, whose delay adds to that of CoreDNS. */
 export function nodeLocalPlan(question: Question): NodeLocalPlan {
   const { situation, zones, nodeLocalFile } = question;
@@ -33,7 +37,7 @@ export function nodeLocalPlan(question: Question): NodeLocalPlan {
   const { edit, refusals } = editText(
     situation.nodeLocal!,
     wantedChange,
-    { what: WHAT, configMap: NAMES[situation.platform.delivery] ?? 'node-local-dns', namespace: 'kube-system' },
+    nodeLocalHome(situation.platform),
     question.readings.nodeLocal,
   );
   if (!edit) return { ...NONE, refusals };

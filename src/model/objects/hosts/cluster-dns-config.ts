@@ -32,6 +32,12 @@ export function isCustomDns(object: Json): boolean {
   return isClusterDns(object) && object.metadata.name === CUSTOM;
 }
 
+/** Whether a ConfigMap has the annotations for both Flux and Argo CD with which our patch renders it. */
+export function hasPatchAnnotations(configMap: Json): boolean {
+  const annotations = map(configMap.metadata?.annotations);
+  return annotations['kustomize.toolkit.fluxcd.io/ssa'] === 'merge' && 'argocd.argoproj.io/sync-options' in annotations;
+}
+
 /** Whether a ConfigMap of cluster DNS configures NodeLocal DNSCache rather than CoreDNS itself. */
 export function isNodeCache(configMap: Json): boolean {
   return ['node-local-dns', 'nodelocaldns'].includes(configMap.metadata.name);
