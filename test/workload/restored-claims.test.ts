@@ -169,7 +169,7 @@ describe('diff for restoreClaims()', () => {
     expect(changes(restored(last), restored())).toMatchObject([
       {
         ruleId: 'diff-claim-removed',
-        message: expect.stringContaining('Argo CD, Flux and Helm keep it, but kubectl apply --prune deletes it'),
+        message: expect.stringContaining('Argo CD and Flux keep it, but kubectl apply --prune deletes it'),
       },
     ]);
   });

@@ -1,12 +1,14 @@
 import type { NeighbourChange } from './neighbour-change';
 import type { AppliedBy } from '../../check/engine/settings/applied-by';
 import { APP_COMPONENT, GROWN_LABEL, NEVER_PRUNED, RESTORE_RECEIPT_COMPONENT } from '../../model/identity/labels';
+import { HELM_CONDITION, hasKeepPolicy, keepCommand } from '../../model/objects/helm-policy';
 import { CLASS_ANNOTATION, storageClassOf } from '../../model/objects/storage/storage-class';
 import { type Json, map } from '../../model/values/json';
 import { manualPage } from '../../text/manual';
 import { type FieldChange, type Classification, hazard, inPlace, none, rejected } from '../engine/change';
 import { type Difference, differences } from '../engine/differences';
 import { LAST_APPLIED } from '../engine/filled-in';
+import { isLive } from '../engine/kept';
 import { amountOf } from '../engine/quantity';
 
 /** With a forced sync, Flux and Argo CD delete and recreate an object whose update is rejected. */
@@ -24,7 +26,8 @@ const NAMES_VOLUME =
 
 const ENTERS_MANIFESTS =
   "the PVC is now part of the manifests, so kubectl apply --prune, Flux's force option and Argo CD's Replace and Force options " +
-  `can delete it or fail the sync; if you use one of these, read ${manualPage('guides/growing-a-volume.md')} first`;
+  `can delete it or fail the sync; in a rollback, ${HELM_CONDITION}; ` +
+  `if you use one of these, read ${manualPage('guides/growing-a-volume.md')} first`;
 
 /** Whether the object is a PVC that `growTo` renders. */
 export function isGrown(object: Json): boolean {
@@ -61,14 +64,19 @@ export function claimRenamed(old: Json, what: 'name' | 'namespace', appliedBy: A
 }
 
 function effectOfRemoval(claim: Json, appliedBy: AppliedBy | undefined): string {
+  if (appliedBy === 'helm' && (hasKeepPolicy(claim) || isLive(claim))) return effectUnderHelm(claim);
   const annotations = map(claim.metadata?.annotations);
-  if (appliedBy === 'helm' && annotations['helm.sh/resource-policy'] === 'keep') {
-    return 'Helm keeps it with its data, but no longer manages it';
-  }
   const isKept = Object.entries(NEVER_PRUNED).every(([key, value]) => annotations[key] === value);
-  return isKept
-    ? `Argo CD, Flux and Helm keep it, but kubectl apply --prune deletes it with its data unless you first remove its annotation ${LAST_APPLIED}`
-    : 'pruning deletes it, and also its data unless the volume is retained';
+  if (!isKept) return 'pruning deletes it, and also its data unless the volume is retained';
+  const underOthers = `Argo CD and Flux keep it, but kubectl apply --prune deletes it with its data unless you first remove its annotation ${LAST_APPLIED}`;
+  return appliedBy === undefined ? `${underOthers}; ${HELM_CONDITION}` : underOthers;
+}
+
+function effectUnderHelm(claim: Json): string {
+  if (!isLive(claim)) return `${HELM_CONDITION}, so first run: ${keepCommand(claim)}`;
+  return hasKeepPolicy(claim)
+    ? 'Helm keeps it with its data, but no longer manages it'
+    : `if it belongs to the release, Helm deletes it with its data unless you first run: ${keepCommand(claim)}`;
 }
 
 type ClaimChange = Pick<NeighbourChange, 'old' | 'next' | 'isOldLive'>;

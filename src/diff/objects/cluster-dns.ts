@@ -1,16 +1,18 @@
 import { keysOfOthers, reportLiveConflicts } from './shared-custom';
+import type { AppliedBy } from '../../check/engine/settings/applied-by';
 import type { Corefile, ServerBlock } from '../../model/corefile/cst';
 import { differOnlyInOwnCacheLines, isZoneOfServices } from '../../model/corefile/own-cache-lines';
 import { parse } from '../../model/corefile/parse';
 import { directives } from '../../model/corefile/server-block';
 import { startProblems } from '../../model/corefile/start-problem';
 import { keyAddress, keyZone } from '../../model/corefile/zone';
+import { HELM_CONDITION, keepCommand } from '../../model/objects/helm-policy';
 import { corefileRole, isClusterDns, isNodeCache } from '../../model/objects/hosts/cluster-dns-config';
 import { namespaceOf } from '../../model/objects/object-set';
 import { isKept } from '../../model/objects/pruning';
 import { type Json, map, text } from '../../model/values/json';
 import { manualPage } from '../../text/manual';
-import { hazard, none, ofWholeObject } from '../engine/change';
+import { type Classification, hazard, none, ofWholeObject } from '../engine/change';
 import { changedKeys, isSame } from '../engine/differences';
 import { fieldIn, itemIn, objectField } from '../engine/field';
 import { isLive, lastApplied } from '../engine/kept';
@@ -40,18 +42,19 @@ const PROTECTING = [
 export function reportClusterDns(renderings: Renderings, results: Results): void {
   const changes = renderings.objectChanges.filter(({ old, next }) => isDnsConfig(old) || isDnsConfig(next));
   if (changes.length === 0) return;
+  const { appliedBy } = renderings.settings;
   const addresses = new ServedAddresses(renderings);
   for (const change of changes) {
     const { old, next } = change;
     // A ConfigMap that is only in the cluster was fetched with the others, and is no part of these manifests.
-    if (next === undefined && !isLive(old)) reportRemoval(old, renderings, results);
+    if (next === undefined && !isLive(old)) results.add(old, ofWholeObject(dnsRemoved(old, appliedBy)));
     if (next !== undefined) {
       const isRejected =
         results.newErrors.of(next).length > 0 ||
         reportRejected(change, results) ||
         reportLiveConflicts(change, renderings, results);
       if (old !== undefined && isParsedCompletely(next)) reportRemovedBlocks(change, addresses, results);
-      reviewKeys(change, isRejected, results);
+      reviewKeys(change, isRejected, appliedBy, results);
       results.addConcerns(next, reviewOtherFields(change, renderings));
       results.markReviewed(next);
     }
@@ -60,22 +63,30 @@ export function reportClusterDns(renderings: Renderings, results: Results): void
 }
 
 /** The Helm chart of CoreDNS names its ConfigMap after the release, so any Corefile in kube-system counts. */
-function isDnsConfig(object: Json): boolean {
+export function isDnsConfig(object: Json): boolean {
   if (object?.kind !== 'ConfigMap') return false;
   return isClusterDns(object) || (namespaceOf(object) === 'kube-system' && 'Corefile' in map(object.data));
 }
 
-function reportRemoval(old: Json, { settings }: Renderings, results: Results): void {
+/** The effect of removing a ConfigMap of the cluster's DNS from the manifests. */
+export function dnsRemoved(old: Json, appliedBy: AppliedBy | undefined): Classification {
+  const message =
+    `the ConfigMap of the cluster's DNS is removed from the manifests: ${effectOfRemoval(old, appliedBy)}; ` +
+    'keep it in the manifests, or accept this hazard if nothing will delete it';
+  return hazard('diff-dns-removed', message);
+}
+
+function effectOfRemoval(old: Json, appliedBy: AppliedBy | undefined): string {
   const outcome = Object.hasOwn(map(old.data), 'Corefile')
     ? 'takes the Corefile from the DNS pods, so lookups fail once they are replaced'
     : 'deletes all its keys, including those that others have added';
-  const how = isKept(old, settings.appliedBy)
-    ? 'its annotations protect it from Argo CD, Flux or Helm, but deleting or pruning it with kubectl'
-    : 'pruning it';
-  const message =
-    `the ConfigMap of the cluster's DNS is removed from the manifests: ${how} ${outcome}; ` +
-    'keep it in the manifests, or accept this hazard if nothing will delete it';
-  results.add(old, ofWholeObject(hazard('diff-dns-removed', message)));
+  if (appliedBy === 'helm') return `deleting it ${outcome}; ${HELM_CONDITION}, so first run: ${keepCommand(old)}`;
+  if (!isKept(old, appliedBy)) return `pruning it ${outcome}`;
+  const underOthers =
+    isKept(old, 'argo-cd') || isKept(old, 'flux')
+      ? `its annotations protect it from Argo CD or Flux, but deleting or pruning it with kubectl ${outcome}`
+      : `pruning it ${outcome}`;
+  return appliedBy === undefined ? `${underOthers}; ${HELM_CONDITION}` : underOthers;
 }
 
 /** Reports a Corefile that CoreDNS rejects where `check` finds no new error, as under a name that it does not know. */
@@ -183,10 +194,16 @@ function idOf(configMap: Json, address: string): string {
   return `${isNodeCache(configMap)} ${keyAddress(address)}`;
 }
 
-function reviewKeys(change: ObjectChange, isRejected: boolean, results: Results): void {
+function reviewKeys(
+  change: ObjectChange,
+  isRejected: boolean,
+  appliedBy: AppliedBy | undefined,
+  results: Results,
+): void {
   const { old, next, newStored } = change;
   const ofOthers = keysOfOthers(change);
   const [before, after] = [map(old?.data), map(newStored.data)];
+  const riskOfAdding = appliedBy === undefined ? `${RISKS.added}; in a rollback, ${HELM_CONDITION}` : RISKS.added;
   for (const key of changedKeys(before, after).filter((each) => !ofOthers.has(each))) {
     const [from, to] = [text(before[key]), text(after[key])];
     const path = ['data', key];
@@ -199,7 +216,7 @@ function reviewKeys(change: ObjectChange, isRejected: boolean, results: Results)
     const place = { object: to === undefined ? old : next, path };
     const what = from === undefined ? 'is added' : to === undefined ? 'is removed' : 'changes';
     const isOnlyLive = to === undefined && mayBelongToOthers(old);
-    const risk = old === undefined ? RISKS.added : isOnlyLive ? RISKS.onlyLive : RISKS.changed;
+    const risk = old === undefined ? riskOfAdding : isOnlyLive ? RISKS.onlyLive : RISKS.changed;
     // The braces of a rejected Corefile may be what is wrong with it, so they are shown.
     const file = isCorefile ? (isRejected ? 'settings' : 'corefile') : fileKindOf(place, to ?? from ?? '');
     const field = itemIn(objectField(next), 'key', key);

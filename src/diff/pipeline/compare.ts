@@ -16,6 +16,7 @@ import { reportRemovedCustomResources } from '../objects/custom-resources';
 import { reportDeletingWorkloads } from '../objects/deleting-workloads';
 import { reportDeployments } from '../objects/deployments';
 import { reportHeldPodFiles } from '../objects/held-pod-files';
+import { reportHelmKeeping } from '../objects/helm-keeping';
 import { reportImmutableObjects } from '../objects/immutable-objects';
 import { reportRemovedDependencies, reportRemovedVolumes } from '../objects/needed-objects';
 import { reportRemoved, reportRemovedNamespaces, reportRenamedClaim } from '../objects/removed';
@@ -71,6 +72,7 @@ export function compare(before: readonly Json[], after: readonly Json[], options
   reportRemovedNamespaces(renderings, results);
   reportRemovedVolumes(renderings, results);
   reportClusterDns(renderings, results);
+  reportHelmKeeping(renderings, results);
   reportRemovedDependencies(renderings, results);
   reviewUsedObjects(renderings, results);
   reviewAddedJobs(renderings, results);
