@@ -1,5 +1,5 @@
 import { deepStrictEqual, ok, strictEqual } from 'assert';
-import { updateRootWorkload } from './root-workload';
+import { updateProtectedWorkload, updateRootWorkload } from './root-workload';
 import { Driver, Fault, Trial } from './trial';
 import { usualProps } from './usual-props';
 import {
@@ -37,6 +37,8 @@ interface Release {
   readonly hasPeersFile?: boolean;
   /** Whether the program also has a workload with `runAs: 0` and an accepted hazard. */
   readonly hasRootWorkload?: boolean;
+  /** Whether the program also has a workload with `PodDefaults.baseline()` and `deletionProtection`. */
+  readonly hasProtectedWorkload?: boolean;
 }
 
 const TEAM = { 'example.com/team': 'shop' };
@@ -58,6 +60,7 @@ const RELEASES: readonly Release[] = [
   { version: '0.9.0', corrections: Corrections.V2, withBucket: true, hasJob: true },
   { version: '0.10.0', corrections: Corrections.V2, withBucket: true, hasPeersFile: true },
   { version: '0.11.0', corrections: Corrections.V2, withBucket: true, hasRootWorkload: true },
+  { version: '0.12.0', corrections: Corrections.V2, withBucket: true, hasProtectedWorkload: true },
 ];
 
 export const fromRelease: Fault = {
@@ -77,6 +80,9 @@ export const fromRelease: Fault = {
       trial.job = release.hasJob ? { command: trial.driver.jobCommand ?? JOB_COMMAND } : undefined;
       try {
         if (release.hasRootWorkload) await updateRootWorkload(trial.context, releasedLibrary(release.version));
+        if (release.hasProtectedWorkload) {
+          await updateProtectedWorkload(trial.context, releasedLibrary(release.version));
+        }
         if (release.withBucket && trial.driver.hasBackups) await updateWithBucket(trial, release);
         else await update(trial, release);
       } finally {
