@@ -145,6 +145,7 @@ export const OF_THE_DECLARATION: ReadonlyArray<
     true,
     'a workload uses `preventDeletion` in place of `deletionProtection`',
   ],
+  ['dns-zone-missed', 'warning', true, 'no JSON patch moves a workload out of the zones of a `CoreDnsPatch`'],
   ['server-image-not-found', 'warning', true, '`version`, `image` and `registry` together name images that exist'],
   [
     'server-image-distribution',

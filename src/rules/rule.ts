@@ -219,6 +219,9 @@ export const GROWTH_AUTOSCALED = 'claim-growth-autoscaled';
 /** The deprecated prop `deletionProtection` is set. */
 export const PROTECTION_DEPRECATED = 'deletion-protection-deprecated';
 
+/** A JSON patch has moved a workload out of the zones of a `CoreDnsPatch`. */
+export const DNS_ZONE_MISSED = 'dns-zone-missed';
+
 /** A default pod label alone puts the pods under a NetworkPolicy. */
 export const DEFAULTS_POLICY = 'defaults-policy-selects';
 
@@ -301,6 +304,7 @@ export const OF_DECLARATIONS: readonly string[] = [
   DISRUPTION_TWICE,
   TOKEN_UNUSABLE,
   DEFAULTS_POLICY,
+  DNS_ZONE_MISSED,
   PROTECTION_DEPRECATED,
   COPY_DATABASE,
   COPY_VERSION,

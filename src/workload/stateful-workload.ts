@@ -58,6 +58,7 @@ import type { AppObjects } from './validation/app-objects';
 import { claimsElsewhere } from './validation/claims-elsewhere';
 import { Declaration } from './validation/declaration';
 import type { DefaultNamespaceUse } from './validation/default-namespace';
+import { missedZoneProblems } from './validation/dns-zones';
 import { labelProblems } from './validation/label-problems';
 import { ownNameProblems } from './validation/own-name-places';
 import type { DeclarationProblem, SynthCheck } from './validation/problem';
@@ -715,9 +716,13 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   }
 
   /** @internal */
-  public _omissionProblems(set: SetView, inDefault: DefaultNamespaceUse): readonly Finding[] {
+  public _omissionProblems(set: SetView, inDefault: DefaultNamespaceUse, app: AppObjects): readonly Finding[] {
     const ofUser = this.level === 'restricted' ? this.userProblems(set) : [];
-    return this.declaration.open([...ofUser, ...inDefault.problems(this, set.object)]);
+    return this.declaration.open([
+      ...ofUser,
+      ...inDefault.problems(this, set.object),
+      ...missedZoneProblems(this, set.object, app),
+    ]);
   }
 
   /** Reports mistakes in the props of a construct that is built on this one. @internal */

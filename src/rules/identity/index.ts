@@ -39,6 +39,8 @@ import { perPodServiceOrdinal } from './per-pod-service-ordinal';
 import { perPodServiceSelector } from './per-pod-service-selector';
 import { podFqdn253 } from './pod-fqdn-253';
 import { podIndexLabelMinVersion } from './pod-index-label-min-version';
+import { protectionMatchesSet } from './protection-matches-set';
+import { protectionSurvivesPrune } from './protection-survives-prune';
 import { publishNotReadyAddresses } from './publish-not-ready-addresses';
 import { replicasExplicit } from './replicas-explicit';
 import { replicasZero } from './replicas-zero';
@@ -147,4 +149,6 @@ export const IDENTITY_RULES: readonly Rule[] = [
   integerFields,
   textFields,
   replicasZero,
+  protectionMatchesSet,
+  protectionSurvivesPrune,
 ];

@@ -26,6 +26,8 @@ const EVEN_WITHOUT_PODS: ReadonlySet<string> = new Set([
   'missing-value',
   'workload-selector-overlap',
   'autoscaler-target-exists',
+  'protection-matches-set',
+  'protection-survives-prune',
 ]);
 
 /** Whether a finding concerns only the pods of a StatefulSet that runs none. */

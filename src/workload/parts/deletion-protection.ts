@@ -2,6 +2,7 @@ import { ApiObject, JsonPatch } from 'cdk8s';
 import { neverPrune } from './never-pruned';
 import { protectionName } from '../../model/identity/names';
 import { SYNC_WAVE } from '../../model/objects/ordering/sync-waves';
+import { protectionSurvivesPrune, prunable } from '../../rules/identity/protection-survives-prune';
 import { PROTECTION_DEPRECATED } from '../../rules/rule';
 import { manualPage } from '../../text/manual';
 import {
@@ -14,10 +15,12 @@ import {
 } from '../renderers/deletion-protection';
 import type { StatefulWorkloadProps } from '../stateful-workload-props';
 import type { CheckedWorkload } from '../synth/checked-construct';
+import { attempt } from '../synth/plain';
 import type { ObjectFactory } from '../synth/plain-object';
 import type { DeclarationProblem, SynthCheck } from '../validation/problem';
 
 const API = 'admissionregistration.k8s.io/v1';
+const WARNING = { severity: 'warning', acknowledgeable: true } as const;
 
 /** Argo CD prunes the earliest wave last, and does not get there while a deletion in another wave is refused. */
 const PRUNED_LAST = { [SYNC_WAVE]: '-1000' };
@@ -76,8 +79,19 @@ function keepWithNamespace(workload: Protectable, namespace: string): void {
   workload._checkAtSynth((app) => {
     const namespaces = app.namespaceObjects(workload, namespace);
     for (const object of [workload.statefulSet, ...namespaces]) neverPrune(object, workload);
-    return [];
+    // The rules see only the workload's own chart.
+    const elsewhere = namespaces.filter(({ chart }) => chart !== workload.statefulSet.chart);
+    return elsewhere.flatMap((object) => patchedAway(object, workload.name));
   });
+}
+
+/** Warns if a JSON patch of a Namespace has replaced the annotations. */
+function patchedAway(namespace: ApiObject, set: string): DeclarationProblem[] {
+  const manifest = attempt(() => namespace.toJson());
+  const problem = manifest && prunable(manifest, { prop: 'preventDeletion', set });
+  if (!problem) return [];
+  const { id: ruleId } = protectionSurvivesPrune;
+  return [{ ...WARNING, ruleId, field: 'preventDeletion', message: String(problem.message), fix: problem.fix }];
 }
 
 function obstacles(field: ProtectingProp, namespace: string | undefined, minor: number): DeclarationProblem[] {
@@ -101,12 +115,7 @@ function obstacles(field: ProtectingProp, namespace: string | undefined, minor: 
 }
 
 function deprecation(deciding: ProtectingProp, isInServerClass: boolean): DeclarationProblem {
-  const warning = {
-    ruleId: PROTECTION_DEPRECATED,
-    field: 'deletionProtection',
-    severity: 'warning',
-    acknowledgeable: true,
-  } as const;
+  const warning = { ...WARNING, ruleId: PROTECTION_DEPRECATED, field: 'deletionProtection' };
   if (deciding === 'preventDeletion') {
     return { ...warning, message: 'this prop has no effect, because preventDeletion is set', fix: 'remove it' };
   }

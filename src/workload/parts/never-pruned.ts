@@ -1,8 +1,8 @@
 import { type ApiObject, Lazy } from 'cdk8s';
 import type { IConstruct } from 'constructs';
 import { NEVER_PRUNED } from '../../model/identity/labels';
-import { SYNC_OPTIONS, syncOptionsIn, withSyncOptions } from '../../model/objects/ordering/sync-options';
-import { map, text } from '../../model/values/json';
+import { neverPrunedValue } from '../../model/objects/storage/deletion-policies';
+import { map } from '../../model/values/json';
 import { isInApp } from '../synth/in-tree';
 import { declaredEntries } from '../synth/plain';
 import { resolvedValue } from '../synth/tokens';
@@ -24,13 +24,10 @@ export function neverPrune(object: ApiObject, workload: IConstruct): void {
   for (const key of Object.keys(NEVER_PRUNED)) {
     const own = declared[key];
     if (mergedValues.has(own)) continue;
-    const merged = Lazy.any({ produce: () => ([...keepers].some(isInApp) ? mergedValue(key, own) : own) });
+    const merged = Lazy.any({
+      produce: () => ([...keepers].some(isInApp) ? neverPrunedValue(key, resolvedValue(own)) : own),
+    });
     mergedValues.add(merged);
     object.metadata.addAnnotation(key, merged);
   }
-}
-
-function mergedValue(key: string, own: unknown): string {
-  if (key !== SYNC_OPTIONS) return NEVER_PRUNED[key];
-  return withSyncOptions(text(resolvedValue(own)) ?? '', syncOptionsIn(NEVER_PRUNED[key]));
 }

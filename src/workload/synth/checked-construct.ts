@@ -27,8 +27,8 @@ export interface CheckedConstruct extends IConstruct {
   _tokenProblems?(statefulSet: any, permissions: ObjectSet): readonly Finding[];
   /** Results of `self()` and `selfShell()` that nothing expands. Only workloads implement it. @internal */
   _ownNameProblems?(statefulSet: any, chart: ObjectSet): readonly Finding[];
-  /** Problems that come from a user, capabilities or a namespace that the declaration leaves open. Only workloads implement it. @internal */
-  _omissionProblems?(set: SetView, inDefault: NamespaceCheck): readonly Finding[];
+  /** Problems that come from a user, capabilities or a namespace that the declaration leaves open or to a patch. Only workloads implement it. @internal */
+  _omissionProblems?(set: SetView, inDefault: NamespaceCheck, app: AppObjects): readonly Finding[];
 }
 
 /** Chooses the objects of a construct that the rules see. */

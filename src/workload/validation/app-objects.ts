@@ -3,6 +3,7 @@ import type { IConstruct } from 'constructs';
 import { SelectorIndex } from '../../model/objects/selector-index';
 import { type Labels, type Selector, selects } from '../../model/values/selector';
 import { ClusterContext } from '../cluster-context';
+import { isDnsPatch } from '../synth/checked-construct';
 import type { JudgedObject } from '../synth/judged-object';
 import { attempt } from '../synth/plain';
 import { resolvedValue } from '../synth/tokens';
@@ -37,6 +38,7 @@ const WITH_SERVERS = ['StatefulSet', 'Deployment'];
  */
 export class AppObjects {
   private all?: ApiObject[];
+  private zones?: Array<ReadonlySet<string>>;
   private selectors?: SelectorIndex<Selecting>;
   private readonly indexes = new Map<string, Map<string, ApiObject[]>>();
 
@@ -60,6 +62,12 @@ export class AppObjects {
     const byPlace = this.index(reader, 'namespaces by cluster', ['Namespace'], placesOf);
     const places = new Set([placeOf(reader, name), placeOf(undefined, name)]);
     return [...places].flatMap((place) => byPlace.get(place) ?? []);
+  }
+
+  /** The zones of each `CoreDnsPatch` of the app. */
+  public dnsZones(reader: IConstruct): ReadonlyArray<ReadonlySet<string>> {
+    const patches = () => reader.node.root.node.findAll().filter(isDnsPatch);
+    return (this.zones ??= patches().map((patch) => new Set(attempt(() => patch._coveredZones()))));
   }
 
   /** The images of the pods that a Service selects. */

@@ -83,7 +83,7 @@ export function judgeCharts(all: readonly CheckedConstruct[], objectsOf: Objects
     addOwnNameProblems(ours, others, findings);
     judgeChart({ constructs, ours, others, rulesReported, images }, findings);
   }
-  addOmissionProblems(sets, new DefaultNamespaceUse(rendered, appObjects), findings);
+  addOmissionProblems(sets, new DefaultNamespaceUse(rendered, appObjects), appObjects, findings);
   for (const { construct, finding } of acrossCharts(sets)) findings.get(construct)!.push(finding);
   causesOnly(findings);
   return { rendered, objects, neighbours: around, findings, failed: hasErrors(findings) };
@@ -118,11 +118,16 @@ function addOwnNameProblems(ours: RenderedChart, others: readonly Neighbour[], f
 }
 
 /** These run after the rules, and add nothing if the rule of the same id has warned already. */
-function addOmissionProblems(sets: readonly SetToJudge[], inDefault: DefaultNamespaceUse, findings: Findings): void {
+function addOmissionProblems(
+  sets: readonly SetToJudge[],
+  inDefault: DefaultNamespaceUse,
+  app: AppObjects,
+  findings: Findings,
+): void {
   for (const { construct, json, context } of sets) {
     const known = findings.get(construct)!;
     const isNew = ({ ruleId }: Finding) => !known.some((other) => other.ruleId === ruleId && other.severity !== 'info');
-    known.push(...(construct._omissionProblems?.(new SetView(json, context), inDefault).filter(isNew) ?? []));
+    known.push(...(construct._omissionProblems?.(new SetView(json, context), inDefault, app).filter(isNew) ?? []));
   }
 }
 

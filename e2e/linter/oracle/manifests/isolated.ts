@@ -16,6 +16,7 @@ const CLUSTER_SCOPED = new Map([
   ['StorageClass', 'storageClassName'],
   ['PriorityClass', 'priorityClassName'],
   ['PersistentVolume', 'volumeName'],
+  ['ValidatingAdmissionPolicy', 'policyName'],
 ]);
 
 /** These kinds are applied first, because other objects need them. All others keep their order. */

@@ -5,6 +5,7 @@ import { objectsOf, PageBlock } from './page-blocks';
 import { claimsOf, ServerClaim } from './server-claim';
 import { isLonely, proveClaim } from './verdicts';
 import { Version, VERSIONS } from './versions';
+import { PROTECTION_MINOR } from '../../../../src/workload/renderers/deletion-protection';
 import { VERSIONS_BETWEEN } from '../../../harness/build/programs';
 import { define, schemaless } from '../../../workload/gitops/set-up';
 import { atATime } from '../at-a-time';
@@ -88,5 +89,7 @@ async function onCluster(version: Version, work: (cluster: Cluster) => Promise<v
 }
 
 async function proveTrial(cluster: Cluster, { block, claim }: Trial, index: number): Promise<string | undefined> {
-  return proveClaim(new Bench(cluster, isolated(objectsOf(block), `p${index}`)), claim);
+  const hasPolicies = Number(cluster.plane.version.split('.')[1]) >= PROTECTION_MINOR;
+  const objects = objectsOf(block).filter((object) => hasPolicies || object?.kind !== 'ValidatingAdmissionPolicy');
+  return proveClaim(new Bench(cluster, isolated(objects, `p${index}`)), claim);
 }

@@ -1,0 +1,129 @@
+import { ApiObject, App, Chart, JsonPatch, Size } from 'cdk8s';
+import {
+  CoreDnsPatch,
+  CoreDnsPatchProps,
+  DnsPlatform,
+  DnsScope,
+  StatefulWorkload,
+  StatefulWorkloadProps,
+} from '../../../src';
+import { protectionMatchesSet } from '../../../src/rules/identity/protection-matches-set';
+import { protectionSurvivesPrune } from '../../../src/rules/identity/protection-survives-prune';
+import { findings } from '../harness';
+
+const PROPS = ['preventDeletion', 'deletionProtection'];
+const NAMESPACE = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'prod' } };
+
+function declare(props: StatefulWorkloadProps = { preventDeletion: true }) {
+  const app = new App();
+  const chart = new Chart(app, 'app', { namespace: 'prod' });
+  const workload = new StatefulWorkload(chart, 'db', { replicas: 3, runAs: 1000, ...props });
+  workload.claim('data', { storage: Size.gibibytes(1) }).mount(workload.addContainer({ image: 'acme/db:1' }), '/data');
+  const found = (id: string) => workload.findings.filter(({ ruleId }) => ruleId === id);
+  const patchAll = (patch: JsonPatch) =>
+    [workload.statefulSet, workload.service, workload.budget!].forEach((each) => each.addJsonPatch(patch));
+  return { app, chart, workload, found, patchAll };
+}
+
+const manifests = (prop = 'preventDeletion'): any[] => declare({ [prop]: true }).chart.toJson();
+const overlaid = (objects: any[], change: (metadata: any) => object): any[] =>
+  objects.map((object) => ({ ...object, metadata: { ...object.metadata, ...change(object.metadata) } }));
+
+describe.each(PROPS)('protection-matches-set with %s', (prop) => {
+  test.each<[string, (metadata: any) => object, string, string]>([
+    ['a namespace', () => ({ namespace: 'staging' }), 'db', 'metadata.namespace'],
+    ['a prefix', ({ name }) => ({ name: `blue-${name}` }), 'blue-db', 'metadata.name'],
+    ['a suffix', ({ name }) => ({ name: `${name}-blue` }), 'db-blue', 'metadata.name'],
+  ])('warns if an overlay adds %s', (_, change, name, path) => {
+    expect(findings(protectionMatchesSet, overlaid(manifests(prop), change))).toMatchObject([
+      { severity: 'warning', kind: 'StatefulSet', name, path },
+    ]);
+  });
+
+  test('warns about a copy with a prefix beside its original', () => {
+    const copy = overlaid(manifests(prop), ({ name }) => ({ name: `blue-${name}` }));
+    expect(findings(protectionMatchesSet, [...manifests(prop), ...copy])).toMatchObject([{ name: 'blue-db' }]);
+  });
+
+  test.each(['name', 'namespace'])('warns in a synth if a JSON patch changes the %s', (field) => {
+    const { found, patchAll } = declare({ [prop]: true });
+    patchAll(JsonPatch.replace(`/metadata/${field}`, 'other'));
+    expect(found('protection-matches-set')).toMatchObject([{ severity: 'warning', path: `metadata.${field}` }]);
+  });
+
+  test('passes unchanged manifests, and a StatefulSet whose namespace is chosen at the apply', () => {
+    expect(findings(protectionMatchesSet, manifests(prop))).toEqual([]);
+    expect(
+      findings(
+        protectionMatchesSet,
+        overlaid(manifests(prop), () => ({ namespace: undefined })),
+      ),
+    ).toEqual([]);
+  });
+
+  test('warns about a policy without any StatefulSet', () => {
+    const rest = manifests(prop).filter(({ kind }) => kind !== 'StatefulSet');
+    expect(findings(protectionMatchesSet, rest)).toMatchObject([{ kind: 'ValidatingAdmissionPolicy' }]);
+  });
+});
+
+describe('protection-survives-prune', () => {
+  test.each([
+    ['preventDeletion', /^annotate the Namespace with "argocd.argoproj.io\/sync-options: Prune=false,Delete=false", /],
+    ['deletionProtection', /^write preventDeletion in place of deletionProtection/],
+  ])('warns about a Namespace from another file beside %s', (prop, fix) => {
+    expect(findings(protectionSurvivesPrune, [NAMESPACE, ...manifests(prop)])).toMatchObject([
+      { severity: 'warning', kind: 'Namespace', fix: expect.stringMatching(fix) },
+    ]);
+  });
+
+  test('names only the annotation that an overlay has replaced', () => {
+    const objects = overlaid(manifests(), ({ annotations }) => ({
+      annotations: { ...annotations, 'argocd.argoproj.io/sync-options': 'Prune=false' },
+    }));
+    expect(findings(protectionSurvivesPrune, objects).map(({ fix }) => fix)).toEqual([
+      'annotate the StatefulSet with "argocd.argoproj.io/sync-options: Prune=false,Delete=false", and let no patch or overlay replace these values',
+    ]);
+  });
+
+  test.each(['the same', 'another'])(
+    'warns in a synth only if a JSON patch strips a Namespace in %s chart',
+    (which) => {
+      const { app, chart, found } = declare();
+      const namespace = new ApiObject(which === 'another' ? new Chart(app, 'other') : chart, 'Prod', NAMESPACE);
+      app.synthYaml();
+      expect(found('protection-survives-prune')).toEqual([]);
+      namespace.addJsonPatch(JsonPatch.add('/metadata/annotations', { team: 'shop' }));
+      app.synthYaml();
+      expect(found('protection-survives-prune')).toMatchObject([{ severity: 'warning' }]);
+    },
+  );
+
+  test('passes a Namespace without a protected StatefulSet', () => {
+    expect(findings(protectionSurvivesPrune, [{ ...NAMESPACE, metadata: { name: 'web' } }, ...manifests()])).toEqual(
+      [],
+    );
+  });
+});
+
+describe('dns-zone-missed', () => {
+  function afterPatch(patch: JsonPatch, props?: Partial<CoreDnsPatchProps>): string[] {
+    const { app, workload, found } = declare({});
+    workload.statefulSet.addJsonPatch(patch);
+    if (props) new CoreDnsPatch(new Chart(app, 'dns'), 'patch', { platform: DnsPlatform.k3s(), ...props });
+    return found('dns-zone-missed').map(({ severity, path, fix }) => `${severity} ${path}: ${fix.split(' to ')[0]}`);
+  }
+  const moved = JsonPatch.replace('/metadata/namespace', 'staging');
+  const renamed = JsonPatch.replace('/spec/serviceName', 'peers');
+
+  test('warns if a JSON patch changes the namespace or the Service', () => {
+    expect(afterPatch(moved, {})).toEqual(['warning metadata.namespace: add "db.staging"']);
+    expect(afterPatch(renamed, {})).toEqual(['warning spec.serviceName: add "peers.prod"']);
+  });
+
+  test('is silent if the new names are covered, or if the app has no CoreDnsPatch', () => {
+    expect(afterPatch(moved, { services: ['db.staging'] })).toEqual([]);
+    expect(afterPatch(renamed, { scope: DnsScope.NAMESPACE })).toEqual([]);
+    expect(afterPatch(moved)).toEqual([]);
+  });
+});
