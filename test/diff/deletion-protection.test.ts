@@ -1,36 +1,99 @@
 import { Size } from 'cdk8s';
-import { Corrections, Credentials, ManifestDiff, Postgres } from '../../src';
+import * as kplus from 'cdk8s-plus-28';
+import { Corrections, Credentials, ManifestDiff, Postgres, StatefulWorkloadProps } from '../../src';
 import { rendered } from '../servers/support';
 
-describe('the prop deletionProtection', () => {
-  const server = (deletionProtection: boolean): any[] =>
-    rendered(
-      (chart) =>
-        new Postgres(chart, 'db', {
-          version: '17.10',
-          corrections: Corrections.V2,
-          replicas: 1,
-          storage: Size.gibibytes(5),
-          credentials: Credentials.fromSecretName('password'),
-          workload: { deletionProtection },
-        }),
-    ).objects;
+const [NEW, OLD] = [{ preventDeletion: true }, { deletionProtection: true }];
+
+const server = (workload: StatefulWorkloadProps, name = 'db'): any[] =>
+  rendered((chart) => {
+    const annotations = { 'argocd.argoproj.io/sync-options': 'Validate=false' };
+    new kplus.Namespace(chart, 'Namespace', { metadata: { name: 'prod', annotations } });
+    new Postgres(chart, name, {
+      version: '17.10',
+      corrections: Corrections.V2,
+      replicas: 1,
+      storage: Size.gibibytes(5),
+      credentials: Credentials.fromSecretName('password'),
+      workload,
+    });
+  }).objects;
+
+describe.each(['preventDeletion', 'deletionProtection'])('the prop %s', (prop) => {
+  const on = () => server({ [prop]: true });
   const isBinding = ({ kind }: { kind: string }) => kind === 'ValidatingAdmissionPolicyBinding';
   const warning = (binding: any) => ({ ...binding, spec: { ...binding.spec, validationActions: ['Warn'] } });
+  // The StatefulSet and the Namespace lose three annotations each.
+  const annotations = Array(prop === 'preventDeletion' ? 6 : 0).fill(expect.stringContaining('annotation'));
 
-  test.each<[string, () => object[]]>([
-    ['it is turned off', () => server(false)],
-    ['only its binding is removed', () => server(true).filter((each) => !isBinding(each))],
-    ['its binding only warns', () => server(true).map((each) => (isBinding(each) ? warning(each) : each))],
-  ])('needs review if %s', (_, next) => {
-    const { notJudged, notices } = new ManifestDiff().compareObjects(server(true), next());
+  test.each<[string, () => object[], unknown[]]>([
+    ['it is turned off', () => server({}), annotations],
+    ['only its binding is removed', () => on().filter((each) => !isBinding(each)), []],
+    ['its binding only warns', () => on().map((each) => (isBinding(each) ? warning(each) : each)), []],
+  ])('needs review if %s', (_, next, others) => {
+    const { notJudged, notices } = new ManifestDiff().compareObjects(on(), next());
     expect(notJudged).toEqual([
-      expect.stringMatching(/db: deletionProtection: is turned off; a mistaken kubectl delete or a prune can then/),
+      ...others,
+      expect.stringContaining(`db: ${prop}: is turned off; a mistaken kubectl delete or a prune can then`),
     ]);
     expect(notices).toEqual([]);
   });
 
   test('needs no review if it is turned on', () => {
-    expect(new ManifestDiff().compareObjects(server(false), server(true)).notJudged).toBeUndefined();
+    expect(new ManifestDiff().compareObjects(server({}), on()).notJudged).toBeUndefined();
+  });
+});
+
+describe('a switch between the two props', () => {
+  test('to preventDeletion has no hazard, restart, review or note', () => {
+    const { changes, notJudged, notices } = new ManifestDiff().compareObjects(server(OLD), server(NEW));
+    expect([...new Set(changes.map(({ ruleId }) => ruleId))]).toEqual(['diff-metadata']);
+    expect([notJudged, notices]).toEqual([undefined, []]);
+  });
+
+  test('to deletionProtection needs review', () => {
+    expect(new ManifestDiff().compareObjects(server(NEW), server(OLD)).notJudged).toContainEqual(
+      expect.stringContaining('preventDeletion: is replaced by the deprecated deletionProtection'),
+    );
+  });
+});
+
+describe('the removal of a protected server', () => {
+  const rest = [{ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'other', namespace: 'web' } }];
+  const hazards = (old: any[], next: any[], appliedBy?: string): Record<string, string> => {
+    const { changes } = new ManifestDiff({ appliedBy }).compareObjects(old, next);
+    return Object.fromEntries(
+      changes.filter(({ effect }) => effect === 'hazard').map(({ ruleId, message }) => [ruleId, message]),
+    );
+  };
+
+  test.each([
+    ['argo-cd', /Argo CD keeps it with its pods and PVCs .* can no longer reach it$/, /Argo CD keeps it/],
+    ['flux', /Flux keeps it with its pods and PVCs .* can no longer reach it$/, /Flux keeps it/],
+    ['helm', /Helm keeps it with its pods and PVCs .* can no longer reach it$/, /Helm keeps it/],
+    ['kubectl', /pruning deletes its pods; its PVCs are deleted with the removed Namespace/, /pruning deletes it/],
+    [undefined, /Argo CD, Flux and Helm keep it .* pruning with kubectl can delete it/, /kubectl can delete it/],
+  ])('is stopped, and says what stays if it is applied by %s', (appliedBy, ofSet, ofNamespace) => {
+    expect(hazards(server(NEW), rest, appliedBy)).toEqual({
+      'diff-sts-removed': expect.stringMatching(ofSet),
+      'diff-namespace-removed': expect.stringMatching(ofNamespace),
+    });
+  });
+
+  test('keeps nothing if its Namespace lacks the annotations and is removed too', () => {
+    const old = server(NEW).map((each) => (each.kind === 'Namespace' ? { ...each, metadata: { name: 'prod' } } : each));
+    expect(hazards(old, rest, 'flux')['diff-sts-removed']).toBe(
+      'the StatefulSet is removed from the manifests: pruning deletes its pods; its PVCs are deleted with the removed Namespace (data-db-0, …)',
+    );
+  });
+
+  test('keeps nothing with deletionProtection', () => {
+    expect(hazards(server(OLD), rest, 'flux')['diff-sts-removed']).toContain('pruning deletes its pods');
+  });
+
+  test('by a new name leaves the old StatefulSet running', () => {
+    expect(hazards(server(NEW), server(NEW, 'pg'), 'flux')['diff-sts-rename']).toContain(
+      'the new PVCs start empty; Flux keeps the old StatefulSet with its pods and PVCs',
+    );
   });
 });

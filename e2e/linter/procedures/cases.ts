@@ -1,4 +1,6 @@
+import { withProtection } from './protection';
 import { MEMBERS_ANNOTATION, QUORUM } from '../../../src/model/identity/labels';
+import { PROTECTION_MINOR } from '../../../src/workload/renderers/deletion-protection';
 
 /** A change to a StatefulSet for which `diff` prints manual steps. */
 export interface Case {
@@ -122,7 +124,7 @@ const renamed = (name: string, what: string) =>
   placed(name, what, false, [service(), set()], [service('pg'), set({}, 'pg')]);
 
 /** One case for each kind of manual steps, and for the changes that they can combine. */
-export const CASES: readonly Case[] = [
+const UNPROTECTED: readonly Case[] = [
   changed(
     'policy',
     '`podManagementPolicy` and labels of a claim template',
@@ -226,6 +228,21 @@ export const CASES: readonly Case[] = [
     from: 37,
   },
 ];
+
+/** The same case in namespaces of its own, with `preventDeletion` on the old and the new StatefulSet. */
+function protectedCase(original: string): Case {
+  const each = UNPROTECTED.find(({ name }) => name === original)!;
+  const name = `protected-${original}`;
+  const [old, now] = [each.old, each.now].map((objects) =>
+    withProtection(JSON.parse(JSON.stringify(objects).replaceAll(`"${original}`, `"${name}`))),
+  );
+  return { ...each, name, what: `${each.what}, with \`preventDeletion\``, old, now, from: PROTECTION_MINOR };
+}
+
+/** Each kind of manual steps that deletes a StatefulSet or a PVC, also if it is given up halfway. */
+const DELETING = ['larger-claims', 'stopped', 'new-claim-owned', 'renamed', 'renamed-stopped', 'moved'];
+
+export const CASES: readonly Case[] = [...UNPROTECTED, ...DELETING.map(protectedCase)];
 
 /** The same case with the label that `untracked: true` selects by. */
 export function untracked(each: Case): Case {

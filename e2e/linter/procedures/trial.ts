@@ -1,6 +1,7 @@
 import { writeFileSync } from 'fs';
 import { stringify } from 'yaml';
 import { Case } from './cases';
+import { isPolicy, whenProtected } from './protection';
 import { Shell } from './shell';
 import { CHANGE_REPORTS, compareTexts, DEFAULT_SETTINGS, Texts } from '../../../src/diff/pipeline';
 import { compare } from '../../../src/diff/pipeline/compare';
@@ -72,6 +73,7 @@ export class Trial {
     const procedure = this.printed();
     await this.delivery.install(old);
     const before = await this.settled(old);
+    await this.expectProtection(old);
     await this.delivery.pause?.();
     await this.delivery.merge?.(now);
     for (const condition of procedure.before) await this.holds(condition);
@@ -154,7 +156,19 @@ export class Trial {
     await this.delivery.resume?.();
     same('the next sync', after, await this.settled(objects));
     await this.becomes(objects);
+    await this.expectProtection(objects);
     return after;
+  }
+
+  /** The steps must begin with the protection on, and must leave no annotation that lifts it. */
+  private async expectProtection(objects: readonly any[]): Promise<void> {
+    if (!this.what.old.some(isPolicy)) return;
+    const { name, namespace } = setOf(objects).metadata;
+    await whenProtected(this.shell, namespace!, [
+      `statefulset/${name}`,
+      `pvc/data-${name}-0`,
+      `namespace/${namespace}`,
+    ]);
   }
 
   /** Waits until the controller has nothing left to do, and exactly the pods of the StatefulSet exist. */

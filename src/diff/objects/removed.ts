@@ -1,4 +1,5 @@
 import { judgeData } from './data-hazards';
+import { keepingOf, pruningOf } from './kept-sets';
 import { namespaceOf } from '../../model/objects/object-set';
 import { softwareWithData } from '../../model/objects/servers/data-place';
 import type { SetView } from '../../model/objects/set-view';
@@ -11,7 +12,7 @@ import { nameOf } from '../engine/object-names';
 import type { Renderings } from '../engine/renderings';
 import type { Results } from '../engine/results';
 import { claimRemoved, claimRenamed } from '../neighbour-changes';
-import { setRemoved } from '../set-changes';
+import { type Keeping, setRemoved } from '../set-changes';
 
 const OTHER_KIND: Readonly<Record<string, string>> = { StatefulSet: 'Deployment', Deployment: 'StatefulSet' };
 
@@ -36,24 +37,34 @@ export function reportRenamedClaim(old: Json, next: Json, { settings }: Renderin
 }
 
 /** Reports the removed Namespaces that contain a StatefulSet or a PVC. */
-export function reportRemovedNamespaces({ live, before, paired, kustomized }: Renderings, results: Results): void {
+export function reportRemovedNamespaces(
+  { live, before, paired, kustomized, settings }: Renderings,
+  results: Results,
+): void {
   if (live) return;
   const inUse = new Set([
     ...before.all.sets.map(({ namespace }) => namespace),
     ...before.all.ofKind('PersistentVolumeClaim').map(namespaceOf),
   ]);
-  const verdict = hazard(
-    'diff-namespace-removed',
-    'the Namespace is removed from the manifests: pruning deletes it with every StatefulSet and PVC in it, ' +
-      'regardless of their retention policy',
-  );
   const builtNameOf = (namespace: Json): string => kustomized(namespace)?.doubts?.identity ?? nameOf(namespace);
   const remaining = new Set(paired.others.flatMap(({ next }) => (next?.kind === 'Namespace' ? builtNameOf(next) : [])));
   for (const { old, next } of paired.others) {
     if (next !== undefined || old.kind !== 'Namespace' || remaining.has(builtNameOf(old))) continue;
     // A StatefulSet without a namespace may be applied to the removed Namespace.
-    if (inUse.has(nameOf(old)) || inUse.has('')) results.add(old, ofWholeObject(verdict));
+    if (!inUse.has(nameOf(old)) && !inUse.has('')) continue;
+    const effect = effectOnNamespace(keepingOf([old], settings.appliedBy));
+    results.add(
+      old,
+      ofWholeObject(hazard('diff-namespace-removed', `the Namespace is removed from the manifests: ${effect}`)),
+    );
   }
+}
+
+function effectOnNamespace(keeping: Keeping | undefined): string {
+  const contents = 'with every StatefulSet and PVC in it, regardless of their retention policy';
+  if (keeping === undefined) return `pruning deletes it ${contents}`;
+  const kept = `${keeping.whoKeeps} it because of its annotations, which do not cover the removed objects in it`;
+  return keeping.otherwise ? `${kept}; ${keeping.otherwise} can delete it ${contents}` : kept;
 }
 
 /** Classifies a StatefulSet that becomes a Deployment with the same name, or the reverse. */
@@ -102,7 +113,7 @@ function judgeRemoval(old: Json, renderings: Renderings): Classification | undef
   if (renderings.live) return judgeLiveObject(old, renderings);
   switch (old.kind) {
     case 'StatefulSet':
-      return setRemoved(nameOf(old), filledIn(old));
+      return setRemoved(nameOf(old), filledIn(old), pruningOf(old, renderings));
     case 'PersistentVolumeClaim':
       return claimRemoved(old, renderings.settings.appliedBy);
     case 'Service':
@@ -116,10 +127,12 @@ function judgeRemoval(old: Json, renderings: Renderings): Classification | undef
 function judgeLiveObject(old: Json, { before, settings }: Renderings): Classification | undefined {
   // The StatefulSet controller creates these PVCs, so they are in no manifest.
   if (old.kind === 'PersistentVolumeClaim' && before.of(old) !== undefined) return undefined;
-  const outcome =
+  const keeping = settings.appliedBy && keepingOf([old], settings.appliedBy);
+  const unlessKept =
     settings.appliedBy === 'helm'
       ? 'Helm deletes it if it belongs to the release'
       : 'kubectl apply leaves it there, but pruning may delete it';
+  const outcome = keeping ? `${keeping.whoKeeps} it because of its annotations` : unlessKept;
   return none('diff-not-rendered', `exists in the cluster but not in the new manifests: ${outcome}`);
 }
 

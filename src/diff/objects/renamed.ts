@@ -1,3 +1,4 @@
+import { pruningOf } from './kept-sets';
 import { transitionOf } from './stateful-set';
 import { namespaceOf } from '../../model/objects/object-set';
 import { type Json, formatPath } from '../../model/values/json';
@@ -31,7 +32,7 @@ export function reportRenamed(
   const path = ['metadata', isMoved ? 'namespace' : 'name'];
   const verdict =
     next.kind === 'StatefulSet'
-      ? setRenamed(nameOf(old), filledIn(old), isMoved, otherChangedFields(old, next))
+      ? setRenamed(nameOf(old), filledIn(old), isMoved, otherChangedFields(old, next), pruningOf(old, renderings))
       : inPlace('diff-renamed', 'changes together with its StatefulSet');
 
   const knownObstacle = obstacle ?? (results.newErrors.of(next).length > 0 ? HAS_NEW_ERRORS : undefined);

@@ -1,3 +1,4 @@
+import { isProtected } from './kept-sets';
 import { type Update, updateOf } from './update';
 import { namespaceOf } from '../../model/objects/object-set';
 import { lowestOfAutoscaler } from '../../model/objects/scale';
@@ -85,6 +86,7 @@ export function transitionOf(update: Omit<Update, 'hasDroppedFields'>, rendering
     minor: renderings.minor,
     images: renderings.settings.images,
     appliedBy: renderings.settings.appliedBy,
+    isProtected: isProtected(old, renderings.before) || isProtected(next, renderings.after),
   };
 }
 

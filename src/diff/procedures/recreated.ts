@@ -147,8 +147,8 @@ function before({ old }: Transition, target: SetCommands): Precondition[] {
 
 function remove(target: SetCommands): Step {
   return {
-    what: 'delete the StatefulSet but keep its pods running',
-    command: `kubectl delete statefulset ${target.set} --cascade=orphan --ignore-not-found`,
+    what: `delete the StatefulSet but keep its pods running${target.aboutProtection}`,
+    command: target.deletion('statefulset', '--cascade=orphan'),
     check: `kubectl wait pod ${target.pods.join(' ')}${target.at} --for=condition=Ready`,
     prints: `pod/${target.pods[target.pods.length - 1]} condition met`,
   };

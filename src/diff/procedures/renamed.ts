@@ -74,6 +74,7 @@ export function renamed(
         command: to.apply,
         ...volumes.usedBy(to),
       },
+      ...to.keptByHelm,
       volumes.restored,
     ],
     back: [
@@ -85,6 +86,7 @@ export function renamed(
         command: `kubectl get statefulset ${from.set} || kubectl create -f ${from.manifest}`,
         ...volumes.usedBy(from),
       },
+      ...from.keptByHelm,
       volumes.restored,
     ],
   };
@@ -140,12 +142,12 @@ class Volumes {
    * if the previous step had failed unnoticed.
    */
   released(target: SetCommands, which: string): Step {
-    const { set, claims, at } = target;
+    const { claims, at } = target;
     const volumes = `kubectl get pvc ${claims.join(' ')}${at} --ignore-not-found -o jsonpath='{..volumeName}'`;
     const retained = `volumes=$(${volumes}) && { [ -z "$volumes" ] || [ "$(${column('echo $volumes', POLICY)} | sort -u)" = Retain ]; }`;
     return {
-      what: `delete the ${which} StatefulSet and its PVCs, if all their volumes are retained`,
-      command: `${retained} && kubectl delete statefulset ${set} --cascade=foreground --ignore-not-found && kubectl delete pvc ${claims.join(' ')}${at} --ignore-not-found`,
+      what: `delete the ${which} StatefulSet and its PVCs, if all their volumes are retained${target.aboutProtection}`,
+      command: [retained, target.deletion('statefulset', '--cascade=foreground'), target.deletion('pvc')].join(' && '),
       check: none('pvc', claims, target),
       prints: 'none',
     };

@@ -1,5 +1,6 @@
 import type { Precondition, Step } from './procedure';
 import type { AppliedBy } from '../../check/engine/settings/applied-by';
+import { ALLOW_DELETION_ANNOTATION } from '../../model/identity/labels';
 import { claimName, podName } from '../../model/identity/names';
 import { shellWord } from '../../model/identity/shell-word';
 import { namespaceOf } from '../../model/objects/object-set';
@@ -28,6 +29,8 @@ export interface Transition extends Pick<SetChange, 'members' | 'newMembers' | '
   readonly newClaimSize: (claim: string) => unknown;
   readonly minor: number;
   readonly appliedBy?: AppliedBy;
+  /** Whether the old or the new StatefulSet has `preventDeletion` or `deletionProtection`. */
+  readonly isProtected?: boolean;
 }
 
 /** The manifests show neither the chart nor its values, and an upgrade with other values could do anything. */
@@ -143,6 +146,37 @@ export class SetCommands {
       check: `grep -c "uid: $(kubectl get statefulset ${set} -o jsonpath='{.metadata.uid}')" ${manifest}`,
       prints: '1',
     };
+  }
+
+  /**
+   * A command that deletes those of the objects that exist. If they are protected, it annotates them first, so that
+   * the protection of every other object stays on.
+   */
+  deletion(kind: 'statefulset' | 'pvc', ...options: string[]): string {
+    const objects = kind === 'statefulset' ? `${kind} ${this.set}` : `${kind} ${this.claims.join(' ')}${this.at}`;
+    const deletion = ['kubectl delete', objects, ...options, '--ignore-not-found'].join(' ');
+    if (!this.transition.isProtected) return deletion;
+    const annotation = `kubectl annotate "$object"${this.at} --overwrite ${ALLOW_DELETION_ANNOTATION}=true`;
+    return `for object in $(kubectl get ${objects} --ignore-not-found -o name); do ${annotation}; done && ${deletion}`;
+  }
+
+  /** The end of the description of a step that uses `deletion()`. */
+  get aboutProtection(): string {
+    return this.transition.isProtected ? '; the annotation lifts the protection only for what this step deletes' : '';
+  }
+
+  /** The step for PVCs that have been replaced. Helm reads `resource-policy` from the live PVC, and not from the chart. */
+  get keptByHelm(): Step[] {
+    if (this.transition.appliedBy !== 'helm') return [];
+    const claims = `pvc ${this.claims.join(' ')}${this.at}`;
+    return [
+      {
+        what: 'annotate the new PVCs, so that Helm does not delete them in a later upgrade or rollback',
+        command: `kubectl annotate ${claims} --overwrite helm.sh/resource-policy=keep`,
+        check: `kubectl get ${claims} --no-headers -o 'custom-columns=:.metadata.annotations.helm\\.sh/resource-policy' | sort -u | xargs`,
+        prints: 'keep',
+      },
+    ];
   }
 
   retains(when: 'whenDeleted' | 'whenScaled'): Precondition {

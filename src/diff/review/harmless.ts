@@ -50,6 +50,10 @@ export const HARMLESS = {
       '`revisionHistoryLimit`, `resizePolicy` or the pull policy of a fixed version changes, or PVCs are now retained',
     reason: 'The same program runs on the same data',
   },
+  neverPruned: {
+    change: 'A StatefulSet or a Namespace gets the annotations of `preventDeletion`',
+    reason: 'They only keep Argo CD, Flux and Helm from deleting it',
+  },
   brokenPodEviction: {
     change:
       'The PodDisruptionBudget of a single pod that a drain may evict gets `AlwaysAllow`, or gives it up when pods are added',

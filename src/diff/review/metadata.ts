@@ -1,6 +1,8 @@
 import { type Concern, review } from './concern';
 import { harmless } from './harmless';
 import type { SelectedLabels } from './selected-labels';
+import { NEVER_PRUNED } from '../../model/identity/labels';
+import { neverPrunedValue } from '../../model/objects/storage/deletion-policies';
 import { type FieldPath, type Json, map } from '../../model/values/json';
 import { changedKeys } from '../engine/differences';
 import { type Field, itemIn } from '../engine/field';
@@ -34,6 +36,9 @@ const LINTER_ANNOTATION = /^(kube-score|(ignore-check\.)?kube-linter\.io|checkov
 
 /** Annotations that tell Helm, Argo CD or Flux how to apply and delete an object. */
 const APPLYING_ANNOTATION = /^(helm\.sh|argocd\.argoproj\.io|kustomize\.toolkit\.fluxcd\.io)\//;
+
+/** The kinds that `preventDeletion` annotates. */
+const PROTECTED_KINDS = new Set(['StatefulSet', 'Namespace']);
 
 /** The metadata of an object or a pod template before and after a change. */
 export interface MetadataChange {
@@ -82,6 +87,7 @@ function reviewAnnotation(key: string, change: MetadataChange): Concern[] {
   const isOfController = /sidecar/.test(key) || (CONTROLLING_LABEL.test(key) && !/checksum/.test(key));
   if (DESCRIBING_ANNOTATION.test(key) && !isOfController) return harmless('description');
   const [old, next] = [map(from?.annotations)[key], map(to?.annotations)[key]];
+  if (PROTECTED_KINDS.has(change.kind) && onlyStopsPruning(key, old, next)) return harmless('neverPruned');
   const what = old === undefined ? 'is added' : next === undefined ? 'is removed' : 'changes';
   const risk = APPLYING_ANNOTATION.test(key)
     ? 'it controls when the object is applied, replaced or deleted'
@@ -96,4 +102,8 @@ function reviewAnnotation(key: string, change: MetadataChange): Concern[] {
       values: { from: old, to: next },
     },
   ];
+}
+
+function onlyStopsPruning(key: string, old: unknown, next: unknown): boolean {
+  return Object.hasOwn(NEVER_PRUNED, key) && next === neverPrunedValue(key, old);
 }

@@ -1,6 +1,6 @@
 export { changesOfSet, restartsOf } from './fields';
 export { isQuorum, mayFormQuorum, votersOf } from './quorum';
-export { deletesClaimsWithSet, setRemoved, setRenamed } from './removal';
+export { deletesClaimsWithSet, type Keeping, type Pruning, setRemoved, setRenamed } from './removal';
 export { judgeScaleDown } from './replicas';
 export { releasedPods } from './rollout';
 export type { Scaling, SetChange } from './set-change';
