@@ -1,181 +1,177 @@
-import { Chart, Size, Testing } from 'cdk8s';
-import * as kplus from 'cdk8s-plus-28';
+import { deepStrictEqual, ok, rejects } from 'assert';
+import { Cron, JsonPatch, Size } from 'cdk8s';
 import { Cluster } from './cluster';
-import { ensureNamespace } from './ensure';
+import { ProtectedApp, addWorkload } from './protected-app';
 import { Version } from './versions';
-import { StatefulWorkload } from '../../../../src';
+import { ClaimRetention, Corrections, Credentials, Postgres } from '../../../../src';
+import { ALLOW_DELETION_ANNOTATION } from '../../../../src/model/identity/labels';
 import { PROTECTION_MINOR } from '../../../../src/workload/renderers/deletion-protection';
-import { ApiError } from '../../../harness/control-plane/api-error';
-import { KubernetesObject } from '../../../harness/control-plane/resource-paths';
-import { waitFor } from '../../../harness/process/wait';
+import { pageBlock } from '../../../scenarios/servers/page-commands';
+import { type ManualDeletion, manualDeletions } from '../../procedures/manual-deletions';
+import { atATime } from '../at-a-time';
 import { Part } from '../tally';
 
-/** The timeout in seconds. */
-const LIMIT = 120;
-const NAMESPACE = 'kept';
-const OTHER = 'others';
-const ALLOW = { metadata: { annotations: { 'cdk8s-stateful.dev/allow-deletion': 'true' } } };
-const MESSAGES = {
-  set: 'StatefulSet store is protected from deletion',
-  claim: (ordinal: number) => `pod store-${ordinal} keeps its data in this claim`,
-};
+type Case = readonly [description: string, run: (app: ProtectedApp) => Promise<unknown>];
 
-/** A StatefulSet with three pods that have one PVC each. */
-function objects(namespace: string, deletionProtection: boolean): KubernetesObject[] {
-  const chart = new Chart(Testing.app(), namespace, { namespace });
-  const workload = new StatefulWorkload(chart, 'store', { replicas: 3, runAs: 1000, deletionProtection });
-  workload
-    .addContainer({
-      name: 'store',
-      image: 'registry.k8s.io/pause:3.9',
-      ports: [{ name: 'http', number: 80 }],
-      readiness: kplus.Probe.fromTcpSocket({ port: 80 }),
-    })
-    .mount('/data', workload.claim('data', { storage: Size.gibibytes(1) }));
-  return chart.toJson();
+const IN_FLIGHT = 4;
+
+const CASES: readonly Case[] = [
+  [
+    'the StatefulSet, its PVCs and its namespace cannot be deleted in any way',
+    async (app) => {
+      await app.start();
+      await rejects(app.runManual(pageBlock('../guides/volumes.md', 'test-protection')), /is protected from deletion/);
+      const deletions = [
+        'statefulset db',
+        'statefulset db --cascade=orphan',
+        'pvc data-db-1',
+        `namespace ${app.namespace}`,
+        `--raw /apis/apps/v1/namespaces/${app.namespace}/statefulsets`,
+        `--raw /api/v1/namespaces/${app.namespace}/persistentvolumeclaims`,
+      ];
+      for (const deletion of deletions) await app.refused(deletion);
+    },
+  ],
+  [
+    'the PVCs of a server and its backups cannot be deleted at zero replicas',
+    async (app) => {
+      const storage = Size.gibibytes(1);
+      await app.apply(
+        (chart) =>
+          new Postgres(chart, 'db', {
+            version: '17.10-trixie',
+            corrections: Corrections.V2,
+            replicas: 1,
+            storage,
+            credentials: Credentials.fromSecretName('password'),
+            backup: { schedule: Cron.daily(), storage },
+            workload: { preventDeletion: true },
+          }),
+      );
+      await app.kubectl('scale statefulset db --replicas=0');
+      await app.whenProtected('pvc/data-db-0', 'pvc/db-backup');
+      await app.refused('pvc --all');
+    },
+  ],
+  [
+    'the command of each refusal releases its object and no other, until it is run for the namespace',
+    async (app) => {
+      await app.start();
+      for (const object of ['statefulset db', 'pvc data-db-0']) await app.deleteAsAdvised(object);
+      await app.refused('pvc data-db-1');
+      await app.deleteAsAdvised(`namespace ${app.namespace}`);
+    },
+  ],
+  [
+    'the retention policy still deletes the PVCs of removed pods and of an annotated StatefulSet',
+    async (app) => {
+      await app.start({ claimRetention: { whenScaled: ClaimRetention.DELETE, whenDeleted: ClaimRetention.DELETE } });
+      await app.kubectl('scale statefulset db --replicas=1');
+      await app.until('one PVC to remain', async () => (await app.list('pvc')).length === 1);
+      await app.deleteAsAdvised('statefulset db');
+      await app.until('no PVC to remain', async () => (await app.list('pvc')).length === 0);
+    },
+  ],
+  [
+    'a StatefulSet that a JSON patch has renamed is not protected',
+    async (app) => {
+      const rename = JsonPatch.replace('/metadata/name', 'db-blue');
+      await app.apply((chart) => addWorkload(chart, { preventDeletion: true }).statefulSet.addJsonPatch(rename));
+      await app.whenProtected(`namespace/${app.namespace}`);
+      await app.kubectl('delete statefulset/db-blue pvc/data-db-blue-0');
+    },
+  ],
+  [
+    'the command of the reference turns the protection off',
+    async (app) => {
+      await app.start();
+      await app.runManual(pageBlock('../reference/deletion-protection.md', 'turn-off'));
+      await app.until('the deletion to succeed', () => app.kubectl('delete statefulset db').then(() => true));
+    },
+  ],
+];
+
+/** Runs the deletions of a shell block. Whatever exists afterwards must be protected again. */
+async function followManual(app: ProtectedApp, { set, commands }: ManualDeletion): Promise<void> {
+  await app.start({ replicas: 5 }, set);
+  const isForUnusedClaims = !/delete (pod|statefulset)/.test(commands);
+  if (isForUnusedClaims) await app.kubectl(`scale statefulset ${set} --replicas=0`);
+  const before = await app.list('statefulset,pvc');
+  // Simulated pods are replaced at once, and kubectl can then wait forever. The manual tells users to interrupt it.
+  await app.runManual(commands.replace('delete pod', '$& --wait=false'));
+  const remaining = (await app.list('statefulset,pvc')).filter(({ metadata }) => !metadata.deletionTimestamp);
+  const isGone = (uid: unknown): boolean => !remaining.some(({ metadata }) => metadata.uid === uid);
+  ok(
+    before.some(({ metadata }) => isGone(metadata.uid)),
+    'nothing was deleted',
+  );
+  deepStrictEqual(
+    remaining.filter(({ metadata }) => metadata.annotations?.[ALLOW_DELETION_ANNOTATION]),
+    [],
+  );
+  await app.refused(`namespace ${app.namespace}`);
 }
 
-/** Tests what deletion protection refuses and what it still allows. The steps run in sequence on one StatefulSet. */
+/** Switches from `deletionProtection` while dry runs keep trying to delete. None may pass, and no pod may be replaced. */
+async function switchInPlace(app: ProtectedApp, options: string): Promise<void> {
+  const namespace = `/api/v1/namespaces/${app.namespace}`;
+  const paths = [
+    namespace,
+    `${namespace}/persistentvolumeclaims/data-db-0`,
+    `/apis/apps/v1/namespaces/${app.namespace}/statefulsets/db`,
+  ];
+  const ifDeletable = (path: string) =>
+    app.plane.client.delete(path, { dryRun: ['All'] }).then(
+      () => [path],
+      () => [],
+    );
+  const deletable = async (): Promise<string[]> => (await Promise.all(paths.map(ifDeletable))).flat();
+  const uids = async () => (await app.list('statefulset,pod,pvc')).map(({ metadata }) => metadata.uid);
+  await app.apply((chart) => addWorkload(chart, { deletionProtection: true }), options);
+  await app.until('the old protection', async () => (await deletable()).length === 0);
+  const before = await uids();
+
+  let isSwitched = false;
+  const switchProp = async (): Promise<void> => {
+    await app.apply((chart) => addWorkload(chart, { preventDeletion: true }), options);
+    await app.whenProtected('statefulset/db');
+  };
+  const keepTrying = async (): Promise<void> => {
+    while (!isSwitched) deepStrictEqual(await deletable(), []);
+  };
+  await Promise.all([switchProp().finally(() => (isSwitched = true)), keepTrying()]);
+  deepStrictEqual(await uids(), before);
+}
+
+/** Tests what `preventDeletion` refuses and what it allows, and that no steps of the manual stop at a refusal. */
 export async function proveProtection(version: Version): Promise<Part> {
-  const name = `deletion protection, Kubernetes ${version}`;
+  const name = `preventDeletion, Kubernetes ${version}`;
   if (Number(version.split('.')[1]) < PROTECTION_MINOR) {
     return { name, passed: 0, failed: 0, detail: 'not there yet', failures: [] };
   }
+  const ofManual = manualDeletions().map((each): Case => [each.place, (app) => followManual(app, each)]);
   const cluster = await Cluster.start(version);
+  const failures: string[] = [];
+  let count = 0;
+  const attempt = async ([description, run]: Case, namespace = `protected-${count}`): Promise<void> => {
+    count++;
+    await run(new ProtectedApp(cluster.plane, namespace)).catch((error: Error) =>
+      failures.push(`${description}: ${error.message}`),
+    );
+  };
   try {
-    const { client } = cluster.plane;
-    const [sets, claims] = [
-      `/apis/apps/v1/namespaces/${NAMESPACE}/statefulsets`,
-      `/api/v1/namespaces/${NAMESPACE}/persistentvolumeclaims`,
-    ];
-    const claim = (ordinal: number) => `${claims}/data-store-${ordinal}`;
-    const refused = async (path: string, reported: string, options = {}) => {
-      const answer = await client.delete(path, options).then(
-        () => 'it is deleted',
-        (error: Error) => (error instanceof ApiError && error.code === 403 ? error.message : `${error}`),
-      );
-      if (!answer.includes(reported)) throw new Error(`${path}: ${answer}, and not "${reported}"`);
-    };
-    const settled = (replicas: number) =>
-      waitFor(`${replicas} pods that are ready`, LIMIT, () => {
-        const set = cluster.one('StatefulSet', NAMESPACE, 'store');
-        return (
-          set?.status?.observedGeneration === set?.metadata.generation &&
-          set?.status?.readyReplicas === replicas &&
-          set.status.updatedReplicas === replicas
-        );
-      });
-    for (const [namespace, isProtected] of [
-      [NAMESPACE, true],
-      [OTHER, false],
-    ] as const) {
-      await ensureNamespace(client, namespace);
-      for (const object of objects(namespace, isProtected)) await client.create(object);
-    }
-    await settled(3);
-
-    const steps: ReadonlyArray<readonly [description: string, run: () => Promise<unknown>]> = [
-      [
-        'the set is not deleted',
-        () =>
-          waitFor('the policy to hold', LIMIT, () =>
-            refused(`${sets}/store`, MESSAGES.set, { dryRun: ['All'] }).then(() => true),
-          ),
-      ],
-      [
-        'the set is not deleted without its pods',
-        () => refused(`${sets}/store`, MESSAGES.set, { propagationPolicy: 'Orphan' }),
-      ],
-      ['the set is not deleted among all sets', () => refused(sets, MESSAGES.set)],
-      ['its namespace is not deleted', () => refused(`/api/v1/namespaces/${NAMESPACE}`, MESSAGES.set)],
-      ['the claim of a pod is not deleted', () => refused(claim(1), MESSAGES.claim(1))],
-      ['the claim of a pod is not deleted among all claims', () => refused(claims, 'keeps its data in this claim')],
-      [
-        'a pod is evicted, and comes back',
-        async () => {
-          const uid = cluster.one('Pod', NAMESPACE, 'store-2')!.metadata.uid;
-          await client.post(`/api/v1/namespaces/${NAMESPACE}/pods/store-2/eviction`, {
-            apiVersion: 'policy/v1',
-            kind: 'Eviction',
-            metadata: { name: 'store-2', namespace: NAMESPACE },
-          });
-          await waitFor(
-            'another pod',
-            LIMIT,
-            () => ![undefined, uid].includes(cluster.one('Pod', NAMESPACE, 'store-2')?.metadata.uid),
-          );
-          await settled(3);
-        },
-      ],
-      [
-        'a new template reaches every pod',
-        async () => {
-          await client.patch(`${sets}/store`, { spec: { template: { metadata: { annotations: { a: 'b' } } } } });
-          await settled(3);
-        },
-      ],
-      [
-        'a set is scaled down, and the claim of the pod that went is deleted',
-        async () => {
-          await client.patch(`${sets}/store`, { spec: { replicas: 2 } });
-          await settled(2);
-          await waitFor('the claim to be free', LIMIT, () => client.delete(claim(2)).then(() => true));
-          await refused(claim(1), MESSAGES.claim(1));
-        },
-      ],
-      [
-        'a set that deletes the claims of pods that go still does',
-        async () => {
-          await client.patch(`${sets}/store`, {
-            spec: { replicas: 3, persistentVolumeClaimRetentionPolicy: { whenScaled: 'Delete' } },
-          });
-          await settled(3);
-          await client.patch(`${sets}/store`, { spec: { replicas: 2 } });
-          await waitFor('the claim to go', LIMIT, () =>
-            client.get(claim(2)).then(
-              () => false,
-              (error) => error instanceof ApiError && error.code === 404,
-            ),
-          );
-        },
-      ],
-      [
-        'an annotated claim is deleted',
-        async () => {
-          await client.patch(claim(1), ALLOW);
-          await client.delete(claim(1));
-        },
-      ],
-      [
-        'a set of the same name in another namespace is deleted with its claims',
-        async () => {
-          await client.delete(`/apis/apps/v1/namespaces/${OTHER}/statefulsets/store`);
-          await client.delete(`/api/v1/namespaces/${OTHER}/persistentvolumeclaims/data-store-0`);
-          await client.delete(`/api/v1/namespaces/${OTHER}`);
-        },
-      ],
-      [
-        'an annotated set is deleted, and its claims after it',
-        async () => {
-          await client.patch(`${sets}/store`, ALLOW);
-          await client.delete(`${sets}/store`);
-          await waitFor('the claim to be free', LIMIT, () => client.delete(claim(0)).then(() => true));
-          await client.delete(`/api/v1/namespaces/${NAMESPACE}`);
-        },
-      ],
-    ];
-    const failures: string[] = [];
-    for (const [description, run] of steps) {
-      await run().catch((error: Error) => failures.push(`${description}: ${error.message}`));
-    }
-    return {
-      name,
-      passed: steps.length - failures.length,
-      failed: failures.length,
-      detail: 'what a protected set refuses, and allows',
-      failures,
-    };
+    // The second app is installed first, because a new policy with a parameter does not work once the last one is gone.
+    const second = new ProtectedApp(cluster.plane, 'switched-last');
+    await second.apply((chart) => addWorkload(chart, { deletionProtection: true }), '--server-side');
+    await attempt(['a client-side apply switches the prop in place', (app) => switchInPlace(app, '')]);
+    await attempt(
+      ['a server-side apply switches the prop in place', (app) => switchInPlace(app, '--server-side')],
+      second.namespace,
+    );
+    await atATime([...CASES, ...ofManual], (each) => attempt(each), IN_FLIGHT);
   } finally {
     await cluster.stop();
   }
+  const detail = `what it refuses and allows, and ${ofManual.length} deletions of the manual`;
+  return { name, passed: count - failures.length, failed: failures.length, detail, failures };
 }

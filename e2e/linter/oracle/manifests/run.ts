@@ -8,6 +8,7 @@ import { HARMLESS_AFTER_APPLY, KNOWN_DIFFERENCES, UNREADABLE } from './known-dif
 import { PageBlock, pagesIn, readBlocks } from './page-blocks';
 import { proveApplies } from './prove-applies';
 import { proveChanges } from './prove-changes';
+import { proveDeprecatedProtection } from './prove-deprecated-protection';
 import { proveEvictions } from './prove-evictions';
 import { mutantsOf, proveFields, relatedMutants } from './prove-fields';
 import { proveFixes } from './prove-fixes';
@@ -20,13 +21,13 @@ import { proveRestarts, updates } from './prove-restarts';
 import { proveSnapshots } from './prove-snapshots';
 import { casesOf, proveStandards } from './prove-standards';
 import { proveUnknown } from './prove-unknown';
+import { comparisonTest } from '../comparison-test';
 import { renderedSets } from './rendering/rendered-sets';
 import { Version, VERSIONS } from './versions';
 import { DNS_RULES } from '../../../../src/rules/dns';
 import { goBinary } from '../../../harness/build/go-binary';
 import { kubernetesBinary } from '../../../harness/build/kubernetes-binary';
 import { ETCD, VERSIONS_BETWEEN } from '../../../harness/build/programs';
-import { comparisonTest } from '../comparison-test';
 import { Part } from '../tally';
 
 const PAGES = relative(process.cwd(), resolve(__dirname, '../../../../docs/rules'));
@@ -236,10 +237,13 @@ function evictionParts({ kubernetes: versions }: Options): Promise<Part[]> {
 }
 
 /** Tests StatefulSets with deletion protection. */
-function protectionParts({ kubernetes: versions }: Options): Promise<Part[]> {
-  return Promise.all(
-    versions.map((version) => attempt(`deletion protection, Kubernetes ${version}`, () => proveProtection(version))),
-  );
+async function protectionParts({ kubernetes: versions }: Options): Promise<Part[]> {
+  const parts: Part[] = [];
+  for (const version of versions) {
+    parts.push(await attempt(`preventDeletion, Kubernetes ${version}`, () => proveProtection(version)));
+    parts.push(await attempt(`deletionProtection, Kubernetes ${version}`, () => proveDeprecatedProtection(version)));
+  }
+  return parts;
 }
 
 /** Tests PVCs that are restored from snapshots. */
