@@ -4,12 +4,13 @@ import { APPLICATIONS, type Application } from '../../src/facts/catalogs/applica
 
 const code = (text: unknown) => `\`${text}\``;
 
-function applicationRow({ title, images, users, data }: Application): string {
+function applicationRow({ title, images, users, data, moreData = [] }: Application): string {
   const { start, runAs, tag } = users.find((user) => user.tag === undefined) ?? users[0];
   const startsAs = `${start === 'root' || typeof start === 'number' ? start : code(start)}${tag || users.length > 1 ? ' \\*' : ''}`;
   const setting = data?.settings?.[0];
   const directory = data?.directory ? code(data.directory) : setting ? `set by ${code(setting)}` : '–';
-  return `| ${[title, images.map(code).join(', '), startsAs, runAs ?? '?', directory].join(' | ')} |`;
+  const directories = [directory, ...moreData.map((each) => code(each.directory))].join(', ');
+  return `| ${[title, images.map(code).join(', '), startsAs, runAs ?? '?', directories].join(' | ')} |`;
 }
 
 export function otherImagesSections(): string[] {

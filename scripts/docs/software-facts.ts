@@ -29,6 +29,7 @@ const upper = (text: string) => text.charAt(0).toUpperCase() + text.slice(1);
 const VERSIONS: ReadonlyArray<readonly [RegExp, string]> = [
   [/(^|pg)(1[89]|[2-9]\d)\b/, 'version 18 and later'],
   [/(^|pg)(9|1[0-7])\b/, 'versions 9 to 17'],
+  [/^8\.[0-2]\b/, 'versions 8.0 to 8.2'],
   [/^v3\.[6-9]/, 'versions 3.6 to 3.9'],
   [/^(5(?!\.[56])\b|8\.0\.([0-9]|1[0-5])\b)/, 'versions 5.7 to 8.0.15'],
 ];

@@ -19,10 +19,16 @@ export const cpKafka: SoftwareFacts = {
   ports: { broker: 9092, controller: 9093 },
   users: [
     {
+      tag: /^8\.[0-2]\b/,
+      start: 'appuser',
+      runAs: 1000,
+      source: 'confluentinc/kafka-images kafka/Dockerfile.ubi9 of v8.0.0 to v8.2.0',
+    },
+    {
       tag: /^8/,
       start: 1000,
       source:
-        'confluentinc/kafka-images kafka/Dockerfile.ubi9; confluentinc/common-docker base-java-micro/Dockerfile.ubi9',
+        'confluentinc/kafka-images kafka/Dockerfile.ubi9@199f4e1; confluentinc/common-docker base-java-micro/Dockerfile.ubi9',
     },
   ],
   data: [

@@ -73,7 +73,12 @@ const BY_IMAGE: ReadonlyMap<string, SoftwareFacts> = new Map(
   SOFTWARE.flatMap((software) => software.images.map((image) => [image, software] as const)),
 );
 const BUILT_ON: ReadonlyMap<string, SoftwareFacts> = new Map(
-  SOFTWARE.flatMap((software) => (software.builtOn ?? []).map((name) => [name, software] as const)),
+  SOFTWARE.flatMap((software) =>
+    (software.builtOn ?? []).map((name) => {
+      const users = software.builtOnUsers?.[name];
+      return [name, users ? { ...software, users } : software] as const;
+    }),
+  ),
 );
 /** The user of all of Bitnami's images. */
 export const BITNAMI_USER = { start: 1001, source: 'bitnami/charts values.yaml of each chart (runAsUser)' };

@@ -1,4 +1,4 @@
-import { chownsAndSwitchesUser } from './privileges';
+import { chownsAndSwitchesUser, switchesGroup } from './privileges';
 import { EXITS, type Requirement, bitnamiPassword, fromSecret, pair, variableOrFile } from './requirements';
 import type { SoftwareFacts } from './software';
 import { SPLIT, bitnamiReadme, firstName, firstPassword, imageDocs, peerTls, sharesEntry } from './upgrades/common';
@@ -45,6 +45,11 @@ export const mongo: SoftwareFacts = {
   ports: { mongodb: 27017 },
   users: [{ start: 'root', runAs: 999, source: 'docker-library/mongo 8.0/Dockerfile, docker-entrypoint.sh@2c69a57' }],
   privileges: {
+    groupSwitches: switchesGroup({
+      group: 999,
+      chowns: ['/data/db', '/data/configdb'],
+      source: 'docker-library/mongo 8.0/Dockerfile, docker-entrypoint.sh',
+    }),
     asRoot: chownsAndSwitchesUser(['/data/db'], { source: 'docker-library/mongo docker-entrypoint.sh@2c69a57' }),
   },
   data: [
@@ -53,6 +58,7 @@ export const mongo: SoftwareFacts = {
       volume: '/data/db',
       settings: ['--dbpath'],
       keys: ['dbPath', 'dbpath'],
+      mustExist: true,
       source: 'docker-library/mongo 8.0/Dockerfile',
     },
     {

@@ -47,7 +47,12 @@ export const INNODB_PARTS = ['innodb_data_home_dir', 'innodb_log_group_home_dir'
 /** An option that names the place of a part of the data. It may be written with underscores or dashes. */
 export function partOption(name: string): PartSetting {
   const spellings = [name, name.replaceAll('_', '-')];
-  return { settings: spellings.map((each) => `--${each}`), keys: spellings, source: 'the output of --verbose --help' };
+  return {
+    settings: spellings.map((each) => `--${each}`),
+    keys: spellings,
+    isBestRemoved: name.startsWith('innodb_'),
+    source: 'the output of --verbose --help',
+  };
 }
 
 export const mysql: SoftwareWithClass<keyof typeof PORTS> = {

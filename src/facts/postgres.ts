@@ -15,7 +15,7 @@ import {
 import type { Upgrades } from './upgrades/upgrades';
 import { otherMajor, otherMinor } from './upgrades/version';
 
-const REFUSES = { says: 'initdb rejects a directory that is not empty', below: 'pgdata' };
+const REFUSES = { says: 'initdb rejects a directory that is not empty', below: 'pgdata', mustOwn: true } as const;
 const RUN = 'run of postgres 15';
 const PATRONI = {
   matches: /^(PATRONI_KUBERNETES_LABELS=|DCS_ENABLE_KUBERNETES_API=.)/,
@@ -41,8 +41,15 @@ export const postgres: SoftwareWithClass<keyof typeof PORTS> = {
   id: 'postgres',
   title: 'Postgres',
   images: [IMAGE],
+  // It is built on pgvector; see immich-app/base-images@ff4be93 postgres/Dockerfile.
+  otherNames: ['ghcr.io/immich-app/postgres'],
   otherBuilds: ['postgresql'],
   builtOn: ['postgis', 'timescaledb', 'pgvector'],
+  builtOnUsers: {
+    timescaledb: [
+      { tag: /^(?!.*bitnami)/, start: 'root', runAs: 70, source: 'timescale/timescaledb-docker@029292c Dockerfile' },
+    ],
+  },
   derivedImages: {
     tag: VERSION_IN_TAG,
     name: /postgres|pgsql/,
@@ -119,6 +126,7 @@ export const postgres: SoftwareWithClass<keyof typeof PORTS> = {
   dataSettings: [
     {
       settings: ['POSTGRES_INITDB_WALDIR', 'POSTGRESQL_INITDB_WAL_DIR', '--waldir'],
+      isBestRemoved: true,
       source: 'docker-library/postgres docker-entrypoint.sh; bitnami/containers libpostgresql.sh',
     },
   ],

@@ -53,11 +53,25 @@ export interface StepOfRoot extends StartStep {
   readonly bySetuid?: true;
 }
 
+/** An entry point that switches from root to the user of the server, who then is no longer in the pod's `fsGroup`. */
+export interface GroupSwitch extends StartStep {
+  /** The only group that the server keeps. */
+  readonly group: number;
+  /** The directories that the entry point gives to the server before it switches, whatever the settings say. */
+  readonly chowns: readonly string[];
+  /** Set if it leaves such a directory alone when that has other files, such as `lost+found`. */
+  readonly skipsOtherFiles?: true;
+  /** For a server that runs although it cannot write: its user, and the command that saves what it has in memory. */
+  readonly rescue?: { readonly user: number; readonly save: string };
+}
+
 export interface Privileges {
   /** The first arguments with which the entry point starts the server. The default is the server's `programs`. */
   readonly programs?: readonly string[];
   /** The steps that need capabilities if the container runs as root. */
   readonly asRoot?: readonly StepWithCapabilities[];
+  /** The first entry that applies to a container describes its entry point. */
+  readonly groupSwitches?: readonly GroupSwitch[];
   /** Capabilities beyond `FOR_ENTRY_POINTS` that root needs only after the start. */
   readonly later?: readonly string[];
   /** A program with a file capability. The kernel executes it for no user if the container lacks that capability. */
@@ -88,6 +102,17 @@ export function chownsVolume(onNewVolume: readonly string[], conditions: Conditi
 /** The usual entry point, which gives these directories to the user of the server and then switches to that user. */
 export function chownsAndSwitchesUser(directories: readonly string[], conditions: Conditions): StepWithCapabilities[] {
   return [chownsVolume(directories, conditions), switchesUser(conditions)];
+}
+
+/** @param alpineGroup the group in the Alpine variants of the same tags */
+export function switchesGroup(facts: Omit<GroupSwitch, 'action'>, alpineGroup?: number): GroupSwitch[] {
+  const usual = { action: "its entry point switches to the server's user", ...facts };
+  if (alpineGroup === undefined) return [usual];
+  const versions = facts.tag?.source ?? '';
+  return [
+    { ...usual, tag: new RegExp(`^(?=.*alpine)(?:${versions})`), group: alpineGroup },
+    { ...usual, tag: new RegExp(`^(?!.*alpine)(?:${versions})`) },
+  ];
 }
 
 export function fileCapability(program: string, capability: string, conditions: Conditions): StepWithCapabilities {

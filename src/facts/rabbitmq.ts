@@ -1,4 +1,4 @@
-import { chownsAndSwitchesUser } from './privileges';
+import { chownsAndSwitchesUser, switchesGroup } from './privileges';
 import { LOOPBACK_IS_THE_POD, fromSecret } from './requirements';
 import type { OwnSetting, SoftwareFacts } from './software';
 import { SPLIT, bitnamiReadme, firstName, firstPassword, imageDocs, noDowngrade, peerTls } from './upgrades/common';
@@ -44,6 +44,14 @@ export const rabbitmq: SoftwareFacts = {
     },
   ],
   privileges: {
+    groupSwitches: switchesGroup(
+      {
+        group: 999,
+        chowns: ['/var/lib/rabbitmq'],
+        source: 'docker-library/rabbitmq Dockerfiles, docker-entrypoint.sh@9193c1d',
+      },
+      101,
+    ),
     asRoot: chownsAndSwitchesUser(['/var/lib/rabbitmq'], {
       source: 'docker-library/rabbitmq docker-entrypoint.sh@9193c1d',
     }),

@@ -97,7 +97,7 @@ function bitnamiNameOf({ repository, tag }: ImageName): string | undefined {
 function applicationServerOf(image: string): Server | undefined {
   const application = applicationOf(image)?.value;
   if (application === undefined) return undefined;
-  const { title, images, data, oftenDisposable, source } = application;
+  const { title, images, data, moreData, oftenDisposable, source } = application;
   return serverWith(image, {
     id: title,
     title,
@@ -106,6 +106,7 @@ function applicationServerOf(image: string): Server | undefined {
     users: [],
     // Any part of disposable data may be the one that a user wants to keep.
     data: data && [{ parts: oftenDisposable && /./, ...data, source }],
+    moreData: moreData?.map((each) => ({ ...each, source })),
     oftenDisposable,
     directories: oftenDisposable ? undefined : [],
     upgrades: () => ({ versions: [] }),

@@ -1,5 +1,5 @@
 import { bytesOf } from './catalogs/redis-sizes';
-import { chownsAndSwitchesUser } from './privileges';
+import { chownsAndSwitchesUser, switchesGroup } from './privileges';
 import { BITNAMI_REDIS_PASSWORD, CLUSTER_ADDRESSES, REDIS_REQUIRES } from './requirements/redis';
 import type { SoftwareWithClass } from './software';
 import { OUR_CLASS, UPGRADE_TEST, bitnamiReadme, peerLogin, peerTls } from './upgrades/common';
@@ -11,6 +11,17 @@ const BIND = { settings: ['--bind'], keys: ['bind'], source: RUN };
 
 const NO_SNAPSHOTS = /\bsave +(""|'')|RDB_POLICY_DISABLED=yes/;
 const SAVES = /appendonly\W+yes|AOF_ENABLED=yes|\bsave +["']?\d/;
+
+const OLD_ENTRY_POINT = {
+  tag: /^[3-7]\b/,
+  source: 'redis/docker-library-redis 7.4/debian/docker-entrypoint.sh@e5650da',
+};
+const NEW_ENTRY_POINT = {
+  tag: /^(8(?!\.0\.[01]\b)|latest|alpine|$)/,
+  source: 'redis/docker-library-redis debian/docker-entrypoint.sh@0a9f414',
+};
+const SWITCH = { group: 999, chowns: ['/data'], rescue: { user: 999, save: 'redis-cli save' } };
+const ALPINE_GROUP = 1000;
 
 const IMAGE = 'redis';
 const PORTS = { redis: 6379, bus: 16379, sentinel: 26379 };
@@ -43,21 +54,23 @@ export const redis: SoftwareWithClass<keyof typeof PORTS> = {
     },
   ],
   privileges: {
-    asRoot: chownsAndSwitchesUser(['/data'], {
-      tag: /^[3-7]\b/,
-      source: 'redis/docker-library-redis 7.4/debian/docker-entrypoint.sh@e5650da',
-    }),
+    asRoot: chownsAndSwitchesUser(['/data'], OLD_ENTRY_POINT),
+    groupSwitches: [
+      ...switchesGroup({ ...SWITCH, ...OLD_ENTRY_POINT }, ALPINE_GROUP),
+      ...switchesGroup(
+        { ...SWITCH, ...NEW_ENTRY_POINT, skipsOtherFiles: true, unlessVariables: ['SKIP_DROP_PRIVS'] },
+        ALPINE_GROUP,
+      ),
+    ],
     // These entry points stay root if they cannot switch. Once they can, the server may be unable to read root's files.
-    needsNone: {
-      tag: /^(8(?!\.0\.[01]\b)|latest|alpine|$)/,
-      source: 'redis/docker-library-redis debian/docker-entrypoint.sh@0a9f414',
-    },
+    needsNone: NEW_ENTRY_POINT,
   },
   data: [
     {
       directory: '/data',
       settings: ['--dir'],
       keys: ['dir'],
+      mustExist: true,
       source: 'redis/docker-library-redis debian/Dockerfile@0076c90 (WORKDIR)',
     },
   ],

@@ -38,13 +38,19 @@ export interface DataDirectory extends Tagged, SettingNames, Condition {
     readonly says: string;
     /** The usual name of the subdirectory to use instead, such as `pgdata`. */
     readonly below: string;
+    /** Set if the server must also own the directory. A mount point belongs to root, even with a `subPath`. */
+    readonly mustOwn?: true;
   };
+  /** Set if the server does not create the directory that a setting names. */
+  readonly mustExist?: true;
 }
 
 /** A setting that names the place of a part of a server's data. */
 export interface PartSetting extends Sourced, SettingNames {
   /** Whether each occurrence adds a directory. Otherwise only one of several values takes effect. */
   readonly isRepeated?: boolean;
+  /** Set if the server accepts only certain directories for this part, so that a fix removes the setting instead. */
+  readonly isBestRemoved?: boolean;
 }
 
 /** The target of a probe: an HTTP path with its query, a command, or a TCP port. */
@@ -254,6 +260,8 @@ export interface SoftwareFacts {
   readonly otherNames?: readonly string[];
   /** Names of third-party images that are built on the official one and use the same data directory. */
   readonly builtOn?: readonly string[];
+  /** The users of those `builtOn` images whose tags do not show which variant of the official image they contain. */
+  readonly builtOnUsers?: Readonly<Record<string, readonly TaggedUser[]>>;
   /**
    * Other images of the server that are not named after it. They have the same settings, but other paths and defaults.
    */
@@ -274,7 +282,7 @@ export interface SoftwareFacts {
   readonly changes?: readonly DataDirectory[];
   /** Further settings that each move a part of the data, which is otherwise in the data directory. */
   readonly dataSettings?: readonly PartSetting[];
-  /** The stated data directories after the first one. All of them apply. */
+  /** The data directories after the first one. All of them apply. */
   readonly moreData?: readonly DataDirectory[];
   /** The server's usual data directories in any image; absent if its data is often disposable. */
   readonly directories?: readonly string[];

@@ -1,4 +1,4 @@
-import { chownsAndSwitchesUser } from './privileges';
+import { chownsAndSwitchesUser, switchesGroup } from './privileges';
 import { OLDER_FORMAT, redis } from './redis';
 import { bitnamiPassword } from './requirements';
 import { REDIS_REQUIRES } from './requirements/redis';
@@ -25,6 +25,15 @@ export const valkey: SoftwareWithClass<keyof typeof PORTS> = {
     },
   ],
   privileges: {
+    groupSwitches: switchesGroup(
+      {
+        group: 999,
+        chowns: ['/data'],
+        rescue: { user: 999, save: 'valkey-cli save' },
+        source: 'valkey-io/valkey-container Dockerfiles, docker-entrypoint.sh@ae6141e',
+      },
+      1000,
+    ),
     asRoot: chownsAndSwitchesUser(['/data'], { source: 'valkey-io/valkey-container docker-entrypoint.sh@ae6141e' }),
   },
   data: [
@@ -33,6 +42,7 @@ export const valkey: SoftwareWithClass<keyof typeof PORTS> = {
       volume: '/data',
       settings: ['--dir'],
       keys: ['dir'],
+      mustExist: true,
       source: 'valkey-io/valkey-container 9.0/debian/Dockerfile',
     },
   ],

@@ -1,5 +1,5 @@
 // What the images of `APPLICATIONS` need from their security context, where that takes more than a few lines.
-import { type Privileges, fileCapability, switchesUser } from '../privileges';
+import { type Privileges, type StepOfRoot, fileCapability, switchesUser } from '../privileges';
 
 export const OF_CADDY: Privileges = {
   programs: ['caddy'],
@@ -39,16 +39,16 @@ export const OF_HTTPD: Privileges = {
   emptyDirs: [HTTPD_LOGS],
 };
 
+const S6_OWNS_RUN: StepOfRoot = {
+  action: 'its supervisor changes the owner of /run',
+  bySetuid: true,
+  unlessMounted: ['/run/s6'],
+  source: 'just-containers/s6-overlay@0c4e78c libexec/preinit',
+};
+
 export const OF_LINUXSERVER: Privileges = {
   asRoot: [switchesUser({ unlessMounted: ['/etc/s6-overlay'], source: 'linuxserver/docker-sonarr svc-sonarr/run' })],
-  needsRoot: [
-    {
-      action: 'its supervisor changes the owner of /run',
-      bySetuid: true,
-      unlessMounted: ['/run/s6'],
-      source: 'just-containers/s6-overlay@0c4e78c libexec/preinit',
-    },
-  ],
+  needsRoot: [S6_OWNS_RUN],
 };
 
 export const OF_MOSQUITTO: Privileges = {
@@ -62,6 +62,11 @@ export const OF_MOSQUITTO: Privileges = {
       source: 'run of mosquitto 2.0 as root without capabilities',
     }),
   ],
+};
+
+export const OF_PAPERLESS: Privileges = {
+  // Version 2.15 introduced this supervisor, and 3.0 opened /run to all users.
+  needsRoot: [{ ...S6_OWNS_RUN, tag: /^2\.(1[5-9]|20)\b/, source: 'paperless-ngx/paperless-ngx#9609, #13090' }],
 };
 
 export const OF_PGADMIN: Privileges = {

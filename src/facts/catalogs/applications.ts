@@ -6,6 +6,7 @@ import {
   OF_HTTPD,
   OF_LINUXSERVER,
   OF_MOSQUITTO,
+  OF_PAPERLESS,
   OF_PGADMIN,
   OF_PI_HOLE,
 } from './application-privileges';
@@ -22,6 +23,8 @@ export interface Application extends Sourced {
   readonly privileges?: Privileges;
   /** Absent if the program keeps nothing, or only a cache, or if only its configuration file names the directory. */
   readonly data?: Omit<DataDirectory, 'source'>;
+  /** Further directories that must also persist. */
+  readonly moreData?: ReadonlyArray<Omit<DataDirectory, 'source'>>;
   /** Set if the program commonly runs without a PVC on purpose. */
   readonly oftenDisposable?: true;
 }
@@ -290,7 +293,12 @@ export const APPLICATIONS: readonly Application[] = [
     images: ['ghcr.io/paperless-ngx/paperless-ngx'],
     users: ROOT,
     data: { ...volume('/usr/src/paperless/media', 'PAPERLESS_MEDIA_ROOT'), parts: /^documents$/ },
-    source: 'paperless-ngx/paperless-ngx@00eff65 Dockerfile',
+    // This holds the SQLite database. With a database server, it has only files that can be built again.
+    moreData: [
+      { ...volume('/usr/src/paperless/data', 'PAPERLESS_DATA_DIR'), unless: /PAPERLESS_DB(HOST|ENGINE=(?!sqlite))/ },
+    ],
+    privileges: OF_PAPERLESS,
+    source: 'paperless-ngx/paperless-ngx@00eff65 Dockerfile, @b0e0e8a src/paperless/settings',
   },
   {
     title: 'pgAdmin',

@@ -1,8 +1,9 @@
-import type { Condition, SettingNames, SoftwareFacts } from '../software';
+import type { Condition, DataDirectory, PartSetting, SettingNames, SoftwareFacts } from '../software';
 import { upgradesOf } from '../upgrades/built';
 
 /** A setting that names a place in which a server keeps data. */
-export interface DataSetting extends SettingNames, Condition {
+export interface DataSetting
+  extends SettingNames, Condition, Pick<DataDirectory, 'mustExist'>, Pick<PartSetting, 'isBestRemoved'> {
   /** Whether it names the main data directory, and not that of a part such as a transaction log. */
   readonly isMain?: boolean;
   /** Whether each occurrence adds a directory. Otherwise only one of several values takes effect. */
@@ -27,6 +28,7 @@ function collected(software: SoftwareFacts): DataSetting[] {
     settings: [...new Set(all.flatMap(({ settings = [] }) => settings))],
     keys: layout.exactKeys ?? [...new Set(all.flatMap(({ keys = [] }) => keys))],
     argument: general?.argument,
+    mustExist: general?.mustExist,
     matches: general?.matches,
     unless: general?.unless,
   };

@@ -41,7 +41,7 @@ export const startUserOf = memoized((image: string): number | string | undefined
 
 /** Like `presumedSoftwareOf()`, with the user and the ID that are stated for the image. */
 export function softwareWithUser(image: string, images: StatedImages): Recognised | undefined {
-  const known = presumedSoftwareOf(images.knownAs(image));
+  const known = presumedSoftwareOf(images.knownAs(image)) ?? thirdPartyWithUser(images.knownAs(image));
   const { user, runAs, builtFrom } = images.of(image) ?? {};
   if ((user ?? runAs ?? builtFrom) === undefined) return known;
   const start = user ?? known?.user?.start;
@@ -55,6 +55,19 @@ export function softwareWithUser(image: string, images: StatedImages): Recognise
     original: true,
   };
 }
+
+/** Another publisher's image of a server, if it needs a `runAsUser` whose value is known. */
+const thirdPartyWithUser = memoized((image: string): Recognised | undefined => {
+  const vendor = vendorImageOf(image);
+  if (vendor?.user !== undefined && vendor.runAs !== undefined) {
+    return { id: vendor.server, user: { start: vendor.user, runAs: vendor.runAs }, original: true };
+  }
+  const server = serverOf(image);
+  const [publisher, name] = parseImage(image).repository.split('/').slice(-2);
+  if (!server?.software.startup?.sameEntryPoint?.includes(`${publisher}/${name}`)) return undefined;
+  const user = server.fact(server.software.builtOnUsers?.[name]);
+  return user && { id: server.software.id, user, original: true };
+});
 
 /** The user that an image starts as; undefined if it is root, or not known. */
 export function nonRootUserOf(image: string, images: StatedImages): number | string | undefined {

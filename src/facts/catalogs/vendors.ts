@@ -11,6 +11,8 @@ export interface VendorImage extends Sourced {
   readonly repository: RegExp;
   /** The user that the image starts as, if that is not root. */
   readonly user?: number | string;
+  /** The ID of that user, if the image gives its name. */
+  readonly runAs?: number;
   readonly data?: Omit<DataDirectory, 'source'>;
 }
 
@@ -69,10 +71,18 @@ export const VENDOR_IMAGES: readonly VendorImage[] = [
   },
   {
     server: 'mysql',
-    repository: /(^|\/)percona\/percona-(server|xtradb-cluster)$/,
+    repository: /(^|\/)percona\/percona-server$/,
+    user: 'mysql',
+    runAs: 1001,
+    data: { ...MYSQL_DATA, volume: '/var/lib/mysql' },
+    source: `${PERCONA} percona-server-8.0/Dockerfile`,
+  },
+  {
+    server: 'mysql',
+    repository: /(^|\/)percona\/percona-xtradb-cluster$/,
     user: 1001,
     data: { ...MYSQL_DATA, volume: '/var/lib/mysql' },
-    source: `${PERCONA} percona-server-8.0/Dockerfile, percona-xtradb-cluster-8.0/Dockerfile`,
+    source: `${PERCONA} percona-xtradb-cluster-8.0/Dockerfile`,
   },
   {
     server: 'mongo',
@@ -91,7 +101,8 @@ export const VENDOR_IMAGES: readonly VendorImage[] = [
   {
     server: 'postgres',
     repository: /(^|\/)timescale\/timescaledb-ha$/,
-    user: 1000,
+    user: 'postgres',
+    runAs: 1000,
     data: { directory: '/home/postgres/pgdata/data', settings: ['PGDATA', 'PATRONI_POSTGRESQL_DATA_DIR'] },
     source: 'timescale/timescaledb-docker-ha@ae77e28 Dockerfile',
   },

@@ -57,8 +57,9 @@ export const misplacedClaims = oncePerContainer((set, holder): readonly Misplace
     .map((misplaced) => ({ ...misplaced, held: paths.find((each) => isHeldBy(misplaced.mount, each)) }));
 });
 
-function isHeldBy(mount: MountView, { landing }: DataPath): boolean {
-  return landing.kind === 'PVC' && landing.mount === mount;
+function isHeldBy(mount: MountView, data: DataPath): boolean {
+  const holdsPart = data.innerMounts.includes(mount) && data.isDataPart(mount);
+  return holdsPart || (data.landing.kind === 'PVC' && data.landing.mount === mount);
 }
 
 function misplacement(set: SetView, data: DataPath, claims: readonly MountView[]): MisplacedClaim | undefined {

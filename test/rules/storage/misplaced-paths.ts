@@ -126,7 +126,9 @@ const KNOWN_CASES: readonly ImageCase[] = [
     const name = repositoryMatching(repository);
     return data ? serverCases(name, name, server, [data]) : [];
   }),
-  ...APPLICATIONS.flatMap(({ title, images, data }) => (data ? serverCases(title, images[0], title, [data]) : [])),
+  ...APPLICATIONS.flatMap(({ title, images, data, moreData }) =>
+    data ? serverCases(title, images[0], title, [data], moreData) : [],
+  ),
 ];
 
 export const IMAGE_CASES: readonly ImageCase[] = [...KNOWN_CASES, ...statedCases(KNOWN_CASES)];

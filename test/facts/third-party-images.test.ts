@@ -1,0 +1,104 @@
+import { Size } from 'cdk8s';
+import * as kplus from 'cdk8s-plus-28';
+import { Disruption, Finding, PodDefaults, StatefulWorkload, StatefulWorkloadProps } from '../../src';
+import { useEmptyDirectory, write } from '../cli/repository';
+import { ran } from '../cli/terminal';
+import { chart, mistakes, yaml } from '../support';
+
+const IMMICH = 'ghcr.io/immich-app/postgres:14-vectorchord0.4.3-pgvectors0.2.0';
+const IMMICH_18 = 'ghcr.io/immich-app/postgres:18-vectorchord0.5.3';
+const PAPERLESS = 'ghcr.io/paperless-ngx/paperless-ngx:2.18.4';
+const HOME = '/usr/src/paperless';
+const BASELINE = { podDefaults: PodDefaults.baseline() };
+
+/** Synthesizes the workload, which throws if it has an error. */
+function synth(
+  image: string,
+  mounts: readonly string[],
+  props: StatefulWorkloadProps,
+  env: Record<string, string> = {},
+): { text: string; findings: readonly Finding[] } {
+  const scope = chart();
+  const disruption = Disruption.allowOutage('there is only one pod');
+  const workload = new StatefulWorkload(scope, 'app', { replicas: 1, disruption, ...props });
+  const container = workload.addContainer({
+    image,
+    portNumber: 5432,
+    readiness: kplus.Probe.fromTcpSocket({ port: 5432 }),
+    resources: { memory: { request: Size.gibibytes(1) } },
+  });
+  for (const [name, value] of Object.entries({ POSTGRES_PASSWORD_FILE: '/password', ...env })) {
+    container.env.addVariable(name, kplus.EnvValue.fromValue(value));
+  }
+  mounts.forEach((path, i) => workload.claim(`data${i}`, { storage: Size.gibibytes(1) }).mount(container, path));
+  return { text: yaml(scope), findings: mistakes(workload) };
+}
+
+const idsOf = (findings: readonly Finding[]): string[] => [...new Set(findings.map(({ ruleId }) => ruleId))];
+
+describe('the facts about Immich and Paperless fail neither a synth nor check --synth', () => {
+  useEmptyDirectory();
+
+  test.each<[string, string[], string[]]>([
+    [IMMICH, ['/var/lib/postgresql/data'], ['mount-root-not-empty']],
+    [IMMICH, ['/var/lib/postgresql'], ['data-off-claim']],
+    [IMMICH, ['/var/lib/postgresql/data/pgdata'], ['data-off-claim']],
+    [IMMICH, ['/var/lib'], ['data-off-claim']],
+    [IMMICH, ['/data'], ['data-off-claim']],
+    [IMMICH, [], ['stateful-without-storage']],
+    [IMMICH_18, ['/var/lib/postgresql/data'], ['data-off-claim']],
+    [IMMICH_18, ['/var/lib/postgresql'], []],
+    [PAPERLESS, [`${HOME}/data`], ['data-off-claim']],
+    [PAPERLESS, [`${HOME}/media`], ['data-off-claim']],
+    [PAPERLESS, [`${HOME}/media/documents`], ['data-off-claim']],
+    [PAPERLESS, [`${HOME}/consume`], ['data-off-claim']],
+    [PAPERLESS, [HOME], ['data-off-claim']],
+    [PAPERLESS, ['/data'], ['data-off-claim']],
+    [PAPERLESS, [], ['stateful-without-storage']],
+    [PAPERLESS, [`${HOME}/data`, `${HOME}/media`], []],
+  ])('%s with PVCs at %j gets the warnings %j', async (image, mounts, expected) => {
+    expect(idsOf(synth(image, mounts, BASELINE).findings)).toEqual(expected);
+    for (const props of [BASELINE, { runAs: 1000 }, {}]) {
+      write({ 'dist/app.k8s.yaml': synth(image, mounts, props).text });
+      expect((await ran('check --synth')).status).toBe(0);
+    }
+  });
+});
+
+describe('Paperless', () => {
+  test.each([
+    ['data', 'data', 'media'],
+    ['media', 'media', 'data'],
+    ['media/documents', 'media', 'data'],
+  ])('with its PVC at %s is told to keep it for %s, and to add one for %s', (mount, held, missing) => {
+    expect(synth(PAPERLESS, [`${HOME}/${mount}`], BASELINE).findings.map(({ fix }) => fix.split(';')[0])).toEqual([
+      `keep this mount for ${HOME}/${held}, and mount a PVC at ${HOME}/${missing}`,
+    ]);
+  });
+
+  test('needs no PVC for its data directory if it has a database server', () => {
+    expect(synth(PAPERLESS, [`${HOME}/media`], BASELINE, { PAPERLESS_DBHOST: 'db.example.com' }).findings).toEqual([]);
+  });
+
+  test.each([
+    ['2.14.7', []],
+    ['2.18.4', ['image-user-supported']],
+    ['3.0.0', []],
+  ])('%s with runAs gets the warnings %j', (tag, expected) => {
+    const { findings } = synth(PAPERLESS.replace('2.18.4', tag), [`${HOME}/data`, `${HOME}/media`], { runAs: 1000 });
+    expect(idsOf(findings)).toEqual(expected);
+  });
+});
+
+test.each([
+  ['timescale/timescaledb:2.21.0-pg17', ['write runAs: 70']],
+  ['timescale/timescaledb-ha:pg17', ['write runAs: 1000']],
+  ['percona/percona-server:8.4.5', ['write runAs: 1001']],
+  ['percona/percona-xtradb-cluster:8.4.5', []],
+  ['confluentinc/cp-kafka:8.2.0', ['write runAs: 1000']],
+  ['confluentinc/cp-kafka:8.3.0', []],
+  [IMMICH, ['write runAs: 999']],
+])('%s without a user gets the advice %j', (image, expected) => {
+  const aboutUser = synth(image, ['/data'], {}).findings.filter(({ ruleId }) => ruleId === 'run-as-user-known');
+  expect(aboutUser.map(({ fix }) => fix)).toEqual(expected);
+});
