@@ -1,11 +1,13 @@
 // Parts of fixes that keep them safe for an app that is already running.
 import { isSimilarName } from './readers/misspelt-names';
 import { mayBeSetAtRunTime } from './readers/role-labels';
+import { shellWord } from '../model/identity/shell-word';
 import { isOperatorLabel } from '../model/objects/completion/operator-workloads';
 import { namesOfUsers, usersOfHost } from '../model/objects/hosts/host-users';
 import { type ObjectSet, namespaceOf } from '../model/objects/object-set';
 import type { SetView } from '../model/objects/set-view';
 import { requiredLabels, workloadsOf } from '../model/objects/workloads';
+import { type PrivatePath, describePath, privatePaths } from '../model/paths/private-paths';
 import { type Json, inFull, map, text } from '../model/values/json';
 
 /** Follows a fix that changes an immutable field of a StatefulSet, for which `diff` has manual steps. */
@@ -19,6 +21,19 @@ export const BY_COPYING =
 /** Follows a fix that changes `clusterIP`. */
 export const BY_RECREATING_SERVICE =
   'if the Service already exists, delete and recreate it, because the field is immutable';
+
+/** Follows a fix that sets `fsGroup`, after which the kubelet opens the existing files to that group. */
+export function keepingPrivateFiles(set: SetView): string {
+  const [file] = privatePaths(set);
+  if (file === undefined) return '';
+  return `; if the StatefulSet already exists, ${describePath(file)} must stay private, so also add an init container that runs ${describeRepair(file)}`;
+}
+
+/** The command that makes a path private again, for a message. It does not fail on a new volume. */
+export function describeRepair({ path }: PrivatePath): string {
+  if (path === undefined) return 'chmod go-rwx on that directory if it exists';
+  return `[ ! -e ${shellWord(path)} ] || chmod go-rwx ${shellWord(path)}`;
+}
 
 /** The labels that select the pods of a StatefulSet, ready to paste. */
 export function labelsToPaste({ selector, templateLabels }: SetView): string {

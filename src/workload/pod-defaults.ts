@@ -34,7 +34,8 @@ export class PodDefaults {
    * level `baseline`, so a namespace that enforces `restricted` rejects them.
    *
    * It leaves out `runAsNonRoot`, `allowPrivilegeEscalation` and `capabilities`, and keeps the other settings of
-   * `recommended()`. If the pods have a PVC, `fsGroup` is 1000, so that any user can write to it.
+   * `recommended()`. If the pods have a PVC, `fsGroup` is 1000, so that the user of the image can write to it. An
+   * entry point that switches users leaves that group, so some images, such as Redis 8, need their own as `fsGroup`.
    */
   public static baseline(): PodDefaults {
     return new PodDefaults('baseline');

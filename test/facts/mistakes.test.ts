@@ -360,7 +360,7 @@ test('the fix for data outside the PVC names the option or the mount that has to
       .map(({ fix }) => fix?.split(';')[0]),
   ).toEqual([
     'pass --store_dir /data',
-    'write mountPath: /pg, with subPath: pgdata',
+    'write mountPath: /pg, and set the environment variable PGDATA to /pg/pgdata',
     'mount a PVC at /var/lib/zookeeper/log as well',
   ]);
 });

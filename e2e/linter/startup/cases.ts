@@ -22,8 +22,13 @@ export interface Sketch {
   readonly emptyDirs?: readonly string[];
   /** Where the claim template `data` is mounted. */
   readonly claim?: string;
+  readonly subPath?: string;
+  /** Gives the StatefulSet that template even without `claim`. */
+  readonly hasTemplate?: boolean;
   /** The script of an init container with the same mounts. */
   readonly init?: string;
+  /** The user of the init container, if it is not that of the pod. */
+  readonly initUser?: number;
   readonly pod?: Readonly<Record<string, any>>;
   readonly objects?: readonly object[];
 }
@@ -68,7 +73,10 @@ export function manifestsOf(sketch: Sketch, name = 'db'): any[] {
     secret,
     emptyDirs = [],
     claim,
+    subPath,
+    hasTemplate,
     init,
+    initUser,
     pod,
     objects = [],
     ...fields
@@ -81,7 +89,7 @@ export function manifestsOf(sketch: Sketch, name = 'db'): any[] {
   volumeMounts.push(
     ...Object.keys(files).map((mountPath) => ({ name: 'config', mountPath, subPath: basename(mountPath) })),
   );
-  if (claim) volumeMounts.push({ name: 'data', mountPath: claim });
+  if (claim) volumeMounts.push({ name: 'data', mountPath: claim, subPath });
   if (secret) {
     volumes.push({ name: 'keys', secret: { secretName: 'keys', defaultMode: secret.defaultMode } });
     volumeMounts.push({ name: 'keys', mountPath: secret.mountPath, subPath: secret.subPath });
@@ -99,10 +107,18 @@ export function manifestsOf(sketch: Sketch, name = 'db'): any[] {
     ...fields,
   };
   const initContainers = init
-    ? [{ name: 'init', image: 'busybox:1.37', command: ['sh', '-c', init], securityContext, volumeMounts }]
+    ? [
+        {
+          name: 'init',
+          image: 'busybox:1.37',
+          command: ['sh', '-c', init],
+          securityContext: { ...securityContext, runAsUser: initUser },
+          volumeMounts,
+        },
+      ]
     : undefined;
   const template = { metadata: { labels }, spec: { initContainers, containers: [container], volumes, ...pod } };
-  const volumeClaimTemplates = claim ? [{ metadata: { name: 'data' } }] : undefined;
+  const volumeClaimTemplates = claim || hasTemplate ? [{ metadata: { name: 'data' } }] : undefined;
   return JSON.parse(
     JSON.stringify([
       {

@@ -11,6 +11,10 @@ export interface Image {
   readonly entryPoint: string;
   /** Whether the entry point stays root. */
   readonly root?: boolean;
+  /** Directories in the image that belong to the user of the server. */
+  readonly directories?: readonly string[];
+  /** A VOLUME of the image. It gets a new directory in each container, unless the pod mounts something at it. */
+  readonly volume?: string;
   /** The line that the server logs when it is ready, for a server that opens its port earlier. */
   readonly started?: RegExp;
   /** The line that the server logs before it keeps retrying for minutes. */
@@ -25,7 +29,7 @@ function debian(name: string, file: string): () => void {
   };
 }
 
-const POSTGRES = '/usr/lib/postgresql/15/bin';
+export const POSTGRES = '/usr/lib/postgresql/15/bin';
 const MYSQLD = 'mysqld --basedir=/opt/server --datadir=/data/mysql --socket=/var/run/mysqld/mysqld.sock --mysqlx=0';
 
 /** The images, by the last part of their names. */

@@ -5,9 +5,9 @@ import { get as httpsGet } from 'https';
 import { connect } from 'net';
 import { basename } from 'path';
 import { Sketch } from './cases';
-import { imageOf } from './images';
+import { Image, imageOf } from './images';
 import { MemoryLimit } from './memory-limit';
-import { podScript } from './pod-script';
+import { POD_PATH, podScript } from './pod-script';
 import { parseQuantity } from '../../../src/model/values/quantity';
 import { Run } from '../../harness/process/run';
 import { waitFor } from '../../harness/process/wait';
@@ -21,18 +21,30 @@ export interface Outcome {
   readonly log: string;
 }
 
+export interface Start {
+  /** The default is the image of that name in `IMAGES`. */
+  readonly image?: Image;
+  /** The folder of the PVC. */
+  readonly disk?: string;
+  /** A shell command that must succeed once the server is ready. */
+  readonly client?: string;
+  /** Whether the client runs as root in the container, as with `kubectl exec`, and not outside it. */
+  readonly isInPod?: boolean;
+}
+
 /** Starts the pod of a sketch, and waits until it is ready or it is clear why it will not be. */
-export async function outcomeOf(run: Run, sketch: Sketch, client?: string): Promise<Outcome> {
+export async function outcomeOf(run: Run, sketch: Sketch, start: Start = {}): Promise<Outcome> {
+  const { image = imageOf(sketch.image), disk, client, isInPod } = start;
   const folder = mkdtempSync(run.folder.file('pod-'));
   const limit = sketch.limit === undefined ? undefined : new MemoryLimit(parseQuantity(sketch.limit)!);
-  const script = podScript(sketch, { folder, keys: run.folder.file('keys'), cgroup: limit?.members });
+  const script = podScript(sketch, { image, disk, folder, keys: run.folder.file('keys'), cgroup: limit?.members });
   const pod = run.processes.start(
     basename(folder),
     'unshare',
     ['--mount', '--pid', '--ipc', '--kill-child', 'sh', '-ec', script],
     { graceSeconds: 0 },
   );
-  const { started, stuck } = imageOf(sketch.image);
+  const { started, stuck } = image;
   const look = () => {
     if (pod.hasEnded) return 'exits';
     if (stuck?.test(pod.log)) return 'waits';
@@ -41,7 +53,8 @@ export async function outcomeOf(run: Run, sketch: Sketch, client?: string): Prom
   try {
     let state = await waitFor('the server to answer or exit', 180, look, 200);
     if (state === READY && client) {
-      const { status, stdout, stderr } = spawnSync('bash', ['-ec', client], { encoding: 'utf8', timeout: 120_000 });
+      const [program, ...args] = [...(isInPod ? entering(pod.pid, folder) : []), 'bash', '--norc', '-ec', client];
+      const { status, stdout, stderr } = spawnSync(program, args, { encoding: 'utf8', timeout: 120_000 });
       if (status !== 0) state = `fails its client: ${stdout}${stderr}`.trim();
     }
     return { state: limit?.hasKilled ? 'OOMKilled' : state, log: pod.log };
@@ -51,6 +64,11 @@ export async function outcomeOf(run: Run, sketch: Sketch, client?: string): Prom
     await limit?.remove();
     rmSync(folder, { recursive: true, maxRetries: 5 });
   }
+}
+
+function entering(pid: number, folder: string): string[] {
+  const namespaces = [`--mount=/proc/${pid}/ns/mnt`, `--pid=/proc/${pid}/ns/pid_for_children`];
+  return ['nsenter', ...namespaces, 'chroot', `${folder}/root`, 'env', '-i', 'LANG=C.UTF-8', POD_PATH];
 }
 
 /**

@@ -1,9 +1,10 @@
-// Starts real servers with the mistakes of cases.yaml, and with their fixes. Needs root. Arguments choose cases by a part of "rule: title".
+// Starts real servers with the mistakes of cases.yaml and data-mistakes.ts, and with their fixes. Needs root. Arguments choose cases by a part of "rule: title".
 import { ok } from 'assert';
 import { spawnSync } from 'child_process';
 import { randomBytes } from 'crypto';
 import { mkdirSync, writeFileSync } from 'fs';
 import { Sketch, StartupCase, manifestsOf, startupCases } from './cases';
+import { dataTrials } from './data-trials';
 import { imageOf } from './images';
 import { Outcome, POD_IP, READY, outcomeOf } from './outcome';
 import { runTool } from '../../harness/build/cached-folder';
@@ -40,10 +41,12 @@ function declareTests(cases: readonly StartupCase[]): void {
   for (const each of cases) {
     slowTest(nameOf(each), async (_run, context) => context.diagnostic(await prove(await runWithKeys(), each)));
   }
+  for (const { name, run } of dataTrials()) slowTest(name, run);
 }
 
 function runWithoutNetwork(cases: readonly StartupCase[]): number {
   for (const { broken } of cases) imageOf(broken.image).install();
+  for (const { name, server } of dataTrials()) if (isSelected(name)) server.image.install();
   if (cases.some(needsApi)) {
     goBinary(ETCD);
     kubernetesBinary('kube-apiserver', VERSION);
@@ -79,7 +82,8 @@ function writeKeys(folder: string): void {
 
 /** Starts the server with the mistake and with its fix, and returns how the mistake has shown itself. */
 async function prove(run: Run, each: StartupCase): Promise<string> {
-  const start = (sketch: Sketch) => (needsApi(each) ? withApiServer(run, sketch) : outcomeOf(run, sketch, each.client));
+  const start = (sketch: Sketch) =>
+    needsApi(each) ? withApiServer(run, sketch) : outcomeOf(run, sketch, { client: each.client });
   const symptomOf = ({ state, log }: Outcome) => new RegExp(each.shows!, 'i').exec(`${state}\n${log}`)?.[0];
   const broken = await start(each.broken);
   const fixed = await start(each.fixed);

@@ -1,5 +1,4 @@
 import { acknowledged } from '../../model/objects/acknowledged';
-import { describeMountFor } from '../../model/objects/servers/data-place';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
 import { mountsOf, parentOf } from '../../model/objects/storage/mounts';
 import { misplacedClaims, missingClaim } from '../../model/paths/data-loss';
@@ -9,6 +8,7 @@ import { shown } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { CONTAINER, POD, SETTINGS } from '../constraints/rows';
 import type { Rule } from '../rule';
+import { DataMount } from '../storage/data-mount';
 
 /** The rules that ask for a PVC at a data directory, which also makes that directory writable. */
 const ASK_FOR_CLAIM = ['data-off-claim', 'vct-unmounted'];
@@ -20,7 +20,7 @@ export const writtenPathWritable: Rule = {
   source:
     'tensorchord/pgvecto.rs#602; redis/docker-library-redis#134; kubernetes#58720; paths: src/facts, each with its source',
   dependsOn: [SETTINGS, `${CONTAINER}.volumeMounts`, `${POD}.volumes`],
-  set: (set, report) => {
+  set: (set, report, { platform }) => {
     for (const holder of set.containers.filter((each) => hasReadOnlyPath(set, each))) {
       const reported = new Set<string>();
       for (const write of writtenPaths(set, holder)) {
@@ -29,7 +29,7 @@ export const writtenPathWritable: Rule = {
         const place = readOnly.cause === 'root' ? (write.directory ?? parentOf(write.path)) : readOnly.volume;
         if (reported.has(place)) continue;
         reported.add(place);
-        const { where, fix } = explain(readOnly, write);
+        const { where, fix } = explain(readOnly, write, new DataMount(set, holder, platform));
         report({
           object: set.object,
           path: readOnly.path,
@@ -55,10 +55,10 @@ function isAskedForClaim(set: SetView, holder: ContainerView): boolean {
   return losesData && !ASK_FOR_CLAIM.some((ruleId) => acknowledged(set.object, ruleId));
 }
 
-function explain(readOnly: ReadOnly, write: WrittenPath): { where: string; fix: string } {
+function explain(readOnly: ReadOnly, write: WrittenPath, mounts: DataMount): { where: string; fix: string } {
   switch (readOnly.cause) {
     case 'root':
-      return { where: 'the read-only root file system', fix: mountFix(write) };
+      return { where: 'the read-only root file system', fix: mountFix(write, mounts) };
     case 'mount':
       return { where: `the read-only mount of ${shown(readOnly.volume)}`, fix: 'remove readOnly from this mount' };
     case 'claim':
@@ -73,8 +73,10 @@ function explain(readOnly: ReadOnly, write: WrittenPath): { where: string; fix: 
   }
 }
 
-function mountFix({ path, directory, populated, data }: WrittenPath): string {
-  if (data) return `mount a PVC at ${describeMountFor(data)}, or an emptyDir if the data need not outlive the pod`;
+function mountFix({ path, directory, populated, data }: WrittenPath, mounts: DataMount): string {
+  if (data) {
+    return `mount a PVC at ${mounts.describe(data)}; the volume can be an emptyDir instead if the data need not outlive the pod`;
+  }
   const mount = `mount an emptyDir ${directory ? `at ${directory}` : `that holds ${path}`}`;
   return populated ? `${mount}, and copy the image's files into it in an init container` : mount;
 }

@@ -1,5 +1,5 @@
-import { type DataPlace, describeMountFor, mountFor } from '../../model/objects/servers/data-place';
-import type { ContainerView } from '../../model/objects/set-view';
+import { DataMount, hasSubPath } from './data-mount';
+import type { DataPlace } from '../../model/objects/servers/data-place';
 import { isWithin, normalPath } from '../../model/objects/storage/mounts';
 import { type ConfiguredData, type ConfiguredPath, configuredData, strayData } from '../../model/paths/configured-data';
 import { type MisplacedClaim, type MissingClaim, misplacedClaims, missingClaim } from '../../model/paths/data-loss';
@@ -14,6 +14,11 @@ import type { Problem, Rule, Severity } from '../rule';
 
 const COPY =
   '; if the StatefulSet is already running, copy the data out first, because this change replaces the pods and deletes what they wrote';
+
+const MOVED =
+  '; move the mount only while the volume has no data that you need, because its files then appear in another directory';
+const OLDER_DATA =
+  '; do this only while the volume has no data, because the data of an older version must be upgraded or copied first';
 
 /** What follows from each way of misplacing the PVC, and how severe that is if the directory is certain. */
 const OUTCOMES: Readonly<Record<MisplacedClaim['kind'], { readonly severity: Severity; readonly why: string }>> = {
@@ -47,25 +52,26 @@ export const dataOffClaim: Rule = {
     'docker-library/postgres#1190; directories: src/facts, each with its source',
   dependsOn: [SETTINGS, `${CONTAINER}.volumeMounts`],
   changesSettings: true,
-  set: (set, report) => {
+  set: (set, report, { platform }) => {
     for (const holder of runningContainers(set)) {
+      const mounts = new DataMount(set, holder, platform);
       for (const misplaced of misplacedClaims(set, holder)) {
-        report({ object: set.object, ...describeMisplaced(misplaced) });
+        report({ object: set.object, ...describeMisplaced(misplaced, mounts) });
       }
       const missing = missingClaim(set, holder);
-      if (missing?.kind === 'not mounted') report({ object: set.object, ...describeMissing(holder, missing) });
+      if (missing?.kind === 'not mounted') report({ object: set.object, ...describeMissing(missing, mounts) });
       const unmounted = unmountedData(set, holder);
       if (unmounted) report({ object: set.object, ...describeUnmounted(unmounted) });
       for (const stray of strayData(set, holder)) {
         const isVolatile = volatileData(set).some(({ mount }) => mount === stray.landing.mount);
         if (isVolatile || (unmounted && normalPath(unmounted.named.path) === stray.path)) continue;
-        report({ object: set.object, ...describeStray(stray, configuredData(set, holder)!) });
+        report({ object: set.object, ...describeStray(stray, configuredData(set, holder)!, mounts) });
       }
     }
   },
 };
 
-function describeMisplaced(misplaced: MisplacedClaim): Described {
+function describeMisplaced(misplaced: MisplacedClaim, mounts: DataMount): Described {
   const { kind, data, mount } = misplaced;
   const { directory, volume, second, origin } = data.place;
   const stores = `image ${shown(mount.holder.container.image)} ${origin === 'volume' ? 'may store' : 'stores'} its ${second ? 'transaction log' : 'data'}`;
@@ -77,28 +83,31 @@ function describeMisplaced(misplaced: MisplacedClaim): Described {
       `volume ${shown(mount.name)} is mounted at ${mount.at}, but ${stores} in ${where}`,
       OUTCOMES[kind].why,
     ),
-    ...remedy(misplaced),
+    ...remedy(misplaced, mounts),
   };
 }
 
-function remedy({
-  kind,
-  data: { place },
-  mount,
-  held,
-}: MisplacedClaim): Pick<Problem, 'fix' | 'correction' | 'variable'> {
-  const { at, subPath } = mountFor(place);
-  const mountAt = `write mountPath: ${describeMountFor(place)}`;
-  if (kind === 'former') return { fix: mountAt, correction: subPath ? undefined : { set: { mountPath: at } } };
-  const bySetting = kind === 'hidden' ? undefined : settingFix(place, normalPath(mount.at!));
-  if (held && !bySetting) {
-    return { fix: `keep this mount for ${held.path}, and mount a PVC at ${describeMountFor(place)}${COPY}` };
+function remedy(
+  { kind, data: { place }, mount, held }: MisplacedClaim,
+  mounts: DataMount,
+): Pick<Problem, 'fix' | 'correction' | 'variable'> {
+  const where = mounts.describe(place);
+  if (kind === 'former') {
+    const isOneLine = where === place.volume;
+    return {
+      fix: `write mountPath: ${where}${OLDER_DATA}`,
+      correction: isOneLine ? { set: { mountPath: where } } : undefined,
+    };
   }
-  const moved = kind === 'below' && !bySetting ? ', and the files on the PVC then appear in another directory' : '';
-  return { fix: `${bySetting ?? mountAt}${COPY}${moved}`, variable: bySetting && place.variable };
+  const bySetting = kind === 'hidden' ? undefined : settingFix(place, normalPath(mount.at!));
+  if (bySetting) return { fix: `${bySetting}${COPY}`, variable: place.variable };
+  const variable = mounts.changedVariable(place);
+  if (held) return { fix: `keep this mount for ${held.path}, and mount a PVC at ${where}${COPY}`, variable };
+  return { fix: `write mountPath: ${where}${COPY}${MOVED}`, variable };
 }
 
-function describeMissing({ container, path }: ContainerView, { software, data, spare }: MissingClaim): Described {
+function describeMissing({ software, data, spare }: MissingClaim, mounts: DataMount): Described {
+  const { container, path } = mounts.holder;
   const volume = spare ? `volume ${shown(spare.name)}` : 'a PVC';
   return {
     path: [...path, 'volumeMounts'],
@@ -107,7 +116,8 @@ function describeMissing({ container, path }: ContainerView, { software, data, s
       `container ${shown(container.name)} runs ${software.title}, but mounts none of the pod's PVCs`,
       `its data${data ? ` in ${data.path}` : ''} is lost when the pod is replaced`,
     ),
-    fix: `mount ${volume} in this container at ${data ? describeMountFor(data.place) : 'the data directory'}${COPY}`,
+    variable: data && mounts.changedVariable(data.place),
+    fix: `mount ${volume} in this container at ${data ? mounts.describe(data.place) : 'the data directory'}${COPY}`,
   };
 }
 
@@ -125,20 +135,35 @@ function describeUnmounted({ named: { setting, path, origin, landing }, mount }:
   };
 }
 
-function describeStray({ path, landing, written }: ConfiguredPath, { software, claim }: ConfiguredData): Described {
+function describeStray(stray: ConfiguredPath, configured: ConfiguredData, mounts: DataMount): Described {
+  const { path, landing, written } = stray;
   const where = isEphemeral(landing) ? `on ${landing.kind} volume ${shown(landing.mount!.name)}` : 'on no PVC';
   const hidden = landing.kind === 'image volume' && landing.mount ? ', because the image declares a volume there' : '';
   return {
     path: written.origin,
     severity: 'warning',
     message: explained(
-      `${written.name} tells ${software.title} to keep data in ${path}, which is ${where}${hidden}`,
+      `${written.name} tells ${configured.software.title} to keep data in ${path}, which is ${where}${hidden}`,
       'that data is lost when the pod is replaced',
     ),
-    fix:
-      `set ${written.name} to a path in ${claim.at}, where volume ${shown(claim.name)} is mounted, or mount a PVC at ${path}; ` +
-      'if the StatefulSet is already running, copy the data there first, because the next restart of the pods deletes it',
+    fix: strayFix(stray, configured, mounts),
   };
+}
+
+/** A PVC at the path itself is no alternative, because the path may be a file, or a directory that must be empty. */
+function strayFix(
+  { written: { name }, setting }: ConfiguredPath,
+  { claim }: ConfiguredData,
+  mounts: DataMount,
+): string {
+  if (setting.isBestRemoved) {
+    return `remove ${name}, so that this data stays in the data directory; do this only while the volume has no data${COPY}`;
+  }
+  const target = setting.mustExist ? claim.at : `a path in ${claim.at}`;
+  return (
+    `set ${name} to ${target}, where volume ${shown(claim.name)} is mounted${mounts.andGroup(claim.at!, hasSubPath(claim))}; ` +
+    'if the StatefulSet is already running, copy the data there first, because the next restart of the pods deletes it'
+  );
 }
 
 /** A fix that changes the server's directory setting; undefined if moving the mount is the better fix. */

@@ -8,6 +8,7 @@ import { BEFORE_DELETING } from '../../model/values/argo-cd-tracking';
 import { shown } from '../../model/values/json';
 import { causing } from '../../text/message';
 import type { Rule, Severity } from '../rule';
+import { DataMount } from './data-mount';
 
 /** Variables that point an application to a database outside the pod. */
 const EXTERNAL_DATABASE = /(^|_)(DB|DATABASE)_(URL|HOST|ADDR|URL_HOST)$/;
@@ -25,9 +26,10 @@ export const dataPathEphemeral: Rule = {
   title: 'a well-known data directory is on a PVC, not on an emptyDir, ephemeral or hostPath volume',
   source:
     'kubernetes.io/docs/concepts/storage/ephemeral-volumes: the pod owns the claim; emptyDir is deleted with the pod',
-  set: (set, report) => {
+  set: (set, report, { platform }) => {
     for (const data of volatileData(set)) {
       const { mount, directory, source, certain } = data;
+      const besides = new DataMount(set, mount.holder, platform).besidesClaimAt(mount);
       report({
         object: set.object,
         path: [...mount.path, 'mountPath'],
@@ -37,7 +39,7 @@ export const dataPathEphemeral: Rule = {
           OUTCOME[source],
         ),
         fix:
-          `declare ${mount.name} in volumeClaimTemplates instead of volumes. That field is immutable, so ` +
+          `declare ${mount.name} in volumeClaimTemplates instead of volumes${besides}. That field is immutable, so ` +
           'if the StatefulSet is already running, copy the data out first, then delete the StatefulSet and create it again' +
           (set.claims.length > 0 ? `; ${BEFORE_DELETING}` : ''),
       });

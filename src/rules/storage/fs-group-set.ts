@@ -8,14 +8,18 @@ import { map, shown, text } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { leftToOpenShift } from '../pod/assigned-users';
 import type { Rule } from '../rule';
+import { droppedGroupProblem } from './dropped-group';
+import { keepingPrivateFiles } from '../safe-fixes';
 
 export const fsGroupSet: Rule = {
   id: 'fs-group-set',
   severity: 'warning',
-  title: 'a pod that writes to a PVC as a non-root user sets fsGroup',
+  title: 'a pod that writes to a PVC as a non-root user sets a suitable fsGroup',
   source:
     'kubernetes.io/docs/tasks/configure-pod-container/security-context: a fresh volume belongs to root; users of images: src/facts, each with its source',
   set: (set, report, { platform }) => {
+    const ofEntryPoint = droppedGroupProblem(set, platform);
+    if (ofEntryPoint) return report(ofEntryPoint);
     if (Number.isInteger(map(set.pod.securityContext).fsGroup) || onWindows(set)) return;
     const claims = claimsByName(set);
     const written = (holder: ContainerView) =>
@@ -47,7 +51,9 @@ export const fsGroupSet: Rule = {
           ? 'if only root can write to a new volume, as on most block storage, the container cannot write to it'
           : 'its settings turn persistence off, so this matters only if you turn it on',
       ),
-      fix: 'set securityContext.fsGroup to the group of the server, and fsGroupChangePolicy: OnRootMismatch so that pods with large volumes start quickly; on OpenShift, which rejects a fixed group, write platform: openshift in the settings instead',
+      fix:
+        'set securityContext.fsGroup to the group of the server, and fsGroupChangePolicy: OnRootMismatch so that pods with large volumes start quickly; on OpenShift, which rejects a fixed group, write platform: openshift in the settings instead' +
+        keepingPrivateFiles(set),
     });
   },
 };

@@ -1,15 +1,18 @@
+import { FOR_FILES } from '../../facts/privileges';
 import { isDirectoryVolume } from '../../model/objects/completion/volume-binding';
 import { containerConfig } from '../../model/objects/containers/container-config';
 import { isDeclared } from '../../model/objects/declared';
 import { literalsOf } from '../../model/objects/hosts/peer-names';
 import { type DataPlace, dataPlaces, lastingVolumes } from '../../model/objects/servers/data-place';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
-import { mountsOf, normalPath } from '../../model/objects/storage/mounts';
+import { type MountView, mountsOf, normalPath } from '../../model/objects/storage/mounts';
 import { runningContainers } from '../../model/paths/server-role';
-import { shown } from '../../model/values/json';
+import { shown, text } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { SETTINGS } from '../constraints/rows';
-import type { Rule } from '../rule';
+import type { Rule, Target } from '../rule';
+import { hasSubPath, mayBePrepared } from './data-mount';
+import { type StartUser, startUserIn } from '../../model/objects/containers/rights';
 
 export const mountRootNotEmpty: Rule = {
   id: 'mount-root-not-empty',
@@ -19,41 +22,89 @@ export const mountRootNotEmpty: Rule = {
     'initdb: directory "/var/lib/postgresql/data" exists but is not empty; reactive-tech/kubegres#11; servers: src/facts, each with its source',
   dependsOn: [SETTINGS],
   changesSettings: true,
-  set: (set, report) => {
+  set: (set, report, { platform }) => {
     const claims = lastingVolumes(set);
     for (const holder of runningContainers(set)) {
       const [data] = dataPlaces(set, holder);
-      if (data?.refuses === undefined || handlesLostAndFound(set)) continue;
-      const {
-        directory,
-        refuses: { says, below },
-      } = data;
-      const variable = decidingVariable(set, holder, data);
-      for (const { mount, name, at, path } of mountsOf(holder)) {
-        if (
-          !at ||
-          normalPath(at) !== normalPath(directory) ||
-          !claims.has(name) ||
-          mount.subPath ||
-          mount.subPathExpr
-        ) {
-          continue;
-        }
+      if (data?.refuses === undefined) continue;
+      const directory = normalPath(data.directory);
+      for (const mount of mountsOf(holder)) {
+        if (!mount.at || normalPath(mount.at) !== directory || !claims.has(mount.name)) continue;
+        const variable = decidingVariable(set, holder, data);
+        const user = data.refuses.mustOwn && userWithoutOwnership(set, mount, platform);
+        const problem = describe(set, { ...data.refuses, mount, directory, variable, user });
+        if (problem === undefined) continue;
         report({
           object: set.object,
-          path: [...path, 'mountPath'],
-          severity: isDirectoryVolume(set, name) && !isDeclared(set) ? 'info' : 'warning',
+          path: [...mount.path, 'mountPath'],
+          severity: isDirectoryVolume(set, mount.name) && !isDeclared(set) ? 'info' : 'warning',
           message: explained(
-            `volume ${shown(name)} is mounted at ${variable ?? 'the data directory'} ${directory}`,
-            `a new ext4 volume contains lost+found, and ${says}, so a pod never starts on such a volume`,
+            `volume ${shown(mount.name)} is mounted at ${variable ?? 'the data directory'} ${data.directory}`,
+            problem.why,
           ),
           variable,
-          fix: `${variable === undefined ? '' : `set the environment variable ${variable} to ${normalPath(directory)}/${below}, or `}mount with subPath: ${below}; do this only while the volume has no data, because the server would no longer find existing data; for a volume with data, keep the paths, and prepare for new volumes with an init container that removes the empty lost+found with rmdir if it exists`,
+          fix: problem.fix,
         });
       }
     }
   },
 };
+
+/** A PVC that is mounted directly at a data directory. */
+interface DirectMount extends NonNullable<DataPlace['refuses']> {
+  readonly mount: MountView;
+  readonly directory: string;
+  readonly variable?: string;
+  /** Set if the server has to own the directory, and this user does not. */
+  readonly user?: StartUser;
+}
+
+function describe(set: SetView, direct: DirectMount): { why: string; fix: string } | undefined {
+  const hasLostAndFound = !hasSubPath(direct.mount) && !handlesLostAndFound(set);
+  if (!hasLostAndFound && direct.user === undefined) return undefined;
+  const cause = hasLostAndFound
+    ? `a new ext4 volume contains lost+found, and ${direct.says}`
+    : 'on a new volume that directory belongs to root, but the server must own it and the container does not start as root';
+  return {
+    why: `${cause}, so a pod never starts on such a volume`,
+    fix:
+      `${fixForEmptyVolume(direct)}; do this only while the volume has no data, because the server would no longer find existing data; ` +
+      `for a volume with data, ${fixForVolumeWithData(direct)}`,
+  };
+}
+
+/** An existing `subPath` stays, because a pod that has failed leaves that directory behind, with root as its owner. */
+function fixForEmptyVolume({ mount, directory, variable, below, mustOwn }: DirectMount): string {
+  const bySubPath = `mount with subPath: ${below}`;
+  if (variable === undefined) return bySubPath;
+  const byVariable = `set the environment variable ${variable} to ${directory}/${below}`;
+  if (hasSubPath(mount)) return `keep the mount as it is, and ${byVariable}`;
+  return mustOwn ? byVariable : `${byVariable}, or ${bySubPath}`;
+}
+
+function fixForVolumeWithData({ mount, directory, variable, user }: DirectMount): string {
+  const subPath = text(mount.mount.subPath);
+  if (subPath) {
+    return `remove subPath and set ${variable} to ${directory}/${subPath}, which is the same place on the volume`;
+  }
+  const steps = [
+    ...(hasSubPath(mount) ? [] : ['removes the empty lost+found with rmdir if it exists']),
+    ...(user
+      ? [
+          `runs chown ${user.id ?? "with the server's user on"} ${directory} as root, with runAsNonRoot: false and the capabilities ${FOR_FILES.join(', ')}`,
+        ]
+      : []),
+  ];
+  return `keep the paths, and prepare for new volumes with an init container that ${steps.join(', and ')}`;
+}
+
+/** The user of the container, unless it is root or an init container may give the mount point to it. */
+function userWithoutOwnership(set: SetView, mount: MountView, platform: Target['platform']): StartUser | undefined {
+  const user = startUserIn(set, mount.holder, platform);
+  if (user === undefined || user.isRoot || mayBePrepared(set, mount, /\b(chown|mkdir|install)\b/)) return undefined;
+  // A script may start the server in another directory, or not at all.
+  return containerConfig(set, mount.holder).start.by === 'unknown' ? undefined : user;
+}
 
 /** The variable that changes the data directory; undefined if there is none, or if an option overrides it. */
 function decidingVariable(set: SetView, holder: ContainerView, data: DataPlace): string | undefined {

@@ -1,6 +1,6 @@
+import { DataMount } from './data-mount';
 import { SOFTWARE } from '../../facts';
 import { literalsOf, peerNames, peerServiceNames } from '../../model/objects/hosts/peer-names';
-import { describeMountFor } from '../../model/objects/servers/data-place';
 import type { SetView } from '../../model/objects/set-view';
 import { hasStorage } from '../../model/objects/storage/volumes';
 import { type MissingClaim, missingClaim } from '../../model/paths/data-loss';
@@ -31,7 +31,7 @@ export const statefulWithoutStorage: Rule = {
   source:
     'follows from volumeClaimTemplates: nothing else keeps data for each member; redis.io/docs/latest/operate/oss_and_stack/management/replication, ' +
     'Safety of replication when master has persistence turned off',
-  set: (set, report) => {
+  set: (set, report, { platform }) => {
     if (set.claims.length > 0) return;
     const at = { object: set.object, path: ['spec', 'volumeClaimTemplates'] };
     const master = hasStorage(set) ? undefined : masterOf(set);
@@ -47,9 +47,12 @@ export const statefulWithoutStorage: Rule = {
       });
     }
     if (volatileData(set).length > 0) return;
-    const losses = runningContainers(set).map((holder) => missingClaim(set, holder));
-    const loss = losses.find((each) => each?.kind === 'no claim');
-    if (loss) return report({ ...at, ...describeLoss(loss) });
+    for (const holder of runningContainers(set)) {
+      const loss = missingClaim(set, holder);
+      if (loss?.kind === 'no claim') {
+        return report({ ...at, ...describeLoss(loss, new DataMount(set, holder, platform)) });
+      }
+    }
     if (hasStorage(set)) return;
     report({
       ...at,
@@ -62,7 +65,10 @@ export const statefulWithoutStorage: Rule = {
   },
 };
 
-function describeLoss({ software, data }: MissingClaim): Pick<Problem, 'severity' | 'message' | 'fix'> {
+function describeLoss(
+  { software, data }: MissingClaim,
+  mounts: DataMount,
+): Pick<Problem, 'severity' | 'message' | 'fix'> {
   const where = data ? `in ${data.path}, which is ${placeOf(data)}` : 'on no persistent volume';
   return {
     severity: 'warning',
@@ -71,7 +77,7 @@ function describeLoss({ software, data }: MissingClaim): Pick<Problem, 'severity
       'the data is lost when the pod is replaced, which happens in every rolling update',
     ),
     fix:
-      `add a volume claim template and mount it at ${data ? describeMountFor(data.place) : 'the data directory'}; or acknowledge that the data is disposable. ` +
+      `add a volume claim template and mount it at ${data ? mounts.describe(data.place) : 'the data directory'}; or acknowledge that the data is disposable. ` +
       'volumeClaimTemplates is immutable, so if the StatefulSet is already running, copy the data out first, then delete the StatefulSet and create it again',
   };
 }

@@ -8,6 +8,8 @@ import { afterChange, findings, validSet, ValidSet, UNPROVEN } from '../harness'
 describe('data-off-claim', () => {
   const COPY =
     '; if the StatefulSet is already running, copy the data out first, because this change replaces the pods and deletes what they wrote';
+  const MOVED =
+    '; move the mount only while the volume has no data that you need, because its files then appear in another directory';
 
   /** What is said of an image with the claim mounted at a path. */
   const found = (image: string, mountPath: string, container: any = {}) =>
@@ -37,7 +39,7 @@ describe('data-off-claim', () => {
         message:
           'volume "data" is mounted at /var/lib/postgresql, but image "postgres:17" stores its data in /var/lib/postgresql/data, on the volume that the image ' +
           'declares at /var/lib/postgresql/data; containerd creates a new volume there for each container, so all data is lost when the container restarts',
-        fix: `write mountPath: /var/lib/postgresql/data, with subPath: pgdata${COPY}`,
+        fix: `write mountPath: /var/lib/postgresql/data, and set the environment variable PGDATA to /var/lib/postgresql/data/pgdata${COPY}${MOVED}`,
       },
     ]);
     expect(
@@ -49,9 +51,9 @@ describe('data-off-claim', () => {
         .flat()
         .map(({ severity, fix }) => [severity, fix]),
     ).toEqual([
-      ['error', `write mountPath: /data/db${COPY}`],
-      ['error', `write mountPath: /var/lib/kafka/data, with subPath: logs${COPY}`],
-      ['error', `write mountPath: /consul/data${COPY}`],
+      ['error', `write mountPath: /data/db${COPY}${MOVED}`],
+      ['error', `write mountPath: /var/lib/kafka/data, with subPath: logs${COPY}${MOVED}`],
+      ['error', `write mountPath: /consul/data${COPY}${MOVED}`],
     ]);
   });
 
@@ -62,7 +64,7 @@ describe('data-off-claim', () => {
         message: expect.stringContaining(
           '; the server does not start if a volume is mounted where older versions stored their data',
         ),
-        fix: 'write mountPath: /var/lib/postgresql',
+        fix: 'write mountPath: /var/lib/postgresql; do this only while the volume has no data, because the data of an older version must be upgraded or copied first',
       },
     ]);
     expect(
@@ -82,9 +84,9 @@ describe('data-off-claim', () => {
         .flat()
         .map(({ severity, fix }) => [severity, fix]),
     ).toEqual([
-      ['warning', `write mountPath: /var/lib/mysql${COPY}`],
+      ['warning', `write mountPath: /var/lib/mysql${COPY}${MOVED}`],
       ['warning', `set the environment variable KAFKA_LOG_DIRS to /var/lib/kafka/data/logs${COPY}`],
-      ['warning', `write mountPath: /etcd-data${COPY}`],
+      ['warning', `write mountPath: /etcd-data${COPY}${MOVED}`],
     ]);
   });
 

@@ -150,9 +150,8 @@ describe('mount-root-not-empty', () => {
     expect(postgres('postgres:18', { mountPath: '/pg/' }, [{ name: 'PGDATA', value: '/pg' }])).toHaveLength(1);
   });
 
-  test('accepts PGDATA below the mount, a subPath, an image with another data directory, and PGDATA from valueFrom', () => {
+  test('accepts PGDATA below the mount, an image with another data directory, and PGDATA from valueFrom', () => {
     expect(postgres('postgres:16', {}, [{ name: 'PGDATA', value: '/var/lib/postgresql/data/pgdata' }])).toEqual([]);
-    expect(postgres('postgres:16', { subPath: 'pg' })).toEqual([]);
     expect(postgres('postgres:18')).toEqual([]);
     expect(postgres('example.com/postgres-exporter:1')).toEqual([]);
     expect(postgres('postgres:16', {}, [{ name: 'PGDATA', valueFrom: {} }, null])).toEqual([]);

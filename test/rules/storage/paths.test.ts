@@ -77,7 +77,7 @@ describe('written-path-writable for a cache on a read-only root file system', ()
   test('is the only warning for a server that has no PVC and cannot write at all', () => {
     const change = withoutVolumes({ image: 'redis:8.10.2', args: ['--appendonly', 'yes'], securityContext });
     expect(afterChange(writtenPathWritable, change).map(({ fix }) => fix)).toEqual([
-      'mount a PVC at /data, or an emptyDir if the data need not outlive the pod',
+      'mount a PVC at /data; the volume can be an emptyDir instead if the data need not outlive the pod',
     ]);
     expect(afterChange(statefulWithoutStorage, change)).toMatchObject([{ severity: 'info' }]);
   });
@@ -93,7 +93,10 @@ describe('written-path-writable for a cache on a read-only root file system', ()
 });
 
 test.each([
-  ['postgres:17.6', '/var/lib/postgresql/data, with subPath: pgdata'],
+  [
+    'postgres:17.6',
+    '/var/lib/postgresql/data, and set the environment variable PGDATA to /var/lib/postgresql/data/pgdata',
+  ],
   ['postgres:18.1', '/var/lib/postgresql'],
   ['mysql:8.4', '/var/lib/mysql'],
 ])('stateful-without-storage tells %s to mount its PVC at %s, where the server starts', (image, mount) => {

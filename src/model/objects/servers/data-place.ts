@@ -96,17 +96,6 @@ export function placesOf(server: Server | undefined, set: SetView, holder: Conta
   });
 }
 
-/** Where a PVC belongs, with the `subPath` that a server needs if it rejects the root of a new volume. */
-export function mountFor({ directory, volume = directory, refuses }: DataPlace): { at: string; subPath?: string } {
-  return { at: volume, subPath: volume === directory ? refuses?.below : undefined };
-}
-
-/** The same as text, as in `/var/lib/postgresql/data, with subPath: pgdata`. */
-export function describeMountFor(place: DataPlace): string {
-  const { at, subPath } = mountFor(place);
-  return subPath === undefined ? at : `${at}, with subPath: ${subPath}`;
-}
-
 /** Whether a script, or a file that cannot be read here, may give the server another directory. */
 export function mayBeMoved(set: SetView, holder: ContainerView, place: DataPlace): boolean {
   const config = containerConfig(set, holder);

@@ -2,7 +2,7 @@
 import { factFor } from '../../../facts';
 import { type KnownPrivileges, privilegesOf } from '../../../facts/catalogs/image-privileges';
 import { parseImage } from '../../../facts/image';
-import type { StartStep, StepWithCapabilities } from '../../../facts/privileges';
+import type { GroupSwitch, StartStep, StepWithCapabilities } from '../../../facts/privileges';
 import type { Tagged } from '../../../facts/software';
 import { changesUser } from '../../../model/objects/containers/command-wrappers';
 import { containerCommands, environmentOf, scriptOf } from '../../../model/objects/containers/container-commands';
@@ -50,6 +50,12 @@ export class ImageSteps {
     if (isRoot) return refusesRoot && this.takes(refusesRoot) ? refusesRoot : undefined;
     const mayEscalate = map(this.holder.container.securityContext).allowPrivilegeEscalation !== false;
     return needsRoot.find((step) => !(step.bySetuid && mayEscalate) && this.takes(step));
+  }
+
+  /** How the entry point changes the groups if the container starts as root; undefined if it is not known to do so. */
+  get groupSwitch(): GroupSwitch | undefined {
+    const cannotSwitch = ['SETGID', 'SETUID'].some((name) => lacksCapability(this.holder.container, name));
+    return cannotSwitch || this.isDerived ? undefined : this.facts.groupSwitches?.find((step) => this.takes(step));
   }
 
   /** The capabilities that the server's program gets from its file. */
