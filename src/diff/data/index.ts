@@ -7,6 +7,7 @@ import { compareCalledPrograms } from './missing-programs';
 import { DataOutcome } from './outcome';
 import { compareOwners } from './owner';
 import { comparePlaces } from './place';
+import { comparePrivateFiles } from './private-files';
 import { comparePrograms, compareReleaseLines } from './program';
 import { runningContainers, serversAmong, successorOf } from './servers';
 import { compareStored } from './stored';
@@ -46,7 +47,11 @@ export function compareData(old: SetView, next: SetView, { live, appliedBy }: Da
     else if (!keepsSettings) compareVolumes(container, successor, toReview);
   }
   compareCalledPrograms(old, next, outcome);
-  if (keepsData(old)) compareZones(old, next, hasDataHazards(old, next) ? outcome : toReview);
+  if (keepsData(old)) {
+    const ofVolumes = hasDataHazards(old, next) ? outcome : toReview;
+    compareZones(old, next, ofVolumes);
+    comparePrivateFiles(old, next, ofVolumes);
+  }
   outcome.reviewOnly(toReview, next.object);
   return outcome;
 }

@@ -7,6 +7,7 @@ import type { StatedFacts } from '../../facts/stated/stated-images';
 import { shortName } from '../../facts/upgrades';
 import { lacksCapability } from '../../model/objects/containers/rights';
 import { list, map } from '../../model/values/json';
+import { droppedGroup } from '../../rules/storage/dropped-group';
 import { containerField } from '../engine/field';
 
 const ROOT = 0;
@@ -14,6 +15,7 @@ const ROOT = 0;
 /** Reports a new container whose user may not be able to write the old container's files. */
 export function compareOwners(old: ComparedContainer, next: ComparedContainer, outcome: DataOutcome): void {
   const [owner, user] = [ownerOfFiles(old), startsAs(next)];
+  if (user === ROOT) reviewDroppedGroup(old, next, outcome);
   if (user === ROOT || owner === user) return;
   const written = new Set(dataMounts(old).map(({ volume }) => volume));
   const mount = dataMounts(next).find(
@@ -40,6 +42,19 @@ export function compareOwners(old: ComparedContainer, next: ComparedContainer, o
     `and ${remedy}; keep the old user, or add an init container that runs chown -R ${user} ${mount.at} as root, ` +
     `with runAsNonRoot: false and the capabilities ${FOR_FILES.join(', ')}`;
   outcome.hazard('diff-data-owner', userField(next), message, { what: mount.volume, values: [owner, user] });
+}
+
+/** A server that wrote to its volume through `fsGroup` loses that group once an entry point switches users for it. */
+function reviewDroppedGroup(old: ComparedContainer, next: ComparedContainer, outcome: DataOutcome): void {
+  const dropped = startsAs(old) === ROOT ? undefined : droppedGroup(next.set, next.holder);
+  if (dropped === undefined) return;
+  const { step, mount } = dropped;
+  outcome.review(
+    containerField(next.name, 'securityContext'),
+    `container "${next.name}" now starts as root and runs the server with no group but ${step.group}, so the server may be unable to save to ${mount.at}; ` +
+      `keep the old user, or set securityContext.fsGroup to ${step.group}`,
+    [...next.holder.path, 'securityContext'],
+  );
 }
 
 function runAsUser({ holder, set }: ComparedContainer): number | undefined {

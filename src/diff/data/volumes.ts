@@ -38,7 +38,7 @@ const NO_VOLUME: VolumeFolder = { volume: 'no volume', title: "the container's o
 /** Host paths that pods mount for purposes other than storing data. */
 const SYSTEM_PATH = /^\/(sys|proc|dev|etc|run|lib|usr|var\/(run|log))(\/|$)/;
 
-function volumeOf(set: SetView, name: string): VolumeFolder {
+export function volumeOf(set: SetView, name: string): VolumeFolder {
   const { isTemplate, field, source } = volumesOf(set).get(name) ?? {};
   if (isTemplate) {
     return { volume: `claim template ${name}`, title: `the volume "${name}"`, folder: '/', keptBy: 'template' };

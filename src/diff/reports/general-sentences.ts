@@ -16,7 +16,7 @@ const OF_RULES: ReadonlyMap<string, string> = new Map(
     'diff-data-ephemeral': 'a restart erases the only copy of the data',
     'diff-data-format': 'the new version or image cannot open the existing data',
     'diff-data-moved': 'the data directory, its mount or its volume changes',
-    'diff-data-owner': 'the server runs as a user who does not own the data',
+    'diff-data-owner': 'the server runs as a user who does not own the data, or a new fsGroup opens its private files',
     'diff-data-zone': 'the pods can no longer run where their volumes are',
     'diff-database-added': 'a Job sets up databases or changes rights',
     'diff-database-removed': 'a database is no longer deployed, or no longer keeps its data on a PVC',

@@ -61,7 +61,8 @@ function classifyFsGroup(server: string): Classifier {
   const opens = review(
     'ownership',
     `the kubelet lets this group write to all files on the volumes, which is slow on a large volume; check that ${server} ` +
-      'accepts that, because Postgres, RabbitMQ and others refuse to start if their private files are open to a group',
+      'accepts that, because Postgres, RabbitMQ and others refuse to start if their private files are open to a group; ' +
+      'a revert does not undo that, but chmod go-rwx on those files does',
   );
   const stops = review(
     'ownership',
