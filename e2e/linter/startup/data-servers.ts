@@ -170,6 +170,6 @@ export const DATA_SERVERS: readonly DataServer[] = [
     },
     usualMount: '/prometheus',
     setting: '--storage.tsdb.path',
-    ...besideOpenFile('lock'),
+    ...besideOpenFile('wal/[0-9]*'),
   },
 ];
