@@ -5,7 +5,8 @@ import { containerConfig } from '../../model/objects/containers/container-config
 import { startUserIn } from '../../model/objects/containers/rights';
 import type { DataPlace } from '../../model/objects/servers/data-place';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
-import { type MountView, isWithin, mountsOf, normalPath } from '../../model/objects/storage/mounts';
+import { type MountView, claimNames, isWithin, mountsOf, normalPath } from '../../model/objects/storage/mounts';
+import { volumesOf } from '../../model/objects/storage/volumes';
 import { dataPaths } from '../../model/paths/data-paths';
 import { map, shown, text } from '../../model/values/json';
 import { ImageSteps } from '../pod/rights/image-steps';
@@ -86,4 +87,10 @@ export function mayBePrepared(set: SetView, { name }: MountView, commands: RegEx
     .filter((holder) => holder.init && mountsOf(holder).some((mount) => mount.name === name))
     .map((holder) => containerConfig(set, holder))
     .some((init) => commands.test(init.text) || init.commands.length === 0 || /\.sh\b/.test(init.commandLine));
+}
+
+/** Whether the manifests create the PVC. Any other PVC exists already, and its files may have the right owner. */
+export function isCreatedHere(set: SetView, { name }: MountView): boolean {
+  const claimName = text(volumesOf(set).get(name)?.source.claimName) ?? '';
+  return claimNames(set).has(name) || set.all.find('PersistentVolumeClaim', set.namespace, claimName) !== undefined;
 }

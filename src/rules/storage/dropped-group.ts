@@ -1,16 +1,15 @@
 // The part of `fs-group-set` for containers that start as root, and whose entry point then leaves the pod's groups.
-import { DataMount, hasSubPath, mayBePrepared, setFsGroup } from './data-mount';
+import { DataMount, hasSubPath, isCreatedHere, mayBePrepared, setFsGroup } from './data-mount';
 import type { GroupSwitch } from '../../facts/privileges';
 import { shellWord } from '../../model/identity/shell-word';
 import { isDirectoryVolume } from '../../model/objects/completion/volume-binding';
 import { isDeclared } from '../../model/objects/declared';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
-import { type MountView, claimNames, normalPath } from '../../model/objects/storage/mounts';
-import { volumesOf } from '../../model/objects/storage/volumes';
+import { type MountView, normalPath } from '../../model/objects/storage/mounts';
 import { dataPaths } from '../../model/paths/data-paths';
 import { runningContainers } from '../../model/paths/server-role';
 import { writesNothing } from '../../model/paths/written-paths';
-import { shown, text } from '../../model/values/json';
+import { shown } from '../../model/values/json';
 import { explained } from '../../text/message';
 import type { Problem, Target } from '../rule';
 import { keepingPrivateFiles } from '../safe-fixes';
@@ -41,7 +40,6 @@ export function droppedGroupProblem(set: SetView, platform: Target['platform']):
     const dropped = droppedGroup(set, holder, platform);
     if (dropped === undefined) continue;
     const { mount, directory, step } = dropped;
-    // A PVC that is neither a template nor in the manifests may have been prepared by hand.
     const mayBeWritable = isDirectoryVolume(set, mount.name) || !isCreatedHere(set, mount);
     return {
       object: set.object,
@@ -52,11 +50,6 @@ export function droppedGroupProblem(set: SetView, platform: Target['platform']):
     };
   }
   return undefined;
-}
-
-function isCreatedHere(set: SetView, { name }: MountView): boolean {
-  const claimName = text(volumesOf(set).get(name)?.source.claimName) ?? '';
-  return claimNames(set).has(name) || set.all.find('PersistentVolumeClaim', set.namespace, claimName) !== undefined;
 }
 
 function describe({ holder, name, at }: MountView, { group, chowns, rescue }: GroupSwitch): Problem['message'] {

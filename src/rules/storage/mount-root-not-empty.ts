@@ -11,7 +11,7 @@ import { shown, text } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { SETTINGS } from '../constraints/rows';
 import type { Rule, Target } from '../rule';
-import { hasSubPath, mayBePrepared } from './data-mount';
+import { hasSubPath, isCreatedHere, mayBePrepared } from './data-mount';
 import { type StartUser, startUserIn } from '../../model/objects/containers/rights';
 
 export const mountRootNotEmpty: Rule = {
@@ -34,10 +34,12 @@ export const mountRootNotEmpty: Rule = {
         const user = data.refuses.mustOwn && userWithoutOwnership(set, mount, platform);
         const problem = describe(set, { ...data.refuses, mount, directory, variable, user });
         if (problem === undefined) continue;
+        const mayWork =
+          isDirectoryVolume(set, mount.name) || (!meetsLostAndFound(set, mount) && !isCreatedHere(set, mount));
         report({
           object: set.object,
           path: [...mount.path, 'mountPath'],
-          severity: isDirectoryVolume(set, mount.name) && !isDeclared(set) ? 'info' : 'warning',
+          severity: mayWork && !isDeclared(set) ? 'info' : 'warning',
           message: explained(
             `volume ${shown(mount.name)} is mounted at ${variable ?? 'the data directory'} ${data.directory}`,
             problem.why,
@@ -60,7 +62,7 @@ interface DirectMount extends NonNullable<DataPlace['refuses']> {
 }
 
 function describe(set: SetView, direct: DirectMount): { why: string; fix: string } | undefined {
-  const hasLostAndFound = !hasSubPath(direct.mount) && !handlesLostAndFound(set);
+  const hasLostAndFound = meetsLostAndFound(set, direct.mount);
   if (!hasLostAndFound && direct.user === undefined) return undefined;
   const cause = hasLostAndFound
     ? `a new ext4 volume contains lost+found, and ${direct.says}`
@@ -110,6 +112,10 @@ function userWithoutOwnership(set: SetView, mount: MountView, platform: Target['
 function decidingVariable(set: SetView, holder: ContainerView, data: DataPlace): string | undefined {
   const written = data.set ? containerConfig(set, holder).writtenValuesOf(data) : [];
   return written.some(({ form }) => form === 'option') ? undefined : data.variable;
+}
+
+function meetsLostAndFound(set: SetView, mount: MountView): boolean {
+  return !hasSubPath(mount) && !handlesLostAndFound(set);
 }
 
 /** Whether a command removes `lost+found`, or has the server ignore it. */

@@ -1,5 +1,6 @@
-import { Sketch } from '../../../e2e/linter/startup/cases';
+import { Sketch, manifestsOf } from '../../../e2e/linter/startup/cases';
 import { AS_ROOT, AS_USER, dataFindings, dataMistakes } from '../../../e2e/linter/startup/data-mistakes';
+import { ManifestChecker } from '../../../src';
 
 const pod = (securityContext: object) => ({ pod: { securityContext } });
 const fixes = (sketch: Sketch): string[] => dataFindings(sketch).map(({ fix }) => fix);
@@ -87,4 +88,17 @@ test('the fix that adds fsGroup to RabbitMQ keeps an existing cookie private', (
   expect(fixes({ image: 'rabbitmq:4.1', claim: '/var/lib/rabbitmq', ...pod({ runAsUser: 999 }) })).toEqual([
     expect.stringContaining('|| chmod go-rwx /var/lib/rabbitmq/.erlang.cookie'),
   ]);
+});
+
+test.each<[string, Sketch]>([
+  ['fs-group-set', { image: 'redis:8.2.1', claim: '/data' }],
+  ['mount-root-not-empty', { image: 'postgres:17', claim: '/var/lib/postgresql/data', subPath: 'pg', ...pod(AS_USER) }],
+])('%s warns about the owner of a named PVC only if the manifests create it', (id, sketch) => {
+  const objects = manifestsOf(sketch);
+  delete objects[0].spec.volumeClaimTemplates;
+  objects[0].spec.template.spec.volumes.push({ name: 'data', persistentVolumeClaim: { claimName: 'disk' } });
+  const claim = { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: 'disk', namespace: 'shop' } };
+  const severityIn = (all: object[]) =>
+    new ManifestChecker().checkObjects(all).find(({ ruleId }) => ruleId === id)?.severity;
+  expect([severityIn(objects), severityIn([...objects, claim])]).toEqual(['info', 'warning']);
 });
