@@ -112,6 +112,12 @@ export const OF_THE_DECLARATION: ReadonlyArray<
     'a workload gets no prop of cdk8s-plus that has no effect on it, such as `strategy`',
   ],
   [
+    'pdb-autoscale-range',
+    'warning',
+    true,
+    'the PodDisruptionBudget keeps what `disruption` asks for over the whole range of `autoscale`',
+  ],
+  [
     'pod-metadata-ignored',
     'warning',
     true,

@@ -172,6 +172,9 @@ export const ROOT_WITHOUT_CAPABILITIES = 'root-without-capabilities';
 /** A prop of a cdk8s-plus workload has no effect on ours. */
 export const PROP_IGNORED = 'prop-ignored';
 
+/** A `Disruption` holds for `autoscale.min` pods, but not for more. */
+export const PDB_AUTOSCALE_RANGE = 'pdb-autoscale-range';
+
 /** Reported for labels, annotations and variables without a value. */
 export const ENTRY_WITHOUT_VALUE = 'entry-without-value';
 
@@ -281,6 +284,7 @@ export const OF_DECLARATIONS: readonly string[] = [
   POD_FILES_SIZE,
   POD_METADATA_IGNORED,
   PROP_IGNORED,
+  PDB_AUTOSCALE_RANGE,
   SOFTWARE_EMPTY_MEMBER,
   SOFTWARE_CRASH_LOSS,
   SOFTWARE_OPEN,

@@ -49,7 +49,8 @@ export interface BudgetOptions {
  * How many pods can be unavailable at the same time during node drains. It is rendered as a PodDisruptionBudget (PDB).
  *
  * A PDB limits only evictions. Rolling updates, scaling and node failures ignore it. The PDB always contains integers,
- * never percentages.
+ * never percentages. For an autoscaled workload they are computed for the fewest pods, so use `oneAtATime()` or
+ * `atMost()`, which hold at every size.
  *
  * @see https://kubernetes.io/docs/tasks/run-application/configure-pdb/
  */

@@ -1,3 +1,6 @@
+import { currentManifest } from './synth/current-manifest';
+import { autoscaledBudgetProblems } from './validation/autoscaled-budget';
+import { isInApp } from './synth/in-tree';
 import { ApiObject, ApiObjectMetadata, ApiObjectMetadataDefinition } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { Construct, IConstruct } from 'constructs';
@@ -49,7 +52,7 @@ import {
   PodFileOptions,
   StatefulWorkloadProps,
 } from './stateful-workload-props';
-import { declaredEntries, plain } from './synth/plain';
+import { declaredEntries, attempt, plain } from './synth/plain';
 import { ObjectFactory, PlainObject } from './synth/plain-object';
 import { Registry } from './synth/registry';
 import { UpdatePolicy } from './update-policy';
@@ -835,7 +838,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
     if (disruption && !disruption._intent) return undefined;
     const { replicas, members } = this;
     const metadata = { name: budget?.name ?? name, labels: budget?.labels, annotations: budget?.annotations };
-    return this.object('PodDisruptionBudget', 'policy/v1', 'PodDisruptionBudget', metadata, () =>
+    const object = this.object('PodDisruptionBudget', 'policy/v1', 'PodDisruptionBudget', metadata, () =>
       budgetSpec({
         selector: budget?.selector ? { matchLabels: budget.selector } : labelSelector(this),
         replicas,
@@ -845,6 +848,15 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
         unhealthyPodEviction,
       }),
     );
+    const intent = disruption?._intent;
+    if (autoscale && intent) {
+      const range = { min: replicas, max: autoscale.max };
+      this._checkAtSynth(() => {
+        const minAvailable = isInApp(object) ? attempt(() => currentManifest(object))?.spec?.minAvailable : undefined;
+        return autoscaledBudgetProblems({ intent, range, isQuorum: members.decidesByMajority, minAvailable });
+      });
+    }
+    return object;
   }
 
   private spec(): kube.StatefulSetSpec {

@@ -1,5 +1,5 @@
 import { majority, tolerated } from '../../model/identity/quorum';
-import { betterBudget, verdictOn } from '../../model/objects/disruption/budget-verdict';
+import { betterBudget, quorumLostAfterScaling, verdictOn } from '../../model/objects/disruption/budget-verdict';
 import { budgetViews } from '../../model/objects/disruption/budget-view';
 import { fewest } from '../../model/objects/scale';
 import { voterCount } from '../../model/objects/servers/server-conditions';
@@ -16,6 +16,20 @@ export const pdbQuorum: Rule = {
   all: (all, report) => {
     for (const budget of budgetViews(all)) {
       const verdict = verdictOn(budget);
+      const scaledUp = verdict?.outcome === 'fits' ? quorumLostAfterScaling(budget) : undefined;
+      if (verdict && scaledUp) {
+        report({
+          object: budget.object,
+          path: verdict.path,
+          severity: 'warning',
+          message: causing(
+            `${verdict.written}: once StatefulSet ${shown(verdict.set.name)} is autoscaled to ${scaledUp.pods} pods, ${scaledUp.allowed} may be evicted at once, but its ${scaledUp.voters} voters need ${majority(scaledUp.voters)} for a majority`,
+            'a node drain can cost them their quorum',
+          ),
+          ...betterBudget(verdict),
+          set: verdict.set,
+        });
+      }
       if (verdict?.outcome !== 'quorum') continue;
       const { set, allowed, pods } = verdict;
       const members = voterCount(set, fewest(set));

@@ -53,6 +53,7 @@ export function singleReplica({
   if (
     fewest !== 1 ||
     disruption?._reason !== undefined ||
+    disruption?._intent?.maxUnavailable === 0 ||
     Number(budgetSpec({ selector: {}, replicas: 1, disruption }).minAvailable) > 0
   ) {
     return [];

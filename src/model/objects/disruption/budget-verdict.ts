@@ -65,6 +65,27 @@ export function verdictOn({
   return { ...common, outcome: allowed >= pods ? 'nothing' : 'fits', set: sets[0] };
 }
 
+/** The rounding of a percentage repeats after this many pods. */
+const ROUNDING_PERIOD = 100;
+
+/** A size within the range of an autoscaler at which a PodDisruptionBudget does not keep the majority of its only StatefulSet. */
+export function quorumLostAfterScaling({
+  sets,
+  spec,
+}: BudgetView): { readonly pods: number; readonly allowed: number; readonly voters: number } | undefined {
+  const [set] = sets;
+  if (sets.length !== 1 || most(set) <= fewest(set) || !needsMajority(set)) return undefined;
+  const field = (spec.minAvailable ?? undefined) === undefined ? 'maxUnavailable' : 'minAvailable';
+  const length = Math.min(most(set) - fewest(set), ROUNDING_PERIOD);
+  const sizes = [most(set), ...Array.from({ length }, (_, index) => fewest(set) + index)];
+  return sizes
+    .map((pods) => {
+      const allowed = allowedDisruptions(desiredHealthy(field, spec[field], pods) ?? pods, pods);
+      return { pods, allowed, voters: voterCount(set, pods) };
+    })
+    .find(({ allowed, voters }) => voters > 2 && allowed > tolerated(voters));
+}
+
 /** An autoscaler without a valid maximum proves no limit. */
 function mostPodsOf(set: SetView): number {
   const hasNoLimit = set.scaler !== undefined && set.scaler.max === undefined;
@@ -98,7 +119,8 @@ export function betterBudget({ set, pods }: BudgetVerdict): { readonly fix: stri
       fix: 'run 3 members with maxUnavailable: 1, because 2 members lose their quorum if either is evicted; or choose a value explicitly and acknowledge the finding',
     };
   }
-  if (members !== pods) return ONE_AT_A_TIME;
+  // A fixed minAvailable is no majority once an autoscaler has added pods.
+  if (members !== pods || most(set) > pods) return ONE_AT_A_TIME;
   const minAvailable = majority(members);
   return {
     fix: `write minAvailable: ${minAvailable}, or maxUnavailable: 1`,
