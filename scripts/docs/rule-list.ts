@@ -109,7 +109,7 @@ export const OF_THE_DECLARATION: ReadonlyArray<
     'prop-ignored',
     'warning',
     true,
-    'a workload gets no prop of cdk8s-plus that has no effect on it, such as `strategy`',
+    'a workload gets no option that has no effect on it, such as `strategy` of cdk8s-plus, or `upstreams` without `restrictEgress`',
   ],
   [
     'pdb-autoscale-range',

@@ -169,7 +169,7 @@ export const TOKEN_NOT_MOUNTED = 'token-not-mounted';
 /** A container runs as root, and our default has dropped all its capabilities. */
 export const ROOT_WITHOUT_CAPABILITIES = 'root-without-capabilities';
 
-/** A prop of a cdk8s-plus workload has no effect on ours. */
+/** A prop or an option has no effect. */
 export const PROP_IGNORED = 'prop-ignored';
 
 /** A `Disruption` holds for `autoscale.min` pods, but not for more. */

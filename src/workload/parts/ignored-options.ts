@@ -1,6 +1,6 @@
 import type { ApiObjectMetadataDefinition } from 'cdk8s';
-import { POD_METADATA_IGNORED } from '../../rules/rule';
-import type { ClientServiceOptions } from '../service-options';
+import { POD_METADATA_IGNORED, PROP_IGNORED } from '../../rules/rule';
+import type { ClientServiceOptions, PeerNetworkPolicyOptions } from '../service-options';
 import type { StatefulWorkloadProps } from '../stateful-workload-props';
 import { attempt } from '../synth/plain';
 import type { DeclarationProblem } from '../validation/problem';
@@ -25,6 +25,40 @@ export function ignoredOptions({ headlessService, budget, disruption }: Stateful
     });
   }
   return [...problems, ...servicePortProblems('headlessService', headlessService ?? {})];
+}
+
+/** Warns about the options of a NetworkPolicy that work only together with another one. */
+export function ignoredPolicyOptions(call: string, options: PeerNetworkPolicyOptions): DeclarationProblem[] {
+  const problems: DeclarationProblem[] = [];
+  if (options.upstreams?.length && !options.restrictEgress) {
+    problems.push(
+      propIgnored({
+        field: `${call}.upstreams`,
+        message:
+          'upstreams has no effect without restrictEgress in the same call, so these destinations stay blocked if isolate or another policy blocks them',
+        fix: 'write restrictEgress: true in this call, which replaces isolate and blocks all other destinations except the members and DNS; or leave upstreams out',
+      }),
+    );
+  }
+  if (options.clientPorts?.length && options.clients === undefined) {
+    problems.push(
+      propIgnored({
+        field: `${call}.clientPorts`,
+        message: 'clientPorts has no effect without clients in the same call, so it neither opens nor closes a port',
+        fix: 'list those who may use these ports in clients, or leave clientPorts out',
+      }),
+    );
+  }
+  return problems;
+}
+
+/** It is only a warning, because earlier releases accepted the declaration. */
+export function propIgnored({
+  field,
+  message,
+  fix,
+}: Pick<DeclarationProblem, 'field' | 'message' | 'fix'>): DeclarationProblem {
+  return { ruleId: PROP_IGNORED, severity: 'warning', acknowledgeable: true, field, message, fix };
 }
 
 /** Reports the fields of the pods' metadata that are not rendered, whether a prop or a later call has set them. */

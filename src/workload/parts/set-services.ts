@@ -14,7 +14,7 @@ import {
   pick,
 } from './exposure';
 import { externalAnnotations, externalProblems, externalSpec } from './external-services';
-import { servicePortProblems } from './ignored-options';
+import { ignoredPolicyOptions, servicePortProblems } from './ignored-options';
 import { policyPeer } from './policy-peer';
 import { POD_NAME_LABEL } from '../../model/identity/labels';
 import { clientServiceName, externalServiceName, jobPolicyName, peerServiceName } from '../../model/identity/names';
@@ -226,7 +226,10 @@ export class SetServices {
       missing: 'the NetworkPolicy would allow no traffic',
     };
     this.policies.push(options);
-    this.declaration.report(...clientGroupProblems(exposure.field, clientGroups));
+    this.declaration.report(
+      ...clientGroupProblems(exposure.field, clientGroups),
+      ...ignoredPolicyOptions(exposure.field, options),
+    );
     this.exposures.push(
       { ...exposure, list: 'clientPorts', ports: clientPorts },
       ...clientGroups.map(({ ports }, index) => ({ ...exposure, list: `clientGroups[${index}].ports`, ports })),

@@ -30,6 +30,7 @@ function forDeclaration(finding: DetailedFinding): DetailedFinding {
   if (finding.subjects?.remedy) return withRemedyInCode(finding, finding.subjects.remedy);
   if (hasPlaceholderNamespace(finding)) return placeholderNamespace(finding);
   if (isTwin(finding)) return duplicateWorkload(finding);
+  if (isSecondPolicy(finding)) return { ...finding, fix: ONE_POLICY };
   return finding;
 }
 
@@ -59,6 +60,15 @@ function placeholderNamespace(finding: DetailedFinding): DetailedFinding {
   );
   const fix = `make one chart for each namespace, as ${manualPage('guides/gitops.md#set-the-namespace-in-the-chart')} shows`;
   return { ...finding, ...messageFields(message), fix };
+}
+
+const ONE_POLICY =
+  'call addNetworkPolicy() once with all options, and write restrictEgress: true there in place of isolate, which is such a call too';
+
+/** Whether one workload has created two NetworkPolicies with the same name. */
+function isSecondPolicy({ ruleId, subjects, constructPath }: DetailedFinding): boolean {
+  const isOwnPolicy = (path: string) => path.startsWith(`${constructPath}/NetworkPolicy`);
+  return ruleId === 'duplicate-object' && subjects?.declaredBy?.every(isOwnPolicy) === true;
 }
 
 function duplicateWorkload(finding: DetailedFinding): DetailedFinding {

@@ -1,0 +1,36 @@
+import * as kplus from 'cdk8s-plus-28';
+import type { PeerNetworkPolicyOptions } from '../../src';
+import { db, mistakes, refusal, rendered } from '../support';
+
+describe('upstreams', () => {
+  function withUpstream(isolate: boolean, options: PeerNetworkPolicyOptions) {
+    const declared = db({ isolate });
+    const upstreams = [kplus.NetworkPolicyIpBlock.ipv4(declared.chart, 'store', '192.0.2.0/24')];
+    declared.workload.addNetworkPolicy({ upstreams, ...options });
+    return declared;
+  }
+
+  test('beside isolate is refused with the advice to use restrictEgress instead', () => {
+    expect(refusal(withUpstream(true, {}).chart)).toContain('write restrictEgress: true there in place of isolate');
+  });
+
+  test('gets a warning in a policy without restrictEgress', () => {
+    expect(mistakes(withUpstream(true, { name: 'more' }).workload)).toMatchObject([
+      { ruleId: 'prop-ignored', severity: 'warning', path: 'addNetworkPolicy("more").upstreams' },
+    ]);
+  });
+
+  test('is allowed once that advice is followed', () => {
+    const { chart, workload } = withUpstream(false, { restrictEgress: true });
+    expect(mistakes(workload)).toEqual([]);
+    expect(rendered(chart)['NetworkPolicy/db'].spec.egress).toContainEqual({
+      to: [{ ipBlock: { cidr: '192.0.2.0/24' } }],
+    });
+  });
+});
+
+test('clientPorts without clients gets a warning', () => {
+  const { workload } = db();
+  workload.addNetworkPolicy({ clientPorts: ['sql'] });
+  expect(mistakes(workload)).toMatchObject([{ ruleId: 'prop-ignored', path: 'addNetworkPolicy("db").clientPorts' }]);
+});
