@@ -1,3 +1,4 @@
+import { mistypedProps } from './parts/mistyped-props';
 import { ApiObjectMetadata } from 'cdk8s';
 import { Construct } from 'constructs';
 import { withDefaultMetadata } from './defaults/metadata';
@@ -113,7 +114,12 @@ export class PodDisruptionBudget extends PlainObject {
     const stands = ({ ruleId, acknowledgeable }: DeclarationProblem) =>
       !acknowledgeable || acknowledged({ metadata }, ruleId!) === undefined;
     const acknowledgements = acknowledgementProblems(Object.entries(this.input.acknowledge ?? {}));
-    return [...this.shape(), ...this.arithmetic(), ...acknowledgements]
+    return [
+      ...this.shape(),
+      ...this.arithmetic(),
+      ...mistypedProps({ members: this.input.members }),
+      ...acknowledgements,
+    ]
       .filter(stands)
       .map((problem) => declared(this, this.node.path, problem));
   }

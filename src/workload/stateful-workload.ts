@@ -1,3 +1,4 @@
+import { mistypedProps } from './parts/mistyped-props';
 import { currentManifest } from './synth/current-manifest';
 import { autoscaledBudgetProblems } from './validation/autoscaled-budget';
 import { isInApp } from './synth/in-tree';
@@ -201,7 +202,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
     this.apiObject = this.statefulSet;
     this.node.defaultChild = this.statefulSet;
     this.declaration = new Declaration(this, props, this.settings, this.members, () => this.registry.changed());
-    this.declaration.report(...ofName, ...plusPropProblems(props));
+    this.declaration.report(...ofName, ...plusPropProblems(props), ...mistypedProps(props));
     this.declaration.report(...labelProblems(this.selectorLabels, props.podMetadata?.labels), ...ignoredOptions(props));
     this.declaredPod = new DeclaredPod(this, props, this.level, this.declaration, this.registry);
     if (this.level === 'baseline') {

@@ -34,3 +34,16 @@ test('clientPorts without clients gets a warning', () => {
   workload.addNetworkPolicy({ clientPorts: ['sql'] });
   expect(mistakes(workload)).toMatchObject([{ ruleId: 'prop-ignored', path: 'addNetworkPolicy("db").clientPorts' }]);
 });
+
+test.each([
+  ['podDefaults', 'recommended'],
+  ['members', 'quorum'],
+  ['disruption', { maxUnavailable: 1 }],
+])('%s gets a warning for %j, which is not an instance of its class', (prop, value) => {
+  const [first] = mistakes(db({ [prop]: value }).workload);
+  expect(first).toMatchObject({ ruleId: 'prop-ignored', severity: 'warning', path: prop });
+});
+
+test.each(['spread', 'updatePolicy'])('%s fails the synth if it is a string', (prop) => {
+  expect(() => rendered(db({ [prop]: 'none' }).chart)).toThrow();
+});
