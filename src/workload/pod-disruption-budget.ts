@@ -13,7 +13,7 @@ import { DeclarationProblem, declared } from './validation/problem';
 import { settings } from './validation/settings';
 import { isDnsSubdomain } from '../model/identity/dns-names';
 import { IGNORE_ANNOTATION, ignoreLines } from '../model/identity/labels';
-import { MAX_NAME } from '../model/identity/names';
+import { MAX_NAME, nameFromId } from '../model/identity/names';
 import { majority } from '../model/identity/quorum';
 import { acknowledged } from '../rules/engine';
 import { Finding } from '../rules/finding';
@@ -24,7 +24,7 @@ export interface PodDisruptionBudgetProps {
   /**
    * Name, namespace, labels and annotations of the object.
    *
-   * @default - named after the construct id
+   * @default - named after the construct id, such as `web-budget` for `WebBudget`
    */
   readonly metadata?: ApiObjectMetadata;
 
@@ -90,7 +90,7 @@ export class PodDisruptionBudget extends PlainObject {
    * @param props the pods to protect, and how many of them can be unavailable
    */
   public constructor(scope: Construct, id: string, props: PodDisruptionBudgetProps) {
-    super(scope, id, 'policy/v1', 'PodDisruptionBudget', { name: id, ...props.metadata }, () =>
+    super(scope, id, 'policy/v1', 'PodDisruptionBudget', { name: nameFromId(id), ...props.metadata }, () =>
       budgetSpec(withSelector(props)),
     );
     this.input = props;

@@ -94,7 +94,7 @@ test('a PodDisruptionBudget with Disruption.none() is rejected', () => {
 });
 
 test('the PodDisruptionBudget construct reports an invalid name, selector and number of replicas all at once', () => {
-  expect(refused({ replicas: 1.5, selector: {} }, 'Web').map((line) => line.split(':')[0])).toEqual([
+  expect(refused({ replicas: 1.5, selector: {} }, 'Web_1').map((line) => line.split(':')[0])).toEqual([
     'declaration',
     'pdb-selector-empty',
     'declaration',
@@ -109,4 +109,12 @@ test('a PodDisruptionBudget that blocks every drain or endangers a quorum is rej
   const chosen = spec({ replicas: 2, members: Members.quorum(), disruption: Disruption.allowOutage('a test cluster') });
   expect(chosen.metadata.annotations['cdk8s-stateful.dev/ignore'].split('\n')[1]).toBe('pdb-quorum: a test cluster');
   expect(spec({ disruption: Disruption.blockDrains('moved by hand') }).spec.minAvailable).toBe(3);
+});
+
+test.each([
+  ['WebBudget', 'web-budget'],
+  ['web.v2', 'web.v2'],
+])('a PodDisruptionBudget with the id %s is called %s', (id, name) => {
+  const budget = new PodDisruptionBudget(chart(), id, { selector: { app: 'web' }, replicas: 3 });
+  expect(budget.chart.toJson()[0].metadata.name).toBe(name);
 });
