@@ -2,7 +2,7 @@ import { mistypedProps } from './parts/mistyped-props';
 import { ApiObjectMetadata } from 'cdk8s';
 import { Construct } from 'constructs';
 import { withDefaultMetadata } from './defaults/metadata';
-import { defaultsOf } from './defaults/scopes';
+import { defaultsOf, missedDefaults } from './defaults/scopes';
 import { Disruption, UnhealthyPodEviction } from './disruption';
 import { Members } from './members';
 import { BudgetInput, budgetSpec, singleReplica } from './parts/budget';
@@ -117,6 +117,7 @@ export class PodDisruptionBudget extends PlainObject {
     return [
       ...this.shape(),
       ...this.arithmetic(),
+      ...missedDefaults(this),
       ...mistypedProps({ members: this.input.members }),
       ...acknowledgements,
     ]

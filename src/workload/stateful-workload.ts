@@ -8,7 +8,7 @@ import { Construct, IConstruct } from 'constructs';
 import { ClaimOptions, ClaimTemplate, RestoreClaimsOptions } from './claim-template';
 import type { DefaultsLevel } from './defaults/level';
 import { withDefaultMetadata } from './defaults/metadata';
-import { type Defaults, defaultsOf } from './defaults/scopes';
+import { type Defaults, defaultsOf, missedDefaults } from './defaults/scopes';
 import { memberSelectorCheck } from './defaults/selected-by-defaults';
 import { JobOptions } from './job-options';
 import { Members } from './members';
@@ -66,10 +66,10 @@ import { missedZoneProblems } from './validation/dns-zones';
 import { labelProblems } from './validation/label-problems';
 import { ownNameProblems } from './validation/own-name-places';
 import type { DeclarationProblem, SynthCheck } from './validation/problem';
-import { removedServiceProblems } from './validation/removed-service';
+import { removedServiceProblems, removedSourceProblems } from './validation/removed-objects';
 import { rootWithoutCapabilitiesProblems } from './validation/root-without-capabilities';
 import { fewestReplicas, wholeSeconds } from './validation/scale-problems';
-import { scaleTarget } from './validation/scale-targets';
+import { isCalledByAutoscaler, scaleTarget } from './validation/scale-targets';
 import { ClusterSettings, settings } from './validation/settings';
 import { unknownUserProblems } from './validation/unknown-user';
 import * as labels from '../model/identity/labels';
@@ -141,8 +141,8 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   private readonly setServices: SetServices;
   private readonly memberClaims: MemberClaims;
   private readonly synthChecks: SynthCheck[] = [];
-  /** Whether an autoscaler of cdk8s-plus targets the workload. */
-  private scaled = false;
+  /** Who has called `markHasAutoscaler()`. An autoscaler may have been removed from the app since. */
+  private markedBy?: 'autoscaler' | 'user';
   private podMeta?: ApiObjectMetadataDefinition;
   /** The cached identity. It is cleared when a volume claim template or per-pod Services are added. */
   private known?: StatefulIdentity;
@@ -202,7 +202,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
     this.apiObject = this.statefulSet;
     this.node.defaultChild = this.statefulSet;
     this.declaration = new Declaration(this, props, this.settings, this.members, () => this.registry.changed());
-    this.declaration.report(...ofName, ...plusPropProblems(props), ...mistypedProps(props));
+    this.declaration.report(...ofName, ...plusPropProblems(props), ...mistypedProps(props), ...missedDefaults(scope));
     this.declaration.report(...labelProblems(this.selectorLabels, props.podMetadata?.labels), ...ignoredOptions(props));
     this.declaredPod = new DeclaredPod(this, props, this.level, this.declaration, this.registry);
     if (this.level === 'baseline') {
@@ -670,7 +670,8 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
 
   /** Called by a cdk8s-plus autoscaler that targets this workload. You do not need to call it. */
   public markHasAutoscaler(): void {
-    this.hasAutoscaler = this.scaled = true;
+    this.hasAutoscaler = true;
+    this.markedBy = isCalledByAutoscaler() ? 'autoscaler' : 'user';
     this.registry.changed();
   }
 
@@ -692,6 +693,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
       ...exposed,
       ...ignoredPodMetadata(this.podMetadata),
       ...removedServiceProblems(this, this.ownService, app),
+      ...removedSourceProblems(this, this._objects, app),
       ...attachedProblems(pod.attached),
       ...this.synthChecks.flatMap((check) => check(app)),
       ...this._corrections.problems(this._inServerClass ? 'server class' : 'workload'),
@@ -699,10 +701,10 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   }
 
   /** @internal */
-  public _autoscalerProblems(scaled: ReadonlySet<string>): readonly Finding[] {
-    return this.scaled || scaled.has(scaleTarget(this.metadata.namespace, this.name))
-      ? []
-      : this.declaration.unscaled();
+  public _autoscalerProblems(scaled: ReadonlySet<string>, app: AppObjects): readonly Finding[] {
+    if (this.markedBy === 'user' || scaled.has(scaleTarget(this.metadata.namespace, this.name))) return [];
+    if (this.markedBy === 'autoscaler') return app.hasAutoscalerOf(this) ? [] : this.declaration.autoscalerRemoved();
+    return this.declaration.unscaled();
   }
 
   /** @internal */

@@ -1,13 +1,17 @@
-import { ApiObject, App, Chart, Testing } from 'cdk8s';
+import { ApiObject, App, Chart, Cron, JsonPatch, Size, Testing } from 'cdk8s';
+import * as kplus from 'cdk8s-plus-28';
 import { Construct } from 'constructs';
 import {
   CoreDnsPatch,
+  Credentials,
   CurrentCorefile,
   Disruption,
   DnsPlatform,
   FastApp,
   IdentitySnapshot,
   Memcached,
+  PlatformDefaults,
+  Postgres,
   type StatefulWorkload,
 } from '../../src';
 import { chart, db, mistakes, refusal, rendered, ruleIds } from '../support';
@@ -139,5 +143,84 @@ describe('CoreDnsPatch', () => {
     scope.node.tryRemoveChild('db');
     expect(App.of(scope).synthYaml()).toContain('kind: ConfigMap');
     expect(printed.mock.calls).toEqual([[expect.stringContaining('the patch still covers the removed workloads')]]);
+  });
+});
+
+test.each([{ min: 3, max: 9 }, undefined])(
+  'an autoscaler in another chart counts until it is removed (autoscale: %j)',
+  (autoscale) => {
+    const warnings = (isRemoved: boolean): string[] => {
+      const { chart: scope, workload } = db({ replicas: undefined, autoscale, disruption: Disruption.allowOutage('a test') });
+      const other = new Chart(App.of(scope), 'other', { namespace: 'prod' });
+      new kplus.HorizontalPodAutoscaler(other, 'hpa', { target: workload, minReplicas: 3, maxReplicas: 9 });
+      if (isRemoved) other.node.tryRemoveChild('hpa');
+      return ruleIds(workload, 'warning');
+    };
+    expect([warnings(false), warnings(true)]).toEqual([[], ['autoscaler-missing']]);
+  },
+);
+
+describe('PlatformDefaults that are added after a removal', () => {
+  test.each(['chart', 'app'])('to the %s get a warning, and change no claim template', (place) => {
+    const scope = chart();
+    PlatformDefaults.of(scope).add({ priorityClassName: 'high' });
+    db({}, scope);
+    scope.node.tryRemoveChild('db');
+    PlatformDefaults.of(place === 'app' ? App.of(scope) : scope).add({ storageClassName: 'fast' });
+    expect(mistakes(db({}, scope).workload)).toMatchObject([{ severity: 'warning', path: 'PlatformDefaults' }]);
+    expect(JSON.stringify(rendered(scope))).not.toContain('fast');
+  });
+
+  test('apply without a warning if they are the first ones', () => {
+    const { chart: scope } = db();
+    scope.node.tryRemoveChild('db');
+    PlatformDefaults.of(scope).add({ storageClassName: 'fast' });
+    expect(mistakes(db({}, scope).workload)).toEqual([]);
+    expect(JSON.stringify(rendered(scope))).toContain('fast');
+  });
+});
+
+test.each(['before', 'after'])(
+  'a Job that is added %s the policy of isolate is replaced gets only the new policy',
+  (when) => {
+    const { chart: scope, workload } = db({ isolate: true });
+    if (when === 'before') workload.addJob('setup', { command: ['true'] });
+    workload.node.tryRemoveChild('NetworkPolicy');
+    workload.addNetworkPolicy({
+      restrictEgress: true,
+      upstreams: [kplus.NetworkPolicyIpBlock.ipv4(scope, 'store', '192.0.2.0/24')],
+    });
+    if (when === 'after') workload.addJob('setup', { command: ['true'] });
+    const policies = Testing.synth(scope).filter(({ metadata }) => metadata.name === 'db-jobs');
+    expect(policies.map((policy) => JSON.stringify(policy))).toEqual([expect.stringContaining('192.0.2.0')]);
+  },
+);
+
+describe('a removed object that pods need', () => {
+  test.each(['Scripts', 'DatabaseScripts', 'BackupClaim'])('gets a warning if it is the child %s of a server', (id) => {
+    const storage = Size.gibibytes(20);
+    const server = new Postgres(chart(), 'pg', {
+      version: '17.11-trixie',
+      storage,
+      credentials: Credentials.fromSecretName('pg'),
+      backup: { schedule: Cron.daily(), storage },
+    });
+    server.addDatabase('shop', { credentials: Credentials.fromSecretName('shop') });
+    server.node.tryRemoveChild(id);
+    expect(mistakes(server.workload).filter(({ ruleId }) => ruleId === 'referenced-objects-exist')).toMatchObject([
+      { severity: 'warning', path: `tryRemoveChild("${id}")` },
+    ]);
+  });
+
+  test.each(['replaced', 'no longer used'])('gets a warning until it is %s', (cure) => {
+    const { chart: scope, workload } = db();
+    workload.addPodFile('/etc/db.conf', '{name}');
+    const files = (workload.node.findChild('PodFiles') as ApiObject).toJson();
+    workload.node.tryRemoveChild('PodFiles');
+    expect(ruleIds(workload, 'warning')).toEqual(['referenced-objects-exist']);
+
+    if (cure === 'replaced') new ApiObject(scope, 'mine', files);
+    else workload.statefulSet.addJsonPatch(JsonPatch.replace('/spec/template/spec/volumes/0/configMap/name', 'other'));
+    expect(mistakes(workload)).toEqual([]);
   });
 });

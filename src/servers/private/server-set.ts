@@ -1,3 +1,4 @@
+import { removedSourceProblems } from '../../workload/validation/removed-objects';
 import { basename } from 'path';
 import { ApiObject, ApiObjectMetadata, JsonPatch } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
@@ -66,6 +67,8 @@ export class ServerSet {
   public readonly scriptFiles: Record<string, string> = {};
   /** The names that `addDatabase()` has been called with. */
   public readonly addedDatabases: string[] = [];
+  /** The objects beside the workload, including those that the user has removed. */
+  public readonly objects: ApiObject[] = [];
   public access!: Access;
   private readonly services: string[] = [];
   private readonly volumeContents = new Map<string, VolumeContent>();
@@ -90,6 +93,7 @@ export class ServerSet {
     );
     this.tokens = new TokenValues(this.workload.statefulSet);
     this.workload._checkAtSynth(namespaceCheck(this.workload, props), ...tokenChecks(this));
+    this.workload._checkAtSynth((app) => removedSourceProblems(scope, this.objects, app));
     this.annotate();
     this.image = this.serverImage(digest);
     const settings = Object.entries({ ...definition.defaultSettings, ...props.settings });
@@ -226,7 +230,7 @@ export class ServerSet {
       metadata: { ...metadata, namespace, labels: { ...labels, ...metadata.labels } },
       ...body,
     });
-    withDefaultMetadata(object, this.defaults);
+    this.objects.push(withDefaultMetadata(object, this.defaults));
     if (kind === 'ConfigMap') {
       this.report(
         ...configMapWarnings(CONFIG_MAP_SIZE, { apiVersion, kind, metadata: object.metadata.toJson(), ...body }),

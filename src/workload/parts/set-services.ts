@@ -1,3 +1,4 @@
+import { isBelow } from '../synth/in-tree';
 import { ApiObject } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { type ClientSelector, clientSelectorProblems } from './client-selector';
@@ -38,6 +39,14 @@ interface ServicesOwner extends kplus.Workload {
   readonly identity: StatefulIdentity;
 }
 
+/** One call of `addNetworkPolicy()`. */
+interface Policy {
+  readonly options: PeerNetworkPolicyOptions;
+  readonly object: ApiObject;
+  /** The policy that gives the Jobs the same egress. */
+  ofJobs?: ApiObject;
+}
+
 const POLICY_API = 'networking.k8s.io/v1';
 
 /** Reports necessary traffic that the workload's NetworkPolicies block. */
@@ -58,7 +67,7 @@ export class SetServices {
   public readonly clientNames: string[] = [];
   /** All references to container ports, for `problems()` to check. */
   private readonly exposures: Exposure[];
-  private readonly policies: PeerNetworkPolicyOptions[] = [];
+  private readonly policies: Policy[] = [];
   private readonly selectors: ClientSelector[] = [];
   private peers?: ApiObject[];
   /** The labels of the pods of the Jobs, if there are any. */
@@ -84,7 +93,7 @@ export class SetServices {
     return [
       ...this.exposures.flatMap((exposure) => exposureProblems(exposure, ports)),
       ...this.selectors.flatMap((selector) => clientSelectorProblems(selector, this.owner)),
-      ...this.policyChecks.flatMap((check) => check(this.policies)),
+      ...this.policyChecks.flatMap((check) => check(this.remainingPolicies().map(({ options }) => options))),
     ];
   }
 
@@ -225,7 +234,6 @@ export class SetServices {
       field: `addNetworkPolicy(${JSON.stringify(name)})`,
       missing: 'the NetworkPolicy would allow no traffic',
     };
-    this.policies.push(options);
     this.declaration.report(
       ...clientGroupProblems(exposure.field, clientGroups),
       ...ignoredPolicyOptions(exposure.field, options),
@@ -234,18 +242,34 @@ export class SetServices {
       { ...exposure, list: 'clientPorts', ports: clientPorts },
       ...clientGroups.map(({ ports }, index) => ({ ...exposure, list: `clientGroups[${index}].ports`, ports })),
     );
-    const policy = this.make(this.freeId('NetworkPolicy'), POLICY_API, 'NetworkPolicy', { name }, () =>
+    const object = this.make(this.freeId('NetworkPolicy'), POLICY_API, 'NetworkPolicy', { name }, () =>
       this.policySpec(options),
     );
-    this.addJobPolicy(options);
-    return policy;
+    this.removeReplacedJobPolicies(name);
+    const policy: Policy = { options, object };
+    this.policies.push(policy);
+    this.addJobPolicy(policy);
+    return object;
   }
 
   /** Lets the pods with these labels through all NetworkPolicies, including those that are added later. */
   public admitJobs(labels: Record<string, string>): void {
     if (this.jobs) return;
     this.jobs = labels;
-    for (const options of this.policies) this.addJobPolicy(options);
+    for (const policy of this.remainingPolicies()) this.addJobPolicy(policy);
+  }
+
+  private remainingPolicies(): Policy[] {
+    return this.policies.filter(({ object }) => isBelow(object, this.owner));
+  }
+
+  /** A policy that takes the name of a removed one replaces it for the Jobs too. */
+  private removeReplacedJobPolicies(name: string): void {
+    const { owner } = this;
+    for (const { object, ofJobs } of this.policies) {
+      const isReplaced = object.name === name && !isBelow(object, owner);
+      if (isReplaced && ofJobs && isBelow(ofJobs, owner)) owner.node.tryRemoveChild(ofJobs.node.id);
+    }
   }
 
   private declareClient(name: string): void {
@@ -276,11 +300,12 @@ export class SetServices {
     });
   }
 
-  private addJobPolicy(options: PeerNetworkPolicyOptions): void {
+  private addJobPolicy(policy: Policy): void {
+    const { options } = policy;
     const { jobs, owner } = this;
     if (!jobs || !options.restrictEgress) return;
     const name = jobPolicyName(options.name ?? owner.name);
-    this.make(this.freeId('JobNetworkPolicy'), POLICY_API, 'NetworkPolicy', { name }, () =>
+    policy.ofJobs = this.make(this.freeId('JobNetworkPolicy'), POLICY_API, 'NetworkPolicy', { name }, () =>
       jobPolicySpec(jobs, { selector: owner.matchLabels, upstreams: this.upstreamsOf(options) }),
     );
   }

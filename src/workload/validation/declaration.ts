@@ -166,6 +166,21 @@ export class Declaration {
         ]);
   }
 
+  /** The warning for a workload whose autoscaler is no longer in the app. */
+  public autoscalerRemoved(): Finding[] {
+    return this.open([
+      {
+        ruleId: AUTOSCALER_MISSING,
+        severity: 'warning',
+        acknowledgeable: true,
+        field: 'autoscale',
+        message:
+          'the HorizontalPodAutoscaler has been removed, but spec.replicas is still omitted, so a new StatefulSet starts with 1 replica and stays at 1',
+        fix: `keep it; or do not create it, and write replicas in place of autoscale; or, if it is created elsewhere, acknowledge('${AUTOSCALER_MISSING}', '<where>')`,
+      },
+    ]);
+  }
+
   /** Writes the acknowledgements into the ignore annotation, after any lines that the user put there directly. */
   private write(): void {
     if (this.acknowledged.size === 0) return;

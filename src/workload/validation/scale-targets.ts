@@ -16,3 +16,11 @@ export function scaleTargets(objects: readonly any[]): ReadonlySet<string> {
 export function scaleTarget(namespace: string | undefined, name: string): string {
   return `${resolvedValue(namespace) || DEFAULT_NAMESPACE}/${name}`;
 }
+
+/**
+ * Whether the constructor of a cdk8s-plus autoscaler is running. It does not pass itself to `markHasAutoscaler()`, which
+ * users may also call for an autoscaler outside the app, and searching the app at each call would take quadratic time.
+ */
+export function isCalledByAutoscaler(): boolean {
+  return String(new Error().stack).includes('new HorizontalPodAutoscaler ');
+}

@@ -95,6 +95,7 @@ function addClaim(set: ServerSet, name: string, storage: Size, storageClassName?
   });
   withClaimMetadata(set, claim);
   set.workload._backupClaim = name;
+  set.objects.push(claim);
   set.workload._checkAtSynth(handMadeVolumeCheck(set.workload, { field: 'backup.storage', name, storageClassName }));
   return claimVolume(set, 'BackupVolume', name);
 }
