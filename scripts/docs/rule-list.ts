@@ -118,6 +118,12 @@ export const OF_THE_DECLARATION: ReadonlyArray<
     'the PodDisruptionBudget keeps what `disruption` asks for over the whole range of `autoscale`',
   ],
   [
+    'server-helper-settings',
+    'warning',
+    true,
+    '`inheritPodSettings` says whether backups and other helper pods get the runtime class, scheduler and DNS settings of their server',
+  ],
+  [
     'pod-metadata-ignored',
     'warning',
     true,

@@ -175,6 +175,9 @@ export const PROP_IGNORED = 'prop-ignored';
 /** A `Disruption` holds for `autoscale.min` pods, but not for more. */
 export const PDB_AUTOSCALE_RANGE = 'pdb-autoscale-range';
 
+/** A helper pod lacks the runtime class, scheduler or DNS settings of its server. */
+export const HELPER_SETTINGS = 'server-helper-settings';
+
 /** Reported for labels, annotations and variables without a value. */
 export const ENTRY_WITHOUT_VALUE = 'entry-without-value';
 
@@ -284,6 +287,7 @@ export const OF_DECLARATIONS: readonly string[] = [
   POD_FILES_SIZE,
   POD_METADATA_IGNORED,
   PROP_IGNORED,
+  HELPER_SETTINGS,
   PDB_AUTOSCALE_RANGE,
   SOFTWARE_EMPTY_MEMBER,
   SOFTWARE_CRASH_LOSS,

@@ -50,6 +50,13 @@ export interface HelperPodOptions {
    * @default - the default priority of the cluster
    */
   readonly priorityClassName?: string;
+
+  /**
+   * Whether the pod gets the `runtimeClassName`, `schedulerName`, `hostAliases` and `dnsConfig` of the server's pods.
+   *
+   * @default - false, with a warning if the server has one of these settings
+   */
+  readonly inheritPodSettings?: boolean;
 }
 
 /**

@@ -1,9 +1,9 @@
 import { readFileSync } from 'fs';
 import { join } from 'path';
-import { type Chart, Testing } from 'cdk8s';
+import { type ApiObject, type Chart, Cron, JsonPatch, Size, Testing } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
-import type { StatefulWorkloadProps } from '../../src';
-import { chart, db } from '../support';
+import { Credentials, Postgres, RestoreSource, type StatefulWorkloadProps } from '../../src';
+import { chart, db, set } from '../support';
 
 type Prop = keyof StatefulWorkloadProps;
 
@@ -66,4 +66,68 @@ test('the pod of a Job gets every prop that is listed as shared', () => {
   db(props, scope).workload.addJob('setup', { command: ['setup'] });
   const job = Testing.synth(scope).find(({ kind }) => kind === 'Job');
   for (const [, [, fields]] of shared) expect(job.spec.template.spec).toMatchObject(fields);
+});
+
+describe('the helper pods of a server', () => {
+  /** The props that a Job shares and a helper pod does not, each with the reason. */
+  const LEFT_OUT: { [P in Prop]?: string } = {
+    automountServiceAccountToken: 'our scripts do not use the API',
+    enableServiceLinks: 'our scripts do not read those variables',
+    priorityClassName: 'it has an option of its own, so that a backup need not preempt other pods',
+  };
+
+  function declare(inheritPodSettings?: boolean) {
+    const scope = chart();
+    const shared = Object.entries(sharedProps(scope));
+    const storage = Size.gibibytes(20);
+    const server = new Postgres(scope, 'db', {
+      version: '17.11-trixie',
+      storage,
+      credentials: Credentials.fromSecretName('db'),
+      backup: { schedule: Cron.daily(), verify: Cron.weekly(), storage, inheritPodSettings },
+      restoreFrom: RestoreSource.fromClaim('old-backup'),
+      restorePod: { inheritPodSettings },
+      databaseJobs: { inheritPodSettings },
+      workload: Object.fromEntries(shared.map(([prop, [value]]) => [prop, value])),
+    });
+    server.addDatabase('shop', { credentials: Credentials.fromSecretName('shop') });
+    const warnings = () => server.workload.findings.filter(({ ruleId }) => ruleId === 'server-helper-settings');
+    return { scope, server, shared, warnings };
+  }
+
+  test('get every prop that a Job shares with inheritPodSettings, unless it is listed as left out', () => {
+    const { scope, shared, warnings } = declare(true);
+    const helpers = Testing.synth(scope).filter(({ kind }) => ['Job', 'CronJob', 'Deployment'].includes(kind));
+    expect(helpers).toHaveLength(6);
+    for (const { spec } of helpers) {
+      const pod = (spec.jobTemplate?.spec ?? spec).template.spec;
+      for (const [prop, [, fields]] of shared) {
+        if (prop in LEFT_OUT) expect(pod).not.toMatchObject(fields);
+        else expect(pod).toMatchObject(fields);
+      }
+    }
+    expect(warnings()).toEqual([]);
+    expect(set(scope)).toEqual(set(declare().scope));
+  });
+
+  test('get a warning without that option, which false removes without changing a manifest', () => {
+    const [unset, declined] = [declare(), declare(false)];
+    expect(
+      unset
+        .warnings()
+        .map(({ path }) => path)
+        .sort(),
+    ).toEqual(['backup', 'backup', 'databaseJobs', 'restorePod']);
+    expect(declined.warnings()).toEqual([]);
+    expect(Testing.synth(declined.scope)).toEqual(Testing.synth(unset.scope));
+  });
+
+  test('get no warning about a setting that a patch has added', () => {
+    const { server, warnings } = declare();
+    const cronJob = server.node.findChild('Databases') as ApiObject;
+    cronJob.addJsonPatch(JsonPatch.add('/spec/jobTemplate/spec/template/spec/runtimeClassName', 'gvisor'));
+    expect(warnings().find(({ path }) => path === 'databaseJobs')!.message).toMatch(
+      /: schedulerName, hostAliases, dnsConfig$/,
+    );
+  });
 });

@@ -1,3 +1,4 @@
+import { inheritableSettings, missingSettings } from './inherited-settings';
 import { App, Chart, Lazy } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { requests } from './containers';
@@ -32,7 +33,7 @@ export interface HelperPod {
   readonly serviceAccount?: kplus.IServiceAccount;
   /** The user's options for the pod. `field` names their prop in messages. */
   readonly options?: HelperPodOptions;
-  readonly field?: string;
+  readonly field: string;
   /** Further fields of the pod spec. */
   readonly spec?: Partial<kube.PodSpec>;
   /** Changes the rendered pod spec, for what cdk8s-plus cannot declare. */
@@ -45,11 +46,13 @@ export interface HelperPod {
 export function helperTemplate(set: ServerSet, pod: HelperPod): kube.PodTemplateSpec {
   const { role, steps, serviceAccount, spec, together = 1, options = {}, finish = (whole) => whole } = pod;
   const { scope, defaults } = set;
+  const { inheritPodSettings } = options;
   set.report(...labelProblems(set, pod));
   // Evaluated at synth, so that the warning about missing corrections covers an affinity that is added later.
   set.workload._checkAtSynth(() => {
-    nodeAffinityOf(set);
-    return [];
+    const members = set.workload._podSpec();
+    nodeAffinityOf(set, members);
+    return inheritPodSettings === undefined ? missingSettings(set, members, role, pod.field) : [];
   });
   const sized = steps.map(({ task = 'small', ...step }) => ({
     ...step,
@@ -62,9 +65,9 @@ export function helperTemplate(set: ServerSet, pod: HelperPod): kube.PodTemplate
   });
   const produce = () => {
     const { containers, initContainers, volumes, automountServiceAccountToken, enableServiceLinks } = own._podSpec();
-    const { securityContext, imagePullSecrets, nodeSelector, tolerations, serviceAccountName } =
-      set.workload._podSpec();
-    const nodeAffinity = nodeAffinityOf(set);
+    const members = set.workload._podSpec();
+    const { securityContext, imagePullSecrets, nodeSelector, tolerations, serviceAccountName } = members;
+    const nodeAffinity = nodeAffinityOf(set, members);
     const declared = finish({
       containers,
       initContainers,
@@ -77,6 +80,7 @@ export function helperTemplate(set: ServerSet, pod: HelperPod): kube.PodTemplate
       tolerations,
       serviceAccountName: serviceAccount?.name ?? serviceAccountName,
       priorityClassName: options.priorityClassName ?? defaults.helperPriorityClassName,
+      ...(inheritPodSettings && inheritableSettings(members)),
       ...spec,
       ...(nodeAffinity && { affinity: { ...spec?.affinity, nodeAffinity } }),
     });
@@ -97,8 +101,8 @@ function roomOf(set: ServerSet, volume: string): number {
 }
 
 /** The affinities of the members to other pods are left out, because they could keep a backup away from its own server. */
-function nodeAffinityOf(set: ServerSet): kube.NodeAffinity | undefined {
-  const nodeAffinity = set.workload._podSpec().affinity?.nodeAffinity;
+function nodeAffinityOf(set: ServerSet, members: kube.PodSpec): kube.NodeAffinity | undefined {
+  const nodeAffinity = members.affinity?.nodeAffinity;
   return nodeAffinity && set.corrects(Corrections.V2, ON_ANY_NODE) ? nodeAffinity : undefined;
 }
 

@@ -43,12 +43,12 @@ export function addTrialRestore(set: ServerSet, method: TrialMethod, trial: Tria
   const name = trialRestoreName(set.name);
   set.addScripts('trial/trial.sh', method.script);
   set.scriptFiles[ALONE] = `${set.workload.identity.pod(set.first).name}\n`;
-  const { resources, podMetadata, priorityClassName } = backup;
+  const { resources, podMetadata, priorityClassName, inheritPodSettings } = backup;
   const template = helperTemplate(set, {
     role: ROLE,
     steps: trialSteps(set, method, trial),
     serviceAccount,
-    options: { podMetadata, priorityClassName, ...backup.verifyPod, resources },
+    options: { podMetadata, priorityClassName, inheritPodSettings, ...backup.verifyPod, resources },
     field: backup.verifyPod?.podMetadata ? 'backup.verifyPod' : 'backup',
     spec: { restartPolicy: 'Never', affinity: beside(set, 'claim' in place ? place.sharedWith : []) },
     finish: (spec) => withScratchStorage(set, withServer(set, spec), backup),
