@@ -118,6 +118,12 @@ export const OF_THE_DECLARATION: ReadonlyArray<
     'the PodDisruptionBudget keeps what `disruption` asks for over the whole range of `autoscale`',
   ],
   [
+    'prop-changed',
+    'warning',
+    true,
+    'your code does not change a value after passing it, if the construct reads that value later',
+  ],
+  [
     'server-helper-settings',
     'warning',
     true,

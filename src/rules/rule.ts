@@ -178,6 +178,9 @@ export const PDB_AUTOSCALE_RANGE = 'pdb-autoscale-range';
 /** A helper pod lacks the runtime class, scheduler or DNS settings of its server. */
 export const HELPER_SETTINGS = 'server-helper-settings';
 
+/** The caller has changed a value that a construct reads later. */
+export const PROP_CHANGED = 'prop-changed';
+
 /** Reported for labels, annotations and variables without a value. */
 export const ENTRY_WITHOUT_VALUE = 'entry-without-value';
 
@@ -288,6 +291,7 @@ export const OF_DECLARATIONS: readonly string[] = [
   POD_METADATA_IGNORED,
   PROP_IGNORED,
   HELPER_SETTINGS,
+  PROP_CHANGED,
   PDB_AUTOSCALE_RANGE,
   SOFTWARE_EMPTY_MEMBER,
   SOFTWARE_CRASH_LOSS,

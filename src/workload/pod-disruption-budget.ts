@@ -1,3 +1,4 @@
+import { type ChangeCheck, watch } from './validation/changed-props';
 import { mistypedProps } from './parts/mistyped-props';
 import { ApiObjectMetadata } from 'cdk8s';
 import { Construct } from 'constructs';
@@ -82,6 +83,7 @@ export interface PodDisruptionBudgetProps {
 export class PodDisruptionBudget extends PlainObject {
   /** @internal */
   public readonly _target: Target;
+  private readonly changes: ChangeCheck;
   private readonly input: PodDisruptionBudgetProps;
 
   /**
@@ -94,6 +96,7 @@ export class PodDisruptionBudget extends PlainObject {
       budgetSpec(withSelector(props)),
     );
     this.input = props;
+    this.changes = watch('', props, ['disruption', 'members', 'replicas', 'selector', 'unhealthyPodEviction']);
     this._target = settings(this, undefined, undefined).target;
     const { _reason: reason, _acknowledges: ruleIds } = props.disruption ?? Disruption.oneAtATime();
     const reasons = new Map(reason ? ruleIds.map((ruleId) => [ruleId, reason]) : []);
@@ -118,6 +121,7 @@ export class PodDisruptionBudget extends PlainObject {
       ...this.shape(),
       ...this.arithmetic(),
       ...missedDefaults(this),
+      ...this.changes(),
       ...mistypedProps({ members: this.input.members }),
       ...acknowledgements,
     ]

@@ -1,3 +1,5 @@
+import { watchWorkload } from './parts/read-later';
+import { type ChangeCheck, changedProp, watch } from './validation/changed-props';
 import { mistypedProps } from './parts/mistyped-props';
 import { currentManifest } from './synth/current-manifest';
 import { autoscaledBudgetProblems } from './validation/autoscaled-budget';
@@ -143,6 +145,9 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   private readonly synthChecks: SynthCheck[] = [];
   /** Who has called `markHasAutoscaler()`. An autoscaler may have been removed from the app since. */
   private markedBy?: 'autoscaler' | 'user';
+  /** These check the props that are read when the pods' metadata or the identity is first needed. */
+  private readonly changesOfPodMetadata: ChangeCheck[];
+  private readonly changesOfIdentity: ChangeCheck;
   private podMeta?: ApiObjectMetadataDefinition;
   /** The cached identity. It is cleared when a volume claim template or per-pod Services are added. */
   private known?: StatefulIdentity;
@@ -166,6 +171,8 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
       spread: false,
     });
     this.props = props;
+    this.changesOfPodMetadata = [watch('', props, ['podMetadata']), watch('', { selector: props.selector })];
+    this.changesOfIdentity = watch('', props, ['autoscale']);
     this._defaults = defaultsOf(scope);
     this._corrections = new ChosenCorrections(props.corrections);
     this.settings = settings(this, props.kubernetesVersion, props.clusterDomain);
@@ -204,6 +211,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
     this.declaration = new Declaration(this, props, this.settings, this.members, () => this.registry.changed());
     this.declaration.report(...ofName, ...plusPropProblems(props), ...mistypedProps(props), ...missedDefaults(scope));
     this.declaration.report(...labelProblems(this.selectorLabels, props.podMetadata?.labels), ...ignoredOptions(props));
+    this.declaration.expectUnchanged(...watchWorkload(props));
     this.declaredPod = new DeclaredPod(this, props, this.level, this.declaration, this.registry);
     if (this.level === 'baseline') {
       // cdk8s-plus assigns this property once, but fsGroup depends on the PVCs that are added later.
@@ -240,6 +248,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   /** The names that belong to the StatefulSet: pod names, DNS names, PVC names and peer lists. */
   public get identity(): StatefulIdentity {
     if (this.known) return this.known;
+    this.declaration.report(...this.changesOfIdentity());
     const { props, _target: target } = this;
     const identity = new StatefulIdentity({
       setName: this.name,
@@ -273,6 +282,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    */
   public get podMetadata(): ApiObjectMetadataDefinition {
     if (!this.podMeta) {
+      this.declaration.report(...this.changesOfPodMetadata.flatMap((check) => check()));
       const { podMetadata } = this.props;
       this.podMeta = new ApiObjectMetadataDefinition({
         ...podMetadata,
@@ -449,6 +459,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    */
   public addPodFile(path: string, template: string, options: PodFileOptions = {}): void {
     const files = (this.declaredPod.files ??= new PodFiles(this, (...object) => this.object(...object)));
+    this.declaration.expectUnchanged(watch(`addPodFile(${JSON.stringify(path)}).`, { ...options }));
     this.declaration.report(...files.add({ ...options, path, template }));
     this.declaration.use.own();
     this.declaration.use.derived('the list of files that addPodFile() renders', false);
@@ -816,6 +827,10 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
       },
       body,
     );
+    const [first = object] = this._objects;
+    if (object.metadata.namespace !== first.metadata.namespace) {
+      this._checkAtSynth(() => [changedProp('metadata.namespace')]);
+    }
     this._objects.push(withDefaultMetadata(object, this._defaults));
     this.registry.changed();
     return object;

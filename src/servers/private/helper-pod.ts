@@ -1,4 +1,5 @@
 import { inheritableSettings, missingSettings } from './inherited-settings';
+import { watch } from '../../workload/validation/changed-props';
 import { App, Chart, Lazy } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { requests } from './containers';
@@ -92,6 +93,14 @@ export function helperTemplate(set: ServerSet, pod: HelperPod): kube.PodTemplate
     labels: helperPodLabels(set, role, labels),
     annotations: defaults.podAnnotations ? { ...defaults.podAnnotations, ...annotations } : annotations,
   };
+  set.workload._checkAtSynth(
+    watch('', set.props, ['arbitraryUser']),
+    watch(`${pod.field}.`, options, ['priorityClassName']),
+    watch(`${pod.field}.`, {
+      'podMetadata.annotations': metadata.annotations,
+      'resources': sized.map(({ resources }) => resources),
+    }),
+  );
   return { metadata, spec: Lazy.any({ produce }) };
 }
 

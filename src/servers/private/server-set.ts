@@ -1,3 +1,4 @@
+import { watch } from '../../workload/validation/changed-props';
 import { removedSourceProblems } from '../../workload/validation/removed-objects';
 import { basename } from 'path';
 import { ApiObject, ApiObjectMetadata, JsonPatch } from 'cdk8s';
@@ -94,6 +95,7 @@ export class ServerSet {
     this.tokens = new TokenValues(this.workload.statefulSet);
     this.workload._checkAtSynth(namespaceCheck(this.workload, props), ...tokenChecks(this));
     this.workload._checkAtSynth((app) => removedSourceProblems(scope, this.objects, app));
+    this.watchProps();
     this.annotate();
     this.image = this.serverImage(digest);
     const settings = Object.entries({ ...definition.defaultSettings, ...props.settings });
@@ -266,6 +268,19 @@ export class ServerSet {
         ...(this.props.tls?._issuer?.dnsNames ?? []),
       ]),
     ];
+  }
+
+  /** The volumes for temporary data get their sizes only during the synth. */
+  private watchProps(): void {
+    const { props, defaults, workload } = this;
+    const { backup } = props;
+    const limitsRoom =
+      defaults.emptyDirSizeLimit ?? defaults.helperResources?.ephemeralStorage ?? props.resources?.ephemeralStorage;
+    if (limitsRoom) workload._checkAtSynth(watch('', props, ['growTo', 'storage']));
+    if (!backup) return;
+    workload._checkAtSynth(
+      watch('backup.', backup, backup.scratchStorage ? ['scratchStorage', 'storageClassName'] : ['scratchStorage']),
+    );
   }
 
   private workloadProps(nameOfSet: string): StatefulWorkloadProps {

@@ -1,3 +1,4 @@
+import { watch } from '../validation/changed-props';
 import { isBelow } from '../synth/in-tree';
 import { ApiObject } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
@@ -112,6 +113,7 @@ export class SetServices {
     const field = `addClientService(${JSON.stringify(name)})`;
     const { ordinal, ports, appProtocols, ...rest } = options;
     declaration.report(...clientServiceProblems(options), ...servicePortProblems(field, options));
+    declaration.expectUnchanged(watch(`${field}.`, { ...options, labels: undefined, annotations: undefined }));
     if (!options.servicePorts) {
       this.exposures.push({
         field,
@@ -186,6 +188,7 @@ export class SetServices {
     }
     const { annotations, appProtocols, ipFamilies, ipFamilyPolicy } = options;
     this.exposures.push({ field: 'addPeerServices', portless: PEERS_WITHOUT_PORT, appProtocols });
+    declaration.expectUnchanged(watch('addPeerServices.', { appProtocols, ipFamilies }));
     const services = (this.peers = [] as ApiObject[]);
     declaration.use.declarePeers();
     for (const pod of owner.identity.pods) {
@@ -211,6 +214,14 @@ export class SetServices {
     declaration.report(...problems);
     if (problems.length > 0) return [];
     const ports = [options.port];
+    declaration.expectUnchanged(
+      watch('addExternalServices.', options, [
+        'externalTrafficPolicy',
+        'loadBalancerClass',
+        'nodePortBase',
+        'sourceRanges',
+      ]),
+    );
     this.externalHost = options.host;
     declaration.use.declareExternal();
     this.exposures.push({
@@ -241,6 +252,9 @@ export class SetServices {
     this.exposures.push(
       { ...exposure, list: 'clientPorts', ports: clientPorts },
       ...clientGroups.map(({ ports }, index) => ({ ...exposure, list: `clientGroups[${index}].ports`, ports })),
+    );
+    this.declaration.expectUnchanged(
+      watch(`${exposure.field}.`, options, ['clientGroups', 'clientPorts', 'clients', 'restrictEgress', 'upstreams']),
     );
     const object = this.make(this.freeId('NetworkPolicy'), POLICY_API, 'NetworkPolicy', { name }, () =>
       this.policySpec(options),

@@ -1,3 +1,5 @@
+import { watchContainer } from './read-later';
+import { type ChangeCheck, watch } from '../validation/changed-props';
 import { type ApiObject, Lazy, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { inApiSpelling } from './api-spelling';
@@ -54,6 +56,7 @@ const SMALL: kplus.ContainerResources = {
 /** The Job of `addJob()`. */
 export class WorkloadJob {
   public readonly object: ApiObject;
+  private readonly changeChecks: ChangeCheck[];
   private readonly ownLabels: Labels;
   private readonly containers: Array<ReturnType<typeof buildAndCollectProblems>>;
   /** Each synth finds them once for all Jobs, so that rendering a Job does not search the app. */
@@ -71,6 +74,19 @@ export class WorkloadJob {
     this.ownLabels = { [APP_NAME]: fullName, [JOB_OF_LABEL]: owner.name };
     const steps = (options.initContainers ?? []).map((step, index) => this.container(`step-${index + 1}`, step));
     this.containers = [...steps, this.container('main', options)];
+    const call = `addJob(${JSON.stringify(name)})`;
+    this.changeChecks = [
+      watch(`${call}.`, options, [
+        'automountServiceAccountToken',
+        'deadline',
+        'podAnnotations',
+        'podLabels',
+        'serviceAccount',
+      ]),
+      ...this.containers.flatMap(({ container, declaredProps }) =>
+        watchContainer(`${call}.container`, container, declaredProps),
+      ),
+    ];
     this.object = new HashedJob(owner, id, {
       name: fullName,
       namespace: owner.metadata.namespace,
@@ -95,6 +111,7 @@ export class WorkloadJob {
     return [
       ...this.containers.flatMap(({ problems }) => problems),
       ...jobProblems({ set: owner.name, selector: owner.matchLabels, ownLabels: this.ownLabels, name, options, pod }),
+      ...this.changeChecks.flatMap((check) => check()),
       ...ofOrder,
       ...(owner._defaults.podLabels ? ofDefaults(app) : []),
     ];
