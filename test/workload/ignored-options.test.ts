@@ -1,5 +1,5 @@
 import * as kplus from 'cdk8s-plus-28';
-import type { PeerNetworkPolicyOptions } from '../../src';
+import { Disruption, type PeerNetworkPolicyOptions, PodDefaults, UnhealthyPodEviction } from '../../src';
 import { db, mistakes, refusal, rendered } from '../support';
 
 describe('upstreams', () => {
@@ -46,4 +46,17 @@ test.each([
 
 test.each(['spread', 'updatePolicy'])('%s fails the synth if it is a string', (prop) => {
   expect(() => rendered(db({ [prop]: 'none' }).chart)).toThrow();
+});
+
+test.each([
+  [
+    'unhealthyPodEviction',
+    { disruption: Disruption.none('a test'), unhealthyPodEviction: UnhealthyPodEviction.IF_HEALTHY_BUDGET },
+  ],
+  ['app.partOf', { app: { name: 'sql', partOf: 'shop' }, commonLabels: {}, podDefaults: PodDefaults.none() }],
+  ['app.name', { app: { name: 'sql' }, selector: { app: 'db' }, commonLabels: {}, podDefaults: PodDefaults.none() }],
+])('%s gets a warning if other props take its effect away', (path, props) => {
+  expect(mistakes(db(props).workload).filter(({ ruleId }) => ruleId === 'prop-ignored')).toMatchObject([
+    { path, severity: 'warning' },
+  ]);
 });

@@ -6,7 +6,8 @@ import { attempt } from '../synth/plain';
 import type { DeclarationProblem } from '../validation/problem';
 
 /** Reports props that would not reach a manifest. */
-export function ignoredOptions({ headlessService, budget, disruption }: StatefulWorkloadProps): DeclarationProblem[] {
+export function ignoredOptions(props: StatefulWorkloadProps): DeclarationProblem[] {
+  const { headlessService, budget, disruption, unhealthyPodEviction } = props;
   const problems: DeclarationProblem[] = [];
   if (headlessService?.create === false) {
     for (const key of givenExcept(headlessService, ['name', 'create'])) {
@@ -24,7 +25,30 @@ export function ignoredOptions({ headlessService, budget, disruption }: Stateful
       fix: 'leave them out, or choose another Disruption',
     });
   }
-  return [...problems, ...servicePortProblems('headlessService', headlessService ?? {})];
+  if (unhealthyPodEviction && disruption && !disruption._intent) {
+    problems.push(
+      propIgnored({
+        field: 'unhealthyPodEviction',
+        message:
+          'Disruption.none() creates no PodDisruptionBudget, so the option has no effect and a drain may evict any pod',
+        fix: 'leave it out, or choose another Disruption',
+      }),
+    );
+  }
+  return [...problems, ...ignoredAppLabels(props), ...servicePortProblems('headlessService', headlessService ?? {})];
+}
+
+function ignoredAppLabels({ app, commonLabels, podDefaults, selector }: StatefulWorkloadProps): DeclarationProblem[] {
+  if (!commonLabels || podDefaults?._level !== 'none') return [];
+  const inSelector = selector ? [] : ['name', 'instance'];
+  return givenExcept(app, inSelector).map((key) =>
+    propIgnored({
+      field: `app.${key}`,
+      message:
+        'commonLabels replaces the labels of the objects, and PodDefaults.none() adds none to the pods, so the option has no effect',
+      fix: 'leave it out, and write the label in commonLabels',
+    }),
+  );
 }
 
 /** Warns about the options of a NetworkPolicy that work only together with another one. */
