@@ -23,7 +23,8 @@ export interface MembersOptions {
   /**
    * Number of members when the cluster was first started. Must be between 1 and `replicas`.
    *
-   * `peers()` lists only these members, even if you add more later. The list must stay the same when you scale up,
+   * With `bootstrapTogether` or `PeerSelection.bootstrap()`, `peers()` lists only these members, even if you add more
+   * later. The list must stay the same when you scale up,
    * because a changed list restarts all pods, and members that start with different lists can form two separate
    * clusters. For Elasticsearch, remove the list after the cluster has formed.
    *

@@ -92,6 +92,11 @@ export function declare(choices: readonly Choice[]): Declared {
   if (given.addNetworkPolicy) workload.addNetworkPolicy(given.addNetworkPolicy);
   if (given.addJob) workload.addJob('setup', given.addJob);
 
+  if (given.headlessService?.create === false) {
+    const metadata = { name: workload.identity.serviceName, namespace: workload.metadata.namespace };
+    const spec = { clusterIP: 'None', selector: workload.matchLabels, publishNotReadyAddresses: true };
+    new ApiObject(chart, 'OwnService', { apiVersion: 'v1', kind: 'Service', metadata, spec });
+  }
   const { autoscale, replicas } = given.props!;
   if (autoscale && replicas === undefined) {
     const metadata = { namespace: workload.metadata.namespace };

@@ -80,7 +80,12 @@ export function optionValues(scope: Construct): Values {
       ],
       isolate: [true],
       kubernetesVersion: ['1.34'],
-      members: [Members.quorum(), Members.primary(), Members.quorum({ bootstrapTogether: true, bootstrapSize: 3 })],
+      members: [
+        Members.quorum(),
+        Members.primary(),
+        Members.independent({ bootstrapSize: 2 }),
+        Members.quorum({ bootstrapTogether: true, bootstrapSize: 3 }),
+      ],
       metadata: [
         { namespace: 'other' },
         { name: 'renamed' },
