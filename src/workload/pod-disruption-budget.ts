@@ -1,5 +1,3 @@
-import { type ChangeCheck, watch } from './validation/changed-props';
-import { mistypedProps } from './parts/mistyped-props';
 import { ApiObjectMetadata } from 'cdk8s';
 import { Construct } from 'constructs';
 import { withDefaultMetadata } from './defaults/metadata';
@@ -7,9 +5,11 @@ import { defaultsOf, missedDefaults } from './defaults/scopes';
 import { Disruption, UnhealthyPodEviction } from './disruption';
 import { Members } from './members';
 import { BudgetInput, budgetSpec, singleReplica } from './parts/budget';
+import { mistypedProps } from './parts/mistyped-props';
 import { PlainObject } from './synth/plain-object';
 import { Registry } from './synth/registry';
 import { acknowledgementProblems, hasReason } from './validation/acknowledgements';
+import { type ChangeCheck, watch } from './validation/changed-props';
 import { DeclarationProblem, declared } from './validation/problem';
 import { settings } from './validation/settings';
 import { isDnsSubdomain } from '../model/identity/dns-names';

@@ -1,9 +1,3 @@
-import { watchWorkload } from './parts/read-later';
-import { type ChangeCheck, changedProp, watch } from './validation/changed-props';
-import { mistypedProps } from './parts/mistyped-props';
-import { currentManifest } from './synth/current-manifest';
-import { autoscaledBudgetProblems } from './validation/autoscaled-budget';
-import { isInApp } from './synth/in-tree';
 import { ApiObject, ApiObjectMetadata, ApiObjectMetadataDefinition } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { Construct, IConstruct } from 'constructs';
@@ -23,10 +17,12 @@ import { protect } from './parts/deletion-protection';
 import { growClaims } from './parts/grown-claims';
 import { ignoredOptions, ignoredPodMetadata } from './parts/ignored-options';
 import { MemberClaims } from './parts/member-claims';
+import { mistypedProps } from './parts/mistyped-props';
 import { ordinalCases } from './parts/ordinal-cases';
 import { plusPropProblems } from './parts/plus-props';
 import { PodFiles } from './parts/pod-files';
 import { podProblems } from './parts/pod-parts';
+import { watchWorkload } from './parts/read-later';
 import { resolvedProps } from './parts/resolved-props';
 import { restoreClaims } from './parts/restored-claims';
 import { asPlusContext } from './parts/security-context';
@@ -55,12 +51,16 @@ import {
   PodFileOptions,
   StatefulWorkloadProps,
 } from './stateful-workload-props';
+import { currentManifest } from './synth/current-manifest';
+import { isInApp } from './synth/in-tree';
 import { declaredEntries, attempt, plain } from './synth/plain';
 import { ObjectFactory, PlainObject } from './synth/plain-object';
 import { Registry } from './synth/registry';
 import { UpdatePolicy } from './update-policy';
 import { unusableRoleProblems } from './validation/api-token';
 import type { AppObjects } from './validation/app-objects';
+import { autoscaledBudgetProblems } from './validation/autoscaled-budget';
+import { type ChangeCheck, changedProp, watch } from './validation/changed-props';
 import { claimsElsewhere } from './validation/claims-elsewhere';
 import { Declaration } from './validation/declaration';
 import type { DefaultNamespaceUse } from './validation/default-namespace';

@@ -69,6 +69,9 @@ describe('the budget of an autoscaled quorum', () => {
     const workload = autoscaled({ members });
     expect(aboutBudget(workload)).toEqual([]);
     workload.budget!.addJsonPatch(JsonPatch.replace('/spec/maxUnavailable', '30%'));
-    expect(aboutBudget(workload)).toMatchObject([{ message: expect.stringContaining('to 4 pods, 2 may be evicted') }, { ruleId: 'pdb-percent-rounding' }]);
+    expect(aboutBudget(workload)).toMatchObject([
+      { message: expect.stringContaining('to 4 pods, 2 may be evicted') },
+      { ruleId: 'pdb-percent-rounding' },
+    ]);
   });
 });

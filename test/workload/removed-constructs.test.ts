@@ -150,7 +150,11 @@ test.each([{ min: 3, max: 9 }, undefined])(
   'an autoscaler in another chart counts until it is removed (autoscale: %j)',
   (autoscale) => {
     const warnings = (isRemoved: boolean): string[] => {
-      const { chart: scope, workload } = db({ replicas: undefined, autoscale, disruption: Disruption.allowOutage('a test') });
+      const { chart: scope, workload } = db({
+        replicas: undefined,
+        autoscale,
+        disruption: Disruption.allowOutage('a test'),
+      });
       const other = new Chart(App.of(scope), 'other', { namespace: 'prod' });
       new kplus.HorizontalPodAutoscaler(other, 'hpa', { target: workload, minReplicas: 3, maxReplicas: 9 });
       if (isRemoved) other.node.tryRemoveChild('hpa');

@@ -1,15 +1,15 @@
-import { inheritableSettings, missingSettings } from './inherited-settings';
-import { watch } from '../../workload/validation/changed-props';
 import { App, Chart, Lazy } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { requests } from './containers';
 import { helperLabels, helperPodLabels } from './helper-labels';
 import { type HelperTask, helperResources, roomFor } from './helper-sizes';
+import { inheritableSettings, missingSettings } from './inherited-settings';
 import type { ServerSet } from './server-set';
 import { Corrections } from '../../workload/corrections';
 import { TMP_PREFIX, withPlatformDefaults } from '../../workload/defaults/pod';
 import type * as kube from '../../workload/renderers/kubernetes';
 import { StatefulWorkload } from '../../workload/stateful-workload';
+import { watch } from '../../workload/validation/changed-props';
 import type { DeclarationProblem } from '../../workload/validation/problem';
 import type { HelperPodOptions } from '../backup';
 

@@ -1,5 +1,3 @@
-import { watch } from '../../workload/validation/changed-props';
-import { removedSourceProblems } from '../../workload/validation/removed-objects';
 import { basename } from 'path';
 import { ApiObject, ApiObjectMetadata, JsonPatch } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
@@ -28,8 +26,10 @@ import type * as kube from '../../workload/renderers/kubernetes';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 import type { StatefulWorkloadProps } from '../../workload/stateful-workload-props';
 import { containsToken } from '../../workload/synth/tokens';
+import { watch } from '../../workload/validation/changed-props';
 import { configMapWarnings } from '../../workload/validation/config-map-size';
 import type { DeclarationProblem } from '../../workload/validation/problem';
+import { removedSourceProblems } from '../../workload/validation/removed-objects';
 import { Endpoint } from '../endpoint';
 
 const SHORT_IMAGE_NAMES = 'image names have no registry, which CRI-O 1.34 can reject, for example on OpenShift and OKE';

@@ -1,5 +1,3 @@
-import { watch } from '../validation/changed-props';
-import { isBelow } from '../synth/in-tree';
 import { ApiObject } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { type ClientSelector, clientSelectorProblems } from './client-selector';
@@ -31,7 +29,9 @@ import type {
   PeerServicesOptions,
 } from '../service-options';
 import type { StatefulIdentity } from '../stateful-identity';
+import { isBelow } from '../synth/in-tree';
 import type { ObjectFactory } from '../synth/plain-object';
+import { watch } from '../validation/changed-props';
 import type { Declaration } from '../validation/declaration';
 import { DeclarationProblem } from '../validation/problem';
 

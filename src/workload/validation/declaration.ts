@@ -1,7 +1,7 @@
-import type { ChangeCheck } from './changed-props';
 import { ApiObject } from 'cdk8s';
 import { IConstruct } from 'constructs';
 import { acknowledgementProblems, hasReason } from './acknowledgements';
+import type { ChangeCheck } from './changed-props';
 import { WorkloadWithMaps, emptyEntries } from './entries';
 import { IdentityUse } from './identity-use';
 import { DeclarationProblem, declared } from './problem';

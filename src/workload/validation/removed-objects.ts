@@ -1,14 +1,14 @@
-import { ObjectSet } from '../../model/objects/object-set';
-import { referencesOf } from '../../model/objects/references';
-import { SetView } from '../../model/objects/set-view';
-import { referencedObjectsExist } from '../../rules/pod/referenced-objects-exist';
-import { podTemplatesBelow } from '../synth/pods-below';
 import type { ApiObject } from 'cdk8s';
 import type { IConstruct } from 'constructs';
 import type { AppObjects } from './app-objects';
 import type { DeclarationProblem } from './problem';
+import { ObjectSet } from '../../model/objects/object-set';
+import { referencesOf } from '../../model/objects/references';
+import { SetView } from '../../model/objects/set-view';
 import { governingServiceExists } from '../../rules/identity/governing-service-exists';
+import { referencedObjectsExist } from '../../rules/pod/referenced-objects-exist';
 import { isBelow } from '../synth/in-tree';
+import { podTemplatesBelow } from '../synth/pods-below';
 
 /** Warns if the headless Service was removed and not replaced. For a single pod, the rule itself may give only an info. */
 export function removedServiceProblems(
@@ -37,10 +37,16 @@ export function removedServiceProblems(
  *
  * @param owner the workload or server that has created the objects
  */
-export function removedSourceProblems(owner: IConstruct, objects: readonly ApiObject[], app: AppObjects): DeclarationProblem[] {
+export function removedSourceProblems(
+  owner: IConstruct,
+  objects: readonly ApiObject[],
+  app: AppObjects,
+): DeclarationProblem[] {
   const removed = objects.filter((object) => !isBelow(object, owner));
   if (removed.length === 0) return [];
-  const needed = podTemplatesBelow(owner).flatMap((template) => referencesOf(new SetView({ spec: { template } }, new ObjectSet([]))));
+  const needed = podTemplatesBelow(owner).flatMap((template) =>
+    referencesOf(new SetView({ spec: { template } }, new ObjectSet([]))),
+  );
   return removed
     .filter(({ kind, name }) => needed.some((reference) => reference.kind === kind && reference.name === name))
     .filter(({ kind, name, metadata }) => !app.find(owner, kind, { namespace: metadata.namespace, name }))
