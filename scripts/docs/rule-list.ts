@@ -112,7 +112,7 @@ export const OF_THE_DECLARATION: ReadonlyArray<
     'a workload gets no option that has no effect on it, such as `strategy` of cdk8s-plus, or `upstreams` without `restrictEgress`',
   ],
   [
-    'pdb-autoscale-range',
+    'autoscaler-budget',
     'warning',
     true,
     'the PodDisruptionBudget keeps what `disruption` asks for over the whole range of `autoscale`',

@@ -173,7 +173,7 @@ export const ROOT_WITHOUT_CAPABILITIES = 'root-without-capabilities';
 export const PROP_IGNORED = 'prop-ignored';
 
 /** A `Disruption` holds for `autoscale.min` pods, but not for more. */
-export const PDB_AUTOSCALE_RANGE = 'pdb-autoscale-range';
+export const AUTOSCALER_BUDGET = 'autoscaler-budget';
 
 /** A helper pod lacks the runtime class, scheduler or DNS settings of its server. */
 export const HELPER_SETTINGS = 'server-helper-settings';
@@ -292,7 +292,7 @@ export const OF_DECLARATIONS: readonly string[] = [
   PROP_IGNORED,
   HELPER_SETTINGS,
   PROP_CHANGED,
-  PDB_AUTOSCALE_RANGE,
+  AUTOSCALER_BUDGET,
   SOFTWARE_EMPTY_MEMBER,
   SOFTWARE_CRASH_LOSS,
   SOFTWARE_OPEN,

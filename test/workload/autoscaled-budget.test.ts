@@ -11,7 +11,7 @@ function autoscaled(props: StatefulWorkloadProps, min = 3, max = 9): StatefulWor
 }
 
 const aboutBudget = (workload: StatefulWorkload) =>
-  mistakes(workload).filter(({ ruleId }) => ruleId.startsWith('pdb-'));
+  mistakes(workload).filter(({ ruleId }) => ruleId.startsWith('pdb-') || ruleId === 'autoscaler-budget');
 
 describe('a budget that is computed for the minimum of autoscale', () => {
   test.each([
@@ -23,7 +23,7 @@ describe('a budget that is computed for the minimum of autoscale', () => {
     [Disruption.blockDrains('by hand'), 0, 'evict 8 at once, although 9 should stay', 0],
   ])('gets a warning if it keeps too few of nine pods, and none after the fix (%#)', (disruption, min, text, spare) => {
     const [warning] = aboutBudget(autoscaled({ disruption }, min));
-    expect(warning).toMatchObject({ ruleId: 'pdb-autoscale-range', severity: 'warning' });
+    expect(warning).toMatchObject({ ruleId: 'autoscaler-budget', severity: 'warning' });
     expect(warning.message).toContain(text);
     expect(warning.fix).toContain(`Disruption.atMost(${spare})`);
 

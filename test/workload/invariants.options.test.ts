@@ -187,7 +187,7 @@ test('a quorum keeps its majority at every size, or gets a finding', () => {
       const [budget] = ofKind(outcome, 'PodDisruptionBudget');
       fc.pre(members!.decidesByMajority && budget !== undefined);
       const keepsMajority = budget.spec.minAvailable > (autoscale?.max ?? replicas!) / 2;
-      expect(hasFinding(outcome, 'pdb-quorum', 'pdb-autoscale-range')).toBe(!keepsMajority);
+      expect(hasFinding(outcome, 'pdb-quorum', 'autoscaler-budget')).toBe(!keepsMajority);
     }),
     { numRuns: sampleSize(40) },
   );

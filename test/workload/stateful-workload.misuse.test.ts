@@ -100,12 +100,9 @@ describe('autoscaling a StatefulWorkload', () => {
       disruption: Disruption.keepMajority(),
     });
     expect(set(scope).metadata.annotations['cdk8s-stateful.dev/replicas']).toBe('3-5');
-    expect(ruleIds(workload).concat(ruleIds(workload, 'warning'))).toEqual([
-      'pdb-autoscale-range',
-      'autoscaler-missing',
-    ]);
+    expect(ruleIds(workload).concat(ruleIds(workload, 'warning'))).toEqual(['autoscaler-budget', 'autoscaler-missing']);
     workload.acknowledge('autoscaler-missing', 'the platform scales it');
-    expect(ruleIds(workload).concat(ruleIds(workload, 'warning'))).toEqual([]);
+    expect(ruleIds(workload).concat(ruleIds(workload, 'warning'))).toEqual(['autoscaler-budget']);
     expect(IdentitySnapshot.of(scope).text).toContain('minAvailable 2 of 3: a drain may take 1');
   });
 

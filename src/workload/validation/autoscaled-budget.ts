@@ -1,5 +1,5 @@
 import type { DeclarationProblem } from './problem';
-import { PDB_AUTOSCALE_RANGE } from '../../rules/rule';
+import { AUTOSCALER_BUDGET } from '../../rules/rule';
 import { type BudgetIntent, disruptionBudgetSpec } from '../renderers/disruption-budget';
 import type { ReplicaRange } from '../stateful-workload-props';
 
@@ -26,7 +26,7 @@ export function autoscaledBudgetProblems({
   if (!fallsShort) return [];
   return [
     {
-      ruleId: PDB_AUTOSCALE_RANGE,
+      ruleId: AUTOSCALER_BUDGET,
       severity: 'warning',
       acknowledgeable: true,
       field: 'disruption',
