@@ -82,6 +82,10 @@ test.each([claim('log-db-0'), COREDNS])('for an unknown tool, an added $kind nam
   expect(outcome(REST, [...REST, object]).text).toContain(CONDITION);
 });
 
+test('the command for added PVCs names those of all members', () => {
+  expect(outcome(REST, ALL, 'helm').reviews).toContain('pvc log-db-0 log-db-1 log-db-2 helm.sh/resource-policy=keep');
+});
+
 describe('a live object without our labels and annotations, which the new Helm release lacks,', () => {
   const hazardsOf = (...objects: object[]) =>
     outcome([...LIVE_REST, ...objects], REST, 'helm').hazards.map(({ name }) => name);

@@ -6,6 +6,7 @@ import { GROWN_LABEL, RESTORED_LABEL } from '../../model/identity/labels';
 import { hasKeepPolicy, keepCommand } from '../../model/objects/helm-policy';
 import { hasPatchAnnotations } from '../../model/objects/hosts/cluster-dns-config';
 import { namespaceOf } from '../../model/objects/object-set';
+import { append } from '../../model/values/collections';
 import { type Json, map, text } from '../../model/values/json';
 import { manualPage } from '../../text/manual';
 import { none, ofWholeObject } from '../engine/change';
@@ -23,18 +24,20 @@ export function reportHelmKeeping(renderings: Renderings, results: Results): voi
   reportLiveLeaving(renderings, results);
 }
 
-function reviewEntering(renderings: Renderings, results: Results): void {
-  for (const { old, next } of renderings.allPairs) {
+/** The PVCs of one volume claim template share an entry, so that its command covers them all. */
+function reviewEntering({ allPairs }: Renderings, results: Results): void {
+  const groups = new Map<string, Json[]>();
+  for (const { old, next } of allPairs) {
     if (next === undefined || !(isMemberClaim(next) || (isDnsConfig(next) && hasPatchAnnotations(next)))) continue;
     const mayLackPolicy = old === undefined || (isLive(old) && !hasKeepPolicy(old));
-    if (!mayLackPolicy) continue;
-    const problem =
-      old === undefined
-        ? 'enters the Helm release; if it already exists, a rollback can delete it'
-        : 'lacks the annotation that makes Helm keep it in the cluster, so a rollback can delete it';
-    const message = `${problem} unless you first run: ${keepCommand(next)}; see ${manualPage('reference/helm.md')}`;
-    const topic = isMemberClaim(next) ? 'data' : 'network';
-    results.addConcerns(next, [{ topic, field: objectField(next), message, location: { object: next, path: [] } }]);
+    if (mayLackPolicy) append(groups, withoutOrdinal(next), next);
+  }
+  for (const [first, ...others] of groups.values()) {
+    const message =
+      'a Helm rollback can delete an object that existed before it entered the release; ' +
+      `if this one exists, first run: ${keepCommand(first, others)}; see ${manualPage('reference/helm.md')}`;
+    const topic = isMemberClaim(first) ? 'data' : 'network';
+    results.addConcerns(first, [{ topic, field: objectField(first), message, location: { object: first, path: [] } }]);
   }
 }
 

@@ -16,10 +16,11 @@ export function hasKeepPolicy(object: Json): boolean {
   return isKept(object, 'helm');
 }
 
-/** The command that makes Helm keep a PVC or a ConfigMap. */
-export function keepCommand(object: Json): string {
+/** The command that makes Helm keep a PVC or a ConfigMap, and others of the same kind and namespace. */
+export function keepCommand(object: Json, others: readonly Json[] = []): string {
   const namespace = namespaceOf(object);
-  return keepCommandFor(object.kind, namespace && shellPath(namespace), shellPath(String(object.metadata.name)));
+  const names = [object, ...others].map(({ metadata }) => shellPath(String(metadata.name)));
+  return keepCommandFor(object.kind, namespace && shellPath(namespace), names.join(' '));
 }
 
 /** The namespace, which may be empty, and the names must already be quoted for a shell. */
