@@ -362,8 +362,8 @@ export const PARTS: readonly Part[] = [
   },
   {
     name: 'gitops',
-    about: 'StatefulSets and their PVCs under real Argo CD and Flux',
-    minutes: 25,
+    about: 'StatefulSets and their PVCs under real Argo CD, Flux and Helm',
+    minutes: 45,
     commands: [script('e2e/workload/gitops/run.ts')],
     needs: ['root'],
   },

@@ -15,15 +15,17 @@ const ESCAPED_SUMMARY = '{{`{{ $labels.pod }}`}} is down';
 function writeMain(app: string, appProps: object, summary: string): void {
   const rule = { alert: 'Down', expr: 'up == 0', annotations: { summary } };
   const main = `import { App, Chart, Size } from 'cdk8s';
-import { Corrections, Prometheus } from 'cdk8s-stateful';
+import { CoreDnsPatch, Corrections, DnsPlatform, Prometheus } from 'cdk8s-stateful';
 
 const app = new App(${JSON.stringify(appProps)});
 new Prometheus(new Chart(app, 'monitoring', { namespace: 'prod' }), 'prometheus', {
   version: '3.13.2',
   corrections: Corrections.V2,
   storage: Size.gibibytes(1),
+  growTo: Size.gibibytes(2),
   ruleGroups: [{ name: 'ours', rules: [${JSON.stringify(rule)}] }],
 });
+new CoreDnsPatch(new Chart(app, 'cluster-dns'), 'coredns', { platform: DnsPlatform.k3s() });
 app.synth();
 `;
   fs.writeFileSync(path.join(app, 'main.ts'), main);
@@ -53,6 +55,14 @@ export async function expectHelmCharts(app: string): Promise<void> {
   await succeed(app, helm('lint', '--strict'), MINUTE);
   const rendered = await succeed(app, helm('template'), MINUTE);
   expect(rendered.includes(`summary: "${SUMMARY}"`), 'Prometheus does not get the template', rendered);
+
+  console.log('the PVC and the ConfigMap of CoreDNS have a guard, which passes without a cluster');
+  const guarded = parseAllDocuments(rendered)
+    .map((document) => document.toJS())
+    .filter(({ metadata }) => metadata.annotations?.['cdk8s-stateful.dev/helm-guard'] === 'checked');
+  const kinds = [...new Set(guarded.map(({ kind }) => kind))].sort();
+  expect(isDeepStrictEqual(kinds, ['ConfigMap', 'PersistentVolumeClaim']), 'the guards are wrong', rendered);
+  await succeed(app, ['env', 'CDK8S_OUTDIR=dist/templates', 'npx', 'cdk8s-stateful', 'check', '--synth'], MINUTE);
 
   console.log('Helm changes nothing in the objects of any server class, except the templates of the alerts');
   const objects = everyServer().toJson();

@@ -1,8 +1,9 @@
 // Writes what the cases of `npm run test:all -- gitops` assert into docs/measured/gitops.md and docs/measured/volume-growth.md.
-import { Guide, guideWith, markdownTable } from './guide-section';
+import { Guide, guideWith, markdownTable, withSection } from './guide-section';
 import { bringFiles } from '../../../scripts/owned-files';
 import { claimCases, HAPPENINGS, Promised } from '../../workload/gitops/claim-cases';
 import { Delivery, GROWTH_CASES } from '../../workload/gitops/growth';
+import { DEPLOYERS, TABLE } from '../../workload/gitops/safeguards/cells';
 import { TOOLS } from '../../workload/gitops/tools';
 
 const COMMAND = 'npx ts-node -T -P e2e/tsconfig.json e2e/harness/tables/gitops-table.ts';
@@ -27,8 +28,23 @@ function inWords({ claims, pods }: Promised): string {
   return pods === undefined ? ofClaims : `${ofClaims}, pods ${pods}`;
 }
 
+/** What each mishap does to each safeguard. A deletion links to the section of the manual that warns of it. */
+function safeguardsTable(): string {
+  const rows = TABLE.map(({ safeguard, mishap: { what, under, exception } }, i) => {
+    const outcome = exception === undefined ? 'kept' : `[**deleted**](../${exception})`;
+    const title = TABLE[i - 1]?.safeguard === safeguard ? '' : safeguard.title;
+    return [title, what, ...DEPLOYERS.map(({ appliedBy }) => (under.includes(appliedBy) ? outcome : ''))];
+  });
+  return markdownTable(['Safeguard', 'Mishap', ...DEPLOYERS.map(({ column }) => column)], rows);
+}
+
 export function gitOpsGuide(): Guide {
-  return guideWith('../measured/gitops.md', 'generated', [claimsTable(false), claimsTable(true)].join('\n'));
+  const [path, text] = guideWith(
+    '../measured/gitops.md',
+    'generated',
+    [claimsTable(false), claimsTable(true)].join('\n'),
+  );
+  return [path, withSection(text, 'safeguards', safeguardsTable())];
 }
 
 const OUTCOMES = {

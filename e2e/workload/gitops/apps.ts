@@ -23,7 +23,7 @@ const COMMON = {
   image: 'registry.example.com/server:${TAG}',
   registry: 'mirror.example.com',
   resources: { cpu: { request: kplus.Cpu.units(1) }, memory: { request: Size.gibibytes(3) } },
-  workload: { deletionProtection: true },
+  workload: { preventDeletion: true },
 };
 const DATA = { storage: STORAGE, credentials: Credentials.fromSecretName('password'), tls: Tls.fromIssuer('ca') };
 const METRICS = { metrics: Metrics.podMonitor({ alerts: true }) };

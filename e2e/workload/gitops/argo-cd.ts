@@ -15,6 +15,8 @@ const API = 'argoproj.io/v1alpha1';
 const NAMESPACE = 'argocd';
 const APPLICATIONS = `/apis/${API}/namespaces/${NAMESPACE}/applications`;
 const REFRESH = 'argocd.argoproj.io/refresh';
+/** As many retries as an automatic sync has by default, but without minutes of waiting. */
+const QUICK_RETRIES = { limit: 5, backoff: { duration: '1s', factor: 1 } };
 
 /**
  * The objects that the controller reads besides Applications, as in Argo CD's own manifests. Every setting has its
@@ -216,6 +218,21 @@ class Application implements App {
     );
   }
 
+  /** Lets the automatic sync finish with its retries, and then does what `argocd app sync --prune` does. */
+  public async sync(): Promise<string | undefined> {
+    const { client } = this.plane;
+    await client.patch(this.path, { spec: { syncPolicy: { retry: QUICK_RETRIES } } });
+    await this.refresh();
+    const operation = { sync: { prune: true, revision: this.revision, syncOptions: ['Validate=false'] } };
+    // The resourceVersion makes the patch fail if self-healing has started another operation in the meantime.
+    await this.whenIdle(({ metadata: { resourceVersion } }) =>
+      client.patch(this.path, { metadata: { resourceVersion }, operation }),
+    );
+    const { status } = await this.whenIdle(async (found) => found);
+    const { phase, message, syncResult } = status.operationState;
+    return phase === 'Succeeded' ? undefined : `${message} ${JSON.stringify(syncResult?.resources)}`;
+  }
+
   public whenApplied(): Promise<void> {
     return this.when(
       'applied',
@@ -262,6 +279,21 @@ class Application implements App {
       () => {
         this.check();
         return this.plane.client.get(this.path).then(() => false, isGone);
+      },
+      500,
+    );
+  }
+
+  /** Waits until no operation is running and `step` succeeds. */
+  private whenIdle(step: (found: KubernetesObject) => Promise<KubernetesObject>): Promise<KubernetesObject> {
+    return waitFor(
+      `the sync of the Application ${this.name} to end`,
+      LIMIT,
+      async () => {
+        this.check();
+        const found = await this.plane.client.get<KubernetesObject>(this.path);
+        if (found.operation) throw new Error(state(found));
+        return step(found);
       },
       500,
     );

@@ -36,6 +36,8 @@ export interface App {
   applyWith(options: ApplyOptions): Promise<unknown>;
   /** Makes the controller compare the repository with the cluster now, as it does every few minutes. */
   refresh(): Promise<unknown>;
+  /** Makes the controller apply and prune the last commit once more, and returns its error if it reports one. */
+  sync(): Promise<string | undefined>;
   /** Waits until the last commit is applied, even if something is left that must not be pruned. */
   whenApplied(): Promise<void>;
   /** Waits until the cluster matches the last commit, and the controller has nothing left to do. */

@@ -120,6 +120,15 @@ class Kustomization implements App {
     );
   }
 
+  public async sync(): Promise<string | undefined> {
+    let error: string | undefined;
+    await this.whenReady('attempted', ({ status, message }, { lastAttemptedRevision }) => {
+      error = status === 'True' ? undefined : message;
+      return status !== 'Unknown' && lastAttemptedRevision === this.revision;
+    });
+    return error;
+  }
+
   public whenApplied(): Promise<void> {
     return this.whenReady(
       'applied',

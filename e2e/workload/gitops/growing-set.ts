@@ -23,7 +23,7 @@ export interface Declared {
   readonly growTo?: number;
   /** 2 by default. */
   readonly replicas?: number;
-  readonly deletionProtection?: boolean;
+  readonly preventDeletion?: boolean;
   readonly storageClassName?: string;
   /** Whether the first PVC comes from a snapshot. */
   readonly restored?: boolean;
@@ -49,7 +49,7 @@ export class GrowingSet {
     if (declared.restored) await this.applyRestoredClaims();
     this.app = await this.controller.create(this.namespace, this.objects());
     await this.whenDone();
-    if (declared.deletionProtection) await this.whenProtected();
+    if (declared.preventDeletion) await this.whenProtected();
   }
 
   /** Commits a change of the declaration. */
@@ -175,15 +175,15 @@ export class GrowingSet {
 }
 
 function declare(chart: Chart, declared: Declared): void {
-  const { growTo, replicas = 2, deletionProtection, storageClassName, restored, postgres } = declared;
+  const { growTo, replicas = 2, preventDeletion, storageClassName, restored, postgres } = declared;
   const claim = { storage: Size.gibibytes(1), growTo: growTo ? Size.gibibytes(growTo) : undefined, storageClassName };
   const common = { replicas, corrections: Corrections.V1 };
   if (postgres) {
     const credentials = Credentials.fromSecretName('password');
-    new Postgres(chart, 'db', { ...common, ...claim, version: '17.10', credentials, workload: { deletionProtection } });
+    new Postgres(chart, 'db', { ...common, ...claim, version: '17.10', credentials, workload: { preventDeletion } });
     return;
   }
-  const workload = new StatefulWorkload(chart, 'db', { ...common, runAs: 999, deletionProtection });
+  const workload = new StatefulWorkload(chart, 'db', { ...common, runAs: 999, preventDeletion });
   const container = workload.addContainer({
     image: 'example.com/db:1.0',
     ports: [{ name: 'db', number: 7000 }],

@@ -130,11 +130,11 @@ export const GROWTH_CASES: readonly GrowthCase[] = [
       await fixture.commit({ growTo: 2 });
     },
   }),
-  growth('force-protected', 'the same with `deletionProtection`', {
+  growth('force-protected', 'the same with `preventDeletion`', {
     under: BOTH,
     outcome: 'refused',
     act: async (fixture) => {
-      await fixture.install({ growTo: 3, deletionProtection: true });
+      await fixture.install({ growTo: 3, preventDeletion: true });
       await fixture.app.applyWith({ force: true });
       await fixture.commit({ growTo: 2 });
     },
@@ -157,11 +157,11 @@ export const GROWTH_CASES: readonly GrowthCase[] = [
       await fixture.commit({ growTo: 2 });
     },
   }),
-  growth('replace-protected', 'the same with `deletionProtection`', {
+  growth('replace-protected', 'the same with `preventDeletion`', {
     under: ['Argo CD'],
     outcome: 'refused',
     act: async (fixture) => {
-      await fixture.install({ deletionProtection: true });
+      await fixture.install({ preventDeletion: true });
       await fixture.app.applyWith({ replace: true, force: true });
       await fixture.commit({ growTo: 2 });
     },

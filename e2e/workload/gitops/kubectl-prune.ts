@@ -27,6 +27,7 @@ export class KubectlPrune implements Controller {
       whenHealthy: unknown,
       whenRefused: unknown,
       applyWith: unknown,
+      sync: unknown,
       drift: unknown,
       delete: unknown,
     };

@@ -20,9 +20,12 @@ import { procedureNamed, runProcedure } from './procedures';
 import { RECREATE_CASES, RecreateCase, recreateCases, runRecreateCase } from './recreate';
 import { Named, Result } from './result';
 import { runClaimCases } from './run-claim-cases';
+import { CELLS, Deployer, DEPLOYERS, runCells } from './safeguards/cells';
+import { protectsSecondInstallation, SECOND_INSTALLATION } from './safeguards/second-installation';
 import { runsSetupJob, SETUP_JOB } from './setup-job';
 import { runWaveCase, WAVE_CASES, WaveCase } from './sync-waves';
 import { Tool, TOOLS } from './tools';
+import * as checkout from '../../../src';
 import { goBinary, goSources } from '../../harness/build/go-binary';
 import { kubernetesBinary } from '../../harness/build/kubernetes-binary';
 import { ETCD, KUBERNETES_VERSIONS, KubernetesVersion, VERSIONS_BETWEEN } from '../../harness/build/programs';
@@ -35,6 +38,8 @@ import { stopOnSignals } from '../../harness/process/on-signal';
 import { reportCase, slowTest } from '../../harness/slow-test';
 import { Case, casesOn, CLASS } from '../../linter/procedures/cases';
 import { Volumes } from '../../linter/procedures/volumes';
+import { releasedLibrary } from '../../package/release/released-sources';
+import { RELEASES } from '../../package/release/releases';
 import { HELM_VERSIONS, helmOf } from '../adopt/helm-release';
 
 const PACKAGES: ReadonlyMap<string, string> = new Map([
@@ -44,38 +49,44 @@ const PACKAGES: ReadonlyMap<string, string> = new Map([
   ['ip', 'iproute2'],
 ]);
 /** The timeout in seconds for all cases of one tool. Each wait also has its own timeout. */
-const LIMIT = 1800;
+const LIMIT = 2700;
 
 interface Options {
   readonly only?: readonly string[];
   readonly tools?: readonly string[];
   readonly kubernetes: KubernetesVersion;
+  readonly release?: string;
 }
 
 function toolsOf({ tools }: Options): Tool[] {
   return TOOLS.filter(({ id }) => tools?.includes(id) ?? true);
 }
 
+function deployersOf({ tools }: Options): Deployer[] {
+  return DEPLOYERS.filter(({ id }) => tools?.includes(id) ?? true);
+}
+
 /** Downloads and builds everything that needs a network, and then runs the same command again without one. */
-async function runCutOff(tools: readonly Tool[], version: KubernetesVersion): Promise<void> {
+async function runCutOff(options: Options): Promise<void> {
   if (THIS_MACHINE.platform !== 'linux') {
     throw new Error(
       `Linux is needed here, and this is ${THIS_MACHINE.platform}: the controllers run in a network namespace`,
     );
   }
   installPackages(missingPackages(THIS_MACHINE, PACKAGES));
-  for (const { program, sources } of tools) {
-    for (const each of [ETCD, program]) goBinary(each);
-    for (const command of ['kube-apiserver', 'kube-controller-manager', 'kubectl'] as const) {
-      kubernetesBinary(command, version);
-    }
+  goBinary(ETCD);
+  for (const command of ['kube-apiserver', 'kube-controller-manager', 'kubectl'] as const) {
+    kubernetesBinary(command, options.kubernetes);
+  }
+  for (const { program, sources } of toolsOf(options)) {
+    goBinary(program);
     goSources(program, sources);
   }
   HELM_VERSIONS.forEach(helmOf);
   const inside = new RunInside(withLoopbackAlone(thisCommand()), {
     env: { [CUT_OFF]: 'true' },
     what: 'the run without a network',
-    limit: LIMIT * tools.length,
+    limit: LIMIT * deployersOf(options).length,
   });
   stopOnSignals(() => inside.stop());
   process.exitCode = await inside.ended;
@@ -97,13 +108,13 @@ interface Chosen {
   readonly merges: readonly MergeCase[];
 }
 
-function choose(tool: Tool, version: KubernetesVersion, only: readonly string[]): Chosen {
-  const [claims, manifests, procedures] = [claimCases(tool.tracksByLabel), examples(), casesOn(version)];
-  const names = [
-    ...claims,
+function refuseUnknownCases(version: KubernetesVersion, only: readonly string[]): void {
+  const ofSafeguards = [...CELLS.map(({ name }) => name), SECOND_INSTALLATION];
+  const others = [
+    ...claimCases(true),
     CLUSTER_DNS,
-    ...manifests,
-    ...procedures.map(procedureNamed),
+    ...examples(),
+    ...casesOn(version).map(procedureNamed),
     ...APPS,
     LATER_APPLIES,
     ...GROWTH_CASES,
@@ -113,8 +124,13 @@ function choose(tool: Tool, version: KubernetesVersion, only: readonly string[])
     ...RECREATE_CASES,
     ...MERGE_CASES,
   ].map(({ name }) => name);
+  const names = [...others, ...ofSafeguards];
   const unknown = only.find((text) => !names.some((name) => name.includes(text)));
   if (unknown !== undefined) throw new Error(`no case holds "${unknown}" in its name: ${names.join(', ')}`);
+}
+
+function choose(tool: Tool, version: KubernetesVersion, only: readonly string[]): Chosen {
+  const [claims, manifests, procedures] = [claimCases(tool.tracksByLabel), examples(), casesOn(version)];
   const wanted = ({ name }: Named) => only.some((text) => name.includes(text));
   return {
     claims: claims.filter(wanted),
@@ -197,19 +213,50 @@ async function runUnder(
   }
 }
 
-function declareTests(tools: readonly Tool[], { kubernetes: version, only = [''] }: Options): void {
+function declareTests(options: Options): void {
+  const { kubernetes: version, only = [''], release } = options;
   assertLoopbackAlone();
-  for (const tool of tools) {
-    slowTest(`StatefulSets and their PVCs behave as the guides say under ${tool.id}`, (_, context) =>
-      runUnder(context, tool, version, choose(tool, version, only)),
-    );
+  refuseUnknownCases(version, only);
+  const tests = [...(release === undefined ? guideTests(options) : []), ...safeguardTests(options)];
+  if (tests.length === 0) throw new Error('none of the chosen cases runs with these options');
+  for (const [name, body] of tests) slowTest(name, (_, context) => body(context));
+}
+
+type Test = readonly [name: string, body: (context: TestContext) => Promise<void>];
+
+function* guideTests(options: Options): Iterable<Test> {
+  const { kubernetes: version, only = [''] } = options;
+  for (const tool of toolsOf(options)) {
+    const chosen = choose(tool, version, only);
+    if (!Object.values(chosen).flat().some(Boolean)) continue;
+    const name = `StatefulSets and their PVCs behave as the guides say under ${tool.id}`;
+    yield [name, (context) => runUnder(context, tool, version, chosen)];
   }
 }
 
-const options: Options = new Command('test:all gitops')
-  .description('Holds what is said of sets and their claims under GitOps against real controllers, without a network.')
+function* safeguardTests(options: Options): Iterable<Test> {
+  const { kubernetes: version, only = [''], release } = options;
+  const library = release === undefined ? checkout : releasedLibrary(release);
+  const isWanted = (name: string): boolean => only.some((text) => name.includes(text));
+  for (const deployer of deployersOf(options)) {
+    const cells = CELLS.filter(({ name, mishap }) => isWanted(name) && mishap.under.includes(deployer.appliedBy));
+    if (cells.length === 0) continue;
+    const name = `the safeguards keep their objects as the manual says under ${deployer.id}`;
+    yield [name, (context) => runCells(context, deployer, cells, { version, library })];
+  }
+  if (isWanted(SECOND_INSTALLATION)) {
+    const name = 'a server that is installed after the last protected one was deleted refuses its deletion';
+    yield [name, () => protectsSecondInstallation(version, library)];
+  }
+}
+
+const given: Options = new Command('test:all gitops')
+  .description('Tests StatefulSets and their PVCs under real Argo CD, Flux and Helm, without a network.')
   .option('--only <texts...>', 'run the cases that hold one of these texts in their names')
-  .addOption(new Option('--tools <ids...>', 'run under these tools alone').choices(TOOLS.map(({ id }) => id)))
+  .addOption(new Option('--tools <ids...>', 'run under these tools alone').choices(DEPLOYERS.map(({ id }) => id)))
+  .addOption(
+    new Option('--release <version>', 'run only the safeguards, with the manifests of this release').choices(RELEASES),
+  )
   .addOption(
     new Option('--kubernetes <version>', 'of the control plane')
       .choices([...KUBERNETES_VERSIONS, ...VERSIONS_BETWEEN])
@@ -217,5 +264,5 @@ const options: Options = new Command('test:all gitops')
   )
   .parse()
   .opts();
-if (process.env[CUT_OFF]) declareTests(toolsOf(options), options);
-else void runCutOff(toolsOf(options), options.kubernetes);
+if (process.env[CUT_OFF]) declareTests(given);
+else void runCutOff(given);

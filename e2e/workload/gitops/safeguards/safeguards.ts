@@ -1,0 +1,145 @@
+// The objects that the library promises to keep, each with the declarations that do and do not render it.
+import { readFileSync } from 'fs';
+import { resolve } from 'path';
+import { ApiObject, Chart, Size } from 'cdk8s';
+import * as checkout from '../../../../src';
+import type { KubernetesObject } from '../../../harness/control-plane/resource-paths';
+import type { Library } from '../../../package/release/server-declarations';
+import { LEAP_DAY } from '../../../scenarios/leap-day';
+
+export type SafeguardId = 'protected' | 'grown' | 'restored' | 'backup' | 'corefile' | 'custom';
+export type Declare = (chart: Chart, library: Library) => unknown;
+
+export interface Safeguard {
+  readonly id: SafeguardId;
+  readonly title: string;
+  readonly declared: Declare;
+  readonly removed: Declare;
+  /** The API paths of the objects that must survive. */
+  readonly paths: (namespace: string) => string[];
+  /** The ConfigMap that the cluster has before any app is installed. */
+  readonly ofCluster?: KubernetesObject;
+}
+
+const COREFILE = readFileSync(
+  resolve(__dirname, '../../../../examples/coredns-negative-cache/corefile.before'),
+  'utf8',
+);
+const ACKNOWLEDGED = { 'server-backup-untested': 'no pod runs', 'pvc-when-deleted-delete': 'this is the worst case' };
+const SERVICES = ['db.prod'];
+
+export const NOTHING: Declare = () => undefined;
+
+export function postgres(
+  chart: Chart,
+  library: Library,
+  props: Partial<checkout.PostgresProps> = {},
+): checkout.Postgres {
+  return new library.Postgres(chart, 'db', {
+    version: '17.10-trixie',
+    corrections: library.Corrections.V2,
+    replicas: 2,
+    storage: Size.gibibytes(4),
+    credentials: library.Credentials.fromSecretName('password'),
+    ...props,
+    workload: { acknowledge: ACKNOWLEDGED, ...props.workload },
+  });
+}
+
+/** The app declares this namespace itself. It is not that of the app, in which Helm keeps its records. */
+export function protectedNamespace(namespace: string): string {
+  return `${namespace}-data`;
+}
+
+/** The worst case: deleting either the StatefulSet or its Namespace deletes the data. */
+function protectedServer(chart: Chart, library: Library): void {
+  const namespace = protectedNamespace(chart.namespace!);
+  const app = chart.node.root;
+  new ApiObject(new Chart(app, 'namespaces'), 'data', {
+    apiVersion: 'v1',
+    kind: 'Namespace',
+    metadata: { name: namespace },
+  });
+  // Releases up to 0.12.0 have only the deprecated prop.
+  const protection = library.Postgres === checkout.Postgres ? { preventDeletion: true } : { deletionProtection: true };
+  const workload = { ...protection, claimRetention: { whenDeleted: library.ClaimRetention.DELETE } };
+  postgres(new Chart(app, 'server', { namespace }), library, { workload });
+}
+
+/** @param fetched the ConfigMap that the user has saved */
+export function corefilePatch(fetched: KubernetesObject): Declare {
+  return (chart, { CoreDnsPatch, CurrentCorefile, DnsPlatform }) =>
+    new CoreDnsPatch(chart, 'coredns', {
+      platform: DnsPlatform.kubeadm({ kubernetesVersion: '1.31' }),
+      current: CurrentCorefile.fromConfigMap(JSON.stringify(fetched)),
+      services: SERVICES,
+    });
+}
+
+function claims(namespace: string, ...names: string[]): string[] {
+  return names.map((name) => `/api/v1/namespaces/${namespace}/persistentvolumeclaims/${name}`);
+}
+
+function configMap(name: string, data: object): KubernetesObject {
+  return { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name, namespace: 'kube-system' }, data };
+}
+
+export const PROTECTED: Safeguard = {
+  id: 'protected',
+  title: '`preventDeletion`',
+  declared: protectedServer,
+  removed: NOTHING,
+  paths: (ofApp) => {
+    const namespace = protectedNamespace(ofApp);
+    const set = `/apis/apps/v1/namespaces/${namespace}/statefulsets/db`;
+    return [set, ...claims(namespace, 'data-db-0', 'data-db-1'), `/api/v1/namespaces/${namespace}`];
+  },
+};
+
+export const GROWN: Safeguard = {
+  id: 'grown',
+  title: 'PVCs of `growTo`',
+  declared: (chart, library) => postgres(chart, library, { growTo: Size.gibibytes(8) }),
+  removed: postgres,
+  paths: (namespace) => claims(namespace, 'data-db-0', 'data-db-1'),
+};
+
+export const BACKUPS = { schedule: LEAP_DAY, storage: Size.gibibytes(40) };
+const COREDNS = configMap('coredns', { Corefile: COREFILE });
+
+export const SAFEGUARDS: readonly Safeguard[] = [
+  PROTECTED,
+  GROWN,
+  {
+    id: 'restored',
+    title: 'PVC of `restoreClaims()`',
+    declared: (chart, library) =>
+      postgres(chart, library).workload.restoreClaims('data', { snapshot: 'friday', ordinals: [0] }),
+    removed: postgres,
+    paths: (namespace) => claims(namespace, 'data-db-0'),
+  },
+  {
+    id: 'backup',
+    title: 'Backup PVC',
+    declared: (chart, library) => postgres(chart, library, { backup: BACKUPS }),
+    removed: postgres,
+    paths: (namespace) => claims(namespace, 'db-backup'),
+  },
+  {
+    id: 'corefile',
+    title: 'ConfigMap `coredns`',
+    declared: corefilePatch(COREDNS),
+    removed: NOTHING,
+    paths: () => ['/api/v1/namespaces/kube-system/configmaps/coredns'],
+    ofCluster: COREDNS,
+  },
+  {
+    id: 'custom',
+    title: 'ConfigMap `coredns-custom`',
+    declared: (chart, { CoreDnsPatch, DnsPlatform }) =>
+      new CoreDnsPatch(chart, 'coredns', { platform: DnsPlatform.k3s(), services: SERVICES, key: 'shop' }),
+    removed: NOTHING,
+    paths: () => ['/api/v1/namespaces/kube-system/configmaps/coredns-custom'],
+    ofCluster: configMap('coredns-custom', { 'corp.server': 'corp.example:53 {\n  whoami\n}\n' }),
+  },
+];
