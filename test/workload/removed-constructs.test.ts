@@ -200,6 +200,28 @@ test.each(['before', 'after'])(
   },
 );
 
+describe.each(['before', 'after'])('a Job that is added %s the policy of isolate is removed', (when) => {
+  test.each([
+    ['nothing replaces the policy', undefined, undefined],
+    ['the new policy restricts only ingress', {}, undefined],
+    ['the new policy restricts egress too', { restrictEgress: true }, undefined],
+    ['the user removes the first of two policies for Jobs', { restrictEgress: true }, 'JobNetworkPolicy'],
+    ['the user removes the second of two policies for Jobs', { restrictEgress: true }, 'JobNetworkPolicy2'],
+  ])('keeps one policy for its egress if %s', (_, replacement, removed) => {
+    for (const Root of [App, FastApp]) {
+      const app = new Root();
+      const { workload } = db({ isolate: true }, new Chart(app, 'test', { namespace: 'prod' }));
+      if (when === 'before') workload.addJob('setup', { command: ['true'] });
+      workload.node.tryRemoveChild('NetworkPolicy');
+      if (replacement) workload.addNetworkPolicy(replacement);
+      if (when === 'after') workload.addJob('setup', { command: ['true'] });
+      if (removed) expect(workload.node.tryRemoveChild(removed)).toBe(true);
+      expect(app.synthYaml().match(/name: db-jobs$/gm)).toHaveLength(1);
+    }
+    expect(printed.mock.calls).toEqual([]);
+  });
+});
+
 describe('a removed object that pods need', () => {
   test.each(['Scripts', 'DatabaseScripts', 'BackupClaim'])('gets a warning if it is the child %s of a server', (id) => {
     const storage = Size.gibibytes(20);

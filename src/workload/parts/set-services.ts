@@ -259,7 +259,6 @@ export class SetServices {
     const object = this.make(this.freeId('NetworkPolicy'), POLICY_API, 'NetworkPolicy', { name }, () =>
       this.policySpec(options),
     );
-    this.removeReplacedJobPolicies(name);
     const policy: Policy = { options, object };
     this.policies.push(policy);
     this.addJobPolicy(policy);
@@ -270,20 +269,27 @@ export class SetServices {
   public admitJobs(labels: Record<string, string>): void {
     if (this.jobs) return;
     this.jobs = labels;
-    for (const policy of this.remainingPolicies()) this.addJobPolicy(policy);
+    // A removed policy counts too, because the Jobs of a deployed app may depend on the egress that it gives them.
+    for (const policy of this.policies) this.addJobPolicy(policy);
   }
 
   private remainingPolicies(): Policy[] {
     return this.policies.filter(({ object }) => isBelow(object, this.owner));
   }
 
-  /** A policy that takes the name of a removed one replaces it for the Jobs too. */
-  private removeReplacedJobPolicies(name: string): void {
+  /**
+   * Removes the Jobs' policy of a removed policy if a later one has its name, which an apply would overwrite it with.
+   * This waits for the synth, because the user's code may still look up or remove either of them.
+   */
+  private replaceAtSynth({ object, ofJobs }: Policy, later: ApiObject): void {
+    if (ofJobs === later || ofJobs?.name !== later.name) return;
     const { owner } = this;
-    for (const { object, ofJobs } of this.policies) {
-      const isReplaced = object.name === name && !isBelow(object, owner);
-      if (isReplaced && ofJobs && isBelow(ofJobs, owner)) owner.node.tryRemoveChild(ofJobs.node.id);
-    }
+    const validate = (): string[] => {
+      const isReplaced = !isBelow(object, owner) && isBelow(ofJobs, owner) && isBelow(later, owner);
+      if (isReplaced) owner.node.tryRemoveChild(ofJobs.node.id);
+      return [];
+    };
+    owner.node.addValidation({ validate });
   }
 
   private declareClient(name: string): void {
@@ -322,6 +328,7 @@ export class SetServices {
     policy.ofJobs = this.make(this.freeId('JobNetworkPolicy'), POLICY_API, 'NetworkPolicy', { name }, () =>
       jobPolicySpec(jobs, { selector: owner.matchLabels, upstreams: this.upstreamsOf(options) }),
     );
+    for (const earlier of this.policies) this.replaceAtSynth(earlier, policy.ofJobs);
   }
 
   private upstreamsOf({ upstreams = [] }: PeerNetworkPolicyOptions): kube.NetworkPolicyPeer[] {
