@@ -51,9 +51,7 @@ import {
   PodFileOptions,
   StatefulWorkloadProps,
 } from './stateful-workload-props';
-import { currentManifest } from './synth/current-manifest';
-import { isInApp } from './synth/in-tree';
-import { declaredEntries, attempt, plain } from './synth/plain';
+import { declaredEntries, plain } from './synth/plain';
 import { ObjectFactory, PlainObject } from './synth/plain-object';
 import { Registry } from './synth/registry';
 import { UpdatePolicy } from './update-policy';
@@ -679,6 +677,13 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
     };
   }
 
+  /** Adds to the selector, which cannot change once the StatefulSet exists. Grown and restored PVCs get its labels too. */
+  public select(...selectors: kplus.LabelSelector[]): void {
+    super.select(...selectors);
+    // The constructors call this method before there are any PVCs.
+    this.memberClaims?.addSelectorLabels(this.matchLabels);
+  }
+
   /** Called by a cdk8s-plus autoscaler that targets this workload. You do not need to call it. */
   public markHasAutoscaler(): void {
     this.hasAutoscaler = true;
@@ -869,10 +874,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
     const intent = disruption?._intent;
     if (autoscale && intent) {
       const range = { min: replicas, max: autoscale.max };
-      this._checkAtSynth(() => {
-        const minAvailable = isInApp(object) ? attempt(() => currentManifest(object))?.spec?.minAvailable : undefined;
-        return autoscaledBudgetProblems({ intent, range, isQuorum: members.decidesByMajority, minAvailable });
-      });
+      this._checkAtSynth(() => autoscaledBudgetProblems({ object, intent, range, members }));
     }
     return object;
   }

@@ -1,4 +1,5 @@
 import { App, Chart, Size, Testing } from 'cdk8s';
+import * as kplus from 'cdk8s-plus-28';
 import { parseAllDocuments } from 'yaml';
 import {
   ClaimOptions,
@@ -173,4 +174,14 @@ describe('diff for restoreClaims()', () => {
       },
     ]);
   });
+});
+
+test.each([
+  ['restored', ALL, {}],
+  ['grown', undefined, { growTo: Size.gibibytes(9) }],
+])('a %s PVC gets the labels of a later select()', (_, options, claim) => {
+  const { workload, chart: scope } = restored(options, {}, claim);
+  workload.podMetadata.addLabel('tier', 'data');
+  workload.select(kplus.LabelSelector.of({ labels: { tier: 'data' } }));
+  expect(rendered(scope)['PersistentVolumeClaim/log-db-2'].metadata.labels).toMatchObject({ tier: 'data' });
 });

@@ -53,6 +53,13 @@ export class MemberClaims {
     return this.claims.get(idOf(claim, ordinal))?.differences.dataSource !== undefined;
   }
 
+  /** Labels the PVCs that were declared before the selector changed. */
+  public addSelectorLabels(labels: Record<string, string>): void {
+    for (const { object } of this.claims.values()) {
+      for (const [key, value] of Object.entries(labels)) object.metadata.addLabel(key, value);
+    }
+  }
+
   /** Overrides fields of a member's PVC. `label` is the key of a label that records why the PVC is rendered. */
   private differ(
     template: kube.PersistentVolumeClaim,

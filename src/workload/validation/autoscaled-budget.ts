@@ -1,26 +1,27 @@
+import type { ApiObject } from 'cdk8s';
 import type { DeclarationProblem } from './problem';
 import { AUTOSCALER_BUDGET } from '../../rules/rule';
+import type { Members } from '../members';
 import { type BudgetIntent, disruptionBudgetSpec } from '../renderers/disruption-budget';
 import type { ReplicaRange } from '../stateful-workload-props';
+import { currentManifest } from '../synth/current-manifest';
+import { isInApp } from '../synth/in-tree';
+import { attempt } from '../synth/plain';
 
 export interface AutoscaledBudget {
   readonly intent: BudgetIntent;
   /** Its minimum is at least 1. */
   readonly range: ReplicaRange;
-  readonly isQuorum: boolean;
-  /** The field as it is in the manifest, after any patch. */
-  readonly minAvailable: unknown;
+  readonly members: Members;
+  /** The PodDisruptionBudget, which the user may have patched or removed. */
+  readonly object: ApiObject;
 }
 
 /** Warns if `minAvailable`, which is computed for the fewest pods, is too low for the most. */
-export function autoscaledBudgetProblems({
-  intent,
-  range,
-  isQuorum,
-  minAvailable,
-}: AutoscaledBudget): DeclarationProblem[] {
+export function autoscaledBudgetProblems({ intent, range, members, object }: AutoscaledBudget): DeclarationProblem[] {
   // The rule pdb-quorum reports the majority of a declared quorum.
-  if (intent.majority && isQuorum) return [];
+  if (intent.majority && members.decidesByMajority) return [];
+  const minAvailable = isInApp(object) ? attempt(() => currentManifest(object))?.spec?.minAvailable : undefined;
   const [atMin, atMax] = [range.min, range.max].map((replicas) => podsToKeep(intent, replicas));
   const fallsShort = minAvailable === atMin && atMin < atMax;
   if (!fallsShort) return [];
