@@ -80,7 +80,11 @@ const BUILT_ON: ReadonlyMap<string, SoftwareFacts> = new Map(
     }),
   ),
 );
-/** The user of all of Bitnami's images. */
+/**
+ * The user of all of Bitnami's images.
+ *
+ * @see bitnami/containers Dockerfiles of redis@02a6e6c and postgresql@0191828, which give it as a number
+ */
 export const BITNAMI_USER = { start: 1001, source: 'bitnami/charts values.yaml of each chart (runAsUser)' };
 const OF_BITNAMI: ReadonlyMap<string, SoftwareFacts> = new Map(
   SOFTWARE.flatMap((software) => {

@@ -1,6 +1,7 @@
 import { Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { Disruption, Finding, PodDefaults, StatefulWorkload, StatefulWorkloadProps } from '../../src';
+import { startUserOf } from '../../src/facts/catalogs/image-users';
 import { useEmptyDirectory, write } from '../cli/repository';
 import { ran } from '../cli/terminal';
 import { chart, mistakes, yaml } from '../support';
@@ -97,8 +98,17 @@ test.each([
   ['percona/percona-xtradb-cluster:8.4.5', []],
   ['confluentinc/cp-kafka:8.2.0', ['write runAs: 1000']],
   ['confluentinc/cp-kafka:8.3.0', []],
+  ['redpandadata/redpanda:v23.1.11', ['write runAs: 101']],
   [IMMICH, ['write runAs: 999']],
 ])('%s without a user gets the advice %j', (image, expected) => {
   const aboutUser = synth(image, ['/data'], {}).findings.filter(({ ruleId }) => ruleId === 'run-as-user-known');
   expect(aboutUser.map(({ fix }) => fix)).toEqual(expected);
+});
+
+test.each([
+  [1001, ['11', '12.19', '13.20', '14.17', '15.4', '15.12-multi', '16.8', '17.4']],
+  [26, ['13', '13.22', '14.19', '15.14', '16.10', '17.6', '17.10', '18.1', 'latest']],
+])("Percona's Postgres starts as user %d in the versions %j", (user, tags) => {
+  const users = tags.map((tag) => startUserOf(`percona/percona-distribution-postgresql:${tag}`));
+  expect([...new Set(users)]).toEqual([user]);
 });

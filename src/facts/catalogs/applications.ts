@@ -108,7 +108,7 @@ export const APPLICATIONS: readonly Application[] = [
     title: 'ECK operator',
     images: ['docker.elastic.co/eck/eck-operator'],
     users: [numbered(65532)],
-    source: 'elastic/cloud-on-k8s@013ffdf build/Dockerfile: distroless/static:nonroot',
+    source: 'elastic/cloud-on-k8s@013ffdf build/Dockerfile; GoogleContainerTools/distroless@057f005 base/base.bzl',
   },
   {
     title: 'EMQX',
@@ -335,9 +335,9 @@ export const APPLICATIONS: readonly Application[] = [
   {
     title: 'Redpanda',
     images: ['redpandadata/redpanda', 'docker.redpanda.com/redpandadata/redpanda', 'vectorized/redpanda'],
-    users: [numbered(101)],
+    users: [named('redpanda', 101)],
     data: { ...plain('/var/lib/redpanda/data'), keys: ['data_directory', 'redpanda.data_directory'] },
-    source: 'redpanda-data/redpanda#4046, #11447',
+    source: 'redpanda-data/redpanda#4046, #11447; redpanda-data/helm-charts#571',
   },
   {
     title: 'RustFS',

@@ -2,9 +2,9 @@
 import { BITNAMI_USER, SOFTWARE, type Server } from '..';
 import { memoized } from '../../text/memoized';
 import { parseImage } from '../image';
-import type { DataDirectory, Sourced } from '../software';
+import type { DataDirectory, Tagged } from '../software';
 
-export interface VendorImage extends Sourced {
+export interface VendorImage extends Tagged {
   /** The id of the server. */
   readonly server: string;
   /** Matches the repository, without the registry. */
@@ -51,6 +51,11 @@ function ofBitnami(server: string, name: string, settings: readonly string[], un
 }
 
 const PERCONA = 'percona/percona-docker@5c65408';
+const PERCONA_POSTGRES = {
+  server: 'postgres',
+  repository: /(^|\/)percona\/percona-distribution-postgresql$/,
+  data: { directory: '/data/db', volume: '/data/db', settings: ['PGDATA'] },
+};
 const MYSQL_DATA = { directory: '/var/lib/mysql', settings: ['--datadir'], keys: ['datadir'] };
 const MONGO_DATA = { directory: '/data/db', settings: ['--dbpath'], keys: ['dbPath', 'dbpath'] };
 const REDIS_DATA = { directory: '/data', settings: ['--dir'], keys: ['dir'] };
@@ -63,10 +68,15 @@ export const VENDOR_IMAGES: readonly VendorImage[] = [
   ofRedHat('valkey', 'valkey', 1001, '/var/lib/valkey/data', 'bf91acf'),
   ofRedHat('mongo', 'mongodb', 184, '/var/lib/mongodb/data', '67593bc'),
   {
-    server: 'postgres',
-    repository: /(^|\/)percona\/percona-distribution-postgresql$/,
+    ...PERCONA_POSTGRES,
+    // The user changed after 13.20, 14.17, 15.12, 16.8 and 17.4.
+    tag: /^(1[12]|13\.(1?\d|20)|14\.(\d|1[0-7])|15\.(\d|1[0-2])|16\.[0-8]|17\.[0-4])\b/,
+    user: 1001,
+    source: 'percona/percona-docker@d4922a1 percona-distribution-postgresql-*/Dockerfile',
+  },
+  {
+    ...PERCONA_POSTGRES,
     user: 26,
-    data: { directory: '/data/db', volume: '/data/db', settings: ['PGDATA'] },
     source: `${PERCONA} percona-distribution-postgresql-17/Dockerfile`,
   },
   {
@@ -150,8 +160,8 @@ export const VENDOR_IMAGES: readonly VendorImage[] = [
 ];
 
 export const vendorImageOf = memoized((image: string): VendorImage | undefined => {
-  const { repository } = parseImage(image);
-  return VENDOR_IMAGES.find((each) => each.repository.test(repository));
+  const { repository, tag } = parseImage(image);
+  return VENDOR_IMAGES.find((each) => each.repository.test(repository) && (each.tag?.test(tag) ?? true));
 });
 
 /** The server in a vendor's image, with the data directory of that image; undefined if that is not known. */
