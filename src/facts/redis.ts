@@ -17,7 +17,7 @@ const OLD_ENTRY_POINT = {
   source: 'redis/docker-library-redis 7.4/debian/docker-entrypoint.sh@e5650da',
 };
 const NEW_ENTRY_POINT = {
-  tag: /^(8(?!\.0\.[01]\b)|latest|alpine|$)/,
+  tag: /^(8(?!\.0\.[01]\b)|latest|alpine|bookworm|trixie|$)/,
   source: 'redis/docker-library-redis debian/docker-entrypoint.sh@0a9f414',
 };
 const SWITCH = { group: 999, chowns: ['/data'], rescue: { user: 999, save: 'redis-cli save' } };

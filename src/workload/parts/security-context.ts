@@ -4,7 +4,10 @@ import type { DefaultsLevel } from '../defaults/level';
 import { compact } from '../renderers/json';
 import type * as kube from '../renderers/kubernetes';
 
-/** The `fsGroup` if no user is declared. Any group works, because Kubernetes adds the process to it. */
+/**
+ * The `fsGroup` if no user is declared. Kubernetes adds the first process of a container to it. An entry point that
+ * switches users leaves the group, and the rule `fs-group-set` warns if a known server then cannot write.
+ */
 const DEFAULT_FS_GROUP = 1000;
 
 interface SecurityProps {

@@ -31,6 +31,7 @@ describe('fs-group-set for an entry point that leaves the groups of the pod', ()
 
   test.each<[string, number, Partial<Sketch>]>([
     ['Redis 8 without a security context', 999, pod({})],
+    ['Redis with only the release of Debian as its tag', 999, { image: 'redis:bookworm' }],
     ['Redis without a tag', 999, { image: 'redis' }],
     ['Redis 8 on Alpine with the group of Debian', 1000, { image: 'redis:8-alpine', ...pod({ fsGroup: 999 }) }],
     ['Redis 8 with an init container that only copies a file', 999, { init: 'cp /etc/hosts /data' }],
