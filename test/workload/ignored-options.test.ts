@@ -11,7 +11,9 @@ describe('upstreams', () => {
   }
 
   test('beside isolate is refused with the advice to use restrictEgress instead', () => {
-    expect(refusal(withUpstream(true, {}).chart)).toContain('write restrictEgress: true there in place of isolate');
+    expect(refusal(withUpstream(true, {}).chart)).toContain(
+      'if you have set isolate, which is such a call too, replace it with restrictEgress: true',
+    );
   });
 
   test('gets a warning in a policy without restrictEgress', () => {

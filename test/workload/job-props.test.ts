@@ -122,6 +122,12 @@ describe('the helper pods of a server', () => {
     expect(Testing.synth(declined.scope)).toEqual(Testing.synth(unset.scope));
   });
 
+  test('get the advice to let a running restore finish only if the fix replaces its pod', () => {
+    const { warnings } = declare();
+    const cautious = warnings().filter(({ fix }) => fix.includes('let a running restore finish first'));
+    expect(cautious.map(({ path }) => path)).toEqual(['restorePod']);
+  });
+
   test('get no warning about a setting that a patch has added', () => {
     const { server, warnings } = declare();
     const cronJob = server.node.findChild('Databases') as ApiObject;

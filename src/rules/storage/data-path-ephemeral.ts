@@ -39,7 +39,7 @@ export const dataPathEphemeral: Rule = {
           OUTCOME[source],
         ),
         fix:
-          `declare ${mount.name} in volumeClaimTemplates instead of volumes${besides}. That field is immutable, so ` +
+          `declare ${mount.name} in volumeClaimTemplates instead of volumes${besides}. volumeClaimTemplates is immutable, so ` +
           'if the StatefulSet is already running, copy the data out first, then delete the StatefulSet and create it again' +
           (set.claims.length > 0 ? `; ${BEFORE_DELETING}` : ''),
       });

@@ -31,11 +31,12 @@ export function missingSettings(
   const pods = podTemplatesBelow(set.scope).filter(({ metadata }) => metadata?.labels?.[APP_COMPONENT] === role);
   const missing = settings.filter((setting) => pods.some(({ spec }) => spec?.[setting] === undefined));
   if (missing.length === 0) return [];
+  const caution = field === 'restorePod' ? '; true replaces this pod, so let a running restore finish first' : '';
   return [
     warning(HELPER_SETTINGS, {
       field,
       message: `the ${role} pod uses the defaults of the cluster in place of these settings of the server: ${missing.join(', ')}`,
-      fix: `write inheritPodSettings: true in ${field}, which restarts no member, or false if the pod does not need them`,
+      fix: `write inheritPodSettings: true in ${field}, which restarts no member, or false if the pod does not need them${caution}`,
     }),
   ];
 }

@@ -63,7 +63,7 @@ function placeholderNamespace(finding: DetailedFinding): DetailedFinding {
 }
 
 const ONE_POLICY =
-  'call addNetworkPolicy() once with all options, and write restrictEgress: true there in place of isolate, which is such a call too';
+  'call addNetworkPolicy() once with all options; if you have set isolate, which is such a call too, replace it with restrictEgress: true in that call';
 
 /** Whether one workload has created two NetworkPolicies with the same name. */
 function isSecondPolicy({ ruleId, subjects, constructPath }: DetailedFinding): boolean {

@@ -185,7 +185,7 @@ describe('data-path-ephemeral', () => {
 
   test('says in its fix to copy the data out and recreate the StatefulSet, because volumeClaimTemplates is immutable', () => {
     expect(at('/var/lib/mysql', { emptyDir: {} }).map(({ fix }) => fix)).toEqual([
-      'declare data in volumeClaimTemplates instead of volumes. That field is immutable, so ' +
+      'declare data in volumeClaimTemplates instead of volumes. volumeClaimTemplates is immutable, so ' +
         'if the StatefulSet is already running, copy the data out first, then delete the StatefulSet and create it again',
     ]);
   });
