@@ -1,8 +1,8 @@
 import { NEVER_PRUNED } from '../../identity/labels';
 import { PROTECTION_CONDITION, protectionName } from '../../identity/names';
+import { SYNC_OPTIONS, syncOptionsIn, withSyncOptions } from '../../identity/sync-options';
 import { type Json, list, map, text } from '../../values/json';
 import type { ObjectSet } from '../object-set';
-import { SYNC_OPTIONS, syncOptionsIn, withSyncOptions } from '../ordering/sync-options';
 
 /** A ValidatingAdmissionPolicy that `preventDeletion` or `deletionProtection` has rendered. */
 export interface DeletionPolicy {
