@@ -5,7 +5,7 @@ import { rendered } from '../servers/support';
 
 const [NEW, OLD] = [{ preventDeletion: true }, { deletionProtection: true }];
 
-const server = (workload: StatefulWorkloadProps, name = 'db'): any[] =>
+const server = (workload: StatefulWorkloadProps, name = 'db', growTo?: Size): any[] =>
   rendered((chart) => {
     const annotations = { 'argocd.argoproj.io/sync-options': 'Validate=false' };
     new kplus.Namespace(chart, 'Namespace', { metadata: { name: 'prod', annotations } });
@@ -14,6 +14,7 @@ const server = (workload: StatefulWorkloadProps, name = 'db'): any[] =>
       corrections: Corrections.V2,
       replicas: 1,
       storage: Size.gibibytes(5),
+      growTo,
       credentials: Credentials.fromSecretName('password'),
       workload,
     });
@@ -87,6 +88,27 @@ describe('the removal of a protected server', () => {
     );
   });
 
+  test.each([
+    ['helm', 'Helm keeps it with its pods because of its annotations; these do not cover its PVCs'],
+    [undefined, 'Helm keep it with its pods because of its annotations; these do not cover its PVCs'],
+    ['flux', 'Flux keeps it with its pods and PVCs'],
+  ])('promises its grown PVCs only if they are sure to stay, applied by %s', (appliedBy, words) => {
+    const old = server(NEW, 'db', Size.gibibytes(8));
+    expect(hazards(old, rest, appliedBy)['diff-sts-removed']).toContain(words);
+    expect(hazards(old, server(NEW, 'pg'), appliedBy)['diff-sts-rename']).toContain(
+      words.replace(' it ', ' the old StatefulSet '),
+    );
+  });
+
+  test.each(['flux', 'helm', undefined])('promises no PVC in a pruned Namespace, applied by %s', (appliedBy) => {
+    const old = server(NEW, 'db', Size.gibibytes(8)).map((each) =>
+      each.kind === 'Namespace' ? { ...each, metadata: { name: 'prod' } } : each,
+    );
+    expect(hazards(old, rest, appliedBy)['diff-claim-removed']).toContain(
+      'pruning its Namespace deletes it regardless of its annotations',
+    );
+  });
+
   test('keeps nothing with deletionProtection', () => {
     expect(hazards(server(OLD), rest, 'flux')['diff-sts-removed']).toContain('pruning deletes its pods');
   });
@@ -95,5 +117,21 @@ describe('the removal of a protected server', () => {
     expect(hazards(server(NEW), server(NEW, 'pg'), 'flux')['diff-sts-rename']).toContain(
       'the new PVCs start empty; Flux keeps the old StatefulSet with its pods and PVCs',
     );
+  });
+});
+
+describe('the annotation allow-deletion in the manifests', () => {
+  const allowing = (objects: any[], kind: string): any[] =>
+    objects.map((each) => {
+      const annotations = { ...each.metadata.annotations, 'cdk8s-stateful.dev/allow-deletion': 'true' };
+      return each.kind === kind ? { ...each, metadata: { ...each.metadata, annotations } } : each;
+    });
+
+  test.each(['StatefulSet', 'Namespace', 'PersistentVolumeClaim'])('needs review if a %s gets it', (kind) => {
+    const old = server(NEW, 'db', Size.gibibytes(8));
+    expect(new ManifestDiff().compareObjects(old, allowing(old, kind)).notJudged).toEqual([
+      expect.stringContaining('it lifts the deletion protection'),
+    ]);
+    expect(new ManifestDiff().compareObjects(allowing(old, kind), old).notJudged).toBeUndefined();
   });
 });

@@ -44,26 +44,35 @@ export function isRestoreReceipt(claim: Json): boolean {
  *
  * @see kubectl v0.28.15 pkg/cmd/apply/prune.go L118: only what has the annotation of an apply is pruned
  */
-export function claimRemoved(claim: Json, appliedBy: AppliedBy | undefined): Classification {
+export function claimRemoved(claim: Json, appliedBy: AppliedBy | undefined, losesNamespace = false): Classification {
   if (isRestoreReceipt(claim)) {
     return inPlace(
       'diff-removed',
       'this PVC is removed from the manifests; it only recorded that a restore finished, and holds no data',
     );
   }
-  return hazard('diff-claim-removed', `the PVC is removed from the manifests: ${effectOfRemoval(claim, appliedBy)}`);
+  const effect = effectOfRemoval(claim, appliedBy, losesNamespace);
+  return hazard('diff-claim-removed', `the PVC is removed from the manifests: ${effect}`);
 }
 
 /** The effect of giving a PVC another name or namespace. It has the id of a removal, which users may have accepted. */
-export function claimRenamed(old: Json, what: 'name' | 'namespace', appliedBy: AppliedBy | undefined): Classification {
+export function claimRenamed(
+  old: Json,
+  what: 'name' | 'namespace',
+  appliedBy: AppliedBy | undefined,
+  losesNamespace: boolean,
+): Classification {
   return hazard(
     'diff-claim-removed',
     `to keep the data, set metadata.${what} to ${JSON.stringify(old.metadata[what])}, also for the pods that mount the PVC; ` +
-      `otherwise the new PVC starts empty, and the old one leaves the manifests: ${effectOfRemoval(old, appliedBy)}`,
+      `otherwise the new PVC starts empty, and the old one leaves the manifests: ${effectOfRemoval(old, appliedBy, losesNamespace)}`,
   );
 }
 
-function effectOfRemoval(claim: Json, appliedBy: AppliedBy | undefined): string {
+function effectOfRemoval(claim: Json, appliedBy: AppliedBy | undefined, losesNamespace: boolean): string {
+  if (losesNamespace && hasKeepPolicy(claim)) {
+    return 'pruning its Namespace deletes it regardless of its annotations, and also its data unless the volume is retained';
+  }
   if (appliedBy === 'helm' && (hasKeepPolicy(claim) || isLive(claim))) return effectUnderHelm(claim);
   const annotations = map(claim.metadata?.annotations);
   const isKept = Object.entries(NEVER_PRUNED).every(([key, value]) => annotations[key] === value);

@@ -1,8 +1,10 @@
 // What pruning leaves of a StatefulSet or a Namespace whose annotations ask a tool to keep it.
 import type { AppliedBy } from '../../check/engine/settings/applied-by';
+import { namespaceOf } from '../../model/objects/object-set';
 import { isKept } from '../../model/objects/pruning';
 import { deletionPolicyOf, missingKeepAnnotations } from '../../model/objects/storage/deletion-policies';
 import type { Json } from '../../model/values/json';
+import { isLive } from '../engine/kept';
 import { nameOf } from '../engine/object-names';
 import type { Renderings } from '../engine/renderings';
 import type { Sets } from '../engine/sets';
@@ -29,10 +31,40 @@ export function keepingOf(objects: readonly Json[], appliedBy: AppliedBy | undef
 export function pruningOf(old: Json, renderings: Renderings): Pruning {
   const { appliedBy } = renderings.settings;
   const namespace = removedNamespaceOf(old, renderings);
-  if (namespace === undefined) return { keeping: keepingOf([old], appliedBy) };
+  const mayLoseClaims = setsThatMayLoseClaims(renderings).has(old);
+  if (namespace === undefined) return { keeping: keepingOf([old], appliedBy), mayLoseClaims };
   const keeping = keepingOf([old, namespace], appliedBy);
   // If both are annotated, a tool that ignores the annotations deletes both.
-  return { keeping, losesNamespace: keeping !== undefined || !isKept(namespace, appliedBy) };
+  return { keeping, mayLoseClaims, losesNamespace: keeping !== undefined || isInPrunedNamespace(old, renderings) };
+}
+
+/** Whether the Namespace of an object leaves the manifests, and no annotation keeps it. */
+export function isInPrunedNamespace(old: Json, renderings: Renderings): boolean {
+  const namespace = removedNamespaceOf(old, renderings);
+  return namespace !== undefined && !isKept(namespace, renderings.settings.appliedBy);
+}
+
+const endangeredSets = new WeakMap<Renderings, ReadonlySet<Json>>();
+
+/** The old StatefulSets with a member's PVC that leaves the manifests too, and is not sure to stay in the cluster. */
+function setsThatMayLoseClaims(renderings: Renderings): ReadonlySet<Json> {
+  if (!endangeredSets.has(renderings)) {
+    const { before, after, settings } = renderings;
+    const endangered = before.all
+      .ofKind('PersistentVolumeClaim')
+      .filter((claim) => after.all.find(claim.kind, namespaceOf(claim), nameOf(claim)) === undefined)
+      .map((claim) => before.original(claim))
+      .filter((claim) => mayBePruned(claim, settings.appliedBy));
+    endangeredSets.set(renderings, new Set(endangered.map((claim) => before.of(claim))));
+  }
+  return endangeredSets.get(renderings)!;
+}
+
+function mayBePruned(claim: Json, appliedBy: AppliedBy | undefined): boolean {
+  // Most live PVCs were never in the manifests. helm-keeping.ts reports those that were.
+  if (isLive(claim)) return false;
+  // Helm reads the annotation from the live PVC, which a manifest does not show.
+  return appliedBy === undefined || appliedBy === 'helm' || !isKept(claim, appliedBy);
 }
 
 function removedNamespaceOf(old: Json, { before, after, live }: Renderings): Json | undefined {

@@ -1,5 +1,5 @@
 import { judgeData } from './data-hazards';
-import { keepingOf, pruningOf } from './kept-sets';
+import { isInPrunedNamespace, keepingOf, pruningOf } from './kept-sets';
 import { namespaceOf } from '../../model/objects/object-set';
 import { softwareWithData } from '../../model/objects/servers/data-place';
 import type { SetView } from '../../model/objects/set-view';
@@ -25,11 +25,11 @@ export function reportRemoved(old: Json, renderings: Renderings, results: Result
 }
 
 /** Reports a removed PVC together with the empty PVC that replaces it. */
-export function reportRenamedClaim(old: Json, next: Json, { settings }: Renderings, results: Results): void {
+export function reportRenamedClaim(old: Json, next: Json, renderings: Renderings, results: Results): void {
   const what = nameOf(old) === nameOf(next) ? 'namespace' : 'name';
   const path = ['metadata', what];
   results.add(old, {
-    ...claimRenamed(old, what, settings.appliedBy),
+    ...claimRenamed(old, what, renderings.settings.appliedBy, isInPrunedNamespace(old, renderings)),
     ...{ path, before: path, from: old.metadata[what], to: next.metadata[what] },
     // This is the identity of a removal, so that the hazard has the same id whether or not a successor is recognized.
     identity: { what: '', values: [undefined, undefined] },
@@ -115,7 +115,7 @@ function judgeRemoval(old: Json, renderings: Renderings): Classification | undef
     case 'StatefulSet':
       return setRemoved(nameOf(old), filledIn(old), pruningOf(old, renderings));
     case 'PersistentVolumeClaim':
-      return claimRemoved(old, renderings.settings.appliedBy);
+      return claimRemoved(old, renderings.settings.appliedBy, isInPrunedNamespace(old, renderings));
     case 'Service':
       return judgeRemovedService(old, renderings);
     default:
@@ -158,7 +158,7 @@ function judgeRemovedBudget(budget: Json, renderings: Renderings): Classificatio
     .remaining(renderings.before.selectedBy(budget).filter(hasNoBudgetLeft))
     .find(({ spec }) => spec.replicas > 1);
   if (unprotected === undefined) {
-    return inPlace('diff-removed', 'the PDB is removed from the manifests, and no StatefulSet needs it');
+    return inPlace('diff-removed', 'the PDB is removed from the manifests, and no StatefulSet in them needs it');
   }
   return hazard(
     'diff-pdb-removed',

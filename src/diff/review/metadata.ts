@@ -1,7 +1,7 @@
 import { type Concern, review } from './concern';
 import { harmless } from './harmless';
 import type { SelectedLabels } from './selected-labels';
-import { NEVER_PRUNED } from '../../model/identity/labels';
+import { ALLOW_DELETION_ANNOTATION, NEVER_PRUNED } from '../../model/identity/labels';
 import { neverPrunedValue } from '../../model/objects/storage/deletion-policies';
 import { type FieldPath, type Json, map } from '../../model/values/json';
 import { changedKeys } from '../engine/differences';
@@ -85,13 +85,12 @@ function reviewAnnotation(key: string, change: MetadataChange): Concern[] {
   const { owner = {}, isPodTemplate, path = ['metadata'], from, to } = change;
   if (LINTER_ANNOTATION.test(key)) return harmless('description');
   const isOfController = /sidecar/.test(key) || (CONTROLLING_LABEL.test(key) && !/checksum/.test(key));
-  if (DESCRIBING_ANNOTATION.test(key) && !isOfController) return harmless('description');
   const [old, next] = [map(from?.annotations)[key], map(to?.annotations)[key]];
+  const allowsDeletion = key === ALLOW_DELETION_ANNOTATION && next === 'true' && !isPodTemplate;
+  if (DESCRIBING_ANNOTATION.test(key) && !isOfController && !allowsDeletion) return harmless('description');
   if (PROTECTED_KINDS.has(change.kind) && onlyStopsPruning(key, old, next)) return harmless('neverPruned');
   const what = old === undefined ? 'is added' : next === undefined ? 'is removed' : 'changes';
-  const risk = APPLYING_ANNOTATION.test(key)
-    ? 'it controls when the object is applied, replaced or deleted'
-    : 'a controller may read it, for example to inject a sidecar, grant an identity, make backups or set up a load balancer';
+  const risk = riskOfAnnotation(key);
   return [
     {
       topic: 'metadata',
@@ -102,6 +101,15 @@ function reviewAnnotation(key: string, change: MetadataChange): Concern[] {
       values: { from: old, to: next },
     },
   ];
+}
+
+function riskOfAnnotation(key: string): string {
+  if (key === ALLOW_DELETION_ANNOTATION) {
+    return 'it lifts the deletion protection for as long as it is in the manifests; annotate only the object in the cluster, right before you delete it';
+  }
+  return APPLYING_ANNOTATION.test(key)
+    ? 'it controls when the object is applied, replaced or deleted'
+    : 'a controller may read it, for example to inject a sidecar, grant an identity, make backups or set up a load balancer';
 }
 
 function onlyStopsPruning(key: string, old: unknown, next: unknown): boolean {

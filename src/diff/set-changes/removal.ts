@@ -16,6 +16,8 @@ export interface Pruning {
   readonly keeping?: Keeping;
   /** Whether the pruning that deletes the StatefulSet also deletes its Namespace. */
   readonly losesNamespace?: boolean;
+  /** Whether the tool may prune a member's PVC, because that leaves the manifests too. */
+  readonly mayLoseClaims?: boolean;
 }
 
 const LOSES_THE_REST =
@@ -25,14 +27,21 @@ const LOSES_THE_REST =
 export function setRemoved(name: string, old: Json, pruning: Pruning = {}): Classification {
   const claims = effectOnClaims(name, old, pruning);
   const sentences = pruning.keeping
-    ? whatIsKept('it', pruning.keeping, claims)
+    ? whatIsKept('it', pruning.keeping, claims, pruning)
     : ['pruning deletes its pods', ...(claims === '' ? [] : [claims])];
   return hazard('diff-sts-removed', `the StatefulSet is removed from the manifests: ${sentences.join('; ')}`);
 }
 
-function whatIsKept(which: string, { whoKeeps, otherwise }: Keeping, claims: string): string[] {
+function whatIsKept(
+  which: string,
+  { whoKeeps, otherwise }: Keeping,
+  claims: string,
+  { mayLoseClaims }: Pruning,
+): string[] {
+  const contents = claims === '' || mayLoseClaims ? 'pods' : 'pods and PVCs';
   return [
-    `${whoKeeps} ${which} with its pods${claims && ' and PVCs'} because of its annotations`,
+    `${whoKeeps} ${which} with its ${contents} because of its annotations`,
+    ...(mayLoseClaims ? ['these do not cover its PVCs that leave the manifests too'] : []),
     LOSES_THE_REST,
     ...(otherwise ? [`${otherwise} can delete it${claims && `, and then ${claims}`}`] : []),
   ];
@@ -50,7 +59,7 @@ export function setRenamed(
   const ofOldSet = pruning.keeping
     ? [
         ...(claims === '' ? [] : ['the new PVCs start empty']),
-        ...whatIsKept('the old StatefulSet', pruning.keeping, claims),
+        ...whatIsKept('the old StatefulSet', pruning.keeping, claims, pruning),
       ]
     : ['pruning deletes the old one', ...(claims === '' ? [] : [`${claims}, and the new PVCs start empty`])];
   const remedy = isMoved
@@ -70,7 +79,7 @@ export function deletesClaimsWithSet({ spec }: Json): boolean {
 }
 
 /** What happens to the PVCs when the StatefulSet is deleted; empty if it has none. */
-function effectOnClaims(name: string, { spec }: Json, { losesNamespace }: Pruning): string {
+function effectOnClaims(name: string, { spec }: Json, { losesNamespace, mayLoseClaims }: Pruning): string {
   const claims = upToThree(
     list(spec.volumeClaimTemplates),
     () => true,
@@ -78,7 +87,8 @@ function effectOnClaims(name: string, { spec }: Json, { losesNamespace }: Prunin
   );
   if (claims === undefined) return '';
   if (losesNamespace) return `its PVCs are deleted with the removed Namespace (${claims}, …)`;
-  return spec.persistentVolumeClaimRetentionPolicy.whenDeleted === 'Delete'
-    ? `its PVCs are deleted with their data, because whenDeleted is Delete (${claims}, …)`
-    : `its PVCs are left behind (${claims}, …)`;
+  if (spec.persistentVolumeClaimRetentionPolicy.whenDeleted === 'Delete') {
+    return `its PVCs are deleted with their data, because whenDeleted is Delete (${claims}, …)`;
+  }
+  return `its PVCs are left behind${mayLoseClaims ? ' unless they are pruned too' : ''} (${claims}, …)`;
 }
