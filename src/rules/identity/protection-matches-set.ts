@@ -14,6 +14,7 @@ export const protectionMatchesSet: Rule = {
   all: (all, report) => {
     const policies = deletionPolicies(all);
     if (policies.length === 0) return;
+    for (const problem of all.sets.flatMap(unprotectedClaims)) report(problem);
     const unprotected = all.sets.filter(({ namespace, name }) => !deletionPolicyOf(all, namespace, name));
     const byName = new Map(unprotected.map((set) => [set.name, set]));
     const byLabels = new Map(unprotected.map((set) => [labelsKey(set.object), set]));
@@ -67,6 +68,25 @@ function moved(policy: DeletionPolicy, set: SetView): Problem {
     ),
     fix: `set the final ${field} in your cdk8s code instead of the overlay or the patch; if the StatefulSet is already running, check with diff that its name, namespace and selector stay the same`,
   };
+}
+
+function unprotectedClaims(set: SetView): Problem[] {
+  const policy = deletionPolicyOf(set.all, set.namespace, set.name);
+  if (policy === undefined) return [];
+  return set.claims.flatMap((_, index) => {
+    const name = set.claimNameAt(index);
+    if (name === '' || policy.claims.includes(name)) return [];
+    return {
+      object: set.object,
+      set,
+      path: ['spec', 'volumeClaimTemplates', index, 'metadata', 'name'],
+      message: explained(
+        `the policy of ${policy.prop} does not cover volume claim template ${shown(name)}`,
+        'overlays and JSON patches do not update the policy, so the PVCs of this template can be deleted',
+      ),
+      fix: 'declare the template with claim() in your cdk8s code instead of the overlay or the patch; if the StatefulSet is already running, check with diff that its volume claim templates stay the same',
+    };
+  });
 }
 
 function withoutSet(policy: DeletionPolicy): Problem {

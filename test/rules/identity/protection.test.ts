@@ -61,6 +61,18 @@ describe.each(PROPS)('protection-matches-set with %s', (prop) => {
     ).toEqual([]);
   });
 
+  test('warns about a volume claim template that a JSON patch has added', () => {
+    const { workload, found } = declare({ [prop]: true });
+    workload.claim('logs', { storage: Size.gibibytes(1) }).mount(workload.containers[0], '/logs');
+    const spec = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
+    workload.statefulSet.addJsonPatch(
+      JsonPatch.add('/spec/volumeClaimTemplates/-', { metadata: { name: 'wal' }, spec }),
+    );
+    expect(found('protection-matches-set')).toMatchObject([
+      { severity: 'warning', path: 'spec.volumeClaimTemplates[2].metadata.name' },
+    ]);
+  });
+
   test('warns about a policy without any StatefulSet', () => {
     const rest = manifests(prop).filter(({ kind }) => kind !== 'StatefulSet');
     expect(findings(protectionMatchesSet, rest)).toMatchObject([{ kind: 'ValidatingAdmissionPolicy' }]);

@@ -11,19 +11,25 @@ export interface DeletionPolicy {
   /** The name of the StatefulSet that it protects. */
   readonly set: string;
   readonly namespace: string;
+  /** The names of the volume claim templates whose PVCs it protects. */
+  readonly claims: readonly string[];
 }
 
 /** The match condition ends with the comparison of the StatefulSet's name. */
 const SET_IN_CONDITION = /: oldObject\.metadata\.name == '([^']+)'\)$/;
+/** The pattern for the members' PVCs begins with the names of their templates, as in `^(data|logs)-`. */
+const CLAIMS_IN_CONDITION = /\.matches\('\^\(([^)]+)\)-/;
 
 /** Reads our policy from its spec, because an overlay may have changed its metadata. Undefined for any other object. */
 export function deletionPolicyIn(object: Json): DeletionPolicy | undefined {
   const { matchConditions, matchConstraints, paramKind } = map(object?.spec);
   const condition = list(matchConditions).find((each) => each?.name === PROTECTION_CONDITION);
-  const set = SET_IN_CONDITION.exec(text(condition?.expression) ?? '')?.[1];
+  const expression = text(condition?.expression) ?? '';
+  const set = SET_IN_CONDITION.exec(expression)?.[1];
   const namespace = text(matchConstraints?.namespaceSelector?.matchLabels?.['kubernetes.io/metadata.name']);
   if (set === undefined || namespace === undefined) return undefined;
-  return { object, prop: paramKind ? 'deletionProtection' : 'preventDeletion', set, namespace };
+  const claims = CLAIMS_IN_CONDITION.exec(expression)?.[1].replaceAll('[.]', '.').split('|') ?? [];
+  return { object, prop: paramKind ? 'deletionProtection' : 'preventDeletion', set, namespace, claims };
 }
 
 export function deletionPolicies(all: ObjectSet): DeletionPolicy[] {
