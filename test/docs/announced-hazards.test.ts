@@ -153,7 +153,7 @@ const PROCEDURES: readonly Procedure[] = [
   {
     page: 'major-version.md',
     title: 'an upgrade',
-    announcement: 'remove the old server from your code',
+    announcement: 'Remove it from your code',
     states: replacement({ version: '18.6-trixie' }),
     hazards: [[], [], ['diff-sts-removed']],
   },
