@@ -14,7 +14,7 @@ export const protectionSurvivesPrune: Rule = {
   severity: 'warning',
   title: 'a protected StatefulSet and its Namespace have the annotations by which Argo CD, Flux and Helm keep them',
   source: 'e2e/workload/gitops/run.ts',
-  dependsOn: ['StatefulSet.metadata.annotations'],
+  dependsOn: ['StatefulSet.metadata.annotations', 'Namespace.metadata.annotations'],
   all: (all, report) => {
     if (all.ofKind('ValidatingAdmissionPolicy').length === 0) return;
     const seen = new Set<Json>();
