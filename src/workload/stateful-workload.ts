@@ -73,7 +73,7 @@ import { isCalledByAutoscaler, scaleTarget } from './validation/scale-targets';
 import { ClusterSettings, settings } from './validation/settings';
 import { unknownUserProblems } from './validation/unknown-user';
 import * as labels from '../model/identity/labels';
-import { serviceNames } from '../model/identity/names';
+import { DEFAULT_NAMESPACE, serviceNames } from '../model/identity/names';
 import type { ObjectSet } from '../model/objects/object-set';
 import type { SetView } from '../model/objects/set-view';
 import { Finding } from '../rules/finding';
@@ -739,12 +739,11 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
 
   /** @internal */
   public _omissionProblems(set: SetView, inDefault: DefaultNamespaceUse, app: AppObjects): readonly Finding[] {
+    const { namespace = DEFAULT_NAMESPACE } = this.declaration;
+    const names = { service: this.serviceName, namespace, domain: this._target.clusterDomain };
     const ofUser = this.level === 'restricted' ? this.userProblems(set) : [];
-    return this.declaration.open([
-      ...ofUser,
-      ...inDefault.problems(this, set.object),
-      ...missedZoneProblems(this, set.object, app),
-    ]);
+    const ofNames = [...inDefault.problems(this, set.object), ...missedZoneProblems(this, names, set.object, app)];
+    return this.declaration.open([...ofUser, ...ofNames]);
   }
 
   /** Reports mistakes in the props of a construct that is built on this one. @internal */

@@ -53,13 +53,3 @@ export interface CheckedWorkload extends CheckedConstruct {
 export function isWorkload(construct: CheckedConstruct): construct is CheckedWorkload {
   return construct._autoscalerProblems !== undefined;
 }
-
-/** The part of `CoreDnsPatch` that identity snapshots and the checks use. */
-export interface DnsPatch extends IConstruct {
-  /** @internal */
-  _coveredZones(): readonly string[];
-}
-
-export function isDnsPatch(construct: IConstruct): construct is DnsPatch {
-  return '_coveredZones' in construct;
-}

@@ -1,7 +1,8 @@
 import { ApiObject, Chart } from 'cdk8s';
 import type { IConstruct } from 'constructs';
-import { type CheckedConstruct, isDnsPatch } from './checked-construct';
+import type { CheckedConstruct } from './checked-construct';
 import { currentManifest } from './current-manifest';
+import { isDnsPatch } from './dns-patch';
 import { groupBy } from '../../model/values/collections';
 import { type Json, isMap, list, text } from '../../model/values/json';
 import { DESCRIBED_KINDS, RELATED_KINDS, completeBlocks, dnsPatchBlock } from '../output/complete-snapshot';

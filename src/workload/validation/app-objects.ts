@@ -3,7 +3,7 @@ import type { IConstruct } from 'constructs';
 import { SelectorIndex } from '../../model/objects/selector-index';
 import { type Labels, type Selector, selects } from '../../model/values/selector';
 import { ClusterContext } from '../cluster-context';
-import { isDnsPatch } from '../synth/checked-construct';
+import { isDnsPatch } from '../synth/dns-patch';
 import type { JudgedObject } from '../synth/judged-object';
 import { attempt } from '../synth/plain';
 import { resolvedValue } from '../synth/tokens';

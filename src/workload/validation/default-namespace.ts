@@ -6,8 +6,9 @@ import { DEFAULT_NAMESPACE } from '../../model/identity/names';
 import { servicesNamedInDefault } from '../../model/objects/hosts/service-hosts';
 import type { Json } from '../../model/values/json';
 import { assumedNamespace, namespaceExplicit } from '../../rules/identity/namespace-explicit';
-import { type CheckedConstruct, type NamespaceCheck, isDnsPatch } from '../synth/checked-construct';
+import type { CheckedConstruct, NamespaceCheck } from '../synth/checked-construct';
 import { currentManifest } from '../synth/current-manifest';
+import { isDnsPatch } from '../synth/dns-patch';
 import { attempt } from '../synth/plain';
 
 /**
