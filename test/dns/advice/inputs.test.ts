@@ -50,6 +50,7 @@ describe('reading the current Corefile', () => {
       corefile: TEXT,
       otherData: { 'example.db': 'zone\n' },
       immutable: false,
+      isFetched: true,
       metadata: {
         name: 'coredns',
         namespace: 'kube-system',

@@ -6,12 +6,12 @@ import { BACKUPS, Declare, NOTHING, corefilePatch, postgres } from './safeguards
 import type { Trial } from './trial';
 import { WAITING_CLASS } from '../apps';
 
-const PAGE = 'reference/helm.md';
+const PAGE = '../reference/helm.md';
 
 async function growAsInGuide(trial: Trial): Promise<void> {
   trial.helm.synth(trial.program(trial.safeguard.declared));
   match((await trial.helm.helm('upgrade shop dist --dry-run=server')) ?? '', /so a rollback could delete it/);
-  await trial.helm.runPage('guides/growing-a-volume.md', 'helm-growth');
+  await trial.helm.runPage('growing-a-volume.md', 'helm-growth');
   const sizes = (await trial.live()).map(({ spec }) => spec.resources.requests.storage);
   deepStrictEqual(sizes, ['8Gi', '8Gi']);
 }
@@ -47,7 +47,7 @@ const CASES: ReadonlyArray<Omit<Mishap, 'under'>> = [
     act: async (trial, { id, removed }) => {
       await trial.install();
       await trial.replaceObject();
-      if (id === 'corefile') await trial.helm.runPage('guides/cluster-dns.md', 'keep-corefile');
+      if (id === 'corefile') await trial.helm.runPage('cluster-dns.md', 'keep-corefile');
       else await trial.helm.runPage(PAGE, 'keep-claim');
       await trial.deploy(removed);
     },
@@ -129,7 +129,7 @@ const CASES: ReadonlyArray<Omit<Mishap, 'under'>> = [
     id: 'undone-adoption',
     what: 'An adopted StatefulSet is deleted despite its live annotation when a failed install is undone',
     affects: ['restored'],
-    exception: `${PAGE}#adopt-objects-into-a-release`,
+    exception: 'reference/helm.md#adopt-objects-into-a-release',
     act: async (trial) => {
       await applyWithKubectl(trial);
       await trial.helm.runPage(PAGE, 'keep-adopted');

@@ -80,9 +80,9 @@ export class HelmPipeline implements Pipeline {
     return code === 0 ? undefined : stderr;
   }
 
-  /** @param page a path below docs */
+  /** @param page a path from docs/guides */
   public runPage(page: string, block: string): Promise<void> {
-    const commands = filledIn(pageBlock(`../${page}`, block), this.namespace, {});
+    const commands = filledIn(pageBlock(`../guides/${page}`, block), this.namespace, {});
     return this.shell.succeed(`set -e\n${this.version === 3 ? commands.replace(' --force-conflicts', '') : commands}`);
   }
 
