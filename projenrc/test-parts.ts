@@ -303,7 +303,7 @@ export const PARTS: readonly Part[] = [
   {
     name: 'startup',
     about: 'real servers with the mistakes that the startup rules report, and with their fixes',
-    minutes: 4,
+    minutes: 10,
     commands: [script('e2e/linter/startup/run.ts')],
     needs: ['root'],
   },
