@@ -1,11 +1,14 @@
 import { readFileSync } from 'fs';
 import { join } from 'path';
-import { Cron, Duration, Size } from 'cdk8s';
+import { ApiObject, Cron, Duration, JsonPatch, Size } from 'cdk8s';
 import {
   Corrections,
   Credentials,
   Disruption,
+  Etcd,
+  Kafka,
   Metrics,
+  MySql,
   Postgres,
   Redis,
   RedisCache,
@@ -36,6 +39,14 @@ function alertsOf(rule: any): Record<string, any> {
   return Object.fromEntries(rule.spec.groups[0].rules.map((each: any) => [each.alert, each]));
 }
 
+function alertsWithDatabase(change?: (cronJob: ApiObject) => unknown): Record<string, any> {
+  const scope = chart();
+  const server = new Postgres(scope, 'db', { version: '17.10', ...COMMON });
+  server.addDatabase('shop', { credentials: Credentials.fromSecretName('shop') });
+  change?.(ApiObject.of(server.node.findChild('Databases')));
+  return alertsOf(rendered(scope)['PrometheusRule/db']);
+}
+
 describe('the Prometheus alerts of a server', () => {
   test('a PrometheusRule is rendered only on request, with the labels of the PodMonitor', () => {
     expect(ruleOf({ metrics: Metrics.podMonitor() })).toBeUndefined();
@@ -46,16 +57,23 @@ describe('the Prometheus alerts of a server', () => {
   });
 
   test('the alerts for backups and replica lag are rendered only if the server has backups or replicas', () => {
-    const always = ['ServerVolumeNearlyFull', 'ServerMemberMissing', 'ServerMetricsMissing'];
-    expect(Object.keys(alertsOf(ruleOf({ replicas: 1, disruption: Disruption.allowOutage('a test') })))).toEqual(
-      always,
-    );
-    expect(Object.keys(alertsOf(ruleOf({ version: '3.9.5' }, ZooKeeper)))).toEqual(always);
+    const always = ['ServerVolumeNearlyFull', 'ServerOutOfMemory', 'ServerMemberMissing'];
+    expect(Object.keys(alertsOf(ruleOf({ replicas: 1, disruption: Disruption.allowOutage('a test') })))).toEqual([
+      ...always,
+      'ServerMetricsMissing',
+    ]);
+    expect(Object.keys(alertsOf(ruleOf({ version: '3.9.5' }, ZooKeeper)))).toEqual([
+      ...always,
+      'ServerUnavailable',
+      'ServerMetricsMissing',
+    ]);
     expect(Object.keys(alertsOf(ruleOf({ backup: BACKUP })))).toEqual([
       'ServerBackupFailed',
       'ServerBackupOverdue',
       'ServerVolumeNearlyFull',
+      'ServerOutOfMemory',
       'ServerMemberMissing',
+      'ServerUnavailable',
       'ServerReplicaLagging',
       'ServerMetricsMissing',
     ]);
@@ -79,6 +97,44 @@ describe('the Prometheus alerts of a server', () => {
     );
   });
 
+  const PRIMARY = 'The pod db-0 is not ready, and no other member can take its place.';
+  const TWO_OF_THREE = 'Fewer than 2 of the pods db-0, db-1, db-2 are ready.';
+  const THREE_OF_FIVE = 'Fewer than 3 of the pods db-0, db-1, db-2, db-3, db-4 are ready.';
+
+  test.each<[string, object, unknown, string]>([
+    ['Postgres', {}, Postgres, PRIMARY],
+    ['MySql', { version: '8.4.10' }, MySql, PRIMARY],
+    ['Redis', { version: '8.8.0' }, Redis, PRIMARY],
+    ['Redis', { version: '8.8.0', sentinel: {}, replicas: 5 }, Redis, THREE_OF_FIVE],
+    ['Etcd', { version: '3.6.16', replicas: 5 }, Etcd, THREE_OF_FIVE],
+    ['ZooKeeper', { version: '3.9.5' }, ZooKeeper, TWO_OF_THREE],
+    ['Kafka', { version: '4.3.1', replicas: 5, controllers: 3 }, Kafka, TWO_OF_THREE],
+  ])('%s with %j has a critical alert for the pods that writes need', (_, props, Server, description) => {
+    expect(alertsOf(ruleOf(props, Server)).ServerUnavailable).toMatchObject({
+      for: '10m',
+      labels: { severity: 'critical' },
+      annotations: { description },
+    });
+  });
+
+  const patched = (path: string, value: unknown) => (cronJob: ApiObject) =>
+    cronJob.addJsonPatch(JsonPatch.add(path, value));
+
+  test('added databases count as overdue after the longest gap in the rendered schedule, plus one hour', () => {
+    expect(alertsWithDatabase().ServerDatabasesOverdue.expr).toContain(' > 3900\n');
+    expect(alertsWithDatabase(patched('/spec/schedule', '0 3 * * *')).ServerDatabasesOverdue.expr).toContain(
+      ' > 90000\n',
+    );
+  });
+
+  test.each<[string, (cronJob: ApiObject) => unknown]>([
+    ['is suspended', patched('/spec/suspend', true)],
+    ['never runs', patched('/spec/schedule', '0 0 30 2 *')],
+    ['has been removed', ({ node }) => node.scope!.node.tryRemoveChild(node.id)],
+  ])('no alert watches a CronJob for added databases that %s', (_, change) => {
+    expect(JSON.stringify(alertsWithDatabase(change))).not.toContain('db-databases');
+  });
+
   const LOG = 'min by (namespace, pod) (redis_aof_last_write_status{namespace="prod",pod=~"db-[0-9]+"}) == 0';
   const SNAPSHOT = 'min by (namespace, pod) (redis_rdb_last_bgsave_status{namespace="prod",pod=~"db-[0-9]+"}) == 0';
 
@@ -99,6 +155,7 @@ describe('the Prometheus alerts of a server', () => {
     const { credentials, metrics } = COMMON;
     new RedisCache(scope, 'db', { version: '8.8.0', memory: Size.mebibytes(256), credentials, metrics });
     expect(Object.keys(alertsOf(rendered(scope)['PrometheusRule/db']))).toEqual([
+      'ServerOutOfMemory',
       'ServerMemberMissing',
       'ServerMetricsMissing',
     ]);
@@ -129,8 +186,8 @@ describe('the Prometheus alerts of a server', () => {
     const page = readFileSync(join(__dirname, '../../docs/guides/alerts.md'), 'utf8');
     const backup = { ...BACKUP, verify: Cron.weekly() };
     const alerts = Object.values(alertsOf(ruleOf({ version: '8.8.0', backup, settings: { maxmemory: '1gb' } }, Redis)));
-    expect(alerts).toHaveLength(10);
-    for (const { alert, annotations } of alerts) {
+    expect(alerts).toHaveLength(12);
+    for (const { alert, annotations } of [...alerts, alertsWithDatabase().ServerDatabasesOverdue]) {
       expect(page).toContain(`\n## ${alert}\n`);
       expect(annotations.runbook_url.split('/docs/')[1]).toBe(`guides/alerts.md#${alert.toLowerCase()}`);
     }

@@ -1,4 +1,4 @@
-// The series have the names and labels of kube-state-metrics 2.20 (internal/store/{cronjob,job,statefulset}.go) and of the kubelet 1.34
+// The series have the names and labels of kube-state-metrics 2.20 (internal/store/{cronjob,job,pod,statefulset}.go) and of the kubelet 1.34
 // (pkg/kubelet/metrics/collectors/volume_stats.go), and the label `instance` that a scrape adds.
 import { Chart, Cron, Size } from 'cdk8s';
 import { AlertTest, Firing, Series } from './promtool';
@@ -24,7 +24,7 @@ const WATCHED = {
   credentials: Credentials.fromSecretName('password'),
   metrics: Metrics.podMonitor({ alerts: true }),
 };
-const COMMON = { ...WATCHED, corrections: Corrections.V1, storage: Size.gibibytes(10) };
+export const COMMON = { ...WATCHED, corrections: Corrections.V1, storage: Size.gibibytes(10) };
 const BACKUP = { schedule: Cron.daily(), storage: Size.gibibytes(50), verify: Cron.weekly() };
 
 export const postgres = (chart: Chart) => new Postgres(chart, 'db', { ...COMMON, version: '17.10', backup: BACKUP });
@@ -32,25 +32,30 @@ export const redisWith = (settings: Readonly<Record<string, string>>) => (chart:
   new Redis(chart, 'db', { ...COMMON, version: '8.8.0', settings });
 export const redis = redisWith({});
 
-const HOUR = 3600;
-const PAGE = 'https://github.com/cdk8s-stateful/cdk8s-stateful/blob/main/docs/guides/alerts.md';
+export const HOUR = 3600;
+export const PAGE = 'https://github.com/cdk8s-stateful/cdk8s-stateful/blob/main/docs/guides/alerts.md';
 
 /** In promtool, `ax9` has ten values, and `_x9` leaves out nine. */
-const times = (count: number, value: number) => `${value}x${count - 1}`;
-const always = (value: number) => times(2200, value);
+export const times = (count: number, value: number) => `${value}x${count - 1}`;
+export const always = (value: number) => times(2200, value);
 
-const state = (metric: string, labels: string, namespace = 'prod') =>
+export const state = (metric: string, labels: string, namespace = 'prod') =>
   `kube_${metric}{instance="ksm",namespace="${namespace}",${labels}}`;
-const READY = state('statefulset_status_replicas_ready', 'statefulset="db"');
-const REPLICAS = state('statefulset_replicas', 'statefulset="db"');
-const created = (cronJob: string) => state('cronjob_created', `cronjob="${cronJob}"`);
-const exists = (cronJob: string) => state('cronjob_info', `cronjob="${cronJob}",concurrency_policy="Forbid"`);
-const succeeded = (cronJob: string) => state('cronjob_status_last_successful_time', `cronjob="${cronJob}"`);
+export const READY = state('statefulset_status_replicas_ready', 'statefulset="db"');
+export const REPLICAS = state('statefulset_replicas', 'statefulset="db"');
+export const podReady = (ordinal: number) => state('pod_status_ready', `pod="db-${ordinal}",condition="true"`);
+export const created = (cronJob: string) => state('cronjob_created', `cronjob="${cronJob}"`);
+export const exists = (cronJob: string) => state('cronjob_info', `cronjob="${cronJob}",concurrency_policy="Forbid"`);
+export const succeeded = (cronJob: string) => state('cronjob_status_last_successful_time', `cronjob="${cronJob}"`);
+export const member = (metric: string, pod: string) => `${metric}{instance="${pod}",namespace="prod",pod="${pod}"}`;
 
 /** A server that was created at time 0, with three ready members. */
 export const HEALTHY: Series = {
   [READY]: always(3),
   [REPLICAS]: always(3),
+  [podReady(0)]: always(1),
+  [member('pg_up', 'db-2')]: always(1),
+  [member('redis_up', 'db-2')]: always(1),
   [created('db-backup')]: always(0),
   [created('db-verify')]: always(0),
   [exists('db-backup')]: always(1),
@@ -60,6 +65,13 @@ export const HEALTHY: Series = {
 /** The deny list in assets/kube-state-metrics/deployment.yaml of openshift/cluster-monitoring-operator has `^kube_.+_created$`. */
 function onOpenShift(series: Series): Series {
   return Object.fromEntries(Object.entries(series).filter(([name]) => !/^kube_\w+_created\{/.test(name)));
+}
+
+export function alsoOnOpenShift(cases: readonly AlertCase[]): AlertCase[] {
+  return cases.flatMap((each) => [
+    each,
+    { ...each, description: `on OpenShift, ${each.description}`, series: onOpenShift(each.series) },
+  ]);
 }
 
 /** @param failed the values of the Job's Failed condition over time */
@@ -84,7 +96,6 @@ function volume(claim: string, available: string, capacity = always(100)): Serie
   };
 }
 
-const member = (metric: string, pod: string) => `${metric}{instance="${pod}",namespace="prod",pod="${pod}"}`;
 export const warning = (alertname: string, labels: object = {}): Firing => ({
   alertname,
   severity: 'warning',
@@ -215,12 +226,7 @@ const JOB_CASES: readonly AlertCase[] = [
 ];
 
 export const CASES: readonly AlertCase[] = [
-  ...JOB_CASES,
-  ...JOB_CASES.map((each) => ({
-    ...each,
-    description: `on OpenShift, ${each.description}`,
-    series: onOpenShift(each.series),
-  })),
+  ...alsoOnOpenShift(JOB_CASES),
   {
     description: 'a volume that is more than 85 % full raises an alert, and those of other servers none',
     declare: postgres,

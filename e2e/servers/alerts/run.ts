@@ -5,6 +5,7 @@ import { App, Chart } from 'cdk8s';
 import { stringify } from 'yaml';
 import { AlertCase, CASES, postgres } from './cases';
 import { startBackupByHand } from './manual-backup';
+import { MEMBER_CASES } from './member-cases';
 import { runPromtool } from './promtool';
 import { POSTGRES_EXPORTER, realPostgres, realRedis } from './real-lag';
 import { FULL_SERVERS, realFullMemory } from './real-memory';
@@ -39,7 +40,7 @@ function renderWithHelm(folder: string): void {
 installPackages(missingPackages(THIS_MACHINE, PACKAGES));
 selectTests(process.argv.slice(2));
 
-for (const each of CASES) {
+for (const each of [...CASES, ...MEMBER_CASES]) {
   slowTest(each.description, ({ folder }) => runPromtool(folder.file('case'), ruleOf(each.declare), each));
 }
 

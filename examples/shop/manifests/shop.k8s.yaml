@@ -3430,6 +3430,23 @@ spec:
           labels:
             server: db
             severity: warning
+        - alert: ServerDatabasesOverdue
+          annotations:
+            description: The server is ready, but no Job of the CronJob db-databases has succeeded for more than 65 minutes.
+            runbook_url: https://github.com/cdk8s-stateful/cdk8s-stateful/blob/main/docs/guides/alerts.md#serverdatabasesoverdue
+            summary: The setup of the added databases of shop/db is overdue.
+          expr: |-
+            (time() - max by (namespace) (kube_cronjob_status_last_successful_time{namespace="shop",cronjob="db-databases"} or kube_cronjob_created{namespace="shop",cronjob="db-databases"}) > 3900
+            or max by (namespace) (
+              kube_cronjob_info{namespace="shop",cronjob="db-databases"}
+              and on (namespace) last_over_time(kube_cronjob_info{namespace="shop",cronjob="db-databases"}[1d] offset 65m)
+              unless on (namespace) (last_over_time(kube_cronjob_status_last_successful_time{namespace="shop",cronjob="db-databases"}[65m]) or kube_cronjob_created{namespace="shop",cronjob="db-databases"})
+            ))
+            and sum by (namespace) (max by (namespace, pod) (kube_pod_status_ready{namespace="shop",pod=~"db-0",condition="true"})) >= 1
+          for: 10m
+          labels:
+            server: db
+            severity: warning
         - alert: ServerRestored
           annotations:
             description: Writes since the backup are lost. The log of the pod {{ with .Labels }}{{ .pod }}{{ else }}{{ `{{.Labels.pod}}` }}{{ end }} says when the backup was made.
@@ -3469,6 +3486,23 @@ spec:
           labels:
             server: db
             severity: warning
+        - alert: ServerOutOfMemory
+          annotations:
+            description: The container {{ with .Labels }}{{ .container }}{{ else }}{{ `{{.Labels.container}}` }}{{ end }} of the pod {{ with .Labels }}{{ .pod }}{{ else }}{{ `{{.Labels.pod}}` }}{{ end }} was killed with the reason OOMKilled.
+            runbook_url: https://github.com/cdk8s-stateful/cdk8s-stateful/blob/main/docs/guides/alerts.md#serveroutofmemory
+            summary: A member of shop/db has run out of memory.
+          expr: |-
+            max by (namespace, pod, container) (
+              kube_pod_container_status_last_terminated_reason{namespace="shop",pod=~"db-[0-9]+",reason="OOMKilled"} == 1
+              and on (uid, container) (
+                increase(kube_pod_container_status_restarts_total{namespace="shop",pod=~"db-[0-9]+"}[1h]) > 0
+                or time() - kube_pod_container_state_started{namespace="shop",pod=~"db-[0-9]+"} < 3600
+              )
+            )
+          for: 0m
+          labels:
+            server: db
+            severity: warning
         - alert: ServerMemberMissing
           annotations:
             description: The StatefulSet db has fewer ready pods than replicas.
@@ -3483,13 +3517,16 @@ spec:
             severity: critical
         - alert: ServerMetricsMissing
           annotations:
-            description: Prometheus has no metrics from kube-state-metrics for its StatefulSet or one of its CronJobs.
+            description: Prometheus has no metrics from its pods, or none from kube-state-metrics for its StatefulSet or one of its CronJobs.
             runbook_url: https://github.com/cdk8s-stateful/cdk8s-stateful/blob/main/docs/guides/alerts.md#servermetricsmissing
             summary: The other alerts of shop/db cannot fire.
           expr: |-
             absent(kube_statefulset_replicas{namespace="shop",statefulset="db"})
             or absent(kube_cronjob_info{namespace="shop",cronjob="db-backup"})
             or absent(kube_cronjob_info{namespace="shop",cronjob="db-verify"})
+            or absent(kube_cronjob_info{namespace="shop",cronjob="db-databases"})
+            or (max by (namespace) (kube_statefulset_status_replicas_ready{namespace="shop",statefulset="db"}) > 0
+              unless on (namespace) pg_up{namespace="shop",pod=~"db-[0-9]+"} == 1)
           for: 30m
           labels:
             server: db

@@ -1,12 +1,16 @@
 import { type Cron, Lazy } from 'cdk8s';
 import type * as kplus from 'cdk8s-plus-28';
-import { type WatchedCronJob, type WatchedServer, alertRules } from './alerts';
+import { alertRules } from './alerts/alert-rules';
+import type { WatchedCronJob, WatchedServer } from './alerts/watched-server';
 import { timeoutMinutesOf } from './backups/backup-pod';
 import { requests } from './containers';
 import { helperResources } from './helper-sizes';
+import { longestPause } from './longest-pause';
 import type { ServerSet } from './server-set';
 import { blockedScrape } from './validation/policy-warnings';
+import { databasesName } from '../../model/identity/added-databases';
 import { FETCH_CONTAINER, backupsName, trialRestoreName } from '../../model/identity/backups';
+import { isBelow } from '../../workload/synth/in-tree';
 import type { BackupOptions } from '../backup';
 
 /**
@@ -51,7 +55,7 @@ export function addMetrics(set: ServerSet, port: number, exporter?: kplus.Contai
 }
 
 function addAlerts(set: ServerSet, labels: Record<string, string> | undefined): void {
-  // Lazy, because the user can add volume claim templates later.
+  // Lazy, because the user can add volume claim templates and databases later.
   const rules = Lazy.any({ produce: () => alertRules(watched(set)) });
   set.addObject(
     'PrometheusRule',
@@ -62,18 +66,40 @@ function addAlerts(set: ServerSet, labels: Record<string, string> | undefined): 
   );
 }
 
-function watched({ name, workload, definition, settings, props: { backup } }: ServerSet): WatchedServer {
+function watched(set: ServerSet): WatchedServer {
+  const { name, workload, definition, settings } = set;
+  const { backup } = set.props;
   return {
     namespace: workload.identity.namespace,
     name,
     className: definition.software.serverClass.name,
     replicas: workload.replicas,
+    decidingPods: decidingPodsOf(set),
     settings,
     claims: workload.identity.claims,
     backupClaim: backup?.storage && backupsName(name),
     readsBucket: workload.containers.some((container) => container.name === FETCH_CONTAINER),
     cronJobs: backup ? cronJobsOf(name, backup) : [],
+    databasesCronJob: databasesCronJobOf(set),
   };
+}
+
+function decidingPodsOf({ workload, definition }: ServerSet): string[] {
+  const { members } = definition.workload;
+  const pods = workload.identity.pods.map(({ name }) => name);
+  if (!members?.decidesByMajority) return pods.slice(0, 1);
+  // Only Kafka's controllers vote, and they are the members that start the cluster. Elsewhere, later members vote too.
+  return definition.software.serverClass.name === 'Kafka' ? pods.slice(0, members.bootstrapSize) : pods;
+}
+
+/** Reads the rendered CronJob, because a user who has removed it or turned it off expects no Jobs. */
+function databasesCronJobOf(set: ServerSet): WatchedServer['databasesCronJob'] {
+  const name = databasesName(set.name);
+  const cronJob = set.objects.find((object) => object.kind === 'CronJob' && object.name === name);
+  if (!cronJob || !isBelow(cronJob, set.scope)) return undefined;
+  const { schedule, suspend } = cronJob.toJson().spec;
+  const runsOnSchedule = !suspend && longestPause(`${schedule}`) !== undefined;
+  return runsOnSchedule ? { name, schedule } : undefined;
 }
 
 function cronJobsOf(server: string, backup: BackupOptions): WatchedCronJob[] {

@@ -1,55 +1,11 @@
-import { findSetting } from './find-setting';
-import { overdueMinutes } from './longest-pause';
-import { REPLICA_LAG } from './replica-lag';
-import { FETCH_CONTAINER } from '../../model/identity/backups';
-import { guideUrl } from '../../rules/runner/docs-url';
-
-/** The properties of a server from which its alerts are built. */
-export interface WatchedServer {
-  readonly namespace: string;
-  readonly name: string;
-  /** The server class, such as `Postgres`. */
-  readonly className: string;
-  readonly replicas: number;
-  readonly settings: Readonly<Record<string, string>>;
-  /** Names of the volume claim templates. */
-  readonly claims: readonly string[];
-  /** Name of the PVC with the backups, if there is one. */
-  readonly backupClaim?: string;
-  /** Whether the pods have the sidecar that fetches backups from the bucket. */
-  readonly readsBucket?: boolean;
-  readonly cronJobs: readonly WatchedCronJob[];
-}
-
-export interface WatchedCronJob {
-  readonly name: string;
-  readonly task: keyof typeof TASKS;
-  readonly schedule: string;
-  readonly timeoutMinutes: number;
-}
-
-interface Alert {
-  /** The alert's name. In lowercase, it is also an anchor in docs/guides/alerts.md. */
-  readonly name: string;
-  readonly expr: string;
-  readonly for: string;
-  readonly severity: 'warning' | 'critical';
-  readonly summary: string;
-  readonly description: string;
-}
-
-interface CronJobSeries {
-  readonly exists: string;
-  /** The time of the last success. A CronJob that has never succeeded has no such series. */
-  readonly succeeded: string;
-  /** The CronJob's creation time. No alert may require it, since OpenShift drops all metrics that end in `_created`. */
-  readonly created: string;
-}
-
-const TASKS = {
-  backup: { alert: 'ServerBackup', title: 'backup', overdue: 'critical' },
-  verify: { alert: 'ServerTrialRestore', title: 'trial restore', overdue: 'warning' },
-} as const;
+import { databasesOverdue, jobFailed, jobOverdue } from './jobs';
+import { memberMissing, outOfMemory, unavailable } from './members';
+import { metricsMissing } from './metrics-missing';
+import { type Alert, type WatchedServer, literal, ofMembers, titleOf, valueOf } from './watched-server';
+import { FETCH_CONTAINER } from '../../../model/identity/backups';
+import { guideUrl } from '../../../rules/runner/docs-url';
+import { findSetting } from '../find-setting';
+import { REPLICA_LAG } from '../replica-lag';
 
 /** The sidecar that reads the bucket signals these events by exiting once with their code. See exchange.sh. */
 const EXIT_CODES = { restored: 80, rollbackFailed: 81 };
@@ -60,10 +16,13 @@ const FULL_PERCENT = 85;
 export function alertRules(server: WatchedServer): object[] {
   const alerts = [
     ...server.cronJobs.flatMap((cronJob) => [jobFailed(server, cronJob), jobOverdue(server, cronJob)]),
+    ...databasesOverdue(server),
     ...(server.readsBucket ? [restored(server), rollbackFailed(server)] : []),
     ...volumeNearlyFull(server),
     ...memoryNearlyFull(server),
+    outOfMemory(server),
     memberMissing(server),
+    ...unavailable(server),
     ...writesFailing(server),
     ...replicaLagging(server),
     metricsMissing(server),
@@ -75,61 +34,6 @@ export function alertRules(server: WatchedServer): object[] {
     labels: { server: server.name, severity },
     annotations: { summary, description, runbook_url: guideUrl(`alerts.md#${name.toLowerCase()}`) },
   }));
-}
-
-/**
- * Queries the failed Job and not the CronJob's status. The Job remains while the next one runs, so the alert lasts
- * until a success.
- */
-function jobFailed(server: WatchedServer, cronJob: WatchedCronJob): Alert {
-  const { alert, title } = TASKS[cronJob.task];
-  const namespace = `namespace="${server.namespace}"`;
-  const { succeeded, exists } = seriesOf(server, cronJob);
-  return {
-    name: `${alert}Failed`,
-    expr: [
-      'max by (namespace) (',
-      `  kube_job_status_start_time{${namespace}}`,
-      `  and on (job_name) kube_job_failed{${namespace},condition="true"} == 1`,
-      `  and on (job_name) kube_job_owner{${namespace},owner_kind="CronJob",owner_name="${cronJob.name}"}`,
-      `) >= max by (namespace) (${succeeded} or 0 * ${exists})`,
-    ].join('\n'),
-    for: '5m',
-    severity: 'warning',
-    summary: `The last ${title} of ${titleOf(server)} has failed.`,
-    description: `Read the logs of the last Job of the CronJob ${cronJob.name}.`,
-  };
-}
-
-function jobOverdue(server: WatchedServer, cronJob: WatchedCronJob): Alert {
-  const { alert, title, overdue } = TASKS[cronJob.task];
-  const minutes = overdueMinutes(cronJob.schedule, cronJob.timeoutMinutes);
-  const { succeeded, created, exists } = seriesOf(server, cronJob);
-  return {
-    name: `${alert}Overdue`,
-    expr: [
-      `time() - max by (namespace) (${succeeded} or ${created}) > ${minutes * 60}`,
-      // If neither timestamp is available, older samples show how long the CronJob has existed without a success.
-      'or max by (namespace) (',
-      `  ${exists}`,
-      `  and on (namespace) last_over_time(${exists}[1d] offset ${minutes}m)`,
-      `  unless on (namespace) (last_over_time(${succeeded}[${minutes}m]) or ${created})`,
-      ')',
-    ].join('\n'),
-    for: '5m',
-    severity: overdue,
-    summary: `The ${title} of ${titleOf(server)} is overdue.`,
-    description: `No Job of the CronJob ${cronJob.name} has succeeded for more than ${Math.floor(minutes / 60)} hours.`,
-  };
-}
-
-function seriesOf({ namespace }: WatchedServer, { name }: WatchedCronJob): CronJobSeries {
-  const labels = `{namespace="${namespace}",cronjob="${name}"}`;
-  return {
-    exists: `kube_cronjob_info${labels}`,
-    succeeded: `kube_cronjob_status_last_successful_time${labels}`,
-    created: `kube_cronjob_created${labels}`,
-  };
 }
 
 /**
@@ -240,21 +144,6 @@ function memoryNearlyFull(server: WatchedServer): Alert[] {
   ];
 }
 
-/** Compares with the live number of replicas, so a server that was scaled to 0 in the cluster raises no alert. */
-function memberMissing(server: WatchedServer): Alert {
-  const labels = ofSet(server);
-  return {
-    name: 'ServerMemberMissing',
-    expr:
-      `max by (namespace) (kube_statefulset_status_replicas_ready{${labels}})\n` +
-      `< max by (namespace) (kube_statefulset_replicas{${labels}})`,
-    for: '10m',
-    severity: server.replicas === 1 ? 'critical' : 'warning',
-    summary: `A member of ${titleOf(server)} is missing.`,
-    description: `The StatefulSet ${server.name} has fewer ready pods than replicas.`,
-  };
-}
-
 /**
  * Redis refuses all writes, but stays ready, while it cannot write its log or a scheduled snapshot. Only with
  * `appendfsync always` does an error in the log end the server.
@@ -290,45 +179,4 @@ function replicaLagging(server: WatchedServer): Alert[] {
       description: `The member ${valueOf(lag.label)} ${lag.says}.`,
     },
   ];
-}
-
-/** Alerts if kube-state-metrics has no data for the server. The other alerts would then stay silent. */
-function metricsMissing(server: WatchedServer): Alert {
-  const series = [
-    `kube_statefulset_replicas{${ofSet(server)}}`,
-    ...server.cronJobs.map((cronJob) => seriesOf(server, cronJob).exists),
-  ];
-  return {
-    name: 'ServerMetricsMissing',
-    expr: series.map((each) => `absent(${each})`).join('\nor '),
-    for: '30m',
-    severity: 'warning',
-    summary: `The other alerts of ${titleOf(server)} cannot fire.`,
-    description: 'Prometheus has no metrics from kube-state-metrics for its StatefulSet or one of its CronJobs.',
-  };
-}
-
-function ofSet({ namespace, name }: WatchedServer): string {
-  return `namespace="${namespace}",statefulset="${name}"`;
-}
-
-function ofMembers({ namespace, name }: WatchedServer): string {
-  return `namespace="${namespace}",pod=~"${literal(name)}-[0-9]+"`;
-}
-
-function titleOf({ namespace, name }: WatchedServer): string {
-  return `${namespace}/${name}`;
-}
-
-/**
- * Inserts an alert's label into an annotation. The usual `$labels` would break Helm, which treats manifests as
- * templates. Helm has no `.Labels`, so it takes the second branch, and prints the template that Prometheus needs.
- */
-function valueOf(label: string): string {
-  return `{{ with .Labels }}{{ .${label} }}{{ else }}{{ \`{{.Labels.${label}}}\` }}{{ end }}`;
-}
-
-/** Escapes a Kubernetes name for a regular expression. Only its dots are special. */
-function literal(name: string): string {
-  return name.replaceAll('.', '[.]');
 }
