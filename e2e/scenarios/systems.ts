@@ -1,3 +1,4 @@
+import { serverAlerts } from './alerts/server-alerts';
 import { defaultDeny } from './backups/default-deny';
 import { BACKUPS } from './backups/scenarios';
 import { busyMariaDb } from './clients/busy';
@@ -124,6 +125,7 @@ export const SYSTEMS: readonly Scenario[] = [
   giteaOrdinaryYear,
   ...NAMED,
   redisCache,
+  serverAlerts,
   ...REDIS_7,
   ...DAMAGED_VOLUMES,
   ...IDLE_COST,
