@@ -7,6 +7,8 @@
 #   pack_database          reads the output of pg_dump, and prints it compressed
 
 MOST_ATTEMPTS=5
+# All databases and repeats of one backup or copy share this time for their pauses.
+MOST_PAUSED_SECONDS=360
 # This changes if a role is renamed. Unlike the name, it reads the same in databases of any encoding.
 ROLE_KEY="oid || ':' || hashname(rolname)"
 
@@ -97,6 +99,31 @@ may_restart() {
   ((attempt < MOST_ATTEMPTS)) && has_time_for $((SECONDS - attempt_started))
 }
 
+# A restart at once would collide with the next step of an import, and each step would cost an attempt. The pauses are 4, 16, 64 and 256 seconds.
+# Each takes at most half of the time that has_time_for still allows, so that later attempts and other databases get some too.
+# e2e/servers/round-trips/postgres-imports.ts tests this.
+wait_for_migration() {
+  local pause=$next_pause paused=0 longest
+  next_pause=$((4 * next_pause))
+  # Each repeat runs in a new process, and begin_dump deletes the notes that are not hidden.
+  [ ! -s "$notes/.paused" ] || paused=$(< "$notes/.paused")
+  for longest in $((MOST_PAUSED_SECONDS - paused)) $(((JOB_SECONDS / 2 - SECONDS) / 2)); do
+    ((pause <= longest)) || pause=$longest
+  done
+  ((pause > 1)) || return 0
+  echo $((paused + pause)) > "$notes/.paused" || true
+  echo "Waiting $pause seconds first, so that the migration or import can finish." >&2
+  sleep_without_session "$pause"
+}
+
+# sleep_without_session SECONDS: even an idle session would make a DROP DATABASE fail.
+sleep_without_session() {
+  local earlier_session=$session
+  close_session
+  sleep "$1"
+  [ -z "$earlier_session" ] || open_session
+}
+
 # finish_held_dump FILE IS_CHECKED: reads the rows, and sets $outcome.
 finish_held_dump() {
   local is_complete=true is_checked=$2 renamed=''
@@ -117,7 +144,8 @@ finish_held_dump() {
 # attempt_database FILE: sets $outcome to one of these words:
 #   complete   the database is in the file
 #   stopped    the tables in $changed would have been wrong, so no rows were read
-#   disturbed  pg_dump has failed in a way that a migration can cause, such as a dropped table or a deadlock
+#   disturbed  pg_dump has failed, and a migration has changed the catalog meanwhile
+#   unlocked   pg_dump has failed before it had its locks, which a migration can cause without a visible change, as in a deadlock
 #   failed     pg_dump has failed otherwise
 attempt_database() {
   local dumper attempt_started=$SECONDS
@@ -127,7 +155,7 @@ attempt_database() {
     if append_unchecked_database "$1"; then outcome=complete && note_unchecked "the database $PGDATABASE"; fi
   elif ! start_held_dump; then
     end_held_dump || true
-    outcome=disturbed
+    if has_catalog_changed; then outcome=disturbed; else outcome=unlocked; fi
     # The session may have taken the last free connection. The next attempt then goes without it.
     query "$PGDATABASE" SELECT &> /dev/null || close_session
   elif ! compare_at_locks; then
@@ -142,7 +170,7 @@ attempt_database() {
 
 # append_database FILE: sets $outcome to complete, dropped or failed.
 append_database() {
-  local attempt size changed kind=copy
+  local attempt size changed kind=copy next_pause=4
   ! $is_backup || kind=backup
   size=$(stat -c %s "$1")
   open_session
@@ -155,11 +183,12 @@ append_database() {
     elif is_dropped; then
       echo "The database $PGDATABASE is left out, because it has been dropped." >&2
       outcome=dropped && break
-    elif [[ $outcome = disturbed && $attempt -lt $MOST_ATTEMPTS ]]; then
+    elif [[ $outcome != failed && $attempt -lt $MOST_ATTEMPTS ]]; then
       echo "Restarting the dump of the database $PGDATABASE, because a migration may have caused the error above." >&2
     else
       outcome=failed && break
     fi
+    [ "$outcome" = unlocked ] || wait_for_migration
   done
   [ "$outcome" != complete ] || append_omissions "$1"
   close_session

@@ -184,6 +184,16 @@ compare_at_locks() {
     changed=$({ differences tables-before tables-locked && tables_with_losses; } | LC_ALL=C sort -u - "$notes/users")
 }
 
+# Succeeds if a migration has changed or dropped something since `read_catalog before`. Only the ID of a table is a plain number.
+has_catalog_changed() {
+  compare_at_locks || return
+  [ -z "$changed" ] || return 0
+  LC_ALL=C awk -F '\t' '
+    FILENAME == ARGV[1] { remains[$1] = 1; next }
+    $1 ~ /^[0-9]+$/ && !($1 in remains) { has_lost_table = 1 }
+    END { exit !has_lost_table }' "$notes/tables-locked" "$notes/tables-before"
+}
+
 # Prints the names under which the dump has the tables of $notes/users.
 former_names() {
   LC_ALL=C awk -F '\t' '

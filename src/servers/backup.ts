@@ -111,6 +111,10 @@ export interface BackupOptions extends HelperPodOptions {
    *
    * The PVC needs room for `keep` + 1 backups, and for at least three. With `verify`, allow room for one more.
    *
+   * If schema changes can overlap the backups of a SQL server, allow room for 2 × (`keep` + 1) backups, because an
+   * earlier dump can stay beside its repeat. If they never stop, allow 3 × (`keep` + 1). Old backups are deleted only
+   * after a success, so a full PVC stays full.
+   *
    * @default - no PVC, and `bucket` is required
    */
   readonly storage?: Size;

@@ -13,7 +13,7 @@ import {
   untilSomeoneWaits,
 } from './gates';
 import { Case, Dump, Fixture, Server, WAYS, Way, expectInLog } from './server';
-import { ROWS, expectNamedEverywhere, namedTables, reasonsToRepeat, textOf } from './verdicts';
+import { ROWS, expectNamedEverywhere, namedTables, pausesOf, reasonsToRepeat, textOf } from './verdicts';
 import { runTool } from '../../harness/build/cached-folder';
 import { succeeded } from '../../harness/process/execute';
 import { waitFor } from '../../harness/process/wait';
@@ -97,6 +97,8 @@ async function holdsTinyDump(fixture: Fixture, engine: Engine): Promise<void> {
 async function refillAllDay(fixture: Fixture): Promise<void> {
   const source = await new Server(fixture, POSTGRES).start();
   await source.ask(`${ORDERS} CREATE TABLE staging (n int); CREATE TABLE large AS SELECT generate_series(1, 3000000)`);
+  // With this timeout, all attempts must fit into 80 seconds.
+  source.container.write('/scripts/dump-limits', '160\n');
   // Each transaction commits only when a dump waits for it.
   const worker = await source.hold('SET lock_timeout = 0', 'app');
   worker.write(`DO $$ BEGIN FOR attempt IN 1..5 LOOP TRUNCATE staging; INSERT INTO staging VALUES (1);
@@ -107,6 +109,8 @@ async function refillAllDay(fixture: Fixture): Promise<void> {
   await worker.stop();
   await source.stop();
   deepStrictEqual([reasonsToRepeat(dump), scans], [Array(4).fill('app.public.staging'), '1']);
+  const [first, second, third, fourth] = pausesOf(dump);
+  deepStrictEqual([first, second, third <= 30, fourth < third], [4, 16, true, true]);
   await expectNamedEverywhere(fixture, POSTGRES, dump, ['app.public.staging']);
 }
 
@@ -320,7 +324,7 @@ async function survivesWithoutCheck(fixture: Fixture): Promise<void> {
   }
 }
 
-function ofPostgres(behaviour: string, test: Case['test']): Case {
+export function ofPostgres(behaviour: string, test: Case['test']): Case {
   return { title: `Postgres: ${behaviour}`, engines: [POSTGRES], test };
 }
 

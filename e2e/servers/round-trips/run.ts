@@ -10,6 +10,7 @@ import { ALPINE_CASES } from './alpine';
 import { MYSQL_MIGRATION_CASES } from './mysql-migrations';
 import { OBJECT_CASES } from './objects';
 import { POSTGRES_DROP_CASES } from './postgres-drops';
+import { POSTGRES_IMPORT_CASES } from './postgres-imports';
 import { POSTGRES_LOAD_CASES } from './postgres-loads';
 import { POSTGRES_MIGRATION_CASES } from './postgres-migrations';
 import { RANDOM_MIGRATION_CASES } from './random-migrations';
@@ -27,6 +28,7 @@ import { assertLoopbackAlone } from '../../workload/gitops/loopback-alone';
 const CASES: readonly Case[] = [
   ...POSTGRES_MIGRATION_CASES,
   ...POSTGRES_DROP_CASES,
+  ...POSTGRES_IMPORT_CASES,
   ...MYSQL_MIGRATION_CASES,
   ...RANDOM_MIGRATION_CASES,
   ...ALPINE_CASES,

@@ -18,6 +18,11 @@ export function reasonsToRepeat({ output }: Dump): string[] {
   return Array.from(attempts, ([, tables = 'failure']) => tables);
 }
 
+/** The seconds that the dump has waited before each restart. */
+export function pausesOf({ output }: Dump): number[] {
+  return Array.from(output.matchAll(/^Waiting (\d+) seconds first/gm), ([, seconds]) => Number(seconds));
+}
+
 /** The tables that the log calls doubtful in the dump that was kept. */
 export function namedTables({ output }: Dump): string[] {
   return /^Warning: these tables .* while it was made: (.*)\. See /m.exec(output)?.[1].split(', ') ?? [];

@@ -433,6 +433,7 @@ data:
   dump-databases.sh: |
     # For the comments, see assets/postgres/dump-databases.sh in the package cdk8s-stateful.
     MOST_ATTEMPTS=5
+    MOST_PAUSED_SECONDS=360
     ROLE_KEY="oid || ':' || hashname(rolname)"
     remember_server() {
       local answer
@@ -497,6 +498,24 @@ data:
     may_restart() {
       ((attempt < MOST_ATTEMPTS)) && has_time_for $((SECONDS - attempt_started))
     }
+    wait_for_migration() {
+      local pause=$next_pause paused=0 longest
+      next_pause=$((4 * next_pause))
+      [ ! -s "$notes/.paused" ] || paused=$(< "$notes/.paused")
+      for longest in $((MOST_PAUSED_SECONDS - paused)) $(((JOB_SECONDS / 2 - SECONDS) / 2)); do
+        ((pause <= longest)) || pause=$longest
+      done
+      ((pause > 1)) || return 0
+      echo $((paused + pause)) > "$notes/.paused" || true
+      echo "Waiting $pause seconds first, so that the migration or import can finish." >&2
+      sleep_without_session "$pause"
+    }
+    sleep_without_session() {
+      local earlier_session=$session
+      close_session
+      sleep "$1"
+      [ -z "$earlier_session" ] || open_session
+    }
     finish_held_dump() {
       local is_complete=true is_checked=$2 renamed=''
       append_new_roles "$1" && tr -d '\000' <&7 | pack_database >> "$1" || is_complete=false
@@ -519,7 +538,7 @@ data:
         if append_unchecked_database "$1"; then outcome=complete && note_unchecked "the database $PGDATABASE"; fi
       elif ! start_held_dump; then
         end_held_dump || true
-        outcome=disturbed
+        if has_catalog_changed; then outcome=disturbed; else outcome=unlocked; fi
         query "$PGDATABASE" SELECT &> /dev/null || close_session
       elif ! compare_at_locks; then
         finish_held_dump "$1" false
@@ -531,7 +550,7 @@ data:
       fi
     }
     append_database() {
-      local attempt size changed kind=copy
+      local attempt size changed kind=copy next_pause=4
       ! $is_backup || kind=backup
       size=$(stat -c %s "$1")
       open_session
@@ -544,11 +563,12 @@ data:
         elif is_dropped; then
           echo "The database $PGDATABASE is left out, because it has been dropped." >&2
           outcome=dropped && break
-        elif [[ $outcome = disturbed && $attempt -lt $MOST_ATTEMPTS ]]; then
+        elif [[ $outcome != failed && $attempt -lt $MOST_ATTEMPTS ]]; then
           echo "Restarting the dump of the database $PGDATABASE, because a migration may have caused the error above." >&2
         else
           outcome=failed && break
         fi
+        [ "$outcome" = unlocked ] || wait_for_migration
       done
       [ "$outcome" != complete ] || append_omissions "$1"
       close_session
@@ -722,6 +742,14 @@ data:
       if are_equal tables-before tables-locked && are_equal indexes-before indexes-locked && are_equal names-before names-locked; then return 0; fi
       tables_that_use "$(differences names-before names-locked)" &&
         changed=$({ differences tables-before tables-locked && tables_with_losses; } | LC_ALL=C sort -u - "$notes/users")
+    }
+    has_catalog_changed() {
+      compare_at_locks || return
+      [ -z "$changed" ] || return 0
+      LC_ALL=C awk -F '\t' '
+        FILENAME == ARGV[1] { remains[$1] = 1; next }
+        $1 ~ /^[0-9]+$/ && !($1 in remains) { has_lost_table = 1 }
+        END { exit !has_lost_table }' "$notes/tables-locked" "$notes/tables-before"
     }
     former_names() {
       LC_ALL=C awk -F '\t' '
