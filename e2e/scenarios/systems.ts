@@ -2,6 +2,7 @@ import { serverAlerts } from './alerts/server-alerts';
 import { defaultDeny } from './backups/default-deny';
 import { BACKUPS } from './backups/scenarios';
 import { busyMariaDb } from './clients/busy';
+import { certManager } from './clients/cert-manager';
 import { clientsCopied } from './clients/copied';
 import { clientsMySql } from './clients/mysql';
 import { clientsPostgres } from './clients/postgres';
@@ -100,6 +101,7 @@ export const SYSTEMS: readonly Scenario[] = [
   prometheusFullDisk,
   memcachedCache,
   clientsPostgres,
+  certManager,
   clientsCopied,
   clientsMySql,
   ...ROTATIONS,

@@ -57,11 +57,13 @@ export class Tls {
   /**
    * Adds a cert-manager `Certificate` for all DNS names of the server. Its Secret is named `<server>-tls`.
    *
-   * Changing `ca.crt` causes downtime, so use a CA that is valid for years. A SelfSigned issuer is not suitable. See
-   * docs/guides/tls.md.
+   * Changing `ca.crt` causes downtime, so use a CA that is valid for years. If your CA has cert-manager's default of 90
+   * days, set `duration` to 30 days. Otherwise the Secret can keep an expired copy of the CA, which locks clients out
+   * for up to 30 days while the pods stay ready. SelfSigned and ACME issuers are not suitable. See docs/guides/tls.md.
    *
-   * @param name name of an issuer that fills in `ca.crt`, such as a CA issuer
-   * @param options the kind of the issuer, and additional DNS names
+   * @param name name of an issuer that writes the root certificate into `ca.crt`, such as a CA issuer. An intermediate
+   * CA does that only if its own Secret contains the root
+   * @param options the kind of the issuer, the duration, and additional DNS names
    */
   public static fromIssuer(name: string, options: TlsIssuerOptions = {}): Tls {
     return new Tls(name, options);

@@ -5,7 +5,7 @@ import { PrivateFolder } from '../../harness/process/private-folder';
 /** A new certificate authority, as docs/guides/tls.md makes one. */
 export class Authority {
   public constructor(private readonly folder: PrivateFolder) {
-    this.request('ca', '-subj', '/CN=authority');
+    this.request('ca', '-subj', '/CN=authority', '-addext', 'keyUsage=critical,keyCertSign,cRLSign');
   }
 
   /** Issues one certificate for these DNS names, and returns the data of a TLS Secret. */

@@ -1,6 +1,6 @@
 // Validates objects against the CRDs of cert-manager and the Prometheus Operator on a real API server. It covers the
 // Certificate from `addCertificate()` in docs/guides/tls.md, and the Certificate, PodMonitor and PrometheusRule of a
-// server class. Neither controller runs.
+// server class. Neither controller runs. It also runs the guide's OpenSSL commands.
 import '../../harness/build/own-sources';
 import { deepStrictEqual, ok, rejects } from 'assert';
 import { readFileSync } from 'fs';
@@ -14,6 +14,8 @@ import { goSources } from '../../harness/build/go-binary';
 import { ControlPlane } from '../../harness/control-plane/control-plane';
 import { KubernetesObject } from '../../harness/control-plane/resource-paths';
 import { shared, slowTest } from '../../harness/slow-test';
+import { Shell } from '../../linter/procedures/shell';
+import { pageBlock } from '../../scenarios/servers/page-commands';
 import { define, namespace } from '../../workload/gitops/set-up';
 
 function definition(module: string, path: string, file: string): KubernetesObject {
@@ -123,3 +125,18 @@ slowTest('the Certificate, the PodMonitor and the PrometheusRule of a class are 
     Metrics.podMonitor({ labels: { release: 'main' }, interval: Duration.minutes(1), alerts: true }),
   );
 });
+
+slowTest(
+  "the guide's OpenSSL commands make a certificate that passes a strict check, as in Python 3.13",
+  async (run) => {
+    const plane = await controlPlane();
+    await plane.apply([namespace('mysql')]);
+    const shell = new Shell(plane, run.folder.file('certificates'));
+    await shell.succeed(`set -e; NAMES=DNS:mysql,DNS:mysql.mysql\n${pageBlock('../guides/tls.md', 'own-certificate')}`);
+    for (const purpose of ['sslserver', 'sslclient']) {
+      await shell.succeed(
+        `openssl verify -x509_strict -purpose ${purpose} -verify_hostname mysql.mysql -CAfile ca.crt tls.crt`,
+      );
+    }
+  },
+);
