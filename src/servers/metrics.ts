@@ -47,9 +47,10 @@ export interface PodMonitorOptions extends MetricsOptions {
   /**
    * Whether to add a `PrometheusRule` with alerts for the server.
    *
-   * The alerts fire when a backup or trial restore fails or is overdue, a volume is nearly full, a member is missing,
-   * a replica lags, or Redis cannot write or is close to `maxmemory`. Prometheus must also scrape kube-state-metrics
-   * and the kubelets. See docs/guides/alerts.md.
+   * The alerts fire when the server cannot accept writes, a member is missing or runs out of memory, a backup or trial
+   * restore fails or is overdue, the Jobs of added databases are overdue, a volume is nearly full, a replica lags, or
+   * Redis is close to `maxmemory`. Prometheus must also scrape kube-state-metrics and the kubelets. See
+   * docs/guides/alerts.md.
    *
    * @default false
    */
