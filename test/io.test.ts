@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'fs';
 import { tmpdir } from 'os';
-import { join } from 'path';
+import { dirname, join } from 'path';
 import { isWithin, writeAll } from '../src/io/files';
 import { loadModule } from '../src/io/module-file';
 
@@ -82,6 +82,55 @@ describe('loading a JavaScript module', () => {
     ['d.js', "require('./gone');", /^it cannot be loaded: Cannot find module '.\/gone'/],
   ])('reports a problem for the file %s with the content %j', (name, text, problem) => {
     expect(load(name, text)).toEqual({ problem: expect.stringMatching(problem) });
+  });
+
+  // Jest compiles TypeScript itself, so these files fail until a compiler has marked the process.
+  describe('a file in TypeScript that Node cannot load', () => {
+    const MARK = 'CDK8S_STATEFUL_TEST_COMPILER';
+    const RULE = `if (!process.env.${MARK}) throw new Error('no such export');\nmodule.exports = process.env.${MARK};`;
+    const TSX = { 'tsx/cjs.js': `process.env.${MARK} = 'tsx';` };
+    const TS_NODE = { 'ts-node/index.js': `exports.register = () => { process.env.${MARK} = 'ts-node'; };` };
+    const BROKEN_TS_NODE = { 'ts-node/index.js': "throw new TypeError('no fileExists');" };
+    const features = process.features as { typescript?: unknown };
+    const stock = Object.getOwnPropertyDescriptor(features, 'typescript');
+    afterEach(() => {
+      delete process.env[MARK];
+      delete features.typescript;
+      if (stock) Object.defineProperty(features, 'typescript', stock);
+    });
+
+    const loadBeside = (packages: Record<string, string>, typescript: string | false) => {
+      Object.defineProperty(features, 'typescript', { value: typescript, configurable: true });
+      const project = mkdtempSync(join(folder, 'project-'));
+      for (const [file, text] of Object.entries(packages)) {
+        mkdirSync(dirname(join(project, 'node_modules', file)), { recursive: true });
+        writeFileSync(join(project, 'node_modules', file), text);
+      }
+      writeFileSync(join(project, 'rule.ts'), RULE);
+      return loadModule(join(project, 'rule.ts'));
+    };
+
+    test.each([
+      ['tsx', 'strip', TSX],
+      ['tsx', false, TSX],
+      ['ts-node', 'strip', TS_NODE],
+      ['tsx', false, { ...TSX, ...BROKEN_TS_NODE }],
+    ] as const)("is loaded with %s if Node's support for TypeScript is %s", (exported, support, packages) => {
+      expect(loadBeside(packages, support)).toEqual({ exported });
+    });
+
+    test('is not blamed if the compiler cannot start', () => {
+      expect(loadBeside(BROKEN_TS_NODE, false)).toEqual({
+        problem: "ts-node cannot start: TypeError: no fileExists; install a current tsx in the file's project",
+      });
+    });
+
+    test.each([
+      ['strip', /^it cannot be loaded: no such export.*, or install tsx in the file's project/],
+      [false, /cannot load TypeScript; install ts-node or tsx in the file's project/],
+    ] as const)("needs a compiler if Node's support for TypeScript is %s", (support, problem) => {
+      expect(loadBeside({}, support)).toEqual({ problem: expect.stringMatching(problem) });
+    });
   });
 
   test('reports a file that does not exist', () => {

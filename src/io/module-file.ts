@@ -4,8 +4,11 @@ import { basename, dirname, join, resolve } from 'path';
 
 type LoadedModule = { readonly exported: unknown; readonly problem?: undefined } | { readonly problem: string };
 
-/** TypeScript loaders for a Node without built-in support, in the order in which they are looked up from the file. */
-const COMPILERS: ReadonlyArray<readonly [name: string, start: (module: any) => void]> = [
+type Compiler = readonly [name: string, start: (module: any) => void];
+
+/** TypeScript loaders, in the order in which they are looked up from the file. ts-node crashes beside TypeScript 7. */
+const COMPILERS: readonly Compiler[] = [
+  ['tsx/cjs', () => undefined],
   // Emit CommonJS, because the file is loaded with require(), and leave type checks to the project's compiler.
   // Diagnostic 5107 is ignored because TypeScript 6 rejects ts-node's defaults as deprecated.
   [
@@ -14,7 +17,6 @@ const COMPILERS: ReadonlyArray<readonly [name: string, start: (module: any) => v
       register({ transpileOnly: true, ignoreDiagnostics: [5107], compilerOptions: { module: 'CommonJS' } });
     },
   ],
-  ['tsx/cjs', () => undefined],
 ];
 
 /** Loads a user's file in any format that this Node can read: CommonJS, ES modules, TypeScript. */
@@ -26,35 +28,40 @@ export function loadModule(file: string): LoadedModule {
   try {
     return { exported: load(path) };
   } catch (error) {
-    return isForCompiler(path) ? compiled(path, load) : { problem: failed(error, path) };
+    if (!/\.[cm]?ts$/.test(path)) return { problem: failed(error, path) };
+    // Even a Node that removes types refuses enums, imports without an extension, and plain imports of a type.
+    const compiler = COMPILERS.find(([name]) => isInstalled(name, load));
+    return compiler ? compiled(path, compiler, load) : { problem: withoutCompiler(error, path) };
   }
 }
 
-/** Whether the file is TypeScript and this version of Node.js cannot load it without a compiler. */
-function isForCompiler(path: string): boolean {
-  return /\.[cm]?ts$/.test(path) && !(process.features as { readonly typescript?: unknown }).typescript;
+function isInstalled(name: string, load: NodeJS.Require): boolean {
+  try {
+    return load.resolve(name) !== '';
+  } catch {
+    return false;
+  }
 }
 
-function compiled(path: string, load: NodeJS.Require): LoadedModule {
-  const [name, start] =
-    COMPILERS.find(([compiler]) => {
-      try {
-        return load.resolve(compiler) !== '';
-      } catch {
-        return false;
-      }
-    }) ?? [];
-  if (name === undefined) {
-    return {
-      problem: `Node ${process.versions.node} cannot load TypeScript; install ts-node or tsx in the file's project, use Node 22.18 or later, or write JavaScript`,
-    };
+function compiled(path: string, [name, start]: Compiler, load: NodeJS.Require): LoadedModule {
+  try {
+    start(load(name));
+  } catch (error) {
+    const [cause] = String(error).split('\n');
+    return { problem: `${name} cannot start: ${cause}; install a current tsx in the file's project` };
   }
   try {
-    start!(load(name));
     return { exported: load(path) };
   } catch (error) {
     return { problem: failed(error, path) };
   }
+}
+
+function withoutCompiler(error: unknown, path: string): string {
+  const removesTypes = (process.features as { readonly typescript?: unknown }).typescript;
+  return removesTypes
+    ? `${failed(error, path)}, or install tsx in the file's project, because Node itself loads only some TypeScript`
+    : `Node ${process.versions.node} cannot load TypeScript; install ts-node or tsx in the file's project, use Node 22.18 or later, or write JavaScript`;
 }
 
 /** Explains why a module cannot be loaded, with the line number if the stack trace has one for that file. */
