@@ -355,6 +355,16 @@ test('a StatefulSet and its Service that both appear twice get a single finding,
   ]);
 });
 
+test('the fix for a duplicate mentions clusters only if the two objects are in different files', () => {
+  const fixFor = (texts: Parameters<typeof check>[0]) =>
+    check(texts).findings.find(({ ruleId }) => ruleId === 'duplicate-object')?.fix;
+  expect(fixFor(`${manifest()}---\n${manifest()}`)).toBe('give each its own name, or merge them into one');
+  expect(fixFor({ 'eu.yaml': manifest(), 'us.yaml': manifest() })).toBe(
+    'give each its own name, or merge them into one; if the files are for different clusters, check each cluster by itself, ' +
+      'as node_modules/cdk8s-stateful/docs/reference/synthesizing.md#render-for-several-clusters describes',
+  );
+});
+
 test('check reports a duplicate Service if the settings suppress the finding about its duplicate StatefulSet', () => {
   const suppressions = [
     { rule: 'duplicate-object', kind: 'StatefulSet', reason: 'two clusters', at: { path: 'suppressions[0]' } },

@@ -9,6 +9,7 @@ import type { DetailedFinding } from '../../../rules/details';
 import { type Judged, RULES, reportedBy } from '../../../rules/engine';
 import { ACKNOWLEDGEMENT } from '../../../rules/rule';
 import { type SeverityFacts, lacksOnlyProof, withDecidedSeverity } from '../../../rules/runner/severity';
+import { manualPage } from '../../../text/manual';
 import { GuardedRules } from '../custom-rules/guarded-rules';
 import { type Group, objectsOf } from '../input/groups';
 import { inputRule } from '../input/input-rules';
@@ -102,7 +103,8 @@ class FindingMaker {
 
   ofRule(judged: Judged, groupIndex: number): CheckedFinding {
     const { object, path, word, set, oneOf } = judged;
-    const finding = this.withPatchNamed(this.decided(judged), judged, this.input.groups[groupIndex]);
+    const group = this.input.groups[groupIndex];
+    const finding = this.withClustersAdvice(this.withPatchNamed(this.decided(judged), judged, group), judged, group);
     const locate = (): Partial<FilePosition> => this.place(object, path, word) ?? {};
     const provisional = oneOf === undefined ? undefined : this.provisionalPlace(finding, object);
     return {
@@ -168,6 +170,16 @@ class FindingMaker {
     const loaded = group?.kind === 'built' ? this.loaded.get(object) : undefined;
     const advice = loaded && adviceOnPatch(group!.top!, loaded, path);
     return advice === undefined ? finding : { ...finding, fix: `${advice}: ${finding.fix}` };
+  }
+
+  /** Files do not say which cluster they are for, so two of them may have the same object without a mistake. */
+  private withClustersAdvice(finding: DetailedFinding, { object, related }: Judged, group?: Group): DetailedFinding {
+    if (finding.ruleId !== 'duplicate-object' || group?.kind !== 'loose') return finding;
+    const [file, otherFile] = [object, related].map((each) => this.loaded.get(each)?.source.file);
+    if (file === otherFile) return finding;
+    const page = manualPage('reference/synthesizing.md#render-for-several-clusters');
+    const advice = `if the files are for different clusters, check each cluster by itself, as ${page} describes`;
+    return { ...finding, fix: `${finding.fix}; ${advice}` };
   }
 
   private alike(group: string, label: string): Alike {
