@@ -5,7 +5,8 @@ import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { compileFunction } from 'node:vm';
 import { Chart, Size, Testing } from 'cdk8s';
-import { APP_COMMAND, COMPILER_OPTIONS, JEST_TRANSFORM, SCRIPTS, TOOLS } from './app-toolchain';
+import { stringify } from 'yaml';
+import { APP_COMMAND, COMPILER_OPTIONS, DENIED_SCRIPTS, JEST_TRANSFORM, SCRIPTS, TOOLS } from './app-toolchain';
 import { renovateConfig } from './renovate-config';
 import * as library from '../../src';
 import { NAMESPACE, declaration } from '../../src/cli/templates/example';
@@ -118,8 +119,16 @@ export const WORKLOAD: Template = {
 function manifest(): string {
   const { version, license, scripts } = JSON.parse(read(join(CDK8S, 'package.json')));
   const cli = JSON.parse(read(join(ROOT, 'package.json'))).devDependencies['cdk8s-cli'];
-  const devDependencies = { 'cdk8s-cli': `^${cli}`, ...TOOLS };
-  const fields = { name: '', version, license, private: true, scripts: { ...scripts, ...SCRIPTS }, devDependencies };
+  const tools = Object.entries({ 'cdk8s-cli': `^${cli}`, ...TOOLS });
+  const fields = {
+    name: '',
+    version,
+    license,
+    private: true,
+    scripts: { ...scripts, ...SCRIPTS },
+    devDependencies: Object.fromEntries(tools.sort(([a], [b]) => (a < b ? -1 : 1))),
+    allowScripts: DENIED_SCRIPTS,
+  };
   return JSON.stringify(fields, undefined, 2);
 }
 
@@ -142,8 +151,8 @@ function cdk8sAppText(): string {
     ['cdk8s.yaml', read(join(CDK8S, 'cdk8s.yaml')).replace(/^app: .*/m, `app: ${APP_COMMAND}`)],
     ['tsconfig.json', tsconfig()],
     ['jest.config.js', read(join(CDK8S, 'jest.config.js')).replace('"ts-jest"', JEST_TRANSFORM)],
-    ['.gitignore', read(join(CDK8S, '{{}}.gitignore'))],
     ['package.json', manifest()],
+    ['pnpm-workspace.yaml', `# Only pnpm reads this file.\n${stringify({ allowBuilds: DENIED_SCRIPTS })}`],
   ];
   return `// Written from the app of \`cdk8s init\`. Do not edit: run ${COMMAND}
 

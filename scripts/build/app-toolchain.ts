@@ -1,5 +1,15 @@
 // What an app of `init` has in place of the ts-node and ts-jest of `cdk8s init`. bench/README.md says how it was chosen.
 
+/**
+ * `tsc` is TypeScript 7, which lacks the API that tools such as typescript-eslint and ts-node load from `typescript`.
+ * The TypeScript team advises these two aliases. Keep the name `@typescript/native`: version 6 also brings a `tsc`, in
+ * `@typescript/old`, and npm links the one whose package sorts first.
+ */
+export const TYPESCRIPT = {
+  '@typescript/native': 'npm:typescript@^7.1.2',
+  'typescript': 'npm:@typescript/typescript6@^6.0.2',
+};
+
 export const TOOLS = {
   '@swc/core': '^1.16.32',
   '@swc/jest': '^0.2.39',
@@ -7,7 +17,19 @@ export const TOOLS = {
   '@types/node': '^20.19.43',
   'jest': '^30.5.2',
   'tsx': '^4.23.18',
-  'typescript': '^7.1.2',
+  ...TYPESCRIPT,
+};
+
+/**
+ * The install scripts of the tools only check or replace a binary that is already installed. Until each is allowed or
+ * denied, npm warns and pnpm fails.
+ */
+export const DENIED_SCRIPTS = {
+  '@parcel/watcher': false,
+  '@swc/core': false,
+  'esbuild': false,
+  'fsevents': false,
+  'unrs-resolver': false,
 };
 
 /** Unlike npx, `npm run` never looks for a missing command in a registry. It also finds the tools for a global cdk8s. */

@@ -257,8 +257,8 @@ describe('the guides to checking and CI', () => {
   test('the GitHub and GitLab jobs have the expected steps, and the GitLab job uploads a JUnit report', () => {
     const [app, , scanning, gitlab] = blocks('docs/guides/ci.md', 'yaml').map((block) => parse(block));
     expect(app.jobs.manifests.steps.map(({ uses, run }: any) => uses ?? run)).toEqual([
-      'actions/checkout@v4',
-      'actions/setup-node@v4',
+      'actions/checkout@v7.0.1',
+      'actions/setup-node@v7.0.0',
       'npm ci',
       'npm run build',
       'npx cdk8s-stateful check dist/ --format github --require-build',

@@ -1,6 +1,7 @@
 import { basename, resolve } from 'path';
 import { installedFrom, library } from './installed-from';
 import { present, writeNew } from './new-files';
+import { forWorkspaceOf, pnpmNote } from './pnpm-workspace';
 import { provideTarball, tarballName } from './tarball';
 import type * as adopting from '../../adopt';
 import { DEFAULT_SETTINGS, Settings } from '../../check/engine';
@@ -70,7 +71,7 @@ function writeApp(folder: string, name: string, ours: Library, adoption: adoptin
   const source = installedFrom(ours, resolve(folder));
   // Refer to a tarball inside the app, because a path outside it would exist only on this machine.
   const from = source.startsWith('file:') ? `file:${tarballName(ours)}` : source;
-  const files = adoptedAppFiles({ name, library: ours, from }, adoption);
+  const files = forWorkspaceOf(folder, adoptedAppFiles({ name, library: ours, from }, adoption));
   const fileNames = files.map(({ fileName }) => fileName);
   const there = present(folder, fileNames);
   if (there.length > 0) {
@@ -80,7 +81,7 @@ function writeApp(folder: string, name: string, ours: Library, adoption: adoptin
   }
   writeNew(resolve(folder), files);
   const note = source.startsWith('file:') ? provideTarball(ours, source, resolve(folder)) : '';
-  return `Created a cdk8s app: ${fileNames.join(', ')}\nIt installs ${ours.name} from ${from}${note}\n\nIn ${folder}, run:\n\n${STEPS_AFTER_ADOPTING}`;
+  return `Created a cdk8s app: ${fileNames.join(', ')}\nIt installs ${ours.name} from ${from}${note}\n${pnpmNote(files)}\nIn ${folder}, run:\n\n${STEPS_AFTER_ADOPTING}`;
 }
 
 function settingsOf({ kubernetesVersion, config = findConfig(process.cwd()) }: AdoptArguments): Settings {

@@ -2,6 +2,7 @@ import { existsSync } from 'fs';
 import { basename, isAbsolute, join, relative, resolve } from 'path';
 import { installedFrom, library } from './installed-from';
 import { type NewFile, present, writeNew } from './new-files';
+import { forWorkspaceOf, pnpmNote } from './pnpm-workspace';
 import { readText } from '../../io/files';
 import { manualPage } from '../../text/manual';
 import { nearest } from '../../text/nearest';
@@ -41,7 +42,7 @@ export function runInit(software: string, out: string): string {
   const isHere = relative(process.cwd(), folder) === '';
   const ours = library();
   const plan = { name: appName(basename(folder), server.id), server, library: ours, from: installedFrom(ours, folder) };
-  const files = appFiles(plan).filter((file) => !isLeftToUser(folder, file));
+  const files = forWorkspaceOf(folder, appFiles(plan)).filter((file) => !isLeftToUser(folder, file));
   const there = present(
     folder,
     files.map(({ fileName }) => fileName),
@@ -54,7 +55,7 @@ export function runInit(software: string, out: string): string {
   }
   writeNew(folder, files);
   const enter = isHere ? '' : `  cd ${shellPath(out)}\n`;
-  return `Created a cdk8s app for ${server.title}: ${files.map(({ fileName }) => fileName).join(', ')}\n${sourceNote(ours.name, plan.from, folder)}\n${attributesNote(folder)}${renovateNote(files)}\nNext steps:\n\n${enter}${nextSteps(plan)}`;
+  return `Created a cdk8s app for ${server.title}: ${files.map(({ fileName }) => fileName).join(', ')}\n${sourceNote(ours.name, plan.from, folder)}\n${attributesNote(folder)}${renovateNote(files)}${pnpmNote(files)}\nNext steps:\n\n${enter}${nextSteps(plan)}`;
 }
 
 /** A path as the user's shell takes it. On Windows, a backslash escapes nothing. */

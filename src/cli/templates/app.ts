@@ -37,8 +37,13 @@ const TEST_OUTDIR = `// Importing main.ts synthesizes the app. In a test, that m
 process.env.CDK8S_OUTDIR = 'node_modules/.cache/test-dist';
 `;
 
-/** Extra .gitignore entries. The guides tell users to save the two YAML files, which can contain Secrets. */
-const ALSO_IGNORED = 'tsconfig.tsbuildinfo\nrunning.yaml\nhelm-records.yaml\n';
+/**
+ * The lines of .gitignore. The guides tell users to save the two YAML files, which can contain Secrets.
+ *
+ * Nothing emits JavaScript, so every such file is the user's own. `dist/` is committed, so that `diff --git` has
+ * something to compare with.
+ */
+const IGNORED = ['node_modules', 'tsconfig.tsbuildinfo', 'running.yaml', 'helm-records.yaml'];
 
 /** The lines of .gitattributes. */
 export const GIT_ATTRIBUTES = [
@@ -49,6 +54,7 @@ export const GIT_ATTRIBUTES = [
 ];
 
 export const RENOVATE_FILE = 'renovate.json';
+export const PNPM_FILE = 'pnpm-workspace.yaml';
 
 /** The files of an app: those of `cdk8s init`, with a server in the chart and our rules in every synth. */
 export function appFiles(plan: AppPlan): AppFile[] {
@@ -61,8 +67,8 @@ export function appFiles(plan: AppPlan): AppFile[] {
     'cdk8s.yaml': CDK8S_APP['cdk8s.yaml'],
     'tsconfig.json': CDK8S_APP['tsconfig.json'],
     'jest.config.js': `${TEST_OUTDIR}\n${CDK8S_APP['jest.config.js']}`,
-    // The manifests are committed, so that `diff --git` has something to compare with.
-    '.gitignore': CDK8S_APP['.gitignore'].replace('dist/\n', '') + ALSO_IGNORED,
+    [PNPM_FILE]: CDK8S_APP[PNPM_FILE],
+    '.gitignore': IGNORED.map((line) => `${line}\n`).join(''),
     '.gitattributes': GIT_ATTRIBUTES.map(({ line }) => `${line}\n`).join(''),
     '.github/workflows/ci.yml': WORKFLOW,
     [RENOVATE_FILE]: RENOVATE_CONFIG,
@@ -116,12 +122,12 @@ function snapshot({ identities }: Template): string {
 }
 
 function manifest({ name, server, library, from }: AppPlan): string {
-  const { devDependencies, ...rest } = JSON.parse(CDK8S_APP['package.json']);
+  const { devDependencies, allowScripts, ...rest } = JSON.parse(CDK8S_APP['package.json']);
   const dependencies = Object.fromEntries(
     Object.entries({ ...library.peerDependencies, [library.name]: from }).sort(([a], [b]) => (a < b ? -1 : 1)),
   );
   const scripts = isServer(server) ? rest.scripts : { ...rest.scripts, rehearse: REHEARSE_SCRIPT };
-  return `${JSON.stringify({ ...rest, name, scripts, dependencies, devDependencies }, undefined, 2)}\n`;
+  return `${JSON.stringify({ ...rest, name, scripts, dependencies, devDependencies, allowScripts }, undefined, 2)}\n`;
 }
 
 /** The GitHub Actions workflow that docs/guides/ci.md shows. */
@@ -135,9 +141,9 @@ jobs:
   manifests:
     runs-on: ubuntu-latest
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7.0.1
         with: { fetch-depth: 0 }
-      - uses: actions/setup-node@v4
+      - uses: actions/setup-node@v7.0.0
         with: { node-version: 22 }
       - run: npm ci
       - run: npm run build

@@ -56,12 +56,6 @@ imports:
     },
 }
 `,
-  '.gitignore': `*.d.ts
-*.js
-!jest.config.js
-node_modules
-dist/
-`,
   'package.json': `{
   "name": "",
   "version": "1.0.0",
@@ -79,15 +73,31 @@ dist/
     "app": "tsc --noEmit 1>&2 && node --require tsx/cjs main.ts && cdk8s-stateful check --synth"
   },
   "devDependencies": {
-    "cdk8s-cli": "^2.207.60",
     "@swc/core": "^1.16.32",
     "@swc/jest": "^0.2.39",
     "@types/jest": "^30.0.0",
     "@types/node": "^20.19.43",
+    "@typescript/native": "npm:typescript@^7.1.2",
+    "cdk8s-cli": "^2.207.60",
     "jest": "^30.5.2",
     "tsx": "^4.23.18",
-    "typescript": "^7.1.2"
+    "typescript": "npm:@typescript/typescript6@^6.0.2"
+  },
+  "allowScripts": {
+    "@parcel/watcher": false,
+    "@swc/core": false,
+    "esbuild": false,
+    "fsevents": false,
+    "unrs-resolver": false
   }
 }
+`,
+  'pnpm-workspace.yaml': `# Only pnpm reads this file.
+allowBuilds:
+  "@parcel/watcher": false
+  "@swc/core": false
+  esbuild: false
+  fsevents: false
+  unrs-resolver: false
 `,
 };

@@ -1,4 +1,13 @@
-export { GIT_ATTRIBUTES, RENOVATE_FILE, appFiles, nextSteps, type AppFile, type AppPlan, type Library } from './app';
+export {
+  GIT_ATTRIBUTES,
+  PNPM_FILE,
+  RENOVATE_FILE,
+  appFiles,
+  nextSteps,
+  type AppFile,
+  type AppPlan,
+  type Library,
+} from './app';
 export { chartModule, declaration } from './example';
 export { TEMPLATES, appName, serverNamed, templateNamed } from './names';
 export type { TemplateServer } from './server';

@@ -104,6 +104,28 @@ describe('the configuration of Renovate in a new app', () => {
   );
 });
 
+describe('the settings of pnpm in a new app', () => {
+  let folder: string;
+  beforeEach(() => {
+    folder = mkdtempSync(join(tmpdir(), 'pnpm-'));
+  });
+  afterEach(() => rmSync(folder, { recursive: true }));
+
+  test('are written if the app is not part of a workspace', () => {
+    expect(runInit('redis', folder)).not.toContain('is unchanged');
+    expect(readFileSync(join(folder, 'pnpm-workspace.yaml'), 'utf8')).toContain('  esbuild: false\n');
+  });
+
+  test.each(['.', 'apps/db'])('neither replace nor hide those of a workspace, for an app in %s', (app) => {
+    writeFileSync(join(folder, 'pnpm-workspace.yaml'), 'packages: [apps/*]\n');
+    expect(runInit('redis', join(folder, app))).toContain(
+      'Your pnpm-workspace.yaml is unchanged. pnpm install needs the entries of allowBuilds from node_modules/cdk8s-stateful/docs/reference/app-tools.md#pnpm\n',
+    );
+    expect(readFileSync(join(folder, 'pnpm-workspace.yaml'), 'utf8')).toBe('packages: [apps/*]\n');
+    expect(existsSync(join(folder, app, 'pnpm-workspace.yaml'))).toBe(app === '.');
+  });
+});
+
 describe('the dependency on this library in a new app', () => {
   const folder = mkdtempSync(join(tmpdir(), 'installed-from-'));
   afterAll(() => rmSync(folder, { recursive: true }));

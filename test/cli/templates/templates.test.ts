@@ -9,6 +9,7 @@ import { SOFTWARE } from '../../../src/facts';
 
 describe('the app that init writes', () => {
   const ROOT = join(__dirname, '..', '..', '..');
+  const read = (file: string) => readFileSync(join(ROOT, file), 'utf8');
   const PLAN: AppPlan = {
     name: 'my-app',
     server: serverNamed('redis')!,
@@ -22,7 +23,7 @@ describe('the app that init writes', () => {
   const texts = (plan: Partial<AppPlan> = {}) =>
     Object.fromEntries(appFiles({ ...PLAN, ...plan }).map(({ fileName, text }) => [fileName, text]));
 
-  test('has the files of cdk8s init, a GitHub workflow and a configuration for Renovate, and nothing else', () => {
+  test('has the files of cdk8s init, a GitHub workflow and settings for Renovate and pnpm, and nothing else', () => {
     expect(Object.keys(texts()).sort()).toEqual([
       '.gitattributes',
       '.github/workflows/ci.yml',
@@ -34,6 +35,7 @@ describe('the app that init writes', () => {
       'main.test.ts',
       'main.ts',
       'package.json',
+      'pnpm-workspace.yaml',
       'renovate.json',
       'tsconfig.json',
     ]);
@@ -56,10 +58,34 @@ describe('the app that init writes', () => {
     );
   });
 
-  test("has a .gitignore for the compiler's output, and for the files with Secrets that the guides create", () => {
-    expect(texts()['.gitignore'].split('\n')).toEqual(
-      expect.arrayContaining(['node_modules', 'tsconfig.tsbuildinfo', 'running.yaml', 'helm-records.yaml']),
-    );
+  test('has a .gitignore for the files with Secrets that the guides create, but for no JavaScript', () => {
+    expect(texts()['.gitignore']).toBe('node_modules\ntsconfig.tsbuildinfo\nrunning.yaml\nhelm-records.yaml\n');
+  });
+
+  test('checks the types with TypeScript 7, and gives other tools the API of TypeScript 6', () => {
+    expect(JSON.parse(texts()['package.json']).devDependencies).toMatchObject({
+      '@typescript/native': expect.stringMatching(/^npm:typescript@\^7\./),
+      'typescript': expect.stringMatching(/^npm:@typescript\/typescript6@\^6\./),
+    });
+  });
+
+  test('denies the same install scripts for npm and for pnpm as the manual', () => {
+    const [, shown] = /```yaml\n(allowBuilds:[^`]*)```/.exec(read('docs/reference/app-tools.md'))!;
+    const { allowBuilds } = parse(shown);
+    expect(allowBuilds).toMatchObject({ '@parcel/watcher': false, '@swc/core': false, 'esbuild': false });
+    expect(parse(texts()['pnpm-workspace.yaml'])).toEqual({ allowBuilds });
+    expect(JSON.parse(texts()['package.json']).allowScripts).toEqual(allowBuilds);
+  });
+
+  test('uses the same versions of actions as the workflows of this repository and the guide', () => {
+    const actionsIn = (text: string) => [...new Set(text.match(/actions\/(checkout|setup-node)@\S+/g))];
+    // projen names checkout by its commit, and the version only in a comment of its own source.
+    const projen = readFileSync(require.resolve('projen/lib/github/actions.const.js'), 'utf8');
+    const [, version, commit] = /actions\/checkout at (\S+).*\n.*"actions\/checkout@(\w+)"/.exec(projen)!;
+    const ours = actionsIn(read('.github/workflows/build.yml').replaceAll(commit, version));
+    expect(ours).toHaveLength(2);
+    expect(actionsIn(texts()['.github/workflows/ci.yml'])).toEqual(ours);
+    expect(actionsIn(read('docs/guides/ci.md'))).toEqual(ours);
   });
 
   test('declares everything in main.ts, and is named after its directory', () => {
@@ -132,9 +158,17 @@ app.synth();
   });
 
   test('has the same tools and the same command as the platform template', () => {
-    const platform = JSON.parse(readFileSync(join(ROOT, 'examples/platform-template/package.json'), 'utf8'));
-    const { devDependencies, scripts } = JSON.parse(texts()['package.json']);
-    expect(platform).toMatchObject({ devDependencies, scripts: { app: scripts.app, test: scripts.test } });
+    const platform = JSON.parse(read('examples/platform-template/package.json'));
+    const { devDependencies, allowScripts, scripts } = JSON.parse(texts()['package.json']);
+    expect(platform).toMatchObject({
+      devDependencies,
+      allowScripts,
+      scripts: { app: scripts.app, test: scripts.test },
+    });
+  });
+
+  test.each(['.gitignore', 'pnpm-workspace.yaml'])('has the same %s as the platform template', (file) => {
+    expect(read(`examples/platform-template/${file}`)).toBe(texts()[file]);
   });
 
   test('allows Git dependencies in .npmrc if the library comes from Git, and says that the first install is slow', () => {

@@ -1,0 +1,7 @@
+# Only pnpm reads this file.
+allowBuilds:
+  "@parcel/watcher": false
+  "@swc/core": false
+  esbuild: false
+  fsevents: false
+  unrs-resolver: false
