@@ -5,6 +5,7 @@ import { PACKAGE_STEPS, publishTestedFiles } from './projenrc/publishing';
 import { requireBeforeRelease } from './projenrc/release-checks';
 import { addScheduledTests } from './projenrc/scheduled-tests';
 import { addSmokeTests } from './projenrc/smoke-tests';
+import { DENIED_SCRIPTS } from './scripts/build/app-toolchain';
 
 /** The version that the next release publishes. See docs/contributing/releasing.md. */
 const VERSION = '0.13.0';
@@ -151,6 +152,8 @@ for (const pattern of [
 }
 // 1.13.0 names native packages that are not all published, and `npm ci` refuses a lock file without them.
 project.package.addPackageResolutions('unrs-resolver@1.12.2');
+// This repository has the same tools with install scripts as a new app.
+project.package.addField('allowScripts', DENIED_SCRIPTS);
 // The npm package needs Node alone; the Python package needs Python (`npx projen package-all`).
 project.packageTask.reset();
 project.packageTask.spawn(project.tasks.tryFind('package:js')!);
@@ -185,11 +188,6 @@ for (const files of ['/docs/api/*.md', '/e2e/**/go.mod', '/e2e/**/go.sum', '/e2e
 }
 project.npmrc.addConfig('omit-lockfile-registry-resolved', 'true');
 
-// jsii would have the oldest of the peers installed; the part user-start of test:all compiles and runs against them.
-project
-  .tryFindObjectFile('package.json')!
-  .addOverride('jsii.diagnostics', { 'metadata/missing-dev-dependency': 'message' });
-
 // The package can be required by its own name, so that the examples read as a user would write them.
 project.package.addField('exports', {
   '.': { types: './lib/index.d.ts', default: './lib/index.js' },
@@ -197,7 +195,8 @@ project.package.addField('exports', {
   './.jsii': './.jsii',
 });
 
-project.compileTask.reset('node scripts/build/jsii.js --silence-warnings=reserved-word');
+// jsii would have the oldest of the peers installed; the part user-start of test:all compiles and runs against them.
+project.compileTask.reset('node scripts/build/jsii.js --silence-warnings reserved-word missing-dev-dependency');
 // jsii leaves the output of deleted sources in place, and it would be packed.
 // An install from git compiles on the user's machine, whose shell may have no rm.
 project.compileTask.prependExec('rm -rf lib', { shell: TaskShell.projen() });
@@ -214,7 +213,7 @@ const script = (file: string) => `ts-node -T -P ${file.split('/')[0]}/tsconfig.j
 const scriptWithArgs = (file: string) => `${script(file)} "$@"`;
 project.compileTask.exec(script('scripts/build/bundle.ts'));
 const synth = project.addTask('synth', {
-  description: 'Synthesize every example and print its identity table',
+  description: 'Synthesize every example; --all prints the identity table of each',
   receiveArgs: true,
 });
 // The examples use the package as it is published, which is built only if a source has changed.
@@ -260,6 +259,8 @@ bump.reset(script('scripts/build/release-files.ts'));
 const unbump = project.tasks.tryFind('unbump')!;
 unbump.description = 'Does nothing, because a release does not change the version';
 unbump.reset();
+// Only projen's own `bump` runs this package, which needs Node 22 and makes npm print a warning for each of its parts.
+project.deps.removeDependency('commit-and-tag-version');
 // projen skips `bump` after a commit named "chore(release):", but the workflow always reads its files.
 project.tryFindObjectFile('.projen/tasks.json')!.addDeletionOverride('tasks.bump.condition');
 // projen would compare with whatever a registry has under our name.

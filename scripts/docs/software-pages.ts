@@ -97,7 +97,7 @@ export function softwareList(): string {
     '`init` creates a cdk8s app for one of these servers, and `init workload` creates one for [any other server](guides/identities.md). In a clone of this repository, after `npm ci`, run:',
     '',
     '```sh',
-    'mkdir ../my-app && npm pack --pack-destination ../my-app',
+    'mkdir ../my-app && npm pack --quiet --pack-destination ../my-app',
     'node bin/cdk8s-stateful init                           # lists the servers',
     'node bin/cdk8s-stateful init postgres --out ../my-app',
     '```',

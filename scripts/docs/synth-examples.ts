@@ -1,9 +1,11 @@
-// Synthesizes every example into its manifests/ folder, one file a chart, and prints the identity table of each.
+// Synthesizes every example into its manifests/ folder, one file a chart. It prints the identity table of one example,
+// and a line for each of the others. --all prints every table, and the names of examples choose theirs.
 // With --check nothing is written: it fails, naming the manifests that differ from what the examples declare.
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'fs';
 import { createRequire } from 'module';
 import { tmpdir } from 'os';
 import { join, relative, resolve } from 'path';
+import { parseArgs } from 'util';
 import { App, Chart } from 'cdk8s';
 import { Construct } from 'constructs';
 import { EXAMPLES, exampleNames, manifestFolder } from './example-folders';
@@ -11,6 +13,9 @@ import { IdentitySnapshot } from 'cdk8s-stateful';
 
 const ROOT = resolve(__dirname, '../..');
 const load = createRequire(__filename);
+/** Its table is short, and shows every kind of object. */
+const USUAL_EXAMPLE = 'coredns-negative-cache';
+const FOLDER_WIDTH = Math.max(...exampleNames().map((name) => relative(ROOT, manifestFolder(name)).length));
 
 type ChartClass = new (scope: Construct, id: string) => Chart;
 
@@ -116,17 +121,37 @@ function bring(folder: string, manifests: ReadonlyMap<string, string>, check: bo
   return [...stale, ...differing.map(([file]) => file)].map((file) => relative(ROOT, join(folder, file)));
 }
 
-function main(check: boolean): number {
+/** The line that stands for an example whose table is not shown. */
+function summaryOf(name: string, { charts }: Synthesized): string {
+  const objects = charts.flatMap((chart) => chart.toJson());
+  const sets = new Set(objects.filter(({ kind }) => kind === 'StatefulSet').map(({ metadata }) => metadata.name));
+  return `${relative(ROOT, manifestFolder(name)).padEnd(FOLDER_WIDTH)}  ${objects.length} objects for ${[...sets].join(', ')}`;
+}
+
+function tableOf(name: string, { chart, manifests }: Synthesized): string {
+  const paths = [...manifests.keys()].map((file) => `  ${relative(ROOT, join(manifestFolder(name), file))}\n`);
+  return `${IdentitySnapshot.complete(chart).text}${paths.join('')}`;
+}
+
+/** The examples whose tables are printed. */
+function shownExamples(all: boolean | undefined, named: readonly string[]): readonly string[] {
   const names = exampleNames();
+  const unknown = named.filter((name) => !names.includes(name));
+  if (unknown.length > 0) throw new Error(`there is no example ${unknown.join(', ')}; choose from ${names.join(', ')}`);
+  if (all) return names;
+  return named.length > 0 ? named : [USUAL_EXAMPLE];
+}
+
+function synthAll(shown: readonly string[], check: boolean): number {
+  const others = exampleNames().filter((name) => !shown.includes(name));
+  const names = [...shown, ...others];
   const refused: string[] = [];
   const differing: string[] = [];
   for (const name of names) {
-    const folder = manifestFolder(name);
     try {
-      const { chart, manifests } = synthExample(name);
-      const paths = [...manifests.keys()].map((file) => `  ${relative(ROOT, join(folder, file))}\n`);
-      console.log(`${IdentitySnapshot.complete(chart).text}${paths.join('')}`);
-      differing.push(...bring(folder, manifests, check));
+      const example = synthExample(name);
+      console.log(shown.includes(name) ? tableOf(name, example) : summaryOf(name, example));
+      differing.push(...bring(manifestFolder(name), example.manifests, check));
     } catch (error) {
       refused.push(name);
       console.error(`refused: examples/${name}: ${(error as Error).message}\n`);
@@ -142,8 +167,20 @@ function main(check: boolean): number {
     `${refused.length} refused`,
     `${differing.length} manifests ${check ? 'differ' : 'changed'}`,
   ];
-  console.log([...outcome, counts.join(', ')].join('\n'));
+  const hint = others.length > 0 ? '. To see every table, run npm run synth -- --all' : '';
+  console.log([...outcome, counts.join(', ') + hint].join('\n'));
   return refused.length > 0 || (check && differing.length > 0) ? 1 : 0;
 }
 
-if (require.main === module) process.exitCode = main(process.argv.slice(2).includes('--check'));
+function main(): number {
+  try {
+    const options = { all: { type: 'boolean' }, check: { type: 'boolean' } } as const;
+    const { values, positionals } = parseArgs({ options, allowPositionals: true });
+    return synthAll(shownExamples(values.all, positionals), values.check ?? false);
+  } catch (error) {
+    console.error((error as Error).message);
+    return 2;
+  }
+}
+
+if (require.main === module) process.exitCode = main();

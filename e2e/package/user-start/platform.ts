@@ -1,7 +1,7 @@
 import * as fs from 'node:fs';
 import * as path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { MINUTE, expect, offline, run } from './processes';
+import { MINUTE, expect, offline, run, succeed } from './processes';
 import { followReadme } from './readme';
 import type * as examples from '../../../scripts/docs/synth-examples';
 
@@ -26,11 +26,15 @@ function declaredManifests(): Record<string, string> {
 
 /** Sets up the platform template with the commands of its README. */
 export async function startPlatform(work: string, tarball: string): Promise<void> {
-  const folder = await followReadme(work, 'examples/platform-template/README.md', tarball);
+  const { folder } = await followReadme(work, 'examples/platform-template/README.md', tarball);
   expect(
     isDeepStrictEqual(manifests(path.join(folder, 'dist')), declaredManifests()),
     'the installed template writes other manifests than it does in this checkout',
   );
+
+  const added = await succeed(folder, ['sh', '-ec', 'git init --quiet && git add . && git ls-files'], MINUTE);
+  expect(!added.includes('node_modules/'), 'Git does not ignore node_modules');
+  expect(added.includes('platform/rules.js') && added.includes('dist/'), 'Git ignores the rules or dist/', added);
 
   const team = path.join(folder, 'teams/payments.ts');
   fs.writeFileSync(

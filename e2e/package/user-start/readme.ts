@@ -5,9 +5,16 @@ import { repository } from './packages';
 import { MINUTE, ROOT, expect, offline, run, succeed } from './processes';
 
 const FIRST_COMMANDS = ['npm ci && npm run synth', 'npm ci && npm test'];
+/** The most lines that the README's commands may print, from the clone to the first synth of the app. */
+const MOST_LINES = 120;
 const INSTALLS = /^npm (ci|install)\b/;
 /** A scenario runs this command, because it needs a cluster. */
 const REHEARSAL = 'npm run rehearse ';
+
+interface Followed {
+  readonly folder: string;
+  readonly outputs: Array<{ readonly command: string; readonly output: string }>;
+}
 
 function blocksOf(readme: string): Array<{ language: string; text: string }> {
   const blocks = fs.readFileSync(path.join(ROOT, readme), 'utf8').matchAll(/^```(sh|ts)\n([\s\S]*?)^```$/gm);
@@ -25,9 +32,10 @@ function commandsOf(block: string): string[] {
  * Types the commands of a README in a fresh clone, in their order, and saves its program as `main.ts`.
  *
  * @param tarball if given, the clone is neither installed, tested nor built again: it borrows the results of this checkout
- * @returns the folder in which the commands end
+ * @returns the folder in which the commands end, and what each has printed
  */
-export async function followReadme(work: string, readme: string, tarball?: string): Promise<string> {
+export async function followReadme(work: string, readme: string, tarball?: string): Promise<Followed> {
+  const outputs: Followed['outputs'] = [];
   let folder = path.join(work, 'clone');
   await succeed(work, ['git', 'clone', '--quiet', (await repository(work)).replace(/^git\+/, ''), folder], MINUTE);
   if (tarball) {
@@ -45,19 +53,30 @@ export async function followReadme(work: string, readme: string, tarball?: strin
       if (command.startsWith('cd ')) {
         folder = path.resolve(folder, command.slice('cd '.length));
       } else if (!tarball) {
-        await type(folder, command);
+        outputs.push({ command, output: await type(folder, command) });
       } else if (!FIRST_COMMANDS.includes(command)) {
-        await type(folder, command.replace('npm pack --pack-destination', `cp '${tarball}'`));
+        const borrowing = command.replace('npm pack --quiet --pack-destination', `cp '${tarball}'`);
+        outputs.push({ command, output: await type(folder, borrowing) });
       }
     }
   }
-  return folder;
+  return { folder, outputs };
+}
+
+function expectQuiet({ outputs }: Followed): void {
+  const untilSynth = outputs.slice(0, outputs.findIndex(({ command }) => command === 'npm run synth') + 1);
+  const printed = untilSynth.map(({ output }) => output).join('');
+  // The registry can deprecate a package of others on any day.
+  const lines = printed.split('\n').filter((line) => !line.startsWith('npm warn deprecated'));
+  console.log(`  the commands have printed ${lines.length} lines up to the first synth of the app`);
+  expect(lines.length < MOST_LINES, `the commands print ${lines.length} lines`, printed);
+  expect(!/EBADENGINE|warn install-scripts.*install:/.test(printed), 'npm warns about our choice of tools', printed);
 }
 
 /** Only an install gets a network, so an `npx` of something that is not installed fails. */
-async function type(folder: string, command: string): Promise<void> {
+function type(folder: string, command: string): Promise<string> {
   const shell = ['sh', '-ec', command];
-  await succeed(folder, INSTALLS.test(command) ? shell : offline(shell), 20 * MINUTE);
+  return succeed(folder, INSTALLS.test(command) ? shell : offline(shell), 20 * MINUTE);
 }
 
 /** The README of the project leads to an app whose `diff` stops a change that Kubernetes rejects. */
@@ -68,7 +87,9 @@ export async function startByReadme(work: string, tarball?: string): Promise<voi
     `the README does not begin with ${FIRST_COMMANDS.join(' and ')}`,
     first.text,
   );
-  const app = await followReadme(work, 'README.md', tarball);
+  const followed = await followReadme(work, 'README.md', tarball);
+  expectQuiet(followed);
+  const app = followed.folder;
   await expectSet(app, 'alerts');
 
   const manifest = path.join(app, 'dist/my-app.k8s.yaml');
