@@ -224,6 +224,16 @@ project.addTask('bench', {
   exec: scriptWithArgs('bench/run.ts'),
   receiveArgs: true,
 });
+project.addTask('bench:release', {
+  description: 'Compare the cost of a synth with that of the last release',
+  exec: scriptWithArgs('bench/release.ts'),
+  receiveArgs: true,
+});
+project.addTask('bench:backups', {
+  description: 'Compare the time of backups with that of release 0.11.0; needs root and Linux',
+  exec: `${script('e2e/servers/round-trips/run.ts')} --speed "$@"`,
+  receiveArgs: true,
+});
 project.addTask('bench:apps', {
   description: 'Compare the synth and the test of a new app with those of `cdk8s init`; --check fails on a missed goal',
   exec: scriptWithArgs('bench/apps/run.ts'),

@@ -11,6 +11,8 @@ const ROOT = resolve(__dirname, '..');
 const SOURCES = join(__dirname, 'workloads');
 /** Inside node_modules, so that `require` finds the installed packages. */
 const CHILDREN = join(ROOT, 'node_modules', '.cache', 'bench');
+/** The folder of the variants that load a release. */
+export const RELEASED = 'released';
 
 /** Compiles the children once, so that no compiler runs while they are measured. */
 export function prepareChildren(): void {
@@ -21,16 +23,25 @@ export function prepareChildren(): void {
     );
   }
   rmSync(CHILDREN, { recursive: true, force: true });
-  const linked = join(CHILDREN, 'node_modules', 'cdk8s-stateful');
+  compileChildren(CHILDREN, library);
+  writeFileSync(join(CHILDREN, 'raw.js'), rawSource(JSON.parse(child('template', PLACEHOLDER))));
+}
+
+/** Adds the same variants for the compiled library of a release. Call `prepareChildren()` first. */
+export function prepareReleasedChildren(library: string): void {
+  compileChildren(join(CHILDREN, RELEASED), library);
+}
+
+function compileChildren(folder: string, library: string): void {
+  const linked = join(folder, 'node_modules', 'cdk8s-stateful');
   mkdirSync(linked, { recursive: true });
   writeFileSync(join(linked, 'index.js'), `module.exports = require(${JSON.stringify(library)});\n`);
   for (const file of readdirSync(SOURCES)) {
     const { outputText } = transpileModule(readFileSync(join(SOURCES, file), 'utf8'), {
       compilerOptions: { module: ModuleKind.CommonJS, target: ScriptTarget.ES2022, esModuleInterop: true },
     });
-    writeFileSync(join(CHILDREN, `${basename(file, '.ts')}.js`), outputText);
+    writeFileSync(join(folder, `${basename(file, '.ts')}.js`), outputText);
   }
-  writeFileSync(join(CHILDREN, 'raw.js'), rawSource(JSON.parse(child('template', PLACEHOLDER))));
 }
 
 /** Runs one variant in a process of its own. */

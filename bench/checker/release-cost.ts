@@ -1,30 +1,11 @@
-import { execFileSync } from 'child_process';
-import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'fs';
-import { join, resolve } from 'path';
+import { readFileSync, writeFileSync } from 'fs';
+import { join } from 'path';
 import { parseArgs } from 'util';
 import { cpuOf, cpuOfScript } from './cpu';
 import { SHAPES, manifestFile } from './manifests';
 import { requireCompiled } from './programs';
-import { extract } from '../../e2e/package/release/released-sources';
-import { commitOf } from '../../e2e/package/release/releases';
 import { median } from '../median';
-
-const ROOT = resolve(__dirname, '..', '..');
-
-/** Compiles a release with the dependencies of this clone, once, and returns the path of its command. */
-function commandOf(release: string): string {
-  const folder = join(ROOT, '.cache', 'released-commands', commitOf(release));
-  if (!existsSync(folder)) {
-    const incomplete = `${folder}-incomplete`;
-    rmSync(incomplete, { recursive: true, force: true });
-    mkdirSync(incomplete, { recursive: true });
-    extract(release, incomplete);
-    symlinkSync(join(ROOT, 'node_modules'), join(incomplete, 'node_modules'));
-    execFileSync('npm', ['run', 'compile'], { cwd: incomplete, stdio: ['ignore', 'ignore', 'inherit'] });
-    renameSync(incomplete, folder);
-  }
-  return join(folder, 'bin', 'cdk8s-stateful');
-}
+import { releasedBuild } from '../released-build';
 
 /** The manifests of the benchmark get one info. Without any finding, `check` need not search them for secrets. */
 function inputsOf(count: number): Array<readonly [title: string, file: string]> {
@@ -50,7 +31,7 @@ function main(): void {
   const options = { release: { type: 'string' }, n: { type: 'string' }, rounds: { type: 'string' } } as const;
   const { release = '0.8.0', n = '1000', rounds = '7' } = parseArgs({ options }).values;
   requireCompiled();
-  const released = commandOf(release);
+  const released = join(releasedBuild(release), 'bin', 'cdk8s-stateful');
   for (const [title, file] of inputsOf(Number(n))) {
     const ratios = ratiosFor(file, released, Number(rounds));
     const range = `${Math.min(...ratios).toFixed(2)} to ${Math.max(...ratios).toFixed(2)}`;

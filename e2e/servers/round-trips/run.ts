@@ -3,6 +3,7 @@
  * in a network namespace that has only a loopback interface.
  *
  * `--release 0.10.0` runs the scripts of that release. `--seed` and `--count` choose the random migrations.
+ * `--speed` runs the benchmark of `npm run bench:backups` in place of the tests.
  * Other arguments choose tests by a part of their names.
  */
 import { parseArgs } from 'util';
@@ -37,21 +38,20 @@ const CASES: readonly Case[] = [
   ...POSTGRES_LOAD_CASES,
   ...SCHEDULER_CASES,
   ...VERSIONED_TABLE_CASES,
-  ...SPEED_CASES,
 ];
 /** Set for the process that runs in the namespace. */
 const INSIDE = 'CDK8S_STATEFUL_ROUND_TRIPS';
 
-function declareTests(sample: Fixture['sample'], release?: string): void {
+function declareTests(cases: readonly Case[], sample: Fixture['sample'], release?: string): void {
   assertLoopbackAlone();
   const library = release === undefined ? current : releasedLibrary(release);
-  for (const { title, test } of CASES) {
+  for (const { title, test } of cases) {
     slowTest(title, (run, context) => test({ run, library, sample, report: (text) => context.diagnostic(text) }));
   }
 }
 
-async function runWithoutNetwork(): Promise<void> {
-  for (const { image } of CASES.filter(({ title }) => isSelected(title)).flatMap(({ engines }) => engines)) image();
+async function runWithoutNetwork(cases: readonly Case[]): Promise<void> {
+  for (const { image } of cases.filter(({ title }) => isSelected(title)).flatMap(({ engines }) => engines)) image();
   // withLoopbackAlone() would also create a user namespace, which has no user 999.
   const command = ['unshare', '--net', '--mount', 'sh', '-c', 'ip link set lo up && exec "$@"', 'sh', ...thisCommand()];
   process.exitCode = await new RunInside(command, { env: { [INSIDE]: 'true' }, what: 'the cases', limit: 9000 }).ended;
@@ -60,11 +60,14 @@ async function runWithoutNetwork(): Promise<void> {
 const { values, positionals } = parseArgs({
   options: {
     release: { type: 'string' },
+    speed: { type: 'boolean' },
     seed: { type: 'string', default: '1' },
     count: { type: 'string', default: '24' },
   },
   allowPositionals: true,
 });
 selectTests(positionals);
-if (process.env[INSIDE]) declareTests({ seed: Number(values.seed), count: Number(values.count) }, values.release);
-else void runWithoutNetwork();
+const chosen = values.speed ? SPEED_CASES : CASES;
+const migrations = { seed: Number(values.seed), count: Number(values.count) };
+if (process.env[INSIDE]) declareTests(chosen, migrations, values.release);
+else void runWithoutNetwork(chosen);

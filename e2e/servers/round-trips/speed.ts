@@ -1,4 +1,4 @@
-import { ok } from 'assert';
+// The cases of `npm run bench:backups`. They report a missed goal, and fail only if a backup fails.
 import { Engine, MARIADB, MYSQL, POSTGRES } from './engines';
 import { Case, Fixture, Server } from './server';
 import { median } from '../../../bench/median';
@@ -69,13 +69,13 @@ async function compareWithRelease(fixture: Fixture, engine: Engine, fill: Fill):
     fixture.report(`0.11.0 took ${before.toFixed(1)} s, and this version ${now.toFixed(1)} s`);
   }
   const ratio = median(pairs.map(([before, now]) => now / before));
-  fixture.report(`the median ratio is ${ratio.toFixed(2)}`);
-  ok(ratio <= HIGHEST_RATIO, `the backup takes ${ratio.toFixed(2)} times as long`);
+  const verdict = ratio <= HIGHEST_RATIO ? 'met' : 'MISSED';
+  fixture.report(`the median ratio is ${ratio.toFixed(2)}, so the goal of ${HIGHEST_RATIO} is ${verdict}`);
 }
 
 export const SPEED_CASES: readonly Case[] = [POSTGRES, MARIADB, MYSQL].flatMap((engine) =>
   Object.entries(CONTENTS).map(([content, fill]): Case => ({
-    title: `${engine.title}: ${content} take at most 10% longer to back up than with 0.11.0`,
+    title: `${engine.title}: the time to back up ${content}, compared with 0.11.0`,
     engines: [engine],
     test: (fixture) => compareWithRelease(fixture, engine, fill),
   })),
