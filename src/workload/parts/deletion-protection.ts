@@ -55,8 +55,9 @@ export function protect(
   namespace: string | undefined,
   claims: () => readonly string[],
 ): void {
-  const prop = props.preventDeletion == null ? 'deletionProtection' : 'preventDeletion';
-  if (props.deletionProtection) workload._checkAtSynth(() => [deprecation(prop, workload._inServerClass)]);
+  const { preventDeletion } = props;
+  const prop = preventDeletion == null ? 'deletionProtection' : 'preventDeletion';
+  if (props.deletionProtection) workload._checkAtSynth(() => [deprecation(preventDeletion, workload._inServerClass)]);
   if (!props[prop]) return;
   const problems = obstacles(prop, namespace, workload._target.minor);
   if (namespace === undefined || problems.length > 0) return workload._report(...problems);
@@ -114,10 +115,17 @@ function obstacles(field: ProtectingProp, namespace: string | undefined, minor: 
   return problems;
 }
 
-function deprecation(deciding: ProtectingProp, isInServerClass: boolean): DeclarationProblem {
+function deprecation(preventDeletion: boolean | undefined, isInServerClass: boolean): DeclarationProblem {
   const warning = { ...WARNING, ruleId: PROTECTION_DEPRECATED, field: 'deletionProtection' };
-  if (deciding === 'preventDeletion') {
+  if (preventDeletion) {
     return { ...warning, message: 'this prop has no effect, because preventDeletion is set', fix: 'remove it' };
+  }
+  if (preventDeletion != null) {
+    return {
+      ...warning,
+      message: 'the StatefulSet is not protected, because preventDeletion is false and overrides this deprecated prop',
+      fix: 'remove this prop, and set preventDeletion to true if you want the protection',
+    };
   }
   const line = isInServerClass ? 'workload: { preventDeletion: true }' : 'preventDeletion: true';
   return {

@@ -182,14 +182,16 @@ describe('the deprecated prop deletionProtection', () => {
   });
 
   test.each([
-    [true, ['policyName', 'validationActions']],
-    [false, []],
-  ])('gives way to preventDeletion: %p, with a warning', (preventDeletion, fieldsOfBinding) => {
+    [true, ['policyName', 'validationActions'], 'this prop has no effect, because preventDeletion is set'],
+    [
+      false,
+      [],
+      'the StatefulSet is not protected, because preventDeletion is false and overrides this deprecated prop',
+    ],
+  ])('gives way to preventDeletion: %p, with a warning', (preventDeletion, fieldsOfBinding, message) => {
     const app = new App();
     const workload = addWorkload(chartIn(app), { deletionProtection: true, preventDeletion });
     expect(Object.keys(objectOf(app, 'ValidatingAdmissionPolicyBinding')?.spec ?? {})).toEqual(fieldsOfBinding);
-    expect(warningsOf(workload)).toMatchObject([
-      { message: 'this prop has no effect, because preventDeletion is set' },
-    ]);
+    expect(warningsOf(workload)).toMatchObject([{ message }]);
   });
 });
