@@ -77,6 +77,13 @@ describe('Paperless', () => {
     ]);
   });
 
+  test.each(['/data', HOME])('with its PVC at %s is told to move it to one directory, and to add another', (mount) => {
+    expect(synth(PAPERLESS, [mount], BASELINE).findings.map(({ fix }) => fix.split(';')[0])).toEqual([
+      `write mountPath: ${HOME}/media`,
+      `mount another PVC at ${HOME}/data`,
+    ]);
+  });
+
   test('needs no PVC for its data directory if it has a database server', () => {
     expect(synth(PAPERLESS, [`${HOME}/media`], BASELINE, { PAPERLESS_DBHOST: 'db.example.com' }).findings).toEqual([]);
   });

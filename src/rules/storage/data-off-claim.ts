@@ -55,8 +55,10 @@ export const dataOffClaim: Rule = {
   set: (set, report, { platform }) => {
     for (const holder of runningContainers(set)) {
       const mounts = new DataMount(set, holder, platform);
-      for (const misplaced of misplacedClaims(set, holder)) {
-        report({ object: set.object, ...describeMisplaced(misplaced, mounts) });
+      const all = misplacedClaims(set, holder);
+      for (const misplaced of all) {
+        const isFirstOfMount = all.find(({ mount }) => mount === misplaced.mount) === misplaced;
+        report({ object: set.object, ...describeMisplaced(misplaced), ...remedy(misplaced, mounts, isFirstOfMount) });
       }
       const missing = missingClaim(set, holder);
       if (missing?.kind === 'not mounted') report({ object: set.object, ...describeMissing(missing, mounts) });
@@ -71,8 +73,7 @@ export const dataOffClaim: Rule = {
   },
 };
 
-function describeMisplaced(misplaced: MisplacedClaim, mounts: DataMount): Described {
-  const { kind, data, mount } = misplaced;
+function describeMisplaced({ kind, data, mount }: MisplacedClaim): Omit<Described, 'fix'> {
   const { directory, volume, second, origin } = data.place;
   const stores = `image ${shown(mount.holder.container.image)} ${origin === 'volume' ? 'may store' : 'stores'} its ${second ? 'transaction log' : 'data'}`;
   const where = kind === 'hidden' ? `${directory}, on the volume that the image declares at ${volume}` : directory;
@@ -83,13 +84,14 @@ function describeMisplaced(misplaced: MisplacedClaim, mounts: DataMount): Descri
       `volume ${shown(mount.name)} is mounted at ${mount.at}, but ${stores} in ${where}`,
       OUTCOMES[kind].why,
     ),
-    ...remedy(misplaced, mounts),
   };
 }
 
+/** @param isFirstOfMount false if the fix for another directory already decides where this mount goes */
 function remedy(
   { kind, data: { place }, mount, held }: MisplacedClaim,
   mounts: DataMount,
+  isFirstOfMount: boolean,
 ): Pick<Problem, 'fix' | 'correction' | 'variable'> {
   const where = mounts.describe(place);
   if (kind === 'former') {
@@ -103,6 +105,7 @@ function remedy(
   if (bySetting) return { fix: `${bySetting}${COPY}`, variable: place.variable };
   const variable = mounts.changedVariable(place);
   if (held) return { fix: `keep this mount for ${held.path}, and mount a PVC at ${where}${COPY}`, variable };
+  if (!isFirstOfMount) return { fix: `mount another PVC at ${where}${COPY}`, variable };
   return { fix: `write mountPath: ${where}${COPY}${MOVED}`, variable };
 }
 
