@@ -15,7 +15,12 @@ import {
 import type { Upgrades } from './upgrades/upgrades';
 import { otherMajor, otherMinor } from './upgrades/version';
 
-const REFUSES = { says: 'initdb rejects a directory that is not empty', below: 'pgdata', mustOwn: true } as const;
+/** This holds for every image that runs initdb in `PGDATA`. */
+export const INITDB_REFUSES = {
+  says: 'initdb rejects a directory that is not empty',
+  below: 'pgdata',
+  mustOwn: true,
+} as const;
 const RUN = 'run of postgres 15';
 const PATRONI = {
   matches: /^(PATRONI_KUBERNETES_LABELS=|DCS_ENABLE_KUBERNETES_API=.)/,
@@ -104,7 +109,7 @@ export const postgres: SoftwareWithClass<keyof typeof PORTS> = {
       volume: '/var/lib/postgresql',
       former: '/var/lib/postgresql/data',
       settings: ['PGDATA'],
-      refuses: REFUSES,
+      refuses: INITDB_REFUSES,
       source: 'docker-library/postgres 18/trixie/Dockerfile, docker-entrypoint.sh@6edb0a8',
     },
     {
@@ -112,14 +117,14 @@ export const postgres: SoftwareWithClass<keyof typeof PORTS> = {
       directory: '/var/lib/postgresql/data',
       volume: '/var/lib/postgresql/data',
       settings: ['PGDATA'],
-      refuses: REFUSES,
+      refuses: INITDB_REFUSES,
       source: 'docker-library/postgres 17/trixie/Dockerfile@6edb0a8; run of initdb 15 at the root of an ext4 volume',
     },
     // For tags without a version. Before 18 this path must not be a volume's root, and 18 rejects any volume here.
     {
       directory: '/var/lib/postgresql/data',
       settings: ['PGDATA'],
-      refuses: REFUSES,
+      refuses: INITDB_REFUSES,
       source: 'docker-library/postgres docker-entrypoint.sh (docker_error_old_databases)@6edb0a8',
     },
   ],

@@ -66,6 +66,23 @@ describe('the facts about Immich and Paperless fail neither a synth nor check --
   });
 });
 
+describe.each([
+  ['percona/percona-distribution-postgresql:17.6', 26, '/data/db'],
+  ['timescale/timescaledb-ha:pg17', 1000, '/home/postgres/pgdata/data'],
+])('%s, which runs initdb as the official image does,', (image, runAs, directory) => {
+  const fixesFor = (mount: string, env?: Record<string, string>): string[] =>
+    synth(image, [mount], { runAs }, env).findings.map(({ fix }) => fix.split(';')[0]);
+  const setVariable = `set the environment variable PGDATA to ${directory}/pgdata`;
+
+  test('is told to use a subdirectory if its PVC is elsewhere', () => {
+    expect(fixesFor('/srv/disk')).toEqual([`write mountPath: ${directory}, and ${setVariable}`]);
+  });
+
+  test('gets no warning after that fix', () => {
+    expect(fixesFor(directory, { PGDATA: `${directory}/pgdata` })).toEqual([]);
+  });
+});
+
 describe('Paperless', () => {
   test.each([
     ['data', 'data', 'media'],

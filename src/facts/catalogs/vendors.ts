@@ -2,6 +2,7 @@
 import { BITNAMI_USER, SOFTWARE, type Server } from '..';
 import { memoized } from '../../text/memoized';
 import { parseImage } from '../image';
+import { INITDB_REFUSES } from '../postgres';
 import type { DataDirectory, Tagged } from '../software';
 
 export interface VendorImage extends Tagged {
@@ -54,7 +55,7 @@ const PERCONA = 'percona/percona-docker@5c65408';
 const PERCONA_POSTGRES = {
   server: 'postgres',
   repository: /(^|\/)percona\/percona-distribution-postgresql$/,
-  data: { directory: '/data/db', volume: '/data/db', settings: ['PGDATA'] },
+  data: { directory: '/data/db', volume: '/data/db', settings: ['PGDATA'], refuses: INITDB_REFUSES },
 };
 const MYSQL_DATA = { directory: '/var/lib/mysql', settings: ['--datadir'], keys: ['datadir'] };
 const MONGO_DATA = { directory: '/data/db', settings: ['--dbpath'], keys: ['dbPath', 'dbpath'] };
@@ -77,7 +78,7 @@ export const VENDOR_IMAGES: readonly VendorImage[] = [
   {
     ...PERCONA_POSTGRES,
     user: 26,
-    source: `${PERCONA} percona-distribution-postgresql-17/Dockerfile`,
+    source: `${PERCONA} percona-distribution-postgresql-17/Dockerfile, @215ff7f entrypoint.sh`,
   },
   {
     server: 'mysql',
@@ -113,8 +114,12 @@ export const VENDOR_IMAGES: readonly VendorImage[] = [
     repository: /(^|\/)timescale\/timescaledb-ha$/,
     user: 'postgres',
     runAs: 1000,
-    data: { directory: '/home/postgres/pgdata/data', settings: ['PGDATA', 'PATRONI_POSTGRESQL_DATA_DIR'] },
-    source: 'timescale/timescaledb-docker-ha@ae77e28 Dockerfile',
+    data: {
+      directory: '/home/postgres/pgdata/data',
+      settings: ['PGDATA', 'PATRONI_POSTGRESQL_DATA_DIR'],
+      refuses: INITDB_REFUSES,
+    },
+    source: 'timescale/timescaledb-docker-ha@ae77e28 Dockerfile, @0581239 docker-entrypoint.sh',
   },
   {
     server: 'postgres',
