@@ -42,7 +42,9 @@ export function nodeCacheDomains(file: Corefile): readonly string[] {
     reverse
       ? forwardsTo(block) === forwardsTo(reverse)
       : outside !== undefined && forwardsTo(block) !== forwardsTo(outside);
-  return looksLikeNodeCache(file) ? domainsAmong(file.blocks.filter(inside).flatMap(blockZones)) : [];
+  // A block that answers by itself, such as one for health checks, is not that of the cluster.
+  const forwarding = file.blocks.filter((block) => directives(block, 'forward').length > 0 || mayHoldMore(file, block));
+  return looksLikeNodeCache(file) ? domainsAmong(forwarding.filter(inside).flatMap(blockZones)) : [];
 }
 
 /** The possible cluster domains of a Corefile, with the most likely first. */

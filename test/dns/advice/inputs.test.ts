@@ -309,6 +309,11 @@ describe('the cluster domain of a Corefile', () => {
     ]);
   });
 
+  test('is not taken from a server block of NodeLocal DNSCache that forwards nothing', () => {
+    const text = 'probe.example:53 {\n whoami\n}\n.:53 {\n cache 30\n forward . 192.0.2.10 {\n  force_tcp\n }\n}\n';
+    expect(nodeCacheRefusals(parse(text), [REDIS], 'Corefile')).toEqual([]);
+  });
+
   test('is not guessed from a forwarded zone if the Corefile of CoreDNS is passed as that of NodeLocal DNSCache: the input is rejected', () => {
     const own = `corp.test:53 {\n forward . 192.0.2.1 {\n  force_tcp\n }\n}\n${corefile('kubeadm to 1.31', 'cache 30')}`;
     expect(nodeCacheRefusals(parse(own), [REDIS], 'Corefile').map(({ code }) => code)).toEqual(['no-node-cache']);
