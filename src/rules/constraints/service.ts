@@ -269,7 +269,7 @@ function nodePortFaults(spec: Json): Fault[] {
     .map(({ path, port }) => ({
       path,
       message: `${path.at(-1)} ${port} is outside ${FIRST_NODE_PORT}-${LAST_NODE_PORT}, so ${NO_SERVICE} unless its --service-node-port-range differs`,
-      fix: `remove it so that Kubernetes chooses a port, or write a port from ${FIRST_NODE_PORT} to ${LAST_NODE_PORT}`,
+      fix: `remove it so that Kubernetes chooses a port, or write a port from ${FIRST_NODE_PORT} to ${LAST_NODE_PORT}; if your cluster has a wider range, write severities: { service-type-fields: info } in the settings, which lowers only the findings about that range`,
     }));
 }
 
