@@ -91,7 +91,7 @@ export class Sets {
   /** The PodDisruptionBudgets that select the pods of a StatefulSet. */
   budgetsOf(set: Json): readonly Json[] {
     return this.all
-      .budgetsSelecting(this.namespaces.get(set) ?? '', map(map(map(set.spec).template).metadata?.labels))
+      .budgetsSelecting(this.namespaces.get(set) ?? '', this.viewOf(set).podLabels)
       .map((budget) => this.objects.get(budget));
   }
 

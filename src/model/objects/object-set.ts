@@ -158,7 +158,7 @@ export class ObjectSet {
   private get labelled(): LabelIndex<SetView> {
     return (this.setsBy ??= new LabelIndex(
       this.sets,
-      ({ templateLabels }) => templateLabels,
+      ({ podLabels }) => podLabels,
       ({ namespace }) => [namespace],
     ));
   }

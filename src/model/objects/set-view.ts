@@ -1,3 +1,4 @@
+import { labelsAddedTo } from './added-labels';
 import { type Autoscaler, isMadeByKeda } from './autoscalers';
 import type { ObjectSet } from './object-set';
 import { BOOTSTRAP_ANNOTATION, MEMBERS_ANNOTATION, QUORUM, REPLICAS_ANNOTATION } from '../identity/labels';
@@ -42,6 +43,7 @@ export class SetView {
   readonly replicasWritten: boolean;
   readonly start: number;
   private found?: Related;
+  private labelsOfPods?: Record<string, unknown>;
 
   /** @param templatePath the location of the pod template, so that rules about pods can also read other kinds */
   constructor(
@@ -74,6 +76,11 @@ export class SetView {
     this.claims = list(this.spec.volumeClaimTemplates).map(map);
     this.replicasWritten = this.spec.replicas !== undefined && this.spec.replicas !== null;
     this.start = Number.isInteger(this.spec.ordinals?.start) ? this.spec.ordinals.start : 0;
+  }
+
+  /** The labels that a selector sees: those of the template, and those that Kubernetes adds to the pods. */
+  get podLabels(): Record<string, unknown> {
+    return (this.labelsOfPods ??= { ...labelsAddedTo(this.object), ...this.templateLabels });
   }
 
   /**
@@ -160,7 +167,7 @@ export class SetView {
     return (this.found ??= {
       service: this.serviceName === undefined ? undefined : this.all.find('Service', this.namespace, this.serviceName),
       services: this.all.servicesSelecting(this.namespace, this.templateLabels),
-      budgets: this.all.budgetsSelecting(this.namespace, this.templateLabels),
+      budgets: this.all.budgetsSelecting(this.namespace, this.podLabels),
       scaler: scalerOf(this),
     });
   }

@@ -8,7 +8,10 @@ import { selects } from '../values/selector';
 export interface Workload {
   readonly object: Json;
   readonly namespace: string;
+  /** The labels of the pod template. */
   readonly labels: Record<string, unknown>;
+  /** The labels that a selector sees, which include those that Kubernetes adds. */
+  readonly podLabels: Record<string, unknown>;
   /** Present if the workload is a StatefulSet. */
   readonly set?: SetView;
   /** A pod that no controller owns. */
@@ -43,7 +46,7 @@ export class Workloads {
   constructor(all: ObjectSet) {
     this.index = new LabelIndex(
       everyWorkload(all),
-      ({ labels }) => labels,
+      ({ podLabels }) => podLabels,
       ({ namespace }) => [namespace, ANYWHERE],
     );
   }
@@ -62,7 +65,7 @@ export class Workloads {
     const clean = cleaned(selector);
     return this.index
       .candidates(namespace ?? ANYWHERE, clean)
-      .find((each) => isWanted(each) && selects(clean, each.labels));
+      .find((each) => isWanted(each) && selects(clean, each.podLabels));
   }
 
   /** The first StatefulSet in any namespace whose pods a selector matches. */
@@ -73,11 +76,12 @@ export class Workloads {
 
 function* everyWorkload(all: ObjectSet): Iterable<Workload> {
   for (const set of all.sets) {
-    yield { object: set.object, namespace: set.namespace, labels: set.templateLabels, set, bare: false };
+    const { object, namespace, templateLabels: labels, podLabels } = set;
+    yield { object, namespace, labels, podLabels, set, bare: false };
   }
-  for (const { object, namespace, templateLabels } of otherPodTemplates(all)) {
+  for (const { object, namespace, templateLabels, podLabels } of otherPodTemplates(all)) {
     const bare = object.kind === 'Pod' && list(map(object.metadata).ownerReferences).length === 0;
-    yield { object, namespace, labels: templateLabels, bare };
+    yield { object, namespace, labels: templateLabels, podLabels, bare };
   }
 }
 

@@ -477,7 +477,7 @@ describe('the range of ordinals of a StatefulSet', () => {
 });
 
 describe('classifying workloads other than StatefulSets', () => {
-  const workload = (object: any) => ({ object, namespace: '', labels: {}, bare: false });
+  const workload = (object: any) => ({ object, namespace: '', labels: {}, podLabels: {}, bare: false });
 
   test('a workload counts as a workload of its own unless it has an owner reference', () => {
     const owned = (ownerReferences?: any[]) => isIndependent(workload({ metadata: { ownerReferences } }));

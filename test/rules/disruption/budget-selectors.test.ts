@@ -366,6 +366,61 @@ describe('pdb-selector-exact', () => {
     );
   });
 
+  describe('beside pods whose controller has no replicas', () => {
+    const template = { metadata: { labels: { app: 'web' } } };
+    const job = { ...workload('Job', { app: 'web' }), apiVersion: 'batch/v1' };
+    const daemonSet = workload('DaemonSet', { app: 'web' });
+    const cronJob = { ...job, kind: 'CronJob', spec: { jobTemplate: { spec: { template } } } };
+    const beside = (other: object, limit: object, matchExpressions: object[] = [], rule = pdbSelectorExact) =>
+      afterChange(rule, ({ objects, budget }) => {
+        budget.spec = { ...limit, selector: { matchLabels: { app: 'web' }, matchExpressions } };
+        objects.push(other);
+      });
+
+    test.each([
+      [job, { maxUnavailable: 1 }],
+      [job, { minAvailable: '50%' }],
+      [cronJob, { maxUnavailable: 1 }],
+      [daemonSet, { maxUnavailable: 1 }],
+    ])('says that no eviction is allowed, and stays a warning (%#)', (other, limit) => {
+      expect(beside(other, limit)).toMatchObject([
+        { severity: 'warning', message: expect.stringContaining('allows no eviction, and node drains hang') },
+      ]);
+    });
+
+    test('says that the pods are counted together if minAvailable is a number', () => {
+      expect(beside(job, { minAvailable: 2 })).toMatchObject([
+        {
+          message: expect.stringContaining('counts them together'),
+          fix: 'select a label that only the pods of the StatefulSet have, or add { key: batch.kubernetes.io/job-name, operator: DoesNotExist } to matchExpressions',
+        },
+      ]);
+    });
+
+    test.each([
+      ['batch.kubernetes.io/job-name', 'DoesNotExist', job],
+      ['job-name', 'DoesNotExist', cronJob],
+      ['batch.kubernetes.io/controller-uid', 'DoesNotExist', cronJob],
+      ['pod-template-generation', 'DoesNotExist', daemonSet],
+      ['pod-template-hash', 'DoesNotExist', workload('Deployment', { app: 'web' })],
+      ['statefulset.kubernetes.io/pod-name', 'Exists', job],
+    ])('is cured by the expression %s %s, whose label Kubernetes adds', (key, operator, other) => {
+      for (const rule of [pdbSelectorExact, pdbSelectorMatches, pdbPresent]) {
+        expect(beside(other, { maxUnavailable: 1 }, [{ key, operator }], rule)).toEqual([]);
+      }
+    });
+
+    test('is cured by excluding the name of the Job, but not that of another', () => {
+      const without = (name: string) => [{ key: 'job-name', operator: 'NotIn', values: [name] }];
+      expect(['api', 'other'].map((name) => beside(job, { maxUnavailable: 1 }, without(name)).length)).toEqual([0, 1]);
+    });
+
+    test('is not cured by the label of a Job with manualSelector, whose pods do not get it', () => {
+      const manual = { ...job, spec: { ...job.spec, manualSelector: true } };
+      expect(beside(manual, { maxUnavailable: 1 }, [{ key: 'job-name', operator: 'DoesNotExist' }])).toHaveLength(1);
+    });
+  });
+
   test('names three Deployments and counts the rest when the PodDisruptionBudget of a StatefulSet also selects five Deployments', () => {
     expect(
       afterChange(pdbSelectorExact, ({ objects }) => {

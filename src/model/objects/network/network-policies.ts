@@ -18,8 +18,8 @@ export function closing(set: SetView, direction: Direction): readonly Json[] {
     new SelectorIndex(set.all.ofKind('NetworkPolicy'), (policy) => map(policy.spec).podSelector, namespaceOf);
   known.set(set.all, index);
   return index
-    .candidates(set.namespace, set.templateLabels)
-    .filter(({ spec }) => restricts(map(spec), direction) && selects(map(map(spec).podSelector), set.templateLabels));
+    .candidates(set.namespace, set.podLabels)
+    .filter(({ spec }) => restricts(map(spec), direction) && selects(map(map(spec).podSelector), set.podLabels));
 }
 
 function restricts({ policyTypes, egress }: Json, direction: Direction): boolean {
@@ -167,7 +167,7 @@ function numberOf(set: SetView, name: string): number | undefined {
 function isMember({ podSelector, namespaceSelector, ipBlock }: Json, set: SetView): boolean {
   if (ipBlock) return true;
   if (namespaceSelector && !mayBeOf(namespaceSelector, set)) return false;
-  return !podSelector || selects(map(podSelector), set.templateLabels);
+  return !podSelector || selects(map(podSelector), set.podLabels);
 }
 
 /** Whether a NetworkPolicy peer has every label of the StatefulSet's selector and selects no other workload. */
