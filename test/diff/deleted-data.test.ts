@@ -338,3 +338,127 @@ test.each([
 ])('a loop has %i hazards if it reads: %s', (count, script) => {
   expect(countIn(running(script))).toBe(count);
 });
+
+describe('a deletion that a marker file keeps from running again', () => {
+  const WIPE = 'rm -rf /data/*';
+  const FORMS = [
+    `if [ ! -e MARKER ]; then ${WIPE}; fi`,
+    `if [ -e MARKER ]; then echo done; else ${WIPE}; fi`,
+    `test -e MARKER || ${WIPE}`,
+    `if [ -e MARKER ]; then exit 0; fi\n${WIPE}`,
+    `[[ -e MARKER ]] && exit 0\n${WIPE}`,
+    `[ ! -e MARKER ] || exit\n${WIPE}`,
+    `[ -e MARKER ] && { echo done; exit 0; }\n${WIPE}`,
+    `if [ -e MARKER ]; then exec sleep 1; fi\n${WIPE}`,
+    `set -e\ntest ! -e MARKER\n${WIPE}`,
+    `seed() { [ -e MARKER ] && return; ${WIPE}; }\nseed`,
+    `seed() { ${WIPE}; }\nif ! [ -e MARKER ]; then seed; fi`,
+    `function skip() { echo done; exit 0; }\n[ -e MARKER ] && skip\n${WIPE}`,
+    `function check { if [ -e MARKER ]; then exit 0; fi; }\ncheck\n${WIPE}`,
+    `for i in 1; do [ -e MARKER ] && continue; ${WIPE}; done`,
+    `FILE=MARKER\n[ -e "$FILE" ] && exit 0\n${WIPE}`,
+    `[ -e MARKER ] && exit 0\nsh -c '${WIPE}'`,
+  ];
+  const INDIRECT_FORMS = [
+    `FRESH=yes\nif [ -e MARKER ]; then FRESH=no; fi\nif [ $FRESH = yes ]; then ${WIPE}; fi`,
+    `seeded() { test -e MARKER; }\nif seeded; then exit 0; fi\n${WIPE}`,
+    `case "$(cat MARKER)" in done) exit 0;; esac\n${WIPE}`,
+    `cat MARKER | grep -q done && exit 0\n${WIPE}`,
+  ];
+  const init = (script: string, marker = '/data/.first') =>
+    withInit(script.replace('MARKER', marker), { mountPath: '/data' });
+  const countBetween = (old: string, next: string) => hazardsOf(init(old), init(next)).length;
+
+  describe.each([...FORMS, ...INDIRECT_FORMS])('in the form %j', (form) => {
+    test('is a hazard if the marker is renamed or the guard is removed, but not after another edit', () => {
+      expect(hazardsOf(init(form), init(form, '/data/.second'))).toMatchObject([
+        { effect: 'hazard', message: expect.stringContaining('a condition that has kept it from running is changed') },
+      ]);
+      expect(countBetween(form, WIPE)).toBe(1);
+      expect(countBetween(form, `echo start\n${form}\necho end`)).toBe(0);
+    });
+  });
+
+  sampledTest.each(FORMS.slice(1))('is no hazard if the same guard is rewritten to or from %j', (form) => {
+    expect([countBetween(FORMS[0], form), countBetween(form, FORMS[0])]).toEqual([0, 0]);
+  });
+
+  test.each([
+    [1, 'only prints a message', `if [ -e MARKER ]; then echo done; fi\n${WIPE}`],
+    [1, 'is turned around', `[ -e MARKER ] || exit 0\n${WIPE}`],
+    [1, 'needs a second condition', `[ -e MARKER ] && [ -e /keep ] && exit 0\n${WIPE}`],
+    [1, 'comes after the deletion', `${WIPE}\n[ -e MARKER ] && exit 0`],
+    [1, 'ends only a subshell', `( [ -e MARKER ] && exit 0 )\n${WIPE}`],
+    [1, 'runs in the background', `{ [ -e MARKER ] && exit 0; } &\n${WIPE}`],
+    [1, 'is in a function that nothing calls', `check() { [ -e MARKER ] && exit 0; }\n${WIPE}`],
+    [0, 'also happens for another marker', `if [ -e MARKER ] || [ -e /keep ]; then exit 0; fi\n${WIPE}`],
+    [0, 'gets another exit beside it', `[ -e /keep ] && exit 1\n[ -e MARKER ] && exit 0\n${WIPE}`],
+  ])('has %i hazards if the early exit %s', (count, _, script) => {
+    expect(countBetween(`[ -e MARKER ] && exit 0\n${WIPE}`, script)).toBe(count);
+  });
+
+  test('is a hazard if the marker changes after hundreds of calls of another function', () => {
+    const form = `log() { echo; }\nskip() { exit 0; }\n${'log\n'.repeat(300)}[ -e MARKER ] && skip\n${WIPE}`;
+    expect(hazardsOf(init(form), init(form, '/data/.second'))).toHaveLength(1);
+  });
+
+  test('is a hazard if the marker changes in a script that is read with source', () => {
+    const [old, next] = ['first', 'second'].map((marker) =>
+      withScripts(
+        { 'a.sh': '. /scripts/guard.sh\nrm -rf $PGDATA', 'guard.sh': `[ -e /${marker} ] && exit 0` },
+        { command: ['/scripts/a.sh'] },
+      ),
+    );
+    expect(hazardsOf(old, next)).toHaveLength(1);
+  });
+
+  test.each([
+    [1, '[ -e "$VALUE" ] && exit 0; rm -rf $PGDATA', '/first', '/second'],
+    [1, 'if [ "$VALUE" = true ]; then rm -rf $PGDATA; fi', 'false', 'true'],
+    [0, 'if [ "$VALUE" = true ]; then rm -rf $PGDATA; fi', 'true', 'false'],
+    [0, '[ -z "$VALUE" ] && exit 1; [ -e /reset ] && rm -rf $PGDATA', 'one', 'other'],
+    [0, 'pg_isready -h "$VALUE" || exit 1; [ -e /reset ] && rm -rf $PGDATA', 'one', 'other'],
+  ])('has %i hazards in %j if the variable changes from %s to %s', (count, script, from, to) => {
+    const [old, next] = [from, to].map((VALUE) => running(script, { ...POSTGRES, env: { PGDATA: DATA, VALUE } }));
+    expect(hazardsOf(old, next)).toHaveLength(count);
+  });
+
+  test('is accepted anew for each marker, while a new command has the same id with and without an early exit', () => {
+    const form = `[ -e MARKER ] && exit 0\n${WIPE}`;
+    const idOf = (old: object[], next: object[]) => hazardsOf(old, next)[0].accept!.setting;
+    const ids = [init(form, '/data/.second'), init(form, '/data/.third'), init(WIPE)].map((next) =>
+      idOf(init(form), next),
+    );
+    const ofCommand = idOf(init('true'), init(form));
+    expect(new Set([...ids, ofCommand]).size).toBe(4);
+    expect(idOf(init('true'), init(WIPE))).toBe(ofCommand);
+  });
+
+  test('is never a hazard if only a comment is added, whatever the script is', () => {
+    const parts = [
+      'if',
+      'then',
+      'else',
+      'fi',
+      '[ -e $A ]',
+      '&&',
+      '||',
+      '|',
+      ';',
+      '\n',
+      'exit',
+      'return',
+      'f() {',
+      'f',
+      '}',
+    ];
+    const word = fc.constantFrom(...parts, '(', ')', 'A=$A$A', 'case $A in', ';;', 'esac', '!', WIPE);
+    fc.assert(
+      fc.property(fc.array(word, { maxLength: 25 }), (words) => {
+        const script = `${words.join(' ')}\n${WIPE}`;
+        expect(countBetween(script, `# a comment\n${script}`)).toBe(0);
+      }),
+      { numRuns: sampleSize(100) },
+    );
+  });
+});

@@ -13,12 +13,15 @@ import { isWithin, normalPath } from '../../model/objects/storage/mounts';
 import { dataPaths } from '../../model/paths/data-paths';
 import { deletesDirectory } from '../../model/paths/deleted-paths';
 import { type Deletion, deletionsIn } from '../../model/paths/deletions';
+import { includesAll, neverHold } from '../../model/values/guards';
 import { textsIn, valueAt } from '../../model/values/json';
 import { type FieldChange, hazard } from '../engine/change';
 import type { ShippedScripts } from '../engine/comparison';
 import type { Edit } from '../engine/edit';
 import { linesOf } from '../engine/line-differences';
 import { fileKindOf } from '../review/files';
+
+const MAKE_SURE = 'make sure that it cannot run while this is the only copy of the data';
 
 /** A directory with data on a volume that outlives the pod. */
 export interface DataFolder extends VolumeFolder {
@@ -77,28 +80,43 @@ export function deletedData(
   for (const folder of folders) {
     const losses = lossesOf(folder, after).filter(({ deletion }) => !isShipped(deletion.source));
     if (losses.length === 0) continue;
-    for (const loss of newAmong(losses, lossesOf(folder, before))) {
-      if (!hazards.has(commandOf(loss))) hazards.set(commandOf(loss), hazardOf(loss, folder));
+    const oldLosses = lossesOf(folder, before);
+    const hasNewCommand = newAmong(losses, oldLosses, () => true).length > 0;
+    const withOtherConditions = newAmong(losses, oldLosses, keepsConditions);
+    for (const loss of newAmong(losses, oldLosses, keepsGuards)) {
+      if (hazards.has(commandOf(loss))) continue;
+      const found = hasNewCommand ? hazardOf(loss, folder) : hazardOfGuards(loss, oldLosses, folder);
+      hazards.set(commandOf(loss), withOtherConditions.includes(loss) ? found : withGuardsInId(found, loss));
     }
   }
   return [...hazards.values()];
 }
 
 /** The commands that are left when each old command has excused at most one. */
-function newAmong(losses: readonly Loss[], oldLosses: readonly Loss[]): Loss[] {
+function newAmong(
+  losses: readonly Loss[],
+  oldLosses: readonly Loss[],
+  runsNoMoreOften: (next: Deletion, old: Deletion) => boolean,
+): Loss[] {
   const left = [...losses];
   for (const old of oldLosses) {
-    const excused = left.filter((loss) => isNoWorse(loss, old));
+    // A command is not new if it is only written in another way, or has moved to another script.
+    const excused = left.filter(
+      (loss) => levelsAbove(loss) <= levelsAbove(old) && runsNoMoreOften(loss.deletion, old.deletion),
+    );
     const successor = excused.find((loss) => commandOf(loss) === commandOf(old)) ?? excused.at(0);
     if (successor) left.splice(left.indexOf(successor), 1);
   }
   return left;
 }
 
-/** A command is not new if it is only written in another way, or has moved to another script. */
-function isNoWorse(loss: Loss, old: Loss): boolean {
-  const keepsConditions = old.deletion.conditions.every((each) => loss.deletion.conditions.includes(each));
-  return keepsConditions && levelsAbove(loss) <= levelsAbove(old);
+function keepsConditions(next: Deletion, old: Deletion): boolean {
+  return old.conditions.every((each) => next.conditions.includes(each));
+}
+
+/** A variable may also turn the command off, as when a flag for a reset goes back to false. */
+function keepsGuards(next: Deletion, old: Deletion): boolean {
+  return includesAll(next.guards(), old.guards()) || (keepsConditions(next, old) && neverHold(next.guards()));
 }
 
 /** How far above the data directory a command begins to delete. */
@@ -141,25 +159,53 @@ function commandOf({ deletion }: Loss): string {
   return deletion.words.join(' ');
 }
 
-function hazardOf(loss: Loss, { server, volume, folder }: DataFolder): FieldChange {
-  const { container, deletion, directory } = loss;
-  const { holder, name } = container;
-  const edit = editOf(deletion);
-  const isHidden = deletion.source.secret || edit.file === 'secret' || edit.file === 'credentials';
-  const command = isHidden ? 'a new command' : `the new command \`${commandOf(loss)}\``;
-  const what = server === undefined ? `everything on the volume at ${directory}` : `${server}'s data in ${directory}`;
-  const message =
-    `${command} in ${holder.init ? 'init container' : 'container'} "${name}" deletes ${what}; ` +
-    'remove it, or make sure that it cannot run while this is the only copy of the data';
+function hazardOf(loss: Loss, folder: DataFolder): FieldChange {
+  const { container, deletion } = loss;
+  const command = isHidden(deletion) ? 'a new command' : `the new command \`${commandOf(loss)}\``;
+  const message = `${command} ${effectOf(loss, folder)}; remove it, or ${MAKE_SURE}`;
+  const values = isHidden(deletion) ? undefined : [commandOf(loss), ...deletion.conditions];
   return {
     ...hazard('diff-data-deleted', message),
-    path: holder.path,
-    before: holder.path,
+    path: container.holder.path,
+    before: container.holder.path,
     from: undefined,
     to: undefined,
-    identity: { what: `${volume} ${folder}`, values: isHidden ? undefined : [commandOf(loss), ...deletion.conditions] },
-    causes: [edit],
+    identity: { what: `${folder.volume} ${folder.folder}`, values },
+    causes: [editOf(deletion)],
   };
+}
+
+/** The hazard of a command that the old pods had too. */
+function hazardOfGuards(loss: Loss, oldLosses: readonly Loss[], folder: DataFolder): FieldChange {
+  const { deletion } = loss;
+  const ofCommand = hazardOf(loss, folder);
+  const command = isHidden(deletion) ? 'a command' : `the command \`${commandOf(loss)}\``;
+  const old = oldLosses.find((each) => commandOf(each) === commandOf(loss)) ?? oldLosses[0];
+  const edit = { ...editOf(deletion), from: valueAt(old.deletion.source.object, old.deletion.source.path) };
+  const isScriptEdited = typeof edit.to === 'string' && typeof edit.from === 'string' && edit.from !== edit.to;
+  return {
+    ...ofCommand,
+    message:
+      `${command} ${effectOf(loss, folder)}, and a condition that has kept it from running is changed or removed; ` +
+      `keep the condition, or ${MAKE_SURE}`,
+    causes: isScriptEdited && !isHidden(old.deletion) ? [edit] : ofCommand.causes,
+  };
+}
+
+/** The id would otherwise be the one with which the command itself was once accepted. */
+function withGuardsInId(found: FieldChange, { deletion }: Loss): FieldChange {
+  const { what, values } = found.identity!;
+  return { ...found, identity: { what, values: values && [...values, deletion.guards()] } };
+}
+
+function effectOf({ container: { holder, name }, directory }: Loss, { server }: DataFolder): string {
+  const what = server === undefined ? `everything on the volume at ${directory}` : `${server}'s data in ${directory}`;
+  return `in ${holder.init ? 'init container' : 'container'} "${name}" deletes ${what}`;
+}
+
+function isHidden(deletion: Deletion): boolean {
+  const { file } = editOf(deletion);
+  return Boolean(deletion.source.secret) || file === 'secret' || file === 'credentials';
 }
 
 /** An edit that adds the line of the command to its script, or else the whole command line. */

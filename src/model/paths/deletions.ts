@@ -12,8 +12,10 @@ import { mountedFiles } from '../objects/containers/container-inputs';
 import { asScript } from '../objects/containers/container-scripts';
 import type { ContainerView, SetView } from '../objects/set-view';
 import { normalPath } from '../objects/storage/mounts';
+import type { Guards } from '../values/guards';
 import { list, text } from '../values/json';
 import { conditionsOf } from '../values/shell-conditions';
+import { ScriptGuards } from '../values/shell-guards';
 import { type Command, commandsOf } from '../values/shell-script';
 
 /** A command that deletes files. */
@@ -24,8 +26,10 @@ export interface Deletion {
   readonly source: CommandWord;
   /** What it deletes, with absolute paths. */
   readonly deleted: readonly Deleted[];
-  /** The commands that decide whether it runs. */
+  /** The conditions around it, as they are written. The ids of accepted hazards contain them. */
   readonly conditions: readonly string[];
+  /** Everything that must hold for it to run, including that its script does not end earlier. */
+  readonly guards: () => Guards;
   /** The commands that have called its script, and then the command itself. Empty if it runs without a shell. */
   readonly callers: readonly Command[];
   /** How many earlier deletions in the same source have the same words. */
@@ -79,6 +83,8 @@ export function deletionsIn(set: SetView, holder: ContainerView, ofImage: Readon
 interface Shell {
   readonly variables: Map<string, string | undefined>;
   directory?: string;
+  /** What must hold for the shell to get past the scripts that it has read with `source`. */
+  sourced?: ReadonlyArray<() => Guards>;
 }
 
 /** Reads scripts from top to bottom, as if every branch were taken and every function were called. */
@@ -88,7 +94,7 @@ class Reader {
   private readonly repetitions = new Map<string, number>();
   private scriptsLeft = MOST_SCRIPTS;
   /** The command that is being read, after the commands that have called its script. */
-  private readonly callers: Command[] = [];
+  private readonly callers: Array<{ readonly command: Command; readonly guards: () => Guards }> = [];
 
   /** @param files the mounted files, by path */
   constructor(private readonly files: ReadonlyMap<string, CommandWord>) {}
@@ -106,6 +112,8 @@ class Reader {
     if (this.running.has(source.word) || this.scriptsLeft-- <= 0) return;
     this.running.add(source.word);
     const commands = commandsOf(source.word) ?? [];
+    const variables = new Map(shell.variables);
+    const guardsOfScript = (): ScriptGuards => new ScriptGuards(commands, variables);
     commands.forEach((command, i) => {
       const { words, after } = command;
       const piped = after === '|' ? (commands[i + 1]?.words ?? []) : [];
@@ -113,10 +121,13 @@ class Reader {
       if (assign(words, shell)) return;
       const plain = written.filter((word, at) => !REDIRECTION.test(word) && !/^[\d&]?[<>]+$/.test(written[at - 1]));
       const expanded = withLoopItems(command, plain).flatMap((word) => expand(word, shell));
-      this.callers.push(command);
+      const { sourced = [] } = shell;
+      const guards = (): Guards => [...sourced.flatMap((each) => each()), ...guardsOfScript().toReach(command)];
+      this.callers.push({ command, guards });
       this.command(expanded, written, () => source, shell);
       this.callers.pop();
     });
+    shell.sourced = [...(shell.sourced ?? []), () => guardsOfScript().toReturn()];
     this.running.delete(source.word);
   }
 
@@ -164,8 +175,12 @@ class Reader {
     const key = JSON.stringify([source.path, words]);
     const repetition = this.repetitions.get(key) ?? 0;
     this.repetitions.set(key, repetition + 1);
-    const callers = [...this.callers];
-    this.deletions.push({ words, source, deleted, callers, conditions: callers.flatMap(conditionsOf), repetition });
+    const calls = [...this.callers];
+    const callers = calls.map(({ command }) => command);
+    const conditions = callers.flatMap(conditionsOf);
+    let known: Guards | undefined;
+    const guards = (): Guards => (known ??= calls.flatMap((call) => call.guards()));
+    this.deletions.push({ words, source, deleted, callers, conditions, guards, repetition });
   }
 
   private fileAt(word: string, shell: Shell): CommandWord | undefined {

@@ -1,6 +1,6 @@
 import type { Block, Command, ScriptItem } from './shell-script';
 
-const PREPARATION = /^(\w+=(?![$][(][^(]|`)|(mkdir -p|chown|chmod|echo|export|set|sleep|ulimit|umask) )[^]*&&$/;
+export const PREPARATION = /^(\w+=(?![$][(][^(]|`)|(mkdir -p|chown|chmod|echo|export|set|sleep|ulimit|umask) )[^]*&&$/;
 
 /** The commands of a script that decide whether one of its commands runs, without their quotes. */
 export function conditionsOf(item: ScriptItem): string[] {
@@ -21,7 +21,7 @@ function chainBefore(item: ScriptItem, items: readonly ScriptItem[]): string[] {
   return chain;
 }
 
-function isChained({ before }: ScriptItem): boolean {
+export function isChained({ before }: ScriptItem): boolean {
   return before === '&&' || before === '||';
 }
 
@@ -50,6 +50,11 @@ export function endsScript({ words: [program, operand = '>'] }: Command): boolea
   return program === 'exit' || program === 'return' || (program === 'exec' && !/^[\d&]?[<>]/.test(operand));
 }
 
-function commandsIn(item: ScriptItem): Command[] {
+/** A test that stands alone is there to end a script that runs with `set -e`. */
+export function isAssertion({ words, inCondition, after }: Command): boolean {
+  return /^(test|\[\[?)$/.test(words[0]) && !inCondition && after !== '&&' && after !== '||';
+}
+
+export function commandsIn(item: ScriptItem): Command[] {
   return 'words' in item ? [item as Command] : (item as Block).items.flatMap(commandsIn);
 }

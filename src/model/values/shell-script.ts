@@ -4,6 +4,8 @@ export interface ScriptItem {
   readonly outer?: Block;
   /** Whether the command is part of the condition of a loop or an `if`. */
   readonly inCondition: boolean;
+  /** `else` in that part of an `if`, the pattern in a `case`, and otherwise empty. */
+  readonly branch: string;
   /** The operator before the command: empty, `;`, a newline, `&&`, `||`, `|` or `&`. */
   readonly before: string;
   /** The operator after the command. */
@@ -18,7 +20,9 @@ export interface Block extends ScriptItem {
   readonly items: ScriptItem[];
   /** How many commands in the block, such as `break` or `exit`, may end it or the script. */
   leaves: number;
-  /** For a `for` loop: the words before `do`, such as `['i', 'in', '0', '1']`. */
+  /** The name of a function. */
+  readonly name?: string;
+  /** For a `for` loop or a `case`: the words before `do` or `in`, such as `['i', 'in', '0', '1']`. */
   header: string[];
 }
 
@@ -142,6 +146,7 @@ class ScriptReader {
   private block: Block = {
     kind: 'script',
     inCondition: false,
+    branch: '',
     before: '',
     after: '',
     final: true,
@@ -150,11 +155,14 @@ class ScriptReader {
     header: [],
   };
   private condition = false;
+  private branch = '';
   private before = '';
   /** The compound command that has just ended, which redirections may still follow. */
   private closed?: ScriptItem;
   private header = false;
   private naming = false;
+  /** The name of the function that may begin next. */
+  private name?: string;
   /** Whether the pattern of a `case` comes next, which may occur in parentheses. */
   private pattern = false;
 
@@ -167,6 +175,7 @@ class ScriptReader {
       return void this.block.header.push(word);
     }
     if (this.words[0] === 'function' && word === '{') {
+      this.name = this.words[1];
       this.words = [];
       this.naming = true;
     }
@@ -184,6 +193,7 @@ class ScriptReader {
     if (operator === ')' && this.block.kind !== 'parentheses') {
       // This `)` ends a pattern in a `case` statement.
       this.pattern = false;
+      this.branch = this.words.join(' ');
       this.words = [];
       this.before = '';
       return;
@@ -208,6 +218,7 @@ class ScriptReader {
     } else if (PARTS.has(word) || (word === 'in' && this.block.kind === 'case')) {
       this.header = false;
       this.pattern = word === 'in';
+      this.branch = word === 'else' ? word : '';
       this.part(word === 'elif');
     } else if (CLOSES.get(word)?.includes(this.block.kind)) {
       this.close();
@@ -226,7 +237,9 @@ class ScriptReader {
     const block: Block = {
       kind: this.naming ? 'function' : kind,
       outer: this.block,
+      name: this.naming ? this.name : undefined,
       inCondition: this.condition,
+      branch: this.branch,
       before: this.before,
       after: '',
       final: false,
@@ -235,6 +248,7 @@ class ScriptReader {
       header: [],
     };
     this.naming = false;
+    this.branch = '';
     this.block.items.push(block);
     this.block = block;
     this.depth++;
@@ -245,7 +259,8 @@ class ScriptReader {
   private parenthesis(): void {
     if (this.closed) this.operator('');
     // `name()` defines a function, but `hosts=()` assigns an empty array.
-    const named = this.words.length === 1 && !this.words[0].includes('=');
+    const named = this.words[0] === 'function' || (this.words.length === 1 && !this.words[0].includes('='));
+    if (this.words.length > 0) this.name = this.words.at(-1);
     this.words = [];
     this.open('parentheses');
     if (named) this.block.header.push('');
@@ -267,6 +282,7 @@ class ScriptReader {
   private leave(): void {
     finalOf(this.block);
     this.condition = this.block.inCondition;
+    this.branch = this.block.branch;
     this.block = this.block.outer!;
     this.depth--;
   }
@@ -282,6 +298,7 @@ class ScriptReader {
       words,
       outer,
       inCondition: this.condition,
+      branch: this.branch,
       before: this.before,
       after,
       final: false,

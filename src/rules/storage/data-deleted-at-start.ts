@@ -8,7 +8,7 @@ import { deletesDirectory } from '../../model/paths/deleted-paths';
 import { type Deletion, deletionsIn } from '../../model/paths/deletions';
 import { mustKeepData, runningContainers } from '../../model/paths/server-role';
 import { shown, text } from '../../model/values/json';
-import { endsScript, guardsOf } from '../../model/values/shell-conditions';
+import { endsScript, guardsOf, isAssertion } from '../../model/values/shell-conditions';
 import type { Command } from '../../model/values/shell-script';
 import { explained } from '../../text/message';
 import { CONTAINER, SETTINGS } from '../constraints/rows';
@@ -70,11 +70,6 @@ function alwaysRuns(command: Command): boolean {
   return (
     command.words[0] !== 'trap' && guardsOf(command, (each) => endsScript(each) || isAssertion(each))?.length === 0
   );
-}
-
-/** A test that stands alone is there to end a script that runs with `set -e`. */
-function isAssertion({ words, inCondition, after }: Command): boolean {
-  return /^(test|\[\[?)$/.test(words[0]) && !inCondition && after !== '&&' && after !== '||';
 }
 
 /** The paths at which a container can change the data directory. It may mount the PVC elsewhere than the server does. */
