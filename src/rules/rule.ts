@@ -109,6 +109,13 @@ export interface Rule {
    * @default - `rejected` for a constraint and for what an API server rejects, and otherwise `none`
    */
   readonly proof?: Proof;
+  /**
+   * Whether `diff` stops a change that brings a new warning of this rule, as it does for a new error. Set it if the
+   * warning proves that a pod or its server does not start.
+   *
+   * @default false
+   */
+  readonly stopsChange?: boolean;
   /** One sentence that is true of valid manifests. */
   readonly title: string;
   /** Source line, issue or run that backs the claim. */

@@ -31,6 +31,14 @@ export class DataOutcome {
     this.concerns.push(...concerns);
   }
 
+  /** Lists some of the hazards for review instead, with the reason to doubt them. */
+  lowerToReview(isDoubtful: (hazard: FieldChange) => boolean, doubt: string, workload: Json): void {
+    const all = this.hazards.splice(0);
+    this.hazards.push(...all.filter((each) => !isDoubtful(each)));
+    const hazards = all.filter(isDoubtful).map((each) => ({ ...each, message: `${each.message}; ${doubt}` }));
+    this.reviewOnly({ hazards, concerns: [] }, workload);
+  }
+
   /** @param identity see `FieldChange` */
   hazard(ruleId: string, path: FieldPath, message: string, identity: FieldChange['identity'], page?: string): void {
     if (this.hazards.some((known) => known.message === message)) return;

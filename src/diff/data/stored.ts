@@ -10,7 +10,7 @@ import { containerField, itemIn } from '../engine/field';
 import { generatedValueHint } from '../engine/generated-secrets';
 import { encryptionBetween } from '../review/concern';
 
-const RULE = 'diff-stored-setting';
+export const STORED_SETTING = 'diff-stored-setting';
 /** Variables that software of any kind tends to store at its first start. */
 const OFTEN_STORED = /PASSWORD|COOKIE|(ENCRYPTION|SECRET|MASTER)_?KEY|(CLUSTER|NODE)_?(ID|NAME)/i;
 
@@ -27,7 +27,7 @@ export function compareStored(
     if (fact.betweenMembers ? hasPeers(old) : hasData) compareSetting(fact, old, next, outcome, appliedBy);
   }
   // If a stored setting was reported, skip the variables: they may only pass the same value to that setting.
-  if (!hasData || outcome.hazards.some(({ ruleId }) => ruleId === RULE)) return;
+  if (!hasData || outcome.hazards.some(({ ruleId }) => ruleId === STORED_SETTING)) return;
   const known = new Set(facts.filter(({ presence }) => !presence).flatMap(({ settings = [] }) => settings));
   const changed = [...next.variables.values()].filter(
     ({ name, value }) =>
@@ -101,7 +101,7 @@ function compareSetting(
   };
   if (fact.uncertain) return outcome.review(field, message, proposed.origin);
   const hint = isSecret ? generatedValueHint(old.set, next.set, proposed.value, appliedBy) : '';
-  outcome.hazard(RULE, proposed.origin, message + hint, identity, pageFor(fact.page, old, next));
+  outcome.hazard(STORED_SETTING, proposed.origin, message + hint, identity, pageFor(fact.page, old, next));
 }
 
 function valueOf(fact: StoredSetting, container: ComparedContainer, other: ComparedContainer): Value | undefined {

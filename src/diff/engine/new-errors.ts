@@ -1,4 +1,5 @@
 import { type Classification, type FieldChange, hazard, rejected } from './change';
+import { findingsOfDeployments, rightsOfServerDeployments } from './deployment-findings';
 import { isSame } from './differences';
 import { filledIn } from './filled-in';
 import { nameOf } from './object-names';
@@ -12,41 +13,17 @@ import { Origins } from '../../check/engine/kustomize/shared-findings';
 import { severityContextOf } from '../../check/engine/settings/settings';
 import { append } from '../../model/values/collections';
 import type { Json } from '../../model/values/json';
-import { corefileCustomConflict } from '../../rules/dns/corefile-custom-conflict';
-import { corefileForwardAddress } from '../../rules/dns/corefile-forward-address';
-import { corefilePluginOnce } from '../../rules/dns/corefile-plugin-once';
 import { type Judged, RULES, withoutConsequences, reportedBy } from '../../rules/engine';
 import type { Finding } from '../../rules/finding';
-import { referencedObjectsExist } from '../../rules/pod/referenced-objects-exist';
-import { runAsUserKnown } from '../../rules/pod/run-as-user-known';
 import { unknownField } from '../../rules/pod/unknown-field';
-import type { Rule } from '../../rules/rule';
+import { type Rule, type Target, isConstraint } from '../../rules/rule';
 import { lacksOnlyProof, withDecidedSeverity } from '../../rules/runner/severity';
-import { STARTUP_RULES } from '../../rules/startup';
-import { discoveryPermitted } from '../../rules/startup/discovery-permitted';
-import { expectedMembersExist } from '../../rules/startup/expected-members-exist';
-import { networkPolicyAdmitsPeers } from '../../rules/startup/network-policy-admits-peers';
-import { requiredSettingPresent } from '../../rules/startup/required-setting-present';
-import { fsGroupKeepsPrivate } from '../../rules/storage/fs-group-keeps-private';
 
 export const NEW_ERROR = 'diff-new-error';
 export const UNKNOWN_FIELD = 'diff-unknown-field';
 
-/** Startup rules whose warnings may be wrong if the cluster has objects that the manifests do not show. */
-const DEPENDS_ON_CLUSTER = [discoveryPermitted, expectedMembersExist, networkPolicyAdmitsPeers, requiredSettingPresent];
-
-/** The ids of the rules whose warnings mean that a pod does not start. */
-const PREVENTS_START = new Set(
-  [
-    ...STARTUP_RULES.filter((rule) => !DEPENDS_ON_CLUSTER.includes(rule)),
-    runAsUserKnown,
-    referencedObjectsExist,
-    fsGroupKeepsPrivate,
-    corefileCustomConflict,
-    corefileForwardAddress,
-    corefilePluginOnce,
-  ].map(({ id }) => id),
-);
+const CONSTRAINTS: readonly Rule[] = RULES.filter(isConstraint);
+const RULES_BY_ID: ReadonlyMap<string, Rule> = new Map(RULES.map((rule) => [rule.id, rule]));
 
 /** The errors of `check` that only the new manifests have, and new warnings that a pod will not start or that kubectl refuses a field. */
 export class NewErrors {
@@ -54,7 +31,7 @@ export class NewErrors {
   /** For each new object that the API server would not even create, a rule that says so. Its error need not be new. */
   private readonly rejecting = new Map<Json, string>();
 
-  constructor(renderings: Renderings) {
+  constructor(private readonly renderings: Renderings) {
     const errors = errorsIn(renderings.after, RULES, renderings);
     this.byObject = findNewErrors(errors, renderings);
     for (const { object, finding } of errors) {
@@ -64,6 +41,25 @@ export class NewErrors {
 
   ruleThatRejects(object: Json): string | undefined {
     return this.rejecting.get(object);
+  }
+
+  /** Whether the API server rejects the pod template of an old workload, so that no pod has ever run with it. */
+  hadInvalidPods(old: Json): boolean {
+    const { renderings } = this;
+    const { settings } = renderings;
+    const target = targetOf(renderings);
+    const alone = new Sets([old], settings.images);
+    const found =
+      old.kind === 'Deployment'
+        ? findingsOfDeployments(alone.all.objects, alone.all, CONSTRAINTS, target)
+        : reportedBy(alone.all.objects, CONSTRAINTS, target, settings.images);
+    const isAsWritten = !renderings.kustomized(old)?.doubts?.mayChange();
+    return (
+      isAsWritten &&
+      seriousAmong(found, alone, renderings).some(
+        ({ finding, path }) => path[1] === 'template' && (!finding.acknowledgeable || finding.neverWorks),
+      )
+    );
   }
 
   of(object: Json): readonly FieldChange[] {
@@ -102,18 +98,27 @@ function findNewErrors(errors: readonly Judged[], renderings: Renderings): Map<J
 }
 
 /** The findings that stop a change, with the severities that the settings give them. */
-function errorsIn(
-  rendering: Sets,
-  rules: readonly Rule[],
-  { settings, minor, fileOf, kustomized }: Renderings,
-): Judged[] {
-  const target = { ...settings.target, minor, older: undefined };
-  const suppressor = new Suppressor({ ...settings, target });
+function errorsIn(rendering: Sets, rules: readonly Rule[], renderings: Renderings): Judged[] {
+  const target = targetOf(renderings);
+  const found = [
+    ...reportedBy(rendering.all.objects, rules, target, renderings.settings.images),
+    ...rightsOfServerDeployments(rendering, rules, target, renderings),
+  ];
+  return seriousAmong(found, rendering, renderings);
+}
+
+function targetOf({ settings, minor }: Renderings): Target {
+  return { ...settings.target, minor, older: undefined };
+}
+
+function seriousAmong(findings: readonly Judged[], rendering: Sets, renderings: Renderings): Judged[] {
+  const { settings, fileOf, kustomized } = renderings;
+  const suppressor = new Suppressor({ ...settings, target: targetOf(renderings) });
   const original = (object: Json): Json => rendering.original(object);
   const doubtsOf = (object: Json) => kustomized(original(object))?.doubts;
   const origins = new Origins();
   const context = severityContextOf(settings);
-  return reportedBy(rendering.all.objects, rules, target, settings.images).flatMap((found) => {
+  return findings.flatMap((found) => {
     const judged = withDecidedSeverity(withBuildFacts(found, doubtsOf), context);
     const { finding, object, path } = judged;
     if (isPlaceholder(finding.ruleId, object, path) || missesUnseenObject(judged, doubtsOf)) return [];
@@ -128,7 +133,7 @@ function errorsIn(
 function isSerious(finding: Finding): boolean {
   const { severity, ruleId } = finding;
   if (severity === 'error' || lacksOnlyProof(finding)) return true;
-  return severity === 'warning' && (PREVENTS_START.has(ruleId) || ruleId === unknownField.id);
+  return severity === 'warning' && RULES_BY_ID.get(ruleId)?.stopsChange === true;
 }
 
 /** Groups errors under a key that is the same for an old object and its successor. */

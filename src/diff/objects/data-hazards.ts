@@ -7,6 +7,7 @@ import { isDeploymentWithClaim } from '../data/deployments';
 import { judgeRestart } from '../data/ephemeral';
 import type { DataOutcome } from '../data/outcome';
 import { comparedContainers, runningContainers } from '../data/servers';
+import { STORED_SETTING } from '../data/stored';
 import type { FieldChange } from '../engine/change';
 import { isSame } from '../engine/differences';
 import type { Renderings } from '../engine/renderings';
@@ -24,6 +25,7 @@ export function judgeData(old: Json, next: Json, renderings: Renderings, results
   const pairs = pairsByPod(before.viewOf(old), after.viewOf(next));
   const outcomes = pairs.map((pair) => compareData(...pair, options));
   pairs.forEach((pair, i) => judgeCommands(...pair, renderings, outcomes[i]));
+  for (const outcome of outcomes) distrustInvalidPods(outcome, old, next, results);
   const concerns = mergedPods(outcomes.map((outcome) => outcome.concerns));
   results.addConcerns(
     next,
@@ -31,6 +33,15 @@ export function judgeData(old: Json, next: Json, renderings: Renderings, results
   );
   for (const outcome of outcomes) dropRepeatedErrors(outcome, renderings, results);
   return mergedPods(outcomes.map(({ hazards }) => hazards));
+}
+
+/** The settings of a pod that could never start say nothing about those that the server has stored. */
+function distrustInvalidPods(outcome: DataOutcome, old: Json, next: Json, results: Results): void {
+  const isOfSetting = ({ ruleId }: FieldChange): boolean => ruleId === STORED_SETTING;
+  if (!outcome.hazards.some(isOfSetting) || !results.newErrors.hadInvalidPods(old)) return;
+  const doubt =
+    'the old pod template is invalid and never ran, so this only matters if an earlier one has created the data with another value';
+  outcome.lowerToReview(isOfSetting, doubt, next);
 }
 
 /** Adds the old and the new image or user. For a StatefulSet, a report takes them from the review of its fields. */

@@ -33,6 +33,8 @@ const WORDS: Readonly<Record<WaitReason, readonly [relation: string, outcome: st
 export const syncWaveOrder: Rule = {
   id: 'sync-wave-order',
   severity: 'warning',
+  // Only a first sync gets stuck, because later ones find the object in the cluster.
+  stopsChange: false,
   title: 'no object waits for another that Argo CD applies only in a later wave',
   source:
     'argoproj/gitops-engine pkg/sync/sync_context.go (Sync) and pkg/health, as in Argo CD v3.2.11; e2e/workload/gitops/sync-waves.ts',

@@ -39,6 +39,8 @@ const requestsOf = memoized((image: string): readonly ApiRequest[] => {
 export const discoveryPermitted: Rule = {
   id: 'discovery-permitted',
   severity: 'warning',
+  // The cluster may have objects that the manifests do not show, and that make the warning wrong.
+  stopsChange: false,
   title: 'pods that discover others through the Kubernetes API have a token and the permission for it',
   source: 'rabbitmq/rabbitmq-peer-discovery-k8s#15; requests: src/facts, each with its source',
   dependsOn: [SETTINGS, `${POD}.{serviceAccountName,automountServiceAccountToken}`],

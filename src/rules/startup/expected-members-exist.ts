@@ -13,6 +13,8 @@ import type { Report, Rule } from '../rule';
 export const expectedMembersExist: Rule = {
   id: 'expected-members-exist',
   severity: 'warning',
+  // The cluster may have objects that the manifests do not show, and that make the warning wrong.
+  stopsChange: false,
   title: 'a server does not expect more members than there are replicas',
   source: 'confluentinc/cp-helm-charts#236; settings: src/facts, each with its source',
   dependsOn: [SETTINGS, `${SPEC}.replicas`],

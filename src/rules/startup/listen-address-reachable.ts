@@ -11,6 +11,7 @@ import type { Problem, Rule } from '../rule';
 export const listenAddressReachable: Rule = {
   id: 'listen-address-reachable',
   severity: 'warning',
+  stopsChange: true,
   title: 'a port that probes, Services or other members connect to is not bound to loopback only',
   source: 'googlecodelabs/feedback#435; settings: src/facts, each with its source',
   dependsOn: [SETTINGS],

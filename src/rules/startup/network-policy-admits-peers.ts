@@ -29,6 +29,8 @@ const VARIABLE_USE = /\$(\w+|\{\w+\}|\(\w+\))/g;
 export const networkPolicyAdmitsPeers: Rule = {
   id: 'network-policy-admits-peers',
   severity: 'warning',
+  // The cluster may have objects that the manifests do not show, and that make the warning wrong.
+  stopsChange: false,
   title: 'NetworkPolicies let a StatefulSet reach the other StatefulSets that it names as peers',
   source:
     'kubernetes.io/docs/concepts/services-networking/network-policies (a pod that a policy selects is closed but for what some policy allows)',

@@ -16,6 +16,8 @@ import type { Rule } from '../rule';
 export const requiredSettingPresent: Rule = {
   id: 'required-setting-present',
   severity: 'warning',
+  // The cluster may have objects that the manifests do not show, and that make the warning wrong.
+  stopsChange: false,
   title: 'a server has the settings that it needs to start and to form a cluster',
   source: 'elastic/helm-charts#341; settings: src/facts, each with its source',
   dependsOn: [SETTINGS],

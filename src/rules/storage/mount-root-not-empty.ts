@@ -17,6 +17,8 @@ import { type StartUser, startUserIn } from '../../model/objects/containers/righ
 export const mountRootNotEmpty: Rule = {
   id: 'mount-root-not-empty',
   severity: 'warning',
+  // Only a new volume of some file systems is affected, and the manifests do not show the file system.
+  stopsChange: false,
   title: 'a server that needs an empty data directory uses a subdirectory of its volume, not the root',
   source:
     'initdb: directory "/var/lib/postgresql/data" exists but is not empty; reactive-tech/kubegres#11; servers: src/facts, each with its source',
