@@ -42,6 +42,15 @@ export const ports = (...others: object[]) => service({ ports: [WEB, ...others] 
 export const strategy = (updateStrategy?: object) => workload('StatefulSet', { serviceName: 'db', updateStrategy });
 export const variables = (...values: string[]) =>
   pod({}, { env: [{ name: 'OTHER', value: 'a' }, ...values.map((value) => ({ name: 'MODE', value }))] });
+/** Each word is a variable, such as `A=1`. Without a value, it has the same one wherever it occurs. */
+export const environment = (words: string) =>
+  pod({}, { env: words.split(' ').map((word) => ({ name: word.split('=')[0], value: word.split('=')[1] ?? 'same' })) });
+export const secret = (content: object): any => ({
+  apiVersion: 'v1',
+  kind: 'Secret',
+  metadata: { name: 'db', namespace: 'prod' },
+  ...content,
+});
 const declared = (...protocols: string[]) => ({
   ports: protocols.map((protocol) => ({ containerPort: 53, protocol })),
 });
@@ -98,6 +107,12 @@ export const APPLY_CASES: readonly ApplyCase[] = [
   ]),
   ['a variable gets a second value', variables('a'), variables('a', 'b'), KEY, KEY],
   ['a variable loses its second value', variables('a', 'b'), variables('a'), KEY, ''],
+  ['equal variables are added around a new one', environment('A'), environment('A TWIN B TWIN'), KEY, KEY],
+  ['equal variables are added around a changed one', environment('A=1'), environment('TWIN A=2 TWIN'), KEY, KEY],
+  ['equal variables are added around an unchanged one', environment('A'), environment('TWIN A TWIN'), '', KEY],
+  ['equal variables are added side by side', environment('A'), environment('A B TWIN TWIN C'), '', KEY],
+  ['an equal variable is added after a new one', environment('TWIN'), environment('TWIN A TWIN'), '', KEY],
+  ['equal pull secrets are added around a new one', pullSecrets('a'), pullSecrets('a', 'b', 'c', 'b'), KEY, KEY],
   ['an address gets a second host alias', aliases('a'), aliases('a', 'b'), KEY, KEY],
   ['a pull secret gets its missing name', pullSecrets(''), pullSecrets('a'), KEY, ''],
   ['a pull secret is repeated', pullSecrets('a'), pullSecrets('a', 'a'), '', KEY],
@@ -139,6 +154,27 @@ export const APPLY_CASES: readonly ApplyCase[] = [
   ['the tag is no longer latest', pod({}, LATEST), pod({}), STAYS, STAYS],
   ['the policy for IP families is removed', service({ ipFamilyPolicy: 'PreferDualStack' }), service({}), STAYS, STAYS],
   ['a load balancer no longer allocates node ports', service(BALANCED), service(NO_NODE_PORTS), STAYS, STAYS],
+];
+
+const [USER, TOKEN] = [{ user: 'shop' }, { token: 'made-up' }];
+const encoded = (values: Record<string, string>) =>
+  Object.fromEntries(Object.entries(values).map(([key, value]) => [key, Buffer.from(value).toString('base64')]));
+export const WITH_TOKEN = secret({ stringData: { ...USER, ...TOKEN } });
+export const WITHOUT_TOKEN = secret({ stringData: USER });
+
+/** Changes of a Secret, and whether a removed key stays under both kinds of kubectl apply. */
+export const SECRET_CASES: ReadonlyArray<readonly [what: string, old: any, next: any, stays: boolean]> = [
+  ['a key leaves stringData', WITH_TOKEN, WITHOUT_TOKEN, true],
+  ['a key leaves stringData while another moves to data', WITH_TOKEN, secret({ data: encoded(USER) }), true],
+  ['all keys leave stringData', WITH_TOKEN, secret({}), true],
+  ['a key moves from stringData to data', WITH_TOKEN, secret({ stringData: USER, data: encoded(TOKEN) }), false],
+  ['a key is added to stringData', WITHOUT_TOKEN, WITH_TOKEN, false],
+  ['a key leaves data beside stringData', secret({ stringData: USER, data: encoded(TOKEN) }), WITHOUT_TOKEN, false],
+];
+export const SECRET_CURE = [
+  WITH_TOKEN,
+  secret({ data: encoded({ ...USER, ...TOKEN }) }),
+  secret({ data: encoded(USER) }),
 ];
 
 /** The manifests that the messages advise, in order. */

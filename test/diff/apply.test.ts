@@ -2,8 +2,11 @@ import {
   ACCOUNT,
   APPLY_CASES,
   ON_DELETE,
+  SECRET_CASES,
   TCP,
   UDP,
+  WITHOUT_TOKEN,
+  WITH_TOKEN,
   pod,
   ports,
   service,
@@ -223,4 +226,41 @@ describe('a kustomization that was not built', () => {
     const settings = { ...DEFAULT_SETTINGS, appliedBy: 'argo-cd' as const };
     expect(verdictOf(compareBuilds(before, after, { minor: 34, settings }), /that was not built/)).toBe(expected);
   });
+});
+
+describe('a key that is removed from stringData', () => {
+  const reviewsOf = (old: any, next: any, tool?: AppliedBy) =>
+    compared(old, next, tool).notJudged.map(({ field, message }) => `${field} ${message}`);
+
+  test.each(SECRET_CASES)('is listed for review under kubectl only if it stays: %s', (_, old, next, stays) => {
+    expect(reviewsOf(old, next, 'kubectl')).toHaveLength(stays ? 1 : 0);
+  });
+
+  test('is named without its value, together with the cure', () => {
+    expect(reviewsOf(WITH_TOKEN, WITHOUT_TOKEN)).toEqual([
+      'Secret db, stringData loses token, but unless Flux applies the Secret, a key that is removed from stringData stays in the cluster, ' +
+        'where pods can still read it; first apply the Secret with all of its old keys in data, encoded with base64, ' +
+        'and then remove the unwanted ones in a second change',
+    ]);
+  });
+
+  test('is found in the last applied manifest of a live Secret', () => {
+    const stored = { ...WITH_TOKEN, stringData: undefined, data: { user: 'c2hvcA==', token: 'bWFkZS11cA==' } };
+    expect(reviewsOf(live(stored, WITH_TOKEN), WITHOUT_TOKEN, 'kubectl')).toHaveLength(1);
+  });
+
+  test('is not listed if Flux applies the Secret, or Argo CD replaces it', () => {
+    expect(reviewsOf(WITH_TOKEN, WITHOUT_TOKEN, 'flux')).toEqual([]);
+    expect(reviewsOf(WITH_TOKEN, withOptions(WITHOUT_TOKEN, 'Replace=true'))).toEqual([]);
+  });
+});
+
+test.each([
+  ['latest', '1.0.0', 'info'],
+  ['1.0.0', 'latest', 'warning'],
+])('the pull policy that stays when the tag %s becomes %s has the severity %s', (from, to, severity) => {
+  const [old, next] = [from, to].map((tag) => pod({}, { image: `example.org/db:${tag}` }));
+  expect(compared(old, next).changes.filter(({ ruleId }) => ruleId === 'diff-field-stays')).toMatchObject([
+    { severity },
+  ]);
 });

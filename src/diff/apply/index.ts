@@ -28,8 +28,11 @@ export function asApplied(pair: Pair, renderings: Renderings): Json {
 /** Reports where the apply of one changed object does not give what its manifest says. */
 export function reportMerge(pair: Pair, renderings: Renderings, results: Results): void {
   const faults = [...faultsOfDefaults(pair), ...faultsOfRepeatedKeys(pair, renderings), ...faultsOfMissingKeys(pair)];
-  const sentences = STAYING_FIELDS.flatMap(({ valuesIn, sentence }) =>
-    valuesIn(pair).map((value) => ({ ...value, ...none('diff-field-stays', sentence(value), 'warning') })),
+  const sentences = STAYING_FIELDS.flatMap(({ valuesIn, sentence, isHarmless }) =>
+    valuesIn(pair).map((value) => ({
+      ...value,
+      ...none('diff-field-stays', sentence(value), isHarmless?.(value) ? 'info' : 'warning'),
+    })),
   );
   const accounts = stayingAccounts(pair);
   // Finding the tool takes a search of all files, which most comparisons do not need.

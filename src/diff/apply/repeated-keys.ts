@@ -113,7 +113,7 @@ function withoutFieldsOfCluster({ index, stored }: Entry, next: Entry | undefine
 function faultOfTwins(twins: Twins, part: Part, keyed: KeyedList): Omit<ApplyFault, 'remedy'> | undefined {
   const key = `${keyed.mergeKey} ${shown(twins.next[0].written[keyed.mergeKey])}`;
   // A list that did not exist is stored as a whole.
-  const loss = list(part.from).length > 0 ? lossOf(twins, keyed) : undefined;
+  const loss = list(part.from).length > 0 ? lossOf(twins, part, keyed) : undefined;
   const isAmbiguous = hasDuplicates(twins.next, keyed);
   const isNewlyAmbiguous = isAmbiguous && !hasDuplicates(twins.old, keyed);
   if (loss === undefined && !isNewlyAmbiguous) return undefined;
@@ -165,7 +165,7 @@ function isReordered({ old, next }: Twins): boolean {
 }
 
 /** What client-side apply does wrong; undefined if nothing is lost. */
-function lossOf(twins: Twins, keyed: KeyedList): string | undefined {
+function lossOf(twins: Twins, part: Part, keyed: KeyedList): string | undefined {
   const { old, next } = twins;
   if (next.length < old.length) {
     return isAddedAgain(twins, keyed)
@@ -174,9 +174,26 @@ function lossOf(twins: Twins, keyed: KeyedList): string | undefined {
   }
   if (next.length > old.length) {
     const areAllEqual = [...old.slice(1), ...next].every(({ stored }) => isSame(stored, next[0].stored));
-    return areAllEqual ? undefined : 'one of them is lost, or the apply fails';
+    if (!areAllEqual) return 'one of them is lost, or the apply fails';
+    return surroundsEditedEntry(twins, part, keyed)
+      ? 'the apply fails, because another new or changed entry stands between them'
+      : undefined;
   }
   return indexOfChangedTwin(twins) < 0 ? undefined : 'it changes the first one instead, or the apply fails';
+}
+
+/**
+ * The patch has the added twins side by side, at the place of the first one. The API server refuses it if that puts them
+ * in front of another entry of the patch that the manifest has between them.
+ */
+function surroundsEditedEntry({ old, next }: Twins, { from, to }: Part, keyed: KeyedList): boolean {
+  const lastInPatch = next[next.length - old.length - 1];
+  const between = list(to).slice(next[0].index, lastInPatch.index);
+  const oldByKey = entriesByKey(from, keyed);
+  return [...entriesByKey(between, keyed)].some(([key, [entry]]) => {
+    const isTwin = isSame(entry.stored, next[0].stored);
+    return !isTwin && !isSame(entry.stored, oldByKey.get(key)?.[0].stored);
+  });
 }
 
 /**

@@ -11,6 +11,8 @@ export type StayingValue = Part;
 interface StayingField {
   readonly valuesIn: (pair: Pair) => StayingValue[];
   readonly sentence: (value: StayingValue) => string;
+  /** Whether the value that stays does no new harm, so that it needs no warning. */
+  readonly isHarmless?: (value: StayingValue) => boolean;
 }
 
 /** The fields that need only a sentence. A ServiceAccount that stays can be a hazard, so it has its own report. */
@@ -20,6 +22,8 @@ export const STAYING_FIELDS: readonly StayingField[] = [
     sentence: ({ from, to }) =>
       `the pull policy does not follow a new tag, so it stays ${from} if the workload was created with the old one; ` +
       `to change it, set imagePullPolicy: ${to}`,
+    // The nodes have always asked the registry, and it gives them the pinned version.
+    isHarmless: ({ from }) => from === 'Always',
   },
   {
     valuesIn: (pair) => removedFromService(pair, 'ipFamilyPolicy').filter(({ from }) => from !== 'SingleStack'),
@@ -88,7 +92,7 @@ function stayingNodePorts(pair: Pair): StayingValue[] {
 }
 
 /** The manifest that was applied last; undefined for a live object that does not record it. */
-function manifestOf(old: Json): Json | undefined {
+export function manifestOf(old: Json): Json | undefined {
   return isLive(old) ? lastApplied(old) : old;
 }
 

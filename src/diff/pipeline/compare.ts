@@ -1,5 +1,6 @@
 import type { Json } from '../../model/values/json';
 import { reportMergesOfOtherWorkloads, reportMovedNodePorts } from '../apply';
+import { reviewStayingKeys } from '../apply/staying-keys';
 import { restartingTogether } from '../data/members';
 import { DUPLICATE, hazard, none, ofWholeObject } from '../engine/change';
 import type { CompareOptions, Comparison } from '../engine/comparison';
@@ -75,6 +76,7 @@ export function compare(before: readonly Json[], after: readonly Json[], options
   reportHelmKeeping(renderings, results);
   reportRemovedDependencies(renderings, results);
   reviewUsedObjects(renderings, results);
+  reviewStayingKeys(renderings, results);
   reviewAddedJobs(renderings, results);
   reviewOwnEndpoints(renderings, results);
   reviewMissingObjects(renderings, results);

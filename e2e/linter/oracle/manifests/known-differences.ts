@@ -158,6 +158,11 @@ export const HARMLESS_AFTER_APPLY: readonly HarmlessDifference[] = [
     covers: (field, { from, to }) => field.endsWith('.imagePullSecrets') && haveSameEntries(from, to),
   },
   {
+    name: 'a variable that is repeated with the same value',
+    reason: 'client-side apply stores it once, or next to its twin, which gives the same environment',
+    covers: (field, { from, to }) => field.endsWith('.env') && haveSameEntries(from, to),
+  },
+  {
     name: 'a partition of 0',
     reason: 'it holds back no pod',
     covers: (field, { from, to }) =>

@@ -12,9 +12,12 @@ import type { Comparison } from '../../../../src/diff/engine/comparison';
 import {
   APPLY_CASES,
   CURES,
+  SECRET_CASES,
+  SECRET_CURE,
   STATED_TCP,
   TCP,
   UDP,
+  environment,
   ports,
   pullSecrets,
   variables,
@@ -55,6 +58,12 @@ function writtenHistories(): History[] {
       what: `ports ${JSON.stringify(lists)}`,
       steps: lists.map((each) => placed(ports(...each))),
     })),
+    ...additionsOfEqualVariables().map((lists) => ({
+      what: `equal variables ${lists.join(' to ')}`,
+      steps: lists.map((each) => placed(environment(each))),
+    })),
+    ...SECRET_CASES.map(([what, old, next]) => ({ what, steps: [old, next].map(placed), isOnlyOfKubectl: true })),
+    asCure({ what: 'a key in stringData', steps: SECRET_CURE.map(placed), isOnlyOfKubectl: true }),
     asCure({
       what: 'a pull secret without a name',
       steps: [pullSecrets(''), pullSecrets('a')].map(placed),
@@ -83,6 +92,22 @@ function changesOfTwins(): object[][][] {
   return lists.flatMap((old) =>
     lists.filter((next) => next !== old && old.length + next.length > 2).map((next) => [old, next]),
   );
+}
+
+/** Every order of two or three equal variables, a new one and an old one, which either changes or stays. */
+function additionsOfEqualVariables(): string[][] {
+  const ordersOf = (words: readonly string[]): string[] =>
+    words.length === 1
+      ? [words[0]]
+      : [
+          ...new Set(
+            words.flatMap((word, i) => ordersOf(words.filter((_, j) => j !== i)).map((rest) => `${word} ${rest}`)),
+          ),
+        ];
+  const lists = ['TWIN TWIN NEW OLD', 'TWIN TWIN NEW OLD=2', 'TWIN TWIN TWIN NEW OLD'].flatMap((each) =>
+    ordersOf(each.split(' ')),
+  );
+  return ['OLD', 'TWIN OLD'].flatMap((old) => lists.map((next) => [old, next]));
 }
 
 class Trial {
@@ -145,7 +170,12 @@ class Trial {
       const problems: string[] = [];
       for (let i = 1; i < steps.length; i++) {
         const kind = i === history.serverSideStep ? 'server-side' : this.kind;
-        const forecast = forecastOf(steps[i - 1], steps[i], kind, this.version);
+        const forecast = forecastOf(
+          steps[i - 1],
+          steps[i],
+          history.isOnlyOfKubectl ? 'client-side' : kind,
+          this.version,
+        );
         const results = await Promise.all(edited[i].map((object) => this.appliers[kind].apply(object)));
         results.forEach((result, j) => {
           const seen = { ...result, manifest: edited[i][j], before: stored[j], fresh: fresh[i - 1][j] };
@@ -230,5 +260,10 @@ function contradictions(
 
 function repeatsAdvice({ changes, notJudged }: Comparison): boolean {
   const keepsAccount = notJudged.some(({ message }) => message.includes('keep the ServiceAccount'));
-  return keepsAccount || changes.some((change) => needsManualSteps(change) || change.ruleId === 'diff-field-stays');
+  const keepsKey = notJudged.some(({ field }) => field.endsWith('stringData'));
+  return (
+    keepsAccount ||
+    keepsKey ||
+    changes.some((change) => needsManualSteps(change) || change.ruleId === 'diff-field-stays')
+  );
 }

@@ -12,6 +12,8 @@ export interface History {
   readonly isCure?: boolean;
   /** The index of a step that is applied server-side, whatever the others use. */
   readonly serverSideStep?: number;
+  /** Set if Flux changes the manifests before it applies them, so that the forecast for kubectl holds for both kinds. */
+  readonly isOnlyOfKubectl?: boolean;
 }
 
 export function inBothDirections(what: string, one: Manifests, other: Manifests): History[] {

@@ -69,7 +69,9 @@ function announcedFields(manifest: KubernetesObject, forecast: Comparison): stri
     ({ kind, name, concern }) =>
       kind === manifest.kind && name === manifest.metadata.name && concern.message.includes('keep the ServiceAccount'),
   );
+  const keepsKey = manifest.kind === 'Secret' && forecast.notJudged.some(({ field }) => field.endsWith('stringData'));
   return [
+    ...(keepsKey ? ['data'] : []),
     ...ofChanges.map(({ path }) => path.replace(/\[\d+\]$/, '')),
     ...ofAccounts.map(({ concern }) => formatPath(concern.path!)),
   ];
