@@ -102,6 +102,8 @@ export interface CompareOptions {
   readonly forcedAt?: (file: string) => Forced;
   /** Tells which tool applies the objects of a file, as far as the input shows that. */
   readonly applierAt?: (file: string) => Applier | undefined;
+  /** The old and the new StatefulSets and PVCs that an object of Flux or Argo CD in the input applies. */
+  readonly appliedObjects?: ReadonlyMap<Json, Applier['tool']>;
   /** Returns the file that an object of the new manifests was read from. */
   readonly fileOf?: (object: Json) => string | undefined;
 }

@@ -27,6 +27,7 @@ export class Renderings {
   readonly after: Sets;
   readonly kustomized: NonNullable<CompareOptions['kustomized']>;
   readonly unused: ReadonlySet<Json>;
+  readonly appliedObjects: NonNullable<CompareOptions['appliedObjects']>;
   readonly acceptances: CompareOptions['acceptances'];
   /** Whether the old objects were read from a cluster. */
   readonly live: boolean;
@@ -53,6 +54,7 @@ export class Renderings {
     this.fileOf = options.fileOf ?? (() => undefined);
     this.kustomized = options.kustomized ?? (() => undefined);
     this.unused = options.unused ?? new Set();
+    this.appliedObjects = options.appliedObjects ?? new Map();
     this.forcedAt = options.forcedAt;
     this.applierAt = options.applierAt;
     this.unlistedFiles = options.unlistedFiles;

@@ -1,9 +1,10 @@
 import { type TextOptions, compareRenderings } from './compare-texts';
 import type { Group } from '../../check/engine/input/groups';
-import { Appliers } from '../../check/engine/kustomize/appliers';
+import { type Applier, Appliers } from '../../check/engine/kustomize/appliers';
 import { folderOf } from '../../check/engine/kustomize/file-tree';
 import { shellPath } from '../../model/identity/shell-word';
 import { Secrets } from '../../model/secrets';
+import type { Json } from '../../model/values/json';
 import { isSkipped, withBorrowedObjects } from '../builds/borrowed';
 import { type Side, pairGroups } from '../builds/group-pairs';
 import { type IncludedPair, hiddenChanges } from '../builds/hidden-changes';
@@ -12,6 +13,7 @@ import { isDeploymentWithClaim } from '../data/deployments';
 import { AcceptanceLog } from '../engine/acceptance';
 import type { ComparedTexts } from '../engine/compared-texts';
 import { FluxForce } from '../engine/flux-force';
+import { LOST_IF_PRUNED } from '../review/no-longer-applied';
 
 /** Compares each build, and the loose files, with the old version. */
 export function compareBuilds(
@@ -29,9 +31,14 @@ export function compareBuilds(
   );
   const appliers = new Appliers(after.groups, after.folders);
   const unlistedFiles = new Set(before.groups.flatMap(unlistedFilesOf));
+  const appliedObjects = new Map([
+    ...appliedAmong(before.groups, new Appliers(before.groups, before.folders)),
+    ...appliedAmong(after.groups, appliers),
+  ]);
   const howApplied = (group: Group) => ({
     forcedAt: flux.in(group),
     applierAt: appliers.in(group),
+    appliedObjects,
     unlistedFiles,
   });
   if (pairs.length === 1 && only.group.top === undefined) {
@@ -64,6 +71,16 @@ export function compareBuilds(
     notices: [...result.notices, ...common.acceptances.notices(), ...aboutSteps(result)],
     ...(options.settings?.hideValues && { hidesValues: true }),
   };
+}
+
+/** The objects with data that Flux or Argo CD applies. Each is looked up in its own group, from which it may move. */
+function appliedAmong(groups: readonly Group[], appliers: Appliers): Array<[Json, Applier['tool']]> {
+  return groups.flatMap((group) =>
+    group.objects.flatMap(({ object, source }): Array<[Json, Applier['tool']]> => {
+      const applier = LOST_IF_PRUNED.has(object?.kind) ? appliers.in(group)(source.file) : undefined;
+      return applier === undefined ? [] : [[object, applier.tool]];
+    }),
+  );
 }
 
 function unlistedFilesOf({ kind, folder, sources = [] }: Group): string[] {

@@ -28,7 +28,15 @@ export interface Rendering {
 
 export interface TextOptions extends Pick<
   CompareOptions,
-  'minor' | 'settings' | 'shippedScripts' | 'acceptances' | 'forcedAt' | 'applierAt' | 'unused' | 'unlistedFiles'
+  | 'minor'
+  | 'settings'
+  | 'shippedScripts'
+  | 'acceptances'
+  | 'forcedAt'
+  | 'applierAt'
+  | 'appliedObjects'
+  | 'unused'
+  | 'unlistedFiles'
 > {
   /** @default - the secrets of the compared objects */
   readonly secrets?: Secrets;
@@ -54,9 +62,16 @@ export function compareRenderings(before: Rendering, after: Rendering, options: 
     const originals = [...objectsOf(before), ...objectsOf(after)];
     const copies = new BlankCopies(originals);
     const [old, next] = [before, after].map((rendering) => blankCopyOf(rendering, copies));
-    const unused = new Set([...objectsOf(old), ...objectsOf(next)].filter((_, i) => options.unused?.has(originals[i])));
+    const blanks = [...objectsOf(old), ...objectsOf(next)];
+    const unused = new Set(blanks.filter((_, i) => options.unused?.has(originals[i])));
+    const appliedObjects = new Map(
+      blanks.flatMap((copy, i) => {
+        const tool = options.appliedObjects?.get(originals[i]);
+        return tool === undefined ? [] : [[copy, tool] as const];
+      }),
+    );
     const blank = attemptSecondRun(() =>
-      withValues(old, next, { ...options, unused, secrets: undefined, acceptances: undefined }),
+      withValues(old, next, { ...options, unused, appliedObjects, secrets: undefined, acceptances: undefined }),
     );
     return withoutValues(withValues(before, after, options), blank, copies.kept);
   });

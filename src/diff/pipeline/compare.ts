@@ -30,6 +30,7 @@ import { reviewUsedObjects } from '../review';
 import { reviewAddedJobs } from '../review/added-jobs';
 import { reviewDeletionProtection } from '../review/deletion-protection';
 import { reviewMissingObjects } from '../review/missing-objects';
+import { reviewNoLongerApplied } from '../review/no-longer-applied';
 import { reviewOwnEndpoints } from '../review/own-endpoints';
 import { reportOwnParts } from '../review/own-parts';
 import { reviewUnrendered } from '../review/unrendered';
@@ -83,6 +84,7 @@ export function compare(before: readonly Json[], after: readonly Json[], options
   reviewDeletionProtection(renderings, results);
   reportRemovedCustomResources(renderings, results);
   reviewUnrendered(renderings, results);
+  reviewNoLongerApplied(renderings, results);
 
   return results.toComparison(notices(renderings, results), deployments);
 }
