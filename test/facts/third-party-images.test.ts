@@ -74,8 +74,9 @@ describe.each([
     synth(image, [mount], { runAs }, env).findings.map(({ fix }) => fix.split(';')[0]);
   const setVariable = `set the environment variable PGDATA to ${directory}/pgdata`;
 
-  test('is told to use a subdirectory if its PVC is elsewhere', () => {
+  test('is told to use a subdirectory if its PVC is elsewhere or at the data directory', () => {
     expect(fixesFor('/srv/disk')).toEqual([`write mountPath: ${directory}, and ${setVariable}`]);
+    expect(fixesFor(directory)).toEqual([setVariable]);
   });
 
   test('gets no warning after that fix', () => {

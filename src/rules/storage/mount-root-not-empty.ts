@@ -3,7 +3,7 @@ import { isDirectoryVolume } from '../../model/objects/completion/volume-binding
 import { containerConfig } from '../../model/objects/containers/container-config';
 import { isDeclared } from '../../model/objects/declared';
 import { literalsOf } from '../../model/objects/hosts/peer-names';
-import { type DataPlace, dataPlaces, lastingVolumes } from '../../model/objects/servers/data-place';
+import { type DataPlace, dataPlaces, lastingVolumes, vendorDataPlaces } from '../../model/objects/servers/data-place';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
 import { type MountView, mountsOf, normalPath } from '../../model/objects/storage/mounts';
 import { runningContainers } from '../../model/paths/server-role';
@@ -27,7 +27,7 @@ export const mountRootNotEmpty: Rule = {
   set: (set, report, { platform }) => {
     const claims = lastingVolumes(set);
     for (const holder of runningContainers(set)) {
-      const [data] = dataPlaces(set, holder);
+      const [data] = [...dataPlaces(set, holder), ...vendorDataPlaces(set, holder)];
       if (data?.refuses === undefined) continue;
       const directory = normalPath(data.directory);
       for (const mount of mountsOf(holder)) {
