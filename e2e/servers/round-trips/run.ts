@@ -3,7 +3,7 @@
  * in a network namespace that has only a loopback interface.
  *
  * `--release 0.10.0` runs the scripts of that release. `--seed` and `--count` choose the random migrations.
- * `--speed` runs the benchmark of `npm run bench:backups` in place of the tests.
+ * `--speed` runs the benchmark of `npm run bench:backups` in place of the tests, with at most `--count` pairs.
  * Other arguments choose tests by a part of their names.
  */
 import { parseArgs } from 'util';

@@ -22,7 +22,12 @@ async function secondsOfBackup(server: Server): Promise<number> {
 }
 
 /** Each pair has the seconds of a backup with the released scripts, and of one with the current scripts. */
-async function timePairs(released: Server, current: Server, isLarge: boolean): Promise<[number, number][]> {
+async function timePairs(
+  released: Server,
+  current: Server,
+  isLarge: boolean,
+  most: number,
+): Promise<[number, number][]> {
   // mysqldump needs minutes for so many tables. Backups that run at the same time see the same load, so one pair is enough.
   if (current.engine === MYSQL && isLarge) {
     return [await Promise.all([secondsOfBackup(released), secondsOfBackup(current)])];
@@ -31,7 +36,7 @@ async function timePairs(released: Server, current: Server, isLarge: boolean): P
   // The first backup fills the server's caches.
   await secondsOfBackup(released);
   // The time of a backup that takes only seconds varies more.
-  const count = current.engine === POSTGRES || !isLarge ? 21 : 5;
+  const count = Math.min(most, current.engine === POSTGRES || !isLarge ? 21 : 5);
   const pairs: [number, number][] = [];
   while (pairs.length < count) pairs.push([await secondsOfBackup(released), await secondsOfBackup(current)]);
   return pairs;
@@ -63,7 +68,7 @@ async function compareWithRelease(fixture: Fixture, engine: Engine, fill: Fill):
   const released = new Server({ ...fixture, library: releasedLibrary('0.11.0') }, engine);
   await fill(server);
 
-  const pairs = await timePairs(released, server, fill === CONTENTS['10,000 tables']);
+  const pairs = await timePairs(released, server, fill === CONTENTS['10,000 tables'], fixture.sample.count);
   await server.stop();
   for (const [before, now] of pairs) {
     fixture.report(`0.11.0 took ${before.toFixed(1)} s, and this version ${now.toFixed(1)} s`);
