@@ -51,6 +51,13 @@ export async function install(app: string, ...packages: string[]): Promise<void>
   await succeed(app, ['npm', 'install', '--no-audit', '--no-fund', '--prefer-offline', ...packages], 10 * MINUTE);
 }
 
+/** Installs programs into a new folder. Without a package.json, npm would install into a parent folder that has one. */
+export async function installTools(folder: string, ...packages: string[]): Promise<void> {
+  fs.mkdirSync(folder, { recursive: true });
+  fs.writeFileSync(path.join(folder, 'package.json'), '{}');
+  await install(folder, ...packages);
+}
+
 /** The contents of the synthesized manifests, by file name. */
 export function manifests(app: string): ReadonlyMap<string, string> {
   const dist = path.join(app, 'dist');

@@ -1,9 +1,10 @@
 import * as fs from 'node:fs';
 import * as path from 'node:path';
 import { expectSet, install } from './apps';
+import { nodeOf } from './nodes';
 import { MINUTE, expect, offline, succeed } from './processes';
 
-/** The major versions of Node.js to test. npm has a package with the binary of each. */
+/** The major versions of Node.js to test. */
 const LINES = [20, 22, 24];
 /** Source maps, browser builds, and the declarations of the commands, which no public type refers to. */
 const UNUSED = /\.map$|\/browser\/|^lib\/cli\/.*\.d\.ts$/;
@@ -22,17 +23,6 @@ redis.claim('data', { storage: Size.gibibytes(1) }).mount(server, '/data');
 app.synth();
 console.log('Node', process.versions.node);
 `;
-
-/** The path of a Node.js binary for each major version, including the one that is running. */
-async function nodes(work: string): Promise<string[]> {
-  const { platform, arch, execPath, versions } = process;
-  const prefix = platform === 'darwin' && arch === 'arm64' ? 'node-bin' : 'node';
-  const others = LINES.filter((line) => !versions.node.startsWith(`${line}.`));
-  const folder = path.join(work, 'nodes');
-  fs.mkdirSync(folder);
-  await install(folder, ...others.map((line) => `node-${line}@npm:${prefix}-${platform}-${arch}@${line}`));
-  return [execPath, ...others.map((line) => path.join(folder, 'node_modules', `node-${line}`, 'bin/node'))];
-}
 
 /** Installs only this package into an empty folder. npm adds its peer dependencies. */
 async function installAlone(folder: string, from: string): Promise<void> {
@@ -59,7 +49,7 @@ async function synthRedis(folder: string, node: string): Promise<void> {
 export async function startOnEveryNode(work: string, tarball: string): Promise<void> {
   const folder = path.join(work, 'nodes-app');
   await installAlone(folder, tarball);
-  for (const node of await nodes(work)) await synthRedis(folder, node);
+  for (const line of LINES) await synthRedis(folder, await nodeOf(work, line));
 }
 
 /** Installs from the Git repository into an empty folder, for which npm must build the package. */

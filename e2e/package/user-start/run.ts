@@ -12,12 +12,18 @@
  * - `nodes` installs into an empty folder, and runs with Node 20, 22 and 24.
  * - `git` installs into an empty folder from the repository.
  * - `platform` sets up `examples/platform-template` in an empty folder with the commands of its README.
+ * - `eslint` adds typescript-eslint, ts-node and ts-jest to the app of our `init`.
+ * - `pnpm` and `yarn` install and build that app, and expect the same bytes as with npm.
+ * - `workflow` commits it with custom rules, and runs its workflow in a clone.
+ * - `clusters` follows the advice for two clusters in it, and runs its workflow.
  *
  * Arguments choose among these by name. `--keep` leaves the temporary directory in place.
- * `--packed` takes the tarball in dist/js instead of packing one.
+ * `--packed` takes the tarball in dist/js instead of packing one, and `--tarball FILE` takes that file,
+ * such as an earlier release.
  */
 import * as fs from 'node:fs';
 import * as path from 'node:path';
+import { parseArgs } from 'node:util';
 import {
   NO_UPGRADE_CHECK,
   Versions,
@@ -30,12 +36,15 @@ import {
   passOwnTest,
 } from './apps';
 import { startFromGit, startOnEveryNode } from './empty-folder';
+import { initApp } from './new-app';
 import { pack, packNext, repository } from './packages';
 import { startPlatform } from './platform';
 import { MINUTE, ROOT, expect, offline, run, succeed } from './processes';
 import { startByReadme } from './readme';
+import { PACKAGE_MANAGERS, addTools, buildWith } from './team-tools';
 import { switchToolchain } from './toolchain';
 import { workFolder } from './work-folder';
+import { runForTwoClusters, runWithOwnRules } from './workflow';
 import { selectTests, shared, slowTest } from '../../harness/slow-test';
 import { packedFile } from '../release/packed-files';
 
@@ -121,16 +130,48 @@ function oldest(): Versions {
   );
 }
 
-function declareTests(args: readonly string[]): void {
+function declareTestsOfNewApp(work: string, tarball: () => Promise<string>): void {
+  const installed = shared(async () => {
+    const app = path.join(work, 'my-app');
+    await initApp(app, await tarball());
+    await install(app);
+    return app;
+  });
+  const renderedWithNpm = shared(async () => {
+    await succeed(await installed(), synth(), 3 * MINUTE);
+    return [...manifests(await installed()).values()].join('---\n');
+  });
+
+  slowTest('workflow: a new app with custom rules, in a clone', async () => runWithOwnRules(work, await installed()));
+  slowTest('clusters: a new app for two clusters', async () => runForTwoClusters(work, await installed()));
+  for (const [title, manager] of Object.entries(PACKAGE_MANAGERS)) {
+    slowTest(`${manager.command}: a new app, installed with ${title}`, async () => {
+      const rendered = await buildWith(path.join(work, title.replace(' ', '-')), manager, await tarball());
+      expect(rendered === (await renderedWithNpm()), `${title} renders other bytes than npm`, rendered);
+    });
+  }
+  // This test is the last one, because it changes the installed app.
+  slowTest('eslint: a new app with typescript-eslint, ts-node and ts-jest', async () => addTools(await installed()));
+}
+
+function declareTests(): void {
+  const flag = { type: 'boolean' } as const;
+  const { values, positionals } = parseArgs({
+    options: { fresh: flag, keep: flag, packed: flag, tarball: { type: 'string' } },
+    allowPositionals: true,
+  });
   const work = workFolder('user-start');
   const app = path.join(work, 'app');
-  const tarball = shared(() => (args.includes('--packed') ? packedFile('tarball') : pack(work)));
+  const tarball = shared(() => {
+    if (values.tarball) return path.resolve(values.tarball);
+    return values.packed ? packedFile('tarball') : pack(work);
+  });
   const published = async (versions: Versions) => ({ tarball: await tarball(), name: NAME, plus: PLUS, versions });
 
-  selectTests(args.filter((arg) => !arg.startsWith('--')).map((name) => `${name}:`));
+  selectTests(positionals.map((name) => `${name}:`));
   let text: string | undefined;
   slowTest('readme: the commands of the README, in a clone', async () =>
-    startByReadme(path.join(work, 'Jürgen Müller', 'my code'), args.includes('--fresh') ? undefined : await tarball()),
+    startByReadme(path.join(work, 'Jürgen Müller', 'my code'), values.fresh ? undefined : await tarball()),
   );
   slowTest('tarball: the quick start in the app of cdk8s init', async () => {
     text = await startInTemplate(app, await published(current(PLUS)));
@@ -162,6 +203,7 @@ function declareTests(args: readonly string[]): void {
   slowTest('platform: the platform template, by its README', async () =>
     startPlatform(path.join(work, 'platform'), await tarball()),
   );
+  declareTestsOfNewApp(work, tarball);
 }
 
-declareTests(process.argv.slice(2));
+declareTests();
