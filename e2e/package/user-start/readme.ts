@@ -5,8 +5,11 @@ import { repository } from './packages';
 import { MINUTE, ROOT, expect, offline, run, succeed } from './processes';
 
 const FIRST_COMMANDS = ['npm ci && npm run synth', 'npm ci && npm test'];
-/** The most lines that the README's commands may print, from the clone to the first synth of the app. */
-const MOST_LINES = 120;
+/**
+ * The most lines that the README's commands may print, from the clone to the first synth of the app. We aim at 120, but
+ * Jest prints a line for each core, and the registry can deprecate a package of others on any day.
+ */
+const MOST_LINES = 200;
 const INSTALLS = /^npm (ci|install)\b/;
 /** A scenario runs this command, because it needs a cluster. */
 const REHEARSAL = 'npm run rehearse ';
@@ -66,10 +69,9 @@ export async function followReadme(work: string, readme: string, tarball?: strin
 function expectQuiet({ outputs }: Followed): void {
   const untilSynth = outputs.slice(0, outputs.findIndex(({ command }) => command === 'npm run synth') + 1);
   const printed = untilSynth.map(({ output }) => output).join('');
-  // The registry can deprecate a package of others on any day.
-  const lines = printed.split('\n').filter((line) => !line.startsWith('npm warn deprecated'));
+  const lines = printed.trimEnd().split('\n');
   console.log(`  the commands have printed ${lines.length} lines up to the first synth of the app`);
-  expect(lines.length < MOST_LINES, `the commands print ${lines.length} lines`, printed);
+  expect(lines.length <= MOST_LINES, `the commands print ${lines.length} lines`, printed);
   expect(!/EBADENGINE|warn install-scripts.*install:/.test(printed), 'npm warns about our choice of tools', printed);
 }
 
