@@ -35,7 +35,8 @@ export class ScriptedKubectl {
   public words: string[] = [];
   /** Returns the exit code of the command, or nothing if it hangs. */
   public write: (pod: Json, word: string) => number | undefined = (_, word) => this.store(word);
-  public read: (pod: string) => string[] = () => this.words;
+  /** Returns the words that the command prints, or its exit code if it fails. */
+  public read: (pod: string) => string[] | number = () => this.words;
   public log: (pod: string) => string = () => '';
   /** Returns what kubectl prints if this call is to fail. */
   public complaintAbout: (call: string) => string | false = () => false;
@@ -107,7 +108,10 @@ export class ScriptedKubectl {
     if (pod === undefined) return child.end(1, '', `pods "${name}" not found`);
     if (args.includes('--stdin')) return this.writeLoop(pod, child);
     const word = /export WORD=(\w+)/.exec(args.at(-1)!)?.[1];
-    if (word === undefined) return child.end(0, STARTED + this.read(name).join('\n'));
+    if (word === undefined) {
+      const read = this.read(name);
+      return typeof read === 'number' ? child.end(read, STARTED) : child.end(0, STARTED + read.join('\n'));
+    }
     const exitCode = this.write(pod, word);
     if (exitCode !== undefined) child.end(exitCode, STARTED);
   }

@@ -18,7 +18,10 @@ import { type ObjectName, enumerated, titleOf } from '../../rehearse/names';
 import type { DataHolder, DataPlan } from '../../rehearse/plan/data-plan';
 import type { ExpectedSet } from '../../rehearse/plan/expected-set';
 
-/** With `--allow-lost-writes`, words count as lost when no pod has caught up with any of them for this long. */
+/**
+ * A pod that needs longer than this to catch up gets a note. With `--allow-lost-writes`, words count as lost when no pod
+ * has caught up with any of them for this long.
+ */
 const CATCH_UP_SECONDS = 30;
 /** A container that is just restarting cannot run a shell either, so one failure proves nothing. */
 const SHELL_TRIES = 3;
@@ -92,13 +95,16 @@ export class DataCheck {
   async check(run: StepRun, holders: readonly DataHolder[], step: string): Promise<number> {
     for (const holder of holders) {
       if (!this.wordsOf.has(holder)) await this.whenShellRuns(run, holder);
-      const expected = {
+      const accepted = {
         // After an update, the server and its copy begin with the words from before it.
         older: this.wordsOf.get(holder) ?? this.wordsOf.get(this.original) ?? [],
         during: this.writersOf.get(holder)?.acknowledged ?? [],
-        after: [{ word: await this.write(run, holder), step }],
+        after: [],
       };
-      this.wordsOf.set(holder, await this.read(run, holder, expected, step));
+      const word = await this.write(run, holder).catch(async (error) => {
+        throw await this.withAdviceAboutData(error, run, holder, accepted, step);
+      });
+      this.wordsOf.set(holder, await this.read(run, holder, { ...accepted, after: [{ word, step }] }, step));
     }
     return this.wordsOf.get(holders[0])!.length;
   }
@@ -111,16 +117,43 @@ export class DataCheck {
     for (const [holder, { acknowledged }] of this.writersOf) {
       const [first] = holder.set.pods;
       if (!run.isGone(first) || !isReady(liveObject(run.live, first))) continue;
-      const reading = this.commands.exec(run, holder, first, shellCommand(this.plan.read));
-      // Another error must not replace the failure of the step.
-      const answer = await reading.catch(() => undefined);
-      if (answer === undefined || 'object' in answer) continue;
-      const readBack = new ReadBack([first], { older: [], during: acknowledged, after: [] }, this.triedWords);
-      readBack.add(first, answer, run.seconds);
+      const readBack = await this.readOnce(run, holder, [first], { older: [], during: acknowledged, after: [] });
       const advice = readBack.missingWords.adviceAboutFirstPod;
       if (advice) return advice;
     }
     return undefined;
+  }
+
+  /** A write that used to work may fail because the data is gone, which only reading can show. */
+  private async withAdviceAboutData(
+    error: unknown,
+    run: StepRun,
+    holder: DataHolder,
+    accepted: ExpectedWords,
+    step: string,
+  ): Promise<unknown> {
+    const hasFailedEverywhere = error instanceof StepEnded && error.result === 'failed' && error.timedOut;
+    if (!hasFailedEverywhere || accepted.older.length === 0) return error;
+    const readBack = await this.readOnce(run, holder, holder.set.pods, accepted);
+    countLosses(run, readBack.missingWords);
+    const fix = readBack.adviceAboutRefusedWrites(step) ?? error.problem.fix;
+    return new StepEnded(error.result, { ...error.problem, fix }, error.timedOut);
+  }
+
+  /** Reads each pod once after a step has failed. */
+  private async readOnce(
+    run: StepRun,
+    holder: DataHolder,
+    pods: readonly ObjectName[],
+    expected: ExpectedWords,
+  ): Promise<ReadBack> {
+    const readBack = new ReadBack(pods, expected, this.triedWords);
+    for (const pod of pods) {
+      // Another error must not replace the failure of the step.
+      const answer = await this.commands.exec(run, holder, pod, shellCommand(this.plan.read)).catch(() => undefined);
+      if (answer !== undefined && !('object' in answer)) readBack.add(pod, answer, run.seconds);
+    }
+    return readBack;
   }
 
   private async whenShellRuns(run: StepRun, holder: DataHolder): Promise<void> {
@@ -181,6 +214,7 @@ export class DataCheck {
   /** Returns the words that every pod has. */
   private async read(run: StepRun, holder: DataHolder, expected: ExpectedWords, step: string): Promise<StoredWord[]> {
     const readBack = new ReadBack(holder.set.pods, expected, this.commands.triedWords);
+    const began = run.seconds;
     // A first reading cannot tell an allowed loss from a slow replica, or from a full page of results.
     if (this.plan.allowLostWrites) run.reserve(CATCH_UP_SECONDS);
     try {
@@ -196,6 +230,7 @@ export class DataCheck {
     } finally {
       countLosses(run, readBack.missingWords);
     }
+    run.notes.push(...catchUpNotes(readBack, began));
     const lost = new Set(readBack.missingWords.onNoPod);
     if (lost.size > 0) run.notes.push(lossNote(readBack.missingWords));
     return readBack.words.filter((word) => !lost.has(word));
@@ -222,6 +257,12 @@ function countLosses(run: StepRun, { lost }: MissingWords): void {
   if (run.writes === undefined || lost === undefined) return;
   const { lost: ofOtherHolders = 0 } = run.writes;
   run.writes = { ...run.writes, lost: ofOtherHolders + lost.during.length, lostOlder: lost.older.length };
+}
+
+function catchUpNotes({ lastToCatchUp }: ReadBack, began: number): string[] {
+  if (lastToCatchUp === undefined || lastToCatchUp.at - began <= CATCH_UP_SECONDS) return [];
+  const seconds = Math.round(lastToCatchUp.at - began);
+  return [`${lastToCatchUp.pod.name} was ready, but needed ${seconds} seconds to catch up with the accepted words.`];
 }
 
 function lossNote({ onNoPod: lost, staleFirstPod }: MissingWords): string {

@@ -5,6 +5,14 @@ import { type ObjectName, enumerated } from '../names';
 import { STEP_TITLES } from '../step-ids';
 
 const CHECK_WRITE = 'check that --write fails whenever the server refuses a word';
+const CHECK_PVC = 'check that the server keeps all its data on a PVC';
+const CHECK_COPIES =
+  'check that the server keeps more than one copy of its data, and that an empty pod copies the data from the others instead of founding a new cluster';
+
+/** What to check if a pod has none of the words from before a step. */
+export function adviceAboutEmptyPod(step: string): string {
+  return step === STEP_TITLES['lost-disk'] ? CHECK_COPIES : CHECK_PVC;
+}
 
 export class MissingWords {
   /** The words that none of the pods that have answered prints. */
@@ -52,6 +60,8 @@ export class MissingWords {
 
   /** Explains the loss if the first pod lacks words that the others have acknowledged since it stopped. */
   get staleFirstPod(): string | undefined {
+    // A stale first pod does not explain why the other pods lack each other's words.
+    if (!this.otherPodsAgree) return undefined;
     const [first] = this.pods;
     const wasMissed = (word: StoredWord) => isAfterFirstPodStopped(word) && word.acceptedBy !== first.name;
     const { length } = [...(this.missingOn.get(first) ?? [])].filter(wasMissed);
@@ -79,15 +89,13 @@ export class MissingWords {
     const lostOlder = older.filter((word) => missing.has(word)).length;
     if (lostOlder === 0 && this.adviceAboutFirstPod) return this.adviceAboutFirstPod;
     if (this.areOfStep(missing)) return this.adviceForWordsOfStep();
-    if (after[0]?.step === STEP_TITLES['lost-disk']) {
-      return 'check that the server keeps more than one copy of its data, and that an empty pod copies the data from the others instead of founding a new cluster';
-    }
+    if (after[0]?.step === STEP_TITLES['lost-disk']) return CHECK_COPIES;
     if (after.some((word) => missing.has(word))) {
       return 'check that the pod has joined the other members again, and that --read prints more than one page of results';
     }
     // Data outside a PVC is lost as a whole.
     return lostOlder === older.length
-      ? 'the pod has lost data, so check that the server keeps all its data on a PVC'
+      ? `the pod has lost data, so ${CHECK_PVC}`
       : 'the pod has kept other words from before this step, so check that the server saves each write before it stops, and look in the logs for a rollback or a missing shard';
   }
 
@@ -98,6 +106,14 @@ export class MissingWords {
     const advice = `all of them were written during this step, so ${CHECK_WRITE}, and that the server replicates a write before it acknowledges it`;
     const mayBeByDesign = this.areAllowed && !this.onNoPod.some(isAfterFirstPodStopped);
     return mayBeByDesign ? `${advice}; if it replicates asynchronously by design, pass --allow-lost-writes` : advice;
+  }
+
+  /** Whether the pods after the first lack the same words, as far as they have answered. */
+  private get otherPodsAgree(): boolean {
+    const [ofOnePod, ...ofOthers] = this.pods.slice(1).flatMap((pod) => this.missingOn.get(pod) ?? []);
+    return ofOthers.every(
+      (missing) => missing.size === ofOnePod.size && [...missing].every((word) => ofOnePod.has(word)),
+    );
   }
 
   private get haveAllAnswered(): boolean {

@@ -1,10 +1,10 @@
 // Compares what the pods print after a step with the words that the server has accepted.
 import { isCutOff } from './connection';
 import type { Problem } from './live';
-import { MissingWords } from './missing-words';
+import { MissingWords, adviceAboutEmptyPod } from './missing-words';
 import { type Answer, type ExpectedWords, type StoredWord, WORD_LENGTH, outputOf } from './words';
 import { counted } from '../../check/reports/report';
-import type { ObjectName } from '../names';
+import { type ObjectName, enumerated } from '../names';
 
 const NAMED_WORDS = 3;
 
@@ -19,7 +19,11 @@ interface Reading {
 export class ReadBack {
   /** When a pod last printed more or fewer of the expected words than before, in seconds. */
   changedAt = 0;
+  /** The pod that was the last to print words that it had lacked, and when it did, in seconds. */
+  lastToCatchUp?: { readonly pod: ObjectName; readonly at: number };
   private readonly readings = new Map<ObjectName, Reading>();
+  /** How many words each pod lacked at its last reading. A page test forgets the readings, but not this. */
+  private readonly lacked = new Map<ObjectName, number>();
   private printedBeforePageTest?: number;
 
   /** @param tried every word that was given to the command of `--write` */
@@ -78,8 +82,26 @@ export class ReadBack {
     const missing = this.words.filter(({ word }) => !found.has(word));
     const isRepeated = this.readings.get(pod)?.missing.length === missing.length;
     if (!isRepeated) this.changedAt = now;
+    if (missing.length < (this.lacked.get(pod) ?? 0)) this.lastToCatchUp = { pod, at: now };
+    this.lacked.set(pod, missing.length);
     this.readings.set(pod, { answer, missing, printed: found.size, isRepeated });
     return missing.length === 0;
+  }
+
+  /**
+   * Explains why a server refuses every write, if its pods have lost the words from before the step. The table or
+   * bucket of the words is then gone too, so the command of `--read` may fail as well.
+   */
+  adviceAboutRefusedWrites(step: string): string | undefined {
+    const older = new Set(this.expected.older);
+    const lacksAllOlder = ({ missing }: Reading) => missing.filter((word) => older.has(word)).length === older.size;
+    const empty = [...this.readings].filter(([, reading]) => !isCutOff(reading.answer) && lacksAllOlder(reading));
+    if (older.size === 0 || empty.length === 0) return undefined;
+    const proven = empty.filter(([, reading]) => isComplete(reading));
+    const names = enumerated((proven.length > 0 ? proven : empty).map(([{ name }]) => name));
+    return proven.length > 0
+      ? `the words from before this step are gone from ${names}, so ${adviceAboutEmptyPod(step)}`
+      : `--read fails on ${names} too, and prints no word from before this step; if the table or other place of the words is gone, ${adviceAboutEmptyPod(step)}`;
   }
 
   private get stuckPod(): ObjectName | undefined {

@@ -397,6 +397,61 @@ describe('pods that hold different words', () => {
   });
 });
 
+describe('a pod that catches up late', () => {
+  test.each([
+    [20, []],
+    [45, ['db-1 was ready, but needed 45 seconds to catch up with the accepted words.']],
+  ])('passes after %d seconds with the notes %j', async (seconds, notes) => {
+    let firstRead: number | undefined;
+    kubectl.read = (pod) => {
+      if (pod !== 'db-1') return kubectl.words;
+      firstRead ??= Date.now();
+      return Date.now() - firstRead < seconds * 1000 ? [] : kubectl.words;
+    };
+    const { status, steps } = await rehearse({ ...DATA, ...only(), timeout: '100' });
+    expect([status, steps[0].notes.filter((note) => note.includes('catch up'))]).toEqual([0, notes]);
+  });
+});
+
+describe('a write that used to work and now fails on every pod', () => {
+  const CHECK_PVC = 'check that the server keeps all its data on a PVC';
+
+  function breakWithFirstPod(read: typeof kubectl.read): void {
+    kubectl.cluster.onGone = () => {
+      kubectl.write = () => 32;
+      kubectl.read = read;
+    };
+  }
+
+  test.each<[string, typeof kubectl.read, string | undefined]>([
+    ['are gone', () => [], `the words from before this step are gone from db-0, db-1 and db-2, so ${CHECK_PVC}`],
+    [
+      'are gone from one pod',
+      (pod) => (pod === 'db-0' ? [] : kubectl.words),
+      `the words from before this step are gone from db-0, so ${CHECK_PVC}`,
+    ],
+    [
+      'cannot be read',
+      () => 32,
+      `--read fails on db-0, db-1 and db-2 too, and prints no word from before this step; if the table or other place of the words is gone, ${CHECK_PVC}`,
+    ],
+    ['are still there', () => kubectl.words, undefined],
+  ])('gets the advice that fits if the old words %s', async (_, read, fix) => {
+    breakWithFirstPod(read);
+    const { status, failure } = await rehearse(DATA);
+    expect([status, failure!.message, failure!.fix]).toEqual([
+      1,
+      'fails the command of --write, and so does every other pod',
+      fix,
+    ]);
+  });
+
+  test('has the lost words counted', async () => {
+    breakWithFirstPod(() => []);
+    expect((await rehearse(HARD)).steps[1].writes!.lostOlder).toBe(1);
+  });
+});
+
 describe('a pod that stays unready', () => {
   const app = [...APP, object('Secret', 'login', { stringData: { key: 'tulip' } })];
 
