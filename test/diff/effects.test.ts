@@ -147,7 +147,7 @@ describe('changes to Services, PodDisruptionBudgets and PVCs', () => {
           metadata: { annotations: annotation ? { 'volume.beta.kubernetes.io/storage-class': annotation } : {} },
           spec: storageClassName ? { storageClassName } : {},
         });
-      const changes = changesOfClaim({ old: claim('slow'), next: claim(annotated, inSpec) });
+      const changes = changesOfClaim({ old: claim('slow'), next: claim(annotated, inSpec), minor: 34 });
       expect(changes.map(({ effect }) => effect)).toEqual(effects);
     },
   );

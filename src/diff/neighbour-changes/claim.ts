@@ -1,6 +1,13 @@
+import { REFUSED, judgeResize } from './claim-size';
 import type { NeighbourChange } from './neighbour-change';
 import type { AppliedBy } from '../../check/engine/settings/applied-by';
-import { APP_COMPONENT, GROWN_LABEL, NEVER_PRUNED, RESTORE_RECEIPT_COMPONENT } from '../../model/identity/labels';
+import {
+  APP_COMPONENT,
+  GROWN_LABEL,
+  NEVER_PRUNED,
+  RESTORED_LABEL,
+  RESTORE_RECEIPT_COMPONENT,
+} from '../../model/identity/labels';
 import { HELM_CONDITION, hasKeepPolicy, keepCommand } from '../../model/objects/helm-policy';
 import { CLASS_ANNOTATION, storageClassOf } from '../../model/objects/storage/storage-class';
 import { type Json, map } from '../../model/values/json';
@@ -9,10 +16,6 @@ import { type FieldChange, type Classification, hazard, inPlace, none, rejected 
 import { type Difference, differences } from '../engine/differences';
 import { LAST_APPLIED } from '../engine/filled-in';
 import { isLive } from '../engine/kept';
-import { amountOf } from '../engine/quantity';
-
-/** With a forced sync, Flux and Argo CD delete and recreate an object whose update is rejected. */
-const REFUSED = 'the API server rejects the PVC, and a forced sync by Flux or Argo CD would delete it with its data';
 
 /** The cluster gives its default class to a PVC that names none, and the manifests do not tell which class that is. */
 const NAMES_CLASS =
@@ -88,7 +91,7 @@ function effectUnderHelm(claim: Json): string {
     : `if it belongs to the release, Helm deletes it with its data unless you first run: ${keepCommand(claim)}`;
 }
 
-type ClaimChange = Pick<NeighbourChange, 'old' | 'next' | 'isOldLive'>;
+type ClaimChange = Pick<NeighbourChange, 'old' | 'next' | 'isOldLive' | 'liveStatus' | 'minor'>;
 
 /** The effect of each changed field of a PVC. */
 export function changesOfClaim(change: ClaimChange): FieldChange[] {
@@ -120,13 +123,8 @@ function judge(change: ClaimChange, { path, from, to }: Difference): Classificat
   if (field === 'storageClassName' && from === undefined) return judgeAddedClass(change, to);
   if (field === 'volumeName' && !from) return change.isOldLive ? firstValue() : hazard('diff-claim', NAMES_VOLUME);
   if (path.slice(1, 4).join('.') !== 'resources.requests.storage') return changedSpec();
-  return Number(amountOf(to)) >= Number(amountOf(from))
-    ? inPlace('diff-claim-size', 'the volume is expanded if its StorageClass allows volume expansion')
-    : rejected(
-        'diff-claim-size',
-        `${REFUSED}: spec.resources.requests.storage: Forbidden: field can not be less than …`,
-        'keep the old size, or copy the data to a smaller PVC with another name',
-      );
+  const isRestored = RESTORED_LABEL in map(change.old.metadata.labels);
+  return judgeResize({ from, to, minor: change.minor, status: change.liveStatus, isRestored });
 }
 
 function judgeAddedClass({ old, isOldLive }: ClaimChange, added: string): Classification {

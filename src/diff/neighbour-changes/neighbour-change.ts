@@ -7,6 +7,8 @@ export interface NeighbourChange {
   readonly next: Json;
   /** Whether the old object was read from a cluster, so that it has the values that the cluster gave it. */
   readonly isOldLive?: boolean;
+  /** The status of the old object, if that was read from a cluster. */
+  readonly liveStatus?: Json;
   readonly minor: number;
   readonly images?: StatedImages;
   /** The running StatefulSets whose pods this object selects, with their defaults. */

@@ -22,6 +22,6 @@ export function judgeGrownClaim(next: Json, renderings: Renderings): FieldChange
   const { [GROWN_LABEL]: _, ...labels } = map(next.metadata.labels);
   const created = { ...next, metadata: { ...next.metadata, labels }, spec: template.spec };
   const update = updateOf(created, next, minor);
-  const changes = changesOfClaim({ old: update.oldStored, next: update.newStored });
+  const changes = changesOfClaim({ old: update.oldStored, next: update.newStored, minor });
   return withRejectedExpansion(changes, next, renderings).map((change) => withWrittenValues(change, update));
 }

@@ -18,6 +18,7 @@ export function judgeNeighbour(update: Update, renderings: Renderings): FieldCha
     old: oldStored,
     next: newStored,
     isOldLive: isLive(old),
+    liveStatus: isLive(old) ? old.status : undefined,
     minor: renderings.minor,
     images: renderings.settings.images,
     sets: renderings.remaining(renderings.before.selectedBy(old)),

@@ -3,6 +3,7 @@ import type { Json } from '../../model/values/json';
 import { type FieldChange, rejected } from '../engine/change';
 import type { Renderings } from '../engine/renderings';
 import type { Sets } from '../engine/sets';
+import { CLAIM_SIZE, isGrowth } from '../neighbour-changes';
 
 /**
  * Turns the growth of a PVC into a rejected change if the manifests show that its StorageClass does not allow it.
@@ -21,11 +22,11 @@ export function withRejectedExpansion(
     return [...changes];
   }
   const verdict = rejected(
-    'diff-claim-size',
+    CLAIM_SIZE,
     `the API server rejects the PVC, because StorageClass ${name} does not allow volume expansion`,
     'keep the old size, or first set allowVolumeExpansion: true in the StorageClass if its driver can expand volumes',
   );
-  return changes.map((change) =>
-    change.ruleId === 'diff-claim-size' && change.effect === 'in-place' ? { ...change, ...verdict } : change,
-  );
+  const expands = (change: FieldChange) =>
+    change.ruleId === CLAIM_SIZE && change.effect === 'in-place' && isGrowth(change);
+  return changes.map((change) => (expands(change) ? { ...change, ...verdict } : change));
 }
