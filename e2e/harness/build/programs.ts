@@ -79,7 +79,7 @@ export const CONFIGMAP_RELOAD: GoProgram = { module: 'e2e/harness/go/configmap-r
 export const KUBERNETES_VERSIONS = [`1.${PROVED_MINORS[0]}`, `1.${PROVED_MINORS[1]}`] as const;
 
 /** Control planes between the two `KUBERNETES_VERSIONS`, used to find the version in which a behavior changed. */
-export const VERSIONS_BETWEEN = ['1.34', '1.36'] as const;
+export const VERSIONS_BETWEEN = ['1.31', '1.32', '1.34', '1.36'] as const;
 
 /** Kubernetes versions that run with nodes: by default the last one that accepts cgroup v1, or else the oldest supported one. */
 export const CLUSTER_VERSIONS = ['1.34', '1.28'] as const;

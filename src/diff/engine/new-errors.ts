@@ -18,22 +18,32 @@ import type { Finding } from '../../rules/finding';
 import { unknownField } from '../../rules/pod/unknown-field';
 import { type Rule, type Target, isConstraint } from '../../rules/rule';
 import { lacksOnlyProof, withDecidedSeverity } from '../../rules/runner/severity';
+import { destructiveSetting } from '../../rules/startup/destructive-setting';
 
 export const NEW_ERROR = 'diff-new-error';
 export const UNKNOWN_FIELD = 'diff-unknown-field';
 
 const CONSTRAINTS: readonly Rule[] = RULES.filter(isConstraint);
 const RULES_BY_ID: ReadonlyMap<string, Rule> = new Map(RULES.map((rule) => [rule.id, rule]));
+/** The pods still start after the warnings of these rules, which stop a change for another reason. */
+const LETS_PODS_START: readonly Rule[] = [destructiveSetting, unknownField];
+const FAILED_STARTS: readonly Rule[] = RULES.filter(
+  (rule) => rule.proof === 'no-start' || (rule.stopsChange && !LETS_PODS_START.includes(rule)),
+);
 
 /** The errors of `check` that only the new manifests have, and new warnings that a pod will not start or that kubectl refuses a field. */
 export class NewErrors {
   private readonly byObject: Map<Json, FieldChange[]>;
   /** For each new object that the API server would not even create, a rule that says so. Its error need not be new. */
   private readonly rejecting = new Map<Json, string>();
+  private readonly newFailedStarts: Map<Json, string[]>;
+  /** Few changes need these, so the old manifests are checked only on demand. */
+  private oldFailedStarts?: Map<Json, string[]>;
 
   constructor(private readonly renderings: Renderings) {
     const errors = errorsIn(renderings.after, RULES, renderings);
     this.byObject = findNewErrors(errors, renderings);
+    this.newFailedStarts = failedStartsAmong(errors, renderings.after);
     for (const { object, finding } of errors) {
       if (!finding.acknowledgeable) this.rejecting.set(renderings.after.original(object), finding.ruleId);
     }
@@ -60,6 +70,14 @@ export class NewErrors {
         ({ finding, path }) => path[1] === 'template' && (!finding.acknowledgeable || finding.neverWorks),
       )
     );
+  }
+
+  /** A rule that says that the pods of an old StatefulSet do not start, and that the new one no longer breaks. */
+  repairedStartOf(old: Json, next: Json): string | undefined {
+    const { before } = this.renderings;
+    this.oldFailedStarts ??= failedStartsAmong(errorsIn(before, FAILED_STARTS, this.renderings), before);
+    const remaining = this.newFailedStarts.get(next) ?? [];
+    return this.oldFailedStarts.get(old)?.find((ruleId) => !remaining.includes(ruleId));
   }
 
   of(object: Json): readonly FieldChange[] {
@@ -105,6 +123,18 @@ function errorsIn(rendering: Sets, rules: readonly Rule[], renderings: Rendering
     ...rightsOfServerDeployments(rendering, rules, target, renderings),
   ];
   return seriousAmong(found, rendering, renderings);
+}
+
+/** For each StatefulSet, the ids of the rules that say that its pods are created, but do not start. */
+function failedStartsAmong(errors: readonly Judged[], rendering: Sets): Map<Json, string[]> {
+  const ruleIds = new Map<Json, string[]>();
+  for (const { finding, set } of errors) {
+    const hasPods = finding.acknowledgeable && !finding.neverWorks;
+    if (set !== undefined && hasPods && FAILED_STARTS.includes(RULES_BY_ID.get(finding.ruleId)!)) {
+      append(ruleIds, rendering.original(set.object), finding.ruleId);
+    }
+  }
+  return ruleIds;
 }
 
 function targetOf({ settings, minor }: Renderings): Target {

@@ -1,3 +1,4 @@
+import { blockedUpdate } from './blocked-update';
 import { isProtected } from './kept-sets';
 import { type Update, updateOf } from './update';
 import { namespaceOf } from '../../model/objects/object-set';
@@ -60,6 +61,7 @@ export function judgeSet(update: Update, renderings: Renderings, results: Result
   );
   return [
     ...(isRefused ? fieldChanges.map(asBlockedByRefusal) : fieldChanges),
+    ...(restarts.length > 0 ? blockedUpdate(update, renderings, results) : []),
     ...droppedFields(update, renderings.minor).filter(({ path }) => !withHazard.has(formatPath(path))),
   ];
 }

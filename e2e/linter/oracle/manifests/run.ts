@@ -12,6 +12,7 @@ import { proveDeprecatedProtection } from './prove-deprecated-protection';
 import { proveEvictions } from './prove-evictions';
 import { mutantsOf, proveFields, relatedMutants } from './prove-fields';
 import { proveFixes } from './prove-fixes';
+import { proveGoingBack } from './prove-going-back';
 import { proveImmutable } from './prove-immutable';
 import { provePages } from './prove-pages';
 import { proveProcedures } from './prove-procedures';
@@ -86,6 +87,7 @@ const PARTS: ReadonlyMap<string, (options: Options) => Promise<Part[]>> = new Ma
   ['evictions', evictionParts],
   ['protection', protectionParts],
   ['snapshots', snapshotParts],
+  ['going-back', goingBackParts],
   ['procedures', procedureParts],
 ]);
 
@@ -250,6 +252,13 @@ async function protectionParts({ kubernetes: versions }: Options): Promise<Part[
 function snapshotParts({ kubernetes: versions }: Options): Promise<Part[]> {
   return Promise.all(
     versions.map((version) => attempt(`claims from snapshots, Kubernetes ${version}`, () => proveSnapshots(version))),
+  );
+}
+
+/** Tests a lower size for a PVC, and the revert of a bad image. */
+function goingBackParts({ kubernetes: versions }: Options): Promise<Part[]> {
+  return Promise.all(
+    versions.map((version) => attempt(`going back, Kubernetes ${version}`, () => proveGoingBack(version))),
   );
 }
 
