@@ -3,11 +3,19 @@ import { tmpdir } from 'os';
 import { Size } from 'cdk8s';
 import { ContainerStatus, hasRestartedWith } from './restarts';
 import { NAME, Subject, SubjectProps } from './subjects';
-import { BackupOptions, Corrections, Credentials, Tls } from '../../../src';
+import {
+  BackupOptions,
+  Corrections,
+  Credentials,
+  ManifestChange,
+  ManifestDiff,
+  StatefulServer,
+  Tls,
+} from '../../../src';
 import { isGone } from '../../harness/control-plane/api-error';
 import { isReady } from '../../harness/control-plane/pod-status';
 import { PrivateFolder } from '../../harness/process/private-folder';
-import { Context } from '../context';
+import { Context, Rendered } from '../context';
 import { JobResult, logOf, passCronJob, runCronJob } from '../jobs';
 import { LEAP_DAY } from '../leap-day';
 import { wordsIn } from '../ledger';
@@ -21,7 +29,7 @@ import { HARD_PASSWORD, PATIENCE } from '../servers/trial';
 
 export const PAGE = '../guides/backups.md';
 
-type Props = Partial<Omit<SubjectProps, 'backup'>> & { readonly backup?: Partial<BackupOptions> };
+export type Props = Partial<Omit<SubjectProps, 'backup'>> & { readonly backup?: Partial<BackupOptions> };
 
 /**
  * Defines a backup scenario. The S3 server gets its own namespace, so that a test can delete the database's namespace.
@@ -66,22 +74,30 @@ export class BackupFixture {
 
   /** Applies the server with these props in addition to the earlier ones. Does not wait. */
   public async apply(change: Props = {}): Promise<void> {
-    const { context, subject, s3 } = this;
     this.props = { ...this.props, ...change };
-    const verify = subject.trialSays && LEAP_DAY;
-    const rendered = context.synth((chart) =>
-      subject.declare(chart, {
-        corrections: Corrections.V1,
-        replicas: 1,
-        storage: Size.gibibytes(1),
-        credentials: Credentials.fromSecretName('password'),
-        tls: Tls.fromSecretName('tls'),
-        ...this.props,
-        backup: { schedule: LEAP_DAY, keep: 1, bucket: s3.bucket(), verify, ...this.props.backup },
-      }),
-    );
+    const rendered = this.render(this.props);
     if (!this.hasSecrets) await this.createSecrets(rendered.declared.tlsNames());
-    await context.apply(rendered);
+    await this.context.apply(rendered);
+  }
+
+  /** What `diff` says about these props in addition to the earlier ones, given the live objects. */
+  public async diff(change: Props): Promise<ManifestChange[]> {
+    const get = [`--namespace=${this.context.namespace}`, 'get', 'statefulsets,services,pvc', '--output=json'];
+    const { items } = JSON.parse(await this.context.kubectl.run(get, PATIENCE));
+    return new ManifestDiff().compareObjects(items, [...this.render({ ...this.props, ...change }).objects]).changes;
+  }
+
+  /** Deletes the server's objects, as a tool does that prunes them. The members' PVCs are not among them. */
+  public async remove(): Promise<void> {
+    const { context } = this;
+    context.step('pruning the server');
+    for (const object of this.render(this.props).objects) {
+      await context.client.delete(await context.client.pathOf(object), { propagationPolicy: 'Background' });
+    }
+    const count = async (resource: string) => (await context.client.get(context.path(resource))).items.length;
+    const isGoneWholly = async () =>
+      (await count('pods')) === 0 && (await count('persistentvolumeclaims')) === (this.props.replicas ?? 1);
+    await context.until("all but the members' PVCs to be gone", PATIENCE, isGoneWholly, 1000);
   }
 
   /** Applies the server, and waits until all members are ready and the Service answers. */
@@ -203,6 +219,19 @@ export class BackupFixture {
     deepStrictEqual(wordsIn(await this.shell(this.subject.read)).sort(), expected.sort());
   }
 
+  /** Waits until all members have the current pod template, are ready, and have exactly these words. */
+  public async whenAllHave(...expected: string[]): Promise<void> {
+    const { context, subject } = this;
+    const rollout = [`--namespace=${context.namespace}`, 'rollout', 'status', `statefulset/${NAME}`];
+    await context.kubectl.run(rollout, 2 * PATIENCE);
+    for (let ordinal = 0; ordinal < (this.props.replicas ?? 1); ordinal++) {
+      const pod = `${NAME}-${ordinal}`;
+      await context.eventually(`${pod} to have the words`, async () =>
+        deepStrictEqual(wordsIn(await context.exec(pod, ['sh', '-ec', subject.read])).sort(), expected.sort()),
+      );
+    }
+  }
+
   /** Makes a backup, and returns its name in the bucket. */
   public async backUp(): Promise<string> {
     return /^Uploaded .*\/(\S+)\.$/m.exec(await passCronJob(this.context, `${NAME}-backup`))![1];
@@ -235,6 +264,22 @@ export class BackupFixture {
     const { context } = this;
     context.step(`the steps "${name}" of the page`);
     return context.kubectl.shell(filledIn(pageBlock(page, name), context.namespace, values), tmpdir(), 2 * PATIENCE);
+  }
+
+  private render(props: Props): Rendered<StatefulServer> {
+    const { context, subject, s3 } = this;
+    const verify = subject.trialSays && LEAP_DAY;
+    return context.synth((chart) =>
+      subject.declare(chart, {
+        corrections: Corrections.V1,
+        replicas: 1,
+        storage: Size.gibibytes(1),
+        credentials: Credentials.fromSecretName('password'),
+        tls: Tls.fromSecretName('tls'),
+        ...props,
+        backup: { schedule: LEAP_DAY, keep: 1, bucket: s3.bucket(), verify, ...props.backup },
+      }),
+    );
   }
 
   private firstPod(): Promise<any> {

@@ -4,6 +4,7 @@ import { COPY_AND_ROLL_BACK } from './copy-and-roll-back';
 import { BackupFixture, scenario } from './fixture';
 import { flatMemory } from './memory';
 import { RECOVERY } from './recovery';
+import { SECOND_ATTEMPTS } from './second-attempt';
 import { ETCD, MYSQL, NAME, POSTGRES, PSQL, REDIS, Subject } from './subjects';
 import { Corrections, Credentials, Postgres, RestoreSource } from '../../../src';
 import { isGone } from '../../harness/control-plane/api-error';
@@ -258,4 +259,5 @@ export const BACKUPS: readonly Scenario[] = [
   roundTrip('etcd', ETCD),
   ...RECOVERY,
   ...COPY_AND_ROLL_BACK,
+  ...SECOND_ATTEMPTS,
 ];

@@ -1,9 +1,11 @@
 import {
+  COPY_CONTAINER,
   FETCH_CONTAINER,
   ROLLBACK_ENV,
   ROLLBACK_FILE_ENV,
   backupsName,
   recoveryName,
+  restoreName,
 } from '../../model/identity/backups';
 import { CLASS_ANNOTATION } from '../../model/identity/labels';
 import type { SetView } from '../../model/objects/set-view';
@@ -58,9 +60,20 @@ function* restoreVerdicts(before: SetView, after: SetView): Iterable<Classificat
   yield { ...none('diff-restore-not-loaded', message, 'warning'), page: `${PAGE}#if-the-server-has-started-empty` };
 }
 
-function rollbackHazards(before: SetView, after: SetView): FieldChange[] {
+/** Whether `rollBackTo` is new, or has another file or attempt. */
+export function startsRollback(before: SetView, after: SetView): boolean {
   const [old, next] = [rollbackOf(before), rollbackOf(after)];
-  if (next === undefined || (old?.hash === next.hash && old?.file === next.file)) return [];
+  return next !== undefined && (old?.hash !== next.hash || old?.file !== next.file);
+}
+
+/** Whether a server reads its own bucket, which `rollBackTo` needs. */
+export function mayRollBack({ containers }: SetView): boolean {
+  return containers.some(({ container, init }) => !init && container.name === FETCH_CONTAINER);
+}
+
+function rollbackHazards(before: SetView, after: SetView): FieldChange[] {
+  if (!startsRollback(before, after)) return [];
+  const [old, next] = [rollbackOf(before), rollbackOf(after)!];
   const effect =
     old?.file === next.file
       ? `rollBackTo has another attempt, so it replaces the data of the server with ${next.file} again, unless that number has been used before`
@@ -101,7 +114,13 @@ function bucketFolderOf(pod: Json): string | undefined {
   return text(variables.find((variable) => variable?.name === 'BUCKET')?.value);
 }
 
-function hasRestore({ object, all, namespace, name }: SetView): boolean {
+/** Whether the `restoreFrom` of a server copies a running server. */
+export function isCopy({ all, namespace, name }: SetView): boolean {
+  const containers = all.find('Deployment', namespace, restoreName(name))?.spec?.template?.spec?.containers;
+  return list(containers).some((container) => container?.name === COPY_CONTAINER);
+}
+
+export function hasRestore({ object, all, namespace, name }: SetView): boolean {
   if (all.find('ConfigMap', namespace, recoveryName(name))?.data?.RESTORE_SOURCE !== undefined) return true;
   return list(object.spec?.template?.spec?.initContainers).some((container) => container?.name === FETCH_CONTAINER);
 }

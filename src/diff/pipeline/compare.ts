@@ -19,6 +19,7 @@ import { reportDeployments } from '../objects/deployments';
 import { reportHeldPodFiles } from '../objects/held-pod-files';
 import { reportHelmKeeping } from '../objects/helm-keeping';
 import { reportImmutableObjects } from '../objects/immutable-objects';
+import { reportLeftoverClaims } from '../objects/leftover-claims';
 import { reportRemovedDependencies, reportRemovedVolumes } from '../objects/needed-objects';
 import { reportRemoved, reportRemovedNamespaces, reportRenamedClaim } from '../objects/removed';
 import { renamedClaims } from '../objects/renamed-claims';
@@ -71,6 +72,7 @@ export function compare(before: readonly Json[], after: readonly Json[], options
   reportSharedQuorums(renderings, results);
   reportSqlServers(renderings, results);
   reportServerBackups(renderings, results);
+  reportLeftoverClaims(renderings, results);
   reportRemovedNamespaces(renderings, results);
   reportRemovedVolumes(renderings, results);
   reportClusterDns(renderings, results);

@@ -10,8 +10,9 @@ const OF_RULES: ReadonlyMap<string, string> = new Map(
     'diff-backups-removed': 'the server is no longer backed up',
     'diff-backups-suspended': 'the backups are suspended',
     'diff-claim': 'an immutable field of a PVC changes',
-    'diff-claim-exists': 'a PVC that should be filled from a snapshot already exists',
+    'diff-claim-exists': 'a PVC that should be filled from a snapshot, a backup or another server already exists',
     'diff-claim-removed': 'a PVC is renamed, or removed from the manifests',
+    'diff-claim-reused': 'a pod may start with the old data of a PVC that was left behind',
     'diff-data-deleted': 'a new command deletes the data',
     'diff-data-ephemeral': 'a restart erases the only copy of the data',
     'diff-data-format': 'the new version or image cannot open the existing data',
@@ -54,6 +55,7 @@ const OF_RULES: ReadonlyMap<string, string> = new Map(
     'diff-sts-removed': 'the StatefulSet is removed',
     'diff-sts-rename': 'the StatefulSet gets a new name',
     'diff-template': 'the pod template changes',
+    'diff-update-waits': 'the update waits for a pod that is not ready, until you delete that pod',
     'diff-volume-source': 'the volume keeps its default emptyDir beside the new source',
   }),
 );

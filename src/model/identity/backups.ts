@@ -13,6 +13,14 @@ export function recoveryName(set: string): string {
   return `${set}-recovery`;
 }
 
+/** The name of the Deployment that serves the data of `restoreFrom`, and of its Service and NetworkPolicy. */
+export function restoreName(set: string): string {
+  return `${set}-restore`;
+}
+
+/** The container of that Deployment that dumps the source of `RestoreSource.fromServer()`. */
+export const COPY_CONTAINER = 'copy';
+
 /** The port at which the pod of `restoreFrom` serves the data to the members. */
 export const TRANSFER_PORT = 8080;
 

@@ -4,7 +4,7 @@ import { addRecovery, hasRecovery } from './recovery';
 import { recoveryProblems } from './recovery-problems';
 import { type Receipt, addReceipt } from './restore-receipt';
 import { type CopyMethod, copyContainer } from './server-copy';
-import { FETCH_CONTAINER, TRANSFER_PORT } from '../../../model/identity/backups';
+import { FETCH_CONTAINER, TRANSFER_PORT, restoreName } from '../../../model/identity/backups';
 import type * as kube from '../../../workload/renderers/kubernetes';
 import type { RestoreSource } from '../../restore-source';
 import { BUSYBOX, environment, script } from '../containers';
@@ -61,7 +61,7 @@ function destinationsOf(set: ServerSet, { inBucket, server, download }: RestoreS
 }
 
 function transferAddress(set: ServerSet): string {
-  return `${set.serviceHost(`${set.name}-restore`)}:${TRANSFER_PORT}`;
+  return `${set.serviceHost(restoreName(set.name))}:${TRANSFER_PORT}`;
 }
 
 /** The container that serves or fetches the backup, depending on `args[0]`. */
@@ -122,7 +122,7 @@ function servingTemplate(
 }
 
 function addDeployment(set: ServerSet, template: kube.PodTemplateSpec): void {
-  const name = `${set.name}-restore`;
+  const name = restoreName(set.name);
   const matchLabels = helperLabels(set, 'restore');
   const ports: kube.NetworkPolicyPort[] = [{ port: TRANSFER_PORT }];
   set.addObject(

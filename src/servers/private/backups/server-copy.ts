@@ -1,5 +1,6 @@
 import * as kplus from 'cdk8s-plus-28';
 import { sourceVersionCheck } from './copy-warnings';
+import { COPY_CONTAINER } from '../../../model/identity/backups';
 import type { DeclarationProblem } from '../../../workload/validation/problem';
 import type { SourceServerOptions } from '../../restore-source';
 import { environment, script } from '../containers';
@@ -27,7 +28,12 @@ export function copyContainer(
 ): kplus.ContainerProps {
   const problems = [...addressProblems(set, source), ...loginProblems(source), ...contentProblems(set, source, method)];
   set.report(...problems);
-  const container = { name: 'copy', image: set.image, command: script('copy.sh'), volumeMounts: set.mounts.scripts };
+  const container = {
+    name: COPY_CONTAINER,
+    image: set.image,
+    command: script('copy.sh'),
+    volumeMounts: set.mounts.scripts,
+  };
   if (problems.length > 0) return container;
 
   const { host, port, user, credentials, databases, tls, caSecretName, allowWriters } = source;
