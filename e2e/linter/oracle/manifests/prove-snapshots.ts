@@ -60,9 +60,9 @@ class Orders {
     await this.shell.succeed(`kubectl -n ${this.namespace} rollout status statefulset/orders --timeout=${LIMIT}s`);
   }
 
-  public async runPage(block: string): Promise<void> {
+  public async runPage(block: string, page = PAGE): Promise<void> {
     await ensureNamespace(this.cluster.plane.client, this.namespace);
-    await this.shell.succeed(filledIn(pageBlock(PAGE, block), this.namespace, {}));
+    await this.shell.succeed(filledIn(pageBlock(page, block), this.namespace, {}));
   }
 
   /** The objects that are not being deleted, as the API server has them now. */
@@ -131,7 +131,7 @@ const CASES: ReadonlyArray<readonly [description: string, run: (orders: Orders) 
       deepStrictEqual([await orders.sources(), await orders.list('pods')], [RESTORED, []]);
       await orders.apply(PRUNE);
       const before = await orders.uids();
-      await orders.runPage('keep-claims');
+      await orders.runPage('keep-claims', '../reference/volume-snapshots.md');
       await orders.synth().apply(PRUNE);
       deepStrictEqual(await orders.uids(), before);
     },
