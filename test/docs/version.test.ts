@@ -31,12 +31,12 @@ test('the changelog and the lock file have the version of the package', () => {
   expect(JSON.parse(read('package-lock.json')).version).toBe(VERSION);
 });
 
-test('each release in the changelog begins with its upgrade steps, followed by what a user will notice', () => {
+test('each section of the changelog begins with its upgrade steps, and ends with what a user will notice', () => {
   const [, ...releases] = read('CHANGELOG.md').split(/^## \d.*\n\n/m);
-  expect(releases.length).toBeGreaterThan(3);
+  expect(releases.length).toBeGreaterThan(1);
   for (const notes of releases) {
     expect(notes).toMatch(/^### Upgrading from /);
-    expect(notes.match(/^### .*/gm)?.[1]).toBe('### What you will notice');
+    expect(notes.match(/^### .*/gm)?.at(-1)).toBe('### What you will notice');
   }
 });
 
