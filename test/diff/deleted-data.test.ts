@@ -364,6 +364,11 @@ describe('a deletion that a marker file keeps from running again', () => {
     `seeded() { test -e MARKER; }\nif seeded; then exit 0; fi\n${WIPE}`,
     `case "$(cat MARKER)" in done) exit 0;; esac\n${WIPE}`,
     `cat MARKER | grep -q done && exit 0\n${WIPE}`,
+    `FILE=MARKER\nif ls $FILE; then exit 0; fi\n${WIPE}`,
+    `grep -q fresh MARKER || exit 1\n${WIPE}`,
+    `once() { if [ -e "$1" ]; then exit 0; fi; }\nonce MARKER\n${WIPE}`,
+    `seed() { [ -e "$1" ] && return; ${WIPE}; }\nseed MARKER`,
+    `case "$(readlink /current)" in MARKER|none) exit 0;; esac\n${WIPE}`,
   ];
   const init = (script: string, marker = '/data/.first') =>
     withInit(script.replace('MARKER', marker), { mountPath: '/data' });
@@ -416,11 +421,40 @@ describe('a deletion that a marker file keeps from running again', () => {
     [1, '[ -e "$VALUE" ] && exit 0; rm -rf $PGDATA', '/first', '/second'],
     [1, 'if [ "$VALUE" = true ]; then rm -rf $PGDATA; fi', 'false', 'true'],
     [0, 'if [ "$VALUE" = true ]; then rm -rf $PGDATA; fi', 'true', 'false'],
+    [1, 'grep -q "$VALUE" /version && exit 0; rm -rf $PGDATA', '1', '2'],
+    [1, 'seeded() { [ -e "$1" ]; }; seeded $VALUE && exit 0; rm -rf $PGDATA', '/first', '/second'],
     [0, '[ -z "$VALUE" ] && exit 1; [ -e /reset ] && rm -rf $PGDATA', 'one', 'other'],
     [0, 'pg_isready -h "$VALUE" || exit 1; [ -e /reset ] && rm -rf $PGDATA', 'one', 'other'],
   ])('has %i hazards in %j if the variable changes from %s to %s', (count, script, from, to) => {
     const [old, next] = [from, to].map((VALUE) => running(script, { ...POSTGRES, env: { PGDATA: DATA, VALUE } }));
     expect(hazardsOf(old, next)).toHaveLength(count);
+  });
+
+  test.each([
+    ['if $VALUE; then rm -rf $PGDATA; fi', 'false', 'true'],
+    ['[ "$VALUE" ] && rm -rf $PGDATA', '', 'yes'],
+    ['[ "$VALUE" -eq 1 ] && rm -rf $PGDATA', '0', '1'],
+    ['[ "$VALUE" -ne 0 ] && rm -rf $PGDATA', '0', '1'],
+    ['[[ -d /seed && "$VALUE" == true ]] && rm -rf $PGDATA', 'false', 'true'],
+    ['case "$VALUE" in true|yes) rm -rf $PGDATA;; esac', 'false', 'true'],
+  ])('is a hazard if the flag in %j is turned on, but not if it is turned off', (script, ...values) => {
+    const [off, on] = values.map((VALUE) => running(script, { ...POSTGRES, env: { PGDATA: DATA, VALUE } }));
+    expect(hazardsOf(off, on)).toMatchObject([{ message: expect.stringContaining('through a variable') }]);
+    expect(hazardsOf(on, off)).toEqual([]);
+  });
+
+  test.each([
+    ['the URL of a download', 'wget -O /tmp/seed https://example.com/NUMBER.tgz || exit 1'],
+    ['the limit of a waiting loop', 'until nc -z db 5432; do i=$((i+1)); [ $i -gt NUMBER ] && exit 1; done'],
+  ])('is no hazard if only %s changes', (_, step) => {
+    const [old, next] = ['30', '60'].map(
+      (number) => `[ -e MARKER ] && exit 0\n${step.replace('NUMBER', number)}\n${WIPE}`,
+    );
+    expect(countBetween(old, next)).toBe(0);
+  });
+
+  test('is a hazard if a step that had to succeed first is removed', () => {
+    expect(countBetween(`pg_isready -h primary || exit 1\n${WIPE}`, WIPE)).toBe(1);
   });
 
   test('is accepted anew for each marker, while a new command has the same id with and without an early exit', () => {

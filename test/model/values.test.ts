@@ -622,7 +622,6 @@ describe('the shell script parser', () => {
       ['c', 'if', true],
       ['d', 'if', false],
       ['e', 'if', false],
-      ['y', 'case', false],
       ['f', 'case', false],
       ['g', 'case', false],
       ['h', 'braces', false],

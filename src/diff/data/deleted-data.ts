@@ -183,12 +183,14 @@ function hazardOfGuards(loss: Loss, oldLosses: readonly Loss[], folder: DataFold
   const old = oldLosses.find((each) => commandOf(each) === commandOf(loss)) ?? oldLosses[0];
   const edit = { ...editOf(deletion), from: valueAt(old.deletion.source.object, old.deletion.source.path) };
   const isScriptEdited = typeof edit.to === 'string' && typeof edit.from === 'string' && edit.from !== edit.to;
+  const where = isScriptEdited ? '' : ' through a variable or another script';
+  const editedLines = isHidden(old.deletion) ? ofCommand.causes : [edit];
   return {
     ...ofCommand,
     message:
-      `${command} ${effectOf(loss, folder)}, and a condition that has kept it from running is changed or removed; ` +
+      `${command} ${effectOf(loss, folder)}, and a condition that has kept it from running is changed or removed${where}; ` +
       `keep the condition, or ${MAKE_SURE}`,
-    causes: isScriptEdited && !isHidden(old.deletion) ? [edit] : ofCommand.causes,
+    causes: isScriptEdited ? editedLines : [],
   };
 }
 

@@ -13,7 +13,7 @@ const OF_RULES: ReadonlyMap<string, string> = new Map(
     'diff-claim-exists': 'a PVC that should be filled from a snapshot, a backup or another server already exists',
     'diff-claim-removed': 'a PVC is renamed, or removed from the manifests',
     'diff-claim-reused': 'a pod may start with the old data of a PVC that was left behind',
-    'diff-data-deleted': 'a new command deletes the data',
+    'diff-data-deleted': 'a command that deletes the data is new, or one of its conditions changes',
     'diff-data-ephemeral': 'a restart erases the only copy of the data',
     'diff-data-format': 'the new version or image cannot open the existing data',
     'diff-data-moved': 'the data directory, its mount or its volume changes',

@@ -6,6 +6,8 @@ type Guard = string | { readonly not: Guards };
 /** Guards that must all hold. */
 export type Guards = readonly Guard[];
 
+const INTEGER = /^-?\d+$/;
+
 export const ALWAYS: Guards = [];
 export const NEVER: Guards = [{ not: ALWAYS }];
 
@@ -29,6 +31,11 @@ export function includesAll(guards: Guards, others: Guards): boolean {
   return others.every((guard) => texts.has(JSON.stringify(guard)));
 }
 
+/** The same guards, with another text for each command. */
+export function withCommands(guards: Guards, change: (command: string) => string): Guards {
+  return guards.map((guard) => (typeof guard === 'string' ? change(guard) : { not: withCommands(guard.not, change) }));
+}
+
 /** When a command succeeds. A test is the same with `[`, `[[` and `test`, and its result is known if it compares constants. */
 export function successOf(words: readonly string[]): Guards {
   if (words[0] === '!') return not(successOf(words.slice(1)));
@@ -42,14 +49,25 @@ export function isTest(words: readonly string[]): boolean {
   return /^(test|\[\[?)$/.test(words.find((word) => word !== '!') ?? '');
 }
 
+/** When a `case` enters the branch with these patterns. It never does if its word and the patterns are different constants. */
+export function matchOf(word: string, patterns: string): Guards {
+  const isConstant = /^[\w.-]*$/.test(word) && /^[\w. -]+$/.test(patterns);
+  return isConstant && !patterns.split(' ').includes(word) ? NEVER : [`case ${word} in ${patterns}`];
+}
+
 function resultOfTest(operands: readonly string[]): Guards {
   const [first, second, third] = operands;
   const isConstant = !operands.some((operand) => /[$`*?[]/.test(operand));
   const constant = (holds: boolean): Guards => (holds ? ALWAYS : NEVER);
   if (first === '!' && operands.length <= 4) return not(resultOfTest(operands.slice(1)));
+  if (operands.length === 1) return resultOfTest(['-n', first]);
   if (operands.length === 2 && first === '-z') return not(resultOfTest(['-n', second]));
   if (operands.length === 2 && first === '-n' && isConstant) return constant(second !== '');
   if (operands.length === 3 && second === '!=') return not(resultOfTest([first, '=', third]));
+  if (operands.length === 3 && second === '-ne') return not(resultOfTest([first, '-eq', third]));
+  if (operands.length === 3 && second === '-eq' && INTEGER.test(first) && INTEGER.test(third)) {
+    return constant(Number(first) === Number(third));
+  }
   if (operands.length === 3 && second === '==') return resultOfTest([first, '=', third]);
   if (operands.length === 3 && second === '=' && isConstant) return constant(first === third);
   return [`test ${operands.join(' ')}`];

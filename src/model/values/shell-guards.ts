@@ -1,7 +1,18 @@
 // Works out what must hold for a script to reach a command, whether the script says so with a condition around the
 // command, with an earlier exit, or with a variable or a function in between.
 import { append } from './collections';
-import { ALWAYS, type Guards, NEVER, either, isTest, not, successOf } from './guards';
+import {
+  ALWAYS,
+  type Guards,
+  NEVER,
+  either,
+  includesAll,
+  isTest,
+  matchOf,
+  not,
+  successOf,
+  withCommands,
+} from './guards';
 import { PREPARATION, commandsIn, endsScript, isAssertion, isChained } from './shell-conditions';
 import { ancestors, isCommand } from './shell-failures';
 import type { Block, Command, ScriptItem } from './shell-script';
@@ -14,13 +25,18 @@ const DECLARES = /^(export|readonly|local|declare|typeset)$/;
 const VARIABLE = /\$(?:(\w+)|\{(\w+)(?::?[-=]([^{}]*))?\})/g;
 const REDIRECTION = /^[\d&]?>/;
 const LOOPS: ReadonlyArray<Block['kind']> = ['for', 'while', 'until'];
+/** The programs with which a script looks for a marker. The variables of others, such as a host, often change harmlessly. */
+const LOOKS_AT_FILES = /^(\/[\w/]+\/)?(cat|cmp|diff|[ef]?grep|find|head|ls|mkdir|stat|tail)$/;
 /** The limits keep variables that double their length, and functions that call each other, from taking long. */
 const LONGEST_VALUE = 1000;
+const LONGEST_GUARD = 10_000;
 const MOST_CALLS = 200;
 
 export class ScriptGuards {
-  /** The words of each command without their quotes. Those of a test or a `case` have the values of their variables. */
+  /** The words of each command without their quotes. Those of a check or a `case` have the values of their variables. */
   private readonly words = new Map<ScriptItem, readonly string[]>();
+  /** The arguments of each command, with the values of their variables. */
+  private readonly args = new Map<Command, readonly string[]>();
   private readonly functions = new Map<string | undefined, Block>();
   private readonly calls = new Map<string, Command[]>();
   /** The functions without an exit, such as one for logging. Their calls do not count towards the limit. */
@@ -33,14 +49,21 @@ export class ScriptGuards {
     variables: Variables,
   ) {
     const values = new Map(variables);
+    let isInBrackets = false;
     for (const command of commands) {
       append(this.calls, command.words[0], command);
       for (const block of ancestors(command)) {
         if (block.kind === 'function') this.functions.set(block.name, block);
         if (block.kind === 'case' && !this.words.has(block)) this.words.set(block, expanded(block.header, values));
       }
-      const words = command.words.filter((word) => !REDIRECTION.test(word));
-      this.words.set(command, isTest(words) ? expanded(words, values) : words.map(unquoted));
+      // The parser splits `[[ a && b ]]` into two commands, of which the second is a test too.
+      const words: string[] = [...(isInBrackets ? ['[['] : []), ...command.words].filter(
+        (word) => !REDIRECTION.test(word),
+      );
+      isInBrackets = words.includes('[[') && !words.includes(']]');
+      const withValues = expanded(words, values);
+      this.words.set(command, isCheck(words, withValues) ? withValues : words.map(unquoted));
+      this.args.set(command, withValues.slice(programAt(words) + 1));
       this.assign(command, values);
     }
   }
@@ -51,22 +74,38 @@ export class ScriptGuards {
     const own = this.toReachWithin(command, body);
     const calls = body?.name === undefined ? [] : (this.calls.get(body.name) ?? []);
     if (calls.length === 0 || this.callsLeft-- <= 0) return own;
-    return [...own, ...calls.map((call) => this.toReach(call)).reduce(either)];
+    return calls.map((call): Guards => [...this.withArguments(own, call), ...this.toReach(call)]).reduce(eitherCall);
   }
 
   /** What must hold for a script that reads this one with `source` to go on afterwards. */
   toReturn(): Guards {
     const ofScript = this.commands.filter((command) => functionAround(command) === undefined);
-    return ofScript.flatMap((command) => not(this.exitAt(command)));
+    return ofScript.flatMap((command) => this.toGetPast(command));
   }
 
   private toReachWithin(command: Command, body: Block | undefined): Guards {
     const around = new Set(ancestors(command));
     const earlier = this.commands.slice(0, command.order).filter((each) => functionAround(each) === body);
-    const ends = earlier.map((each) =>
-      leavesOneOf(each, around) ? this.conditionsOf(each) : this.exitAt(each, around),
-    );
-    return [...this.conditionsOf(command), ...ends.flatMap(not)];
+    return [...this.conditionsOf(command), ...earlier.flatMap((each) => this.toGetPast(each, around))];
+  }
+
+  /** What must hold for the script to go on after a command. */
+  private toGetPast(command: Command, around?: ReadonlySet<Block>): Guards {
+    if (around !== undefined && leavesOneOf(command, around)) return not(this.conditionsOf(command));
+    if (!isErrorExit(command)) return not(this.exitAt(command, around));
+    const isTimeOut = ancestors(command).some((block) => /^(while|until)$/.test(block.kind) && !around?.has(block));
+    // A loop that gives up waiting does not decide whether the data is still needed.
+    if (isTimeOut) return ALWAYS;
+    // `wget URL || exit 1` protects the data just as well with another URL.
+    return not(this.exitAt(command, around)).map((guard) => (typeof guard === 'string' ? asStep(guard) : guard));
+  }
+
+  /** The guards of a function for one of its calls. */
+  private withArguments(guards: Guards, call: Command): Guards {
+    const args = this.args.get(call) ?? [];
+    const withValues = (command: string): string =>
+      command.replace(/\$([1-9])/g, (whole, position) => args[position - 1] ?? whole).slice(0, LONGEST_GUARD);
+    return withCommands(guards, (command) => (hasCheck(command) ? withValues(command) : command));
   }
 
   /**
@@ -86,7 +125,7 @@ export class ScriptGuards {
     if (called === undefined || this.alwaysReturning.has(called) || this.callsLeft-- <= 0) return NEVER;
     const goesOn = commandsIn(called).flatMap((each) => not(this.exitAt(each)));
     if (goesOn.length === 0) this.alwaysReturning.add(called);
-    return [...this.conditionsOf(command), ...not(goesOn)];
+    return [...this.conditionsOf(command), ...not(this.withArguments(goesOn, command))];
   }
 
   /** The conditions around an item and in front of it, up to the function or the script that it is in. */
@@ -103,7 +142,7 @@ export class ScriptGuards {
   }
 
   private toEnterBranch({ branch }: ScriptItem, block: Block, earlier: readonly ScriptItem[]): Guards {
-    if (block.kind === 'case') return [`case ${this.words.get(block)?.join(' ')} in ${unquoted(branch)}`];
+    if (block.kind === 'case') return matchOf(this.words.get(block)?.join(' ') ?? '', unquoted(branch));
     const conditions = conditionListsIn(earlier).map((items) => this.successOfList(items));
     const isAfterSuccess = branch !== 'else' && block.kind !== 'until';
     const succeeded = isAfterSuccess ? (conditions.pop() ?? ALWAYS) : ALWAYS;
@@ -133,7 +172,9 @@ export class ScriptGuards {
     const isPreparation = words[0] === 'cd' || PREPARATION.test(`${words.join(' ')} &&`);
     if (isPreparation && item.after === '&&') return ALWAYS;
     const called = this.functions.get(words.find((word) => word !== '!'));
-    return successOf(called === undefined ? words : [...words, ...this.wordsOf([called])]);
+    return called === undefined
+      ? successOf(words)
+      : this.withArguments(successOf([...words, ...this.wordsOf([called])]), item);
   }
 
   private wordsOf(items: readonly ScriptItem[]): string[] {
@@ -154,6 +195,37 @@ export class ScriptGuards {
       values.set(name, (isCertain ? value : uncertain).slice(0, LONGEST_VALUE));
     }
   }
+}
+
+function programAt(words: readonly string[]): number {
+  return words.findIndex((word) => word !== '!');
+}
+
+/** Whether a command is a test, looks at files, or is a variable with the value true or false. */
+function isCheck(words: readonly string[], withValues: readonly string[]): boolean {
+  const program = withValues[programAt(words)] ?? '';
+  return isTest(words) || LOOKS_AT_FILES.test(program) || program === 'true' || program === 'false';
+}
+
+/** Whether the text of a guard has a check in it, which may be part of a pipeline or of a function. */
+function hasCheck(command: string): boolean {
+  return command.split(' ').some((word) => word === 'case' || isTest([word]) || LOOKS_AT_FILES.test(word));
+}
+
+/** A step that only has to succeed is known by its program. */
+function asStep(command: string): string {
+  return hasCheck(command) ? command : command.split(' ')[0];
+}
+
+function isErrorExit({ words: [program, code = ''] }: Command): boolean {
+  return program === 'exit' && /^[1-9]/.test(code);
+}
+
+/** What holds for one call of a function or another. The guards that they share stay comparable one by one. */
+function eitherCall(one: Guards, other: Guards): Guards {
+  const isShared = (guard: Guards[number]): boolean => includesAll(one, [guard]) && includesAll(other, [guard]);
+  const ownOf = (guards: Guards): Guards => guards.filter((guard) => !isShared(guard));
+  return [...one.filter(isShared), ...either(ownOf(one), ownOf(other))];
 }
 
 /** The conditions of an `if` and of each `elif`, or that of a loop. */

@@ -4,7 +4,7 @@ export interface ScriptItem {
   readonly outer?: Block;
   /** Whether the command is part of the condition of a loop or an `if`. */
   readonly inCondition: boolean;
-  /** `else` in that part of an `if`, the pattern in a `case`, and otherwise empty. */
+  /** `else` in that part of an `if`, the patterns in a `case` with spaces between them, and otherwise empty. */
   readonly branch: string;
   /** The operator before the command: empty, `;`, a newline, `&&`, `||`, `|` or `&`. */
   readonly before: string;
@@ -184,6 +184,8 @@ class ScriptReader {
 
   operator(operator: string): void {
     if (operator === '(') return this.pattern && this.block.kind === 'case' ? undefined : this.parenthesis();
+    // In a pattern such as `yes|true`, the bar is no pipe.
+    if (operator === '|' && this.pattern && this.block.kind === 'case') return;
     if (operator === ';;') {
       this.operator(';');
       this.pattern = true;
@@ -281,6 +283,7 @@ class ScriptReader {
 
   private leave(): void {
     finalOf(this.block);
+    this.pattern = false;
     this.condition = this.block.inCondition;
     this.branch = this.block.branch;
     this.block = this.block.outer!;
