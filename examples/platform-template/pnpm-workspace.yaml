@@ -1,4 +1,6 @@
 # Only pnpm reads this file.
+packages:
+  - .
 allowBuilds:
   "@parcel/watcher": false
   "@swc/core": false

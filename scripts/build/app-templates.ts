@@ -146,13 +146,18 @@ function tsconfig(): string {
   return JSON.stringify({ ...config, compilerOptions }, undefined, 2);
 }
 
+/** pnpm 9 refuses to run if this file has no `packages`. */
+function pnpmSettings(): string {
+  return `# Only pnpm reads this file.\n${stringify({ packages: ['.'], allowBuilds: DENIED_SCRIPTS })}`;
+}
+
 function cdk8sAppText(): string {
   const texts = [
     ['cdk8s.yaml', read(join(CDK8S, 'cdk8s.yaml')).replace(/^app: .*/m, `app: ${APP_COMMAND}`)],
     ['tsconfig.json', tsconfig()],
     ['jest.config.js', read(join(CDK8S, 'jest.config.js')).replace('"ts-jest"', JEST_TRANSFORM)],
     ['package.json', manifest()],
-    ['pnpm-workspace.yaml', `# Only pnpm reads this file.\n${stringify({ allowBuilds: DENIED_SCRIPTS })}`],
+    ['pnpm-workspace.yaml', pnpmSettings()],
   ];
   return `// Written from the app of \`cdk8s init\`. Do not edit: run ${COMMAND}
 

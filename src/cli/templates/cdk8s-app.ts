@@ -93,6 +93,8 @@ imports:
 }
 `,
   'pnpm-workspace.yaml': `# Only pnpm reads this file.
+packages:
+  - .
 allowBuilds:
   "@parcel/watcher": false
   "@swc/core": false

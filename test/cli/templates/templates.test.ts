@@ -73,8 +73,12 @@ describe('the app that init writes', () => {
     const [, shown] = /```yaml\n(allowBuilds:[^`]*)```/.exec(read('docs/reference/app-tools.md'))!;
     const { allowBuilds } = parse(shown);
     expect(allowBuilds).toMatchObject({ '@parcel/watcher': false, '@swc/core': false, 'esbuild': false });
-    expect(parse(texts()['pnpm-workspace.yaml'])).toEqual({ allowBuilds });
+    expect(parse(texts()['pnpm-workspace.yaml']).allowBuilds).toEqual(allowBuilds);
     expect(JSON.parse(texts()['package.json']).allowScripts).toEqual(allowBuilds);
+  });
+
+  test('lists itself as the only package of its workspace, without which pnpm 9 refuses to run', () => {
+    expect(parse(texts()['pnpm-workspace.yaml']).packages).toEqual(['.']);
   });
 
   test('uses the same versions of actions as the workflows of this repository and the guide', () => {
