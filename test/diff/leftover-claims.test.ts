@@ -58,7 +58,7 @@ const claim = (name: string, phase = 'Bound', namespace = 'prod'): Json => ({
 /** What `kubectl get` prints for these manifests, with the PVC of the server `old` and further ones. */
 function live(objects: Json[], ...claims: Json[]): Json[] {
   const all = [...objects, claim('data-old-0'), ...claims];
-  return all.map((object) => ({ ...object, metadata: { ...object.metadata, uid: '1' } }));
+  return all.map((object) => ({ ...object, metadata: { uid: '1', ...object.metadata } }));
 }
 
 function verdicts(old: Json[], next: Json[]): string[] {
@@ -127,6 +127,16 @@ describe('an added server', () => {
         'and does not load restoreFrom; delete the PVC only if you no longer need its data; ' +
         `the steps are in ${MANUAL}/guides/recovery.md#restore-with-restorefrom`,
     ]);
+  });
+
+  test('needs another acceptance for the PVC that another attempt has left', () => {
+    const acceptances = ['first', 'first', 'second'].map((uid) => {
+      const leftover = claim('data-db-0');
+      leftover.metadata.uid = uid;
+      const { changes } = compare(live(without, leftover), withCopy, { minor: 34 });
+      return changes.find(({ ruleId }) => ruleId === 'diff-claim-exists')!.accept!.annotation;
+    });
+    expect([acceptances[1] === acceptances[0], acceptances[2] === acceptances[0]]).toEqual([true, false]);
   });
 
   test('without restoreFrom is meant to use an existing PVC', () => {

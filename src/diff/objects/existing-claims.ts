@@ -6,8 +6,9 @@ import { append } from '../../model/values/collections';
 import { nameOf } from '../engine/object-names';
 import type { Renderings } from '../engine/renderings';
 
-interface MemberClaim {
+export interface MemberClaim {
   readonly name: string;
+  readonly uid?: string;
   readonly ordinal: number;
 }
 
@@ -22,7 +23,7 @@ export class ExistingClaims {
     for (const claim of this.areKnown ? renderings.before.all.ofKind('PersistentVolumeClaim') : []) {
       const [name, prefix, ordinal] = /^(.+)-(\d+)$/.exec(nameOf(claim)) ?? [];
       if (name === undefined || claim.status?.phase === 'Pending') continue;
-      const member = { name, ordinal: Number(ordinal) };
+      const member = { name, uid: claim.metadata.uid, ordinal: Number(ordinal) };
       // A manifest without a namespace can be applied to any.
       for (const namespace of new Set([namespaceOf(claim), ''])) {
         append(this.byPrefix, claimKey(namespace, prefix), member);
@@ -30,10 +31,10 @@ export class ExistingClaims {
     }
   }
 
-  /** The names of a StatefulSet's PVCs with the wanted ordinals. */
-  of(set: SetView, isWanted: (ordinal: number) => boolean): string[] {
+  /** A StatefulSet's PVCs with the wanted ordinals. */
+  of(set: SetView, isWanted: (ordinal: number) => boolean): MemberClaim[] {
     const prefixes = set.claims.map((_, index) => claimPrefix(set.claimNameAt(index), set.name));
     const claims = prefixes.flatMap((prefix) => this.byPrefix.get(claimKey(set.namespace, prefix)) ?? []);
-    return claims.filter(({ ordinal }) => isWanted(ordinal)).map(({ name }) => name);
+    return claims.filter(({ ordinal }) => isWanted(ordinal));
   }
 }

@@ -1,10 +1,10 @@
 // A revert or a scale-down leaves the members' PVCs behind, and a later pod of the same name starts with their old data.
-import { ExistingClaims } from './existing-claims';
+import { ExistingClaims, type MemberClaim } from './existing-claims';
 import { hasRestore, isCopy, mayRollBack, startsRollback } from './server-backups';
 import { CLASS_ANNOTATION } from '../../model/identity/labels';
 import type { SetView } from '../../model/objects/set-view';
 import { manualPage } from '../../text/manual';
-import { type Classification, hazard, none, ofWholeObject } from '../engine/change';
+import { type Classification, type FieldChange, hazard, none, ofWholeObject } from '../engine/change';
 import { filledIn } from '../engine/filled-in';
 import type { Renderings } from '../engine/renderings';
 import { ordinalsOnlyIn } from '../engine/restarts';
@@ -17,6 +17,8 @@ const DISCARD_A_COPY = manualPage('guides/copying.md#discard-a-copy');
 const RESTORE_FROM = manualPage('guides/recovery.md#restore-with-restorefrom');
 const AFTER_ROLLBACK = manualPage('guides/recovery.md#the-pvcs-of-removed-members');
 
+type Verdict = Classification & Pick<FieldChange, 'identity'>;
+
 /** Reports the changes after which a server class may start with the data of an earlier attempt. */
 export function reportLeftoverClaims(renderings: Renderings, results: Results): void {
   const { before, after, paired } = renderings;
@@ -27,7 +29,7 @@ export function reportLeftoverClaims(renderings: Renderings, results: Results): 
     const server: SetView = newSet ?? oldSet;
     if (server.annotations[CLASS_ANNOTATION] === undefined || server.claims.length === 0) continue;
 
-    let verdict: Classification | undefined;
+    let verdict: Verdict | undefined;
     if (oldSet === undefined) {
       verdict = judgeAddedServer(newSet, existing, renderings);
     } else if (newSet === undefined) {
@@ -39,7 +41,7 @@ export function reportLeftoverClaims(renderings: Renderings, results: Results): 
   }
 }
 
-function judgeAddedServer(set: SetView, existing: ExistingClaims, renderings: Renderings): Classification | undefined {
+function judgeAddedServer(set: SetView, existing: ExistingClaims, renderings: Renderings): Verdict | undefined {
   if (!hasRestore(set) || onlySeemsNew(set, renderings)) return undefined;
   if (!existing.areKnown) {
     const message = `if the PVC ${firstClaimOf(set)} is left from an earlier attempt, the server uses it as it is`;
@@ -48,7 +50,9 @@ function judgeAddedServer(set: SetView, existing: ExistingClaims, renderings: Re
   const leftovers = existing.of(set, (ordinal) => ordinal >= set.start && ordinal <= set.last);
   if (leftovers.length === 0) return undefined;
   const message = `the cluster already has ${claimsNamed(leftovers)}, and the server uses an existing PVC as it is`;
-  return withAdviceOnDiscarding(set, hazard('diff-claim-exists', message));
+  // An acceptance that stays in the code must not cover the PVCs that a later attempt leaves.
+  const identity = { what: 'leftover PVCs', values: leftovers.map(({ uid }) => uid) };
+  return { ...withAdviceOnDiscarding(set, hazard('diff-claim-exists', message)), identity };
 }
 
 /** If the StatefulSets were not read from the cluster, a server's Service shows that it is running. */
@@ -109,6 +113,7 @@ function firstClaimOf(set: SetView): string {
   return claimOf(set, set.start);
 }
 
-function claimsNamed(names: readonly string[]): string {
+function claimsNamed(claims: readonly MemberClaim[]): string {
+  const names = claims.map(({ name }) => name);
   return `${names.length === 1 ? 'the PVC' : 'the PVCs'} ${listed(names)}`;
 }
