@@ -12,7 +12,6 @@ import { Scenario } from '../scenario';
 import { filledIn, pageBlock } from '../servers/page-commands';
 import { PATIENCE } from '../servers/trial';
 
-const RECOVERY_PAGE = '../guides/recovery.md';
 const ABOUT_LEFTOVERS = ['diff-claim-exists', 'diff-claim-reused'];
 
 /** The fixed primary is what a server with one member keeps when it is scaled up. */
@@ -84,7 +83,7 @@ function scalesUpAfterRollback(id: string, subject: Subject): Scenario {
   return scenario(`second-scale-up-${id}`, subject, description, async (fixture) => {
     await rollBackAfterScaleDown(fixture);
     await assertVerdicts(fixture, SCALE_UP, 'diff-claim-reused');
-    await fixture.runPage('removed-members', RECOVERY_PAGE);
+    await fixture.runPage('removed-members', '../guides/recovery.md');
     await assertVerdicts(fixture, SCALE_UP);
     await fixture.apply(SCALE_UP);
     await fixture.whenAllHave('first', 'second');
@@ -100,15 +99,19 @@ async function restartBesideOldStandbys(context: Context): Promise<void> {
   await context.client.delete(context.path(`pods/${NAME}-0`));
 }
 
-/** @param values those of the block `roll-back` on the server's page */
-function forgetsClaims(id: string, subject: Subject, values: Record<string, string>): Scenario {
+/** @param keepPrimary runs the steps of the server's page that keep the primary's data */
+function forgetsClaims(
+  id: string,
+  subject: Subject,
+  keepPrimary: (fixture: BackupFixture) => Promise<unknown>,
+): Scenario {
   const description = `${subject.title} is scaled down, rolled back and scaled up with the old PVCs; the primary stops, and the steps that keep its data give every member the restored data`;
   return scenario(`forgotten-members-${id}`, subject, description, async (fixture) => {
     await rollBackAfterScaleDown(fixture);
     await fixture.apply(SCALE_UP);
     if (subject === POSTGRES) await restartBesideOldStandbys(fixture.context);
     await fixture.whenServerSays(/This primary takes no writes/);
-    await fixture.runPage('roll-back', `${id}.md`, values);
+    await keepPrimary(fixture);
     await fixture.whenAllHave('first', 'second');
     await fixture.write('third');
     await fixture.whenAllHave('first', 'second', 'third');
@@ -120,6 +123,10 @@ export const SECOND_ATTEMPTS: readonly Scenario[] = [
   repeatsMove('redis', REDIS),
   scalesUpAfterRollback('postgres', POSTGRES),
   scalesUpAfterRollback('redis', REDIS_WITHOUT_SENTINEL),
-  forgetsClaims('postgres', POSTGRES, { PODS: `${NAME}-1 ${NAME}-2` }),
-  forgetsClaims('redis', REDIS_WITHOUT_SENTINEL, { OLDER: `${NAME}-0` }),
+  forgetsClaims('postgres', POSTGRES, (fixture) =>
+    fixture.runPage('roll-back', 'postgres.md', { PODS: `${NAME}-1 ${NAME}-2` }),
+  ),
+  forgetsClaims('redis', REDIS_WITHOUT_SENTINEL, (fixture) =>
+    fixture.runPage('roll-back', 'redis.md', { OLDER: `${NAME}-0` }),
+  ),
 ];
