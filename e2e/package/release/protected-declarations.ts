@@ -8,7 +8,11 @@ import type { StatefulWorkloadProps } from '../../../src';
 const storage = Size.gibibytes(1);
 
 function addWebServer(lib: Library, chart: Chart, props: StatefulWorkloadProps, readOnly = false): void {
-  const workload = new lib.StatefulWorkload(chart, 'web', { podDefaults: lib.PodDefaults.baseline(), ...props });
+  const workload = new lib.StatefulWorkload(chart, 'web', {
+    replicas: 2,
+    podDefaults: lib.PodDefaults.baseline(),
+    ...props,
+  });
   const server = workload.addContainer({ image: 'nginx:1.29', ports: [{ name: 'web', number: 80 }] });
   workload.claim('www', { storage }).mount(server, '/usr/share/nginx/html', { readOnly });
   workload.addJob('warm-up', { command: ['curl', 'http://web'] });
