@@ -6,6 +6,7 @@ import { dnsBeforeReady } from './dns-before-ready';
 import { dnsNames } from './dns-names';
 import { drainCrowdedNode } from './drain-crowded-node';
 import { drainEveryNode } from './drain-every-node';
+import { goingBack } from './going-back';
 import { nestedMounts } from './nested-mounts';
 import { nodeLost } from './node-lost';
 import { onDelete } from './on-delete';
@@ -51,6 +52,7 @@ export const SCENARIOS: readonly Scenario[] = [
   imageFsGroup,
   peerServices,
   volumeGuide,
+  goingBack,
   drainEveryNode,
   drainCrowdedNode,
   nodeLost,
