@@ -13,7 +13,7 @@ export const REFUSED =
 /**
  * The first minor version that lets a request go down while the volume has not grown to it.
  *
- * @see kubernetes v1.37.3 pkg/features/kube_features.go (RecoverVolumeExpansionFailure); runs of v1.31.4 and v1.32.3
+ * @see the feature gate RecoverVolumeExpansionFailure; runs of Kubernetes v1.31.4 and v1.32.3
  */
 const LOWERS_REQUESTS = 32;
 
@@ -33,7 +33,7 @@ export function isGrowth({ from, to }: Pick<Resize, 'from' | 'to'>): boolean {
   return !isLess(to, from);
 }
 
-/** @see kubernetes v1.37.3 pkg/apis/core/validation/validation.go (ValidatePersistentVolumeClaimUpdate) */
+/** @see runs of Kubernetes v1.31.4, v1.32.3 and v1.34.3 */
 export function judgeResize(resize: Resize): Classification {
   if (resize.status?.phase !== undefined && resize.status.phase !== 'Bound') return judgeUnbound(resize);
   return isGrowth(resize) ? judgeGrowth(resize) : judgeLowerRequest(resize);

@@ -15,7 +15,7 @@ const PAGE = manualPage('guides/updates.md#if-an-update-does-not-go-on');
 /**
  * The warning for a StatefulSet whose new pod template would wait for a pod that is not ready.
  *
- * @see kubernetes v1.37.3 pkg/controller/statefulset/stateful_set_control.go (processReplica)
+ * @see runs of Kubernetes v1.31.4, v1.32.3 and v1.34.3
  */
 export function blockedUpdate({ old, next }: Update, renderings: Renderings, results: Results): FieldChange[] {
   const set = renderings.before.viewOf(old);
