@@ -69,6 +69,7 @@ describe('the facts about Immich and Paperless fail neither a synth nor check --
 describe.each([
   ['percona/percona-distribution-postgresql:17.6', 26, '/data/db'],
   ['timescale/timescaledb-ha:pg17', 1000, '/home/postgres/pgdata/data'],
+  ['cgr.dev/chainguard/postgres:17', 70, '/var/lib/postgresql/data'],
 ])('%s, which runs initdb as the official image does,', (image, runAs, directory) => {
   const fixesFor = (mount: string, env?: Record<string, string>): string[] =>
     synth(image, [mount], { runAs }, env).findings.map(({ fix }) => fix.split(';')[0]);

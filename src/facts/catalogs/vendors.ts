@@ -152,7 +152,12 @@ export const VENDOR_IMAGES: readonly VendorImage[] = [
     data: MYSQL_DATA,
     source: "Canonical's description of the image ubuntu/mysql (Parameters)",
   },
-  ofChainguard('postgres', 'postgres', undefined, { directory: '/var/lib/postgresql/data', settings: ['PGDATA'] }),
+  // It has the entry point of the official image (wolfi-dev/os@060e801 postgresql-17.yaml).
+  ofChainguard('postgres', 'postgres', undefined, {
+    directory: '/var/lib/postgresql/data',
+    settings: ['PGDATA'],
+    refuses: INITDB_REFUSES,
+  }),
   ofChainguard('mariadb', 'mariadb', 65532, MYSQL_DATA),
   ofChainguard('mongo', 'mongodb', 65532, MONGO_DATA),
   ofChainguard('redis', 'redis', 'redis', REDIS_DATA),
