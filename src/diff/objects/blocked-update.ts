@@ -1,8 +1,9 @@
 // With OrderedReady, the StatefulSet controller replaces no pod while one is not ready, even if the new template would
 // repair that pod. A revert of a bad change therefore has no effect until somebody deletes the pod.
 import type { Update } from './update';
+import { hasCondition } from '../../model/objects/conditions';
 import type { SetView } from '../../model/objects/set-view';
-import { type Json, list } from '../../model/values/json';
+import type { Json } from '../../model/values/json';
 import { manualPage } from '../../text/manual';
 import { type FieldChange, none, ofWholeObject } from '../engine/change';
 import { isLive } from '../engine/kept';
@@ -43,8 +44,7 @@ function fromLiveObjects(set: SetView): string | undefined {
 }
 
 function isUnready(pod: Json | undefined): boolean {
-  const isReady = list(pod?.status?.conditions).some((each) => each?.type === 'Ready' && each.status === 'True');
-  return pod !== undefined && !isReady;
+  return pod !== undefined && !hasCondition(pod, 'Ready');
 }
 
 function fromRepairedFinding(old: Json, next: Json, results: Results): string | undefined {

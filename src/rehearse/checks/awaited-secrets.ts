@@ -1,4 +1,5 @@
-import { type Problem, hasCondition, liveObject } from './live';
+import { type Problem, liveObject } from './live';
+import { hasCondition } from '../../model/objects/conditions';
 import type { ObjectSet } from '../../model/objects/object-set';
 import { type AwaitedSecret, isSatisfied, wayToSupply } from '../plan/missing-objects';
 

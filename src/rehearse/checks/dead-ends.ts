@@ -4,15 +4,14 @@ import { absentPorts } from './endpoints';
 import {
   type Problem,
   claimNamesOf,
-  conditionOf,
   containerStatuses,
   eventsOf,
-  hasCondition,
   isReady,
   isStopping,
   liveObject,
   podsOf,
 } from './live';
+import { conditionOf, hasCondition } from '../../model/objects/conditions';
 import type { ObjectSet } from '../../model/objects/object-set';
 import { type Json, map } from '../../model/values/json';
 import { mapSelects } from '../../model/values/selector';

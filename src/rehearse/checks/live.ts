@@ -1,4 +1,5 @@
 // Reads the objects that the cluster has returned.
+import { hasCondition } from '../../model/objects/conditions';
 import type { ObjectSet } from '../../model/objects/object-set';
 import { type Json, list, map } from '../../model/values/json';
 import { selects } from '../../model/values/selector';
@@ -29,14 +30,6 @@ export interface Problem {
 
 export function liveObject(live: ObjectSet, { kind, namespace, name }: ObjectName): Json | undefined {
   return live.find(kind, namespace, name);
-}
-
-export function conditionOf(object: Json, type: string): Json | undefined {
-  return list(object?.status?.conditions).find((condition) => condition.type === type);
-}
-
-export function hasCondition(object: Json, type: string): boolean {
-  return conditionOf(object, type)?.status === 'True';
 }
 
 export function isStopping(object: Json): boolean {

@@ -1,8 +1,9 @@
 // Says what a step is still waiting for. A step goes on when these functions find nothing.
 import { absentSecrets } from './awaited-secrets';
 import { absentEndpoints, absentPorts } from './endpoints';
-import { type Problem, containerStatuses, hasCondition, isReady, isStopping, liveObject, podsOf } from './live';
+import { type Problem, containerStatuses, isReady, isStopping, liveObject, podsOf } from './live';
 import { REVISION_LABEL } from '../../model/identity/labels';
+import { hasCondition } from '../../model/objects/conditions';
 import type { ObjectSet } from '../../model/objects/object-set';
 import { type Json, list } from '../../model/values/json';
 import { type ObjectName, enumerated, nameOf } from '../names';
