@@ -15,6 +15,7 @@ import {
   podName,
   serviceFqdn,
   shortNames,
+  splitOrdinal,
   srvName,
 } from '../../src/model/identity/names';
 import { ordinals, partitionOffset } from '../../src/model/identity/ordinals';
@@ -62,6 +63,15 @@ describe('the names that are derived from a StatefulSet', () => {
   test('a PVC is called <claim>-<set>-<ordinal>', () => expect(claimName('data', 'zk', 0)).toBe('data-zk-0'));
   test('the PVCs of one claim template begin with <claim>-<set>', () =>
     expect(claimPrefix('data', 'zk')).toBe('data-zk'));
+  test.each([
+    ['zk-12', { prefix: 'zk', ordinal: 12 }],
+    ['data-zk-3-0', { prefix: 'data-zk-3', ordinal: 0 }],
+    ['zk', undefined],
+    ['zk-0-peer', undefined],
+    ['-0', undefined],
+  ])('the name %s is split at its last number, if it ends with one', (name, parts) =>
+    expect(splitOrdinal(name)).toEqual(parts),
+  );
   test('the Service for clients is called <set>-client', () => expect(clientServiceName('zk')).toBe('zk-client'));
   test('the DNS name of the governing Service is <service>.<namespace>.svc.<domain>', () =>
     expect(serviceFqdn(names)).toBe('zk-hs.prod.svc.k8s.example.org'));

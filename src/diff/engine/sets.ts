@@ -1,6 +1,7 @@
 import { OperatorProducts, Producers } from './producers';
 import { joinOmitted } from '../../check/engine/input/namespaces';
 import type { StatedImages } from '../../facts/stated/stated-images';
+import { splitOrdinal } from '../../model/identity/names';
 import { ObjectSet, namespaceOf } from '../../model/objects/object-set';
 import { SetView } from '../../model/objects/set-view';
 import { claimKey, claimOwners } from '../../model/objects/storage/claim-names';
@@ -113,9 +114,10 @@ export class Sets {
 
   /** The volume claim template behind the PVC with this name; undefined if no StatefulSet's pod has such a PVC. */
   templateOf(namespace: string, name: string): Json | undefined {
-    const [, prefix = '', ordinal] = /^(.+)-(\d+)$/.exec(name) ?? [];
-    const owners = claimOwners(this.all).get(claimKey(namespace, prefix)) ?? [];
-    const owner = owners.find(({ set }) => set.start <= Number(ordinal) && Number(ordinal) <= set.last);
+    const member = splitOrdinal(name);
+    if (member === undefined) return undefined;
+    const owners = claimOwners(this.all).get(claimKey(namespace, member.prefix)) ?? [];
+    const owner = owners.find(({ set }) => set.start <= member.ordinal && member.ordinal <= set.last);
     return owner?.set.claims[owner.index];
   }
 

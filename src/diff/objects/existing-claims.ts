@@ -1,4 +1,4 @@
-import { claimPrefix } from '../../model/identity/names';
+import { claimPrefix, splitOrdinal } from '../../model/identity/names';
 import { namespaceOf } from '../../model/objects/object-set';
 import type { SetView } from '../../model/objects/set-view';
 import { claimKey } from '../../model/objects/storage/claim-names';
@@ -21,12 +21,13 @@ export class ExistingClaims {
   constructor(renderings: Renderings) {
     this.areKnown = renderings.live && !renderings.isUnfetched('PersistentVolumeClaim');
     for (const claim of this.areKnown ? renderings.before.all.ofKind('PersistentVolumeClaim') : []) {
-      const [name, prefix, ordinal] = /^(.+)-(\d+)$/.exec(nameOf(claim)) ?? [];
-      if (name === undefined || claim.status?.phase === 'Pending') continue;
-      const member = { name, uid: claim.metadata.uid, ordinal: Number(ordinal) };
+      const name = nameOf(claim);
+      const parts = splitOrdinal(name);
+      if (parts === undefined || claim.status?.phase === 'Pending') continue;
+      const member = { name, uid: claim.metadata.uid, ordinal: parts.ordinal };
       // A manifest without a namespace can be applied to any.
       for (const namespace of new Set([namespaceOf(claim), ''])) {
-        append(this.byPrefix, claimKey(namespace, prefix), member);
+        append(this.byPrefix, claimKey(namespace, parts.prefix), member);
       }
     }
   }

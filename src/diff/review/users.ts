@@ -1,4 +1,5 @@
 import { CONTROLLER_LABELS, POD_NAME_LABEL } from '../../model/identity/labels';
+import { splitOrdinal } from '../../model/identity/names';
 import { CLUSTER_SCOPED, namespaceOf } from '../../model/objects/object-set';
 import { accountOf } from '../../model/objects/permissions';
 import { referencesOf as requiredObjectsOf } from '../../model/objects/references';
@@ -62,7 +63,7 @@ export class Users {
     if (byTemplate.length > 0) return byTemplate;
 
     const ownersOfPod = (value: unknown): readonly SetView[] =>
-      this.named('StatefulSet', namespace, /^(.+)-\d+$/.exec(String(value))?.[1] ?? '');
+      this.named('StatefulSet', namespace, splitOrdinal(String(value))?.prefix ?? '');
     const labels = Object.entries(selector);
     const shared = labels.filter(([key, value]) => !CONTROLLER_LABELS.includes(key) && ownersOfPod(value).length === 0);
     if (shared.length === labels.length) return [];

@@ -36,6 +36,15 @@ export function podName(set: string, ordinal: number): string {
   return `${set}-${ordinal}`;
 }
 
+/**
+ * Splits the name of a pod into its StatefulSet and ordinal, or that of a PVC into its `claimPrefix()` and ordinal.
+ * Undefined for a name that does not end with a number.
+ */
+export function splitOrdinal(name: string): { readonly prefix: string; readonly ordinal: number } | undefined {
+  const [, prefix, ordinal] = /^(.+)-(\d+)$/.exec(name) ?? [];
+  return prefix === undefined ? undefined : { prefix, ordinal: Number(ordinal) };
+}
+
 /** The name of a PVC: `<claim>-<set>-<ordinal>`. */
 export function claimName(claim: string, set: string, ordinal: number): string {
   return `${claim}-${podName(set, ordinal)}`;

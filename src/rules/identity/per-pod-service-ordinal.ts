@@ -1,4 +1,5 @@
 import { POD_NAME_LABEL } from '../../model/identity/labels';
+import { splitOrdinal } from '../../model/identity/names';
 import { isOperatorWorkload } from '../../model/objects/completion/operator-workloads';
 import { mayBeDeclared } from '../../model/objects/declared';
 import { usersOfHost } from '../../model/objects/hosts/host-users';
@@ -46,7 +47,7 @@ export const perPodServiceOrdinal: Rule = {
 function reportUnknownSets(all: ObjectSet, report: Report): void {
   for (const service of all.services) {
     const pod = text(map(map(service.spec).selector)[POD_NAME_LABEL]);
-    const [, owner] = /^(.+)-\d+$/.exec(pod ?? '') ?? [];
+    const owner = splitOrdinal(pod ?? '')?.prefix;
     if (owner === undefined || all.find('StatefulSet', namespaceOf(service), owner)) continue;
     if (isOperatorWorkload(all, namespaceOf(service), owner)) continue;
     report({

@@ -1,3 +1,4 @@
+import { splitOrdinal } from '../../model/identity/names';
 import { environmentOf } from '../../model/objects/containers/container-commands';
 import { variablesOf } from '../../model/objects/containers/container-inputs';
 import { type Literal, NO_HOSTS, namedTexts } from '../../model/objects/hosts/peer-names';
@@ -46,7 +47,7 @@ function bareSeeds(config: ServerConfig): MemberHost[] {
   return seeds.flatMap(({ value, object, path }) =>
     value
       .split(/[\s,[\]]+/)
-      .filter((host) => /^(.+)-\d+$/.exec(host)?.[1] === set.name)
+      .filter((host) => splitOrdinal(host)?.prefix === set.name)
       .map((pod) => ({ object, path, pod, labels: [] })),
   );
 }

@@ -1,4 +1,5 @@
 import type { StoredAddresses } from '../../facts/requirements';
+import { splitOrdinal } from '../../model/identity/names';
 import { commandLine, unreadSources, variablesOf } from '../../model/objects/containers/container-inputs';
 import { isWholeCluster } from '../../model/objects/purpose/cluster-members';
 import { most } from '../../model/objects/scale';
@@ -94,7 +95,7 @@ function placeOfPodAddress(
 function resolvesToPod(value: string, set: SetView): boolean {
   if (INTERFACE_TEMPLATE.test(value)) return true;
   const [host, service] = value.replace(/:\d+$/, '').split('.');
-  const isPodName = OWN_NAME.test(host) || /^(.+)-\d+$/.exec(host)?.[1] === set.name;
+  const isPodName = OWN_NAME.test(host) || splitOrdinal(host)?.prefix === set.name;
   return isPodName && (service === undefined || service === set.spec.serviceName);
 }
 

@@ -1,4 +1,5 @@
 import { CLASS_ANNOTATION } from '../../model/identity/labels';
+import { splitOrdinal } from '../../model/identity/names';
 import { namedTexts } from '../../model/objects/hosts/peer-names';
 import { closing, letsThrough } from '../../model/objects/network/network-policies';
 import { portNumber } from '../../model/objects/servers/listeners';
@@ -131,7 +132,7 @@ function clientPorts(set: SetView, { spec }: Json): number[] {
 /** Resolves `<service>` or `<pod>.<service>`, with or without a namespace, to another StatefulSet. */
 function peerAt(set: SetView, host: string): { peer: SetView; service: Json } | undefined {
   const labels = host.split('.').filter(Boolean);
-  const owner = labels.length > 1 ? /^(.+)-\d+$/.exec(labels[0])?.[1] : undefined;
+  const owner = labels.length > 1 ? splitOrdinal(labels[0])?.prefix : undefined;
   const [name, written = set.namespace, svc = 'svc'] = labels.slice(owner === undefined ? 0 : 1);
   const namespace = set.namespace === '' ? '' : written;
   const service = svc === 'svc' ? set.all.find('Service', namespace, name) : undefined;

@@ -1,4 +1,5 @@
 import type { Neighbour } from './neighbours';
+import { splitOrdinal } from '../../model/identity/names';
 import { acknowledged } from '../../model/objects/acknowledged';
 import { closing } from '../../model/objects/network/network-policies';
 import { ObjectSet, namespaceOf } from '../../model/objects/object-set';
@@ -90,7 +91,7 @@ function neededBy(pods: SetView): Json[] {
 
 /** The StatefulSet for one of whose pods a PVC has been created in advance. */
 function setOfClaim(claim: Json, all: ObjectSet): SetView | undefined {
-  const [, prefix = ''] = /^(.+)-\d+$/.exec(text(claim.metadata?.name) ?? '') ?? [];
+  const prefix = splitOrdinal(text(claim.metadata?.name) ?? '')?.prefix ?? '';
   return claimOwners(all).get(claimKey(namespaceOf(claim), prefix))?.[0].set;
 }
 

@@ -1,5 +1,5 @@
 import { POD_NAME_LABEL } from '../../identity/labels';
-import { peerServiceOf } from '../../identity/names';
+import { peerServiceOf, splitOrdinal } from '../../identity/names';
 import { append } from '../../values/collections';
 import { type Json, list, map, text } from '../../values/json';
 import { namespaceOf, type ObjectSet } from '../object-set';
@@ -73,8 +73,8 @@ function join(all: ObjectSet): ServiceView[] {
     const key = `${namespace}/${JSON.stringify(selector)}`;
     const selects = served.get(key) ?? (Object.keys(selector).length > 0 ? all.setsServedBy(namespace, selector) : []);
     served.set(key, selects);
-    const [, owner, ordinal] = /^(.+)-(\d+)$/.exec(text(selector[POD_NAME_LABEL]) ?? '') ?? [];
-    const memberOf = named.get(`${namespace}/${owner}`);
+    const pod = splitOrdinal(text(selector[POD_NAME_LABEL]) ?? '');
+    const memberOf = pod && named.get(`${namespace}/${pod.prefix}`);
     const peer = governs.length > 0 ? undefined : peerServiceOf(name);
     const peerSet = peer && named.get(`${namespace}/${peer.set}`);
     const set = governs[0] ?? selects[0] ?? memberOf ?? peerSet;
@@ -93,7 +93,7 @@ function join(all: ObjectSet): ServiceView[] {
             set,
             ports: list(spec.ports).map(map),
             headless: !externalName && spec.clusterIP === 'None',
-            member: memberOf && { set: memberOf, ordinal: Number(ordinal) },
+            member: pod && memberOf && { set: memberOf, ordinal: pod.ordinal },
             peerOf: peer && peerSet && { set: peerSet, ordinal: peer.ordinal },
           },
         ];
