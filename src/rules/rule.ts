@@ -110,12 +110,11 @@ export interface Rule {
    */
   readonly proof?: Proof;
   /**
-   * Whether `diff` stops a change that brings a new warning of this rule, as it does for a new error. Set it if the
-   * warning proves that a pod or its server does not start.
+   * The harm for which `diff` stops a change that brings a new warning of this rule, as it does for a new error.
    *
    * @default false
    */
-  readonly stopsChange?: boolean;
+  readonly stopsChange?: Extract<Proof, 'no-start' | 'data-loss' | 'rejected'> | false;
   /** One sentence that is true of valid manifests. */
   readonly title: string;
   /** Source line, issue or run that backs the claim. */

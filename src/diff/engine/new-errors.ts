@@ -1,49 +1,30 @@
 import { type Classification, type FieldChange, hazard, rejected } from './change';
-import { findingsOfDeployments, rightsOfServerDeployments } from './deployment-findings';
 import { isSame } from './differences';
 import { filledIn } from './filled-in';
 import { nameOf } from './object-names';
 import type { Renderings } from './renderings';
+import { errorsIn } from './serious-findings';
 import { Sets } from './sets';
-import { isPlaceholder } from '../../check/engine/findings/placeholders';
 import { stableField } from '../../check/engine/findings/stable-field';
-import { Suppressor } from '../../check/engine/findings/suppressions';
-import { isAboutRewrittenValue, missesUnseenObject, withBuildFacts } from '../../check/engine/kustomize/doubts';
-import { Origins } from '../../check/engine/kustomize/shared-findings';
-import { severityContextOf } from '../../check/engine/settings/settings';
 import { append } from '../../model/values/collections';
 import type { Json } from '../../model/values/json';
-import { type Judged, RULES, withoutConsequences, reportedBy } from '../../rules/engine';
+import { type Judged, RULES, withoutConsequences } from '../../rules/engine';
 import type { Finding } from '../../rules/finding';
 import { unknownField } from '../../rules/pod/unknown-field';
-import { type Rule, type Target, isConstraint } from '../../rules/rule';
-import { lacksOnlyProof, withDecidedSeverity } from '../../rules/runner/severity';
-import { destructiveSetting } from '../../rules/startup/destructive-setting';
+import { lacksOnlyProof } from '../../rules/runner/severity';
 
 export const NEW_ERROR = 'diff-new-error';
 export const UNKNOWN_FIELD = 'diff-unknown-field';
-
-const CONSTRAINTS: readonly Rule[] = RULES.filter(isConstraint);
-const RULES_BY_ID: ReadonlyMap<string, Rule> = new Map(RULES.map((rule) => [rule.id, rule]));
-/** The pods still start after the warnings of these rules, which stop a change for another reason. */
-const LETS_PODS_START: readonly Rule[] = [destructiveSetting, unknownField];
-const FAILED_STARTS: readonly Rule[] = RULES.filter(
-  (rule) => rule.proof === 'no-start' || (rule.stopsChange && !LETS_PODS_START.includes(rule)),
-);
 
 /** The errors of `check` that only the new manifests have, and new warnings that a pod will not start or that kubectl refuses a field. */
 export class NewErrors {
   private readonly byObject: Map<Json, FieldChange[]>;
   /** For each new object that the API server would not even create, a rule that says so. Its error need not be new. */
   private readonly rejecting = new Map<Json, string>();
-  private readonly newFailedStarts: Map<Json, string[]>;
-  /** Few changes need these, so the old manifests are checked only on demand. */
-  private oldFailedStarts?: Map<Json, string[]>;
 
-  constructor(private readonly renderings: Renderings) {
-    const errors = errorsIn(renderings.after, RULES, renderings);
+  /** @param errors all that the new manifests have */
+  constructor(errors: readonly Judged[], renderings: Renderings) {
     this.byObject = findNewErrors(errors, renderings);
-    this.newFailedStarts = failedStartsAmong(errors, renderings.after);
     for (const { object, finding } of errors) {
       if (!finding.acknowledgeable) this.rejecting.set(renderings.after.original(object), finding.ruleId);
     }
@@ -51,33 +32,6 @@ export class NewErrors {
 
   ruleThatRejects(object: Json): string | undefined {
     return this.rejecting.get(object);
-  }
-
-  /** Whether the API server rejects the pod template of an old workload, so that no pod has ever run with it. */
-  hadInvalidPods(old: Json): boolean {
-    const { renderings } = this;
-    const { settings } = renderings;
-    const target = targetOf(renderings);
-    const alone = new Sets([old], settings.images);
-    const found =
-      old.kind === 'Deployment'
-        ? findingsOfDeployments(alone.all.objects, alone.all, CONSTRAINTS, target)
-        : reportedBy(alone.all.objects, CONSTRAINTS, target, settings.images);
-    const isAsWritten = !renderings.kustomized(old)?.doubts?.mayChange();
-    return (
-      isAsWritten &&
-      seriousAmong(found, alone, renderings).some(
-        ({ finding, path }) => path[1] === 'template' && (!finding.acknowledgeable || finding.neverWorks),
-      )
-    );
-  }
-
-  /** A rule that says that the pods of an old StatefulSet do not start, and that the new one no longer breaks. */
-  repairedStartOf(old: Json, next: Json): string | undefined {
-    const { before } = this.renderings;
-    this.oldFailedStarts ??= failedStartsAmong(errorsIn(before, FAILED_STARTS, this.renderings), before);
-    const remaining = this.newFailedStarts.get(next) ?? [];
-    return this.oldFailedStarts.get(old)?.find((ruleId) => !remaining.includes(ruleId));
   }
 
   of(object: Json): readonly FieldChange[] {
@@ -113,57 +67,6 @@ function findNewErrors(errors: readonly Judged[], renderings: Renderings): Map<J
     }
   }
   return new Map([...added].map(([object, found]) => [object, rootCauses(found).map(asChange)]));
-}
-
-/** The findings that stop a change, with the severities that the settings give them. */
-function errorsIn(rendering: Sets, rules: readonly Rule[], renderings: Renderings): Judged[] {
-  const target = targetOf(renderings);
-  const found = [
-    ...reportedBy(rendering.all.objects, rules, target, renderings.settings.images),
-    ...rightsOfServerDeployments(rendering, rules, target, renderings),
-  ];
-  return seriousAmong(found, rendering, renderings);
-}
-
-/** For each StatefulSet, the ids of the rules that say that its pods are created, but do not start. */
-function failedStartsAmong(errors: readonly Judged[], rendering: Sets): Map<Json, string[]> {
-  const ruleIds = new Map<Json, string[]>();
-  for (const { finding, set } of errors) {
-    const hasPods = finding.acknowledgeable && !finding.neverWorks;
-    if (set !== undefined && hasPods && FAILED_STARTS.includes(RULES_BY_ID.get(finding.ruleId)!)) {
-      append(ruleIds, rendering.original(set.object), finding.ruleId);
-    }
-  }
-  return ruleIds;
-}
-
-function targetOf({ settings, minor }: Renderings): Target {
-  return { ...settings.target, minor, older: undefined };
-}
-
-function seriousAmong(findings: readonly Judged[], rendering: Sets, renderings: Renderings): Judged[] {
-  const { settings, fileOf, kustomized } = renderings;
-  const suppressor = new Suppressor({ ...settings, target: targetOf(renderings) });
-  const original = (object: Json): Json => rendering.original(object);
-  const doubtsOf = (object: Json) => kustomized(original(object))?.doubts;
-  const origins = new Origins();
-  const context = severityContextOf(settings);
-  return findings.flatMap((found) => {
-    const judged = withDecidedSeverity(withBuildFacts(found, doubtsOf), context);
-    const { finding, object, path } = judged;
-    if (isPlaceholder(finding.ruleId, object, path) || missesUnseenObject(judged, doubtsOf)) return [];
-    if (isAboutRewrittenValue(judged, doubtsOf)) return [];
-    const origin = origins.of(kustomized(original(object)), finding.ruleId, path);
-    const isHidden = suppressor.hides({ ...finding, file: fileOf(original(object)), ...(origin && { origin }) });
-    return !isHidden && isSerious(finding) ? judged : [];
-  });
-}
-
-/** An error without proof counts too, because the old manifests did not have the mistake, and something may rely on that. */
-function isSerious(finding: Finding): boolean {
-  const { severity, ruleId } = finding;
-  if (severity === 'error' || lacksOnlyProof(finding)) return true;
-  return severity === 'warning' && RULES_BY_ID.get(ruleId)?.stopsChange === true;
 }
 
 /** Groups errors under a key that is the same for an old object and its successor. */

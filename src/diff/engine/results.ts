@@ -9,15 +9,18 @@ import { formatField } from './field';
 import { NewErrors } from './new-errors';
 import { titleOf } from './notices';
 import { keyOf, nameOf } from './object-names';
+import { OldPods } from './old-pods';
 import { ProcedureList } from './procedure-list';
-import { namespaceOf } from '../../model/objects/object-set';
 import type { SetView } from '../../model/objects/set-view';
 import { NO_TESTED_STEPS, type Obstacle, type Procedure, isObstacle } from '../procedures';
 import type { Renderings } from './renderings';
+import { errorsIn } from './serious-findings';
 import { asWarningIfUnapplied } from './unapplied-changes';
 import { commandToConfirm, identityOfRejected, whyNotAcceptable } from './undone-rejections';
+import { namespaceOf } from '../../model/objects/object-set';
 import { append } from '../../model/values/collections';
 import { type FieldPath, type Json, formatPath, isSame } from '../../model/values/json';
+import { RULES } from '../../rules/engine';
 import { containersIn } from '../review/class-server';
 import { type Concern, listed } from '../review/concern';
 import { podSpecIn } from '../review/users';
@@ -26,6 +29,7 @@ import { podSpecIn } from '../review/users';
 export class Results {
   readonly forecasts: Forecast[] = [];
   readonly newErrors: NewErrors;
+  readonly oldPods: OldPods;
   /** How many pods of each restarting StatefulSet are down at the same time. */
   readonly podsDownAtOnce = new Map<SetView, number>();
   private readonly procedures = new ProcedureList();
@@ -65,7 +69,9 @@ export class Results {
       settings.acceptedHazards,
       renderings.acceptances,
     );
-    this.newErrors = new NewErrors(renderings);
+    const errors = errorsIn(after, RULES, renderings);
+    this.newErrors = new NewErrors(errors, renderings);
+    this.oldPods = new OldPods(errors, renderings);
     this.causes = new Causes(renderings);
   }
 

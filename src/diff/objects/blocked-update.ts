@@ -48,6 +48,6 @@ function isUnready(pod: Json | undefined): boolean {
 }
 
 function fromRepairedFinding(old: Json, next: Json, results: Results): string | undefined {
-  const ruleId = results.newErrors.repairedStartOf(old, next);
+  const ruleId = results.oldPods.repairedStartOf(old, next);
   return ruleId && `this change repairs what the rule ${ruleId} reports, so an old pod may not be ready`;
 }

@@ -38,7 +38,7 @@ export function judgeData(old: Json, next: Json, renderings: Renderings, results
 /** The settings of a pod that could never start say nothing about those that the server has stored. */
 function distrustInvalidPods(outcome: DataOutcome, old: Json, next: Json, results: Results): void {
   const isOfSetting = ({ ruleId }: FieldChange): boolean => ruleId === STORED_SETTING;
-  if (!outcome.hazards.some(isOfSetting) || !results.newErrors.hadInvalidPods(old)) return;
+  if (!outcome.hazards.some(isOfSetting) || !results.oldPods.wereInvalid(old)) return;
   const doubt =
     'the old pod template is invalid and never ran, so this only matters if an earlier one has created the data with another value';
   outcome.lowerToReview(isOfSetting, doubt, next);

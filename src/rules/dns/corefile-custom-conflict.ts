@@ -19,7 +19,7 @@ export const corefileCustomConflict: Rule = {
   id: 'corefile-custom-conflict',
   severity: 'error',
   proof: 'no-start',
-  stopsChange: true,
+  stopsChange: 'no-start',
   title: "no key of coredns-custom repeats a plugin or the root zone of the platform's Corefile",
   source:
     'coredns v1.15.0 plugin/plugin.go:167 ErrOnce, core/dnsserver/register.go:279; k3s-io/k3s manifests/coredns.yaml; ' +

@@ -16,7 +16,7 @@ export const corefileForwardAddress: Rule = {
   id: 'corefile-forward-address',
   severity: 'error',
   proof: 'no-start',
-  stopsChange: true,
+  stopsChange: 'no-start',
   title: 'the upstream servers of forward are IP addresses or files, with spaces between them',
   source:
     'coredns v1.15.0 plugin/forward/resolve.go, plugin/pkg/parse/host.go, notes/coredns-1.14.4.md; ' +

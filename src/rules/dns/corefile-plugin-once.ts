@@ -8,7 +8,7 @@ export const corefilePluginOnce: Rule = {
   id: 'corefile-plugin-once',
   severity: 'error',
   proof: 'no-start',
-  stopsChange: true,
+  stopsChange: 'no-start',
   title: 'a server block does not repeat cache, kubernetes, hosts, or another plugin that CoreDNS allows only once',
   source:
     'coredns v1.15.0 plugin/plugin.go:167 ErrOnce, returned by the setup of each of these plugins; the same in 1.8.0 and 1.11.1',

@@ -14,7 +14,7 @@ import type { Rule, Target } from '../rule';
 export const referencedObjectsExist: Rule = {
   id: 'referenced-objects-exist',
   severity: 'warning',
-  stopsChange: true,
+  stopsChange: 'no-start',
   title: 'the objects, classes and keys that the pods refer to exist',
   source:
     'kubernetes v1.28.15 pkg/kubelet/kubelet_pods.go (makeEnvironmentVariables), pkg/volume/configmap/configmap.go (MakePayload); ' +

@@ -32,7 +32,7 @@ export const runAsUserKnown: Rule = {
   id: 'run-as-user-known',
   // Only a warning: an admission policy may add a runAsUser to pods that have none.
   severity: 'warning',
-  stopsChange: true,
+  stopsChange: 'no-start',
   title: 'a container with runAsNonRoot has a numeric user ID from its image or from runAsUser',
   source:
     'kubernetes v1.28.15 pkg/kubelet/kuberuntime/security_context_others.go (verifyRunAsNonRoot): CreateContainerConfigError; ' +

@@ -11,7 +11,7 @@ const OWN_RULE = new Set(['spec.template.spec.hostnameOverride']);
 export const unknownField: Rule = {
   id: 'unknown-field',
   severity: 'warning',
-  stopsChange: true,
+  stopsChange: 'rejected',
   title: 'the API server knows every field',
   source:
     '/openapi/v3 of kube-apiserver v1.28.15 and v1.36.3; kubernetes v1.28.15 staging/src/k8s.io/apiserver/pkg/endpoints/handlers/create.go (fieldValidation)',

@@ -15,7 +15,7 @@ import type { Rule } from '../rule';
 export const destructiveSetting: Rule = {
   id: 'destructive-setting',
   severity: 'warning',
-  stopsChange: true,
+  stopsChange: 'data-loss',
   title: 'a server does not always start with a setting that endangers its data',
   source: 'ClickHouse/ClickHouse#53749; settings: src/facts, each with its source',
   dependsOn: [SETTINGS],

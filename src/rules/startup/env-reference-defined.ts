@@ -17,7 +17,7 @@ const OF_THE_POD = /^(HOSTNAME|(\w+_)?(POD_?(NAME|IP|INDEX)|NAMESPACE))$/;
 export const envReferenceDefined: Rule = {
   id: 'env-reference-defined',
   severity: 'warning',
-  stopsChange: true,
+  stopsChange: 'no-start',
   title: 'a $(NAME) reference in an environment variable names a variable that is defined above it',
   source: 'kubernetes pkg/kubelet/kubelet_pods.go (makeEnvironmentVariables); hashicorp/vault-helm#582',
   dependsOn: [SETTINGS],

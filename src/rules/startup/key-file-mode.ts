@@ -16,7 +16,7 @@ const FS_GROUP_BITS = 0o440;
 export const keyFileMode: Rule = {
   id: 'key-file-mode',
   severity: 'warning',
-  stopsChange: true,
+  stopsChange: 'no-start',
   title: 'a key file from a Secret has a mode that the server accepts and can read',
   source: 'kubernetes#57923, #63570; modes: src/facts, each with its source',
   dependsOn: [SETTINGS, SECURITY_CONTEXT, `${POD}.volumes`],

@@ -11,7 +11,7 @@ import type { Problem, Rule } from '../rule';
 export const listenAddressReachable: Rule = {
   id: 'listen-address-reachable',
   severity: 'warning',
-  stopsChange: true,
+  stopsChange: 'no-start',
   title: 'a port that probes, Services or other members connect to is not bound to loopback only',
   source: 'googlecodelabs/feedback#435; settings: src/facts, each with its source',
   dependsOn: [SETTINGS],

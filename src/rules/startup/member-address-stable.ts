@@ -20,7 +20,7 @@ const OWN_NAME = /^\$[({]?(POD_NAME|HOSTNAME|hostname( -f)?)[)}]?$/;
 export const memberAddressStable: Rule = {
   id: 'member-address-stable',
   severity: 'warning',
-  stopsChange: true,
+  stopsChange: 'no-start',
   title: 'a server does not store the IP addresses of pods on its volume',
   source: 'valkey-io/valkey-operator#275; servers: src/facts, each with its source',
   dependsOn: [SETTINGS, `${CONTAINER}.lifecycle`, `${SPEC}.replicas`],

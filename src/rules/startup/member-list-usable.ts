@@ -14,7 +14,7 @@ const TUNNEL = /tunnel|envoy|proxy/i;
 export const memberListUsable: Rule = {
   id: 'member-list-usable',
   severity: 'warning',
-  stopsChange: true,
+  stopsChange: 'no-start',
   title: 'the list of members that a server joins points to the other pods, and still works while one of them is down',
   source: 'bitnami/charts#14100, #3626; settings: src/facts, each with its source',
   dependsOn: [SETTINGS, `${SPEC}.replicas`],

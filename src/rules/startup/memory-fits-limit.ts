@@ -25,7 +25,7 @@ const OF_TOOLS = /CLI(ENT)?_|TOOLS_|MAVEN|GRADLE|AGENT|EXECUTOR|WORKER|TASK|DRIV
 export const memoryFitsLimit: Rule = {
   id: 'memory-fits-limit',
   severity: 'warning',
-  stopsChange: true,
+  stopsChange: 'no-start',
   title: "the heap and the caches of a server fit into its container's memory limit",
   source: 'wazuh/wazuh-kubernetes#306; settings: src/facts, each with its source',
   dependsOn: [SETTINGS, `${CONTAINER}.resources`],

@@ -16,7 +16,7 @@ const FIELDS = [
 export const memoryUnitPlausible: Rule = {
   id: 'memory-unit-plausible',
   severity: 'warning',
-  stopsChange: true,
+  stopsChange: 'no-start',
   title: 'memory is not given in bytes or thousandths of a byte by mistake',
   source: 'kubernetes apimachinery pkg/api/resource/suffix.go: m is a thousandth',
   changesSettings: true,

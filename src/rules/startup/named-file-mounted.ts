@@ -19,7 +19,7 @@ interface Explained extends Pick<Problem, 'path' | 'fix' | 'correction'> {
 export const namedFileMounted: Rule = {
   id: 'named-file-mounted',
   severity: 'warning',
-  stopsChange: true,
+  stopsChange: 'no-start',
   title: 'a file of a ConfigMap or Secret is mounted at the path that the command or a variable names',
   source:
     'CloudPirates-io/helm-charts#534; kubernetes v1.28.15 pkg/kubelet/kubelet_pods.go (makeMounts): a missing subPath is created as a directory',

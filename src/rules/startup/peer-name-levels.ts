@@ -10,7 +10,7 @@ import type { Rule } from '../rule';
 export const peerNameLevels: Rule = {
   id: 'peer-name-levels',
   severity: 'warning',
-  stopsChange: true,
+  stopsChange: 'no-start',
   title: 'the DNS name of a member has the form <pod>.<service>.<namespace>.svc, with no missing or extra parts',
   source: 'coredns plugin/kubernetes/parse.go (parseRequest)',
   dependsOn: [SETTINGS, `${SPEC}.serviceName`, 'StatefulSet.metadata.{name,namespace}'],

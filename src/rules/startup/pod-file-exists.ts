@@ -14,7 +14,7 @@ import type { Rule } from '../rule';
 export const podFileExists: Rule = {
   id: 'pod-file-exists',
   severity: 'warning',
-  stopsChange: true,
+  stopsChange: 'no-start',
   title: 'a ConfigMap or Secret that is mounted with subPathExpr has a key for every pod',
   source: 'run of the kubelet 1.34.3 in the scenario own-name-expansion',
   dependsOn: [SETTINGS, `${SPEC}.replicas`],

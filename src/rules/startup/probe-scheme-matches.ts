@@ -17,7 +17,7 @@ interface PlainRequest {
 export const probeSchemeMatches: Rule = {
   id: 'probe-scheme-matches',
   severity: 'warning',
-  stopsChange: true,
+  stopsChange: 'no-start',
   title: 'a probe does not send plain HTTP to a port with TLS',
   source: 'influxdata/helm-charts#764; grafana/grafana#91966; settings: src/facts, each with its source',
   dependsOn: [SETTINGS],

@@ -18,7 +18,7 @@ const SERVER_SECTION = /^(mysqld|server)\./;
 export const settingRemoved: Rule = {
   id: 'setting-removed',
   severity: 'warning',
-  stopsChange: true,
+  stopsChange: 'no-start',
   title: 'a server gets no setting that its version has removed',
   source: 'settings: src/facts, each with its source',
   dependsOn: [SETTINGS],

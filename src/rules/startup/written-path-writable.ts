@@ -16,7 +16,7 @@ const ASK_FOR_CLAIM = ['data-off-claim', 'vct-unmounted'];
 export const writtenPathWritable: Rule = {
   id: 'written-path-writable',
   severity: 'warning',
-  stopsChange: true,
+  stopsChange: 'no-start',
   title: 'a server or command does not write to a read-only root file system, a ConfigMap or a Secret',
   source:
     'tensorchord/pgvecto.rs#602; redis/docker-library-redis#134; kubernetes#58720; paths: src/facts, each with its source',

@@ -7,7 +7,7 @@ import type { Rule } from '../rule';
 export const fsGroupKeepsPrivate: Rule = {
   id: 'fs-group-keeps-private',
   severity: 'warning',
-  stopsChange: true,
+  stopsChange: 'no-start',
   title: 'fsGroup does not open a file on a PVC that the server wants to be private',
   source:
     'groundhog2k/helm-charts#718 and CloudPirates-io/helm-charts#1397 (RabbitMQ), CrunchyData/postgres-operator#3023 (Postgres), longhorn/longhorn#1991 (Stolon), ' +

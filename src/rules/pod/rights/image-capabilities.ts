@@ -9,7 +9,7 @@ import type { Rule } from '../../rule';
 export const imageCapabilities: Rule = {
   id: 'image-capabilities',
   severity: 'warning',
-  stopsChange: true,
+  stopsChange: 'no-start',
   title: 'a container has the capabilities that its image needs to start',
   source: 'the scenarios image-entry-point and image-file-capability; steps of images: src/facts, each with its source',
   dependsOn: [SETTINGS, SECURITY_CONTEXT, `${CONTAINER}.volumeMounts`],

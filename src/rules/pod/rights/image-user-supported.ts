@@ -11,7 +11,7 @@ import type { Rule, Target } from '../../rule';
 export const imageUserSupported: Rule = {
   id: 'image-user-supported',
   severity: 'warning',
-  stopsChange: true,
+  stopsChange: 'no-start',
   title: 'a container runs as a user that its image can start as',
   source: 'the scenario image-nginx; steps of images: src/facts, each with its source',
   dependsOn: [SETTINGS, SECURITY_CONTEXT, `${CONTAINER}.volumeMounts`],

@@ -18,7 +18,7 @@ const BY_FS_GROUP = 'remove the command, if the server only has to write to the 
 export const initCommandPermitted: Rule = {
   id: 'init-command-permitted',
   severity: 'warning',
-  stopsChange: true,
+  stopsChange: 'no-start',
   title: 'an init container that runs chown, chmod or sysctl has the rights to do so',
   source: 'the scenario image-init-containers',
   dependsOn: [SETTINGS, SECURITY_CONTEXT, `${CONTAINER}.volumeMounts`],
