@@ -105,6 +105,13 @@ test('the package has its code only once, in a bundle that the library and the c
   expect(node(join(library, 'cli', 'main.js'), '--version')).toBe(`${version}\n`);
 });
 
+test('the bundle has only ASCII, and its regular expressions still match the characters that were escaped', () => {
+  const code = readFileSync(join(library, 'bundle.js'), 'utf8');
+  expect(code.match(/[\u0080-\uffff]/g)).toBeNull();
+  const [durationPart] = /\/.*\(ns\|us\|.*\/g/.exec(code)!;
+  expect(node('-p', `'1µs 2μs'.match(${durationPart}).join()`)).toBe('1µs,2μs\n');
+});
+
 test('every exported class has its own name', () => {
   const renamed = "Object.entries(lib).filter(([name, value]) => typeof value === 'function' && value.name !== name)";
   expect(resultOf(`JSON.stringify(${renamed}.map(([name]) => name))`)).toEqual([]);

@@ -48,7 +48,15 @@ export async function bundle(library: string, peers: readonly string[]): Promise
   writeFileSync(join(library, 'index.js'), index(modules));
   writeFileSync(join(library, COMMAND), `'use strict';\n${GENERATED}\nrequire('../bundle.js').runCommand();\n`);
   // prepare.js takes any file that is newer than this one for a sign that a compiler has run since.
-  writeFileSync(join(library, 'bundle.js'), withClassNames(outputFiles[0].text));
+  writeFileSync(join(library, 'bundle.js'), asAscii(withClassNames(outputFiles[0].text)));
+}
+
+/**
+ * esbuild escapes the characters outside ASCII in strings, but not in comments and regular expressions. A single one
+ * makes Node decode the whole file, and keep it with two bytes for each character.
+ */
+function asAscii(code: string): string {
+  return code.replace(/[\u0080-\uffff]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`);
 }
 
 /**
