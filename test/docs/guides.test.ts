@@ -338,3 +338,17 @@ describe('the page on facts and myths', () => {
     expect(evidence.filter((cells) => !citesKnown(cells))).toEqual([]);
   });
 });
+
+describe('the steps that restore from volume snapshots', () => {
+  const guide = readFileSync(join(__dirname, '../../docs/guides/recovery.md'), 'utf8');
+  const [, section] = guide.split('\n## Restore from volume snapshots\n');
+  const [beforeDeletion] = section.split('delete the old one and its PVCs');
+
+  test.each([
+    ['make a last backup of the replaced data', '#tell-the-bucket-about-the-restore'],
+    ['pause the sync, which would create the StatefulSet again', '#run-manual-steps'],
+  ])('tell the reader to %s, before the server is deleted', (_, link) => {
+    expect(beforeDeletion).not.toBe(section);
+    expect(beforeDeletion).toContain(link);
+  });
+});
