@@ -112,6 +112,17 @@ test('the bundle has only ASCII, and its regular expressions still match the cha
   expect(node('-p', `'1µs 2μs'.match(${durationPart}).join()`)).toBe('1µs,2μs\n');
 });
 
+test("the bundle leaves room for the shapes of the app's own objects in the table that V8 keeps of them", () => {
+  const literals = Array.from({ length: 500 }, (_, number) => `{ key${number}: 0 }`);
+  // When the table is full, two objects with the same new properties no longer have the same shape.
+  const program = `
+    require(${JSON.stringify(index)});
+    globalThis.ofApp = [${literals.join()}];
+    const extended = () => Object.assign({ last: 0 }, { added: 0 });
+    %HaveSameMap(extended(), extended())`;
+  expect(node('--allow-natives-syntax', '-p', program)).toBe('true\n');
+});
+
 test('every exported class has its own name', () => {
   const renamed = "Object.entries(lib).filter(([name, value]) => typeof value === 'function' && value.name !== name)";
   expect(resultOf(`JSON.stringify(${renamed}.map(([name]) => name))`)).toEqual([]);

@@ -47,8 +47,18 @@ export async function bundle(library: string, peers: readonly string[]): Promise
   for (const file of files.filter((name) => name.endsWith('.js'))) rmSync(join(library, file));
   writeFileSync(join(library, 'index.js'), index(modules));
   writeFileSync(join(library, COMMAND), `'use strict';\n${GENERATED}\nrequire('../bundle.js').runCommand();\n`);
+  const code = withoutModuleShapes(withClassNames(outputFiles[0].text));
   // prepare.js takes any file that is newer than this one for a sign that a compiler has run since.
-  writeFileSync(join(library, 'bundle.js'), asAscii(withClassNames(outputFiles[0].text)));
+  writeFileSync(join(library, 'bundle.js'), asAscii(code));
+}
+
+/**
+ * esbuild wraps each module in an object whose only property is named after the module. V8 remembers at most 1,536
+ * shapes of objects with one property, and all later ones are slow, also in cdk8s and in the user's app. An object without
+ * a prototype is stored as a dictionary, so it needs no shape of its own.
+ */
+function withoutModuleShapes(code: string): string {
+  return code.replace(/ = __commonJS\(\{$/gm, '$& __proto__: null,');
 }
 
 /**
