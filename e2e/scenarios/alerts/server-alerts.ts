@@ -19,6 +19,15 @@ const SECONDS = 300;
 const MAY_START = '/var/run/postgresql/may-start';
 const LAST_SUCCESS = 'kube_cronjob_status_last_successful_time{cronjob="db-databases"}';
 const FIRING = 'ALERTS{alertstate="firing"}';
+const CAUSED_BY_FAULTS = [
+  'cache ServerMetricsMissing',
+  'cache ServerOutOfMemory',
+  'db ServerDatabasesOverdue',
+  'db ServerMemberMissing',
+  'db ServerUnavailable',
+  'kv ServerMemberMissing',
+  'kv ServerUnavailable',
+];
 
 interface Stage {
   readonly context: Context;
@@ -56,6 +65,7 @@ export const serverAlerts: Scenario = {
     await createSecret(context, 'shop', { password: 'of-the-shop' });
     await whenHealthy(stage);
     await scaleToZero(stage);
+    await expectNoOtherAlerts(stage);
   },
 };
 
@@ -162,6 +172,16 @@ async function scaleToZero(stage: Stage): Promise<void> {
   await stage.db.scale(0);
   await whenReported(stage, 'absent_over_time(kube_pod_info{pod=~"db-[01]"}[15s])');
   deepStrictEqual(await alerts(stage, 'ALERTS{server="db"}'), []);
+}
+
+/** A brief false alert can be gone before one of the steps looks for it. */
+async function expectNoOtherAlerts(stage: Stage): Promise<void> {
+  const haveEverFired = `count by (server, alertname) (last_over_time(${FIRING}[1h]))`;
+  const fired = await alerts(stage, haveEverFired);
+  deepStrictEqual(
+    fired.filter((alert) => !CAUSED_BY_FAULTS.includes(alert)),
+    [],
+  );
 }
 
 function firing(alert: string): string {
