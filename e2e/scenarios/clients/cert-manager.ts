@@ -62,6 +62,11 @@ async function servedSerial(context: Context, ca: string): Promise<string> {
   });
 }
 
+async function daysOfCertificate(context: Context): Promise<number> {
+  const { validFrom, validTo } = new X509Certificate(await secretValue(context, 'db-tls', 'tls.crt'));
+  return (Date.parse(validTo) - Date.parse(validFrom)) / Duration.days(1).toMilliseconds();
+}
+
 /** Writes over new connections until the server and the client have the Secret's files. Returns the outputs of psql. */
 async function writeUntilRenewed(context: Context, fixture: ClientFixture): Promise<string[]> {
   const ca = await secretValue(context, 'db-tls', 'ca.crt');
@@ -92,6 +97,7 @@ async function followGuide(context: Context): Promise<void> {
   await fixture.whenPrints('shop', psql('CREATE TABLE orders (); SELECT 1'), '1');
   const underWrongName = await fixture.inClient('shop', `PGHOST="$PGHOST." ${psql('SELECT 1')}`);
   match(underWrongName, /does not match host name/);
+  strictEqual(await daysOfCertificate(context), 30);
   const [member, firstCa] = [await fixture.member(), await secretValue(context, 'db-tls', 'ca.crt')];
 
   await renew(context, context.namespace, 'db');
