@@ -177,11 +177,7 @@ async function scaleToZero(stage: Stage): Promise<void> {
 /** A brief false alert can be gone before one of the steps looks for it. */
 async function expectNoOtherAlerts(stage: Stage): Promise<void> {
   const haveEverFired = `count by (server, alertname) (last_over_time(${FIRING}[1h]))`;
-  const fired = await alerts(stage, haveEverFired);
-  deepStrictEqual(
-    fired.filter((alert) => !CAUSED_BY_FAULTS.includes(alert)),
-    [],
-  );
+  deepStrictEqual(await alerts(stage, haveEverFired), CAUSED_BY_FAULTS);
 }
 
 function firing(alert: string): string {
