@@ -3,15 +3,7 @@ import { tmpdir } from 'os';
 import { Size } from 'cdk8s';
 import { ContainerStatus, hasRestartedWith } from './restarts';
 import { NAME, Subject, SubjectProps } from './subjects';
-import {
-  BackupOptions,
-  Corrections,
-  Credentials,
-  ManifestChange,
-  ManifestDiff,
-  StatefulServer,
-  Tls,
-} from '../../../src';
+import { BackupOptions, Corrections, Credentials, ManifestChange, StatefulServer, Tls } from '../../../src';
 import { isGone } from '../../harness/control-plane/api-error';
 import { isReady } from '../../harness/control-plane/pod-status';
 import { PrivateFolder } from '../../harness/process/private-folder';
@@ -19,6 +11,7 @@ import { Context, Rendered } from '../context';
 import { JobResult, logOf, passCronJob, runCronJob } from '../jobs';
 import { LEAP_DAY } from '../leap-day';
 import { wordsIn } from '../ledger';
+import { liveDiff } from '../live-diff';
 import { otherNamespace, recreateNamespace } from '../namespaces';
 import { S3Server, s3Images } from '../s3';
 import { Scenario } from '../scenario';
@@ -81,10 +74,8 @@ export class BackupFixture {
   }
 
   /** What `diff` says about these props in addition to the earlier ones, given the live objects. */
-  public async diff(change: Props): Promise<ManifestChange[]> {
-    const get = [`--namespace=${this.context.namespace}`, 'get', 'statefulsets,services,pvc', '--output=json'];
-    const { items } = JSON.parse(await this.context.kubectl.run(get, PATIENCE));
-    return new ManifestDiff().compareObjects(items, [...this.render({ ...this.props, ...change }).objects]).changes;
+  public diff(change: Props): Promise<ManifestChange[]> {
+    return liveDiff(this.context, this.render({ ...this.props, ...change }));
   }
 
   /** Deletes the server's objects, as a tool does that prunes them. The members' PVCs are not among them. */

@@ -1,9 +1,10 @@
 import { deepStrictEqual, strictEqual } from 'assert';
 import { Size } from 'cdk8s';
-import { Disruption, ManifestDiff, StatefulWorkload } from '../../../src';
+import { Disruption, StatefulWorkload } from '../../../src';
 import { storageClass } from '../../harness/cluster/local-volume';
 import { BUSYBOX } from '../../harness/images/library';
 import { Context, Rendered } from '../context';
+import { liveDiff } from '../live-diff';
 import { LiveSet } from '../live-set';
 import { DATA, SET } from '../member-set';
 import { Scenario } from '../scenario';
@@ -24,10 +25,8 @@ function declare(context: Context, image: string, growTo?: number): Rendered<Sta
 }
 
 /** The effects that `diff` reports with this id, given the live objects. */
-async function effectsOf(context: Context, { objects }: Rendered<StatefulWorkload>, id: string): Promise<string[]> {
-  const get = [`--namespace=${context.namespace}`, 'get', 'statefulsets,pvc', '--output=json'];
-  const { items } = JSON.parse(await context.kubectl.run(get));
-  const { changes } = new ManifestDiff().compareObjects(items, [...objects]);
+async function effectsOf(context: Context, rendered: Rendered<StatefulWorkload>, id: string): Promise<string[]> {
+  const changes = await liveDiff(context, rendered);
   return changes.filter(({ ruleId }) => ruleId === id).map(({ effect, severity }) => `${effect} ${severity}`);
 }
 
