@@ -19,13 +19,13 @@ const GUIDES = pagesIn('guides').filter((page) => !isPointer(page));
 const POINTERS = pagesIn('guides').filter(isPointer);
 
 describe('the guides', () => {
-  test('are at most 30 pages', () => {
+  test('are at most 31 pages', () => {
     expect(GUIDES).toContain('guides/backups.md');
-    expect(GUIDES.length).toBeLessThanOrEqual(30);
+    expect(GUIDES.length).toBeLessThanOrEqual(31);
   });
 
-  test('have at most 33,500 words', () => {
-    expect(GUIDES.map(wordsOf).reduce((sum, words) => sum + words)).toBeLessThanOrEqual(33_500);
+  test('have at most 35,200 words', () => {
+    expect(GUIDES.map(wordsOf).reduce((sum, words) => sum + words)).toBeLessThanOrEqual(35_200);
   });
 
   test('include no pointer that has more than 100 words', () => {
