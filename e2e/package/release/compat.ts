@@ -4,6 +4,7 @@ import { copyFileSync, existsSync, mkdirSync, readdirSync, rmSync, symlinkSync }
 import { createRequire, runMain } from 'module';
 import { join, resolve } from 'path';
 import { Yaml } from 'cdk8s';
+import { helperDeclarations } from './helper-declarations';
 import { jobDeclarations } from './job-declarations';
 import { networkDeclarations } from './network-declarations';
 import { peerDeclarations } from './peer-declarations';
@@ -42,6 +43,7 @@ const PROGRAMS: Readonly<Record<string, Program>> = {
   '0.10.0': peerDeclarations,
   '0.11.0': rootDeclarations,
   '0.12.0': protectedDeclarations,
+  '0.13.0': helperDeclarations,
 };
 /** The programs whose identity snapshots are compared too. */
 const WITH_SNAPSHOTS: readonly Program[] = [
@@ -51,6 +53,7 @@ const WITH_SNAPSHOTS: readonly Program[] = [
   peerDeclarations,
   rootDeclarations,
   protectedDeclarations,
+  helperDeclarations,
 ];
 const hasCompleteSnapshots = (release: string) => RELEASES.indexOf(release) >= RELEASES.indexOf('0.6.0');
 const ROOT = resolve(__dirname, '../../..');

@@ -12,6 +12,7 @@ const COMMITS: ReadonlyMap<string, string> = new Map([
   ['0.10.0', '95738e78'],
   ['0.11.0', 'b9d2e224'],
   ['0.12.0', 'd43b4858'],
+  ['0.13.0', 'ae3f98bd'],
 ]);
 
 export const RELEASES: readonly string[] = [...COMMITS.keys()];

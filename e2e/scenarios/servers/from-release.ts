@@ -61,6 +61,7 @@ const RELEASES: readonly Release[] = [
   { version: '0.10.0', corrections: Corrections.V2, withBucket: true, hasPeersFile: true },
   { version: '0.11.0', corrections: Corrections.V2, withBucket: true, hasRootWorkload: true },
   { version: '0.12.0', corrections: Corrections.V2, withBucket: true, hasProtectedWorkload: true },
+  { version: '0.13.0', corrections: Corrections.V2, withBucket: true },
 ];
 
 export const fromRelease: Fault = {
