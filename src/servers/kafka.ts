@@ -154,6 +154,7 @@ export class Kafka extends StatefulServer {
     set.publish({
       endpoint: set.addService('client', BROKER),
       ports: [BROKER.name],
+      fullNamesFrom: 'Kafka',
       prefix: 'KAFKA_',
       variables: ({ password, caFile }) => ({
         BOOTSTRAP_SERVERS: this.bootstrapServers,

@@ -267,6 +267,7 @@ export class Redis extends StatefulServer {
       readEndpoint,
       ports: masterName ? [PORT.name, SENTINEL_PORT.name] : [PORT.name],
       user: REDIS_USER,
+      fullNamesFrom: masterName && 'Sentinel',
       prefix: 'REDIS_',
       url: masterName ? undefined : (client) => redisUrl(endpoint, client),
       variables: ({ password, caFile }) => ({

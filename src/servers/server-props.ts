@@ -291,4 +291,17 @@ export interface ConnectOptions {
    * @default - the server's TLS Secret, from which the client gets only `ca.crt`
    */
   readonly caSecret?: kplus.ISecret;
+
+  /**
+   * Whether the client gets host names without the namespace, such as `db-primary`.
+   *
+   * A copy of the client in another namespace, such as a restore by Velero, then connects to the copy of the server, and
+   * not to the original. The client must be in the server's namespace. Kafka and Redis with Sentinel do not support this
+   * option, because they give full names to their clients.
+   *
+   * With `Tls.fromSecretName()`, your certificate must contain the short names. `tlsNames()` includes them.
+   *
+   * @default false
+   */
+  readonly shortHost?: boolean;
 }

@@ -62,6 +62,8 @@ export interface Access {
   readonly user?: string;
   /** Names for the certificate besides those of pods and Services. */
   readonly tlsNames?: readonly string[];
+  /** Set if clients ask the server for further addresses, and get full names. Names who answers, such as `Kafka`. */
+  readonly fullNamesFrom?: string;
   /** The default prefix of the variables, such as `REDIS_` or `PG`. */
   readonly prefix: string;
   /** The variables of a client, without the prefix. */

@@ -7,6 +7,7 @@ import { administratorCheck, pullSecretCheck, referenceCheck, urlPasswordCheck }
 import { type LoginFacts, caMountOf, loginFacts } from './login-facts';
 import { objectClient } from './object-client';
 import { isPlusWorkload, plusClient } from './plus-client';
+import { shortHostProblems, withShortHosts } from './short-host';
 import type { ConnectOptions } from '../../server-props';
 import type { Access } from '../definition';
 import type { ServerSet } from '../server-set';
@@ -18,13 +19,14 @@ export function connectClient(set: ServerSet, access: Access, given: any, option
   const client = clientOf(set, given, options);
   if ('message' in client) return refuse(client);
 
-  const login = { set, access };
+  const login = { set, access: options.shortHost ? withShortHosts(set, access) : access };
   const ca = caMountOf(set, options.caSecret);
   const facts = loginFacts(login, { credentials: options.credentials, ca });
   const variables = clientVariables(login, facts, options);
   refuse(
     ...containerProblems(client, variables, options),
     ...namespaceProblems(set, client, options, facts),
+    ...(options.shortHost ? shortHostProblems(set, access, client) : []),
     ...variables.refusals,
   );
   for (const container of client.containers) {
