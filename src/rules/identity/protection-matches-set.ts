@@ -6,6 +6,10 @@ import { type Json, map, shown, text } from '../../model/values/json';
 import { explained } from '../../text/message';
 import type { Problem, Rule } from '../rule';
 
+/** A policy is cluster-scoped, so a copy that keeps its name shares it with the original. */
+const SHARED_WITH_ORIGINAL =
+  ', and if the original runs in this cluster, deleting this copy also removes its protection';
+
 export const protectionMatchesSet: Rule = {
   id: 'protection-matches-set',
   severity: 'warning',
@@ -58,13 +62,14 @@ function whatItProtects({ prop, set, namespace }: DeletionPolicy): string {
 function moved(policy: DeletionPolicy, set: SetView): Problem {
   const field = set.name === policy.set ? 'namespace' : 'name';
   const place = hasNamespace(set) ? ` in namespace ${shown(set.namespace)}` : '';
+  const keepsName = policy.object.metadata?.name === protectionName(policy.set, policy.namespace);
   return {
     object: set.object,
     set,
     path: ['metadata', field],
     message: explained(
       `${whatItProtects(policy)}, but this one is ${shown(set.name)}${place}`,
-      'overlays and JSON patches do not update the policy, so this StatefulSet and its PVCs can be deleted',
+      `overlays and JSON patches do not update the policy, so this StatefulSet and its PVCs can be deleted${keepsName ? SHARED_WITH_ORIGINAL : ''}`,
     ),
     fix: `set the final ${field} in your cdk8s code instead of the overlay or the patch; if the StatefulSet is already running, check with diff that its name, namespace and selector stay the same`,
   };

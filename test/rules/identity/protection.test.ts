@@ -40,6 +40,13 @@ describe.each(PROPS)('protection-matches-set with %s', (prop) => {
     ]);
   });
 
+  test('says that deleting the copy unprotects the original, but only if both have the same policy', () => {
+    const messageAfter = (change: (metadata: any) => object) =>
+      findings(protectionMatchesSet, overlaid(manifests(prop), change))[0].message;
+    expect(messageAfter(() => ({ namespace: 'staging' }))).toContain('deleting this copy also removes its protection');
+    expect(messageAfter(({ name }) => ({ name: `blue-${name}` }))).not.toContain('deleting this copy');
+  });
+
   test('warns about a copy with a prefix beside its original', () => {
     const copy = overlaid(manifests(prop), ({ name }) => ({ name: `blue-${name}` }));
     expect(findings(protectionMatchesSet, [...manifests(prop), ...copy])).toMatchObject([{ name: 'blue-db' }]);
