@@ -496,3 +496,53 @@ describe('a deletion that a marker file keeps from running again', () => {
     );
   });
 });
+
+describe('a step that must succeed before a deletion', () => {
+  const countBetween = (old: string, next: string) => hazardsOf(running(old), running(next)).length;
+  const WIPE = 'rm -rf "$PGDATA"/*';
+  const waitingFor = (limit: number) =>
+    `for i in $(seq ${limit}); do pg_isready && break; [ "$i" = ${limit} ] && exit 1; sleep 2; done`;
+
+  describe.each([
+    `if [ ! -s "$PGDATA/PG_VERSION" ]; then ${WIPE}; fi`,
+    `[ -e ${VOLUME}/.seeded ] && exit 0\n${WIPE}`,
+    `test -d $PGDATA/base || ${WIPE}`,
+  ])('with the test of the volume in %j', (guarded) => {
+    test.each([
+      [0, waitingFor(30), waitingFor(60)],
+      [0, 'pg_isready -h primary || exit 1', 'until pg_isready -h primary; do sleep 2; done'],
+      [0, '[ -n "$A" ] || { echo none; exit 1; }', '[ -n "$B" ] || { echo none; exit 1; }'],
+      [1, '[ -e "$PGDATA/keep" ] && exit 1', 'true'],
+      [1, 'pg_dump -f "$PGDATA/../saved" || exit 1', 'pg_dump -f "$PGDATA/../saved"'],
+      [1, '[ "$(hostname)" = db-0 ] && exit 0', 'true'],
+      [1, 'SURE=no; [ $SURE = yes ] || exit 1', 'SURE=yes; [ $SURE = yes ] || exit 1'],
+    ])('gives %i hazards if %j becomes %j', (count, old, next) => {
+      expect(countBetween(`${old}\n${guarded}`, `${next}\n${guarded}`)).toBe(count);
+    });
+
+    test('is a hazard if only the step stays', () => {
+      expect(countBetween(`pg_isready || exit 1\n${guarded}`, `pg_isready || exit 1\n${WIPE}`)).toBe(1);
+    });
+  });
+
+  test.each([
+    [0, `${waitingFor(30)}\n${WIPE}`, `${waitingFor(60)}\n${WIPE}`],
+    [1, `for host in a b; do ping $host || exit 1; sleep 1; done\n${WIPE}`, WIPE],
+    [1, `wget URL || exit 1\n[ -d $PGDATA ] && ${WIPE}`, `wget URL\n[ -d $PGDATA ] && ${WIPE}`],
+    [1, `PGPASSWORD=$A pg_basebackup -h a && ${WIPE}`, `PGPASSWORD=$A pg_basebackup -h a\n${WIPE}`],
+    [1, `A=1 MYSQL_PWD="$A" mysqldump shop && ${WIPE}`, `A=1 MYSQL_PWD="$A" mysqldump shop; ${WIPE}`],
+    [0, `PGPASSWORD=$A pg_basebackup -h a && ${WIPE}`, `PGPASSWORD=$B pg_basebackup -h b && ${WIPE}`],
+    [0, `PGPASSWORD=$A pg_basebackup -h a && ${WIPE}`, `export PGPASSWORD=$A; pg_basebackup -h a && ${WIPE}`],
+    [0, `PGPASSWORD=$A pg_basebackup -h a && ${WIPE}`, `PGPASSWORD=$A pg_basebackup -h a || exit 1\n${WIPE}`],
+    [0, `A=1 && LANG=C echo start && ${WIPE}`, WIPE],
+  ])('gives %i hazards if %j becomes %j', (count, old, next) => {
+    expect(countBetween(old, next)).toBe(count);
+  });
+
+  test('keeps the id that users have stored for a renamed marker', () => {
+    const [old, next] = ['first', 'second'].map((marker) =>
+      running(`${waitingFor(30)}\n[ -e /${marker} ] && exit 0\nPGPASSWORD=$A pg_basebackup && ${WIPE}`),
+    );
+    expect(hazardsOf(old, next)[0].accept!.setting).toBe('diff-data-deleted-3012a798: "<reason>"');
+  });
+});

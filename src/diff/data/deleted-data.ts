@@ -13,7 +13,7 @@ import { isWithin, normalPath } from '../../model/objects/storage/mounts';
 import { dataPaths } from '../../model/paths/data-paths';
 import { deletesDirectory } from '../../model/paths/deleted-paths';
 import { type Deletion, deletionsIn } from '../../model/paths/deletions';
-import { includesAll, neverHold } from '../../model/values/guards';
+import { type Guards, commandsOfGuards, includesAll, neverHold } from '../../model/values/guards';
 import { textsIn, valueAt } from '../../model/values/json';
 import { type FieldChange, hazard } from '../engine/change';
 import type { ShippedScripts } from '../engine/comparison';
@@ -96,27 +96,39 @@ export function deletedData(
 function newAmong(
   losses: readonly Loss[],
   oldLosses: readonly Loss[],
-  runsNoMoreOften: (next: Deletion, old: Deletion) => boolean,
+  runsNoMoreOften: (next: Loss, old: Loss) => boolean,
 ): Loss[] {
   const left = [...losses];
   for (const old of oldLosses) {
     // A command is not new if it is only written in another way, or has moved to another script.
-    const excused = left.filter(
-      (loss) => levelsAbove(loss) <= levelsAbove(old) && runsNoMoreOften(loss.deletion, old.deletion),
-    );
+    const excused = left.filter((loss) => levelsAbove(loss) <= levelsAbove(old) && runsNoMoreOften(loss, old));
     const successor = excused.find((loss) => commandOf(loss) === commandOf(old)) ?? excused.at(0);
     if (successor) left.splice(left.indexOf(successor), 1);
   }
   return left;
 }
 
-function keepsConditions(next: Deletion, old: Deletion): boolean {
+function keepsConditions({ deletion: next }: Loss, { deletion: old }: Loss): boolean {
   return old.conditions.every((each) => next.conditions.includes(each));
 }
 
-/** A variable may also turn the command off, as when a flag for a reset goes back to false. */
-function keepsGuards(next: Deletion, old: Deletion): boolean {
-  return includesAll(next.guards(), old.guards()) || (keepsConditions(next, old) && neverHold(next.guards()));
+function keepsGuards(next: Loss, old: Loss): boolean {
+  const guards = next.deletion.guards();
+  // A variable may also turn the command off, as when a flag for a reset goes back to false.
+  if (keepsConditions(next, old) && neverHold(guards)) return true;
+  // A step that was only known by its program may now be a whole condition.
+  const programs = guards.flatMap((guard) => (typeof guard === 'string' ? guard.split(' ')[0] : []));
+  return includesAll([...guards, ...programs], neededGuardsOf(old));
+}
+
+/** If a command only runs while something is missing from the volume, errors about other things do not protect the data. */
+function neededGuardsOf({ container, deletion, directory }: Loss): Guards {
+  const all = deletion.guards();
+  if (neverHold(all)) return all;
+  const volume = mountOf(container, directory)!.at;
+  const withoutOtherErrors = deletion.guards({ onlyErrorsAbout: volume });
+  const mustFail = withoutOtherErrors.filter((guard) => typeof guard !== 'string');
+  return commandsOfGuards(mustFail).some((command) => command.includes(volume)) ? withoutOtherErrors : all;
 }
 
 /** How far above the data directory a command begins to delete. */
@@ -197,7 +209,7 @@ function hazardOfGuards(loss: Loss, oldLosses: readonly Loss[], folder: DataFold
 /** The id would otherwise be the one with which the command itself was once accepted. */
 function withGuardsInId(found: FieldChange, { deletion }: Loss): FieldChange {
   const { what, values } = found.identity!;
-  return { ...found, identity: { what, values: values && [...values, deletion.guards()] } };
+  return { ...found, identity: { what, values: values && [...values, deletion.guards({ isForId: true })] } };
 }
 
 function effectOf({ container: { holder, name }, directory }: Loss, { server }: DataFolder): string {

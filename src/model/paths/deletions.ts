@@ -15,8 +15,10 @@ import { normalPath } from '../objects/storage/mounts';
 import type { Guards } from '../values/guards';
 import { list, text } from '../values/json';
 import { conditionsOf } from '../values/shell-conditions';
-import { ScriptGuards } from '../values/shell-guards';
+import { type GuardReading, ScriptGuards } from '../values/shell-guards';
 import { type Command, commandsOf } from '../values/shell-script';
+
+type GuardReader = (reading?: GuardReading) => Guards;
 
 /** A command that deletes files. */
 export interface Deletion {
@@ -29,7 +31,7 @@ export interface Deletion {
   /** The conditions around it, as they are written. The ids of accepted hazards contain them. */
   readonly conditions: readonly string[];
   /** Everything that must hold for it to run, including that its script does not end earlier. */
-  readonly guards: () => Guards;
+  readonly guards: GuardReader;
   /** The commands that have called its script, and then the command itself. Empty if it runs without a shell. */
   readonly callers: readonly Command[];
   /** How many earlier deletions in the same source have the same words. */
@@ -84,7 +86,7 @@ interface Shell {
   readonly variables: Map<string, string | undefined>;
   directory?: string;
   /** What must hold for the shell to get past the scripts that it has read with `source`. */
-  sourced?: ReadonlyArray<() => Guards>;
+  sourced?: readonly GuardReader[];
 }
 
 /** Reads scripts from top to bottom, as if every branch were taken and every function were called. */
@@ -94,7 +96,7 @@ class Reader {
   private readonly repetitions = new Map<string, number>();
   private scriptsLeft = MOST_SCRIPTS;
   /** The command that is being read, after the commands that have called its script. */
-  private readonly callers: Array<{ readonly command: Command; readonly guards: () => Guards }> = [];
+  private readonly callers: Array<{ readonly command: Command; readonly guards: GuardReader }> = [];
 
   /** @param files the mounted files, by path */
   constructor(private readonly files: ReadonlyMap<string, CommandWord>) {}
@@ -113,7 +115,7 @@ class Reader {
     this.running.add(source.word);
     const commands = commandsOf(source.word) ?? [];
     const variables = new Map(shell.variables);
-    const guardsOfScript = (): ScriptGuards => new ScriptGuards(commands, variables);
+    const guardsOfScript = (reading?: GuardReading): ScriptGuards => new ScriptGuards(commands, variables, reading);
     commands.forEach((command, i) => {
       const { words, after } = command;
       const piped = after === '|' ? (commands[i + 1]?.words ?? []) : [];
@@ -122,12 +124,15 @@ class Reader {
       const plain = written.filter((word, at) => !REDIRECTION.test(word) && !/^[\d&]?[<>]+$/.test(written[at - 1]));
       const expanded = withLoopItems(command, plain).flatMap((word) => expand(word, shell));
       const { sourced = [] } = shell;
-      const guards = (): Guards => [...sourced.flatMap((each) => each()), ...guardsOfScript().toReach(command)];
+      const guards: GuardReader = (reading) => [
+        ...sourced.flatMap((each) => each(reading)),
+        ...guardsOfScript(reading).toReach(command),
+      ];
       this.callers.push({ command, guards });
       this.command(expanded, written, () => source, shell);
       this.callers.pop();
     });
-    shell.sourced = [...(shell.sourced ?? []), () => guardsOfScript().toReturn()];
+    shell.sourced = [...(shell.sourced ?? []), (reading) => guardsOfScript(reading).toReturn()];
     this.running.delete(source.word);
   }
 
@@ -178,8 +183,16 @@ class Reader {
     const calls = [...this.callers];
     const callers = calls.map(({ command }) => command);
     const conditions = callers.flatMap(conditionsOf);
-    let known: Guards | undefined;
-    const guards = (): Guards => (known ??= calls.flatMap((call) => call.guards()));
+    const known = new Map<string, Guards>();
+    const guards: GuardReader = (reading = {}) => {
+      const wanted = JSON.stringify(reading);
+      if (!known.has(wanted))
+        known.set(
+          wanted,
+          calls.flatMap((call) => call.guards(reading)),
+        );
+      return known.get(wanted)!;
+    };
     this.deletions.push({ words, source, deleted, callers, conditions, guards, repetition });
   }
 

@@ -31,6 +31,11 @@ export function includesAll(guards: Guards, others: Guards): boolean {
   return others.every((guard) => texts.has(JSON.stringify(guard)));
 }
 
+/** The commands of the guards, whether they must succeed or fail. */
+export function commandsOfGuards(guards: Guards): string[] {
+  return guards.flatMap((guard) => (typeof guard === 'string' ? guard : commandsOfGuards(guard.not)));
+}
+
 /** The same guards, with another text for each command. */
 export function withCommands(guards: Guards, change: (command: string) => string): Guards {
   return guards.map((guard) => (typeof guard === 'string' ? change(guard) : { not: withCommands(guard.not, change) }));

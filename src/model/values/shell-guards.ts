@@ -5,6 +5,7 @@ import {
   ALWAYS,
   type Guards,
   NEVER,
+  commandsOfGuards,
   either,
   includesAll,
   isTest,
@@ -19,6 +20,14 @@ import type { Block, Command, ScriptItem } from './shell-script';
 
 /** Undefined values depend on something that the manifests do not show. */
 export type Variables = ReadonlyMap<string, string | undefined>;
+
+/** Which guards are wanted. By default, they are all that protect the data. */
+export interface GuardReading {
+  /** Users store ids that are made from the guards, so these count the limit of a `for` loop, and miss `A=b step &&`. */
+  readonly isForId?: boolean;
+  /** Leaves out the exits with an error, unless their conditions name this directory. */
+  readonly onlyErrorsAbout?: string;
+}
 
 const ASSIGNMENT = /^([A-Za-z_]\w*)=([^]*)$/;
 const DECLARES = /^(export|readonly|local|declare|typeset)$/;
@@ -41,14 +50,17 @@ export class ScriptGuards {
   private readonly calls = new Map<string, Command[]>();
   /** The functions without an exit, such as one for logging. Their calls do not count towards the limit. */
   private readonly alwaysReturning = new Set<Block>();
+  private readonly lastValues: Variables;
   private callsLeft = MOST_CALLS;
 
   /** @param variables the variables at the start of the script */
   constructor(
     private readonly commands: readonly Command[],
     variables: Variables,
+    private readonly reading: GuardReading = {},
   ) {
     const values = new Map(variables);
+    this.lastValues = values;
     let isInBrackets = false;
     for (const command of commands) {
       append(this.calls, command.words[0], command);
@@ -93,11 +105,33 @@ export class ScriptGuards {
   private toGetPast(command: Command, around?: ReadonlySet<Block>): Guards {
     if (around !== undefined && leavesOneOf(command, around)) return not(this.conditionsOf(command));
     if (!isErrorExit(command)) return not(this.exitAt(command, around));
-    const isTimeOut = ancestors(command).some((block) => /^(while|until)$/.test(block.kind) && !around?.has(block));
+    const isTimeOut = ancestors(command).some((block) => this.isWaiting(block) && !around?.has(block));
     // A loop that gives up waiting does not decide whether the data is still needed.
     if (isTimeOut) return ALWAYS;
+    const guards = not(this.exitAt(command, around));
+    const { onlyErrorsAbout: directory } = this.reading;
+    if (directory !== undefined && !this.nameDirectory(guards, directory)) return ALWAYS;
     // `wget URL || exit 1` protects the data just as well with another URL.
-    return not(this.exitAt(command, around)).map((guard) => (typeof guard === 'string' ? asStep(guard) : guard));
+    return guards.map((guard) => (typeof guard === 'string' ? this.asStep(guard) : guard));
+  }
+
+  private isWaiting(block: Block): boolean {
+    if (block.kind === 'while' || block.kind === 'until') return true;
+    if (block.kind !== 'for' || this.reading.isForId) return false;
+    // A loop over files or hosts may sleep too, but only a loop that waits is left early when it succeeds.
+    const programs = commandsIn(block).map(({ words }) => words[0]);
+    return programs.includes('sleep') && (programs.includes('break') || programs.includes('return'));
+  }
+
+  private nameDirectory(guards: Guards, directory: string): boolean {
+    return expanded(commandsOfGuards(guards), this.lastValues).some((command) => command.includes(directory));
+  }
+
+  /** A step that only has to succeed is known by its program. */
+  private asStep(command: string): string {
+    if (hasCheck(command)) return command;
+    const words = command.split(' ');
+    return (this.reading.isForId ? undefined : withoutAssignments(words)[0]) ?? words[0];
   }
 
   /** The guards of a function for one of its calls. */
@@ -168,9 +202,12 @@ export class ScriptGuards {
   private successOf(item: ScriptItem): Guards {
     if (!isCommand(item)) return this.successOfList((item as Block).items);
     const words = this.words.get(item) ?? [];
-    // `cd x && command` only stops at an error, so it is not meant as a condition.
-    const isPreparation = words[0] === 'cd' || PREPARATION.test(`${words.join(' ')} &&`);
-    if (isPreparation && item.after === '&&') return ALWAYS;
+    if (isPreparation(words) && item.after === '&&') {
+      // In `PGPASSWORD=x pg_basebackup && command`, the assignment only prepares a step that must succeed.
+      const step = withoutAssignments(words);
+      const isStep = step.length > 0 && !isPreparation(step) && !this.reading.isForId;
+      return isStep ? [this.asStep(step.join(' '))] : ALWAYS;
+    }
     const called = this.functions.get(words.find((word) => word !== '!'));
     return called === undefined
       ? successOf(words)
@@ -212,9 +249,14 @@ function hasCheck(command: string): boolean {
   return command.split(' ').some((word) => word === 'case' || isTest([word]) || LOOKS_AT_FILES.test(word));
 }
 
-/** A step that only has to succeed is known by its program. */
-function asStep(command: string): string {
-  return hasCheck(command) ? command : command.split(' ')[0];
+/** `cd x && command` only stops at an error, so it is not meant as a condition. */
+function isPreparation(words: readonly string[]): boolean {
+  return words[0] === 'cd' || PREPARATION.test(`${words.join(' ')} &&`);
+}
+
+function withoutAssignments(words: readonly string[]): readonly string[] {
+  const program = words.findIndex((word) => !ASSIGNMENT.test(word));
+  return program < 0 ? [] : words.slice(program);
 }
 
 function isErrorExit({ words: [program, code = ''] }: Command): boolean {
