@@ -4,6 +4,7 @@ import picomatch from 'picomatch';
 import type { Sides } from './diff-sides';
 import { ManifestsOnly } from './foreign-files';
 import { type Settings, Texts, counted } from '../../check/engine';
+import { type RepairedFiles, repairedFilesOf } from '../../diff/builds/repaired-files';
 import { type ProblemOptions, problemsOf } from '../../diff/pipeline';
 import { listed } from '../../diff/review/concern';
 import { read } from '../files/read-input';
@@ -25,6 +26,7 @@ export interface ReadOptions {
 export interface ReadSides {
   readonly both: readonly [old: DiffSide, next: DiffSide];
   readonly built: BuiltSides;
+  readonly repaired: RepairedFiles;
   /** The reasons why the manifests cannot be compared. */
   readonly problems: readonly string[];
   readonly notes: readonly string[];
@@ -60,12 +62,13 @@ export async function readSides(inputs: Sides, options: ReadOptions): Promise<Re
   const built = await buildSides(both, { builder, corrected, appliedBy: settings.appliedBy }, () =>
     both.forEach(({ texts }) => texts.settle(mayBeEmpty)),
   );
+  const repaired = repairedFilesOf(...both);
   const found = [
     problemsIn('old', before, 'diff - NEW', {
       mayBeEmpty,
       hideValues,
       isUntouched,
-      repairedFiles: built.repairedFiles,
+      repairedFiles: new Set([...built.repairedFiles, ...repaired.keys()]),
       successor: after,
     }),
     problemsIn('new', after, 'diff OLD -', { mayBeEmpty, hideValues, isUntouched }),
@@ -73,7 +76,7 @@ export async function readSides(inputs: Sides, options: ReadOptions): Promise<Re
   const [, ofNew] = found;
   const notes = [
     ...(inputs.notes ?? []),
-    ...(hadObjects
+    ...(hadObjects || repaired.size > 0
       ? []
       : [
           'the path had no Kubernetes object in that revision, so everything in it counts as new; ' +
@@ -92,7 +95,7 @@ export async function readSides(inputs: Sides, options: ReadOptions): Promise<Re
     ...aboutUnseenChanges(both),
     ...aboutSkippedFiles(inputs.ignored ?? [], after),
   ];
-  return { both, built, problems: found.flatMap(({ unusable }) => unusable), notes };
+  return { both, built, repaired, problems: found.flatMap(({ unusable }) => unusable), notes };
 }
 
 function sideAt(path: string, builder: Builder, revision?: GitRevision): DiffSide {
@@ -160,7 +163,7 @@ function problemsIn(
 ): ReturnType<typeof problemsOf> {
   const mayBeEmpty = options.mayBeEmpty || texts.groups.some(({ top }) => top !== undefined);
   const { unusable, ...remarks } = problemsOf(which, texts, command, { ...options, mayBeEmpty });
-  if (texts.loaded.length > 0 || mayBeEmpty) return { unusable, ...remarks };
+  if (texts.loaded.length > 0 || mayBeEmpty || options.repairedFiles?.size) return { unusable, ...remarks };
   const withoutObjects =
     `the ${which} manifests: no file contains a Kubernetes object (with apiVersion and kind): ` +
     'there is nothing to compare; pass the manifests that are applied, or render them first';

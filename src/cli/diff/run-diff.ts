@@ -6,6 +6,7 @@ import { CHECK_STDIN } from '../../check/engine/input/input-rules';
 import { unusedObjects } from '../../check/engine/input/unapplied';
 import { notBuiltNotes } from '../../check/reports/unchecked';
 import { BrokenBuilds } from '../../diff/builds/broken-builds';
+import { notesOnRepairs, repairsToReview } from '../../diff/builds/repaired-files';
 import { withFilesToReview, withUnrenderedChanges } from '../../diff/builds/unrendered-changes';
 import { APPLIED_BY_CHOICES, CHANGE_REPORTS, compareBuilds, isAppliedBy, needsManualSteps } from '../../diff/pipeline';
 import { assetsNamed } from '../../io/assets';
@@ -46,7 +47,7 @@ export async function runDiff(args: DiffArguments, out: (text: string) => void):
 
   const progress = new Progress(process.stderr);
   const builder = new Builder(args, progress);
-  const { both, built, problems, notes } = await readSides(inputs, { builder, progress, settings });
+  const { both, built, repaired, problems, notes } = await readSides(inputs, { builder, progress, settings });
   progress.show('comparing');
   const pathsOf = pathsForSettings(file, args.config);
   const broken = new BrokenBuilds(built.broken, {
@@ -58,11 +59,13 @@ export async function runDiff(args: DiffArguments, out: (text: string) => void):
     minor,
     settings: { ...settings, acceptedHazards: broken.otherAcceptances },
     shippedScripts: assetsNamed,
+    repairedFiles: repaired,
     unused: unusedObjects(both.flatMap(({ texts }) => texts.groups)),
   };
   const ofBuilds = problems.length === 0 ? compareBuilds(...groupsOf(both), options, built.included) : undefined;
   const withUnrendered = ofBuilds && withUnrenderedChanges(ofBuilds, built.unrendered);
-  const compared = withUnrendered && broken.addedTo(withFilesToReview(withUnrendered, built.outsideFiles));
+  const filesToReview = [...repairsToReview(repaired), ...built.outsideFiles];
+  const compared = withUnrendered && broken.addedTo(withFilesToReview(withUnrendered, filesToReview));
   progress.clear();
   if (compared === undefined) throw new UsageError(problems.join('\n'));
 
@@ -72,7 +75,8 @@ export async function runDiff(args: DiffArguments, out: (text: string) => void):
     CHANGE_REPORTS[format]({
       ...compared,
       notices,
-      leadingNotes: leadingNotes(built),
+      leadingNotes: [...notesOnRepairs(repaired), ...leadingNotes(built)],
+      repairs: repaired.size,
       minor,
       isChosen,
       showsAll: args.all,

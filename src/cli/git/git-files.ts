@@ -2,6 +2,7 @@ import { basename, posix, relative, resolve, sep } from 'path';
 import picomatch from 'picomatch';
 import type { GitEntry } from './git-repository';
 import type { GitRevision } from './git-revision';
+import { uniqueBy } from '../../model/values/collections';
 import { Input, inputs, isHidden, isManifestName, isManifestText } from '../files/inputs';
 import { UsageError } from '../process/usage-error';
 
@@ -74,9 +75,10 @@ function fromHere(path: string): string {
 function readFolder(revision: GitRevision, folder: string, isWanted: (name: string) => boolean): Input[] {
   const top = entryAt(revision, folder);
   if (top?.kind !== 'directory') return [];
-  const entries = [...walk(revision, '', [top.path])];
+  const entries = [...walk(revision, '', top.path, new Set())];
   const nameOf = ({ way }: Found): string => `${revision.name}:${posix.join(folder, way)}`;
-  const files = entries.filter(({ way }) => isWanted(way));
+  const wanted = entries.filter(({ way }) => isWanted(way));
+  const files = uniqueBy(wanted, (each) => each.target?.path ?? each);
   const contents = revision.read(files.map(({ target }) => target?.path ?? ''));
   const found = files.flatMap((each, i): Input[] => {
     const [file, content] = [nameOf(each), contents[i]];
@@ -100,18 +102,15 @@ interface Found {
   readonly target?: GitEntry;
 }
 
-/**
- * The files below a directory in a revision, following symbolic links.
- *
- * @param directories the path of the directory, then those of the directories that led here
- */
-function* walk(revision: GitRevision, way: string, directories: readonly string[]): Generator<Found> {
-  for (const path of revision.pathsIn(directories[0])) {
+/** The files below a directory in a revision. As on disk, they are sorted by name, and a linked directory is visited once. */
+function* walk(revision: GitRevision, way: string, directory: string, entered: Set<string>): Generator<Found> {
+  entered.add(directory);
+  for (const path of [...revision.pathsIn(directory)].sort()) {
     if (isHidden(basename(path))) continue;
     const entry = revision.entryAt(path)!;
     const target = entry.kind === 'link' ? entryAt(revision, path) : entry;
     const below = posix.join(way, basename(path));
     if (target?.kind !== 'directory') yield { way: below, target };
-    else if (!directories.includes(target.path)) yield* walk(revision, below, [target.path, ...directories]);
+    else if (!entered.has(target.path)) yield* walk(revision, below, target.path, entered);
   }
 }

@@ -1,10 +1,11 @@
 // Joins the comparisons of several builds into one result. What several of them share appears once, and names them all.
-import { subject } from '../../check/reports/report';
 import { groupBy } from '../../model/values/collections';
+import type { Json } from '../../model/values/json';
+import { isDeploymentWithClaim } from '../data/deployments';
 import type { InBuilds } from '../engine/change';
 import type { ComparedTexts } from '../engine/compared-texts';
 import { NO_DEPLOYMENTS, sumOfCounts } from '../engine/deployment-counts';
-import type { ReportEntry } from '../reports/entry';
+import { type ReportEntry, titleWithCopy } from '../reports/entry';
 
 /** The comparison of one build. Loose files have no build. */
 export interface ComparedBuild {
@@ -30,10 +31,24 @@ export function merged(all: readonly ComparedBuild[]): ComparedTexts {
   };
 }
 
+/**
+ * Counts the workloads among objects that needed no comparison.
+ *
+ * @param sign -1 if the objects were counted, but were not really compared
+ */
+export function withMoreWorkloads(compared: ComparedTexts, objects: readonly Json[], sign = 1): ComparedTexts {
+  const { sets, deployments } = compared;
+  return {
+    ...compared,
+    sets: sets + sign * objects.filter(({ kind }) => kind === 'StatefulSet').length,
+    deployments: { ...deployments, total: deployments.total + sign * objects.filter(isDeploymentWithClaim).length },
+  };
+}
+
 /** The entries of each object. Two builds share them only if all of them and the restarts are the same. */
 function partsOf({ entries, forecasts }: ComparedTexts): Array<{ entries: ReportEntry[]; forecast: unknown }> {
-  const byTitle = new Map(forecasts.map((forecast) => [subject({ kind: 'StatefulSet', ...forecast }), forecast]));
-  return [...groupBy(entries(), ({ owner }) => subject(owner))].map(([title, own]) => ({
+  const byTitle = new Map(forecasts.map((forecast) => [titleWithCopy({ kind: 'StatefulSet', ...forecast }), forecast]));
+  return [...groupBy(entries(), ({ owner }) => titleWithCopy(owner))].map(([title, own]) => ({
     entries: own,
     forecast: byTitle.get(title),
   }));

@@ -22,7 +22,8 @@ const RISKS: Readonly<Record<UnrenderedChange['kind'], string>> = {
 };
 
 /** A changed file that is listed for review. It is only named, so that no value needs to be hidden. */
-export interface FileToReview extends UnrenderedChange {
+export interface FileToReview extends Omit<UnrenderedChange, 'kind'> {
+  readonly kind: UnrenderedChange['kind'] | 'Repaired file';
   readonly topic: Topic;
   readonly risk: string;
 }

@@ -56,6 +56,7 @@ export class Acceptances {
     after: readonly Json[],
     private readonly settings: ReadonlyMap<string, string> = new Map(),
     private readonly sharedLog?: AcceptanceLog,
+    private readonly suffixOf: (object: Json) => string | undefined = () => undefined,
   ) {
     this.earlier = annotationsOf(before);
     this.annotated = annotationsOf(after);
@@ -75,7 +76,7 @@ export class Acceptances {
     source?: AsWritten,
   ): Pick<Change, 'accept' | 'accepted'> {
     const { what, values } = fieldChange.identity ?? identityOf(fieldChange);
-    const id = idOf(fieldChange.ruleId, object, [what, values]);
+    const id = this.idOf(fieldChange.ruleId, object, [what, values]);
     const ids = [
       id,
       ...(source?.identities([what, values]) ?? []).map((each) => idOf(fieldChange.ruleId, source!.object, each)),
@@ -107,7 +108,7 @@ export class Acceptances {
 
   /** Refuses to accept a rejection. A note says why, if the user has tried to accept it or could not know. */
   refuse(object: Json, { ruleId, identity }: FieldChange, { because, isNews }: NotAcceptable): void {
-    const id = idOf(ruleId, object, [identity!.what, identity!.values]);
+    const id = this.idOf(ruleId, object, [identity!.what, identity!.values]);
     this.log.used.add(id);
     if (!isNews && !this.annotated.has(id) && !this.settings.has(id)) return;
     const title = subject({ kind: object.kind, namespace: namespaceOf(object), name: nameOf(object) });
@@ -117,6 +118,11 @@ export class Acceptances {
   /** Notices about acceptances that have no effect. Call this after `of` has been called for every hazard. */
   notices(): string[] {
     return [...this.remarks, ...(this.sharedLog === undefined ? this.log.notices() : [])];
+  }
+
+  private idOf(ruleId: string, object: Json, identity: readonly unknown[]): string {
+    const suffix = this.suffixOf(object);
+    return idOf(ruleId, object, suffix === undefined ? identity : [...identity, suffix]);
   }
 }
 

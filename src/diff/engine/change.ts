@@ -8,10 +8,12 @@ import type { Severity } from '../../rules/rule';
  */
 export type Effect = 'none' | 'in-place' | 'rolling-restart' | 'rejected' | 'hazard';
 
-/** A result of comparing kustomizations. */
+/** Tells apart the results for objects that have the same name. */
 export interface InBuilds {
   /** The directories of the kustomizations that have it; undefined for loose files. */
   readonly builds?: readonly string[];
+  /** The file of the object, if other loose files have a copy of it. */
+  readonly copy?: string;
 }
 
 /** A field that differs between the old and the new manifests, and the effect of that change. */

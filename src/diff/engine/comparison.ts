@@ -80,6 +80,14 @@ export interface Comparison {
 /** Returns the contents of this release's scripts with a given file name, keyed by their folder in assets/. */
 export type ShippedScripts = (name: string) => ReadonlyMap<string, string>;
 
+/** What is known about an object from the other files that have a copy of it. */
+export interface CopyFacts {
+  /** Goes into the ids of its hazards, so that an acceptance for another copy does not cover them. */
+  readonly idSuffix?: string;
+  /** Whether this copy is new, while another one is not. */
+  readonly isAdded: boolean;
+}
+
 export interface CompareOptions {
   /** @default - every changed script is to be reviewed */
   readonly shippedScripts?: ShippedScripts;
@@ -104,6 +112,10 @@ export interface CompareOptions {
   readonly applierAt?: (file: string) => Applier | undefined;
   /** The old and the new StatefulSets and PVCs that an object of Flux or Argo CD in the input applies. */
   readonly appliedObjects?: ReadonlyMap<Json, Applier['tool']>;
+  /** Set if some objects are in several files. */
+  readonly copyFactsOf?: (object: Json) => CopyFacts | undefined;
+  /** New objects that are on the old side too, in place of an old version that is invalid. */
+  readonly repaired?: ReadonlySet<Json>;
   /** Returns the file that an object of the new manifests was read from. */
   readonly fileOf?: (object: Json) => string | undefined;
 }

@@ -22,7 +22,7 @@ export interface Pairs {
 }
 
 /** The kinds that are compared field by field, with their API groups: other groups have kinds with the same names. */
-const GROUPS: Readonly<Record<string, string>> = {
+export const COMPARED_GROUPS: Readonly<Record<string, string>> = {
   StatefulSet: 'apps',
   Service: '',
   PersistentVolumeClaim: '',
@@ -51,7 +51,7 @@ export function paired(before: readonly Json[], after: readonly Json[]): Pairs {
 /** The kind, with its group if the kind alone would be mistaken for another one: `StatefulSet.apps.kruise.io`. */
 export function kindOf(object: Json): string {
   const kind = String(object.kind);
-  return [undefined, groupOf(object)].includes(GROUPS[kind]) ? kind : `${kind}.${groupOf(object)}`;
+  return [undefined, groupOf(object)].includes(COMPARED_GROUPS[kind]) ? kind : `${kind}.${groupOf(object)}`;
 }
 
 interface Indexed {
@@ -65,7 +65,7 @@ function indexed(rendering: readonly Json[]): Indexed {
   const others = new Map<string, Json>();
   const repeated: Json[] = [];
   for (const { object } of rendering.flatMap((each) => itemsOf(each))) {
-    if (GROUPS[String(object.kind)] === groupOf(object)) {
+    if (COMPARED_GROUPS[String(object.kind)] === groupOf(object)) {
       if (objects.has(keyOf(object))) repeated.push(object);
       objects.set(keyOf(object), object);
     } else {

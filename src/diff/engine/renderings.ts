@@ -29,6 +29,8 @@ export class Renderings {
   readonly unused: ReadonlySet<Json>;
   readonly appliedObjects: NonNullable<CompareOptions['appliedObjects']>;
   readonly acceptances: CompareOptions['acceptances'];
+  readonly copyFactsOf: NonNullable<CompareOptions['copyFactsOf']>;
+  readonly repaired: ReadonlySet<Json>;
   /** Whether the old objects were read from a cluster. */
   readonly live: boolean;
   /** The objects other than StatefulSets that are added, removed or changed. */
@@ -59,6 +61,8 @@ export class Renderings {
     this.applierAt = options.applierAt;
     this.unlistedFiles = options.unlistedFiles;
     this.acceptances = options.acceptances;
+    this.copyFactsOf = options.copyFactsOf ?? (() => undefined);
+    this.repaired = options.repaired ?? new Set();
     this.shippedScripts = options.shippedScripts ?? (() => new Map());
     this.paired = paired(before, after);
     if (this.settings.appliedBy === 'helm') {

@@ -68,6 +68,7 @@ export class Results {
       after.all.objects,
       settings.acceptedHazards,
       renderings.acceptances,
+      (object) => renderings.copyFactsOf(object)?.idSuffix,
     );
     const errors = errorsIn(after, RULES, renderings);
     this.newErrors = new NewErrors(errors, renderings);

@@ -27,14 +27,13 @@ export interface ProblemOptions extends Pick<Settings, 'hideValues'> {
   readonly mayBeEmpty?: boolean;
   /** Whether a file is the same on both sides. What cannot be read in it is then missing from both. */
   readonly isUntouched?: (file: string) => boolean;
-  /** The files of kustomizations that the change repairs. Those that have changed are listed for review instead. */
+  /** The files that the change repairs, or whose kustomization it repairs. Their changes are listed for review instead. */
   readonly repairedFiles?: ReadonlySet<string>;
   /** The new manifests, if these are the old ones. */
   readonly successor?: Texts;
 }
 
-const COUNTS_AS_NEW =
-  'its repaired version counts as new, so if an earlier version is running, compare with the objects in the cluster';
+const MAY_BE_RUNNING = 'if an earlier version of it is running, compare with the objects in the cluster';
 
 const HOLDS_DATA = new Set(['StatefulSet', 'PersistentVolumeClaim']);
 
@@ -70,8 +69,10 @@ export function problemsOf(which: string, all: Texts, command: string, options: 
   const withoutIdentity = unpairable(all, places);
   const isRepaired =
     withoutIdentity.length > 0 && successor !== undefined && !unpairable(successor, places).some(isTouched);
-  // No tool can have applied such an old object, and the change that repairs it must be able to pass.
-  const neverApplied = isRepaired ? withoutIdentity.filter(isTouched) : [];
+  // No tool can have applied such an old object, so a change may also remove it, or move it to another file.
+  const neverApplied = isRepaired
+    ? withoutIdentity.filter((each) => isTouched(each) && !repairedFiles?.has(each.file!))
+    : [];
   // An object that has no kind, or is not read, would be reported as removed or as new.
   const broken = [
     ...found.filter(({ ruleId }) => ruleId === 'input-kind'),
@@ -90,7 +91,7 @@ export function problemsOf(which: string, all: Texts, command: string, options: 
     ),
     notes: [
       ...found.filter(({ ruleId }) => NOTED.has(ruleId)),
-      ...neverApplied.map((each) => ({ ...each, fix: COUNTS_AS_NEW })),
+      ...neverApplied.map((each) => ({ ...each, fix: MAY_BE_RUNNING })),
     ].map(line),
   };
 }

@@ -1,28 +1,58 @@
+import { compareCopies } from './compare-copies';
 import { type TextOptions, compareRenderings } from './compare-texts';
 import type { Group } from '../../check/engine/input/groups';
+import type { LoadedObject } from '../../check/engine/input/load';
 import { type Applier, Appliers } from '../../check/engine/kustomize/appliers';
 import { folderOf } from '../../check/engine/kustomize/file-tree';
 import { shellPath } from '../../model/identity/shell-word';
 import { Secrets } from '../../model/secrets';
 import type { Json } from '../../model/values/json';
 import { isSkipped, withBorrowedObjects } from '../builds/borrowed';
-import { type Side, pairGroups } from '../builds/group-pairs';
+import { type GroupPair, type Side, pairGroups } from '../builds/group-pairs';
 import { type IncludedPair, hiddenChanges } from '../builds/hidden-changes';
-import { merged } from '../builds/merged';
-import { isDeploymentWithClaim } from '../data/deployments';
+import { merged, withMoreWorkloads } from '../builds/merged';
+import { type RepairedFiles, withRepairedObjects } from '../builds/repaired-files';
 import { AcceptanceLog } from '../engine/acceptance';
 import type { ComparedTexts } from '../engine/compared-texts';
 import { FluxForce } from '../engine/flux-force';
 import { LOST_IF_PRUNED } from '../review/no-longer-applied';
 
+export interface BuildOptions extends TextOptions {
+  readonly repairedFiles?: RepairedFiles;
+}
+
 /** Compares each build, and the loose files, with the old version. */
 export function compareBuilds(
   before: Side,
   after: Side,
-  options: TextOptions,
+  { repairedFiles = new Map(), ...options }: BuildOptions,
   included: readonly IncludedPair[] = [],
 ): ComparedTexts {
-  const pairs = pairGroups(before, after);
+  const pathOf = pathsIn(before, after);
+  const { pairs, repaired } = withRepairedObjects(pairGroups(before, after), repairedFiles, pathOf);
+  const uncompared = repaired.map(({ object }) => object);
+  const compared = comparePairs(
+    { before, after, pairs, included, pathOf },
+    { ...options, repaired: new Set(uncompared) },
+  );
+  return withMoreWorkloads(compared, uncompared, -1);
+}
+
+interface PairedSides {
+  readonly before: Side;
+  readonly after: Side;
+  readonly pairs: readonly GroupPair[];
+  readonly included: readonly IncludedPair[];
+  readonly pathOf: (loaded: LoadedObject) => string;
+}
+
+/** Returns the path of the file of an old or a new object, in a spelling that is the same on both sides. */
+function pathsIn(before: Side, after: Side): PairedSides['pathOf'] {
+  const newObjects = new Set(after.groups.flatMap(({ objects }) => objects));
+  return (loaded) => (newObjects.has(loaded) ? after : before).keyOf(loaded.source.file).replaceAll('\\', '/');
+}
+
+function comparePairs({ before, after, pairs, included, pathOf }: PairedSides, options: TextOptions): ComparedTexts {
   const [only] = pairs;
   const flux = new FluxForce(
     after.groups.flatMap((group) => group.objects),
@@ -41,9 +71,11 @@ export function compareBuilds(
     appliedObjects,
     unlistedFiles,
   });
-  if (pairs.length === 1 && only.group.top === undefined) {
-    return compareRenderings({ loaded: only.old }, { loaded: only.next }, { ...options, ...howApplied(only.group) });
-  }
+  const comparePair = ({ group, old, next }: GroupPair, shared: TextOptions): ComparedTexts =>
+    group.top === undefined
+      ? compareCopies({ old, next, pathOf }, { ...shared, ...howApplied(group) })
+      : compareRenderings({ loaded: old }, { loaded: next }, { ...shared, ...howApplied(group) });
+  if (pairs.length === 1 && only.group.top === undefined) return comparePair(only, options);
 
   const alone = included.map(({ old, next }) => ({ old: old.objects, next: next.objects }));
   const objects = [...pairs, ...alone].flatMap(({ old, next }) => [...old, ...next]).map(({ object }) => object);
@@ -52,9 +84,9 @@ export function compareBuilds(
     secrets: new Secrets(objects),
     acceptances: new AcceptanceLog(options.settings?.acceptedHazards),
   };
-  const builds = withBorrowedObjects(pairs.filter((pair) => !isSkipped(pair))).map(({ group, old, next }) => ({
-    build: group.top?.folder,
-    compared: compareRenderings({ loaded: old }, { loaded: next }, { ...common, ...howApplied(group) }),
+  const builds = withBorrowedObjects(pairs.filter((pair) => !isSkipped(pair))).map((pair) => ({
+    build: pair.group.top?.folder,
+    compared: comparePair(pair, common),
   }));
   const comparedAlone = included.map(({ old, next, overlays }) => ({
     build: next.folder!,
@@ -63,11 +95,8 @@ export function compareBuilds(
   }));
   const result = merged([...builds, ...hiddenChanges(comparedAlone, builds)]);
   const unchanged = pairs.filter(isSkipped).flatMap(({ next }) => next.map(({ object }) => object));
-  const { sets, deployments } = result;
   return {
-    ...result,
-    sets: sets + unchanged.filter(({ kind }) => kind === 'StatefulSet').length,
-    deployments: { ...deployments, total: deployments.total + unchanged.filter(isDeploymentWithClaim).length },
+    ...withMoreWorkloads(result, unchanged),
     notices: [...result.notices, ...common.acceptances.notices(), ...aboutSteps(result)],
     ...(options.settings?.hideValues && { hidesValues: true }),
   };

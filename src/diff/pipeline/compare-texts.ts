@@ -37,6 +37,8 @@ export interface TextOptions extends Pick<
   | 'appliedObjects'
   | 'unused'
   | 'unlistedFiles'
+  | 'copyFactsOf'
+  | 'repaired'
 > {
   /** @default - the secrets of the compared objects */
   readonly secrets?: Secrets;

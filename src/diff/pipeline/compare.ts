@@ -2,9 +2,10 @@ import type { Json } from '../../model/values/json';
 import { reportMergesOfOtherWorkloads, reportMovedNodePorts } from '../apply';
 import { reviewStayingKeys } from '../apply/staying-keys';
 import { restartingTogether } from '../data/members';
-import { DUPLICATE, hazard, none, ofWholeObject } from '../engine/change';
+import { DUPLICATE, hazard, none, ofWholeObject, rejected } from '../engine/change';
 import type { CompareOptions, Comparison } from '../engine/comparison';
 import { isSame } from '../engine/differences';
+import { NEW_ERROR } from '../engine/new-errors';
 import { notices, unfetchedKindsOf } from '../engine/notices';
 import { Renderings } from '../engine/renderings';
 import { Results } from '../engine/results';
@@ -59,6 +60,7 @@ export function compare(before: readonly Json[], after: readonly Json[], options
     else reportUpdated(old, next, renderings, results);
   }
   reportNewErrors(results);
+  reportStillInvalid(renderings, results);
   reportImmutableObjects(renderings, results);
   const deployments = reportDeployments(renderings, results);
   // These come second, because a rejected strategy must not hide the hazards of the restart that follows its repair.
@@ -91,13 +93,32 @@ export function compare(before: readonly Json[], after: readonly Json[], options
   return results.toComparison(notices(renderings, results), deployments);
 }
 
-function reportDuplicates({ paired }: Renderings, results: Results): void {
+function reportDuplicates({ paired, copyFactsOf }: Renderings, results: Results): void {
   const verdict = none(
     DUPLICATE,
     'the new manifests contain this object twice: only the last one is compared, because it is applied last',
     'warning',
   );
   for (const object of paired.repeated) results.add(object, ofWholeObject(verdict));
+  const ofAddedCopy = none(
+    DUPLICATE,
+    'this is a new copy of an existing object, and it was not compared with the other copies; ' +
+      'if they are applied to the same cluster, keep only one of them',
+    'warning',
+  );
+  for (const { next } of paired.pairs) {
+    if (next !== undefined && copyFactsOf(next)?.isAdded) results.add(next, ofWholeObject(ofAddedCopy));
+  }
+}
+
+/** A repaired object is compared with itself, so none of its errors is new. It must be valid all the same. */
+function reportStillInvalid({ paired, repaired }: Renderings, results: Results): void {
+  for (const { next } of [...paired.pairs, ...paired.others]) {
+    const rule = repaired.has(next) ? results.newErrors.ruleThatRejects(next) : undefined;
+    if (rule === undefined) continue;
+    const message = `the repaired object is still invalid, because check reports ${rule}; run check to see the field`;
+    results.add(next, ofWholeObject(rejected(NEW_ERROR, message)));
+  }
 }
 
 /** Must run after the objects have been compared, because a reported change may already explain a new error. */

@@ -1,7 +1,6 @@
 // The end of a report, which says how to accept its hazards and rejections.
-import type { EntryOwner, ReportEntry } from './entry';
+import { type EntryOwner, type ReportEntry, titleWithCopy } from './entry';
 import type { ReportPart } from './parts';
-import { subject } from '../../check/reports/report';
 import { append } from '../../model/values/collections';
 
 export const SETTINGS = 'acceptedHazards in .cdk8s-stateful.yaml';
@@ -43,12 +42,12 @@ export function acceptSectionsOf(parts: readonly ReportPart[], all: readonly Rep
 /** For each entry the line that accepts it: an annotation, or an entry in the settings if its object is removed. */
 function linesOf(entries: readonly ReportEntry[]): Pick<AcceptSection, 'groups' | 'alternative'> {
   const byObject = new Map<string, string[]>();
-  const objects = new Map(entries.map(({ accept }) => [subject(accept!.object), accept!.object]));
+  const objects = new Map(entries.map(({ accept }) => [titleWithCopy(accept!.object), accept!.object]));
   for (const { accept, ruleId } of entries) {
     const line = accept!.annotation ?? accept!.setting!;
     // The hazard id of a new `check` finding does not contain the rule's name, so add the name as a YAML comment.
     const labelled = line.includes(`${ruleId}-`) ? line : `${line} # ${ruleId}`;
-    append(byObject, accept!.annotation === undefined ? '' : subject(accept!.object), labelled);
+    append(byObject, accept!.annotation === undefined ? '' : titleWithCopy(accept!.object), labelled);
   }
   // List the annotations last, because the `alternative` sentence that follows them refers to them.
   const sorted = [...byObject].sort(([a], [b]) => Number(a !== '') - Number(b !== ''));

@@ -1,5 +1,5 @@
 import type { ReportRow } from './rows';
-import { listed } from '../../check/reports/report';
+import { listed, subject } from '../../check/reports/report';
 import type { Accept, Change, Topic } from '../engine/change';
 
 /**
@@ -19,13 +19,17 @@ export const LEVELS = [
 export type EntryLevel = (typeof LEVELS)[number];
 
 /** The StatefulSet under which an entry is listed, or the object itself if it belongs to no StatefulSet. */
-export type EntryOwner = Pick<Change, 'kind' | 'namespace' | 'name' | 'builds'>;
+export type EntryOwner = Pick<Change, 'kind' | 'namespace' | 'name' | 'builds' | 'copy'>;
 
-/** Names the kustomizations of an owner, for the end of its title; empty if it is in a loose file. */
-export function fromBuilds({ builds }: Pick<EntryOwner, 'builds'>): string {
-  return builds === undefined
-    ? ''
-    : ` (${builds.length === 1 ? 'kustomization' : 'kustomizations'} ${listed(builds, 5)})`;
+/** Names the kustomizations of an owner or the file of its copy, for the end of its title. It is empty for other owners. */
+export function fromBuilds({ builds, copy }: Pick<EntryOwner, 'builds' | 'copy'>): string {
+  if (builds === undefined) return copy === undefined ? '' : ` (${copy})`;
+  return ` (${builds.length === 1 ? 'kustomization' : 'kustomizations'} ${listed(builds, 5)})`;
+}
+
+/** The title of an object, which differs for each of its copies. */
+export function titleWithCopy(owner: EntryOwner): string {
+  return subject(owner) + fromBuilds({ copy: owner.copy });
 }
 
 /** Some changed fields, and what a report says about them. It holds no secrets. */

@@ -32,6 +32,7 @@ export function jsonChanges({
       line,
       column,
       builds,
+      copy,
     }) => ({
       ruleId,
       severity,
@@ -52,6 +53,7 @@ export function jsonChanges({
       line,
       column,
       builds,
+      copy,
     }),
   );
   return `${json({ changes: rows, forecasts, notices: [...leadingNotes, ...notices], notJudged, procedures, kubernetesVersion: `1.${minor}` })}\n`;

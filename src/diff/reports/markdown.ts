@@ -178,7 +178,9 @@ function acceptance({ check, sentence, groups, alternative }: AcceptSection): st
     `\n${sentence}`,
     ...groups.map(({ object, lines }) => {
       const where =
-        object === undefined ? '`acceptedHazards` in `.cdk8s-stateful.yaml`' : `the annotations of ${named(object)}`;
+        object === undefined
+          ? '`acceptedHazards` in `.cdk8s-stateful.yaml`'
+          : `the annotations of ${named(object)}${plain(fromBuilds({ copy: object.copy }))}`;
       return ['', `In ${where}:`, '', '```yaml', ...lines.map(oneLine), '```'].join('\n');
     }),
     ...(alternative === undefined ? [] : [`\n${plain(alternative)}`]),

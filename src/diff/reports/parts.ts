@@ -1,4 +1,4 @@
-import { type ReportEntry, LEVELS, type EntryOwner } from './entry';
+import { type ReportEntry, LEVELS, type EntryOwner, titleWithCopy } from './entry';
 import type { ReportRow } from './rows';
 import { subject } from '../../check/reports/report';
 import { append } from '../../model/values/collections';
@@ -28,7 +28,10 @@ export function partsOf(
   const keyOf = (title: string, build = ''): string => `${title}\0${build}`;
   const forecasts = new Map(
     report.forecasts.flatMap((forecast) =>
-      (forecast.builds ?? ['']).map((build) => [keyOf(titleOfSet(forecast), build), forecast]),
+      (forecast.builds ?? ['']).map((build) => [
+        keyOf(titleWithCopy({ kind: 'StatefulSet', ...forecast }), build),
+        forecast,
+      ]),
     ),
   );
   const byOwner = new Map<string, ReportEntry[]>();
@@ -37,7 +40,7 @@ export function partsOf(
     const isSummary = report.showsAll && entry.level === 'built-in';
     append(
       byOwner,
-      keyOf(subject(entry.owner), entry.owner.builds?.[0]),
+      keyOf(titleWithCopy(entry.owner), entry.owner.builds?.[0]),
       isSummary ? { ...entry, message: '' } : entry,
     );
   }

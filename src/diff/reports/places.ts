@@ -32,7 +32,7 @@ export function placed(row: ReportRow, owner: EntryOwner): PlacedRow {
     field: row.general?.field ?? formatField(field),
     values: row.general?.values ?? row.values,
     place: {
-      object: { kind, namespace: owner.namespace, name, builds: owner.builds },
+      object: { kind, namespace: owner.namespace, name, builds: owner.builds, copy: owner.copy },
       item,
       detail: row.general?.detail ?? '',
     },
@@ -71,7 +71,9 @@ export function hasSeveralNamespaces(parts: ReadonlyArray<{ readonly owner: Entr
 export function shortNameOf(owner: EntryOwner, withNamespace: boolean): string {
   const { namespace, name } = owner;
   // Overlays often have objects of the same name, and may leave the namespace to the command that applies them.
-  return withNamespace && namespace ? `${namespace}/${name}` : name + fromBuilds(owner);
+  return withNamespace && namespace
+    ? `${namespace}/${name}${fromBuilds({ copy: owner.copy })}`
+    : name + fromBuilds(owner);
 }
 
 function itemsOf(places: readonly Place[]): string {

@@ -18,6 +18,8 @@ export interface ChangesReport extends ComparedTexts {
   readonly colours: boolean;
   /** Why some input was not rendered, and the way out. These notes follow the first line. */
   readonly leadingNotes?: readonly string[];
+  /** The number of files that are listed for review because their old version is invalid. */
+  readonly repairs?: number;
   /**
    * Columns of the reader's terminal.
    *
@@ -42,7 +44,7 @@ const REPLACES_WORKLOAD = new Set(['diff-sts-rename', 'diff-namespace', 'diff-ki
 const DELETES_PODS = new Set(['diff-sts-removed', 'diff-ordinals-start']);
 
 export function totalsOf(report: ChangesReport, parts: readonly ReportPart[]): Totals {
-  const { changes, forecasts, deployments, minor, isChosen } = report;
+  const { changes, forecasts, deployments, minor, isChosen, repairs = 0 } = report;
   const sum = (sizeOf: (part: ReportPart) => number): number =>
     parts.reduce((total, part) => total + sizeOf(part) * (1 + part.sameChanges.length), 0);
   const levels: readonly EntryLevel[] = ['rejected', 'hazard', 'accepted', 'warning', 'review'];
@@ -61,7 +63,8 @@ export function totalsOf(report: ChangesReport, parts: readonly ReportPart[]): T
     count === 0 ? [] : [counted(count, what) + end];
   const unrendered = report.notJudged.filter(({ topic }) => topic === 'unrendered').length;
   const counts = [
-    ...unlessZero(unrendered, 'changed input', ' not rendered'),
+    ...unlessZero(repairs, 'repaired file', ' not compared'),
+    ...unlessZero(unrendered - repairs, 'changed input', ' not rendered'),
     ...unlessZero(rejected, 'rejected change'),
     ...unlessZero(hazards, 'hazard'),
     ...unlessZero(acceptedRejections, 'rejected change', ' accepted'),
@@ -95,7 +98,7 @@ function changedWorkloads({ sets, deployments }: ChangesReport, parts: readonly 
     .filter(({ entries }) => entries.some(({ ruleId }) => ruleId !== DUPLICATE))
     .flatMap(({ owner, sameChanges }) => [owner, ...sameChanges])
     .reduce((total, { kind, builds }) => total + (kind === 'StatefulSet' ? (builds?.length ?? 1) : 0), 0);
-  const ofSets = `${changedSets} of ${counted(sets, 'StatefulSet')}`;
+  const ofSets = `${changedSets} of ${counted(Math.max(sets, changedSets), 'StatefulSet')}`;
   if (deployments.total === 0) return `${ofSets} changed`;
   const ofDeployments = `${deployments.changed} of ${counted(deployments.total, 'Deployment')} with a PVC changed`;
   return sets === 0 ? ofDeployments : `${ofSets} and ${ofDeployments}`;

@@ -1,6 +1,14 @@
 import { type AcceptSection, SETTINGS, acceptSectionsOf } from './accept-lines';
 import type { ChangedLine } from './changed-lines';
-import { type ReportEntry, type EntryLevel, type EntryOwner, fromBuilds, isStopping, labelOf } from './entry';
+import {
+  type ReportEntry,
+  type EntryLevel,
+  type EntryOwner,
+  fromBuilds,
+  isStopping,
+  labelOf,
+  titleWithCopy,
+} from './entry';
 import { fewLines } from './few-lines';
 import { whyNoSteps } from './missing-steps';
 import { type ReportPart, partsOf, titleOfSet } from './parts';
@@ -137,7 +145,7 @@ class ChangesPage {
       ...(check === undefined ? [] : [...this.prose(check.sentence, ''), ...toCopy(check.commands)]),
       ...this.prose(sentence, ''),
       ...groups.flatMap(({ object, lines }) => [
-        ...this.prose(`In ${object === undefined ? SETTINGS : `the annotations of ${subject(object)}`}:`, ''),
+        ...this.prose(`In ${object === undefined ? SETTINGS : `the annotations of ${titleWithCopy(object)}`}:`, ''),
         ...toCopy(lines),
       ]),
       ...(alternative === undefined ? [] : this.prose(alternative, '')),

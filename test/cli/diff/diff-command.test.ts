@@ -77,10 +77,9 @@ describe('reading the old manifests with diff --git', () => {
       ({ file, problem, read: text }) => `${file} ${problem ?? text!().toString().trim()}`,
     );
 
-  test('reads the manifests of a directory as they were in the revision, and follows symbolic links', () => {
+  test('reads the manifests of a directory as they were in the revision, and a linked file only once', () => {
     expect(read('dist/')).toEqual([
       'HEAD:dist/a.yaml kind: A',
-      'HEAD:dist/link.yaml kind: A',
       'HEAD:dist/loose.yaml the symbolic link points to no file in that revision',
       'HEAD:dist/é b.yml kind: B',
     ]);

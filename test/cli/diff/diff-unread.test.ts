@@ -39,13 +39,22 @@ describe.each<[string, (set: string) => string]>([
   ["carriage returns and Helm's comments", (set) => `---\n# Source: db.yaml\n${set}`.replaceAll('\n', '\r')],
   ['an object after a document end marker', (set) => `${OTHER}...\n${set}`],
   ['a missing separator', (set) => set + OTHER.replace('other', 'last')],
+  ['a Markdown fence', (set) => `\`\`\`yaml\n${set}\`\`\`\n`],
+])('diff, given a manifest file with %s,', (_, spoil) => {
+  test('passes the repair with a note, and exits with 2 while the defect stays', async () => {
+    const old = { 'db.yaml': spoil(OLD) };
+    expect([await exitCode(old, { 'db.yaml': spoil(NEW) }), await exitCode(old, { 'db.yaml': NEW })]).toEqual([2, 0]);
+    expect(notices[0]).toContain('were not compared, because their old version is invalid');
+  });
+});
+
+describe.each<[string, (set: string) => string]>([
   ['terminal color codes', (set) => set.replace(/^( *)(\w+):/gm, '$1\u001b[36m$2\u001b[0m:')],
   ['the whole manifest in quotes', (set) => JSON.stringify(set)],
   ['keys in capitals', (set) => set.replace(/^\w/gm, (letter) => letter.toUpperCase())],
-  ['a Markdown fence', (set) => `\`\`\`yaml\n${set}\`\`\`\n`],
   ['the line markers of a patch', (set) => set.replace(/^(?=.)/gm, '+')],
   ['only a Git LFS pointer', () => 'version https://git-lfs.github.com/spec/v1\noid sha256:0\nsize 1\n'],
-])('diff, given a manifest file with %s,', (_, spoil) => {
+])('diff, given the output of another program with %s,', (_, spoil) => {
   test('exits with 2 if the old file has the defect, whether or not the new file has it too', async () => {
     const old = { 'db.yaml': spoil(OLD) };
     expect([await exitCode(old, { 'db.yaml': NEW }), await exitCode(old, { 'db.yaml': spoil(NEW) })]).toEqual([2, 2]);
@@ -59,7 +68,7 @@ test.each([
   const old = { 'db.yaml': OLD.replace(right, wrong) };
   expect(await exitCode(old, { 'db.yaml': NEW.replace(right, wrong) })).toBe(2);
   expect(await exitCode(old, { 'db.yaml': OLD })).toBe(0);
-  expect(notices).toContainEqual(expect.stringContaining('its repaired version counts as new'));
+  expect(notices).toContainEqual(expect.stringContaining('were not compared, because their old version is invalid'));
 });
 
 test('diff exits with 2 if an old manifest file contains an HTTP error page', async () => {
