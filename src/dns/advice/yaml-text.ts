@@ -2,14 +2,13 @@ import { Document, Scalar, visit } from 'yaml';
 
 /**
  * Whether a string survives as a block literal in every YAML parser. Trailing spaces make kubectl print a quoted
- * string, Go's parser rejects a leading tab when it must detect the indentation, and other line endings become LF.
+ * string, Go's parser rejects a tab at the start of the first line, where it detects the indentation, and other line endings become LF.
  */
 function literal(text: string): boolean {
   return (
     text.includes('\n') &&
-    /^[^\s]/.test(text) &&
+    /^\n* *\S/.test(text) &&
     !/[ \t]$/m.test(text) &&
-    !/^\t/m.test(text) &&
     /^[\n\t\x20-\x7e\xa0-\u2027\u202a-\ud7ff\ue000-\ufefe]*$/.test(text)
   );
 }

@@ -373,19 +373,20 @@ describe('writing a Corefile as YAML', () => {
     ['several final newlines', '. {\n}\n\n\n'],
     ['a long line', `. {\n ${'x '.repeat(500)}y\n}\n`],
     ['non-ASCII letters', '# é 中\n. {\n}\n'],
+    ['a tab at the start of a later line', '. {\n\tcache\n}\n'],
+    ['an indented first line', '    . {\n    }'],
+    ['a leading newline', '\n  . {\n}\n'],
   ])('uses a block literal for text with %s', (_, text) => {
-    expect(yamlText({ text })).toMatch(/^text: \|[-+]?\n/);
+    expect(yamlText({ text })).toMatch(/^text: \|2?[-+]?\n/);
     expect(yamlParse(yamlText({ text }))).toEqual({ text });
   });
 
   test.each<[string, string]>([
     ['trailing spaces', '. {\n cache 30 \n}\n'],
-    ['a tab at the start of a line', '. {\n\tcache\n}\n'],
+    ['a tab at the start of the first line', '\t. {\n}\n'],
     ['CRLF', '. {\r\n cache\r\n}\r\n'],
     ['a lone CR', '. {\r}\n'],
     ['a BOM', '\ufeff. {\n}\n'],
-    ['a leading space', ' . {\n}\n'],
-    ['a leading newline', '\n. {\n}\n'],
     ['a line separator', '. {\n "\u2028"\n}\n'],
     ['a next-line character', '. {\u0085}\n'],
     ['a bell character', '. {\n "\u0007"\n}\n'],
