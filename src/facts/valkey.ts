@@ -13,6 +13,7 @@ export const valkey: SoftwareWithClass<keyof typeof PORTS> = {
   id: 'valkey',
   title: 'Valkey',
   images: [IMAGE],
+  otherNames: ['ghcr.io/valkey-io/valkey'],
   bitnami: {},
   words: /valkey/i,
   programs: ['valkey-server'],

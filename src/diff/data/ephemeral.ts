@@ -6,6 +6,7 @@ import { isHelper, runningContainers, runsTool, serversAmong } from './servers';
 import { EMPTY_DIR, type Mount, keepsData, mountOf, mounts } from './volumes';
 import { NO_SERVER_PROGRAM } from '../../facts/helpers';
 import { applicationOf } from '../../facts/recognition';
+import { IGNORE_ANNOTATION } from '../../model/identity/labels';
 import { acknowledged } from '../../model/objects/acknowledged';
 import { presumedVersionOf } from '../../model/objects/images/presumed-images';
 import { type ContainerView, SetView } from '../../model/objects/set-view';
@@ -96,7 +97,9 @@ function judgeServer(container: ComparedContainer, next: SetView, outcome: DataO
     const loss = hasReplicas(container)
       ? `${reason} in every pod, and the rollout replaces them all without knowing whether a new pod has copied the data`
       : `${reason} and holds the only copy`;
-    const remedy = `back it up first and move it to a PVC, or acknowledge ${DISPOSABLE_BY_INTENT} if losing it is acceptable`;
+    const remedy =
+      'back it up first and move it to a PVC, or if losing it is acceptable, give the workload the annotation ' +
+      `${IGNORE_ANNOTATION}: "${DISPOSABLE_BY_INTENT}: <reason>"`;
     const message = `the restart deletes the data of ${software.title}, ${loss}; ${remedy}`;
     outcome.hazard(RULE, next.podPath(), message, { what: at, values: [] });
   }
