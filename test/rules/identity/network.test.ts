@@ -64,6 +64,47 @@ describe('host-network-identity', () => {
     podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [{ topologyKey }] },
   });
 
+  const withScript = (script: string, env: object[] = []) =>
+    afterChange(hostNetworkIdentity, ({ pod, set, container }) => {
+      Object.assign(pod, { hostNetwork: true, dnsPolicy: 'ClusterFirstWithHostNet' });
+      Object.assign(container, {
+        command: ['sh', '-c', script.replace('SET', set.metadata.name).replace('SERVICE', set.spec.serviceName)],
+        env,
+      });
+      set.spec.replicas = 1;
+    });
+
+  test.each([
+    'exec server --id "${HOSTNAME##*-}"',
+    'exec server --id ${HOSTNAME: -1}',
+    'exec server --advertise "$(hostname).SERVICE:7000"',
+    'exec server --advertise ${HOSTNAME}.SERVICE',
+    '[[ `hostname` =~ -([0-9]+)$ ]] || exit 1',
+    'id=$(hostname -s | rev | cut -d- -f1 | rev)',
+    "id=$(echo $HOSTNAME | awk -F'-' '{print $NF}')",
+    'HOST=$(hostname -s)\nid=${HOST##*-}',
+    'if [ "$(hostname)" = SET-0 ]; then exec primary; fi',
+  ])('warns about the script %j, which takes the name of the node for that of its pod', (script) => {
+    expect(withScript(script)).toMatchObject([
+      { severity: 'warning', message: expect.stringContaining('takes that for the name of its pod') },
+    ]);
+  });
+
+  test.each([
+    'echo "starting on $HOSTNAME"',
+    'exec server --advertise "$(hostname -i)" --node "$(hostname | cut -d. -f1)"',
+    '# id=${HOSTNAME##*-}',
+    'HOSTNAME=$POD_NAME; id=${HOSTNAME##*-}',
+    'id=${POD_NAME##*-}',
+  ])('accepts the script %j', (script) => {
+    expect(withScript(script)).toEqual([]);
+  });
+
+  test('accepts the variable HOSTNAME if the container sets it to the name of its pod', () => {
+    const env = [{ name: 'HOSTNAME', valueFrom: { fieldRef: { fieldPath: 'metadata.name' } } }];
+    expect(withScript('id=${HOSTNAME##*-}', env)).toEqual([]);
+  });
+
   test('accepts pods without hostNetwork', () => {
     expect(findings(hostNetworkIdentity, validSet().objects)).toEqual([]);
     expect(host({ hostNetwork: false })).toEqual([]);

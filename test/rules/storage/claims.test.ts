@@ -35,6 +35,17 @@ describe('claims-tracked-by-label', () => {
     expect(findings(claimsTrackedByLabel, [...objects, ...validSet('other').objects])).toEqual([]);
   });
 
+  test('reports the label in a volume claim template, which the controller copies too', () => {
+    const { objects, set } = validSet();
+    set.spec.volumeClaimTemplates[0].metadata.labels = { [INSTANCE]: 'shop' };
+    expect(findings(claimsTrackedByLabel, objects)).toMatchObject([
+      {
+        path: 'spec.volumeClaimTemplates[0].metadata.labels["app.kubernetes.io/instance"]',
+        fix: expect.stringContaining('leave this label out of its volume claim templates'),
+      },
+    ]);
+  });
+
   test('combines all StatefulSets that select by app.kubernetes.io/instance in one finding that counts them', () => {
     const found = findings(
       claimsTrackedByLabel,
