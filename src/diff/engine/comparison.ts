@@ -9,6 +9,7 @@ import type { Settings } from '../../check/engine/settings/settings';
 import type { Json } from '../../model/values/json';
 import type { Procedure } from '../procedures';
 import type { Concern } from '../review/concern';
+import type { FilledVariables } from '../variables/filled-variables';
 
 /** The expected pod restarts of a StatefulSet that is in both the old and the new manifests. */
 export interface Forecast extends InBuilds {
@@ -116,6 +117,8 @@ export interface CompareOptions {
   readonly copyFactsOf?: (object: Json) => CopyFacts | undefined;
   /** New objects that are on the old side too, in place of an old version that is invalid. */
   readonly repaired?: ReadonlySet<Json>;
+  /** Set if the objects have numbers in place of the variables that their manifests have. */
+  readonly variables?: FilledVariables;
   /** Returns the file that an object of the new manifests was read from. */
   readonly fileOf?: (object: Json) => string | undefined;
 }

@@ -13,6 +13,7 @@ import type { Doubts } from '../../check/engine/kustomize/object-doubts';
 import { DEFAULT_SETTINGS, type Settings } from '../../check/engine/settings/settings';
 import { type Json, isMap } from '../../model/values/json';
 import { SelectedLabels } from '../review/selected-labels';
+import { FilledVariables } from '../variables/filled-variables';
 
 /** The old and the new manifests, with their objects paired. This is the read-only input of every comparison step. */
 export class Renderings {
@@ -31,6 +32,7 @@ export class Renderings {
   readonly acceptances: CompareOptions['acceptances'];
   readonly copyFactsOf: NonNullable<CompareOptions['copyFactsOf']>;
   readonly repaired: ReadonlySet<Json>;
+  readonly variables: FilledVariables;
   /** Whether the old objects were read from a cluster. */
   readonly live: boolean;
   /** The objects other than StatefulSets that are added, removed or changed. */
@@ -63,6 +65,7 @@ export class Renderings {
     this.acceptances = options.acceptances;
     this.copyFactsOf = options.copyFactsOf ?? (() => undefined);
     this.repaired = options.repaired ?? new Set();
+    this.variables = options.variables ?? new FilledVariables();
     this.shippedScripts = options.shippedScripts ?? (() => new Map());
     this.paired = paired(before, after);
     if (this.settings.appliedBy === 'helm') {

@@ -81,7 +81,7 @@ export class Results {
     const procedure = isObstacle(steps) ? undefined : steps;
     const warning = asWarningIfUnapplied(object, reported, this.renderings);
     if (warning !== undefined && procedure !== undefined) this.procedures.makeOptional(procedure);
-    const fieldChange = warning ?? reported;
+    const fieldChange = this.renderings.variables.asWritten(object, warning ?? reported);
     const { ruleId, severity, effect, page, fix, path, from = null, to = null } = fieldChange;
     const acceptance = this.acceptanceOf(object, fieldChange);
     // An accepted hazard may still be carried out with the steps, but an accepted rejection changes nothing.
@@ -250,7 +250,8 @@ export class Results {
     }
 
     const pair = { old: renderings.predecessorOf(object), next: object };
-    const rejection = { ...fieldChange, identity: identityOfRejected(pair, fieldChange) };
+    const written = { old: renderings.variables.written(pair.old), next: renderings.variables.written(object) };
+    const rejection = { ...fieldChange, identity: identityOfRejected(written, fieldChange) };
     const refusal = whyNotAcceptable(pair, fieldChange, renderings, this.newErrors);
     if (refusal !== undefined) {
       acceptances.refuse(object, rejection, refusal);

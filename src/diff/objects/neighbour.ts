@@ -1,3 +1,4 @@
+import { onlyAddsRoles } from './lost-endpoints';
 import type { Update } from './update';
 import { withRejectedExpansion } from './volume-expansion';
 import { map } from '../../model/values/json';
@@ -28,7 +29,11 @@ export function judgeNeighbour(update: Update, renderings: Renderings): FieldCha
   };
   switch (next.kind) {
     case 'Service':
-      return changesOfService({ ...change, next: withAllocated(oldStored, newStored, next) });
+      return changesOfService({
+        ...change,
+        onlyAddsRoles: onlyAddsRoles(old, next, renderings),
+        next: withAllocated(oldStored, newStored, next),
+      });
     case 'PodDisruptionBudget':
       return changesOfBudget(change);
     case 'PersistentVolumeClaim': {

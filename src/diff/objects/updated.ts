@@ -15,6 +15,7 @@ import type { Results } from '../engine/results';
 import {
   ENDANGERS_DATA,
   HAS_NEW_ERRORS,
+  HAS_VARIABLES,
   NO_TESTED_STEPS,
   type Obstacle,
   type Transition,
@@ -40,7 +41,8 @@ export function reportUnchanged(old: Json, next: Json, renderings: Renderings, r
 export function reportUpdated(old: Json, next: Json, renderings: Renderings, results: Results): void {
   const dataHazards = judgeData(old, next, renderings, results);
   // Every procedure ends with the new pods using the old data, so none is offered if there is a data hazard.
-  const obstacle = dataHazards.length > 0 ? ENDANGERS_DATA : undefined;
+  const ofVariables = renderings.variables.numbers.has(next) ? HAS_VARIABLES : undefined;
+  const obstacle = dataHazards.length > 0 ? ENDANGERS_DATA : ofVariables;
   const update = isRenamed(old, next)
     ? undefined
     : updateOf(old, next, renderings.minor, asApplied({ old, next }, renderings));

@@ -14,6 +14,7 @@ import { Rows } from '../reports/rows';
 import { withScriptFields } from '../reports/script-fields';
 import { changeWithoutSecrets, remarksWithoutSecrets } from '../reports/without-secrets';
 import { withoutValues } from '../reports/without-values';
+import { FilledVariables } from '../variables/filled-variables';
 
 /** The largest number of pods that a Kubernetes cluster is designed for. */
 export const PODS_OF_A_CLUSTER = 150_000;
@@ -65,18 +66,22 @@ export function compareRenderings(before: Rendering, after: Rendering, options: 
     const copies = new BlankCopies(originals);
     const [old, next] = [before, after].map((rendering) => blankCopyOf(rendering, copies));
     const blanks = [...objectsOf(old), ...objectsOf(next)];
-    const unused = new Set(blanks.filter((_, i) => options.unused?.has(originals[i])));
-    const appliedObjects = new Map(
-      blanks.flatMap((copy, i) => {
-        const tool = options.appliedObjects?.get(originals[i]);
-        return tool === undefined ? [] : [[copy, tool] as const];
-      }),
-    );
-    const blank = attemptSecondRun(() =>
-      withValues(old, next, { ...options, unused, appliedObjects, secrets: undefined, acceptances: undefined }),
-    );
+    const ofBlanks = { ...optionsForCopies(options, originals, blanks), secrets: undefined, acceptances: undefined };
+    const blank = attemptSecondRun(() => withValues(old, next, ofBlanks));
     return withoutValues(withValues(before, after, options), blank, copies.kept);
   });
+}
+
+/** The options that name objects, with each object replaced by its copy. */
+function optionsForCopies(options: TextOptions, originals: readonly Json[], copies: readonly Json[]): TextOptions {
+  const copiesOf = (objects?: ReadonlySet<Json>) => new Set(copies.filter((_, i) => objects?.has(originals[i])));
+  const appliedObjects = new Map(
+    copies.flatMap((copy, i) => {
+      const tool = options.appliedObjects?.get(originals[i]);
+      return tool === undefined ? [] : [[copy, tool] as const];
+    }),
+  );
+  return { ...options, unused: copiesOf(options.unused), repaired: copiesOf(options.repaired), appliedObjects };
 }
 
 function objectsOf({ loaded, bare = [] }: Rendering): Json[] {
@@ -101,12 +106,30 @@ function blankCopyOf({ loaded, bare }: Rendering, copies: BlankCopies): Renderin
 }
 
 function withValues(before: Rendering, after: Rendering, options: TextOptions): ComparedTexts {
+  const variables = new FilledVariables(objectsOf(before), objectsOf(after));
+  if (variables.numbers.size === 0) return withNumbers(before, after, options);
+  const [old, next] = [before, after].map(({ loaded, bare }) => ({
+    loaded: loaded.map((each) => ({ ...each, object: variables.filled(each.object) })),
+    bare: bare?.map((object) => variables.filled(object)),
+  }));
+  refuseHugeSets('old', objectsOf(old));
+  refuseHugeSets('new', objectsOf(next));
+  const ofCopies = optionsForCopies(options, [before, after].flatMap(objectsOf), [old, next].flatMap(objectsOf));
+  return withNumbers(old, next, ofCopies, variables);
+}
+
+function withNumbers(
+  before: Rendering,
+  after: Rendering,
+  options: TextOptions,
+  variables?: FilledVariables,
+): ComparedTexts {
   const locations = new Locations([...before.loaded, ...after.loaded]);
   // Objects from stdin or from the API have no file that `kubectl apply` could be given.
   const fileOf = (object: Json) =>
     after.bare === undefined ? locations.fileOf(object)?.replace(/^-$/, '') || undefined : undefined;
   const kustomized = (object: Json) => locations.kustomized(object);
-  const comparison = compare(objectsOf(before), objectsOf(after), { ...options, fileOf, kustomized });
+  const comparison = compare(objectsOf(before), objectsOf(after), { ...options, fileOf, kustomized, variables });
   const secrets = options.secrets ?? new Secrets([...objectsOf(before), ...objectsOf(after)]);
   const placed = (change: Change): PlacedChange => {
     const place = comparison.placeOf(change)!;

@@ -21,6 +21,7 @@ import { reportHeldPodFiles } from '../objects/held-pod-files';
 import { reportHelmKeeping } from '../objects/helm-keeping';
 import { reportImmutableObjects } from '../objects/immutable-objects';
 import { reportLeftoverClaims } from '../objects/leftover-claims';
+import { reportLostEndpoints } from '../objects/lost-endpoints';
 import { reportRemovedDependencies, reportRemovedVolumes } from '../objects/needed-objects';
 import { reportRemoved, reportRemovedNamespaces, reportRenamedClaim } from '../objects/removed';
 import { renamedClaims } from '../objects/renamed-claims';
@@ -31,11 +32,13 @@ import { reportUnchanged, reportUpdated } from '../objects/updated';
 import { reviewUsedObjects } from '../review';
 import { reviewAddedJobs } from '../review/added-jobs';
 import { reviewDeletionProtection } from '../review/deletion-protection';
+import { reviewMemberLists } from '../review/member-lists';
 import { reviewMissingObjects } from '../review/missing-objects';
 import { reviewNoLongerApplied } from '../review/no-longer-applied';
 import { reviewOwnEndpoints } from '../review/own-endpoints';
 import { reportOwnParts } from '../review/own-parts';
 import { reviewUnrendered } from '../review/unrendered';
+import { reviewVariableNumbers } from '../review/variable-numbers';
 
 /**
  * Determines the effect of each change in the manifests on the running workloads, for one Kubernetes minor version. The
@@ -61,6 +64,7 @@ export function compare(before: readonly Json[], after: readonly Json[], options
   }
   reportNewErrors(results);
   reportStillInvalid(renderings, results);
+  reportLostEndpoints(renderings, results);
   reportImmutableObjects(renderings, results);
   const deployments = reportDeployments(renderings, results);
   // These come second, because a rejected strategy must not hide the hazards of the restart that follows its repair.
@@ -84,11 +88,13 @@ export function compare(before: readonly Json[], after: readonly Json[], options
   reviewStayingKeys(renderings, results);
   reviewAddedJobs(renderings, results);
   reviewOwnEndpoints(renderings, results);
+  reviewMemberLists(renderings, results);
   reviewMissingObjects(renderings, results);
   reviewDeletionProtection(renderings, results);
   reportRemovedCustomResources(renderings, results);
   reviewUnrendered(renderings, results);
   reviewNoLongerApplied(renderings, results);
+  reviewVariableNumbers(renderings, results);
 
   return results.toComparison(notices(renderings, results), deployments);
 }

@@ -11,7 +11,7 @@ import { namespaceOf } from '../../model/objects/object-set';
 import type { FieldChange } from '../engine/change';
 import { isQuorum } from '../set-changes';
 
-export { ENDANGERS_DATA, HAS_NEW_ERRORS, NO_TESTED_STEPS, type Obstacle, isObstacle } from './obstacles';
+export { ENDANGERS_DATA, HAS_NEW_ERRORS, HAS_VARIABLES, NO_TESTED_STEPS, type Obstacle, isObstacle } from './obstacles';
 export type { Procedure, Step } from './procedure';
 export type { Transition } from './transition';
 

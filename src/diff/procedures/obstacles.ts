@@ -21,6 +21,10 @@ export const HAS_NEW_ERRORS: Obstacle = {
   because: 'the new StatefulSet has an error; correct it first',
 };
 
+export const HAS_VARIABLES: Obstacle = {
+  because: 'they need numbers that depend on variables; fill in the variables on both sides, and compare again',
+};
+
 export const NOT_ROLLING: Obstacle = {
   because: 'they need the update strategy RollingUpdate; set it in a separate change first',
 };

@@ -12,7 +12,7 @@ const ROLE_KEY = /role|leader|primary|master|active|(^|[/_.-])(state|status)$/i;
 const IDENTITY_KEY = /^(app\.kubernetes\.io\/.+|app|k8s-app|name|component|instance|release|chart|heritage|version)$/;
 
 /** Whether the key or the value of a label names a role that can move from pod to pod. */
-function isRoleLabel([key, value]: Label): boolean {
+export function isRoleLabel([key, value]: Label): boolean {
   return ROLE_KEY.test(key) || STATE.test(String(value));
 }
 
