@@ -442,7 +442,7 @@ describe('two CoreDnsPatch constructs in one app', () => {
   test('fail if they change the same Corefile, and the error names both', () => {
     expect(refused([{}, {}])).toEqual([
       'second-patch: dns-0/patch and dns-1/patch: both change the Corefile of ConfigMap kube-system/coredns: the one that is applied last reverts the other, or prevents CoreDNS from starting; ' +
-        'list all Services in one patch; or, if the patches are for different clusters, set ClusterContext.CLUSTER to a different name on each chart',
+        'list all Services in one patch; or, if the patches are for different clusters, set ClusterContext.CLUSTER to a different name on each chart, and list the workloads of each cluster in the prop workloads',
     ]);
     expect(refused([{}, {}, {}])).toHaveLength(3);
   });
