@@ -2,7 +2,7 @@ import { protectionName } from '../../model/identity/names';
 import { type ObjectSet, hasAssumedNamespace } from '../../model/objects/object-set';
 import type { SetView } from '../../model/objects/set-view';
 import { type DeletionPolicy, deletionPolicies, deletionPolicyOf } from '../../model/objects/storage/deletion-policies';
-import { type Json, map, shown, text } from '../../model/values/json';
+import { type Json, list, map, shown, text } from '../../model/values/json';
 import { explained } from '../../text/message';
 import type { Problem, Rule } from '../rule';
 
@@ -22,10 +22,14 @@ export const protectionMatchesSet: Rule = {
     const unprotected = all.sets.filter(({ namespace, name }) => !deletionPolicyOf(all, namespace, name));
     const byName = new Map(unprotected.map((set) => [set.name, set]));
     const byLabels = new Map(unprotected.map((set) => [labelsKey(set.object), set]));
+    const enforced = enforcedPolicies(all);
     for (const policy of policies) {
       const name = nameAfterOverlay(policy);
       const renamed = name === policy.set ? undefined : byName.get(name);
-      if (renamed === undefined && hasItsSet(policy, all)) continue;
+      if (renamed === undefined && hasItsSet(policy, all)) {
+        if (!enforced.has(policy.object.metadata?.name)) report(withoutBinding(policy, all));
+        continue;
+      }
       const labels = labelsKey(policy.object);
       const set = renamed ?? byName.get(policy.set) ?? (labels === '' ? undefined : byLabels.get(labels));
       if (set === undefined) report(withoutSet(policy));
@@ -33,6 +37,13 @@ export const protectionMatchesSet: Rule = {
     }
   },
 };
+
+/** The names of the policies that a binding tells the API server to enforce. */
+function enforcedPolicies(all: ObjectSet): Set<unknown> {
+  const bindings = all.ofKind('ValidatingAdmissionPolicyBinding').map(({ spec }) => map(spec));
+  const denying = bindings.filter(({ validationActions }) => list(validationActions).includes('Deny'));
+  return new Set(denying.map(({ policyName }) => policyName));
+}
 
 function hasItsSet({ namespace, set }: DeletionPolicy, all: ObjectSet): boolean {
   return all.find('StatefulSet', namespace, set) !== undefined;
@@ -92,6 +103,18 @@ function unprotectedClaims(set: SetView): Problem[] {
       fix: 'declare the template with claim() in your cdk8s code instead of the overlay or the patch; if the StatefulSet is already running, check with diff that its volume claim templates stay the same',
     };
   });
+}
+
+function withoutBinding(policy: DeletionPolicy, all: ObjectSet): Problem {
+  return {
+    object: all.find('StatefulSet', policy.namespace, policy.set),
+    path: ['metadata', 'name'],
+    message: explained(
+      `no ValidatingAdmissionPolicyBinding with the action Deny names the policy ${shown(policy.object.metadata?.name)} of ${policy.prop}`,
+      'a policy has no effect without its binding, so this StatefulSet and its PVCs can be deleted',
+    ),
+    fix: 'keep the binding as it is rendered; if you rename the policy, set spec.policyName of the binding to the new name',
+  };
 }
 
 function withoutSet(policy: DeletionPolicy): Problem {

@@ -47,6 +47,24 @@ describe.each(PROPS)('protection-matches-set with %s', (prop) => {
     expect(messageAfter(({ name }) => ({ name: `blue-${name}` }))).not.toContain('deleting this copy');
   });
 
+  test.each<[string, (policy: ApiObject, binding: ApiObject) => unknown]>([
+    ['the binding is removed', (_, { node }) => node.scope!.node.tryRemoveChild(node.id)],
+    ['only the policy is renamed', (policy) => policy.addJsonPatch(JsonPatch.replace('/metadata/name', 'team'))],
+    [
+      'the binding only warns',
+      (_, binding) => binding.addJsonPatch(JsonPatch.replace('/spec/validationActions', ['Warn'])),
+    ],
+  ])('warns in a synth and in check if %s', (_, change) => {
+    const { chart, workload, found } = declare({ [prop]: true });
+    const [policy, binding] = ['', 'Binding'].map(
+      (end) => workload.node.findChild(`DeletionProtection${end}`) as ApiObject,
+    );
+    change(policy, binding);
+    const expected = [{ severity: 'warning', message: expect.stringContaining('no ValidatingAdmissionPolicyBinding') }];
+    expect(found('protection-matches-set')).toMatchObject(expected);
+    expect(findings(protectionMatchesSet, chart.toJson())).toMatchObject(expected);
+  });
+
   test('warns about a copy with a prefix beside its original', () => {
     const copy = overlaid(manifests(prop), ({ name }) => ({ name: `blue-${name}` }));
     expect(findings(protectionMatchesSet, [...manifests(prop), ...copy])).toMatchObject([{ name: 'blue-db' }]);
@@ -138,6 +156,10 @@ describe('dns-zone-missed', () => {
   test('warns if a JSON patch changes the namespace or the Service', () => {
     expect(afterPatch(moved, {})).toEqual(['warning metadata.namespace: add "db.staging"']);
     expect(afterPatch(renamed, {})).toEqual(['warning spec.serviceName: add "peers.prod"']);
+  });
+
+  test('is silent if the CoreDnsPatch did not cover the workload before it was moved', () => {
+    expect(afterPatch(moved, { workloads: [], services: ['other.prod'] })).toEqual([]);
   });
 
   test('is silent if the new names are covered, or if the app has no CoreDnsPatch', () => {
