@@ -302,3 +302,16 @@ test('a standalone PodDisruptionBudget is named after its construct id', () => {
   new PodDisruptionBudget(scope, 'web', { replicas: 3, selector: { app: 'web' }, members: Members.quorum() });
   expect(Object.keys(rendered(scope))).toEqual(['PodDisruptionBudget/web']);
 });
+
+test.each<[string, unknown]>([
+  ['updatePolicy', 'OnDelete'],
+  ['updatePolicy', { type: 'OnDelete' }],
+  ['minReady', 10],
+  ['terminationGracePeriod', '30s'],
+  ['spread', 'zones'],
+])('%s: %j, which JavaScript lets through, is an error that names the prop', (path, value) => {
+  const { findings } = db({ [path]: value }).workload;
+  expect(findings.filter(({ severity }) => severity === 'error')).toMatchObject([
+    { path, message: expect.stringContaining('has the wrong type') },
+  ]);
+});

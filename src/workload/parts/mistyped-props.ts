@@ -38,3 +38,23 @@ export function mistypedProps(
       }),
   );
 }
+
+const A_DURATION = { member: 'toSeconds', fix: 'write a Duration of cdk8s, such as Duration.seconds(10)' };
+
+/** The props that cannot be rendered at all if they have another type. */
+const NEEDED_TYPES = {
+  updatePolicy: { member: '_model', fix: 'write UpdatePolicy.onDelete(), or call another method of UpdatePolicy' },
+  spread: { member: '_constraints', fix: 'call a method of Spread' },
+  minReady: A_DURATION,
+  terminationGracePeriod: A_DURATION,
+} as const;
+
+/** The errors for such props. They must be left out before anything reads them, so that the synth can report all mistakes. */
+export function unusableProps(props: StatefulWorkloadProps): DeclarationProblem[] {
+  return Object.entries(NEEDED_TYPES).flatMap(([field, { member, fix }]) => {
+    const value: unknown = props[field as keyof typeof NEEDED_TYPES];
+    // `spread: true` is the spelling of cdk8s-plus, which has a message of its own.
+    const isUsable = !value || member in Object(value) || (field === 'spread' && value === true);
+    return isUsable ? [] : { field, message: `got ${describeArgument(value)}, which has the wrong type`, fix };
+  });
+}

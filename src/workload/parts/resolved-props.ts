@@ -1,4 +1,5 @@
 import { Duration } from 'cdk8s';
+import { unusableProps } from './mistyped-props';
 import type { StatefulWorkloadProps } from '../stateful-workload-props';
 import { isToken, resolvedValue } from '../synth/tokens';
 import type { DeclarationProblem } from '../validation/problem';
@@ -43,7 +44,13 @@ export function resolvedProps(props: StatefulWorkloadProps): StatefulWorkloadPro
     }
     return { ...of, ...Object.fromEntries(values) };
   };
-  const { metadata, headlessService, autoscale, app, ...numbers } = props;
+  const unusable = unusableProps(props);
+  if (unusable.length > 0) tokens.push(() => unusable);
+  const usable: StatefulWorkloadProps = {
+    ...props,
+    ...Object.fromEntries(unusable.map(({ field }) => [field, undefined])),
+  };
+  const { metadata, headlessService, autoscale, app, ...numbers } = usable;
   const result: StatefulWorkloadProps = {
     ...counted(known(numbers, '', ['replicas', 'ordinalsStart', 'runAs', 'kubernetesVersion', 'clusterDomain'])),
     metadata: named(
