@@ -124,6 +124,12 @@ export const OF_THE_DECLARATION: ReadonlyArray<
     'your code does not change a value after passing it, if the construct reads that value later',
   ],
   [
+    'container-props-shared',
+    'warning',
+    true,
+    'what `connect()` or `claim().mount()` adds to a container reaches no other one through a shared `envVariables` or `volumeMounts`',
+  ],
+  [
     'server-helper-settings',
     'warning',
     true,

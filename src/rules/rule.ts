@@ -187,6 +187,9 @@ export const HELPER_SETTINGS = 'server-helper-settings';
 /** The caller has changed a value that a construct reads later. */
 export const PROP_CHANGED = 'prop-changed';
 
+/** What is added to one container also reaches others, because they were given the same object or list. */
+export const CONTAINER_PROPS_SHARED = 'container-props-shared';
+
 /** Reported for labels, annotations and variables without a value. */
 export const ENTRY_WITHOUT_VALUE = 'entry-without-value';
 
@@ -298,6 +301,7 @@ export const OF_DECLARATIONS: readonly string[] = [
   PROP_IGNORED,
   HELPER_SETTINGS,
   PROP_CHANGED,
+  CONTAINER_PROPS_SHARED,
   AUTOSCALER_BUDGET,
   SOFTWARE_EMPTY_MEMBER,
   SOFTWARE_CRASH_LOSS,

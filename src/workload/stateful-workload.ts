@@ -69,7 +69,8 @@ import type { DeclarationProblem, SynthCheck } from './validation/problem';
 import { removedServiceProblems, removedSourceProblems } from './validation/removed-objects';
 import { rootWithoutCapabilitiesProblems } from './validation/root-without-capabilities';
 import { fewestReplicas, wholeSeconds } from './validation/scale-problems';
-import { isCalledByAutoscaler, scaleTarget } from './validation/scale-targets';
+import { isTargetOfAutoscaler, scaleTarget } from './validation/scale-targets';
+import { sharedClaimProblems } from './validation/shared-props';
 import { ClusterSettings, settings } from './validation/settings';
 import { unknownUserProblems } from './validation/unknown-user';
 import * as labels from '../model/identity/labels';
@@ -687,7 +688,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   /** Called by a cdk8s-plus autoscaler that targets this workload. You do not need to call it. */
   public markHasAutoscaler(): void {
     this.hasAutoscaler = true;
-    this.markedBy = isCalledByAutoscaler() ? 'autoscaler' : 'user';
+    this.markedBy = isTargetOfAutoscaler(this) ? 'autoscaler' : 'user';
     this.registry.changed();
   }
 
@@ -707,6 +708,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
     return this.declaration.findings(this.setServices.recordPorts(), this.hasAutoscaler, [
       ...put,
       ...exposed,
+      ...sharedClaimProblems(this, parts.claims),
       ...ignoredPodMetadata(this.podMetadata),
       ...removedServiceProblems(this, this.ownService, app),
       ...removedSourceProblems(this, this._objects, app),

@@ -164,6 +164,22 @@ test.each([{ min: 3, max: 9 }, undefined])(
   },
 );
 
+test('a removed autoscaler is noticed without stack traces, and the call of a user is not taken for one', () => {
+  const { stackTraceLimit } = Error;
+  Error.stackTraceLimit = 0;
+  try {
+    const props = { replicas: undefined, disruption: Disruption.allowOutage('a test') };
+    const { chart: scope, workload } = db(props);
+    new kplus.HorizontalPodAutoscaler(scope, 'hpa', { target: workload, minReplicas: 3, maxReplicas: 9 });
+    const marked = db(props, scope, 'marked').workload;
+    marked.markHasAutoscaler();
+    scope.node.tryRemoveChild('hpa');
+    expect([ruleIds(workload, 'warning'), ruleIds(marked, 'warning')]).toEqual([['autoscaler-missing'], []]);
+  } finally {
+    Error.stackTraceLimit = stackTraceLimit;
+  }
+});
+
 describe('PlatformDefaults that are added after a removal', () => {
   test.each(['chart', 'app'])('to the %s get a warning, and change no claim template', (place) => {
     const scope = chart();

@@ -28,6 +28,7 @@ import { type ChangeCheck, watch } from '../validation/changed-props';
 import type { DeclarationProblem } from '../validation/problem';
 import { isRootWithoutCapabilities, rootWithoutCapabilitiesProblems } from '../validation/root-without-capabilities';
 import { unknownJobUserProblems } from '../validation/unknown-user';
+import { recordContainersOfJob } from '../validation/container-stores';
 
 type Labels = Record<string, string>;
 
@@ -96,6 +97,10 @@ export class WorkloadJob {
       defaults: owner._defaults,
       spec: () => this.spec(),
     });
+    recordContainersOfJob(
+      this.object,
+      this.containers.map(({ container }) => container),
+    );
   }
 
   /** Runs at each synth, before the Job is rendered. */

@@ -1,5 +1,6 @@
 import { ApiObject, Chart } from 'cdk8s';
 import type { IConstruct } from 'constructs';
+import { type ContainerOf, containersByStore } from './container-stores';
 import { SelectorIndex } from '../../model/objects/selector-index';
 import { type Labels, type Selector, selects } from '../../model/values/selector';
 import { ClusterContext } from '../cluster-context';
@@ -39,6 +40,7 @@ const WITH_SERVERS = ['StatefulSet', 'Deployment'];
 export class AppObjects {
   private all?: ApiObject[];
   private zones?: Array<ReadonlySet<string>>;
+  private containers?: ReadonlyMap<object, readonly ContainerOf[]>;
   private selectors?: SelectorIndex<Selecting>;
   private readonly indexes = new Map<string, Map<string, ApiObject[]>>();
 
@@ -68,6 +70,12 @@ export class AppObjects {
   public dnsZones(reader: IConstruct): ReadonlyArray<ReadonlySet<string>> {
     const patches = () => reader.node.root.node.findAll().filter(isDnsPatch);
     return (this.zones ??= patches().map((patch) => new Set(attempt(() => patch._coveredZones()))));
+  }
+
+  /** The containers that were given this `envVariables` object or `volumeMounts` list. */
+  public containersWith(reader: IConstruct, store: object): readonly ContainerOf[] {
+    this.containers ??= containersByStore(reader.node.root.node.findAll());
+    return this.containers.get(store) ?? [];
   }
 
   /** The images of the pods that a Service selects. */

@@ -1,11 +1,22 @@
 // The client may come from another cdk8s-plus package, so this code must not use `instanceof`.
 import type * as kplus from 'cdk8s-plus-28';
 import { type Client, type ClientContainer, type ConnectProblem, placeOf } from './client';
+import { CONTAINER_PROPS_SHARED } from '../../../rules/rule';
 import { defaultsOf } from '../../../workload/defaults/scopes';
+import {
+  type Addition,
+  additionsTo,
+  recordAddition,
+  sharedPropProblems,
+} from '../../../workload/validation/shared-props';
 import type { ServerSet } from '../server-set';
+import { warning } from '../validation/warning';
 
 /** The init containers that `connect()` has added. */
 const checks = new WeakSet<kplus.Container>();
+
+/** The names of the variables that each call has added. */
+const addedNames = new WeakMap<Addition, readonly string[]>();
 
 export function isPlusWorkload(client: any): client is kplus.AbstractPod {
   return typeof client?.addInitContainer === 'function';
@@ -42,17 +53,44 @@ function pullSecretsOf(pod: kplus.AbstractPod): string[] | undefined {
 }
 
 function containerOf(set: ServerSet, pod: kplus.AbstractPod, container: kplus.Container): ClientContainer {
+  const warnIfShared = (addition: Addition | undefined, what: string): void => {
+    if (addition === undefined) return;
+    set.workload._checkAtSynth((app) =>
+      sharedPropProblems(addition, app.containersWith(pod, addition.store), {
+        field: `connect(${pod.node.id})`,
+        what,
+      }).map((problem) => warning(CONTAINER_PROPS_SHARED, problem)),
+    );
+  };
   return {
     name: container.name,
     variables: () => container.env.variables,
     commandLine: () => [...(container.command ?? []), ...(container.args ?? [])],
-    addVariables: (added) => addVariables(container, added),
+    hasFromOther: (name) =>
+      [...additionsTo(container, 'envVariables').values()].some(
+        (addition) => !addition.intended.has(container) && addedNames.get(addition)?.includes(name),
+      ),
+    addVariables: (added) => {
+      addVariables(container, added);
+      const names = Object.keys(added);
+      if (names.length === 0) return;
+      const addition = recordAddition(container, 'envVariables', keyOfVariables(set, added));
+      if (addition !== undefined) addedNames.set(addition, names);
+      warnIfShared(addition, `the ${names.length === 1 ? 'variable' : 'variables'} ${names.join(', ')}`);
+    },
     mountCa: ({ name, path, secret }) => {
       const existing = pod.node.tryFindChild(`Volume-${name}`) as kplus.Volume | undefined;
       const volume = existing ?? set.caVolume(pod, name, secret);
       if (!container.mounts.some((mount) => mount.volume === volume)) container.mount(path, volume, { readOnly: true });
+      warnIfShared(recordAddition(container, 'volumeMounts', volume), 'the mount of the CA certificate');
     },
   };
+}
+
+/** Is the same for two calls that give the same login. A value may be a token, which must not be resolved yet. */
+function keyOfVariables({ workload }: ServerSet, added: Readonly<Record<string, kplus.EnvValue>>): string {
+  const values = Object.entries(added).map(([name, { value, valueFrom }]) => [name, value, valueFrom?.secretKeyRef]);
+  return JSON.stringify([workload.node.path, values]);
 }
 
 /** The user's own variables keep their order. */
