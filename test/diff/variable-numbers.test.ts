@@ -133,3 +133,13 @@ test('the default of a variable in an image tag is compared as a version', () =>
 test('the removal of a StatefulSet with a variable names its PVCs', () => {
   expect(compared(REPLICAS('${N:=3}'), []).text).toContain('data-db-0');
 });
+
+test.each([
+  ['postgres:${PG:=16.4}', 'postgres:${PG}'],
+  ['postgres:${PG:=16.4}-${OS}', 'postgres:${PG:=17.2}-${OS}'],
+  ['postgres:16.4', 'postgres:${PG:=17.2}'],
+])('the image %s is listed for review if it becomes %s', (...images) => {
+  const [old, next] = images.map((image) => rendering({ image, at: '/var/lib/postgresql/data' }));
+  const { stops, notJudged } = compared(old, next);
+  expect([stops, notJudged.map(({ field }) => field)]).toEqual([[], ['container server, image']]);
+});

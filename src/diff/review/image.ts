@@ -21,6 +21,9 @@ export function reviewImage(old: ContainerSide, next: ContainerSide): Concern[] 
       general: changeOfRegistry(from, to, risk),
     },
   ];
+  if ([from, to].some(hasVariableVersion)) {
+    return concern('its version depends on a variable, so check that the new version can use the existing data');
+  }
   const step = imageStep(old.config, next.config);
   const isCompatible = step === 'patch' || ((step === 'minor' || step === 'floating') && isStableHelper(next));
   if (!isCompatible) return concern(step === 'minor' ? riskOfMinor(old, next) : STEP_RISKS[step]);
@@ -30,6 +33,11 @@ export function reviewImage(old: ContainerSide, next: ContainerSide): Concern[] 
     );
   }
   return harmless(step === 'patch' ? 'patchRelease' : 'helperRelease');
+}
+
+/** The colon in `${TAG:=1.2}` would be taken for the start or the end of the tag. */
+function hasVariableVersion(image: string): boolean {
+  return /:.*\$|\$\{\w+:/.test(image.split('/').at(-1)!);
 }
 
 /** Describes an image that keeps its name and tag under another prefix, as all images do when they move to a mirror. */

@@ -83,7 +83,7 @@ function readNumbers(from: Json, to: Json, path: FieldPath): Verdict | undefined
   return { reading: 'unknown', compared: [staying, staying] };
 }
 
-/** Any other change of an image with a variable is listed for review as a version that cannot be read. */
+/** Any other change of an image with a variable is left to the review of images, because it restarts the pods. */
 function readVersions(from: Json, to: Json): Verdict | undefined {
   const [old, next] = [from, to].map((image) => withDefaults(text(image) ?? ''));
   const areKnown = from !== to && old !== undefined && next !== undefined && haveSameVariables(from, to);
