@@ -70,8 +70,8 @@ import { removedServiceProblems, removedSourceProblems } from './validation/remo
 import { rootWithoutCapabilitiesProblems } from './validation/root-without-capabilities';
 import { fewestReplicas, wholeSeconds } from './validation/scale-problems';
 import { isTargetOfAutoscaler, scaleTarget } from './validation/scale-targets';
-import { sharedClaimProblems } from './validation/shared-props';
 import { ClusterSettings, settings } from './validation/settings';
+import { sharedClaimProblems } from './validation/shared-props';
 import { unknownUserProblems } from './validation/unknown-user';
 import * as labels from '../model/identity/labels';
 import { DEFAULT_NAMESPACE, serviceNames } from '../model/identity/names';

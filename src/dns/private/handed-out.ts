@@ -18,8 +18,9 @@ export class HandedOut {
   public give<T>(name: string, read: () => T, zones?: readonly string[]): T {
     const value = read();
     // The app may change the list that it gets.
-    if (!this.handouts.has(name))
+    if (!this.handouts.has(name)) {
       this.handouts.set(name, { value: Array.isArray(value) ? [...value] : value, read, zones });
+    }
     return value;
   }
 

@@ -186,11 +186,12 @@ class Reader {
     const known = new Map<string, Guards>();
     const guards: GuardReader = (reading = {}) => {
       const wanted = JSON.stringify(reading);
-      if (!known.has(wanted))
+      if (!known.has(wanted)) {
         known.set(
           wanted,
           calls.flatMap((call) => call.guards(reading)),
         );
+      }
       return known.get(wanted)!;
     };
     this.deletions.push({ words, source, deleted, callers, conditions, guards, repetition });

@@ -25,10 +25,10 @@ import { isBelow } from '../synth/in-tree';
 import { attempt } from '../synth/plain';
 import { AppObjects } from '../validation/app-objects';
 import { type ChangeCheck, watch } from '../validation/changed-props';
+import { recordContainersOfJob } from '../validation/container-stores';
 import type { DeclarationProblem } from '../validation/problem';
 import { isRootWithoutCapabilities, rootWithoutCapabilitiesProblems } from '../validation/root-without-capabilities';
 import { unknownJobUserProblems } from '../validation/unknown-user';
-import { recordContainersOfJob } from '../validation/container-stores';
 
 type Labels = Record<string, string>;
 
