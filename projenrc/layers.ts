@@ -8,6 +8,7 @@ const CHECK_LOGIC = ['check/engine', 'check/reports'];
 const DIFF_FOLDERS = [
   'apply',
   'builds',
+  'copies',
   'engine',
   'data',
   'neighbour-changes',
@@ -16,6 +17,7 @@ const DIFF_FOLDERS = [
   'reports',
   'review',
   'set-changes',
+  'variables',
 ];
 const DIFF_LOGIC = DIFF_FOLDERS.map((folder) => `diff/${folder}`);
 const REHEARSAL_IMPORTS = [...FOUNDATION, ...CHECK_LOGIC, 'workload/output'];
