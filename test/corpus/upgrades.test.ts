@@ -126,8 +126,10 @@ describe('the diff command', () => {
     expect((await run('same-target-port', '.yaml', { failOnReview: true }))[0]).toBe(0);
   });
 
-  test('refuses a file whose lines end with carriage returns', async () => {
-    await expect(run('carriage-returns', '.yaml')).rejects.toThrow('save the file with Unix or Windows line endings');
+  test('says first that it has not compared an old file whose lines end with carriage returns', async () => {
+    const [code, report] = await run('carriage-returns', '.yaml');
+    expect([code, report]).toEqual([0, expect.stringMatching(/^1 repaired file not compared/)]);
+    expect(report).toContain('save the file with Unix or Windows line endings');
   });
 
   test("skips a YAML file that holds an application's configuration instead of manifests, and says so in a note", async () => {
