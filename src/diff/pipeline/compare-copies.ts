@@ -46,7 +46,11 @@ export function compareCopies(sides: LoadedSides, options: TextOptions): Compare
   const [changed, unchanged] = [true, false].map((wanted) =>
     completed.filter(({ key, copies }) => (key === MAIN || copies.some(isChanged)) === wanted),
   );
-  const ofVariants = [...environments.variants.values()].map((variants) => {
+  // A variant such as config-prod.yaml may already have been compared with the workload in db-prod.yaml.
+  const taken = new Set(changed.flatMap(({ copies }) => copies));
+  const ofVariants = [...environments.variants.values()].flatMap((inPlace) => {
+    const variants = inPlace.filter((copy) => !taken.has(copy));
+    if (variants.length === 0) return [];
     const users = new Set(variants.flatMap((copy) => surroundings.usersOf(copy)));
     return compare(surroundings.completed([...variants, ...users]), variants[0]);
   });

@@ -99,6 +99,15 @@ describe('diff, given an object that several plain files declare,', () => {
     expect(await stopsOf()).toMatchObject([{ ruleId: 'diff-stored-setting', file: 'new/prod/config.yaml' }]);
   });
 
+  test('judges a ConfigMap only with the StatefulSet whose file has the most similar name', async () => {
+    const mysql = (file: string) =>
+      rendering({ image: 'mysql:8.4.3', replicas: 1, at: '/var/lib/mysql', file }).map((each) => stringify(each));
+    const [[set, old], [, next]] = [0, 1].map((value) => mysql(`[mysqld]\nlower_case_table_names=${value}\n`));
+    const others = { 'db-prod.yaml': set, 'db-staging.yaml': set, 'config-staging.yaml': next };
+    writeSides({ ...others, 'config-prod.yaml': old }, { ...others, 'config-prod.yaml': next });
+    expect(await stopsOf()).toMatchObject([{ ruleId: 'diff-stored-setting', copy: 'new/db-prod.yaml' }]);
+  });
+
   test('gives the last copy the id of a single object, and each other copy an id of its own', async () => {
     const all = (text: string) => ({ 'eu/db.yaml': text, 'prod/db.yaml': text, 'staging/db.yaml': text });
     writeSides(all(V16), all(V17));
