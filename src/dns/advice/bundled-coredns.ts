@@ -5,7 +5,7 @@ export type Bundle = 'kubeadm' | 'eks';
 
 /**
  * The lowest CoreDNS of each minor version of kubeadm: coredns/deployment kubernetes/CoreDNS-k8s_version.md up to 1.28,
- * constants.go of kubernetes 1.29.6, 1.30.14, 1.32 to 1.36 after it. Kubernetes 1.30.0 and 1.31.0 still had 1.11.1.
+ * constants.go of kubernetes 1.29.6, 1.30.14, 1.32 to 1.38 after it. Kubernetes 1.30.0 and 1.31.0 still had 1.11.1.
  */
 const KUBEADM: Readonly<Record<number, CoreDnsRelease>> = {
   9: [1, 0, 1],
@@ -36,6 +36,8 @@ const KUBEADM: Readonly<Record<number, CoreDnsRelease>> = {
   34: [1, 12, 1],
   35: [1, 13, 1],
   36: [1, 14, 2],
+  37: [1, 14, 6],
+  38: [1, 15, 0],
 };
 
 /** The lowest CoreDNS of each minor version of EKS, from the table of the add-on's versions in the EKS user guide. */

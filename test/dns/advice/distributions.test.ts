@@ -30,7 +30,9 @@ describe('the CoreDNS version that is bundled with a Kubernetes version', () => 
     [29, [1, 11, 1]],
     [32, [1, 11, 3]],
     [36, [1, 14, 2]],
-    [40, [1, 14, 2]],
+    [37, [1, 14, 6]],
+    [38, [1, 15, 0]],
+    [40, [1, 15, 0]],
   ])('kubeadm 1.%i comes with CoreDNS %j or later', (minor, version) =>
     expect(bundledCoreDns('kubeadm', minor)).toEqual(version),
   );
