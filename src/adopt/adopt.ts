@@ -12,8 +12,9 @@ import { type CheckedInput, withSeverityOfCheck } from './severities';
 import { load } from '../check/engine/input/load';
 import { DEFAULT_SETTINGS, type Settings } from '../check/engine/settings/settings';
 import { DEFAULT_CLUSTER_DOMAIN } from '../model/identity/names';
+import { RECREATE, strategyOf } from '../model/objects/disruption/update-order';
 import { append } from '../model/values/collections';
-import type { Json } from '../model/values/json';
+import { type Json, map } from '../model/values/json';
 import type { Finding } from '../rules/finding';
 import type { Target } from '../rules/rule';
 import { IdentitySnapshot } from '../workload/identity-snapshot';
@@ -62,7 +63,7 @@ export function adopt(input: readonly Json[], options: AdoptOptions): Adoption {
   const { target, packages, chartName, settings = DEFAULT_SETTINGS, fileOf } = options;
   const checked = { objects: input, settings: { ...settings, target }, fileOf };
   const selection = select(input);
-  refuseFor([...selection.refusals, ...rejections(selection.kept, target)]);
+  refuseFor([...selection.refusals, ...rejections(selection.kept, target), ...needingVersion(selection.kept, target)]);
   const objects = selection.kept.map(essentials);
   const byKey = new Map(objects.map((object) => [keyOf(object), object]));
   const families = familiesOf(objects);
@@ -159,6 +160,18 @@ function rejections(objects: readonly Json[], target: Target): string[] {
       `${rejectionLine(finding)}; Kubernetes 1.${target.minor} rejects this, so if your cluster is older, ` +
       'pass its version with --kubernetes-version',
   );
+}
+
+/** `UpdatePolicy.recreate()` needs a stated version. */
+function needingVersion(objects: readonly Json[], { older }: Target): string[] {
+  if (older === undefined) return [];
+  return objects
+    .filter((object) => isStatefulSet(object) && strategyOf(map(object.spec)) === 'Recreate')
+    .map(
+      (set) =>
+        `${titleOf(set)}: spec.updateStrategy.type: Recreate needs Kubernetes 1.${RECREATE} or later; ` +
+        'pass the version of your cluster with --kubernetes-version',
+    );
 }
 
 function rejectionLine({ kind, namespace, name, path, message, fix, ruleId }: Finding): string {

@@ -15,7 +15,7 @@ export interface ManifestCheckerProps {
    * Kubernetes version of your cluster, `1.27` or later.
    *
    * You cannot acknowledge a finding about something that the API server of this version rejects. The rules were tested
-   * with the API servers of 1.28 to 1.37. For other versions, a finding tells you that the version is untested.
+   * with the API servers of 1.28 to 1.38. For other versions, a finding tells you that the version is untested.
    *
    * @default - all versions that are supported upstream; anything that only some of them reject is a warning
    */

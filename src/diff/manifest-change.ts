@@ -96,6 +96,12 @@ export interface RestartForecast {
    * @default - there are none
    */
   readonly mayRestart?: string;
+  /**
+   * Whether the update strategy `Recreate` stops several pods together, so that none of them serves for a while.
+   *
+   * @default false
+   */
+  readonly allAtOnce?: boolean;
 }
 
 /** What an update does to the running StatefulSets. */

@@ -82,6 +82,7 @@ export const cockroachdb: SoftwareFacts = {
         file: 'node.key',
         unless: /SKIP_KEY_PERMISSION_CHECK|--insecure/,
         refusedBits: 0o037,
+        refusedBitsOfOwner: 0o077,
         source: 'cockroachdb/cockroach pkg/security/permission_check.go@3a41666',
       },
     ],

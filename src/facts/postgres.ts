@@ -194,6 +194,7 @@ export const postgres: SoftwareWithClass<keyof typeof PORTS> = {
         keys: ['ssl_key_file'],
         matches: /(\bssl|POSTGRESQL_ENABLE_TLS)\W+(on|true|yes|1)\b/,
         refusedBits: 0o037,
+        refusedBitsOfOwner: 0o077,
         dropsRoot: true,
         source: RUN,
       },

@@ -1,5 +1,5 @@
 // What an image needs from the security context of its container in order to start.
-import type { Tagged } from './fact';
+import type { Condition, Tagged } from './fact';
 
 /** The capabilities that a container runtime gives by default, as the Pod Security level `baseline` lists them. */
 export const DEFAULT_CAPABILITIES: readonly string[] = [
@@ -61,8 +61,14 @@ export interface GroupSwitch extends StartStep {
   readonly chowns: readonly string[];
   /** Set if it leaves such a directory alone when that has other files, such as `lost+found`. */
   readonly skipsOtherFiles?: true;
-  /** For a server that runs although it cannot write: its user, and the command that saves what it has in memory. */
-  readonly rescue?: { readonly user: number; readonly save: string };
+  readonly rescue?: Rescue;
+}
+
+/** For a server that runs although it cannot write. Under the settings in `unless`, it does not start. */
+export interface Rescue extends Condition {
+  readonly user: number;
+  /** The command that saves what the server has in memory. */
+  readonly save: string;
 }
 
 export interface Privileges {

@@ -20,7 +20,13 @@ const NEW_ENTRY_POINT = {
   tag: /^(8(?!\.0\.[01]\b)|latest|alpine|bookworm|trixie|$)/,
   source: 'redis/docker-library-redis debian/docker-entrypoint.sh@0a9f414',
 };
-const SWITCH = { group: 999, chowns: ['/data'], rescue: { user: 999, save: 'redis-cli save' } };
+/** The server creates its append-only file when it starts, and exits if it cannot. */
+export const WRITES_AT_START = /^(?!\s*#).*appendonly\W+yes/m;
+const SWITCH = {
+  group: 999,
+  chowns: ['/data'],
+  rescue: { user: 999, save: 'redis-cli save', unless: WRITES_AT_START },
+};
 const ALPINE_GROUP = 1000;
 
 const IMAGE = 'redis';

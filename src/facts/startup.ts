@@ -90,8 +90,10 @@ export interface Chown extends Condition, Tagged {
 
 /** A file whose mode the server checks. */
 export interface KeyFile extends FileSetting, Condition, Sourced {
-  /** The mode bits that the server rejects on a file owned by root, as all Secret and ConfigMap files are. */
+  /** The mode bits that the server rejects on a file owned by root, as those of Secrets and ConfigMaps are by default. */
   readonly refusedBits: number;
+  /** The same for a file that belongs to the server's user, if they differ. */
+  readonly refusedBitsOfOwner?: number;
   /** Whether the entry point changes from root to the server's user before the file is read. */
   readonly dropsRoot?: boolean;
   /** A suggested fix that avoids the need for the file. */

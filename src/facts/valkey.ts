@@ -1,5 +1,5 @@
 import { chownsAndSwitchesUser, switchesGroup } from './privileges';
-import { OLDER_FORMAT, redis } from './redis';
+import { OLDER_FORMAT, WRITES_AT_START, redis } from './redis';
 import { bitnamiPassword } from './requirements';
 import { REDIS_REQUIRES } from './requirements/redis';
 import type { SoftwareWithClass } from './software';
@@ -30,7 +30,7 @@ export const valkey: SoftwareWithClass<keyof typeof PORTS> = {
       {
         group: 999,
         chowns: ['/data'],
-        rescue: { user: 999, save: 'valkey-cli save' },
+        rescue: { user: 999, save: 'valkey-cli save', unless: WRITES_AT_START },
         source: 'valkey-io/valkey-container Dockerfiles, docker-entrypoint.sh@ae6141e',
       },
       1000,

@@ -46,6 +46,8 @@ export interface Problem {
   readonly severity?: Severity;
   /** Overrides the rule's proof for this problem. */
   readonly proof?: Proof;
+  /** Whether this problem keeps a pod down, in a rule with `failsStart`. The default is true, except for an info. */
+  readonly failsStart?: boolean;
   /** Overrides the rule's `rejected` for this problem. Set it to true only for input that a real API server of the target version has refused. */
   readonly rejected?: boolean;
   /** Whether the API server rejects the pods or PVCs that the controller creates, even if it accepts the StatefulSet. */
@@ -115,6 +117,13 @@ export interface Rule {
    * @default false
    */
   readonly stopsChange?: Extract<Proof, 'no-start' | 'data-loss' | 'rejected'> | false;
+  /**
+   * Whether the rule says that a pod does not start or become ready, and the fix may change the pod template. The runner
+   * then adds that a failing pod has to be deleted.
+   *
+   * @default - whether `proof` or `stopsChange` is `no-start`
+   */
+  readonly failsStart?: boolean;
   /** One sentence that is true of valid manifests. */
   readonly title: string;
   /** Source line, issue or run that backs the claim. */

@@ -13,7 +13,7 @@ export class ClusterContext {
   /**
    * Kubernetes version of the cluster, for example `1.28` or `1.33.2`.
    *
-   * The rules were tested with the API servers of Kubernetes 1.28 to 1.37. For older and newer versions, they assume
+   * The rules were tested with the API servers of Kubernetes 1.28 to 1.38. For older and newer versions, they assume
    * the behavior of the nearest tested version.
    */
   public static readonly KUBERNETES_VERSION = 'cdk8s-stateful/kubernetesVersion';

@@ -369,7 +369,7 @@ export interface StatefulWorkloadProps extends kplus.AbstractPodProps {
   /**
    * Kubernetes version of your cluster, for example `1.33`.
    *
-   * The rules were tested with the API servers of Kubernetes 1.28 to 1.37. For older and newer versions, they assume
+   * The rules were tested with the API servers of Kubernetes 1.28 to 1.38. For older and newer versions, they assume
    * the behavior of the nearest tested version.
    *
    * @default - the context value ClusterContext.KUBERNETES_VERSION. Without it, all versions that are supported

@@ -45,7 +45,19 @@ export class UpdatePolicy {
    * side by side.
    */
   public static onDelete(): UpdatePolicy {
-    return new UpdatePolicy({ onDelete: true });
+    return new UpdatePolicy({ type: 'OnDelete' });
+  }
+
+  /**
+   * Stops all pods at once, and starts the new ones when the last old one is gone.
+   *
+   * Every update is then an outage, which a PodDisruptionBudget does not limit. Choose this if pods of different
+   * versions must never run together, or for a single pod, which is then replaced even while it is not ready.
+   *
+   * You must set `kubernetesVersion` to 1.38 or later, because earlier versions reject this strategy.
+   */
+  public static recreate(): UpdatePolicy {
+    return new UpdatePolicy({ type: 'Recreate' });
   }
 
   private constructor(/** @internal */ public readonly _model: UpdateModel) {}

@@ -53,6 +53,28 @@ test('adopt turns a StatefulSet into typed props, acknowledges its existing find
   expect(err).toContain('spread-present (warning; the fix restarts the pods)');
 });
 
+describe('adopt, for a StatefulSet with the strategy Recreate,', () => {
+  const recreating: Change = ({ set }) => (set.spec.updateStrategy = { type: 'Recreate' });
+
+  test('writes UpdatePolicy.recreate() and the version, without a patch or an acknowledgement', async () => {
+    const { status, out, err } = await adopt(recreating, '--kubernetes-version 1.38');
+    expect(status).toBe(0);
+    expect(out).toContain('updatePolicy: UpdatePolicy.recreate(),');
+    expect(out).toContain("kubernetesVersion: '1.38',");
+    expect(out).not.toContain('update-strategy-valid');
+    expect(err).toContain('with no JSON patches');
+  });
+
+  test.each(['', '--kubernetes-version 1.37'])(
+    'names the version that it needs if the flags are "%s"',
+    async (flags) => {
+      const { status, err } = await adopt(recreating, flags);
+      expect(status).toBe(1);
+      expect(err).toContain('Kubernetes 1.38 or later');
+    },
+  );
+});
+
 test('adopt links to the guide on copying data only if the library has a class for the server', async () => {
   const { err } = await adopt(({ container }) => (container.image = 'postgres:15.18'));
   expect(err).toContain('see node_modules/cdk8s-stateful/docs/guides/copying.md:\n  StatefulSet prod/db\n');

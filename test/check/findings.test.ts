@@ -152,16 +152,16 @@ describe('an invisible character', () => {
 
 describe('the notice about the Kubernetes version', () => {
   test('is not given for a version that the rules were tested against', () => {
-    expect([28, 30, 37].flatMap(versionNotice)).toEqual([]);
+    expect([28, 30, 38].flatMap(versionNotice)).toEqual([]);
   });
 
   test('says that an older or a newer version is treated like the closest tested one', () => {
     expect(
-      [27, 38].flatMap(versionNotice).map(({ severity, ruleId, message }) => `${severity} ${ruleId}: ${message}`),
+      [27, 39].flatMap(versionNotice).map(({ severity, ruleId, message }) => `${severity} ${ruleId}: ${message}`),
     ).toEqual([
-      'info input-version: Kubernetes 1.27 is older than the versions that the rules were tested against (1.28 to 1.37): it is assumed to reject what 1.28 rejects, and features that it lacks may not be reported',
-      'info input-version: Kubernetes 1.38 is newer than the versions that the rules were tested against (1.28 to ' +
-        '1.37): it is assumed to reject what 1.37 rejects, and anything else that it rejects may not be reported; ' +
+      'info input-version: Kubernetes 1.27 is older than the versions that the rules were tested against (1.28 to 1.38): it is assumed to reject what 1.28 rejects, and features that it lacks may not be reported',
+      'info input-version: Kubernetes 1.39 is newer than the versions that the rules were tested against (1.28 to ' +
+        '1.38): it is assumed to reject what 1.38 rejects, and anything else that it rejects may not be reported; ' +
         'every finding can be acknowledged, because this version may accept what earlier ones rejected',
     ]);
   });

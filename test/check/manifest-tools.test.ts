@@ -635,7 +635,7 @@ describe('the cdk8s plugin ManifestValidation', () => {
     );
     expect(written).toEqual([
       expect.stringMatching(
-        /^info input-version: Kubernetes 1\.40 is newer than .+ it is assumed to reject what 1\.37 rejects.+\n$/,
+        /^info input-version: Kubernetes 1\.40 is newer than .+ it is assumed to reject what 1\.38 rejects.+\n$/,
       ),
     ]);
     expect(report.success).toBe(true);

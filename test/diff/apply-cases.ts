@@ -177,6 +177,29 @@ export const SECRET_CURE = [
   secret({ data: encoded(USER) }),
 ];
 
+const RECREATE = strategy({ type: 'Recreate' });
+
+/** These need Kubernetes 1.38. */
+export const RECREATE_CASES: readonly ApplyCase[] = [
+  ['Recreate follows no strategy in a StatefulSet', strategy(), RECREATE, STRATEGY, STRATEGY],
+  ['Recreate follows an empty strategy', strategy({}), RECREATE, STRATEGY, STRATEGY],
+  ['Recreate follows a stated type', strategy({ type: 'RollingUpdate' }), RECREATE, '', ''],
+  ['Recreate follows a partition', strategy({ rollingUpdate: { partition: 0 } }), RECREATE, '', ''],
+  ['Recreate follows OnDelete', ON_DELETE, RECREATE, '', ''],
+  [
+    'Recreate comes with rollingUpdate: null',
+    strategy(),
+    strategy({ type: 'Recreate', rollingUpdate: null }),
+    '',
+    STRATEGY,
+  ],
+  ['no strategy follows Recreate', RECREATE, strategy(), '', ''],
+  ['a stated type follows Recreate', RECREATE, strategy({ type: 'RollingUpdate' }), '', ''],
+  ['a partition follows Recreate', RECREATE, strategy({ rollingUpdate: { partition: 1 } }), '', ''],
+  ['OnDelete follows Recreate', RECREATE, ON_DELETE, '', ''],
+];
+export const RECREATE_CURE = [strategy(), strategy({ rollingUpdate: { partition: 1 } }), RECREATE];
+
 /** The manifests that the messages advise, in order. */
 export const CURES: ReadonlyArray<readonly [what: string, ...steps: any[]]> = [
   ['OnDelete', strategy(), strategy({ rollingUpdate: { partition: 1 } }), ON_DELETE],

@@ -2,6 +2,7 @@ import {
   ACCOUNT,
   APPLY_CASES,
   ON_DELETE,
+  RECREATE_CASES,
   SECRET_CASES,
   TCP,
   UDP,
@@ -27,9 +28,9 @@ import { overlaid } from '../check/kustomize/sources';
 
 const OF_APPLY = /^diff-(merge-key|strategy|volume-source|field-stays|account-stays|node-port)$/;
 
-function compared(old: any, next: any, appliedBy?: AppliedBy): Comparison {
+function compared(old: any, next: any, appliedBy?: AppliedBy, minor = 34): Comparison {
   const [before, after] = JSON.parse(JSON.stringify([[old].flat(), [next].flat()]));
-  return compare(before, after, { minor: 34, settings: { ...DEFAULT_SETTINGS, appliedBy } });
+  return compare(before, after, { minor, settings: { ...DEFAULT_SETTINGS, appliedBy } });
 }
 
 function verdictOf(
@@ -51,12 +52,15 @@ const nodePort = (name: string, number?: number) =>
   service({ type: 'NodePort', ports: [{ port: 80, nodePort: number }] }, name);
 const READER = { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: 'reader', namespace: 'prod' } };
 
-test.each(APPLY_CASES)('each kind of apply gets its own verdict if %s', (_, old, next, clientSide, serverSide) => {
-  const verdicts = (['kubectl', 'flux'] as const).map((tool) =>
-    verdictOf(compared(old, next, tool), /keep the ServiceAccount/),
-  );
-  expect(verdicts).toEqual([clientSide, serverSide]);
-});
+test.each([...APPLY_CASES, ...RECREATE_CASES])(
+  'each kind of apply gets its own verdict if %s',
+  (_, old, next, clientSide, serverSide) => {
+    const verdicts = (['kubectl', 'flux'] as const).map((tool) =>
+      verdictOf(compared(old, next, tool, 38), /keep the ServiceAccount/),
+    );
+    expect(verdicts).toEqual([clientSide, serverSide]);
+  },
+);
 
 describe('a twin that client-side apply loses', () => {
   test.each<[AppliedBy | undefined, string, string]>([

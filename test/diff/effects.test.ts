@@ -1,8 +1,9 @@
 import { filledIn } from '../../src/diff/engine/filled-in';
 import { refusals, selectorMismatch } from '../../src/diff/engine/refusals';
-import { atOnce, byPodName, orderOf, ordinalsOnlyIn, replacedPods } from '../../src/diff/engine/restarts';
+import { byPodName, orderOf, ordinalsOnlyIn, replacedPods } from '../../src/diff/engine/restarts';
 import { changesOfBudget, changesOfClaim, changesOfService, NeighbourChange } from '../../src/diff/neighbour-changes';
 import { changesOfSet, isQuorum, restartsOf, setRemoved, setRenamed } from '../../src/diff/set-changes';
+import { batchSize } from '../../src/model/objects/disruption/update-order';
 
 describe('changes to Services, PodDisruptionBudgets and PVCs', () => {
   const set = filledIn({
@@ -257,6 +258,9 @@ describe('the predicted order of restarts', () => {
     expect(order(five, two, 37)).toBe('4+3, 2+1, 0');
     expect(order(five, two, 36)).toBe('4, 3, 2, 1, 0');
   });
+
+  const atOnce = (maxUnavailable: unknown, replicas: number) =>
+    batchSize({ updateStrategy: rolling({ maxUnavailable }) }, replicas, 37);
 
   test('a percentage in maxUnavailable is rounded down, but to no less than 1', () => {
     expect([atOnce('50%', 5), atOnce('10%', 5), atOnce(undefined, 5), atOnce('much', 5), atOnce(3, 5)]).toEqual([

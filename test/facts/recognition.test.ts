@@ -6,7 +6,7 @@ import { textReport } from '../../src/check/reports/text';
 import { APPLICATIONS } from '../../src/facts/catalogs/applications';
 import { startUserOf } from '../../src/facts/catalogs/image-users';
 import { PRESUMED, applicationOf, usualNameOf } from '../../src/facts/recognition';
-import { type ValidSet, validSet } from '../rules/harness';
+import { DELETE_POD, type ValidSet, validSet } from '../rules/harness';
 
 function check(image: string, change?: (s: ValidSet) => unknown) {
   const s = validSet('db');
@@ -155,7 +155,9 @@ describe('the images of well-known applications', () => {
     expect(found('run-as-user-known', 'graylog/graylog:6.1', nonRoot)).toMatchObject([
       {
         severity: 'warning',
-        fix: `write runAsUser: 1100, and for the port below 1024 write sysctls: [{ name: net.ipv4.ip_unprivileged_port_start, value: "0" }] in the pod's securityContext`,
+        fix:
+          `write runAsUser: 1100, and for the port below 1024 write sysctls: [{ name: net.ipv4.ip_unprivileged_port_start, value: "0" }] in the pod's securityContext` +
+          DELETE_POD,
       },
     ]);
   });

@@ -218,7 +218,7 @@ describe('check with stated facts', () => {
     [{ user: 'root', runAs: 0 }, 'if the image supports a user other than root'],
   ])('for %j, the fix for a missing user is "%s"', (facts, fix) => {
     const finding = findings(facts, [noUser]).find(({ ruleId }) => ruleId === 'run-as-user-known');
-    expect(finding!.fix.split(',')[0]).toBe(fix);
+    expect(finding!.fix.split(/[,;]/)[0]).toBe(fix);
   });
 
   test.each<[string, object, string, string]>([

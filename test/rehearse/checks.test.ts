@@ -197,13 +197,13 @@ describe('waiting cannot help', () => {
 describe('after a step', () => {
   const NEW = Object.fromEntries(NAMES.map((name) => [name, { uid: `new ${name}` }]));
 
-  /** Turns `-2 +2 !2` into the changes in which db-2 stops, is created, and becomes ready. */
+  /** Turns `-2 +2 !2` into the changes in which db-2 stops, is created, and becomes ready. With `x2`, it is gone. */
   function historyOf(changes: string): PodHistory {
     const history = new PodHistory();
     for (const [sign, ordinal] of changes.split(' ').filter(Boolean)) {
       const name = `db-${ordinal}`;
-      const parts = sign === '-' ? { stopping: true } : { ...NEW[name], ready: sign === '!' };
-      history.add({ type: sign === '+' ? 'ADDED' : 'MODIFIED', object: livePod(name, parts) });
+      const parts = '-x'.includes(sign) ? { stopping: true } : { ...NEW[name], ready: sign === '!' };
+      history.add({ type: { '+': 'ADDED', 'x': 'DELETED' }[sign] ?? 'MODIFIED', object: livePod(name, parts) });
     }
     return history;
   }
@@ -218,6 +218,8 @@ describe('after a step', () => {
     );
     return [...sentences(problems), ...notes];
   }
+
+  const RECREATE = { updateStrategy: { type: 'Recreate' } };
 
   test.each<[Effect['order'], string, Json, string[]]>([
     ['start', '+0 !0 +1 !1 +2 !2', {}, []],
@@ -237,6 +239,10 @@ describe('after a step', () => {
       { updateStrategy: { rollingUpdate: { partition: 1 } } },
       ['db-0 was replaced, although this step should have left it running'],
     ],
+    ['update', '-0 -1 -2 x1 x0 x2 +0 !0 +1 !1 +2 !2', RECREATE, []],
+    ['update', '-0 -1 -2 x1 x0 x2 +2 +0 +1 !2 !0 !1', { ...RECREATE, podManagementPolicy: 'Parallel' }, []],
+    ['update', '-0 -1 -2 x1 x0 +0 x2 !0 +1 !1 +2 !2', RECREATE, ['db-0 was created before the old db-2 was gone']],
+    ['update', '-0 -1 -2 x1 x0 x2 +0 +1 !0 !1 +2 !2', RECREATE, ['db-1 was created before db-0 was ready']],
     ['start', '+0 !0', {}, ['The order of the pods of StatefulSet prod/db could not be observed.']],
   ])('the %s %s of a StatefulSet with %j gives %j', (order, changes, spec, expected) => {
     expect(outcome(order, changes, undefined, spec)).toEqual(expected);

@@ -96,6 +96,10 @@ export function findings(rule: Rule, objects: any[], minor = 28, clusterDomain =
   return judge(objects, [rule], { minor, clusterDomain }).map((judged) => judged.finding);
 }
 
+/** The end of a fix for a pod that does not start, in a StatefulSet with OrderedReady and a rolling update. */
+export const DELETE_POD =
+  '; if a pod already fails, delete it once you have applied the fix, because with OrderedReady it does not get a new template until it is ready';
+
 /** Matches an error that has become a warning because the input does not prove its harm. */
 export const UNPROVEN = { severity: 'warning', severityChanges: [{ step: 'no-proof', from: 'error' }] };
 

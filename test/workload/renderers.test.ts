@@ -461,7 +461,7 @@ describe('rendering the spec of a StatefulSet', () => {
       ...model,
       start: 5,
       retention: { whenScaled: 'Delete' },
-      update: { onDelete: true },
+      update: { type: 'OnDelete' },
     });
     expect(spec.ordinals).toEqual({ start: 5 });
     expect(spec.persistentVolumeClaimRetentionPolicy).toEqual({ whenScaled: 'Delete' });

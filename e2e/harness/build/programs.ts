@@ -79,7 +79,7 @@ export const CONFIGMAP_RELOAD: GoProgram = { module: 'e2e/harness/go/configmap-r
 export const KUBERNETES_VERSIONS = [`1.${PROVED_MINORS[0]}`, `1.${PROVED_MINORS[1]}`] as const;
 
 /** Control planes between the two `KUBERNETES_VERSIONS`, used to find the version in which a behavior changed. */
-export const VERSIONS_BETWEEN = ['1.31', '1.32', '1.34', '1.36'] as const;
+export const VERSIONS_BETWEEN = ['1.31', '1.32', '1.34', '1.36', '1.37'] as const;
 
 /** Kubernetes versions that run with nodes: by default the last one that accepts cgroup v1, or else the oldest supported one. */
 export const CLUSTER_VERSIONS = ['1.34', '1.28'] as const;
@@ -102,12 +102,20 @@ export function kubernetes(command: KubernetesCommand, version: KubernetesVersio
   return {
     module: `e2e/harness/go/kubernetes-${version}`,
     package: `k8s.io/kubernetes/cmd/${command}`,
-    variables: variables(version),
+    ...buildOf(version),
   };
 }
 
 export function kubectl(version: KubernetesVersion): GoProgram {
-  return { module: `e2e/harness/go/kubectl-${version}`, package: '.', name: 'kubectl', variables: variables(version) };
+  return { module: `e2e/harness/go/kubectl-${version}`, package: '.', name: 'kubectl', ...buildOf(version) };
+}
+
+/** The versions whose modules need a newer Go than the other programs. */
+const TOOLCHAINS: Partial<Record<KubernetesVersion, string>> = { 1.38: 'go1.27.3' };
+
+/** The programs of one version are built alike, so that they share compiled packages. No test measures their speed. */
+function buildOf(version: KubernetesVersion): Pick<GoProgram, 'variables' | 'toolchain' | 'optimized'> {
+  return { variables: variables(version), toolchain: TOOLCHAINS[version], optimized: false };
 }
 
 /** Without these linker variables, the programs report v0.0.0-master and reject version-dependent settings. */

@@ -1,5 +1,6 @@
 import { withProtection } from './protection';
 import { MEMBERS_ANNOTATION, QUORUM } from '../../../src/model/identity/labels';
+import { RECREATE } from '../../../src/model/objects/disruption/update-order';
 import { PROTECTION_MINOR } from '../../../src/workload/renderers/deletion-protection';
 
 /** A change to a StatefulSet for which `diff` prints manual steps. */
@@ -229,6 +230,25 @@ const UNPROTECTED: readonly Case[] = [
   },
 ];
 
+/** The same case in namespaces of its own, with the update strategy `Recreate` on the new StatefulSet, or on both. */
+function recreatingCase(original: string, isOnlyOfNew = false): Case {
+  const each = UNPROTECTED.find(({ name }) => name === original)!;
+  const name = `${isOnlyOfNew ? 'to-' : ''}recreate-${original}`;
+  const withType = (objects: readonly any[], type: string) =>
+    JSON.parse(JSON.stringify(objects).replaceAll(`"${original}`, `"${name}`)).map((object: any) =>
+      object.kind === 'StatefulSet' ? { ...object, spec: { ...object.spec, updateStrategy: { type } } } : object,
+    );
+  const [old, now] = [withType(each.old, isOnlyOfNew ? 'RollingUpdate' : 'Recreate'), withType(each.now, 'Recreate')];
+  const what = `${each.what}, with ${isOnlyOfNew ? 'the switch to ' : ''}\`Recreate\``;
+  return { ...each, name, what, old, now, from: RECREATE };
+}
+
+/** Each kind of manual steps that waits for a rollout, which kubectl cannot do with `Recreate`. */
+const RECREATING: readonly Case[] = [
+  ...['larger-claims', 'policy-and-image', 'new-claim', 'fewer', 'zero', 'renamed'].map((name) => recreatingCase(name)),
+  recreatingCase('policy', true),
+];
+
 /** The same case in namespaces of its own, with `preventDeletion` on the old and the new StatefulSet. */
 function protectedCase(original: string): Case {
   const each = UNPROTECTED.find(({ name }) => name === original)!;
@@ -242,7 +262,7 @@ function protectedCase(original: string): Case {
 /** Each kind of manual steps that deletes a StatefulSet or a PVC, also if it is given up halfway. */
 const DELETING = ['larger-claims', 'stopped', 'new-claim-owned', 'renamed', 'renamed-stopped', 'moved'];
 
-export const CASES: readonly Case[] = [...UNPROTECTED, ...DELETING.map(protectedCase)];
+export const CASES: readonly Case[] = [...UNPROTECTED, ...RECREATING, ...DELETING.map(protectedCase)];
 
 /** The same case with the label that `untracked: true` selects by. */
 export function untracked(each: Case): Case {

@@ -91,6 +91,7 @@ function scale({
 
 function updatePolicy({ updateStrategy, ordinals }: Json): Code | undefined {
   if (updateStrategy?.type === 'OnDelete') return code`UpdatePolicy.onDelete()`;
+  if (updateStrategy?.type === 'Recreate') return code`UpdatePolicy.recreate()`;
   const { partition, maxUnavailable } = map(updateStrategy?.rollingUpdate);
   const options = compact({
     fromOrdinal: partition && partition + (ordinals?.start ?? 0),

@@ -12,7 +12,7 @@ export interface CheckResult {
   readonly unusable: boolean;
   /** The custom rules that ran in addition to ours. */
   readonly rules?: readonly ForeignRule[];
-  /** The versions that were assumed because none was stated, such as `1.35 to 1.37`. */
+  /** The versions that were assumed because none was stated, such as `1.35 to 1.38`. */
   readonly assumed?: string;
   /** The source line of a finding, without secrets; empty if it has no source. */
   readonly lineOf: (finding: Finding) => string;

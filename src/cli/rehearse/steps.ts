@@ -148,21 +148,24 @@ function update(old: Version, next: Version): Step {
   };
 }
 
-function replacedByUpdate({ isOnDelete, pods, updatedPods }: ExpectedSet): Effect {
-  return isOnDelete ? { mayReplace: pods } : { mayReplace: updatedPods, order: 'update' };
+function replacedByUpdate({ strategy, pods, updatedPods }: ExpectedSet): Effect {
+  return strategy === 'OnDelete' ? { mayReplace: pods } : { mayReplace: updatedPods, order: 'update' };
 }
 
 /** Says which pods a partition holds back, and replaces those that the controller leaves to an administrator. */
 async function followUpdate(run: StepRun): Promise<void> {
   const { sets } = run.version;
   await run.until((live) => unreadChanges(sets, live));
-  for (const set of sets.filter(({ isOnDelete }) => !isOnDelete)) {
+  for (const set of sets.filter(({ strategy }) => strategy === 'RollingUpdate')) {
     const held = set.pods.filter((pod) => !set.updatedPods.includes(pod)).map(({ name }) => name);
     if (held.length > 0) {
       run.notes.push(`The partition of ${titleOf(set)} keeps ${enumerated(held)} from being replaced.`);
     }
   }
-  for (const set of sets.filter(({ isOnDelete }) => isOnDelete)) {
+  for (const set of sets.filter(({ strategy, pods }) => strategy === 'Recreate' && pods.length > 1)) {
+    run.notes.push(`${titleOf(set)} uses Recreate, so a new pod template stops all its pods at once.`);
+  }
+  for (const set of sets.filter(({ strategy }) => strategy === 'OnDelete')) {
     const outdated = set.pods.filter((pod) => isOutdated(pod, set, run.live)).reverse();
     if (outdated.length > 0) run.notes.push(`${titleOf(set)} uses OnDelete, so its pods were deleted one at a time.`);
     for (const pod of outdated) {

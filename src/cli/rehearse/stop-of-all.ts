@@ -59,7 +59,7 @@ async function chooseOrder(run: StepRun, set: ExpectedSet, writers: Writers): Pr
   if (set.pods.length < 2) return undefined;
   const accepting = await writers.acceptingPods();
   // A partition counts from the first ordinal, so moving that would give the pods other revisions.
-  const hasPartition = !set.isOnDelete && set.updatedPods.length < set.pods.length;
+  const hasPartition = set.strategy === 'RollingUpdate' && set.updatedPods.length < set.pods.length;
   if (hasPartition || accepting.length === 0) {
     const reason = hasPartition ? 'because of their partition' : 'because none of them accepted writes';
     run.notes.push(`The pods of ${titleOf(set)} were stopped together, ${reason}.`);

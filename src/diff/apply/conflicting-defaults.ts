@@ -5,7 +5,8 @@ import { APPLY_KINDS, type ApplyKind } from './method';
 import { type Part, namedItemsOf, podSpecsOf } from './parts';
 import { APP_MANAGED_BY } from '../../model/identity/labels';
 import { statesRollingUpdate } from '../../model/objects/deployment-pods';
-import { type Json, integer, isMap, list, valueAt } from '../../model/values/json';
+import { type UpdateStrategy, strategyOf } from '../../model/objects/disruption/update-order';
+import { type Json, integer, isMap, list, map, valueAt } from '../../model/values/json';
 import { OWN_ROLLING_UPDATE } from '../../rules/storage/deployment-pods-overlap';
 import type { Topic } from '../engine/change';
 import { isLive, lastApplied } from '../engine/kept';
@@ -38,19 +39,8 @@ const CONFLICTING_DEFAULTS: readonly ConflictingDefault[] = [
     keptBy: () => ['server-side'],
     remedy: () => OWN_ROLLING_UPDATE,
   },
-  {
-    ruleId: 'diff-strategy',
-    topic: 'rollout',
-    stored: 'rollingUpdate',
-    conflictsWith: 'OnDelete',
-    changesIn: (pair) => changesOfStrategy(pair, 'StatefulSet', 'updateStrategy', 'OnDelete'),
-    isFilledIn: hasDefaultsOfSet,
-    keptBy: ({ spec }) => (spec.updateStrategy.rollingUpdate === null ? ['server-side'] : APPLY_KINDS),
-    // The partition must not be the default of 0, because Flux and Argo CD do not apply a manifest that changes nothing.
-    remedy: ({ spec }) =>
-      `first apply only spec.updateStrategy.rollingUpdate: { partition: ${integer(spec.replicas) || 1} }, ` +
-      'and replace it with type: OnDelete in a second change',
-  },
+  strategyOfSet('OnDelete'),
+  strategyOfSet('Recreate'),
   {
     ruleId: 'diff-volume-source',
     topic: 'volumes',
@@ -64,6 +54,22 @@ const CONFLICTING_DEFAULTS: readonly ConflictingDefault[] = [
 ];
 
 const DEFAULT_SHARE = '25%';
+
+function strategyOfSet(type: UpdateStrategy): ConflictingDefault {
+  return {
+    ruleId: 'diff-strategy',
+    topic: 'rollout',
+    stored: 'rollingUpdate',
+    conflictsWith: type,
+    changesIn: (pair) => changesOfStrategy(pair, 'StatefulSet', 'updateStrategy', type),
+    isFilledIn: hasDefaultsOfSet,
+    keptBy: ({ spec }) => (spec.updateStrategy.rollingUpdate === null ? ['server-side'] : APPLY_KINDS),
+    // The partition must not be the default of 0, because Flux and Argo CD do not apply a manifest that changes nothing.
+    remedy: ({ spec }) =>
+      `first apply only spec.updateStrategy.rollingUpdate: { partition: ${integer(spec.replicas) || 1} }, ` +
+      `and replace it with type: ${type} in a second change`,
+  };
+}
 
 export function faultsOfDefaults(pair: Pair): ApplyFault[] {
   return CONFLICTING_DEFAULTS.flatMap((each) =>
@@ -109,7 +115,7 @@ function hasDefaultsOfDeployment(old: Json): boolean | undefined {
 /** The API server fills in `rollingUpdate` only for a StatefulSet without the type of its strategy. */
 function hasDefaultsOfSet(old: Json): boolean | undefined {
   if (isLive(old)) return hasUnstatedRollingUpdate(old);
-  if (hasRollingUpdate(old)) return false;
+  if (hasRollingUpdate(old) || strategyOf(map(old.spec)) !== 'RollingUpdate') return false;
   if (!old.spec?.updateStrategy?.type) return true;
   // This library has always stated the type. Other manifests, including adopted ones, may have gained it later.
   return old.metadata?.labels?.[APP_MANAGED_BY] === 'cdk8s' ? false : undefined;

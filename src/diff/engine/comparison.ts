@@ -19,6 +19,8 @@ export interface Forecast extends InBuilds {
   readonly restarts: string;
   /** Ordinals that a partition or OnDelete no longer holds back. Those pods restart if their template is outdated. */
   readonly mayRestart?: string;
+  /** Set if the strategy `Recreate` stops several pods together. */
+  readonly allAtOnce?: boolean;
 }
 
 /** A concern about a StatefulSet or a removed custom resource, with its locations in the original objects. */

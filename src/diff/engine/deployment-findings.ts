@@ -65,5 +65,7 @@ function isServerDeployment(object: Json, after: Sets): boolean {
 
 function standInFor({ metadata, spec }: Json): Json {
   const { replicas, selector, template } = spec ?? {};
-  return { apiVersion: 'apps/v1', kind: 'StatefulSet', metadata, spec: { replicas, selector, template } };
+  // Like a Deployment, and unlike OrderedReady, Parallel does not wait for a pod that fails.
+  const ofSet = { replicas, podManagementPolicy: 'Parallel', selector, template };
+  return { apiVersion: 'apps/v1', kind: 'StatefulSet', metadata, spec: ofSet };
 }

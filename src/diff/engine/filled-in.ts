@@ -2,6 +2,7 @@ import { amountOf, written } from './quantity';
 import { parseImage, isValidImage } from '../../facts/image';
 import { needsTwoClusterIps } from '../../model/objects/network/services';
 import { type Json, isMap, list, map } from '../../model/values/json';
+import { enabledSince } from '../../rules/fields/gated-fields';
 import { KnownField, fieldsOf } from '../../rules/fields/known-fields';
 
 type FieldsToFill = Record<string, any>;
@@ -52,37 +53,8 @@ interface Where {
   readonly template: boolean;
 }
 
-/**
- * Fields that the API server silently drops before the given minor version, because their feature gates are off. The
- * first entry of each of the two groups was confirmed by runs of 1.28.15 and 1.37.3.
- */
-const GATED: ReadonlyMap<string, number> = new Map([
-  ...[
-    'PodSpec evictionResponders',
-    'EmptyDirVolumeSource mode',
-    'VolumeMount bindMountOptions',
-    'HTTPGetAction protocol',
-    'GRPCAction mode',
-    'Lifecycle stopSignal',
-    'SecretVolumeSource defaultUser',
-  ].map((name) => [name, Infinity] as const),
-  ['Container restartPolicy', 29],
-  ['Container resizePolicy', 33],
-  ['PodSpec resourceClaims', 34],
-  ['ResourceRequirements claims', 34],
-  ['PersistentVolumeClaimSpec volumeAttributesClassName', 34],
-  ['Container restartPolicyRules', 35],
-  ['Volume image', 35],
-]);
-const GATED_KEYS = new Set([...GATED.keys()].map((name) => name.split(' ')[1]));
-
 function isDropped(of: KnownField | undefined, type: string, key: string, minor: number): boolean {
-  return (
-    of === undefined ||
-    minor < of.since ||
-    minor >= of.until ||
-    (GATED_KEYS.has(key) && minor < (GATED.get(`${type} ${key}`) ?? 0))
-  );
+  return of === undefined || minor < of.since || minor >= of.until || minor < enabledSince(type, key);
 }
 
 function struct(value: FieldsToFill, type: string, where: Where): FieldsToFill {

@@ -1,43 +1,15 @@
 import { podName } from '../../model/identity/names';
+import { type OrdinalRange, updateBatches } from '../../model/objects/disruption/update-order';
 import { type Json, map } from '../../model/values/json';
 
-/** The first minor version that honors `maxUnavailable`, and replaces unavailable pods first under `Parallel`. */
-export const UNAVAILABLE_COUNTS = 37;
-
-/** The range of a StatefulSet's ordinals. The end is exclusive. */
-function rangeOf({ replicas, ordinals }: Json): readonly [first: number, end: number] {
+function rangeOf({ replicas, ordinals }: Json): OrdinalRange {
   const start = Number.isInteger(map(ordinals).start) ? ordinals.start : 0;
   return [start, start + (Number.isInteger(replicas) ? replicas : 1)];
 }
 
-/**
- * The ordinals of the pods that a new template restarts, in order. Each inner list is a batch that restarts together.
- * Added and removed pods are not included, and with OnDelete no pod restarts. Assumes that both specs have their
- * defaults filled in and that all pods are available.
- *
- * @see kubernetes v1.28.15 pkg/controller/statefulset/stateful_set_control.go L679: the partition counts from the first pod on;
- * v1.37.3 L819-934 (updateStatefulSetAfterInvariantEstablished); a run of 1.37.3 with `maxUnavailable: 2`: 4+3, 2+1, 0
- */
+/** The batches of pods that a new template restarts, in order. Added and removed pods are not included. */
 export function replacedPods(old: Json, next: Json, minor: number): number[][] {
-  const { type, rollingUpdate } = map(next.updateStrategy);
-  if (type === 'OnDelete') return [];
-  const [first, end] = rangeOf(next);
-  const [from, until] = rangeOf(old);
-  const { partition = 0, maxUnavailable } = map(rollingUpdate);
-  const lowest = Math.max(from, first + Number(partition));
-  const together = minor < UNAVAILABLE_COUNTS ? 1 : atOnce(maxUnavailable, end - first);
-  const found: number[][] = [];
-  for (let top = Math.min(end, until) - 1; top >= lowest; top -= together) {
-    found.push(Array.from({ length: Math.min(together, top - lowest + 1) }, (_, i) => top - i));
-  }
-  return found;
-}
-
-/** @see kubernetes v1.37.3 pkg/controller/statefulset/stateful_set_utils.go L695-711: percentages round down, and 1 is the least */
-export function atOnce(maxUnavailable: unknown, replicas: number): number {
-  const percent = /^([0-9]+)%$/.exec(String(maxUnavailable));
-  const count = percent ? Math.floor((Number(percent[1]) * replicas) / 100) : Number(maxUnavailable ?? 1);
-  return Number.isInteger(count) ? Math.max(1, count) : 1;
+  return updateBatches(next, rangeOf(next), minor, rangeOf(old));
 }
 
 /** Formats a restart order as `2, 1, 0`, or as `4+3, 2+1, 0` if pods restart in batches. */

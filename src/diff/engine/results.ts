@@ -72,7 +72,7 @@ export class Results {
     );
     const errors = errorsIn(after, RULES, renderings);
     this.newErrors = new NewErrors(errors, renderings);
-    this.oldPods = new OldPods(errors, renderings);
+    this.oldPods = new OldPods(renderings);
     this.causes = new Causes(renderings);
   }
 

@@ -30,6 +30,11 @@ export function targetOf({ settings, minor }: Renderings): Target {
 }
 
 export function seriousAmong(findings: readonly Judged[], rendering: Sets, renderings: Renderings): Judged[] {
+  return shownAmong(findings, rendering, renderings).filter(({ finding }) => isSerious(finding));
+}
+
+/** The findings that `check` would show, with their final severities. */
+export function shownAmong(findings: readonly Judged[], rendering: Sets, renderings: Renderings): Judged[] {
   const { settings, fileOf, kustomized } = renderings;
   const suppressor = new Suppressor({ ...settings, target: targetOf(renderings) });
   const original = (object: Json): Json => rendering.original(object);
@@ -43,7 +48,7 @@ export function seriousAmong(findings: readonly Judged[], rendering: Sets, rende
     if (isAboutRewrittenValue(judged, doubtsOf)) return [];
     const origin = origins.of(kustomized(original(object)), finding.ruleId, path);
     const isHidden = suppressor.hides({ ...finding, file: fileOf(original(object)), ...(origin && { origin }) });
-    return !isHidden && isSerious(finding) ? judged : [];
+    return isHidden ? [] : judged;
   });
 }
 

@@ -2,6 +2,7 @@
 // repair that pod. A revert of a bad change therefore has no effect until somebody deletes the pod.
 import type { Update } from './update';
 import { hasCondition } from '../../model/objects/conditions';
+import { waitsForFailingPod } from '../../model/objects/disruption/update-strategy';
 import type { SetView } from '../../model/objects/set-view';
 import type { Json } from '../../model/values/json';
 import { manualPage } from '../../text/manual';
@@ -20,7 +21,7 @@ const PAGE = manualPage('guides/updates.md#if-an-update-does-not-go-on');
  */
 export function blockedUpdate({ old, next }: Update, renderings: Renderings, results: Results): FieldChange[] {
   const set = renderings.before.viewOf(old);
-  if (set.parallel) return [];
+  if (!waitsForFailingPod(renderings.after.viewOf(next))) return [];
   const evidence = hasLiveStatus(old) ? fromLiveObjects(set) : fromRepairedFinding(old, next, results);
   if (evidence === undefined) return [];
   const message =

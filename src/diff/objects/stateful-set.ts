@@ -17,7 +17,7 @@ import type { Renderings } from '../engine/renderings';
 import { orderOf } from '../engine/restarts';
 import type { Results } from '../engine/results';
 import type { Transition } from '../procedures';
-import { type Scaling, type SetChange, changesOfSet, releasedPods, restartsOf } from '../set-changes';
+import { type Scaling, type SetChange, changesOfSet, releasedPods, restartsOf, stopsAllAtOnce } from '../set-changes';
 
 /** Returns the effect of each changed field of a StatefulSet, and records which of its pods restart. */
 export function judgeSet(update: Update, renderings: Renderings, results: Results): FieldChange[] {
@@ -50,7 +50,8 @@ export function judgeSet(update: Update, renderings: Renderings, results: Result
       namespace: namespaceOf(next),
       name: change.name,
       restarts: orderOf(restarts),
-      ...(released.length > 0 && { mayRestart: released.join(', ') }),
+      ...(released.length > 0 && { mayRestart: orderOf(released) }),
+      ...(stopsAllAtOnce(effective, restarts) && { allAtOnce: true }),
     });
   }
   const withHazard = new Set(

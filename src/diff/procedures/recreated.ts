@@ -59,14 +59,19 @@ export function recreated(transition: Transition): ManualSteps | Obstacle {
   const isMoved = old.spec.serviceName !== next.spec.serviceName;
   const target = new SetCommands(transition);
   const growth = grownClaims(transition, target);
-  const replacements = replacedForNewClaims(transition, target);
-  const addsClaims = replacements.length > 0;
+  const addsClaims = addedTemplates(transition).length > 0;
+  // With Recreate, the controller deletes the outdated pods before it tries to add the new volumes to them.
+  const stopsAll = restarts && next.spec.updateStrategy.type === 'Recreate';
+  const replacements = stopsAll ? [] : replacedForNewClaims(transition, target);
+  const isReplacedByHand = replacements.length > 0;
   const members = target.members(restarts || addsClaims ? { pods: [] } : {});
-  const settled = target.settled(members);
+  const settled = target.settled(members, next);
   const effects = [
     'create the new StatefulSet; this applies everything in the file',
-    ...(restarts && !addsClaims ? ['the new template restarts the pods'] : []),
-    ...(addsClaims ? ['it reports FailedUpdate until the following steps have replaced its pods'] : []),
+    ...(restarts && !isReplacedByHand
+      ? [`the new template restarts ${stopsAll ? 'all pods at once' : 'the pods'}`]
+      : []),
+    ...(isReplacedByHand ? ['it reports FailedUpdate until the following steps have replaced its pods'] : []),
     ...(growth.steps.length === 0 && fieldChanges.some(({ ruleId }) => ruleId.startsWith('diff-vct-'))
       ? ['existing PVCs stay as they are']
       : []),
@@ -77,7 +82,7 @@ export function recreated(transition: Transition): ManualSteps | Obstacle {
       : []),
   ];
   const create = { what: effects.join('; '), command: target.apply };
-  const creation: Step[] = addsClaims
+  const creation: Step[] = isReplacedByHand
     ? [
         { ...create, check: `kubectl get statefulset ${target.set} -o name`, prints: `statefulset.apps/${name}` },
         ...replacements,
@@ -101,7 +106,7 @@ export function recreated(transition: Transition): ManualSteps | Obstacle {
       {
         what: `recreate the old StatefulSet${addsClaims ? '; the new PVCs stay until you delete them' : ''}`,
         command: `kubectl create -f ${target.manifest}`,
-        ...settled,
+        ...target.settled(members, old),
       },
     ],
   };
@@ -125,7 +130,7 @@ function obstacleTo(transition: Transition, next: Json, fieldChanges: readonly F
       because: 'a pod that restarts under the new serviceName cannot find its peers; change serviceName separately',
     };
   }
-  return next.spec.updateStrategy.type === 'RollingUpdate' ? combinedWith(untested) : NOT_ROLLING;
+  return next.spec.updateStrategy.type === 'OnDelete' ? NOT_ROLLING : combinedWith(untested);
 }
 
 function isOfStorageClass({ path }: FieldChange): boolean {

@@ -30,7 +30,7 @@ export function renamed(
     return { because: 'they move the volumes of volume claim templates, and the old StatefulSet has none' };
   }
   if (!isSame(before, after)) return OTHER_VOLUMES;
-  if ([old, next].some(({ spec }) => spec.updateStrategy.type !== 'RollingUpdate')) return NOT_ROLLING;
+  if ([old, next].some(({ spec }) => spec.updateStrategy.type === 'OnDelete')) return NOT_ROLLING;
   if (old.spec.persistentVolumeClaimRetentionPolicy.whenDeleted !== 'Retain') {
     return {
       because: 'deleting the old StatefulSet deletes its PVCs; set whenDeleted to Retain in a separate change first',
@@ -72,7 +72,7 @@ export function renamed(
       {
         what: 'create the new StatefulSet; this applies everything in the file, so first bring any other renamed StatefulSet in it to this step',
         command: to.apply,
-        ...volumes.usedBy(to),
+        ...volumes.usedBy(to, next),
       },
       ...to.keptByHelm,
       volumes.restored,
@@ -84,7 +84,7 @@ export function renamed(
       {
         what: 'recreate the old StatefulSet; also apply its Services if they were pruned',
         command: `kubectl get statefulset ${from.set} || kubectl create -f ${from.manifest}`,
-        ...volumes.usedBy(from),
+        ...volumes.usedBy(from, old),
       },
       ...from.keptByHelm,
       volumes.restored,
@@ -173,10 +173,10 @@ class Volumes {
     };
   }
 
-  usedBy(target: SetCommands): Pick<Step, 'check' | 'prints'> {
+  usedBy(target: SetCommands, running: Json): Pick<Step, 'check' | 'prints'> {
     const bound = `kubectl wait pvc ${target.claims.join(' ')}${target.at} --for=jsonpath='{.status.phase}'=Bound --timeout=10m`;
     return {
-      check: `kubectl rollout status statefulset/${target.set} && ${bound} && [ "$(${volumesOf(target)})" = "$(${this.names})" ] && echo same`,
+      check: `${target.untilRolledOut(running)} && ${bound} && [ "$(${volumesOf(target)})" = "$(${this.names})" ] && echo same`,
       prints: 'same',
     };
   }

@@ -23,7 +23,7 @@ export function scaledDown(transition: Transition, fieldChanges: readonly FieldC
     };
   }
   // kubectl has no rollout status for OnDelete.
-  if (next.spec.updateStrategy.type !== 'RollingUpdate') return NOT_ROLLING;
+  if (next.spec.updateStrategy.type === 'OnDelete') return NOT_ROLLING;
   if (!fieldChanges.some(({ ruleId }) => ruleId === 'diff-replicas-down')) return NO_TESTED_STEPS;
   const combined = combinedWith(fieldChanges.filter(({ ruleId }) => !MAY_ACCOMPANY.has(ruleId)));
   if (combined) return combined;
@@ -47,10 +47,14 @@ export function scaledDown(transition: Transition, fieldChanges: readonly FieldC
         check: `kubectl wait statefulset/${target.set} --for=jsonpath='{.status.replicas}'=${to} --timeout=10m`,
         prints: `statefulset.apps/${transition.name} condition met`,
       },
-      { what: 'apply the manifests', command: target.apply, ...target.settled(staying) },
+      { what: 'apply the manifests', command: target.apply, ...target.settled(staying, next) },
     ],
     back: [
-      { what: 'start the removed pods again with their old data', command: scale(from), ...target.settled(staying) },
+      {
+        what: 'start the removed pods again with their old data',
+        command: scale(from),
+        ...target.settled(staying, old),
+      },
     ],
   };
 }

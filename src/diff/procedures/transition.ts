@@ -3,6 +3,7 @@ import type { AppliedBy } from '../../check/engine/settings/applied-by';
 import { ALLOW_DELETION_ANNOTATION } from '../../model/identity/labels';
 import { claimName, podName } from '../../model/identity/names';
 import { shellWord } from '../../model/identity/shell-word';
+import { strategyOf } from '../../model/objects/disruption/update-order';
 import { namespaceOf } from '../../model/objects/object-set';
 import { TRACKING } from '../../model/values/argo-cd-tracking';
 import { type Json, list, map } from '../../model/values/json';
@@ -208,10 +209,28 @@ export class SetCommands {
     };
   }
 
-  /** A check that the rollout has finished and that the recorded pods and PVCs still exist. */
-  settled(members: string): Pick<Step, 'check' | 'prints'> {
+  /**
+   * A check that the rollout has finished and that the recorded pods and PVCs still exist.
+   *
+   * @param running the StatefulSet that the cluster has at this step
+   */
+  settled(members: string, running: Json): Pick<Step, 'check' | 'prints'> {
     const { check, prints } = this.same(members);
-    return { check: `kubectl rollout status statefulset/${this.set} && ${check}`, prints };
+    return { check: `${this.untilRolledOut(running)} && ${check}`, prints };
+  }
+
+  /** A command that waits until all pods have the template of this StatefulSet and are ready. */
+  untilRolledOut({ spec }: Json): string {
+    if (strategyOf(spec) !== 'Recreate') return `kubectl rollout status statefulset/${this.set}`;
+    // kubectl has no rollout status for Recreate. The old pods are gone once all are updated, so none of them counts as ready.
+    const generation = `"$(kubectl get statefulset ${this.set} -o jsonpath='{.metadata.generation}')"`;
+    // The status leaves out a count of 0, except for `replicas`.
+    const counts = spec.replicas === 0 ? ['replicas'] : ['updatedReplicas', 'readyReplicas'];
+    const until = (field: string, value: string | number): string =>
+      `kubectl wait statefulset/${this.set} --for=jsonpath='{.status.${field}}'=${value} --timeout=10m`;
+    return [until('observedGeneration', generation), ...counts.map((field) => until(field, spec.replicas))].join(
+      ' && ',
+    );
   }
 
   private same(members: string): Pick<Step, 'check' | 'prints'> {

@@ -53,6 +53,7 @@ export function totalsOf(report: ChangesReport, parts: readonly ReportPart[]): T
   );
   const acceptedRejections = sum(({ entries }) => entries.filter(isAcceptedRejection).length);
   const restarting = forecasts.filter(({ restarts }) => restarts !== 'none').length;
+  const allAtOnce = forecasts.filter((forecast) => forecast.allAtOnce).length;
   const possible = forecasts.filter(({ mayRestart }) => mayRestart !== undefined).length;
   const replaced = changes.filter(({ ruleId }) => REPLACES_WORKLOAD.has(ruleId)).length;
   const keepsPods =
@@ -79,7 +80,8 @@ export function totalsOf(report: ChangesReport, parts: readonly ReportPart[]): T
     // This counts entries rather than changes, because changes with the same message share an entry.
     ...(toReview === 0 ? [] : [`${toReview} ${toReview === 1 ? 'entry' : 'entries'} to review`]),
     ...unlessZero(replaced, 'workload', ' replaced'),
-    ...(keepsPods && unrendered === 0 ? ['no restart'] : unlessZero(restarting, 'rolling restart')),
+    ...(keepsPods && unrendered === 0 ? ['no restart'] : unlessZero(restarting - allAtOnce, 'rolling restart')),
+    ...unlessZero(allAtOnce, 'restart', ' of all pods at once'),
     ...unlessZero(deployments.restarting, 'Deployment restart'),
     ...unlessZero(possible, 'possible restart'),
   ];

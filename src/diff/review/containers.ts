@@ -32,19 +32,28 @@ import { fieldIn, formatField } from '../engine/field';
 const declaredPorts = ports('Services, probes and peers may still use its old number or name');
 const restart = review('rollout', 'the container is started or restarted at different times, and may block the pod');
 
+const hooks = review(
+  'command',
+  'a hook runs with access to the data; a failing postStart hook kills the container, ' +
+    'and without its preStop hook a server may not hand over its role',
+);
+const stopSignal = review(
+  'command',
+  'with another stop signal, a server may stop without saving its data, or not at all',
+);
+const isSameBesidesSignal = ({ from, to }: ChangedValue): boolean =>
+  from?.stopSignal !== to?.stopSignal && ['postStart', 'preStop'].every((hook) => isSame(from?.[hook], to?.[hook]));
+
 /** The classifier for each container field. A test fails if our API schema has a field that is missing here. */
 export const CONTAINER_FIELDS: Classes = {
   args: comparedElsewhere,
   command: comparedElsewhere,
   env: comparedElsewhere,
   envFrom: comparedElsewhere,
+  hostCgroupNamespace: review('privileges', 'a server that reads its limits from cgroups may find different ones'),
   image: comparedElsewhere,
   imagePullPolicy: comparedElsewhere,
-  lifecycle: review(
-    'command',
-    'a hook runs with access to the data; a failing postStart hook kills the container, ' +
-      'and without its preStop hook a server may not hand over its role',
-  ),
+  lifecycle: (change) => (isSameBesidesSignal(change) ? stopSignal : hooks)(change),
   livenessProbe: classifyLivenessProbe,
   name: review('other', 'Jobs, policies and commands that name the container no longer find it'),
   ports: (change) => [...declaredPorts(change), ...reviewHostPorts(change)],

@@ -83,6 +83,7 @@ export const POD_FIELDS: Classes = {
   nodeSelector: placement,
   os: placement,
   overhead: review('resources', 'a pod is rejected if its overhead differs from that of its RuntimeClass'),
+  podNetwork: review('network', 'an isolated pod has no IP address, so neither clients nor peers can reach it'),
   preemptionPolicy: priority,
   priority,
   priorityClassName: priority,

@@ -43,6 +43,7 @@ export const CONTAINER_SECURITY_FIELDS: Classes = {
     'privileges',
     'an entrypoint that changes file owners, switches users or locks memory may fail, or an admission controller may reject the pod',
   ),
+  cgroupOptions: confinement,
   privileged: review(
     'privileges',
     'the container may lose access to devices and sysctls, or an admission controller may reject the pod',

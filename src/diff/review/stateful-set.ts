@@ -33,10 +33,13 @@ export const SET_FIELDS: Classes = {
   selector: alwaysStopped,
   serviceName: alwaysStopped,
   template: comparedElsewhere,
-  updateStrategy: review(
-    'rollout',
-    'pods that were kept on an earlier template may restart now, or later updates may not reach all pods',
-  ),
+  updateStrategy: (change) =>
+    review(
+      'rollout',
+      change.to?.type === 'Recreate'
+        ? 'later updates stop all pods at once, and pods that were kept on an earlier template may restart now'
+        : 'pods that were kept on an earlier template may restart now, or later updates may not reach all pods',
+    )(change),
   volumeClaimTemplates: alwaysStopped,
 };
 

@@ -2,5 +2,5 @@ export { changesOfSet, restartsOf } from './fields';
 export { isQuorum, mayFormQuorum, votersOf } from './quorum';
 export { deletesClaimsWithSet, type Keeping, type Pruning, setRemoved, setRenamed } from './removal';
 export { judgeScaleDown } from './replicas';
-export { releasedPods } from './rollout';
+export { releasedPods, stopsAllAtOnce } from './rollout';
 export type { Scaling, SetChange } from './set-change';

@@ -4,7 +4,7 @@ import type { Json } from '../../model/values/json';
 import { titleOf, titleOfObject } from '../names';
 import type { ExpectedPod } from '../plan/expected-set';
 
-type Moment = 'created' | 'ready' | 'stopping';
+type Moment = 'created' | 'ready' | 'stopping' | 'gone';
 
 /** A change of a pod, as a watch of the API server reports it. */
 export interface PodChange {
@@ -23,6 +23,7 @@ export class PodHistory {
     if (type === 'ADDED') this.note(pod, 'created');
     if (isNew && isReady(pod)) this.note(pod, 'ready');
     if (!isNew && (type === 'DELETED' || isStopping(pod))) this.note(pod, 'stopping');
+    if (!isNew && type === 'DELETED') this.note(pod, 'gone');
   }
 
   when(pod: ExpectedPod, moment: Moment): number | undefined {
@@ -52,6 +53,15 @@ export function replacedOutOfOrder(history: PodHistory, pods: readonly ExpectedP
     object,
     message: `was stopped before the new ${earlier.name} was ready`,
   }));
+}
+
+/** With `Recreate`, no new pod may exist beside an old one. */
+export function createdBesideOldPods(history: PodHistory, pods: readonly ExpectedPod[]): Problem[] {
+  const goneAt = (pod: ExpectedPod): number => history.when(pod, 'gone') ?? -Infinity;
+  const last = pods.reduce((latest, pod) => (goneAt(pod) > goneAt(latest) ? pod : latest), pods[0]);
+  return pods
+    .filter((pod) => history.when(pod, 'created')! < goneAt(last))
+    .map((object) => ({ object, message: `was created before the old ${last.name} was gone` }));
 }
 
 /** The pods that reached a moment before the pod ahead of them was ready. */

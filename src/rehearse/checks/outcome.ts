@@ -1,7 +1,7 @@
 // Compares the cluster after a step with the cluster before it.
 import { restartsBefore } from './dead-ends';
 import { type Problem, claimNamesOf, containerStatuses, isStopping, liveObject } from './live';
-import { type PodHistory, isComplete, replacedOutOfOrder, startedOutOfOrder } from './order';
+import { type PodHistory, createdBesideOldPods, isComplete, replacedOutOfOrder, startedOutOfOrder } from './order';
 import type { ObjectSet } from '../../model/objects/object-set';
 import type { Json } from '../../model/values/json';
 import { enumerated, titleOf } from '../names';
@@ -65,6 +65,10 @@ function newPodsOf({ pods }: ExpectedSet, { before, after }: Observed): Expected
 
 function orderProblems(set: ExpectedSet, { order }: Effect, replaced: ExpectedPod[], history: PodHistory): Problem[] {
   if (order === 'start' && set.startsOneAtATime) return startedOutOfOrder(history, set.pods);
+  if (order === 'update' && set.strategy === 'Recreate') {
+    const ofStart = set.startsOneAtATime ? startedOutOfOrder(history, replaced) : [];
+    return [...createdBesideOldPods(history, replaced), ...ofStart];
+  }
   if (order !== 'update' || !set.updatesOneAtATime) return [];
   return replacedOutOfOrder(
     history,

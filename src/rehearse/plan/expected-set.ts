@@ -1,9 +1,10 @@
 import { DEFAULT_CLUSTER_DOMAIN } from '../../model/identity/names';
-import { podsUpdatedAtOnce } from '../../model/objects/disruption/update-strategy';
+import { type UpdateStrategy, strategyOf } from '../../model/objects/disruption/update-order';
+import { podsUpdatedAtOnce, updatedOrdinals } from '../../model/objects/disruption/update-strategy';
 import type { ObjectSet } from '../../model/objects/object-set';
 import type { SetView } from '../../model/objects/set-view';
 import type { Json } from '../../model/values/json';
-import { identityTable, updatedOrdinals } from '../../workload/output/identity-table';
+import { identityTable } from '../../workload/output/identity-table';
 import { servicesBySet } from '../../workload/output/service-facts';
 import type { ObjectName } from '../names';
 
@@ -19,8 +20,9 @@ export interface ExpectedSet extends ObjectName {
   readonly startsOneAtATime: boolean;
   /** The pods that the controller replaces in an update, in that order. */
   readonly updatedPods: readonly ExpectedPod[];
+  readonly strategy: UpdateStrategy;
+  /** Whether a rolling update waits for each pod. */
   readonly updatesOneAtATime: boolean;
-  readonly isOnDelete: boolean;
   /** The Services that lead to the pods, or are meant to. */
   readonly services: readonly Json[];
 }
@@ -33,7 +35,6 @@ export function expectedSets(all: ObjectSet): ExpectedSet[] {
     const pods = table.pods
       .filter(({ scaled }) => !scaled)
       .map(({ pod, claims }) => ({ kind: 'Pod', namespace, name: pod, claims }));
-    const updated = updatedOrdinals(view);
     return {
       kind: 'StatefulSet',
       namespace,
@@ -41,9 +42,9 @@ export function expectedSets(all: ObjectSet): ExpectedSet[] {
       view,
       pods,
       startsOneAtATime: !view.parallel,
-      updatedPods: (updated ?? []).map((ordinal) => pods[ordinal - view.start]),
+      updatedPods: updatedOrdinals(view).map((ordinal) => pods[ordinal - view.start]),
+      strategy: strategyOf(view.spec),
       updatesOneAtATime: podsUpdatedAtOnce(view) === 1,
-      isOnDelete: updated === undefined,
       services: [...new Set([...(service ? [service] : []), ...(servicesOf.get(view) ?? [])])],
     };
   });

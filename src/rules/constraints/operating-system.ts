@@ -1,4 +1,5 @@
 import { CONTAINER, NO_POD, POD, SECURITY_CONTEXT, among, constraintRule, podOf } from './rows';
+import { STOP_SIGNAL_ROWS } from './stop-signal';
 import { type Json, list, shown } from '../../model/values/json';
 import type { Fault, ValueRow } from '../fields/constraint';
 import { since } from '../rule';
@@ -61,6 +62,7 @@ export const podOsValid = constraintRule({
       fix: 'set it only for the pod',
     },
     { field: POD, faults: hostProcessFaults },
+    ...STOP_SIGNAL_ROWS,
   ],
 });
 

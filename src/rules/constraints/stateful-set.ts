@@ -1,7 +1,8 @@
 import { NO_SET, SPEC, among, constraintRule, isNotNegative, toOneOf } from './rows';
 import { isDnsLabel, labelFault } from '../../model/identity/dns-names';
 import { MAX_LABEL, MAX_SET_NAME } from '../../model/identity/names';
-import { MAX_UNAVAILABLE, isMaxUnavailable, rolls } from '../../model/objects/disruption/update-strategy';
+import { MAX_UNAVAILABLE, RECREATE } from '../../model/objects/disruption/update-order';
+import { isMaxUnavailable, rolls } from '../../model/objects/disruption/update-strategy';
 import { BEFORE_DELETING } from '../../model/values/argo-cd-tracking';
 import { shown, text } from '../../model/values/json';
 import { explained } from '../../text/message';
@@ -137,25 +138,33 @@ export const revisionHistoryNonnegative = constraintRule({
   ],
 });
 
+const strategiesOf = (minor: number) => ['RollingUpdate', 'OnDelete', ...(minor < RECREATE ? [] : ['Recreate'])];
+
 export const updateStrategyValid = constraintRule({
   id: 'update-strategy-valid',
-  title: 'updateStrategy is RollingUpdate or OnDelete, and only RollingUpdate has parameters',
-  source: 'kubernetes v1.28.15 pkg/apis/apps/validation/validation.go L112, L122',
+  title: 'the update strategy exists in your version of Kubernetes, and only RollingUpdate has parameters',
+  source: 'kubernetes v1.28.15 pkg/apis/apps/validation/validation.go L112, L122; v1.38.0-rc.0 L160',
   rejected: ALWAYS,
   effect: 'the API server rejects it',
   rows: [
     {
       field: `${SPEC}.updateStrategy.type`,
       anyType: true,
-      ...among('', 'RollingUpdate', 'OnDelete'),
-      message: (type) => `type is ${shown(type)}, which is neither RollingUpdate nor OnDelete`,
-      fix: 'write type: RollingUpdate or type: OnDelete',
-      correction: toOneOf('RollingUpdate', 'OnDelete'),
+      accepts: (type, _, minor) => type === '' || strategiesOf(minor).includes(type),
+      message: (type, _, minor) =>
+        type === 'Recreate'
+          ? `type is Recreate, which a StatefulSet can have only from Kubernetes 1.${RECREATE} on`
+          : `type is ${shown(type)}, which is neither ${strategiesOf(minor).join(' nor ')}`,
+      fix: (type) =>
+        type === 'Recreate'
+          ? `write type: RollingUpdate, or target Kubernetes 1.${RECREATE} or later`
+          : 'write type: RollingUpdate or type: OnDelete',
+      correction: (type, at, minor) => toOneOf(...strategiesOf(minor))(type, at, minor),
     },
     {
       field: `${SPEC}.updateStrategy.rollingUpdate`,
-      accepts: (_, { parent }) => parent.type !== 'OnDelete',
-      message: 'rollingUpdate is set together with type: OnDelete',
+      accepts: (_, { parent }) => parent.type !== 'OnDelete' && parent.type !== 'Recreate',
+      message: (_, { parent }) => `rollingUpdate is set together with type: ${parent.type}`,
       fix: 'remove rollingUpdate, or write type: RollingUpdate',
     },
     {

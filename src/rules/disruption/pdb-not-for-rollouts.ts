@@ -1,5 +1,6 @@
 import { isDeclared } from '../../model/objects/declared';
 import { budgetViews } from '../../model/objects/disruption/budget-view';
+import { strategyOf } from '../../model/objects/disruption/update-order';
 import { needsMajority } from '../../model/objects/servers/server-conditions';
 import { shown } from '../../model/values/json';
 import { causing } from '../../text/message';
@@ -15,6 +16,9 @@ export const pdbNotForRollouts: Rule = {
       // Count by name, so that a duplicated StatefulSet counts once.
       if (new Set(sets.map(({ name }) => name)).size < 2 || others.length > 0) continue;
       if (sets.every(({ spec }) => spec.updateStrategy?.type === 'OnDelete')) continue;
+      const ofRecreate = sets.some(({ spec }) => strategyOf(spec) === 'Recreate')
+        ? ', or all its pods with Recreate'
+        : '';
       const more = sets.length > 3 ? ` and ${sets.length - 3} more` : '';
       report({
         object,
@@ -26,7 +30,7 @@ export const pdbNotForRollouts: Rule = {
             .slice(0, 3)
             .map(({ name }) => shown(name))
             .join(', ')}${more}`,
-          'it limits only evictions, so the StatefulSets can be updated at the same time, and each takes a pod down',
+          `it limits only evictions, so the StatefulSets can be updated at the same time, and each takes a pod down${ofRecreate}`,
         ),
         fix: 'if their pods form one cluster, update one StatefulSet at a time; otherwise replace this PodDisruptionBudget with one for each StatefulSet, with maxUnavailable: 1',
         set: sets[0],

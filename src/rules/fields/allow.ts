@@ -1,5 +1,6 @@
 import { isCidr, isIp, withoutHostBits } from './addresses';
-import type { Allow } from './shape';
+import { FILE_OWNERS } from './gated-fields';
+import { type Allow, int64, sinceMinor } from './shape';
 import { isDnsLabel, isDnsSubdomain } from '../../model/identity/dns-names';
 import { map } from '../../model/values/json';
 import { badAnnotations, badLabels, isLabelValue, isQualifiedName } from '../../model/values/label-syntax';
@@ -106,6 +107,8 @@ export const projectedPath = exact(
 );
 export const pathSegment = exact('a name without "/" and "%"', (value) => /^(?!\.{1,2}$)[^/%]*$/.test(value));
 export const fileMode = range(0, 511);
+/** The owner of a projected file. */
+export const FILE_OWNER = sinceMinor(FILE_OWNERS, int64(range(0, 2 ** 31 - 1)));
 export const nonNegativeQuantity: Allow = (value) =>
   /^\s*-/.test(String(value)) ? 'a quantity that is not negative' : undefined;
 export const positive: Allow = (value) => ((parseQuantity(value) ?? 0) > 0 ? undefined : 'a quantity greater than 0');

@@ -11,6 +11,7 @@ import {
   unique,
   words,
 } from './allow';
+import { PROBE_PROTOCOLS } from './gated-fields';
 import { Allow, AllowWhole, list, sinceMinor, text } from './shape';
 import { ValueCheck, typed } from './typed';
 import { ENV_FIELD, RESOURCE_FIELD } from './volumes';
@@ -22,10 +23,18 @@ const EXEC = typed('ExecAction', { command: some }, ['command']);
 const HTTP = {
   scheme: words('HTTP', 'HTTPS'),
   httpHeaders: { each: typed('HTTPHeader', { name: headerName }, ['name']) },
+  protocol: sinceMinor(PROBE_PROTOCOLS, text(exactWords('HTTP1', 'HTTP2'))),
+};
+/** The kubelet speaks HTTP/2 only without TLS, and only to the pod itself. */
+const plainHttp2: AllowWhole = ({ protocol, scheme, host }, minor) => {
+  if (protocol !== 'HTTP2' || minor < PROBE_PROTOCOLS) return undefined;
+  if (scheme === 'HTTPS') return { path: ['protocol'], expected: 'HTTP1, because HTTP2 works only with scheme: HTTP' };
+  return host ? { path: ['host'], expected: 'host only with protocol: HTTP1' } : undefined;
 };
 const PROBE: Readonly<Record<string, ValueCheck>> = {
   exec: EXEC,
-  httpGet: typed('HTTPGetAction', HTTP),
+  httpGet: typed('HTTPGetAction', HTTP, [], plainHttp2),
+  grpc: typed('GRPCAction', { mode: sinceMinor(PROBE_PROTOCOLS, text(exactWords('Plaintext', 'TLS'))) }),
   terminationGracePeriodSeconds: (value) => (value > 0 ? undefined : 'a number of 1 or more'),
 };
 /** A readiness probe never stops a container, so it must not set terminationGracePeriodSeconds. */
@@ -37,7 +46,7 @@ const READINESS = typed('Probe', PROBE, [], (value) =>
 const LIVENESS = typed('Probe', PROBE);
 const HANDLER = typed('LifecycleHandler', {
   exec: EXEC,
-  httpGet: typed('HTTPGetAction', { ...HTTP, port }, ['port']),
+  httpGet: typed('HTTPGetAction', { ...HTTP, port }, ['port'], plainHttp2),
   tcpSocket: typed('TCPSocketAction', { port }, ['port']),
 });
 

@@ -1,3 +1,4 @@
+import { enabledSince } from './gated-fields';
 import { KNOWN } from './known';
 import { isEncrypted } from '../../model/objects/completion/replaced-values';
 import type { FieldPath, Json } from '../../model/values/json';
@@ -8,6 +9,8 @@ export interface UnknownField {
   readonly path: FieldPath;
   /** The minor version that added the field. */
   readonly since?: number;
+  /** The minor version that stores the field by default, if that is later than `since`. */
+  readonly enabled?: number;
   /** The minor version that removed the field. */
   readonly until?: number;
   /** The field that was probably meant: the same name elsewhere, or a similar name here. */
@@ -169,7 +172,9 @@ function unknown(
   if (field === undefined) {
     return { path, meant: elsewhere(name, steps, minor) ?? similarFieldOfStruct(name, steps[steps.length - 1], minor) };
   }
-  return minor < field.since ? { path, since: field.since } : { path, until: field.until };
+  if (minor >= field.since) return { path, until: field.until };
+  const enabled = enabledSince(steps[steps.length - 1].type, name);
+  return { path, since: field.since, ...(enabled > field.since && { enabled }) };
 }
 
 /** Finds where a misplaced field belongs, by searching the enclosing structs and their children, nearest first. */

@@ -1,4 +1,4 @@
-// Written from /openapi/v3 of kube-apiserver 1.28 and 1.37. Do not edit: run ts-node -P e2e/tsconfig.json e2e/linter/oracle/known-fields.ts
+// Written from /openapi/v3 of kube-apiserver 1.28 and 1.38. Do not edit: run ts-node -P e2e/tsconfig.json e2e/linter/oracle/known-fields.ts
 
 /**
  * Each line has the name of a type and then its fields. The kinds come first. After a field, `@30` is the version that added it,
@@ -16,7 +16,7 @@ StatefulSetPersistentVolumeClaimRetentionPolicy whenDeleted=text whenScaled=text
 LabelSelector matchExpressions:*LabelSelectorRequirement matchLabels=texts
 LabelSelectorRequirement key=text operator=text values=*text
 PodTemplateSpec metadata:ObjectMeta spec:PodSpec
-PodSpec activeDeadlineSeconds=int64 affinity:Affinity automountServiceAccountToken=flag containers:*Container dnsConfig:PodDNSConfig dnsPolicy=text enableServiceLinks=flag ephemeralContainers:*EphemeralContainer evictionResponders@37:*EvictionResponder hostAliases:*HostAlias hostIPC=flag hostNetwork=flag hostPID=flag hostUsers=flag hostname=text hostnameOverride@34=text imagePullSecrets:*LocalObjectReference initContainers:*Container nodeName=text nodeSelector=texts os:PodOS overhead=quantities preemptionPolicy=text priority=int32 priorityClassName=text readinessGates:*PodReadinessGate resourceClaims:*PodResourceClaim resources@32:ResourceRequirements restartPolicy=text runtimeClassName=text schedulerName=text schedulingGates:*PodSchedulingGate schedulingGroup@36:PodSchedulingGroup securityContext:PodSecurityContext serviceAccount=text serviceAccountName=text setHostnameAsFQDN=flag shareProcessNamespace=flag subdomain=text terminationGracePeriodSeconds=int64 tolerations:*Toleration topologySpreadConstraints:*TopologySpreadConstraint volumes:*Volume
+PodSpec activeDeadlineSeconds=int64 affinity:Affinity automountServiceAccountToken=flag containers:*Container dnsConfig:PodDNSConfig dnsPolicy=text enableServiceLinks=flag ephemeralContainers:*EphemeralContainer evictionResponders@37:*EvictionResponder hostAliases:*HostAlias hostIPC=flag hostNetwork=flag hostPID=flag hostUsers=flag hostname=text hostnameOverride@34=text imagePullSecrets:*LocalObjectReference initContainers:*Container nodeName=text nodeSelector=texts os:PodOS overhead=quantities podNetwork@38=text preemptionPolicy=text priority=int32 priorityClassName=text readinessGates:*PodReadinessGate resourceClaims:*PodResourceClaim resources@32:ResourceRequirements restartPolicy=text runtimeClassName=text schedulerName=text schedulingGates:*PodSchedulingGate schedulingGroup@36:PodSchedulingGroup securityContext:PodSecurityContext serviceAccount=text serviceAccountName=text setHostnameAsFQDN=flag shareProcessNamespace=flag subdomain=text terminationGracePeriodSeconds=int64 tolerations:*Toleration topologySpreadConstraints:*TopologySpreadConstraint volumes:*Volume
 Affinity nodeAffinity:NodeAffinity podAffinity:PodAffinity podAntiAffinity:PodAntiAffinity
 NodeAffinity preferredDuringSchedulingIgnoredDuringExecution:*PreferredSchedulingTerm requiredDuringSchedulingIgnoredDuringExecution:NodeSelector
 PreferredSchedulingTerm preference:NodeSelectorTerm weight=int32
@@ -27,7 +27,7 @@ PodAffinity preferredDuringSchedulingIgnoredDuringExecution:*WeightedPodAffinity
 WeightedPodAffinityTerm podAffinityTerm:PodAffinityTerm weight=int32
 PodAffinityTerm labelSelector:LabelSelector matchLabelKeys@29=*text mismatchLabelKeys@29=*text namespaceSelector:LabelSelector namespaces=*text topologyKey=text
 PodAntiAffinity preferredDuringSchedulingIgnoredDuringExecution:*WeightedPodAffinityTerm requiredDuringSchedulingIgnoredDuringExecution:*PodAffinityTerm
-Container args=*text command=*text env:*EnvVar envFrom:*EnvFromSource image=text imagePullPolicy=text lifecycle:Lifecycle livenessProbe:Probe name=text ports:*ContainerPort readinessProbe:Probe resizePolicy:*ContainerResizePolicy resources:ResourceRequirements restartPolicy=text restartPolicyRules@34:*ContainerRestartRule securityContext:SecurityContext startupProbe:Probe stdin=flag stdinOnce=flag terminationMessagePath=text terminationMessagePolicy=text tty=flag volumeDevices:*VolumeDevice volumeMounts:*VolumeMount workingDir=text
+Container args=*text command=*text env:*EnvVar envFrom:*EnvFromSource hostCgroupNamespace@38=flag image=text imagePullPolicy=text lifecycle:Lifecycle livenessProbe:Probe name=text ports:*ContainerPort readinessProbe:Probe resizePolicy:*ContainerResizePolicy resources:ResourceRequirements restartPolicy=text restartPolicyRules@34:*ContainerRestartRule securityContext:SecurityContext startupProbe:Probe stdin=flag stdinOnce=flag terminationMessagePath=text terminationMessagePolicy=text tty=flag volumeDevices:*VolumeDevice volumeMounts:*VolumeMount workingDir=text
 EnvVar name=text value=text valueFrom:EnvVarSource
 EnvVarSource configMapKeyRef:ConfigMapKeySelector fieldRef:ObjectFieldSelector fileKeyRef@34:FileKeySelector resourceFieldRef:ResourceFieldSelector secretKeyRef:SecretKeySelector
 ConfigMapKeySelector key=text name=text optional=flag
@@ -53,17 +53,20 @@ ResourceRequirements claims:*ResourceClaim limits=quantities requests=quantities
 ResourceClaim name=text request@31=text
 ContainerRestartRule action=text exitCodes:ContainerRestartRuleOnExitCodes
 ContainerRestartRuleOnExitCodes operator=text values=*int32
-SecurityContext allowPrivilegeEscalation=flag appArmorProfile@30:AppArmorProfile capabilities:Capabilities privileged=flag procMount=text readOnlyRootFilesystem=flag runAsGroup=int64 runAsNonRoot=flag runAsUser=int64 seLinuxOptions:SELinuxOptions seccompProfile:SeccompProfile windowsOptions:WindowsSecurityContextOptions
+SecurityContext allowPrivilegeEscalation=flag appArmorProfile@30:AppArmorProfile capabilities:Capabilities cgroupOptions@38:CgroupOptions privileged=flag procMount=text readOnlyRootFilesystem=flag runAsGroup=int64 runAsNonRoot=flag runAsUser=int64 seLinuxOptions:SELinuxOptions seccompProfile:SeccompProfile windowsOptions:WindowsSecurityContextOptions
 AppArmorProfile localhostProfile=text type=text
 Capabilities add=*text drop=*text
+CgroupOptions mountMode=text
 SELinuxOptions level=text role=text type=text user=text
-SeccompProfile localhostProfile=text type=text
+SeccompProfile localhostProfile=text oci@38:SecurityProfileOCI type=text
+SecurityProfileOCI baseProfile:SecurityProfileOCIBase ref=text
+SecurityProfileOCIBase localhostProfile=text type=text
 WindowsSecurityContextOptions gmsaCredentialSpec=text gmsaCredentialSpecName=text hostProcess=flag runAsUserName=text
 VolumeDevice devicePath=text name=text
 VolumeMount bindMountOptions@37=*text mountPath=text mountPropagation=text name=text readOnly=flag recursiveReadOnly@30=text subPath=text subPathExpr=text
 PodDNSConfig nameservers=*text options:*PodDNSConfigOption searches=*text
 PodDNSConfigOption name=text value=text
-EphemeralContainer args=*text command=*text env:*EnvVar envFrom:*EnvFromSource image=text imagePullPolicy=text lifecycle:Lifecycle livenessProbe:Probe name=text ports:*ContainerPort readinessProbe:Probe resizePolicy:*ContainerResizePolicy resources:ResourceRequirements restartPolicy=text restartPolicyRules@34:*ContainerRestartRule securityContext:SecurityContext startupProbe:Probe stdin=flag stdinOnce=flag targetContainerName=text terminationMessagePath=text terminationMessagePolicy=text tty=flag volumeDevices:*VolumeDevice volumeMounts:*VolumeMount workingDir=text
+EphemeralContainer args=*text command=*text env:*EnvVar envFrom:*EnvFromSource hostCgroupNamespace@38=flag image=text imagePullPolicy=text lifecycle:Lifecycle livenessProbe:Probe name=text ports:*ContainerPort readinessProbe:Probe resizePolicy:*ContainerResizePolicy resources:ResourceRequirements restartPolicy=text restartPolicyRules@34:*ContainerRestartRule securityContext:SecurityContext startupProbe:Probe stdin=flag stdinOnce=flag targetContainerName=text terminationMessagePath=text terminationMessagePolicy=text tty=flag volumeDevices:*VolumeDevice volumeMounts:*VolumeMount workingDir=text
 EvictionResponder name=text priority=int32
 HostAlias hostnames=*text ip=text
 LocalObjectReference name=text

@@ -1,4 +1,4 @@
-import { annotations, exact, exactWords, projectedPath } from './allow';
+import { FILE_OWNER, annotations, exact, exactWords, projectedPath } from './allow';
 import { CHECKED_SELECTOR } from './metadata';
 import { Allow, AllowWhole, sinceMinor } from './shape';
 import { typed } from './typed';
@@ -69,7 +69,7 @@ export const TRUST_BUNDLE = sinceMinor(
   CERTIFICATES,
   typed(
     'ClusterTrustBundleProjection',
-    { name: bundleName, signerName: signer, labelSelector: CHECKED_SELECTOR, path: projectedPath },
+    { name: bundleName, signerName: signer, labelSelector: CHECKED_SELECTOR, path: projectedPath, user: FILE_OWNER },
     ['path'],
     oneBundle,
   ),
@@ -86,6 +86,7 @@ export const POD_CERTIFICATE = sinceMinor(
       keyPath: file,
       certificateChainPath: file,
       userAnnotations: prefixed,
+      user: FILE_OWNER,
     },
     ['signerName', 'keyType'],
     certificate,

@@ -1,4 +1,5 @@
 import {
+  FILE_OWNER,
   absolutePath,
   annotations,
   dnsSubdomain,
@@ -14,10 +15,11 @@ import {
   some,
   words,
 } from './allow';
+import { EMPTY_DIR_MODES } from './gated-fields';
 import { IN_TREE_SOURCES, initiated } from './in-tree-volumes';
 import { CHECKED_SELECTOR, CLAIM_METADATA } from './metadata';
 import { POD_CERTIFICATE, TRUST_BUNDLE } from './projected';
-import { Allow, AllowWhole, sinceMinor, text } from './shape';
+import { Allow, AllowWhole, int32, sinceMinor, text } from './shape';
 import { ValueCheck, typed } from './typed';
 import { isDnsSubdomain } from '../../model/identity/dns-names';
 import { list as listOf, map } from '../../model/values/json';
@@ -81,15 +83,25 @@ export const ENV_FIELD = fieldRef(FIELDS_OF_ENV);
 /** A `resourceFieldRef` in a downward API volume, where `containerName` is required. */
 const FILE_RESOURCE = typed('ResourceFieldSelector', {}, ['containerName', 'resource'], resourceField);
 
-const ITEM = typed('KeyToPath', { path: projectedPath, mode: fileMode }, ['key', 'path']);
+const ITEM = typed('KeyToPath', { path: projectedPath, mode: fileMode, user: FILE_OWNER }, ['key', 'path']);
 const DOWNWARD = {
   each: typed(
     'DownwardAPIVolumeFile',
-    { path: projectedPath, fieldRef: fieldRef(FIELDS_OF_FILES), resourceFieldRef: FILE_RESOURCE, mode: fileMode },
+    {
+      path: projectedPath,
+      fieldRef: fieldRef(FIELDS_OF_FILES),
+      resourceFieldRef: FILE_RESOURCE,
+      mode: fileMode,
+      user: FILE_OWNER,
+    },
     ['path'],
     oneOf('fieldRef', 'resourceFieldRef'),
   ),
 };
+const FILE_DEFAULTS = { defaultMode: fileMode, defaultUser: FILE_OWNER };
+/** Unlike a file, the directory of an emptyDir may have the sticky bit. */
+const directoryMode: Allow = (value) =>
+  value >= 0 && value <= 0o1777 ? undefined : 'a number from 0 to 1023, which is 01777 in octal';
 const ITEMS = { items: { each: ITEM } };
 
 /** We report an invalid apiGroup of a data source from this minor version on, since only some older ones reject it. */
@@ -201,9 +213,11 @@ const csiDriver = exact(
   (value) => value.length <= 63 && isDnsSubdomain(value.toLowerCase()),
 );
 
-const SIGNED = typed('ServiceAccountTokenProjection', { path: projectedPath, expirationSeconds: range(600, 2 ** 32) }, [
-  'path',
-]);
+const SIGNED = typed(
+  'ServiceAccountTokenProjection',
+  { path: projectedPath, expirationSeconds: range(600, 2 ** 32), user: FILE_OWNER },
+  ['path'],
+);
 const PROJECTED = typed('VolumeProjection', {
   serviceAccountToken: SIGNED,
   configMap: typed('ConfigMapProjection', ITEMS),
@@ -222,16 +236,19 @@ export const VOLUME = typed(
   'Volume',
   {
     ...IN_TREE_SOURCES,
-    configMap: typed('ConfigMapVolumeSource', { defaultMode: fileMode, ...ITEMS }),
-    secret: typed('SecretVolumeSource', { defaultMode: fileMode, ...ITEMS }),
-    emptyDir: typed('EmptyDirVolumeSource', { sizeLimit: nonNegativeQuantity }),
-    downwardAPI: typed('DownwardAPIVolumeSource', { defaultMode: fileMode, items: DOWNWARD }),
+    configMap: typed('ConfigMapVolumeSource', { ...FILE_DEFAULTS, ...ITEMS }),
+    secret: typed('SecretVolumeSource', { ...FILE_DEFAULTS, ...ITEMS }),
+    emptyDir: typed('EmptyDirVolumeSource', {
+      sizeLimit: nonNegativeQuantity,
+      mode: sinceMinor(EMPTY_DIR_MODES, int32(directoryMode)),
+    }),
+    downwardAPI: typed('DownwardAPIVolumeSource', { ...FILE_DEFAULTS, items: DOWNWARD }),
     hostPath: typed('HostPathVolumeSource', {
       path: (value) => (value.split('/').includes('..') ? 'a path without ".."' : undefined),
       type: words(...HOST_TYPES),
     }),
     nfs: typed('NFSVolumeSource', { path: absolutePath }),
-    projected: typed('ProjectedVolumeSource', { defaultMode: fileMode, sources: { each: PROJECTED } }),
+    projected: typed('ProjectedVolumeSource', { ...FILE_DEFAULTS, sources: { each: PROJECTED } }),
     ephemeral: typed('EphemeralVolumeSource', { volumeClaimTemplate: TEMPLATE }, ['volumeClaimTemplate']),
     csi: typed('CSIVolumeSource', {
       driver: csiDriver,

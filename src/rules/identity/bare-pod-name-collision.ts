@@ -11,6 +11,8 @@ export const barePodNameCollision: Rule = {
   id: 'bare-pod-name-collision',
   severity: 'error',
   proof: 'no-start',
+  // No pod of the StatefulSet exists that could be deleted.
+  failsStart: false,
   title: 'no standalone Pod has the same name as a pod of a StatefulSet',
   source:
     'kubernetes v1.28.15 pkg/controller/statefulset/stateful_set_utils.go L126 (isMemberOf), stateful_pod_control.go L124; run of v1.28.15 and v1.36.3',

@@ -18,7 +18,7 @@ import { explained } from '../../text/message';
 import { SETTINGS } from '../constraints/rows';
 import type { Problem, Rule } from '../rule';
 
-type SharedSettingProblem = Pick<Problem, 'object' | 'path' | 'message' | 'fix'>;
+type SharedSettingProblem = Pick<Problem, 'object' | 'path' | 'message' | 'fix' | 'failsStart'>;
 
 /** `$(NAME)`, which the kubelet replaces. */
 const REFERENCE = /\$\(([A-Z_][A-Z0-9_]*)\)/g;
@@ -27,6 +27,7 @@ export const memberSettingShared: Rule = {
   id: 'member-setting-shared',
   severity: 'error',
   proof: 'in-use',
+  failsStart: true,
   title: 'a setting that identifies a member is unique, and stays the same when its pod is replaced',
   source: 'bitnami/charts#1024; run of etcd 3.6.16 and zookeeper 3.9.4; settings: src/facts, each with its source',
   dependsOn: [SETTINGS],
@@ -36,7 +37,8 @@ export const memberSettingShared: Rule = {
       const software = set.all.serverIn(holder.container)?.software;
       for (const own of software?.own ?? []) {
         const fault = faultOf(containerConfig(set, holder), own);
-        if (fault) report({ set, severity: fault.isWarning ? 'warning' : 'error', ...fault.problem });
+        if (fault)
+          report({ set, failsStart: false, severity: fault.isWarning ? 'warning' : 'error', ...fault.problem });
       }
     }
   },
@@ -172,6 +174,7 @@ function ofList(
       `${name} is ${id} in pod ${pod}, but the list of members calls that pod ${listed}`,
       'a member that does not find itself in the list exits',
     ),
+    failsStart: true,
     fix: `in the list, write ${id}${keyIn.separator} before the address of ${pod}, and likewise for the other pods`,
   };
 }

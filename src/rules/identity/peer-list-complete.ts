@@ -22,6 +22,7 @@ const PART = /seed|join|contact|client/i;
 export const peerListComplete: Rule = {
   id: 'peer-list-complete',
   severity: 'warning',
+  failsStart: true,
   title: 'a list of member names includes every member',
   source:
     'etcd.io/docs/v3.5/op-guide/clustering (static: "--initial-cluster" is the whole cluster); zookeeper.apache.org/doc/r3.9.3/zookeeperStarted.html (server.N)',
@@ -35,6 +36,7 @@ export const peerListComplete: Rule = {
         object: first.object,
         path: first.path,
         word: first.name,
+        failsStart: false,
         message: causing(
           `the list names ${ordinals.size} of the ${set.replicas} members and lacks ${absent.join(', ')}`,
           'the members calculate their quorum from the list, and a member that is not in it is rejected or never joins',

@@ -7,6 +7,8 @@ export const peerServiceNotReady: Rule = {
   id: 'peer-service-not-ready',
   severity: 'warning',
   proof: 'no-start',
+  // The fix is in a Service, so it reaches a pod that already fails.
+  failsStart: false,
   title: 'a peer Service routes to its pod before the pod is ready, when members have to find each other first',
   source:
     'kubernetes v1.28.15 pkg/proxy/iptables/proxier.go L1035 (no endpoints: REJECT); staging/src/k8s.io/endpointslice/utils.go L42',

@@ -13,6 +13,8 @@ export const publishNotReadyAddresses: Rule = {
   id: 'publish-not-ready-addresses',
   severity: 'warning',
   proof: 'no-start',
+  // The fix is in a Service, so it reaches a pod that already fails.
+  failsStart: false,
   title: 'the headless Service publishes members that are not ready yet, when members have to find each other first',
   source: 'kubernetes v1.28.15 staging/src/k8s.io/endpointslice/utils.go L42; nats-io/k8s#441; kubernetes#92559',
   set: (set, report) => {

@@ -9,6 +9,8 @@ export const selectorReservedLabels: Rule = {
   id: 'selector-reserved-labels',
   severity: 'error',
   proof: 'no-start',
+  // No pod of the StatefulSet exists that could be deleted.
+  failsStart: false,
   title: 'spec.selector uses no label that the controller writes itself',
   source: 'kubernetes v1.28.15 pkg/controller/statefulset/stateful_set_utils.go L448',
   set: ({ object, selector }, report) => {

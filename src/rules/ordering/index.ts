@@ -9,6 +9,7 @@ import { parallelUpdateDropsQuorum } from './parallel-update-drops-quorum';
 import { partitionBelowReplicas } from './partition-below-replicas';
 import { partitionIsOffset } from './partition-is-offset';
 import { preStopWithinGrace } from './pre-stop-within-grace';
+import { recreateDropsQuorum } from './recreate-drops-quorum';
 import { revisionHistoryZero } from './revision-history-zero';
 import {
   maxUnavailableValid,
@@ -35,6 +36,7 @@ export const ORDERING_RULES: readonly Rule[] = [
   minReadySecondsNonnegative,
   updateStrategyValid,
   onDeleteManual,
+  recreateDropsQuorum,
   partitionBelowReplicas,
   partitionIsOffset,
   maxUnavailableValid,

@@ -1,5 +1,5 @@
+import { MAX_UNAVAILABLE } from '../../model/objects/disruption/update-order';
 import {
-  MAX_UNAVAILABLE,
   isMaxUnavailable,
   rollingUpdate,
   rolls,

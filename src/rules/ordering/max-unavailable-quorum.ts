@@ -1,10 +1,6 @@
 import { majority, tolerated } from '../../model/identity/quorum';
-import {
-  MAX_UNAVAILABLE,
-  rollingUpdate,
-  podsUpdatedAtOnce,
-  updateCanLoseQuorum,
-} from '../../model/objects/disruption/update-strategy';
+import { MAX_UNAVAILABLE } from '../../model/objects/disruption/update-order';
+import { rollingUpdate, podsUpdatedAtOnce, updateCanLoseQuorum } from '../../model/objects/disruption/update-strategy';
 import { voterCount } from '../../model/objects/servers/server-conditions';
 import { shown } from '../../model/values/json';
 import { explained } from '../../text/message';
@@ -18,7 +14,7 @@ export const maxUnavailableQuorum: Rule = {
   source: 'inferred from kubernetes v1.36.3 pkg/controller/statefulset/stateful_set_utils.go L688',
   set: (set, report, { minor }) => {
     if (!updateCanLoseQuorum(set, minor)) return;
-    const taken = podsUpdatedAtOnce(set);
+    const taken = podsUpdatedAtOnce(set, set.replicas, minor);
     const voters = voterCount(set);
     report({
       object: set.object,

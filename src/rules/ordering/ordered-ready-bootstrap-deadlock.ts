@@ -33,7 +33,8 @@ export const orderedReadyBootstrapDeadlock: Rule = {
     }
     if (!ordered(set) || set.replicas < 2 || initWaits(set).some(({ certain }) => certain)) return;
     const problem = set.bootstrapTogether ? ofDeclaration(set) : ofServer(set);
-    if (problem) report({ object: set.object, path: ['spec', 'podManagementPolicy'], ...problem });
+    // Parallel creates the pods that the first one waits for, so that pod need not be deleted.
+    if (problem) report({ object: set.object, path: ['spec', 'podManagementPolicy'], failsStart: false, ...problem });
   },
 };
 

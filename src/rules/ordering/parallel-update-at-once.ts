@@ -1,5 +1,6 @@
 import { majority, tolerated } from '../../model/identity/quorum';
-import { MAX_UNAVAILABLE, partition, rolls } from '../../model/objects/disruption/update-strategy';
+import { MAX_UNAVAILABLE } from '../../model/objects/disruption/update-order';
+import { partition, rolls } from '../../model/objects/disruption/update-strategy';
 import { isWorker } from '../../model/objects/purpose/purpose';
 import { explained } from '../../text/message';
 import { SPEC } from '../constraints/rows';

@@ -28,6 +28,7 @@ interface Connection {
 export const probeHostLoopback: Rule = {
   id: 'probe-host-loopback',
   severity: 'warning',
+  failsStart: true,
   title: 'a probe or a lifecycle hook connects to the pod, not to the loopback address of the node',
   source:
     'kubernetes pkg/kubelet/prober/prober.go (runProbe), pkg/kubelet/lifecycle/handlers.go (runHTTPHandler): ' +
@@ -43,6 +44,7 @@ export const probeHostLoopback: Rule = {
         report({
           object: set.object,
           path: [...path, 'host'],
+          failsStart: kind !== 'preStop',
           message: explained(
             `${kind} of container ${shown(container.name)} connects to ${shown(target.host)}, which for the kubelet is the node and not the pod`,
             `unless something on the node answers at that port, ${OUTCOMES[kind]}`,

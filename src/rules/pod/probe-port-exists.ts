@@ -56,7 +56,12 @@ export const probePortExists: Rule = {
           : unknownName(holder, asking);
         if (!problem) continue;
         reported.add(asking.port);
-        report({ object: set.object, path: asking.path, ...problem });
+        report({
+          object: set.object,
+          path: asking.path,
+          ...problem,
+          ...(asking.kind === 'preStop' && { failsStart: false }),
+        });
       }
     }
   },
@@ -72,6 +77,7 @@ function unknownName({ container }: ContainerView, { kind, port }: ProbedPort): 
   const [severity, outcome] = OUTCOME[kind];
   return {
     severity,
+    failsStart: severity === 'error',
     message: explained(
       `${kind} of container ${shown(container.name)} uses port ${shown(port)}, which this container does not have`,
       outcome,

@@ -57,7 +57,7 @@ export const resourcesValid: Rule = {
         );
       }
     }
-    if (resources && minor >= POD_RESOURCES) ofPod(set, fault);
+    if (resources && minor >= POD_RESOURCES) ofPod(set, fault, minor);
   },
 };
 

@@ -27,7 +27,7 @@ export const unknownField: Rule = {
 
 function words(
   object: Json,
-  { path, since, until, meant }: UnknownField,
+  { path, since, enabled, until, meant }: UnknownField,
   minor: number,
 ): Pick<Problem, 'message' | 'fix' | 'correction'> {
   const field = formatPath(path.slice(-1));
@@ -36,7 +36,7 @@ function words(
   if (since !== undefined) {
     return {
       message: dropped(`${field} was added in Kubernetes 1.${since}: in 1.${minor}`),
-      fix: `remove it, or target Kubernetes 1.${since} or later`,
+      fix: fixOfNewField(since, enabled),
     };
   }
   if (until !== undefined) {
@@ -49,6 +49,12 @@ function words(
   if (!isBeside(meant, path)) return { message, fix: `move it to ${formatPath(meant)}, or remove it` };
   const key = formatPath(meant.slice(-1));
   return { message, fix: `did you mean ${key}? Otherwise remove it`, correction: { key } };
+}
+
+function fixOfNewField(since: number, enabled: number | undefined): string {
+  if (enabled === undefined) return `remove it, or target Kubernetes 1.${since} or later`;
+  if (enabled === Infinity) return 'remove it, because later versions also drop it unless you turn on its feature gate';
+  return `remove it, or target Kubernetes 1.${enabled} or later, which has its feature gate on`;
 }
 
 function isBeside(a: UnknownField['path'], b: UnknownField['path']): boolean {

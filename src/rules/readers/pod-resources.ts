@@ -5,11 +5,13 @@ import { amountOf, type ReportResourceFault, holder } from '../../model/values/r
 
 /** The first minor version that accepts pod-level `resources` (gate PodLevelResources). Older versions drop them. */
 export const POD_RESOURCES = 34;
+/** The first minor version that also compares the limits of init containers (gate PodLevelResourcesFixInitContainerLimits). */
+const INIT_LIMITS = 38;
 
 type Amounts = Map<string, number>;
 
 /** Checks pod-level resources, alone and against those of the containers. */
-export function ofPod(set: SetView, fault: ReportResourceFault): void {
+export function ofPod(set: SetView, fault: ReportResourceFault, minor: number): void {
   const { resources } = set.pod;
   const at = (...rest: Array<string | number>) => set.podPath('resources', ...rest);
   holder(resources, at(), 'the pod', isResourceOfPod, fault);
@@ -68,7 +70,7 @@ export function ofPod(set: SetView, fault: ReportResourceFault): void {
     }
     for (const { container, init, path } of set.containers) {
       const own = map(map(container.resources).limits)[name];
-      if (!init && (amountOf(own) ?? 0) > most) {
+      if ((!init || minor >= INIT_LIMITS) && (amountOf(own) ?? 0) > most) {
         fault(
           [...path, 'resources', 'limits', name],
           `the limit ${shown(own)} for ${name} is above the pod-level limit of ${shown(limit)}`,

@@ -1,5 +1,6 @@
 import { checkConstraints } from './constraints';
 import { docsUrl } from './docs-url';
+import { saysPodFails, withAdviceOnFailingPod } from './failing-pods';
 import { RefusedFields } from './refused-fields';
 import type { SeverityFacts } from './severity';
 import { withSharedVariableKept } from './shared-settings';
@@ -32,6 +33,10 @@ export interface Judged {
   readonly related?: Json;
   /** A short name of the subject. Findings of one rule that have such names are merged into one. */
   readonly oneOf?: string;
+  /** Whether the finding says that a pod does not start or does not become ready. */
+  readonly failsStart?: boolean;
+  /** Set if the user has acknowledged a finding that cannot be acknowledged. */
+  readonly isAcknowledged?: boolean;
   readonly severityFacts: SeverityFacts;
 }
 
@@ -88,8 +93,12 @@ export class Collector {
   private report(rule: Rule, result: RuleResult): void {
     if (isAboutReplacedValue(rule, result)) return;
     const reason = reasonFor(rule, result);
-    if (result.rejected || !reason) this.found.push(judged(rule, result));
-    if (result.rejected && reason) this.found.push(uselessAcknowledgement(rule, result, this.target));
+    if (!reason) {
+      this.found.push(judged(rule, result));
+    } else if (result.rejected) {
+      const both = [judged(rule, result), uselessAcknowledgement(rule, result, this.target)];
+      this.found.push(...both.map((each) => ({ ...each, isAcknowledged: true })));
+    }
   }
 }
 
@@ -144,6 +153,8 @@ function uselessAcknowledgement(rule: Rule, result: RuleResult, target: Target):
 function judged(rule: Rule, result: RuleResult): Judged {
   const { problem, severity, rejected, set } = result;
   const { object, path } = problem;
+  // If the API server rejects the pods, there is none to delete.
+  const failsStart = saysPodFails(rule, result) && !rejected && !neverWorks(rule, problem);
   return {
     object,
     path,
@@ -151,12 +162,13 @@ function judged(rule: Rule, result: RuleResult): Judged {
     set,
     related: problem.related,
     oneOf: problem.oneOf,
+    failsStart,
     severityFacts: severityFactsOf(rule, result),
     finding: {
       ruleId: rule.id,
       severity,
       ...messageFields(problem.message),
-      fix: problem.fix,
+      fix: failsStart ? withAdviceOnFailingPod(problem.fix, set!) : problem.fix,
       correction: problem.correction,
       ...(problem.place !== undefined && { safe: { place: problem.place } }),
       subjects: { value: CONTENTS.has(path[0]) ? undefined : valueAt(object, path), ...problem.subjects },

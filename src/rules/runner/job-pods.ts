@@ -59,7 +59,9 @@ export function findingsOfJobs(
 }
 
 function standInFor({ pods }: AddedJob): Json {
-  const spec = { serviceName: pods.name, selector: { matchLabels: pods.templateLabels }, template: pods.spec.template };
+  const selector = { matchLabels: pods.templateLabels };
+  // Like a Job, and unlike OrderedReady, Parallel does not wait for a pod that fails.
+  const spec = { serviceName: pods.name, podManagementPolicy: 'Parallel', selector, template: pods.spec.template };
   return { apiVersion: 'apps/v1', kind: 'StatefulSet', metadata: pods.object.metadata, spec };
 }
 

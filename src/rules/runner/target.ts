@@ -10,16 +10,19 @@ const LOWEST_MINOR = 27;
  * The versions whose API servers the rules were tested against: the first and the last. The oracle, the scripts and the pages
  * of the rules follow the last number; docs/contributing/rules.md says how a new one is taken in.
  */
-export const PROVED_MINORS = [28, 37] as const;
+export const PROVED_MINORS = [28, 38] as const;
 
-/** The number of minor versions that the Kubernetes project supports at a time. */
-const SUPPORTED = 3;
+/**
+ * The oldest version that is checked if the user states none. Raising it would turn the warnings about the versions after
+ * it into errors, which could fail a synth that has passed.
+ */
+const OLDEST_ASSUMED = 35;
 
-/** The versions to check: the stated one, or else all that are supported upstream. */
+/** The versions to check: the stated one, or else all recent ones. */
 export function versionsOf(minor: number | undefined): Pick<Target, 'minor' | 'older'> {
   if (minor !== undefined) return { minor };
   const [, newest] = PROVED_MINORS;
-  return { minor: newest, older: Array.from({ length: SUPPORTED - 1 }, (_, i) => newest - SUPPORTED + 1 + i) };
+  return { minor: newest, older: Array.from({ length: newest - OLDEST_ASSUMED }, (_, i) => OLDEST_ASSUMED + i) };
 }
 
 /** The target if the user states none. */

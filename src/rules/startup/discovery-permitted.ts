@@ -41,6 +41,7 @@ export const discoveryPermitted: Rule = {
   severity: 'warning',
   // The cluster may have objects that the manifests do not show, and that make the warning wrong.
   stopsChange: false,
+  failsStart: true,
   title: 'pods that discover others through the Kubernetes API have a token and the permission for it',
   source: 'rabbitmq/rabbitmq-peer-discovery-k8s#15; requests: src/facts, each with its source',
   dependsOn: [SETTINGS, `${POD}.{serviceAccountName,automountServiceAccountToken}`],

@@ -15,6 +15,7 @@ export const expectedMembersExist: Rule = {
   severity: 'warning',
   // The cluster may have objects that the manifests do not show, and that make the warning wrong.
   stopsChange: false,
+  failsStart: true,
   title: 'a server does not expect more members than there are replicas',
   source: 'confluentinc/cp-helm-charts#236; settings: src/facts, each with its source',
   dependsOn: [SETTINGS, `${SPEC}.replicas`],

@@ -18,6 +18,7 @@ export const requiredSettingPresent: Rule = {
   severity: 'warning',
   // The cluster may have objects that the manifests do not show, and that make the warning wrong.
   stopsChange: false,
+  failsStart: true,
   title: 'a server has the settings that it needs to start and to form a cluster',
   source: 'elastic/helm-charts#341; settings: src/facts, each with its source',
   dependsOn: [SETTINGS],

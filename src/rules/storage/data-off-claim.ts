@@ -46,6 +46,7 @@ export const dataOffClaim: Rule = {
   id: 'data-off-claim',
   severity: 'error',
   proof: 'data-loss',
+  failsStart: true,
   title: 'the persistent volume of a server is mounted where the server stores its data',
   source:
     'containerd internal/cri/server/container_create.go@301026e (volumeMounts): each VOLUME of an image that is no mount is a new directory for each container; ' +
@@ -56,18 +57,24 @@ export const dataOffClaim: Rule = {
     for (const holder of runningContainers(set)) {
       const mounts = new DataMount(set, holder, platform);
       const all = misplacedClaims(set, holder);
+      // In all other cases, the server runs, and loses its data.
+      const of = (failsStart: boolean) => ({ object: set.object, failsStart });
       for (const misplaced of all) {
         const isFirstOfMount = all.find(({ mount }) => mount === misplaced.mount) === misplaced;
-        report({ object: set.object, ...describeMisplaced(misplaced), ...remedy(misplaced, mounts, isFirstOfMount) });
+        report({
+          ...of(misplaced.kind === 'former'),
+          ...describeMisplaced(misplaced),
+          ...remedy(misplaced, mounts, isFirstOfMount),
+        });
       }
       const missing = missingClaim(set, holder);
-      if (missing?.kind === 'not mounted') report({ object: set.object, ...describeMissing(missing, mounts) });
+      if (missing?.kind === 'not mounted') report({ ...of(false), ...describeMissing(missing, mounts) });
       const unmounted = unmountedData(set, holder);
-      if (unmounted) report({ object: set.object, ...describeUnmounted(unmounted) });
+      if (unmounted) report({ ...of(false), ...describeUnmounted(unmounted) });
       for (const stray of strayData(set, holder)) {
         const isVolatile = volatileData(set).some(({ mount }) => mount === stray.landing.mount);
         if (isVolatile || (unmounted && normalPath(unmounted.named.path) === stray.path)) continue;
-        report({ object: set.object, ...describeStray(stray, configuredData(set, holder)!, mounts) });
+        report({ ...of(false), ...describeStray(stray, configuredData(set, holder)!, mounts) });
       }
     }
   },

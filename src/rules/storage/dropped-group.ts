@@ -4,6 +4,7 @@ import type { GroupSwitch } from '../../facts/privileges';
 import { shellWord } from '../../model/identity/shell-word';
 import { isDirectoryVolume } from '../../model/objects/completion/volume-binding';
 import { isDeclared } from '../../model/objects/declared';
+import { meets } from '../../model/objects/servers/server-conditions';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
 import { type MountView, normalPath } from '../../model/objects/storage/mounts';
 import { dataPaths } from '../../model/paths/data-paths';
@@ -39,17 +40,24 @@ export function droppedGroupProblem(set: SetView, platform: Target['platform']):
   for (const holder of runningContainers(set)) {
     const dropped = droppedGroup(set, holder, platform);
     if (dropped === undefined) continue;
-    const { mount, directory, step } = dropped;
+    const { mount, directory } = dropped;
+    const step = withUsableRescue(set, dropped.step);
     const mayBeWritable = isDirectoryVolume(set, mount.name) || !isCreatedHere(set, mount);
     return {
       object: set.object,
       path: set.podPath('securityContext', 'fsGroup'),
       severity: mayBeWritable && !isDeclared(set) ? 'info' : 'warning',
+      failsStart: step.rescue === undefined,
       message: describe(mount, step),
       fix: `${saveFirst(directory, step)}${setFsGroup(set, step.group)}${keepingPrivateFiles(set)}`,
     };
   }
   return undefined;
+}
+
+/** A server that never starts has nothing to save, and no container in which to run the command. */
+function withUsableRescue(set: SetView, step: GroupSwitch): GroupSwitch {
+  return step.rescue && !meets(set, step.rescue) ? { ...step, rescue: undefined } : step;
 }
 
 function describe({ holder, name, at }: MountView, { group, chowns, rescue }: GroupSwitch): Problem['message'] {

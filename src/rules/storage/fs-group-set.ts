@@ -14,6 +14,7 @@ import { keepingPrivateFiles } from '../safe-fixes';
 export const fsGroupSet: Rule = {
   id: 'fs-group-set',
   severity: 'warning',
+  failsStart: true,
   title: 'a pod that writes to a PVC as a non-root user sets a suitable fsGroup',
   source:
     'kubernetes.io/docs/tasks/configure-pod-container/security-context: a fresh volume belongs to root; users of images: src/facts, each with its source',
@@ -39,7 +40,7 @@ export const fsGroupSet: Rule = {
     });
     if (writers.length === 0) return;
     const at = { object: set.object, path: set.podPath('securityContext', 'fsGroup') };
-    if (assignsUsers(set, platform)) return report({ ...at, ...leftToOpenShift(set, 'fsGroup') });
+    if (assignsUsers(set, platform)) return report({ ...at, failsStart: false, ...leftToOpenShift(set, 'fsGroup') });
     const active = writers.find(({ holder }) => !writesNothing(set, holder));
     const { holder, volume } = active ?? writers[0];
     report({

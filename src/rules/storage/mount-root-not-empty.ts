@@ -19,6 +19,7 @@ export const mountRootNotEmpty: Rule = {
   severity: 'warning',
   // Only a new volume of some file systems is affected, and the manifests do not show the file system.
   stopsChange: false,
+  failsStart: true,
   title: 'a server that needs an empty data directory uses a subdirectory of its volume, not the root',
   source:
     'initdb: directory "/var/lib/postgresql/data" exists but is not empty; reactive-tech/kubegres#11; servers: src/facts, each with its source',
@@ -46,6 +47,7 @@ export const mountRootNotEmpty: Rule = {
             `volume ${shown(mount.name)} is mounted at ${variable ?? 'the data directory'} ${data.directory}`,
             problem.why,
           ),
+          failsStart: true,
           variable,
           fix: problem.fix,
         });

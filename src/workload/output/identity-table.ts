@@ -2,6 +2,8 @@ import { POD_NAME_LABEL } from '../../model/identity/labels';
 import { DEFAULT_NAMESPACE, Names, hostFqdn, peerFqdn, peerServiceName, serviceFqdn } from '../../model/identity/names';
 import { ordinals } from '../../model/identity/ordinals';
 import { majority, scaled } from '../../model/identity/quorum';
+import { strategyOf } from '../../model/objects/disruption/update-order';
+import { updatedOrdinals } from '../../model/objects/disruption/update-strategy';
 import { ObjectSet } from '../../model/objects/object-set';
 import { voterCount } from '../../model/objects/servers/server-conditions';
 import { SetView } from '../../model/objects/set-view';
@@ -77,7 +79,7 @@ export function identityTable(set: SetView, namespace: string, domain: string): 
       claims: set.claims.map((_, claim) => set.claimName(set.claimNameAt(claim), ordinal)),
       ...(i < all.length ? {} : { scaled: true }),
     })),
-    start: order(all, set.parallel, 'all at once', 'each when the one before is ready'),
+    start: startOrder(set),
     update: updateOrder(set),
     scaleDown: order([...all].reverse(), set.parallel, 'all surplus ones at once', 'each when the one before is gone'),
   };
@@ -95,24 +97,22 @@ function hasPeer(set: SetView, pod: string): boolean {
 
 function strategy(set: SetView): string {
   const { type, rollingUpdate } = set.spec.updateStrategy ?? {};
-  if (type === 'OnDelete') return 'OnDelete';
+  if (strategyOf(set.spec) !== 'RollingUpdate') return type;
   return rollingUpdate?.partition
     ? `RollingUpdate from ordinal ${set.start + rollingUpdate.partition}`
     : 'RollingUpdate';
 }
 
-/** The ordinals that an update replaces, in its order. Undefined with `OnDelete`, which replaces no pod by itself. */
-export function updatedOrdinals(set: SetView): number[] | undefined {
-  if (set.spec.updateStrategy?.type === 'OnDelete') return undefined;
-  const partition = set.spec.updateStrategy?.rollingUpdate?.partition ?? 0;
-  return ordinals(set.start, set.replicas)
-    .reverse()
-    .filter((ordinal) => ordinal >= set.start + partition);
+function startOrder(set: SetView): string {
+  return order(ordinals(set.start, set.replicas), set.parallel, 'all at once', 'each when the one before is ready');
 }
 
 function updateOrder(set: SetView): string {
-  const updated = updatedOrdinals(set);
-  return updated ? order(updated, false, '', 'each when the one before is ready') : 'when a pod is deleted';
+  const type = strategyOf(set.spec);
+  if (type === 'OnDelete') return 'when a pod is deleted';
+  if (type === 'Recreate' && set.replicas > 1)
+    return `all stop at once; when the last is gone, start ${startOrder(set)}`;
+  return order(updatedOrdinals(set), false, '', 'each when the one before is ready');
 }
 
 function order(sequence: readonly number[], parallel: boolean, together: string, apart: string): string {

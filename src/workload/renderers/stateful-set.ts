@@ -1,9 +1,11 @@
 import { compact, nonEmpty, withoutUndefined } from './json';
 import type * as kube from './kubernetes';
 import { partitionOffset } from '../../model/identity/ordinals';
+import type { UpdateStrategy } from '../../model/objects/disruption/update-order';
 
 export interface UpdateModel {
-  readonly onDelete?: boolean;
+  /** The default is a rolling update. */
+  readonly type?: Exclude<UpdateStrategy, 'RollingUpdate'>;
   /** The ordinal from which pods are updated. */
   readonly fromOrdinal?: number;
   /** Some Kubernetes versions need a feature gate for this field. See `RollingUpdateOptions`. */
@@ -46,7 +48,7 @@ export function statefulSetSpec(model: StatefulSetModel): kube.StatefulSetSpec {
 }
 
 function updateStrategy(update: UpdateModel, start: number): kube.StatefulSetUpdateStrategy {
-  if (update.onDelete) return { type: 'OnDelete' };
+  if (update.type) return { type: update.type };
   const rollingUpdate = compact<kube.RollingUpdateStatefulSetStrategy>({
     partition: update.fromOrdinal === undefined ? undefined : partitionOffset(update.fromOrdinal, start),
     maxUnavailable: update.maxUnavailable,

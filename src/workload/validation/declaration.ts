@@ -82,7 +82,7 @@ export class Declaration {
       for (const ruleId of disruption._acknowledges) this.acknowledge(ruleId, disruption._reason);
     }
     for (const [ruleId, reason] of Object.entries(props.acknowledge ?? {})) this.acknowledge(ruleId, reason);
-    this.report(...scaleProblems(props, members));
+    this.report(...scaleProblems(props, members, settings.target));
   }
 
   /** The namespace to use in DNS names, or undefined if none is set. */

@@ -1,16 +1,19 @@
 import { Duration } from 'cdk8s';
 import { DeclarationProblem } from './problem';
 import { MAX_ORDINAL, partitionOffset } from '../../model/identity/ordinals';
+import { RECREATE } from '../../model/objects/disruption/update-order';
+import type { Target } from '../../rules/rule';
 import { Members } from '../members';
 import type { ReplicaRange, StatefulWorkloadProps } from '../stateful-workload-props';
 
 /** Reports replica counts, ordinals and durations that are invalid or contradict each other. */
-export function scaleProblems(props: StatefulWorkloadProps, members: Members): DeclarationProblem[] {
+export function scaleProblems(props: StatefulWorkloadProps, members: Members, target: Target): DeclarationProblem[] {
   return [
     ...rangeProblems(props),
     ...zeroProblems(props, members),
     ...bootstrapProblems(props, members),
     ...updateProblems(props),
+    ...recreateProblems(props, target),
     ...durationProblems(props),
   ];
 }
@@ -115,6 +118,19 @@ function updateProblems(props: StatefulWorkloadProps): DeclarationProblem[] {
     ];
   }
   return [];
+}
+
+/** Without a stated version, the rules would only warn. With an older one, they report the error themselves. */
+function recreateProblems({ updatePolicy }: StatefulWorkloadProps, { older }: Target): DeclarationProblem[] {
+  if (updatePolicy?._model.type !== 'Recreate' || older === undefined) return [];
+  return [
+    {
+      ruleId: 'update-strategy-valid',
+      field: 'updatePolicy',
+      message: `UpdatePolicy.recreate() needs Kubernetes 1.${RECREATE} or later, but no version is set: an older API server rejects the StatefulSet`,
+      fix: `set kubernetesVersion to the version of your cluster, or write UpdatePolicy.rolling()`,
+    },
+  ];
 }
 
 function durationProblems({ minReady, terminationGracePeriod }: StatefulWorkloadProps): DeclarationProblem[] {

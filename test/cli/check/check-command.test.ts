@@ -39,7 +39,7 @@ describe('the check command', () => {
     const { status, out, err } = await ran(`check ${CHART} --min-severity error`);
     expect([status, err]).toEqual([0, '']);
     expect(out).toMatch(
-      /^0 errors, .* 1 StatefulSet among \d+ objects in 1 file\nchecked for Kubernetes 1\.35 to 1\.37 \(set another version with --kubernetes-version\)\n$/,
+      /^0 errors, .* 1 StatefulSet among \d+ objects in 1 file\nchecked for Kubernetes 1\.35 to 1\.38 \(set another version with --kubernetes-version\)\n$/,
     );
   });
 
@@ -270,7 +270,7 @@ describe('running check', () => {
     expect(findings[0]).toMatchObject({
       path: '--disable',
       message:
-        'sts-name-dns-label reports something that cannot be applied to Kubernetes 1.37, so suppressing the finding does not help',
+        'sts-name-dns-label reports something that cannot be applied to Kubernetes 1.38, so suppressing the finding does not help',
       fix: 'fix what sts-name-dns-label reports, and remove the rule from --disable',
     });
   });

@@ -15,13 +15,13 @@ describe('listing the rules', () => {
       );
     }
     expect(lines[lines.length - 2]).toMatch(
-      /^\d+ rules; \* marks what the API server of Kubernetes 1\.37 also rejects$/,
+      /^\d+ rules; \* marks what the API server of Kubernetes 1\.38 also rejects$/,
     );
   });
 
   test('names the tested Kubernetes versions if the requested version is newer', () => {
     expect(listRules('text', '1.40')).toMatch(
-      / of Kubernetes 1\.40 also rejects, based on tests with 1\.28 to 1\.37\n$/,
+      / of Kubernetes 1\.40 also rejects, based on tests with 1\.28 to 1\.38\n$/,
     );
   });
 

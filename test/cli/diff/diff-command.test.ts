@@ -200,7 +200,7 @@ describe('running diff', () => {
 
   test('takes the Kubernetes version from the option, then from the settings, and otherwise uses the newest', async () => {
     write(manifest(), manifest({ 'replicas: 3': 'replicas: 3\n  revisionHistoryLimit: 3' }));
-    expect(await run()).toMatchObject({ code: 0, kubernetesVersion: '1.37' });
+    expect(await run()).toMatchObject({ code: 0, kubernetesVersion: '1.38' });
     writeFileSync('.cdk8s-stateful.yaml', 'kubernetesVersion: "1.30"\n');
     expect(await run()).toMatchObject({ code: 1, kubernetesVersion: '1.30' });
     expect(await run({ kubernetesVersion: '1.33' })).toMatchObject({ code: 0, kubernetesVersion: '1.33' });

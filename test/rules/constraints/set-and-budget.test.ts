@@ -552,11 +552,11 @@ describe('update-strategy-valid', () => {
     });
 
   test('reports an unknown updateStrategy type, which the API server rejects', () => {
-    const [finding, ...others] = strategy({ type: 'Recreate', rollingUpdate: { partition: -1 } });
+    const [finding, ...others] = strategy({ type: 'Rolling', rollingUpdate: { partition: -1 } });
     expect(others).toEqual([]);
     expect(finding).toMatchObject({ severity: 'error', path: 'spec.updateStrategy.type', acknowledgeable: false });
     expect(finding.message).toBe(
-      'type is "Recreate", which is neither RollingUpdate nor OnDelete; the API server rejects it',
+      'type is "Rolling", which is neither RollingUpdate nor OnDelete; the API server rejects it',
     );
   });
 

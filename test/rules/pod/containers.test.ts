@@ -7,7 +7,7 @@ import { resourcesValid } from '../../../src/rules/pod/resources-valid';
 import { serviceLinksMisread } from '../../../src/rules/pod/service-links-misread';
 import { templateAnnotationsValid } from '../../../src/rules/pod/template-annotations-valid';
 import { judge } from '../../../src/rules/runner/run';
-import { afterChange, findings, validSet, ValidSet } from '../harness';
+import { DELETE_POD, afterChange, findings, validSet, ValidSet } from '../harness';
 
 const POD = 'spec.template.spec';
 
@@ -469,7 +469,7 @@ describe('referenced-objects-exist', () => {
       {
         severity: 'warning',
         message: `ConfigMap "${name}" is not in the manifests, but "${other}" is, and no StatefulSet refers to that; the pods cannot start`,
-        fix: `write ${other}, if that is what you meant`,
+        fix: `write ${other}, if that is what you meant` + DELETE_POD,
       },
     ]);
   });
@@ -612,7 +612,7 @@ describe('service-links-misread', () => {
           'Service "neo4j" gives each container in the namespace the environment variable NEO4J_PORT, ' +
           'which image "neo4j:5.26" misreads as one of its settings; it writes the variable to its configuration as an ' +
           'unknown setting, and does not start',
-        fix: 'write enableServiceLinks: false',
+        fix: 'write enableServiceLinks: false' + DELETE_POD,
       },
     ]);
   });

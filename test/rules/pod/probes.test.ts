@@ -2,7 +2,7 @@ import { livenessDiffersFromReadiness } from '../../../src/rules/pod/liveness-di
 import { probePortExists } from '../../../src/rules/pod/probe-port-exists';
 import { readinessProbePresent } from '../../../src/rules/pod/readiness-probe-present';
 import { startupProbeRecovery } from '../../../src/rules/pod/startup-probe-recovery';
-import { afterChange, findings, validSet, ValidSet } from '../harness';
+import { DELETE_POD, afterChange, findings, validSet, ValidSet } from '../harness';
 
 describe('liveness-differs-from-readiness', () => {
   test('reports a liveness probe with the same handler as the readiness probe, whatever its thresholds and key order', () => {
@@ -114,7 +114,7 @@ describe('probe-port-exists', () => {
     expect(finding).toMatchObject({
       severity: 'error',
       path: 'spec.template.spec.containers[0].readinessProbe.httpGet.port',
-      fix: 'name one of http, or add a port named web',
+      fix: 'name one of http, or add a port named web' + DELETE_POD,
     });
   });
 

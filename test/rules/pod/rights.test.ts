@@ -3,7 +3,7 @@ import { imageUserSupported } from '../../../src/rules/pod/rights/image-user-sup
 import { initCommandPermitted } from '../../../src/rules/pod/rights/init-command-permitted';
 import { lowPortPermitted } from '../../../src/rules/pod/rights/low-port-permitted';
 import type { Rule } from '../../../src/rules/rule';
-import { afterChange } from '../harness';
+import { DELETE_POD, afterChange } from '../harness';
 
 const SEVEN = ['CHOWN', 'DAC_OVERRIDE', 'FOWNER', 'KILL', 'NET_BIND_SERVICE', 'SETGID', 'SETUID'];
 
@@ -79,7 +79,9 @@ describe('image-capabilities', () => {
       {
         message:
           'container "main" lacks CHOWN, which image "redis:7.4" needs because its entry point changes the owner of a new volume; the server does not start',
-        fix: "write capabilities.add: [CHOWN, DAC_OVERRIDE, FOWNER, IPC_LOCK, KILL, NET_BIND_SERVICE, SETGID, SETUID] in the container's securityContext",
+        fix:
+          "write capabilities.add: [CHOWN, DAC_OVERRIDE, FOWNER, IPC_LOCK, KILL, NET_BIND_SERVICE, SETGID, SETUID] in the container's securityContext" +
+          DELETE_POD,
       },
     ]);
   });
@@ -87,7 +89,8 @@ describe('image-capabilities', () => {
   test('the fix also undoes the drop of a single capability', () => {
     const container = { securityContext: { capabilities: { drop: ['NET_RAW', 'setuid'] } } };
     expect(found(imageCapabilities, 'mysql:8.4', { container })[0].fix).toBe(
-      "write capabilities.add: [SETUID] in the container's securityContext, and remove SETUID from capabilities.drop",
+      "write capabilities.add: [SETUID] in the container's securityContext, and remove SETUID from capabilities.drop" +
+        DELETE_POD,
     );
   });
 
@@ -186,13 +189,14 @@ describe('image-user-supported', () => {
 
   test('the fix does not offer root in a namespace that forbids it', () => {
     expect(found(imageUserSupported, 'httpd:2.4', { user: 33, level: 'restricted' })[0].fix).toBe(
-      'keep the user, and mount an emptyDir at /usr/local/apache2/logs',
+      'keep the user, and mount an emptyDir at /usr/local/apache2/logs' + DELETE_POD,
     );
   });
 
   test('the fix for Vault names its variables and its memory lock', () => {
     expect(found(imageUserSupported, 'hashicorp/vault:1.20', { user: 100 })[0].fix).toBe(
-      'set the environment variables SKIP_CHOWN: "true" and SKIP_SETCAP: "true", and make sure that the configuration of the server has disable_mlock = true',
+      'set the environment variables SKIP_CHOWN: "true" and SKIP_SETCAP: "true", and make sure that the configuration of the server has disable_mlock = true' +
+        DELETE_POD,
     );
   });
 });
@@ -241,7 +245,9 @@ describe('init-command-permitted', () => {
   });
 
   test("the fix offers the pod's sysctls only for a parameter that belongs to the pod", () => {
-    expect(ofScript('sysctl -w vm.max_map_count=262144', {})[0].fix).toMatch(/set the parameter on the nodes$/);
+    expect(ofScript('sysctl -w vm.max_map_count=262144', {})[0].fix).toMatch(
+      /set the parameter on the nodes; if a pod already fails/,
+    );
     expect(ofScript('sysctl -w net.core.somaxconn=1024', {})[0].fix).toMatch(/pod's sysctls if your kubelets/);
   });
 
@@ -250,8 +256,8 @@ describe('init-command-permitted', () => {
       ofScript('chown 1 /data', USER, 'restricted')[0].fix,
       ofScript('sysctl a=1', {}, 'baseline')[0].fix,
     ]).toEqual([
-      'remove the command, if the server only has to write to the volume, which fsGroup allows',
-      'remove the command, and set the parameter on the nodes',
+      'remove the command, if the server only has to write to the volume, which fsGroup allows' + DELETE_POD,
+      'remove the command, and set the parameter on the nodes' + DELETE_POD,
     ]);
   });
 });

@@ -4,7 +4,7 @@ import { psaBaseline } from '../../../src/rules/pod/psa-baseline';
 import { psaRestricted } from '../../../src/rules/pod/psa-restricted';
 import { runAsNonRoot } from '../../../src/rules/pod/run-as-non-root';
 import { runAsUserKnown } from '../../../src/rules/pod/run-as-user-known';
-import { afterChange, findings, validSet, ValidSet } from '../harness';
+import { DELETE_POD, afterChange, findings, validSet, ValidSet } from '../harness';
 
 describe('image-bitnami-legacy', () => {
   const image = (name: unknown) =>
@@ -360,7 +360,7 @@ describe('run-as-user-known', () => {
         path: 'spec.template.spec.securityContext.runAsUser',
         message:
           'container "web" must not run as root (runAsNonRoot), has no runAsUser, and image "redis:8" starts as root: the kubelet does not start it, unless the cluster assigns a user, as OpenShift does',
-        fix: 'write runAsUser: 999',
+        fix: 'write runAsUser: 999' + DELETE_POD,
         acknowledgeable: true,
       },
     ]);
@@ -375,14 +375,14 @@ describe('run-as-user-known', () => {
     ],
     ['nginx:1.29', "write runAsNonRoot: false in the container's securityContext, and drop none of its capabilities"],
   ])('suggests the UID that fits the image %s, if one is known', (image, fix) => {
-    expect(of(image)).toMatchObject([{ fix }]);
+    expect(of(image)).toMatchObject([{ fix: fix + DELETE_POD }]);
   });
 
   test('reports an image whose user is a name, which the kubelet cannot verify as non-root', () => {
     expect(of('prom/prometheus:v3.5.0')).toMatchObject([
       {
         message: expect.stringContaining('starts as "nobody", a user name that the kubelet cannot verify as non-root'),
-        fix: 'write runAsUser: 65534',
+        fix: 'write runAsUser: 65534' + DELETE_POD,
       },
     ]);
   });
@@ -399,15 +399,17 @@ describe('run-as-user-known', () => {
         pod.initContainers = [{ ...container, name: 'second', image }];
       }).map(({ path, fix }) => [path, fix]);
     expect(second('redis:8-alpine')).toEqual([
-      ['spec.template.spec.securityContext.runAsUser', 'write runAsUser: 999'],
+      ['spec.template.spec.securityContext.runAsUser', 'write runAsUser: 999' + DELETE_POD],
     ]);
-    expect(second('busybox:1.36')).toEqual([['spec.template.spec.securityContext.runAsUser', 'write runAsUser: 999']]);
+    expect(second('busybox:1.36')).toEqual([
+      ['spec.template.spec.securityContext.runAsUser', 'write runAsUser: 999' + DELETE_POD],
+    ]);
     expect(second('postgres:17-alpine')).toEqual([
-      ['spec.template.spec.containers[0].securityContext.runAsUser', 'write runAsUser: 999'],
-      ['spec.template.spec.initContainers[0].securityContext.runAsUser', 'write runAsUser: 70'],
+      ['spec.template.spec.containers[0].securityContext.runAsUser', 'write runAsUser: 999' + DELETE_POD],
+      ['spec.template.spec.initContainers[0].securityContext.runAsUser', 'write runAsUser: 70' + DELETE_POD],
     ]);
     expect(second('example/tool:1')).toEqual([
-      ['spec.template.spec.containers[0].securityContext.runAsUser', 'write runAsUser: 999'],
+      ['spec.template.spec.containers[0].securityContext.runAsUser', 'write runAsUser: 999' + DELETE_POD],
     ]);
   });
 

@@ -728,7 +728,7 @@ describe('running the rules', () => {
 
 describe('the target cluster of the rules', () => {
   test('defaults to all supported Kubernetes versions and cluster.local, and does not assume that the manifests are complete', () => {
-    expect(DEFAULT_TARGET).toEqual({ minor: 37, older: [35, 36], clusterDomain: 'cluster.local' });
+    expect(DEFAULT_TARGET).toEqual({ minor: 38, older: [35, 36, 37], clusterDomain: 'cluster.local' });
   });
 
   test.each([
@@ -794,7 +794,7 @@ describe('checking against Kubernetes versions', () => {
   }
 
   test('with no version given, a problem that affects all supported versions is reported as one error', () => {
-    expect(said(() => ({}))).toEqual([['pdb-hpa', 'error', 'bad on 1.37', true]]);
+    expect(said(() => ({}))).toEqual([['pdb-hpa', 'error', 'bad on 1.38', true]]);
   });
 
   test('with no version given, a problem that affects only some supported versions is reported as a warning that names them', () => {
@@ -806,10 +806,10 @@ describe('checking against Kubernetes versions', () => {
       ['pdb-hpa', 'warning', 'bad on 1.35 (before Kubernetes 1.36)', true],
     ]);
     expect(said((minor) => (minor > 35 ? rejected : undefined))).toEqual([
-      ['pdb-hpa', 'warning', 'bad on 1.37 (from Kubernetes 1.36 on)', true],
+      ['pdb-hpa', 'warning', 'bad on 1.38 (from Kubernetes 1.36 on)', true],
     ]);
     expect(said((minor) => (minor > 36 ? { severity: 'info' } : undefined))).toEqual([
-      ['pdb-hpa', 'info', 'bad on 1.37 (from Kubernetes 1.37 on)', true],
+      ['pdb-hpa', 'info', 'bad on 1.38 (from Kubernetes 1.37 on)', true],
     ]);
     expect(said((minor) => (minor < 37 ? rejected : undefined), { reason: 'we are on 1.37' })).toEqual([]);
   });
@@ -820,7 +820,7 @@ describe('checking against Kubernetes versions', () => {
 
   test('with no version given, a finding can be acknowledged if Kubernetes 1.28 accepts the object, even though later versions reject it', () => {
     const since34 = { rule: { rejected: (minor: number) => minor >= 34 } };
-    expect(said(() => ({}), since34)).toEqual([['pdb-hpa', 'error', 'bad on 1.37', true]]);
+    expect(said(() => ({}), since34)).toEqual([['pdb-hpa', 'error', 'bad on 1.38', true]]);
     expect(said(() => ({}), { ...since34, reason: 'made by hand' })).toEqual([]);
     expect(said((minor) => ({ rejected: minor >= 34 }), { reason: 'made by hand' })).toEqual([]);
     expect(said(() => ({}), { ...since34, target: at(34) })).toEqual([['pdb-hpa', 'error', 'bad on 1.34', false]]);
@@ -833,9 +833,9 @@ describe('checking against Kubernetes versions', () => {
   });
 
   test('lets any finding be acknowledged on a version that is newer than all known ones', () => {
-    const always = { rule: { rejected: () => true }, target: at(38) };
-    expect(said(() => ({}), always)).toEqual([['pdb-hpa', 'error', 'bad on 1.38', true]]);
-    expect(said(() => ({ rejected: true }), { ...always, reason: 'seen on 1.38' })).toEqual([]);
+    const always = { rule: { rejected: () => true }, target: at(39) };
+    expect(said(() => ({}), always)).toEqual([['pdb-hpa', 'error', 'bad on 1.39', true]]);
+    expect(said(() => ({ rejected: true }), { ...always, reason: 'seen on 1.39' })).toEqual([]);
   });
 
   test('runs a rule only once if it does not read the version', () => {

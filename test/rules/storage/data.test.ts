@@ -3,7 +3,7 @@ import { dataPathEphemeral } from '../../../src/rules/storage/data-path-ephemera
 import { fsGroupSet } from '../../../src/rules/storage/fs-group-set';
 import { sharedClaimInTemplate } from '../../../src/rules/storage/shared-claim-in-template';
 import { statefulWithoutStorage } from '../../../src/rules/storage/stateful-without-storage';
-import { afterChange, findings, validSet, ValidSet, UNPROVEN } from '../harness';
+import { DELETE_POD, afterChange, findings, validSet, ValidSet, UNPROVEN } from '../harness';
 
 describe('data-off-claim', () => {
   const COPY =
@@ -64,7 +64,9 @@ describe('data-off-claim', () => {
         message: expect.stringContaining(
           '; the server does not start if a volume is mounted where older versions stored their data',
         ),
-        fix: 'write mountPath: /var/lib/postgresql; do this only while the volume has no data, because the data of an older version must be upgraded or copied first',
+        fix:
+          'write mountPath: /var/lib/postgresql; do this only while the volume has no data, because the data of an older version must be upgraded or copied first' +
+          DELETE_POD,
       },
     ]);
     expect(

@@ -7,7 +7,7 @@ import { mountVolumeExists } from '../../../src/rules/storage/mount-volume-exist
 import { projectedSourcesValid } from '../../../src/rules/storage/projected-sources-valid';
 import { volumeDeviceValid } from '../../../src/rules/storage/volume-device-valid';
 import { volumeNameUnique } from '../../../src/rules/storage/volume-name-unique';
-import { afterChange, findings, validSet, ValidSet } from '../harness';
+import { DELETE_POD, afterChange, findings, validSet, ValidSet } from '../harness';
 
 describe('block-mode-device', () => {
   test('reports a Block volume claim template that is used in volumeMounts', () => {
@@ -171,7 +171,7 @@ describe('mount-root-not-empty', () => {
   ])(
     'reports a PVC that is mounted directly at the data directory of %s, and suggests how to avoid lost+found for that image',
     (image, mountPath, fix) => {
-      expect(postgres(image, { mountPath })).toMatchObject([{ fix }]);
+      expect(postgres(image, { mountPath })).toMatchObject([{ fix: fix + DELETE_POD }]);
     },
   );
 

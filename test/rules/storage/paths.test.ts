@@ -3,7 +3,7 @@ import { namedFileMounted } from '../../../src/rules/startup/named-file-mounted'
 import { writtenPathWritable } from '../../../src/rules/startup/written-path-writable';
 import { dataOffClaim } from '../../../src/rules/storage/data-off-claim';
 import { statefulWithoutStorage } from '../../../src/rules/storage/stateful-without-storage';
-import { type ValidSet, afterChange } from '../harness';
+import { DELETE_POD, type ValidSet, afterChange } from '../harness';
 
 const withoutVolumes =
   (container: object) =>
@@ -77,7 +77,7 @@ describe('written-path-writable for a cache on a read-only root file system', ()
   test('is the only warning for a server that has no PVC and cannot write at all', () => {
     const change = withoutVolumes({ image: 'redis:8.10.2', args: ['--appendonly', 'yes'], securityContext });
     expect(afterChange(writtenPathWritable, change).map(({ fix }) => fix)).toEqual([
-      'mount a PVC at /data; the volume can be an emptyDir instead if the data need not outlive the pod',
+      'mount a PVC at /data; the volume can be an emptyDir instead if the data need not outlive the pod' + DELETE_POD,
     ]);
     expect(afterChange(statefulWithoutStorage, change)).toMatchObject([{ severity: 'info' }]);
   });
@@ -193,7 +193,7 @@ describe('named-file-mounted', () => {
     expect(found({ ...ARGS, ...mounts }, change)).toMatchObject([
       {
         message: `in container "web", the command names ${FILE}, but ${cause}; the program fails to start, or runs without that file`,
-        fix,
+        fix: fix + DELETE_POD,
       },
     ]);
   });
@@ -203,7 +203,7 @@ describe('named-file-mounted', () => {
     ['/run/secrets/app.yaml', []],
   ])('advises mounting only the file %s, because its directory is in use', (file, volumeMounts) => {
     expect(found({ args: [file], volumeMounts }).map(({ fix }) => fix)).toEqual([
-      `mount volume "config" with mountPath: ${file} and subPath: app.yaml`,
+      `mount volume "config" with mountPath: ${file} and subPath: app.yaml` + DELETE_POD,
     ]);
   });
 

@@ -311,7 +311,7 @@ describe('the target Kubernetes version and cluster domain', () => {
 
   test('the defaults are all supported versions and cluster.local', () => {
     expect(settings(scope(), undefined, undefined)).toEqual({
-      target: { minor: 37, older: [35, 36], clusterDomain: 'cluster.local' },
+      target: { minor: 38, older: [35, 36, 37], clusterDomain: 'cluster.local' },
       problems: [],
     });
   });
@@ -330,7 +330,7 @@ describe('the target Kubernetes version and cluster domain', () => {
     'the version %j is rejected, and validation continues with the default versions',
     (version) => {
       const { target, problems } = settings(scope(), version, undefined);
-      expect(target).toMatchObject({ minor: 37, older: [35, 36] });
+      expect(target).toMatchObject({ minor: 38, older: [35, 36, 37] });
       expect(problems).toMatchObject([{ field: 'kubernetesVersion', value: JSON.stringify(version) }]);
     },
   );

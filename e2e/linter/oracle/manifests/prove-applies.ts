@@ -3,15 +3,18 @@ import { APPLY_KINDS, Applied, Applier, ApplyKind, keyOf } from './applies/appli
 import { History, Manifests, asCure } from './applies/history';
 import { serverHistories } from './applies/server-edits';
 import { changesOf, forecastOf, losesEntry, surprisesIn } from './applies/stored-result';
-import { workloadHistories } from './applies/workload-edits';
+import { recreateHistoriesOfWorkload, workloadHistories } from './applies/workload-edits';
 import { ensureNamespace } from './ensure';
 import { Kubectl } from './rendering/kubectl';
-import { Version } from './versions';
+import { Version, minorOf } from './versions';
 import { needsManualSteps } from '../../../../src/diff/engine/change';
 import type { Comparison } from '../../../../src/diff/engine/comparison';
+import { RECREATE } from '../../../../src/model/objects/disruption/update-order';
 import {
   APPLY_CASES,
   CURES,
+  RECREATE_CASES,
+  RECREATE_CURE,
   SECRET_CASES,
   SECRET_CURE,
   STATED_TCP,
@@ -34,8 +37,9 @@ const MANAGER_FLAGS = ['--controllers=serviceaccount-controller'];
 
 /** Applies one edit after another, and compares each stored object with a new one and with the forecast of `diff`. */
 export async function proveApplies(version: Version, only = ''): Promise<Part[]> {
-  const histories = [...writtenHistories(), ...workloadHistories(), ...serverHistories()].filter(({ what }) =>
-    what.includes(only),
+  const ofRecreate = minorOf(version) >= RECREATE ? recreateHistories() : [];
+  const histories = [...writtenHistories(), ...ofRecreate, ...workloadHistories(), ...serverHistories()].filter(
+    ({ what }) => what.includes(only),
   );
   const plane = await ControlPlane.start({ version, managerFlags: MANAGER_FLAGS });
   try {
@@ -48,10 +52,19 @@ export async function proveApplies(version: Version, only = ''): Promise<Part[]>
   }
 }
 
+function placed(object: KubernetesObject): Manifests {
+  return (name) => [{ ...object, metadata: { name, namespace: name } }];
+}
+
+function recreateHistories(): History[] {
+  return [
+    ...RECREATE_CASES.map(([what, old, next]) => ({ what, steps: [old, next].map(placed) })),
+    asCure({ what: 'Recreate for a StatefulSet', steps: RECREATE_CURE.map(placed) }),
+    ...recreateHistoriesOfWorkload(),
+  ];
+}
+
 function writtenHistories(): History[] {
-  const placed =
-    (object: KubernetesObject): Manifests =>
-    (name) => [{ ...object, metadata: { name, namespace: name } }];
   return [
     ...APPLY_CASES.map(([what, old, next]) => ({ what, steps: [old, next].map(placed) })),
     ...changesOfTwins().map((lists) => ({

@@ -1,58 +1,15 @@
 import { deepStrictEqual, match, strictEqual } from 'assert';
-import { writeFileSync } from 'fs';
 import { setTimeout } from 'timers/promises';
-import { Cluster } from './cluster';
-import { ensureNamespace } from './ensure';
+import { type Attempt, type AttemptCase, PATIENCE_MILLISECONDS, proveAttempts } from './attempt';
 import { Version } from './versions';
-import type { Change } from '../../../../src/diff/engine/change';
-import { compare } from '../../../../src/diff/pipeline/compare';
+import { RECREATE } from '../../../../src/model/objects/disruption/update-order';
 import type { Json } from '../../../../src/model/values/json';
-import { waitFor } from '../../../harness/process/wait';
-import { Shell } from '../../procedures/shell';
 import { Part } from '../tally';
 
-/** The timeout in seconds. */
-const LIMIT = 120;
-/** Nothing announces that the controller leaves a pod alone, so the test watches it for this long. */
-const PATIENCE_MILLISECONDS = 5_000;
 const BAD_IMAGE = 'example.org/missing:1';
 const GOOD_IMAGE = 'example.org/server:1';
 /** No driver serves this class, so a volume keeps its capacity, as it does if its driver refuses the growth. */
 const CLASS = 'never-grows';
-
-/** A namespace in which manifests are compared with the live objects, and applied with kubectl. */
-class Attempt {
-  private readonly shell: Shell;
-
-  public constructor(
-    public readonly cluster: Cluster,
-    public readonly namespace: string,
-  ) {
-    this.shell = new Shell(cluster.plane, cluster.plane.folder.file(namespace));
-  }
-
-  /** Returns whether the API server has accepted the object. */
-  public async apply(object: Json): Promise<boolean> {
-    writeFileSync(`${this.shell.folder}/object.json`, JSON.stringify(object));
-    return (await this.kubectl('apply -f object.json')).code === 0;
-  }
-
-  public async diff(object: Json): Promise<readonly Change[]> {
-    const { items } = JSON.parse((await this.kubectl('get statefulsets,pvc -o json')).stdout);
-    return compare(items, [object], { minor: Number(this.cluster.version.split('.')[1]) }).changes;
-  }
-
-  public kubectl(command: string): ReturnType<Shell['run']> {
-    return this.shell.run(`kubectl -n ${this.namespace} ${command}`);
-  }
-
-  public until(what: string, kind: string, name: string, check: (object: Json) => boolean): Promise<unknown> {
-    return waitFor(what, LIMIT, async () => {
-      const object = this.cluster.one(kind, this.namespace, name);
-      return object !== undefined && check(object);
-    });
-  }
-}
 
 function claim(storage: string): Json {
   const spec = { accessModes: ['ReadWriteOnce'], storageClassName: CLASS, resources: { requests: { storage } } };
@@ -78,23 +35,29 @@ function resizes(isBound: boolean, sizes: readonly string[]): (attempt: Attempt)
     await attempt.apply(claim('4Gi'));
     if (isBound) await bindClaim(attempt);
     for (const size of sizes) {
-      const isRejected = (await attempt.diff(claim(size))).some(({ effect }) => effect === 'rejected');
+      const isRejected = (await attempt.diff(claim(size))).changes.some(({ effect }) => effect === 'rejected');
       strictEqual(await attempt.apply(claim(size)), !isRejected, `diff is wrong about the request ${size}`);
     }
   };
 }
 
-function statefulSet(image: string, podManagementPolicy: string): Json {
+function statefulSet(image: string, podManagementPolicy: string, type = 'RollingUpdate'): Json {
   const labels = { app: 'db' };
   const template = { metadata: { labels }, spec: { containers: [{ name: 'db', image }] } };
-  const spec = { serviceName: 'db', podManagementPolicy, selector: { matchLabels: labels }, template };
+  const spec = {
+    serviceName: 'db',
+    podManagementPolicy,
+    updateStrategy: { type },
+    selector: { matchLabels: labels },
+    template,
+  };
   return { apiVersion: 'apps/v1', kind: 'StatefulSet', metadata: { name: 'db' }, spec };
 }
 
 const imageOf = (pod: Json): string => pod.spec.containers[0].image;
 
 /** Deploys an image that never starts, and reverts that. Returns what `diff` has said about the revert. */
-async function revertBadImage(attempt: Attempt, policy: string): Promise<string[]> {
+async function revertBadImage(attempt: Attempt, policy: string, typeOfRevert?: string): Promise<string[]> {
   attempt.cluster.kubelet.startOnlyIf(attempt.namespace, async (pod) => imageOf(pod) !== BAD_IMAGE);
   await attempt.apply(statefulSet(GOOD_IMAGE, policy));
   await whenReady(attempt);
@@ -106,8 +69,8 @@ async function revertBadImage(attempt: Attempt, policy: string): Promise<string[
     'db',
     ({ status }) => status.replicas === 1 && !status.readyReplicas,
   );
-  const changes = await attempt.diff(statefulSet(GOOD_IMAGE, policy));
-  await attempt.apply(statefulSet(GOOD_IMAGE, policy));
+  const { changes } = await attempt.diff(statefulSet(GOOD_IMAGE, policy, typeOfRevert));
+  strictEqual(await attempt.apply(statefulSet(GOOD_IMAGE, policy, typeOfRevert)), true);
   return changes.filter(({ ruleId }) => ruleId === 'diff-update-waits').map(({ message }) => message);
 }
 
@@ -115,7 +78,7 @@ function whenReady(attempt: Attempt): Promise<unknown> {
   return attempt.until('the pod to be ready', 'StatefulSet', 'db', ({ status }) => status.readyReplicas === 1);
 }
 
-const CASES: ReadonlyArray<readonly [description: string, run: (attempt: Attempt) => Promise<void>]> = [
+const CASES: readonly AttemptCase[] = [
   ['a request that the volume has not reached is lowered', resizes(true, ['80Gi', '8Gi', '4097Mi', '4Gi', '2Gi'])],
   ['a request that the volume has reached is lowered', resizes(true, ['2Gi'])],
   ['a PVC that is not bound is resized', resizes(false, ['8Gi', '2Gi'])],
@@ -136,35 +99,25 @@ const CASES: ReadonlyArray<readonly [description: string, run: (attempt: Attempt
       await whenReady(attempt);
     },
   ],
+  [
+    'with OrderedReady, a revert that also switches to Recreate repairs the pod by itself',
+    async (attempt) => {
+      deepStrictEqual(await revertBadImage(attempt, 'OrderedReady', 'Recreate'), []);
+      await whenReady(attempt);
+    },
+    RECREATE,
+  ],
 ];
 
 /** Tests what `diff` says about the changes that undo a mistake, given the live objects. */
-export async function proveGoingBack(version: Version): Promise<Part> {
-  const cluster = await Cluster.start(version);
-  const failures: string[] = [];
-  try {
-    await cluster.plane.client.create({
-      apiVersion: 'storage.k8s.io/v1',
-      kind: 'StorageClass',
-      metadata: { name: CLASS },
-      provisioner: 'example.org',
-      allowVolumeExpansion: true,
-    } as Json);
-    for (const [index, [description, run]] of CASES.entries()) {
-      const namespace = `going-back-${index}`;
-      await ensureNamespace(cluster.plane.client, namespace);
-      await run(new Attempt(cluster, namespace)).catch((error: Error) =>
-        failures.push(`${description}: ${error.message}`),
-      );
-    }
-  } finally {
-    await cluster.stop();
-  }
-  return {
-    name: `going back, Kubernetes ${version}`,
-    passed: CASES.length - failures.length,
-    failed: failures.length,
-    detail: 'sizes of PVCs, and reverts of an image that never starts',
-    failures,
+export function proveGoingBack(version: Version): Promise<Part> {
+  const storageClass = {
+    apiVersion: 'storage.k8s.io/v1',
+    kind: 'StorageClass',
+    metadata: { name: CLASS },
+    provisioner: 'example.org',
+    allowVolumeExpansion: true,
   };
+  const title = { name: 'going back', detail: 'sizes of PVCs, and reverts of an image that never starts' };
+  return proveAttempts(title, version, CASES, [storageClass]);
 }

@@ -6,6 +6,7 @@ import { randomOf, some } from './fields/random';
 import { isReady, wantedPods } from './pods';
 import { Kubectl } from './rendering/kubectl';
 import { Version } from './versions';
+import { RECREATE } from '../../../../src/model/objects/disruption/update-order';
 import { Follow } from '../../../harness/control-plane/follow';
 import { KubernetesObject } from '../../../harness/control-plane/resource-paths';
 import { pause, waitFor } from '../../../harness/process/wait';
@@ -32,7 +33,7 @@ export interface Update {
  * Updates to a new image, for the combinations of settings that affect restarts. Some also change the number of
  * replicas.
  */
-export function updates(count: number, seed: number): Update[] {
+export function updates(count: number, seed: number, minor = 0): Update[] {
   const all: Update[] = [];
   for (const podManagementPolicy of ['OrderedReady', 'Parallel']) {
     for (const start of [0, 2]) {
@@ -46,6 +47,7 @@ export function updates(count: number, seed: number): Update[] {
         for (const updateStrategy of [
           undefined,
           { type: 'OnDelete' },
+          ...(minor >= RECREATE ? [{ type: 'Recreate' }] : []),
           ...[{ partition: 1 }, { partition: 9 }, { maxUnavailable: 2 }, { maxUnavailable: '60%', partition: 1 }].map(
             (rollingUpdate) => ({ type: 'RollingUpdate', rollingUpdate }),
           ),

@@ -21,10 +21,11 @@ import { proveRendering } from './prove-rendering';
 import { proveRestarts, updates } from './prove-restarts';
 import { proveSnapshots } from './prove-snapshots';
 import { casesOf, proveStandards } from './prove-standards';
+import { proveStrategies } from './prove-strategies';
 import { proveUnknown } from './prove-unknown';
 import { comparisonTest } from '../comparison-test';
 import { renderedSets } from './rendering/rendered-sets';
-import { Version, VERSIONS } from './versions';
+import { Version, VERSIONS, minorOf } from './versions';
 import { DNS_RULES } from '../../../../src/rules/dns';
 import { goBinary } from '../../../harness/build/go-binary';
 import { kubernetesBinary } from '../../../harness/build/kubernetes-binary';
@@ -81,6 +82,7 @@ const PARTS: ReadonlyMap<string, (options: Options) => Promise<Part[]>> = new Ma
   ['relations', relationParts],
   ['standards', standardParts],
   ['changes', changeParts],
+  ['strategies', strategyParts],
   ['applies', applyParts],
   ['immutable', immutableParts],
   ['fixes', fixParts],
@@ -207,11 +209,18 @@ async function changeParts({ count, seed, kubernetes: versions, kinds }: Options
     parts.push(
       ...(await onEachVersion('changes', (version) => proveChanges(version, kind, wanted(), Math.ceil(count / 4)))),
       ...(await onEachVersion('restarts', (version) =>
-        proveRestarts(version, kind, updates(Math.ceil(count / 100), seed)),
+        proveRestarts(version, kind, updates(Math.ceil(count / 100), seed, minorOf(version))),
       )),
     );
   }
   return parts;
+}
+
+/** Tests which pods an update stops and starts together. */
+function strategyParts({ kubernetes: versions }: Options): Promise<Part[]> {
+  return Promise.all(
+    versions.map((version) => attempt(`strategies, Kubernetes ${version}`, () => proveStrategies(version))),
+  );
 }
 
 /** Tests what an apply stores after one edit of a program or a manifest. */

@@ -4,3 +4,7 @@ import { KUBERNETES_VERSIONS, KubernetesVersion } from '../../../harness/build/p
 export const VERSIONS = KUBERNETES_VERSIONS;
 
 export type Version = KubernetesVersion;
+
+export function minorOf(version: string): number {
+  return Number(version.split('.')[1]);
+}

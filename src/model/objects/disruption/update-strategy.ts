@@ -1,10 +1,8 @@
+import { MAX_UNAVAILABLE, batchSize, updateBatches } from './update-order';
 import { tolerated } from '../../identity/quorum';
 import { integer, map } from '../../values/json';
 import { needsMajority, voterCount } from '../servers/server-conditions';
 import type { SetView } from '../set-view';
-
-/** The first minor version that enables `maxUnavailable` by default (gate MaxUnavailableStatefulSet). */
-export const MAX_UNAVAILABLE = 37;
 
 /** Whether the update strategy is RollingUpdate, which is the default. */
 export function rolls(set: SetView): boolean {
@@ -26,21 +24,25 @@ export function ordered(set: SetView): boolean {
   return (set.spec.podManagementPolicy || 'OrderedReady') === 'OrderedReady';
 }
 
-/** How many pods a rolling update takes down at once. Percentages round down, to a minimum of one. */
-export function podsUpdatedAtOnce(set: SetView, replicas = set.replicas): number {
-  const value = rolls(set) ? rollingUpdate(set).maxUnavailable : undefined;
-  const percent = typeof value === 'string' ? /^([0-9]+)%$/.exec(value) : null;
-  return Math.max(1, percent ? Math.floor((Number(percent[1]) * replicas) / 100) : (integer(value) ?? 1));
+/** The ordinals of the pods that an update replaces, in its order. */
+export function updatedOrdinals(set: SetView): number[] {
+  return updateBatches(set.spec, [set.start, set.start + set.replicas]).flat();
+}
+
+/** How many pods a rolling update takes down at once, if `maxUnavailable` takes effect. */
+export function podsUpdatedAtOnce(set: SetView, replicas = set.replicas, minor = MAX_UNAVAILABLE): number {
+  return rolls(set) ? batchSize(set.spec, replicas, Math.max(minor, MAX_UNAVAILABLE)) : 1;
 }
 
 /** Whether `maxUnavailable`, if it takes effect, lets an update take down more pods than the quorum tolerates. */
 export function updateCanLoseQuorum(set: SetView, minor: number): boolean {
-  return (
-    minor >= 35 &&
-    podsUpdatedAtOnce(set) > 1 &&
-    podsUpdatedAtOnce(set) > tolerated(voterCount(set)) &&
-    needsMajority(set)
-  );
+  const taken = podsUpdatedAtOnce(set, set.replicas, minor);
+  return minor >= 35 && taken > 1 && taken > tolerated(voterCount(set)) && needsMajority(set);
+}
+
+/** Whether an update replaces no pod while one is not ready, even if the new template would repair that pod. */
+export function waitsForFailingPod(set: SetView): boolean {
+  return ordered(set) && rolls(set);
 }
 
 /** Whether a value is valid for a StatefulSet's `maxUnavailable`: a positive integer, or 1% to 100%. */

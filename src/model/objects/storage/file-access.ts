@@ -18,8 +18,15 @@ export interface ProjectedFile {
   readonly mode: number;
   /** The path of the `mode` or `defaultMode` field that applies, even if that field is not set. */
   readonly path: FieldPath;
+  /** The `user` or `defaultUser` that applies, and its path. Older versions of Kubernetes drop these fields. */
+  readonly owner?: FileOwner;
   /** Whether the manifests show that the file exists. */
   readonly listed: boolean;
+}
+
+export interface FileOwner {
+  readonly user: number;
+  readonly path: FieldPath;
 }
 
 /** A key of a ConfigMap or Secret that a volume refers to. */
@@ -31,6 +38,7 @@ export interface VolumeKey {
   readonly file?: string;
   /** The mode that its entry in `items` gives the file, and the path of that field. */
   readonly ownMode?: Pick<ProjectedFile, 'mode' | 'path'>;
+  readonly ownUser?: FileOwner;
 }
 
 /** What the manifests show of the files in a ConfigMap, Secret or projected volume. */
@@ -70,7 +78,8 @@ export function projectedFile(set: SetView, holder: ContainerView, file: string)
   const key = keys.find((each) => each.file === name);
   if (key === undefined && isComplete) return undefined;
   const byDefault = { mode: volume.source.defaultMode ?? DEFAULT_MODE, path: [...volume.path, 'defaultMode'] };
-  return { ...(key?.ownMode ?? byDefault), listed: key !== undefined };
+  const owner = key?.ownUser ?? ownerIn(volume.source, volume.path, 'defaultUser');
+  return { ...(key?.ownMode ?? byDefault), owner, listed: key !== undefined };
 }
 
 /** A field of the container's security context, or else of the pod's. */
@@ -89,6 +98,10 @@ export function isRootOfNewVolume(set: SetView, holder: ContainerView, directory
   const inits = set.containers.filter(({ init }) => init);
   const earlier = holder.init ? inits.slice(0, inits.indexOf(holder)) : inits;
   return isNew && !earlier.flatMap(mountsOf).some(({ name }) => name === mount.name);
+}
+
+function ownerIn(holder: Json, path: FieldPath, field: string): FileOwner | undefined {
+  return Number.isInteger(holder[field]) ? { user: holder[field], path: [...path, field] } : undefined;
 }
 
 function partsOf(volume: VolumeView): Part[] {
@@ -119,6 +132,7 @@ function listingOfPart(set: SetView, { field = '', source, path }: Part): Volume
     of,
     file: normalPath(text(item.path) ?? '').slice(1),
     ownMode: Number.isInteger(item.mode) ? { mode: item.mode, path: [...path, 'items', i, 'mode'] } : undefined,
+    ownUser: ownerIn(item, [...path, 'items', i], 'user'),
   }));
   const chosenKeys = new Set(chosen.map(({ key }) => key));
   const leftOut = keys.filter((key) => !chosenKeys.has(key)).map((key) => ({ key, of }));

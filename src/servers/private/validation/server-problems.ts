@@ -33,7 +33,14 @@ export function serverProblems(props: AnyServerProps, definition: ServerDefiniti
   const ofImage = run(versionProblems, imageProblems, ...unlessToken(tagProblems));
   return [
     ...(ofImage.length > 0 ? ofImage : run(versionWarnings, ...unlessToken(imageWarnings, derivedImageWarnings))),
-    ...run(credentialsProblems, settingsProblems, workloadProblems, serviceProblems, disruptionWarnings),
+    ...run(
+      credentialsProblems,
+      settingsProblems,
+      workloadProblems,
+      updateProblems,
+      serviceProblems,
+      disruptionWarnings,
+    ),
   ];
 }
 
@@ -178,6 +185,19 @@ function* workloadProblems(
       yield { field: `workload.${name}`, message: `the server class sets this to the value that ${title} needs`, fix };
     }
   }
+}
+
+/** A primary with replicas, and a single member, start after `Recreate` as they do after any other stop of all pods. */
+function* updateProblems(
+  { workload, replicas = 3 }: AnyServerProps,
+  { software: { title }, workload: { members } }: ServerDefinition,
+): Iterable<DeclarationProblem> {
+  if (workload?.updatePolicy?._model.type !== 'Recreate' || !members?.decidesByMajority || replicas <= 1) return;
+  yield {
+    field: 'workload.updatePolicy',
+    message: `UpdatePolicy.recreate() stops all ${replicas} members at once, but the scripts of ${title} need a running majority to hand over a role or to change the members`,
+    fix: 'leave it out, so that the members are updated one at a time',
+  };
 }
 
 function* serviceProblems({ publishNotReadyAddresses, replicas = 3 }: AnyServerProps): Iterable<DeclarationProblem> {

@@ -196,6 +196,15 @@ function resolved(props: object, chart: Chart): object {
   );
 }
 
+/** The switch from every other update policy to `Recreate`, and back. Older versions reject it. */
+export function recreateHistoriesOfWorkload(): History[] {
+  const withPolicy = (updatePolicy: UpdatePolicy) => program({ props: { updatePolicy, kubernetesVersion: '1.38' } });
+  return [UpdatePolicy.rolling(), UpdatePolicy.rolling({ fromOrdinal: 2 }), UpdatePolicy.onDelete()].flatMap(
+    (policy, i) =>
+      inBothDirections(`updatePolicy Recreate ${i + 1}`, withPolicy(policy), withPolicy(UpdatePolicy.recreate())),
+  );
+}
+
 export function workloadHistories(): History[] {
   const base = program({});
   const withClient = (options: ClientServiceOptions) => program({ extend: (each) => each.addClientService(options) });

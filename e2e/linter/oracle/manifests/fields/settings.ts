@@ -75,7 +75,7 @@ export const SETTINGS: Readonly<Record<string, readonly Setting[]>> = {
     ['container.volumeMounts.3.mountPropagation', 'Bidirectional', 'HostToContainer'],
     ['container.volumeMounts.1.recursiveReadOnly', 'Enabled', 'IfPossible', 'Disabled', 'enabled'],
     ['container.volumeMounts.1.readOnly', false],
-    ['container.lifecycle.stopSignal', 'SIGUSR1', 'SIGTERM'],
+    ['container.lifecycle.stopSignal', 'SIGUSR1', 'SIGTERM', 'SIGRTMIN+15', 'SIGRTMAX-15', 'INT', ''],
     ['init.securityContext.procMount', 'Unmasked'],
     ['init.volumeMounts.0.mountPropagation', 'Bidirectional'],
     [
@@ -87,6 +87,24 @@ export const SETTINGS: Readonly<Record<string, readonly Setting[]>> = {
       { 'seccomp.security.alpha.kubernetes.io/pod': 'localhost/db' },
       { 'controller.kubernetes.io/pod-deletion-cost': 'high' },
     ],
+  ],
+  probes: [
+    ['container.readinessProbe.httpGet.protocol', 'HTTP1', 'HTTP2', 'http2', ''],
+    ['container.readinessProbe.httpGet.scheme', 'HTTPS'],
+    ['container.readinessProbe.httpGet.host', undefined],
+    ['container.lifecycle.postStart.httpGet.protocol', 'HTTP2', 'HTTP3'],
+    ['container.lifecycle.postStart.httpGet.scheme', 'HTTPS'],
+    ['other.readinessProbe.grpc.mode', 'TLS', 'Plaintext', 'tls', ''],
+  ],
+  files: [
+    ['pod.volumes.0.configMap.defaultUser', 999, -1],
+    ['pod.volumes.0.configMap.items.0.user', 0, 2 ** 31],
+    ['pod.volumes.1.secret.defaultUser', 2 ** 31 - 1, -1],
+    ['pod.volumes.2.emptyDir.mode', 0o1777, 1777, -1],
+    ['pod.volumes.3.downwardAPI.defaultUser', -1],
+    ['pod.volumes.3.downwardAPI.items.0.user', -1],
+    ['pod.volumes.6.projected.defaultUser', -1],
+    ['pod.volumes.6.projected.sources.0.serviceAccountToken.user', -1],
   ],
   network: [
     ['pod.hostNetwork', true],

@@ -1,0 +1,24 @@
+// With OrderedReady, a rolling update replaces no pod while one is not ready. A fix in the pod template therefore never
+// reaches the pod that needs it. The findings say so, and `diff` warns about the change that brings the fix.
+import type { RuleResult } from './versions';
+import { waitsForFailingPod } from '../../model/objects/disruption/update-strategy';
+import { runsPods } from '../../model/objects/purpose/purpose';
+import type { SetView } from '../../model/objects/set-view';
+import type { Rule } from '../rule';
+
+const DELETE_FAILING_POD =
+  'if a pod already fails, delete it once you have applied the fix, because with OrderedReady it does not get a new template until it is ready';
+
+/** Whether the problems of a rule usually keep a pod from starting or from becoming ready. */
+export function isAboutFailingPods({ failsStart, proof, stopsChange }: Rule): boolean {
+  return failsStart ?? (proof === 'no-start' || stopsChange === 'no-start');
+}
+
+/** An info has no consequence in its input, unless the problem says otherwise. */
+export function saysPodFails(rule: Rule, { problem, severity, set }: RuleResult): boolean {
+  return set !== undefined && isAboutFailingPods(rule) && (problem.failsStart ?? severity !== 'info');
+}
+
+export function withAdviceOnFailingPod(fix: string, set: SetView): string {
+  return waitsForFailingPod(set) && runsPods(set) ? `${fix}; ${DELETE_FAILING_POD}` : fix;
+}

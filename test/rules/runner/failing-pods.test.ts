@@ -1,0 +1,79 @@
+import { compare } from '../../../src/diff/pipeline/compare';
+import { RULES } from '../../../src/rules';
+import { DNS_RULES } from '../../../src/rules/dns';
+import { isAboutFailingPods } from '../../../src/rules/runner/failing-pods';
+import { judge } from '../../../src/rules/runner/run';
+import { fsGroupSet } from '../../../src/rules/storage/fs-group-set';
+import { sampledTest } from '../../sample';
+import { DELETE_POD, afterChange, findings } from '../harness';
+import { page } from '../page';
+
+const withSpec = (objects: readonly any[], spec: object) =>
+  objects.map((each) => (each.kind === 'StatefulSet' ? { ...each, spec: { ...each.spec, ...spec } } : each));
+const ORDERED = { podManagementPolicy: 'OrderedReady' };
+
+describe.each([
+  'fs-group-set',
+  'image-capabilities',
+  'key-file-mode',
+  'mount-root-not-empty',
+  'probe-host-loopback',
+  'required-setting-present',
+  'run-as-non-root',
+])('a finding of %s', (id) => {
+  const rule = RULES.find((each) => each.id === id)!;
+  const { incorrect, correct } = page(id);
+  const fixWith = (spec: object) => findings(rule, withSpec(incorrect.objects, spec), 38)[0].fix;
+  const warningsWith = (spec: object) =>
+    compare(withSpec(incorrect.objects, spec), withSpec(correct.objects, spec), { minor: 38 }).changes.filter(
+      ({ ruleId }) => ruleId === 'diff-update-waits',
+    );
+
+  test('says to delete a failing pod, and diff warns about the fix without stopping it', () => {
+    expect(fixWith(ORDERED).slice(-DELETE_POD.length)).toBe(DELETE_POD);
+    expect(warningsWith(ORDERED)).toMatchObject([{ effect: 'none', severity: 'warning' }]);
+  });
+
+  test.each([
+    { podManagementPolicy: 'Parallel' },
+    { ...ORDERED, updateStrategy: { type: 'Recreate' } },
+    { ...ORDERED, updateStrategy: { type: 'OnDelete' } },
+  ])('needs neither with %j', (spec) => {
+    expect(fixWith(spec)).not.toContain(DELETE_POD);
+    expect(warningsWith(spec)).toEqual([]);
+  });
+});
+
+sampledTest.each(
+  RULES.filter((rule) => !DNS_RULES.includes(rule) && !isAboutFailingPods(rule) && rule.failsStart === undefined),
+)('the example of $id does not say that a pod fails which a new template would repair', (rule) => {
+  const found = judge(page(rule.id).incorrect.objects, [rule], { minor: 34, clusterDomain: 'cluster.local' });
+  const ofTemplate = found.filter(
+    ({ finding, path }) => path[1] === 'template' && finding.acknowledgeable && !finding.neverWorks,
+  );
+  const messages = ofTemplate.map(({ finding }) => finding.message);
+  expect(messages.filter((message) => /(not|never) (starts?|becomes? ready)\b/.test(message))).toEqual([]);
+});
+
+describe.each(['redis:8.2.1', 'valkey/valkey:9'])('the finding that %s cannot write', (image) => {
+  const fixWith = (...args: string[]) =>
+    afterChange(fsGroupSet, ({ pod, container }) => {
+      pod.securityContext = { fsGroup: 1001 };
+      Object.assign(container, {
+        image,
+        args: ['--dir', '/mnt', ...args],
+        securityContext: {},
+        volumeMounts: [{ name: 'data', mountPath: '/mnt' }],
+      });
+    })[0].fix;
+
+  test('has a rescue for a server that runs', () => {
+    expect(fixWith('--appendonly', 'no')).toContain('in each pod, run chown 999 /mnt');
+    expect(fixWith('--appendonly', 'no')).not.toContain(DELETE_POD);
+  });
+
+  test('has none for a server that never starts', () => {
+    expect(fixWith('--appendonly', 'yes')).not.toContain('chown');
+    expect(fixWith('--appendonly', 'yes')).toContain(DELETE_POD);
+  });
+});
