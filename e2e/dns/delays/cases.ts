@@ -1,5 +1,6 @@
+import { LOCAL_DNS_ADVISED, LOCAL_DNS_DEFAULTS, LocalDnsSettings, localDnsCorefile } from './aks-local-dns';
 import { AT_ONCE } from './bound';
-import { BEHIND_NODE_CACHE, DnsCase, promised, Promised } from './dns-case';
+import { BEHIND_LOCAL_DNS, BEHIND_NODE_CACHE, DnsCase, promised, Promised } from './dns-case';
 import {
   ClusterDns,
   DISABLE_BOTH,
@@ -125,6 +126,20 @@ function nodeLocal(set: string, name: string, fix: Fix, onNode: boolean, promise
   };
 }
 
+/** A case with LocalDNS in front of the Corefile of AKS. */
+function localDns(set: string, name: string, fix: Fix, settings: LocalDnsSettings, promise: Promised): DnsCase {
+  const direct = caseOf({ platform: 'aks', corefile: DEFAULTS.aks! }, 'AKS with LocalDNS', fix, CURRENT, promise);
+  return { ...direct, set, fix: name, server: () => ({ corefile: localDnsCorefile(settings) }), behind: direct.server };
+}
+
+const PATCHED = OWN_SERVER_BLOCK.name;
+const CURED = `${PATCHED}, LocalDNS with 1 s and Disable`;
+const LOCAL_DNS_CASES: readonly DnsCase[] = [
+  localDns('local-dns', 'none', NONE, LOCAL_DNS_DEFAULTS, BEHIND_LOCAL_DNS.none),
+  localDns('local-dns-patched', PATCHED, OWN_SERVER_BLOCK, LOCAL_DNS_DEFAULTS, BEHIND_LOCAL_DNS.patched),
+  localDns('local-dns-cured', CURED, OWN_SERVER_BLOCK, LOCAL_DNS_ADVISED, BEHIND_LOCAL_DNS.cured),
+];
+
 /** The cases for every platform's Corefile, without a fix and with the advised ones. */
 export const CASES: readonly DnsCase[] = [
   ...platformCases(),
@@ -156,6 +171,7 @@ export const CASES: readonly DnsCase[] = [
     true,
     BEHIND_NODE_CACHE.bothShort,
   ),
+  ...LOCAL_DNS_CASES,
 ];
 
 /** A fix that this version of CoreDNS does not support, so that it must fail to start. */

@@ -19,6 +19,8 @@ export interface Promised {
   readonly newName: Bound;
   readonly changedAddress: Bound;
   readonly others: OtherNames;
+  /** Whether a client that asks only once, long after the TTL has passed, gets the old address. Not measured if absent. */
+  readonly isStaleLater?: boolean;
 }
 
 /** One measurement, in which one CoreDNS is queried for the pods of one StatefulSet. */
@@ -96,4 +98,12 @@ export const BEHIND_NODE_CACHE = {
     changedAddress: added(HALF_A_MINUTE, FIVE_SECONDS),
     others: { ...ALL_KEPT, otherDenial: false },
   },
+} as const;
+
+/** The expected results behind AKS LocalDNS, which keeps each answer for its TTL, but for at least five seconds. */
+export const BEHIND_LOCAL_DNS = {
+  none: { ...BEHIND_NODE_CACHE.none, isStaleLater: true },
+  patched: { newName: FIVE_SECONDS, changedAddress: FIVE_SECONDS, others: ALL_KEPT, isStaleLater: true },
+  // The settings apply to the whole cluster domain, whose other names CoreDNS still caches.
+  cured: { newName: ONE_SECOND, changedAddress: ONE_SECOND, others: ALL_KEPT, isStaleLater: false },
 } as const;

@@ -9,6 +9,8 @@ import { Ended, pause, waitFor } from '../../harness/process/wait';
 const EVERY = 75;
 /** The seconds after which the test gives up on a name that does not resolve. */
 const LIMIT = 120;
+/** The seconds after which a cache of 30 seconds and one of five in front of it have both expired. */
+const EXPIRED = 37;
 
 export interface Cluster {
   readonly plane: ControlPlane;
@@ -65,7 +67,6 @@ export class LateName {
 
   /** Replaces the pod, and measures the seconds from its new endpoint to the first answer with the new address. */
   public async changedAddress(servers: readonly Resolver[]): Promise<Seconds> {
-    const { plane, kubelet } = this.cluster;
     const old = await this.address();
     const asked = await Promise.all(servers.map((server) => server.ask(this.fqdn)));
     if (asked.some(({ addresses }) => addresses.join() !== old)) {
@@ -74,13 +75,25 @@ export class LateName {
     return this.measure(
       servers,
       (addresses) => addresses.length > 0 && !addresses.includes(old),
-      async () => {
-        kubelet.hold(this.namespace, this.pod);
-        await plane.client.delete(`/api/v1/namespaces/${this.namespace}/pods/${this.pod}`);
-        await waitFor(`the pod ${this.pod} to be made again`, 60, () => kubelet.waits(this.namespace, this.pod), 10);
-        return this.release();
-      },
+      () => this.replace(),
     );
+  }
+
+  /** Replaces the pod while nobody asks for it. Says for each server whether its first answer later has the old address. */
+  public async staleLater(servers: readonly Resolver[]): Promise<boolean[]> {
+    const old = await this.address();
+    await this.replace();
+    await pause(EXPIRED * 1000);
+    const answers = await Promise.all(servers.map((server) => server.ask(this.fqdn)));
+    return answers.map(({ addresses }) => addresses.includes(old));
+  }
+
+  private async replace(): Promise<Started> {
+    const { plane, kubelet } = this.cluster;
+    kubelet.hold(this.namespace, this.pod);
+    await plane.client.delete(`/api/v1/namespaces/${this.namespace}/pods/${this.pod}`);
+    await waitFor(`the pod ${this.pod} to be made again`, 60, () => kubelet.waits(this.namespace, this.pod), 10);
+    return this.release();
   }
 
   private address(): Promise<string> {

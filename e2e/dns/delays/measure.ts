@@ -77,10 +77,17 @@ async function measure(
     );
     const newName = await late.newName(resolvers, Math.max(...cases.map(({ quiet = 0 }) => quiet)));
     const changed = await late.changedAddress(resolvers);
+    const asksLater = cases.some(({ isStaleLater }) => isStaleLater !== undefined);
+    const stale = asksLater ? await late.staleLater(resolvers) : [];
     cases.forEach((each, at) =>
       results.set(
         each,
-        judged(each, { newName: newName.byServer[at], changedAddress: changed.byServer[at], others: others[at] }),
+        judged(each, {
+          newName: newName.byServer[at],
+          changedAddress: changed.byServer[at],
+          others: others[at],
+          isStaleLater: stale[at],
+        }),
       ),
     );
     if (!watched.watch) return [];

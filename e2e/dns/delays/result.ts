@@ -11,6 +11,7 @@ export interface Result {
   /** The delays in seconds, if the case measures them. */
   readonly newName?: number;
   readonly changedAddress?: number;
+  readonly isStaleLater?: boolean;
   readonly bounds: string;
   readonly others: string;
   readonly passed: boolean;
@@ -29,13 +30,16 @@ export interface Measured {
   readonly newName: number;
   readonly changedAddress: number;
   readonly others: OtherNames;
+  readonly isStaleLater?: boolean;
 }
 
 /** Compares the measurements with the expected results. */
-export function judged(promise: Promised & Named, { newName, changedAddress, others }: Measured): Result {
+export function judged(promise: Promised & Named, measured: Measured): Result {
+  const { newName, changedAddress, others, isStaleLater } = measured;
   const problems = [
     ...late('new name', newName, promise.newName),
     ...late('changed address', changedAddress, promise.changedAddress),
+    ...(isStaleLater === promise.isStaleLater ? [] : [`a later answer is ${isStaleLater ? '' : 'not '}stale`]),
     ...(otherNamesText(others) === otherNamesText(promise.others)
       ? []
       : [`other names are ${otherNamesText(others)}, and not ${otherNamesText(promise.others)}`]),
@@ -46,6 +50,7 @@ export function judged(promise: Promised & Named, { newName, changedAddress, oth
     fix: promise.fix,
     newName,
     changedAddress,
+    isStaleLater,
     bounds: `${boundText(promise.newName)}; ${boundText(promise.changedAddress)}`,
     others: otherNamesText(others),
     passed: problems.length === 0,

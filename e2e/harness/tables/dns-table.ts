@@ -18,6 +18,7 @@ interface Line {
   readonly fix: string;
   readonly newName?: number;
   readonly changedAddress?: number;
+  readonly isStaleLater?: boolean;
   readonly others: string;
   readonly passed: boolean;
 }
@@ -114,7 +115,7 @@ export function measuredTable({ date, kubernetes, results }: DnsRun): string {
           line.coreDns,
           line.fix.replace(UNFIXED, 'nothing'),
           cell(line, 'newName'),
-          cell(line, 'changedAddress'),
+          cell(line, 'changedAddress') + (line.isStaleLater ? ', or one stale answer' : ''),
           otherNames(line.others) || 'does not start',
         ].join(' | ')} |`,
     ),

@@ -1,9 +1,10 @@
 import { CorefileInput, CorefileOptions, readInput, situation } from './input';
 import { Advice, AdviceRefusal } from '../../dns/advice/advice';
 import { advise } from '../../dns/advice/advise';
-import { Answer, answer, found } from '../../dns/advice/answer';
+import { Answer, answer, found, frontCacheClause } from '../../dns/advice/answer';
 import { bundledCoreDns } from '../../dns/advice/bundled-coredns';
 import { explain, WaitExplanation } from '../../dns/advice/explain';
+import { frontCacheSentences } from '../../dns/advice/front-cache';
 import { textRefusals, versionRefusals } from '../../dns/advice/input-refusals';
 import { readings } from '../../dns/advice/known-version';
 import {
@@ -92,6 +93,7 @@ function read(input: CorefileInput, options: ExplainOptions): Explained {
         ...nodeCacheNotes({ platform, nodeLocal, withoutNodeLocal: options.nodeLocalDns === false }),
         ...probeNotes(platform, file),
         ...bundleNotes({ coreDnsVersion, kubernetesVersion, platform }, file),
+        ...frontCacheSentences(platform.frontCache),
         platform.because,
         ...platformNotes({ platform, nodeLocal, withoutNodeLocal: options.nodeLocalDns === false }),
       ]
@@ -99,7 +101,9 @@ function read(input: CorefileInput, options: ExplainOptions): Explained {
   return {
     ...(refusals.length === 0 && {
       answer: {
-        today: current ? found(today) : (platform?.found ?? 'unknown without the current Corefile'),
+        today: current
+          ? found(today) + frontCacheClause(platform)
+          : (platform?.found ?? 'unknown without the current Corefile'),
         afterwards: further(input),
       },
     }),

@@ -1,5 +1,6 @@
 import { Advice, AdviceKind, AdviceRefusal, Situation } from './advice';
 import { WaitExplanation, explain } from './explain';
+import { FrontCache, frontCacheSentences } from './front-cache';
 import { copiedBlocks, gardenerDangers } from './gardener';
 import { inputRefusals } from './input-refusals';
 import {
@@ -64,6 +65,11 @@ function effect(
   return result.refusal ? undefined : explain(result.text, front, services, readings);
 }
 
+/** Adds the cache to an explanation that only covers the Corefiles. */
+function behind(cache: FrontCache | undefined, explanation?: WaitExplanation): WaitExplanation | undefined {
+  return explanation && { ...explanation, sentences: [...explanation.sentences, ...frontCacheSentences(cache)] };
+}
+
 function refused(asked: Question, refusals: readonly AdviceRefusal[], before?: WaitExplanation): Advice {
   const {
     situation: { platform },
@@ -106,14 +112,15 @@ export function advise(situation: Situation): Advice {
   const asked = question(situation);
   const wrong = inputRefusals(asked);
   if (wrong.length > 0) return refused(asked, wrong);
-  const before = explained(asked);
+  const today = explained(asked);
   const own = plan(asked);
   const front = nodeLocalPlan(asked);
   const refusals = [...own.refusals, ...front.refusals];
-  if (refusals.length > 0) return refused(asked, refusals, before);
+  if (refusals.length > 0) return refused(asked, refusals, today);
   const kind: AdviceKind = own.kind === 'nothing' && front.edit ? 'edit' : own.kind;
   const changes = kind !== 'nothing';
-  const after = changes ? effect(asked, own, front.edit?.text) : before;
+  const after = behind(situation.platform.frontCache, changes ? effect(asked, own, front.edit?.text) : today);
+  const before = changes ? today : after;
   return {
     ...own,
     kind,

@@ -1,6 +1,7 @@
 import { Advice } from './advice';
 import { CacheWait } from './chain';
 import { WaitExplanation, ServiceWait } from './explain';
+import { Platform } from './platform';
 
 /** A summary of the cache delays before and after the change, in one sentence each. */
 export interface Answer {
@@ -46,9 +47,14 @@ function isAtOnce({ negative, positive }: ServiceWait): boolean {
   return negative.seconds === 0 && positive.seconds === 0;
 }
 
-function afterwards({ kind, after, refusals, dangers, platform: { unknownCache } }: Advice): string {
+/** The end of a short answer on a platform with a cache that the Corefiles do not show. */
+export function frontCacheClause(platform: Platform | undefined): string {
+  return platform?.frontCache ? `; ${platform.frontCache.summary}` : '';
+}
+
+function afterwards({ kind, after, refusals, dangers, platform }: Advice): string {
   if (kind === 'refused') return `no change is written: ${refusals[0].message}`;
-  const besides = `${unknownCache === undefined ? '' : `; ${unknownCache}, if enabled, adds an unknown delay`}${dangers.length > 0 ? '; but the change may break DNS: see below' : ''}`;
+  const besides = `${frontCacheClause(platform)}${dangers.length > 0 ? '; but the change may break DNS: see below' : ''}`;
   if (kind === 'nothing') {
     const remains = after !== undefined && !after.services.every(isAtOnce);
     return `the same: there is nothing to change${remains ? ' in this Corefile for these names; the remaining delay is explained below' : ''}${besides}`;

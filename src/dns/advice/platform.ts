@@ -1,4 +1,5 @@
 import { Bundle } from './bundled-coredns';
+import type { FrontCache } from './front-cache';
 
 /** The method by which a DNS change is applied on a platform. */
 export type Delivery =
@@ -45,8 +46,8 @@ export interface Platform {
   readonly bundle?: Bundle;
   /** The Corefile of the platform's default NodeLocal DNSCache, with placeholders for the domain and servers. */
   readonly nodeCache?: string;
-  /** The name of a cache in front of CoreDNS that some clusters enable by default, and whose delay is unknown. */
-  readonly unknownCache?: string;
+  /** A cache in front of CoreDNS that some clusters enable by default, and that has settings in place of a Corefile. */
+  readonly frontCache?: FrontCache;
   /** A fixed description of the cache delays, for a platform that has no Corefile. */
   readonly found?: string;
   /** Whether `kubeadm upgrade` migrates the Corefile. */

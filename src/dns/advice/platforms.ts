@@ -1,3 +1,4 @@
+import { AKS_LOCAL_DNS } from './front-cache';
 import { NODE_LOCAL_PLATFORM, Platform } from './platform';
 import { DNS_PODS_ON_OTHER_PORTS } from '../../model/identity/dns-pods';
 
@@ -207,20 +208,13 @@ const values: Platform[] = [
   },
 ];
 
-const AKS_CACHE =
-  'AKS LocalDNS, which is enabled in AKS Automatic and, from Kubernetes 1.37, in every AKS Standard node pool that supports it and has not opted out';
+const AKS_AUTOMATIC =
+  'a new AKS Automatic cluster may refuse this ConfigMap, because it forbids changes in kube-system: ' +
+  'there, give each member its own Service (addPeerServices()), whose address never changes';
 
 const custom: Platform[] = (
   [
-    [
-      'aks',
-      'AKS',
-      53,
-      [
-        `${AKS_CACHE}, caches in front of CoreDNS on each node and is configured separately; it adds a delay that has not been measured`,
-      ],
-      'Azure/AKS#3661, coredns/coredns#7090; AKS documentation, Configure LocalDNS',
-    ],
+    ['aks', 'AKS', 53, [AKS_AUTOMATIC], 'Azure/AKS#3661, coredns/coredns#7090; AKS documentation, Configure LocalDNS'],
     [
       'k3s',
       'k3s',
@@ -246,7 +240,7 @@ const custom: Platform[] = (
   source,
   delivery: 'own-server-block',
   because: CUSTOM_BECAUSE,
-  ...(id === 'aks' && { unknownCache: 'AKS LocalDNS' }),
+  ...(id === 'aks' && { frontCache: AKS_LOCAL_DNS }),
 }));
 
 const BY_HAND_REASON = 'it has no known cache setting';

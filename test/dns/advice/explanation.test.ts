@@ -43,7 +43,7 @@ describe('the summary of the DNS advice', () => {
       'up to 5 s late if NodeLocal DNSCache is enabled, which is the default',
     );
     expect(answer(adviceFor('aks')).afterwards).toBe(
-      `${BOTH} at once; AKS LocalDNS, if enabled, adds an unknown delay`,
+      `${BOTH} at once; but AKS LocalDNS, if it is enabled, adds up to 5 s and can give one stale answer (its settings are described below)`,
     );
     expect(answer(adviceFor('gardener')).afterwards).toBe(`${BOTH} at once; but the change may break DNS: see below`);
   });
