@@ -16,6 +16,8 @@ export interface HelperPodMetadata {
   /**
    * Annotations, for example for a service mesh.
    *
+   * The pods of backups and trial restores also get `karpenter.sh/do-not-disrupt: 'true'`, unless you set that key.
+   *
    * @default - none
    */
   readonly annotations?: { [key: string]: string };
@@ -30,8 +32,8 @@ export interface HelperPodOptions {
   /**
    * Resource requests and limits for each container that does not set its own.
    *
-   * The containers run one after another, so their requests do not add up. Each resource that you set replaces the
-   * default for that resource.
+   * The containers run one after another, so their requests do not add up, except for the two containers of a copy.
+   * Each resource that you set replaces the default for that resource.
    *
    * @default - requests of 50m CPU and 64Mi memory, no limits
    */
@@ -206,6 +208,19 @@ export interface BackupOptions extends HelperPodOptions {
   readonly serviceAccount?: kplus.IServiceAccount;
 }
 
+/** A PVC that is created with a pod, and deleted with it. */
+export interface ScratchClaim {
+  /** The size of the PVC. */
+  readonly storage: Size;
+
+  /**
+   * Name of the StorageClass.
+   *
+   * @default - the cluster's default StorageClass
+   */
+  readonly storageClassName?: string;
+}
+
 /** Properties of a server that supports backups. */
 export interface BackupProps {
   /**
@@ -243,4 +258,14 @@ export interface BackupProps {
    * @default - see `HelperPodOptions`
    */
   readonly restorePod?: HelperPodOptions;
+
+  /**
+   * A temporary PVC that holds the backup of `restoreFrom` in place of the node's disk.
+   *
+   * Use it if the cluster limits ephemeral storage, as GKE Autopilot does, and remove it together with `restoreFrom`.
+   * `RestoreSource.fromClaim()` needs none. Adding it replaces the pod of a running restore, but restarts no member.
+   *
+   * @default - an `emptyDir`
+   */
+  readonly restoreScratch?: ScratchClaim;
 }

@@ -1,10 +1,10 @@
 import { Duration } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
-import { quantity } from '../../../workload/renderers/claim-template';
+import { withScratchClaim } from './scratch-claim';
 import { compact } from '../../../workload/renderers/json';
 import type * as kube from '../../../workload/renderers/kubernetes';
 import type { BackupOptions } from '../../backup';
-import { defaultClaimLabels, helperLabels } from '../helper-labels';
+import { helperLabels } from '../helper-labels';
 import { NOTES } from '../helper-pod';
 import type { ServerSet } from '../server-set';
 
@@ -60,25 +60,13 @@ export function scratchVolume(set: ServerSet, id: string): kplus.Volume {
   return kplus.Volume.fromEmptyDir(set.scope, id, SCRATCH);
 }
 
-/** Gives the scratch volume of a pod spec a PVC of its own, if the user asks for one. cdk8s-plus has no such volumes. */
+/** Gives the scratch volume of a pod spec a PVC of its own, if the user asks for one. */
 export function withScratchStorage(
   set: ServerSet,
   spec: kube.PodSpec,
   { scratchStorage, storageClassName }: BackupOptions,
 ): kube.PodSpec {
-  if (!scratchStorage) return spec;
-  const resources: kube.ResourceRequirements = { requests: { storage: quantity(scratchStorage.toKibibytes()) } };
-  const labels = compact(defaultClaimLabels(set));
-  const ephemeral: kube.EphemeralVolumeSource = {
-    volumeClaimTemplate: {
-      metadata: labels && { labels },
-      spec: { accessModes: ['ReadWriteOnce'], storageClassName, resources },
-    },
-  };
-  const volumes = spec.volumes?.map((volume): kube.Volume =>
-    volume.name === SCRATCH ? { name: SCRATCH, ephemeral } : volume,
-  );
-  return { ...spec, volumes };
+  return scratchStorage ? withScratchClaim(set, spec, SCRATCH, { storage: scratchStorage, storageClassName }) : spec;
 }
 
 /** Pod affinity to the helper pods with these roles. They share a PVC, which only one node can mount at a time. */

@@ -3,9 +3,11 @@ import { withBucketDownload } from './bucket-steps';
 import { addRecovery, hasRecovery } from './recovery';
 import { recoveryProblems } from './recovery-problems';
 import { type Receipt, addReceipt } from './restore-receipt';
+import { restoreScratchOf, withScratchClaim } from './scratch-claim';
 import { type CopyMethod, copyContainer } from './server-copy';
 import { FETCH_CONTAINER, TRANSFER_PORT, restoreName } from '../../../model/identity/backups';
 import type * as kube from '../../../workload/renderers/kubernetes';
+import type { ScratchClaim } from '../../backup';
 import type { RestoreSource } from '../../restore-source';
 import { BUSYBOX, environment, script } from '../containers';
 import type { Variables } from '../definition';
@@ -39,6 +41,7 @@ export interface RestoreMethod {
 export function addRestore(set: ServerSet, method: RestoreMethod): void {
   const source = withBucketDownload(set, set.props.restoreFrom?._source);
   const receipt = source && addReceipt(set);
+  const scratch = restoreScratchOf(set);
   set.report(...recoveryProblems(set, method.loader !== undefined));
   if (method.loader && hasRecovery(set)) {
     addRecovery(set, method.loader, receipt && { address: transferAddress(set), hash: receipt.sourceHash });
@@ -46,7 +49,7 @@ export function addRestore(set: ServerSet, method: RestoreMethod): void {
     addFetch(set, method, receipt);
   }
   if (!source) return;
-  addDeployment(set, servingTemplate(set, source, method, receipt));
+  addDeployment(set, servingTemplate(set, source, method, receipt, scratch));
   // With a receipt, the pod asks DNS whether a member is ready.
   networkOf(set).addHelper('restore', {
     destinations: destinationsOf(set, source),
@@ -91,6 +94,7 @@ function servingTemplate(
   source: RestoreSource['_source'],
   { copy }: RestoreMethod,
   receipt?: Receipt,
+  scratch?: ScratchClaim,
 ): kube.PodTemplateSpec {
   const volume =
     source.claimName === undefined
@@ -118,13 +122,13 @@ function servingTemplate(
     options: set.props.restorePod,
     field: 'restorePod',
     spec: { terminationGracePeriodSeconds: 1 },
+    finish: (spec) => (scratch ? withScratchClaim(set, spec, volume.name, scratch) : spec),
   });
 }
 
 function addDeployment(set: ServerSet, template: kube.PodTemplateSpec): void {
   const name = restoreName(set.name);
   const matchLabels = helperLabels(set, 'restore');
-  const ports: kube.NetworkPolicyPort[] = [{ port: TRANSFER_PORT }];
   set.addObject(
     'RestorePolicy',
     'networking.k8s.io/v1',
@@ -134,7 +138,7 @@ function addDeployment(set: ServerSet, template: kube.PodTemplateSpec): void {
       spec: {
         podSelector: { matchLabels },
         policyTypes: ['Ingress'],
-        ingress: [{ from: [{ podSelector: { matchLabels: set.workload.matchLabels } }], ports }],
+        ingress: [{ from: [{ podSelector: { matchLabels: set.workload.matchLabels } }], ports: [{ port: TRANSFER_PORT }] }],
       },
     },
   );

@@ -93,6 +93,7 @@ const EDITS: Edits = {
   restoreAttempt: OF_A_JOB,
   restoreFrom: [[POSTGRES, RestoreSource.fromClaim('backups')]],
   restorePod: OF_A_JOB,
+  restoreScratch: OF_A_JOB,
   retention: [[PROMETHEUS, Duration.days(30)]],
   ruleGroups: [[PROMETHEUS, [{ name: 'a', rules: [{ record: 'a', expr: 'up' }] }]]],
   sentinel: [[having(REDIS, { replicas: 3, sentinel: {} }), { downAfter: Duration.seconds(20) }]],
