@@ -68,7 +68,7 @@ describe('the pods of backups and restores', () => {
       .spec.template;
     expect(metadata).toEqual({
       labels: { 'app.kubernetes.io/component': 'backup', 'app.kubernetes.io/part-of': 'cache', 'team': 'shop' },
-      annotations: { 'sidecar.istio.io/nativeSidecar': 'true' },
+      annotations: { 'karpenter.sh/do-not-disrupt': 'true', 'sidecar.istio.io/nativeSidecar': 'true' },
     });
     expect(spec.priorityClassName).toBe('batch');
     expect(resourcesOf(spec)).toEqual({

@@ -217,3 +217,13 @@ slowTest('0.12.0: deletionProtection renders the same policies, StatefulSets and
   deepStrictEqual(released.length, 9);
   deepStrictEqual(current, released);
 });
+slowTest('0.13.0: every Job keeps its name', () => {
+  const namesIn = (renderings: readonly Rendering[]) =>
+    renderings.flatMap(({ objects }) =>
+      objects.filter(({ kind }) => kind === 'Job').map(({ metadata }) => metadata.name),
+    );
+  const programs = programsOf('0.13.0');
+  const released = namesIn(programs.flatMap((program) => releasedRenderings('0.13.0', program)));
+  ok(released.some((name) => name.includes('-backup-bind-')));
+  deepStrictEqual(namesIn(programs.flatMap(renderedNow)), released);
+});

@@ -1,11 +1,16 @@
 import { OVERDUE_ENV } from '../../../src/model/identity/backups';
 import { APP_COMPONENT, BIND_BACKUP_COMPONENT, JOB_OF_LABEL } from '../../../src/model/identity/labels';
 
+const DO_NOT_DISRUPT = 'karpenter.sh/do-not-disrupt';
+
 /** The part of an object that decides its pods; undefined if it has none. */
 function podDefinition({ kind, spec }: any, released: any): unknown {
   // Compare the whole spec, because most other fields of a StatefulSet are immutable.
   if (kind === 'StatefulSet' || kind === 'Pod') return spec;
-  if (kind === 'CronJob') return withoutLaterInputs(withoutScriptNames(spec.jobTemplate.spec.template), released);
+  if (kind === 'CronJob') {
+    const template = withoutLaterInputs(withoutScriptNames(spec.jobTemplate.spec.template), released);
+    return withoutDoNotDisrupt(template, released);
+  }
   // This Job ends at once, and a changed template gives it another name, so nothing restarts.
   if (kind === 'Job' && spec.template.metadata?.labels?.[APP_COMPONENT] === BIND_BACKUP_COMPONENT) return undefined;
   return spec?.template;
@@ -40,6 +45,16 @@ function withoutLaterInputs(template: any, released: any): unknown {
     return step;
   });
   return initContainers ? { ...template, spec: { ...template.spec, initContainers } } : template;
+}
+
+/** Since 0.14.0, backups and trial restores have this annotation. It is ignored only if the released template lacks it. */
+function withoutDoNotDisrupt(template: any, released: any): unknown {
+  const { annotations: { [DO_NOT_DISRUPT]: value, ...others } = {} as any, ...metadata } = template.metadata ?? {};
+  const isBackupOrTrial = ['backup', 'verify'].includes(metadata.labels?.[APP_COMPONENT]);
+  const old = released?.metadata?.annotations;
+  if (!released || !isBackupOrTrial || value !== 'true' || old?.[DO_NOT_DISRUPT] !== undefined) return template;
+  const isOnlyAnnotation = old === undefined && Object.keys(others).length === 0;
+  return { ...template, metadata: isOnlyAnnotation ? metadata : { ...metadata, annotations: others } };
 }
 
 /**

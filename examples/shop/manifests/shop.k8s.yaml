@@ -3577,6 +3577,8 @@ spec:
       backoffLimit: 2
       template:
         metadata:
+          annotations:
+            karpenter.sh/do-not-disrupt: "true"
           labels:
             app.kubernetes.io/component: backup
             app.kubernetes.io/part-of: db
@@ -3847,6 +3849,8 @@ spec:
       backoffLimit: 1
       template:
         metadata:
+          annotations:
+            karpenter.sh/do-not-disrupt: "true"
           labels:
             app.kubernetes.io/component: verify
             app.kubernetes.io/part-of: db

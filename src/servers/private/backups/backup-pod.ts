@@ -1,4 +1,4 @@
-import { Duration } from 'cdk8s';
+import { Duration, Lazy } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { withScratchClaim } from './scratch-claim';
 import { compact } from '../../../workload/renderers/json';
@@ -13,6 +13,9 @@ const DEFAULT_TIMEOUT = Duration.hours(6);
 
 /** The volume with the files that a pod needs only while it runs. */
 const SCRATCH = 'scratch';
+
+/** Karpenter evicts pods to save nodes, and each eviction would use up one of the few attempts of a Job. */
+const DO_NOT_DISRUPT = { 'karpenter.sh/do-not-disrupt': 'true' };
 
 /** The timeout of a backup or a trial restore, rounded up. */
 export function timeoutMinutesOf({ timeout = DEFAULT_TIMEOUT }: BackupOptions): number {
@@ -37,10 +40,16 @@ export function addCronJob(
   const history: Partial<kube.CronJobSpec> | undefined = scratchStorage && { successfulJobsHistoryLimit: 1 };
   const jobTemplate: kube.JobTemplateSpec = {
     metadata: jobMetadata(set, template),
-    spec: { backoffLimit, activeDeadlineSeconds: timeout.toSeconds(), template },
+    spec: { backoffLimit, activeDeadlineSeconds: timeout.toSeconds(), template: undisrupted(template) },
   };
   const spec: kube.CronJobSpec = { schedule, timeZone, suspend, concurrencyPolicy: 'Forbid', ...history, jobTemplate };
   return set.addObject(id, 'batch/v1', 'CronJob', { name }, { spec });
+}
+
+/** A value from the user or the platform wins. The annotations are read at synth, as those of the other helper pods are. */
+function undisrupted({ metadata, spec }: kube.PodTemplateSpec): kube.PodTemplateSpec {
+  const annotations = Lazy.any({ produce: () => ({ ...DO_NOT_DISRUPT, ...metadata?.annotations }) });
+  return { metadata: { ...metadata, annotations }, spec };
 }
 
 /** The default labels and annotations for the Jobs of a CronJob. */
