@@ -53,6 +53,7 @@ export * from './workload/platform-defaults-options';
 export * from './workload/pod-defaults';
 export * from './workload/pod-disruption-budget';
 export * from './workload/projected-volume';
+export * from './workload/service-mesh';
 export * from './workload/service-options';
 export * from './workload/spread';
 export * from './workload/stateful-identity';

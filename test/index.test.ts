@@ -58,6 +58,7 @@ test('the library exports exactly the expected public names', () => {
     'RedisCache',
     'RedisEngine',
     'RestoreSource',
+    'ServiceMesh',
     'Software',
     'Spread',
     'StatefulIdentity',

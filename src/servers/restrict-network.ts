@@ -1,4 +1,5 @@
 import * as kplus from 'cdk8s-plus-28';
+import { ServiceMesh } from '../workload/service-mesh';
 
 /**
  * The addresses that the NetworkPolicies of `StatefulServer.restrictNetwork` cannot derive from the server's props.
@@ -58,4 +59,14 @@ export interface RestrictNetworkOptions {
    * @default - none
    */
   readonly upstreams?: kplus.INetworkPolicyPeer[];
+
+  /**
+   * The service mesh that the pods are in. The policies then also allow the connections that the mesh needs.
+   *
+   * A policy of the mesh must then restrict the ports, because a client can reach all of them through the port of the
+   * mesh.
+   *
+   * @default - none, and the mesh's connections from clients are blocked
+   */
+  readonly mesh?: ServiceMesh;
 }

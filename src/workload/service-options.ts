@@ -1,4 +1,5 @@
 import * as kplus from 'cdk8s-plus-28';
+import { ServiceMesh } from './service-mesh';
 
 /** An IP family of a Service: IPv4 or IPv6. */
 export enum IpFamily {
@@ -417,4 +418,14 @@ export interface PeerNetworkPolicyOptions {
    * @default - none
    */
   readonly upstreams?: kplus.INetworkPolicyPeer[];
+
+  /**
+   * The service mesh that the pods are in. The policy then also allows the connections that the mesh needs.
+   *
+   * A policy of the mesh must then restrict the ports, because a client can reach all of them through the port of the
+   * mesh.
+   *
+   * @default - none, and the mesh's connections from clients are blocked
+   */
+  readonly mesh?: ServiceMesh;
 }

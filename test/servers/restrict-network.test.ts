@@ -119,7 +119,7 @@ describe('restrictNetwork() under a default-deny policy', () => {
     test('allows each pod only its own connections, with backups and a restore from a bucket', () => {
       const result = restricted(name, { ...inBucket(), restoreFrom: RestoreSource.fromBucket(bucketAt()) });
       expect(reachable(result.objects)).toEqual({
-        'db': ['DNS', 'bucket:443', 'db', 'db-restore:8080'],
+        'db': ['DNS', 'bucket:443', 'db', 'db-restore'],
         'db-backup': ['DNS', 'bucket:443', `db:${port}`],
         'db-verify': ['DNS', 'bucket:443'],
         'db-restore': ['DNS', 'bucket:443'],
@@ -134,7 +134,7 @@ describe('restrictNetwork() under a default-deny policy', () => {
         restoreFrom: RestoreSource.fromServer({ host: 'old.example.com', credentials: login }),
       });
       expect(reachable(result.objects)).toEqual({
-        'db': ['DNS', 'db', 'db-restore:8080'],
+        'db': ['DNS', 'db', 'db-restore'],
         'db-backup': ['DNS', `db:${port}`, 'upload'],
         'db-verify': [],
         'db-restore': ['DNS', `source:${port}`],
@@ -148,7 +148,7 @@ describe('restrictNetwork() under a default-deny policy', () => {
     const backup = { schedule: Cron.daily(), bucket: bucketAt() };
     const result = restricted('Etcd', { backup, restoreFrom: RestoreSource.fromClaim('old') });
     expect(reachable(result.objects)).toEqual({
-      'db': ['DNS', 'db', 'db-restore:8080'],
+      'db': ['DNS', 'db', 'db-restore'],
       'db-backup': ['DNS', 'bucket:443', 'db:2379'],
       'db-restore': [],
     });

@@ -13,7 +13,9 @@ import {
   Postgres,
   Redis,
   RestoreSource,
+  ServiceMesh,
   StatefulServer,
+  StatefulWorkload,
   WhenEmpty,
 } from '../../../src';
 import { ServerName, declaredServer } from '../../../test/servers/every-class';
@@ -46,7 +48,7 @@ function withBackups(port: number, metricsPort: number, props: object = {}): Cas
     },
     clientPorts: [port],
     metricsPort,
-    members: ['bucket:443', 'db-restore:8080'],
+    members: ['bucket:443', 'db-restore'],
     helpers: {
       'db-backup': ['bucket:443', ...onMembers(port)],
       'db-verify': ['bucket:443'],
@@ -70,7 +72,7 @@ const CASES: Readonly<Record<Name, Case>> = {
     props: { backup: { schedule: Cron.daily(), bucket }, restoreFrom: RestoreSource.fromBucket(bucket) },
     clientPorts: [2379],
     metricsPort: 2381,
-    members: ['db-restore:8080'],
+    members: ['db-restore'],
     helpers: { 'db-backup': ['bucket:443', ...onMembers(2379)], 'db-restore': ['bucket:443'] },
   },
   'Kafka': { clientPorts: [9092], metricsPort: 9404 },
@@ -97,8 +99,16 @@ function declareServer(chart: Chart, name: Name, props: object): StatefulServer 
   });
 }
 
+interface Variant {
+  readonly mesh?: ServiceMesh;
+  readonly scraperNamespaces?: string[];
+}
+
 /** The namespace `staging` is listed for scrapers, but lacks the label. */
-function restricted(name: Name, scraperNamespaces = ['monitoring', 'staging']): KubernetesObject[] {
+function restricted(
+  name: Name,
+  { mesh, scraperNamespaces = ['monitoring', 'staging'] }: Variant = {},
+): KubernetesObject[] {
   const { props, metricsPort } = CASES[name];
   return render((chart) => {
     const scrapers = [kplus.Namespaces.select(chart, 'scrapers', { names: scraperNamespaces, labels: TRUSTED })];
@@ -117,6 +127,7 @@ function restricted(name: Name, scraperNamespaces = ['monitoring', 'staging']): 
       bucket: [kplus.NetworkPolicyIpBlock.ipv4(chart, 'bucket', `${OUTSIDE.bucket}/32`)],
       restoreSource: [kplus.Namespaces.select(chart, 'source', { names: ['legacy'] })],
       restoreSourcePorts: [SOURCE.targetPort],
+      mesh,
     });
   });
 }
@@ -132,13 +143,48 @@ const DEFAULT_DENY = render((chart) => {
 
 function expectedOf({ clientPorts, metricsPort, members = [], helpers }: Case): Connections {
   const ownPods = { 'db-0': ['db-1', ...members], 'db-1': ['db-0', ...members], ...helpers };
-  const strangers = ['stranger', 'namesake', 'source', 'coredns', 'openshift-dns', 'bucket', 'internet'];
+  const ofCluster = ['coredns', 'openshift-dns', 'identity', 'destination'];
+  const strangers = ['stranger', 'namesake', 'source', ...ofCluster, ...Object.keys(OUTSIDE)];
   return {
     ...Object.fromEntries(Object.entries(ownPods).map(([name, reached]) => [name, [...DNS, ...reached].sort()])),
     ...Object.fromEntries(strangers.map((name) => [name, []])),
     client: onMembers(...clientPorts),
     scraper: metricsPort ? onMembers(metricsPort) : [],
   };
+}
+
+/** What each mesh needs: its port, the connections of each proxy, and the pods that the probes must reach. */
+const MESHES = [
+  {
+    mesh: ServiceMesh.LINKERD,
+    port: 4143,
+    ofProxy: ['identity:8080', 'destination:8086', 'destination:8090'],
+    probes: [],
+  },
+  { mesh: ServiceMesh.ISTIO_AMBIENT, port: 15008, ofProxy: [], probes: ['db-0', 'db-1'] },
+];
+
+/** Every connection to one port of a host also needs the port of the mesh. DNS and all strangers stay as they are. */
+function inMesh(plain: Connections, { port, ofProxy, probes }: (typeof MESHES)[number]): Connections {
+  const tunnelOf = (target: string) => (DNS.includes(target) ? target : target.replace(/:\d+$/, `:${port}`));
+  const connections = Object.entries(plain).map(([host, reached]) => {
+    const all = [...reached, ...reached.map(tunnelOf), ...(host.startsWith('db-') ? ofProxy : [])];
+    return [host, [...new Set(all)].sort()];
+  });
+  return { ...Object.fromEntries(connections), probes };
+}
+
+function workloadWithJob(mesh: ServiceMesh): KubernetesObject[] {
+  return render((chart) => {
+    const workload = new StatefulWorkload(chart, 'db', { replicas: 2, runAs: 1000 });
+    workload.addContainer({ image: 'example.com/db:1.0', ports: [{ name: 'sql', number: 5432 }] });
+    workload.addJob('setup', { command: ['true'] });
+    const client = new kplus.Deployment(chart, 'client', {
+      metadata: { name: 'client' },
+      containers: [{ image: 'example.com/shop:1.0' }],
+    });
+    workload.addNetworkPolicy({ clients: [client], restrictEgress: true, mesh });
+  });
 }
 
 void describe('NetworkPolicies that kube-router enforces', () => {
@@ -168,8 +214,23 @@ void describe('NetworkPolicies that kube-router enforces', () => {
     });
   }
 
+  for (const ofMesh of MESHES) {
+    const { mesh } = ofMesh;
+    for (const name of apps.keys()) {
+      void test(`the pods of ${name} also get the connections of ${mesh} under default deny, and no others`, async () => {
+        const connections = await site.connectionsOf([...restricted(name, { mesh }), ...DEFAULT_DENY]);
+        deepStrictEqual(connections, inMesh(expectedOf(CASES[name]), ofMesh));
+      });
+    }
+
+    void test(`a workload and its Job get the connections of ${mesh} under default deny, and no others`, async () => {
+      const expected = expectedOf({ clientPorts: [5432], helpers: { 'db-job': ['db-0', 'db-1'] } });
+      deepStrictEqual(await site.connectionsOf([...workloadWithJob(mesh), ...DEFAULT_DENY]), inMesh(expected, ofMesh));
+    });
+  }
+
   void test('a scraper with an empty list of namespaces opens the metrics port to nobody', async () => {
-    deepStrictEqual(await site.connectionsOf(restricted('Postgres', [])), {
+    deepStrictEqual(await site.connectionsOf(restricted('Postgres', { scraperNamespaces: [] })), {
       ...expectedOf(CASES.Postgres),
       scraper: [],
     });

@@ -1,17 +1,19 @@
 import { writeFileSync } from 'fs';
 import { Enforcer } from './enforcer';
 import { Network, Port, Target } from './network';
+import { JOB_OF_LABEL } from '../../../src/model/identity/labels';
 import { KubernetesObject } from '../../harness/control-plane/resource-paths';
 import { PrivateFolder } from '../../harness/process/private-folder';
 
 export const NAMESPACE = 'prod';
 export const TRUSTED = { trusted: 'yes' };
-export const OUTSIDE = { bucket: '198.51.100.10', internet: '203.0.113.10' };
+/** In Istio's ambient mode, the probes of the kubelet come from the address of `probes`. */
+export const OUTSIDE = { bucket: '198.51.100.10', internet: '203.0.113.10', probes: '169.254.7.127' };
 /** The Service of the pod `source` leads from one of these ports to the other. */
 export const SOURCE = { port: 7432, targetPort: 6432 };
 
 /** The pods that a server called `db` can have. */
-const OWN_PODS = ['db-0', 'db-1', 'db-backup', 'db-verify', 'db-restore', 'db-databases'];
+const OWN_PODS = ['db-0', 'db-1', 'db-backup', 'db-verify', 'db-restore', 'db-databases', 'db-job'];
 /** The other pods, with their namespaces. Only `monitoring` has the labels `TRUSTED`. */
 const OTHER_PODS: Readonly<Record<string, string>> = {
   'client': NAMESPACE,
@@ -22,7 +24,10 @@ const OTHER_PODS: Readonly<Record<string, string>> = {
   'source': 'legacy',
   'coredns': 'kube-system',
   'openshift-dns': 'openshift-dns',
+  'identity': 'linkerd',
+  'destination': 'linkerd',
 };
+const LINKERD_COMPONENTS = ['identity', 'destination'];
 const PODS = [...OWN_PODS, ...Object.keys(OTHER_PODS)];
 const ADDRESSES: Readonly<Record<string, string>> = {
   ...Object.fromEntries(PODS.map((name, i) => [name, `10.244.1.${i + 1}`])),
@@ -36,6 +41,8 @@ const SERVICES = [
 ];
 /** Tried for every server, besides its declared ports. A Postgres standby listens on 25433 while it is empty. */
 const COMMON_PORTS = [443, 5353, SOURCE.targetPort, 8053, 8080, 25433];
+/** The ports of the meshes' proxies, and of Linkerd's control plane. Plain listeners stand in for these programs. */
+const MESH_PORTS = [4143, 15008, 8086, 8090];
 
 /** For each host, what it reaches: `name` if everything that was tried is open, and otherwise `name:port`. */
 export type Connections = Record<string, string[]>;
@@ -94,14 +101,16 @@ function withBothProtocols(port: number): Port[] {
 function portsToTry(objects: readonly KubernetesObject[]): number[] {
   const containers = objects.flatMap(({ spec }) => spec?.template?.spec.containers ?? []);
   const declared = containers.flatMap(({ ports = [] }) => ports).map(({ containerPort }) => containerPort);
-  return [...new Set([...COMMON_PORTS, ...declared])];
+  return [...new Set([...COMMON_PORTS, ...MESH_PORTS, ...declared])];
 }
 
 function targetsOf(from: string, hosts: readonly string[], ports: readonly number[]): NamedTarget[] {
   const portsOf = (name: string) =>
     ports.map((port): NamedTarget => ({ name, address: ADDRESSES[name], port, protocol: 'TCP' }));
-  // The pods of the CronJobs listen on no port, and have no policy for ingress.
-  const listening = hosts.filter((name) => name !== from && !['db-backup', 'db-verify', 'db-databases'].includes(name));
+  // The pods of Jobs listen on no port, and have no policy for ingress.
+  const listening = hosts.filter(
+    (name) => name !== from && !['db-backup', 'db-verify', 'db-databases', 'db-job'].includes(name),
+  );
   if (!OWN_PODS.includes(from)) return listening.filter((name) => OWN_PODS.includes(name)).flatMap(portsOf);
   const services = SERVICES.flatMap((service): NamedTarget[] =>
     service.port === 53
@@ -117,10 +126,13 @@ function summary(tried: readonly NamedTarget[], reached: readonly NamedTarget[])
 }
 
 function podsOf(objects: readonly KubernetesObject[]): KubernetesObject[] {
-  const labels = new Map<string, Record<string, string>>();
+  const labels = new Map<string, Record<string, string>>(
+    LINKERD_COMPONENTS.map((name) => [name, { 'linkerd.io/control-plane-component': name }]),
+  );
   for (const { kind, metadata, spec } of objects) {
     const template = (spec?.jobTemplate?.spec ?? spec)?.template;
-    const names = kind === 'StatefulSet' ? ['db-0', 'db-1', 'namesake'] : [metadata.name];
+    const ownName = template?.metadata.labels[JOB_OF_LABEL] ? 'db-job' : metadata.name;
+    const names = kind === 'StatefulSet' ? ['db-0', 'db-1', 'namesake'] : [ownName];
     if (template) names.forEach((name) => labels.set(name, template.metadata.labels));
   }
   return PODS.filter((name) => labels.has(name) || name in OTHER_PODS).map((name) => ({

@@ -3,8 +3,10 @@ import { helperLabels } from './helper-labels';
 import type { ServerSet } from './server-set';
 import { egressPolicyName } from '../../model/identity/backups';
 import { PORT_OPTIONS, endpointOf } from '../../model/objects/network/helper-connections';
+import { meshOf, meshProblems } from '../../workload/parts/mesh-option';
 import { policyPeer } from '../../workload/parts/policy-peer';
 import type * as kube from '../../workload/renderers/kubernetes';
+import { controlPlaneEgress, tcpPort, withTunnel } from '../../workload/renderers/mesh-rules';
 import { DNS_EGRESS, OTHER_DNS_EGRESS } from '../../workload/renderers/network-policy';
 import type { DeclarationProblem } from '../../workload/validation/problem';
 import type { Bucket } from '../bucket';
@@ -87,12 +89,12 @@ export class ServerNetwork {
         fix: 'call it once, with all options',
       });
     }
-    const problems = [...optionProblems(options, this.pods)];
+    const problems = [...optionProblems(options, this.pods), ...meshProblems(METHOD, options)];
     if (problems.length > 0) return set.report(...problems);
     this.options = options;
-    const { clients, upstreams } = options;
+    const { clients, upstreams, mesh } = options;
     // The name differs from the default of addNetworkPolicy(), which the user may call as well.
-    set.workload.addNetworkPolicy({ name: `${set.name}-members`, clients, upstreams, restrictEgress: true });
+    set.workload.addNetworkPolicy({ name: `${set.name}-members`, clients, upstreams, mesh, restrictEgress: true });
     for (const pods of this.pods) this.addPolicy(pods, options);
   }
 
@@ -104,11 +106,14 @@ export class ServerNetwork {
 
   private addPolicy(pods: Pods, options: RestrictNetworkOptions): void {
     const { role, labels, serverPorts, destinations = [], resolvesNames } = pods;
+    const mesh = meshOf(options);
     const rules = [
       ...(serverPorts ? [this.serverRule(serverPorts)] : []),
       ...destinations.flatMap((destination) => destinationRules(destination, options)),
-    ];
-    const egress = rules.length > 0 || resolvesNames ? [DNS_EGRESS, ...rules, ...OTHER_DNS_EGRESS] : undefined;
+    ].map((rule) => withTunnel(rule, mesh));
+    const ofProxy = controlPlaneEgress(mesh);
+    const needsDns = rules.length > 0 || ofProxy.length > 0 || resolvesNames;
+    const egress = needsDns ? [DNS_EGRESS, ...rules, ...OTHER_DNS_EGRESS, ...ofProxy] : undefined;
     const spec: kube.NetworkPolicySpec = { podSelector: { matchLabels: labels }, policyTypes: ['Egress'], egress };
     const name = egressPolicyName(`${this.set.name}-${role}`);
     this.set.addObject(`EgressPolicy-${role}`, 'networking.k8s.io/v1', 'NetworkPolicy', { name }, { spec });
@@ -130,10 +135,6 @@ function destinationRules(
   const ports = option === 'upload' ? ownPorts : (options[PORT_OPTIONS[option]] ?? ownPorts);
   // A rule with an empty list of peers would allow every destination.
   return to.length === 0 ? [] : [{ to, ports: ports?.map(tcpPort) }];
-}
-
-function tcpPort(port: number): kube.NetworkPolicyPort {
-  return { port, protocol: 'TCP' };
 }
 
 function* optionProblems(options: RestrictNetworkOptions, pods: readonly Pods[]): Iterable<DeclarationProblem> {

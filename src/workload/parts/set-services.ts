@@ -15,10 +15,12 @@ import {
 } from './exposure';
 import { externalAnnotations, externalProblems, externalSpec } from './external-services';
 import { ignoredPolicyOptions, servicePortProblems } from './ignored-options';
+import { meshOf, meshProblems } from './mesh-option';
 import { policyPeer } from './policy-peer';
 import { POD_NAME_LABEL } from '../../model/identity/labels';
 import { clientServiceName, externalServiceName, jobPolicyName, peerServiceName } from '../../model/identity/names';
 import type * as kube from '../renderers/kubernetes';
+import type { MeshName } from '../renderers/mesh-rules';
 import { jobPolicySpec, networkPolicySpec } from '../renderers/network-policy';
 import { ServicePort, clientServiceSpec, peerServiceSpec } from '../renderers/service';
 import type {
@@ -43,6 +45,7 @@ interface ServicesOwner extends kplus.Workload {
 /** One call of `addNetworkPolicy()`. */
 interface Policy {
   readonly options: PeerNetworkPolicyOptions;
+  readonly mesh?: MeshName;
   readonly object: ApiObject;
   /** The policy that gives the Jobs the same egress. */
   ofJobs?: ApiObject;
@@ -248,6 +251,7 @@ export class SetServices {
     this.declaration.report(
       ...clientGroupProblems(exposure.field, clientGroups),
       ...ignoredPolicyOptions(exposure.field, options),
+      ...meshProblems(exposure.field, options),
     );
     this.exposures.push(
       { ...exposure, list: 'clientPorts', ports: clientPorts },
@@ -256,10 +260,11 @@ export class SetServices {
     this.declaration.expectUnchanged(
       watch(`${exposure.field}.`, options, ['clientGroups', 'clientPorts', 'clients', 'restrictEgress', 'upstreams']),
     );
+    const mesh = meshOf(options);
     const object = this.make(this.freeId('NetworkPolicy'), POLICY_API, 'NetworkPolicy', { name }, () =>
-      this.policySpec(options),
+      this.policySpec(options, mesh),
     );
-    const policy: Policy = { options, object };
+    const policy: Policy = { options, mesh, object };
     this.policies.push(policy);
     this.addJobPolicy(policy);
     return object;
@@ -297,7 +302,7 @@ export class SetServices {
     this.declaration.use.declareClient(name);
   }
 
-  private policySpec(options: PeerNetworkPolicyOptions): kube.NetworkPolicySpec {
+  private policySpec(options: PeerNetworkPolicyOptions, mesh?: MeshName): kube.NetworkPolicySpec {
     const { clients = [], clientPorts, clientGroups = [] } = options;
     const published = this.pod.ports();
     const groups = clientGroups
@@ -317,16 +322,17 @@ export class SetServices {
       jobs: this.jobs,
       upstreams: this.upstreamsOf(options),
       restrictEgress: options.restrictEgress ?? false,
+      mesh,
     });
   }
 
   private addJobPolicy(policy: Policy): void {
-    const { options } = policy;
+    const { options, mesh } = policy;
     const { jobs, owner } = this;
     if (!jobs || !options.restrictEgress) return;
     const name = jobPolicyName(options.name ?? owner.name);
     policy.ofJobs = this.make(this.freeId('JobNetworkPolicy'), POLICY_API, 'NetworkPolicy', { name }, () =>
-      jobPolicySpec(jobs, { selector: owner.matchLabels, upstreams: this.upstreamsOf(options) }),
+      jobPolicySpec(jobs, { selector: owner.matchLabels, upstreams: this.upstreamsOf(options), mesh }),
     );
     for (const earlier of this.policies) this.replaceAtSynth(earlier, policy.ofJobs);
   }

@@ -1,5 +1,6 @@
 import { nonEmpty, withoutUndefined } from './json';
 import type * as kube from './kubernetes';
+import { type MeshName, controlPlaneEgress, probeIngress, withTunnel } from './mesh-rules';
 import { ServicePort } from './service';
 import { DNS_PODS_ON_OTHER_PORTS, DNS_PORT } from '../../model/identity/dns-pods';
 
@@ -22,16 +23,17 @@ export interface NetworkPolicyModel {
   readonly upstreams: readonly kube.NetworkPolicyPeer[];
   /** Whether to block egress, except to the other members, DNS and `upstreams`. */
   readonly restrictEgress: boolean;
+  readonly mesh?: MeshName;
 }
 
-type Egress = Pick<NetworkPolicyModel, 'selector' | 'upstreams'>;
+type Egress = Pick<NetworkPolicyModel, 'selector' | 'upstreams' | 'mesh'>;
 
 /** Allows DNS to any address, because a node-local DNS cache has a host address, which no pod selector matches. */
 export const DNS_EGRESS: kube.NetworkPolicyEgressRule = { ports: dnsPorts(DNS_PORT) };
 
 /**
- * A policy sees the port of the DNS pods, not that of their Service. These rules come last in a policy, because
- * users' JSON patches refer to the other rules by their positions.
+ * A policy sees the port of the DNS pods, not that of their Service. These rules and those of a mesh come last in a
+ * policy, because users' JSON patches refer to the other rules by their positions.
  */
 export const OTHER_DNS_EGRESS: readonly kube.NetworkPolicyEgressRule[] = Object.values(DNS_PODS_ON_OTHER_PORTS).map(
   ({ namespace, port }) => ({ to: [{ namespaceSelector: namespaceNamed(namespace) }], ports: dnsPorts(port) }),
@@ -80,13 +82,15 @@ function ingressRules(model: NetworkPolicyModel, self: kube.NetworkPolicyPeer): 
     if (from?.length !== 0) rules.push({ from, ports: ports.map(policyPort) });
   }
   if (model.jobs) rules.push({ from: [{ podSelector: { matchLabels: model.jobs } }] });
-  return rules.map(withoutUndefined);
+  // Traffic from outside does not pass through the mesh, and the mesh's port would open all other ports to everyone.
+  const inMesh = rules.map((rule) => (rule.from ? withTunnel(rule, model.mesh) : rule));
+  return [...inMesh, ...probeIngress(model.mesh)].map(withoutUndefined);
 }
 
 function egressRules(model: Egress, self: kube.NetworkPolicyPeer): kube.NetworkPolicyEgressRule[] {
   const rules: kube.NetworkPolicyEgressRule[] = [{ to: [self] }, DNS_EGRESS];
   if (model.upstreams.length > 0) rules.push({ to: model.upstreams });
-  return [...rules, ...OTHER_DNS_EGRESS];
+  return [...rules, ...OTHER_DNS_EGRESS, ...controlPlaneEgress(model.mesh)];
 }
 
 function policyPort(port: ServicePort): kube.NetworkPolicyPort {

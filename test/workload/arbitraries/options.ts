@@ -180,6 +180,7 @@ export function optionValues(scope: Construct): Values {
       clientGroups: [[{ clients: [network], ports: ['admin'] }]],
       clientPorts: [['sql']],
       clients: [[network]],
+      mesh: [lib.ServiceMesh.ISTIO_AMBIENT],
       name: ['more'],
       restrictEgress: [true],
       upstreams: [[network]],

@@ -138,7 +138,8 @@ function addDeployment(set: ServerSet, template: kube.PodTemplateSpec): void {
       spec: {
         podSelector: { matchLabels },
         policyTypes: ['Ingress'],
-        ingress: [{ from: [{ podSelector: { matchLabels: set.workload.matchLabels } }], ports: [{ port: TRANSFER_PORT }] }],
+        // The rule has no port, because a service mesh sends the download to a port of its own.
+        ingress: [{ from: [{ podSelector: { matchLabels: set.workload.matchLabels } }] }],
       },
     },
   );
