@@ -5,6 +5,10 @@ import { changesOfBudget, changesOfClaim, changesOfService, NeighbourChange } fr
 import { changesOfSet, isQuorum, restartsOf, setRemoved, setRenamed } from '../../src/diff/set-changes';
 import { batchSize } from '../../src/model/objects/disruption/update-order';
 
+const MARK_DEFAULT =
+  'if a PVC is Pending because the cluster has no default StorageClass, mark a class with the annotation ' +
+  'storageclass.kubernetes.io/is-default-class: "true", and the waiting PVC gets that class';
+
 describe('changes to Services, PodDisruptionBudgets and PVCs', () => {
   const set = filledIn({
     apiVersion: 'apps/v1',
@@ -98,7 +102,8 @@ describe('changes to Services, PodDisruptionBudgets and PVCs', () => {
           ruleId: 'diff-claim',
           message:
             'leave out storageClassName, or check that the PVC in the cluster has this class or none; if it was created with another ' +
-            'default StorageClass, the API server rejects the PVC, and a forced sync by Flux or Argo CD would delete it with its data',
+            'default StorageClass, the API server rejects the PVC, and a forced sync by Flux or Argo CD would delete it with its data; ' +
+            MARK_DEFAULT,
         },
       ]);
     },
@@ -329,6 +334,14 @@ describe('changes to a StatefulSet', () => {
     changesOfSet(change(old, next, minor)).map(({ effect, ruleId }) => `${effect} ${ruleId}`);
   const said = (next: object, minor = 36, old = set(), dropsReplicas = false) =>
     changesOfSet(change(old, next, minor, dropsReplicas)).map(({ message }) => message);
+
+  test('the fix of a rejected StorageClass names a default class only if the template had none', () => {
+    const withClass = (storageClassName: string) =>
+      set({ volumeClaimTemplates: [claim('data', { storageClassName })] });
+    const fixes = (old: object) => changesOfSet(change(old, withClass('fast'), 36)).map(({ fix }) => fix);
+    expect(fixes(set())).toEqual([`keep the old value; ${MARK_DEFAULT}`]);
+    expect(fixes(withClass('slow'))).toEqual(['keep the old value']);
+  });
 
   test('a change to an immutable field is rejected on 1.28, 1.36 and 1.37', () => {
     for (const minor of [28, 36, 37]) {

@@ -9,7 +9,7 @@ import {
   RESTORE_RECEIPT_COMPONENT,
 } from '../../model/identity/labels';
 import { HELM_CONDITION, hasKeepPolicy, keepCommand } from '../../model/objects/helm-policy';
-import { CLASS_ANNOTATION, storageClassOf } from '../../model/objects/storage/storage-class';
+import { CLASS_ANNOTATION, MARK_DEFAULT_CLASS, storageClassOf } from '../../model/objects/storage/storage-class';
 import { type Json, map } from '../../model/values/json';
 import { manualPage } from '../../text/manual';
 import { type FieldChange, type Classification, hazard, inPlace, none, rejected } from '../engine/change';
@@ -20,7 +20,7 @@ import { isLive } from '../engine/kept';
 /** The cluster gives its default class to a PVC that names none, and the manifests do not tell which class that is. */
 const NAMES_CLASS =
   'leave out storageClassName, or check that the PVC in the cluster has this class or none; ' +
-  `if it was created with another default StorageClass, ${REFUSED}`;
+  `if it was created with another default StorageClass, ${REFUSED}; ${MARK_DEFAULT_CLASS}`;
 
 /** The cluster writes `volumeName` when it binds a PVC, and the manifests do not tell which volume it chose. */
 const NAMES_VOLUME =

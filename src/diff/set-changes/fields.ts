@@ -1,5 +1,5 @@
 import { claimTemplateRule, withRenamedClaimTemplates } from './claim-templates';
-import { fixOfDefault, fixOfRejected } from './rejected-fields';
+import { fixOfAddedClass, fixOfDefault, fixOfRejected } from './rejected-fields';
 import { deletesClaimsWithSet } from './removal';
 import { deleteMayStay, judgeOrdinals, judgeReplicas } from './replicas';
 import { judgeTemplate, judgeUpdateStrategy } from './rollout';
@@ -54,7 +54,8 @@ function judgeRefusal(
       refused.get(field)!,
       mayBeOfDefaults ? fixOfDefault(difference.path) : undefined,
     );
-    return deletesClaimsWithSet(old) ? { ...refusal, fix: `${DO_NOT_RECREATE}; ${refusal.fix}` } : refusal;
+    const fixes = [deletesClaimsWithSet(old) && DO_NOT_RECREATE, refusal.fix, fixOfAddedClass(difference)];
+    return { ...refusal, fix: fixes.filter(Boolean).join('; ') };
   }
   const isPodLabel = field === 'template' && rest[0] === 'metadata' && rest[1] === 'labels';
   const mismatch = isPodLabel ? selectorMismatch(next.spec) : undefined;

@@ -1,5 +1,7 @@
+import { MARK_DEFAULT_CLASS } from '../../model/objects/storage/storage-class';
 import type { FieldPath } from '../../model/values/json';
 import { manualPage } from '../../text/manual';
+import type { Difference } from '../engine/differences';
 
 const PAGE = manualPage('guides/changes.md');
 
@@ -33,4 +35,10 @@ export function fixOfRejected(ruleId: string): string {
 export function fixOfDefault([, list, , , field]: FieldPath): string | undefined {
   const option = list === 'volumeClaimTemplates' ? DEFAULT_OF_FIELD.get(field) : undefined;
   return option && `if PlatformDefaults sets it, call remove('${option}') in a scope around this server`;
+}
+
+/** A class is often added because the PVCs are Pending. They would not get it, even from a recreated StatefulSet. */
+export function fixOfAddedClass({ path: [, list, , , field], from }: Difference): string | undefined {
+  const addsClass = list === 'volumeClaimTemplates' && field === 'storageClassName' && from === undefined;
+  return addsClass ? MARK_DEFAULT_CLASS : undefined;
 }

@@ -17,6 +17,7 @@ import { pvcNameCollision } from './pvc-name-collision';
 import { pvcPreexisting } from './pvc-preexisting';
 import { pvcWhenDeletedDelete } from './pvc-when-deleted-delete';
 import { pvcWhenScaledDelete } from './pvc-when-scaled-delete';
+import { serverStorageClass } from './server-storage-class';
 import { sharedClaimInTemplate } from './shared-claim-in-template';
 import { statefulWithoutStorage } from './stateful-without-storage';
 import { storageClassBindingMode } from './storage-class-binding-mode';
@@ -88,6 +89,7 @@ export const STORAGE_RULES: readonly Rule[] = [
   blockModeDevice,
   volumeDeviceValid,
   storageClassBindingMode,
+  serverStorageClass,
   fsGroupSet,
   fsGroupKeepsPrivate,
   pvcRetentionValues,
