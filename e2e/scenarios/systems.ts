@@ -24,6 +24,7 @@ import { giteaOnMariaDb } from './gitea/on-mariadb';
 import { giteaOrdinaryYear } from './gitea/ordinary-year';
 import { glusterVolume } from './glusterfs/volume';
 import { IDLE_COST } from './idle/idle-cost';
+import { managedApp } from './managed-app';
 import { mariaDbOlderData } from './mariadb/older-data';
 import { memcachedCache } from './memcached/cache';
 import { mongoDbReplicaSet } from './mongodb/replica-set';
@@ -115,6 +116,7 @@ export const SYSTEMS: readonly Scenario[] = [
   ...OVERLAPS,
   ...COPYING,
   firstApp,
+  managedApp,
   readmeApp,
   firstWorkloadGuide,
   containerGuide,
