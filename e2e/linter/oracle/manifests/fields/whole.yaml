@@ -142,6 +142,7 @@ spec:
         - name: logs
           image: registry.k8s.io/pause:3.9
           restartPolicy: Always
+          env: [{ name: PASSWORD, valueFrom: { secretKeyRef: { name: db, key: password } } }]
           securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ALL] } }
       containers:
         - name: db
