@@ -37,8 +37,9 @@ export const memberSettingShared: Rule = {
       const software = set.all.serverIn(holder.container)?.software;
       for (const own of software?.own ?? []) {
         const fault = faultOf(containerConfig(set, holder), own);
-        if (fault)
+        if (fault) {
           report({ set, failsStart: false, severity: fault.isWarning ? 'warning' : 'error', ...fault.problem });
+        }
       }
     }
   },

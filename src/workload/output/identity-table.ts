@@ -110,8 +110,9 @@ function startOrder(set: SetView): string {
 function updateOrder(set: SetView): string {
   const type = strategyOf(set.spec);
   if (type === 'OnDelete') return 'when a pod is deleted';
-  if (type === 'Recreate' && set.replicas > 1)
+  if (type === 'Recreate' && set.replicas > 1) {
     return `all stop at once; when the last is gone, start ${startOrder(set)}`;
+  }
   return order(updatedOrdinals(set), false, '', 'each when the one before is ready');
 }
 

@@ -1,11 +1,10 @@
 import { compact, nonEmpty, withoutUndefined } from './json';
 import type * as kube from './kubernetes';
 import { partitionOffset } from '../../model/identity/ordinals';
-import type { UpdateStrategy } from '../../model/objects/disruption/update-order';
 
 export interface UpdateModel {
   /** The default is a rolling update. */
-  readonly type?: Exclude<UpdateStrategy, 'RollingUpdate'>;
+  readonly type?: 'OnDelete' | 'Recreate';
   /** The ordinal from which pods are updated. */
   readonly fromOrdinal?: number;
   /** Some Kubernetes versions need a feature gate for this field. See `RollingUpdateOptions`. */
