@@ -205,7 +205,7 @@ describe('ManifestAssertions', () => {
     expect(changed('db:1.2.3', 'db:1.2.4')).not.toThrow();
     expect(changed('serviceName: db', 'serviceName: x')).toThrow(
       new Error(
-        'the manifests have 1 change to review before applying:\n  rejected diff-service-name: StatefulSet prod/db spec.serviceName: the API server rejects the whole StatefulSet: spec.serviceName: Invalid value: "x": field is immutable\n    keep the old serviceName and its Service, and add a second Service if clients need the new name\n' +
+        'the manifests have 1 change to review before applying:\n  rejected diff-service-name: StatefulSet prod/db spec.serviceName: the API server rejects the whole StatefulSet: spec.serviceName: Invalid value: null: field is immutable\n    keep the old serviceName and its Service, and add a second Service if clients need the new name\n' +
           '    if kubectl get shows that the cluster already has the new value, add the annotation accept.cdk8s-stateful.dev/diff-service-name-3ea04520: "<reason>"',
       ),
     );

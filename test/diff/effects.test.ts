@@ -216,6 +216,12 @@ describe("the API server's errors for a StatefulSet update", () => {
     );
   });
 
+  test('from 1.38 on, the message for an immutable field has no value', () => {
+    expect([...refusals({ serviceName: 'db' }, { serviceName: 'other' }, 38).values()]).toEqual([
+      'spec.serviceName: Invalid value: null: field is immutable',
+    ]);
+  });
+
   test('from 1.37 on, each immutable field has its own message', () => {
     expect([...refusals(old, { ...old, serviceName: 'x', volumeClaimTemplates: [{}] }, 37)]).toEqual([
       ['serviceName', 'spec.serviceName: Invalid value: "x": field is immutable'],

@@ -9,6 +9,8 @@ const IMMUTABLE = ['serviceName', 'podManagementPolicy', 'selector', 'volumeClai
 const LIMIT_MUTABLE = 33;
 /** The first minor version in which the API server has a separate message for each immutable field. */
 const BY_FIELD = 37;
+/** The first minor version whose message has `null` in place of the value. */
+const WITHOUT_VALUE = 38;
 
 /**
  * The API server's error message for each changed immutable field of a StatefulSet's spec, by field name. Long values
@@ -19,7 +21,12 @@ const BY_FIELD = 37;
 export function refusals(old: Json, next: Json, minor: number): ReadonlyMap<string, string> {
   const fields = minor < LIMIT_MUTABLE ? [...IMMUTABLE, 'revisionHistoryLimit'] : IMMUTABLE;
   const changed = fields.filter((field) => !isSame(old[field], next[field]));
-  return new Map(changed.map((field) => [field, minor < BY_FIELD ? ofSpec(minor) : ofField(field, next[field])]));
+  return new Map(
+    changed.map((field) => [
+      field,
+      minor < BY_FIELD ? ofSpec(minor) : ofField(field, minor < WITHOUT_VALUE ? next[field] : null),
+    ]),
+  );
 }
 
 function ofSpec(minor: number): string {
@@ -28,7 +35,8 @@ function ofSpec(minor: number): string {
 }
 
 function ofField(field: string, value: Json = ''): string {
-  return `spec.${field}: Invalid value: ${typeof value === 'string' ? JSON.stringify(value) : '…'}: field is immutable`;
+  const isShort = typeof value === 'string' || value === null;
+  return `spec.${field}: Invalid value: ${isShort ? JSON.stringify(value) : '…'}: field is immutable`;
 }
 
 /**
