@@ -56,12 +56,16 @@ export async function expectHelmCharts(app: string): Promise<void> {
   const rendered = await succeed(app, helm('template'), MINUTE);
   expect(rendered.includes(`summary: "${SUMMARY}"`), 'Prometheus does not get the template', rendered);
 
-  console.log('the PVC and the ConfigMap of CoreDNS have a guard, which passes without a cluster');
+  console.log('the StatefulSet, the PVC and the ConfigMap of CoreDNS have a guard, which passes without a cluster');
   const guarded = parseAllDocuments(rendered)
     .map((document) => document.toJS())
     .filter(({ metadata }) => metadata.annotations?.['cdk8s-stateful.dev/helm-guard'] === 'checked');
   const kinds = [...new Set(guarded.map(({ kind }) => kind))].sort();
-  expect(isDeepStrictEqual(kinds, ['ConfigMap', 'PersistentVolumeClaim']), 'the guards are wrong', rendered);
+  expect(
+    isDeepStrictEqual(kinds, ['ConfigMap', 'PersistentVolumeClaim', 'StatefulSet']),
+    'the guards are wrong',
+    rendered,
+  );
   await succeed(app, ['env', 'CDK8S_OUTDIR=dist/templates', 'npx', 'cdk8s-stateful', 'check', '--synth'], MINUTE);
 
   console.log('Helm changes nothing in the objects of any server class, except the templates of the alerts');

@@ -51,6 +51,7 @@ import {
   PodFileOptions,
   StatefulWorkloadProps,
 } from './stateful-workload-props';
+import { guardInHelmChart } from './synth/helm-chart';
 import { declaredEntries, plain } from './synth/plain';
 import { ObjectFactory, PlainObject } from './synth/plain-object';
 import { Registry } from './synth/registry';
@@ -205,6 +206,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
     this.statefulSet = this.object('StatefulSet', 'apps/v1', 'StatefulSet', { ...props.metadata, name }, () =>
       this.spec(),
     );
+    guardInHelmChart(this.statefulSet);
     this.apiObject = this.statefulSet;
     this.node.defaultChild = this.statefulSet;
     this.declaration = new Declaration(this, props, this.settings, this.members, () => this.registry.changed());

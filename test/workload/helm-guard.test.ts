@@ -27,10 +27,10 @@ function guardOfRestored(namespace: string | undefined, ...patches: JsonPatch[])
 }
 
 describe('the guard in a Helm chart', () => {
-  test("is on the members' PVCs, and changes no other line", () => {
+  test("is on the members' PVCs and the StatefulSet, and changes no other line", () => {
     const chart = grownPostgres(helmApp());
     const guarded = Object.values(rendered(chart)).filter(guardOf);
-    expect(guarded.map(({ metadata }) => metadata.name)).toEqual(['data-db-0', 'data-db-1']);
+    expect(guarded.map(({ metadata }) => metadata.name)).toEqual(['data-db-0', 'data-db-1', 'db']);
     expect(yaml(chart).replace(/^.*helm-guard: checked\{\{.*\n/gm, '')).toBe(yaml(grownPostgres(new App())));
   });
 
@@ -55,6 +55,14 @@ describe('the guard in a Helm chart', () => {
 
   test('is left out if a JSON patch removes the resource policy', () => {
     expect(guardOfRestored('prod', JsonPatch.remove('/metadata/annotations/helm.sh~1resource-policy'))).toBeUndefined();
+  });
+
+  test('looks up the StatefulSet of any workload, and compares its release with the one that is installed', () => {
+    const { workload } = db({}, new Chart(helmApp(), 'shop', { namespace: 'prod' }));
+    workload.statefulSet.addJsonPatch(JsonPatch.replace('/metadata/name', 'orders'));
+    const guard = guardOf(workload.statefulSet.toJson());
+    expect(guard).toContain('checked{{ with lookup `apps/v1` `StatefulSet` `prod` `orders` }}');
+    expect(guard).toContain('if and $owner (or (ne $owner $.Release.Name) (ne $ownerNamespace $.Release.Namespace))');
   });
 
   test('causes no finding', () => {

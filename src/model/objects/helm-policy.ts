@@ -6,7 +6,7 @@ import { shellPath } from '../identity/shell-word';
 import type { Json } from '../values/json';
 
 export const HELM_POLICY_ANNOTATION = 'helm.sh/resource-policy';
-/** In a Helm chart, this annotation holds the template that checks the resource policy of the live object. */
+/** In a Helm chart, this annotation holds the template that checks the resource policy or the release of the live object. */
 export const HELM_GUARD_ANNOTATION = 'cdk8s-stateful.dev/helm-guard';
 
 /** What a report may say about an object if it has not seen the annotations in the cluster. */

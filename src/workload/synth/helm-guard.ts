@@ -7,33 +7,76 @@ import {
 import type { Json } from '../../model/values/json';
 import { manualPage } from '../../text/manual';
 
+const RELEASE_NAME = 'meta.helm.sh/release-name';
+const RELEASE_NAMESPACE = 'meta.helm.sh/release-namespace';
+
 /**
- * Adds a Helm template to a PVC or ConfigMap. It fails if the object exists in the cluster without the resource policy
- * `keep`. Helm renders before it records a revision, so there is then nothing whose rollback could delete the object.
+ * Adds a Helm template that looks the object up in the cluster, and fails if the release could later delete it by
+ * mistake. Helm renders before it records a revision, so there is then nothing to roll back or to uninstall.
  */
 export function withHelmGuard(manifest: Json): Json {
+  const isSet = manifest.kind === 'StatefulSet';
   // A user who has patched the policy away wants Helm to delete the object.
-  if (!hasKeepPolicy(manifest)) return manifest;
-  const annotations = { ...manifest.metadata.annotations, [HELM_GUARD_ANNOTATION]: guardOf(manifest) };
+  if (!isSet && !hasKeepPolicy(manifest)) return manifest;
+  const guard = guardOf(manifest, isSet ? failIfOfOtherRelease() : failIfNotKept(manifest.kind));
+  const annotations = { ...manifest.metadata.annotations, [HELM_GUARD_ANNOTATION]: guard };
   return { ...manifest, metadata: { ...manifest.metadata, annotations } };
 }
 
-/** The template renders as `checked`, with or without a cluster, so that no tool sees a difference. */
-function guardOf({ kind, metadata: { name, namespace } }: Json): string {
+/**
+ * The template renders as `checked`, with or without a cluster, so that no tool sees a difference.
+ *
+ * @param checks the actions that run if the object exists, with the live object as their dot
+ */
+function guardOf({ apiVersion, kind, metadata: { name, namespace } }: Json, checks: readonly string[]): string {
   const inNamespace = namespace ? stringOf(namespace) : '$.Release.Namespace';
-  const livePolicy = `dig ${['metadata', 'annotations', HELM_POLICY_ANNOTATION, ''].map(stringOf).join(' ')} .`;
-  const message =
-    `${kind} %s exists without the annotation that makes Helm keep it, so a rollback could delete it. ` +
-    `Run '${keepCommandFor(kind, '%s', '%s')}' and try again. See ${manualPage('reference/helm.md')}`;
   const actions = [
-    `with lookup \`v1\` ${stringOf(kind)} ${inNamespace} ${stringOf(name)}`,
-    `if ne \`keep\` (${livePolicy})`,
-    ...(kind === 'PersistentVolumeClaim' ? NAMES_OF_ALL_MEMBERS : ['$names := list .metadata.name']),
-    `fail (printf ${stringOf(message)} .metadata.name .metadata.namespace (join \` \` $names))`,
-    'end',
+    `with lookup ${stringOf(apiVersion)} ${stringOf(kind)} ${inNamespace} ${stringOf(name)}`,
+    ...checks,
     'end',
   ];
   return `checked${actions.map((action) => `{{ ${action} }}`).join('')}`;
+}
+
+/** For a PVC or a ConfigMap, which a rollback deletes unless the live object has the resource policy `keep`. */
+function failIfNotKept(kind: string): string[] {
+  const message =
+    `${kind} %s exists without the annotation that makes Helm keep it, so a rollback could delete it. ` +
+    `Run '${keepCommandFor(kind, '%s', '%s')}' and try again. See ${manualPage('reference/helm.md')}`;
+  return [
+    `if ne \`keep\` ${liveAnnotation(HELM_POLICY_ANNOTATION)}`,
+    ...(kind === 'PersistentVolumeClaim' ? NAMES_OF_ALL_MEMBERS : ['$names := list .metadata.name']),
+    `fail (printf ${stringOf(message)} .metadata.name .metadata.namespace (join \` \` $names))`,
+    'end',
+  ];
+}
+
+/**
+ * For a StatefulSet. Our objects name their namespace, so a second release of a chart renders those of the first, and
+ * Flux lets it take them over by default. A StatefulSet without a release passes, so that it can be adopted.
+ */
+function failIfOfOtherRelease(): string[] {
+  const values = '.metadata.name .metadata.namespace $owner $ownerNamespace $.Release.Name $.Release.Namespace';
+  // The records of the old release must go, because `helm uninstall` deletes what they list, whoever owns it by then.
+  const forgetOldRelease = 'kubectl -n %[4]s delete secret -l owner=helm,name=%[3]s';
+  const changeOwner = `kubectl -n %[2]s annotate --overwrite statefulset %[1]s ${RELEASE_NAME}=%[5]s ${RELEASE_NAMESPACE}=%[6]s`;
+  const message =
+    'StatefulSet %[2]s/%[1]s belongs to the Helm release %[4]s/%[3]s, so uninstalling the release %[6]s/%[5]s could delete it. ' +
+    'For a second environment, synthesize a chart with another namespace. ' +
+    `To replace the old release on purpose, first read ${manualPage('reference/helm.md#move-a-statefulset-to-another-release')}. ` +
+    `Then run '${forgetOldRelease}' and '${changeOwner}'`;
+  return [
+    `$owner := ${liveAnnotation(RELEASE_NAME)}`,
+    `$ownerNamespace := ${liveAnnotation(RELEASE_NAMESPACE)} | default $.Release.Namespace`,
+    'if and $owner (or (ne $owner $.Release.Name) (ne $ownerNamespace $.Release.Namespace))',
+    `fail (printf ${stringOf(message)} ${values})`,
+    'end',
+  ];
+}
+
+/** An expression for an annotation of the live object, which is empty if the object lacks it. */
+function liveAnnotation(key: string): string {
+  return `(dig ${['metadata', 'annotations', key, ''].map(stringOf).join(' ')} .)`;
 }
 
 /** Helm stops at the first guard that fails, so the command covers all PVCs whose names differ only in the ordinal. */

@@ -2,7 +2,8 @@
 import { deepStrictEqual, match } from 'assert';
 import { Chart, Size } from 'cdk8s';
 import type { Mishap } from './mishaps';
-import { BACKUPS, Declare, NOTHING, corefilePatch, postgres } from './safeguards';
+import { OTHER_RELEASES } from './other-releases';
+import { BACKUPS, DELETES_CLAIMS, Declare, NOTHING, corefilePatch, postgres } from './safeguards';
 import type { Trial } from './trial';
 import { WAITING_CLASS } from '../apps';
 
@@ -16,12 +17,8 @@ async function growAsInGuide(trial: Trial): Promise<void> {
   deepStrictEqual(sizes, ['8Gi', '8Gi']);
 }
 
-/** Deleting this StatefulSet deletes its PVCs. */
-const ADOPTED: Declare = (chart, library) =>
-  postgres(chart, library, { workload: { claimRetention: { whenDeleted: library.ClaimRetention.DELETE } } });
-
 async function applyWithKubectl(trial: Trial): Promise<void> {
-  trial.helm.synth(trial.program(ADOPTED));
+  trial.helm.synth(trial.program(DELETES_CLAIMS));
   await trial.helm.shell.succeed('kubectl apply -f dist/templates');
   await trial.remember();
 }
@@ -120,8 +117,8 @@ const CASES: ReadonlyArray<Omit<Mishap, 'under'>> = [
       await trial.deploy(NOTHING);
       await applyWithKubectl(trial);
       await trial.helm.runPage(PAGE, 'keep-adopted');
-      await trial.fail(ADOPTED, 'at the start');
-      deepStrictEqual(await trial.pipeline.attempt(trial.program(ADOPTED)), undefined);
+      await trial.fail(DELETES_CLAIMS, 'at the start');
+      deepStrictEqual(await trial.pipeline.attempt(trial.program(DELETES_CLAIMS)), undefined);
       await trial.untilUnchanged(() => trial.pipeline.rollBack());
     },
   },
@@ -134,9 +131,12 @@ const CASES: ReadonlyArray<Omit<Mishap, 'under'>> = [
       await applyWithKubectl(trial);
       await trial.helm.runPage(PAGE, 'keep-adopted');
       trial.helm.flags.push(trial.helm.automaticRollback);
-      await trial.fail(ADOPTED, 'at the start');
+      await trial.fail(DELETES_CLAIMS, 'at the start');
     },
   },
 ];
 
-export const HELM_ADVICE: readonly Mishap[] = CASES.map((each) => ({ ...each, under: ['helm'] }));
+export const HELM_ADVICE: readonly Mishap[] = [...CASES, ...OTHER_RELEASES].map((each) => ({
+  ...each,
+  under: ['helm'],
+}));

@@ -46,6 +46,10 @@ export function postgres(
   });
 }
 
+/** Deleting this StatefulSet deletes its PVCs. */
+export const DELETES_CLAIMS: Declare = (chart, library) =>
+  postgres(chart, library, { workload: { claimRetention: { whenDeleted: library.ClaimRetention.DELETE } } });
+
 /** The app declares this namespace itself. It is not that of the app, in which Helm keeps its records. */
 export function protectedNamespace(namespace: string): string {
   return `${namespace}-data`;
