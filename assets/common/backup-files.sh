@@ -4,14 +4,22 @@ set -eu
 . /scripts/flush.sh
 cd "$(dirname "$BACKUP_FILE")"
 
+# A server whose dump runs without a shell has its own script for what wait-for-login.sh does in a copy of the namespace.
+check_backup() {
+  [ ! -e /scripts/check-backup.sh ] || /scripts/check-backup.sh
+}
+
 # Removes the incomplete files of failed runs, which would otherwise fill the disk.
 clean() {
   rm -rf .incomplete-*
+  check_backup
 }
 
 # commit SERVER EXTENSION: a backup gets its name only when all of it is on the disk. The name has the time at which the dump began, so that
 # a dump from before a rollback never counts as newer than the rollback. The dump of etcd has no shell with which to record that time.
 commit() {
+  # A pod that has a bucket and no PVC does not run the step clean.
+  check_backup
   if [ ! -s "$BACKUP_FILE" ]; then
     echo "The backup is empty or missing." >&2
     exit 1

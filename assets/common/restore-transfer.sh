@@ -30,6 +30,8 @@ fetch() {
   . /scripts/volume-lock.sh
   lock_volume "$(dirname "$file")"
   [ ! -e "$unless" ] || return 0
+  . /scripts/namespace-guard.sh
+  wait_in_copy "${address%:*}" "This member has an empty disk, and waits, because the data of restoreFrom is served in the original namespace."
   until wget -q -O "$file.incomplete" "http://$address/$token"; do
     echo "Waiting for the backup: see the log of the Deployment ${address%%.*}."
     sleep 2

@@ -2,6 +2,7 @@
 # How the pods of backups and of addDatabase() wait for their server. The login.sh that sources this file defines:
 #   try_login HOST  fails, and prints the reason, unless the server accepts the administrator and can be backed up
 #   WRONG_PASSWORD  an extended regular expression for the reason that the client gives if the server refuses the password
+. /scripts/namespace-guard.sh
 
 # A drain can take several minutes, because the server has to stop, and its volume has to be attached to another node.
 BACKUP_WAIT_MINUTES=10
@@ -21,6 +22,7 @@ node_modules/cdk8s-stateful/docs/guides/passwords.md#if-the-secret-has-already-c
 
 # wait_for_login HOST [MINUTES]: without MINUTES, the wait has no time limit.
 wait_for_login() {
+  refuse_job_in_copy "$1"
   deadline=${2:+$(($(date +%s) + $2 * 60))}
   until refusal=$(try_login "$1" 2>&1); do
     refusal=${refusal:-It does not answer.}

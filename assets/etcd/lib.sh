@@ -30,6 +30,12 @@ url() {
   echo "$SCHEME://$1.$DOMAIN:$2"
 }
 
+# Prints the host to which etcdctl connects in this pod. An overlay may have corrected it, and left DOMAIN as it was.
+endpoint_host() {
+  endpoint=${ETCDCTL_ENDPOINTS#*://}
+  echo "${endpoint%%:*}"
+}
+
 others() {
   grep -vxF "$POD_NAME" /scripts/members || true
 }

@@ -3,10 +3,12 @@
 # `member.sh join` has added it to the list of members.
 set -eu
 . /scripts/lib.sh
+. /scripts/namespace-guard.sh
 . /scripts/volume-lock.sh
 trap 'exit 1' TERM
 BACKUP=$CLAIM/restore.db
 AUTHORITY=/etc/tls/ca.crt
+URL_IN_OWN_NAMESPACE=$SCHEME://$POD_NAME.${DOMAIN%%.*}:2379
 
 publish() {
   folder=$RUN/public/$DOMAIN/$POD_NAME
@@ -187,6 +189,22 @@ stop_answering_probes() {
   probes=
 }
 
+# Tells check-backup.sh that this member is in a copy of the namespace. Call it after is_elsewhere has succeeded.
+publish_copy() {
+  # shellcheck disable=SC2154 # is_elsewhere sets it.
+  notice=$RUN/public/copy-in-$own_namespace
+  explain_copy "$DOMAIN" "This Job fails, because it would back up the original server. Delete the Jobs and CronJobs of the copy." > "$notice"
+}
+
+wait_if_copy() {
+  is_elsewhere "$POD_NAME.$DOMAIN" || return 0
+  publish_copy
+  answer_probes
+  wait_instead_of_joining "$POD_NAME.$DOMAIN"
+  stop_answering_probes
+  rm "$notice"
+}
+
 ! needs_password || check_password "${ETCDCTL_PASSWORD:-}"
 lock_volume "$CLAIM" volume answer_probes
 stop_answering_probes
@@ -195,6 +213,15 @@ echo $$ > "$RUN/pid"
 rm -rf "$RUN/public"
 mkdir "$RUN/public"
 httpd -p "$STATE_PORT" -h "$RUN/public"
+if [ -n "$(others)" ]; then
+  wait_if_copy
+elif is_elsewhere "$(endpoint_host)"; then
+  publish_copy
+  explain_copy "$(endpoint_host)" "This member runs alone, with the data on its own volume.
+Warning: etcdctl in this pod connects to the original, unless you run it as: env ETCDCTL_ENDPOINTS=$URL_IN_OWN_NAMESPACE etcdctl"
+  # Clients that read the list of members must not be sent to the original.
+  set -- "$@" "--advertise-client-urls=$URL_IN_OWN_NAMESPACE"
+fi
 if [ -e $AUTHORITY ]; then
   authority=$(cat $AUTHORITY)
   restart_for_new_authority "$authority" &

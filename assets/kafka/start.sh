@@ -5,6 +5,7 @@ set -euo pipefail
 . /scripts/lib.sh
 . /scripts/last-use.sh
 . /scripts/messages.sh
+. /scripts/namespace-guard.sh
 . /scripts/renewal.sh
 . /scripts/volume-lock.sh
 trap 'exit 143' TERM
@@ -336,6 +337,8 @@ run_server() {
 }
 
 [ -z "${PASSWORD+set}" ] || check_password
+# Even a single member finds its controller by the declared name, and gives that name to its clients.
+wait_instead_of_joining "$POD_NAME.$DOMAIN"
 # The lock file is outside the log directory, because a new member replaces that directory when it formats the disk.
 lock_volume "$(dirname "$KAFKA_LOG_DIRS")"
 rm -rf "$RUN"

@@ -3,5 +3,7 @@
 set -euo pipefail
 # shellcheck source=assets/kafka/lib.sh
 . /scripts/lib.sh
+. /scripts/namespace-guard.sh
+refuse_command_in_copy "$POD_NAME.$DOMAIN"
 
 admin "$@"

@@ -7,6 +7,12 @@
 #   TLS_DIR                               folder of the certificate, if there is one
 #   METRICS_USER                          set if there is an exporter
 
+# In a copy of the namespace, the names lead nowhere, so every script behaves as if the other members were down.
+if [ -e /scripts/namespace-guard.sh ] && . /scripts/namespace-guard.sh && find_original "${PRIMARY_HOST:-}" /var/run/mysqld/in-copy; then
+  # shellcheck disable=SC2154 # find_original sets it.
+  PRIMARY_HOST=${PRIMARY_HOST%%.*}.$nowhere
+fi
+
 # A rollback sets LOAD_INTO, in order to load its backup into a subfolder of the volume.
 VOLUME=${LOAD_INTO:-/var/lib/mysql}
 # A new data directory is written to INCOMPLETE, and renamed to COMPLETE when all of it is on the disk. start.sh then renames it to DATA.

@@ -1,6 +1,8 @@
 #!/bin/bash
 # Starts a member. Accounts and replication are set at every start, so they follow the Secrets and the declaration.
 set -euo pipefail
+# shellcheck disable=SC2034 # namespace-guard.sh reads it.
+IS_START=yes
 . /scripts/lib.sh
 . /scripts/rights.sh
 . /scripts/history.sh
@@ -84,6 +86,7 @@ lock_volume "$VOLUME"
 adopt_data_at_top mysql.ibd
 use_complete_directory
 recovery begin /scripts/load.sh "$@"
+[ -z "${ORIGINAL_HOST:-}" ] || start_copy_alone has_data
 was_empty=false
 if ! has_data; then
   was_empty=true
@@ -103,7 +106,8 @@ if is_primary; then
   # Without auto.cnf, the server generates a new UUID, so it never reuses a GTID. See history.sh.
   # See https://dev.mysql.com/doc/refman/8.0/en/replication-options.html#sysvar_server_uuid
   rm -f "$DATA/auto.cnf"
-  if ! $was_empty && [ -n "$(other_members)" ]; then check_own_disk "${options[@]}"; fi
+  # In a copy of the namespace, no replica can answer or follow.
+  if ! $was_empty && [ -n "$(other_members)" ] && [ -z "${ORIGINAL_HOST:-}" ]; then check_own_disk "${options[@]}"; fi
   watch_unseen client --execute=SHUTDOWN &
   # Tells the replicas that this primary has the account cdk8s_follower. A primary that was started by the scripts of an earlier release
   # lacks that account.

@@ -8,6 +8,7 @@
 # NATS_TLS        absent without TLS
 set -eu
 . /scripts/messages.sh
+. /scripts/namespace-guard.sh
 . /scripts/renewal.sh
 . /scripts/volume-lock.sh
 trap 'exit 1' TERM
@@ -66,6 +67,11 @@ cluster() {
 }
 
 [ -n "${PASSWORD-none}" ] || fail 'The password in the Secret is empty.'
+if $NATS_CLUSTERED; then
+  wait_instead_of_joining "$POD_NAME.$DOMAIN"
+elif is_elsewhere "$POD_NAME.$DOMAIN"; then
+  explain_copy "$POD_NAME.$DOMAIN" "This member runs alone, with the data on its own volume."
+fi
 lock_volume /data
 check_disk
 umask 077

@@ -1,4 +1,4 @@
-# shellcheck shell=bash
+# shellcheck shell=bash disable=SC2034
 # Variables and functions that the scripts of Postgres share. The scripts read these environment variables:
 #   FIRST_POD          the member with the lowest ordinal, which is the primary
 #   PRIMARY_HOST       DNS name of the primary's Service
@@ -8,7 +8,12 @@
 #   POSTGRES_DB, APP_USER, APP_PASSWORD  the application's database and login, if there are any
 #   APP_OPTIONS        the options for that database and login, which rights.sh describes
 
-# shellcheck disable=SC2034
+# In a copy of the namespace, the names lead nowhere, so every script behaves as if the other members were down.
+if [ -e /scripts/namespace-guard.sh ] && . /scripts/namespace-guard.sh && find_original "${PRIMARY_HOST:-}" /var/run/postgresql/in-copy; then
+  # shellcheck disable=SC2154 # find_original sets it.
+  PRIMARY_HOST=primary.$nowhere MEMBER_DOMAIN=$nowhere
+fi
+
 RUN=/var/run/postgresql
 # The socket folder of temporary servers. It is not the default folder, so that neither clients nor the probe reach those servers.
 PRIVATE=$RUN/private

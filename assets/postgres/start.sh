@@ -4,6 +4,8 @@
 # See https://github.com/postgres/postgres/blob/REL_17_2/src/backend/postmaster/postmaster.c#L2673
 # and https://man7.org/linux/man-pages/man7/pid_namespaces.7.html
 set -euo pipefail
+# shellcheck disable=SC2034 # namespace-guard.sh reads it.
+IS_START=yes
 . /scripts/lib.sh
 . /scripts/history.sh
 . /scripts/newer-copies.sh
@@ -58,6 +60,7 @@ settings=("--hba_file=$RUN/pg_hba.conf" "--max_slot_wal_keep_size=$(slot_limit)"
 rm -rf "$PRIVATE"
 mkdir "$PRIVATE"
 DATA=$PGDATA recovery begin /scripts/load.sh "${settings[@]}"
+[ -z "${ORIGINAL_HOST:-}" ] || start_copy_alone test -s "$PGDATA/PG_VERSION"
 was_empty=false
 if [ ! -s "$PGDATA/PG_VERSION" ]; then
   was_empty=true
@@ -77,8 +80,10 @@ chmod 00700 "$PGDATA"
 rm -f "$PGDATA/postmaster.pid" "$RUN"/.s.PGSQL.*
 
 # The check is skipped if the primary has the data of a standby. Such a primary accepts no writes anyway, and its
-# readiness probe says what to do.
-if is_primary && ! $was_empty && [ -n "$(other_members)" ] && [ ! -e "$PGDATA/standby.signal" ]; then check_own_disk; fi
+# readiness probe says what to do. In a copy of the namespace, no standby can answer or follow.
+if is_primary && ! $was_empty && [ -n "$(other_members)" ] && [ ! -e "$PGDATA/standby.signal" ] && [ -z "${ORIGINAL_HOST:-}" ]; then
+  check_own_disk
+fi
 
 settings+=('--listen_addresses=*' "--unix_socket_directories=$RUN")
 if ! is_primary; then

@@ -2,6 +2,8 @@
 # Makes all members use the password on standard input. Each member also accepts the old password until it restarts.
 set -eu
 . /scripts/lib.sh
+. /scripts/namespace-guard.sh
+refuse_command_in_copy "${ORIGINAL_HOST:-$FIRST_HOST}"
 export SECONDS_TO_ANSWER=20
 
 new=$(escape)

@@ -63,6 +63,8 @@ stop_waiting() {
 
 has_waited_for_silent_members() {
   [ -n "$silent" ] || return 0
+  # In a copy of the namespace, no member can answer.
+  [ -z "${ORIGINAL_HOST:-}" ] || return 0
   [ -z "$loading" ] || return
   if printf %s "$histories" | awk '$2 > 0 || NF > 3 { found = 1 } END { exit !found }'; then
     has_waited "$SECONDS_WITH_WITNESS"

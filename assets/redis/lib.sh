@@ -21,6 +21,14 @@ CONNECTION_LIMIT='max number of clients|Broken pipe|Connection reset by peer'
 # The password with which this member started. The member accepts this password until it restarts, even after change-password.sh.
 own_password=${REDISCLI_AUTH:-}
 
+# In a copy of the namespace, the names lead nowhere, so every script behaves as if the other members were down. The first member is
+# then the primary, without Sentinels. A cache has no guard, because it uses no host name.
+if [ -e /scripts/namespace-guard.sh ] && . /scripts/namespace-guard.sh && find_original "${FIRST_HOST:-}" /run/redis/in-copy; then
+  # shellcheck disable=SC2154 # find_original sets it.
+  FIRST_HOST=${FIRST_HOST%%.*}.$nowhere
+  unset MASTER_NAME
+fi
+
 fail() {
   echo "$*" >&2
   exit 1

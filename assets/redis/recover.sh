@@ -5,6 +5,8 @@
 set -eu
 . /scripts/lib.sh
 . /scripts/history.sh
+. /scripts/namespace-guard.sh
+refuse_command_in_copy "${ORIGINAL_HOST:-$FIRST_HOST}"
 export SECONDS_TO_ANSWER=20
 cd /data
 

@@ -33,12 +33,16 @@ trust_previous_authority() {
 start() {
   rm -f "$WAS_READY"
   check_password
+  trap 'exit 1' TERM
+  # In a copy of the namespace, a Sentinel would vote among those of the original, and send clients there.
+  . /scripts/namespace-guard.sh
+  wait_instead_of_joining "${ORIGINAL_HOST:-$FIRST_HOST}"
+  [ -z "${ORIGINAL_HOST:-}" ] || fail "The server has started without the other members, whose names have appeared since. Delete this pod."
   own_host=$(host_of "$POD_NAME")
   # The ID is derived from the host name, so that it survives a lost disk. With a new ID, the other Sentinels would count one Sentinel too
   # many.
   # See https://github.com/redis/redis-doc/blob/1044224477fc/docs/management/sentinel.md#adding-or-removing-sentinels
   own_id=$(echo "$own_host" | sha1sum | cut -d ' ' -f 1)
-  trap 'exit 1' TERM
   # This lock covers only the Sentinel's files. The server's container holds the lock for all other files.
   lock_volume /data sentinel
   cd /data
@@ -94,6 +98,7 @@ candidates_have_caught_up() {
 # failover chooses by offsets that can be 30 seconds old, so it is asked only when every candidate has all writes. If that does not happen,
 # the primary stops anyway, and the Sentinels replace it as they do after a crash.
 hand_over() {
+  [ -z "${ORIGINAL_HOST:-}" ] || return 0
   # With min-replicas-max-lag 0, the server would ignore min-replicas-to-write.
   ask_own_server config set min-replicas-to-write 1000 min-replicas-max-lag 10 || return 0
   for _ in $(seq 25); do
@@ -107,6 +112,8 @@ hand_over() {
 # next Sentinel.
 # See https://github.com/redis/redis-doc/blob/1044224477fc/docs/management/sentinel.md#adding-or-removing-sentinels
 forget() {
+  . /scripts/namespace-guard.sh
+  refuse_command_in_copy "${ORIGINAL_HOST:-$FIRST_HOST}"
   ask_own_sentinel sentinel reset "$MASTER_NAME"
   for _ in $(seq 120); do
     count=$(members | wc -l)

@@ -2,6 +2,8 @@
 # Starts a member. Replicas copy whatever their primary has, so a primary with an empty disk starts only if no other member has data.
 # shellcheck disable=SC2154 # find_primary sets $primary.
 set -eu
+# shellcheck disable=SC2034 # namespace-guard.sh reads it.
+IS_START=yes
 . /scripts/lib.sh
 . /scripts/history.sh
 . /scripts/renewal.sh
@@ -89,9 +91,13 @@ To go on with the data of one member, run in this pod: /scripts/recover.sh MEMBE
   return 1
 }
 
+has_log_or_snapshot() {
+  has_data || [ -s dump.rdb ]
+}
+
 may_start() {
   find_primary || return 1
-  [ "$primary" != "$own_host" ] || has_data || [ -s dump.rdb ] || may_start_empty
+  [ "$primary" != "$own_host" ] || has_log_or_snapshot || may_start_empty
 }
 
 # run_server ARGUMENT...: sets $status when the server has ended. The shell stays the first process of the container, since the server
@@ -117,6 +123,7 @@ run_server() {
 rm -f temp-*.aof temp-*.rdb
 rm -f "$WAITING" "$UNDECIDED"
 recovery begin /scripts/load.sh "$@"
+[ -z "${ORIGINAL_HOST:-}" ] || start_copy_alone has_log_or_snapshot
 until may_start; do sleep 1; done
 
 if [ -s replacement.rdb ]; then

@@ -6,6 +6,7 @@
 # member.sh cli ARGUMENT…  runs zkCli.sh as the super user
 set -eu
 . /scripts/lib.sh
+. /scripts/namespace-guard.sh
 
 # The login uses DIGEST-MD5, which the client refuses in FIPS mode. That mode is on by default.
 # See https://github.com/apache/zookeeper/blob/release-3.9.5/zookeeper-server/src/main/java/org/apache/zookeeper/util/SecurityUtils.java#L74
@@ -67,6 +68,8 @@ accept_loss() {
   touch "$INITIALIZE"
   echo "This member votes now."
 }
+
+case ${1:-} in join | leave | accept-loss) refuse_command_in_copy "$POD_NAME.$DOMAIN" ;; esac
 
 case ${1:-} in
   list) stored_servers ;;

@@ -4,6 +4,7 @@
 # data.
 set -eu
 . /scripts/lib.sh
+. /scripts/namespace-guard.sh
 . /scripts/renewal.sh
 . /scripts/volume-lock.sh
 trap 'exit 1' TERM
@@ -147,8 +148,18 @@ membership() {
   fi
 }
 
+# The volume can list more members than the manifest, if it is older than a scale-down.
+has_other_members() {
+  [ -n "$(others)" ] || [ "$(stored_servers | wc -l)" -gt 1 ]
+}
+
 rm -f "$RUN/started"
 check_secrets
+if has_other_members; then
+  wait_instead_of_joining "$POD_NAME.$DOMAIN"
+elif is_elsewhere "$POD_NAME.$DOMAIN"; then
+  explain_copy "$POD_NAME.$DOMAIN" "This member runs alone, with the data on its own volume."
+fi
 touch "$UNLOCKED"
 lock_volume "$ZOO_DATA_DIR"
 rm "$UNLOCKED"

@@ -58,13 +58,13 @@ export async function runCronJob(
  * A member that has just started can be out of reach for a moment. The real Job overcomes that with its retries. This
  * one has none, because they would hide other failures, so it waits for the members first.
  */
-export async function passCronJob(context: Context, cronJob: string): Promise<string> {
+export async function passCronJob(context: Context, cronJob: string, edit?: (pod: any) => object): Promise<string> {
   const haveSettled = async () => {
     const { items: pods } = await context.client.get(context.path('pods'));
     return !pods.some((pod: object) => isSettlingMember(pod, Date.now()));
   };
   await context.until('the members to settle', LIMIT, haveSettled, 1000);
-  const { succeeded, failedStep, log } = await runCronJob(context, cronJob);
+  const { succeeded, failedStep, log } = await runCronJob(context, cronJob, edit);
   ok(succeeded, `the step ${failedStep} of ${cronJob} has failed:\n${log.slice(-3000)}`);
   return log;
 }

@@ -31,6 +31,7 @@ import { mongoDbReplicaSet } from './mongodb/replica-set';
 import { mariaDbReplication } from './mysql/mariadb';
 import { NAMED } from './named/servers';
 import { natsFullDisk } from './nats/full-disk';
+import { natsNamespaceCopy } from './nats/namespace-copy';
 import { podFiles } from './nats/pod-files';
 import { natsStaleNames } from './nats/stale-names';
 import { natsStreams } from './nats/streams';
@@ -46,6 +47,7 @@ import { redisCluster } from './redis/cluster';
 import { redisClusterNfs } from './redis/cluster-nfs';
 import { redisColdEmptyMaster, redisEmptyMaster } from './redis/empty-master';
 import { misplacedPaths } from './redis/misplaced-paths';
+import { redisNoCopies } from './redis/no-copies';
 import { redisReconnect } from './redis/reconnect';
 import { redisReplication, redisPartialCopy } from './redis/replication';
 import { statedImage } from './redis/stated-image';
@@ -96,6 +98,7 @@ export const SYSTEMS: readonly Scenario[] = [
   prometheusReplicas,
   natsStreams,
   natsStaleNames,
+  natsNamespaceCopy,
   natsFullDisk,
   podFiles,
   prometheusUpkeep,
@@ -129,6 +132,7 @@ export const SYSTEMS: readonly Scenario[] = [
   giteaOrdinaryYear,
   ...NAMED,
   redisCache,
+  redisNoCopies,
   serverAlerts,
   ...REDIS_7,
   ...DAMAGED_VOLUMES,

@@ -57,8 +57,11 @@ class Shop extends Construct {
       JsonPatch.add('/spec/revisionHistoryLimit', 10),
       JsonPatch.add('/spec/template/spec/shareProcessNamespace', false),
     );
-    db.addDatabase('shop', { credentials: password('shop-password') }).connect(app, { url: 'DATABASE_URL' });
-    cache.connect(app, { url: 'REDIS_URL' });
+    db.addDatabase('shop', { credentials: password('shop-password') }).connect(app, {
+      url: 'DATABASE_URL',
+      shortHost: true,
+    });
+    cache.connect(app, { url: 'REDIS_URL', shortHost: true });
   }
 }
 

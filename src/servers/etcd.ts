@@ -105,6 +105,7 @@ export class Etcd extends StatefulServer {
         CACERT: caFile,
       }),
     });
+    if (props.backup) set.addScripts('etcd/check-backup.sh');
     addBackup(set, {
       extension: 'db',
       dump: {

@@ -79,9 +79,9 @@ describe('a script that is rendered into a ConfigMap without its comments', () =
   });
 
   test('begins with a line that points to the commented source file if it has no #! line', () => {
-    expect(firstLines('lib.sh').slice(0, 2)).toEqual([
-      '# For the comments, see assets/postgres/lib.sh in the package cdk8s-stateful.',
-      'RUN=/var/run/postgresql',
+    expect(firstLines('history.sh').slice(0, 2)).toEqual([
+      '# For the comments, see assets/postgres/history.sh in the package cdk8s-stateful.',
+      'PAGE=docs/software/postgres.md',
     ]);
   });
 

@@ -1,3 +1,4 @@
+import { spawnSync } from 'child_process';
 import { appendFileSync, readdirSync, rmSync, statSync, statfsSync } from 'fs';
 import { join } from 'path';
 import { runTool } from '../../harness/build/cached-folder';
@@ -56,9 +57,19 @@ export class DiskCopy {
 
   /** Replaces the content of the volume, whose member must be stopped. */
   public async putBack(): Promise<void> {
-    const { folder } = await volumeOfMember(this.owner, this.ordinal);
+    this.putInto((await volumeOfMember(this.owner, this.ordinal)).folder);
+  }
+
+  /** Replaces the content of any volume that no pod uses. */
+  public putInto(folder: string): void {
     for (const name of readdirSync(folder)) rmSync(join(folder, name), { recursive: true });
     runTool('cp', '--archive', `${this.path}/.`, folder);
+  }
+
+  /** A line for each file that has other content in the folder, or that only one side has. */
+  public differencesTo(folder: string): string[] {
+    const { stdout, stderr } = spawnSync('diff', ['--recursive', '--brief', this.path, folder], { encoding: 'utf8' });
+    return `${stdout}${stderr}`.split('\n').filter(Boolean);
   }
 }
 

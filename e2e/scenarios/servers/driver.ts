@@ -33,6 +33,10 @@ export interface DriverOf<Trial> {
   readonly hasBackups?: boolean;
   /** Whether the class supports `backup.whenEmpty`. */
   readonly restoresItself?: boolean;
+  /** Whether the members of a copy in another namespace start alone. Otherwise they wait. */
+  readonly runsAloneInCopy?: boolean;
+  /** The name of the administrator, if change-password.sh needs it. */
+  readonly administrator?: string;
   /** The first release that has the class, if that is later than the first release with server classes. */
   readonly firstRelease?: string;
   /** A command that succeeds in a Job with the server's image, if that image has no shell. */
@@ -79,6 +83,8 @@ export interface DriverOf<Trial> {
   refusesStrangers(trial: Trial): Promise<void>;
   /** Makes the running members discard the log that a stopped member would need to catch up. */
   discardLog(trial: Trial): Promise<void>;
+  /** Fails unless a user of `addDatabase()` can log in to the database of the same name. Absent without that method. */
+  logsIn?(trial: Trial, user: string, password: string): Promise<unknown>;
   /** Waits until a new server can lose a member, if that is later than when all members are ready. */
   whenFormed?(trial: Trial): Promise<void>;
   /** The ordinal of the primary or leader. Without this method, the first member counts as the leader. */

@@ -6,6 +6,7 @@ import { forceDelete } from './force-delete';
 import { ISOLATION_FAULTS, spreadOverNodes } from './isolation-faults';
 import { checkLagMetrics } from './lag-metrics';
 import { deleteClaim, recover, stopAndLoseDisk } from './lost-disk';
+import { namespaceCopy } from './namespace-copy';
 import { newAuthority, renewal } from './renewal';
 import { staleNames } from './stale-names';
 import { Driver, Fault, HARD_PASSWORD, PATIENCE, Trial } from './trial';
@@ -76,6 +77,7 @@ export const FAULTS: readonly Fault[] = [
     run: restoreBackup,
   },
   staleNames(),
+  namespaceCopy(),
   ...UPDATE_FAULTS,
   {
     name: 'passwords',

@@ -1275,6 +1275,9 @@ data:
     }
   lib.sh: |
     # For the comments, see assets/postgres/lib.sh in the package cdk8s-stateful.
+    if [ -e /scripts/namespace-guard.sh ] && . /scripts/namespace-guard.sh && find_original "${PRIMARY_HOST:-}" /var/run/postgresql/in-copy; then
+      PRIMARY_HOST=primary.$nowhere MEMBER_DOMAIN=$nowhere
+    fi
     RUN=/var/run/postgresql
     PRIVATE=$RUN/private
     VOLUME=$(dirname "${PGDATA:-}")
@@ -1414,6 +1417,128 @@ data:
     }
   members: |
     db-0
+  namespace-guard.sh: |
+    # For the comments, see assets/common/namespace-guard.sh in the package cdk8s-stateful.
+    read_namespace_from_hosts() {
+      own_namespace=
+      [ -r /etc/hosts ] || return 0
+      while read -r _ full_name short_name _; do
+        [ "$full_name $short_name" != 'Entries added' ] || return 0
+        [ "$short_name" = "${POD_NAME:-}" ] || continue
+        case $full_name in
+          "$short_name".*.*.svc.*)
+            own_namespace=${full_name#*.*.}
+            own_namespace=${own_namespace%%.*}
+            return 0
+            ;;
+        esac
+      done < /etc/hosts
+    }
+    guess_namespace_from_search_list() {
+      own_namespace=
+      [ -r /etc/resolv.conf ] || return 0
+      while read -r keyword first_domain second_domain _; do
+        [ "$keyword" = search ] && [ "$second_domain" = "${first_domain#*.}" ] || continue
+        case $second_domain in svc.*) own_namespace=${first_domain%%.*} ;; esac
+      done < /etc/resolv.conf
+    }
+    names_other_namespace() {
+      [ -n "$own_namespace" ] || return 1
+      case $1 in
+        *."$own_namespace".svc.*) return 1 ;;
+        *.*.svc.*) ;;
+        *) return 1 ;;
+      esac
+      cluster_domain=${1##*.svc.}
+      name_with_namespace=${1%.svc.*}
+      declared_namespace=${name_with_namespace##*.}
+      twin_host=${name_with_namespace%.*}.$own_namespace.svc.$cluster_domain
+    }
+    address_of() {
+      if command -v getent > /dev/null; then
+        getent hosts "$1" | sed 's/[[:space:]].*//' | sort | sed -n 1p
+      else
+        nslookup "$1" 2> /dev/null | sed -n '/^Name:/,$s/^Address: *//p' | sort | sed -n 1p
+      fi || true
+    }
+    look_up_both() {
+      declared_address=$(address_of "$1")
+      twin_address=$(address_of "$twin_host")
+    }
+    is_alias() {
+      [ -n "$twin_address" ] && [ "$twin_address" = "$declared_address" ]
+    }
+    is_elsewhere() {
+      read_namespace_from_hosts
+      names_other_namespace "$1" || return 1
+      look_up_both "$1"
+      ! is_alias
+    }
+    is_elsewhere_for_helper() {
+      guess_namespace_from_search_list
+      names_other_namespace "$1" || return 1
+      look_up_both "$1"
+      [ -n "$twin_address" ] && ! is_alias
+    }
+    explain_copy() {
+      echo "This pod runs in the namespace $own_namespace, but its manifest was made for $declared_namespace, so it does not connect to $1.
+    $2
+    Warning: the applications in $own_namespace may still connect to $declared_namespace. Stop them, or block that with a NetworkPolicy.
+    If this server is no copy, set namespace: '$own_namespace' on its chart.
+    To test a backup, see node_modules/cdk8s-stateful/docs/guides/recovery.md#restore-with-velero."
+    }
+    refuse_command_in_copy() {
+      is_elsewhere "$1" || return 0
+      explain_copy "$1" "This command has done nothing, because it would act on the original server." >&2
+      exit 1
+    }
+    refuse_job_in_copy() {
+      is_elsewhere "$1" || is_elsewhere_for_helper "$1" || return 0
+      explain_copy "$1" "This Job fails, because it would act on the original server. Delete the Jobs and CronJobs of the copy." >&2
+      exit 1
+    }
+    wait_in_copy() {
+      is_elsewhere "$1" || return 0
+      explain_copy "$1" "$2"
+      while is_elsewhere "$1"; do sleep 5; done
+    }
+    wait_instead_of_joining() {
+      wait_in_copy "$1" "This container waits and leaves its data as it is, because it would join the members of the original server."
+    }
+    is_one_of_several() {
+      grep -qsvxF "$POD_NAME" /scripts/members
+    }
+    lacks_an_address() {
+      [ -z "$declared_address" ] || [ -z "$twin_address" ]
+    }
+    decide_on_copy() {
+      seconds_waited=0
+      while is_elsewhere "$1"; do
+        if ! lacks_an_address || ! is_one_of_several || [ "$seconds_waited" -ge 40 ]; then
+          touch "$2"
+          return 0
+        fi
+        sleep 1
+        seconds_waited=$((seconds_waited + 1))
+      done
+      rm -f "$2"
+      return 1
+    }
+    find_original() {
+      read_namespace_from_hosts
+      names_other_namespace "$1" || return 1
+      if [ -n "${IS_START:-}" ]; then decide_on_copy "$1" "$2"; else [ -e "$2" ]; fi || return 1
+      export ORIGINAL_HOST="$1"
+      nowhere=unreachable-in-a-copy.$own_namespace.svc.$cluster_domain.
+    }
+    start_copy_alone() {
+      if ! "$@" && is_one_of_several; then
+        wait_in_copy "$ORIGINAL_HOST" "This member has an empty disk, and cannot ask the other members for data, so it waits."
+        exit 1
+      fi
+      names_other_namespace "$ORIGINAL_HOST"
+      explain_copy "$ORIGINAL_HOST" "This member runs alone, with the data on its own volume."
+    }
   newer-copies.sh: |
     # For the comments, see assets/sql/newer-copies.sh in the package cdk8s-stateful.
     WAIT_WITH_ANSWER=15
@@ -1902,6 +2027,7 @@ data:
     #!/bin/bash
     # For the comments, see assets/postgres/start.sh in the package cdk8s-stateful.
     set -euo pipefail
+    IS_START=yes
     . /scripts/lib.sh
     . /scripts/history.sh
     . /scripts/newer-copies.sh
@@ -1943,6 +2069,7 @@ data:
     rm -rf "$PRIVATE"
     mkdir "$PRIVATE"
     DATA=$PGDATA recovery begin /scripts/load.sh "${settings[@]}"
+    [ -z "${ORIGINAL_HOST:-}" ] || start_copy_alone test -s "$PGDATA/PG_VERSION"
     was_empty=false
     if [ ! -s "$PGDATA/PG_VERSION" ]; then
       was_empty=true
@@ -1953,7 +2080,9 @@ data:
     rm -f "$VOLUME"/restore.*
     chmod 00700 "$PGDATA"
     rm -f "$PGDATA/postmaster.pid" "$RUN"/.s.PGSQL.*
-    if is_primary && ! $was_empty && [ -n "$(other_members)" ] && [ ! -e "$PGDATA/standby.signal" ]; then check_own_disk; fi
+    if is_primary && ! $was_empty && [ -n "$(other_members)" ] && [ ! -e "$PGDATA/standby.signal" ] && [ -z "${ORIGINAL_HOST:-}" ]; then
+      check_own_disk
+    fi
     settings+=('--listen_addresses=*' "--unix_socket_directories=$RUN")
     if ! is_primary; then
       touch "$PGDATA/standby.signal"
@@ -2088,6 +2217,7 @@ data:
     }
   wait-for-login.sh: |
     # For the comments, see assets/common/wait-for-login.sh in the package cdk8s-stateful.
+    . /scripts/namespace-guard.sh
     BACKUP_WAIT_MINUTES=10
     fail_if_hopeless() {
       if printf '%s\n' "$2" | grep -qE "$WRONG_PASSWORD"; then
@@ -2100,6 +2230,7 @@ data:
       case " $2 " in *[[:space:]:]certificate[[:space:]]*) fail "$2" ;; esac
     }
     wait_for_login() {
+      refuse_job_in_copy "$1"
       deadline=${2:+$(($(date +%s) + $2 * 60))}
       until refusal=$(try_login "$1" 2>&1); do
         refusal=${refusal:-It does not answer.}
@@ -2691,6 +2822,10 @@ data:
     WAS_READY=/run/redis/was-ready
     CONNECTION_LIMIT='max number of clients|Broken pipe|Connection reset by peer'
     own_password=${REDISCLI_AUTH:-}
+    if [ -e /scripts/namespace-guard.sh ] && . /scripts/namespace-guard.sh && find_original "${FIRST_HOST:-}" /run/redis/in-copy; then
+      FIRST_HOST=${FIRST_HOST%%.*}.$nowhere
+      unset MASTER_NAME
+    fi
     fail() {
       echo "$*" >&2
       exit 1
@@ -3062,9 +3197,9 @@ spec:
       containers:
         - env:
             - name: PGHOST
-              value: db-primary.shop-dev.svc.cluster.local
+              value: db-primary
             - name: PGREADHOST
-              value: db-read.shop-dev.svc.cluster.local
+              value: db-read
             - name: PGPORT
               value: "5432"
             - name: PGDATABASE
@@ -3077,11 +3212,11 @@ spec:
                   key: shop-password
                   name: shop
             - name: DATABASE_URL
-              value: postgresql://shop:$(PGPASSWORD)@db-primary.shop-dev.svc.cluster.local:5432/shop?sslmode=disable
+              value: postgresql://shop:$(PGPASSWORD)@db-primary:5432/shop?sslmode=disable
             - name: REDIS_HOST
-              value: cache-primary.shop-dev.svc.cluster.local
+              value: cache-primary
             - name: REDIS_READ_HOST
-              value: cache-primary.shop-dev.svc.cluster.local
+              value: cache-primary
             - name: REDIS_PORT
               value: "6379"
             - name: REDIS_PASSWORD
@@ -3090,7 +3225,7 @@ spec:
                   key: cache-password
                   name: shop
             - name: REDIS_URL
-              value: redis://default:$(REDIS_PASSWORD)@cache-primary.shop-dev.svc.cluster.local:6379
+              value: redis://default:$(REDIS_PASSWORD)@cache-primary:6379
           image: example.com/shop:1.0.0
           imagePullPolicy: Always
           name: main

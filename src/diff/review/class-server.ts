@@ -1,5 +1,5 @@
 import { podSpecIn } from './users';
-import { backupsName, isOnlyForDumps } from '../../model/identity/backups';
+import { backupsName, isMountedInTrial } from '../../model/identity/backups';
 import { APP_COMPONENT, APP_PART_OF, CLASS_ANNOTATION } from '../../model/identity/labels';
 import type { SetView } from '../../model/objects/set-view';
 import { append } from '../../model/values/collections';
@@ -89,7 +89,7 @@ export class ClassServer {
     const { name, items } = map(volume?.configMap);
     if (name !== `${this.next.name}-scripts` || !list(items).every(keepsItsName)) return false;
     const keys = Object.keys(map(this.scriptsIn('scripts').next?.data)).filter(
-      (key) => key !== MEMBERS && !isOnlyForDumps(key),
+      (key) => key !== MEMBERS && isMountedInTrial(key),
     );
     const mounted = new Set(list(items).map(({ key }) => key));
     return items === undefined || (keys.every((key) => mounted.delete(key)) && mounted.size === 0);

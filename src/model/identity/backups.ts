@@ -45,7 +45,13 @@ export function trialRestoreName(set: string): string {
 /** The file among a server's scripts that tells a backup how much time and room it has for repeating a dump. */
 export const DUMP_LIMITS_FILE = 'dump-limits';
 
-/** Whether a file among a server's scripts is only for writing dumps. The pod of a trial restore does not mount those. */
-export function isOnlyForDumps(file: string): boolean {
-  return file.startsWith('dump-');
+/** The script that keeps a copy of a server in another namespace from connecting to the original. */
+export const NAMESPACE_GUARD_FILE = 'namespace-guard.sh';
+
+/**
+ * Whether the pod of a trial restore mounts a file among a server's scripts. Its template lists those files, so each
+ * new one would change it. It writes no dump, and connects to no other pod.
+ */
+export function isMountedInTrial(file: string): boolean {
+  return !file.startsWith('dump-') && file !== NAMESPACE_GUARD_FILE;
 }

@@ -13,6 +13,7 @@ import { namespaceCheck } from './validation/placement-warnings';
 import { OWN_WORKLOAD_PROPS, digestProblems, serverProblems } from './validation/server-problems';
 import { tokenChecks } from './validation/token-warnings';
 import { parseImage } from '../../facts/image';
+import { NAMESPACE_GUARD_FILE } from '../../model/identity/backups';
 import { CLASS_ANNOTATION, NEVER_SUBSTITUTED, VERSION_ANNOTATION } from '../../model/identity/labels';
 import { serviceFqdn, serviceNames } from '../../model/identity/names';
 import { CONFIG_MAP_SIZE } from '../../rules/rule';
@@ -357,7 +358,7 @@ export class ServerSet {
     if (this.props.restoreFrom) paths.push(...restoreScripts(this.props, this.definition));
     if (this.props.backup || this.props.restoreFrom) paths.push('common/flush.sh');
     if (paths.length === 0) return [];
-    if (this.definition.dataMount) paths.push('common/volume-lock.sh');
+    if (this.definition.dataMount) paths.push('common/volume-lock.sh', `common/${NAMESPACE_GUARD_FILE}`);
     const name = `${this.name}-scripts`;
     this.scriptFiles.members = this.workload.identity.pods.map((pod) => `${pod.name}\n`).join('');
     this.addScripts(...paths);

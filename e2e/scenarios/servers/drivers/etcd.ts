@@ -14,6 +14,7 @@ import { newestFile } from '../disks';
 import { everySecond } from '../driver';
 import { loseDisk } from '../faults';
 import { migration } from '../migration';
+import { namespaceCopy } from '../namespace-copy';
 import type { Driver, Fault, Trial } from '../trial';
 
 /**
@@ -249,6 +250,20 @@ const fullDatabase: Fault = {
   },
 };
 
+/** A single member starts in a copy. It is read with the command that its log gives. */
+const copyOfOneMember: Fault = {
+  ...namespaceCopy({
+    props: { replicas: 1 },
+    readCopy: async (copy, pod) => {
+      const [, command] = /unless you run it as: (.*)/.exec(await copy.log(pod))!;
+      const read = 'get --prefix numbers/ --print-value-only --dial-timeout=20s --command-timeout=20s';
+      return wordsIn(await copy.context.exec(pod, `${command} ${read}`.split(' '), 60));
+    },
+  }),
+  name: 'single-copy',
+  title: 'a server with one member is copied into a second namespace, where it starts and can be read',
+};
+
 const declareSoftware: Driver['declare'] = (chart, name, { replicas, storage }) => {
   const members = Members.quorum({ bootstrapSize: replicas });
   const workload = new StatefulWorkload(chart, name, {
@@ -285,5 +300,5 @@ async function assertStartupProbePasses({ context, driver }: Trial, ordinal: num
 
 export const ETCD_DRIVER: Driver = {
   ...etcd,
-  faults: [cutOff, olderFollower, compaction, emptyMajority, fullDatabase, move],
+  faults: [cutOff, olderFollower, compaction, emptyMajority, fullDatabase, copyOfOneMember, move],
 };

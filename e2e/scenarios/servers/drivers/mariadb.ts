@@ -116,6 +116,10 @@ export const MARIADB_DRIVER: Driver = withOneMember({
   images: () => [mariaDbImage(), mySqlExporterImage(), transferImage()],
   hasBackups: true,
   restoresItself: true,
+  runsAloneInCopy: true,
+  administrator: 'root',
+  logsIn: (trial, user, password) =>
+    trial.inClient(`MYSQL_USER=${user} MYSQL_PASSWORD=${password}; ${CLI} -h "$MYSQL_HOST" -e 'DO 0' ${user}`),
   firstRelease: '0.5.0',
   writer: everySecond(`${CLI} -h "$MYSQL_HOST" -P "$MYSQL_PORT" -e "INSERT INTO shop.numbers VALUES ($n)"`),
   tls: { ports: [3306], protocol: 'mysql' },

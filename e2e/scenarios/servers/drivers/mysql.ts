@@ -71,6 +71,10 @@ const mysql: Driver = {
   images: () => [mySqlImage(), mySqlExporterImage(), staticBusybox()],
   hasBackups: true,
   restoresItself: true,
+  runsAloneInCopy: true,
+  administrator: 'root',
+  logsIn: (trial, user, password) =>
+    trial.inClient(`MYSQL_USER=${user} MYSQL_PASSWORD=${password}; ${CLI} -h "$MYSQL_HOST" -e 'DO 0' ${user}`),
   writer: everySecond(`${CLI} -h "$MYSQL_HOST" -P "$MYSQL_PORT" -e "${INSERT}"`),
   tls: { ports: [3306], protocol: 'mysql' },
   metrics: [/^mysql_up 1$/m, /^mysql_exporter_collector_success\{collector="collect.slave_status"\} 1$/m],

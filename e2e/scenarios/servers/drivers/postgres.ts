@@ -283,6 +283,10 @@ const postgres: Driver = {
   packages: POSTGRES_PACKAGES,
   hasBackups: true,
   restoresItself: true,
+  runsAloneInCopy: true,
+  administrator: 'postgres',
+  logsIn: (trial, user, password) =>
+    trial.inClient(`PGPASSWORD=${password} ${PSQL} -U ${user} -d ${user} -c 'SELECT 1'`),
   writer: everySecond(`${PSQL} -c "${INSERT}"`),
   tls: { ports: [5432], protocol: 'postgres' },
   metrics: [/^pg_up 1$/m, /^pg_stat_database_tup_inserted\{.*datname="shop".*\} [1-9]/m],

@@ -93,6 +93,7 @@ export function replicated(engine: RedisEngine, title: string, version = VERSION
     images: () => [serverImage(engine, version), exporterImage()],
     hasBackups: true,
     restoresItself: true,
+    runsAloneInCopy: true,
     writer: writeTo('$REDIS_HOST'),
     tls: { ports: [6379] },
     metrics: [/^redis_up 1$/m, /^redis_db_keys\{db="db0"\} [12]$/m],

@@ -3,7 +3,7 @@ import { addCronJob, beside, notesMount, scratchVolume, timeoutMinutesOf, withSc
 import { BACKUP_FOLDER } from './backup-volume';
 import type { BucketSteps } from './bucket-steps';
 import { withRoomForData } from './trial-room';
-import { OVERDUE_ENV, isOnlyForDumps, trialRestoreName } from '../../../model/identity/backups';
+import { OVERDUE_ENV, isMountedInTrial, trialRestoreName } from '../../../model/identity/backups';
 import { POD_NAME_ENV, POD_ORDINAL_ENV } from '../../../model/identity/labels';
 import type * as kube from '../../../workload/renderers/kubernetes';
 import type { BackupOptions } from '../../backup';
@@ -153,7 +153,7 @@ function volumeFor(set: ServerSet, mount: kube.VolumeMount, ofMember: readonly k
   const volume: Partial<kube.Volume> = ofMember.find(({ name }) => name === mount.name) ?? {};
   const name = copyName(mount.name);
   if (mount.mountPath === SCRIPTS) {
-    const keys = Object.keys(set.scriptFiles).filter((key) => key !== 'members' && !isOnlyForDumps(key));
+    const keys = Object.keys(set.scriptFiles).filter((key) => key !== 'members' && isMountedInTrial(key));
     const items = keys.map((key): kube.KeyToPath => ({ key, path: key === ALONE ? 'members' : key }));
     return { ...volume, name, configMap: { ...volume.configMap, items } };
   }
