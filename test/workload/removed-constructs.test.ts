@@ -180,6 +180,27 @@ test('a removed autoscaler is noticed without stack traces, and the call of a us
   }
 });
 
+test('in an app with thousands of constructs, each workload is judged by its own autoscaler', () => {
+  const props = { replicas: undefined, disruption: Disruption.allowOutage('a test') };
+  const scope = chart();
+  const filler = new Construct(scope, 'filler');
+  for (let i = 0; i < 10000; i++) new Construct(filler, `${i}`);
+  const workloads = ['removed', 'marked', 'nested', 'kept'].map((id) => db(props, scope, id).workload);
+  const [removed, marked, nested, kept] = workloads;
+  const range = { minReplicas: 3, maxReplicas: 9 };
+  marked.markHasAutoscaler();
+  new kplus.HorizontalPodAutoscaler(scope, 'hpa', { target: removed, ...range });
+  new kplus.HorizontalPodAutoscaler(new Construct(scope, 'group'), 'hpa', { target: nested, ...range });
+  new kplus.HorizontalPodAutoscaler(new Chart(App.of(scope), 'other'), 'hpa', { target: kept, ...range });
+  expect(['hpa', 'group', 'absent'].map((id) => scope.node.tryRemoveChild(id))).toEqual([true, true, false]);
+  expect(workloads.map((each) => ruleIds(each, 'warning').includes('autoscaler-missing'))).toEqual([
+    true,
+    false,
+    true,
+    false,
+  ]);
+});
+
 describe('PlatformDefaults that are added after a removal', () => {
   test.each(['chart', 'app'])('to the %s get a warning, and change no claim template', (place) => {
     const scope = chart();
