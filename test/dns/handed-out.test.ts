@@ -1,9 +1,9 @@
 import { mkdtempSync, rmSync } from 'fs';
 import { tmpdir } from 'os';
 import { join } from 'path';
-import { Chart, Testing } from 'cdk8s';
+import { App, Chart, Testing } from 'cdk8s';
 import { Construct } from 'constructs';
-import { ClusterContext, CoreDnsPatch, CurrentCorefile, DnsPlatform, IdentitySnapshot } from '../../src';
+import { ClusterContext, CoreDnsPatch, CurrentCorefile, DnsPlatform, FastApp, IdentitySnapshot } from '../../src';
 import { kubeadm } from '../model/corefile/corefiles';
 import { db } from '../support';
 
@@ -74,6 +74,41 @@ test('an apiObject that a later workload replaces gets a warning, while its succ
   expect(outcomeOf(KUBEADM, (patch) => patch.apiObject)).toEqual({
     warnings: [expect.stringContaining('your changes to apiObject are lost')],
     covers: ['first', 'later'],
+  });
+});
+
+describe.each([App, FastApp])('the result of servicesOf() in %p', (AppClass) => {
+  /** Takes the list of the app or of its chart prod, and then changes the app. */
+  function warningsOf(listed: 'app' | 'prod', change: (prod: Chart, other: Chart) => unknown): string[] {
+    const app = new AppClass({ outdir: join(folder, 'dist') });
+    const [prod, other] = ['prod', 'other'].map((namespace) => new Chart(app, namespace, { namespace }));
+    db({}, prod, 'first');
+    CoreDnsPatch.servicesOf(listed === 'app' ? app : prod);
+    change(prod, other);
+    const stderr = jest.spyOn(process.stderr, 'write').mockReturnValue(true);
+    try {
+      app.synth();
+      return stderr.mock.calls.map(([text]) => String(text)).filter((text) => text.includes('out of date'));
+    } finally {
+      stderr.mockRestore();
+    }
+  }
+
+  test('gets one warning if a workload is declared afterwards', () => {
+    expect(warningsOf('app', (_, other) => db({}, other, 'later'))).toEqual([
+      'warning the result of CoreDnsPatch.servicesOf() is out of date, because a workload was added or removed ' +
+        'afterwards: it does not list later.other; call it only after you have declared all workloads\n',
+    ]);
+  });
+
+  test('gets one warning if a workload is removed afterwards', () => {
+    expect(warningsOf('prod', (prod) => prod.node.tryRemoveChild('first'))).toEqual([
+      expect.stringMatching(/^warning \[prod\] .*: it still lists first.prod;/),
+    ]);
+  });
+
+  test('gets no warning for a later workload outside its scope', () => {
+    expect(warningsOf('prod', (_, other) => db({}, other, 'later'))).toEqual([]);
   });
 });
 
