@@ -21,6 +21,8 @@ import { busybox } from '../harness/images/library';
 const CLASSES = '/apis/storage.k8s.io/v1/storageclasses';
 const IS_DEFAULT = 'storageclass.kubernetes.io/is-default-class';
 const [POSTGRES_VERSION, REDIS_VERSION] = [...appProgram().matchAll(/version: '(.+)'/g)].map(([, version]) => version);
+/** The scheduler may not notice the class that a waiting PVC gets, and tries its pod again only after five minutes. */
+const SCHEDULER_RETRY = 420;
 const SHOP = 'example.com/shop:1.0';
 const { backupScratch, defaultClass, requests, selectors } = SNIPPETS;
 
@@ -37,6 +39,8 @@ export const managedApp: Scenario = {
     ...s3Images(),
   ],
   packages: POSTGRES_PACKAGES,
+  // The application has the defaults of cdk8s-plus, which the level `restricted` refuses.
+  privileged: true,
   alone: 'cluster',
   ours: true,
   slow: true,
@@ -61,6 +65,12 @@ export const managedApp: Scenario = {
     context.atEnd(() => context.client.delete(`${CLASSES}/gp3`));
     const withClass = allOf(withoutClass, defaultClass);
     await fixture.merge('the default class', (chart) => declare(chart, withClass));
+    await context.until(
+      'a node for postgres-0',
+      SCHEDULER_RETRY,
+      async () => (await fixture.get('pods/postgres-0')).spec.nodeName,
+      1000,
+    );
     await Promise.all([fixture.whenReady('postgres'), fixture.whenReady('cache')]);
     strictEqual((await fixture.get('pods/postgres-0')).metadata.uid, uid);
     strictEqual((await fixture.get('persistentvolumeclaims/data-postgres-0')).spec.storageClassName, 'gp3');
