@@ -14,6 +14,7 @@ describe('a scale-up', () => {
     [{ args: ['--peer', 'db-0', '--peer', 'db-1', '--peer', 'db-2'] }, ['container server, args']],
     [{ args: ['http://db-{0...2}.db/data'] }, ['container server, args']],
     [{ file: 'nodes:\n- db-0\n- db-1\n- db-2\n' }, ['container server, file /etc/server/server.conf']],
+    [{ env: { ANY: 'db-0.example.com,db-1.example.com,db-2.example.com' } }, ['container server, variable ANY']],
     [{ env: { SEEDS: 'db-0.db,db-1.db' } }, []],
     [{ env: { ANY: `${ALL},db-3.db,db-4.db` } }, []],
     [{ env: { ANY: 'other-db-0,other-db-1,other-db-2' } }, []],
@@ -37,6 +38,18 @@ describe('a scale-up', () => {
     ['PRIMARY', 0],
   ])('from one pod takes the variable %s for %i lists', (name, count) => {
     const [old, next] = [1, 3].map((replicas) => rendering({ replicas, env: { [name]: 'db-0.db' } }));
+    expect(listsIn(old, next)).toHaveLength(count);
+  });
+
+  test.each([
+    ['db-0.db.prod:7000,db-1.db.prod:7000,db-2.db.prod:7000', 1],
+    ['db-{0..2}.db.prod.svc.cluster.local', 1],
+    ['db-0.db.other,db-1.db.other,db-2.db.other', 0],
+    [ALL, 0],
+  ])('takes %s in another namespace for %i lists', (ANY, count) => {
+    const client = rendering({ name: 'app', env: { ANY } });
+    for (const { metadata } of client) metadata.namespace = 'web';
+    const [old, next] = [3, 4].map((replicas) => [...rendering({ replicas }), ...client]);
     expect(listsIn(old, next)).toHaveLength(count);
   });
 

@@ -4,6 +4,7 @@ import { CLASS_ANNOTATION } from '../../model/identity/labels';
 import { commandLine, mountedFiles, variablesOf } from '../../model/objects/containers/container-inputs';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
 import { append } from '../../model/values/collections';
+import type { Json } from '../../model/values/json';
 import type { ChangePlace } from '../engine/edit';
 import { type Field, fieldIn, itemIn, objectField } from '../engine/field';
 import type { Renderings } from '../engine/renderings';
@@ -11,13 +12,18 @@ import type { Results } from '../engine/results';
 
 /** A name that ends in an ordinal, or in a range such as `{0..2}` or MinIO's `{0...3}`. */
 const POD = /(?<![\w.-])([a-z0-9][a-z0-9-]{0,61})-(?:(\d{1,6})|\{(\d{1,4})\.{2,3}(\d{1,4})\})(?![\w-])/g;
+/** What follows the name of a pod in `db-0.service.namespace`. */
+const DOMAIN = /\.[a-z0-9-]{1,63}\.([a-z0-9-]{1,63})/y;
 /** A single pod is mostly named because it is the primary, so it counts as a list only under such a name. */
 const LIST_NAME = /peers|members|servers|nodes|hosts|endpoints|seeds|voters|cluster|quorum/i;
 
 interface ScaleUp {
   readonly old: SetView;
   readonly next: SetView;
+  readonly object: Json;
 }
+
+type ScaleUpFinder = (name: string, namespace?: string) => ScaleUp | undefined;
 
 /** A variable, a command line or a file of a container. */
 interface Text {
@@ -37,22 +43,24 @@ export function reviewMemberLists(renderings: Renderings, results: Results): voi
     .map(({ old, next }) => ({ old: before.viewOf(old), next: after.viewOf(next), object: next }));
   const grown = workloads.filter(isScaleUp);
   const scaleUps = new Map(grown.map((each) => [`${each.next.namespace}/${each.next.name}`, each]));
-  const namespaces = new Set(grown.map(({ next }) => next.namespace));
+  if (scaleUps.size === 0) return;
 
   for (const reader of workloads) {
     // A server class writes its own lists.
-    if (!namespaces.has(reader.next.namespace) || reader.next.annotations[CLASS_ANNOTATION] !== undefined) continue;
+    if (reader.next.annotations[CLASS_ANNOTATION] !== undefined) continue;
     const oldTexts = new Map(textsOf(reader.old).map((text) => [text.key, text]));
-    const reported = new Set<string>();
+    // What looks like a namespace may be part of an external name, such as db-0.example.com.
+    const scaleUpOf: ScaleUpFinder = (name, namespace = reader.next.namespace) =>
+      scaleUps.get(`${namespace}/${name}`) ?? scaleUps.get(`${reader.next.namespace}/${name}`);
+    const reported = new Set<ScaleUp>();
     for (const text of textsOf(reader.next)) {
-      const earlier = ordinalsIn(oldTexts.get(text.key)?.value ?? '');
-      for (const [name, ordinals] of ordinalsIn(text.value)) {
-        const scaleUp = scaleUps.get(`${reader.next.namespace}/${name}`);
+      const earlier = ordinalsIn(oldTexts.get(text.key)?.value ?? '', scaleUpOf);
+      for (const [scaleUp, ordinals] of ordinalsIn(text.value, scaleUpOf)) {
         // The variables are read together last, because each of them may name one pod.
-        if (scaleUp === undefined || (text.name === '' && reported.has(name))) continue;
+        if (text.name === '' && reported.has(scaleUp)) continue;
         const missing = podsMissingIn(ordinals, scaleUp.next);
-        if (missing.length === 0 || !namedEveryPod(earlier.get(name), text, scaleUp.old)) continue;
-        reported.add(name);
+        if (missing.length === 0 || !namedEveryPod(earlier.get(scaleUp), text, scaleUp.old)) continue;
+        reported.add(scaleUp);
         const field = reader === scaleUp ? text.field : { ...text.field, ...objectField(reader.object) };
         results.addConcerns(scaleUp.object, [
           concernOf(field, { ...text.place, object: after.original(text.place.object) ?? reader.object }, missing),
@@ -78,11 +86,15 @@ function podsMissingIn(ordinals: readonly number[], set: SetView): string[] {
     .map(set.podName);
 }
 
-/** The ordinals that a text has after each name. */
-function ordinalsIn(value: string): Map<string, number[]> {
-  const found = new Map<string, number[]>();
-  for (const [, name, ordinal, first = ordinal, last = ordinal] of value.matchAll(POD)) {
-    for (const each of range(Number(first), Number(last))) append(found, name, each);
+/** The ordinals of the pods that a text names, for each StatefulSet that is scaled up. */
+function ordinalsIn(value: string, scaleUpOf: ScaleUpFinder): Map<ScaleUp, number[]> {
+  const found = new Map<ScaleUp, number[]>();
+  for (const match of value.matchAll(POD)) {
+    const [pod, name, ordinal, first = ordinal, last = ordinal] = match;
+    DOMAIN.lastIndex = match.index + pod.length;
+    const scaleUp = scaleUpOf(name, DOMAIN.exec(value)?.[1]);
+    if (scaleUp === undefined) continue;
+    for (const each of range(Number(first), Number(last))) append(found, scaleUp, each);
   }
   return found;
 }
