@@ -15,6 +15,7 @@ const stopsOf = (old: object[], next: object[]) =>
 
 const DB = { app: 'db' };
 const TIER = { tier: 'storage' };
+const FLAG = { exposed: 'true' };
 const POD = { 'statefulset.kubernetes.io/pod-name': 'db-0' };
 
 describe('a Service that selected the pods of a StatefulSet', () => {
@@ -32,6 +33,11 @@ describe('a Service that selected the pods of a StatefulSet', () => {
       { ...TIER, role: 'master' },
     ],
     [1, 'the pods lose a role that never changes', { role: 'mongo' }, { role: 'mongo' }, {}, { role: 'mongo' }],
+    [1, 'the pods lose a flag', FLAG, { ...DB, ...FLAG }, {}, { ...DB, ...FLAG }],
+    [1, 'a flag is switched off', FLAG, FLAG, { exposed: 'false' }, FLAG],
+    [0, 'it is narrowed to one pod by name', {}, DB, {}, POD],
+    [0, 'it is narrowed to one pod by ordinal', {}, DB, {}, { ...DB, 'apps.kubernetes.io/pod-index': '2' }],
+    [0, 'the server may now set a flag that is a role', { leader: 'true' }, { leader: 'true' }, {}, { leader: 'true' }],
     [0, 'it no longer requires the label that the pods lose', TIER, { ...DB, ...TIER }, {}, DB],
     [0, 'the pods lose a label that it does not require', TIER, DB, {}, DB],
     [
@@ -48,6 +54,11 @@ describe('a Service that selected the pods of a StatefulSet', () => {
   ])('gives %i hazards if %s', (count, _, oldLabels, oldSelector, labels, selector) => {
     const stops = stopsOf(objectsOf(oldLabels, oldSelector), objectsOf(labels, selector));
     expect(stops.map(({ ruleId }) => ruleId)).toEqual(Array(count).fill('diff-service-selector'));
+  });
+
+  test('is stopped if it is narrowed to a pod that does not exist', () => {
+    const next = objectsOf({}, { ...DB, 'statefulset.kubernetes.io/pod-name': 'db-7' });
+    expect(stopsOf(objectsOf({}, DB), next).map(({ ruleId }) => ruleId)).toContain('diff-service-selector');
   });
 
   test('is stopped only once if check finds the error too', () => {

@@ -15,8 +15,8 @@ export interface NeighbourChange {
   readonly sets: readonly Json[];
   /** Whether this is a Service that a StatefulSet names in `serviceName`. */
   readonly isGoverning: boolean;
-  /** Whether the running pods may have the labels that a Service now requires, because a program sets them. */
-  readonly onlyAddsRoles?: boolean;
+  /** Whether the running pods may have the labels that a Service now requires, because a program or the controller sets them. */
+  readonly onlyAddsRunTimeLabels?: boolean;
   /** Whether the old manifest has `clusterIP: None` and the new one has no `clusterIP`. */
   readonly dropsClusterIpNone: boolean;
   /** Whether the new manifest itself has `ipFamilyPolicy: SingleStack`. */

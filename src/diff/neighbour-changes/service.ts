@@ -116,9 +116,13 @@ function judgeType({ next, isGoverning }: NeighbourChange, type: string): Classi
     : inPlace('diff-service-type', IMMEDIATE);
 }
 
-function judgeSelector({ old, next, sets, onlyAddsRoles }: NeighbourChange): Classification {
+function judgeSelector({ old, next, sets, onlyAddsRunTimeLabels }: NeighbourChange): Classification {
   const served = sets.filter((set) => mapSelects(old.spec.selector, podLabelsOf(set)));
-  if (served.length === 0 || onlyAddsRoles || served.some((set) => mapSelects(next.spec.selector, podLabelsOf(set)))) {
+  if (
+    served.length === 0 ||
+    onlyAddsRunTimeLabels ||
+    served.some((set) => mapSelects(next.spec.selector, podLabelsOf(set)))
+  ) {
     return inPlace('diff-service-selector', IMMEDIATE);
   }
   return hazard(

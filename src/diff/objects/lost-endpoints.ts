@@ -1,10 +1,10 @@
-import { CONTROLLER_LABELS } from '../../model/identity/labels';
+import { CONTROLLER_LABELS, POD_INDEX_LABEL, POD_NAME_LABEL } from '../../model/identity/labels';
 import { selectsOperatorPods } from '../../model/objects/completion/operator-workloads';
 import type { SetView } from '../../model/objects/set-view';
 import { workloadsOf } from '../../model/objects/workloads';
 import { type Json, map, shown } from '../../model/values/json';
 import { type Labels, mapSelects } from '../../model/values/selector';
-import { isRoleLabel, mayBeSetAtRunTime } from '../../rules/readers/role-labels';
+import { isFlag, isRoleLabel, mayBeSetAtRunTime } from '../../rules/readers/role-labels';
 import { hazard } from '../engine/change';
 import { isSame } from '../engine/differences';
 import type { Edit } from '../engine/edit';
@@ -48,12 +48,20 @@ export function reportLostEndpoints(renderings: Renderings, results: Results): v
   }
 }
 
-/** Whether all labels that a new selector requires in addition are roles, which a program sets on the running pods. */
-export function onlyAddsRoles(old: Json, next: Json, renderings: Renderings): boolean {
+/** Whether all labels that a new selector requires in addition are set on the running pods, by a program or by the controller. */
+export function onlyAddsRunTimeLabels(old: Json, next: Json, renderings: Renderings): boolean {
   return servedSets(old, renderings).some(([before, after]) => {
     const missing = missingIn(before, Object.entries(map(next.spec?.selector)));
-    return missing.every((label) => isSetAtRunTime(label, [before, after]) && missingIn(after, [label]).length > 0);
+    const isRole = (label: Label): boolean =>
+      isSetAtRunTime(label, [before, after]) && missingIn(after, [label]).length > 0;
+    return missing.every((label) => isRole(label) || [before, after].every((set) => namesPodOf(set, label)));
   });
+}
+
+function namesPodOf({ start, last, podName }: SetView, [key, value]: Label): boolean {
+  const ordinal = Number(/\d+$/.exec(String(value))?.[0]);
+  if (!(ordinal >= start && ordinal <= last)) return false;
+  return key === POD_NAME_LABEL ? value === podName(ordinal) : key === POD_INDEX_LABEL && value === String(ordinal);
 }
 
 /** The old and the new version of each remaining StatefulSet whose pods an old Service selects. */
@@ -82,7 +90,8 @@ function fixedLabelsOf(service: Json, versions: readonly SetView[]): Label[] {
 }
 
 function isSetAtRunTime(label: Label, versions: readonly SetView[]): boolean {
-  return isRoleLabel(label) && versions.every((set) => mayBeSetAtRunTime(label, set));
+  const isFromTemplate = isFlag(label) && versions.some((set) => missingIn(set, [label]).length === 0);
+  return isRoleLabel(label) && !isFromTemplate && versions.every((set) => mayBeSetAtRunTime(label, set));
 }
 
 function missingIn({ templateLabels }: SetView, labels: readonly Label[]): Label[] {

@@ -1,4 +1,4 @@
-import { onlyAddsRoles } from './lost-endpoints';
+import { onlyAddsRunTimeLabels } from './lost-endpoints';
 import type { Update } from './update';
 import { withRejectedExpansion } from './volume-expansion';
 import { map } from '../../model/values/json';
@@ -31,7 +31,7 @@ export function judgeNeighbour(update: Update, renderings: Renderings): FieldCha
     case 'Service':
       return changesOfService({
         ...change,
-        onlyAddsRoles: onlyAddsRoles(old, next, renderings),
+        onlyAddsRunTimeLabels: onlyAddsRunTimeLabels(old, next, renderings),
         next: withAllocated(oldStored, newStored, next),
       });
     case 'PodDisruptionBudget':

@@ -16,6 +16,11 @@ export function isRoleLabel([key, value]: Label): boolean {
   return ROLE_KEY.test(key) || STATE.test(String(value));
 }
 
+/** Whether a label is a switch such as `exposed: "true"`, whose key names no role. */
+export function isFlag([key, value]: Label): boolean {
+  return (value === 'true' || value === 'false') && !ROLE_KEY.test(key);
+}
+
 /** Whether the pods may get a label that their template lacks, or has with another value. */
 export function mayBeSetAtRunTime(label: Label, { templateLabels, pod }: SetView): boolean {
   const [key, value] = label;
