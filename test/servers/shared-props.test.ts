@@ -140,3 +140,39 @@ describe('a volumeMounts list that two containers have', () => {
     ]);
   });
 });
+
+describe('a copy of envVariables that is made after connect()', () => {
+  const PORT = kplus.EnvValue.fromValue('80');
+
+  test('gets one warning, because it has the password too', () => {
+    const { server, deployment, envVariables, warnings } = declare();
+    const api = deployment('api');
+    api.addInitContainer({ name: 'migrate', image: 'app:1' });
+    server.connect(api);
+    deployment('web', { envVariables: { ...envVariables, PORT } });
+    expect(warnings().map(({ message }) => message)).toEqual([
+      expect.stringMatching(/copied the envVariables object after this call.*PGPASSWORD: container main of prod\/web$/),
+    ]);
+  });
+
+  test('is not told to pass another prefix for a second server', () => {
+    const { app, chart, server, postgres, deployment, envVariables } = declare();
+    server.connect(deployment('api'));
+    postgres(chart, 'other').connect(deployment('web', { envVariables: { ...envVariables } }));
+    expect(() => app.synthYaml()).toThrow(/has copied the envVariables object.*; give every container its own copy/);
+  });
+
+  test('gets no warning if that container is connected too', () => {
+    const { server, deployment, envVariables, warnings } = declare();
+    server.connect(deployment('api'));
+    server.connect(deployment('web', { envVariables: { ...envVariables, PORT } }));
+    expect(warnings()).toEqual([]);
+  });
+
+  test('gets no warning if the connected container has a copy of its own', () => {
+    const { server, deployment, envVariables, warnings } = declare();
+    server.connect(deployment('api', { envVariables: { ...envVariables } }));
+    deployment('web', { envVariables: { ...envVariables, PORT } });
+    expect(warnings()).toEqual([]);
+  });
+});

@@ -72,7 +72,7 @@ export class AppObjects {
     return (this.zones ??= patches().map((patch) => new Set(attempt(() => patch._coveredZones()))));
   }
 
-  /** The containers that were given this `envVariables` object or `volumeMounts` list. */
+  /** The containers that were given this `envVariables` object, `volumeMounts` list or `EnvValue`. */
   public containersWith(reader: IConstruct, store: object): readonly ContainerOf[] {
     this.containers ??= containersByStore(reader.node.root.node.findAll());
     return this.containers.get(store) ?? [];

@@ -24,7 +24,7 @@ export function recordContainersOfJob(job: IConstruct, containers: readonly kplu
   containersOfJobs.set(job, containers);
 }
 
-/** The containers of the constructs, by the objects and lists that they keep. */
+/** The containers of the constructs, by the objects and lists that they keep, and by the values of their variables. */
 export function containersByStore(constructs: readonly IConstruct[]): Map<object, ContainerOf[]> {
   const index = new Map<object, ContainerOf[]>();
   for (const owner of constructs) {
@@ -32,6 +32,7 @@ export function containersByStore(constructs: readonly IConstruct[]): Map<object
       for (const prop of ['envVariables', 'volumeMounts'] as const) {
         append(index, storeOf(container, prop), { owner, container });
       }
+      for (const value of new Set(Object.values(container.env.variables))) append(index, value, { owner, container });
     }
   }
   return index;

@@ -14,6 +14,9 @@ export interface Addition {
   readonly intended: Set<kplus.Container>;
 }
 
+const WARNING = { ruleId: CONTAINER_PROPS_SHARED, severity: 'warning', acknowledgeable: true } as const;
+const CHECK_FIRST = 'this changes their pods, so first check that they do not rely on it';
+
 /** The additions to each object or list, by what they add. */
 const additions = new WeakMap<object, Map<unknown, Addition>>();
 
@@ -54,22 +57,32 @@ export function sharedPropProblems(
   users: readonly ContainerOf[],
   { field, what }: { readonly field: string; readonly what: string },
 ): DeclarationProblem[] {
-  const others = upToThree(
-    users,
-    ({ container }) => !intended.has(container),
-    ({ owner, container }) => `container ${container.name} of ${owner.node.path}`,
-  );
+  const others = namesOf(users, ({ container }) => !intended.has(container));
   if (others === undefined) return [];
-  return [
-    {
-      ruleId: CONTAINER_PROPS_SHARED,
-      severity: 'warning',
-      acknowledgeable: true,
-      field,
-      message: `other containers were given the same ${prop} ${prop === 'envVariables' ? 'object' : 'list'}, so they also get ${what}: ${others}`,
-      fix: `${adviceToCopy(prop)}; this changes their pods, so first check that they do not rely on it`,
-    },
-  ];
+  const message = `other containers were given the same ${prop} ${prop === 'envVariables' ? 'object' : 'list'}, so they also get ${what}: ${others}`;
+  return [{ ...WARNING, field, message, fix: `${adviceToCopy(prop)}; ${CHECK_FIRST}` }];
+}
+
+/**
+ * Warns if variables were copied to other containers together with the object that they were added to.
+ *
+ * @param targets the objects to which the variables were added
+ * @param holders all containers that have the variables
+ */
+export function copiedVariableProblems(
+  targets: ReadonlySet<object>,
+  holders: readonly ContainerOf[],
+  { field, what }: { readonly field: string; readonly what: string },
+): DeclarationProblem[] {
+  const others = namesOf(holders, ({ container }) => !targets.has(storeOf(container, 'envVariables')));
+  if (others === undefined) return [];
+  const message = `other containers have copied the envVariables object after this call, so they also get ${what}: ${others}`;
+  const fix = `if they need these variables, call connect() for them too; otherwise ${adviceToCopy('envVariables')}; ${CHECK_FIRST}`;
+  return [{ ...WARNING, field, message, fix }];
+}
+
+function namesOf(containers: readonly ContainerOf[], isListed: (each: ContainerOf) => boolean): string | undefined {
+  return upToThree(containers, isListed, ({ owner, container }) => `container ${container.name} of ${owner.node.path}`);
 }
 
 /** Warns if a volume claim template reaches more containers of its pod than were meant. In another pod, that is an error. */

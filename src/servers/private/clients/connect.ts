@@ -82,7 +82,7 @@ function* containerProblems(
       taken.length > 1 ? ['variables', 'those variables', 'them'] : ['variable', 'that variable', 'it'];
     if (taken.some((name) => container.hasFromOther?.(name))) {
       yield {
-        message: `container ${container.name} already has the environment ${noun} ${taken.join(', ')}, because it shares its envVariables object with a container that is connected too`,
+        message: `container ${container.name} already has the environment ${noun} ${taken.join(', ')}, because it shares or has copied the envVariables object of a container that is connected too`,
         fix: adviceToCopy('envVariables'),
       };
       continue;

@@ -3,9 +3,11 @@ import type * as kplus from 'cdk8s-plus-28';
 import { type Client, type ClientContainer, type ConnectProblem, placeOf } from './client';
 import { CONTAINER_PROPS_SHARED } from '../../../rules/rule';
 import { defaultsOf } from '../../../workload/defaults/scopes';
+import { storeOf } from '../../../workload/validation/container-stores';
 import {
   type Addition,
   additionsTo,
+  copiedVariableProblems,
   recordAddition,
   sharedPropProblems,
 } from '../../../workload/validation/shared-props';
@@ -17,6 +19,9 @@ const checks = new WeakSet<kplus.Container>();
 
 /** The names of the variables that each call has added. */
 const addedNames = new WeakMap<Addition, readonly string[]>();
+
+/** The `envVariables` objects to which each call has added, by the values that only this call has made. */
+const targetsByValue = new WeakMap<kplus.EnvValue, Set<object>>();
 
 export function isPlusWorkload(client: any): client is kplus.AbstractPod {
   return typeof client?.addInitContainer === 'function';
@@ -53,13 +58,27 @@ function pullSecretsOf(pod: kplus.AbstractPod): string[] | undefined {
 }
 
 function containerOf(set: ServerSet, pod: kplus.AbstractPod, container: kplus.Container): ClientContainer {
+  const field = `connect(${pod.node.id})`;
   const warnIfShared = (addition: Addition | undefined, what: string): void => {
     if (addition === undefined) return;
     set.workload._checkAtSynth((app) =>
-      sharedPropProblems(addition, app.containersWith(pod, addition.store), {
-        field: `connect(${pod.node.id})`,
-        what,
-      }).map((problem) => warning(CONTAINER_PROPS_SHARED, problem)),
+      sharedPropProblems(addition, app.containersWith(pod, addition.store), { field, what }).map((problem) =>
+        warning(CONTAINER_PROPS_SHARED, problem),
+      ),
+    );
+  };
+  const warnIfCopied = (added: Readonly<Record<string, kplus.EnvValue>>, what: string): void => {
+    // The value of a Secret's key comes from the credentials, which the server and other calls use too.
+    const own = Object.values(added).filter(({ valueFrom }) => valueFrom === undefined);
+    if (own.length === 0) return;
+    const known = targetsByValue.get(own[0]);
+    const targets = (known ?? new Set<object>()).add(storeOf(container, 'envVariables'));
+    if (known !== undefined) return;
+    for (const value of own) targetsByValue.set(value, targets);
+    set.workload._checkAtSynth((app) =>
+      copiedVariableProblems(targets, app.containersWith(pod, own[0]), { field, what }).map((problem) =>
+        warning(CONTAINER_PROPS_SHARED, problem),
+      ),
     );
   };
   return {
@@ -67,6 +86,7 @@ function containerOf(set: ServerSet, pod: kplus.AbstractPod, container: kplus.Co
     variables: () => container.env.variables,
     commandLine: () => [...(container.command ?? []), ...(container.args ?? [])],
     hasFromOther: (name) =>
+      isCopied(container, name) ||
       [...additionsTo(container, 'envVariables').values()].some(
         (addition) => !addition.intended.has(container) && addedNames.get(addition)?.includes(name),
       ),
@@ -76,7 +96,9 @@ function containerOf(set: ServerSet, pod: kplus.AbstractPod, container: kplus.Co
       if (names.length === 0) return;
       const addition = recordAddition(container, 'envVariables', keyOfVariables(set, added));
       if (addition !== undefined) addedNames.set(addition, names);
-      warnIfShared(addition, `the ${names.length === 1 ? 'variable' : 'variables'} ${names.join(', ')}`);
+      const what = `the ${names.length === 1 ? 'variable' : 'variables'} ${names.join(', ')}`;
+      warnIfShared(addition, what);
+      warnIfCopied(added, what);
     },
     mountCa: ({ name, path, secret }) => {
       const existing = pod.node.tryFindChild(`Volume-${name}`) as kplus.Volume | undefined;
@@ -85,6 +107,12 @@ function containerOf(set: ServerSet, pod: kplus.AbstractPod, container: kplus.Co
       warnIfShared(recordAddition(container, 'volumeMounts', volume), 'the mount of the CA certificate');
     },
   };
+}
+
+/** Whether a container has copied a variable from an object that `connect()` has added it to. */
+function isCopied(container: kplus.Container, name: string): boolean {
+  const targets = targetsByValue.get(container.env.variables[name]);
+  return targets !== undefined && !targets.has(storeOf(container, 'envVariables'));
 }
 
 /** Is the same for two calls that give the same login. A value may be a token, which must not be resolved yet. */
