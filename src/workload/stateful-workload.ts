@@ -58,7 +58,6 @@ import { Registry } from './synth/registry';
 import { UpdatePolicy } from './update-policy';
 import { unusableRoleProblems } from './validation/api-token';
 import type { AppObjects } from './validation/app-objects';
-import { hasLostAutoscalers, recordAutoscalerMark } from './validation/autoscaler-marks';
 import { autoscaledBudgetProblems } from './validation/autoscaled-budget';
 import { type ChangeCheck, changedProp, watch } from './validation/changed-props';
 import { claimsElsewhere } from './validation/claims-elsewhere';
@@ -71,7 +70,7 @@ import type { DeclarationProblem, SynthCheck } from './validation/problem';
 import { removedServiceProblems, removedSourceProblems } from './validation/removed-objects';
 import { rootWithoutCapabilitiesProblems } from './validation/root-without-capabilities';
 import { fewestReplicas, wholeSeconds } from './validation/scale-problems';
-import { scaleTarget } from './validation/scale-targets';
+import { isTargetOfAutoscaler, scaleTarget } from './validation/scale-targets';
 import { ClusterSettings, settings } from './validation/settings';
 import { sharedClaimProblems } from './validation/shared-props';
 import { unknownUserProblems } from './validation/unknown-user';
@@ -144,6 +143,8 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   private readonly setServices: SetServices;
   private readonly memberClaims: MemberClaims;
   private readonly synthChecks: SynthCheck[] = [];
+  /** Who has called `markHasAutoscaler()`. An autoscaler may have been removed from the app since. */
+  private markedBy?: 'autoscaler' | 'user';
   /** These check the props that are read when the pods' metadata or the identity is first needed. */
   private readonly changesOfPodMetadata: ChangeCheck[];
   private readonly changesOfIdentity: ChangeCheck;
@@ -689,7 +690,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   /** Called by a cdk8s-plus autoscaler that targets this workload. You do not need to call it. */
   public markHasAutoscaler(): void {
     this.hasAutoscaler = true;
-    recordAutoscalerMark(this);
+    this.markedBy = isTargetOfAutoscaler(this) ? 'autoscaler' : 'user';
     this.registry.changed();
   }
 
@@ -720,11 +721,10 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   }
 
   /** @internal */
-  public _autoscalerProblems(scaled: ReadonlySet<string>): readonly Finding[] {
-    if (scaled.has(scaleTarget(this.metadata.namespace, this.name))) return [];
-    const isLost = hasLostAutoscalers(this);
-    if (isLost === undefined) return this.declaration.unscaled();
-    return isLost ? this.declaration.autoscalerRemoved() : [];
+  public _autoscalerProblems(scaled: ReadonlySet<string>, app: AppObjects): readonly Finding[] {
+    if (this.markedBy === 'user' || scaled.has(scaleTarget(this.metadata.namespace, this.name))) return [];
+    if (this.markedBy === 'autoscaler') return app.hasAutoscalerOf(this) ? [] : this.declaration.autoscalerRemoved();
+    return this.declaration.unscaled();
   }
 
   /** @internal */

@@ -1,6 +1,6 @@
 import { ApiObject, App, Chart, Cron, JsonPatch, Size, Testing } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
-import { Construct } from 'constructs';
+import { Construct, Node } from 'constructs';
 import {
   CoreDnsPatch,
   Credentials,
@@ -286,4 +286,13 @@ describe('a removed object that pods need', () => {
     else workload.statefulSet.addJsonPatch(JsonPatch.replace('/spec/template/spec/volumes/0/configMap/name', 'other'));
     expect(mistakes(workload)).toEqual([]);
   });
+});
+
+test('an autoscaler replaces no method of the package constructs', () => {
+  const { tryRemoveChild } = Node.prototype;
+  const scope = chart();
+  const { workload } = db({ replicas: undefined }, scope);
+  new kplus.HorizontalPodAutoscaler(scope, 'hpa', { target: workload, minReplicas: 3, maxReplicas: 9 });
+  expect(Node.prototype.tryRemoveChild).toBe(tryRemoveChild);
+  expect(tryRemoveChild.name).toBe('tryRemoveChild');
 });

@@ -22,7 +22,7 @@ export interface CheckedConstruct extends IConstruct {
    *
    * @internal
    */
-  _autoscalerProblems?(scaled: ReadonlySet<string>): readonly Finding[];
+  _autoscalerProblems?(scaled: ReadonlySet<string>, app: AppObjects): readonly Finding[];
   /** Problems that depend on the chart's role bindings. Only workloads implement it. @internal */
   _tokenProblems?(statefulSet: any, permissions: ObjectSet): readonly Finding[];
   /** Results of `self()` and `selfShell()` that nothing expands. Only workloads implement it. @internal */

@@ -112,6 +112,14 @@ export class AppObjects {
     return candidates.filter(({ selector }) => selects(selector, labels)).map(({ object }) => object);
   }
 
+  /** Whether an autoscaler of cdk8s-plus in any chart has this workload as its target. */
+  public hasAutoscalerOf(workload: IConstruct): boolean {
+    const targetOf = ({ node }: ApiObject) => [
+      (node.scope as { target?: Partial<IConstruct> }).target?.node?.path ?? '',
+    ];
+    return this.index(workload, 'autoscalers by target', ['HorizontalPodAutoscaler'], targetOf).has(workload.node.path);
+  }
+
   /** The object of the core API with this kind and name, or undefined if the app does not declare it. */
   public find(reader: IConstruct, kind: string, { namespace, name }: ObjectName): ApiObject | undefined {
     const idsOf = (object: ApiObject) =>

@@ -77,7 +77,7 @@ export function judgeCharts(all: readonly CheckedConstruct[], objectsOf: Objects
     }
     const scaled = scaleTargets(others.map(({ json }) => json));
     for (const construct of constructs) {
-      findings.get(construct)!.push(...(construct._autoscalerProblems?.(scaled) ?? []));
+      findings.get(construct)!.push(...(construct._autoscalerProblems?.(scaled, appObjects) ?? []));
     }
     addTokenProblems(ours, others, findings);
     addOwnNameProblems(ours, others, findings);
