@@ -34,7 +34,9 @@ export async function contactsDuring(one: Context, other: Context, action: () =>
       await setTimeout(MILLISECONDS_BETWEEN_LOOKS);
     }
   };
-  await Promise.all([keepLooking(), action().finally(() => (hasEnded = true))]);
+  // Even if a look fails, the action must end first, or it would go on during the next fault.
+  const outcomes = await Promise.allSettled([action().finally(() => (hasEnded = true)), keepLooking()]);
+  for (const outcome of outcomes) if (outcome.status === 'rejected') throw outcome.reason;
   await look();
 
   const contacts = [...connections.values()].flatMap(({ from, to, port }) => {
