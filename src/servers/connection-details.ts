@@ -21,7 +21,7 @@ export class ConnectionDetails {
         'ConnectionDetails.of() needs a server of cdk8s-stateful, or the result of addDatabase() or addReadOnlyUser(); for another server, use its endpoint',
       );
     }
-    login.set.workload._checkAtSynth(administratorCheck(login, 'ConnectionDetails.of()'));
+    login.set.workload._internals.checkAtSynth(administratorCheck(login, 'ConnectionDetails.of()'));
     return new ConnectionDetails(login);
   }
 

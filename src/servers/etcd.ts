@@ -75,7 +75,7 @@ const DEFINITION: ServerDefinition = {
 export class Etcd extends StatefulServer {
   /** @internal */
   protected readonly _set: ServerSet;
-  private readonly scheme: string;
+  readonly #scheme: string;
 
   /**
    * @param scope the chart, or a construct in it
@@ -85,13 +85,13 @@ export class Etcd extends StatefulServer {
   public constructor(scope: Construct, id: string, props: EtcdProps) {
     super(scope, id);
     const set = (this._set = new ServerSet(this, props, DEFINITION));
-    this.scheme = props.tls ? 'https' : 'http';
-    this.checkCompaction();
-    this.addServer(this.addShell());
+    this.#scheme = props.tls ? 'https' : 'http';
+    this.#checkCompaction();
+    this.#addServer(this.#addShell());
     addMetrics(set, METRICS.number);
 
     const endpoint = set.addService('client', CLIENT);
-    const url = `${this.scheme}://${endpoint.socketAddress}`;
+    const url = `${this.#scheme}://${endpoint.socketAddress}`;
     set.publish({
       endpoint,
       ports: [CLIENT.name],
@@ -110,14 +110,14 @@ export class Etcd extends StatefulServer {
       extension: 'db',
       dump: {
         command: ['etcdctl', '--dial-timeout=30s', 'snapshot', 'save', '$(BACKUP_FILE)'],
-        envVariables: environment(this.loginVariables(url)),
+        envVariables: environment(this.#loginVariables(url)),
       },
       ports: [CLIENT.name],
     });
     addRestore(set, { file: `${DATA}/restore.db`, unless: `${DATA}/data/member/wal`, everyMember: true });
   }
 
-  private checkCompaction(): void {
+  #checkCompaction(): void {
     const { settings } = this._set;
     if (settings['auto-compaction-mode'] !== 'revision' || /^\d+$/.test(settings['auto-compaction-retention'])) return;
     this._set.report({
@@ -128,7 +128,7 @@ export class Etcd extends StatefulServer {
   }
 
   /** Returns the mount that gives etcd's image a shell. */
-  private addShell(): kplus.VolumeMount {
+  #addShell(): kplus.VolumeMount {
     const set = this._set;
     const bin = set.emptyDir('shell', '/bin');
     set.workload.addInitContainer({
@@ -141,8 +141,9 @@ export class Etcd extends StatefulServer {
     return { ...bin, readOnly: true };
   }
 
-  private addServer(shell: kplus.VolumeMount): void {
-    const { _set: set, scheme, workload } = this;
+  #addServer(shell: kplus.VolumeMount): void {
+    const { _set: set, workload } = this;
+    const scheme = this.#scheme;
     const own = ({ number }: typeof CLIENT) => workload.self(`${scheme}://{fqdn}:${number}`);
     const probe = { port: METRICS.number, periodSeconds: Duration.seconds(5), timeoutSeconds: Duration.seconds(3) };
     // The serializable_read check reads a key, which blocks during a defragmentation.
@@ -159,13 +160,13 @@ export class Etcd extends StatefulServer {
         `--listen-metrics-urls=http://0.0.0.0:${METRICS.number}`,
         `--initial-advertise-peer-urls=${own(PEER)}`,
         `--advertise-client-urls=${own(CLIENT)}`,
-        ...(set.tlsSecret ? this.tlsArguments() : []),
+        ...(set.tlsSecret ? this.#tlsArguments() : []),
         ...Object.entries(set.settings).map(([name, value]) => `--${name}=${set.literal(value)}`),
       ],
       envVariables: environment({
         DOMAIN: workload.identity.serviceFqdn,
         SCHEME: scheme,
-        ...this.loginVariables(own(CLIENT)),
+        ...this.#loginVariables(own(CLIENT)),
       }),
       ports: [CLIENT, PEER, METRICS, STATE],
       volumeMounts: [shell, ...set.mounts.scripts, set.emptyDir('run', '/run/etcd')],
@@ -177,7 +178,7 @@ export class Etcd extends StatefulServer {
     });
   }
 
-  private tlsArguments(): string[] {
+  #tlsArguments(): string[] {
     return [
       ...['--', '--peer-'].flatMap((side) => [`${side}cert-file=${TLS}/tls.crt`, `${side}key-file=${TLS}/tls.key`]),
       '--peer-client-cert-auth=true',
@@ -189,7 +190,7 @@ export class Etcd extends StatefulServer {
     ];
   }
 
-  private loginVariables(url: string): Variables {
+  #loginVariables(url: string): Variables {
     const { password, tlsSecret } = this._set;
     return {
       ETCDCTL_ENDPOINTS: url,

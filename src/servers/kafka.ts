@@ -136,20 +136,20 @@ export class Kafka extends StatefulServer {
       { ...props, disruption: disruptionOf(props) },
       definitionOf(props, account),
     ));
-    this.checkControllers(props);
-    this.checkCopies();
+    this.#checkControllers(props);
+    this.#checkCopies();
     set.report(...overrideWarnings(set));
-    this.externalEndpoints = props.external ? this.addExternal(props.external) : [];
+    this.externalEndpoints = props.external ? this.#addExternal(props.external) : [];
 
     const tmp = set.emptyDir('tmp', '/tmp');
-    this.addServer(props, tmp);
+    this.#addServer(props, tmp);
     if (props.rackFromZone) {
       if (!props.workload?.serviceAccount) {
         set.addObject('ServiceAccount', 'v1', 'ServiceAccount', { name: account }, {});
       }
       addZoneReader(set, account, tmp);
     }
-    this.addMetrics(tmp);
+    this.#addMetrics(tmp);
 
     set.publish({
       endpoint: set.addService('client', BROKER),
@@ -158,7 +158,7 @@ export class Kafka extends StatefulServer {
       prefix: 'KAFKA_',
       variables: ({ password, caFile }) => ({
         BOOTSTRAP_SERVERS: this.bootstrapServers,
-        SECURITY_PROTOCOL: this.protocol,
+        SECURITY_PROTOCOL: this.#protocol,
         SASL_MECHANISM: password && 'PLAIN',
         SASL_USERNAME: password && 'admin',
         SASL_PASSWORD: password,
@@ -172,12 +172,12 @@ export class Kafka extends StatefulServer {
     return this.workload.peers(`{fqdn}:${BROKER.number}`);
   }
 
-  private get protocol(): string {
+  get #protocol(): string {
     const { password, tlsSecret } = this._set;
     return `${password ? 'SASL_' : ''}${tlsSecret ? 'SSL' : 'PLAINTEXT'}`;
   }
 
-  private checkControllers(props: KafkaProps): void {
+  #checkControllers(props: KafkaProps): void {
     const { controllers, replicas = 3, disruption, rackFromZone, workload } = props;
     if (controllers !== undefined && controllers !== controllersOf(props)) {
       const why =
@@ -211,7 +211,7 @@ export class Kafka extends StatefulServer {
     }
   }
 
-  private checkCopies(): void {
+  #checkCopies(): void {
     const {
       _set: set,
       workload: { replicas },
@@ -228,7 +228,7 @@ export class Kafka extends StatefulServer {
   }
 
   /** Returns the heap size in MiB, and reports if the container has too little memory for a broker. */
-  private heapOf({ request, limit }: Partial<kplus.MemoryResources> = {}): number {
+  #heapOf({ request, limit }: Partial<kplus.MemoryResources> = {}): number {
     const set = this._set;
     const memory = request ?? limit;
     const heap = Math.floor((memory ? mebibytesRoundedDown(memory) : MEMORY_MEBIBYTES) / 2);
@@ -249,7 +249,7 @@ export class Kafka extends StatefulServer {
     return heap;
   }
 
-  private addExternal(external: ExternalAddressOptions): Endpoint[] {
+  #addExternal(external: ExternalAddressOptions): Endpoint[] {
     const { _set: set, workload } = this;
     if (!set.password || !set.tlsSecret) {
       const message = set.password
@@ -268,10 +268,11 @@ export class Kafka extends StatefulServer {
     return workload.identity.pods.map((pod) => new Endpoint(pod.format(external.host), portOf(pod.ordinal)));
   }
 
-  private addServer({ external, metrics, resources }: KafkaProps, tmp: kplus.VolumeMount): void {
-    const { _set: set, workload, protocol } = this;
+  #addServer({ external, metrics, resources }: KafkaProps, tmp: kplus.VolumeMount): void {
+    const { _set: set, workload } = this;
+    const protocol = this.#protocol;
     const isExposed = external !== undefined && this.externalEndpoints.length > 0;
-    const heap = this.heapOf(resources?.memory);
+    const heap = this.#heapOf(resources?.memory);
     const protocols = [
       `${protocol}:${protocol}`,
       `CONTROLLER:${protocol}`,
@@ -304,7 +305,7 @@ export class Kafka extends StatefulServer {
     });
   }
 
-  private addMetrics(tmp: kplus.VolumeMount): void {
+  #addMetrics(tmp: kplus.VolumeMount): void {
     const set = this._set;
     const options = set.props.metrics?._options;
     if (!options) return;

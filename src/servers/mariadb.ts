@@ -75,7 +75,7 @@ const DEFINITION: ServerDefinition = {
 export class MariaDb extends StatefulServer {
   /** @internal */
   protected readonly _set: ServerSet;
-  private readonly databases: AddedDatabases;
+  readonly #databases: AddedDatabases;
 
   /**
    * @param scope the chart, or a construct in it
@@ -89,7 +89,7 @@ export class MariaDb extends StatefulServer {
     this._set = new ServerSet(this, { ...props, corrections, replicas: 1 }, DEFINITION);
     this._set.report(...replicaProblems(props), ...ubiWarnings(props, this._set.image));
     this._set.report(...timeZoneWarnings('mariadb', this._set.props), ...binaryLogWarnings(this._set));
-    this.databases = addMySqlServer(this._set, props, { longestUser: 80 });
+    this.#databases = addMySqlServer(this._set, props, { longestUser: 80 });
   }
 
   /**
@@ -102,7 +102,7 @@ export class MariaDb extends StatefulServer {
    * @param options the user and the password
    */
   public addDatabase(name: string, options: AddDatabaseOptions): IDatabase {
-    return this.databases.addDatabase(name, options);
+    return this.#databases.addDatabase(name, options);
   }
 }
 

@@ -78,8 +78,8 @@ export class Memcached extends StatefulServer {
   public constructor(scope: Construct, id: string, props: MemcachedProps) {
     super(scope, id);
     const set = (this._set = new ServerSet(this, props, DEFINITION));
-    const cache = this.cacheOf(props);
-    this.checkItemSize(cache);
+    const cache = this.#cacheOf(props);
+    this.#checkItemSize(cache);
     const options = Object.entries(set.settings).filter(([, value]) => value !== 'false');
     set.addServer({
       args: [
@@ -104,7 +104,7 @@ export class Memcached extends StatefulServer {
   }
 
   /** Returns the cache size in MiB, and reports a size that is too small or exceeds the memory limit. */
-  private cacheOf({ cacheSize, resources }: MemcachedProps): number {
+  #cacheOf({ cacheSize, resources }: MemcachedProps): number {
     const { request, limit } = resources?.memory ?? {};
     const memory = request ?? limit;
     const cache = cacheSize
@@ -128,7 +128,7 @@ export class Memcached extends StatefulServer {
     return cache;
   }
 
-  private checkItemSize(cache: number): void {
+  #checkItemSize(cache: number): void {
     const { 'max-item-size': size = 'false', extended = '' } = this._set.settings;
     if (size === 'false' || cache < SMALLEST_CACHE) return;
     const refuse = (why: string, fix: string) => {

@@ -96,7 +96,7 @@ const DEFINITION: ServerDefinition = {
 export class MySql extends StatefulServer {
   /** @internal */
   protected readonly _set: ServerSet;
-  private readonly databases: AddedDatabases;
+  readonly #databases: AddedDatabases;
 
   /**
    * @param scope the chart, or a construct in it
@@ -106,7 +106,7 @@ export class MySql extends StatefulServer {
   public constructor(scope: Construct, id: string, props: MySqlProps) {
     super(scope, id);
     this._set = new ServerSet(this, props, DEFINITION);
-    this.databases = addMySqlServer(this._set, props, { longestUser: 32, addTools: addFlock });
+    this.#databases = addMySqlServer(this._set, props, { longestUser: 32, addTools: addFlock });
   }
 
   /**
@@ -119,6 +119,6 @@ export class MySql extends StatefulServer {
    * @param options the user and the password
    */
   public addDatabase(name: string, options: AddDatabaseOptions): IDatabase {
-    return this.databases.addDatabase(name, options);
+    return this.#databases.addDatabase(name, options);
   }
 }

@@ -106,9 +106,9 @@ export class Nats extends StatefulServer {
         fix: 'write only the version number, without a suffix',
       });
     }
-    this.checkLameDuck(props.settings?.lame_duck_duration);
-    this.addServer(props.storage);
-    if (set.corrects(Corrections.V2, KILLED_WHILE_WAITING)) this.addWaitForVolume();
+    this.#checkLameDuck(props.settings?.lame_duck_duration);
+    this.#addServer(props.storage);
+    if (set.corrects(Corrections.V2, KILLED_WHILE_WAITING)) this.#addWaitForVolume();
     const endpoint = set.addService('client', CLIENT);
     set.publish({
       endpoint,
@@ -125,7 +125,7 @@ export class Nats extends StatefulServer {
     });
   }
 
-  private checkLameDuck(duration: string | undefined): void {
+  #checkLameDuck(duration: string | undefined): void {
     if (typeof duration !== 'string') return;
     const field = 'settings["lame_duck_duration"]';
     const seconds = goDuration(duration) ?? 0;
@@ -147,7 +147,7 @@ export class Nats extends StatefulServer {
    * Waits for the volume lock in an init container. In the server's container, nothing could answer the startup probe
    * meanwhile.
    */
-  private addWaitForVolume(): void {
+  #addWaitForVolume(): void {
     const set = this._set;
     set.workload.addInitContainer({
       name: 'wait-for-volume',
@@ -158,7 +158,7 @@ export class Nats extends StatefulServer {
     });
   }
 
-  private addServer(storage: Size): void {
+  #addServer(storage: Size): void {
     const { _set: set, workload } = this;
     // In cluster mode, a single member would wait forever for its peers.
     const clustered = workload.replicas > 1;

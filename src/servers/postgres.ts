@@ -83,7 +83,7 @@ const REFUSED_SETTINGS: RefusedSetting[] = [
 export class Postgres extends StatefulServer {
   /** @internal */
   protected readonly _set: ServerSet;
-  private readonly databases: AddedDatabases;
+  readonly #databases: AddedDatabases;
 
   /**
    * @param scope the chart, or a construct in it
@@ -102,8 +102,8 @@ export class Postgres extends StatefulServer {
     const data = `${volume}/pgdata`;
     const sockets = set.emptyDir('run', SOCKETS);
 
-    this.addServer(data, sockets, application);
-    this.declareEmptyPorts();
+    this.#addServer(data, sockets, application);
+    this.#declareEmptyPorts();
     addMetrics(set, 9187, {
       image: 'quay.io/prometheuscommunity/postgres-exporter:v0.20.1',
       envVariables: environment({
@@ -111,9 +111,9 @@ export class Postgres extends StatefulServer {
       }),
       volumeMounts: [sockets],
     });
-    const accessOf = this.addServices();
+    const accessOf = this.#addServices();
     set.publish(accessOf(application));
-    this.databases = new AddedDatabases(set, props, {
+    this.#databases = new AddedDatabases(set, props, {
       accessOf,
       limits: NAME_LIMITS,
       hasExtensions: true,
@@ -121,11 +121,11 @@ export class Postgres extends StatefulServer {
         'sql/grants.sh',
         ...['databases.sh', 'database.sql', 'owner.sql', 'reader.sql'].map((name) => `postgres/${name}`),
       ],
-      login: this.loginVariables(),
+      login: this.#loginVariables(),
     });
     addBackup(set, {
       extension: 'sql.gz',
-      dump: { command: script('backup.sh'), envVariables: environment(this.loginVariables()) },
+      dump: { command: script('backup.sh'), envVariables: environment(this.#loginVariables()) },
       ports: [PORT.name],
       mayRepeatDump: true,
       origin: 'postgres/origin.sh',
@@ -145,10 +145,10 @@ export class Postgres extends StatefulServer {
    * @param options the user with its password and rights, the locale, and the extensions
    */
   public addDatabase(name: string, options: PostgresDatabaseOptions): IDatabase {
-    return this.databases.addDatabase(name, options);
+    return this.#databases.addDatabase(name, options);
   }
 
-  private addServer(
+  #addServer(
     data: string,
     sockets: kplus.VolumeMount,
     { database, user, credentials, options, mounts }: Application,
@@ -166,7 +166,7 @@ export class Postgres extends StatefulServer {
         PGUSER: ADMINISTRATOR,
         FIRST_POD: first.name,
         MEMBER_DOMAIN: first.fqdn.slice(first.name.length + 1),
-        ...this.loginVariables(),
+        ...this.#loginVariables(),
         POSTGRES_DB: database,
         APP_USER: user,
         APP_PASSWORD: credentials?.password,
@@ -180,15 +180,15 @@ export class Postgres extends StatefulServer {
   }
 
   /** A service mesh with strict mTLS lets only the declared ports of a headless Service pass. */
-  private declareEmptyPorts(): void {
+  #declareEmptyPorts(): void {
     const { workload } = this._set;
     for (const ordinal of workload.identity.ordinals.slice(1)) {
-      workload._addMemberPort(`empty-${ordinal}`, EMPTY_PORT + (ordinal % 1000));
+      workload._internals.addMemberPort(`empty-${ordinal}`, EMPTY_PORT + (ordinal % 1000));
     }
   }
 
   /** Adds the primary and read Services. Returns a function that gives the connection settings for a login. */
-  private addServices(): (login: Login) => Access {
+  #addServices(): (login: Login) => Access {
     const set = this._set;
     const endpoint = set.addService('primary', PORT, set.first);
     const readEndpoint = set.addService('read', PORT);
@@ -215,7 +215,7 @@ export class Postgres extends StatefulServer {
   /**
    * PRIMARY_HOST is a Service, whose IP address is stable, so standbys do not wait for DNS after the primary has moved.
    */
-  private loginVariables(): Variables {
+  #loginVariables(): Variables {
     const set = this._set;
     return {
       PRIMARY_HOST: set.serviceHost(`${set.name}-primary`),

@@ -117,7 +117,7 @@ export class Prometheus extends StatefulServer {
         ...Object.entries(set.settings).map(([name, value]) => flag(name, set.literal(value))),
       ],
       ports: [WEB],
-      volumeMounts: [this.addConfig(props)],
+      volumeMounts: [this.#addConfig(props)],
       // Prometheus is healthy while it replays its write-ahead log, and ready only afterwards.
       startup: probe(set.corrects(Corrections.V1, SLOW_REPLAY) ? '/-/healthy' : '/-/ready', 180),
       readiness: probe('/-/ready', 3),
@@ -133,13 +133,15 @@ export class Prometheus extends StatefulServer {
     });
   }
 
-  private addConfig(props: PrometheusProps): kplus.VolumeMount {
+  #addConfig(props: PrometheusProps): kplus.VolumeMount {
     const name = `${this._set.name}-config`;
     const problems = [...shapeProblems(props)];
     this._set.report(...problems);
-    const config = problems.length === 0 ? this.configOf(props) : {};
+    const config = problems.length === 0 ? this.#configOf(props) : {};
     if (problems.length === 0 && hasRemoteTargets(props.config)) {
-      this.workload._checkPolicies(blockedEgress('config', 'the targets of config', 'Prometheus reaches none of them'));
+      this.workload._internals.checkPolicies(
+        blockedEgress('config', 'the targets of config', 'Prometheus reaches none of them'),
+      );
     }
     const data = {
       'prometheus.yml': Yaml.stringify(config),
@@ -154,7 +156,7 @@ export class Prometheus extends StatefulServer {
   }
 
   /** Merges the user's configuration with our defaults. */
-  private configOf(props: PrometheusProps): object {
+  #configOf(props: PrometheusProps): object {
     const { config = {} } = props;
     const { global, alerting, storage, rule_files: ruleFiles = [], scrape_configs: jobs = [] } = config;
     const ownJob = { job_name: 'prometheus', dns_sd_configs: [{ names: [this.workload.identity.srv(WEB.name)] }] };
@@ -167,11 +169,11 @@ export class Prometheus extends StatefulServer {
       alerting: { ...alerting, alert_relabel_configs: [...(alerting?.alert_relabel_configs ?? []), withoutReplica] },
       rule_files: [`${CONFIG}/rules.yml`, ...ruleFiles],
       scrape_configs: jobs.some((job: typeof ownJob) => job.job_name === ownJob.job_name) ? jobs : [ownJob, ...jobs],
-      storage: { ...storage, tsdb: { ...storage?.tsdb, retention: this.retentionOf(props) } },
+      storage: { ...storage, tsdb: { ...storage?.tsdb, retention: this.#retentionOf(props) } },
     };
   }
 
-  private retentionOf({ retention, storage, growTo, config }: PrometheusProps): object {
+  #retentionOf({ retention, storage, growTo, config }: PrometheusProps): object {
     const given = config?.storage?.tsdb?.retention;
     if (retention && given?.time !== undefined) {
       this._set.report({

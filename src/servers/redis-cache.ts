@@ -112,11 +112,11 @@ export class RedisCache extends StatefulServer {
       resources: { ...requests(100, SMALLEST_MEMORY), memory: { request: memory, limit: memory } },
     });
     addExporter(set, run);
-    this.publish();
+    this.#publish();
   }
 
   /** The Service and the variables are those of `Redis`, so that a client works with either. */
-  private publish(): void {
+  #publish(): void {
     const endpoint = this._set.addService('primary', PORT);
     this._set.publish({
       endpoint,

@@ -141,7 +141,7 @@ export class Redis extends StatefulServer {
   public readonly masterName?: string;
   /** @internal */
   protected readonly _set: ServerSet;
-  private readonly engine: RedisEngine;
+  readonly #engine: RedisEngine;
 
   /**
    * @param scope the chart, or a construct in it
@@ -151,11 +151,11 @@ export class Redis extends StatefulServer {
   public constructor(scope: Construct, id: string, props: RedisProps) {
     super(scope, id);
     const { sentinel } = props;
-    this.engine = props.engine ?? RedisEngine.REDIS;
+    this.#engine = props.engine ?? RedisEngine.REDIS;
     const set = (this._set = new ServerSet(
       this,
       props,
-      definition(this.engine, sentinel !== undefined, props.replicas),
+      definition(this.#engine, sentinel !== undefined, props.replicas),
     ));
     if (sentinel) {
       this.masterName = sentinel.masterName ?? set.name;
@@ -164,18 +164,18 @@ export class Redis extends StatefulServer {
       set.workload.addPeerServices();
     }
 
-    this.checkNeededReplicas();
+    this.#checkNeededReplicas();
     set.report(...redisMemoryWarnings(set.props));
     const run = set.emptyDir('run', RUN);
-    this.addServer(run);
-    if (sentinel) this.addSentinel(sentinel, run);
+    this.#addServer(run);
+    if (sentinel) this.#addSentinel(sentinel, run);
     addExporter(set, run);
-    this.publish();
+    this.#publish();
     addBackup(set, {
       extension: 'rdb',
       dump: {
         command: script('backup.sh', this.readEndpoint.hostname),
-        envVariables: environment(loginVariables(set, this.engine)),
+        envVariables: environment(loginVariables(set, this.#engine)),
       },
       ports: [PORT.name],
       origin: 'redis/origin.sh',
@@ -185,11 +185,11 @@ export class Redis extends StatefulServer {
       file: `${DATA}/restore.rdb`,
       unless: `${DATA}/appendonlydir`,
       loader: ['redis/load.sh', 'redis/try-load.sh'],
-      copy: { variables: { ENGINE: this.engine }, isWhole: true },
+      copy: { variables: { ENGINE: this.#engine }, isWhole: true },
     });
   }
 
-  private checkNeededReplicas(): void {
+  #checkNeededReplicas(): void {
     const {
       _set: set,
       workload: { replicas },
@@ -202,11 +202,11 @@ export class Redis extends StatefulServer {
     }
   }
 
-  private addServer(run: kplus.VolumeMount): void {
+  #addServer(run: kplus.VolumeMount): void {
     this._set.addServer({
       command: script('start.sh'),
       args: ['--dir', DATA, '--appendonly', 'yes', ...settingArguments(this._set)],
-      envVariables: environment(this.memberVariables()),
+      envVariables: environment(this.#memberVariables()),
       ports: [PORT],
       volumeMounts: [run],
       readiness: scriptProbe('ready.sh'),
@@ -217,7 +217,7 @@ export class Redis extends StatefulServer {
     });
   }
 
-  private addSentinel(
+  #addSentinel(
     { masterName, downAfter = Duration.seconds(5), resources }: RedisSentinelOptions,
     run: kplus.VolumeMount,
   ): void {
@@ -240,7 +240,7 @@ export class Redis extends StatefulServer {
       set.withMounts({
         name: 'sentinel',
         command: script('sentinel.sh', 'start', `${downAfter.toMilliseconds()}`),
-        envVariables: environment(this.memberVariables()),
+        envVariables: environment(this.#memberVariables()),
         ports: [SENTINEL_PORT],
         volumeMounts: [run],
         readiness: kplus.Probe.fromCommand(script('sentinel.sh', 'ready'), {
@@ -253,7 +253,7 @@ export class Redis extends StatefulServer {
     );
   }
 
-  private publish(): void {
+  #publish(): void {
     const { _set: set, masterName } = this;
     const endpoint = masterName
       ? set.addService('sentinel', SENTINEL_PORT)
@@ -280,10 +280,10 @@ export class Redis extends StatefulServer {
     });
   }
 
-  private memberVariables(): Variables {
+  #memberVariables(): Variables {
     const first = this.workload.identity.pod(this._set.first);
     return {
-      ...loginVariables(this._set, this.engine),
+      ...loginVariables(this._set, this.#engine),
       FIRST_HOST: this.masterName ? first.peerFqdn : first.fqdn,
       MASTER_NAME: this.masterName,
     };

@@ -154,8 +154,8 @@ export class ZooKeeper extends StatefulServer {
     super(scope, id);
     const set = (this._set = new ServerSet(this, props, DEFINITION));
     const client = { name: 'client', number: props.tls ? TLS_PORT : PLAIN_PORT };
-    this.checkVersion();
-    this.addContainers(client);
+    this.#checkVersion();
+    this.#addContainers(client);
     addMetrics(set, METRICS.number);
 
     const endpoint = set.addService('client', client);
@@ -174,7 +174,7 @@ export class ZooKeeper extends StatefulServer {
     });
   }
 
-  private checkVersion(): void {
+  #checkVersion(): void {
     const { version, tls } = this._set.props;
     if (!tls || !/^3\.9\.[0-3](?!\d)/.test(version)) return;
     this._set.report({
@@ -184,7 +184,7 @@ export class ZooKeeper extends StatefulServer {
     });
   }
 
-  private addContainers(client: typeof QUORUM): void {
+  #addContainers(client: typeof QUORUM): void {
     const { _set: set, workload } = this;
     const { metrics } = set.props;
     const settings = {
@@ -198,7 +198,7 @@ export class ZooKeeper extends StatefulServer {
     set.addServer({
       command: script('start.sh'),
       args: Object.entries(settings).map(([name, value]) => `${name}=${set.literal(String(value))}`),
-      envVariables: environment({ ...shared, ZK_SERVER_HEAP: `${this.heapMebibytes()}`, PASSWORD: set.password }),
+      envVariables: environment({ ...shared, ZK_SERVER_HEAP: `${this.#heapMebibytes()}`, PASSWORD: set.password }),
       ports: [client, QUORUM, ELECTION, ...(metrics ? [METRICS] : [])],
       volumeMounts: [set.emptyDir('run', RUN)],
       readiness: scriptProbe('ready.sh'),
@@ -219,7 +219,7 @@ export class ZooKeeper extends StatefulServer {
     });
   }
 
-  private heapMebibytes(): number {
+  #heapMebibytes(): number {
     const { request, limit } = this._set.props.resources?.memory ?? {};
     const memory = Math.floor((request ?? limit ?? Size.mebibytes(DEFAULT_MEBIBYTES)).toKibibytes() / 1024);
     const heap = Math.min(Math.floor(memory * 0.8), memory - OFF_HEAP_MEBIBYTES);

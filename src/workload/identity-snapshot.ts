@@ -50,7 +50,7 @@ export class IdentitySnapshot {
     const byDomain = (construct: CheckedConstruct) =>
       identityTables(
         remainingObjects(construct).map((object) => object._render()),
-        construct._target.clusterDomain,
+        construct._internals.target.clusterDomain,
       );
     const tables = Registry.of(scope).below(scope).flatMap(byDomain);
     return new IdentitySnapshot(scope, tableText(tables), tables);

@@ -4,6 +4,7 @@ import { addLayer } from './defaults/scopes';
 import type { PlatformDefaultsOptions } from './platform-defaults-options';
 import { Registry } from './synth/registry';
 import { manualPage } from '../text/manual';
+import { isChecked } from './synth/checked-construct';
 
 /**
  * Sets defaults for every `StatefulWorkload` and server in an app, a chart or another construct.
@@ -61,7 +62,7 @@ export class PlatformDefaults {
 
   /** Constructs read their defaults when they are created, so a later call would silently miss them. */
   private lateCallProblems(method: string): string[] {
-    const declared = this.scope.node.findAll().find((construct) => '_objects' in construct);
+    const declared = this.scope.node.findAll().find(isChecked);
     if (declared === undefined) return [];
     return [
       `${declared.node.path} is already declared, and would not get this change; call ${method}() first. ` +

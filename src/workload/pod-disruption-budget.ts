@@ -6,6 +6,7 @@ import { Disruption, UnhealthyPodEviction } from './disruption';
 import { Members } from './members';
 import { BudgetInput, budgetSpec, singleReplica } from './parts/budget';
 import { mistypedProps } from './parts/mistyped-props';
+import type { ConstructChecks } from './synth/checked-construct';
 import { PlainObject } from './synth/plain-object';
 import { Registry } from './synth/registry';
 import { acknowledgementProblems, hasReason } from './validation/acknowledgements';
@@ -18,7 +19,6 @@ import { MAX_NAME, nameFromId } from '../model/identity/names';
 import { majority } from '../model/identity/quorum';
 import { acknowledged } from '../rules/engine';
 import { Finding } from '../rules/finding';
-import { Target } from '../rules/rule';
 
 /** Properties for `PodDisruptionBudget`. */
 export interface PodDisruptionBudgetProps {
@@ -82,9 +82,9 @@ export interface PodDisruptionBudgetProps {
  */
 export class PodDisruptionBudget extends PlainObject {
   /** @internal */
-  public readonly _target: Target;
-  private readonly changes: ChangeCheck;
-  private readonly input: PodDisruptionBudgetProps;
+  public readonly _internals: ConstructChecks;
+  readonly #changes: ChangeCheck;
+  readonly #input: PodDisruptionBudgetProps;
 
   /**
    * @param scope the chart, or a construct in it
@@ -95,9 +95,10 @@ export class PodDisruptionBudget extends PlainObject {
     super(scope, id, 'policy/v1', 'PodDisruptionBudget', { name: nameFromId(id), ...props.metadata }, () =>
       budgetSpec(withSelector(props)),
     );
-    this.input = props;
-    this.changes = watch('', props, ['disruption', 'members', 'replicas', 'selector', 'unhealthyPodEviction']);
-    this._target = settings(this, undefined, undefined).target;
+    this.#input = props;
+    this.#changes = watch('', props, ['disruption', 'members', 'replicas', 'selector', 'unhealthyPodEviction']);
+    const { target } = settings(this, undefined, undefined);
+    this._internals = { objects: [this], target, problems: () => this.#problems() };
     const { _reason: reason, _acknowledges: ruleIds } = props.disruption ?? Disruption.oneAtATime();
     const reasons = new Map(reason ? ruleIds.map((ruleId) => [ruleId, reason]) : []);
     for (const [ruleId, why] of Object.entries(props.acknowledge ?? {})) if (hasReason(why)) reasons.set(ruleId, why);
@@ -106,30 +107,25 @@ export class PodDisruptionBudget extends PlainObject {
     Registry.of(this).add(this);
   }
 
-  /** @internal */
-  public get _objects(): readonly PlainObject[] {
-    return [this];
-  }
-
-  /** Checks the props. The rules cannot do so, because they need a StatefulSet to know the number of pods. @internal */
-  public _problems(): readonly Finding[] {
+  /** Checks the props. The rules cannot do so, because they need a StatefulSet to know the number of pods. */
+  #problems(): readonly Finding[] {
     const metadata = { annotations: this.metadata.toJson()?.annotations };
     const stands = ({ ruleId, acknowledgeable }: DeclarationProblem) =>
       !acknowledgeable || acknowledged({ metadata }, ruleId!) === undefined;
-    const acknowledgements = acknowledgementProblems(Object.entries(this.input.acknowledge ?? {}));
+    const acknowledgements = acknowledgementProblems(Object.entries(this.#input.acknowledge ?? {}));
     return [
-      ...this.shape(),
-      ...this.arithmetic(),
+      ...this.#shape(),
+      ...this.#arithmetic(),
       ...missedDefaults(this),
-      ...this.changes(),
-      ...mistypedProps({ members: this.input.members }),
+      ...this.#changes(),
+      ...mistypedProps({ members: this.#input.members }),
       ...acknowledgements,
     ]
       .filter(stands)
       .map((problem) => declared(this, this.node.path, problem));
   }
 
-  private shape(): DeclarationProblem[] {
+  #shape(): DeclarationProblem[] {
     const problems: DeclarationProblem[] = [];
     if (!isDnsSubdomain(this.name)) {
       problems.push({
@@ -138,7 +134,7 @@ export class PodDisruptionBudget extends PlainObject {
         fix: 'use lowercase letters, digits, hyphens and dots in metadata.name or the construct id, and start and end with a letter or digit',
       });
     }
-    if (Object.keys(this.input.selector).length === 0) {
+    if (Object.keys(this.#input.selector).length === 0) {
       problems.push({
         ruleId: 'pdb-selector-empty',
         field: 'selector',
@@ -147,7 +143,7 @@ export class PodDisruptionBudget extends PlainObject {
         fix: 'write the labels of one workload',
       });
     }
-    if (this.input.disruption && !this.input.disruption._intent) {
+    if (this.#input.disruption && !this.#input.disruption._intent) {
       problems.push({
         ruleId: 'pdb-some-field',
         field: 'disruption',
@@ -158,9 +154,9 @@ export class PodDisruptionBudget extends PlainObject {
     return problems;
   }
 
-  private arithmetic(): DeclarationProblem[] {
-    const { replicas, members, disruption } = this.input;
-    const { minAvailable, maxUnavailable } = budgetSpec(withSelector(this.input));
+  #arithmetic(): DeclarationProblem[] {
+    const { replicas, members, disruption } = this.#input;
+    const { minAvailable, maxUnavailable } = budgetSpec(withSelector(this.#input));
     const stay = Number(minAvailable ?? replicas - Number(maxUnavailable));
     if (!(Number.isInteger(replicas) && replicas >= 1)) {
       return [

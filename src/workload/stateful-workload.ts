@@ -1,46 +1,21 @@
-import { ApiObject, ApiObjectMetadata, ApiObjectMetadataDefinition } from 'cdk8s';
+import { ApiObject, ApiObjectMetadataDefinition } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { Construct, IConstruct } from 'constructs';
 import { ClaimOptions, ClaimTemplate, RestoreClaimsOptions } from './claim-template';
-import type { DefaultsLevel } from './defaults/level';
-import { withDefaultMetadata } from './defaults/metadata';
-import { type Defaults, defaultsOf, missedDefaults } from './defaults/scopes';
-import { memberSelectorCheck } from './defaults/selected-by-defaults';
 import { JobOptions } from './job-options';
-import { Members } from './members';
-import { attachedProblems } from './parts/attached';
-import { budgetSpec } from './parts/budget';
-import { ChosenCorrections } from './parts/chosen-corrections';
-import { Configuration } from './parts/configuration';
-import { DeclaredPod, labelSelector } from './parts/declared-pod';
-import { protect } from './parts/deletion-protection';
 import { growClaims } from './parts/grown-claims';
-import { ignoredOptions, ignoredPodMetadata } from './parts/ignored-options';
-import { MemberClaims } from './parts/member-claims';
-import { mistypedProps } from './parts/mistyped-props';
 import { ordinalCases } from './parts/ordinal-cases';
-import { plusPropProblems } from './parts/plus-props';
 import { PodFiles } from './parts/pod-files';
-import { podProblems } from './parts/pod-parts';
-import { watchWorkload } from './parts/read-later';
 import { resolvedProps } from './parts/resolved-props';
 import { restoreClaims } from './parts/restored-claims';
 import { asPlusContext } from './parts/security-context';
 import { addServer, withSoftware } from './parts/server';
-import { setName } from './parts/set-name';
-import { type PolicyCheck, SetServices } from './parts/set-services';
-import { WorkloadJob } from './parts/workload-job';
+import { WorkloadInternals } from './parts/workload-internals';
 import { PeersOptions } from './peers';
-import { PodDefaults } from './pod-defaults';
 import { byOrdinalCommand } from './renderers/by-ordinal';
-import { compact } from './renderers/json';
-import type * as kube from './renderers/kubernetes';
-import { headlessServiceSpec } from './renderers/service';
-import { statefulSetSpec } from './renderers/stateful-set';
 import {
   ClientServiceOptions,
   ExternalServicesOptions,
-  HeadlessServiceOptions,
   PeerNetworkPolicyOptions,
   PeerServicesOptions,
 } from './service-options';
@@ -51,35 +26,12 @@ import {
   PodFileOptions,
   StatefulWorkloadProps,
 } from './stateful-workload-props';
-import { guardInHelmChart } from './synth/helm-chart';
-import { declaredEntries, plain } from './synth/plain';
-import { ObjectFactory, PlainObject } from './synth/plain-object';
-import { Registry } from './synth/registry';
-import { UpdatePolicy } from './update-policy';
-import { unusableRoleProblems } from './validation/api-token';
-import type { AppObjects } from './validation/app-objects';
-import { autoscaledBudgetProblems } from './validation/autoscaled-budget';
-import { type ChangeCheck, changedProp, watch } from './validation/changed-props';
-import { claimsElsewhere } from './validation/claims-elsewhere';
-import { Declaration } from './validation/declaration';
-import type { DefaultNamespaceUse } from './validation/default-namespace';
-import { missedZoneProblems } from './validation/dns-zones';
-import { labelProblems } from './validation/label-problems';
-import { ownNameProblems } from './validation/own-name-places';
-import type { DeclarationProblem, SynthCheck } from './validation/problem';
-import { removedServiceProblems, removedSourceProblems } from './validation/removed-objects';
-import { rootWithoutCapabilitiesProblems } from './validation/root-without-capabilities';
-import { fewestReplicas, wholeSeconds } from './validation/scale-problems';
-import { isTargetOfAutoscaler, scaleTarget } from './validation/scale-targets';
-import { ClusterSettings, settings } from './validation/settings';
-import { sharedClaimProblems } from './validation/shared-props';
-import { unknownUserProblems } from './validation/unknown-user';
+import { watch } from './validation/changed-props';
+import { wholeSeconds } from './validation/scale-problems';
+import { isTargetOfAutoscaler } from './validation/scale-targets';
 import * as labels from '../model/identity/labels';
-import { DEFAULT_NAMESPACE, serviceNames } from '../model/identity/names';
-import type { ObjectSet } from '../model/objects/object-set';
-import type { SetView } from '../model/objects/set-view';
+import { serviceNames } from '../model/identity/names';
 import { Finding } from '../rules/finding';
-import { Target } from '../rules/rule';
 
 /**
  * A StatefulSet with its headless Service, volume claim templates and PodDisruptionBudget, whose names, labels,
@@ -109,48 +61,9 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    * patches, read `statefulSet.toJson().spec.template.spec`.
    */
   declare public readonly securityContext: kplus.PodSecurityContext;
-  /** @internal */
-  public readonly _objects: PlainObject[] = [];
-  /** @internal */
-  public readonly _target: Target;
-  /** Whether a server class owns this workload. Findings then name the props of that class. @internal */
-  public _inServerClass = false;
-  /** @internal */
-  public readonly _corrections: ChosenCorrections;
-  /** What `PlatformDefaults` has set in the scopes around the workload. @internal */
-  public readonly _defaults: Defaults;
-  /** The KiB that an `emptyDir` may have to hold, if a server class knows that. @internal */
-  public _roomOf?: (volume: string) => number;
-  /** The name of the PVC with the backups of a server class, which `preventDeletion` protects too. @internal */
-  public _backupClaim?: string;
+  /** The state of the workload. It is one object, so that no field of a subclass can replace a part of it. @internal */
+  public readonly _internals: WorkloadInternals;
   protected readonly apiObject: ApiObject;
-
-  private readonly jobs: WorkloadJob[] = [];
-  private readonly props: StatefulWorkloadProps;
-  private readonly serviceName: string;
-  private readonly ownService?: ApiObject;
-  private readonly settings: ClusterSettings;
-  private readonly members: Members;
-  private readonly level: DefaultsLevel;
-  private readonly selectorLabels: { [key: string]: string };
-  /** Recommended labels of the pods. */
-  private readonly appLabels: { [key: string]: string };
-  private readonly objectLabels: { [key: string]: string };
-  private readonly declaration: Declaration;
-  private readonly registry: Registry;
-  private readonly configuration = new Configuration();
-  private readonly declaredPod: DeclaredPod;
-  private readonly setServices: SetServices;
-  private readonly memberClaims: MemberClaims;
-  private readonly synthChecks: SynthCheck[] = [];
-  /** Who has called `markHasAutoscaler()`. An autoscaler may have been removed from the app since. */
-  private markedBy?: 'autoscaler' | 'user';
-  /** These check the props that are read when the pods' metadata or the identity is first needed. */
-  private readonly changesOfPodMetadata: ChangeCheck[];
-  private readonly changesOfIdentity: ChangeCheck;
-  private podMeta?: ApiObjectMetadataDefinition;
-  /** The cached identity. It is cleared when a volume claim template or per-pod Services are added. */
-  private known?: StatefulIdentity;
 
   /**
    * @param scope the chart, or a construct in it
@@ -170,109 +83,51 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
       select: false,
       spread: false,
     });
-    this.props = props;
-    this.changesOfPodMetadata = [watch('', props, ['podMetadata']), watch('', { selector: props.selector })];
-    this.changesOfIdentity = watch('', props, ['autoscale']);
-    this._defaults = defaultsOf(scope);
-    this._corrections = new ChosenCorrections(props.corrections);
-    this.settings = settings(this, props.kubernetesVersion, props.clusterDomain);
-    this._target = this.settings.target;
-    this.members = props.members ?? Members.independent();
-    this.level = (props.podDefaults ?? PodDefaults.recommended())._level;
-    this.replicas = fewestReplicas(props);
+    const internals = (this._internals = new WorkloadInternals(this, props));
+    this.replicas = internals.replicas;
     this.hasAutoscaler = props.autoscale !== undefined;
-    this.registry = Registry.of(this);
+    this.select(kplus.LabelSelector.of({ labels: internals.selectorLabels }));
 
-    const { name, problems: ofName } = setName(this, props.metadata?.name, 'metadata.name');
-    const [app, instance] = [props.app?.name ?? name, props.app?.instance ?? name];
-    const parts = definedEntries({
-      [labels.APP_COMPONENT]: props.app?.component,
-      [labels.APP_PART_OF]: props.app?.partOf,
-    });
-    const own = labels.selectorLabels(app, instance, props.untracked ? labels.SET_LABEL : undefined);
-    this.appLabels = { ...own, ...parts };
-    this.objectLabels = props.commonLabels ?? {
-      ...labels.selectorLabels(app, instance),
-      ...parts,
-      [labels.APP_MANAGED_BY]: 'cdk8s',
-      ...props.metadata?.labels,
-    };
-    this.selectorLabels = props.selector ?? own;
-    this.select(kplus.LabelSelector.of({ labels: this.selectorLabels }));
-
-    const governing = props.headlessService ?? {};
-    this.serviceName = governing.name ?? name;
-    if (governing.create !== false) this.ownService = this.addHeadlessService(governing);
-    this.statefulSet = this.object('StatefulSet', 'apps/v1', 'StatefulSet', { ...props.metadata, name }, () =>
-      this.spec(),
-    );
-    guardInHelmChart(this.statefulSet);
+    internals.addHeadlessService();
+    this.statefulSet = internals.addStatefulSet();
     this.apiObject = this.statefulSet;
     this.node.defaultChild = this.statefulSet;
-    this.declaration = new Declaration(this, props, this.settings, this.members, () => this.registry.changed());
-    this.declaration.report(...ofName, ...plusPropProblems(props), ...mistypedProps(props), ...missedDefaults(scope));
-    this.declaration.report(...labelProblems(this.selectorLabels, props.podMetadata?.labels), ...ignoredOptions(props));
-    this.declaration.expectUnchanged(...watchWorkload(props));
-    this.declaredPod = new DeclaredPod(this, props, this.level, this.declaration, this.registry);
-    if (this.level === 'baseline') {
-      // cdk8s-plus assigns this property once, but fsGroup depends on the PVCs that are added later.
-      Object.defineProperty(this, 'securityContext', { get: () => asPlusContext(this.declaredPod.securityContext) });
-    }
-    const make = (...object: Parameters<ObjectFactory>) => this.object(...object);
-    this.setServices = new SetServices(this, this.declaration, this.declaredPod, make, governing);
-    this.memberClaims = new MemberClaims(this, make);
-    this.budget = this.addBudget(name);
-    const { podLabels } = this._defaults;
-    if (podLabels) this._checkAtSynth(memberSelectorCheck(this, podLabels, this.declaredPodLabels()));
-    protect(this, props, make, this.declaration.namespace, () => this.declaredPod.claimNames);
+    internals.createParts();
+    this.budget = internals.addBudget();
+    internals.addProtection();
 
+    if (internals.level === 'baseline') {
+      // cdk8s-plus assigns this property once, but fsGroup depends on the PVCs that are added later.
+      Object.defineProperty(this, 'securityContext', { get: () => asPlusContext(internals.pod.securityContext) });
+    }
     if (props.software !== undefined || props.server !== undefined) {
-      this.declaration.report(...addServer(this, props));
-      this.declaredPod.inspectScripts();
+      internals.report(...addServer(this, props));
+      internals.pod.inspectScripts();
     }
     props.volumes?.forEach((volume) => this.addVolume(volume));
     props.containers?.forEach((c) => this.addContainer(c));
     props.initContainers?.forEach((c) => this.addInitContainer(c));
-    this.registry.add(this);
+    internals.registry.add(this);
     // The deny-all NetworkPolicy of cdk8s-plus would cut the members off from each other and from DNS.
     if (props.isolate) this.addNetworkPolicy({ restrictEgress: true });
   }
 
   /** The headless Service, which gives each pod its DNS name. Throws with `headlessService: { create: false }`. */
   public get service(): ApiObject {
-    if (this.ownService) return this.ownService;
+    if (this._internals.ownService) return this._internals.ownService;
     throw new Error(
-      `${this.node.path} has no Service of its own, because headlessService.create is false; use the object that declares "${this.serviceName}"`,
+      `${this.node.path} has no Service of its own, because headlessService.create is false; use the object that declares "${this._internals.serviceName}"`,
     );
   }
 
   /** The names that belong to the StatefulSet: pod names, DNS names, PVC names and peer lists. */
   public get identity(): StatefulIdentity {
-    if (this.known) return this.known;
-    this.declaration.report(...this.changesOfIdentity());
-    const { props, _target: target } = this;
-    const identity = new StatefulIdentity({
-      setName: this.name,
-      serviceName: this.serviceName,
-      namespace: this.declaration.namespace,
-      clusterDomain: target.clusterDomain,
-      start: props.ordinalsStart,
-      replicas: this.replicas,
-      maxReplicas: props.autoscale?.max,
-      bootstrapSize: this.members.bootstrapSize,
-      bootstrapTogether: this.members.bootstrapTogether,
-      claims: this.declaredPod.claimNames,
-      kubernetesMinor: target.minor,
-      peerServices: this.setServices.ofEachPod,
-      externalHost: this.setServices.externalHost,
-    });
-    identity._watch = this.declaration.use;
-    return (this.known = identity);
+    return this._internals.identity;
   }
 
   /** The problems that the rules find in the current objects, except the problems that you have acknowledged. */
   public get findings(): Finding[] {
-    return [...this.registry.findings(this)];
+    return [...this._internals.registry.findings(this)];
   }
 
   /**
@@ -282,17 +137,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    * construct path.
    */
   public get podMetadata(): ApiObjectMetadataDefinition {
-    if (!this.podMeta) {
-      this.declaration.report(...this.changesOfPodMetadata.flatMap((check) => check()));
-      const { podMetadata } = this.props;
-      this.podMeta = new ApiObjectMetadataDefinition({
-        ...podMetadata,
-        labels: { ...this._defaults.podLabels, ...this.declaredPodLabels() },
-        annotations: { ...this._defaults.podAnnotations, ...podMetadata?.annotations },
-        apiObject: this.apiObject,
-      });
-    }
-    return this.podMeta;
+    return this._internals.podMetadata;
   }
 
   /**
@@ -309,13 +154,13 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   public addContainer(cont: kplus.ContainerProps): kplus.Container {
     const { restartPolicy, ...rest } = cont;
     if (restartPolicy !== undefined) {
-      this.declaration.report({
+      this._internals.report({
         field: `addContainer(${JSON.stringify(cont.name ?? 'main')}).restartPolicy`,
         message: `restartPolicy ${restartPolicy} is allowed only on an init container: the API server rejects the pod`,
         fix: 'make it a sidecar with addInitContainer(), or leave restartPolicy out',
       });
     }
-    return this.declaredPod.container('addContainer', rest, (props) => super.addContainer(props));
+    return this._internals.pod.container('addContainer', rest, (props) => super.addContainer(props));
   }
 
   /**
@@ -327,7 +172,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    * @param cont the container, as in cdk8s-plus
    */
   public addInitContainer(cont: kplus.ContainerProps): kplus.Container {
-    return this.declaredPod.container('addInitContainer', cont, (props) => super.addInitContainer(props));
+    return this._internals.pod.container('addInitContainer', cont, (props) => super.addInitContainer(props));
   }
 
   /**
@@ -339,14 +184,14 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
     const known = this.volumes.find((volume) => volume.name === vol.name);
     if (known === undefined) super.addVolume(vol);
     if (known !== undefined && known !== vol) {
-      this.declaration.report({
+      this._internals.report({
         ruleId: 'volume-name-unique',
         field: `volume ${JSON.stringify(vol.name)}`,
         message: `two volumes are called ${JSON.stringify(vol.name)}: the pod cannot be created`,
         fix: 'rename one of them, or add the same object once',
       });
     }
-    this.registry.changed();
+    this._internals.registry.changed();
   }
 
   /**
@@ -356,7 +201,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    * @param options the fields
    */
   public extendContainer(container: kplus.Container, options: ContainerExtrasOptions): void {
-    this.declaredPod.extend(container, options);
+    this._internals.pod.extend(container, options);
   }
 
   /**
@@ -367,12 +212,13 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    * @returns the template, which you mount on a container with `mount()`
    */
   public claim(name: string, options: ClaimOptions): ClaimTemplate {
-    this.known = undefined;
-    const template = this.declaredPod.claim(name, options);
+    this._internals.forgetIdentity();
+    const template = this._internals.pod.claim(name, options);
     if (options?.growTo !== undefined) {
-      const field = this._inServerClass && name === 'data' ? 'growTo' : `claim(${JSON.stringify(name)}).growTo`;
-      growClaims(this.memberClaims, template._toTemplate(), options.growTo, field);
-      this.declaration.use.fromReplicas.push('the list of PVCs that growTo renders');
+      const field =
+        this._internals.inServerClass && name === 'data' ? 'growTo' : `claim(${JSON.stringify(name)}).growTo`;
+      growClaims(this._internals.memberClaims, template._toTemplate(), options.growTo, field);
+      this._internals.declaration.use.fromReplicas.push('the list of PVCs that growTo renders');
     }
     return template;
   }
@@ -391,7 +237,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    * @returns the PVCs, with the construct IDs `Claim-<claim>-<ordinal>`
    */
   public restoreClaims(claim: string, options: RestoreClaimsOptions): ApiObject[] {
-    return restoreClaims(this.memberClaims, this.declaredPod.claimTemplates, claim, options);
+    return restoreClaims(this._internals.memberClaims, this._internals.pod.claimTemplates, claim, options);
   }
 
   /**
@@ -459,12 +305,12 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    * @param options different texts for single pods, and the containers that get the file
    */
   public addPodFile(path: string, template: string, options: PodFileOptions = {}): void {
-    const files = (this.declaredPod.files ??= new PodFiles(this, (...object) => this.object(...object)));
-    this.declaration.expectUnchanged(watch(`addPodFile(${JSON.stringify(path)}).`, { ...options }));
-    this.declaration.report(...files.add({ ...options, path, template }));
-    this.declaration.use.own();
-    this.declaration.use.derived('the list of files that addPodFile() renders', false);
-    this.registry.changed();
+    const files = (this._internals.pod.files ??= new PodFiles(this, this._internals.make));
+    this._internals.declaration.expectUnchanged(watch(`addPodFile(${JSON.stringify(path)}).`, { ...options }));
+    this._internals.report(...files.add({ ...options, path, template }));
+    this._internals.declaration.use.own();
+    this._internals.declaration.use.derived('the list of files that addPodFile() renders', false);
+    this._internals.registry.changed();
   }
 
   /**
@@ -498,9 +344,9 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   public byOrdinal(options: ByOrdinalOptions): string[] {
     const { identity } = this;
     const { cases, problems } = ordinalCases(options, identity);
-    this.declaration.use.own();
-    this.declaration.report(...problems);
-    return byOrdinalCommand(labels.POD_NAME_ENV, cases, options.others, !this.declaredPod.braces.drops());
+    this._internals.declaration.use.own();
+    this._internals.report(...problems);
+    return byOrdinalCommand(labels.POD_NAME_ENV, cases, options.others, !this._internals.pod.braces.drops());
   }
 
   /**
@@ -512,7 +358,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    * @param options name, type and ports
    */
   public addClientService(options: ClientServiceOptions = {}): ApiObject {
-    return this.setServices.addClient(options);
+    return this._internals.services.addClient(options);
   }
 
   /**
@@ -526,7 +372,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    * @see StatefulWorkload.addClientService
    */
   public exposeViaService(options: kplus.DeploymentExposeViaServiceOptions = {}): kplus.Service {
-    return this.setServices.expose(options);
+    return this._internals.services.expose(options);
   }
 
   /**
@@ -537,7 +383,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    * @param options options of `exposeViaService()`, the type of the path, and an existing Ingress to extend
    */
   public exposeViaIngress(path: string, options: kplus.ExposeDeploymentViaIngressOptions = {}): kplus.Ingress {
-    return this.setServices.expose(options).exposeViaIngress(path, options);
+    return this._internals.services.expose(options).exposeViaIngress(path, options);
   }
 
   /**
@@ -560,8 +406,8 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    * @see kubernetes v1.28.15 pkg/controller/statefulset/stateful_set_utils.go L455 (the label statefulset.kubernetes.io/pod-name)
    */
   public addPeerServices(options: PeerServicesOptions = {}): ApiObject[] {
-    this.known = undefined;
-    return this.setServices.addPeers(options);
+    this._internals.forgetIdentity();
+    return this._internals.services.addPeers(options);
   }
 
   /**
@@ -578,8 +424,8 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    * @returns the Services, ordered by ordinal, with the construct ids `ExternalService-<ordinal>`
    */
   public addExternalServices(options: ExternalServicesOptions): ApiObject[] {
-    const services = this.setServices.addExternal(options);
-    this.known = undefined;
+    const services = this._internals.services.addExternal(options);
+    this._internals.forgetIdentity();
     return services;
   }
 
@@ -592,7 +438,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    * @param options which clients can connect to the pods, and what the pods can connect to
    */
   public addNetworkPolicy(options: PeerNetworkPolicyOptions = {}): ApiObject {
-    return this.setServices.addPolicy(options);
+    return this._internals.services.addPolicy(options);
   }
 
   /**
@@ -604,8 +450,10 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    */
   public certificateNames(): string[] {
     const { identity } = this;
-    this.declaration.use.certificateWithClients();
-    const ofClients = this.setServices.clientNames.flatMap((service) => serviceNames({ ...identity._names, service }));
+    this._internals.declaration.use.certificateWithClients();
+    const ofClients = this._internals.services.clientNames.flatMap((service) =>
+      serviceNames({ ...identity._names, service }),
+    );
     return [...new Set([...identity.tlsNames(), ...ofClients])];
   }
 
@@ -624,23 +472,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    * @returns the Job, with the construct ID `Job-<name>`; its `name` lacks the hash, which is computed during the synth
    */
   public addJob(name: string, options: JobOptions): ApiObject {
-    const known = this.declaration.textOf('addJob', name);
-    const id = `Job-${known}`;
-    const earlier = this.node.tryFindChild(id);
-    if (earlier) {
-      this.declaration.report({
-        field: `addJob(${JSON.stringify(known)})`,
-        message: 'the workload already has a Job with this name',
-        fix: 'give each Job its own name',
-      });
-      return earlier as ApiObject;
-    }
-    const source = { owner: this, objectLabels: this.objectLabels, members: () => this.declaredPod.declaredSpec() };
-    const job = new WorkloadJob(source, id, known, options ?? {});
-    this.setServices.admitJobs({ [labels.JOB_OF_LABEL]: this.name });
-    this._checkAtSynth((app) => job.check(app));
-    this.jobs.push(job);
-    return job.object;
+    return this._internals.addJob(name, options);
   }
 
   /**
@@ -655,8 +487,8 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    * you import by name are not supported
    */
   public restartOnChange(...sources: IConstruct[]): void {
-    this.declaration.report(...this.configuration.add(sources));
-    this.registry.changed();
+    this._internals.report(...this._internals.configuration.add(sources));
+    this._internals.registry.changed();
   }
 
   /**
@@ -666,7 +498,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    * @param reason why you accept it
    */
   public acknowledge(ruleId: string, reason: string): void {
-    this.declaration.acknowledge(ruleId, reason);
+    this._internals.declaration.acknowledge(ruleId, reason);
   }
 
   /**
@@ -684,232 +516,25 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   public select(...selectors: kplus.LabelSelector[]): void {
     super.select(...selectors);
     // The constructors call this method before there are any PVCs.
-    this.memberClaims?.addSelectorLabels(this.matchLabels);
+    this._internals?.memberClaims?.addSelectorLabels(this.matchLabels);
   }
 
   /** Called by a cdk8s-plus autoscaler that targets this workload. You do not need to call it. */
   public markHasAutoscaler(): void {
     this.hasAutoscaler = true;
-    this.markedBy = isTargetOfAutoscaler(this) ? 'autoscaler' : 'user';
-    this.registry.changed();
+    this._internals.markedBy = isTargetOfAutoscaler(this) ? 'autoscaler' : 'user';
+    this._internals.registry.changed();
   }
 
   /** Returns the information that a cdk8s-plus autoscaler needs. You do not need to call it. */
   public toScalingTarget(): kplus.ScalingTarget {
     const { apiVersion, kind, name, containers } = this;
-    return { apiVersion, kind, name, containers, replicas: this.props.autoscale ? undefined : this.props.replicas };
-  }
-
-  /** @internal */
-  public _problems(app: AppObjects): readonly Finding[] {
-    const pod = this.declaredPod;
-    const exposed = this.containers.length === 0 ? [] : this.setServices.problems();
-    const { parts } = pod;
-    pod.inspectScripts();
-    const put = [...podProblems(parts), ...claimsElsewhere(this, parts.claims), ...(pod.files?.problems() ?? [])];
-    return this.declaration.findings(this.setServices.recordPorts(), this.hasAutoscaler, [
-      ...put,
-      ...exposed,
-      ...sharedClaimProblems(this, parts.claims),
-      ...ignoredPodMetadata(this.podMetadata),
-      ...removedServiceProblems(this, this.ownService, app),
-      ...removedSourceProblems(this, this._objects, app),
-      ...attachedProblems(pod.attached),
-      ...this.synthChecks.flatMap((check) => check(app)),
-      ...this._corrections.problems(this._inServerClass ? 'server class' : 'workload'),
-    ]);
-  }
-
-  /** @internal */
-  public _autoscalerProblems(scaled: ReadonlySet<string>, app: AppObjects): readonly Finding[] {
-    if (this.markedBy === 'user' || scaled.has(scaleTarget(this.metadata.namespace, this.name))) return [];
-    if (this.markedBy === 'autoscaler') return app.hasAutoscalerOf(this) ? [] : this.declaration.autoscalerRemoved();
-    return this.declaration.unscaled();
-  }
-
-  /** @internal */
-  public _tokenProblems(statefulSet: any, permissions: ObjectSet): readonly Finding[] {
-    const { automountServiceAccountToken, serviceAccount } = this.props;
-    const isOurDefault = this.level !== 'none' && automountServiceAccountToken === undefined;
-    // A role that is bound to the default ServiceAccount is meant for other pods, not for those of a server class.
-    const needsNoApi = this._inServerClass && serviceAccount === undefined;
-    return isOurDefault && !needsNoApi ? this.declaration.open(unusableRoleProblems(statefulSet, permissions)) : [];
-  }
-
-  /** @internal */
-  public _ownNameProblems(statefulSet: any, chart: ObjectSet): readonly Finding[] {
-    return this.declaration.open(ownNameProblems(statefulSet, chart, this.declaration.use));
-  }
-
-  /** @internal */
-  public _omissionProblems(set: SetView, inDefault: DefaultNamespaceUse, app: AppObjects): readonly Finding[] {
-    const { namespace = DEFAULT_NAMESPACE } = this.declaration;
-    const names = { service: this.serviceName, namespace, domain: this._target.clusterDomain };
-    const ofUser = this.level === 'restricted' ? this.userProblems(set) : [];
-    const ofNames = [...inDefault.problems(this, set.object), ...missedZoneProblems(this, names, set.object, app)];
-    return this.declaration.open([...ofUser, ...ofNames]);
-  }
-
-  /** Reports mistakes in the props of a construct that is built on this one. @internal */
-  public _report(...problems: DeclarationProblem[]): void {
-    this.declaration.report(...problems);
-  }
-
-  /** Opens ports to a client in all NetworkPolicies of the workload, including those that are added later. @internal */
-  public _admit(client: kplus.INetworkPolicyPeer, ports: readonly string[]): void {
-    this.setServices.admitted.push({ client, ports });
-    this.registry.changed();
-  }
-
-  /** Lets the pods connect to a peer even if a network policy restricts their egress. @internal */
-  public _allowUpstream(upstream: kplus.INetworkPolicyPeer): void {
-    this.setServices.upstreams.push(upstream);
-    this.registry.changed();
-  }
-
-  /** Adds a TCP port to the headless Service alone, so that the pod template stays as it is. @internal */
-  public _addMemberPort(name: string, number: number): void {
-    this.declaredPod.memberPorts.push({ name, number, appProtocol: 'tcp', targetable: false });
-    this.registry.changed();
-  }
-
-  /** Gives a port this `appProtocol` in every Service that does not name another one. @internal */
-  public _setAppProtocol(port: string, appProtocol: string): void {
-    this.declaredPod.usualAppProtocols[port] = appProtocol;
-    this.registry.changed();
-  }
-
-  /** Registers a check that gets all NetworkPolicies of the workload at synth. @internal */
-  public _checkPolicies(check: PolicyCheck): void {
-    this.setServices.policyChecks.push(check);
-  }
-
-  /** Runs checks at each synth, when the whole app is declared. @internal */
-  public _checkAtSynth(...checks: SynthCheck[]): void {
-    this.synthChecks.push(...checks);
-    this.registry.changed();
-  }
-
-  /** The pod spec without patches. @internal */
-  public _podSpec(): kube.PodSpec {
-    return this.declaredPod.spec();
-  }
-
-  /** Warns about containers that may not start with the user and the capabilities that our defaults give them. */
-  private userProblems(set: SetView): DeclarationProblem[] {
-    const { _target: target, _inServerClass: inServerClass } = this;
-    const unstated = this.declaredPod.withUnstatedCapabilities;
-    const namesOf = (containers: readonly kplus.Container[]): string[] => containers.map(({ name }) => name);
-    // The containers of a server class have no user of their own, and bypass the steps of root in their images.
-    const ofUser = inServerClass ? unstated.filter(({ securityContext }) => securityContext.user === 0) : unstated;
-    return [
-      ...(inServerClass ? [] : unknownUserProblems(set, target)),
-      ...rootWithoutCapabilitiesProblems(set, namesOf(ofUser), target),
-      ...this.jobs.flatMap((job) => job.userProblems(set, namesOf(unstated), target)),
-    ];
-  }
-
-  /** The labels of the pods without those of `PlatformDefaults`. */
-  private declaredPodLabels(): Record<string, string> {
-    const ours = this.level === 'none' ? {} : this.appLabels;
-    return { ...ours, ...this.selectorLabels, ...this.props.podMetadata?.labels };
-  }
-
-  private object(
-    id: string,
-    apiVersion: string,
-    kind: string,
-    metadata: ApiObjectMetadata,
-    body: () => object,
-    scope: Construct = this,
-  ): ApiObject {
-    const object = new PlainObject(
-      scope,
-      id,
+    return {
       apiVersion,
       kind,
-      {
-        ...metadata,
-        namespace: this.props.metadata?.namespace,
-        labels: { ...this.objectLabels, ...metadata.labels },
-      },
-      body,
-    );
-    const [first = object] = this._objects;
-    if (object.metadata.namespace !== first.metadata.namespace) {
-      this._checkAtSynth(() => [changedProp('metadata.namespace')]);
-    }
-    this._objects.push(withDefaultMetadata(object, this._defaults));
-    this.registry.changed();
-    return object;
+      name,
+      containers,
+      replicas: this._internals.props.autoscale ? undefined : this._internals.props.replicas,
+    };
   }
-
-  private addHeadlessService(options: HeadlessServiceOptions): ApiObject {
-    const metadata = { name: this.serviceName, labels: options.labels, annotations: options.annotations };
-    return this.object('Service', 'v1', 'Service', metadata, () =>
-      headlessServiceSpec({
-        selector: options.selector ?? this.matchLabels,
-        ports: this.declaredPod.headlessPorts(options.appProtocols),
-        explicitPorts: options.servicePorts,
-        publishNotReadyAddresses:
-          options.publishNotReadyAddresses ?? (this.members.bootstrapTogether || this.members.followPrimary),
-        ipFamilies: options.ipFamilies,
-        ipFamilyPolicy: options.ipFamilyPolicy,
-      }),
-    );
-  }
-
-  private addBudget(name: string): ApiObject | undefined {
-    const { disruption, unhealthyPodEviction, budget, autoscale } = this.props;
-    if (disruption && !disruption._intent) return undefined;
-    const { replicas, members } = this;
-    const metadata = { name: budget?.name ?? name, labels: budget?.labels, annotations: budget?.annotations };
-    const object = this.object('PodDisruptionBudget', 'policy/v1', 'PodDisruptionBudget', metadata, () =>
-      budgetSpec({
-        selector: budget?.selector ? { matchLabels: budget.selector } : labelSelector(this),
-        replicas,
-        isAutoscaled: Boolean(autoscale),
-        members,
-        disruption,
-        unhealthyPodEviction,
-      }),
-    );
-    const intent = disruption?._intent;
-    if (autoscale && intent) {
-      const range = { min: replicas, max: autoscale.max };
-      this._checkAtSynth(() => autoscaledBudgetProblems({ object, intent, range, members }));
-    }
-    return object;
-  }
-
-  private spec(): kube.StatefulSetSpec {
-    const { props } = this;
-    const { labels: podLabels, annotations: said } = plain(declaredEntries(this.podMetadata), true, true) ?? {};
-    const annotations = compact({
-      ...said,
-      [labels.CONFIG_HASH_ANNOTATION]: this.configuration.hash(this.declaredPod.files?.hashed()),
-    });
-    return statefulSetSpec({
-      replicas: this.hasAutoscaler ? undefined : (props.replicas ?? this.replicas),
-      start: props.ordinalsStart ?? 0,
-      serviceName: this.serviceName,
-      podManagementPolicy:
-        props.podManagementPolicy ??
-        (this.members.bootstrapTogether ? kplus.PodManagementPolicy.PARALLEL : kplus.PodManagementPolicy.ORDERED_READY),
-      update: (props.updatePolicy ?? UpdatePolicy.rolling())._model,
-      minReadySeconds: wholeSeconds(props.minReady)?.toSeconds(),
-      revisionHistoryLimit: props.revisionHistoryLimit,
-      retention: props.claimRetention,
-      selector: labelSelector(this),
-      template: {
-        metadata: { name: props.podTemplateName, labels: podLabels, annotations },
-        spec: this.declaredPod.spec(),
-      },
-      claims: this.declaredPod.claimTemplates,
-    });
-  }
-}
-
-function definedEntries<T>(entries: { [key: string]: T | undefined }): { [key: string]: T } {
-  return (compact(entries) ?? {}) as { [key: string]: T };
 }

@@ -117,7 +117,7 @@ describe('with PlatformDefaults on every server class and its backup, restore an
   });
 
   test('the synth reports no warning or error', () => {
-    const findings = chart.node.findAll().flatMap((each: any) => ('_objects' in each ? each.findings : []));
+    const findings = chart.node.findAll().flatMap((each: any) => ('_internals' in each ? each.findings : []));
     expect(findings.filter(({ severity }) => severity !== 'info')).toEqual([]);
   });
 });

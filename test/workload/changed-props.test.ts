@@ -1,6 +1,7 @@
 import { Cron, Duration, Lazy, Size } from 'cdk8s';
 import { CHOICES, type Declared, declare, nameOf, outcomeOf } from './arbitraries/combination';
 import { Credentials, Metrics, PodDisruptionBudget, Postgres, RestoreSource, StatefulWorkload } from '../../src';
+import { Registry } from '../../src/workload/synth/registry';
 import { largeTest, sampledTest } from '../sample';
 import { chart, db, mistakes, set } from '../support';
 
@@ -119,7 +120,9 @@ test('a standalone PodDisruptionBudget gets a warning for a changed selector', (
   const props = { selector: { app: 'web' }, replicas: 3 };
   const budget = new PodDisruptionBudget(chart(), 'web', props);
   props.selector.app = 'api';
-  expect(budget._problems()).toMatchObject([{ ruleId: 'prop-changed', severity: 'warning', path: 'selector' }]);
+  expect(Registry.of(budget).findings(budget)).toMatchObject([
+    { ruleId: 'prop-changed', severity: 'warning', path: 'selector' },
+  ]);
 });
 
 test('an equal value that is assigned again gets no warning', () => {

@@ -230,7 +230,7 @@ describe('when Corrections.V1 rewrites ${VAR} as $VAR in generated scripts', () 
       ...props,
     });
     aside.addContainer({ image: 'none', ...container(aside) });
-    const [{ image, command, args }] = aside._podSpec().containers;
+    const [{ image, command, args }] = aside._internals.podSpec().containers;
     const { objects, pod } = declared(() => ({}));
     Object.assign(pod.containers[0], { image, command, args });
     return Yaml.stringify(...objects);

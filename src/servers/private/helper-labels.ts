@@ -29,7 +29,7 @@ export function helperPodLabels(set: ServerSet, role: string, given?: Labels): L
   const named = { [APP_NAME]: `${set.name}-${role}`, ...own };
   const isMember = mapSelects(set.workload.matchLabels, { ...podLabels, ...named });
   const labels = { ...(isMember ? withoutSelector(set, podLabels) : podLabels), ...named };
-  set.workload._checkAtSynth(helperSelectorCheck(set.workload, `the server's ${role} pods`, own, labels));
+  set.workload._internals.checkAtSynth(helperSelectorCheck(set.workload, `the server's ${role} pods`, own, labels));
   return labels;
 }
 

@@ -50,8 +50,8 @@ export function helperTemplate(set: ServerSet, pod: HelperPod): kube.PodTemplate
   const { inheritPodSettings } = options;
   set.report(...labelProblems(set, pod));
   // Evaluated at synth, so that the warning about missing corrections covers an affinity that is added later.
-  set.workload._checkAtSynth(() => {
-    const members = set.workload._podSpec();
+  set.workload._internals.checkAtSynth(() => {
+    const members = set.workload._internals.podSpec();
     nodeAffinityOf(set, members);
     return inheritPodSettings === undefined ? missingSettings(set, members, role, pod.field) : [];
   });
@@ -65,8 +65,9 @@ export function helperTemplate(set: ServerSet, pod: HelperPod): kube.PodTemplate
     containers: sized.slice(-together),
   });
   const produce = () => {
-    const { containers, initContainers, volumes, automountServiceAccountToken, enableServiceLinks } = own._podSpec();
-    const members = set.workload._podSpec();
+    const { containers, initContainers, volumes, automountServiceAccountToken, enableServiceLinks } =
+      own._internals.podSpec();
+    const members = set.workload._internals.podSpec();
     const { securityContext, imagePullSecrets, nodeSelector, tolerations, serviceAccountName } = members;
     const nodeAffinity = nodeAffinityOf(set, members);
     const declared = finish({
@@ -93,7 +94,7 @@ export function helperTemplate(set: ServerSet, pod: HelperPod): kube.PodTemplate
     labels: helperPodLabels(set, role, labels),
     annotations: defaults.podAnnotations ? { ...defaults.podAnnotations, ...annotations } : annotations,
   };
-  set.workload._checkAtSynth(
+  set.workload._internals.checkAtSynth(
     watch('', set.props, ['arbitraryUser']),
     watch(`${pod.field}.`, options, ['priorityClassName']),
     watch(`${pod.field}.`, {

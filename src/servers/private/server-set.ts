@@ -86,16 +86,16 @@ export class ServerSet {
     this.props = definition.hasServiceProps ? props : { ...props, publishNotReadyAddresses: undefined };
     const named = serverName(scope, props);
     this.workload = new StatefulWorkload(scope, 'Workload', this.workloadProps(named.name));
-    this.workload._inServerClass = true;
-    this.workload._roomOf = (volume) => roomFor(this, this.volumeContents.get(volume) ?? 'small');
+    this.workload._internals.inServerClass = true;
+    this.workload._internals.roomOf = (volume) => roomFor(this, this.volumeContents.get(volume) ?? 'small');
     this.report(
       ...named.problems,
       ...serverProblems(this.props, definition),
       ...digestProblems(digest, props, definition),
     );
     this.tokens = new TokenValues(this.workload.statefulSet);
-    this.workload._checkAtSynth(namespaceCheck(this.workload, props), ...tokenChecks(this));
-    this.workload._checkAtSynth((app) => removedSourceProblems(scope, this.objects, app));
+    this.workload._internals.checkAtSynth(namespaceCheck(this.workload, props), ...tokenChecks(this));
+    this.workload._internals.checkAtSynth((app) => removedSourceProblems(scope, this.objects, app));
     this.watchProps();
     this.annotate();
     this.image = this.serverImage(digest);
@@ -126,7 +126,7 @@ export class ServerSet {
 
   /** Records problems, which the synth reports together with all others. */
   public report(...problems: DeclarationProblem[]): void {
-    this.workload._report(...problems);
+    this.workload._internals.report(...problems);
   }
 
   /**
@@ -135,12 +135,12 @@ export class ServerSet {
    * @param fault what goes wrong without the correction, as a clause
    */
   public corrects(since: Corrections, fault: string): boolean {
-    return this.workload._corrections.corrects(since, fault);
+    return this.workload._internals.corrections.corrects(since, fault);
   }
 
   /** Escapes a user's string for a command, argument or variable, so that the kubelet passes it on unchanged. */
   public literal(text: string): string {
-    return userText(text, this.workload._corrections);
+    return userText(text, this.workload._internals.corrections);
   }
 
   /** A default image, from the user's registry if there is one. */
@@ -277,9 +277,9 @@ export class ServerSet {
     const { backup } = props;
     const limitsRoom =
       defaults.emptyDirSizeLimit ?? defaults.helperResources?.ephemeralStorage ?? props.resources?.ephemeralStorage;
-    if (limitsRoom) workload._checkAtSynth(watch('', props, ['growTo', 'storage']));
+    if (limitsRoom) workload._internals.checkAtSynth(watch('', props, ['growTo', 'storage']));
     if (!backup) return;
-    workload._checkAtSynth(
+    workload._internals.checkAtSynth(
       watch('backup.', backup, backup.scratchStorage ? ['scratchStorage', 'storageClassName'] : ['scratchStorage']),
     );
   }
@@ -388,7 +388,7 @@ export class ServerSet {
   private declareAppProtocols(): void {
     const httpPorts = ['metrics', ...(this.definition.httpPorts ?? [])];
     for (const { name } of this.workload.containers.flatMap(({ ports }) => ports)) {
-      if (name !== undefined) this.workload._setAppProtocol(name, httpPorts.includes(name) ? 'http' : 'tcp');
+      if (name !== undefined) this.workload._internals.setAppProtocol(name, httpPorts.includes(name) ? 'http' : 'tcp');
     }
   }
 

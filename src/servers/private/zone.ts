@@ -30,7 +30,9 @@ export function addZoneReader(set: ServerSet, account: string, tmp: kplus.Volume
     roleRef: { apiGroup: RBAC, kind: 'ClusterRole', name: metadata.name },
     subjects: [{ kind: 'ServiceAccount', name: account, namespace }],
   });
-  set.workload._checkPolicies(blockedEgress('rackFromZone', 'the API server', 'no pod gets past its init container'));
+  set.workload._internals.checkPolicies(
+    blockedEgress('rackFromZone', 'the API server', 'no pod gets past its init container'),
+  );
   set.workload.addInitContainer({
     name: 'zone',
     image: set.mirrored(CURL),

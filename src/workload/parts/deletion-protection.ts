@@ -14,7 +14,7 @@ import {
   protectionPolicySpec,
 } from '../renderers/deletion-protection';
 import type { StatefulWorkloadProps } from '../stateful-workload-props';
-import type { CheckedWorkload } from '../synth/checked-construct';
+import { type CheckedWorkload, type ConstructChecks } from '../synth/checked-construct';
 import { attempt } from '../synth/plain';
 import type { ObjectFactory } from '../synth/plain-object';
 import type { DeclarationProblem, SynthCheck } from '../validation/problem';
@@ -37,9 +37,12 @@ type ProtectingProp = keyof typeof DESIGNS;
 interface Protectable extends CheckedWorkload {
   readonly name: string;
   readonly statefulSet: ApiObject;
-  readonly _backupClaim?: string;
-  _report(...problems: DeclarationProblem[]): void;
-  _checkAtSynth(check: SynthCheck): void;
+  readonly _internals: ConstructChecks & {
+    readonly inServerClass: boolean;
+    readonly backupClaim?: string;
+    report(...problems: DeclarationProblem[]): void;
+    checkAtSynth(check: SynthCheck): void;
+  };
 }
 
 /**
@@ -57,15 +60,17 @@ export function protect(
 ): void {
   const { preventDeletion } = props;
   const prop = preventDeletion == null ? 'deletionProtection' : 'preventDeletion';
-  if (props.deletionProtection) workload._checkAtSynth(() => [deprecation(preventDeletion, workload._inServerClass)]);
+  if (props.deletionProtection)
+    workload._internals.checkAtSynth(() => [deprecation(preventDeletion, workload._internals.inServerClass)]);
   if (!props[prop]) return;
-  const problems = obstacles(prop, namespace, workload._target.minor);
-  if (namespace === undefined || problems.length > 0) return workload._report(...problems);
+  const problems = obstacles(prop, namespace, workload._internals.target.minor);
+  if (namespace === undefined || problems.length > 0) return workload._internals.report(...problems);
 
   const { policy, binding, annotations } = DESIGNS[prop];
   const metadata = { name: protectionName(workload.name, namespace), annotations };
   const add = (id: string, kind: string, specOf: (subject: Protected) => object): void => {
-    const spec = () => specOf({ set: workload.name, namespace, claims: claims(), backupClaim: workload._backupClaim });
+    const spec = () =>
+      specOf({ set: workload.name, namespace, claims: claims(), backupClaim: workload._internals.backupClaim });
     withoutNamespace(make(id, API, kind, metadata, spec));
   };
   add('DeletionProtection', 'ValidatingAdmissionPolicy', policy);
@@ -77,7 +82,7 @@ export function protect(
 function keepWithNamespace(workload: Protectable, namespace: string): void {
   neverPrune(workload.statefulSet, workload);
   // This is the first moment at which the whole app is declared, and nothing has been rendered yet.
-  workload._checkAtSynth((app) => {
+  workload._internals.checkAtSynth((app) => {
     const namespaces = app.namespaceObjects(workload, namespace);
     for (const object of [workload.statefulSet, ...namespaces]) neverPrune(object, workload);
     // The rules see only the workload's own chart.

@@ -21,12 +21,12 @@ export function growClaims(
 ): void {
   const { owner } = claims;
   const fault = sizeFault(growTo, 'growTo') ?? growthFault(template, resolvedValue(growTo)!);
-  if (fault) return owner._report({ field, ...fault });
+  if (fault) return owner._internals.report({ field, ...fault });
 
   const { _possible: possible, ordinals } = owner.identity;
   const storage = writtenSize(resolvedValue(growTo)!);
   for (const ordinal of possible) claims.grow(template, ordinal, storage);
-  if (possible.length > ordinals.length) owner._report(pendingClaims(field, possible.length));
+  if (possible.length > ordinals.length) owner._internals.report(pendingClaims(field, possible.length));
 }
 
 function growthFault(

@@ -12,7 +12,7 @@ export interface WorkloadWithClaims extends IConstruct {
   readonly identity: StatefulIdentity;
   readonly statefulSet: ApiObject;
   readonly matchLabels: Record<string, string>;
-  _report(...problems: DeclarationProblem[]): void;
+  readonly _internals: { report(...problems: DeclarationProblem[]): void };
 }
 
 /** IgnoreExtraneous keeps the Argo CD app in sync after the PVCs are removed from the manifests. */

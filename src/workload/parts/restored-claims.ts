@@ -29,7 +29,7 @@ export function restoreClaims(
     owner.identity.pod(ordinal)._format(options.snapshot, `${call}.snapshot`),
   );
   problems.push(...snapshotProblems(`${call}.snapshot`, snapshots));
-  owner._report(...problems);
+  owner._internals.report(...problems);
   if (!template || problems.length > 0) return [];
 
   return ordinals.map((ordinal, i) => claims.restore(template, ordinal, snapshots[i]));

@@ -33,7 +33,7 @@ import { unknownJobUserProblems } from '../validation/unknown-user';
 type Labels = Record<string, string>;
 
 interface JobOwner extends kplus.Workload {
-  readonly _defaults: Defaults;
+  readonly _internals: { readonly defaults: Defaults };
   readonly statefulSet: ApiObject;
 }
 
@@ -94,7 +94,7 @@ export class WorkloadJob {
       labels: { ...objectLabels, ...this.ownLabels },
       // In a later wave, Argo CD would wait forever for members that become ready only after the Job.
       annotations: { [SYNC_WAVE]: Lazy.any({ produce: () => this.waveOfMembers() }) },
-      defaults: owner._defaults,
+      defaults: owner._internals.defaults,
       spec: () => this.spec(),
     });
     recordContainersOfJob(
@@ -118,7 +118,7 @@ export class WorkloadJob {
       ...jobProblems({ set: owner.name, selector: owner.matchLabels, ownLabels: this.ownLabels, name, options, pod }),
       ...this.changeChecks.flatMap((check) => check()),
       ...ofOrder,
-      ...(owner._defaults.podLabels ? ofDefaults(app) : []),
+      ...(owner._internals.defaults.podLabels ? ofDefaults(app) : []),
     ];
   }
 
@@ -148,7 +148,8 @@ export class WorkloadJob {
   }
 
   private waveOfMembers(): string | undefined {
-    const { statefulSet, _defaults: defaults } = this.source.owner;
+    const { statefulSet } = this.source.owner;
+    const { defaults } = this.source.owner._internals;
     return statefulSet.metadata.toJson()?.annotations?.[SYNC_WAVE] ?? defaults.annotations?.[SYNC_WAVE];
   }
 
@@ -156,7 +157,7 @@ export class WorkloadJob {
     const { image = '', command, args, workingDir, envVariables, envFrom, volumeMounts, securityContext } = options;
     const resources = {
       ...SMALL,
-      ...this.source.owner._defaults.helperResources,
+      ...this.source.owner._internals.defaults.helperResources,
       ...compact({ ...options.resources }),
     };
     const props = { name, image, command, args, workingDir, envVariables, envFrom, securityContext, resources };
@@ -180,14 +181,14 @@ export class WorkloadJob {
       volumes: [...mounted].map((volume) => inApiSpelling(volume._toKube())),
       serviceAccountName: serviceAccount?.name,
       automountServiceAccountToken: automountServiceAccountToken ?? (serviceAccount ? true : undefined),
-      priorityClassName: this.source.owner._defaults.helperPriorityClassName,
+      priorityClassName: this.source.owner._internals.defaults.helperPriorityClassName,
     };
   }
 
   private spec(): kube.JobSpec {
     const { owner, members } = this.source;
     const { deadline, podAnnotations } = this.options;
-    const defaults = owner._defaults;
+    const defaults = owner._internals.defaults;
     const pod = this.pod();
     const configMaps = this.configMaps ?? this.find(new AppObjects(), pod, 'ConfigMap');
     const hash = configurationHash(configMaps);
@@ -208,7 +209,8 @@ export class WorkloadJob {
 
   /** No label of the selector is among them, so the Services and the PodDisruptionBudget ignore the pod. */
   private podLabels(): Labels {
-    const { matchLabels, _defaults: defaults } = this.source.owner;
+    const { matchLabels } = this.source.owner;
+    const { defaults } = this.source.owner._internals;
     const labels = Object.entries({ ...defaults.podLabels, ...this.options.podLabels, ...this.ownLabels });
     return Object.fromEntries(labels.filter(([key, value]) => matchLabels[key] !== value));
   }

@@ -11,24 +11,31 @@ import type { DeclarationProblem } from '../validation/problem';
 
 /** A construct whose objects are checked: a StatefulWorkload, or a PodDisruptionBudget that stands alone. */
 export interface CheckedConstruct extends IConstruct {
-  /** All objects that it has created, including removed ones. @internal */
-  readonly _objects: readonly JudgedObject[];
   /** @internal */
-  readonly _target: Target;
-  /** Problems of the declaration itself, found without rendering. @internal */
-  _problems(app: AppObjects): readonly Finding[];
-  /**
-   * Problems that depend on which StatefulSets the chart's autoscalers target. Only workloads implement it.
-   *
-   * @internal
-   */
-  _autoscalerProblems?(scaled: ReadonlySet<string>, app: AppObjects): readonly Finding[];
-  /** Problems that depend on the chart's role bindings. Only workloads implement it. @internal */
-  _tokenProblems?(statefulSet: any, permissions: ObjectSet): readonly Finding[];
-  /** Results of `self()` and `selfShell()` that nothing expands. Only workloads implement it. @internal */
-  _ownNameProblems?(statefulSet: any, chart: ObjectSet): readonly Finding[];
-  /** Problems that come from a user, capabilities or a namespace that the declaration leaves open or to a patch. Only workloads implement it. @internal */
-  _omissionProblems?(set: SetView, inDefault: NamespaceCheck, app: AppObjects): readonly Finding[];
+  readonly _internals: ConstructChecks;
+}
+
+/** What the checks ask a construct. */
+export interface ConstructChecks {
+  /** All objects that it has created, including removed ones. */
+  readonly objects: readonly JudgedObject[];
+  readonly target: Target;
+  /** Whether a server class owns the construct. */
+  readonly inServerClass?: boolean;
+  /** Problems of the declaration itself, found without rendering. */
+  problems(app: AppObjects): readonly Finding[];
+  /** Problems that depend on which StatefulSets the chart's autoscalers target. Only workloads implement it. */
+  autoscalerProblems?(scaled: ReadonlySet<string>, app: AppObjects): readonly Finding[];
+  /** Problems that depend on the chart's role bindings. Only workloads implement it. */
+  tokenProblems?(statefulSet: any, permissions: ObjectSet): readonly Finding[];
+  /** Results of `self()` and `selfShell()` that nothing expands. Only workloads implement it. */
+  ownNameProblems?(statefulSet: any, chart: ObjectSet): readonly Finding[];
+  /** Problems that come from a user, capabilities or a namespace that the declaration leaves open or to a patch. Only workloads implement it. */
+  omissionProblems?(set: SetView, inDefault: NamespaceCheck, app: AppObjects): readonly Finding[];
+}
+
+export function isChecked(construct: IConstruct): construct is CheckedConstruct {
+  return (construct as Partial<CheckedConstruct>)._internals?.problems !== undefined;
 }
 
 /** Chooses the objects of a construct that the rules see. */
@@ -36,7 +43,7 @@ export type ObjectsOf = (construct: CheckedConstruct) => readonly JudgedObject[]
 
 /** The objects of a construct that the user has not removed from it. */
 export const remainingObjects: ObjectsOf = (construct) =>
-  construct._objects.filter((object) => isBelow(object, construct));
+  construct._internals.objects.filter((object) => isBelow(object, construct));
 
 /** Finds the host names that depend on a namespace which a workload has not set. */
 export interface NamespaceCheck {
@@ -46,10 +53,8 @@ export interface NamespaceCheck {
 /** The part of `StatefulWorkload` that the checks use. */
 export interface CheckedWorkload extends CheckedConstruct {
   readonly identity: StatefulIdentity;
-  /** @internal */
-  readonly _inServerClass: boolean;
 }
 
-export function isWorkload(construct: CheckedConstruct): construct is CheckedWorkload {
-  return construct._autoscalerProblems !== undefined;
+export function isWorkload(construct: IConstruct): construct is CheckedWorkload {
+  return isChecked(construct) && construct._internals.autoscalerProblems !== undefined;
 }

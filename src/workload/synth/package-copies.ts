@@ -25,10 +25,10 @@ export function announceCopy(root: IConstruct): void {
 }
 
 /** Warns about the workloads of a release before 0.7.0, which does not announce itself. */
-export function warnAboutOlderCopy(root: IConstruct, own: readonly IConstruct[]): void {
+export function warnAboutOlderCopy(root: IConstruct): void {
   if (copiesIn(root).length > 1) return;
-  const known = new Set(own);
-  const foreign = root.node.findAll().find((each) => '_objects' in each && '_target' in each && !known.has(each));
+  // Those releases mark their constructs with these two fields.
+  const foreign = root.node.findAll().find((each) => '_objects' in each && '_target' in each);
   if (foreign === undefined) return;
   warn(thisCopy(), `${releaseOf(foreign)}, which declares ${foreign.node.path}`);
 }

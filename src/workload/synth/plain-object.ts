@@ -22,8 +22,9 @@ export type ObjectFactory = (
  * @internal
  */
 export class PlainObject extends ApiObject {
-  private readonly ops: JsonPatch[] = [];
-  private readonly registry: Registry;
+  readonly #ops: JsonPatch[] = [];
+  readonly #registry: Registry;
+  readonly #body: () => object;
 
   constructor(
     scope: Construct,
@@ -31,21 +32,22 @@ export class PlainObject extends ApiObject {
     apiVersion: string,
     kind: string,
     metadata: ApiObjectMetadata,
-    private readonly body: () => object,
+    body: () => object,
   ) {
     super(scope, id, { apiVersion, kind, metadata, [bodyField(kind)]: Lazy.any({ produce: body }) });
-    this.registry = Registry.of(this);
+    this.#body = body;
+    this.#registry = Registry.of(this);
     if (kind === 'Service') Object.defineProperty(this, 'ports', PORTS);
   }
 
   public addJsonPatch(...ops: JsonPatch[]): void {
     super.addJsonPatch(...ops);
-    this.ops.push(...ops);
-    this.registry.changed();
+    this.#ops.push(...ops);
+    this.#registry.changed();
   }
 
   public toJson(): any {
-    return this.registry.emitted(this);
+    return this.#registry.emitted(this);
   }
 
   /**
@@ -62,9 +64,9 @@ export class PlainObject extends ApiObject {
       apiVersion: this.apiVersion,
       kind: this.kind,
       metadata: this.metadata.toJson(),
-      [bodyField(this.kind)]: plain(this.body(), sorted),
+      [bodyField(this.kind)]: plain(this.#body(), sorted),
     };
-    return this.ops.reduce((patched, op) => this.patched(patched, op), json);
+    return this.#ops.reduce((patched, op) => this.#patched(patched, op), json);
   }
 
   /**
@@ -73,11 +75,11 @@ export class PlainObject extends ApiObject {
    * @internal
    */
   public _isUnchanged(known: any): boolean {
-    if (this.ops.length > 0 || App.of(this).resolvers.length > BUILT_IN_RESOLVERS) return same(known, this._render());
-    return equalsAsJson(known[bodyField(this.kind)], this.body()) && same(known.metadata, this.metadata.toJson());
+    if (this.#ops.length > 0 || App.of(this).resolvers.length > BUILT_IN_RESOLVERS) return same(known, this._render());
+    return equalsAsJson(known[bodyField(this.kind)], this.#body()) && same(known.metadata, this.metadata.toJson());
   }
 
-  private patched(json: any, op: JsonPatch): any {
+  #patched(json: any, op: JsonPatch): any {
     try {
       return JsonPatch.apply(json, op);
     } catch (e) {

@@ -90,7 +90,7 @@ export class Registry {
    * construct with errors gets its own validation, so that the error names it.
    */
   public validate(): string[] {
-    if (!this.hasLookedForCopies) warnAboutOlderCopy(this.root, this.constructs);
+    if (!this.hasLookedForCopies) warnAboutOlderCopy(this.root);
     this.hasLookedForCopies = true;
     if (this.moment === 'waiting') return NONE;
     // A chart with a custom `toJson()` makes cdk8s validate the app again, even in a FastApp.

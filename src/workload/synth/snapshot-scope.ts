@@ -48,7 +48,7 @@ function manifestsAmong(constructs: readonly IConstruct[], kinds: readonly strin
 /** A `StatefulWorkload` may have a cluster domain of its own. */
 function clusterDomainOf(statefulSet: ApiObject): string {
   const owner = statefulSet.node.scope as Partial<CheckedConstruct>;
-  return (owner._target ?? settings(statefulSet, undefined, undefined).target).clusterDomain;
+  return (owner._internals?.target ?? settings(statefulSet, undefined, undefined).target).clusterDomain;
 }
 
 /** Whether a kind is `List`, as `kubectl get` writes it, or a typed list such as `StatefulSetList`. */

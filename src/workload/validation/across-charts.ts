@@ -28,7 +28,11 @@ export function acrossCharts(
     const key = JSON.stringify([construct.node.tryGetContext(ClusterContext.CLUSTER), namespace, name]);
     const other = first.get(key);
     if (!other) first.set(key, set);
-    if (!other || other.construct._target !== construct._target || Chart.of(other.construct) === Chart.of(construct)) {
+    if (
+      !other ||
+      other.construct._internals.target !== construct._internals.target ||
+      Chart.of(other.construct) === Chart.of(construct)
+    ) {
       continue;
     }
     if ([json, other.json].some((one) => acknowledged(one, RULE) !== undefined)) continue;

@@ -137,7 +137,7 @@ const ABOUT_TOKENS = `not every prop can be a token, see ${manualPage('reference
 
 export function declarerOf(construct: CheckedConstruct): Declarer | undefined {
   if (!isWorkload(construct)) return undefined;
-  return construct._inServerClass ? 'server class' : 'workload';
+  return construct._internals.inServerClass ? 'server class' : 'workload';
 }
 
 /** The code that acknowledges a finding. A server class has no `acknowledge()` of its own. */

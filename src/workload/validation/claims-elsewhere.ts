@@ -2,7 +2,7 @@ import * as kplus from 'cdk8s-plus-28';
 import { DeclarationProblem } from './problem';
 import { claimPrefix } from '../../model/identity/names';
 import type { ClaimTemplate } from '../claim-template';
-import type { CheckedConstruct } from '../synth/checked-construct';
+import { type CheckedConstruct, isWorkload } from '../synth/checked-construct';
 
 type Pod = Pick<kplus.AbstractPod, 'node' | 'name' | 'containers' | 'initContainers'>;
 
@@ -18,9 +18,7 @@ export function claimsElsewhere(owner: CheckedConstruct & Pod, claims: readonly 
   const { path, root } = owner.node;
   const pods = root.node
     .findAll()
-    .filter(
-      (one) => 'containers' in one && 'initContainers' in one && !('_autoscalerProblems' in one),
-    ) as unknown as Pod[];
+    .filter((one) => 'containers' in one && 'initContainers' in one && !isWorkload(one)) as unknown as Pod[];
   return pods.flatMap((pod) =>
     volumes.flatMap((volume) =>
       containersMounting(pod, volume)

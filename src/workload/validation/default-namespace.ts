@@ -28,7 +28,7 @@ export class DefaultNamespaceUse implements NamespaceCheck {
   public problems(workload: CheckedConstruct, statefulSet: Json): DeclarationProblem[] {
     if (statefulSet.metadata?.namespace !== undefined) return [];
     const named = (this.named ??= servicesNamedInDefault(this.contentsOf(workload.node.root)));
-    const services = workload._objects.filter(({ kind }) => kind === 'Service').map(({ name }) => name);
+    const services = workload._internals.objects.filter(({ kind }) => kind === 'Service').map(({ name }) => name);
     const service = [statefulSet.spec?.serviceName, ...services].find(
       (name) => named.has(name) && !this.app.namespacesOf(workload, 'Service', name).includes(DEFAULT_NAMESPACE),
     );

@@ -8,7 +8,7 @@ import { resolvedValue } from '../synth/tokens';
 
 /** The maps of a workload with user-chosen keys. Entries without a value are not rendered, so rules cannot find them. */
 export interface WorkloadWithMaps {
-  readonly _objects: readonly ApiObject[];
+  readonly _internals: { readonly objects: readonly ApiObject[] };
   readonly podMetadata: ApiObjectMetadataDefinition;
   readonly containers: readonly kplus.Container[];
   readonly initContainers: readonly kplus.Container[];
@@ -37,7 +37,7 @@ export function emptyEntries(
 
 /** All maps of labels and annotations, each with the name of its prop. */
 function metadataOf({
-  _objects: objects,
+  _internals: { objects },
   podMetadata,
 }: WorkloadWithMaps): Array<[field: string, entries: object | undefined]> {
   const all = [

@@ -3,7 +3,7 @@ import { IConstruct } from 'constructs';
 import { SYNC_HOOK, SYNC_WAVE } from '../../model/objects/ordering/sync-waves';
 import { isSecretMaker } from '../../model/objects/ordering/waits';
 import { isHashedJob } from '../parts/hashed-job';
-import { type CheckedConstruct, type ObjectsOf, remainingObjects } from '../synth/checked-construct';
+import { type ObjectsOf, remainingObjects, isChecked } from '../synth/checked-construct';
 import { attempt, plain } from '../synth/plain';
 
 /** An object in the same chart that is not one of the checked objects. The rules read it as context. */
@@ -64,7 +64,7 @@ export function neighbours(chart: Chart, objectsOf: ObjectsOf = remainingObjects
       }
       const below = child.node.children;
       // Skip a workload whose only children are its own objects, which is the usual case.
-      const own = '_objects' in child && !('_render' in child) ? objectsOf(child as CheckedConstruct).length : 0;
+      const own = isChecked(child) && !('_render' in child) ? objectsOf(child).length : 0;
       if (below.length > own) visit(below);
     }
   };

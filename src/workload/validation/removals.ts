@@ -8,9 +8,9 @@ import { isInApp } from '../synth/in-tree';
 /** Runs the rules on what is still in the app. An error that only a removal brings about becomes a warning. */
 export function judgeRemaining(all: readonly CheckedConstruct[]): SynthVerdict {
   const verdict = judgeCharts(all.filter(isInApp));
-  if (!verdict.failed || all.every(({ _objects }) => _objects.every(isInApp))) return verdict;
+  if (!verdict.failed || all.every(({ _internals }) => _internals.objects.every(isInApp))) return verdict;
 
-  const withRemoved = judgeCharts(all, ({ _objects }) => _objects);
+  const withRemoved = judgeCharts(all, ({ _internals }) => _internals.objects);
   const earlierErrors = new Set([...withRemoved.findings.values()].flat().filter(isError).map(mistakeOf));
   const lowered = (finding: Finding): Finding =>
     isError(finding) && !earlierErrors.has(mistakeOf(finding)) ? afterRemoval(finding) : finding;

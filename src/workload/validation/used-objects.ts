@@ -51,7 +51,7 @@ export class UsedObjects {
       if (!construct) continue;
       const user = { construct, set };
       byPath.set(construct.node.path, user);
-      if ('_inServerClass' in construct && construct._inServerClass) byPath.set(construct.node.scope!.node.path, user);
+      if (construct._internals.inServerClass) byPath.set(construct.node.scope!.node.path, user);
       add(user, [...neededBy(set), ...appliedTo(set)]);
     }
     for (const claim of all.ofKind('PersistentVolumeClaim')) {

@@ -61,7 +61,9 @@ export function judgeCharts(all: readonly CheckedConstruct[], objectsOf: Objects
   const objects = new Map<Chart, readonly JudgedObject[]>();
   const sets: SetToJudge[] = [];
   const appObjects = new AppObjects();
-  const findings: Findings = new Map(all.map((construct) => [construct, [...construct._problems(appObjects)]]));
+  const findings: Findings = new Map(
+    all.map((construct) => [construct, [...construct._internals.problems(appObjects)]]),
+  );
   for (const [chart, constructs] of byChart(all)) {
     const rulesReported = ruleIdsOf(constructs, findings);
     const ours = renderChart(constructs, objectsOf, findings);
@@ -77,7 +79,7 @@ export function judgeCharts(all: readonly CheckedConstruct[], objectsOf: Objects
     }
     const scaled = scaleTargets(others.map(({ json }) => json));
     for (const construct of constructs) {
-      findings.get(construct)!.push(...(construct._autoscalerProblems?.(scaled, appObjects) ?? []));
+      findings.get(construct)!.push(...(construct._internals.autoscalerProblems?.(scaled, appObjects) ?? []));
     }
     addTokenProblems(ours, others, findings);
     addOwnNameProblems(ours, others, findings);
@@ -97,7 +99,9 @@ export function hasErrors(findings: SynthVerdict['findings']): boolean {
 function imagesOfChart(constructs: readonly CheckedConstruct[], findings: Findings): StatedImages {
   const { images, problems } = statedImagesOf(constructs);
   const [first] = constructs;
-  findings.get(first)!.push(...problems.map((problem) => declared(first._objects[0], first.node.path, problem)));
+  findings
+    .get(first)!
+    .push(...problems.map((problem) => declared(first._internals.objects[0], first.node.path, problem)));
   return images;
 }
 
@@ -106,14 +110,15 @@ function addTokenProblems(ours: RenderedChart, others: readonly Neighbour[], fin
   if (permissions === undefined) return;
   for (const [json, { construct }] of ours.origins) {
     if (json.kind !== 'StatefulSet') continue;
-    findings.get(construct)!.push(...(construct._tokenProblems?.(json, permissions) ?? []));
+    findings.get(construct)!.push(...(construct._internals.tokenProblems?.(json, permissions) ?? []));
   }
 }
 
 function addOwnNameProblems(ours: RenderedChart, others: readonly Neighbour[], findings: Findings): void {
   const all = new ObjectSet([...ours.origins.keys(), ...others.map(({ json }) => json)]);
   for (const [json, { construct }] of ours.origins) {
-    if (json.kind === 'StatefulSet') findings.get(construct)!.push(...(construct._ownNameProblems?.(json, all) ?? []));
+    if (json.kind === 'StatefulSet')
+      findings.get(construct)!.push(...(construct._internals.ownNameProblems?.(json, all) ?? []));
   }
 }
 
@@ -127,7 +132,9 @@ function addOmissionProblems(
   for (const { construct, json, context } of sets) {
     const known = findings.get(construct)!;
     const isNew = ({ ruleId }: Finding) => !known.some((other) => other.ruleId === ruleId && other.severity !== 'info');
-    known.push(...(construct._omissionProblems?.(new SetView(json, context), inDefault, app).filter(isNew) ?? []));
+    known.push(
+      ...(construct._internals.omissionProblems?.(new SetView(json, context), inDefault, app).filter(isNew) ?? []),
+    );
   }
 }
 
@@ -193,7 +200,7 @@ function judgeChart({ constructs, ours, others, rulesReported, images }: ChartTo
   const usedObjects = new UsedObjects(objects, others, ownerOf);
   const warnUser = (judged: Judged, target: Target): void => {
     const user = usedObjects.reporterOf(judged);
-    if (user?._target !== target) return;
+    if (user?._internals.target !== target) return;
     const finding = located(ofUsedObject(judged), pathOf(judged.object)!, pathOf);
     findings.get(user)!.push(secrets.hideWhenRead(finding, judged));
   };
@@ -203,7 +210,11 @@ function judgeChart({ constructs, ours, others, rulesReported, images }: ChartTo
       // A ConfigMap of cluster DNS concerns every construct of the chart: the first one reports it.
       const construct = owner ?? (isClusterDns(judged.object) ? constructs[0] : undefined);
       if (!construct) warnUser(judged, target);
-      if (!construct || construct._target !== target || rulesReported.get(construct)!.has(judged.finding.ruleId)) {
+      if (
+        !construct ||
+        construct._internals.target !== target ||
+        rulesReported.get(construct)!.has(judged.finding.ruleId)
+      ) {
         continue;
       }
       const path = owner ? owner.node.path : (pathOf(judged.object) ?? construct.node.path);
@@ -234,7 +245,7 @@ function withoutUnrelatedBudgets(objects: readonly any[], others: readonly any[]
 }
 
 function targets(constructs: readonly CheckedConstruct[]): Set<Target> {
-  return new Set(constructs.map((construct) => construct._target));
+  return new Set(constructs.map((construct) => construct._internals.target));
 }
 
 /** Adds the declaration to a finding. If two objects are at fault, the message names both declarations. */

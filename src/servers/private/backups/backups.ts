@@ -94,9 +94,11 @@ function addClaim(set: ServerSet, name: string, storage: Size, storageClassName?
     } satisfies kube.PersistentVolumeClaimSpec,
   });
   withClaimMetadata(set, claim);
-  set.workload._backupClaim = name;
+  set.workload._internals.backupClaim = name;
   set.objects.push(claim);
-  set.workload._checkAtSynth(handMadeVolumeCheck(set.workload, { field: 'backup.storage', name, storageClassName }));
+  set.workload._internals.checkAtSynth(
+    handMadeVolumeCheck(set.workload, { field: 'backup.storage', name, storageClassName }),
+  );
   return claimVolume(set, 'BackupVolume', name);
 }
 

@@ -20,7 +20,7 @@ export function isIdentityShared({ whenEmpty, rollBackTo }: BackupOptions): bool
 export function* recoveryProblems(set: ServerSet, canRecover: boolean): Iterable<DeclarationProblem> {
   const { backup } = set.props;
   if (!backup) return;
-  const isCorrected = set.workload._corrections.includes(Corrections.V2);
+  const isCorrected = set.workload._internals.corrections.includes(Corrections.V2);
   const lack = whatIsLacking(backup, canRecover, isCorrected);
   for (const name of ['whenEmpty', 'rollBackTo'] as const) {
     if (lack && backup[name] !== undefined) yield { field: `backup.${name}`, ...lack };

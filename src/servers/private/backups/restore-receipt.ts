@@ -52,7 +52,9 @@ export function addReceipt(set: ServerSet): Receipt | undefined {
     } satisfies kube.PersistentVolumeClaimSpec,
   });
   withClaimMetadata(set, object);
-  set.workload._checkAtSynth(handMadeVolumeCheck(set.workload, { field: 'restoreFrom', name, storageClassName }));
+  set.workload._internals.checkAtSynth(
+    handMadeVolumeCheck(set.workload, { field: 'restoreFrom', name, storageClassName }),
+  );
   const claim = { name } as kplus.IPersistentVolumeClaim;
   const volume = kplus.Volume.fromPersistentVolumeClaim(set.scope, 'Volume-receipt', claim, { name: 'receipt' });
   // Unlike the StatefulSet's own headless Service, this Service lists only ready members.

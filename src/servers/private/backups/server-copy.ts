@@ -37,7 +37,7 @@ export function copyContainer(
   if (problems.length > 0) return container;
 
   const { host, port, user, credentials, databases, tls, caSecretName, allowWriters } = source;
-  set.workload._checkAtSynth(sourceVersionCheck(set, host));
+  set.workload._internals.checkAtSynth(sourceVersionCheck(set, host));
   const ca = caSecretName && set.caVolume(set.scope, 'source-ca', { name: caSecretName } as kplus.ISecret);
   return {
     ...container,

@@ -37,9 +37,12 @@ export function connectClient(set: ServerSet, access: Access, given: any, option
   if (variables.url !== undefined && facts.password) {
     const inUrl = { url: variables.url, password: facts.password, encoded: options.encodedPassword?.password };
     addPasswordCheck(set, client, inUrl);
-    set.workload._checkAtSynth(urlPasswordCheck(client, inUrl, field), pullSecretCheck(set, client, field));
+    set.workload._internals.checkAtSynth(urlPasswordCheck(client, inUrl, field), pullSecretCheck(set, client, field));
   }
-  set.workload._checkAtSynth(administratorCheck(login, field), referenceCheck(login, facts, options, client, field));
+  set.workload._internals.checkAtSynth(
+    administratorCheck(login, field),
+    referenceCheck(login, facts, options, client, field),
+  );
   admit(set, client, access.ports, field);
 }
 
@@ -54,10 +57,10 @@ function clientOf(set: ServerSet, given: any, { containers }: ConnectOptions): C
 }
 
 function admit(set: ServerSet, { peer }: Client, ports: readonly string[], field: string): void {
-  if (peer) return set.workload._admit(peer, ports);
+  if (peer) return set.workload._internals.admit(peer, ports);
   const message = "the client's pods have no labels, so the server's NetworkPolicy cannot admit them";
   const problem = { field, message, fix: 'add a label to the pod template before you call connect()' };
-  set.workload._checkPolicies((policies) => (policies.length > 0 ? [problem] : []));
+  set.workload._internals.checkPolicies((policies) => (policies.length > 0 ? [problem] : []));
 }
 
 function* containerProblems(

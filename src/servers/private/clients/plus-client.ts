@@ -13,6 +13,7 @@ import {
 } from '../../../workload/validation/shared-props';
 import type { ServerSet } from '../server-set';
 import { warning } from '../validation/warning';
+import { isChecked } from '../../../workload/synth/checked-construct';
 
 /** The init containers that `connect()` has added. */
 const checks = new WeakSet<kplus.Container>();
@@ -53,7 +54,7 @@ function pullSecretsOf(pod: kplus.AbstractPod): string[] | undefined {
   const { patches = [] } = (pod as unknown as { apiObject?: { patches?: unknown[] } }).apiObject ?? {};
   if (JSON.stringify(patches).includes('imagePullSecrets')) return undefined;
   // Unlike other workloads, a StatefulWorkload gets the defaults of its scope.
-  const ofDefaults = '_objects' in pod ? (defaultsOf(pod).imagePullSecrets ?? []) : [];
+  const ofDefaults = isChecked(pod) ? (defaultsOf(pod).imagePullSecrets ?? []) : [];
   return [...(pod.dockerRegistryAuth ? [pod.dockerRegistryAuth.name] : []), ...ofDefaults];
 }
 
@@ -61,7 +62,7 @@ function containerOf(set: ServerSet, pod: kplus.AbstractPod, container: kplus.Co
   const field = `connect(${pod.node.id})`;
   const warnIfShared = (addition: Addition | undefined, what: string): void => {
     if (addition === undefined) return;
-    set.workload._checkAtSynth((app) =>
+    set.workload._internals.checkAtSynth((app) =>
       sharedPropProblems(addition, app.containersWith(pod, addition.store), { field, what }).map((problem) =>
         warning(CONTAINER_PROPS_SHARED, problem),
       ),
@@ -75,7 +76,7 @@ function containerOf(set: ServerSet, pod: kplus.AbstractPod, container: kplus.Co
     const targets = (known ?? new Set<object>()).add(storeOf(container, 'envVariables'));
     if (known !== undefined) return;
     for (const value of own) targetsByValue.set(value, targets);
-    set.workload._checkAtSynth((app) =>
+    set.workload._internals.checkAtSynth((app) =>
       copiedVariableProblems(targets, app.containersWith(pod, own[0]), { field, what }).map((problem) =>
         warning(CONTAINER_PROPS_SHARED, problem),
       ),

@@ -49,7 +49,7 @@ export class AddedDatabases {
     private readonly props: SqlServerProps,
     public readonly server: SqlServer,
   ) {
-    set.workload._checkAtSynth(copiedDatabaseCheck(set, props));
+    set.workload._internals.checkAtSynth(copiedDatabaseCheck(set, props));
     const { database } = props;
     if (database) this.rights.set(database.user ?? database.name, validRights(database));
   }
