@@ -177,14 +177,21 @@ describe('diff for NATS', () => {
     expect(hazards(byName(), nats(OPEN))).toEqual([]);
   });
 
-  sampledTest.each<[string, Partial<NatsProps>, Partial<NatsProps>]>([
-    ['changing the volume size', {}, { storage: Size.gibibytes(20) }],
-    ['a downgrade to a version that cannot read the streams', {}, { image: 'example.com/library/nats:2.9.10-alpine' }],
-    ['scaling a single server up to a cluster', ALONE, {}],
-    ['adding a password to a running cluster', OPEN, {}],
-    ['enabling TLS on a running cluster', {}, TLS],
-  ])('%s is a hazard', (_, old, now) => {
-    expect(hazards(nats(old), nats(now))).not.toEqual([]);
+  sampledTest.each<[string, string, Partial<NatsProps>, Partial<NatsProps>]>([
+    ['changing the volume size', 'diff-vct-size', {}, { storage: Size.gibibytes(20) }],
+    [
+      'a downgrade to a version that cannot read the streams',
+      'diff-data-format',
+      {},
+      { image: 'example.com/library/nats:2.9.10-alpine' },
+    ],
+    ['scaling a single server up to a cluster', 'diff-stored-setting', ALONE, {}],
+    ['adding a password to a running cluster', 'diff-stored-setting', OPEN, {}],
+    ['enabling TLS on a running cluster', 'diff-stored-setting', {}, TLS],
+  ])('%s is stopped as %s', (_, ruleId, old, now) => {
+    const { changes } = new ManifestDiff().compareYaml(nats(old).yaml, nats(now).yaml);
+    const stopping = changes.filter(({ effect }) => effect === 'hazard' || effect === 'rejected');
+    expect([...new Set(stopping.map((change) => change.ruleId))]).toEqual([ruleId]);
   });
 });
 
