@@ -19,13 +19,13 @@ const SHOP = postgres((db) => db.addDatabase('shop', { credentials }));
 
 test('diff reports that adding a database restarts no pod', () => {
   expect(changesOf(NOTHING, SHOP)).toEqual([
-    'info in-place diff-database-added: a Job sets up the database shop, the owner shop of shop without restarting any pod',
+    'info in-place diff-database-added: a Job sets up the database shop, the user shop (the owner of shop) without restarting any pod',
   ]);
 });
 
 test('diff says that removing the last addDatabase() call drops no database and no user', () => {
   expect(changesOf(SHOP, NOTHING)).toEqual([
-    'warning none diff-database-removed: no longer declared: the database shop, the owner shop of shop; nothing is dropped, and the users can still log in; ' +
+    'warning none diff-database-removed: no longer declared: the database shop, the user shop (the owner of shop); nothing is dropped, and the users can still log in; ' +
       'the steps are in node_modules/cdk8s-stateful/docs/guides/databases-and-users.md#remove-a-database-or-a-user',
   ]);
 });

@@ -89,7 +89,7 @@ function partsOf({ access, database, user, extensions }: Grant): string[] {
   if (access === 'reader') return [`the read-only user ${user} of ${database}`];
   return [
     `the database ${database}`,
-    `the owner ${user} of ${database}`,
+    `the user ${user} (the owner of ${database})`,
     ...extensions.map((extension) => `the extension ${extension} in ${database}`),
   ];
 }
