@@ -137,7 +137,8 @@ function groups({ findings, verbose }: CheckReport): FindingGroup[] {
       finding.path,
       buildsOf(finding),
     ]);
-    if (printed.size === printed.add(place).size) continue;
+    if (printed.has(place)) continue;
+    printed.add(place);
     const group = known.get(key);
     if (group) group.others.push({ finding, what });
     else known.set(key, { first: finding, what, why, others: [] });

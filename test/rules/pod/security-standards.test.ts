@@ -5,10 +5,10 @@ import { psaRestricted } from '../../../src/rules/pod/psa-restricted';
 import {
   containerHolders,
   forbidden,
-  grown,
+  allowedValues,
   holders,
-  ofWindows,
-  ownUsers,
+  isWindowsPod,
+  isExemptByUserNamespace,
 } from '../../../src/rules/pod/security/check';
 import { policyOf } from '../../../src/rules/pod/security/enforced';
 import { afterChange, validSet, ValidSet } from '../harness';
@@ -53,8 +53,8 @@ describe('the helpers of the Pod Security checks', () => {
     expect(forbidden(among, 'x', zero, false)).toEqual([{ path: ['a', 'x'], text: 'a' }]);
   });
 
-  test('grown() returns the values that a policy version allows, leaving out those that later versions added', () => {
-    expect([0, 26, 27, 36].map((version) => grown(version, [0, 'a', 'b'], [27, 'c']).join(''))).toEqual([
+  test('allowedValues() returns the values that a policy version allows, leaving out those that later versions added', () => {
+    expect([0, 26, 27, 36].map((version) => allowedValues(version, [0, 'a', 'b'], [27, 'c']).join(''))).toEqual([
       'ab',
       'ab',
       'abc',
@@ -66,10 +66,10 @@ describe('the helpers of the Pod Security checks', () => {
     const view = viewAfter(({ pod }) => {
       Object.assign(pod, { hostUsers: false, os: { name: 'windows' } });
     });
-    expect([34, 35].map((version) => ownUsers(view, policy(version)))).toEqual([false, true]);
-    expect([24, 25].map((version) => ofWindows(view, policy(version)))).toEqual([false, true]);
+    expect([34, 35].map((version) => isExemptByUserNamespace(view, policy(version)))).toEqual([false, true]);
+    expect([24, 25].map((version) => isWindowsPod(view, policy(version)))).toEqual([false, true]);
     expect(
-      ofWindows(
+      isWindowsPod(
         viewAfter(({ pod }) => {
           pod.nodeSelector = { 'kubernetes.io/os': 'windows' };
         }),
@@ -77,7 +77,7 @@ describe('the helpers of the Pod Security checks', () => {
       ),
     ).toBe(false);
     expect(
-      ownUsers(
+      isExemptByUserNamespace(
         viewAfter(({ pod }) => {
           pod.hostUsers = true;
         }),

@@ -72,14 +72,15 @@ export function forbidden(
 }
 
 /** The values that `version` allows, given groups of values that each start with the version that added them. */
-export const grown = (
+export const allowedValues = (
   version: number,
   ...added: ReadonlyArray<readonly [since: number, ...values: string[]]>
 ): string[] => added.flatMap(([since, ...values]) => (since <= version ? values : []));
 
 /** Whether the pod runs in a user namespace, and this version of the standard relaxes checks for such pods. */
-export const ownUsers = ({ pod }: SetView, { version }: Policy): boolean => version >= 35 && pod.hostUsers === false;
+export const isExemptByUserNamespace = ({ pod }: SetView, { version }: Policy): boolean =>
+  version >= 35 && pod.hostUsers === false;
 
 /** Whether this version of the standard treats the pod as a Windows pod. Only `os.name` counts, not a node selector. */
-export const ofWindows = ({ pod }: SetView, { version }: Policy): boolean =>
+export const isWindowsPod = ({ pod }: SetView, { version }: Policy): boolean =>
   version >= 25 && map(pod.os).name === 'windows';

@@ -4,8 +4,8 @@ import {
   containerHolders,
   forbidden,
   holders,
-  ofWindows,
-  ownUsers,
+  isWindowsPod,
+  isExemptByUserNamespace,
   podHolder,
 } from './check';
 import { DEFAULT_CAPABILITIES } from '../../../facts/privileges';
@@ -36,20 +36,20 @@ export const PRIVILEGE_CHECKS: readonly PodSecurityCheck[] = [
     level: 'restricted',
     since: DROP_ALL,
     breaches: (set, policy) =>
-      ofWindows(set, policy) ? [] : [...undroppedCapabilities(set), ...added(set, RESTRICTED_CAPABILITIES)],
+      isWindowsPod(set, policy) ? [] : [...undroppedCapabilities(set), ...added(set, RESTRICTED_CAPABILITIES)],
     fix: 'set capabilities: { drop: [ALL] } for every container and add only NET_BIND_SERVICE',
   },
   {
     reason: 'allowPrivilegeEscalation != false',
     level: 'restricted',
     since: 8,
-    breaches: (set, policy) => (ofWindows(set, policy) ? [] : escalating(set)),
+    breaches: (set, policy) => (isWindowsPod(set, policy) ? [] : escalating(set)),
     fix: 'set allowPrivilegeEscalation: false for every container',
   },
   {
     reason: 'runAsNonRoot != true',
     level: 'restricted',
-    breaches: (set, policy) => (ownUsers(set, policy) ? [] : maybeRoot(set)),
+    breaches: (set, policy) => (isExemptByUserNamespace(set, policy) ? [] : maybeRoot(set)),
     fix: 'set runAsNonRoot: true for the pod',
   },
   {
@@ -57,7 +57,7 @@ export const PRIVILEGE_CHECKS: readonly PodSecurityCheck[] = [
     level: 'restricted',
     since: 23,
     breaches: (set, policy) =>
-      ownUsers(set, policy) ? [] : forbidden(holders(set), 'runAsUser', (value) => value === 0, false),
+      isExemptByUserNamespace(set, policy) ? [] : forbidden(holders(set), 'runAsUser', (value) => value === 0, false),
     fix: 'set runAsUser to a user other than 0 that the image supports',
   },
 ];

@@ -4,10 +4,10 @@ import {
   type Policy,
   containerHolders,
   forbidden,
-  grown,
+  allowedValues,
   holders,
-  ofWindows,
-  ownUsers,
+  isWindowsPod,
+  isExemptByUserNamespace,
   podHolder,
 } from './check';
 import type { SetView } from '../../../model/objects/set-view';
@@ -40,7 +40,7 @@ export const PROFILE_CHECKS: readonly PodSecurityCheck[] = [
   {
     reason: 'seLinuxOptions',
     breaches: (set, { version }) => {
-      const types = grown(
+      const types = allowedValues(
         version,
         [0, '', 'container_t', 'container_init_t', 'container_kvm_t'],
         [31, 'container_engine_t'],
@@ -67,13 +67,14 @@ function badProfile({ type }: { type?: unknown }): boolean {
 }
 
 function procMount(set: SetView, policy: Policy): Breach[] {
-  if (policy.server < PROC_MOUNT_FIELD || (policy.level === 'baseline' && ownUsers(set, policy))) return [];
+  if (policy.server < PROC_MOUNT_FIELD || (policy.level === 'baseline' && isExemptByUserNamespace(set, policy)))
+    return [];
   return forbidden(containerHolders(set), 'procMount', (value) => value !== 'Default');
 }
 
 /** Finds forbidden seccomp profiles and, at the restricted level, containers that neither set nor inherit a profile. */
 function seccomp(set: SetView, policy: Policy): Breach[] {
-  if (policy.level === 'restricted' && ofWindows(set, policy)) return [];
+  if (policy.level === 'restricted' && isWindowsPod(set, policy)) return [];
   const wrong = forbidden(holders(set), 'seccompProfile', badProfile);
   if (policy.level === 'baseline' || isSet(podHolder(set).context.seccompProfile)) return wrong;
   const unstated = containerHolders(set).filter(({ context }) => !isSet(context.seccompProfile));
@@ -99,7 +100,7 @@ function annotated(set: SetView, ours: (key: string) => boolean, allowed: (value
 }
 
 function sysctls(set: SetView, { version }: Policy): Breach[] {
-  const safe = grown(
+  const safe = allowedValues(
     version,
     [
       0,
