@@ -18,7 +18,7 @@ const WORKFLOW_NODE = '22.x';
 const project = new cdk8s.ConstructLibraryCdk8s({
   name: 'cdk8s-stateful',
   description:
-    'cdk8s constructs for Postgres, MySQL, Redis, Kafka and other StatefulSets, and a linter for their manifests and for changes to them',
+    'StatefulSets for cdk8s with matching Services, volumes and budgets, classes for Postgres, Redis and other servers, and a linter for manifests and their changes',
   keywords: [
     'cdk',
     'cdk8s',
