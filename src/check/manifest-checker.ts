@@ -8,6 +8,7 @@ import { loadModule } from '../io/module-file';
 import { fileLocator } from '../io/project-path';
 import { isPlatform } from '../model/objects/completion/platform';
 import { Finding } from '../rules/finding';
+import { assetsNamed } from '../io/assets';
 
 /** Properties for `ManifestChecker`. */
 export interface ManifestCheckerProps {
@@ -174,6 +175,7 @@ export class ManifestChecker {
       // A relative name need not be that of a file on this machine, so it is taken as it is.
       locate: (file) => (isAbsolute(file) ? locate(file) : { absolute: file, inProject: file }),
       images: imagesOfProp(images).images,
+      shippedScripts: assetsNamed,
       hideValues,
       disabled: new Map((disable ?? []).map((id, i) => [id, { path: `disable[${i}]` }])),
     });

@@ -175,7 +175,7 @@ export class Check {
     const { allSources, loaded } = this.texts;
     // An excerpt may show a value that a patch has replaced, so the secrets of the sources count too.
     const written = new Set(loaded.flatMap((each) => (each.build === undefined ? [] : (each.written ?? []))));
-    return new Redactor(allSources, [...this.objects(), ...written]);
+    return new Redactor(allSources, [...this.objects(), ...written], this.settings.shippedScripts);
   }
 
   private objects(): Json[] {

@@ -35,6 +35,7 @@ import { attempt } from '../process/attempt';
 import { Exit } from '../process/output';
 import { Progress } from '../process/progress';
 import { UsageError } from '../process/usage-error';
+import { assetsNamed } from '../../io/assets';
 
 export interface CheckArguments extends BaselineArguments, BuildArguments {
   readonly paths: readonly string[];
@@ -168,6 +169,7 @@ function settings(
     ...base,
     target,
     locate: fileLocator(),
+    shippedScripts: assetsNamed,
     hideValues: hideValues ?? base.hideValues,
     disabled: new Map([...disable.map((id) => [id, byFlag] as const), ...base.disabled]),
   };

@@ -16,10 +16,10 @@ import { type Deletion, deletionsIn } from '../../model/paths/deletions';
 import { type Guards, commandsOfGuards, includesAll, neverHold } from '../../model/values/guards';
 import { textsIn, valueAt } from '../../model/values/json';
 import { type FieldChange, hazard } from '../engine/change';
-import type { ShippedScripts } from '../engine/comparison';
 import type { Edit } from '../engine/edit';
 import { linesOf } from '../engine/line-differences';
 import { fileKindOf } from '../review/files';
+import type { ShippedScripts } from '../../model/secrets/searched-parts';
 
 const MAKE_SURE = 'make sure that it cannot run while this is the only copy of the data';
 

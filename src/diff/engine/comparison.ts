@@ -10,6 +10,7 @@ import type { Json } from '../../model/values/json';
 import type { Procedure } from '../procedures';
 import type { Concern } from '../review/concern';
 import type { FilledVariables } from '../variables/filled-variables';
+import type { ShippedScripts } from '../../model/secrets/searched-parts';
 
 /** The expected pod restarts of a StatefulSet that is in both the old and the new manifests. */
 export interface Forecast extends InBuilds {
@@ -79,9 +80,6 @@ export interface Comparison {
   /** The manual steps for changes that cannot simply be applied. */
   readonly procedures: readonly Procedure[];
 }
-
-/** Returns the contents of this release's scripts with a given file name, keyed by their folder in assets/. */
-export type ShippedScripts = (name: string) => ReadonlyMap<string, string>;
 
 /** What is known about an object from the other files that have a copy of it. */
 export interface CopyFacts {

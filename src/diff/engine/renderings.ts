@@ -1,4 +1,4 @@
-import type { CompareOptions, ShippedScripts } from './comparison';
+import type { CompareOptions } from './comparison';
 import { filledIn } from './filled-in';
 import type { Forced } from './flux-force';
 import { withGeneratedValuesKept } from './generated-secrets';
@@ -14,6 +14,7 @@ import { DEFAULT_SETTINGS, type Settings } from '../../check/engine/settings/set
 import { type Json, isMap } from '../../model/values/json';
 import { SelectedLabels } from '../review/selected-labels';
 import { FilledVariables } from '../variables/filled-variables';
+import type { ShippedScripts } from '../../model/secrets/searched-parts';
 
 /** The old and the new manifests, with their objects paired. This is the read-only input of every comparison step. */
 export class Renderings {

@@ -81,7 +81,7 @@ function comparePairs({ before, after, pairs, included, pathOf }: PairedSides, o
   const objects = [...pairs, ...alone].flatMap(({ old, next }) => [...old, ...next]).map(({ object }) => object);
   const common = {
     ...options,
-    secrets: new Secrets(objects),
+    secrets: new Secrets(objects, options.shippedScripts),
     acceptances: new AcceptanceLog(options.settings?.acceptedHazards),
   };
   const builds = withBorrowedObjects(pairs.filter((pair) => !isSkipped(pair))).map((pair) => ({

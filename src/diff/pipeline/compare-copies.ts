@@ -24,7 +24,12 @@ export function compareCopies(sides: LoadedSides, options: TextOptions): Compare
   const environments = environmentsOf(objects);
   const surroundings = new Surroundings(objects, environments);
   const acceptances = options.acceptances ?? new AcceptanceLog(options.settings?.acceptedHazards);
-  const secrets = options.secrets ?? new Secrets([...old, ...next].map(({ object }) => object));
+  const secrets =
+    options.secrets ??
+    new Secrets(
+      [...old, ...next].map(({ object }) => object),
+      options.shippedScripts,
+    );
   const [oldOrder, newOrder] = [old, next].map(sortingLike);
   const factsOf = factsOfCopies(objects, environments);
   const compare = (copies: readonly Copy[], variant?: Copy): ComparedEnvironment => {

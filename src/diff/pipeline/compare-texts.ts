@@ -7,7 +7,7 @@ import { Secrets } from '../../model/secrets';
 import type { Json } from '../../model/values/json';
 import type { Change } from '../engine/change';
 import type { ComparedTexts, PlacedChange } from '../engine/compared-texts';
-import type { CompareOptions, ShippedScripts } from '../engine/comparison';
+import type { CompareOptions } from '../engine/comparison';
 import { Locations } from '../engine/locations';
 import { entriesOf } from '../reports/entries';
 import { Rows } from '../reports/rows';
@@ -15,6 +15,7 @@ import { withScriptFields } from '../reports/script-fields';
 import { changeWithoutSecrets, remarksWithoutSecrets } from '../reports/without-secrets';
 import { withoutValues } from '../reports/without-values';
 import { FilledVariables } from '../variables/filled-variables';
+import type { ShippedScripts } from '../../model/secrets/searched-parts';
 
 /** The largest number of pods that a Kubernetes cluster is designed for. */
 export const PODS_OF_A_CLUSTER = 150_000;
@@ -130,7 +131,7 @@ function withNumbers(
     after.bare === undefined ? locations.fileOf(object)?.replace(/^-$/, '') || undefined : undefined;
   const kustomized = (object: Json) => locations.kustomized(object);
   const comparison = compare(objectsOf(before), objectsOf(after), { ...options, fileOf, kustomized, variables });
-  const secrets = options.secrets ?? new Secrets([...objectsOf(before), ...objectsOf(after)]);
+  const secrets = options.secrets ?? new Secrets([...objectsOf(before), ...objectsOf(after)], options.shippedScripts);
   const placed = (change: Change): PlacedChange => {
     const place = comparison.placeOf(change)!;
     const ofCauses = comparison.detailsOf(change).causes.map((cause) => locations.ofChangedLine(cause));

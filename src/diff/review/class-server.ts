@@ -4,11 +4,11 @@ import { APP_COMPONENT, APP_PART_OF, CLASS_ANNOTATION } from '../../model/identi
 import type { SetView } from '../../model/objects/set-view';
 import { append } from '../../model/values/collections';
 import { type Json, list, map } from '../../model/values/json';
-import type { ShippedScripts } from '../engine/comparison';
 import type { ChangePlace } from '../engine/edit';
 import { nameOf } from '../engine/object-names';
 import type { Pair } from '../engine/pairs';
 import type { Renderings } from '../engine/renderings';
+import type { ShippedScripts } from '../../model/secrets/searched-parts';
 
 /** The folders where the pods mount scripts. Each comes from a ConfigMap named `<server>-<folder>`. */
 export const SCRIPT_FOLDERS = ['scripts', 'databases'] as const;

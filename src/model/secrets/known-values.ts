@@ -2,6 +2,7 @@ import { secretsIn } from './in-objects';
 import { spansInText } from './in-text';
 import { isLiteral } from './names';
 import { isPlainValue } from './plain-values';
+import { type ShippedScripts, withoutOwnScripts, withoutSchemas } from './searched-parts';
 import type { Span } from './spans';
 import { revealed } from '../../text/invisible';
 import { Json, list, map, text as textOf } from '../values/json';
@@ -43,9 +44,10 @@ export class KnownValues {
   /** The secrets, indexed by their first characters so that a search does not get slower with their number. */
   private readonly byStart = new Map<string, { readonly lengths: Set<number>; readonly values: Set<string> }>();
 
-  constructor(objects: readonly Json[]) {
+  constructor(manifests: readonly Json[], shippedScripts?: ShippedScripts) {
+    const objects = manifests.map(withoutSchemas);
     const values = new Set([
-      ...objects.flatMap(secretValues),
+      ...objects.flatMap((object) => secretValues(withoutOwnScripts(object, shippedScripts))),
       ...objects.flatMap(containersOf).flatMap(referredValues),
     ]);
     if (values.size === 0) return;

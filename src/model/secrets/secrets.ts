@@ -4,6 +4,7 @@ import { ManifestField, masked, secretsIn } from './in-objects';
 import { spansInText } from './in-text';
 import { KnownValues } from './known-values';
 import { withRandomTokens } from './random-tokens';
+import type { ShippedScripts } from './searched-parts';
 import { HIDDEN, Span, hideSpans, merged } from './spans';
 import { mapParts } from '../../text/message';
 import { Json, shown, valueAt } from '../values/json';
@@ -19,11 +20,15 @@ export class Secrets {
   private readonly messages = new Map<string, string>();
   private readonly ofFields = new Map<Json, Map<string, readonly string[]>>();
 
-  constructor(private readonly objects: readonly Json[]) {}
+  /** @param shippedScripts without them, the scripts of the server classes are searched like any other file */
+  constructor(
+    private readonly objects: readonly Json[],
+    private readonly shippedScripts?: ShippedScripts,
+  ) {}
 
   /** Finds the manifests' secret values in `text`. */
   repeatedIn(text: string): Span[] {
-    this.known ??= new KnownValues(this.objects);
+    this.known ??= new KnownValues(this.objects, this.shippedScripts);
     return this.known.spansIn(text);
   }
 

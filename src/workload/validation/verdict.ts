@@ -11,6 +11,7 @@ import { scaleTargets } from './scale-targets';
 import { statedImagesOf } from './stated-images';
 import { UsedObjects } from './used-objects';
 import type { StatedImages } from '../../facts/stated/stated-images';
+import { assetsNamed } from '../../io/assets';
 import { isClusterDns } from '../../model/objects/hosts/cluster-dns-config';
 import { ObjectSet } from '../../model/objects/object-set';
 import { SetView } from '../../model/objects/set-view';
@@ -190,7 +191,7 @@ function judgeChart({ constructs, ours, others, rulesReported, images }: ChartTo
   const ownerOf = (json: any) => ours.origins.get(json)?.construct;
 
   // A synth does not print infos, and searching all objects for secrets takes time.
-  const secrets = new Secrets(objects);
+  const secrets = new Secrets(objects, assetsNamed);
   for (const construct of constructs) {
     findings.set(
       construct,

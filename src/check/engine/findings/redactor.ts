@@ -6,6 +6,7 @@ import { documents } from '../../../model/yaml/documents';
 import type { Finding } from '../../../rules/finding';
 import { Lines, Source } from '../input/source';
 import { BUILD_FAILED } from '../kustomize/not-built';
+import type { ShippedScripts } from '../../../model/secrets/searched-parts';
 
 /** A source line with its secrets redacted, and the finding's column in the redacted line. */
 export interface Excerpt {
@@ -24,8 +25,8 @@ export class Redactor {
   private readonly secrets: Secrets;
   private readonly texts: ReadonlyMap<string | undefined, SearchedText>;
 
-  constructor(sources: readonly Source[], objects: readonly Json[]) {
-    this.secrets = new Secrets(objects);
+  constructor(sources: readonly Source[], objects: readonly Json[], shippedScripts?: ShippedScripts) {
+    this.secrets = new Secrets(objects, shippedScripts);
     this.texts = new Map(sources.map(({ file, text }) => [file, new SearchedText(text)]));
   }
 

@@ -6,6 +6,7 @@ import type { Severity, Target } from '../../../rules/rule';
 import { type SeverityContext } from '../../../rules/runner/severity';
 import { DEFAULT_TARGET } from '../../../rules/runner/target';
 import type { ForeignRule } from '../custom-rules/foreign-rules';
+import type { ShippedScripts } from '../../../model/secrets/searched-parts';
 
 /** A setting that hides the findings of a rule, optionally only for certain objects or files. */
 export interface Suppression {
@@ -39,6 +40,8 @@ export interface Settings {
   readonly rules?: readonly ForeignRule[];
   /** What the user has stated about images. */
   readonly images: StatedImages;
+  /** The scripts of the server classes, which need not be searched for secrets. */
+  readonly shippedScripts?: ShippedScripts;
   /** The tool that applies the manifests, for `diff`. */
   readonly appliedBy?: AppliedBy;
   /** Whether that tool deletes a changed Job and creates it again, although no manifest shows that. */
