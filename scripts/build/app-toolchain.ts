@@ -37,6 +37,8 @@ export const APP_COMMAND = 'npm run --silent app';
 
 /** tsx and swc only remove the types, so tsc runs first. cdk8s-cli would discard its errors on the standard output. */
 export const SCRIPTS = {
+  // Without access to the public registry, the check for a newer cdk8s-cli prints a stack trace.
+  synth: 'cdk8s synth --no-check-upgrade',
   app: 'tsc --noEmit 1>&2 && node --require tsx/cjs main.ts && cdk8s-stateful check --synth',
   compile: 'tsc --noEmit',
   watch: 'tsc --noEmit --watch',

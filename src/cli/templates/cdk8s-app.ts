@@ -63,7 +63,7 @@ imports:
   "private": true,
   "scripts": {
     "import": "cdk8s import",
-    "synth": "cdk8s synth",
+    "synth": "cdk8s synth --no-check-upgrade",
     "compile": "tsc --noEmit",
     "watch": "tsc --noEmit --watch",
     "test": "tsc --noEmit && jest",

@@ -129,7 +129,7 @@ app.synth();
       name: 'my-app',
       private: true,
       scripts: {
-        synth: 'cdk8s synth',
+        synth: 'cdk8s synth --no-check-upgrade',
         test: 'tsc --noEmit && jest',
         build: 'npm run compile && npm run test && npm run synth',
       },
