@@ -1,38 +1,72 @@
-// Compares the CPU time of a synth with that of the last release. See bench/README.md.
-import { join } from 'path';
+// Compares the CPU time of synths and of `check` with that of the last release. See bench/README.md.
+import { mkdtempSync, rmSync } from 'fs';
+import { tmpdir } from 'os';
+import { join, resolve } from 'path';
 import { parseArgs } from 'util';
 import { Cell, LOADING, SMALL_APP } from './cells';
+import { cpuOfScript } from './checker/cpu';
+import { manifestFile } from './checker/manifests';
 import { RELEASED, prepareChildren, prepareReleasedChildren, run } from './children';
+import { commonApp } from './common-app';
 import { median } from './median';
 import { positive } from './options';
 import { releasedBuild } from './released-build';
 import { RELEASES } from '../e2e/package/release/releases';
 
+const ROOT = resolve(__dirname, '..');
 /** A smaller difference may be noise. */
 const NOTICEABLE = 1.1;
 
+/** Does some work, and returns its CPU time. */
+type Work = () => number;
+
 interface Comparison {
   readonly title: string;
-  readonly variant: string;
-  readonly cell: Cell;
+  readonly ours: Work;
+  readonly released: Work;
+  /** The time of a short process varies more, so it gets more pairs. */
+  readonly isShort: boolean;
 }
 
-function comparisons(count: number): Comparison[] {
+function ofVariant(title: string, variant: string, cell: Cell): Comparison {
+  const [ours, released] = [variant, join(RELEASED, variant)].map((child) => () => run(child, cell).cpu);
+  return { title, ours, released, isShort: cell.count <= 1 };
+}
+
+function ofCommonApp(release: string, folder: string): Comparison {
+  const [ours, released] = [commonApp(join(folder, 'ours'), ROOT), commonApp(join(folder, 'released'), release)];
+  return { title: 'Postgres and Redis, under tsx and with check --synth', ours, released, isShort: true };
+}
+
+function ofCheck(release: string): Comparison {
+  const args = ['check', manifestFile(1, 'template')];
+  const [ours, released] = [ROOT, release].map((root) => {
+    const command = join(root, 'bin', 'cdk8s-stateful');
+    return () => cpuOfScript('"$@" > /dev/null', process.execPath, command, ...args);
+  });
+  return { title: 'check of one StatefulSet', ours, released, isShort: true };
+}
+
+/**
+ * @param release the folder of the compiled release
+ * @param folder an empty folder for the apps
+ */
+function comparisons(count: number, release: string, folder: string): Comparison[] {
   return [
-    { title: 'loading', variant: 'require-ours', cell: LOADING },
-    { title: 'App, N=1', variant: 'ours', cell: SMALL_APP },
-    { title: `App, N=${count}, one chart`, variant: 'ours', cell: { layout: 'one', count } },
-    { title: `FastApp, N=${count}, 10 workloads a chart`, variant: 'fast', cell: { layout: 'ten', count } },
+    ofCommonApp(release, folder),
+    ofCheck(release),
+    ofVariant('loading', 'require-ours', LOADING),
+    ofVariant('App, N=1', 'ours', SMALL_APP),
+    ofVariant(`App, N=${count}, one chart`, 'ours', { layout: 'one', count }),
+    ofVariant(`FastApp, N=${count}, 10 workloads a chart`, 'fast', { layout: 'ten', count }),
   ];
 }
 
 /** The two versions take turns in going first, and the ratio is computed within each pair. */
-function ratiosOf({ variant, cell }: Comparison, pairs: number): number[] {
-  const ofRelease = (): number => run(join(RELEASED, variant), cell).cpu;
+function ratiosOf({ ours, released }: Comparison, pairs: number): number[] {
   return Array.from({ length: pairs }, (_, pair) => {
-    const before = pair % 2 === 0 ? ofRelease() : undefined;
-    const { cpu } = run(variant, cell);
-    return cpu / (before ?? ofRelease());
+    const before = pair % 2 === 0 ? released() : undefined;
+    return ours() / (before ?? released());
   });
 }
 
@@ -46,11 +80,13 @@ function main(): void {
   });
   const [count, rounds] = [positive('--n', values.n), positive('--rounds', values.rounds)];
   prepareChildren();
-  prepareReleasedChildren(join(releasedBuild(values.release), 'lib'));
+  const release = releasedBuild(values.release);
+  prepareReleasedChildren(join(release, 'lib'));
+  const folder = mkdtempSync(join(tmpdir(), 'cdk8s-stateful-bench-'));
+  process.once('exit', () => rmSync(folder, { recursive: true }));
 
-  for (const comparison of comparisons(count)) {
-    // The time of a short process varies more.
-    const ratios = ratiosOf(comparison, comparison.cell.count <= 1 ? 3 * rounds : rounds);
+  for (const comparison of comparisons(count, release, folder)) {
+    const ratios = ratiosOf(comparison, comparison.isShort ? 3 * rounds : rounds);
     const [ratio, least, most] = [median(ratios), Math.min(...ratios), Math.max(...ratios)];
     const range = `${least.toFixed(2)} to ${most.toFixed(2)}, ${ratios.length} pairs`;
     const remark = ratio > NOTICEABLE ? ', which is SLOWER' : '';
