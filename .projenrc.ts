@@ -81,6 +81,7 @@ const project = new cdk8s.ConstructLibraryCdk8s({
     'fast-check@4.10.2',
     'dns-packet@5.6.1',
     'esbuild@0.25.12',
+    'rollup@4.71.1',
     '@swc/core@1.16.32',
     '@swc/jest@0.2.39',
     '@typescript/native-preview@7.0.0-dev.20260707.2',
@@ -211,7 +212,7 @@ for (const event of ['prepare', 'prepack']) project.package.setScript(event, 'no
 const script = (file: string) => `ts-node -T -P ${file.split('/')[0]}/tsconfig.json ${file}`;
 // Without "$@", projen appends the arguments unquoted, and the shell splits them again.
 const scriptWithArgs = (file: string) => `${script(file)} "$@"`;
-project.compileTask.exec(script('scripts/build/bundle.ts'));
+project.compileTask.exec(script('scripts/build/chunks.ts'));
 const synth = project.addTask('synth', {
   description: 'Synthesize every example; --all prints the identity table of each',
   receiveArgs: true,

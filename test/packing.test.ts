@@ -4,7 +4,16 @@ import { tmpdir } from 'os';
 import { dirname, join } from 'path';
 import { removeUnreachableDeclarations } from '../scripts/build/declarations';
 
-const BUILT = ['src/index.ts', 'package.json', 'tsconfig.json', 'README.md', '.jsii', 'lib/index.js', 'lib/bundle.js'];
+const BUILT = [
+  'src/index.ts',
+  'assets/start.sh',
+  'package.json',
+  'tsconfig.json',
+  'README.md',
+  '.jsii',
+  'lib/index.js',
+  'lib/load.js',
+];
 
 let root: string;
 
@@ -49,13 +58,14 @@ test.each([
   ['a source has changed', 'src/index.ts'],
   ['the plain compiler has overwritten the index', 'lib/index.js'],
   ['the plain compiler has added its own files', 'lib/workload/members.js'],
+  ['a script of the servers has changed', 'assets/start.sh'],
   ['jsii has run without the bundler', '.jsii'],
 ])('packing builds the package again if %s', (_, file) => {
   expect(compilesAfter(() => write(file))).toBe(true);
 });
 
-test('packing builds the package again if the bundle is missing', () => {
-  expect(compilesAfter(() => rmSync(join(root, 'lib/bundle.js')))).toBe(true);
+test('packing builds the package again if the loader of its chunks is missing', () => {
+  expect(compilesAfter(() => rmSync(join(root, 'lib/load.js')))).toBe(true);
 });
 
 test('npm packs the code and the license of a bundled dependency, but no source map, declaration or browser build', () => {

@@ -7,7 +7,7 @@
 import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { bundlePackage } from './bundle';
+import { finishPackage } from './chunks';
 import { bundledFolders, ignoreUnusedFiles } from './bundled-dependencies';
 
 const ROOT = resolve(__dirname, '../..');
@@ -87,7 +87,7 @@ async function main(destination: string): Promise<void> {
   writeSources();
   copyBundledDependencies();
   run(process.execPath, [require.resolve('./jsii.js'), '--silence-warnings=reserved-word'], WORK);
-  await bundlePackage(WORK);
+  await finishPackage(WORK);
   mkdirSync(destination, { recursive: true });
   run('npm', ['pack', '--pack-destination', destination], WORK);
   rmSync(WORK, { recursive: true });

@@ -10,9 +10,9 @@ const { bundledFolders, ignoreUnusedFiles } = require('./bundled-dependencies');
 
 const ROOT = join(__dirname, '../..');
 /** What the built files are made of. */
-const SOURCES = ['src', 'scripts', 'package.json', 'tsconfig.json', 'README.md'];
+const SOURCES = ['src', 'assets', 'scripts', 'package.json', 'tsconfig.json', 'README.md'];
 /** The last file that a build writes. */
-const BUNDLE = join(ROOT, 'lib/bundle.js');
+const LAST_FILE = join(ROOT, 'lib/load.js');
 
 /**
  * When the newest of these files changed; a folder changes with the names in it.
@@ -31,8 +31,8 @@ function changed(path) {
 /** Whether lib/ and .jsii are those of the sources, and no compiler has written to them since the build. */
 function isBuilt() {
   const paths = [...SOURCES, '.jsii', 'lib'].map((path) => join(ROOT, path));
-  if (![BUNDLE, ...paths].every(existsSync)) return false;
-  return paths.every((path) => changed(path) <= statSync(BUNDLE).mtimeMs);
+  if (![LAST_FILE, ...paths].every(existsSync)) return false;
+  return paths.every((path) => changed(path) <= statSync(LAST_FILE).mtimeMs);
 }
 
 /** An install in the checkout itself, which needs no build. */

@@ -5,7 +5,7 @@ import type { TestFile } from './batches';
  * programs such as compilers, npm and Git. Every other value of ALL_CASES runs them.
  */
 export const SLOW_FILES: readonly string[] = [
-  'test/bundle.test.ts',
+  'test/chunks.test.ts',
   'test/cli/git/git-revision.test.ts',
   'test/cli/process/process.test.ts',
   'test/docs/guides.test.ts',

@@ -3,7 +3,7 @@ import { dirname, join } from 'path';
 
 /**
  * The folder of this package; undefined if an app's bundler has moved the code out of it. It searches upwards, because
- * this file is at a different depth in the sources and in the bundle.
+ * this file is at a different depth in the sources and in the built package.
  */
 export function findPackageRoot(folder = __dirname): string | undefined {
   if (existsSync(join(folder, 'assets', 'common', 'backup-files.sh'))) return folder;

@@ -1,6 +1,6 @@
 // Compares the compiled package with every release: its API by jsii-diff, and the pods and identity snapshots that released programs render with it.
 import { deepStrictEqual, ok } from 'assert';
-import { copyFileSync, existsSync, mkdirSync, readdirSync, rmSync, symlinkSync } from 'fs';
+import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'fs';
 import { createRequire, runMain } from 'module';
 import { join, resolve } from 'path';
 import { Yaml } from 'cdk8s';
@@ -226,4 +226,15 @@ slowTest('0.13.0: every Job keeps its name', () => {
   const released = namesIn(programs.flatMap((program) => releasedRenderings('0.13.0', program)));
   ok(released.some((name) => name.includes('-backup-bind-')));
   deepStrictEqual(namesIn(programs.flatMap(renderedNow)), released);
+});
+slowTest('every class of the package has the type tag by which other languages find it', () => {
+  const { types, version } = JSON.parse(readFileSync(join(ROOT, '.jsii'), 'utf8'));
+  const library = createRequire(__filename)(ROOT);
+  const classes = Object.values<any>(types).filter(({ kind }) => kind === 'class');
+  const tagOf = (name: string) => Object.getOwnPropertyDescriptor(library[name], Symbol.for('jsii.rtti'))?.value;
+  ok(classes.some(({ name }) => name === 'StatefulWorkload'));
+  deepStrictEqual(
+    classes.map(({ name }) => tagOf(name)),
+    classes.map(({ fqn }) => ({ fqn, version })),
+  );
 });

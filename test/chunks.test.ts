@@ -1,13 +1,19 @@
 import { execFileSync, spawnSync } from 'child_process';
-import { cpSync, readFileSync, readdirSync, writeFileSync } from 'fs';
-import { join } from 'path';
+import { appendFileSync, cpSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'fs';
+import { tmpdir } from 'os';
+import { basename, join, relative, sep } from 'path';
+import { buildSync } from 'esbuild';
 import { ModuleKind, transpileModule } from 'typescript';
 import { compiled, modules } from './compiled';
+import { renderedAsset } from '../src/io/assets';
 
 const ROOT = join(__dirname, '..');
 const { version, peerDependencies } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'));
 
+const TYPE_TAG = { fqn: 'cdk8s-stateful.Postgres', version: '1.2.3' };
+
 let library: string;
+let sourcesOfChunk: Record<string, string[]>;
 let index: string;
 let namesOfPlainIndex: string[];
 
@@ -20,27 +26,32 @@ function resultOf<T>(program: string, from = index): T {
   return JSON.parse(node('-p', `const lib = require(${JSON.stringify(from)}); ${program}`));
 }
 
-/** Copies the bundled library, and returns the path of the copy's index. */
-function copyOfLibrary(name: string, change = (code: string) => code): string {
+const chunkFiles = () => readdirSync(join(library, 'chunks')).map((name) => join(library, 'chunks', name));
+
+/** Copies the built library, and returns the path of the copy's index. */
+function copyOfLibrary(name: string): string {
   const folder = `${library}-${name}`;
   cpSync(library, folder, { recursive: true });
-  writeFileSync(join(folder, 'bundle.js'), change(readFileSync(join(folder, 'bundle.js'), 'utf8')));
   return join(folder, 'index.js');
 }
 
-/** The modules of the library that have run after an app with this declaration has been synthesized. */
+/** The source files whose chunks a program has loaded when it ends. */
+function sourcesLoadedBy(program: string): string[] {
+  const report = "process.on('exit', () => console.log(JSON.stringify(Object.keys(require.cache))));";
+  const files: string[] = JSON.parse(node('-e', `${report} ${program}`).trim().split('\n').at(-1)!);
+  const sources = files.flatMap((file) => sourcesOfChunk[basename(file)] ?? []);
+  return sources.map((file) => relative(join(ROOT, 'src'), file).replaceAll(sep, '/'));
+}
+
+/** The source files that an app with this declaration loads. */
 function loadedBy(declaration: string): string[] {
-  const recording = copyOfLibrary('recording', (code) =>
-    code.replace(/^ {2}"src\/(.+\.js)"\(.*\) \{\n {4}"use strict";$/gm, '$&(globalThis.loaded ??= []).push("$1");'),
-  );
-  const program = `
+  return sourcesLoadedBy(`
+    const lib = require(${JSON.stringify(index)});
     const { App, Chart, Size } = require('cdk8s');
     const app = new App();
     const chart = new Chart(app, 'chart', { namespace: 'prod' });
     ${declaration};
-    app.synthYaml();
-    JSON.stringify(globalThis.loaded)`;
-  return resultOf(program, recording);
+    app.synthYaml();`);
 }
 
 function matching(files: readonly string[], pattern: RegExp): string[] {
@@ -55,15 +66,24 @@ beforeAll(() => {
     compilerOptions: { module: ModuleKind.CommonJS },
   });
   writeFileSync(index, outputText);
+  appendFileSync(
+    join(library, 'servers/postgres.js'),
+    `module.exports.Postgres[Symbol.for('jsii.rtti')] = ${JSON.stringify(TYPE_TAG)};`,
+  );
   namesOfPlainIndex = resultOf('JSON.stringify(Object.keys(lib))');
-  const bundler = compiled(`
-    import { bundle } from './scripts/build/bundle';
-    void bundle(process.argv[1], ${JSON.stringify(Object.keys(peerDependencies))});`);
-  // The script would bundle the package's own folder if it were the main module.
-  node('-e', `require(${JSON.stringify(bundler)})`, library);
+  const builder = compiled(`
+    import { writeChunks } from './scripts/build/chunks';
+    import { writeRenderedScripts } from './scripts/build/rendered-scripts';
+    const [, sources, library] = process.argv;
+    writeRenderedScripts('assets', library);
+    void writeChunks({ sources, library }, ${JSON.stringify(Object.keys(peerDependencies))}).then((chunks) =>
+      console.log(JSON.stringify(Object.fromEntries(chunks.map((chunk) => [chunk.fileName, chunk.moduleIds])))),
+    );`);
+  // The script would build the package's own folder if it were the main module.
+  sourcesOfChunk = JSON.parse(node('-e', `require(${JSON.stringify(builder)})`, join(ROOT, 'src'), library));
 }, 300_000);
 
-test('the index of the bundle exports the same names as the plainly compiled index, both to CommonJS and to ES modules', () => {
+test('the built index exports the same names as the plainly compiled index, both to CommonJS and to ES modules', () => {
   expect(namesOfPlainIndex).toContain('StatefulWorkload');
   expect(resultOf('JSON.stringify(Object.keys(lib).filter((name) => lib[name]))')).toEqual(namesOfPlainIndex);
 
@@ -79,7 +99,7 @@ test('an app with only a StatefulWorkload loads the modules of the rules, but no
       containers: [{ image: 'example/db:1.0', portNumber: 5000 }],
     })`);
 
-  expect(loaded).toContain('rules/index.js');
+  expect(loaded).toContain('rules/index.ts');
   expect(matching(loaded, /^(adopt|check|cli|diff|dns|servers|facts\/settings|workload\/recipes)\//)).toEqual([]);
 });
 
@@ -95,32 +115,57 @@ test('an app with only a Postgres does not load the modules of the CLI commands,
   expect(matching(loaded, /^(adopt|check|cli|diff|dns|workload\/recipes)\//)).toEqual([]);
   expect(
     matching(loaded, /^servers\/.*(etcd|kafka|mariadb|memcached|mysql|nats|postgres|prometheus|redis|zookeeper)/),
-  ).toEqual(['servers/postgres.js']);
-  expect(matching(loaded, /^facts\/settings\/known-/)).toEqual(['facts/settings/known-postgres.js']);
+  ).toEqual(['servers/postgres.ts']);
+  expect(matching(loaded, /^facts\/settings\/known-/)).toEqual(['facts/settings/known-postgres.ts']);
 });
 
-test('the package has its code only once, in a bundle that the library and the command share', () => {
+test('check loads neither the constructs nor the code of the other commands', () => {
+  const loaded = sourcesLoadedBy(`
+    process.argv = ['node', 'cdk8s-stateful', 'check', 'examples/web/manifests'];
+    require(${JSON.stringify(join(library, 'cli', 'main.js'))});`);
+
+  expect(loaded).toContain('rules/index.ts');
+  expect(matching(loaded, /^(adopt|diff\/pipeline|rehearse\/checks|servers|workload)\//)).toEqual([]);
+});
+
+test('the package has its code only once, in chunks that the library and the command share', () => {
   const files = readdirSync(library, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.js'));
-  expect(files.sort()).toEqual(['bundle.js', join('cli', 'main.js'), 'index.js']);
+  const sources = Object.values(sourcesOfChunk).flat();
+  expect(files.sort()).toEqual([join('cli', 'main.js'), 'index.js', 'load.js']);
+  expect(new Set(sources).size).toBe(sources.length);
   expect(node(join(library, 'cli', 'main.js'), '--version')).toBe(`${version}\n`);
 });
 
-test('the bundle has only ASCII, and its regular expressions still match the characters that were escaped', () => {
-  const code = readFileSync(join(library, 'bundle.js'), 'utf8');
-  expect(code.match(/[\u0080-\uffff]/g)).toBeNull();
-  const [durationPart] = /\/.*\(ns\|us\|.*\/g/.exec(code)!;
-  expect(node('-p', `'1µs 2μs'.match(${durationPart}).join()`)).toBe('1µs,2μs\n');
+test('no chunk has the word for which tsx would scan it, and the code still reads that word', () => {
+  expect(chunkFiles().filter((file) => readFileSync(file, 'utf8').includes('import'))).toEqual([]);
+  const corefile = '(cached) {\n  cache 7\n}\n.:53 {\n  kubernetes cluster.local {\n ttl 30\n}\n  import cached\n}\n';
+  const command = [join(library, 'cli', 'main.js'), 'corefile', 'explain', '-'];
+  expect(execFileSync(process.execPath, command, { input: corefile, encoding: 'utf8' })).toContain('up to 7 s late');
 });
 
-test("the bundle leaves room for the shapes of the app's own objects in the table that V8 keeps of them", () => {
-  const literals = Array.from({ length: 500 }, (_, number) => `{ key${number}: 0 }`);
-  // When the table is full, two objects with the same new properties no longer have the same shape.
+test('no raw template has that word, because it would keep the escape', () => {
+  const code = chunkFiles().map((file) => readFileSync(file, 'utf8'));
+  const templates = code.flatMap((text) => text.match(/String\.raw`[^`]*`/g) ?? []);
+  expect(templates.length).toBeGreaterThan(0);
+  expect(templates.filter((template) => template.includes('\\u0069mport'))).toEqual([]);
+});
+
+test('a class keeps the type tag that the compiler has given it', () => {
+  expect(resultOf("JSON.stringify(lib.Postgres[Symbol.for('jsii.rtti')])")).toEqual(TYPE_TAG);
+});
+
+test('a server renders the scripts that the build has written, which equal those that the sources render', () => {
   const program = `
-    require(${JSON.stringify(index)});
-    globalThis.ofApp = [${literals.join()}];
-    const extended = () => Object.assign({ last: 0 }, { added: 0 });
-    %HaveSameMap(extended(), extended())`;
-  expect(node('--allow-natives-syntax', '-p', program)).toBe('true\n');
+    const { Size, Testing } = require('cdk8s');
+    const chart = Testing.chart();
+    const credentials = lib.Credentials.fromSecretName('password');
+    new lib.Redis(chart, 'db', { version: '8.8.2', storage: Size.gibibytes(1), credentials });
+    JSON.stringify(Testing.synth(chart).find(({ kind }) => kind === 'ConfigMap').data['start.sh'])`;
+  expect(resultOf(program)).toBe(renderedAsset('redis/start.sh'));
+
+  const changed = copyOfLibrary('changed-script');
+  writeFileSync(join(changed, '../rendered-scripts/redis/start.sh'), 'exec redis-server\n');
+  expect(resultOf(program, changed)).toBe('exec redis-server\n');
 });
 
 test('every exported class has its own name', () => {
@@ -139,10 +184,8 @@ test('the command runs without loading cdk8s', () => {
 test('a stack trace names the method that has thrown, and points to a readable line', () => {
   const stack = resultOf<string>(`
     try { lib.PlatformDefaults.of(require('cdk8s').Testing.app()).remove('nothing') } catch (e) { JSON.stringify(e.stack) }`);
-  const [, line] = /at PlatformDefaults\.refuse \(.*bundle\.js:(\d+):\d+\)/.exec(stack)!;
-  expect(readFileSync(join(library, 'bundle.js'), 'utf8').split('\n')[Number(line) - 1]).toMatch(
-    /^ +throw new Error\(/,
-  );
+  const [, file, line] = /at PlatformDefaults\.refuse \((.*\.cjs):(\d+):\d+\)/.exec(stack)!;
+  expect(readFileSync(file, 'utf8').split('\n')[Number(line) - 1]).toMatch(/^ +throw new Error\(/);
 });
 
 const DECLARE = `
@@ -172,6 +215,20 @@ test('exports that are first read after a reset of the module cache still see th
   expect(isOfSamePlus).toBe(true);
 });
 
+test('an app that esbuild has bundled with the package synthesizes outside of any installation', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'cdk8s-stateful-bundled-'));
+  const contents = `const lib = require(${JSON.stringify(index)}); ${DECLARE}
+    declare(lib, 'db').addPodFile('/etc/start.sh', 'echo {name}');
+    console.log(app.synthYaml())`;
+  try {
+    const outfile = join(folder, 'app.js');
+    buildSync({ stdin: { contents, resolveDir: ROOT }, outfile, bundle: true, platform: 'node', logLevel: 'error' });
+    expect(node(outfile)).toContain('kind: StatefulSet');
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+});
+
 describe('an app with two copies of the package', () => {
   /** The warnings about copies that a program prints, in which `lib` and `other` are the two copies. */
   function warningsOf(program: string, other: string): string[] {
@@ -197,9 +254,10 @@ describe('an app with two copies of the package', () => {
   });
 
   test('gets a warning that names the workload of an older copy, which does not announce itself', () => {
-    const older = copyOfLibrary('older', (code) => code.replace('"cdk8s-stateful.copies"', '"unknown"'));
-    const program = "lib.PlatformDefaults.of(app).add({ storageClassName: 'fast' }); declare(other, 'b')";
-    expect(warningsOf(program, older)).toEqual([expect.stringContaining('an older version, which declares chart/b.')]);
+    const program = `
+      lib.PlatformDefaults.of(app).add({ storageClassName: 'fast' });
+      Object.assign(new (require('constructs').Construct)(chart, 'b'), { _objects: [], _target: {} })`;
+    expect(warningsOf(program, index)).toEqual([expect.stringContaining('an older version, which declares chart/b.')]);
   });
 
   test('gets no warning if both names lead to the same copy', () => {
