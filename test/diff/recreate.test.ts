@@ -1,3 +1,4 @@
+import { strategy } from './apply-cases';
 import { type Short, renderingOfAnyImage } from './short-set';
 import { compare } from '../../src/diff/pipeline/compare';
 import { useEmptyDirectory, write } from '../cli/repository';
@@ -117,4 +118,13 @@ describe('a field that Kubernetes 1.38 enables', () => {
     const restarts = (minor: number) => compared(old, next, minor).forecasts[0]?.restarts ?? 'none';
     expect([restarts(37), restarts(38)]).toEqual(['none', '2, 1, 0']);
   });
+});
+
+test.each([
+  [37, ['diff-new-error']],
+  [38, ['diff-strategy']],
+])('a switch to Recreate on Kubernetes 1.%i gets only the advice that can work there', (minor, ruleIds) => {
+  const { changes } = compare([strategy()], [strategy({ type: 'Recreate' })], { minor });
+  const rejections = changes.filter(({ effect }) => effect === 'rejected');
+  expect(rejections.map(({ ruleId }) => ruleId)).toEqual(ruleIds);
 });

@@ -5,7 +5,7 @@ import { APPLY_KINDS, type ApplyKind } from './method';
 import { type Part, namedItemsOf, podSpecsOf } from './parts';
 import { APP_MANAGED_BY } from '../../model/identity/labels';
 import { statesRollingUpdate } from '../../model/objects/deployment-pods';
-import { type UpdateStrategy, strategyOf } from '../../model/objects/disruption/update-order';
+import { RECREATE, type UpdateStrategy, strategyOf } from '../../model/objects/disruption/update-order';
 import { type Json, integer, isMap, list, map, valueAt } from '../../model/values/json';
 import { OWN_ROLLING_UPDATE } from '../../rules/storage/deployment-pods-overlap';
 import type { Topic } from '../engine/change';
@@ -19,6 +19,8 @@ interface ConflictingDefault {
   readonly stored: string;
   /** The new value that does not allow it. */
   readonly conflictsWith: string;
+  /** The first minor version that accepts this value at all. On an older one, the remedy would not help. */
+  readonly since?: number;
   /** The changes to such a value. */
   readonly changesIn: (pair: Pair) => Part[];
   /** Whether the old object has the default without having stated it; undefined if it does not show that. */
@@ -40,7 +42,7 @@ const CONFLICTING_DEFAULTS: readonly ConflictingDefault[] = [
     remedy: () => OWN_ROLLING_UPDATE,
   },
   strategyOfSet('OnDelete'),
-  strategyOfSet('Recreate'),
+  { ...strategyOfSet('Recreate'), since: RECREATE },
   {
     ruleId: 'diff-volume-source',
     topic: 'volumes',
@@ -71,8 +73,8 @@ function strategyOfSet(type: UpdateStrategy): ConflictingDefault {
   };
 }
 
-export function faultsOfDefaults(pair: Pair): ApplyFault[] {
-  return CONFLICTING_DEFAULTS.flatMap((each) =>
+export function faultsOfDefaults(pair: Pair, minor: number): ApplyFault[] {
+  return CONFLICTING_DEFAULTS.filter(({ since = 0 }) => since <= minor).flatMap((each) =>
     each.changesIn(pair).flatMap((change) => faultOf(each, change, pair) ?? []),
   );
 }

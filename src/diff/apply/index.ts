@@ -27,7 +27,11 @@ export function asApplied(pair: Pair, renderings: Renderings): Json {
 
 /** Reports where the apply of one changed object does not give what its manifest says. */
 export function reportMerge(pair: Pair, renderings: Renderings, results: Results): void {
-  const faults = [...faultsOfDefaults(pair), ...faultsOfRepeatedKeys(pair, renderings), ...faultsOfMissingKeys(pair)];
+  const faults = [
+    ...faultsOfDefaults(pair, renderings.minor),
+    ...faultsOfRepeatedKeys(pair, renderings),
+    ...faultsOfMissingKeys(pair),
+  ];
   const sentences = STAYING_FIELDS.flatMap(({ valuesIn, sentence, isHarmless }) =>
     valuesIn(pair).map((value) => ({
       ...value,
