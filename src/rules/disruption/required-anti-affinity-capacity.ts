@@ -8,6 +8,7 @@ export const requiredAntiAffinityCapacity: Rule = {
   id: 'required-anti-affinity-capacity',
   // Only info: the manifests do not show how many nodes and zones the cluster has.
   severity: 'info',
+  failsStart: true,
   title: 'the cluster has a node or zone for every pod that a required anti-affinity keeps apart',
   source:
     'kubernetes v1.28.15 pkg/scheduler/framework/plugins/interpodaffinity/filtering.go L321 (satisfyPodAntiAffinity)',
@@ -18,6 +19,7 @@ export const requiredAntiAffinityCapacity: Rule = {
       report({
         object: set.object,
         path: own.path,
+        failsStart: true,
         message: causing(
           `the anti-affinity over ${shown(own.term.topologyKey)} is required`,
           `if the nodes have fewer than ${replicas} different values of this label, the last pods stay Pending, ${set.parallel ? 'and an evicted pod has nowhere to go' : 'and OrderedReady creates no further pods'}`,

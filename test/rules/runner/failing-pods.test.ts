@@ -18,6 +18,7 @@ describe.each([
   'key-file-mode',
   'mount-root-not-empty',
   'probe-host-loopback',
+  'required-anti-affinity-capacity',
   'required-setting-present',
   'run-as-non-root',
 ])('a finding of %s', (id) => {
