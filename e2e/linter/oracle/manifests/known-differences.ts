@@ -170,6 +170,12 @@ export const HARMLESS_AFTER_APPLY: readonly HarmlessDifference[] = [
       [from, to].every((value) => !value?.partition && (value?.maxUnavailable ?? 1) === 1),
   },
   {
+    name: 'a first ordinal of 0',
+    reason: 'server-side apply removes ordinals with its last field, and the pods are counted from 0 without it too',
+    covers: (field, { from, to }) =>
+      field === 'spec.ordinals' && isDeepStrictEqual(from, { start: 0 }) && to === undefined,
+  },
+  {
     name: 'the ServiceAccount default',
     reason: 'a pod that names no account gets the same one',
     covers: (field, { from, to }) => /\.serviceAccount(Name)?$/.test(field) && from === undefined && to === 'default',
