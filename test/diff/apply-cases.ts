@@ -59,6 +59,8 @@ const initPorts = (...protocols: string[]) =>
 const aliases = (...names: string[]) =>
   pod({ hostAliases: names.map((name) => ({ ip: '192.0.2.1', hostnames: [name] })) });
 export const pullSecrets = (...names: string[]) => pod({ imagePullSecrets: names.map((name) => ({ name })) });
+const ordinals = (fields: object) => workload('StatefulSet', { serviceName: 'db', ordinals: fields });
+const UNNAMED_SECRET = { imagePullSecrets: [{ name: '' }] };
 const spread = (...actions: string[]) =>
   pod({
     topologySpreadConstraints: actions.map((whenUnsatisfiable) => ({
@@ -115,6 +117,16 @@ export const APPLY_CASES: readonly ApplyCase[] = [
   ['equal pull secrets are added around a new one', pullSecrets('a'), pullSecrets('a', 'b', 'c', 'b'), KEY, KEY],
   ['an address gets a second host alias', aliases('a'), aliases('a', 'b'), KEY, KEY],
   ['a pull secret gets its missing name', pullSecrets(''), pullSecrets('a'), KEY, ''],
+  ['a pull secret without a name leaves an empty list', pullSecrets(''), pullSecrets(), KEY, ''],
+  ['a pull secret without a name goes with its list', pullSecrets(''), pod({}), '', ''],
+  ['a pull secret without a name is added to an empty list', pullSecrets(), pullSecrets(''), '', ''],
+  [
+    'a pull secret without a name stays beside a change',
+    pullSecrets(''),
+    pod({ ...UNNAMED_SECRET, hostname: 'a' }),
+    KEY,
+    '',
+  ],
   ['a pull secret is repeated', pullSecrets('a'), pullSecrets('a', 'a'), '', KEY],
   ['a pull secret is no longer repeated', pullSecrets('a', 'a'), pullSecrets('a'), KEY, ''],
   [
@@ -124,6 +136,7 @@ export const APPLY_CASES: readonly ApplyCase[] = [
     KEY,
     '',
   ],
+  ['ordinals are left without a start', ordinals({ start: 0 }), ordinals({}), '', ''],
   ['OnDelete follows no strategy', strategy(), ON_DELETE, STRATEGY, STRATEGY],
   ['OnDelete follows an empty strategy', strategy({}), ON_DELETE, STRATEGY, STRATEGY],
   ['OnDelete follows a stated type', strategy({ type: 'RollingUpdate' }), ON_DELETE, '', ''],
@@ -180,6 +193,31 @@ export const SECRET_CURE = [
 const RECREATE = strategy({ type: 'Recreate' });
 
 /** These need Kubernetes 1.38. */
+const ofPod = (field: string) => (entries: object[]) => pod({ [field]: entries });
+const ofContainer = (field: string) => (entries: object[]) => pod({}, { [field]: entries });
+const LISTS_WITH_KEYS: ReadonlyArray<readonly [key: string, entry: object, setWith: (entries: object[]) => any]> = [
+  ['name', { name: 'db', image: 'example.org/db:1.0.0' }, ofPod('containers')],
+  ['name', { name: 'init', image: 'example.org/init:1.0.0' }, ofPod('initContainers')],
+  ['name', { name: 'scratch', emptyDir: {} }, ofPod('volumes')],
+  ['ip', { ip: '192.0.2.1', hostnames: ['a'] }, ofPod('hostAliases')],
+  ['name', { name: 'example.org/gate' }, ofPod('schedulingGates')],
+  [
+    'topologyKey',
+    { topologyKey: 'zone', maxSkew: 1, whenUnsatisfiable: 'DoNotSchedule' },
+    ofPod('topologySpreadConstraints'),
+  ],
+  ['containerPort', { containerPort: 80, name: 'web' }, ofContainer('ports')],
+  ['name', { name: 'MODE', value: 'a' }, ofContainer('env')],
+  ['mountPath', { mountPath: '/data', name: 'data' }, ofContainer('volumeMounts')],
+  ['devicePath', { devicePath: '/dev/data', name: 'data' }, ofContainer('volumeDevices')],
+];
+
+/** StatefulSets with an entry that lacks its merge key, which only Kubernetes before 1.34 stores, and their repairs. */
+export const MISSING_KEY_CASES = LISTS_WITH_KEYS.map(([key, entry, setWith]) => {
+  const { [key]: _key, ...withoutKey } = entry as Record<string, unknown>;
+  return [`${JSON.stringify(entry)} without a value for ${key}`, setWith([withoutKey]), setWith([entry])] as const;
+});
+
 export const RECREATE_CASES: readonly ApplyCase[] = [
   ['Recreate follows no strategy in a StatefulSet', strategy(), RECREATE, STRATEGY, STRATEGY],
   ['Recreate follows an empty strategy', strategy({}), RECREATE, STRATEGY, STRATEGY],

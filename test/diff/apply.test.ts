@@ -1,6 +1,7 @@
 import {
   ACCOUNT,
   APPLY_CASES,
+  MISSING_KEY_CASES,
   ON_DELETE,
   RECREATE_CASES,
   SECRET_CASES,
@@ -61,6 +62,18 @@ test.each([...APPLY_CASES, ...RECREATE_CASES])(
     expect(verdicts).toEqual([clientSide, serverSide]);
   },
 );
+
+describe.each(MISSING_KEY_CASES)('the entry %s', (_, broken, repaired) => {
+  test('stops client-side apply in both directions where the API server stores it', () => {
+    expect(verdictOf(compared(broken, repaired, 'kubectl', 33))).toBe('diff-merge-key');
+    expect(verdictOf(compared(repaired, broken, 'kubectl', 33))).toBe('diff-merge-key');
+  });
+
+  test('can be repaired with server-side apply, and where it was never stored', () => {
+    expect(verdictOf(compared(broken, repaired, 'flux', 33))).toBe('');
+    expect(verdictOf(compared(broken, repaired, 'kubectl', 34))).toBe('');
+  });
+});
 
 describe('a twin that client-side apply loses', () => {
   test.each<[AppliedBy | undefined, string, string]>([

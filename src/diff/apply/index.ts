@@ -30,7 +30,7 @@ export function reportMerge(pair: Pair, renderings: Renderings, results: Results
   const faults = [
     ...faultsOfDefaults(pair, renderings.minor),
     ...faultsOfRepeatedKeys(pair, renderings),
-    ...faultsOfMissingKeys(pair),
+    ...faultsOfMissingKeys(pair, renderings.minor),
   ];
   const sentences = STAYING_FIELDS.flatMap(({ valuesIn, sentence, isHarmless }) =>
     valuesIn(pair).map((value) => ({

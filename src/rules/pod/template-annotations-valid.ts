@@ -19,7 +19,7 @@ const DELETION_COST = 'controller.kubernetes.io/pod-deletion-cost';
 /** The minor version whose API server compares AppArmor annotations with fields. */
 const APP_ARMOR_FIELDS = 30;
 /** The first minor version that validates the pod spec in a StatefulSet's template. */
-const TEMPLATES = 34;
+export const VALIDATES_TEMPLATES = 34;
 
 export const templateAnnotationsValid: Rule = {
   id: 'template-annotations-valid',
@@ -39,11 +39,13 @@ export const templateAnnotationsValid: Rule = {
       report({
         object: set.object,
         path: ['spec', 'template', 'metadata', 'annotations', key],
-        rejected: fault.onlyPods ? minor >= TEMPLATES : undefined,
+        rejected: fault.onlyPods ? minor >= VALIDATES_TEMPLATES : undefined,
         rejectsPods: fault.onlyPods,
         message: explained(
           `annotation ${key} ${fault.message}`,
-          fault.onlyPods && minor < TEMPLATES ? 'the pod cannot be created' : 'the API server rejects the StatefulSet',
+          fault.onlyPods && minor < VALIDATES_TEMPLATES
+            ? 'the pod cannot be created'
+            : 'the API server rejects the StatefulSet',
         ),
         fix: fault.fix,
       });

@@ -10,9 +10,11 @@ import { Version, minorOf } from './versions';
 import { needsManualSteps } from '../../../../src/diff/engine/change';
 import type { Comparison } from '../../../../src/diff/engine/comparison';
 import { RECREATE } from '../../../../src/model/objects/disruption/update-order';
+import { VALIDATES_TEMPLATES } from '../../../../src/rules/pod/template-annotations-valid';
 import {
   APPLY_CASES,
   CURES,
+  MISSING_KEY_CASES,
   RECREATE_CASES,
   RECREATE_CURE,
   SECRET_CASES,
@@ -38,9 +40,14 @@ const MANAGER_FLAGS = ['--controllers=serviceaccount-controller'];
 /** Applies one edit after another, and compares each stored object with a new one and with the forecast of `diff`. */
 export async function proveApplies(version: Version, only = ''): Promise<Part[]> {
   const ofRecreate = minorOf(version) >= RECREATE ? recreateHistories() : [];
-  const histories = [...writtenHistories(), ...ofRecreate, ...workloadHistories(), ...serverHistories()].filter(
-    ({ what }) => what.includes(only),
-  );
+  const ofMissingKeys = minorOf(version) < VALIDATES_TEMPLATES ? missingKeyHistories() : [];
+  const histories = [
+    ...writtenHistories(),
+    ...ofRecreate,
+    ...ofMissingKeys,
+    ...workloadHistories(),
+    ...serverHistories(),
+  ].filter(({ what }) => what.includes(only));
   const plane = await ControlPlane.start({ version, managerFlags: MANAGER_FLAGS });
   try {
     const kubectl = new Kubectl(plane, version);
@@ -64,6 +71,13 @@ function recreateHistories(): History[] {
   ];
 }
 
+function missingKeyHistories(): History[] {
+  return MISSING_KEY_CASES.flatMap(([what, broken, repaired]) => [
+    { what, steps: [broken, repaired].map(placed) },
+    asCure({ what, steps: [broken, repaired].map(placed), serverSideStep: 1 }),
+  ]);
+}
+
 function writtenHistories(): History[] {
   return [
     ...APPLY_CASES.map(([what, old, next]) => ({ what, steps: [old, next].map(placed) })),
@@ -80,6 +94,11 @@ function writtenHistories(): History[] {
     asCure({
       what: 'a pull secret without a name',
       steps: [pullSecrets(''), pullSecrets('a')].map(placed),
+      serverSideStep: 1,
+    }),
+    asCure({
+      what: 'a pull secret without a name beside another',
+      steps: [pullSecrets('', 'a'), pullSecrets('a'), pullSecrets('a', 'b')].map(placed),
       serverSideStep: 1,
     }),
     ...CURES.map(([what, ...steps]) => asCure({ what, steps: steps.map(placed) })),
@@ -209,7 +228,8 @@ class Trial {
     const { client } = this.plane;
     const { stored, refused } = await this.appliers[this.kind].apply(object);
     // Only a client-side apply can have created such an object.
-    if (refused?.includes('duplicate entries for key')) return this.appliers['client-side'].store(object);
+    if (/duplicate entries for key|omits key field/.test(refused ?? ''))
+      return this.appliers['client-side'].store(object);
     if (stored === undefined) throw new Error(refused);
     const scaler = all.find(({ kind }) => kind === 'HorizontalPodAutoscaler');
     if (scaler === undefined || object.kind !== 'StatefulSet') return stored;
