@@ -11,6 +11,7 @@ import {
   WITH_TOKEN,
   pod,
   ports,
+  pullSecrets,
   service,
   strategy,
   variables,
@@ -73,6 +74,15 @@ describe.each(MISSING_KEY_CASES)('the entry %s', (_, broken, repaired) => {
     expect(verdictOf(compared(broken, repaired, 'flux', 33))).toBe('');
     expect(verdictOf(compared(broken, repaired, 'kubectl', 34))).toBe('');
   });
+});
+
+test('before Kubernetes 1.30, a stored pull secret without a name needs a patch, because server-side apply fails too', () => {
+  const { changes } = compared(pullSecrets(''), pod({}), 'flux', 29);
+  expect(changes.find(({ ruleId }) => ruleId === 'diff-merge-key')?.message).toBe(
+    'server-side apply fails on an entry of imagePullSecrets that has no name; first remove that entry in the cluster with ' +
+      'kubectl patch --type=json, then apply this change with kubectl apply --server-side --force-conflicts, and accept the hazard',
+  );
+  expect(verdictOf(compared(pullSecrets(''), pod({}), 'flux', 30))).toBe('');
 });
 
 describe('a twin that client-side apply loses', () => {

@@ -7,6 +7,7 @@ import { recreateHistoriesOfWorkload, workloadHistories } from './applies/worklo
 import { ensureNamespace } from './ensure';
 import { Kubectl } from './rendering/kubectl';
 import { Version, minorOf } from './versions';
+import { READS_EMPTY_KEYS } from '../../../../src/diff/apply/missing-keys';
 import { needsManualSteps } from '../../../../src/diff/engine/change';
 import type { Comparison } from '../../../../src/diff/engine/comparison';
 import { RECREATE } from '../../../../src/model/objects/disruption/update-order';
@@ -40,7 +41,7 @@ const MANAGER_FLAGS = ['--controllers=serviceaccount-controller'];
 /** Applies one edit after another, and compares each stored object with a new one and with the forecast of `diff`. */
 export async function proveApplies(version: Version, only = ''): Promise<Part[]> {
   const ofRecreate = minorOf(version) >= RECREATE ? recreateHistories() : [];
-  const ofMissingKeys = minorOf(version) < VALIDATES_TEMPLATES ? missingKeyHistories() : [];
+  const ofMissingKeys = missingKeyHistories(minorOf(version));
   const histories = [
     ...writtenHistories(),
     ...ofRecreate,
@@ -71,11 +72,20 @@ function recreateHistories(): History[] {
   ];
 }
 
-function missingKeyHistories(): History[] {
-  return MISSING_KEY_CASES.flatMap(([what, broken, repaired]) => [
-    { what, steps: [broken, repaired].map(placed) },
-    asCure({ what, steps: [broken, repaired].map(placed), serverSideStep: 1 }),
-  ]);
+function missingKeyHistories(minor: number): History[] {
+  const repairs = [
+    ['a pull secret without a name', pullSecrets(''), pullSecrets('a')] as const,
+    ['a pull secret without a name beside another', pullSecrets('', 'a'), pullSecrets('a')] as const,
+    ...(minor < VALIDATES_TEMPLATES ? MISSING_KEY_CASES : []),
+  ];
+  return repairs.flatMap(([what, broken, repaired]) => {
+    const steps = [broken, repaired].map(placed);
+    // Older versions fail on these lists with either kind of apply, which `diff` must then predict.
+    const { imagePullSecrets, hostAliases } = broken.spec.template.spec;
+    const isCure = minor >= READS_EMPTY_KEYS || !(imagePullSecrets || hostAliases);
+    const serverSide = { what, steps, serverSideStep: 1 };
+    return [{ what, steps }, isCure ? asCure(serverSide) : serverSide];
+  });
 }
 
 function writtenHistories(): History[] {
@@ -91,16 +101,6 @@ function writtenHistories(): History[] {
     })),
     ...SECRET_CASES.map(([what, old, next]) => ({ what, steps: [old, next].map(placed), isOnlyOfKubectl: true })),
     asCure({ what: 'a key in stringData', steps: SECRET_CURE.map(placed), isOnlyOfKubectl: true }),
-    asCure({
-      what: 'a pull secret without a name',
-      steps: [pullSecrets(''), pullSecrets('a')].map(placed),
-      serverSideStep: 1,
-    }),
-    asCure({
-      what: 'a pull secret without a name beside another',
-      steps: [pullSecrets('', 'a'), pullSecrets('a'), pullSecrets('a', 'b')].map(placed),
-      serverSideStep: 1,
-    }),
     ...CURES.map(([what, ...steps]) => asCure({ what, steps: steps.map(placed) })),
     asCure({
       what: 'a repeated variable',
