@@ -228,8 +228,9 @@ class Trial {
     const { client } = this.plane;
     const { stored, refused } = await this.appliers[this.kind].apply(object);
     // Only a client-side apply can have created such an object.
-    if (/duplicate entries for key|omits key field/.test(refused ?? ''))
+    if (/duplicate entries for key|omits key field/.test(refused ?? '')) {
       return this.appliers['client-side'].store(object);
+    }
     if (stored === undefined) throw new Error(refused);
     const scaler = all.find(({ kind }) => kind === 'HorizontalPodAutoscaler');
     if (scaler === undefined || object.kind !== 'StatefulSet') return stored;
