@@ -371,14 +371,14 @@ export const PARTS: readonly Part[] = [
     name: 'scenarios',
     about: 'every scenario with real pods',
     minutes: 100,
-    commands: [script('e2e/scenarios/run.ts', '--all')],
+    commands: [script('e2e/scenarios/runner/run.ts', '--all')],
     needs: ['root', 'cgroup v1'],
   },
   {
     name: 'images',
     about: 'the command images with real crane and a real registry, and a pod that runs with the printed facts',
     minutes: 2,
-    commands: [script('e2e/linter/registry/run.ts'), script('e2e/scenarios/run.ts', '--only', 'stated-image')],
+    commands: [script('e2e/linter/registry/run.ts'), script('e2e/scenarios/runner/run.ts', '--only', 'stated-image')],
     needs: ['root', 'cgroup v1'],
   },
   {
@@ -392,7 +392,7 @@ export const PARTS: readonly Part[] = [
     name: 'faults',
     about: 'every fault for every server class, with real pods',
     minutes: 250,
-    commands: [script('e2e/scenarios/run.ts', '--servers', 'all', '--at-once', '3')],
+    commands: [script('e2e/scenarios/runner/run.ts', '--servers', 'all', '--at-once', '3')],
     needs: ['root', 'cgroup v1'],
   },
   {
@@ -409,7 +409,7 @@ export const PARTS: readonly Part[] = [
     name: 'old-cluster',
     about: 'every scenario on Kubernetes 1.28',
     minutes: 100,
-    commands: [script('e2e/scenarios/run.ts', '--all', '--kubernetes', '1.28')],
+    commands: [script('e2e/scenarios/runner/run.ts', '--all', '--kubernetes', '1.28')],
     needs: ['root', 'cgroup v1'],
   },
 ];

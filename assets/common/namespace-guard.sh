@@ -3,7 +3,7 @@
 # server, whose passwords the copy has. These functions keep a copy from using those names. If anything is unknown, the pod is no copy.
 #
 # The pod of a trial restore lists its scripts and lacks this one, so a script that it runs must first test whether this file exists.
-# test/servers/host-names.test.ts lists every place that uses a host name, and e2e/scenarios/servers/namespace-copy.ts runs the copies.
+# test/servers/host-names.test.ts lists every place that uses a host name, and e2e/scenarios/servers/faults/namespace-copy.ts runs the copies.
 
 # Sets $own_namespace for a member. Whatever its dnsPolicy, the kubelet writes "ADDRESS POD.SERVICE.NAMESPACE.svc.DOMAIN POD" into its
 # /etc/hosts, before the user's hostAliases. The pod of a Job and a member with hostNetwork have no such line.

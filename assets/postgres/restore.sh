@@ -76,7 +76,7 @@ has() {
 }
 
 # psql reports no error for a dump that is cut off between two statements or rows, so the dump's closing comment is checked.
-# e2e/scenarios/copying/postgres.ts tests this.
+# e2e/scenarios/topics/copying/postgres.ts tests this.
 # See handleCopyIn() in https://github.com/postgres/postgres/blob/00ade1dfcf82/src/bin/psql/copy.c
 check_ending() {
   local marks

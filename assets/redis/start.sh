@@ -32,7 +32,7 @@ start_log_with() {
 # A power cut can leave zero bytes at the end of the log, and the server refuses to load such a log. Removing them is safe, because no
 # complete command ends in a zero byte.
 # See https://github.com/redis/redis/blob/7.4.1/src/aof.c#L1481
-# e2e/scenarios/servers/disk-faults.ts tests this.
+# e2e/scenarios/servers/faults/disk-faults.ts tests this.
 trim_zeros() {
   log=$(current_log)
   [ -f "$log" ] || return 0

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'fs';
 import { join } from 'path';
 import { deadLinks } from './links';
-import { SCENARIOS } from '../../e2e/scenarios/cases';
+import { SCENARIOS } from '../../e2e/scenarios/core';
 import { ruleList } from '../../scripts/docs/rule-list';
 import { SERVERS } from '../../src/cli/templates';
 import { RULES } from '../../src/rules';

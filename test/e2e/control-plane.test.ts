@@ -201,9 +201,9 @@ describe('watching objects in the e2e tests', () => {
   test('does not keep the process alive after a scenario fails', async () => {
     const source = `
     const { ApiClient } = require('./e2e/harness/control-plane/api-client');
-    const { Context } = require('./e2e/scenarios/context');
-    const { PodHistory } = require('./e2e/scenarios/pod-history');
-    const { runAll } = require('./e2e/scenarios/runner');
+    const { Context } = require('./e2e/scenarios/runner/context');
+    const { PodHistory } = require('./e2e/scenarios/support/pod-history');
+    const { runAll } = require('./e2e/scenarios/runner/runner');
     const client = new ApiClient({ server: '${url}', ca: '', token: '' });
     const place = { enter: async (_, __, ___, tell) => new Context('shop', client, undefined, tell), leave: async (context) => context.end() };
     const run = async (context) => { await PodHistory.start(context, 'member'); throw new Error('two pods have one name'); };

@@ -1,7 +1,7 @@
 import { readFileSync } from 'fs';
 import { join } from 'path';
 import { App, Chart } from 'cdk8s';
-import { usualProps } from '../../e2e/scenarios/servers/usual-props';
+import { usualProps } from '../../e2e/scenarios/servers/faults/usual-props';
 import { MEMCACHED, REDIS_CACHE } from '../../e2e/servers/smoke/caches';
 import * as drivers from '../../e2e/servers/smoke/drivers';
 import * as library from '../../src';

@@ -1,6 +1,6 @@
 import { App, Chart } from 'cdk8s';
-import { usualProps } from '../../e2e/scenarios/servers/usual-props';
-import { Writer } from '../../e2e/scenarios/servers/writer';
+import { usualProps } from '../../e2e/scenarios/servers/faults/usual-props';
+import { Writer } from '../../e2e/scenarios/servers/faults/writer';
 import { parseClasses } from '../../e2e/servers/smoke/classes';
 import * as drivers from '../../e2e/servers/smoke/drivers';
 import { checkCluster, serverOf } from '../../e2e/servers/smoke/requirements';

@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'f
 import { tmpdir } from 'os';
 import { join } from 'path';
 import { scriptOutsidePod } from './script-text';
-import { filledIn, markedBlocks } from '../../e2e/scenarios/servers/page-commands';
+import { filledIn, markedBlocks } from '../../e2e/scenarios/servers/faults/page-commands';
 
 describe('the backup files on a PVC', () => {
   const OLD = ['db-20200101T000000Z.rdb', 'db-20200102T000000Z.rdb'];

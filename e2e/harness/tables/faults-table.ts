@@ -1,11 +1,11 @@
 import '../build/own-sources';
 import { resolve } from 'path';
 import { bringFiles } from '../../../scripts/owned-files';
-import { DRIVERS } from '../../scenarios/servers/drivers';
-import { faultsOf, whySkipped } from '../../scenarios/servers/faults';
-import { FaultRecord, FaultRecords } from '../../scenarios/servers/records';
-import { serverHash } from '../../scenarios/servers/server-hash';
-import type { Driver, Fault } from '../../scenarios/servers/trial';
+import { DRIVERS } from '../../scenarios/servers/faults/drivers';
+import { faultsOf, whySkipped } from '../../scenarios/servers/faults/faults';
+import { FaultRecord, FaultRecords } from '../../scenarios/servers/faults/records';
+import { serverHash } from '../../scenarios/servers/faults/server-hash';
+import type { Driver, Fault } from '../../scenarios/servers/faults/trial';
 
 const COMMAND = 'npx ts-node -T -P e2e/tsconfig.json e2e/harness/tables/faults-table.ts';
 const PAGE = resolve(__dirname, '../../../docs/measured/faults.md');

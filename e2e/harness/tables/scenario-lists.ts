@@ -2,8 +2,8 @@
 import '../build/own-sources';
 import { Guide, guideWith, markdownTable, withSection } from './guide-section';
 import { bringFiles } from '../../../scripts/owned-files';
-import { SCENARIOS } from '../../scenarios/cases';
-import { Scenario } from '../../scenarios/scenario';
+import { SCENARIOS } from '../../scenarios/core';
+import { Scenario } from '../../scenarios/runner/scenario';
 
 const COMMAND = 'npx ts-node -T -P e2e/tsconfig.json e2e/harness/tables/scenario-lists.ts';
 

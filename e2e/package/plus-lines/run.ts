@@ -8,7 +8,7 @@ import * as fs from 'node:fs';
 import * as path from 'node:path';
 import { Yaml } from 'cdk8s';
 import { shared, slowTest } from '../../harness/slow-test';
-import { filledIn, pageBlock } from '../../scenarios/servers/page-commands';
+import { filledIn, pageBlock } from '../../scenarios/servers/faults/page-commands';
 import { MINUTE, createApp, expect, install, pack, run, succeed, workFolder } from '../user-start';
 import { current } from '../user-start/apps';
 

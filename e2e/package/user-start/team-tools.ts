@@ -5,7 +5,7 @@ import { expectSet, install, installTools, manifests } from './apps';
 import { edit, expectBothCompilers, initApp, write } from './new-app';
 import { MINUTE, expect, offline, run, succeed } from './processes';
 import { JEST_TRANSFORM } from '../../../scripts/build/app-toolchain';
-import { pageBlock } from '../../scenarios/servers/page-commands';
+import { pageBlock } from '../../scenarios/servers/faults/page-commands';
 
 const PAGE = '../reference/app-tools.md';
 

@@ -4,7 +4,7 @@ import { manifests, passOwnTest } from './apps';
 import { edit, expectBothCompilers, write } from './new-app';
 import { MINUTE, ROOT, expect, offline, run, succeed } from './processes';
 import { APP_COMMAND, JEST_TRANSFORM } from '../../../scripts/build/app-toolchain';
-import { pageBlock } from '../../scenarios/servers/page-commands';
+import { pageBlock } from '../../scenarios/servers/faults/page-commands';
 import { INCLUDED_ERROR, TYPE_ERROR, expectCaught } from '../synth-guards';
 
 const COMPILER_OPTIONS = '"isolatedModules": true, "noEmit": true, "skipLibCheck": true, "types": ["node", "jest"]';

@@ -5,7 +5,7 @@ import { parse } from 'yaml';
 import { commit, committedCopy, edit, synthAndCommit, write } from './new-app';
 import { nodeOf } from './nodes';
 import { MINUTE, Outcome, ROOT, expect, offline, run, succeed } from './processes';
-import { pageBlock } from '../../scenarios/servers/page-commands';
+import { pageBlock } from '../../scenarios/servers/faults/page-commands';
 
 interface Step {
   readonly run?: string;

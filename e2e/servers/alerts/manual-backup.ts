@@ -4,7 +4,7 @@ import { ControlPlane } from '../../harness/control-plane/control-plane';
 import { ScriptedKubelet } from '../../harness/control-plane/scripted-kubelet';
 import { waitFor } from '../../harness/process/wait';
 import { Shell } from '../../linter/procedures/shell';
-import { pageBlock } from '../../scenarios/servers/page-commands';
+import { pageBlock } from '../../scenarios/servers/faults/page-commands';
 import { namespace } from '../../workload/gitops/set-up';
 
 /** The timeout in seconds. */

@@ -8,7 +8,7 @@ import { condaPackages } from '../../harness/build/conda-packages';
 import { Run } from '../../harness/process/run';
 import { waitFor } from '../../harness/process/wait';
 import { slowTest } from '../../harness/slow-test';
-import { VERSIONS } from '../../scenarios/redis/images';
+import { VERSIONS } from '../../scenarios/servers/redis/images';
 
 /** The server syncs once for all commands that have arrived together, so the cost depends on the number of clients. */
 const LOADS = [

@@ -15,7 +15,7 @@ import { ControlPlane } from '../../harness/control-plane/control-plane';
 import { KubernetesObject } from '../../harness/control-plane/resource-paths';
 import { shared, slowTest } from '../../harness/slow-test';
 import { Shell } from '../../linter/procedures/shell';
-import { pageBlock } from '../../scenarios/servers/page-commands';
+import { pageBlock } from '../../scenarios/servers/faults/page-commands';
 import { define, namespace } from '../../workload/gitops/set-up';
 
 function definition(module: string, path: string, file: string): KubernetesObject {

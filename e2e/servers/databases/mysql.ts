@@ -10,7 +10,7 @@ import { Outcome, execute, succeeded } from '../../harness/process/execute';
 import { freePort } from '../../harness/process/ports';
 import type { Run } from '../../harness/process/run';
 import { waitFor } from '../../harness/process/wait';
-import { AWKWARD_PASSWORD } from '../../scenarios/secrets';
+import { AWKWARD_PASSWORD } from '../../scenarios/support/secrets';
 
 const BUILD = '8.4.2';
 const SECRETS = { shop: AWKWARD_PASSWORD, crm: 'crm', bi: 'bi', old: 'new' };

@@ -12,7 +12,7 @@ import type { RunningProcess } from '../../harness/process/processes';
 import type { Run } from '../../harness/process/run';
 import { waitFor } from '../../harness/process/wait';
 import { NOT_ROOT, linkFirstPlace } from '../../linter/settings/postgres';
-import { AWKWARD_PASSWORD } from '../../scenarios/secrets';
+import { AWKWARD_PASSWORD } from '../../scenarios/support/secrets';
 
 const SECRETS = { shop: AWKWARD_PASSWORD, crm: 'crm', bi: 'bi', old: 'new', order: 'order' };
 

@@ -10,7 +10,7 @@ import { render } from '../../harness/pod/rendered';
 import { succeeded } from '../../harness/process/execute';
 import { Run } from '../../harness/process/run';
 import { waitFor } from '../../harness/process/wait';
-import { NSS_WRAPPER } from '../../scenarios/postgres/images';
+import { NSS_WRAPPER } from '../../scenarios/servers/postgres/images';
 
 const DATA = 'var/lib/postgresql/data/pgdata';
 

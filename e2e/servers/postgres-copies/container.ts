@@ -4,7 +4,7 @@ import { condaPackages } from '../../harness/build/conda-packages';
 import { DEBIAN_MAJOR, DEBIAN_VARIABLES, postgresRootWithExtensions } from '../../harness/images/postgres/debian';
 import { RootContainer, RootImage } from '../../harness/pod/root-container';
 import type { Run } from '../../harness/process/run';
-import { MAJOR_VERSIONS } from '../../scenarios/postgres/images';
+import { MAJOR_VERSIONS } from '../../scenarios/servers/postgres/images';
 
 export type Major = keyof typeof MAJOR_VERSIONS;
 export type Variables = Readonly<Record<string, string>>;

@@ -10,7 +10,7 @@ import { freePort } from '../../harness/process/ports';
 import type { RunningProcess } from '../../harness/process/processes';
 import type { Run } from '../../harness/process/run';
 import { waitFor } from '../../harness/process/wait';
-import { MAJOR_VERSIONS } from '../../scenarios/postgres/images';
+import { MAJOR_VERSIONS } from '../../scenarios/servers/postgres/images';
 import { secret } from '../databases/local-server';
 
 const PSQL = ['psql', '-XAtqw', '-v', 'ON_ERROR_STOP=1'];

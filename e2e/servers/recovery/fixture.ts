@@ -12,7 +12,7 @@ import { freePort } from '../../harness/process/ports';
 import type { RunningProcess } from '../../harness/process/processes';
 import type { Run } from '../../harness/process/run';
 import { waitFor } from '../../harness/process/wait';
-import { filledIn, pageBlock } from '../../scenarios/servers/page-commands';
+import { filledIn, pageBlock } from '../../scenarios/servers/faults/page-commands';
 import { Store } from '../buckets/store';
 import type { Container, Variables } from '../postgres-copies/container';
 import { NewServer, PASSWORD, Program } from '../postgres-copies/servers';

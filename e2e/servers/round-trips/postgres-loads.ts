@@ -5,7 +5,7 @@ import { Case, Dump, Fixture, Server, expectInLog } from './server';
 import { execute, succeeded } from '../../harness/process/execute';
 import { waitFor } from '../../harness/process/wait';
 import { releasedLibrary } from '../../package/release/released-sources';
-import { filledIn, pageBlock } from '../../scenarios/servers/page-commands';
+import { filledIn, pageBlock } from '../../scenarios/servers/faults/page-commands';
 
 const PAGE = '../reference/backups-and-restores.md';
 const SPACE = '/var/lib/postgresql/space';

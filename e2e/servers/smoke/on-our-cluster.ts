@@ -21,8 +21,8 @@ import { qualifiedName } from '../../harness/images/image';
 import { RunInside } from '../../harness/process/inside';
 import { stopOnSignals } from '../../harness/process/on-signal';
 import { PrivateFolder } from '../../harness/process/private-folder';
-import { exitWith } from '../../scenarios/result';
-import { bringToNode, makeImages } from '../../scenarios/scenario-images';
+import { exitWith } from '../../scenarios/runner/result';
+import { bringToNode, makeImages } from '../../scenarios/runner/scenario-images';
 
 const NOBODY = 65534;
 const AS_NOBODY = ['setpriv', `--reuid=${NOBODY}`, `--regid=${NOBODY}`, '--clear-groups', '--no-new-privs'];

@@ -3,11 +3,11 @@ import { Chart, Size } from 'cdk8s';
 import { NEWEST_CORRECTIONS, SmokeTest } from './smoke-test';
 import { advisedVersion } from './versions';
 import { Prometheus, StatefulWorkload } from '../../../src';
-import { Context } from '../../scenarios/context';
-import { LiveSet } from '../../scenarios/live-set';
-import { Sample, ask, prometheusImage, query } from '../../scenarios/prometheus/prometheus';
-import { restart, whenUpdated } from '../../scenarios/rollout';
-import { PATIENCE } from '../../scenarios/servers/trial';
+import { Context } from '../../scenarios/runner/context';
+import { LiveSet } from '../../scenarios/support/live-set';
+import { Sample, ask, prometheusImage, query } from '../../scenarios/servers/prometheus/prometheus';
+import { restart, whenUpdated } from '../../scenarios/support/rollout';
+import { PATIENCE } from '../../scenarios/servers/faults/trial';
 
 const VERSION = advisedVersion('Prometheus');
 const PODS = ['prometheus-0', 'prometheus-1'];

@@ -1,9 +1,9 @@
 import { statSync } from 'fs';
 import { THIS_MACHINE } from '../../harness/cluster/requirements';
 import { ApiClient } from '../../harness/control-plane/api-client';
-import { hasDefaultStorageClass } from '../../scenarios/foreign';
-import { Kubectl } from '../../scenarios/kubectl';
-import { schedulableNodes } from '../../scenarios/nodes';
+import { hasDefaultStorageClass } from '../../scenarios/runner/foreign';
+import { Kubectl } from '../../scenarios/runner/kubectl';
+import { schedulableNodes } from '../../scenarios/support/nodes';
 
 export function checkPrograms(): void {
   const missing = ['kubectl', 'openssl', 'bash'].filter((program) => !THIS_MACHINE.has(program));

@@ -11,10 +11,10 @@ import type { PlatformDefaultsOptions } from '../../../src';
 import { ApiClient } from '../../harness/control-plane/api-client';
 import { logsFolder } from '../../harness/process/logs';
 import { stopOnSignals } from '../../harness/process/on-signal';
-import { ClusterPlace } from '../../scenarios/cluster-place';
-import { Kubectl } from '../../scenarios/kubectl';
-import { Result, exitCode, exitWith, report, summary } from '../../scenarios/result';
-import { runAll } from '../../scenarios/runner';
+import { ClusterPlace } from '../../scenarios/runner/cluster-place';
+import { Kubectl } from '../../scenarios/runner/kubectl';
+import { Result, exitCode, exitWith, report, summary } from '../../scenarios/runner/result';
+import { runAll } from '../../scenarios/runner/runner';
 
 interface SmokeOptions {
   readonly kubeconfig: string;

@@ -4,7 +4,7 @@ import { ETCD, KAFKA, MARIADB, MYSQL, NATS, POSTGRES, REDIS, ZOOKEEPER } from '.
 import { PROMETHEUS_TEST } from './prometheus';
 import { SmokeTest } from './smoke-test';
 import { ServerClassName } from '../../../projenrc/server-classes';
-import { Scenario } from '../../scenarios/scenario';
+import { Scenario } from '../../scenarios/runner/scenario';
 
 const TESTS: Readonly<Record<ServerClassName, SmokeTest>> = {
   Postgres: dataServerTest(POSTGRES),

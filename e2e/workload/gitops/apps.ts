@@ -8,7 +8,7 @@ import { declareProgram } from '../../../scripts/declare-program';
 import * as library from '../../../src';
 import { readmeProgramWithPostgres } from '../../harness/build/readme-program';
 import { KubernetesObject } from '../../harness/control-plane/resource-paths';
-import { LEAP_DAY } from '../../scenarios/leap-day';
+import { LEAP_DAY } from '../../scenarios/support/leap-day';
 
 const { Corrections, Credentials, Metrics, RestoreSource, Software, StatefulWorkload, Tls } = library;
 

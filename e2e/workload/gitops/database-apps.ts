@@ -14,7 +14,7 @@ import {
   RestoreSource,
   WhenEmpty,
 } from '../../../src';
-import { LEAP_DAY } from '../../scenarios/leap-day';
+import { LEAP_DAY } from '../../scenarios/support/leap-day';
 
 const BUCKET = Bucket.s3({
   name: 'backups',

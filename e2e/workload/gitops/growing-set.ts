@@ -12,7 +12,7 @@ import { isReady } from '../../harness/control-plane/pod-status';
 import { KubernetesObject } from '../../harness/control-plane/resource-paths';
 import { waitFor } from '../../harness/process/wait';
 import { Shell } from '../../linter/procedures/shell';
-import { filledIn, pageBlock } from '../../scenarios/servers/page-commands';
+import { filledIn, pageBlock } from '../../scenarios/servers/faults/page-commands';
 
 /** The timeout in seconds for the effects of a sync. */
 const LIMIT = 240;

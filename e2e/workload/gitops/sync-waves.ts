@@ -12,7 +12,7 @@ import { ControlPlane } from '../../harness/control-plane/control-plane';
 import { KubernetesObject } from '../../harness/control-plane/resource-paths';
 import { ScriptedKubelet } from '../../harness/control-plane/scripted-kubelet';
 import { waitFor } from '../../harness/process/wait';
-import { LEAP_DAY } from '../../scenarios/leap-day';
+import { LEAP_DAY } from '../../scenarios/support/leap-day';
 
 export interface WaveCase extends Named {
   readonly objects: (namespace: string) => KubernetesObject[];

@@ -4,13 +4,13 @@ import { ApiObject, Chart, JsonPatch } from 'cdk8s';
 import { PrivateFolder } from '../../../e2e/harness/process/private-folder';
 import { pause } from '../../../e2e/harness/process/wait';
 import { controlRows, faultsPage, faultsTable, noteInSentences } from '../../../e2e/harness/tables/faults-table';
-import { DRIVERS } from '../../../e2e/scenarios/servers/drivers';
-import { longestPause } from '../../../e2e/scenarios/servers/pause';
-import { FaultRecord, FaultRecords } from '../../../e2e/scenarios/servers/records';
-import { serverHash } from '../../../e2e/scenarios/servers/server-hash';
-import { faultsLeft } from '../../../e2e/scenarios/servers/suite';
-import { Driver } from '../../../e2e/scenarios/servers/trial';
-import { usualProps } from '../../../e2e/scenarios/servers/usual-props';
+import { DRIVERS } from '../../../e2e/scenarios/servers/faults/drivers';
+import { longestPause } from '../../../e2e/scenarios/servers/faults/pause';
+import { FaultRecord, FaultRecords } from '../../../e2e/scenarios/servers/faults/records';
+import { serverHash } from '../../../e2e/scenarios/servers/faults/server-hash';
+import { faultsLeft } from '../../../e2e/scenarios/servers/faults/suite';
+import { Driver } from '../../../e2e/scenarios/servers/faults/trial';
+import { usualProps } from '../../../e2e/scenarios/servers/faults/usual-props';
 import * as containers from '../../../src/servers/private/containers';
 
 // swc makes exports read-only, so a spy needs a copy of the module.

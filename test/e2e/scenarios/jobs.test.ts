@@ -1,5 +1,5 @@
 import { Readable } from 'stream';
-import { passCronJob } from '../../../e2e/scenarios/jobs';
+import { passCronJob } from '../../../e2e/scenarios/support/jobs';
 
 const MEMBER = { 'statefulset.kubernetes.io/pod-name': 'db-0' };
 

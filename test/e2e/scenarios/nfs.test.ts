@@ -1,8 +1,8 @@
 import { spawnSync } from 'child_process';
 import { writeFileSync } from 'fs';
 import { PrivateFolder } from '../../../e2e/harness/process/private-folder';
-import { Context, NotStarted } from '../../../e2e/scenarios/context';
-import { writeRelay } from '../../../e2e/scenarios/nfs/relay';
+import { Context, NotStarted } from '../../../e2e/scenarios/runner/context';
+import { writeRelay } from '../../../e2e/scenarios/support/nfs/relay';
 
 describe('mounting an NFS volume in an e2e scenario', () => {
   let folder: PrivateFolder;

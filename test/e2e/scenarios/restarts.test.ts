@@ -1,4 +1,4 @@
-import { hasRestartedWith } from '../../../e2e/scenarios/backups/restarts';
+import { hasRestartedWith } from '../../../e2e/scenarios/topics/backups/restarts';
 
 const RESTARTED = { name: 'fetch-backup', ready: true, restartCount: 1, lastState: { terminated: { exitCode: 80 } } };
 

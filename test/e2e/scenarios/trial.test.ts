@@ -1,10 +1,10 @@
 import { waitFor } from '../../../e2e/harness/process/wait';
-import type { Context } from '../../../e2e/scenarios/context';
-import { Driver, Trial } from '../../../e2e/scenarios/servers/trial';
+import type { Context } from '../../../e2e/scenarios/runner/context';
+import { Driver, Trial } from '../../../e2e/scenarios/servers/faults/trial';
 
 // These would start OpenSSL and a process that guards the folder.
 jest.mock('../../../e2e/harness/process/private-folder');
-jest.mock('../../../e2e/scenarios/servers/authority');
+jest.mock('../../../e2e/scenarios/servers/faults/authority');
 
 /** Whether a member is found to wait for help, if the StatefulSet is complete or not at each successive look. */
 function waitsForHelp(completeness: boolean[], log: string): Promise<boolean> {

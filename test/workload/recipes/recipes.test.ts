@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'fs';
 import { join } from 'path';
-import { declareNamed } from '../../../e2e/scenarios/named/declaration';
+import { declareNamed } from '../../../e2e/scenarios/servers/named/declaration';
 import {
   Disruption,
   ManifestChecker,

@@ -8,7 +8,7 @@ import type { ControlPlane } from '../../../harness/control-plane/control-plane'
 import type { KubernetesObject } from '../../../harness/control-plane/resource-paths';
 import { waitFor } from '../../../harness/process/wait';
 import { withoutWarnings } from '../../../package/release/released-renderings';
-import { filledIn } from '../../../scenarios/servers/page-commands';
+import { filledIn } from '../../../scenarios/servers/faults/page-commands';
 import { REFUSAL, whenProtected } from '../../procedures/protection';
 import { Shell } from '../../procedures/shell';
 

@@ -6,7 +6,7 @@ import { Version } from './versions';
 import { ClaimRetention, Corrections, Credentials, Postgres } from '../../../../src';
 import { ALLOW_DELETION_ANNOTATION } from '../../../../src/model/identity/labels';
 import { PROTECTION_MINOR } from '../../../../src/workload/renderers/deletion-protection';
-import { pageBlock } from '../../../scenarios/servers/page-commands';
+import { pageBlock } from '../../../scenarios/servers/faults/page-commands';
 import { type ManualDeletion, manualDeletions } from '../../procedures/manual-deletions';
 import { atATime } from '../at-a-time';
 import { Part } from '../tally';

@@ -8,7 +8,7 @@ import { Version } from './versions';
 import { ClaimRetention, RestoreClaimsOptions, StatefulWorkload, StatefulWorkloadProps } from '../../../../src';
 import { KubernetesObject } from '../../../harness/control-plane/resource-paths';
 import { waitFor } from '../../../harness/process/wait';
-import { filledIn, pageBlock } from '../../../scenarios/servers/page-commands';
+import { filledIn, pageBlock } from '../../../scenarios/servers/faults/page-commands';
 import { Shell } from '../../procedures/shell';
 import { Part } from '../tally';
 

@@ -5,7 +5,7 @@ import { Pipeline, Program, synthesize } from './pipeline';
 import type { ControlPlane } from '../../../harness/control-plane/control-plane';
 import type { KubernetesObject } from '../../../harness/control-plane/resource-paths';
 import { Shell } from '../../../linter/procedures/shell';
-import { filledIn, pageBlock } from '../../../scenarios/servers/page-commands';
+import { filledIn, pageBlock } from '../../../scenarios/servers/faults/page-commands';
 import { HelmVersion, helmOf } from '../../adopt/helm-release';
 
 const CURE = /Run '(kubectl .*?)' and try again/;

@@ -5,7 +5,7 @@ import { ApiObject, Chart, Size } from 'cdk8s';
 import * as checkout from '../../../../src';
 import type { KubernetesObject } from '../../../harness/control-plane/resource-paths';
 import type { Library } from '../../../package/release/server-declarations';
-import { LEAP_DAY } from '../../../scenarios/leap-day';
+import { LEAP_DAY } from '../../../scenarios/support/leap-day';
 
 export type SafeguardId = 'protected' | 'grown' | 'restored' | 'backup' | 'corefile' | 'custom';
 export type Declare = (chart: Chart, library: Library) => unknown;

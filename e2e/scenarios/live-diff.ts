@@ -1,9 +1,0 @@
-import { Context, Rendered } from './context';
-import { ManifestChange, ManifestDiff } from '../../src';
-
-/** What `diff` says about the rendered objects, given the live objects of the namespace. */
-export async function liveDiff(context: Context, { objects }: Rendered<unknown>): Promise<ManifestChange[]> {
-  const get = [`--namespace=${context.namespace}`, 'get', 'statefulsets,services,pvc', '--output=json'];
-  const { items } = JSON.parse(await context.kubectl.run(get));
-  return new ManifestDiff().compareObjects(items, [...objects]).changes;
-}

@@ -1,0 +1,143 @@
+import { serverAlerts } from '../topics/alerts/server-alerts';
+import { defaultDeny } from '../topics/backups/default-deny';
+import { BACKUPS } from '../topics/backups/scenarios';
+import { busyMariaDb } from '../topics/clients/busy';
+import { certManager } from '../topics/clients/cert-manager';
+import { clientsCopied } from '../topics/clients/copied';
+import { clientsMySql } from '../topics/clients/mysql';
+import { clientsPostgres } from '../topics/clients/postgres';
+import { ROTATIONS } from '../topics/clients/rotation';
+import { COPYING } from '../topics/copying';
+import { DAMAGED_VOLUMES } from '../topics/damaged-volumes';
+import { elasticsearchCluster } from '../servers/elasticsearch/cluster';
+import { etcdDiskLost } from '../servers/etcd/disk-lost';
+import { etcdDrain } from '../servers/etcd/drain';
+import { etcdGrow } from '../servers/etcd/grow';
+import { etcdQuorum } from '../servers/etcd/quorum';
+import { etcdQuorumLost } from '../servers/etcd/quorum-lost';
+import { etcdStart } from '../servers/etcd/start';
+import { etcdUpdateBesideEviction } from '../servers/etcd/update-beside-eviction';
+import { firstApp } from '../topics/first-app';
+import { garageCluster } from '../servers/garage/cluster';
+import { giteaLifeCycle } from '../topics/gitea/life-cycle';
+import { giteaOnMariaDb } from '../topics/gitea/on-mariadb';
+import { giteaOrdinaryYear } from '../topics/gitea/ordinary-year';
+import { glusterVolume } from '../servers/glusterfs/volume';
+import { IDLE_COST } from '../topics/idle/idle-cost';
+import { managedApp } from '../topics/managed-app';
+import { mariaDbOlderData } from '../servers/mariadb/older-data';
+import { memcachedCache } from '../servers/memcached/cache';
+import { mongoDbReplicaSet } from '../servers/mongodb/replica-set';
+import { mariaDbReplication } from '../servers/mysql/mariadb';
+import { NAMED } from '../servers/named/servers';
+import { natsFullDisk } from '../servers/nats/full-disk';
+import { natsNamespaceCopy } from '../servers/nats/namespace-copy';
+import { podFiles } from '../servers/nats/pod-files';
+import { natsStaleNames } from '../servers/nats/stale-names';
+import { natsStreams } from '../servers/nats/streams';
+import { OVERLAPS } from '../topics/overlap/scenarios';
+import { prometheusArticle } from '../servers/prometheus/article';
+import { prometheusFullDisk } from '../servers/prometheus/full-disk';
+import { prometheusReplicas } from '../servers/prometheus/replicas';
+import { prometheusUpkeep } from '../servers/prometheus/upkeep';
+import { rabbitMqCluster } from '../servers/rabbitmq/cluster';
+import { containerGuide, firstWorkloadGuide, readmeApp } from '../core/readme-app';
+import { redisCache } from '../servers/redis/cache';
+import { redisCluster } from '../servers/redis/cluster';
+import { redisClusterNfs } from '../servers/redis/cluster-nfs';
+import { redisColdEmptyMaster, redisEmptyMaster } from '../servers/redis/empty-master';
+import { misplacedPaths } from '../servers/redis/misplaced-paths';
+import { redisNoCopies } from '../servers/redis/no-copies';
+import { redisReconnect } from '../servers/redis/reconnect';
+import { redisReplication, redisPartialCopy } from '../servers/redis/replication';
+import { statedImage } from '../servers/redis/stated-image';
+import { redisUpkeep } from '../servers/redis/upkeep';
+import { REDIS_7 } from '../servers/redis/version-7';
+import { HARD_FIELD_REHEARSALS } from '../topics/rehearse/hard-field';
+import { HARD_REHEARSALS } from '../topics/rehearse/hard-servers';
+import { HARD_WRITER_REHEARSALS } from '../topics/rehearse/hard-writers';
+import { REHEARSED_SERVERS } from '../topics/rehearse/servers';
+import { imageEntryPoint, imageNginx, rehearseRights } from '../topics/rights/servers';
+import { Scenario } from './scenario';
+import { slowApply } from '../servers/faults/slow-apply';
+import { STORED_ADDRESSES } from '../core/stored-addresses';
+import { vaultCluster } from '../servers/vault/cluster';
+import { webDeployment } from '../core/web/deployment';
+import { webOrder } from '../core/web/order';
+import { webUpdatePolicies } from '../core/web/update-policies';
+
+/** The scenarios that run real servers. */
+export const SYSTEMS: readonly Scenario[] = [
+  redisReplication,
+  redisPartialCopy,
+  redisColdEmptyMaster,
+  redisEmptyMaster,
+  misplacedPaths,
+  statedImage,
+  redisUpkeep,
+  redisReconnect,
+  redisCluster,
+  redisClusterNfs,
+  etcdQuorum,
+  etcdQuorumLost,
+  etcdDiskLost,
+  etcdDrain,
+  etcdUpdateBesideEviction,
+  etcdStart,
+  etcdGrow,
+  elasticsearchCluster,
+  mariaDbReplication,
+  mariaDbOlderData,
+  mongoDbReplicaSet,
+  glusterVolume,
+  garageCluster,
+  vaultCluster,
+  ...STORED_ADDRESSES,
+  rabbitMqCluster,
+  prometheusArticle,
+  prometheusReplicas,
+  natsStreams,
+  natsStaleNames,
+  natsNamespaceCopy,
+  natsFullDisk,
+  podFiles,
+  prometheusUpkeep,
+  prometheusFullDisk,
+  memcachedCache,
+  clientsPostgres,
+  certManager,
+  clientsCopied,
+  clientsMySql,
+  ...ROTATIONS,
+  busyMariaDb,
+  webOrder,
+  webUpdatePolicies,
+  webDeployment,
+  imageNginx,
+  rehearseRights,
+  imageEntryPoint,
+  ...OVERLAPS,
+  ...COPYING,
+  firstApp,
+  managedApp,
+  readmeApp,
+  firstWorkloadGuide,
+  containerGuide,
+  ...REHEARSED_SERVERS,
+  ...HARD_REHEARSALS,
+  ...HARD_FIELD_REHEARSALS,
+  ...HARD_WRITER_REHEARSALS,
+  giteaLifeCycle,
+  giteaOnMariaDb,
+  giteaOrdinaryYear,
+  ...NAMED,
+  redisCache,
+  redisNoCopies,
+  serverAlerts,
+  ...REDIS_7,
+  ...DAMAGED_VOLUMES,
+  ...IDLE_COST,
+  ...BACKUPS,
+  slowApply,
+  defaultDeny,
+];

@@ -1,0 +1,396 @@
+import { deepStrictEqual, doesNotMatch, match, notStrictEqual, ok, rejects, strictEqual } from 'assert';
+import { appendFileSync, readdirSync, writeFileSync } from 'fs';
+import { join } from 'path';
+import * as kplus from 'cdk8s-plus-28';
+import { withOneMember } from './single';
+import { Credentials, Redis, RedisEngine, RestoreSource, Software, StatefulWorkload } from '../../../../../src';
+import { wordsIn } from '../../../support/ledger';
+import { cordon, uncordon } from '../../../support/nodes';
+import { EARLIER_VERSIONS, VERSIONS, exporterImage, serverImage } from '../../redis/images';
+import {
+  ASKS_FOR_DECISION,
+  continueFromNewest,
+  ask,
+  newerReturns,
+  olderPromoted,
+  olderThanFlush,
+  rollBackWhileStopped,
+} from '../../redis/older-disks';
+import { parseInfo } from '../../redis/redis';
+import { appendZeros, newestFile } from '../disks';
+import { everySecond } from '../driver';
+import { loadDump } from '../dumps';
+import { crash } from '../faults';
+import { overlapPods } from '../force-delete';
+import { lostPackets } from '../lost-packets';
+import { migration, switchSecurity } from '../migration';
+import { Driver, Fault, PATIENCE, Trial } from '../trial';
+
+/** The command with which the client pod connects. Valkey's image also has a program named redis-cli. */
+const CLI =
+  'env ${REDIS_PASSWORD:+"REDISCLI_AUTH=$REDIS_PASSWORD"} timeout 20 redis-cli -e ${REDIS_CA_FILE:+--tls --cacert $REDIS_CA_FILE}';
+const PRIMARY_BY_SENTINEL = `${CLI} -h "$REDIS_SENTINEL_HOST" -p "$REDIS_SENTINEL_PORT" sentinel get-master-addr-by-name "$REDIS_MASTER_NAME" | head -n 1`;
+const writeTo = (host: string) => everySecond(`[ "$(${CLI} -h "${host}" -p "$REDIS_PORT" sadd numbers $n)" = 1 ]`);
+
+/** Request as much CPU as the other servers do, or Redis gets almost none on a busy machine. */
+const RESOURCES = { cpu: { request: kplus.Cpu.millis(500) } };
+
+/** If the primary loses its disk, the writes that no replica has received are lost with it. */
+const DISK_LOSSES = { 'empty-first': 1, 'empty-cold': 1, 'older-disk': 1, 'older-disk-cold': 1 };
+
+const AFTER_OLDER_DISK = { 'older-disk': continueFromNewest, 'older-disk-cold': continueFromNewest };
+
+/** The files that a killed rewrite or copy leaves. */
+async function temporaryFiles(trial: Trial, ordinal: number): Promise<string[]> {
+  return readdirSync(await trial.folderOf(trial.claimOf(ordinal))).filter((name) => name.startsWith('temp-'));
+}
+
+const killedRewrite: Fault = {
+  name: 'killed-rewrite',
+  title: 'the primary is killed while it rewrites its log, and the unfinished file is removed',
+  run: async (trial) => {
+    const primary = await trial.leader();
+    // With this delay, each key takes a minute to write, so the rewrite is still running when it is killed.
+    await ask(trial, primary.name, 'config', 'set', 'rdb-key-save-delay', '60000000');
+    await ask(trial, primary.name, 'bgrewriteaof');
+    await trial.until('the rewrite to begin', async () => (await temporaryFiles(trial, primary.ordinal)).length > 0);
+    await crash(trial, 'kill-leader', [primary]);
+    await trial.verify();
+    deepStrictEqual(await temporaryFiles(trial, primary.ordinal), []);
+  },
+};
+
+const forceDeletedRewrite: Fault = {
+  name: 'force-delete-rewrite',
+  title: 'the pod of the primary is deleted with `--force` while it rewrites its log',
+  run: async (trial) => {
+    const primary = await trial.leader();
+    // With this delay, each key takes 20 s to write, so the rewrite can continue as soon as the server wakes up.
+    await ask(trial, primary.name, 'config', 'set', 'rdb-key-save-delay', '20000000');
+    await ask(trial, primary.name, 'bgrewriteaof');
+    const files = () => temporaryFiles(trial, primary.ordinal);
+    await trial.until('the rewrite to begin', async () => (await files()).length > 0);
+    await overlapPods(trial, primary, async () => {
+      strictEqual((await files()).length, 1, 'the file of the rewrite is gone while the old server has the volume');
+      await rejects(
+        trial.context.exec(primary.name, ['/scripts/recover.sh', '--roll-back']),
+        /Another pod still uses the volume/,
+      );
+    });
+    deepStrictEqual(await files(), []);
+  },
+};
+
+const unansweredReplicas = lostPackets((trial, primary) => ask(trial, primary, 'client', 'kill', 'type', 'replica'));
+
+export function replicated(engine: RedisEngine, title: string, version = VERSIONS[engine]): Driver {
+  const earlier = EARLIER_VERSIONS[engine];
+  return {
+    id: engine,
+    title,
+    page: 'redis.md',
+    name: 'redis',
+    images: () => [serverImage(engine, version), exporterImage()],
+    hasBackups: true,
+    restoresItself: true,
+    runsAloneInCopy: true,
+    writer: writeTo('$REDIS_HOST'),
+    tls: { ports: [6379] },
+    metrics: [/^redis_up 1$/m, /^redis_db_keys\{db="db0"\} [12]$/m],
+    halfWay: /has an empty disk|Waiting for a majority|is starting/,
+    mayLose: DISK_LOSSES,
+    earlierPatch: { version: earlier, images: () => [serverImage(engine, earlier)] },
+    refusedSettings: { maxmemory: '1Gi' },
+    olderDisk: {
+      asks: ASKS_FOR_DECISION,
+      values: (trial, ordinal) => ({ OLDER: trial.podName(ordinal) }),
+    },
+    after: AFTER_OLDER_DISK,
+    faults: [unansweredReplicas, newerReturns, olderThanFlush, killedRewrite, forceDeletedRewrite],
+    tearLog: (folder) => appendZeros(newestFile(folder, /^appendonlydir\/.*\.incr\.aof$/)),
+    writeMuch: async (trial) =>
+      ask(trial, (await trial.leader()).name, 'eval', "redis.call('set', 'filler', string.rep('x', 500000))", '0'),
+    declare: (chart, name, props, library) =>
+      new library.Redis(chart, name, { version, ...props, engine, resources: RESOURCES }),
+    read: async (trial, pod) => wordsIn(await ask(trial, pod, 'smembers', 'numbers')),
+    version: async (trial) =>
+      /v=(\S+)/.exec(await trial.context.exec(trial.podName(), [`${engine}-server`, '--version']))![1],
+    refusesStrangers: async (trial) => {
+      for (const { hostname, port } of [(trial.server as Redis).endpoint, (trial.server as Redis).readEndpoint]) {
+        match(
+          await trial.inClient(`redis-cli --tls --cacert $REDIS_CA_FILE -h ${hostname} -p ${port} ping`),
+          /^NOAUTH/,
+        );
+        match(
+          await trial.inClient(`redis-cli -h ${hostname} -p ${port} ping 2>&1 || true`),
+          /reset by peer|closed the connection|I\/O error/,
+        );
+      }
+    },
+    discardLog: async (trial) => {
+      const { name } = await trial.leader();
+      const offset = async (field: string) => Number(parseInfo(await ask(trial, name, 'info', 'replication'))[field]);
+      const needed = await offset('master_repl_offset');
+      await ask(trial, name, '-r', '30', 'eval', "redis.call('set', 'filler', string.rep('x', 500000))", '0');
+      await trial.until(
+        'the backlog to move on',
+        async () => (await offset('repl_backlog_first_byte_offset')) > needed,
+      );
+    },
+    breakReplication: async (trial, pod) => {
+      await ask(trial, pod, 'config', 'set', 'masterauth', 'wrong');
+      await ask(trial, pod, 'client', 'kill', 'type', 'master');
+    },
+    afterDiskLoss: async (trial, ordinal) => {
+      if (!(await trial.waitsForHelp(ordinal, /recover\.sh MEMBER/))) return;
+      const donor = trial.ordinals.find((other) => other !== ordinal);
+      await trial.runPage('recover', { EMPTY: trial.podName(ordinal), DONOR: trial.podName(donor) });
+      trial.notes.add('by the steps of the page');
+    },
+  };
+}
+
+const failover: Fault = {
+  name: 'failover',
+  title: 'the primary stays down until a replica takes over, and then returns as a replica',
+  run: async (trial) => {
+    const { context } = trial;
+    const old = await trial.leader();
+    await cordon(context, old.node);
+    await trial.risking('failover', async () => {
+      await trial.kill(old);
+      await context.client.delete(context.path(`pods/${old.name}`), { gracePeriodSeconds: 1 });
+    });
+    await trial.writer.whenWriting(PATIENCE);
+    await uncordon(context, old.node);
+    await trial.verify();
+    notStrictEqual((await trial.leader()).name, old.name);
+    // A server marks each line with its role: M for a primary, S for a replica.
+    const log = await trial.log(old.name);
+    match(log, /^\d+:S /m);
+    doesNotMatch(log, /^\d+:M /m, 'the old primary was a primary again');
+  },
+};
+
+const foreignDisk: Fault = {
+  name: 'foreign-disk',
+  title: 'all members start with the Sentinel configuration of another server, as after a restore from its snapshots',
+  // In a new server the first member is the primary, as after such a restore.
+  fresh: true,
+  run: async (trial) => {
+    await trial.create();
+    await trial.verify();
+    const file = `sentinel myid ${'0'.repeat(40)}\nsentinel monitor other other-0-peer 6379 2\n`;
+    await trial.stopAll();
+    for (const {
+      claims: [claim],
+    } of trial.set.identity.pods) {
+      writeFileSync(join(await trial.folderOf(claim), 'sentinel.conf'), file);
+    }
+    await trial.apply();
+  },
+};
+
+const addPassword: Fault = {
+  name: 'add-password',
+  title: 'a password is added, and removed again',
+  fresh: true,
+  run: async (trial) => {
+    await trial.create({ credentials: Credentials.none('until now') });
+    await trial.verify();
+    await switchSecurity(trial, { credentials: Credentials.fromSecretName('redis-password') });
+    await trial.driver.refusesStrangers(trial);
+    await switchSecurity(trial, { credentials: Credentials.none('as before') });
+  },
+};
+
+const backupOfReplica: Fault = {
+  name: 'backup-of-replica',
+  title: 'a backup reads from a replica, so that the Sentinels do not mistake it for a member',
+  run: async (trial) => {
+    const [primary, replica] = [await trial.leader(), await trial.follower()];
+    const downloads = async () => parseInfo(await ask(trial, primary.name, 'info', 'stats')).sync_full;
+    const before = await downloads();
+    const backup = `BACKUP_FILE=/run/redis/backup.rdb /scripts/backup.sh ${primary.address}`;
+    match(await trial.context.exec(replica.name, ['sh', '-c', backup], 120), /RDB looks OK/);
+    strictEqual(await downloads(), before);
+
+    // Add the line that the backups of earlier releases have left in sentinel.conf.
+    await trial.stopAll();
+    for (const ordinal of trial.ordinals) {
+      const file = join(await trial.folderOf(trial.claimOf(ordinal)), 'sentinel.conf');
+      appendFileSync(file, '\nsentinel known-replica redis 127.0.0.1 0\n');
+    }
+    await trial.apply();
+    await trial.verify();
+    match(await trial.inClient(`${CLI} -h $REDIS_SENTINEL_HOST -p 26379 sentinel master redis`), /^num-slaves\n2$/m);
+  },
+};
+
+/** Redis counts the 10 s of `min-replicas-max-lag` in whole seconds, and checks them once a second. */
+const SECONDS_WRITABLE_ALONE = 12;
+
+/** The writes that only the old primary has are those that the page says are lost. */
+async function checkCutOffPrimary(trial: Trial, ordinal: number): Promise<void> {
+  const { driver, writer } = trial;
+  strictEqual((await trial.set.pod(ordinal)).ready, false, 'the primary that is cut off is still ready');
+  const other = trial.ordinals.find((member) => member !== ordinal);
+  const received = new Set(await driver.read(trial, trial.podName(other)));
+  const lost = (await driver.read(trial, trial.podName(ordinal))).filter((number) => !received.has(number));
+  const times = lost.flatMap((number) => writer.confirmed.get(number) ?? []);
+  ok(times.length > 0, 'the primary that is cut off has confirmed no write of its own');
+  const seconds = (Math.max(...times) - Math.min(...times)) / 1000;
+  ok(seconds <= SECONDS_WRITABLE_ALONE, `the primary that is cut off has confirmed writes for ${seconds} s`);
+  for (const number of lost) writer.confirmed.delete(number);
+  trial.notes.add('loses the writes that the old primary takes, for about 10 s');
+}
+
+async function assertSentinelWaits(trial: Trial, ordinal: number): Promise<void> {
+  match(await trial.log(trial.podName(ordinal)), /^Waiting for the lock \/data\/\.sentinel\.lock\./m);
+}
+
+export function withSentinel(engine: RedisEngine, title: string, version = VERSIONS[engine]): Driver {
+  return {
+    ...replicated(engine, title, version),
+    id: `${engine}-sentinel`,
+    writer: writeTo(`$(${PRIMARY_BY_SENTINEL})`),
+    mayLose: {
+      ...DISK_LOSSES,
+      'kill-leader': 1,
+      'failover': 1,
+      'zeros': 1,
+      'frozen': 1,
+      'force-delete': 1,
+    },
+    after: { ...AFTER_OLDER_DISK, 'partition': checkCutOffPrimary, 'force-delete': assertSentinelWaits },
+    tls: { ports: [6379, 26379] },
+    skip: { 'stale-names': 'each member has its own Service, whose address stays the same when the pod is replaced' },
+    faults: [
+      unansweredReplicas,
+      rollBackWhileStopped,
+      newerReturns,
+      olderPromoted,
+      failover,
+      foreignDisk,
+      addPassword,
+      backupOfReplica,
+    ],
+    declare: (chart, name, props, library) =>
+      new library.Redis(chart, name, {
+        version,
+        ...props,
+        engine,
+        resources: RESOURCES,
+        sentinel: {},
+      }),
+    leader: (trial) =>
+      trial
+        .until(
+          'the Sentinels to name a primary',
+          async () => /^redis-(\d+)-peer/.exec(await trial.inClient(PRIMARY_BY_SENTINEL))?.[1],
+        )
+        .then(Number),
+    scale: async (trial, replicas) => {
+      const shrinks = replicas < trial.props.replicas;
+      await trial.apply({ replicas });
+      if (!shrinks) return;
+      await trial.verify();
+      await trial.runPage('forget-members');
+      match(
+        await trial.inClient(`${CLI} -h $REDIS_SENTINEL_HOST -p 26379 sentinel master redis`),
+        /^num-other-sentinels\n2$/m,
+      );
+    },
+  };
+}
+
+const redis = replicated(RedisEngine.REDIS, 'Redis');
+
+const emptiedBackup: Fault = {
+  name: 'emptied-backup',
+  title: 'all keys are flushed while backups continue, and the last good backup is kept and restored',
+  fresh: true,
+  run: async (trial) => {
+    await trial.create();
+    await trial.verify();
+    const primary = trial.podName();
+    // Add more data, because a backup of the numbers alone is hardly larger than an empty one.
+    await ask(trial, primary, 'eval', "for n = 1, 1000 do redis.call('sadd', 'stock', 'item' .. n) end", '0');
+    const saved = Date.now();
+    await trial.runPage('backup');
+    await ask(trial, primary, 'flushall');
+    await trial.runPage('backup');
+    const file = /^(\S+) stays/m.exec(await trial.runPage('backup'))?.[1];
+    ok(file, 'the log of prune names no backup that stays');
+    await trial.destroy();
+    trial.writer.forgetSince(saved);
+    await trial.apply({ restoreFrom: RestoreSource.fromClaim('redis-backup', file) });
+    await trial.verify();
+    match(await ask(trial, primary, 'scard', 'stock'), /^1000$/m);
+    await trial.apply({ restoreFrom: undefined });
+  },
+};
+
+const appendOnlyLog: Fault = {
+  name: 'append-only-log',
+  title: 'the append-only log is turned on, and the primary crashes',
+  run: async (trial) => {
+    match(await trial.runSoftwarePage('append-only-log'), /(OK\s+aof_enabled:1\s+aof_last_bgrewrite_status:ok\s+){3}/);
+    await trial.apply({ settings: { appendonly: 'yes' } });
+    await trial.verify();
+    await crash(trial, 'kill-leader', [await trial.leader()]);
+  },
+};
+
+const flushedKeys: Fault = {
+  name: 'load-dump',
+  title: 'a dump restores flushed keys, without and with the append-only log',
+  fresh: true,
+  run: async (trial) => {
+    for (const appendonly of ['no', 'yes']) {
+      await trial.create({ settings: { appendonly } });
+      await loadDump(trial, (primary) => trial.context.exec(primary, ['redis-cli', '-e', 'flushall']));
+      await trial.verify();
+    }
+  },
+};
+
+/** The deprecated declaration. It loses data, which shows that the suite can fail. */
+const softwareRedis: Driver = {
+  ...redis,
+  id: 'software-redis',
+  title: '`Software.REDIS`',
+  control: true,
+  losesWritesIn: ['empty-first', 'kill-leader'],
+  faults: [appendOnlyLog, flushedKeys],
+  read: async ({ context }, pod) => wordsIn(await context.exec(pod, ['redis-cli', '-e', 'smembers', 'numbers'])),
+  declare: (chart, name, { replicas, disruption, storage, credentials, settings = {} }) => {
+    const args = Object.entries(settings).flatMap(([setting, value]) => [`--${setting}`, value]);
+    const server = { image: `redis:${VERSIONS.redis}`, args, passwordSecret: `${name}-password`, claim: { storage } };
+    const workload = new StatefulWorkload(chart, name, { software: Software.REDIS, replicas, disruption, server });
+    const connect = ({ containers: [{ env }] }: kplus.AbstractPod) => {
+      env.addVariable('REDIS_HOST', kplus.EnvValue.fromValue(workload.fqdn(0)));
+      env.addVariable('REDIS_PORT', kplus.EnvValue.fromValue('6379'));
+      env.addVariable('REDIS_PASSWORD', credentials.password!);
+    };
+    return { workload, connect, tlsNames: () => [name] };
+  },
+};
+
+const withOwnFaults: Driver = {
+  ...redis,
+  faults: [...redis.faults!, migration({ from: softwareRedis }), addPassword, emptiedBackup],
+};
+
+export const REDIS_DRIVERS: readonly Driver[] = [
+  withOwnFaults,
+  withSentinel(RedisEngine.REDIS, 'Redis with Sentinel'),
+  replicated(RedisEngine.VALKEY, 'Valkey'),
+  withOneMember({
+    ...withOwnFaults,
+    skip: {
+      'first-start': 'the first start takes less than a second, which is too short for the test to interrupt it',
+    },
+  }),
+  softwareRedis,
+];

@@ -1,0 +1,274 @@
+import { deepStrictEqual, ok, strictEqual } from 'assert';
+import { updateProtectedWorkload, updateRootWorkload } from './root-workload';
+import { Driver, Fault, Trial } from './trial';
+import { usualProps } from './usual-props';
+import {
+  BackupOptions,
+  Corrections,
+  ImageFacts,
+  PlatformDefaultsOptions,
+  RestoreSource,
+  WhenEmpty,
+} from '../../../../src';
+import { JOB_OF_LABEL } from '../../../../src/model/identity/labels';
+import { releasedLibrary } from '../../../package/release/released-sources';
+import { passCronJob } from '../../support/jobs';
+import { otherNamespace } from '../../support/namespaces';
+import { restart } from '../../support/rollout';
+import { S3Server, s3Images } from '../../support/s3';
+
+interface Release {
+  readonly version: string;
+  /** The newest value of `Corrections` that the release has. */
+  readonly corrections?: Corrections;
+  /** Whether the fault also covers the files that this release writes into a bucket. */
+  readonly withBucket?: boolean;
+  /** The `PlatformDefaults` with which the server runs before and after the update. */
+  readonly defaults?: PlatformDefaultsOptions;
+  /** Whether the program calls `restrictNetwork()`. */
+  readonly restrictsNetwork?: boolean;
+  /** Whether the program states a fact about the server's image. */
+  readonly statesFacts?: boolean;
+  /** Whether the program calls `addPodFile()`, and the server is later scaled to zero and back. */
+  readonly hasPodFile?: boolean;
+  /** Whether the program calls `addJob()`. */
+  readonly hasJob?: boolean;
+  /** Whether the program writes the result of `otherPeers()` into a file of each pod. */
+  readonly hasPeersFile?: boolean;
+  /** Whether the program also has a workload with `runAs: 0` and an accepted hazard. */
+  readonly hasRootWorkload?: boolean;
+  /** Whether the program also has a workload with `PodDefaults.baseline()` and `deletionProtection`. */
+  readonly hasProtectedWorkload?: boolean;
+}
+
+const TEAM = { 'example.com/team': 'shop' };
+/** These defaults change the pods in which the current scripts must work. */
+const DEFAULTS: PlatformDefaultsOptions = { labels: TEAM, podLabels: TEAM, readOnlyRootFilesystem: true };
+
+const POD_FILE = { path: '/etc/member.conf', template: 'pod={name}\n' };
+const PEERS_FILE = '/etc/other-peers';
+const JOB_COMMAND = ['sh', '-c', 'true'];
+
+/** The releases with the server classes, oldest first. */
+const RELEASES: readonly Release[] = [
+  { version: '0.3.0' },
+  { version: '0.4.0', corrections: Corrections.V1 },
+  { version: '0.5.0', corrections: Corrections.V2, withBucket: true },
+  { version: '0.6.0', corrections: Corrections.V2, withBucket: true, defaults: DEFAULTS },
+  { version: '0.7.0', corrections: Corrections.V2, withBucket: true, restrictsNetwork: true, statesFacts: true },
+  { version: '0.8.0', corrections: Corrections.V2, withBucket: true, hasPodFile: true },
+  { version: '0.9.0', corrections: Corrections.V2, withBucket: true, hasJob: true },
+  { version: '0.10.0', corrections: Corrections.V2, withBucket: true, hasPeersFile: true },
+  { version: '0.11.0', corrections: Corrections.V2, withBucket: true, hasRootWorkload: true },
+  { version: '0.12.0', corrections: Corrections.V2, withBucket: true, hasProtectedWorkload: true },
+  { version: '0.13.0', corrections: Corrections.V2, withBucket: true },
+];
+
+export const fromRelease: Fault = {
+  name: 'from-release',
+  title: `a server of each release since ${RELEASES[0].version} gets the current scripts and then the newest \`corrections\`, and its backups are restored`,
+  fresh: true,
+  replacesServer: true,
+  images: ({ hasBackups }) => (hasBackups ? s3Images() : []),
+  run: async (trial) => {
+    for (const release of releasesOf(trial.driver)) {
+      trial.context.step(`from ${release.version}`);
+      trial.defaults = release.defaults;
+      trial.restrictsNetwork = release.restrictsNetwork ?? false;
+      trial.imageFacts = release.statesFacts ? factsAbout(trial) : undefined;
+      trial.podFile = release.hasPodFile ? POD_FILE : undefined;
+      trial.peersFile = release.hasPeersFile ? PEERS_FILE : undefined;
+      trial.job = release.hasJob ? { command: trial.driver.jobCommand ?? JOB_COMMAND } : undefined;
+      try {
+        if (release.hasRootWorkload) await updateRootWorkload(trial.context, releasedLibrary(release.version));
+        if (release.hasProtectedWorkload) {
+          await updateProtectedWorkload(trial.context, releasedLibrary(release.version));
+        }
+        if (release.withBucket && trial.driver.hasBackups) await updateWithBucket(trial, release);
+        else await update(trial, release);
+      } finally {
+        trial.defaults = undefined;
+        trial.restrictsNetwork = false;
+        trial.imageFacts = undefined;
+        trial.podFile = undefined;
+        trial.peersFile = undefined;
+        trial.job = undefined;
+      }
+    }
+  },
+};
+
+/** The releases that have the server's class. `E2E_RELEASE` selects one of them. */
+function releasesOf({ firstRelease = RELEASES[0].version }: Driver): readonly Release[] {
+  const releases = RELEASES.slice(RELEASES.findIndex(({ version }) => version === firstRelease));
+  const wanted = process.env.E2E_RELEASE;
+  if (!wanted) return releases;
+  ok(!process.argv.includes('--record'), 'a recorded run must cover every release: unset E2E_RELEASE');
+  const selected = releases.filter(({ version }) => version === wanted);
+  ok(selected.length > 0, `E2E_RELEASE is ${wanted}, but no such release has this server`);
+  return selected;
+}
+
+/** States the user that the class runs its image with. */
+function factsAbout(trial: Trial): Record<string, ImageFacts> {
+  const set: any = trial.render().objects.find(({ kind }) => kind === 'StatefulSet');
+  const { containers, securityContext } = set.spec.template.spec;
+  return { [containers[0].image]: { runAs: securityContext.runAsUser } };
+}
+
+/** The options of the usual backups on a PVC, with these in addition. */
+export function backupWith({ driver }: Trial, options: Partial<BackupOptions>): BackupOptions {
+  return { ...usualProps(driver).backup!, ...options };
+}
+
+async function startReleased(trial: Trial, { version, corrections }: Release, backup?: BackupOptions): Promise<void> {
+  trial.library = releasedLibrary(version);
+  await trial.create({ corrections, backup });
+  await trial.verify();
+  await trial.driver.whenFormed?.(trial);
+}
+
+/** Updates the library under a running server, and then restores the backup that the release has left on the PVC. */
+async function update(trial: Trial, release: Release, backup = usualProps(trial.driver).backup): Promise<void> {
+  const { driver, library } = trial;
+  const usual = usualProps(driver);
+  await startReleased(trial, release, backup);
+  const saved = Date.now();
+  if (driver.hasBackups) await trial.runPage('backup');
+
+  const podIds = async () => (await trial.set.pods()).map(({ uid }) => uid);
+  const released = await podIds();
+  const releasedJob = release.hasJob && (await completedJob(trial));
+  trial.library = library;
+  await trial.apply();
+  await trial.verify();
+  deepStrictEqual(await podIds(), released, 'the update of the library has replaced pods');
+  if (releasedJob) {
+    strictEqual(await completedJob(trial), releasedJob, 'the update of the library has run the Job again');
+  }
+  // The restart runs the current scripts in the released pod template, beside members that still run the old scripts.
+  await restart(trial.context, trial.set, `${Date.now()}`);
+  await trial.verify();
+  if (release.hasPeersFile) await expectOtherPeers(trial);
+  if (release.hasPodFile) await scaleToZeroAndBack(trial);
+  await trial.apply({ corrections: usual.corrections });
+  await trial.verify();
+  if (!driver.hasBackups) return;
+
+  await trial.destroy();
+  trial.writer.forgetSince(saved);
+  await trial.apply({ backup: usual.backup, restoreFrom: RestoreSource.fromClaim(`${driver.name}-backup`) });
+  await trial.verify();
+  await trial.apply({ restoreFrom: undefined });
+  await trial.verify();
+}
+
+/** Waits until the only Job of `addJob()` has completed, and returns its UID. */
+async function completedJob(trial: Trial): Promise<string> {
+  const { client } = trial.context;
+  const selector = encodeURIComponent(`${JOB_OF_LABEL}=${trial.driver.name}`);
+  const jobs = async () => (await client.get(`${trial.context.path('batch/v1/jobs')}?labelSelector=${selector}`)).items;
+  await trial.until('the Job to complete', async () => {
+    const found = await jobs();
+    return found.length === 1 && found[0].status.succeeded > 0;
+  });
+  return (await jobs())[0].metadata.uid;
+}
+
+async function expectOtherPeers({ context, set }: Trial): Promise<void> {
+  const names = (await set.pods()).map(({ name }) => name).sort();
+  for (const name of names) {
+    const others = names.filter((other) => other !== name);
+    const line = await context.exec(name, ['sh', '-c', `read -r line < ${PEERS_FILE}; echo "$line"`]);
+    strictEqual(line, `peers=${others.join(',')}\n`);
+  }
+}
+
+/** Each new pod must find its data, and its own file. */
+async function scaleToZeroAndBack(trial: Trial): Promise<void> {
+  const { context, set } = trial;
+  const { length } = await set.whenComplete();
+  await set.scale(0);
+  await trial.until('all pods to be gone', async () => (await set.pods()).length === 0);
+  await set.scale(length);
+  await trial.verify();
+  for (const { name } of await set.pods()) {
+    strictEqual(
+      await context.exec(name, ['sh', '-c', `read -r line < ${POD_FILE.path}; echo "$line"`]),
+      `pod=${name}\n`,
+    );
+  }
+}
+
+async function updateWithBucket(trial: Trial, release: Release): Promise<void> {
+  const s3 = await S3Server.start(await otherNamespace(trial.context, 's3'));
+  await s3.giveKeys(trial.context);
+  trial.context.step(`from the files of ${release.version} in a bucket`);
+  await (trial.driver.restoresItself ? followReleasedNotes : restoreReleasedBackup)(trial, release, s3);
+  // A bucket adds a container to the pods of a server that restores itself. The prefix makes this a new server.
+  trial.context.step(`from a running server of ${release.version}`);
+  await update(trial, release, backupWith(trial, { bucket: s3.bucket({ prefix: 'running' }) }));
+}
+
+/** Makes a backup, and returns its name in the bucket. */
+export async function backUp({ context, driver }: Trial): Promise<string> {
+  return /^Uploaded .*\/(\S+)\.$/m.exec(await passCronJob(context, `${driver.name}-backup`))![1];
+}
+
+async function restoreReleasedBackup(trial: Trial, release: Release, s3: S3Server): Promise<void> {
+  const { library } = trial;
+  await startReleased(trial, release, backupWith(trial, { bucket: s3.bucket() }));
+  const saved = Date.now();
+  await backUp(trial);
+
+  await trial.destroy();
+  trial.writer.forgetSince(saved);
+  trial.library = library;
+  await trial.apply({ restoreFrom: RestoreSource.fromBucket(s3.bucket()) });
+  await trial.verify();
+  await trial.apply({ restoreFrom: undefined });
+}
+
+/**
+ * The release makes two backups and goes back to the first, which it notes in the bucket. The current scripts get
+ * nothing but those files.
+ */
+async function followReleasedNotes(trial: Trial, release: Release, s3: S3Server): Promise<void> {
+  const { context, driver, library, writer } = trial;
+  const backup = (whenEmpty: WhenEmpty) => backupWith(trial, { bucket: s3.bucket(), keep: 7, whenEmpty });
+  const loseVolumes = async (saved: number, whenEmpty: WhenEmpty) => {
+    await trial.destroy();
+    writer.forgetSince(saved);
+    if (trial.library !== library) {
+      // Up to 0.7.0, the ConfigMaps follow the StatefulSet, so a new pod could read the old choice (see slow-apply.ts).
+      const { objects } = trial.render({ backup: backup(whenEmpty) });
+      await context.client.apply(objects.filter(({ kind }) => kind === 'ConfigMap'));
+    }
+    await trial.apply({ backup: backup(whenEmpty) });
+    await trial.verify();
+  };
+
+  const released = releasedLibrary(release.version).WhenEmpty;
+  await startReleased(trial, release, backup(released.restoreNewest()));
+  const savedFirst = Date.now();
+  const file = await backUp(trial);
+  await trial.verify();
+  const onlyInSecond = trial.expected().pop()!;
+  await backUp(trial);
+  await loseVolumes(savedFirst, released.restoreBackup({ file }));
+  await trial.until('the release to note its choice in the bucket', async () => {
+    const names = await s3.files(`${context.namespace}/${driver.name}`);
+    return names.some((name) => name.startsWith(`${file}.loaded-`)) && names.some((name) => name.endsWith('.used'));
+  });
+
+  context.step('the note about the load leads to the first backup');
+  trial.library = library;
+  await loseVolumes(savedFirst, WhenEmpty.restoreNewest());
+  const restored = await driver.read(trial, trial.podName());
+  ok(!restored.includes(onlyInSecond), 'the server has restored the backup that the user had abandoned');
+
+  context.step('the note about the used choice keeps the first backup from replacing a newer one');
+  const savedThird = Date.now();
+  await backUp(trial);
+  await loseVolumes(savedThird, WhenEmpty.restoreBackup({ file }));
+}

@@ -1,0 +1,191 @@
+import { DRIVERS } from './drivers';
+import { faultsOf, whySkipped } from './faults';
+import { longestPause } from './pause';
+import { FaultRecord, FaultRecords } from './records';
+import { serverHash } from './server-hash';
+import { Driver, Fault, Trial } from './trial';
+import * as thisCheckout from '../../../../src';
+import { BUSYBOX } from '../../../../src/servers/private/containers';
+import { busybox } from '../../../harness/images/library';
+import { Ended } from '../../../harness/process/wait';
+import { writeFaultsPage } from '../../../harness/tables/faults-table';
+import { Context } from '../../runner/context';
+import { nodeNames, uncordon } from '../../support/nodes';
+import { Scenario } from '../../runner/scenario';
+
+export interface SuiteOptions {
+  /** Ids of drivers, with commas between them, or `all`. */
+  readonly servers?: string;
+  /** Names of faults, with commas between them; all when absent. */
+  readonly faults?: string;
+  /** Whether each result is written into docs/measured/servers and docs/measured/faults.md. */
+  readonly record?: boolean;
+  /** Whether to leave out the faults whose record is up to date and has the expected result. */
+  readonly resume?: boolean;
+  /** The only group of nodes that is used, so that several runs can share a cluster. */
+  readonly group?: number;
+}
+
+/** One scenario for each chosen server. The faults share one StatefulSet, because starting a server takes longest. */
+export function faultScenarios(options: SuiteOptions): Scenario[] {
+  const drivers = options.servers === 'all' ? DRIVERS : named(DRIVERS, ({ id }) => id, options.servers);
+  const offered = new Set(drivers.flatMap((driver) => faultsOf(driver)).map(({ name }) => name));
+  const names = options.faults === undefined ? undefined : named([...offered], String, options.faults);
+  if (!options.resume) return drivers.map((driver) => faultScenario(driver, names, options));
+  const scenarios = drivers.flatMap((driver) => {
+    const left = faultsLeft(driver, new FaultRecords().of(driver.id), names);
+    return left.length === 0 ? [] : [faultScenario(driver, left, options)];
+  });
+  if (scenarios.length === 0) throw new Error('no fault is left to run; leave out --resume to repeat recorded ones');
+  return scenarios;
+}
+
+/** The names of the chosen faults whose record is missing, out of date or not the expected result, in order. */
+export function faultsLeft(
+  driver: Driver,
+  records: Readonly<Record<string, Pick<FaultRecord, 'passed' | 'note' | 'hash'>>>,
+  names?: readonly string[],
+): string[] {
+  const hash = serverHash(driver);
+  const isDone = (name: string) => {
+    if (records[name]?.hash !== hash) return false;
+    const { passed, note } = records[name];
+    // A control must lose writes, and a failed run has a note only if it has lost some.
+    return driver.losesWritesIn?.includes(name) ? !passed && note !== undefined : passed;
+  };
+  return applicableFaults(driver, names)
+    .map(({ name }) => name)
+    .filter((name) => !isDone(name));
+}
+
+/** @param names the faults to run, in order; all faults if undefined */
+export function faultScenario(driver: Driver, names?: readonly string[], options: SuiteOptions = {}): Scenario {
+  const faults = applicableFaults(driver, names);
+  if (faults.length === 0) throw new Error(`none of these faults applies to ${driver.id}`);
+  return {
+    name: `faults-${driver.id}`,
+    namespace: options.group === undefined ? undefined : `faults-${driver.id}-${options.group}`,
+    description: `${driver.title} keeps its confirmed writes through ${faults.map(({ name }) => name).join(', ')}`,
+    images: () => [
+      ...driver.images(),
+      ...faults.flatMap((fault) => fault.images?.(driver) ?? []),
+      { ...busybox(), name: BUSYBOX },
+    ],
+    packages: driver.packages,
+    ours: true,
+    run: (context) => runFaults(context, driver, faults, options.record ?? false),
+  };
+}
+
+function applicableFaults(driver: Driver, names?: readonly string[]): readonly Fault[] {
+  return chosenFaults(driver, names).filter((fault) => whySkipped(driver, fault) === undefined);
+}
+
+/** Ignores the names of faults that this driver lacks, because they can belong to another of the chosen servers. */
+function chosenFaults(driver: Driver, names?: readonly string[]): readonly Fault[] {
+  if (names !== undefined) return names.flatMap((name) => faultsOf(driver).filter((fault) => fault.name === name));
+  if (!driver.control) return faultsOf(driver);
+  // A control has neither TLS nor backups, so most of the common faults mean nothing for it.
+  const { losesWritesIn = [], faults: own = [] } = driver;
+  return faultsOf(driver).filter((fault) => losesWritesIn.includes(fault.name) || own.includes(fault));
+}
+
+function named<T>(all: readonly T[], nameOf: (item: T) => string, names?: string): readonly T[] {
+  return (
+    names?.split(',').map((name) => {
+      const found = all.find((item) => nameOf(item) === name);
+      if (!found) throw new Error(`there is no "${name}"; choose from ${all.map(nameOf).join(', ')}`);
+      return found;
+    }) ?? all
+  );
+}
+
+/** After a fault fails, the remaining faults continue with a new server, so that one run shows all failures. */
+async function runFaults(
+  context: Context,
+  driver: Driver,
+  faults: readonly Fault[],
+  recording: boolean,
+): Promise<void> {
+  // The library reads each script once, so the pods get the scripts of this moment even if a file is edited during the run.
+  const hash = serverHash(driver);
+  const nodes = await nodeNames(context);
+  const trial = new Trial(context, driver, nodes[0]);
+  const { gitVersion: kubernetes } = await context.client.get('/version');
+  const failures = new Map<string, string>();
+  let [version, isReusable] = ['', false];
+  for (const fault of faults) {
+    if (!isReusable && !fault.fresh) {
+      await trial.create();
+      await trial.verify();
+      await driver.whenFormed?.(trial);
+      version ||= await driver.version(trial);
+    }
+    const start = new Date();
+    const finish = async (passed: boolean, note?: string) => {
+      const [seconds, writes] = [Math.round((Date.now() - start.getTime()) / 1000), trial.writer.confirmed.size];
+      const hasPause = passed && !fault.replacesServer;
+      const pause = hasPause ? longestPause(trial.writer.times, start.getTime(), trial.releases) : undefined;
+      context.step(
+        `${fault.name}: ${passed ? 'passed' : 'failed'} after ${seconds} s, with ${writes} confirmed writes${pause === undefined ? '' : ` and a pause of ${pause} s`}`,
+      );
+      // A fault that creates its own server may leave one with other props, such as a server without TLS.
+      isReusable = passed && !fault.fresh;
+      if (!recording) return;
+      const date = start.toISOString().slice(0, 10);
+      const result = { passed, note, writes, seconds, pause, version, kubernetes, date, hash };
+      await new FaultRecords().add(driver.id, fault.name, result, writeFaultsPage);
+    };
+    const expectsLoss = driver.losesWritesIn?.includes(fault.name) ?? false;
+    trial.notes.clear();
+    context.step(`${fault.name}: ${fault.title}`);
+    try {
+      await fault.run(trial);
+      await trial.verify();
+      version ||= await driver.version(trial);
+    } catch (error) {
+      if (error instanceof Ended) throw error;
+      const { message } = error as Error;
+      const loss = /lacks \d+ of \d+ confirmed writes/.exec(message)?.[0];
+      await finish(false, loss);
+      if (expectsLoss && loss !== undefined) {
+        context.step(`${fault.name}: a member ${loss}, as expected of this control`);
+      } else {
+        context.step(`${message}\n${await evidence(trial)}`);
+        failures.set(fault.name, message);
+      }
+      trial.driver = driver;
+      trial.library = thisCheckout;
+      for (const node of nodes) await uncordon(context, node);
+      continue;
+    }
+    await finish(true, [...trial.notes].join('; ') || undefined);
+    if (expectsLoss) {
+      failures.set(fault.name, 'this control should have lost writes, so the suite may no longer notice a loss');
+    }
+  }
+  if (failures.size > 0) throw new Error(describeFailures(driver, failures));
+}
+
+/** Repeats the reason for each failed fault, because the end of the output may be all that a CI system shows. */
+function describeFailures(driver: Driver, failures: ReadonlyMap<string, string>): string {
+  const reasons = [...failures].map(([fault, reason]) => `${fault}: ${reason}`);
+  const names = [...failures.keys()].join();
+  return [...reasons, `to repeat what has failed: --servers ${driver.id} --faults ${names}`].join('\n');
+}
+
+/** Lists the pods and the last lines of their logs, before the next fault replaces the pods. */
+async function evidence({ context: { kubectl, namespace } }: Trial): Promise<string> {
+  const ask = (...args: string[]) =>
+    kubectl.run([`--namespace=${namespace}`, ...args]).catch((error: Error) => `${error.message}\n`);
+  const logs = await ask(
+    'logs',
+    '--selector=app!=client',
+    '--all-containers',
+    '--prefix',
+    '--timestamps',
+    '--ignore-errors',
+    '--tail=30',
+  );
+  return (await ask('get', 'pods', '--output=wide')) + logs;
+}

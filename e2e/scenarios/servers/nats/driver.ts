@@ -1,0 +1,79 @@
+import { match } from 'assert';
+import { goBinary } from '../../../harness/build/go-binary';
+import { NATS_CLI, NATS_SERVER } from '../../../harness/build/programs';
+import { Image } from '../../../harness/images/image';
+import { busybox } from '../../../harness/images/library';
+import { everySecond } from '../faults/driver';
+import type { Driver, Trial } from '../faults/trial';
+
+export const VERSION = '2.14.5';
+export const NATS_BOX = 'natsio/nats-box:0.19.7';
+
+function withShell(name: string, path: string, file: string): Image {
+  const { programs, links } = busybox();
+  return { name, programs: { ...programs, [path]: file }, links, entrypoint: [path] };
+}
+
+/** The published default image has no shell. This one has a shell, so that the test can read its files. */
+const natsImage = (tag: string) => withShell(`nats:${tag}`, '/usr/local/bin/nats-server', goBinary(NATS_SERVER));
+
+/** The published image sets this variable. Without it, the CLI does not start as a user that has no name. */
+const boxImage = () => ({
+  ...withShell(NATS_BOX, '/usr/local/bin/nats', goBinary(NATS_CLI)),
+  variables: { XDG_CONFIG_HOME: '/nsc/.config' },
+});
+
+/** What the monitoring port of a member answers. */
+export async function monitor({ context }: Trial, pod: string, path: string): Promise<any> {
+  return JSON.parse(await context.exec(pod, ['wget', '-q', '-O', '-', `http://127.0.0.1:8222/${path}`]));
+}
+
+/** The stream, as one member sees it; undefined if it has no copy. */
+export async function streamOn(trial: Trial, pod: string): Promise<any> {
+  return (await monitor(trial, pod, 'jsz?streams=true')).account_details?.find(({ name }: any) => name === '$G')
+    ?.stream_detail?.[0];
+}
+
+/** Creates the stream that the client writes to. */
+export async function addStream(trial: Trial): Promise<void> {
+  const { context } = trial;
+  await trial.until('all members to be ready', () => trial.isComplete());
+  const add = ['nats', 'stream', 'add', 'numbers', '--subjects=numbers', '--replicas=3', '--defaults'];
+  await context.eventually('the stream to be created', () => context.exec('daemonset/client', add));
+}
+
+/** NATS has no column in the fault table, but its scenario uses the same kind of driver. */
+export const NATS_DRIVER: Driver = {
+  id: 'nats',
+  title: 'NATS',
+  page: 'nats.md',
+  name: 'nats',
+  images: () => [boxImage(), natsImage(`${VERSION}-alpine`), natsImage(VERSION)],
+  writer: everySecond('nats request --raw --timeout=3s numbers "number=$n;" | grep \'"seq": *[1-9]\''),
+  tls: { ports: [6222] },
+  metrics: [],
+  halfWay: /JetStream cluster bootstrapping/,
+  declare: (chart, name, { replicas, storage, credentials, tls, corrections }, library) =>
+    new library.Nats(chart, name, { version: VERSION, replicas, storage, credentials, tls, corrections }),
+  // A consumer reads from the leader; the files show each member's own copy.
+  read: async ({ context }, pod) =>
+    (await context.exec(pod, ['sh', '-c', 'cat /data/jetstream/?G/streams/numbers/msgs/*.blk'])).match(
+      /(?<=number=)\d+(?=;)/g,
+    ) ?? [],
+  version: async (trial) => (await monitor(trial, trial.podName(), 'varz')).version,
+  refusesStrangers: async (trial) => {
+    match(await trial.inClient('NATS_PASSWORD=wrong nats rtt 2>&1 || true'), /Authorization Violation/);
+    const { tls_required: tls, cluster } = await monitor(trial, trial.podName(), 'varz');
+    match(`${tls} ${cluster.tls_verify}`, /^true true$/);
+  },
+  writeMuch: (trial) =>
+    trial.inClient('head -c 500000 /dev/zero | timeout 15 nats publish --force-stdin --count=4 numbers'),
+  discardLog: async () => undefined,
+  leader: (trial) =>
+    trial
+      .until(
+        'the stream to have a leader',
+        async () => /^nats-(\d+)$/.exec((await streamOn(trial, trial.podName()))?.cluster?.leader)?.[1],
+      )
+      .then(Number),
+};

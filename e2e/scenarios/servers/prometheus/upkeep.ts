@@ -1,0 +1,83 @@
+import { deepStrictEqual, match } from 'assert';
+import { join } from 'path';
+import { Duration, Size } from 'cdk8s';
+import { ask, prometheusImage, query } from './prometheus';
+import { Corrections, Prometheus, Software, StatefulWorkload } from '../../../../src';
+import { signalContainersOf } from '../../../harness/cluster/node/ctr';
+import { Context } from '../../runner/context';
+import { startRendered } from '../../support/example';
+import { nodeFolder } from '../../runner/our-cluster';
+import { Scenario } from '../../runner/scenario';
+import { PageSteps } from '../faults/page-steps';
+
+const PODS = ['prometheus-0', 'prometheus-1'];
+const PROPS = {
+  version: '3.13.2',
+  corrections: Corrections.V1,
+  replicas: 2,
+  storage: Size.gibibytes(20),
+  retention: Duration.days(30),
+  settings: { 'web.enable-admin-api': 'true' },
+};
+
+export const prometheusUpkeep: Scenario = {
+  name: 'prometheus-upkeep',
+  description:
+    'Prometheus keeps its samples when it moves from the software prop to the class and when all replicas are killed, and a replica with a new disk gets them from a snapshot',
+  system: 'Prometheus',
+  images: () => [prometheusImage(`quay.io/prometheus/prometheus:v${PROPS.version}`)],
+  ours: true,
+  slow: true,
+  run: async (context) => {
+    const page = new PageSteps(context, 'prometheus.md');
+    const set = await startRendered(
+      context,
+      context.synth(
+        (chart) => new StatefulWorkload(chart, 'prometheus', { software: Software.PROMETHEUS, replicas: 2 }),
+      ),
+    );
+    for (const pod of PODS) {
+      await context.until(`a sample of ${pod}`, 180, async () => (await query(context, pod, 'up')).length === 1, 2000);
+    }
+    const [
+      {
+        value: [time],
+      },
+    ] = await query(context, PODS[0], 'up');
+    const whenKept = (pod: string) =>
+      context.eventually(`${pod} to have the first sample`, async () =>
+        deepStrictEqual(await valuesAt(context, pod, time), ['1']),
+      );
+
+    await page.migrate(
+      set,
+      context.synth((chart) => new Prometheus(chart, 'prometheus', PROPS)),
+    );
+    for (const pod of PODS) await whenKept(pod);
+    match((await ask(context, PODS[0], 'status/runtimeinfo')).storageRetention, /^30d or 16GiB$/);
+
+    const killed = await set.pods();
+    await Promise.all(
+      killed.map(({ node, uid }) => signalContainersOf(join(nodeFolder(node), 'containerd.sock'), uid, 'SIGKILL')),
+    );
+    await context.until(
+      'both to restart',
+      240,
+      async () => (await set.pods()).every(({ restarts, ready }, at) => ready && restarts > killed[at].restarts),
+      1000,
+    );
+    for (const pod of PODS) await whenKept(pod);
+
+    await context.client.delete(context.path(`persistentvolumeclaims/data-${PODS[1]}`));
+    await set.remove(killed[1]);
+    await set.whenReplaced(killed[1], 240);
+    deepStrictEqual(await valuesAt(context, PODS[1], time), []);
+    await page.run('backup');
+    await page.run('restore');
+    await whenKept(PODS[1]);
+  },
+};
+
+async function valuesAt(context: Context, pod: string, time: number): Promise<string[]> {
+  return (await query(context, pod, 'up', time)).map(({ value }) => value[1]);
+}

@@ -1,0 +1,35 @@
+import { ok, strictEqual } from 'assert';
+import { writeFileSync } from 'fs';
+import { stringify } from 'yaml';
+import { Context, Rendered } from '../runner/context';
+import { compare } from '../../../src/diff/pipeline/compare';
+import { DEFAULT_TARGET } from '../../../src/rules/runner/target';
+import { PrivateFolder } from '../../harness/process/private-folder';
+
+/** Runs the manual steps that `diff` prints for a change of the manifests, and asserts the check of each step. */
+export async function followProcedure(context: Context, old: Rendered<unknown>, now: Rendered<unknown>): Promise<void> {
+  const [procedure] = compare(old.objects, now.objects, {
+    minor: DEFAULT_TARGET.minor,
+    fileOf: () => 'new.yaml',
+  }).procedures;
+  ok(procedure, 'diff prints no procedure');
+  const folder = new PrivateFolder();
+  const lastLineOf = async (line: string) =>
+    (await context.kubectl.shell(line, folder.path, 900)).trim().split('\n').pop();
+  try {
+    writeFileSync(
+      folder.file('new.yaml'),
+      now.objects.map((object) => stringify(object, { version: '1.1' })).join('---\n'),
+    );
+    for (const { what, command, prints } of procedure.before) {
+      if (command && prints) await context.eventually(what, async () => strictEqual(await lastLineOf(command), prints));
+    }
+    for (const { what, command, check, prints } of procedure.steps) {
+      context.step(what);
+      await lastLineOf(command);
+      strictEqual(await lastLineOf(check), prints, what);
+    }
+  } finally {
+    folder.remove();
+  }
+}

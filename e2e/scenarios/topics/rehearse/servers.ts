@@ -1,0 +1,195 @@
+// Tries the command `rehearse` with real servers.
+import { deepStrictEqual, match, strictEqual } from 'assert';
+import { readFileSync } from 'fs';
+import { resolve } from 'path';
+import { Chart, Size } from 'cdk8s';
+import { consulImage, nomadImage, seaweedImage } from './images';
+import { ALL_PASSED, Stage, resultsOf } from './stage';
+import { Corrections, Credentials, Postgres, RestoreSource } from '../../../../src';
+import { REHEARSE_SCRIPT } from '../../../../src/cli/templates/workload';
+import { BUSYBOX } from '../../../../src/servers/private/containers';
+import { goBinary } from '../../../harness/build/go-binary';
+import { KUBE_ROUTER } from '../../../harness/build/programs';
+import { readmeProgram } from '../../../harness/build/readme-program';
+import { PLACES } from '../../../harness/corpus/places';
+import { busybox, staticBusybox } from '../../../harness/images/library';
+import { ENFORCER_PACKAGES, Enforcer } from '../../../servers/network-policies/enforcer';
+import { Context } from '../../runner/context';
+import { CURL_PACKAGES, curlImage } from '../../support/curl';
+import { ourCluster } from '../../runner/our-cluster';
+import { MAJOR_VERSIONS, POSTGRES_PACKAGES, serverImage as postgresImage } from '../../servers/postgres/images';
+import { PACKAGES as ALERTMANAGER_PACKAGES, alertmanagerImage } from '../../core/readme-app';
+import { Scenario } from '../../runner/scenario';
+
+const CORPUS = 'core-5';
+const GUIDE = resolve(__dirname, '../../../../docs/guides/rehearsing.md');
+
+const rehearseReadme: Scenario = {
+  name: 'rehearse-readme',
+  description: 'The script `rehearse` of the app of `init workload` passes in less than three minutes',
+  system: 'Alertmanager',
+  images: () => [alertmanagerImage()],
+  packages: ALERTMANAGER_PACKAGES,
+  slow: true,
+  run: async (context) => {
+    const stage = await Stage.of(context);
+    stage.synthProgram('dist/my-app.k8s.yaml', readmeProgram());
+    const start = performance.now();
+    const report = await stage.report(0, [], REHEARSE_SCRIPT);
+    deepStrictEqual(resultsOf(report), ALL_PASSED);
+    deepStrictEqual([report.notChecked, report.steps.at(-1)!.words], [[], 4]);
+    context.measure('the rehearsal with its clean-up', (performance.now() - start) / 1000, 180);
+  },
+};
+
+/** The shell block that follows `<!-- run: name -->` in the guide. */
+function guideBlock(name: string): string {
+  return new RegExp(`<!-- run: ${name} -->\\s*\`{3}sh\\n([^]*?)\\n\`{3}`).exec(readFileSync(GUIDE, 'utf8'))![1];
+}
+
+/** Debian's newer 17 gives columns an option that Postgres 18.6 does not know, so its data cannot be copied there. */
+const OLD_POSTGRES = '17.9';
+const NEW_POSTGRES = MAJOR_VERSIONS[18];
+
+const rehearsePostgres: Scenario = {
+  name: 'rehearse-postgres',
+  description:
+    "With the guide's commands, `rehearse` fails a new major version on the old volume, and passes an upgrade that copies the data",
+  system: 'Postgres',
+  images: () => [postgresImage(OLD_POSTGRES), postgresImage(NEW_POSTGRES), { ...busybox(), name: BUSYBOX }],
+  packages: POSTGRES_PACKAGES,
+  slow: true,
+  run: async (context) => {
+    const stage = await Stage.of(context);
+    const credentials = Credentials.fromSecretName('postgres-password');
+    const common = { corrections: Corrections.V2, replicas: 1, storage: Size.gibibytes(1), credentials };
+    const postgres = (chart: Chart, version: string) =>
+      new Postgres(chart, 'postgres', { ...common, version }).addDatabase('shop', {
+        credentials,
+      });
+    await context.kubectl.shell(guideBlock('secret'), stage.path, 60);
+    stage.synth('old/app.yaml', (chart) => postgres(chart, OLD_POSTGRES));
+    // The scenario's own --context comes later on the line, and replaces that of the guide.
+    const upgrade = guideBlock('postgres').replace('rehearse dist/', 'rehearse old/ dist/');
+
+    stage.synth('dist/app.yaml', (chart) => postgres(chart, NEW_POSTGRES));
+    const inPlace = await stage.report(1, [], upgrade);
+    deepStrictEqual(resultsOf(inPlace), [...ALL_PASSED, 'update failed', 'stop-after-update not-run']);
+
+    stage.synth('dist/app.yaml', (chart) => {
+      const restoreFrom = RestoreSource.fromServer({
+        host: postgres(chart, OLD_POSTGRES).endpoint.hostname,
+        credentials,
+      });
+      new Postgres(chart, 'postgres-18', { ...common, version: NEW_POSTGRES, restoreFrom });
+    });
+    const copied = await stage.report(0, [], upgrade);
+    deepStrictEqual(resultsOf(copied), [...ALL_PASSED, 'update passed', 'stop-after-update passed']);
+    deepStrictEqual([copied.notChecked, copied.steps.at(-1)!.words], [[], 6]);
+  },
+};
+
+/** Synthesizes the first or the final version of a program that was written from the manual alone. */
+function fieldProgram(stage: Stage, version: 'first' | 'final', server: string): string {
+  const program = readFileSync(PLACES.corpusPath(CORPUS, version, `${server}.ts`), 'utf8')
+    .replace(`namespace: '${server}'`, "namespace: 'prod'")
+    .replace(/export class \w+/, 'export class MyChart');
+  return stage.synthProgram(`${version}.yaml`, program);
+}
+
+async function passesEveryRound(context: Context, stage: Stage, args: readonly string[]): Promise<void> {
+  for (let round = 0; round < context.rounds; round++) {
+    deepStrictEqual(resultsOf(await stage.report(0, args)), ALL_PASSED);
+  }
+}
+
+const NOMAD_TOKEN = '5d0c9a3e-7b1f-4e62-9a44-0c8f1d2b6e77';
+
+const rehearseNomad: Scenario = {
+  name: 'rehearse-nomad',
+  description:
+    '`rehearse` fails a Nomad that stores the IP addresses of its pods at a restart, and passes one with peer Services',
+  system: 'Nomad',
+  images: () => [nomadImage(), staticBusybox()],
+  corpus: CORPUS,
+  slow: true,
+  run: async (context) => {
+    const stage = await Stage.of(context);
+    const secret = {
+      apiVersion: 'v1',
+      kind: 'Secret',
+      metadata: { name: 'nomad-token' },
+      stringData: { token: NOMAD_TOKEN },
+    };
+    const wget = `wget -qO- --header 'X-Nomad-Token: ${NOMAD_TOKEN}'`;
+    const args = [
+      `--with=${stage.write('token.json', JSON.stringify(secret))}`,
+      `--write=${wget} --post-data '{"Items":{"v":"1"}}' http://127.0.0.1:4646/v1/var/$WORD`,
+      `--read=${wget} http://127.0.0.1:4646/v1/vars`,
+    ];
+    const { failure } = await stage.report(1, [fieldProgram(stage, 'first', 'nomad'), ...args, '--timeout=240']);
+    match(failure!.step, /^(delete-first-pod|rolling-restart|stop-and-start)$/);
+    await passesEveryRound(context, stage, [fieldProgram(stage, 'final', 'nomad'), ...args]);
+  },
+};
+
+const rehearseConsul: Scenario = {
+  name: 'rehearse-consul',
+  description:
+    '`rehearse` fails a Consul that cannot start, and passes a corrected one behind its enforced NetworkPolicy',
+  system: 'Consul',
+  images: () => [consulImage()],
+  packages: ENFORCER_PACKAGES,
+  prepare: () => goBinary(KUBE_ROUTER),
+  corpus: CORPUS,
+  ours: true,
+  slow: true,
+  run: async (context) => {
+    const stage = await Stage.of(context);
+    const enforcer = new Enforcer({ kubeconfig: ourCluster()!.kubeconfig, namespace: stage.namespace });
+    context.atEnd(() => enforcer.stop());
+    await enforcer.whenEnforcing();
+    const args = ['--write=consul kv put $WORD 1', "--read=wget -qO- 'http://127.0.0.1:8500/v1/kv/?keys&consistent'"];
+    const { failure } = await stage.report(1, [fieldProgram(stage, 'first', 'consul'), ...args]);
+    deepStrictEqual([failure!.step, failure!.timedOut], ['start', false]);
+    match(failure!.excerpts.flatMap(({ lines }) => lines).join(), /No private IPv4 address found/);
+    await passesEveryRound(context, stage, [fieldProgram(stage, 'final', 'consul'), ...args]);
+    enforcer.check();
+  },
+};
+
+const rehearseSeaweed: Scenario = {
+  name: 'rehearse-seaweedfs',
+  description:
+    'With its commands in an ephemeral container, `rehearse` fails a SeaweedFS that is ready but accepts no write, and passes a corrected one',
+  system: 'SeaweedFS',
+  images: () => [seaweedImage(), curlImage()],
+  packages: CURL_PACKAGES,
+  corpus: CORPUS,
+  slow: true,
+  run: async (context) => {
+    const stage = await Stage.of(context);
+    const [curl, filer] = ['curl -fsS --max-time 20', 'http://127.0.0.1:8888'];
+    const files = `${curl} -H 'Accept: application/json' ${filer}/important/ | grep -o '/important/[a-z][a-z]*'`;
+    const args = [
+      `--image=${curlImage().name}`,
+      // A file of this size is stored in a volume, and not with its name.
+      `--write=yes $WORD | head -n 4000 | ${curl} -X PUT --data-binary @- ${filer}/important/$WORD`,
+      `--read=for file in $(${files}); do ${curl} ${filer}$file | tail -n 1; done`,
+    ];
+    const { failure } = await stage.report(1, [fieldProgram(stage, 'first', 'seaweedfs'), ...args, '--timeout=300']);
+    strictEqual(
+      `${failure!.step}: ${failure!.message}`,
+      'start: fails the command of --write, and so does every other pod',
+    );
+    await passesEveryRound(context, stage, [fieldProgram(stage, 'final', 'seaweedfs'), ...args]);
+  },
+};
+
+export const REHEARSED_SERVERS: readonly Scenario[] = [
+  rehearseReadme,
+  rehearsePostgres,
+  rehearseNomad,
+  rehearseConsul,
+  rehearseSeaweed,
+];
