@@ -67,7 +67,10 @@ function ofMovedServer(pods: SetView, moved: MovedServers): Problem[] {
     .map((each) => ofStaleHost(each, pods));
 }
 
-/** This is reported even if the rendered namespace has such a server, because the pods would connect to it. */
+/**
+ * This is reported even if the rendered namespace has such a server. Our scripts refuse to connect to it, but those of
+ * 0.13.0 do not, and neither do Prometheus, etcdctl or a member with hostNetwork.
+ */
 function ofStaleHost({ literal, host, server, isUsed }: StaleHost, pods: SetView): Problem {
   const who = isUsed ? 'these pods' : 'pods that use this name';
   return {
@@ -78,7 +81,7 @@ function ofStaleHost({ literal, host, server, isUsed }: StaleHost, pods: SetView
     severity: isUsed ? 'error' : 'warning',
     message: explained(
       `${shown(host.name)} was rendered for the namespace ${shown(host.namespace)}, but the server is deployed in ${shown(pods.namespace)}`,
-      `${who} connect to the server in ${shown(host.namespace)}, or fail if there is none`,
+      `${who} do not reach their own server, so they wait, fail, run alone, or connect to the server in ${shown(host.namespace)}`,
     ),
     fix: chartForEachNamespace(pods.namespace),
   };

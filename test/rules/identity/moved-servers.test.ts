@@ -23,11 +23,11 @@ const errorsOf = (objects: any[]) => aboutNamespaces(objects).filter(({ severity
 const kindsWithErrors = (objects: any[]) => [...new Set(errorsOf(objects).map(({ kind }) => kind))].sort();
 
 describe('a server class that is deployed in another namespace than it was rendered for', () => {
-  test('gets an error that says whom its pods connect to', () => {
+  test('gets an error that says what its pods do instead of reaching it', () => {
     expect(errorsOf(moved(renderedServer('Postgres', { replicas: 2 }).objects))[1]).toMatchObject({
       ruleId: 'service-host-namespace',
       message:
-        '"db-primary.prod.svc" was rendered for the namespace "prod", but the server is deployed in "staging"; these pods connect to the server in "prod", or fail if there is none',
+        '"db-primary.prod.svc" was rendered for the namespace "prod", but the server is deployed in "staging"; these pods do not reach their own server, so they wait, fail, run alone, or connect to the server in "prod"',
       fix: FIX,
     });
   });
