@@ -85,6 +85,18 @@ test('before Kubernetes 1.30, a stored pull secret without a name needs a patch,
   expect(verdictOf(compared(pullSecrets(''), pod({}), 'flux', 30))).toBe('');
 });
 
+test.each([[{ name: '' }], [{}], [null]])(
+  'a live pull secret that was written as %j stops only a change',
+  (written) => {
+    const manifest = pod({ imagePullSecrets: [written] });
+    const stored = live(pod({ imagePullSecrets: [{}] }), manifest);
+    expect(verdictOf(compared(stored, manifest, 'kubectl', 28))).toBe('');
+    expect(verdictOf(compared(stored, pod({ imagePullSecrets: [written], hostname: 'a' }), 'kubectl', 28))).toBe(
+      'diff-merge-key',
+    );
+  },
+);
+
 describe('a twin that client-side apply loses', () => {
   test.each<[AppliedBy | undefined, string, string]>([
     [undefined, '', 'review'],

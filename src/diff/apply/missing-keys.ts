@@ -8,6 +8,9 @@ import { type Part, containersOf, fieldOf, podSpecsOf } from './parts';
 import { type Json, isMap, list } from '../../model/values/json';
 import { VALIDATES_TEMPLATES } from '../../rules/pod/template-annotations-valid';
 import type { Topic } from '../engine/change';
+import { isSame } from '../engine/differences';
+import { filledIn } from '../engine/filled-in';
+import { isLive, withKept } from '../engine/kept';
 import type { Pair } from '../engine/pairs';
 
 interface MergedList {
@@ -58,9 +61,15 @@ const WITH_REQUIRED_KEYS: readonly MergedList[] = [
 
 export function faultsOfMissingKeys(pair: Pair, minor: number): ApplyFault[] {
   const storesInvalidPods = pair.next.kind === 'StatefulSet' && minor < VALIDATES_TEMPLATES;
-  return [PULL_SECRETS, ...(storesInvalidPods ? WITH_REQUIRED_KEYS : [])].flatMap((merged) =>
+  const faults = [PULL_SECRETS, ...(storesInvalidPods ? WITH_REQUIRED_KEYS : [])].flatMap((merged) =>
     merged.partsOf(pair).flatMap((owner) => faultOf(fieldOf(owner, merged.field), merged, minor) ?? []),
   );
+  return faults.length > 0 && isAlreadyStored(pair, minor) ? [] : faults;
+}
+
+/** A live object always differs from its manifest in writing. If that is all, there is no change to stop. */
+function isAlreadyStored({ old, next }: Pair, minor: number): boolean {
+  return isLive(old) && isSame(filledIn(old, minor), filledIn(withKept(old, next), minor));
 }
 
 function faultOf(part: Part, merged: MergedList, minor: number): ApplyFault | undefined {
