@@ -14,6 +14,7 @@ function pagesIn(folder: string): string[] {
 /** A pointer only keeps the address of a page that has moved. */
 const isPointer = (page: string): boolean => read(page).startsWith('<!-- pointer -->\n');
 const wordsOf = (page: string): number => read(page).trim().split(/\s+/).length;
+const totalWordsOf = (pages: string[]): number => pages.map(wordsOf).reduce((sum, words) => sum + words);
 
 const GUIDES = pagesIn('guides').filter((page) => !isPointer(page));
 const POINTERS = pagesIn('guides').filter(isPointer);
@@ -24,14 +25,22 @@ describe('the guides', () => {
     expect(GUIDES.length).toBeLessThanOrEqual(31);
   });
 
-  test('have at most 35,200 words', () => {
-    expect(GUIDES.map(wordsOf).reduce((sum, words) => sum + words)).toBeLessThanOrEqual(35_200);
+  test('have at most 35,100 words', () => {
+    expect(totalWordsOf(GUIDES)).toBeLessThanOrEqual(35_100);
   });
 
   test('include no pointer that has more than 100 words', () => {
     expect(POINTERS).toContain('guides/data-hazards.md');
     expect(POINTERS.filter((page) => wordsOf(page) > 100)).toEqual([]);
   });
+});
+
+test('the guides and the reference together have at most 68,300 words', () => {
+  expect(totalWordsOf([...pagesIn('guides'), ...pagesIn('reference')])).toBeLessThanOrEqual(68_300);
+});
+
+test('ARCHITECTURE.md has at most 1,400 words', () => {
+  expect(wordsOf('../ARCHITECTURE.md')).toBeLessThanOrEqual(1_400);
 });
 
 describe('the index of the manual', () => {
