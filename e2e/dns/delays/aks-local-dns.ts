@@ -15,7 +15,7 @@ export const LOCAL_DNS_ADVISED: LocalDnsSettings = { cacheDurationInSeconds: 1, 
 function serverBlock(zone: string, { cacheDurationInSeconds, serveStale }: LocalDnsSettings): string {
   return `${zone}:53 {
     forward . __PILLAR__CLUSTER__DNS__ {
-        force_tcp
+        ${zone === '.' ? 'prefer_udp' : 'force_tcp'}
     }
     cache ${cacheDurationInSeconds} {
         ${serveStale === 'Immediate' ? 'serve_stale 3600s immediate' : ''}

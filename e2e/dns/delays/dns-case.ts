@@ -104,6 +104,11 @@ export const BEHIND_NODE_CACHE = {
 export const BEHIND_LOCAL_DNS = {
   none: { ...BEHIND_NODE_CACHE.none, isStaleLater: true },
   patched: { newName: FIVE_SECONDS, changedAddress: FIVE_SECONDS, others: ALL_KEPT, isStaleLater: true },
-  // The settings apply to the whole cluster domain, whose other names CoreDNS still caches.
-  cured: { newName: ONE_SECOND, changedAddress: ONE_SECOND, others: ALL_KEPT, isStaleLater: false },
+  // The settings apply to the whole cluster domain, so the node keeps its other names for only a second too.
+  cured: {
+    newName: ONE_SECOND,
+    changedAddress: ONE_SECOND,
+    others: { ...ALL_KEPT, otherService: false, otherDenial: false },
+    isStaleLater: false,
+  },
 } as const;
