@@ -117,6 +117,8 @@ function declareApp(chart: cdk8s.Chart, s3: S3Server, provisioner: string, edit:
   const program = appProgram(edit)
     .replace('extends Chart', 'extends Construct')
     .replace("super(scope, id, { namespace: 'prod' })", 'super(scope, id)')
+    // cdk8s-plus always pulls an image, and the test cluster has no registry.
+    .replace(`image: '${SHOP}'`, '$&, imagePullPolicy: kplus.ImagePullPolicy.IF_NOT_PRESENT')
     .replace('ebs.csi.eks.amazonaws.com', provisioner);
   const Bucket = { s3: ({ prefix }: library.S3BucketOptions) => s3.bucket({ prefix }) };
   const names = { ...cdk8s, ...library, Bucket, Construct, kplus, chart };
