@@ -78,7 +78,7 @@ describe('the check command', () => {
 
   test('refers to reference/hazards.md when --explain is given any hazard id from that page', () => {
     const page = readFileSync(join(__dirname, '../../../docs/reference/hazards.md'), 'utf8');
-    const ids = page.match(/^\| `diff-[^|]*/gm)!.flatMap((cell) => cell.match(/diff-[a-z-]+/g)!);
+    const ids = page.match(/^\| `diff-[^|]*|^- `diff-[^:]*/gm)!.flatMap((cell) => cell.match(/diff-[a-z-]+/g)!);
     for (const id of ids) expect(() => explain(id, undefined, jest.fn())).toThrow(/reference\/hazards\.md$/);
   });
 
