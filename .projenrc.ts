@@ -300,7 +300,11 @@ real(
 );
 real('e2e:down', 'e2e/harness/cluster/down.ts', 'End the cluster that e2e:up has started');
 real('e2e:kubectl', 'e2e/harness/cluster/kubectl.ts', 'kubectl in the cluster that e2e:up has started');
-real('test:e2e', 'e2e/scenarios/runner/run.ts', 'Run the scenarios on a whole Kubernetes, or on that of E2E_KUBECONFIG');
+real(
+  'test:e2e',
+  'e2e/scenarios/runner/run.ts',
+  'Run the scenarios on a whole Kubernetes, or on that of E2E_KUBECONFIG',
+);
 real(
   'test:smoke',
   'e2e/servers/smoke/run.ts',

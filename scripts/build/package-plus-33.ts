@@ -7,8 +7,8 @@
 import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { finishPackage } from './chunks';
 import { bundledFolders, ignoreUnusedFiles } from './bundled-dependencies';
+import { finishPackage } from './chunks';
 
 const ROOT = resolve(__dirname, '../..');
 const PACKAGE = 'cdk8s-stateful';

@@ -3,12 +3,12 @@ import type { CheckResult, ForeignRule } from './engine';
 import { publicFindingOfCheck } from './engine/findings/checked-finding';
 import type { ImageFacts } from './image-facts';
 import { checker } from './private/on-demand';
+import { assetsNamed } from '../io/assets';
 import { describeArgument } from '../io/describe-argument';
 import { loadModule } from '../io/module-file';
 import { fileLocator } from '../io/project-path';
 import { isPlatform } from '../model/objects/completion/platform';
 import { Finding } from '../rules/finding';
-import { assetsNamed } from '../io/assets';
 
 /** Properties for `ManifestChecker`. */
 export interface ManifestCheckerProps {

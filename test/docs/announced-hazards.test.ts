@@ -3,7 +3,12 @@ import { readFileSync, readdirSync } from 'fs';
 import { join } from 'path';
 import { App, Chart, Cron, Size, Testing } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
-import { addOldDatabase, declareCode, guideCode, withoutLine } from '../../e2e/scenarios/topics/copying/deployment-apps';
+import {
+  addOldDatabase,
+  declareCode,
+  guideCode,
+  withoutLine,
+} from '../../e2e/scenarios/topics/copying/deployment-apps';
 import {
   Bucket,
   BucketCredentials,

@@ -2,11 +2,11 @@ import { deepStrictEqual, strictEqual } from 'assert';
 import * as kplus from 'cdk8s-plus-28';
 import { Members, StatefulIdentity, StatefulWorkload } from '../../../src';
 import { Context, Rendered } from '../runner/context';
+import { Scenario } from '../runner/scenario';
 import { LiveSet } from '../support/live-set';
 import { isDenied, leadsTo } from '../support/lookup';
 import { memberSet, PORT } from '../support/member-set';
 import { Pod } from '../support/pod';
-import { Scenario } from '../runner/scenario';
 
 /** The seconds for which the pods must make no progress. Three small pods would normally be ready within that time. */
 const STUCK = 10;

@@ -1,8 +1,8 @@
 import { deepStrictEqual, strictEqual } from 'assert';
 import { Disruption } from '../../../src';
+import { Scenario } from '../runner/scenario';
 import { LiveSet } from '../support/live-set';
 import { memberSet } from '../support/member-set';
-import { Scenario } from '../runner/scenario';
 
 export const budget: Scenario = {
   name: 'budget',

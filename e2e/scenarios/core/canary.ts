@@ -1,9 +1,9 @@
 import { deepStrictEqual, strictEqual } from 'assert';
 import { UpdatePolicy } from '../../../src';
+import { Scenario } from '../runner/scenario';
 import { LiveSet } from '../support/live-set';
 import { memberSet } from '../support/member-set';
 import { replacedInOrder } from '../support/pod-history';
-import { Scenario } from '../runner/scenario';
 
 const START = 5;
 

@@ -3,11 +3,11 @@ import { Chart } from 'cdk8s';
 import { CoreDnsPatch, StatefulWorkload } from '../../../src';
 import { Endpoints } from '../../dns/delays/endpoints';
 import { Context, Rendered } from '../runner/context';
+import { Scenario } from '../runner/scenario';
 import { dnsOf, keepAnswers, patchCoreDns } from '../support/core-dns';
 import { LiveSet } from '../support/live-set';
 import { memberSet } from '../support/member-set';
 import { Prober } from '../support/prober';
-import { Scenario } from '../runner/scenario';
 
 /**
  * A delay above this many seconds shows that an answer was cached. It is far above the limit for the patched Corefile,

@@ -1,9 +1,9 @@
 import { strictEqual } from 'assert';
 import { Members } from '../../../src';
+import { Scenario } from '../runner/scenario';
 import { LiveSet } from '../support/live-set';
 import { everyServer, isDenied, leadsTo } from '../support/lookup';
 import { memberSet, PORT } from '../support/member-set';
-import { Scenario } from '../runner/scenario';
 
 /** A script that keeps running but never becomes ready. */
 const NEVER_READY = "trap 'exit 0' TERM; while :; do sleep 1 & wait $!; done";

@@ -1,8 +1,8 @@
 import { strictEqual } from 'assert';
+import { Scenario } from '../runner/scenario';
 import { LiveSet } from '../support/live-set';
 import { addresses, everyServer, leadsTo } from '../support/lookup';
 import { memberSet, PORT } from '../support/member-set';
-import { Scenario } from '../runner/scenario';
 
 export const dnsNames: Scenario = {
   name: 'dns-names',

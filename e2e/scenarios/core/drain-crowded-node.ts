@@ -1,10 +1,10 @@
 import { deepStrictEqual, strictEqual } from 'assert';
 import { Spread } from '../../../src';
+import { Scenario } from '../runner/scenario';
 import { LiveSet } from '../support/live-set';
 import { memberSet } from '../support/member-set';
 import { cordon, drain, nodeNames, uncordon } from '../support/nodes';
 import { replacedInOrder } from '../support/pod-history';
-import { Scenario } from '../runner/scenario';
 
 export const drainCrowdedNode: Scenario = {
   name: 'drain-crowded-node',

@@ -1,8 +1,8 @@
 import { deepStrictEqual, strictEqual } from 'assert';
+import { Scenario } from '../runner/scenario';
 import { LiveSet } from '../support/live-set';
 import { memberSet } from '../support/member-set';
 import { drain, nodeNames, uncordon } from '../support/nodes';
-import { Scenario } from '../runner/scenario';
 
 export const drainEveryNode: Scenario = {
   name: 'drain-every-node',

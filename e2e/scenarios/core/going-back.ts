@@ -4,10 +4,10 @@ import { Disruption, StatefulWorkload } from '../../../src';
 import { storageClass } from '../../harness/cluster/local-volume';
 import { BUSYBOX } from '../../harness/images/library';
 import { Context, Rendered } from '../runner/context';
+import { Scenario } from '../runner/scenario';
 import { liveDiff } from '../support/live-diff';
 import { LiveSet } from '../support/live-set';
 import { DATA, SET } from '../support/member-set';
-import { Scenario } from '../runner/scenario';
 
 /** Nothing expands the volumes of this class, as if their driver refused every size. */
 const CLASS = 'never-grows';

@@ -22,11 +22,11 @@ import { scaleDownAndUp } from './scale-down-and-up';
 import { secondVolume } from './second-volume';
 import { setupJob } from './setup-job';
 import { volumeGuide } from './volume-guide';
+import { Scenario } from '../runner/scenario';
+import { SYSTEMS } from '../runner/systems';
 import { REHEARSALS } from '../topics/rehearse/command';
 import { imageFileCapability } from '../topics/rights/servers';
 import { imageFsGroup, imageInitContainers } from '../topics/rights/volumes';
-import { Scenario } from '../runner/scenario';
-import { SYSTEMS } from '../runner/systems';
 
 /** All scenarios, in the order of the tables; `Schedule` says when each of them runs. */
 export const SCENARIOS: readonly Scenario[] = [

@@ -5,12 +5,12 @@ import { LostNode } from '../../harness/cluster/node/lost-node';
 import { isReady } from '../../harness/control-plane/pod-status';
 import { KubernetesObject } from '../../harness/control-plane/resource-paths';
 import { BUSYBOX } from '../../harness/images/library';
-import { RESTRICTED } from '../support/client-pod';
 import { Context } from '../runner/context';
-import { LiveSet } from '../support/live-set';
-import { memberSet } from '../support/member-set';
 import { nodeFolder } from '../runner/our-cluster';
 import { Scenario } from '../runner/scenario';
+import { RESTRICTED } from '../support/client-pod';
+import { LiveSet } from '../support/live-set';
+import { memberSet } from '../support/member-set';
 
 /**
  * The timeout in seconds. A node's status becomes Unknown 40 s after its last heartbeat, or 50 s from Kubernetes 1.32

@@ -1,8 +1,8 @@
 import { deepStrictEqual, strictEqual } from 'assert';
+import { Scenario } from '../runner/scenario';
 import { LiveSet } from '../support/live-set';
 import { memberSet } from '../support/member-set';
 import { PodHistory } from '../support/pod-history';
-import { Scenario } from '../runner/scenario';
 
 export const orderedStart: Scenario = {
   name: 'ordered-start',

@@ -3,8 +3,8 @@ import { Chart, Duration, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { Disruption, StatefulWorkload } from '../../../src';
 import { BUSYBOX } from '../../harness/images/library';
-import { LiveSet } from '../support/live-set';
 import { Scenario } from '../runner/scenario';
+import { LiveSet } from '../support/live-set';
 
 /** Each place writes what it has received to a file of its own in /data. */
 const SCRIPT = `trap 'exit 0' TERM

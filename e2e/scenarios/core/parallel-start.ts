@@ -1,9 +1,9 @@
 import { deepStrictEqual, strictEqual } from 'assert';
 import * as kplus from 'cdk8s-plus-28';
+import { Scenario } from '../runner/scenario';
 import { LiveSet } from '../support/live-set';
 import { memberSet } from '../support/member-set';
 import { PodHistory } from '../support/pod-history';
-import { Scenario } from '../runner/scenario';
 
 export const parallelStart: Scenario = {
   name: 'parallel-start',

@@ -3,11 +3,11 @@ import * as kplus from 'cdk8s-plus-28';
 import { PodIdentity } from '../../../src';
 import { Endpoints } from '../../dns/delays/endpoints';
 import { BUSYBOX } from '../../harness/images/library';
+import { Scenario } from '../runner/scenario';
 import { RESTRICTED } from '../support/client-pod';
 import { LiveSet } from '../support/live-set';
 import { memberSet, PORT } from '../support/member-set';
 import { Attempt, Prober } from '../support/prober';
-import { Scenario } from '../runner/scenario';
 
 /**
  * The limit in seconds. kube-proxy batches changes for one second (`iptables.minSyncPeriod`, kubernetes v1.28.15

@@ -1,8 +1,8 @@
 import { deepStrictEqual, notStrictEqual, strictEqual } from 'assert';
+import { Scenario } from '../runner/scenario';
 import { LiveSet } from '../support/live-set';
 import { leadsTo } from '../support/lookup';
 import { memberSet } from '../support/member-set';
-import { Scenario } from '../runner/scenario';
 
 export const podKilled: Scenario = {
   name: 'pod-killed',

@@ -1,9 +1,9 @@
 import { rejects } from 'assert';
 import { stringify } from 'yaml';
 import { BUSYBOX } from '../../harness/images/library';
+import { Scenario } from '../runner/scenario';
 import { LiveSet } from '../support/live-set';
 import { memberSet } from '../support/member-set';
-import { Scenario } from '../runner/scenario';
 
 export const podSecurity: Scenario = {
   name: 'pod-security',

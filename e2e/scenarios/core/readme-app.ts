@@ -1,17 +1,17 @@
 import { deepStrictEqual, match, strictEqual } from 'assert';
 import { App } from 'cdk8s';
 import { parseAllDocuments } from 'yaml';
-import { Context } from '../runner/context';
-import { loseDisk } from '../support/disk';
-import { startRendered } from '../support/example';
-import { LiveSet } from '../support/live-set';
-import { Scenario } from '../runner/scenario';
 import { declareProgram } from '../../../scripts/declare-program';
 import { StatefulWorkload } from '../../../src';
 import { codeBlocksOf, declareContainerGuide } from '../../harness/build/container-guide';
 import { readmeProgram } from '../../harness/build/readme-program';
 import { Image } from '../../harness/images/image';
 import { busybox, staticBusybox } from '../../harness/images/library';
+import { Context } from '../runner/context';
+import { Scenario } from '../runner/scenario';
+import { loseDisk } from '../support/disk';
+import { startRendered } from '../support/example';
+import { LiveSet } from '../support/live-set';
 
 const ALERTMANAGER = '/usr/bin/prometheus-alertmanager';
 const AMTOOL = '/usr/bin/amtool';

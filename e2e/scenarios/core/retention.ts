@@ -1,9 +1,9 @@
 import { deepStrictEqual } from 'assert';
 import { ClaimRetention, ClaimRetentionOptions } from '../../../src';
 import { Context } from '../runner/context';
+import { Scenario } from '../runner/scenario';
 import { LiveSet } from '../support/live-set';
 import { memberSet } from '../support/member-set';
-import { Scenario } from '../runner/scenario';
 
 export const retention: Scenario = {
   name: 'claim-retention',

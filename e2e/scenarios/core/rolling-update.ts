@@ -1,8 +1,8 @@
 import { deepStrictEqual, notStrictEqual, strictEqual } from 'assert';
+import { Scenario } from '../runner/scenario';
 import { LiveSet } from '../support/live-set';
 import { memberSet } from '../support/member-set';
 import { replacedInOrder } from '../support/pod-history';
-import { Scenario } from '../runner/scenario';
 
 export const rollingUpdate: Scenario = {
   name: 'rolling-update',

@@ -1,7 +1,7 @@
 import { deepStrictEqual, strictEqual } from 'assert';
+import { Scenario } from '../runner/scenario';
 import { LiveSet } from '../support/live-set';
 import { memberSet } from '../support/member-set';
-import { Scenario } from '../runner/scenario';
 
 export const scaleDownAndUp: Scenario = {
   name: 'scale-down-and-up',

@@ -1,10 +1,10 @@
 import { deepStrictEqual, notStrictEqual, strictEqual } from 'assert';
 import { Size } from 'cdk8s';
 import { ClaimRetention } from '../../../src';
+import { Scenario } from '../runner/scenario';
 import { LiveSet } from '../support/live-set';
 import { memberSet } from '../support/member-set';
 import { followProcedure } from '../support/printed-procedure';
-import { Scenario } from '../runner/scenario';
 
 const LOGS = '/logs';
 

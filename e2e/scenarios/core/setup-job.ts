@@ -7,9 +7,9 @@ import type { StatefulWorkload } from '../../../src';
 import type { KubernetesObject } from '../../harness/control-plane/resource-paths';
 import { PrivateFolder } from '../../harness/process/private-folder';
 import type { Context } from '../runner/context';
-import { DATA, PORT, SET, memberSet } from '../support/member-set';
 import type { Scenario } from '../runner/scenario';
 import { filledIn, pageBlock } from '../servers/faults/page-commands';
+import { DATA, PORT, SET, memberSet } from '../support/member-set';
 
 /** Appends the query of each request for `/cgi-bin/add` to a file on the PVC, once. It refuses while `/tmp/closed` exists. */
 const SERVER = `trap 'exit 0' TERM

@@ -1,12 +1,12 @@
 // Runs the examples and the steps of the guide to stable addresses, with servers that store IP addresses.
 import { deepStrictEqual, doesNotMatch, notDeepStrictEqual } from 'assert';
-import { Context } from '../runner/context';
-import { LiveSet } from '../support/live-set';
-import { consulImage, nomadImage } from '../topics/rehearse/images';
-import { restart, whenUpdated } from '../support/rollout';
-import { Scenario } from '../runner/scenario';
 import { GuideServer, declarePeerExample, peerExample, withPodAddresses } from '../../harness/build/peer-guide';
 import { Image } from '../../harness/images/image';
+import { Context } from '../runner/context';
+import { Scenario } from '../runner/scenario';
+import { LiveSet } from '../support/live-set';
+import { restart, whenUpdated } from '../support/rollout';
+import { consulImage, nomadImage } from '../topics/rehearse/images';
 
 interface RaftServer {
   readonly id: GuideServer;

@@ -4,9 +4,9 @@ import { ApiObject, Chart, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { ProjectedSource, ProjectedVolume, StatefulWorkload } from '../../../src';
 import { codeBlocksOf } from '../../harness/build/container-guide';
+import { Scenario } from '../runner/scenario';
 import { LiveSet } from '../support/live-set';
 import { memberSet } from '../support/member-set';
-import { Scenario } from '../runner/scenario';
 import { createSecret } from '../support/secrets';
 
 export const volumeGuide: Scenario = {

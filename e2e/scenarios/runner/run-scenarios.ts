@@ -4,15 +4,12 @@ import { dirname, join } from 'path';
 import { SCENARIOS } from '../core';
 import { Choice, choose, Chosen } from './choice';
 import { ClusterPlace } from './cluster-place';
-import { keepsNothing, whyNoDnsChange } from '../support/core-dns';
 import { lacks, whyLeft } from './foreign';
 import { Kubectl } from './kubectl';
-import { freeNodes } from '../support/nodes';
 import { report, Run, summary } from './result';
 import { runAll } from './runner';
 import { Scenario } from './scenario';
 import { bringImages } from './scenario-images';
-import { SuiteOptions, faultScenarios } from '../servers/faults/suite';
 import { kubernetesBinary } from '../../harness/build/kubernetes-binary';
 import { ClusterState } from '../../harness/cluster/cluster-state';
 import { GROUP_LABEL } from '../../harness/cluster/nodes';
@@ -21,6 +18,9 @@ import { ApiClient } from '../../harness/control-plane/api-client';
 import { imageArchive } from '../../harness/images/archive';
 import { logsFolder, pruneLogs } from '../../harness/process/logs';
 import { stopOnSignals } from '../../harness/process/on-signal';
+import { SuiteOptions, faultScenarios } from '../servers/faults/suite';
+import { keepsNothing, whyNoDnsChange } from '../support/core-dns';
+import { freeNodes } from '../support/nodes';
 
 export interface RunOptions extends Choice, SuiteOptions {
   /** The file to which the results are written. */

@@ -1,3 +1,13 @@
+import { Scenario } from './scenario';
+import { containerGuide, firstWorkloadGuide, readmeApp } from '../core/readme-app';
+import { STORED_ADDRESSES } from '../core/stored-addresses';
+import { webDeployment } from '../core/web/deployment';
+import { webOrder } from '../core/web/order';
+import { webUpdatePolicies } from '../core/web/update-policies';
+import { elasticsearchCluster } from '../servers/elasticsearch/cluster';
+import { etcdDiskLost } from '../servers/etcd/disk-lost';
+import { etcdDrain } from '../servers/etcd/drain';
+import { etcdGrow } from '../servers/etcd/grow';
 import { serverAlerts } from '../topics/alerts/server-alerts';
 import { defaultDeny } from '../topics/backups/default-deny';
 import { BACKUPS } from '../topics/backups/scenarios';
@@ -9,10 +19,6 @@ import { clientsPostgres } from '../topics/clients/postgres';
 import { ROTATIONS } from '../topics/clients/rotation';
 import { COPYING } from '../topics/copying';
 import { DAMAGED_VOLUMES } from '../topics/damaged-volumes';
-import { elasticsearchCluster } from '../servers/elasticsearch/cluster';
-import { etcdDiskLost } from '../servers/etcd/disk-lost';
-import { etcdDrain } from '../servers/etcd/drain';
-import { etcdGrow } from '../servers/etcd/grow';
 import { etcdQuorum } from '../servers/etcd/quorum';
 import { etcdQuorumLost } from '../servers/etcd/quorum-lost';
 import { etcdStart } from '../servers/etcd/start';
@@ -41,7 +47,6 @@ import { prometheusFullDisk } from '../servers/prometheus/full-disk';
 import { prometheusReplicas } from '../servers/prometheus/replicas';
 import { prometheusUpkeep } from '../servers/prometheus/upkeep';
 import { rabbitMqCluster } from '../servers/rabbitmq/cluster';
-import { containerGuide, firstWorkloadGuide, readmeApp } from '../core/readme-app';
 import { redisCache } from '../servers/redis/cache';
 import { redisCluster } from '../servers/redis/cluster';
 import { redisClusterNfs } from '../servers/redis/cluster-nfs';
@@ -58,13 +63,8 @@ import { HARD_REHEARSALS } from '../topics/rehearse/hard-servers';
 import { HARD_WRITER_REHEARSALS } from '../topics/rehearse/hard-writers';
 import { REHEARSED_SERVERS } from '../topics/rehearse/servers';
 import { imageEntryPoint, imageNginx, rehearseRights } from '../topics/rights/servers';
-import { Scenario } from './scenario';
 import { slowApply } from '../servers/faults/slow-apply';
-import { STORED_ADDRESSES } from '../core/stored-addresses';
 import { vaultCluster } from '../servers/vault/cluster';
-import { webDeployment } from '../core/web/deployment';
-import { webOrder } from '../core/web/order';
-import { webUpdatePolicies } from '../core/web/update-policies';
 
 /** The scenarios that run real servers. */
 export const SYSTEMS: readonly Scenario[] = [

@@ -1,5 +1,5 @@
-import { Context } from '../runner/context';
 import { nodeNames } from './nodes';
+import { Context } from '../runner/context';
 
 const LABELS = { 'app.kubernetes.io/name': 'client' };
 /** The security contexts that the Pod Security level `restricted` requires. */

@@ -1,10 +1,10 @@
 import { deepStrictEqual, strictEqual } from 'assert';
-import { Context } from '../runner/context';
 import { LiveSet } from './live-set';
 import { drain, uncordon } from './nodes';
 import { Pod } from './pod';
 import { replacedInOrder } from './pod-history';
 import { whenUpdated } from './rollout';
+import { Context } from '../runner/context';
 
 // The steps that docs/measured/scenarios.md describes. Each function asserts what Kubernetes must do; the scenario asserts that its
 // system still has its data and its members.

@@ -1,9 +1,9 @@
 import { stringify } from 'yaml';
-import { Context, Rendered } from '../runner/context';
 import { CoreDnsPatch, CoreDnsPatchProps, CurrentCorefile, DnsPlatform } from '../../../src';
 import { ApiClient } from '../../harness/control-plane/api-client';
 import { isGone } from '../../harness/control-plane/api-error';
 import { KubernetesObject } from '../../harness/control-plane/resource-paths';
+import { Context, Rendered } from '../runner/context';
 
 const CONFIG_MAP = '/api/v1/namespaces/kube-system/configmaps/coredns';
 const DEPLOYMENT = '/apis/apps/v1/namespaces/kube-system/deployments/coredns';

@@ -1,7 +1,7 @@
 import { startClient } from './client-pod';
-import { Context } from '../runner/context';
 import { Image } from '../../harness/images/image';
 import { busybox } from '../../harness/images/library';
+import { Context } from '../runner/context';
 
 const CURL = '/usr/bin/curl';
 export const CURL_IMAGE = 'curlimages/curl:7.88.1';

@@ -1,7 +1,7 @@
 import { notStrictEqual } from 'assert';
-import { Context } from '../runner/context';
 import { LiveSet } from './live-set';
 import { Pod } from './pod';
+import { Context } from '../runner/context';
 
 /** Deletes a pod and its PVC, and waits until the new pod is ready on a new volume. */
 export async function loseDisk(context: Context, set: LiveSet, pod: Pod): Promise<void> {

@@ -1,9 +1,9 @@
 import { App, Chart, ChartProps } from 'cdk8s';
 import { Construct } from 'constructs';
 import { parseAllDocuments } from 'yaml';
-import { Context, Rendered } from '../runner/context';
 import { LiveSet } from './live-set';
 import { StatefulWorkload } from '../../../src';
+import { Context, Rendered } from '../runner/context';
 
 export type ExampleChart<P extends ChartProps> = new (
   scope: Construct,

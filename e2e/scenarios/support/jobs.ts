@@ -1,7 +1,7 @@
 import { ok } from 'assert';
 import { text } from 'stream/consumers';
-import { Context } from '../runner/context';
 import { isSettlingMember } from './lookup';
+import { Context } from '../runner/context';
 
 /** Seconds for a Job of several steps on a busy machine. */
 const LIMIT = 420;

@@ -1,9 +1,9 @@
 import { deepStrictEqual } from 'assert';
 import { showDrain, showKill, showUpdate } from './columns';
-import { Context } from '../runner/context';
 import { LiveSet } from './live-set';
 import { Pod } from './pod';
 import { restart } from './rollout';
+import { Context } from '../runner/context';
 
 /** Seconds for a server to be replaced on a busy machine. */
 const REPLACEMENT = 240;

@@ -1,5 +1,5 @@
-import { Context, Rendered } from '../runner/context';
 import { ManifestChange, ManifestDiff } from '../../../src';
+import { Context, Rendered } from '../runner/context';
 
 /** What `diff` says about the rendered objects, given the live objects of the namespace. */
 export async function liveDiff(context: Context, { objects }: Rendered<unknown>): Promise<ManifestChange[]> {

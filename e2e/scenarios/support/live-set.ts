@@ -1,10 +1,10 @@
-import { Context, Rendered } from '../runner/context';
 import { DATA } from './member-set';
 import { Pod, podOf } from './pod';
 import { PodHistory } from './pod-history';
 import { StatefulIdentity, StatefulWorkload } from '../../../src';
 import { ApiError } from '../../harness/control-plane/api-error';
 import { KubernetesObject } from '../../harness/control-plane/resource-paths';
+import { Context, Rendered } from '../runner/context';
 
 /** Seconds until a server has started, on a machine that is busy with other things. */
 const POD = 120;

@@ -1,6 +1,6 @@
 import { strictEqual } from 'assert';
-import { Context } from '../runner/context';
 import { POD_NAME_LABEL } from '../../../src/model/identity/labels';
+import { Context } from '../runner/context';
 
 /** The cluster's DNS pods. Each is queried directly, because their Service would pick one at random. */
 const SERVERS = '/api/v1/namespaces/kube-system/pods?labelSelector=k8s-app%3Dkube-dns';

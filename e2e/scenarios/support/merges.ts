@@ -1,7 +1,7 @@
 import { Chart } from 'cdk8s';
-import { Context } from '../runner/context';
 import { isGone } from '../../harness/control-plane/api-error';
 import { KubernetesObject } from '../../harness/control-plane/resource-paths';
+import { Context } from '../runner/context';
 
 const keyOf = ({ kind, metadata }: KubernetesObject) => `${kind}/${metadata.name}`;
 

@@ -1,5 +1,5 @@
-import { Context } from '../runner/context';
 import { isGone } from '../../harness/control-plane/api-error';
+import { Context } from '../runner/context';
 
 /** Seconds until a namespace is empty and gone on a busy machine. */
 const LIMIT = 300;

@@ -1,11 +1,11 @@
 import { join } from 'path';
-import { Context } from '../runner/context';
 import { LostNode } from '../../harness/cluster/node/lost-node';
 import { GROUP_LABEL } from '../../harness/cluster/nodes';
 import { ApiClient } from '../../harness/control-plane/api-client';
 import { isReady } from '../../harness/control-plane/pod-status';
 import { KubernetesObject } from '../../harness/control-plane/resource-paths';
 import { waitFor } from '../../harness/process/wait';
+import { Context } from '../runner/context';
 
 /** Seconds that a drain may take. A PodDisruptionBudget can force it to evict the pods one at a time. */
 const LIMIT = 180;

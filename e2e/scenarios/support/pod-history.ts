@@ -1,8 +1,8 @@
-import { Context } from '../runner/context';
 import { Pod, podOf } from './pod';
 import { Change, Follow } from '../../harness/control-plane/follow';
 import { KubernetesObject } from '../../harness/control-plane/resource-paths';
 import { waitFor } from '../../harness/process/wait';
+import { Context } from '../runner/context';
 
 /** Seconds by which a watch may be late on a busy machine. */
 const LIMIT = 30;

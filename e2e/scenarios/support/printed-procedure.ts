@@ -1,10 +1,10 @@
 import { ok, strictEqual } from 'assert';
 import { writeFileSync } from 'fs';
 import { stringify } from 'yaml';
-import { Context, Rendered } from '../runner/context';
 import { compare } from '../../../src/diff/pipeline/compare';
 import { DEFAULT_TARGET } from '../../../src/rules/runner/target';
 import { PrivateFolder } from '../../harness/process/private-folder';
+import { Context, Rendered } from '../runner/context';
 
 /** Runs the manual steps that `diff` prints for a change of the manifests, and asserts the check of each step. */
 export async function followProcedure(context: Context, old: Rendered<unknown>, now: Rendered<unknown>): Promise<void> {

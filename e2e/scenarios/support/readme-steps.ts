@@ -1,8 +1,8 @@
 import { ok } from 'assert';
 import { tmpdir } from 'os';
+import { containerStatuses, isReady } from '../../../src/rehearse/checks/live';
 import { Context } from '../runner/context';
 import { filledIn, pageBlock } from '../servers/faults/page-commands';
-import { containerStatuses, isReady } from '../../../src/rehearse/checks/live';
 
 /** This outlasts a cached DNS answer, after which an empty pod and its peers have certainly found each other. */
 const WAITING_SECONDS = 40;

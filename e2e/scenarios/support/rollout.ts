@@ -1,6 +1,6 @@
-import { Context } from '../runner/context';
 import { LiveSet } from './live-set';
 import { KubernetesObject } from '../../harness/control-plane/resource-paths';
+import { Context } from '../runner/context';
 
 /** Changes one annotation of the pod template, as `kubectl rollout restart` does: every pod is replaced. */
 export async function restart(context: Context, set: LiveSet, value = 'once'): Promise<void> {

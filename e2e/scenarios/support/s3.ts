@@ -1,7 +1,5 @@
 import { join } from 'path';
 import { RESTRICTED } from './client-pod';
-import { Context } from '../runner/context';
-import { Authority } from '../servers/faults/authority';
 import { Bucket, BucketCredentials, S3BucketOptions } from '../../../src';
 import { RCLONE } from '../../../src/servers/private/backups/bucket-steps';
 import { BUSYBOX } from '../../../src/servers/private/containers';
@@ -10,6 +8,8 @@ import { KubernetesObject } from '../../harness/control-plane/resource-paths';
 import { Image } from '../../harness/images/image';
 import { busybox } from '../../harness/images/library';
 import { PrivateFolder } from '../../harness/process/private-folder';
+import { Context } from '../runner/context';
+import { Authority } from '../servers/faults/authority';
 
 const SEAWEEDFS = 'chrislusf/seaweedfs:4.18';
 /**

@@ -1,6 +1,6 @@
 import { deepStrictEqual } from 'assert';
-import { Context } from '../runner/context';
 import { LiveSet } from './live-set';
+import { Context } from '../runner/context';
 
 /** Seconds for all pods to stop or to start on a busy machine. */
 const PATIENCE = 900;

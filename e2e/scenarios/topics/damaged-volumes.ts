@@ -1,15 +1,15 @@
 // The manual's advice for a server with one pod whose volume has turned read-only, or whose log is damaged.
 import { appendFileSync, writeFileSync } from 'fs';
 import { basename } from 'path';
-import { nodeNames } from '../support/nodes';
+import { runTool } from '../../harness/build/cached-folder';
+import { localVolume } from '../../harness/cluster/local-volume';
 import { Scenario } from '../runner/scenario';
 import { crashAndChangeDisk } from '../servers/faults/disk-faults';
 import { newestFile } from '../servers/faults/disks';
 import { DRIVERS } from '../servers/faults/drivers';
 import { faultScenario } from '../servers/faults/suite';
 import { Fault, Trial } from '../servers/faults/trial';
-import { runTool } from '../../harness/build/cached-folder';
-import { localVolume } from '../../harness/cluster/local-volume';
+import { nodeNames } from '../support/nodes';
 
 const PAGE = '../guides/lost-disk.md';
 const LOCK_IS_READ_ONLY = /\.volume\.lock: Read-only file system/;

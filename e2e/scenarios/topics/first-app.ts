@@ -1,16 +1,16 @@
 import { deepStrictEqual, strictEqual } from 'assert';
 import { compileFunction } from 'vm';
 import { Chart, Size } from 'cdk8s';
-import { Context } from '../runner/context';
-import { LiveSet } from '../support/live-set';
-import { cordon, nodeNames } from '../support/nodes';
-import { MAJOR_VERSIONS, POSTGRES_PACKAGES, serverImage as postgresImage } from '../servers/postgres/images';
-import { serverImage as redisImage } from '../servers/redis/images';
-import { Scenario } from '../runner/scenario';
-import { filledIn } from '../servers/faults/page-commands';
 import * as library from '../../../src';
 import { declaration, serverNamed } from '../../../src/cli/templates';
 import { createSecretCommand } from '../../../src/cli/templates/example';
+import { Context } from '../runner/context';
+import { Scenario } from '../runner/scenario';
+import { filledIn } from '../servers/faults/page-commands';
+import { MAJOR_VERSIONS, POSTGRES_PACKAGES, serverImage as postgresImage } from '../servers/postgres/images';
+import { serverImage as redisImage } from '../servers/redis/images';
+import { LiveSet } from '../support/live-set';
+import { cordon, nodeNames } from '../support/nodes';
 
 const [POSTGRES, REDIS] = ['postgres', 'redis'].map((name) => serverNamed(name)!);
 /** Seconds for a first start on a busy machine. */

@@ -6,13 +6,13 @@ import { Credentials, Memcached, Redis, StatefulServer } from '../../../src';
 import { BUSYBOX } from '../../../src/servers/private/containers';
 import { busybox } from '../../harness/images/library';
 import { Context } from '../../scenarios/runner/context';
-import { LiveSet } from '../../scenarios/support/live-set';
-import { VERSION as MEMCACHED_VERSION, memcachedCache } from '../../scenarios/servers/memcached/cache';
-import { serverImage } from '../../scenarios/servers/redis/images';
-import { restart, whenUpdated } from '../../scenarios/support/rollout';
-import { createSecret } from '../../scenarios/support/secrets';
 import { HARD_PASSWORD, PATIENCE } from '../../scenarios/servers/faults/trial';
 import { Writer } from '../../scenarios/servers/faults/writer';
+import { VERSION as MEMCACHED_VERSION, memcachedCache } from '../../scenarios/servers/memcached/cache';
+import { serverImage } from '../../scenarios/servers/redis/images';
+import { LiveSet } from '../../scenarios/support/live-set';
+import { restart, whenUpdated } from '../../scenarios/support/rollout';
+import { createSecret } from '../../scenarios/support/secrets';
 
 /** A cache with one pod. Its shell commands run in a client pod that has the variables of `connect()`. */
 interface CacheDriver extends Pick<SmokeTest, 'images' | 'packages'> {

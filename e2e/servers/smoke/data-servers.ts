@@ -3,12 +3,12 @@ import { SmokeDriver } from './drivers';
 import { NEWEST_CORRECTIONS, SmokeTest, clientNode } from './smoke-test';
 import { RestoreSource } from '../../../src';
 import { Context } from '../../scenarios/runner/context';
+import { checkMetrics, replaceDisk } from '../../scenarios/servers/faults/faults';
+import { PATIENCE, Trial } from '../../scenarios/servers/faults/trial';
 import { passCronJob } from '../../scenarios/support/jobs';
 import { LEAP_DAY } from '../../scenarios/support/leap-day';
 import { restart } from '../../scenarios/support/rollout';
 import { S3Server, s3Images } from '../../scenarios/support/s3';
-import { checkMetrics, replaceDisk } from '../../scenarios/servers/faults/faults';
-import { PATIENCE, Trial } from '../../scenarios/servers/faults/trial';
 
 interface SmokeStep {
   readonly title: string;

@@ -3,16 +3,16 @@ import { ApiObject, JsonPatch } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { advisedVersion } from './versions';
 import { STATIC_BUSYBOX, asset, literal } from '../../../src/servers/private/containers';
-import { RESTRICTED } from '../../scenarios/support/client-pod';
 import { VERSION as ETCD_VERSION } from '../../scenarios/servers/etcd/images';
-import { KAFKA_WRITER, readKafka } from '../../scenarios/servers/kafka/bundled-client';
-import { VERSION as KAFKA_VERSION } from '../../scenarios/servers/kafka/kafka';
-import { NATS_BOX, NATS_DRIVER, addStream } from '../../scenarios/servers/nats/driver';
 import { DRIVERS } from '../../scenarios/servers/faults/drivers';
 import { KAFKA_DRIVER, KAFKA_SETTINGS, declareKafka } from '../../scenarios/servers/faults/drivers/kafka';
 import { Driver, Trial } from '../../scenarios/servers/faults/trial';
+import { KAFKA_WRITER, readKafka } from '../../scenarios/servers/kafka/bundled-client';
+import { VERSION as KAFKA_VERSION } from '../../scenarios/servers/kafka/kafka';
+import { NATS_BOX, NATS_DRIVER, addStream } from '../../scenarios/servers/nats/driver';
 import { ZOOKEEPER_WRITER, readZooKeeper } from '../../scenarios/servers/zookeeper/bundled-client';
 import { VERSION as ZOOKEEPER_VERSION } from '../../scenarios/servers/zookeeper/images';
+import { RESTRICTED } from '../../scenarios/support/client-pod';
 
 export interface SmokeDriver extends Driver {
   /** The published image in which `writer` runs. */

@@ -4,10 +4,10 @@ import { NEWEST_CORRECTIONS, SmokeTest } from './smoke-test';
 import { advisedVersion } from './versions';
 import { Prometheus, StatefulWorkload } from '../../../src';
 import { Context } from '../../scenarios/runner/context';
-import { LiveSet } from '../../scenarios/support/live-set';
-import { Sample, ask, prometheusImage, query } from '../../scenarios/servers/prometheus/prometheus';
-import { restart, whenUpdated } from '../../scenarios/support/rollout';
 import { PATIENCE } from '../../scenarios/servers/faults/trial';
+import { Sample, ask, prometheusImage, query } from '../../scenarios/servers/prometheus/prometheus';
+import { LiveSet } from '../../scenarios/support/live-set';
+import { restart, whenUpdated } from '../../scenarios/support/rollout';
 
 const VERSION = advisedVersion('Prometheus');
 const PODS = ['prometheus-0', 'prometheus-1'];

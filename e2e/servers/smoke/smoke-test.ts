@@ -1,7 +1,7 @@
 import { Corrections } from '../../../src';
 import { Context } from '../../scenarios/runner/context';
-import { schedulableNodes } from '../../scenarios/support/nodes';
 import { Scenario } from '../../scenarios/runner/scenario';
+import { schedulableNodes } from '../../scenarios/support/nodes';
 
 /** The test of one class. Only our own cluster uses `images` and `packages`, because other clusters pull the images. */
 export type SmokeTest = Omit<Scenario, 'name'>;

@@ -20,6 +20,7 @@ import {
   mergedForPrinting,
 } from '../../check/engine';
 import type { Source } from '../../check/engine/input/source';
+import { assetsNamed } from '../../io/assets';
 import { findConfig } from '../../io/config-file';
 import { packageRoot, packageVersion } from '../../io/package';
 import { fileLocator } from '../../io/project-path';
@@ -35,7 +36,6 @@ import { attempt } from '../process/attempt';
 import { Exit } from '../process/output';
 import { Progress } from '../process/progress';
 import { UsageError } from '../process/usage-error';
-import { assetsNamed } from '../../io/assets';
 
 export interface CheckArguments extends BaselineArguments, BuildArguments {
   readonly paths: readonly string[];

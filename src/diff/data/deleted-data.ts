@@ -13,13 +13,13 @@ import { isWithin, normalPath } from '../../model/objects/storage/mounts';
 import { dataPaths } from '../../model/paths/data-paths';
 import { deletesDirectory } from '../../model/paths/deleted-paths';
 import { type Deletion, deletionsIn } from '../../model/paths/deletions';
+import type { ShippedScripts } from '../../model/secrets/searched-parts';
 import { type Guards, commandsOfGuards, includesAll, neverHold } from '../../model/values/guards';
 import { textsIn, valueAt } from '../../model/values/json';
 import { type FieldChange, hazard } from '../engine/change';
 import type { Edit } from '../engine/edit';
 import { linesOf } from '../engine/line-differences';
 import { fileKindOf } from '../review/files';
-import type { ShippedScripts } from '../../model/secrets/searched-parts';
 
 const MAKE_SURE = 'make sure that it cannot run while this is the only copy of the data';
 

@@ -6,11 +6,11 @@ import type { Forced } from './flux-force';
 import type { LoadedObject } from '../../check/engine/input/load';
 import type { Applier } from '../../check/engine/kustomize/appliers';
 import type { Settings } from '../../check/engine/settings/settings';
+import type { ShippedScripts } from '../../model/secrets/searched-parts';
 import type { Json } from '../../model/values/json';
 import type { Procedure } from '../procedures';
 import type { Concern } from '../review/concern';
 import type { FilledVariables } from '../variables/filled-variables';
-import type { ShippedScripts } from '../../model/secrets/searched-parts';
 
 /** The expected pod restarts of a StatefulSet that is in both the old and the new manifests. */
 export interface Forecast extends InBuilds {

@@ -11,10 +11,10 @@ import { Sets } from './sets';
 import type { Applier } from '../../check/engine/kustomize/appliers';
 import type { Doubts } from '../../check/engine/kustomize/object-doubts';
 import { DEFAULT_SETTINGS, type Settings } from '../../check/engine/settings/settings';
+import type { ShippedScripts } from '../../model/secrets/searched-parts';
 import { type Json, isMap } from '../../model/values/json';
 import { SelectedLabels } from '../review/selected-labels';
 import { FilledVariables } from '../variables/filled-variables';
-import type { ShippedScripts } from '../../model/secrets/searched-parts';
 
 /** The old and the new manifests, with their objects paired. This is the read-only input of every comparison step. */
 export class Renderings {

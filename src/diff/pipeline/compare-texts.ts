@@ -4,6 +4,7 @@ import { attemptSecondRun, withoutQuotingErrors } from '../../check/engine/hidin
 import type { LoadedObject } from '../../check/engine/input/load';
 import type { Settings } from '../../check/engine/settings/settings';
 import { Secrets } from '../../model/secrets';
+import type { ShippedScripts } from '../../model/secrets/searched-parts';
 import type { Json } from '../../model/values/json';
 import type { Change } from '../engine/change';
 import type { ComparedTexts, PlacedChange } from '../engine/compared-texts';
@@ -15,7 +16,6 @@ import { withScriptFields } from '../reports/script-fields';
 import { changeWithoutSecrets, remarksWithoutSecrets } from '../reports/without-secrets';
 import { withoutValues } from '../reports/without-values';
 import { FilledVariables } from '../variables/filled-variables';
-import type { ShippedScripts } from '../../model/secrets/searched-parts';
 
 /** The largest number of pods that a Kubernetes cluster is designed for. */
 export const PODS_OF_A_CLUSTER = 150_000;

@@ -2,13 +2,13 @@ import { podSpecIn } from './users';
 import { backupsName, isMountedInTrial } from '../../model/identity/backups';
 import { APP_COMPONENT, APP_PART_OF, CLASS_ANNOTATION } from '../../model/identity/labels';
 import type { SetView } from '../../model/objects/set-view';
+import type { ShippedScripts } from '../../model/secrets/searched-parts';
 import { append } from '../../model/values/collections';
 import { type Json, list, map } from '../../model/values/json';
 import type { ChangePlace } from '../engine/edit';
 import { nameOf } from '../engine/object-names';
 import type { Pair } from '../engine/pairs';
 import type { Renderings } from '../engine/renderings';
-import type { ShippedScripts } from '../../model/secrets/searched-parts';
 
 /** The folders where the pods mount scripts. Each comes from a ConfigMap named `<server>-<folder>`. */
 export const SCRIPT_FOLDERS = ['scripts', 'databases'] as const;

@@ -60,8 +60,9 @@ export function protect(
 ): void {
   const { preventDeletion } = props;
   const prop = preventDeletion == null ? 'deletionProtection' : 'preventDeletion';
-  if (props.deletionProtection)
+  if (props.deletionProtection) {
     workload._internals.checkAtSynth(() => [deprecation(preventDeletion, workload._internals.inServerClass)]);
+  }
   if (!props[prop]) return;
   const problems = obstacles(prop, namespace, workload._internals.target.minor);
   if (namespace === undefined || problems.length > 0) return workload._internals.report(...problems);

@@ -22,6 +22,12 @@ import { watchWorkload } from './read-later';
 import { setName } from './set-name';
 import { type PolicyCheck, SetServices } from './set-services';
 import { WorkloadJob } from './workload-job';
+import * as labels from '../../model/identity/labels';
+import { DEFAULT_NAMESPACE } from '../../model/identity/names';
+import type { ObjectSet } from '../../model/objects/object-set';
+import type { SetView } from '../../model/objects/set-view';
+import { Finding } from '../../rules/finding';
+import { Target } from '../../rules/rule';
 import { PodDefaults } from '../pod-defaults';
 import { compact } from '../renderers/json';
 import type * as kube from '../renderers/kubernetes';
@@ -29,6 +35,7 @@ import { headlessServiceSpec } from '../renderers/service';
 import { statefulSetSpec } from '../renderers/stateful-set';
 import { StatefulIdentity } from '../stateful-identity';
 import { StatefulWorkloadProps } from '../stateful-workload-props';
+import type { ConstructChecks } from '../synth/checked-construct';
 import { guardInHelmChart } from '../synth/helm-chart';
 import { declaredEntries, plain } from '../synth/plain';
 import { ObjectFactory, PlainObject } from '../synth/plain-object';
@@ -52,13 +59,6 @@ import { scaleTarget } from '../validation/scale-targets';
 import { ClusterSettings, settings } from '../validation/settings';
 import { sharedClaimProblems } from '../validation/shared-props';
 import { unknownUserProblems } from '../validation/unknown-user';
-import * as labels from '../../model/identity/labels';
-import { DEFAULT_NAMESPACE } from '../../model/identity/names';
-import type { ObjectSet } from '../../model/objects/object-set';
-import type { SetView } from '../../model/objects/set-view';
-import { Finding } from '../../rules/finding';
-import { Target } from '../../rules/rule';
-import type { ConstructChecks } from '../synth/checked-construct';
 
 /** The public side of `StatefulWorkload`, whose methods a subclass may override. */
 interface Owner extends kplus.Workload {

@@ -118,8 +118,9 @@ function addTokenProblems(ours: RenderedChart, others: readonly Neighbour[], fin
 function addOwnNameProblems(ours: RenderedChart, others: readonly Neighbour[], findings: Findings): void {
   const all = new ObjectSet([...ours.origins.keys(), ...others.map(({ json }) => json)]);
   for (const [json, { construct }] of ours.origins) {
-    if (json.kind === 'StatefulSet')
+    if (json.kind === 'StatefulSet') {
       findings.get(construct)!.push(...(construct._internals.ownNameProblems?.(json, all) ?? []));
+    }
   }
 }
 

@@ -5,11 +5,11 @@ import { parseAllDocuments } from 'yaml';
 import { ApiError } from '../../../e2e/harness/control-plane/api-error';
 import { waitFor } from '../../../e2e/harness/process/wait';
 import { ClusterPlace } from '../../../e2e/scenarios/runner/cluster-place';
-import { coreDnsVersionIn, keepsNothing, olderCorefile, whyNoDnsChange } from '../../../e2e/scenarios/support/core-dns';
 import { lacks, whyLeft } from '../../../e2e/scenarios/runner/foreign';
 import { CommandFailed, Kubectl } from '../../../e2e/scenarios/runner/kubectl';
-import { freeNodes } from '../../../e2e/scenarios/support/nodes';
 import { INSIDE, ourCluster } from '../../../e2e/scenarios/runner/our-cluster';
+import { coreDnsVersionIn, keepsNothing, olderCorefile, whyNoDnsChange } from '../../../e2e/scenarios/support/core-dns';
+import { freeNodes } from '../../../e2e/scenarios/support/nodes';
 
 describe('the namespace of an e2e scenario', () => {
   const folder = mkdtempSync(join(tmpdir(), 'cdk8s-stateful-place-'));

@@ -2,13 +2,13 @@ import { pause, waitFor } from '../../../e2e/harness/process/wait';
 import { Context, NotStarted } from '../../../e2e/scenarios/runner/context';
 import { parseMembers, Writer } from '../../../e2e/scenarios/servers/etcd/etcd';
 import { votersIn } from '../../../e2e/scenarios/servers/kafka/kafka';
+import { parseInfo } from '../../../e2e/scenarios/servers/redis/redis';
 import { Ledger } from '../../../e2e/scenarios/support/ledger';
 import { LiveSet } from '../../../e2e/scenarios/support/live-set';
 import { addresses, everyServer } from '../../../e2e/scenarios/support/lookup';
 import { memberSet } from '../../../e2e/scenarios/support/member-set';
 import { PodHistory, replacedInOrder } from '../../../e2e/scenarios/support/pod-history';
 import { Prober } from '../../../e2e/scenarios/support/prober';
-import { parseInfo } from '../../../e2e/scenarios/servers/redis/redis';
 
 describe('observing etcd in the scenarios', () => {
   test('the output of etcdctl member list is parsed, and the ids are kept as text', () => {

@@ -1,11 +1,11 @@
 // The suites of e2e need a cluster, so a renamed or moved block would be noticed late. These tests read the names from their sources.
 import { readdirSync, readFileSync } from 'fs';
 import { basename, dirname, join, sep } from 'path';
-import { NATS_DRIVER } from '../../../e2e/scenarios/servers/nats/driver';
 import { DRIVERS } from '../../../e2e/scenarios/servers/faults/drivers';
 import { faultsOf, whySkipped } from '../../../e2e/scenarios/servers/faults/faults';
 import { SOFTWARE_PAGE, pageBlock, softwareBlockName } from '../../../e2e/scenarios/servers/faults/page-commands';
 import type { Driver } from '../../../e2e/scenarios/servers/faults/trial';
+import { NATS_DRIVER } from '../../../e2e/scenarios/servers/nats/driver';
 
 const ROOT = join(__dirname, '../../..');
 const read = (file: string) => readFileSync(join(ROOT, file), 'utf8');

@@ -1,12 +1,12 @@
 import { SCENARIOS } from '../../../e2e/scenarios/core';
 import { choose } from '../../../e2e/scenarios/runner/choice';
 import { Context, NotStarted } from '../../../e2e/scenarios/runner/context';
-import { memberSet } from '../../../e2e/scenarios/support/member-set';
 import { exitCode, report, Result, summary } from '../../../e2e/scenarios/runner/result';
 import { Place, runAll } from '../../../e2e/scenarios/runner/runner';
 import { Scenario } from '../../../e2e/scenarios/runner/scenario';
 import { archiveName, unneededNames } from '../../../e2e/scenarios/runner/scenario-images';
 import { Schedule } from '../../../e2e/scenarios/runner/schedule';
+import { memberSet } from '../../../e2e/scenarios/support/member-set';
 
 const of = (name: string, more: Partial<Scenario> = {}): Scenario => ({
   name,

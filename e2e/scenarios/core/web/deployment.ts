@@ -6,9 +6,9 @@ import { DeploymentChart } from '../../../../examples/web/main';
 import { Follow } from '../../../harness/control-plane/follow';
 import { isReady } from '../../../harness/control-plane/pod-status';
 import { BUSYBOX } from '../../../harness/images/library';
-import { startClient } from '../../support/client-pod';
 import { Context } from '../../runner/context';
 import { Scenario } from '../../runner/scenario';
+import { startClient } from '../../support/client-pod';
 
 interface Replica {
   readonly name: string;

@@ -2,13 +2,13 @@ import { deepStrictEqual, match, notStrictEqual, strictEqual } from 'assert';
 import { eachHasItsPage, NGINX_PACKAGES, nginxImage, nginxVersion, page, PORT, writePage } from './nginx';
 import { WebChart } from '../../../../examples/web/main';
 import { BUSYBOX } from '../../../harness/images/library';
+import { Context } from '../../runner/context';
+import { Scenario } from '../../runner/scenario';
 import { startClient } from '../../support/client-pod';
 import { showDrain, showKill, showScale, showUpdate } from '../../support/columns';
-import { Context } from '../../runner/context';
 import { example, startRendered } from '../../support/example';
 import { Pod } from '../../support/pod';
 import { PodHistory } from '../../support/pod-history';
-import { Scenario } from '../../runner/scenario';
 
 export const webOrder: Scenario = {
   name: 'web-order',

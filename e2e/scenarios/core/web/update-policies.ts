@@ -4,9 +4,9 @@ import { WebChart } from '../../../../examples/web/main';
 import { UpdatePolicy } from '../../../../src';
 import { KubernetesObject } from '../../../harness/control-plane/resource-paths';
 import { Context } from '../../runner/context';
+import { Scenario } from '../../runner/scenario';
 import { example, startExample } from '../../support/example';
 import { LiveSet } from '../../support/live-set';
-import { Scenario } from '../../runner/scenario';
 
 export const webUpdatePolicies: Scenario = {
   name: 'web-update-policies',

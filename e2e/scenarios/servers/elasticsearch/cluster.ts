@@ -2,11 +2,11 @@ import { deepStrictEqual, notStrictEqual, strictEqual } from 'assert';
 import { elasticsearchImage } from './image';
 import { ElasticsearchChart } from '../../../../examples/elasticsearch/main';
 import { JAVA_PACKAGES } from '../../../harness/build/java-libraries';
+import { Scenario } from '../../runner/scenario';
 import { showLess, showScale } from '../../support/columns';
 import { loseDisk } from '../../support/disk';
 import { example, startExample } from '../../support/example';
 import { Ledger } from '../../support/ledger';
-import { Scenario } from '../../runner/scenario';
 
 export const elasticsearchCluster: Scenario = {
   name: 'elasticsearch-cluster',

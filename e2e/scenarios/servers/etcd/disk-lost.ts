@@ -2,9 +2,9 @@ import { deepStrictEqual, notStrictEqual, strictEqual } from 'assert';
 import { Etcd, OF_ETCD } from './etcd';
 import { EtcdChart } from '../../../../examples/etcd/main';
 import { Context } from '../../runner/context';
+import { Scenario } from '../../runner/scenario';
 import { example, startExample } from '../../support/example';
 import { LiveSet } from '../../support/live-set';
-import { Scenario } from '../../runner/scenario';
 
 const LOST = 2;
 

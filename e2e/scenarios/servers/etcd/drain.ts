@@ -1,9 +1,9 @@
 import { strictEqual } from 'assert';
 import { Etcd, OF_ETCD } from './etcd';
 import { EtcdChart } from '../../../../examples/etcd/main';
+import { Scenario } from '../../runner/scenario';
 import { showDrain } from '../../support/columns';
 import { startExample } from '../../support/example';
-import { Scenario } from '../../runner/scenario';
 
 /**
  * The longest allowed pause in seconds. It allows for an election, a write to a member that has gone, and a busy

@@ -1,10 +1,10 @@
 import { strictEqual } from 'assert';
 import { CLIENT_IMAGE, clientImage, serverImage } from './images';
 import { StatefulIdentity } from '../../../../src';
-import { startClient } from '../../support/client-pod';
 import { Context } from '../../runner/context';
-import { Prober } from '../../support/prober';
 import { Scenario } from '../../runner/scenario';
+import { startClient } from '../../support/client-pod';
+import { Prober } from '../../support/prober';
 
 /** The fields that all etcd scenarios share. */
 export const OF_ETCD: Pick<Scenario, 'system' | 'images' | 'ownImages'> = {

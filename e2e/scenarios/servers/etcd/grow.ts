@@ -1,13 +1,13 @@
 import { deepStrictEqual, ok, strictEqual } from 'assert';
 import { Etcd, OF_ETCD, Writer } from './etcd';
 import { EtcdChart } from '../../../../examples/etcd/main';
-import { showDrain, showLess } from '../../support/columns';
 import { Context } from '../../runner/context';
+import { Scenario } from '../../runner/scenario';
+import { showDrain, showLess } from '../../support/columns';
 import { example, startExample } from '../../support/example';
 import { LiveSet } from '../../support/live-set';
 import { cordon, drain, nodeNames, uncordon } from '../../support/nodes';
 import { restart, whenUpdated } from '../../support/rollout';
-import { Scenario } from '../../runner/scenario';
 
 /**
  * The longest allowed pause in seconds, as in `drain.ts`. Two of the three members that the client connects to may be

@@ -1,8 +1,8 @@
 import { strictEqual } from 'assert';
 import { Etcd, OF_ETCD } from './etcd';
 import { EtcdChart } from '../../../../examples/etcd/main';
-import { startExample } from '../../support/example';
 import { Scenario } from '../../runner/scenario';
+import { startExample } from '../../support/example';
 
 /** Longer than the liveness probe of the example takes to restart a container: 6 failures, 5 s apart. */
 const PATIENCE = 45;

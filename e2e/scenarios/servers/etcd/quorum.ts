@@ -1,11 +1,11 @@
 import { deepStrictEqual, notStrictEqual, strictEqual } from 'assert';
 import { Etcd, OF_ETCD } from './etcd';
 import { EtcdChart } from '../../../../examples/etcd/main';
+import { Scenario } from '../../runner/scenario';
 import { showKill, showUpdate } from '../../support/columns';
 import { startExample } from '../../support/example';
 import { PodHistory } from '../../support/pod-history';
 import { restart } from '../../support/rollout';
-import { Scenario } from '../../runner/scenario';
 
 export const etcdQuorum: Scenario = {
   name: 'etcd-quorum',

@@ -2,13 +2,13 @@ import { strictEqual } from 'assert';
 import { OF_ETCD } from './etcd';
 import { EtcdChart } from '../../../../examples/etcd/main';
 import { BUSYBOX } from '../../../harness/images/library';
-import { startClient } from '../../support/client-pod';
 import { Context } from '../../runner/context';
+import { Scenario } from '../../runner/scenario';
+import { startClient } from '../../support/client-pod';
 import { dnsPatchFor, keepAnswers, patchCoreDns } from '../../support/core-dns';
 import { example } from '../../support/example';
 import { LiveSet } from '../../support/live-set';
 import { isDenied, whenForgotten } from '../../support/lookup';
-import { Scenario } from '../../runner/scenario';
 
 /**
  * How many times the start with the patched Corefile is measured. A start without the patch takes half a minute, so

@@ -2,12 +2,12 @@ import { deepStrictEqual, rejects, strictEqual } from 'assert';
 import { Etcd, OF_ETCD } from './etcd';
 import { EtcdChart } from '../../../../examples/etcd/main';
 import { Context } from '../../runner/context';
+import { Scenario } from '../../runner/scenario';
 import { startExample } from '../../support/example';
 import { LiveSet } from '../../support/live-set';
 import { cordon, uncordon } from '../../support/nodes';
 import { Pod } from '../../support/pod';
 import { patch, restart, whenUpdated } from '../../support/rollout';
-import { Scenario } from '../../runner/scenario';
 
 /** Shows the risk of Parallel that the rule `parallel-update-drops-quorum` reports, and how to avoid it. */
 export const etcdUpdateBesideEviction: Scenario = {

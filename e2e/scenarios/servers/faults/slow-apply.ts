@@ -5,9 +5,9 @@ import { faultScenario } from './suite';
 import type { Fault, Trial } from './trial';
 import { WhenEmpty } from '../../../../src';
 import { releasedLibrary } from '../../../package/release/released-sources';
+import { Scenario } from '../../runner/scenario';
 import { otherNamespace } from '../../support/namespaces';
 import { S3Server, s3Images } from '../../support/s3';
-import { Scenario } from '../../runner/scenario';
 
 /** The last release that wrote the ConfigMaps after the StatefulSet. It shows that the scenario notices that order. */
 const CONTROL = '0.7.0';

@@ -10,8 +10,8 @@ import { busybox } from '../../../harness/images/library';
 import { Ended } from '../../../harness/process/wait';
 import { writeFaultsPage } from '../../../harness/tables/faults-table';
 import { Context } from '../../runner/context';
-import { nodeNames, uncordon } from '../../support/nodes';
 import { Scenario } from '../../runner/scenario';
+import { nodeNames, uncordon } from '../../support/nodes';
 
 export interface SuiteOptions {
   /** Ids of drivers, with commas between them, or `all`. */

@@ -18,8 +18,8 @@ import { KubernetesObject } from '../../../harness/control-plane/resource-paths'
 import { PrivateFolder } from '../../../harness/process/private-folder';
 import type { Library } from '../../../package/release/server-declarations';
 import { Context, Rendered } from '../../runner/context';
-import { LiveSet } from '../../support/live-set';
 import { nodeFolder } from '../../runner/our-cluster';
+import { LiveSet } from '../../support/live-set';
 import { Pod } from '../../support/pod';
 
 export type Driver = DriverOf<Trial>;

@@ -1,8 +1,8 @@
 import { Chart, Duration } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { literal } from '../../../../src/servers/private/containers';
-import { RESTRICTED } from '../../support/client-pod';
 import { Context } from '../../runner/context';
+import { RESTRICTED } from '../../support/client-pod';
 
 /** A client pod that writes numbers continuously, and the record of the writes that the server has confirmed. */
 export class Writer {

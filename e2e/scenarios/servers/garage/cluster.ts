@@ -6,12 +6,12 @@ import { condaPackages } from '../../../harness/build/conda-packages';
 import { Image } from '../../../harness/images/image';
 import { staticBusybox } from '../../../harness/images/library';
 import { Context } from '../../runner/context';
+import { Scenario } from '../../runner/scenario';
 import { CURL_PACKAGES, curlImage, startCurl } from '../../support/curl';
 import { example } from '../../support/example';
 import { Ledger } from '../../support/ledger';
 import { LiveSet } from '../../support/live-set';
 import { followReadme, whenWaiting } from '../../support/readme-steps';
-import { Scenario } from '../../runner/scenario';
 import { showStopOfAll } from '../../support/stop-all';
 
 export const garageCluster: Scenario = {

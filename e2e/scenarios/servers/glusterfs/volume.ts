@@ -1,14 +1,14 @@
 import { deepStrictEqual, match, strictEqual } from 'assert';
 import { IMAGE, glusterImage } from './image';
 import { GlusterFsChart } from '../../../../examples/glusterfs/main';
+import { Context } from '../../runner/context';
+import { Scenario } from '../../runner/scenario';
 import { startClient } from '../../support/client-pod';
 import { showLess } from '../../support/columns';
-import { Context } from '../../runner/context';
 import { example, startRendered, withReplicas } from '../../support/example';
 import { Ledger, wordsIn } from '../../support/ledger';
 import { LiveSet } from '../../support/live-set';
 import { leadsTo } from '../../support/lookup';
-import { Scenario } from '../../runner/scenario';
 
 export const glusterVolume: Scenario = {
   name: 'glusterfs-volume',

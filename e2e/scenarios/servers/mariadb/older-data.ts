@@ -3,10 +3,10 @@ import { Size } from 'cdk8s';
 import { OLD_PASSWORDS, addHandWrittenMariaDb } from './hand-written';
 import { VERSION, mariaDbImage, oldMariaDbImage } from './images';
 import { MariaDb } from '../../../../src';
-import { CopyFixture, credentials } from '../../topics/copying/fixture';
-import { EXAMPLE_PROGRAMS } from '../mysql/mariadb';
 import { Scenario } from '../../runner/scenario';
 import { createSecret } from '../../support/secrets';
+import { CopyFixture, credentials } from '../../topics/copying/fixture';
+import { EXAMPLE_PROGRAMS } from '../mysql/mariadb';
 
 const CLIENT = 'mariadb --user=shop --default-character-set=utf8mb4 -BN shop';
 const FILL = `CREATE TABLE orders (id INT PRIMARY KEY, note TEXT);

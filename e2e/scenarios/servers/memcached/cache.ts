@@ -3,11 +3,11 @@ import { Size } from 'cdk8s';
 import { Memcached, Software, StatefulWorkload } from '../../../../src';
 import { Image } from '../../../harness/images/image';
 import { busybox } from '../../../harness/images/library';
-import { showDrain, showKill } from '../../support/columns';
 import { Context } from '../../runner/context';
+import { Scenario } from '../../runner/scenario';
+import { showDrain, showKill } from '../../support/columns';
 import { startRendered } from '../../support/example';
 import { LiveSet } from '../../support/live-set';
-import { Scenario } from '../../runner/scenario';
 import { PageSteps } from '../faults/page-steps';
 
 export const VERSION = '1.6.45';

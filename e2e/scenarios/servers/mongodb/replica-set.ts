@@ -1,11 +1,11 @@
 import { deepStrictEqual, notStrictEqual, rejects, strictEqual } from 'assert';
 import { mongoDbImage } from './image';
 import { MongoDbChart } from '../../../../examples/mongodb/main';
+import { Scenario } from '../../runner/scenario';
 import { showLess } from '../../support/columns';
 import { loseDisk } from '../../support/disk';
 import { startExample } from '../../support/example';
 import { Ledger, wordsIn } from '../../support/ledger';
-import { Scenario } from '../../runner/scenario';
 import { AWKWARD_PASSWORD, changeSecret, createSecret } from '../../support/secrets';
 
 export const mongoDbReplicaSet: Scenario = {

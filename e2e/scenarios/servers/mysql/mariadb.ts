@@ -2,15 +2,15 @@ import { deepStrictEqual, match, strictEqual } from 'assert';
 import { MariaDbChart } from '../../../../examples/mariadb/main';
 import { Image } from '../../../harness/images/image';
 import { busybox } from '../../../harness/images/library';
-import { showScale } from '../../support/columns';
 import { Context } from '../../runner/context';
+import { Scenario } from '../../runner/scenario';
+import { showScale } from '../../support/columns';
 import { loseDisk } from '../../support/disk';
 import { startExample } from '../../support/example';
 import { Ledger, wordsIn } from '../../support/ledger';
 import { LiveSet } from '../../support/live-set';
 import { lastPodAloneOnItsNode } from '../../support/pod';
 import { followReadme } from '../../support/readme-steps';
-import { Scenario } from '../../runner/scenario';
 import { AWKWARD_PASSWORD, changeSecret, createSecret } from '../../support/secrets';
 
 export const EXAMPLE_PROGRAMS: ReadonlyMap<string, string> = new Map([

@@ -1,13 +1,13 @@
 import { declareNamed, startNamed } from './declaration';
 import { showDisruptions } from './disruptions';
 import { Members, Software } from '../../../../src';
-import { showLess } from '../../support/columns';
 import { Context } from '../../runner/context';
-import { Etcd, OF_ETCD } from '../etcd/etcd';
+import { Scenario } from '../../runner/scenario';
+import { showLess } from '../../support/columns';
 import { Ledger, Store, wordsIn } from '../../support/ledger';
 import { followProcedure } from '../../support/printed-procedure';
 import { whenUpdated } from '../../support/rollout';
-import { Scenario } from '../../runner/scenario';
+import { Etcd, OF_ETCD } from '../etcd/etcd';
 
 const storeOf = (context: Context): Store => ({
   add: (word) => context.exec('etcd-0', ['etcdctl', 'put', word, 'yes']),

@@ -2,10 +2,10 @@ import { deepStrictEqual } from 'assert';
 import { startNamed } from './declaration';
 import { showDisruptions } from './disruptions';
 import { Software } from '../../../../src';
+import { Scenario } from '../../runner/scenario';
 import { showScale } from '../../support/columns';
 import { OF_KAFKA } from '../kafka/kafka';
 import { KafkaTools } from '../kafka/tools';
-import { Scenario } from '../../runner/scenario';
 
 export const namedKafka: Scenario = {
   name: 'named-kafka',

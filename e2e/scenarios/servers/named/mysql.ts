@@ -1,10 +1,10 @@
 import { startNamed } from './declaration';
 import { showDisruptions } from './disruptions';
 import { Software } from '../../../../src';
+import { Scenario } from '../../runner/scenario';
 import { showScale } from '../../support/columns';
 import { wordsIn } from '../../support/ledger';
 import { mySqlImage } from '../mysql/mysql';
-import { Scenario } from '../../runner/scenario';
 
 export const namedMySql: Scenario = {
   name: 'named-mysql',

@@ -1,10 +1,10 @@
 import { deepStrictEqual } from 'assert';
 import { startNamed } from './declaration';
 import { Software } from '../../../../src';
-import { showDrain, showKill, showScale, showUpdate } from '../../support/columns';
-import { prometheusImage, query } from '../prometheus/prometheus';
-import { restart } from '../../support/rollout';
 import { Scenario } from '../../runner/scenario';
+import { showDrain, showKill, showScale, showUpdate } from '../../support/columns';
+import { restart } from '../../support/rollout';
+import { prometheusImage, query } from '../prometheus/prometheus';
 
 export const namedPrometheus: Scenario = {
   name: 'named-prometheus',

@@ -2,10 +2,10 @@ import { match } from 'assert';
 import { startNamed } from './declaration';
 import { showDisruptions } from './disruptions';
 import { Software } from '../../../../src';
+import { Scenario } from '../../runner/scenario';
 import { showScale } from '../../support/columns';
 import { wordsIn } from '../../support/ledger';
 import { REDIS_PACKAGES, redisImage } from '../redis/redis';
-import { Scenario } from '../../runner/scenario';
 
 export const namedRedis: Scenario = {
   name: 'named-redis',

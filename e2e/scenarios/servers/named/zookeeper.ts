@@ -3,8 +3,8 @@ import { startNamed } from './declaration';
 import { showDisruptions } from './disruptions';
 import { Software } from '../../../../src';
 import { JAVA_PACKAGES } from '../../../harness/build/java-libraries';
-import { showScale } from '../../support/columns';
 import { Scenario } from '../../runner/scenario';
+import { showScale } from '../../support/columns';
 import { zooKeeperImage } from '../zookeeper/images';
 
 export const namedZooKeeper: Scenario = {

@@ -3,8 +3,8 @@ import { Chart, Duration, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { NATS_BOX, NATS_DRIVER, VERSION } from './driver';
 import { Members, StatefulWorkload } from '../../../../src';
-import { LiveSet } from '../../support/live-set';
 import { Scenario } from '../../runner/scenario';
+import { LiveSet } from '../../support/live-set';
 
 const CONFIG = '/etc/nats/nats.conf';
 

@@ -12,13 +12,13 @@ import {
 } from './prometheus';
 import { PrometheusArticleChart } from '../../../../examples/prometheus-article/main';
 import { BUSYBOX } from '../../../harness/images/library';
-import { showDrain, showKill, showScale, showUpdate } from '../../support/columns';
 import { Context } from '../../runner/context';
+import { Scenario } from '../../runner/scenario';
+import { showDrain, showKill, showScale, showUpdate } from '../../support/columns';
 import { example, startRendered } from '../../support/example';
 import { LiveSet } from '../../support/live-set';
 import { addresses, everyServer, leadsTo } from '../../support/lookup';
 import { restart } from '../../support/rollout';
-import { Scenario } from '../../runner/scenario';
 
 const REGISTRY = 'registry.cn-beijing.aliyuncs.com/kubesphereio';
 /**

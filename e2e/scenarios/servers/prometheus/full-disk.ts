@@ -3,12 +3,12 @@ import { Size } from 'cdk8s';
 import { prometheusImage, query } from './prometheus';
 import { Corrections, Prometheus } from '../../../../src';
 import { PrivateFolder } from '../../../harness/process/private-folder';
-import { startRendered } from '../../support/example';
 import { Scenario } from '../../runner/scenario';
+import { startRendered } from '../../support/example';
+import { showStopOfAll } from '../../support/stop-all';
 import { SHRINKS_BEFORE_START, SmallDisk } from '../faults/disks';
 import { PageSteps } from '../faults/page-steps';
 import { PATIENCE } from '../faults/trial';
-import { showStopOfAll } from '../../support/stop-all';
 
 const POD = 'prometheus-0';
 const PROPS = {

@@ -1,5 +1,10 @@
 import { goBinary } from '../../../harness/build/go-binary';
-import { CONFIGMAP_RELOAD, CONFIG_RELOADER, CONFIG_RELOADER_VERSION, PROMETHEUS } from '../../../harness/build/programs';
+import {
+  CONFIGMAP_RELOAD,
+  CONFIG_RELOADER,
+  CONFIG_RELOADER_VERSION,
+  PROMETHEUS,
+} from '../../../harness/build/programs';
 import { Image } from '../../../harness/images/image';
 import { busybox } from '../../../harness/images/library';
 import { Context } from '../../runner/context';

@@ -1,12 +1,12 @@
 import { deepStrictEqual, strictEqual } from 'assert';
 import { ask, prometheusImage, query, replicaOf, ruleNames } from './prometheus';
 import { PrometheusChart } from '../../../../examples/prometheus/main';
-import { showDrain, showKill, showScale, showUpdate } from '../../support/columns';
 import { Context } from '../../runner/context';
+import { Scenario } from '../../runner/scenario';
+import { showDrain, showKill, showScale, showUpdate } from '../../support/columns';
 import { startExample } from '../../support/example';
 import { LiveSet } from '../../support/live-set';
 import { restart } from '../../support/rollout';
-import { Scenario } from '../../runner/scenario';
 
 const PODS = ['prometheus-0', 'prometheus-1'];
 

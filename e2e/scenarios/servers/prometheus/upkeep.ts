@@ -5,9 +5,9 @@ import { ask, prometheusImage, query } from './prometheus';
 import { Corrections, Prometheus, Software, StatefulWorkload } from '../../../../src';
 import { signalContainersOf } from '../../../harness/cluster/node/ctr';
 import { Context } from '../../runner/context';
-import { startRendered } from '../../support/example';
 import { nodeFolder } from '../../runner/our-cluster';
 import { Scenario } from '../../runner/scenario';
+import { startRendered } from '../../support/example';
 import { PageSteps } from '../faults/page-steps';
 
 const PODS = ['prometheus-0', 'prometheus-1'];

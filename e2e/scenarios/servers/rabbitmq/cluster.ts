@@ -1,12 +1,12 @@
 import { deepStrictEqual, rejects } from 'assert';
 import { rabbitMqImage } from './image';
 import { RabbitMqChart } from '../../../../examples/rabbitmq/main';
+import { Scenario } from '../../runner/scenario';
 import { CURL_PACKAGES, curlImage, startCurl } from '../../support/curl';
 import { example } from '../../support/example';
 import { Ledger } from '../../support/ledger';
 import { LiveSet } from '../../support/live-set';
 import { followReadme } from '../../support/readme-steps';
-import { Scenario } from '../../runner/scenario';
 import { secretValue } from '../../support/secrets';
 import { showStopOfAll } from '../../support/stop-all';
 

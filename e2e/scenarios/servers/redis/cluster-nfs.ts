@@ -4,15 +4,15 @@ import { clusterImage, everyShard, growAndShrink } from './cluster';
 import { info, redis } from './redis';
 import { RedisClusterNfsChart } from '../../../../examples/redis-cluster-nfs/main';
 import { signalContainersOf } from '../../../harness/cluster/node/ctr';
-import { showDrain } from '../../support/columns';
 import { Context } from '../../runner/context';
+import { nodeFolder } from '../../runner/our-cluster';
+import { Scenario } from '../../runner/scenario';
+import { showDrain } from '../../support/columns';
 import { example, startExample } from '../../support/example';
 import { Ledger, wordsIn } from '../../support/ledger';
 import { LiveSet } from '../../support/live-set';
 import { EXPORT, SERVER, nfsKernel } from '../../support/nfs/guest';
 import { NFS_PACKAGES, onServer, startNfs } from '../../support/nfs/server';
-import { nodeFolder } from '../../runner/our-cluster';
-import { Scenario } from '../../runner/scenario';
 import { AWKWARD_PASSWORD, createSecret } from '../../support/secrets';
 
 export const redisClusterNfs: Scenario = {

@@ -3,14 +3,14 @@ import { serverImage } from './images';
 import { info, parseInfo, redis } from './redis';
 import { RedisClusterChart } from '../../../../examples/redis-cluster/main';
 import { Image } from '../../../harness/images/image';
-import { showDrain, showLess, showUpdate } from '../../support/columns';
 import { Context } from '../../runner/context';
+import { Scenario } from '../../runner/scenario';
+import { showDrain, showLess, showUpdate } from '../../support/columns';
 import { example, startRendered, withReplicas } from '../../support/example';
 import { Ledger, Store, wordsIn } from '../../support/ledger';
 import { LiveSet } from '../../support/live-set';
 import { cordon, uncordon } from '../../support/nodes';
 import { followReadme } from '../../support/readme-steps';
-import { Scenario } from '../../runner/scenario';
 import { AWKWARD_PASSWORD, changeSecret, createSecret } from '../../support/secrets';
 
 /** One key for each master: their slots are 3300, 7365 and 15495. */

@@ -3,11 +3,11 @@ import { clusterImage } from './cluster';
 import { redis, REDIS_PACKAGES, redisImage } from './redis';
 import { RedisReplicationChart } from '../../../../examples/redis-replication/main';
 import { KubernetesObject } from '../../../harness/control-plane/resource-paths';
+import { Scenario } from '../../runner/scenario';
 import { example, startExample } from '../../support/example';
 import { Ledger, wordsIn } from '../../support/ledger';
 import { LiveSet } from '../../support/live-set';
 import { followReadme, whenWaiting } from '../../support/readme-steps';
-import { Scenario } from '../../runner/scenario';
 import { AWKWARD_PASSWORD, changeSecret } from '../../support/secrets';
 
 /** Shows why the rule `stateful-without-storage` rejects a replicated Redis without PVCs. */

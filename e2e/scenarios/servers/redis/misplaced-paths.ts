@@ -4,8 +4,8 @@ import { Check } from '../../../../src/check/engine/check';
 import { KubernetesObject } from '../../../harness/control-plane/resource-paths';
 import { Image } from '../../../harness/images/image';
 import { Context } from '../../runner/context';
-import { Pod, podOf } from '../../support/pod';
 import { Scenario } from '../../runner/scenario';
+import { Pod, podOf } from '../../support/pod';
 
 /** Red Hat's image declares a VOLUME that has a parent directory, unlike the official one. */
 const WITH_VOLUME = 'quay.io/sclorg/redis-7-c9s:20260101';

@@ -7,10 +7,10 @@ import type { KubernetesObject } from '../../../harness/control-plane/resource-p
 import { releasedLibrary } from '../../../package/release/released-sources';
 import type { Library } from '../../../package/release/server-declarations';
 import { Context } from '../../runner/context';
+import { Scenario } from '../../runner/scenario';
 import { passCronJob } from '../../support/jobs';
 import { LEAP_DAY } from '../../support/leap-day';
 import { LiveSet } from '../../support/live-set';
-import { Scenario } from '../../runner/scenario';
 import { createSecret } from '../../support/secrets';
 
 const LAST_WITHOUT_GUARD = '0.13.0';

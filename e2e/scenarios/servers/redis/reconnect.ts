@@ -3,6 +3,7 @@ import { info, redis, REDIS_PACKAGES, redisImage } from './redis';
 import { RedisReplicationChart } from '../../../../examples/redis-replication/main';
 import { Endpoints } from '../../../dns/delays/endpoints';
 import { Context } from '../../runner/context';
+import { Scenario } from '../../runner/scenario';
 import { dnsPatchFor, keepAnswers, patchCoreDns } from '../../support/core-dns';
 import { example, startRendered } from '../../support/example';
 import { LiveSet } from '../../support/live-set';
@@ -10,7 +11,6 @@ import { isDenied, whenForgotten } from '../../support/lookup';
 import { cordon, nodeNames, uncordon } from '../../support/nodes';
 import { Prober } from '../../support/prober';
 import { followReadme } from '../../support/readme-steps';
-import { Scenario } from '../../runner/scenario';
 
 /**
  * How many times the patched Corefile is measured. A round without the patch takes a minute, so this count does not

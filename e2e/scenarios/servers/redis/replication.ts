@@ -1,13 +1,13 @@
 import { deepStrictEqual, notStrictEqual, strictEqual } from 'assert';
 import { info, redis, REDIS_PACKAGES, redisImage } from './redis';
 import { RedisReplicationChart } from '../../../../examples/redis-replication/main';
-import { showKill } from '../../support/columns';
 import { Context } from '../../runner/context';
+import { Scenario } from '../../runner/scenario';
+import { showKill } from '../../support/columns';
 import { example, startExample, startRendered } from '../../support/example';
 import { LiveSet } from '../../support/live-set';
 import { followReadme } from '../../support/readme-steps';
 import { whenUpdated } from '../../support/rollout';
-import { Scenario } from '../../runner/scenario';
 
 export const redisReplication: Scenario = {
   name: 'redis-replication',

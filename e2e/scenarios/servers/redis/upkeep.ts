@@ -1,13 +1,13 @@
 import { strictEqual } from 'assert';
 import { info, redis, REDIS_PACKAGES, redisImage } from './redis';
 import { RedisReplicationChart } from '../../../../examples/redis-replication/main';
-import { showDrain, showScale, showUpdate } from '../../support/columns';
 import { Context } from '../../runner/context';
+import { Scenario } from '../../runner/scenario';
+import { showDrain, showScale, showUpdate } from '../../support/columns';
 import { startExample } from '../../support/example';
 import { LiveSet } from '../../support/live-set';
 import { followReadme } from '../../support/readme-steps';
 import { restart } from '../../support/rollout';
-import { Scenario } from '../../runner/scenario';
 
 const PODS = ['test-redis-pod-0', 'test-redis-pod-1', 'test-redis-pod-2'];
 

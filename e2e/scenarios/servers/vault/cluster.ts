@@ -5,16 +5,16 @@ import { condaPrograms } from '../../../harness/images/conda';
 import { DEFAULT_TEXTS, Image } from '../../../harness/images/image';
 import { PrivateFolder } from '../../../harness/process/private-folder';
 import { Context } from '../../runner/context';
+import { Scenario } from '../../runner/scenario';
 import { CURL_PACKAGES, curlImage, startCurl } from '../../support/curl';
 import { example } from '../../support/example';
 import { Ledger } from '../../support/ledger';
 import { LiveSet } from '../../support/live-set';
 import { followReadme } from '../../support/readme-steps';
 import { restart } from '../../support/rollout';
-import { Scenario } from '../../runner/scenario';
 import { createSecret } from '../../support/secrets';
-import { Authority } from '../faults/authority';
 import { showStopOfAll } from '../../support/stop-all';
+import { Authority } from '../faults/authority';
 
 const PODS = ['vault-0', 'vault-1', 'vault-2'];
 /** Seconds for a pod to start on a busy machine. */

@@ -8,8 +8,8 @@ import { fillRootFolder } from '../../../harness/images/root-folder';
 import { PrivateFolder } from '../../../harness/process/private-folder';
 import { Processes } from '../../../harness/process/processes';
 import { Context } from '../../runner/context';
-import { nodeNames } from '../nodes';
 import { nodeFolder, ourCluster } from '../../runner/our-cluster';
+import { nodeNames } from '../nodes';
 
 // The kernel of a test machine may have no NFS, so server and client both run in a QEMU guest:
 // pod -> sshfs on the node -> NFS client of the guest -> NFS server of the guest.

@@ -6,11 +6,11 @@ import { Corrections, Credentials, Metrics, Postgres, Redis, RedisCache, Statefu
 import { goBinary } from '../../../harness/build/go-binary';
 import { PROMETHEUS } from '../../../harness/build/programs';
 import { Context } from '../../runner/context';
-import { LiveSet } from '../../support/live-set';
+import { Scenario } from '../../runner/scenario';
 import * as postgres from '../../servers/postgres/images';
 import * as redis from '../../servers/redis/images';
+import { LiveSet } from '../../support/live-set';
 import { patch, restart, whenUpdated } from '../../support/rollout';
-import { Scenario } from '../../runner/scenario';
 import { createSecret } from '../../support/secrets';
 
 const POSTGRES_VERSION = '17.10';

@@ -3,9 +3,9 @@ import { Size } from 'cdk8s';
 import { BackupFixture, scenario } from './fixture';
 import { MARIADB, MYSQL, NAME, POSTGRES, REDIS, Subject } from './subjects';
 import { Corrections, Credentials, RestoreSource } from '../../../../src';
+import { Scenario } from '../../runner/scenario';
 import { passCronJob } from '../../support/jobs';
 import { otherNamespace } from '../../support/namespaces';
-import { Scenario } from '../../runner/scenario';
 
 /** With `--defaults`, the dump, the copy and the trial get this limit too. */
 const resources = { memory: { request: Size.mebibytes(256), limit: Size.gibibytes(1) } };

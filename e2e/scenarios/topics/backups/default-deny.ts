@@ -6,15 +6,15 @@ import { Corrections, Credentials, Postgres, WhenEmpty } from '../../../../src';
 import { goBinary } from '../../../harness/build/go-binary';
 import { KUBE_ROUTER } from '../../../harness/build/programs';
 import { ENFORCER_PACKAGES, Enforcer } from '../../../servers/network-policies/enforcer';
-import { ClientFixture, client } from '../clients/fixture';
 import { Context } from '../../runner/context';
+import { ourCluster } from '../../runner/our-cluster';
+import { Scenario } from '../../runner/scenario';
 import { passCronJob } from '../../support/jobs';
 import { LEAP_DAY } from '../../support/leap-day';
 import { otherNamespace } from '../../support/namespaces';
-import { ourCluster } from '../../runner/our-cluster';
 import { S3Server, s3Images } from '../../support/s3';
-import { Scenario } from '../../runner/scenario';
 import { createSecret } from '../../support/secrets';
+import { ClientFixture, client } from '../clients/fixture';
 
 const psql = (statement: string) => `psql -XAtqw -c "${statement}"`;
 

@@ -8,17 +8,17 @@ import { isGone } from '../../../harness/control-plane/api-error';
 import { isReady } from '../../../harness/control-plane/pod-status';
 import { PrivateFolder } from '../../../harness/process/private-folder';
 import { Context, Rendered } from '../../runner/context';
+import { Scenario } from '../../runner/scenario';
+import { Authority } from '../../servers/faults/authority';
+import { SmallDisk } from '../../servers/faults/disks';
+import { filledIn, pageBlock } from '../../servers/faults/page-commands';
+import { HARD_PASSWORD, PATIENCE } from '../../servers/faults/trial';
 import { JobResult, logOf, passCronJob, runCronJob } from '../../support/jobs';
 import { LEAP_DAY } from '../../support/leap-day';
 import { wordsIn } from '../../support/ledger';
 import { liveDiff } from '../../support/live-diff';
 import { otherNamespace, recreateNamespace } from '../../support/namespaces';
 import { S3Server, s3Images } from '../../support/s3';
-import { Scenario } from '../../runner/scenario';
-import { Authority } from '../../servers/faults/authority';
-import { SmallDisk } from '../../servers/faults/disks';
-import { filledIn, pageBlock } from '../../servers/faults/page-commands';
-import { HARD_PASSWORD, PATIENCE } from '../../servers/faults/trial';
 
 export const PAGE = '../guides/backups.md';
 

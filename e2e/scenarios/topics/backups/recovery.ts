@@ -2,9 +2,9 @@ import { deepStrictEqual, doesNotMatch, match, strictEqual } from 'assert';
 import { BackupFixture, scenario } from './fixture';
 import { MYSQL, NAME, POSTGRES, REDIS, Subject } from './subjects';
 import { Corrections, RestoreSource, WhenEmpty } from '../../../../src';
+import { Scenario } from '../../runner/scenario';
 import { passCronJob } from '../../support/jobs';
 import { S3Server, S3_KEYS } from '../../support/s3';
-import { Scenario } from '../../runner/scenario';
 
 const PAGE = '../guides/recovery.md';
 const SUBJECTS = { postgres: POSTGRES, mysql: MYSQL, redis: REDIS };

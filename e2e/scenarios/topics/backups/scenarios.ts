@@ -8,14 +8,14 @@ import { SECOND_ATTEMPTS } from './second-attempt';
 import { ETCD, MYSQL, NAME, POSTGRES, PSQL, REDIS, Subject } from './subjects';
 import { Corrections, Credentials, Postgres, RestoreSource } from '../../../../src';
 import { isGone } from '../../../harness/control-plane/api-error';
-import { passCronJob } from '../../support/jobs';
-import { LiveSet } from '../../support/live-set';
-import { otherNamespace } from '../../support/namespaces';
-import { MAJOR_VERSIONS } from '../../servers/postgres/images';
-import { S3_KEYS } from '../../support/s3';
 import { Scenario } from '../../runner/scenario';
 import { filledIn, pageBlock } from '../../servers/faults/page-commands';
 import { PATIENCE } from '../../servers/faults/trial';
+import { MAJOR_VERSIONS } from '../../servers/postgres/images';
+import { passCronJob } from '../../support/jobs';
+import { LiveSet } from '../../support/live-set';
+import { otherNamespace } from '../../support/namespaces';
+import { S3_KEYS } from '../../support/s3';
 
 /** A dump runs with an empty `search_path`, so `outer_word` does not find `inner_word` while the rows are loaded. */
 const BREAK_RESTORES = `${PSQL} <<'END'

@@ -5,12 +5,12 @@ import { BackupFixture, Props, scenario } from './fixture';
 import { NAME, POSTGRES, REDIS, Subject } from './subjects';
 import { Corrections, Credentials, Redis, RestoreSource } from '../../../../src';
 import { Context } from '../../runner/context';
-import { logOf } from '../../support/jobs';
-import { otherNamespace } from '../../support/namespaces';
-import { VERSIONS } from '../../servers/redis/images';
 import { Scenario } from '../../runner/scenario';
 import { filledIn, pageBlock } from '../../servers/faults/page-commands';
 import { PATIENCE } from '../../servers/faults/trial';
+import { VERSIONS } from '../../servers/redis/images';
+import { logOf } from '../../support/jobs';
+import { otherNamespace } from '../../support/namespaces';
 
 const ABOUT_LEFTOVERS = ['diff-claim-exists', 'diff-claim-reused'];
 

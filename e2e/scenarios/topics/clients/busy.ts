@@ -4,12 +4,12 @@ import * as kplus from 'cdk8s-plus-28';
 import { ClientFixture, client, secret } from './fixture';
 import { MariaDb } from '../../../../src';
 import { Context } from '../../runner/context';
-import { loadBetween, processorTime } from '../idle/processor-time';
+import { Scenario } from '../../runner/scenario';
 import { VERSION, mariaDbImage } from '../../servers/mariadb/images';
 import { EXAMPLE_PROGRAMS } from '../../servers/mysql/mariadb';
 import { podOf } from '../../support/pod';
-import { Scenario } from '../../runner/scenario';
 import { createSecret } from '../../support/secrets';
+import { loadBetween, processorTime } from '../idle/processor-time';
 
 const CLIENTS = 90;
 const CPU_LIMIT = kplus.Cpu.millis(500);

@@ -12,8 +12,8 @@ import { Run } from '../../../harness/process/run';
 import { namespace } from '../../../workload/gitops/set-up';
 import { Context } from '../../runner/context';
 import { ourCluster } from '../../runner/our-cluster';
-import { POSTGRES_PACKAGES, serverImage } from '../../servers/postgres/images';
 import { Scenario } from '../../runner/scenario';
+import { POSTGRES_PACKAGES, serverImage } from '../../servers/postgres/images';
 import { createSecret, secretValue } from '../../support/secrets';
 
 const VERSION = '17.10';

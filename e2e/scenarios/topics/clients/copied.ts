@@ -8,11 +8,11 @@ import { BUSYBOX } from '../../../../src/servers/private/containers';
 import { busybox } from '../../../harness/images/library';
 import { writtenFiles } from '../../../harness/pod/new-disk';
 import { Context } from '../../runner/context';
+import { Scenario } from '../../runner/scenario';
+import { POSTGRES_PACKAGES, serverImage } from '../../servers/postgres/images';
 import { LEAP_DAY } from '../../support/leap-day';
 import { LiveSet } from '../../support/live-set';
 import { nodeNames } from '../../support/nodes';
-import { POSTGRES_PACKAGES, serverImage } from '../../servers/postgres/images';
-import { Scenario } from '../../runner/scenario';
 import { AWKWARD_PASSWORD, createSecret } from '../../support/secrets';
 
 const VERSION = '17.10';

@@ -3,13 +3,13 @@ import * as kplus from 'cdk8s-plus-28';
 import { Corrections, Credentials, StatefulServer, Tls } from '../../../../src';
 import { KubernetesObject } from '../../../harness/control-plane/resource-paths';
 import { PrivateFolder } from '../../../harness/process/private-folder';
-import { RESTRICTED } from '../../support/client-pod';
 import { Context } from '../../runner/context';
-import { Pod, podOf } from '../../support/pod';
-import { createSecret } from '../../support/secrets';
 import { Authority } from '../../servers/faults/authority';
 import { filledIn, pageBlock } from '../../servers/faults/page-commands';
 import { PATIENCE } from '../../servers/faults/trial';
+import { RESTRICTED } from '../../support/client-pod';
+import { Pod, podOf } from '../../support/pod';
+import { createSecret } from '../../support/secrets';
 
 /** Contains every special character that needs no escaping in a URL. */
 export const URL_PASSWORD = "aZ9-._~=!*'()";

@@ -5,8 +5,8 @@ import { MySql } from '../../../../src';
 import { BUSYBOX } from '../../../../src/servers/private/containers';
 import { busybox, staticBusybox } from '../../../harness/images/library';
 import { Context } from '../../runner/context';
-import { VERSION, mySqlImage } from '../../servers/mysql/mysql';
 import { Scenario } from '../../runner/scenario';
+import { VERSION, mySqlImage } from '../../servers/mysql/mysql';
 import { AWKWARD_PASSWORD, changeSecret, createSecret } from '../../support/secrets';
 
 const IMAGE = `mysql:${VERSION}`;

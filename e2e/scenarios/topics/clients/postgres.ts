@@ -6,9 +6,9 @@ import { Corrections, Credentials, Postgres, Redis } from '../../../../src';
 import { BUSYBOX } from '../../../../src/servers/private/containers';
 import { busybox } from '../../../harness/images/library';
 import { Context } from '../../runner/context';
+import { Scenario } from '../../runner/scenario';
 import { POSTGRES_PACKAGES, serverImage } from '../../servers/postgres/images';
 import { VERSIONS, serverImage as redisImage } from '../../servers/redis/images';
-import { Scenario } from '../../runner/scenario';
 import { AWKWARD_PASSWORD, changeSecret, createSecret } from '../../support/secrets';
 
 const VERSION = '17.10';

@@ -16,15 +16,15 @@ import { BUSYBOX } from '../../../../src/servers/private/containers';
 import { Image } from '../../../harness/images/image';
 import { busybox, staticBusybox } from '../../../harness/images/library';
 import { Context } from '../../runner/context';
-import { passCronJob, runCronJob } from '../../support/jobs';
-import { LEAP_DAY } from '../../support/leap-day';
+import { Scenario } from '../../runner/scenario';
 import { VERSION as MARIADB_VERSION, mariaDbImage } from '../../servers/mariadb/images';
-import { Merges } from '../../support/merges';
 import { VERSION as MYSQL_VERSION, mySqlImage } from '../../servers/mysql/mysql';
 import { MAJOR_VERSIONS, POSTGRES_PACKAGES, serverImage as postgresImage } from '../../servers/postgres/images';
 import { VERSIONS, serverImage as redisImage } from '../../servers/redis/images';
+import { passCronJob, runCronJob } from '../../support/jobs';
+import { LEAP_DAY } from '../../support/leap-day';
+import { Merges } from '../../support/merges';
 import { whenRolledOut } from '../../support/rollout';
-import { Scenario } from '../../runner/scenario';
 import { createSecret } from '../../support/secrets';
 
 /** Seconds for a rolling update on a busy machine. */

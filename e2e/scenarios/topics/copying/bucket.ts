@@ -1,14 +1,14 @@
 import { CopyFixture } from './fixture';
 import { BucketCredentials, Redis, RestoreSource } from '../../../../src';
 import { likeAlpine } from '../../../harness/images/alpine';
-import { BackupFixture } from '../backups/fixture';
-import { NAME, REDIS, Subject } from '../backups/subjects';
+import { Scenario } from '../../runner/scenario';
+import { VERSIONS, serverImage } from '../../servers/redis/images';
 import { whenForgotten } from '../../support/lookup';
 import { otherNamespace } from '../../support/namespaces';
-import { VERSIONS, serverImage } from '../../servers/redis/images';
 import { S3Server, S3_KEYS, s3Images } from '../../support/s3';
-import { Scenario } from '../../runner/scenario';
 import { createSecret } from '../../support/secrets';
+import { BackupFixture } from '../backups/fixture';
+import { NAME, REDIS, Subject } from '../backups/subjects';
 
 const ALPINE_REDIS: Subject = {
   ...REDIS,

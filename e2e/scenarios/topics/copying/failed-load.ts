@@ -2,8 +2,8 @@ import { strictEqual } from 'assert';
 import { SMALL_SERVER, CopyFixture, credentials, transferImage } from './fixture';
 import { AS_APPLICATION, OLD_VERSION, READ_SHOP, SHOP, psql, startOldPostgres } from './old-postgres';
 import { Postgres, RestoreSource } from '../../../../src';
-import { MAJOR_VERSIONS, POSTGRES_PACKAGES, serverImage } from '../../servers/postgres/images';
 import { Scenario } from '../../runner/scenario';
+import { MAJOR_VERSIONS, POSTGRES_PACKAGES, serverImage } from '../../servers/postgres/images';
 
 const VERSION = MAJOR_VERSIONS[17];
 /** Postgres checks a constraint again when it loads the row, and by then the function refuses it. */

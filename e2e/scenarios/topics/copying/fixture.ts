@@ -8,11 +8,11 @@ import { Image } from '../../../harness/images/image';
 import { busybox } from '../../../harness/images/library';
 import { PrivateFolder } from '../../../harness/process/private-folder';
 import { Context } from '../../runner/context';
+import { Authority } from '../../servers/faults/authority';
+import { PATIENCE } from '../../servers/faults/trial';
 import { Merges } from '../../support/merges';
 import { podOf } from '../../support/pod';
 import { AWKWARD_PASSWORD, createSecret } from '../../support/secrets';
-import { Authority } from '../../servers/faults/authority';
-import { PATIENCE } from '../../servers/faults/trial';
 
 /** The value of the Secret `password`, which all servers and users in the copy scenarios share. */
 export const PASSWORD = AWKWARD_PASSWORD.trim();

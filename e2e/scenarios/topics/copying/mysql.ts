@@ -3,8 +3,8 @@ import { Chart } from 'cdk8s';
 import { SMALL_SERVER, CopyFixture, credentials, transferImage } from './fixture';
 import { MySql, MySqlProps, RestoreSource, Tls } from '../../../../src';
 import { staticBusybox } from '../../../harness/images/library';
-import { VERSION, mySqlImage } from '../../servers/mysql/mysql';
 import { Scenario } from '../../runner/scenario';
+import { VERSION, mySqlImage } from '../../servers/mysql/mysql';
 
 const SERVER = { ...SMALL_SERVER, version: VERSION, database: { name: 'shop', credentials } };
 const AS_APPLICATION = 'MYSQL_PWD=$APP_PASSWORD mysql --user=shop --default-character-set=utf8mb4 -BN shop';

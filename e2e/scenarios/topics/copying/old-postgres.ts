@@ -1,8 +1,8 @@
 import { readFileSync } from 'fs';
 import { join } from 'path';
 import { CopyFixture } from './fixture';
-import { RESTRICTED } from '../../support/client-pod';
 import { MAJOR_VERSIONS } from '../../servers/postgres/images';
+import { RESTRICTED } from '../../support/client-pod';
 
 export const OLD_VERSION = MAJOR_VERSIONS[15];
 /** What `READ_SHOP` prints for the data of shop.sql. */

@@ -4,9 +4,9 @@ import { SMALL_SERVER, CopyFixture, credentials, transferImage } from './fixture
 import { psql } from './old-postgres';
 import { Postgres, PostgresProps, RestoreSource, Tls } from '../../../../src';
 import { likeAlpine } from '../../../harness/images/alpine';
-import { MAJOR_VERSIONS, POSTGRES_PACKAGES, serverImage } from '../../servers/postgres/images';
 import { Scenario } from '../../runner/scenario';
 import { usualProps } from '../../servers/faults/usual-props';
+import { MAJOR_VERSIONS, POSTGRES_PACKAGES, serverImage } from '../../servers/postgres/images';
 
 const MEMBERS = ['db-0', 'db-1', 'db-2'];
 const IN_SHOP = 'PGDATABASE=shop';

@@ -3,8 +3,8 @@ import * as kplus from 'cdk8s-plus-28';
 import { SMALL_SERVER, CopyFixture, credentials, transferImage } from './fixture';
 import { AS_APPLICATION, OLD_VERSION, READ_SHOP, SHOP, psql, startOldPostgres } from './old-postgres';
 import { Credentials, Postgres, PostgresProps, RestoreSource, SourceServerOptions } from '../../../../src';
-import { MAJOR_VERSIONS, POSTGRES_PACKAGES, serverImage } from '../../servers/postgres/images';
 import { Scenario } from '../../runner/scenario';
+import { MAJOR_VERSIONS, POSTGRES_PACKAGES, serverImage } from '../../servers/postgres/images';
 import { createSecret } from '../../support/secrets';
 
 const VERSION = MAJOR_VERSIONS[17];

@@ -2,8 +2,8 @@ import { match, strictEqual } from 'assert';
 import { Chart } from 'cdk8s';
 import { SMALL_SERVER, CopyFixture, credentials, transferImage } from './fixture';
 import { Credentials, Redis, RedisProps, RestoreSource, Tls } from '../../../../src';
-import { VERSIONS, serverImage } from '../../servers/redis/images';
 import { Scenario } from '../../runner/scenario';
+import { VERSIONS, serverImage } from '../../servers/redis/images';
 import { createSecret } from '../../support/secrets';
 
 const SERVER = { ...SMALL_SERVER, version: VERSIONS.redis };

@@ -1,5 +1,5 @@
-import { Context } from '../../runner/context';
 import { GITEA_PORT } from './manifests';
+import { Context } from '../../runner/context';
 
 const ACCOUNT = { name: 'ada', password: 'analytical-engine-1843' };
 const REPOSITORY = 'notes';

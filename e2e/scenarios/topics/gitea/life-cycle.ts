@@ -16,14 +16,14 @@ import {
 } from '../../../../src';
 import { isReady } from '../../../harness/control-plane/pod-status';
 import { Context } from '../../runner/context';
+import { Scenario } from '../../runner/scenario';
+import { MAJOR_VERSIONS, POSTGRES_PACKAGES, serverImage as postgresImage } from '../../servers/postgres/images';
+import { VERSIONS, serverImage as redisImage } from '../../servers/redis/images';
 import { logOf } from '../../support/jobs';
 import { LEAP_DAY } from '../../support/leap-day';
 import { Merges } from '../../support/merges';
 import { otherNamespace, recreateNamespace } from '../../support/namespaces';
-import { MAJOR_VERSIONS, POSTGRES_PACKAGES, serverImage as postgresImage } from '../../servers/postgres/images';
-import { VERSIONS, serverImage as redisImage } from '../../servers/redis/images';
 import { S3Server, s3Images } from '../../support/s3';
-import { Scenario } from '../../runner/scenario';
 import { createSecret } from '../../support/secrets';
 
 /** Seconds for a step that starts several pods, on a busy machine. */

@@ -1,8 +1,8 @@
 import { Chart, Duration, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { GITEA_FILES, GITEA_IMAGE, GITEA_USER } from './image';
-import { addHandWrittenServer } from '../../support/hand-written-server';
 import { MAJOR_VERSIONS } from '../../servers/postgres/images';
+import { addHandWrittenServer } from '../../support/hand-written-server';
 
 export const GITEA_PORT = 3000;
 export const OLD_SERVER = 'old-postgresql';

@@ -7,15 +7,15 @@ import { Corrections, Credentials, NamedBackup, Postgres, WhenEmpty } from '../.
 import { isReady } from '../../../harness/control-plane/pod-status';
 import { pause } from '../../../harness/process/wait';
 import { Context } from '../../runner/context';
+import { Scenario } from '../../runner/scenario';
+import { MAJOR_VERSIONS, POSTGRES_PACKAGES, serverImage } from '../../servers/postgres/images';
 import { logOf, passCronJob, runCronJob } from '../../support/jobs';
 import { LEAP_DAY } from '../../support/leap-day';
 import { Merges } from '../../support/merges';
 import { otherNamespace } from '../../support/namespaces';
 import { cordon, drain, uncordon } from '../../support/nodes';
-import { MAJOR_VERSIONS, POSTGRES_PACKAGES, serverImage } from '../../servers/postgres/images';
 import { whenRolledOut } from '../../support/rollout';
 import { S3Server, s3Images } from '../../support/s3';
-import { Scenario } from '../../runner/scenario';
 import { changeSecret, createSecret } from '../../support/secrets';
 
 /** Seconds for a step that starts several pods, on a busy machine. */

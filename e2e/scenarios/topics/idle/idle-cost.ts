@@ -5,11 +5,11 @@ import { ProcessorTime, loadBetween, processorTime } from './processor-time';
 import { Corrections, Credentials, MySql, Postgres, Redis, StatefulServer } from '../../../../src';
 import { staticBusybox } from '../../../harness/images/library';
 import { Context } from '../../runner/context';
-import { LiveSet } from '../../support/live-set';
+import { Scenario } from '../../runner/scenario';
 import { VERSION as MYSQL_VERSION, mySqlImage } from '../../servers/mysql/mysql';
 import { POSTGRES_PACKAGES, serverImage as postgresImage } from '../../servers/postgres/images';
 import { VERSIONS, serverImage as redisImage } from '../../servers/redis/images';
-import { Scenario } from '../../runner/scenario';
+import { LiveSet } from '../../support/live-set';
 import { createSecret } from '../../support/secrets';
 
 /** The limit for probes and helper loops, in percent of one core. */

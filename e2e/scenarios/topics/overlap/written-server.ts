@@ -1,7 +1,7 @@
 import type { Subject } from './subjects';
 import type { KubernetesObject } from '../../../harness/control-plane/resource-paths';
-import { RESTRICTED } from '../../support/client-pod';
 import type { Context } from '../../runner/context';
+import { RESTRICTED } from '../../support/client-pod';
 
 export const PATIENCE = 360;
 const LABELS = { app: 'db' };

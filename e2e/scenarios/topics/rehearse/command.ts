@@ -8,8 +8,8 @@ import { parseAllDocuments } from 'yaml';
 import { ALL_PASSED, Stage, resultsOf } from './stage';
 import { Disruption } from '../../../../src';
 import { BUSYBOX } from '../../../harness/images/library';
-import { DATA, MemberOptions, memberSet } from '../../support/member-set';
 import { Scenario } from '../../runner/scenario';
+import { DATA, MemberOptions, memberSet } from '../../support/member-set';
 
 const wordsIn = (folder: string) => [`--write=echo $WORD >> ${folder}/words`, `--read=cat ${folder}/words`];
 const SINGLE = { replicas: 1, disruption: Disruption.allowOutage('a test') };

@@ -5,9 +5,9 @@ import { HardRuns, Words, wordOptions } from './hard-run';
 import { couchDbImage, patroniImage } from './images';
 import { Stage } from './stage';
 import { PLACES } from '../../../harness/corpus/places';
-import { CURL_PACKAGES } from '../../support/curl';
-import { POSTGRES_PACKAGES } from '../../servers/postgres/images';
 import { Scenario } from '../../runner/scenario';
+import { POSTGRES_PACKAGES } from '../../servers/postgres/images';
+import { CURL_PACKAGES } from '../../support/curl';
 
 const CORPUS = 'core-6';
 const ROUNDS = 3;

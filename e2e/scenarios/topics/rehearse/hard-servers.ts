@@ -19,21 +19,21 @@ import { STEP_TITLES, StepId } from '../../../../src/rehearse/step-ids';
 import { JAVA_PACKAGES } from '../../../harness/build/java-libraries';
 import { readmeProgram } from '../../../harness/build/readme-program';
 import { staticBusybox } from '../../../harness/images/library';
+import { PACKAGES as ALERTMANAGER_PACKAGES, alertmanagerImage } from '../../core/readme-app';
 import { Context } from '../../runner/context';
-import { CURL_IMAGE, CURL_PACKAGES, curlImage } from '../../support/curl';
+import { Scenario } from '../../runner/scenario';
 import { elasticsearchImage } from '../../servers/elasticsearch/image';
 import * as etcd from '../../servers/etcd/images';
-import { ExampleChart } from '../../support/example';
 import { garageImage } from '../../servers/garage/cluster';
 import { mongoDbImage } from '../../servers/mongodb/image';
 import { EXAMPLE_PROGRAMS, exampleImage as mariaDbImage } from '../../servers/mysql/mariadb';
 import * as postgres from '../../servers/postgres/images';
 import { rabbitMqImage } from '../../servers/rabbitmq/image';
-import { PACKAGES as ALERTMANAGER_PACKAGES, alertmanagerImage } from '../../core/readme-app';
-import { whenWaiting } from '../../support/readme-steps';
 import { clusterImage } from '../../servers/redis/cluster';
 import * as redis from '../../servers/redis/images';
-import { Scenario } from '../../runner/scenario';
+import { CURL_IMAGE, CURL_PACKAGES, curlImage } from '../../support/curl';
+import { ExampleChart } from '../../support/example';
+import { whenWaiting } from '../../support/readme-steps';
 
 interface Server extends Words, Pick<Scenario, 'system' | 'images' | 'packages'> {
   readonly id: string;

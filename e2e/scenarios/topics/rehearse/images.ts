@@ -6,8 +6,8 @@ import { condaPackages } from '../../../harness/build/conda-packages';
 import { debianRoot, minimalRoot } from '../../../harness/build/debian-root';
 import { condaPrograms } from '../../../harness/images/conda';
 import { Image } from '../../../harness/images/image';
-import { curlImage } from '../../support/curl';
 import { serverImage as postgresImage } from '../../servers/postgres/images';
+import { curlImage } from '../../support/curl';
 
 const SCRIPTS = resolve(__dirname, '../../../harness/images');
 /** Keeps HashiCorp's servers from asking for news about their version. */

@@ -2,9 +2,9 @@
 import { match } from 'assert';
 import { EtcdChart } from '../../../../examples/etcd/main';
 import { Context } from '../../runner/context';
+import { info } from '../../servers/redis/redis';
 import { example } from '../../support/example';
 import { followReadme } from '../../support/readme-steps';
-import { info } from '../../servers/redis/redis';
 
 export async function copyRedisReplica(context: Context): Promise<void> {
   const offsetOf = async (pod: string) => Number((await info(context, pod, 'replication')).slave_repl_offset);

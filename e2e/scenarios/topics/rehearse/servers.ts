@@ -14,12 +14,12 @@ import { readmeProgram } from '../../../harness/build/readme-program';
 import { PLACES } from '../../../harness/corpus/places';
 import { busybox, staticBusybox } from '../../../harness/images/library';
 import { ENFORCER_PACKAGES, Enforcer } from '../../../servers/network-policies/enforcer';
-import { Context } from '../../runner/context';
-import { CURL_PACKAGES, curlImage } from '../../support/curl';
-import { ourCluster } from '../../runner/our-cluster';
-import { MAJOR_VERSIONS, POSTGRES_PACKAGES, serverImage as postgresImage } from '../../servers/postgres/images';
 import { PACKAGES as ALERTMANAGER_PACKAGES, alertmanagerImage } from '../../core/readme-app';
+import { Context } from '../../runner/context';
+import { ourCluster } from '../../runner/our-cluster';
 import { Scenario } from '../../runner/scenario';
+import { MAJOR_VERSIONS, POSTGRES_PACKAGES, serverImage as postgresImage } from '../../servers/postgres/images';
+import { CURL_PACKAGES, curlImage } from '../../support/curl';
 
 const CORPUS = 'core-5';
 const GUIDE = resolve(__dirname, '../../../../docs/guides/rehearsing.md');

@@ -7,9 +7,9 @@ import { CADDY, NGINX, PAGES, POSTGRES, caddyImage, rootNginxImage, rootPostgres
 import { type Server, Subject, advisedIn, declareServer, enforceBaseline } from './subject';
 import { PlatformDefaults, PodDefaults, StatefulWorkload } from '../../../../src';
 import { codeBlocksOf } from '../../../harness/build/container-guide';
-import { ALL_PASSED, Stage, resultsOf } from '../rehearse/stage';
-import type { Scenario } from '../../runner/scenario';
 import { NGINX_PACKAGES } from '../../core/web/nginx';
+import type { Scenario } from '../../runner/scenario';
+import { ALL_PASSED, Stage, resultsOf } from '../rehearse/stage';
 
 const BASELINE = { podDefaults: PodDefaults.baseline() };
 const LOW_PORTS = { sysctls: [{ name: 'net.ipv4.ip_unprivileged_port_start', value: '0' }] };

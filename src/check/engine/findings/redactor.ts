@@ -1,12 +1,12 @@
 import { type CheckedFinding } from './checked-finding';
 import { Secrets, secretsAt, spansInYaml, wholeWords, withRandomTokens } from '../../../model/secrets';
+import type { ShippedScripts } from '../../../model/secrets/searched-parts';
 import { Span, firstEndingAfter, hideSpans, merged, within } from '../../../model/secrets/spans';
 import type { Json } from '../../../model/values/json';
 import { documents } from '../../../model/yaml/documents';
 import type { Finding } from '../../../rules/finding';
 import { Lines, Source } from '../input/source';
 import { BUILD_FAILED } from '../kustomize/not-built';
-import type { ShippedScripts } from '../../../model/secrets/searched-parts';
 
 /** A source line with its secrets redacted, and the finding's column in the redacted line. */
 export interface Excerpt {

@@ -1,12 +1,12 @@
 import type { AllowUnbuilt } from './allow-unbuilt';
 import type { AppliedBy } from './applied-by';
 import { NO_STATED_IMAGES, type StatedImages } from '../../../model/objects/images/stated-images';
+import type { ShippedScripts } from '../../../model/secrets/searched-parts';
 import type { Finding } from '../../../rules/finding';
 import type { Severity, Target } from '../../../rules/rule';
 import { type SeverityContext } from '../../../rules/runner/severity';
 import { DEFAULT_TARGET } from '../../../rules/runner/target';
 import type { ForeignRule } from '../custom-rules/foreign-rules';
-import type { ShippedScripts } from '../../../model/secrets/searched-parts';
 
 /** A setting that hides the findings of a rule, optionally only for certain objects or files. */
 export interface Suppression {

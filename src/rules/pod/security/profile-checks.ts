@@ -67,8 +67,9 @@ function badProfile({ type }: { type?: unknown }): boolean {
 }
 
 function procMount(set: SetView, policy: Policy): Breach[] {
-  if (policy.server < PROC_MOUNT_FIELD || (policy.level === 'baseline' && isExemptByUserNamespace(set, policy)))
+  if (policy.server < PROC_MOUNT_FIELD || (policy.level === 'baseline' && isExemptByUserNamespace(set, policy))) {
     return [];
+  }
   return forbidden(containerHolders(set), 'procMount', (value) => value !== 'Default');
 }
 

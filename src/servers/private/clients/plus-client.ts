@@ -3,6 +3,7 @@ import type * as kplus from 'cdk8s-plus-28';
 import { type Client, type ClientContainer, type ConnectProblem, placeOf } from './client';
 import { CONTAINER_PROPS_SHARED } from '../../../rules/rule';
 import { defaultsOf } from '../../../workload/defaults/scopes';
+import { isChecked } from '../../../workload/synth/checked-construct';
 import { storeOf } from '../../../workload/validation/container-stores';
 import {
   type Addition,
@@ -13,7 +14,6 @@ import {
 } from '../../../workload/validation/shared-props';
 import type { ServerSet } from '../server-set';
 import { warning } from '../validation/warning';
-import { isChecked } from '../../../workload/synth/checked-construct';
 
 /** The init containers that `connect()` has added. */
 const checks = new WeakSet<kplus.Container>();
