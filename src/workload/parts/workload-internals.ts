@@ -87,7 +87,7 @@ export class WorkloadInternals implements ConstructChecks {
   public readonly registry: Registry;
   public readonly configuration = new Configuration();
   /** Adds an object with the namespace and the labels of the workload. */
-  public readonly make: ObjectFactory = (...object) => this.addObject(...object);
+  public readonly make: ObjectFactory;
 
   public ownService?: ApiObject;
   public declaration!: Declaration;
@@ -123,6 +123,7 @@ export class WorkloadInternals implements ConstructChecks {
     private readonly workload: Owner,
     public readonly props: StatefulWorkloadProps,
   ) {
+    this.make = (...object) => this.addObject(...object);
     this.changesOfPodMetadata = [watch('', props, ['podMetadata']), watch('', { selector: props.selector })];
     this.changesOfIdentity = watch('', props, ['autoscale']);
     this.defaults = defaultsOf(workload.node.scope!);
