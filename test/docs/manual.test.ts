@@ -25,8 +25,8 @@ describe('the guides', () => {
     expect(GUIDES.length).toBeLessThanOrEqual(31);
   });
 
-  test('have at most 35,100 words', () => {
-    expect(totalWordsOf(GUIDES)).toBeLessThanOrEqual(35_100);
+  test('have at most 34,900 words', () => {
+    expect(totalWordsOf(GUIDES)).toBeLessThanOrEqual(34_900);
   });
 
   test('include no pointer that has more than 100 words', () => {
@@ -35,8 +35,8 @@ describe('the guides', () => {
   });
 });
 
-test('the guides and the reference together have at most 68,300 words', () => {
-  expect(totalWordsOf([...pagesIn('guides'), ...pagesIn('reference')])).toBeLessThanOrEqual(68_300);
+test('the guides and the reference together have at most 67,600 words', () => {
+  expect(totalWordsOf([...pagesIn('guides'), ...pagesIn('reference')])).toBeLessThanOrEqual(67_600);
 });
 
 test('ARCHITECTURE.md has at most 1,400 words', () => {
