@@ -3,6 +3,7 @@ import { join } from 'path';
 import { App, Chart, Testing } from 'cdk8s';
 import { codeBlocksOf, declareContainerGuide } from '../../e2e/harness/build/container-guide';
 import { declarePeerExample, peerExample, withPodAddresses } from '../../e2e/harness/build/peer-guide';
+import { readmeProgramWithOwnAddress } from '../../e2e/harness/build/readme-program';
 import { declareProgram } from '../../scripts/declare-program';
 import { IdentitySnapshot, StatefulWorkload } from '../../src';
 
@@ -10,11 +11,17 @@ const warningsOf = ({ findings }: StatefulWorkload) => findings.filter(({ severi
 const newChart = () => new Chart(new App(), 'chart', { namespace: 'prod' });
 
 describe('the first example of a StatefulWorkload', () => {
-  const [program] = codeBlocksOf('identities.md');
+  const program = readmeProgramWithOwnAddress();
 
   test('synthesizes without a warning', () => {
     const chart = declareProgram(new App(), program, 'prod');
     expect(warningsOf(chart.node.findChild('alerts') as StatefulWorkload)).toEqual([]);
+  });
+
+  test('tells each pod its own address', () => {
+    const objects = Testing.synth(declareProgram(new App(), program, 'prod'));
+    const [{ args }] = objects.find(({ kind }) => kind === 'StatefulSet').spec.template.spec.containers;
+    expect(args).toContain('--web.external-url=http://$(POD_NAME).alerts.prod.svc.cluster.local:9093');
   });
 
   test('has the snapshot that the guide to snapshot tests shows', () => {

@@ -12,6 +12,15 @@ export function readmeProgram(): string {
   return readmeBlock('quick-start').split('\nconst app = ')[0];
 }
 
+/** The same program with the line that the guide to StatefulWorkload adds to it. */
+export function readmeProgramWithOwnAddress(): string {
+  const guide = readFileSync(resolve(__dirname, '../../../docs/guides/identities.md'), 'utf8');
+  const [, lineAbove, added] = /^```diff\n (.*\n)\+(.*\n)```$/m.exec(guide)!;
+  const program = readmeProgram();
+  if (!program.includes(lineAbove)) throw new Error(`The README's program lacks the line ${lineAbove.trim()}`);
+  return program.replace(lineAbove, () => lineAbove + added);
+}
+
 /** The same program with the README's Postgres in its chart. */
 export function readmeProgramWithPostgres(): string {
   const postgres = readmeBlock('postgres').replace('(chart,', '(this,');

@@ -4,7 +4,7 @@ import { parseAllDocuments } from 'yaml';
 import { declareProgram } from '../../../scripts/declare-program';
 import { StatefulWorkload } from '../../../src';
 import { codeBlocksOf, declareContainerGuide } from '../../harness/build/container-guide';
-import { readmeProgram } from '../../harness/build/readme-program';
+import { readmeProgram, readmeProgramWithOwnAddress } from '../../harness/build/readme-program';
 import { Image } from '../../harness/images/image';
 import { busybox, staticBusybox } from '../../harness/images/library';
 import { Context } from '../runner/context';
@@ -52,7 +52,7 @@ export const firstWorkloadGuide: Scenario = {
   packages: PACKAGES,
   slow: true,
   run: async (context) => {
-    await startAlertmanagers(context, codeBlocksOf('identities.md')[0]);
+    await startAlertmanagers(context, readmeProgramWithOwnAddress());
     await context.eventually('three peers', async () => {
       strictEqual((await ask(context, PODS[0], 'status')).cluster.peers.length, 3);
     });
