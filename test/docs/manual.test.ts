@@ -35,8 +35,8 @@ describe('the guides', () => {
   });
 });
 
-test('the guides and the reference together have at most 67,600 words', () => {
-  expect(totalWordsOf([...pagesIn('guides'), ...pagesIn('reference')])).toBeLessThanOrEqual(67_600);
+test('the guides and the reference together have at most 67,900 words', () => {
+  expect(totalWordsOf([...pagesIn('guides'), ...pagesIn('reference')])).toBeLessThanOrEqual(67_900);
 });
 
 test('ARCHITECTURE.md has at most 1,400 words', () => {

@@ -8,7 +8,7 @@ export const HARMLESS = {
     reason: 'The container gets what it got before',
   },
   unused: {
-    change: 'A key, a volume or an object changes that no container reads',
+    change: 'A key, a volume or an object that no container reads is changed',
     reason: 'It does not reach the pods',
   },
   description: {
@@ -34,7 +34,7 @@ export const HARMLESS = {
   },
   moreAccess: {
     change:
-      'A port, a toleration, a pull secret, a permission, a network rule, write access, an internal Service or an object that the pods name is added',
+      'The pods gain a port, a toleration, a pull secret, an RBAC permission, a NetworkPolicy rule that allows more traffic, or write access to a mount or their root file system. An internal Service, or an object such as a ConfigMap, is added',
     reason: 'Everything that worked before is still allowed',
   },
   preference: {
@@ -56,7 +56,7 @@ export const HARMLESS = {
   },
   brokenPodEviction: {
     change:
-      'The PodDisruptionBudget of a single pod that a drain may evict gets `AlwaysAllow`, or gives it up when pods are added',
+      'A PodDisruptionBudget covers only one pod and allows its eviction. It gets `unhealthyPodEvictionPolicy: AlwaysAllow`, or it loses that policy in a change that adds pods',
     reason: 'A drain could already evict that pod while it was ready',
   },
   scaling: {
