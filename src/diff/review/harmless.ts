@@ -56,7 +56,7 @@ export const HARMLESS = {
   },
   brokenPodEviction: {
     change:
-      'A PodDisruptionBudget covers only one pod and allows its eviction. It gets `unhealthyPodEvictionPolicy: AlwaysAllow`, or it loses that policy in a change that adds pods',
+      'A PodDisruptionBudget that allows the eviction of its only pod gets `unhealthyPodEvictionPolicy: AlwaysAllow`, or loses that policy in a change that adds pods',
     reason: 'A drain could already evict that pod while it was ready',
   },
   scaling: {
