@@ -297,6 +297,7 @@ describe('the test cases that measure DNS delays', () => {
       'Gardener: none; server block without cache',
       'kubeadm from 1.32, Talos: none',
       'NodeLocal, kubeadm to 1.31: none; none, asked again after 9 s; disable success + denial, not on the node; disable success + denial, on the node too; denial 9984 1, on the node too',
+      'AKS with LocalDNS: none; server block without cache; server block without cache, LocalDNS with 1 s and Disable',
     ]);
   });
 
