@@ -49,7 +49,9 @@ export function isolated(objects: readonly any[], base: string): Isolated {
   const move = (object: any): KubernetesObject => {
     const { kind, metadata } = object;
     if (kind === 'Namespace') return { ...object, metadata: { ...metadata, name: place(metadata.name) } };
-    if (CLUSTER_SCOPED.has(kind)) return { ...object, metadata: { ...metadata, name: `${base}-${metadata.name}` } };
+    const withOwnName = () => ({ ...object, metadata: { ...metadata, name: `${base}-${metadata.name}` } });
+    if (CLUSTER_SCOPED.has(kind)) return withOwnName();
+    if (kind === 'ValidatingAdmissionPolicyBinding') return references(withOwnName(), renamed);
     return references({ ...object, metadata: { ...metadata, namespace: place(metadata?.namespace) } }, renamed);
   };
   const all = inOrder(objects.map(move));

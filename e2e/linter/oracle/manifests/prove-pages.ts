@@ -15,6 +15,8 @@ import { Part } from '../tally';
 /** How many examples run at once on one API server. They mostly wait for controllers. */
 const AT_A_TIME = 24;
 
+const POLICY_KINDS: readonly unknown[] = ['ValidatingAdmissionPolicy', 'ValidatingAdmissionPolicyBinding'];
+
 const MONITORING = 'monitoring.coreos.com';
 /** The custom resources that the pages use. Their fields are not validated. */
 const MONITORS = [
@@ -90,6 +92,6 @@ async function onCluster(version: Version, work: (cluster: Cluster) => Promise<v
 
 async function proveTrial(cluster: Cluster, { block, claim }: Trial, index: number): Promise<string | undefined> {
   const hasPolicies = Number(cluster.plane.version.split('.')[1]) >= PROTECTION_MINOR;
-  const objects = objectsOf(block).filter((object) => hasPolicies || object?.kind !== 'ValidatingAdmissionPolicy');
+  const objects = objectsOf(block).filter((object) => hasPolicies || !POLICY_KINDS.includes(object?.kind));
   return proveClaim(new Bench(cluster, isolated(objects, `p${index}`)), claim);
 }
