@@ -17,6 +17,8 @@ const HOSTNAME = 'kubernetes.io/hostname';
 export const sharedClaimInTemplate: Rule = {
   id: 'shared-claim-in-template',
   severity: 'error',
+  // The fix deletes the StatefulSet and its pods, so no failing pod is left.
+  failsStart: false,
   title: 'the pod template of a StatefulSet with several replicas does not mount a shared PersistentVolumeClaim',
   source:
     'kubernetes v1.36.3 pkg/controller/volume/attachdetach/reconciler/reconciler.go L396; paperclipinc/openclaw#328',
