@@ -4,7 +4,7 @@ import { helpersOf } from '../../model/objects/network/helper-connections';
 import { oncePerInput } from '../../model/objects/per-container';
 import type { SetView } from '../../model/objects/set-view';
 import { MARK_DEFAULT_CLASS, storageClassOf } from '../../model/objects/storage/storage-class';
-import { type FieldPath, type Json, list, map, shown, text } from '../../model/values/json';
+import { type FieldPath, type Json, isMap, isSet, list, map, shown, text } from '../../model/values/json';
 import { explained } from '../../text/message';
 import type { Problem, Rule } from '../rule';
 
@@ -28,6 +28,8 @@ export const serverStorageClass: Rule = {
   source:
     'kubernetes.io/docs/concepts/storage/persistent-volumes (Retroactive default StorageClass assignment); EKS user guide, Create a storage class',
   all: (all, report) => {
+    // Such a class may be meant as the default, and another rule reports its annotations.
+    if (all.ofKind('StorageClass').some(hasRejectedAnnotations)) return;
     for (const server of all.sets) {
       if (server.annotations[CLASS_ANNOTATION] !== undefined) problemsOf(server, templatesOf(server)).forEach(report);
     }
@@ -42,6 +44,12 @@ export const serverStorageClass: Rule = {
 };
 
 const classesOfVolumes = oncePerInput((all) => new Set(all.ofKind('PersistentVolume').map(storageClassOf)));
+
+function hasRejectedAnnotations({ metadata }: Json): boolean {
+  const { annotations } = map(metadata);
+  if (!isMap(annotations)) return isSet(annotations);
+  return Object.values(annotations).some((value) => isSet(value) && typeof value !== 'string');
+}
 
 function problemsOf(server: SetView, volumes: readonly ServerVolume[]): Problem[] {
   const dataClass = storageClassOf(server.claims.find((claim) => map(claim.metadata).name === DATA));
