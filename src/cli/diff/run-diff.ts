@@ -64,7 +64,7 @@ export async function runDiff(args: DiffArguments, out: (text: string) => void):
   };
   const ofBuilds = problems.length === 0 ? compareBuilds(...groupsOf(both), options, built.included) : undefined;
   const withUnrendered = ofBuilds && withUnrenderedChanges(ofBuilds, built.unrendered);
-  const filesToReview = [...repairsToReview(repaired), ...built.outsideFiles];
+  const filesToReview = [...repairsToReview(repaired, built.unrendered), ...built.outsideFiles];
   const compared = withUnrendered && broken.addedTo(withFilesToReview(withUnrendered, filesToReview));
   progress.clear();
   if (compared === undefined) throw new UsageError(problems.join('\n'));

@@ -1,7 +1,7 @@
 // No tool can have applied an invalid file or object, so the cluster may run any earlier version of it, or none. The
 // change that repairs it must be able to pass, but there is nothing to compare its objects with.
 import type { GroupPair, Side } from './group-pairs';
-import type { FileToReview } from './unrendered-changes';
+import type { FileToReview, UnrenderedChange } from './unrendered-changes';
 import type { LoadedObject } from '../../check/engine/input/load';
 import { PositionFinder } from '../../check/engine/input/place';
 import type { Texts } from '../../check/engine/input/texts';
@@ -87,8 +87,11 @@ export function withRepairedObjects(
   return { pairs: completed, repaired };
 }
 
-export function repairsToReview(files: RepairedFiles): FileToReview[] {
-  return [...files.values()].map((file) => ({
+/** Leaves out the files that are listed anyway, because the old version of their kustomization was not built. */
+export function repairsToReview(files: RepairedFiles, unrendered: readonly UnrenderedChange[]): FileToReview[] {
+  const listedAnyway = new Set(unrendered.map(({ file }) => file));
+  const others = [...files.values()].filter((file) => !listedAnyway.has(file));
+  return others.map((file) => ({
     kind: 'Repaired file',
     name: file,
     file,
