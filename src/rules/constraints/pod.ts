@@ -76,6 +76,7 @@ export const templatePodValid = constraintRule({
   source:
     'kubernetes v1.28.15 pkg/apis/core/validation/validation.go L3943 (ValidatePodSpec); v1.36.3 pkg/apis/apps/validation/validation.go L214; run of v1.28.15',
   rejected: since(34),
+  failsStart: true,
   effect: NO_POD,
   rows: [
     {
@@ -179,6 +180,7 @@ export const templateNodeName = constraintRule({
   title: 'the pod template does not set nodeName',
   source:
     'accepted by 1.28.15 and 1.36.3; kubernetes.io/docs/concepts/storage/storage-classes (WaitForFirstConsumer and nodeName)',
+  failsStart: true,
   rows: [
     {
       field: `${POD}.nodeName`,

@@ -24,7 +24,7 @@ export const NO_POD = 'the pod cannot be created';
 export const NO_SET = 'the API server rejects the StatefulSet';
 export const NO_SERVICE = 'the API server rejects the Service';
 
-interface ConstraintRule extends Pick<Rule, 'id' | 'title' | 'source' | 'rejected'> {
+interface ConstraintRule extends Pick<Rule, 'id' | 'title' | 'source' | 'rejected' | 'failsStart'> {
   /** @default 'error' */
   readonly severity?: Rule['severity'];
   /** The default `effect` (what breaks) for rows that do not set their own. */

@@ -25,6 +25,7 @@ export const USUAL_RECOVERY = 300;
 export const livenessDiffersFromReadiness: Rule = {
   id: 'liveness-differs-from-readiness',
   severity: 'warning',
+  failsStart: true,
   title: 'the liveness probe differs from the readiness probe',
   source:
     'kubernetes.io/docs/concepts/configuration/liveness-readiness-startup-probes; kube-score pod-probes-identical',
@@ -44,6 +45,8 @@ export const livenessDiffersFromReadiness: Rule = {
         object: set.object,
         path: [...holder.path, 'livenessProbe'],
         severity,
+        // A member that lacks the others becomes ready again when they return.
+        ...(want && { failsStart: false }),
         message: explained(
           `livenessProbe of container ${shown(holder.container.name)} runs the same check as its readinessProbe`,
           why,

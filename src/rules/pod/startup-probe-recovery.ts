@@ -20,6 +20,7 @@ const LONG_DELAY = 60;
 export const startupProbeRecovery: Rule = {
   id: 'startup-probe-recovery',
   severity: 'warning',
+  failsStart: true,
   title:
     'a server that is slow to start has a startup probe that allows enough time, or a liveness probe that waits for it',
   source:

@@ -527,7 +527,7 @@ describe('startup-probe-recovery', () => {
         message:
           'livenessProbe of container "web" gives up after 90 s, but Postgres can take 300 s to recover from a crash; ' +
           'the kubelet keeps killing it before the recovery is done',
-        fix: 'add a startupProbe with the same check, with periodSeconds: 10 and failureThreshold: 30 or more',
+        fix: `add a startupProbe with the same check, with periodSeconds: 10 and failureThreshold: 30 or more${DELETE_POD}`,
       },
     ]);
     expect(found(ISREADY)[0].message).toContain('gives up after 30 s');

@@ -12,7 +12,16 @@ const withSpec = (objects: readonly any[], spec: object) =>
   objects.map((each) => (each.kind === 'StatefulSet' ? { ...each, spec: { ...each.spec, ...spec } } : each));
 const ORDERED = { podManagementPolicy: 'OrderedReady' };
 
-describe.each([
+/** The correct example of a rule's page, with these fields in the pod or in its first container. */
+function changed(id: string, ofPod: object, ofContainer: object = {}): any[] {
+  const objects = structuredClone(page(id).correct.objects) as any[];
+  const pod = objects.find(({ kind }) => kind === 'StatefulSet').spec.template.spec;
+  Object.assign(pod, ofPod);
+  Object.assign(pod.containers[0], ofContainer);
+  return objects;
+}
+
+const EXAMPLES = [
   'fs-group-set',
   'image-capabilities',
   'key-file-mode',
@@ -21,12 +30,40 @@ describe.each([
   'required-anti-affinity-capacity',
   'required-setting-present',
   'run-as-non-root',
-])('a finding of %s', (id) => {
+  'startup-probe-recovery',
+  'template-node-name',
+].map((id) => ({ id, what: 'its example', incorrect: page(id).incorrect.objects, correct: page(id).correct.objects }));
+
+const IS_READY = { exec: { command: ['pg_isready'] } };
+const OTHER_CASES = [
+  {
+    id: 'template-pod-valid',
+    what: 'a scheduler that cannot exist',
+    incorrect: changed('template-pod-valid', { schedulerName: 'My Scheduler' }),
+    correct: page('template-pod-valid').correct.objects,
+  },
+  {
+    id: 'startup-probe-recovery',
+    what: 'a short startup probe',
+    incorrect: changed('startup-probe-recovery', {}, { startupProbe: IS_READY }),
+    correct: page('startup-probe-recovery').correct.objects,
+  },
+  {
+    id: 'liveness-differs-from-readiness',
+    what: 'a server that recovers its data',
+    incorrect: withSpec(
+      changed('startup-probe-recovery', {}, { startupProbe: null, livenessProbe: IS_READY, readinessProbe: IS_READY }),
+      { replicas: 1 },
+    ),
+    correct: withSpec(page('startup-probe-recovery').correct.objects, { replicas: 1 }),
+  },
+];
+
+describe.each([...EXAMPLES, ...OTHER_CASES])('a finding of $id about $what', ({ id, incorrect, correct }) => {
   const rule = RULES.find((each) => each.id === id)!;
-  const { incorrect, correct } = page(id);
-  const fixWith = (spec: object) => findings(rule, withSpec(incorrect.objects, spec), 38)[0].fix;
+  const fixWith = (spec: object) => findings(rule, withSpec(incorrect, spec), 38)[0].fix;
   const warningsWith = (spec: object) =>
-    compare(withSpec(incorrect.objects, spec), withSpec(correct.objects, spec), { minor: 38 }).changes.filter(
+    compare(withSpec(incorrect, spec), withSpec(correct, spec), { minor: 38 }).changes.filter(
       ({ ruleId }) => ruleId === 'diff-update-waits',
     );
 
@@ -53,7 +90,8 @@ sampledTest.each(
     ({ finding, path }) => path[1] === 'template' && finding.acknowledgeable && !finding.neverWorks,
   );
   const messages = ofTemplate.map(({ finding }) => finding.message);
-  expect(messages.filter((message) => /(not|never) (starts?|becomes? ready)\b/.test(message))).toEqual([]);
+  const saysPodFails = /(not|never) (starts?|becomes? ready)\b|stays? Pending|keeps killing/;
+  expect(messages.filter((message) => saysPodFails.test(message))).toEqual([]);
 });
 
 describe.each(['redis:8.2.1', 'valkey/valkey:9'])('the finding that %s cannot write', (image) => {
