@@ -6,8 +6,8 @@ import { CHECK_STDIN } from '../../check/engine/input/input-rules';
 import { unusedObjects } from '../../check/engine/input/unapplied';
 import { notBuiltNotes } from '../../check/reports/unchecked';
 import { BrokenBuilds } from '../../diff/builds/broken-builds';
-import { notesOnRepairs, repairsToReview } from '../../diff/builds/repaired-files';
-import { withFilesToReview, withUnrenderedChanges } from '../../diff/builds/unrendered-changes';
+import { notesOnRepairs } from '../../diff/builds/repaired-files';
+import { repairOf, unrenderedToReview, withFilesToReview } from '../../diff/builds/unrendered-changes';
 import { APPLIED_BY_CHOICES, CHANGE_REPORTS, compareBuilds, isAppliedBy, needsManualSteps } from '../../diff/pipeline';
 import { assetsNamed } from '../../io/assets';
 import { findConfig } from '../../io/config-file';
@@ -63,9 +63,9 @@ export async function runDiff(args: DiffArguments, out: (text: string) => void):
     unused: unusedObjects(both.flatMap(({ texts }) => texts.groups)),
   };
   const ofBuilds = problems.length === 0 ? compareBuilds(...groupsOf(both), options, built.included) : undefined;
-  const withUnrendered = ofBuilds && withUnrenderedChanges(ofBuilds, built.unrendered);
-  const filesToReview = [...repairsToReview(repaired, built.unrendered), ...built.outsideFiles];
-  const compared = withUnrendered && broken.addedTo(withFilesToReview(withUnrendered, filesToReview));
+  const unrendered = [...built.unrendered, ...[...repaired.values()].map(repairOf)];
+  const filesToReview = [...unrenderedToReview(unrendered), ...built.outsideFiles];
+  const compared = ofBuilds && broken.addedTo(withFilesToReview(ofBuilds, filesToReview));
   progress.clear();
   if (compared === undefined) throw new UsageError(problems.join('\n'));
 

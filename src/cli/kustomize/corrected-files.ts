@@ -3,7 +3,7 @@ import type { Both, DiffSide } from './changed-files';
 import { valuesOf } from '../../check/engine/kustomize/documents';
 import { baseName } from '../../check/engine/kustomize/file-tree';
 import { FILE_NAMES, isKustomizationFile } from '../../check/engine/kustomize/kustomization';
-import type { UnrenderedChange } from '../../diff/builds/unrendered-changes';
+import { type UnrenderedChange, repairOf } from '../../diff/builds/unrendered-changes';
 
 /** Uses each corrected kustomization file for the old manifests too, so that the files it lists can be compared. */
 export function useCorrectedFiles([before, after]: Both<DiffSide>): UnrenderedChange[] {
@@ -16,6 +16,6 @@ export function useCorrectedFiles([before, after]: Both<DiffSide>): UnrenderedCh
     const corrected = valid.get(before.keyOf(source.file));
     if (corrected === undefined) return [];
     before.texts.replace(source, corrected.text);
-    return [{ kind: 'Corrected file', name: corrected.file, file: corrected.file, change: 'changed' }];
+    return [repairOf(corrected.file)];
   });
 }

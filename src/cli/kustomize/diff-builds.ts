@@ -30,7 +30,7 @@ import { pairGroups } from '../../diff/builds/group-pairs';
 import type { IncludedPair } from '../../diff/builds/hidden-changes';
 import type { FileToReview, UnrenderedChange } from '../../diff/builds/unrendered-changes';
 import { mayPatchForce } from '../../diff/engine/flux-force';
-import { append, uniqueBy } from '../../model/values/collections';
+import { append } from '../../model/values/collections';
 
 export interface BuiltSides {
   /** The changed kustomizations that were not built. */
@@ -131,7 +131,7 @@ export async function buildSides(
     repairedFiles: new Set(
       repaired.flatMap(([{ tops }]) => linksFrom(tops[0]!)).flatMap(({ file }) => file?.file ?? []),
     ),
-    unrendered: uniqueBy(unrendered, ({ file }) => file),
+    unrendered,
     outsideFiles: outside.toReview,
     unchanged: unchanged.length - neighbours.length,
     included,

@@ -1,7 +1,6 @@
 // No tool can have applied an invalid file or object, so the cluster may run any earlier version of it, or none. The
 // change that repairs it must be able to pass, but there is nothing to compare its objects with.
 import type { GroupPair, Side } from './group-pairs';
-import type { FileToReview, UnrenderedChange } from './unrendered-changes';
 import type { LoadedObject } from '../../check/engine/input/load';
 import { PositionFinder } from '../../check/engine/input/place';
 import type { Texts } from '../../check/engine/input/texts';
@@ -85,20 +84,6 @@ export function withRepairedObjects(
     return { ...pair, old: [...old, ...own] };
   });
   return { pairs: completed, repaired };
-}
-
-/** Leaves out the files that are listed anyway, because the old version of their kustomization was not built. */
-export function repairsToReview(files: RepairedFiles, unrendered: readonly UnrenderedChange[]): FileToReview[] {
-  const listedAnyway = new Set(unrendered.map(({ file }) => file));
-  const others = [...files.values()].filter((file) => !listedAnyway.has(file));
-  return others.map((file) => ({
-    kind: 'Repaired file',
-    name: file,
-    file,
-    change: 'changed',
-    topic: 'unrendered',
-    risk: 'what was invalid in the old version was not compared, so the effect on the pods and their data is not known',
-  }));
 }
 
 export function notesOnRepairs(files: RepairedFiles): string[] {

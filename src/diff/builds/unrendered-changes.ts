@@ -1,3 +1,4 @@
+import { uniqueBy } from '../../model/values/collections';
 import type { Topic } from '../engine/change';
 import type { ComparedTexts } from '../engine/compared-texts';
 import { describedField } from '../engine/field';
@@ -5,7 +6,7 @@ import type { ReportEntry } from '../reports/entry';
 
 /** A changed file whose effect is not known, because its kustomization, chart or encryption was not rendered, or its old content cannot be read. */
 export interface UnrenderedChange {
-  readonly kind: 'Kustomization' | 'Chart' | 'Encrypted file' | 'Filtered file' | 'Submodule' | 'Corrected file';
+  readonly kind: 'Kustomization' | 'Chart' | 'Encrypted file' | 'Filtered file' | 'Submodule' | 'Repaired file';
   /** The directory of the kustomization, the chart or the submodule, or else the file itself. */
   readonly name: string;
   readonly file: string;
@@ -18,23 +19,26 @@ const RISKS: Readonly<Record<UnrenderedChange['kind'], string>> = {
   'Encrypted file': 'diff does not decrypt files',
   'Filtered file': 'diff does not run the Git filter that would restore the old content',
   'Submodule': 'the old commit of the submodule is not available',
-  'Corrected file': 'the old version is not valid YAML',
+  'Repaired file': 'what was invalid in the old version was not compared',
 };
 
 /** A changed file that is listed for review. It is only named, so that no value needs to be hidden. */
-export interface FileToReview extends Omit<UnrenderedChange, 'kind'> {
-  readonly kind: UnrenderedChange['kind'] | 'Repaired file';
+export interface FileToReview extends UnrenderedChange {
   readonly topic: Topic;
   readonly risk: string;
 }
 
-export function withUnrenderedChanges(compared: ComparedTexts, changes: readonly UnrenderedChange[]): ComparedTexts {
-  const toReview = (each: UnrenderedChange): FileToReview => ({
+export function repairOf(file: string): UnrenderedChange {
+  return { kind: 'Repaired file', name: file, file, change: 'changed' };
+}
+
+/** Lists each file once, with the first reason why it was not compared. */
+export function unrenderedToReview(changes: readonly UnrenderedChange[]): FileToReview[] {
+  return uniqueBy(changes, ({ file }) => file).map((each) => ({
     ...each,
     topic: 'unrendered',
     risk: `${RISKS[each.kind]}, so the effect on the pods and their data is not known`,
-  });
-  return withFilesToReview(compared, changes.map(toReview));
+  }));
 }
 
 export function withFilesToReview(compared: ComparedTexts, changes: readonly FileToReview[]): ComparedTexts {
