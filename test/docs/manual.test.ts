@@ -39,8 +39,8 @@ test('the guides and the reference together have at most 67,900 words', () => {
   expect(totalWordsOf([...pagesIn('guides'), ...pagesIn('reference')])).toBeLessThanOrEqual(67_900);
 });
 
-test('ARCHITECTURE.md has at most 1,400 words', () => {
-  expect(wordsOf('../ARCHITECTURE.md')).toBeLessThanOrEqual(1_400);
+test('ARCHITECTURE.md has at most 1,300 words', () => {
+  expect(wordsOf('../ARCHITECTURE.md')).toBeLessThanOrEqual(1_300);
 });
 
 describe('the index of the manual', () => {
