@@ -1,9 +1,11 @@
-// Does what a restore by Velero into another namespace does: it copies the objects and the volumes, and changes nothing in them.
+// Does what a restore by Velero into another namespace does: it copies the objects and the volumes, and leaves the names in them as they are.
 import { DiskCopy, volumeOf } from './disks';
 import type { Trial } from './trial';
 import type { KubernetesObject } from '../../../harness/control-plane/resource-paths';
 import { LiveSet } from '../../support/live-set';
 import type { Pod } from '../../support/pod';
+
+const CPU_OF_COPY = '100m';
 
 /** Copies the volume of each member. The members are frozen one at a time, as for a snapshot. */
 export async function copyDisks(trial: Trial): Promise<DiskCopy[]> {
@@ -70,5 +72,15 @@ async function restoreDisk(original: Trial, { context }: Trial, disk: DiskCopy, 
 }
 
 function movedTo({ context: { namespace } }: Trial, objects: readonly KubernetesObject[]): KubernetesObject[] {
-  return objects.map((object) => ({ ...object, metadata: { ...object.metadata, namespace } }));
+  return objects.map((object) => ({ ...withLessCpu(object), metadata: { ...object.metadata, namespace } }));
+}
+
+/** A node has two cores. With the requests of the original, there is no room for both servers and their clients. */
+function withLessCpu(object: KubernetesObject): KubernetesObject {
+  const copy = structuredClone(object);
+  const { containers = [], initContainers = [] } = copy.spec?.template?.spec ?? {};
+  for (const { resources } of [...containers, ...initContainers]) {
+    if (resources?.requests?.cpu) resources.requests.cpu = CPU_OF_COPY;
+  }
+  return copy;
 }
