@@ -20,6 +20,8 @@ export interface NamespaceCopyOptions {
   readonly props?: Partial<TrialProps>;
   /** Creates what the writer needs in a new server. */
   prepare?(trial: Trial): Promise<unknown>;
+  /** Lets the containers of the copy start, if something else than the guard holds them back. */
+  unblockCopy?(copy: Trial, original: Trial): Promise<unknown>;
   /** Reads the numbers from a member of the copy, if the copy runs and the driver does not say so. */
   readCopy?(copy: Trial, pod: string): Promise<readonly string[]>;
 }
@@ -41,7 +43,7 @@ export function namespaceCopy(options: NamespaceCopyOptions = {}): Fault {
         trial.library = chosenRelease() ?? library;
         trial.driver = driver.logsIn ? withAddedDatabase(driver) : driver;
         await startOriginal(trial, options);
-        await runBesideCopy(trial, copy, driver.runsAloneInCopy || options.readCopy !== undefined);
+        await runBesideCopy(trial, copy, options);
       } finally {
         [trial.driver, trial.library] = [driver, library];
         for (const kind of ['apps/v1/statefulsets', 'apps/v1/daemonsets', 'batch/v1/cronjobs']) {
@@ -79,7 +81,8 @@ async function startOriginal(trial: Trial, { props, prepare }: NamespaceCopyOpti
 }
 
 /** Every check runs even if an earlier one has failed, so that one run shows all the harm that a copy does. */
-async function runBesideCopy(trial: Trial, copy: Trial, runsAlone: boolean): Promise<void> {
+async function runBesideCopy(trial: Trial, copy: Trial, options: NamespaceCopyOptions): Promise<void> {
+  const runsAlone = trial.driver.runsAloneInCopy || options.readCopy !== undefined;
   const failures: string[] = [];
   const check = async (what: string, assertion: () => Promise<unknown>) => {
     trial.context.step(what);
@@ -98,6 +101,7 @@ async function runBesideCopy(trial: Trial, copy: Trial, runsAlone: boolean): Pro
   const contacts = await contactsDuring(trial.context, copy.context, async () => {
     await restoreServer(trial, copy, disks);
     await restoreClient(trial, copy);
+    await options.unblockCopy?.(copy, trial);
     await whenRunning(copy);
     await trial.hold(SECONDS_SIDE_BY_SIDE);
     await check('the original restarts its members and loses no write', () => restartMembers(trial));

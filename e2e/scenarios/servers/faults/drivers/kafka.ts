@@ -15,6 +15,7 @@ import { loseDisk } from '../faults';
 import { spreadOverNodes } from '../isolation-faults';
 import { migration, switchSecurity } from '../migration';
 import { mixedScripts } from '../mixed-scripts';
+import { namespaceCopy } from '../namespace-copy';
 import { renew } from '../renewal';
 import type { Driver, Fault, Trial } from '../trial';
 
@@ -135,6 +136,25 @@ async function rejoin(trial: Trial, ordinal: number): Promise<void> {
 async function rejoinWithOlderDisk(trial: Trial, ordinal: number): Promise<void> {
   await whenFoundOlder(trial, ordinal);
   await rejoin(trial, ordinal);
+}
+
+/** The copy cannot read its node. Once it has said so, it gets that right, so that only the guard protects the original. */
+async function letCopyReadNodes(copy: Trial, original: Trial): Promise<void> {
+  const { client, namespace } = copy.context;
+  // Earlier releases do not explain the refusal.
+  if (original.library === copy.library) {
+    await copy.until('the copy to say that it cannot read its node', async () =>
+      (await copy.log(copy.podName())).includes(`this pod in the namespace ${namespace} read its node`),
+    );
+  }
+  const ofOriginal: any = original.render().objects.find(({ kind }) => kind === 'ClusterRoleBinding');
+  const binding = {
+    ...ofOriginal,
+    metadata: { name: `${namespace}.zone` },
+    subjects: [{ ...ofOriginal.subjects[0], namespace }],
+  };
+  copy.context.atEnd(async () => client.delete(await client.pathOf(binding)));
+  await client.apply([binding]);
 }
 
 export function declareKafka(more: Partial<KafkaProps> = {}): Driver['declare'] {
@@ -444,5 +464,6 @@ export const KAFKA_DRIVER: Driver = {
     olderMajority,
     mixedScripts({ olderFirstMemberStarts: false }),
     moved,
+    namespaceCopy({ unblockCopy: letCopyReadNodes }),
   ],
 };
