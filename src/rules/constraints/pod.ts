@@ -199,6 +199,16 @@ export const templateNodeName = constraintRule({
               },
             ],
     },
+    {
+      field: `${POD}.schedulingGates`,
+      accepts: (gates, { parent }) => gates.length === 0 || !parent.nodeName,
+      // The API server checks this only in pods, not in pod templates.
+      rejectsPods: true,
+      wasMissed: true,
+      message: 'schedulingGates is set together with nodeName',
+      effect: NO_POD,
+      fix: 'remove nodeName, because only the scheduler can wait for the gates',
+    },
   ],
 });
 

@@ -104,7 +104,8 @@ export const preStopWithinGrace: Rule = {
       const preStop = map(map(container.lifecycle).preStop);
       // No hook fits into a grace period of 0, so in that case report only a `sleep` that the API server rejects.
       const native = nativeSleep(preStop);
-      if (grace <= 0 && (native === undefined || native === grace)) continue;
+      const isValidZero = grace === 0 && native === 0 && minor >= ZERO;
+      if (grace <= 0 && (native === undefined || isValidZero)) continue;
       const found = problem(preStop, grace, minor);
       if (!found) continue;
       report({
@@ -115,6 +116,7 @@ export const preStopWithinGrace: Rule = {
         rejected: found.rejected,
         severity: found.severity,
         proof: found.proof,
+        wasMissed: grace <= 0 && native === grace,
       });
     }
   },

@@ -191,6 +191,7 @@ function severityFactsOf(rule: Rule, result: RuleResult): SeverityFacts {
     proof: isForeign(rule.id) ? undefined : proofOf(rule, result),
     mayExistElsewhere: problem.outside,
     isOfSomeVersions,
+    wasMissed: problem.wasMissed,
     mayFailApply: mayBeRejected || isConstraint(rule),
   };
 }

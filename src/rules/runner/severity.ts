@@ -20,6 +20,8 @@ export interface SeverityFacts {
   readonly restsOnPresumedFacts?: boolean;
   /** Whether earlier releases, which did not know the stated Kubernetes version, let the error pass. */
   readonly isNewForVersion?: () => boolean;
+  /** Whether a release of the rule has missed the problem. */
+  readonly wasMissed?: boolean;
   /** The problem is a wrong field, or something that an API server may reject, so it matters even if no pod runs. */
   readonly mayFailApply?: boolean;
   /** The object belongs to a kustomization that was not built, and a patch or a plugin may change it. */
@@ -245,7 +247,7 @@ function afterStep<T extends SeverityCase>(step: SeverityStep, subject: T, conte
 }
 
 function passedEarlierSynth({ finding, object, set, severityFacts }: SeverityCase): boolean {
-  if (finding.subjects?.isOfUsedObject || severityFacts?.isNewForVersion?.()) return true;
+  if (finding.subjects?.isOfUsedObject || severityFacts?.wasMissed || severityFacts?.isNewForVersion?.()) return true;
   if (finding.ruleId !== 'pdb-never-evictable') return ONLY_WARN_IN_SYNTH.has(finding.ruleId);
   // Up to 0.9.0, such a budget only got the warning of `pdb-hpa`, whatever the maximum of the autoscaler was.
   return set?.scaler !== undefined && typeof object?.spec?.minAvailable === 'number';

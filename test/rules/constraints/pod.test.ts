@@ -513,6 +513,17 @@ describe('template-node-name', () => {
     ).toMatchObject([{ ...UNPROVEN, path: 'spec.template.spec.nodeName' }]);
   });
 
+  test('reports scheduling gates beside nodeName as an error, because the API server rejects such a pod', () => {
+    const withGates = (nodeName: string, schedulingGates: object[]) =>
+      afterChange(templateNodeName, ({ pod }) => Object.assign(pod, { nodeName, schedulingGates })).filter(
+        ({ path }) => path === 'spec.template.spec.schedulingGates',
+      );
+    expect(withGates('node-1', [{ name: 'example.org/a' }])).toMatchObject([
+      { severity: 'error', message: 'schedulingGates is set together with nodeName; the pod cannot be created' },
+    ]);
+    expect([withGates('', [{ name: 'example.org/a' }]), withGates('node-1', [])]).toEqual([[], []]);
+  });
+
   test('accepts an empty nodeName and a nodeSelector', () => {
     expect(
       afterChange(templateNodeName, ({ pod }) => {

@@ -461,6 +461,15 @@ describe('pre-stop-within-grace', () => {
     expect([preStop({ sleep: {} }, 36, 0), preStop(exec('sleep', '5'), 36, 0)]).toEqual([[], []]);
   });
 
+  test.each([
+    [28, 'container "web": preStop uses sleep, which Kubernetes 1.28 drops'],
+    [32, 'container "web": preStop sleeps 0 seconds, which Kubernetes 1.32 rejects'],
+  ])('reports a preStop sleep action of 0 seconds in Kubernetes 1.%d even with a grace period of 0', (minor, words) => {
+    expect(preStop({ sleep: {} }, minor, 0)).toMatchObject([
+      { severity: 'error', message: expect.stringContaining(words) },
+    ]);
+  });
+
   test('reports a preStop sleep action of 0 seconds before Kubernetes 1.33', () => {
     expect(preStop({ sleep: {} }, 32)).toMatchObject([
       { message: expect.stringContaining('sleeps 0 seconds, which Kubernetes 1.32 rejects') },

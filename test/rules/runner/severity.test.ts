@@ -67,6 +67,7 @@ test.each<[string, Partial<DetailedFinding>, SeverityFacts, SeverityContext, str
     ['declared-port warning'],
   ],
   ['an undeclared port in a file', { ruleId: 'probe-port-exists', severity: 'info' }, {}, { synth: 'files' }, []],
+  ['an error that its rule used to miss', {}, { wasMissed: true }, { synth: 'files' }, ['earlier-synth warning']],
   [
     'an error that earlier synths accepted',
     { ruleId: 'corefile-forward-address' },
