@@ -2,6 +2,7 @@ import type { Command } from 'commander';
 import { corefileExplain } from './corefile-explain';
 import { corefilePatch } from './corefile-patch';
 import { ALL_FORMATS, formatsOf } from '../../dns/advice/deliver';
+import type { Delivery } from '../../dns/advice/platform';
 import { PLATFORMS } from '../../dns/advice/platforms';
 import { SCOPES } from '../../dns/advice/service-name';
 import { Exit, Terminal } from '../process/output';
@@ -61,10 +62,14 @@ function withCluster(command: Command): Command {
     );
 }
 
+function formatList(delivery: Delivery): string {
+  if (delivery === 'no-corefile') return 'none: nothing needs to be changed there';
+  return formatsOf(delivery).join(', ') || 'none: nothing can be changed there';
+}
+
 function platformList(): string {
   const rows = PLATFORMS.map(
-    ({ id, title, delivery }) =>
-      `  ${id.padEnd(16)}${title.padEnd(32)}${formatsOf(delivery).join(', ') || 'none: nothing can be changed there'}`,
+    ({ id, title, delivery }) => `  ${id.padEnd(16)}${title.padEnd(32)}${formatList(delivery)}`,
   );
   return `\nPlatforms and their formats (the first one is the default):\n${rows.join('\n')}\n`;
 }
