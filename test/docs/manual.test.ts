@@ -25,8 +25,8 @@ describe('the guides', () => {
     expect(GUIDES.length).toBeLessThanOrEqual(31);
   });
 
-  test('have at most 34,900 words', () => {
-    expect(totalWordsOf(GUIDES)).toBeLessThanOrEqual(34_900);
+  test('have at most 34,200 words', () => {
+    expect(totalWordsOf(GUIDES)).toBeLessThanOrEqual(34_200);
   });
 
   test('include no pointer that has more than 100 words', () => {
@@ -35,8 +35,8 @@ describe('the guides', () => {
   });
 });
 
-test('the guides and the reference together have at most 67,900 words', () => {
-  expect(totalWordsOf([...pagesIn('guides'), ...pagesIn('reference')])).toBeLessThanOrEqual(67_900);
+test('the guides and the reference together have at most 66,650 words', () => {
+  expect(totalWordsOf([...pagesIn('guides'), ...pagesIn('reference')])).toBeLessThanOrEqual(66_650);
 });
 
 test('ARCHITECTURE.md has at most 1,300 words', () => {
