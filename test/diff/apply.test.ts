@@ -182,6 +182,21 @@ test('an account that is protected from pruning is no hazard', () => {
   expect(verdictOf(compared([pod(ACCOUNT), withOptions(READER, 'Prune=false')], pod({})))).toBe('');
 });
 
+test.each(['startupProbe', 'livenessProbe', 'readinessProbe'])(
+  'a %s that is set to null is listed for review under server-side apply, unlike one that is left out',
+  (kind) => {
+    const serverSide = (container: object) => withOptions(pod({}, container), 'ServerSideApply=true');
+    const old = serverSide({ [kind]: { tcpSocket: { port: 80 } } });
+    const verdicts = [{ [kind]: null }, {}].map((next) => verdictOf(compared(old, serverSide(next))));
+    expect(verdicts).toEqual(['review', '']);
+    expect(compared(old, serverSide({ [kind]: null })).notJudged.map(({ message }) => message)).toContainEqual(
+      expect.stringContaining(
+        'if your tool sends the null, which Flux does not, the API server rejects the StatefulSet: server-side apply keeps the default timing of the probe',
+      ),
+    );
+  },
+);
+
 test('OnDelete after a stated type is listed for review, unless this library has created the StatefulSet', () => {
   const old = strategy({ type: 'RollingUpdate' });
   const ours = { ...old, metadata: { ...old.metadata, labels: { 'app.kubernetes.io/managed-by': 'cdk8s' } } };

@@ -2,7 +2,7 @@
 // default can stay beside a new value that does not allow it.
 import type { ApplyFault, Failure } from './fault';
 import { APPLY_KINDS, type ApplyKind } from './method';
-import { type Part, namedItemsOf, podSpecsOf } from './parts';
+import { type Part, containersOf, fieldOf, namedItemsOf, podSpecsOf } from './parts';
 import { APP_MANAGED_BY } from '../../model/identity/labels';
 import { statesRollingUpdate } from '../../model/objects/deployment-pods';
 import { RECREATE, type UpdateStrategy, strategyOf } from '../../model/objects/disruption/update-order';
@@ -28,6 +28,8 @@ interface ConflictingDefault {
   /** The kinds of apply that leave the default in place. */
   readonly keptBy: (next: Json) => readonly ApplyKind[];
   readonly remedy: (next: Json) => string;
+  /** A further condition of the failure. The text follows the word "if". */
+  readonly condition?: string;
 }
 
 const CONFLICTING_DEFAULTS: readonly ConflictingDefault[] = [
@@ -52,6 +54,18 @@ const CONFLICTING_DEFAULTS: readonly ConflictingDefault[] = [
     isFilledIn: () => true,
     keptBy: () => ['server-side'],
     remedy: () => 'give the volume another name',
+  },
+  {
+    ruleId: 'diff-field-stays',
+    topic: 'probes',
+    stored: 'timing of the probe',
+    conflictsWith: 'a probe that is null',
+    changesIn: (pair) => containersOf(pair).flatMap(probesSetToNull),
+    isFilledIn: () => true,
+    keptBy: () => ['server-side'],
+    remedy: () => 'leave the probe out instead of writing null',
+    // Flux drops every null before it applies an object: fluxcd/pkg, ssa/normalize/normalize.go (UnstructuredWithScheme).
+    condition: 'your tool sends the null, which Flux does not',
   },
 ];
 
@@ -93,7 +107,7 @@ function faultOf(conflict: ConflictingDefault, change: Part, { old, next }: Pair
     topic,
     failures: Object.fromEntries(kinds.map((kind) => [kind, failure])),
     remedy: conflict.remedy(next),
-    condition: isFilledIn ? undefined : `the cluster has filled in ${stored} for an earlier manifest`,
+    condition: isFilledIn ? conflict.condition : `the cluster has filled in ${stored} for an earlier manifest`,
   };
 }
 
@@ -145,4 +159,10 @@ function ownsRollingUpdate(old: Json, field: string): boolean | undefined {
 function getsFirstSource({ from, to }: Part): boolean {
   const isSourceless = isMap(from) && !('emptyDir' in from) && !Object.values(from).some(isMap);
   return isSourceless && !isMap(to.emptyDir) && Object.values(to).some(isMap);
+}
+
+function probesSetToNull(container: Part): Part[] {
+  return ['startupProbe', 'livenessProbe', 'readinessProbe']
+    .map((kind) => fieldOf(container, kind))
+    .filter(({ from, to }) => isMap(from) && to === null);
 }
