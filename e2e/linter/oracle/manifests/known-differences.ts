@@ -158,6 +158,11 @@ export const HARMLESS_AFTER_APPLY: readonly HarmlessDifference[] = [
     covers: (field, { from, to }) => field.endsWith('.imagePullSecrets') && haveSameEntries(from, to),
   },
   {
+    name: 'a repeated host alias',
+    reason: 'client-side apply stores it once, which gives the same names',
+    covers: (field, { from, to }) => field.endsWith('.hostAliases') && haveSameEntries(from, to),
+  },
+  {
     name: 'a variable that is repeated with the same value',
     reason: 'client-side apply stores it once, or next to its twin, which gives the same environment',
     covers: (field, { from, to }) => field.endsWith('.env') && haveSameEntries(from, to),
@@ -174,6 +179,27 @@ export const HARMLESS_AFTER_APPLY: readonly HarmlessDifference[] = [
     reason: 'server-side apply removes ordinals with its last field, and the pods are counted from 0 without it too',
     covers: (field, { from, to }) =>
       field === 'spec.ordinals' && isDeepStrictEqual(from, { start: 0 }) && to === undefined,
+  },
+  {
+    name: 'an object without fields',
+    reason:
+      'server-side apply removes it with its last field, and only an empty selector means something else than none',
+    covers: (field, { from, to }) => isDeepStrictEqual(from, {}) && to === undefined && !/selector$/i.test(field),
+  },
+  {
+    name: 'a projected volume without fields',
+    reason: 'server-side apply removes its source, which makes it an emptyDir, and both are empty directories',
+    covers: (field, { path }, manifest) =>
+      /\.(emptyDir|projected)$/.test(field) && isDeepStrictEqual(valueAt(manifest, path.slice(0, -1)).projected, {}),
+  },
+  {
+    name: 'the IP families of a headless Service that loses its selector',
+    reason: 'a new one gets both families, but neither gets any endpoint from Kubernetes',
+    covers: (field, { path }, manifest) =>
+      /^spec\.ipFamil(ies|yPolicy)$/.test(field) &&
+      manifest.spec.clusterIP === 'None' &&
+      Object.keys(manifest.spec.selector ?? {}).length === 0 &&
+      !valueAt(manifest, path),
   },
   {
     name: 'the ServiceAccount default',

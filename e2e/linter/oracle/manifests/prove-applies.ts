@@ -39,7 +39,7 @@ const IN_FLIGHT = 24;
 const MANAGER_FLAGS = ['--controllers=serviceaccount-controller'];
 
 /** Applies one edit after another, and compares each stored object with a new one and with the forecast of `diff`. */
-export async function proveApplies(version: Version, only = ''): Promise<Part[]> {
+export async function proveApplies(version: Version, only: readonly string[] = ['']): Promise<Part[]> {
   const ofRecreate = minorOf(version) >= RECREATE ? recreateHistories() : [];
   const ofMissingKeys = missingKeyHistories(minorOf(version));
   const histories = [
@@ -48,7 +48,7 @@ export async function proveApplies(version: Version, only = ''): Promise<Part[]>
     ...ofMissingKeys,
     ...workloadHistories(),
     ...serverHistories(),
-  ].filter(({ what }) => what.includes(only));
+  ].filter(({ what }) => only.some((text) => what.includes(text)));
   const plane = await ControlPlane.start({ version, managerFlags: MANAGER_FLAGS });
   try {
     const kubectl = new Kubectl(plane, version);

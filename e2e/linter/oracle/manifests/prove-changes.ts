@@ -9,9 +9,11 @@ import { refusalOf } from './fields/verdicts';
 import { Kubectl } from './rendering/kubectl';
 import { Version } from './versions';
 import type { Change } from '../../../../src/diff/engine/change';
+import type { Comparison } from '../../../../src/diff/engine/comparison';
 import { NEW_ERROR } from '../../../../src/diff/engine/new-errors';
 import { compare } from '../../../../src/diff/pipeline/compare';
 import { PODS_OF_A_CLUSTER } from '../../../../src/diff/pipeline/compare-texts';
+import { uniqueBy } from '../../../../src/model/values/collections';
 import { list, map } from '../../../../src/model/values/json';
 import { KubernetesObject } from '../../../harness/control-plane/resource-paths';
 import { waitFor } from '../../../harness/process/wait';
@@ -38,6 +40,8 @@ const EXPLAINED: Readonly<Record<string, RegExp | undefined>> = {
   'diff-strategy': /only allowed for updateStrategy 'RollingUpdate'/,
   'diff-volume-source': /may not specify more than 1 volume type/,
 };
+const NULL_PROBE = /not allowed with a probe that is null/;
+const MERGED_LISTS = ['env', 'hostAliases', 'imagePullSecrets'];
 const MAX_UNAVAILABLE = ['spec', 'updateStrategy', 'rollingUpdate', 'maxUnavailable'];
 
 /**
@@ -119,6 +123,8 @@ class Trial {
   private async one(edit: Edit): Promise<boolean> {
     // `diff` refuses to compare these.
     if ([edit.old, edit.now].some(({ spec }) => spec?.replicas > PODS_OF_A_CLUSTER)) return false;
+    // This would crash the controller manager of 1.28, as the page of revision-history-nonnegative proves.
+    if ([edit.old, edit.now].some(({ spec }) => spec?.revisionHistoryLimit < 0)) return false;
     const i = this.made++;
     const [old, now] = [edit.old, edit.now].map((object) => placed(object, i));
     const { client } = this.cluster.plane;
@@ -139,7 +145,9 @@ class Trial {
       );
     }
     const difference =
-      contradiction(forecast.changes, seen, edit) ??
+      (isForeseen(seen, forecast) || isStoredOnce(seen, edit)
+        ? undefined
+        : contradiction(forecast.changes, seen, edit)) ??
       (seen.stored && surprisesIn(seen.stored, fresh, edit.now, forecast).at(0));
     if (difference !== undefined) return this.differs(edit, difference);
     this.kinds.add(seen.refused !== undefined ? 'refused' : seen.revises ? 'with a new revision' : 'taken without one');
@@ -228,8 +236,28 @@ function isResizeOfUnboundClaim({ fields }: Edit, { refused = '' }: Seen): boole
   );
 }
 
-/** The server drops a field whose feature gate is off, so an invalid value there is a new error beside the live object. */
+/** kubectl sends a probe that is null and Flux does not, so `diff` lists this refusal for review. */
+function isForeseen({ refused = '' }: Seen, { notJudged }: Comparison): boolean {
+  return (
+    /Probe[.\w]*: (Required|Invalid) value/.test(refused) && notJudged.some(({ message }) => NULL_PROBE.test(message))
+  );
+}
+
+/** Client-side apply stores a repeated entry once. `diff` then announces a restart that does not happen, which does no harm. */
+function isStoredOnce({ revises }: Seen, { old, now }: Edit): boolean {
+  const withEachEntryOnce = (object: any) =>
+    JSON.stringify(object, (key, value) =>
+      MERGED_LISTS.includes(key) && Array.isArray(value) ? uniqueBy(value, (entry) => JSON.stringify(entry)) : value,
+    );
+  return revises === false && withEachEntryOnce(now) === JSON.stringify(old);
+}
+
+/**
+ * The server drops an unknown field, and one whose feature gate is off. Beside the live object, `diff` rightly reports
+ * the first, and an invalid value in the second.
+ */
 export function isErrorInDroppedField({ ruleId, path }: Pick<Change, 'ruleId' | 'path'>, live: any): boolean {
+  if (ruleId === 'diff-unknown-field') return true;
   return ruleId === NEW_ERROR && path === MAX_UNAVAILABLE.join('.') && valueAt(live, MAX_UNAVAILABLE) === undefined;
 }
 

@@ -46,7 +46,7 @@ interface Options {
   readonly seed: number;
   readonly fields?: boolean;
   readonly kinds?: readonly string[];
-  readonly edits?: string;
+  readonly edits?: readonly string[];
   readonly parts: readonly string[];
 }
 
@@ -197,10 +197,13 @@ function standardParts({ count, seed, kubernetes: versions }: Options): Promise<
 }
 
 /** Tests the forecasts of `diff` for updates to existing objects. */
-async function changeParts({ count, seed, kubernetes: versions, kinds }: Options): Promise<Part[]> {
+async function changeParts({ count, seed, kubernetes: versions, kinds, edits: texts }: Options): Promise<Part[]> {
   console.error(`seed ${seed}`);
   const wanted = function* () {
-    for (const edit of edits(seed)) if (kinds?.includes(edit.old.kind) ?? true) yield edit;
+    for (const edit of edits(seed)) {
+      const isNamed = texts?.some((text) => edit.what.includes(text)) ?? true;
+      if (isNamed && (kinds?.includes(edit.old.kind) ?? true)) yield edit;
+    }
   };
   const parts: Part[] = [];
   for (const kind of APPLY_KINDS) {
@@ -208,6 +211,9 @@ async function changeParts({ count, seed, kubernetes: versions, kinds }: Options
       Promise.all(versions.map((version) => attempt(`${kind} ${what}, Kubernetes ${version}`, () => prove(version))));
     parts.push(
       ...(await onEachVersion('changes', (version) => proveChanges(version, kind, wanted(), Math.ceil(count / 4)))),
+    );
+    if (texts) continue;
+    parts.push(
       ...(await onEachVersion('restarts', (version) =>
         proveRestarts(version, kind, updates(Math.ceil(count / 100), seed, minorOf(version))),
       )),
@@ -312,7 +318,10 @@ function main(): void {
     )
     .option('--seed <number>', 'what they are made from', positive, 1 + (Date.now() % 1e9))
     .option('--kinds <kind...>', 'mistakes in objects of these kinds alone')
-    .option('--edits <text>', 'in the part applies, the edits with this text in their names alone')
+    .option(
+      '--edits <text...>',
+      'in the parts changes and applies, the edits with one of these texts in their names alone',
+    )
     .option('--fields', 'list the fields in which mistakes are made')
     .parse()
     .opts<Options>();
