@@ -61,6 +61,16 @@ describe('Kubernetes 1.38', () => {
   });
 
   test.each<[string, Change]>([
+    ['the protocol of a probe', probe({ httpGet: { port: 80, protocol: 2 } })],
+    ['the mode of gRPC', probe({ grpc: { port: 80, mode: true } })],
+    ['the mode of an emptyDir', volume({ emptyDir: { mode: '1777' } })],
+    ['defaultUser', volume({ secret: { secretName: 's', defaultUser: 'root' } })],
+    ['user', volume({ configMap: { name: 'c', items: [{ key: 'k', path: 'k', user: 'root' }] } })],
+  ])('rejects a wrong type in %s, as does 1.37, which parses the field before it drops it', (_, change) => {
+    expect([36, 37, 38].map((minor) => errors(change, minor))).toEqual([[], ['field-types'], ['field-types']]);
+  });
+
+  test.each<[string, Change]>([
     ['a real-time signal', signal('SIGRTMIN+3', 'linux')],
     ['the sticky bit', volume({ emptyDir: { mode: 0o1777 } })],
     ['HTTP2', probe({ httpGet: { port: 80, protocol: 'HTTP2' } })],

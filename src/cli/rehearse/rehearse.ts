@@ -36,7 +36,10 @@ export function addRehearse(program: Command, terminal: Terminal, ended: (exit: 
     )
     .option('--read <command>', 'a shell command that prints all stored words')
     .option('--hard', 'also write words during the steps, and delete the first pod together with its PVCs')
-    .option('--allow-lost-writes', 'with --hard, pass even if all pods have lost a word that was written during the step')
+    .option(
+      '--allow-lost-writes',
+      'with --hard, pass even if all pods have lost a word that was written during the step',
+    )
     .option('--skip <step>', 'leave out a step that needs manual work, such as lost-disk; can be repeated', collect)
     .option('--stateful-set <name>', 'the StatefulSet that runs the two commands, if there are several')
     .option('--container <name>', "the container that runs them (default: the pod's first container)")

@@ -1,6 +1,6 @@
 import { isCidr, isIp, withoutHostBits } from './addresses';
 import { FILE_OWNERS } from './gated-fields';
-import { type Allow, int64, sinceMinor } from './shape';
+import type { Allow } from './shape';
 import { isDnsLabel, isDnsSubdomain } from '../../model/identity/dns-names';
 import { map } from '../../model/values/json';
 import { badAnnotations, badLabels, isLabelValue, isQualifiedName } from '../../model/values/label-syntax';
@@ -29,6 +29,12 @@ export function range(min: number, max: number): Allow {
   const expected = max < 2 ** 31 ? `a number from ${min} to ${max}` : `a number of ${min} or more`;
   return (value) => (value >= min && value <= max ? undefined : expected);
 }
+
+/** Applies a check only from minor version `since` on, for a field that older versions parse and then drop. */
+export const fromMinor =
+  (since: number, allow: Allow): Allow =>
+  (value, minor) =>
+    minor < since ? undefined : allow(value, minor);
 
 export const qualified = exact('a qualified name such as example.org/name', isQualifiedName);
 export const qualifiedOrEmpty = filled('a qualified name such as example.org/name', isQualifiedName);
@@ -108,7 +114,7 @@ export const projectedPath = exact(
 export const pathSegment = exact('a name without "/" and "%"', (value) => /^(?!\.{1,2}$)[^/%]*$/.test(value));
 export const fileMode = range(0, 511);
 /** The owner of a projected file. */
-export const FILE_OWNER = sinceMinor(FILE_OWNERS, int64(range(0, 2 ** 31 - 1)));
+export const FILE_OWNER = fromMinor(FILE_OWNERS, range(0, 2 ** 31 - 1));
 export const nonNegativeQuantity: Allow = (value) =>
   /^\s*-/.test(String(value)) ? 'a quantity that is not negative' : undefined;
 export const positive: Allow = (value) => ((parseQuantity(value) ?? 0) > 0 ? undefined : 'a quantity greater than 0');

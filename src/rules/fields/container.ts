@@ -3,6 +3,7 @@ import {
   dnsSubdomain,
   envPrefix,
   exactWords,
+  fromMinor,
   headerName,
   notEmpty,
   oneOf,
@@ -23,7 +24,7 @@ const EXEC = typed('ExecAction', { command: some }, ['command']);
 const HTTP = {
   scheme: words('HTTP', 'HTTPS'),
   httpHeaders: { each: typed('HTTPHeader', { name: headerName }, ['name']) },
-  protocol: sinceMinor(PROBE_PROTOCOLS, text(exactWords('HTTP1', 'HTTP2'))),
+  protocol: fromMinor(PROBE_PROTOCOLS, exactWords('HTTP1', 'HTTP2')),
 };
 /** The kubelet speaks HTTP/2 only without TLS, and only to the pod itself. */
 const plainHttp2: AllowWhole = ({ protocol, scheme, host }, minor) => {
@@ -34,7 +35,7 @@ const plainHttp2: AllowWhole = ({ protocol, scheme, host }, minor) => {
 const PROBE: Readonly<Record<string, ValueCheck>> = {
   exec: EXEC,
   httpGet: typed('HTTPGetAction', HTTP, [], plainHttp2),
-  grpc: typed('GRPCAction', { mode: sinceMinor(PROBE_PROTOCOLS, text(exactWords('Plaintext', 'TLS'))) }),
+  grpc: typed('GRPCAction', { mode: fromMinor(PROBE_PROTOCOLS, exactWords('Plaintext', 'TLS')) }),
   terminationGracePeriodSeconds: (value) => (value > 0 ? undefined : 'a number of 1 or more'),
 };
 /** A readiness probe never stops a container, so it must not set terminationGracePeriodSeconds. */
@@ -85,12 +86,6 @@ const RESTART_RULE = typed(
   },
   ['action', 'exitCodes'],
 );
-
-/** Applies a check only from minor version `since` on, for a field that older versions parse and then drop. */
-const fromMinor =
-  (since: number, allow: Allow): Allow =>
-  (value, minor) =>
-    minor < since ? undefined : allow(value, minor);
 
 const uniqueClaims: Allow = (value: any[]) => {
   const keys = value.map(map).map(({ name, request }) => (request ? `${name}/${request}` : name));

@@ -33,7 +33,6 @@ export interface Struct {
 }
 
 export const text = (allow?: Allow): Shape => ({ type: 'text', allow });
-export const int32 = (allow?: Allow): Shape => ({ type: 'int32', allow });
 export const int64 = (allow?: Allow): Shape => ({ type: 'int64', allow });
 export const list = (of: Shape, allow?: Allow): Shape => ({ type: 'list', of, allow });
 export const struct = (

@@ -1,5 +1,6 @@
 import {
   FILE_OWNER,
+  fromMinor,
   absolutePath,
   annotations,
   dnsSubdomain,
@@ -19,7 +20,7 @@ import { EMPTY_DIR_MODES } from './gated-fields';
 import { IN_TREE_SOURCES, initiated } from './in-tree-volumes';
 import { CHECKED_SELECTOR, CLAIM_METADATA } from './metadata';
 import { POD_CERTIFICATE, TRUST_BUNDLE } from './projected';
-import { Allow, AllowWhole, int32, sinceMinor, text } from './shape';
+import { Allow, AllowWhole, sinceMinor, text } from './shape';
 import { ValueCheck, typed } from './typed';
 import { isDnsSubdomain } from '../../model/identity/dns-names';
 import { list as listOf, map } from '../../model/values/json';
@@ -240,7 +241,7 @@ export const VOLUME = typed(
     secret: typed('SecretVolumeSource', { ...FILE_DEFAULTS, ...ITEMS }),
     emptyDir: typed('EmptyDirVolumeSource', {
       sizeLimit: nonNegativeQuantity,
-      mode: sinceMinor(EMPTY_DIR_MODES, int32(directoryMode)),
+      mode: fromMinor(EMPTY_DIR_MODES, directoryMode),
     }),
     downwardAPI: typed('DownwardAPIVolumeSource', { ...FILE_DEFAULTS, items: DOWNWARD }),
     hostPath: typed('HostPathVolumeSource', {
