@@ -1,4 +1,4 @@
-import { CONTAINER, NO_POD, POD, SECURITY_CONTEXT, among, constraintRule, isFilled, never } from './rows';
+import { CONTAINER, NO_POD, POD, SECURITY_CONTEXT, among, constraintRule, isFilled, never, repeated } from './rows';
 import { isDnsSubdomain } from '../../model/identity/dns-names';
 import { list, shown, stated } from '../../model/values/json';
 import { badLabels } from '../../model/values/label-syntax';
@@ -202,6 +202,8 @@ export const templateNodeName = constraintRule({
     {
       field: `${POD}.schedulingGates`,
       accepts: (gates, { parent }) => gates.length === 0 || !parent.nodeName,
+      // Repeated gates make the StatefulSet itself invalid, and this finding must not take the place of that one.
+      when: ({ parent }) => repeated(list(parent.schedulingGates).map((gate) => gate?.name)).length === 0,
       // The API server checks this only in pods, not in pod templates.
       rejectsPods: true,
       wasMissed: true,

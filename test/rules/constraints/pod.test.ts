@@ -8,6 +8,7 @@ import {
   templatePodValid,
 } from '../../../src/rules/constraints/pod';
 import { affinityValid, spreadValid } from '../../../src/rules/constraints/scheduling';
+import { allAfterChange } from '../all-rules';
 import { afterChange, findings, validSet, UNPROVEN } from '../harness';
 
 describe('affinity-valid', () => {
@@ -522,6 +523,14 @@ describe('template-node-name', () => {
       { severity: 'error', message: 'schedulingGates is set together with nodeName; the pod cannot be created' },
     ]);
     expect([withGates('', [{ name: 'example.org/a' }]), withGates('node-1', [])]).toEqual([[], []]);
+  });
+
+  test('leaves repeated scheduling gates beside nodeName to field-values, whose error cannot be acknowledged', () => {
+    const schedulingGates = [{ name: 'a' }, { name: 'a' }];
+    const found = allAfterChange(({ pod }) => Object.assign(pod, { nodeName: 'node-1', schedulingGates }), 37);
+    expect(found.filter(({ path }) => path === 'spec.template.spec.schedulingGates')).toMatchObject([
+      { ruleId: 'field-values', acknowledgeable: false },
+    ]);
   });
 
   test('accepts an empty nodeName and a nodeSelector', () => {
