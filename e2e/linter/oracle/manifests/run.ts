@@ -140,12 +140,22 @@ function unknownParts({ kubernetes: versions }: Options): Promise<Part[]> {
 }
 
 /** Tests wrong values in every field that the rules read or the constructs render. */
-async function fieldParts({ count, seed, kubernetes: versions, pages, fields: list, kinds }: Options): Promise<Part[]> {
+async function fieldParts({
+  count,
+  seed,
+  kubernetes: versions,
+  pages,
+  fields: list,
+  kinds,
+  edits: texts,
+}: Options): Promise<Part[]> {
   const fields = knownFields(seed);
   if (list) console.log(listed(fields));
-  const mutants = mutantsOf(count, seed, fields).filter(
-    ({ objects, changed, fields: [field] }) => kinds?.includes(field?.split('.')[0] ?? objects[changed].kind) ?? true,
-  );
+  const mutants = mutantsOf(count, seed, fields)
+    .filter(
+      ({ objects, changed, fields: [field] }) => kinds?.includes(field?.split('.')[0] ?? objects[changed].kind) ?? true,
+    )
+    .filter((mutant) => isNamedBy(texts, mutant));
   console.error(`seed ${seed}`);
   const known: Part = {
     name: 'fields known',
@@ -167,12 +177,13 @@ async function fieldParts({ count, seed, kubernetes: versions, pages, fields: li
 }
 
 /** Tests values that are only wrong in combination, such as duplicates, exclusive fields, and requests with limits. */
-async function relationParts({ count, seed, kubernetes: versions, pages }: Options): Promise<Part[]> {
-  const { mutants, kinds } = relatedMutants(count, seed);
+async function relationParts({ count, seed, kubernetes: versions, pages, edits: texts }: Options): Promise<Part[]> {
+  const { mutants: all, kinds } = relatedMutants(count, seed);
+  const mutants = all.filter((mutant) => isNamedBy(texts, mutant));
   console.error(`seed ${seed}`);
   const made: Part = {
     name: 'relations made',
-    passed: mutants.length,
+    passed: all.length,
     failed: 0,
     detail: `${kinds}; two at a time in ${Math.ceil(count / 4)} sets of chance`,
     failures: [],
@@ -201,8 +212,7 @@ async function changeParts({ count, seed, kubernetes: versions, kinds, edits: te
   console.error(`seed ${seed}`);
   const wanted = function* () {
     for (const edit of edits(seed)) {
-      const isNamed = texts?.some((text) => edit.what.includes(text)) ?? true;
-      if (isNamed && (kinds?.includes(edit.old.kind) ?? true)) yield edit;
+      if (isNamedBy(texts, edit) && (kinds?.includes(edit.old.kind) ?? true)) yield edit;
     }
   };
   const parts: Part[] = [];
@@ -288,6 +298,10 @@ async function procedureParts({ kubernetes: versions }: Options): Promise<Part[]
   return parts;
 }
 
+function isNamedBy(texts: Options['edits'], { what }: { readonly what: string }): boolean {
+  return texts?.some((text) => what.includes(text)) ?? true;
+}
+
 function listed({ read, rendered }: KnownFields): string {
   const all = [...new Set([...read.keys(), ...rendered])].sort();
   return all
@@ -320,7 +334,7 @@ function main(): void {
     .option('--kinds <kind...>', 'mistakes in objects of these kinds alone')
     .option(
       '--edits <text...>',
-      'in the parts changes and applies, the edits with one of these texts in their names alone',
+      'in fields, relations, changes and applies, the edits with one of these texts in their names alone',
     )
     .option('--fields', 'list the fields in which mistakes are made')
     .parse()
