@@ -197,6 +197,18 @@ test.each(['startupProbe', 'livenessProbe', 'readinessProbe'])(
   },
 );
 
+test.each([
+  [33, 'hazard', 'which is not allowed with another source of the volume, so no pod can be created'],
+  [34, 'rejected', 'the API server rejects the StatefulSet: server-side apply keeps the default emptyDir'],
+])('the first source of a volume has in Kubernetes 1.%d the effect %s', (minor, effect, words) => {
+  const [old, next] = [{}, { configMap: { name: 'files' } }].map((source) =>
+    pod({ volumes: [{ name: 'files', ...source }] }),
+  );
+  expect(
+    compared(old, next, 'flux', minor).changes.filter(({ ruleId }) => ruleId === 'diff-volume-source'),
+  ).toMatchObject([{ effect, message: expect.stringContaining(words) }]);
+});
+
 test('OnDelete after a stated type is listed for review, unless this library has created the StatefulSet', () => {
   const old = strategy({ type: 'RollingUpdate' });
   const ours = { ...old, metadata: { ...old.metadata, labels: { 'app.kubernetes.io/managed-by': 'cdk8s' } } };

@@ -7,6 +7,7 @@ import { APP_MANAGED_BY } from '../../model/identity/labels';
 import { statesRollingUpdate } from '../../model/objects/deployment-pods';
 import { RECREATE, type UpdateStrategy, strategyOf } from '../../model/objects/disruption/update-order';
 import { type Json, integer, isMap, list, map, valueAt } from '../../model/values/json';
+import { VALIDATES_TEMPLATES } from '../../rules/pod/template-annotations-valid';
 import { OWN_ROLLING_UPDATE } from '../../rules/storage/deployment-pods-overlap';
 import type { Topic } from '../engine/change';
 import { isLive, lastApplied } from '../engine/kept';
@@ -89,18 +90,26 @@ function strategyOfSet(type: UpdateStrategy): ConflictingDefault {
 
 export function faultsOfDefaults(pair: Pair, minor: number): ApplyFault[] {
   return CONFLICTING_DEFAULTS.filter(({ since = 0 }) => since <= minor).flatMap((each) =>
-    each.changesIn(pair).flatMap((change) => faultOf(each, change, pair) ?? []),
+    each.changesIn(pair).flatMap((change) => faultOf(each, change, pair, minor) ?? []),
   );
 }
 
-function faultOf(conflict: ConflictingDefault, change: Part, { old, next }: Pair): ApplyFault | undefined {
+function faultOf(
+  conflict: ConflictingDefault,
+  change: Part,
+  { old, next }: Pair,
+  minor: number,
+): ApplyFault | undefined {
   const { ruleId, topic, stored, conflictsWith } = conflict;
   const isFilledIn = conflict.isFilledIn(old);
   if (isFilledIn === false) return undefined;
   const kinds = conflict.keptBy(next);
   const apply = kinds.length === 1 ? `${kinds[0]} apply` : 'an apply';
   const reason = `${apply} keeps the default ${stored}, which is not allowed with ${conflictsWith}`;
-  const failure: Failure = { effect: 'rejected', reason };
+  const isStoredAnyway = next.kind === 'StatefulSet' && change.path[1] === 'template' && minor < VALIDATES_TEMPLATES;
+  const failure: Failure = isStoredAnyway
+    ? { effect: 'hazard', reason: `${reason}, so no pod can be created` }
+    : { effect: 'rejected', reason };
   return {
     ...change,
     ruleId,

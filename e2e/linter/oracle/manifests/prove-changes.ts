@@ -15,6 +15,9 @@ import { compare } from '../../../../src/diff/pipeline/compare';
 import { PODS_OF_A_CLUSTER } from '../../../../src/diff/pipeline/compare-texts';
 import { uniqueBy } from '../../../../src/model/values/collections';
 import { list, map } from '../../../../src/model/values/json';
+import { RULES } from '../../../../src/rules';
+import { VALIDATES_TEMPLATES } from '../../../../src/rules/pod/template-annotations-valid';
+import { judge } from '../../../../src/rules/runner/run';
 import { KubernetesObject } from '../../../harness/control-plane/resource-paths';
 import { waitFor } from '../../../harness/process/wait';
 import { Progress } from '../progress';
@@ -125,6 +128,9 @@ class Trial {
     if ([edit.old, edit.now].some(({ spec }) => spec?.replicas > PODS_OF_A_CLUSTER)) return false;
     // This would crash the controller manager of 1.28, as the page of revision-history-nonnegative proves.
     if ([edit.old, edit.now].some(({ spec }) => spec?.revisionHistoryLimit < 0)) return false;
+    if (this.minor < VALIDATES_TEMPLATES && [edit.old, edit.now].some((each) => hasInvalidPods(each, this.minor))) {
+      return false;
+    }
     const i = this.made++;
     const [old, now] = [edit.old, edit.now].map((object) => placed(object, i));
     const { client } = this.cluster.plane;
@@ -233,6 +239,17 @@ function hasNullInMap(value: unknown): boolean {
 function isResizeOfUnboundClaim({ fields }: Edit, { refused = '' }: Seen): boolean {
   return (
     fields.join().startsWith('PersistentVolumeClaim.spec.resources.requests') && refused.includes('for bound claims')
+  );
+}
+
+/**
+ * Older versions store a pod template from which no pod can be created, and newer ones reject it. The part `fields`
+ * proves that the rules recognize such a template, and the part `applies` tests its repair.
+ */
+function hasInvalidPods(object: KubernetesObject, minor: number): boolean {
+  if (object.kind !== 'StatefulSet') return false;
+  return judge([object], RULES, { minor, clusterDomain: 'cluster.local' }).some(
+    ({ finding, path }) => path[1] === 'template' && (!finding.acknowledgeable || finding.neverWorks),
   );
 }
 

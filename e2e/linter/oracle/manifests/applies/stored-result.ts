@@ -12,7 +12,15 @@ import { HARMLESS_AFTER_APPLY } from '../known-differences';
 import { Version } from '../versions';
 
 /** The rules with which `diff` says that a field does not get its new value. */
-const ABOUT_RESULT = ['diff-merge-key', 'diff-field-stays', 'diff-account-stays', 'diff-service-none-removed'];
+const ABOUT_RESULT = [
+  'diff-merge-key',
+  'diff-field-stays',
+  'diff-account-stays',
+  'diff-service-none-removed',
+  'diff-volume-source',
+];
+/** The reviews with which it says the same. */
+const REVIEWS_ABOUT_RESULT = /keep the ServiceAccount|not allowed with a probe that is null/;
 
 /** Fields that the API server keeps in step with another one, which is the one that `diff` names. */
 const NAMED_AS: Readonly<Record<string, string>> = { serviceAccount: 'serviceAccountName', clusterIPs: 'clusterIP' };
@@ -65,15 +73,15 @@ export function surprisesIn(
 /** A report names one entry of a list, which stands for the whole list. */
 function announcedFields(manifest: KubernetesObject, forecast: Comparison): string[] {
   const ofChanges = changesOf(forecast, manifest).filter(({ ruleId }) => ABOUT_RESULT.includes(ruleId));
-  const ofAccounts = forecast.reviews.filter(
+  const ofReviews = forecast.reviews.filter(
     ({ kind, name, concern }) =>
-      kind === manifest.kind && name === manifest.metadata.name && concern.message.includes('keep the ServiceAccount'),
+      kind === manifest.kind && name === manifest.metadata.name && REVIEWS_ABOUT_RESULT.test(concern.message),
   );
   const keepsKey = manifest.kind === 'Secret' && forecast.notJudged.some(({ field }) => field.endsWith('stringData'));
   return [
     ...(keepsKey ? ['data'] : []),
     ...ofChanges.map(({ path }) => path.replace(/\[\d+\]$/, '')),
-    ...ofAccounts.map(({ concern }) => formatPath(concern.path!)),
+    ...ofReviews.map(({ concern }) => formatPath(concern.path!)),
   ];
 }
 
