@@ -209,6 +209,30 @@ test.each([
   ).toMatchObject([{ effect, message: expect.stringContaining(words) }]);
 });
 
+test.each([
+  ['a variable', variables('a', 'b'), variables('b')],
+  ['a pull secret', pullSecrets('a', 'a'), pullSecrets('a')],
+])('before Kubernetes 1.29, server-side apply cannot remove %s that is repeated', (_, old, next) => {
+  const messagesIn = (minor: number) =>
+    compared(old, next, 'flux', minor)
+      .changes.filter(({ ruleId }) => ruleId === 'diff-merge-key')
+      .map(({ message }) => message);
+  expect([28, 29].map(messagesIn)).toEqual([
+    [expect.stringContaining('first remove that entry in the cluster with kubectl patch --type=json')],
+    [],
+  ]);
+});
+
+test('before Kubernetes 1.30, a load balancer keeps a node port that is set to 0', () => {
+  const old = service({ type: 'LoadBalancer', ports: [{ port: 80 }] });
+  const next = service({
+    type: 'LoadBalancer',
+    allocateLoadBalancerNodePorts: false,
+    ports: [{ port: 80, nodePort: 0 }],
+  });
+  expect([29, 30].map((minor) => verdictOf(compared(old, next, 'flux', minor)))).toEqual(['diff-field-stays', '']);
+});
+
 test('OnDelete after a stated type is listed for review, unless this library has created the StatefulSet', () => {
   const old = strategy({ type: 'RollingUpdate' });
   const ours = { ...old, metadata: { ...old.metadata, labels: { 'app.kubernetes.io/managed-by': 'cdk8s' } } };

@@ -33,9 +33,9 @@ export function reportMerge(pair: Pair, renderings: Renderings, results: Results
     ...faultsOfMissingKeys(pair, renderings.minor),
   ];
   const sentences = STAYING_FIELDS.flatMap(({ valuesIn, sentence, isHarmless }) =>
-    valuesIn(pair).map((value) => ({
+    valuesIn(pair, renderings.minor).map((value) => ({
       ...value,
-      ...none('diff-field-stays', sentence(value), isHarmless?.(value) ? 'info' : 'warning'),
+      ...none('diff-field-stays', sentence(value, renderings.minor), isHarmless?.(value) ? 'info' : 'warning'),
     })),
   );
   const accounts = stayingAccounts(pair);

@@ -14,6 +14,7 @@ export interface ChangedList {
 }
 
 export const WITH_KUBECTL = 'apply this change with kubectl apply --server-side --force-conflicts';
+export const WITH_PATCH = `first remove that entry in the cluster with kubectl patch --type=json, then ${WITH_KUBECTL}`;
 const ANNOTATE = `add the annotation ${ARGO_OPTIONS}`;
 /** A container with a new name is stored as a whole. */
 const RENAME = 'give the container another name in the same change, which restarts the pods';

@@ -2,7 +2,7 @@
 // The API server stores a pull secret without a name, which a chart renders for an empty value. Older versions also store
 // the other such entries in a StatefulSet, and refuse only its pods.
 import type { ApplyFault, Failure } from './fault';
-import { WITH_KUBECTL } from './key-fixes';
+import { WITH_KUBECTL, WITH_PATCH } from './key-fixes';
 import { APPLY_KINDS } from './method';
 import { type Part, containersOf, fieldOf, podSpecsOf } from './parts';
 import { type Json, isMap, list } from '../../model/values/json';
@@ -28,8 +28,6 @@ interface MergedList {
  * @see kubernetes/kubernetes#124553, which is in 1.30.1; runs of 1.28.15 and 1.38.0-rc.0
  */
 export const READS_EMPTY_KEYS = 30;
-
-const WITH_PATCH = `first remove that entry in the cluster with kubectl patch --type=json, then ${WITH_KUBECTL}`;
 
 const PULL_SECRETS: MergedList = {
   partsOf: podSpecsOf,

@@ -2,7 +2,7 @@
 // every change to the first of them, and removes them only together. Server-side apply may use more fields, and rejects
 // entries that it cannot tell apart.
 import type { ApplyFault, Failure } from './fault';
-import { type ApplyFix, wayToApply } from './key-fixes';
+import { type ApplyFix, WITH_PATCH, wayToApply } from './key-fixes';
 import { type ApplyMethod, methodOf } from './method';
 import { type Part, containersOf, fieldOf, podSpecsOf, serviceSpecsOf } from './parts';
 import { append } from '../../model/values/collections';
@@ -53,6 +53,13 @@ const KEYED_LISTS: ReadonlyArray<readonly [partsOf: (pair: Pair) => Part[], list
   ],
 ];
 
+/**
+ * The first minor version in which server-side apply can read a stored list with duplicates.
+ *
+ * @see kubernetes/kubernetes#121575; run of 1.28.15
+ */
+export const READS_DUPLICATES = 29;
+
 const OF_CONTAINERS = ['ContainerPort', 'EnvVar'];
 const AS_ONE = 'write them as one entry';
 
@@ -90,8 +97,12 @@ function faultsOfList(part: Part, keyed: KeyedList, pair: Pair, renderings: Rend
     const old = oldByKey.get(key) ?? [];
     const comparable = isLive(pair.old) ? old.map((entry, i) => withoutFieldsOfCluster(entry, next[i])) : old;
     const twins = { key, old: comparable, next };
-    const fault = faultOfTwins(twins, part, keyed);
-    return fault ? { ...fault, ...remedyOf(twins, keyed, pair.next, methodOf(pair.next, renderings)) } : [];
+    const isUnreadable =
+      renderings.minor < READS_DUPLICATES && hasDuplicates(twins.old, keyed) && !hasDuplicates(next, keyed);
+    const fault = faultOfTwins(twins, part, keyed, isUnreadable);
+    if (fault === undefined) return [];
+    if (isUnreadable) return { ...fault, remedy: WITH_PATCH, isFixedByHand: true };
+    return { ...fault, ...remedyOf(twins, keyed, pair.next, methodOf(pair.next, renderings)) };
   });
 }
 
@@ -110,23 +121,28 @@ function withoutFieldsOfCluster({ index, stored }: Entry, next: Entry | undefine
   return { index, written: {}, stored: next?.stored.nodePort === undefined ? others : stored };
 }
 
-function faultOfTwins(twins: Twins, part: Part, keyed: KeyedList): Omit<ApplyFault, 'remedy'> | undefined {
+/** @param isUnreadable whether the change removes duplicates on which server-side apply fails in this version */
+function faultOfTwins(
+  twins: Twins,
+  part: Part,
+  keyed: KeyedList,
+  isUnreadable: boolean,
+): Omit<ApplyFault, 'remedy'> | undefined {
   const key = `${keyed.mergeKey} ${shown(twins.next[0].written[keyed.mergeKey])}`;
   // A list that did not exist is stored as a whole.
   const loss = list(part.from).length > 0 ? lossOf(twins, part, keyed) : undefined;
   const isAmbiguous = hasDuplicates(twins.next, keyed);
   const isNewlyAmbiguous = isAmbiguous && !hasDuplicates(twins.old, keyed);
-  if (loss === undefined && !isNewlyAmbiguous) return undefined;
+  if (loss === undefined && !isNewlyAmbiguous && !isUnreadable) return undefined;
 
   const onlyOrder = isReordered(twins) ? 'only the order changes, but ' : '';
   const clientSide: Failure = {
     effect: 'hazard',
     reason: `${onlyOrder}client-side apply cannot tell apart the entries with the ${key}, so ${loss}`,
   };
-  const serverSide: Failure = {
-    effect: 'rejected',
-    reason: `server-side apply does not allow two entries with the ${key}`,
-  };
+  const serverSide: Failure = isUnreadable
+    ? { effect: 'hazard', reason: `server-side apply fails while the cluster has a second entry with the ${key}` }
+    : { effect: 'rejected', reason: `server-side apply does not allow two entries with the ${key}` };
   const changed = changedEntry(twins, part);
   const mayBeSecret = keyed.field === 'env';
   return {
@@ -137,7 +153,10 @@ function faultOfTwins(twins: Twins, part: Part, keyed: KeyedList): Omit<ApplyFau
       what: `${formatPath(part.path)} ${twins.key} from ${twins.old.length} to ${twins.next.length}`,
       values: mayBeSecret ? undefined : [changed.from, changed.to],
     },
-    failures: { ...(loss && { 'client-side': clientSide }), ...(isAmbiguous && { 'server-side': serverSide }) },
+    failures: {
+      ...(loss && { 'client-side': clientSide }),
+      ...((isAmbiguous || isUnreadable) && { 'server-side': serverSide }),
+    },
   };
 }
 

@@ -9,11 +9,18 @@ import type { Pair } from '../engine/pairs';
 export type StayingValue = Part;
 
 interface StayingField {
-  readonly valuesIn: (pair: Pair) => StayingValue[];
-  readonly sentence: (value: StayingValue) => string;
+  readonly valuesIn: (pair: Pair, minor: number) => StayingValue[];
+  readonly sentence: (value: StayingValue, minor: number) => string;
   /** Whether the value that stays does no new harm, so that it needs no warning. */
   readonly isHarmless?: (value: StayingValue) => boolean;
 }
+
+/**
+ * The first minor version in which a load balancer gives up a node port that is set to 0.
+ *
+ * @see kubernetes v1.29.15 and v1.30.0 pkg/registry/core/service/storage/storage.go (needsNodePort)
+ */
+export const RELEASES_NODE_PORTS = 30;
 
 /** The fields that need only a sentence. A ServiceAccount that stays can be a hazard, so it has its own report. */
 export const STAYING_FIELDS: readonly StayingField[] = [
@@ -38,7 +45,10 @@ export const STAYING_FIELDS: readonly StayingField[] = [
   },
   {
     valuesIn: stayingNodePorts,
-    sentence: () => 'the existing Service keeps its node ports; to release them, set nodePort: 0 on each port',
+    sentence: (_, minor) =>
+      minor < RELEASES_NODE_PORTS
+        ? `the existing Service keeps its node ports, which Kubernetes cannot release before 1.${RELEASES_NODE_PORTS}`
+        : 'the existing Service keeps its node ports; to release them, set nodePort: 0 on each port',
   },
 ];
 
@@ -82,12 +92,16 @@ function removedFromService({ old, next }: Pair, field: string): StayingValue[] 
   return values.filter(({ from, to }) => from && !to);
 }
 
-function stayingNodePorts(pair: Pair): StayingValue[] {
+function stayingNodePorts(pair: Pair, minor: number): StayingValue[] {
   const allocates = ({ type, allocateLoadBalancerNodePorts }: Json): boolean =>
     type === 'NodePort' || (type === 'LoadBalancer' && allocateLoadBalancerNodePorts !== false);
   return serviceSpecsOf(pair)
     .filter(({ from, to }) => allocates(from) && to.type === 'LoadBalancer' && !allocates(to))
-    .filter(({ to }) => list(to.ports).some((port) => port?.nodePort === undefined))
+    .filter(({ to }) =>
+      list(to.ports).some(
+        (port) => port?.nodePort === undefined || (port.nodePort === 0 && minor < RELEASES_NODE_PORTS),
+      ),
+    )
     .map((spec) => fieldOf(spec, 'ports'));
 }
 

@@ -8,6 +8,8 @@ import { ensureNamespace } from './ensure';
 import { Kubectl } from './rendering/kubectl';
 import { Version, minorOf } from './versions';
 import { READS_EMPTY_KEYS } from '../../../../src/diff/apply/missing-keys';
+import { READS_DUPLICATES } from '../../../../src/diff/apply/repeated-keys';
+import { RELEASES_NODE_PORTS } from '../../../../src/diff/apply/staying-fields';
 import { needsManualSteps } from '../../../../src/diff/engine/change';
 import type { Comparison } from '../../../../src/diff/engine/comparison';
 import { RECREATE } from '../../../../src/model/objects/disruption/update-order';
@@ -43,7 +45,7 @@ export async function proveApplies(version: Version, only: readonly string[] = [
   const ofRecreate = minorOf(version) >= RECREATE ? recreateHistories() : [];
   const ofMissingKeys = missingKeyHistories(minorOf(version));
   const histories = [
-    ...writtenHistories(),
+    ...writtenHistories(minorOf(version)),
     ...ofRecreate,
     ...ofMissingKeys,
     ...workloadHistories(),
@@ -88,7 +90,9 @@ function missingKeyHistories(minor: number): History[] {
   });
 }
 
-function writtenHistories(): History[] {
+function writtenHistories(minor: number): History[] {
+  // Where a version is too old for a cure, `diff` must predict that it fails.
+  const asCureSince = (since: number, history: History) => (minor < since ? history : asCure(history));
   return [
     ...APPLY_CASES.map(([what, old, next]) => ({ what, steps: [old, next].map(placed) })),
     ...changesOfTwins().map((lists) => ({
@@ -101,8 +105,10 @@ function writtenHistories(): History[] {
     })),
     ...SECRET_CASES.map(([what, old, next]) => ({ what, steps: [old, next].map(placed), isOnlyOfKubectl: true })),
     asCure({ what: 'a key in stringData', steps: SECRET_CURE.map(placed), isOnlyOfKubectl: true }),
-    ...CURES.map(([what, ...steps]) => asCure({ what, steps: steps.map(placed) })),
-    asCure({
+    ...CURES.map(([what, ...steps]) =>
+      asCureSince(what === 'node ports' ? RELEASES_NODE_PORTS : 0, { what, steps: steps.map(placed) }),
+    ),
+    asCureSince(READS_DUPLICATES, {
       what: 'a repeated variable',
       steps: [variables('a', 'b'), variables('b')].map(placed),
       serverSideStep: 1,
