@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'util';
 import { Applied, Applier, ApplyKind } from './applies/applier';
-import { forecastOf, losesEntry, surprisesIn } from './applies/stored-result';
+import { forecastOf, losesEntry, surprisesIn, warnsOfNullProbe } from './applies/stored-result';
 import { Cluster } from './cluster';
 import { ensureNamespace } from './ensure';
 import { Edit } from './fields/edits';
@@ -43,7 +43,6 @@ const EXPLAINED: Readonly<Record<string, RegExp | undefined>> = {
   'diff-strategy': /only allowed for updateStrategy 'RollingUpdate'/,
   'diff-volume-source': /may not specify more than 1 volume type/,
 };
-const NULL_PROBE = /not allowed with a probe that is null/;
 const MERGED_LISTS = ['env', 'hostAliases', 'imagePullSecrets'];
 const MAX_UNAVAILABLE = ['spec', 'updateStrategy', 'rollingUpdate', 'maxUnavailable'];
 
@@ -253,11 +252,9 @@ function hasInvalidPods(object: KubernetesObject, minor: number): boolean {
   );
 }
 
-/** kubectl sends a probe that is null and Flux does not, so `diff` lists this refusal for review. */
-function isForeseen({ refused = '' }: Seen, { notJudged }: Comparison): boolean {
-  return (
-    /Probe[.\w]*: (Required|Invalid) value/.test(refused) && notJudged.some(({ message }) => NULL_PROBE.test(message))
-  );
+/** Whether the API server has refused a probe that `diff` has listed for review. */
+function isForeseen({ refused = '' }: Seen, forecast: Comparison): boolean {
+  return /Probe[.\w]*: (Required|Invalid) value/.test(refused) && warnsOfNullProbe(forecast);
 }
 
 /** Client-side apply stores a repeated entry once. `diff` then announces a restart that does not happen, which does no harm. */

@@ -19,8 +19,6 @@ const ABOUT_RESULT = [
   'diff-service-none-removed',
   'diff-volume-source',
 ];
-/** The reviews with which it says the same. */
-const REVIEWS_ABOUT_RESULT = /keep the ServiceAccount|not allowed with a probe that is null/;
 
 /** Fields that the API server keeps in step with another one, which is the one that `diff` names. */
 const NAMED_AS: Readonly<Record<string, string>> = { serviceAccount: 'serviceAccountName', clusterIPs: 'clusterIP' };
@@ -43,6 +41,11 @@ export function losesEntry({ ruleId, effect }: Change): boolean {
   return ruleId === 'diff-merge-key' && effect === 'hazard';
 }
 
+/** kubectl sends a probe that is null and Flux does not, so `diff` lists for review that the probe may stay. */
+export function warnsOfNullProbe({ notJudged }: Comparison): boolean {
+  return notJudged.some(({ message }) => message.includes('not allowed with a probe that is null'));
+}
+
 /** The differences that `diff` does not announce, and the announced ones that do not exist. */
 export function surprisesIn(
   stored: KubernetesObject,
@@ -56,6 +59,7 @@ export function surprisesIn(
     formatPath(path.map((step) => NAMED_AS[step] ?? step)).startsWith(field);
   const unannounced = found
     .filter((difference) => !announced.some((field) => isIn(difference, field)))
+    .filter(({ path }) => !(String(path.at(-1)).endsWith('Probe') && warnsOfNullProbe(forecast)))
     .filter(
       (difference) =>
         !HARMLESS_AFTER_APPLY.some(({ covers }) => covers(formatPath(difference.path), difference, manifest)),
@@ -73,15 +77,15 @@ export function surprisesIn(
 /** A report names one entry of a list, which stands for the whole list. */
 function announcedFields(manifest: KubernetesObject, forecast: Comparison): string[] {
   const ofChanges = changesOf(forecast, manifest).filter(({ ruleId }) => ABOUT_RESULT.includes(ruleId));
-  const ofReviews = forecast.reviews.filter(
+  const ofAccounts = forecast.reviews.filter(
     ({ kind, name, concern }) =>
-      kind === manifest.kind && name === manifest.metadata.name && REVIEWS_ABOUT_RESULT.test(concern.message),
+      kind === manifest.kind && name === manifest.metadata.name && concern.message.includes('keep the ServiceAccount'),
   );
   const keepsKey = manifest.kind === 'Secret' && forecast.notJudged.some(({ field }) => field.endsWith('stringData'));
   return [
     ...(keepsKey ? ['data'] : []),
     ...ofChanges.map(({ path }) => path.replace(/\[\d+\]$/, '')),
-    ...ofReviews.map(({ concern }) => formatPath(concern.path!)),
+    ...ofAccounts.map(({ concern }) => formatPath(concern.path!)),
   ];
 }
 
