@@ -102,12 +102,9 @@ export const preStopWithinGrace: Rule = {
     const grace = integer(set.pod.terminationGracePeriodSeconds) ?? 30;
     for (const { container, path } of set.containers) {
       const preStop = map(map(container.lifecycle).preStop);
-      // No hook fits into a grace period of 0, so in that case report only a `sleep` that the API server rejects.
-      const native = nativeSleep(preStop);
-      const isValidZero = grace === 0 && native === 0 && minor >= ZERO;
-      if (grace <= 0 && (native === undefined || isValidZero)) continue;
       const found = problem(preStop, grace, minor);
-      if (!found) continue;
+      // No hook fits into a grace period of 0, so in that case report only a `sleep` that the API server rejects.
+      if (!found || (grace <= 0 && found.proof !== 'rejected')) continue;
       report({
         object: set.object,
         path: [...path, 'lifecycle', 'preStop'],
@@ -116,7 +113,7 @@ export const preStopWithinGrace: Rule = {
         rejected: found.rejected,
         severity: found.severity,
         proof: found.proof,
-        wasMissed: grace <= 0 && native === grace,
+        wasMissed: grace <= 0 && nativeSleep(preStop) === grace,
       });
     }
   },

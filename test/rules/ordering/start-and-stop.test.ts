@@ -453,6 +453,7 @@ describe('pre-stop-within-grace', () => {
 
   test('leaves a grace period of 0 to termination-grace-zero', () => {
     expect(preStop(exec('sleep', '5'), 28, 0)).toEqual([]);
+    expect(preStop({ ...exec('true'), sleep: { seconds: 0 } }, 29, 0)).toEqual([]);
   });
 
   test('reports a preStop sleep action that exceeds a grace period of zero or less, which the API server rejects', () => {
