@@ -189,9 +189,10 @@ test.each(['startupProbe', 'livenessProbe', 'readinessProbe'])(
     const old = serverSide({ [kind]: { tcpSocket: { port: 80 } } });
     const verdicts = [{ [kind]: null }, {}].map((next) => verdictOf(compared(old, serverSide(next))));
     expect(verdicts).toEqual(['review', '']);
+    expect(verdictOf(compared(old, serverSide({ [kind]: null }), 'flux'))).toBe('');
     expect(compared(old, serverSide({ [kind]: null })).notJudged.map(({ message }) => message)).toContainEqual(
       expect.stringContaining(
-        'if your tool sends the null, which Flux does not, the API server rejects the StatefulSet: server-side apply keeps the default timing of the probe',
+        'if a tool other than Flux applies it server-side, and if the cluster has filled in probe timing for an earlier manifest, the API server rejects the StatefulSet',
       ),
     );
   },
@@ -211,6 +212,7 @@ test.each([
 
 test.each([
   ['a variable', variables('a', 'b'), variables('b')],
+  ['every copy of a variable', variables('a', 'b'), variables()],
   ['a pull secret', pullSecrets('a', 'a'), pullSecrets('a')],
 ])('before Kubernetes 1.29, server-side apply cannot remove %s that is repeated', (_, old, next) => {
   const messagesIn = (minor: number) =>
@@ -218,9 +220,16 @@ test.each([
       .changes.filter(({ ruleId }) => ruleId === 'diff-merge-key')
       .map(({ message }) => message);
   expect([28, 29].map(messagesIn)).toEqual([
-    [expect.stringContaining('first remove that entry in the cluster with kubectl patch --type=json')],
+    [expect.stringContaining('first remove the repeated entries in the cluster with kubectl patch --type=json')],
     [],
   ]);
+});
+
+test('before Kubernetes 1.29, the advice for a changed twin starts with a patch, because server-side apply would fail', () => {
+  const { changes } = compared(variables('a', 'b'), variables('a', 'c'), 'kubectl', 28);
+  expect(changes.find(({ ruleId }) => ruleId === 'diff-merge-key')?.message).toContain(
+    'write them as one entry, and first remove the repeated entries in the cluster',
+  );
 });
 
 test('before Kubernetes 1.30, a load balancer keeps a node port that is set to 0', () => {
@@ -230,7 +239,14 @@ test('before Kubernetes 1.30, a load balancer keeps a node port that is set to 0
     allocateLoadBalancerNodePorts: false,
     ports: [{ port: 80, nodePort: 0 }],
   });
-  expect([29, 30].map((minor) => verdictOf(compared(old, next, 'flux', minor)))).toEqual(['diff-field-stays', '']);
+  const switchedOff = service({
+    type: 'LoadBalancer',
+    allocateLoadBalancerNodePorts: false,
+    ports: [{ port: 80, nodePort: 30080 }],
+  });
+  for (const before of [old, switchedOff]) {
+    expect([29, 30].map((minor) => verdictOf(compared(before, next, 'flux', minor)))).toEqual(['diff-field-stays', '']);
+  }
 });
 
 test('OnDelete after a stated type is listed for review, unless this library has created the StatefulSet', () => {

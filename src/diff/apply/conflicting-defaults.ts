@@ -29,8 +29,7 @@ interface ConflictingDefault {
   /** The kinds of apply that leave the default in place. */
   readonly keptBy: (next: Json) => readonly ApplyKind[];
   readonly remedy: (next: Json) => string;
-  /** A further condition of the failure. The text follows the word "if". */
-  readonly condition?: string;
+  readonly sparesFlux?: boolean;
 }
 
 const CONFLICTING_DEFAULTS: readonly ConflictingDefault[] = [
@@ -59,14 +58,14 @@ const CONFLICTING_DEFAULTS: readonly ConflictingDefault[] = [
   {
     ruleId: 'diff-field-stays',
     topic: 'probes',
-    stored: 'timing of the probe',
+    stored: 'probe timing',
     conflictsWith: 'a probe that is null',
     changesIn: (pair) => containersOf(pair).flatMap(probesSetToNull),
-    isFilledIn: () => true,
+    isFilledIn: () => undefined,
     keptBy: () => ['server-side'],
     remedy: () => 'leave the probe out instead of writing null',
     // Flux drops every null before it applies an object: fluxcd/pkg, ssa/normalize/normalize.go (UnstructuredWithScheme).
-    condition: 'your tool sends the null, which Flux does not',
+    sparesFlux: true,
   },
 ];
 
@@ -116,7 +115,8 @@ function faultOf(
     topic,
     failures: Object.fromEntries(kinds.map((kind) => [kind, failure])),
     remedy: conflict.remedy(next),
-    condition: isFilledIn ? conflict.condition : `the cluster has filled in ${stored} for an earlier manifest`,
+    sparesFlux: conflict.sparesFlux,
+    condition: isFilledIn ? undefined : `the cluster has filled in ${stored} for an earlier manifest`,
   };
 }
 

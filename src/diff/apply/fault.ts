@@ -18,6 +18,8 @@ export interface ApplyFault extends Difference, Pick<FieldChange, 'ruleId' | 'id
   readonly isFixedByHand?: boolean;
   /** A condition of the failure that the manifests do not show. The text follows the word "if". */
   readonly condition?: string;
+  /** Set if Flux changes the manifest before it applies it, so that only other tools meet the failure. */
+  readonly sparesFlux?: boolean;
 }
 
 export function withBothKinds(failure: Failure): ApplyFault['failures'] {

@@ -14,10 +14,14 @@ export interface ChangedList {
 }
 
 export const WITH_KUBECTL = 'apply this change with kubectl apply --server-side --force-conflicts';
-export const WITH_PATCH = `first remove that entry in the cluster with kubectl patch --type=json, then ${WITH_KUBECTL}`;
 const ANNOTATE = `add the annotation ${ARGO_OPTIONS}`;
 /** A container with a new name is stored as a whole. */
 const RENAME = 'give the container another name in the same change, which restarts the pods';
+
+/** For a stored list that no apply can read. */
+export function afterRemoving(entries: string): string {
+  return `first remove ${entries} in the cluster with kubectl patch --type=json, then ${WITH_KUBECTL}`;
+}
 
 export function wayToApply(list: ChangedList, { tool, kind }: ApplyMethod): ApplyFix {
   const annotation = annotationFor(list);

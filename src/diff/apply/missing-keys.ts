@@ -2,7 +2,7 @@
 // The API server stores a pull secret without a name, which a chart renders for an empty value. Older versions also store
 // the other such entries in a StatefulSet, and refuse only its pods.
 import type { ApplyFault, Failure } from './fault';
-import { WITH_KUBECTL, WITH_PATCH } from './key-fixes';
+import { WITH_KUBECTL, afterRemoving } from './key-fixes';
 import { APPLY_KINDS } from './method';
 import { type Part, containersOf, fieldOf, podSpecsOf } from './parts';
 import { type Json, isMap, list } from '../../model/values/json';
@@ -91,7 +91,7 @@ function faultOf(part: Part, merged: MergedList, minor: number): ApplyFault | un
     reason: `${apply} apply fails on an entry of ${field} that has no ${mergeKey}`,
   };
   const isRepaired = !next.some(lacksKey);
-  const wayToApply = failsServerSide ? WITH_PATCH : WITH_KUBECTL;
+  const wayToApply = failsServerSide ? afterRemoving('that entry') : WITH_KUBECTL;
   return {
     ...part,
     ruleId: 'diff-merge-key',

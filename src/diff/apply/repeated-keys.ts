@@ -2,7 +2,7 @@
 // every change to the first of them, and removes them only together. Server-side apply may use more fields, and rejects
 // entries that it cannot tell apart.
 import type { ApplyFault, Failure } from './fault';
-import { type ApplyFix, WITH_PATCH, wayToApply } from './key-fixes';
+import { type ApplyFix, afterRemoving, wayToApply } from './key-fixes';
 import { type ApplyMethod, methodOf } from './method';
 import { type Part, containersOf, fieldOf, podSpecsOf, serviceSpecsOf } from './parts';
 import { append } from '../../model/values/collections';
@@ -74,6 +74,8 @@ interface Twins {
   readonly key: string;
   readonly old: readonly Entry[];
   readonly next: readonly Entry[];
+  /** Whether the old entries are duplicates on which server-side apply fails in this version. */
+  readonly isUnreadable: boolean;
 }
 
 export function faultsOfRepeatedKeys(pair: Pair, renderings: Renderings): ApplyFault[] {
@@ -93,16 +95,14 @@ function hasRepeatedKey(owner: Json, { field, mergeKey }: KeyedList): boolean {
 
 function faultsOfList(part: Part, keyed: KeyedList, pair: Pair, renderings: Renderings): ApplyFault[] {
   const oldByKey = entriesByKey(part.from, keyed);
-  return [...entriesByKey(part.to, keyed)].flatMap(([key, next]) => {
-    const old = oldByKey.get(key) ?? [];
+  const nextByKey = entriesByKey(part.to, keyed);
+  return [...new Set([...nextByKey.keys(), ...oldByKey.keys()])].flatMap((key) => {
+    const [old, next] = [oldByKey.get(key) ?? [], nextByKey.get(key) ?? []];
     const comparable = isLive(pair.old) ? old.map((entry, i) => withoutFieldsOfCluster(entry, next[i])) : old;
-    const twins = { key, old: comparable, next };
-    const isUnreadable =
-      renderings.minor < READS_DUPLICATES && hasDuplicates(twins.old, keyed) && !hasDuplicates(next, keyed);
-    const fault = faultOfTwins(twins, part, keyed, isUnreadable);
-    if (fault === undefined) return [];
-    if (isUnreadable) return { ...fault, remedy: WITH_PATCH, isFixedByHand: true };
-    return { ...fault, ...remedyOf(twins, keyed, pair.next, methodOf(pair.next, renderings)) };
+    const isUnreadable = renderings.minor < READS_DUPLICATES && hasDuplicates(comparable, keyed);
+    const twins = { key, old: comparable, next, isUnreadable };
+    const fault = faultOfTwins(twins, part, keyed);
+    return fault ? { ...fault, ...remedyOf(twins, keyed, pair.next, methodOf(pair.next, renderings)) } : [];
   });
 }
 
@@ -121,26 +121,21 @@ function withoutFieldsOfCluster({ index, stored }: Entry, next: Entry | undefine
   return { index, written: {}, stored: next?.stored.nodePort === undefined ? others : stored };
 }
 
-/** @param isUnreadable whether the change removes duplicates on which server-side apply fails in this version */
-function faultOfTwins(
-  twins: Twins,
-  part: Part,
-  keyed: KeyedList,
-  isUnreadable: boolean,
-): Omit<ApplyFault, 'remedy'> | undefined {
-  const key = `${keyed.mergeKey} ${shown(twins.next[0].written[keyed.mergeKey])}`;
-  // A list that did not exist is stored as a whole.
-  const loss = list(part.from).length > 0 ? lossOf(twins, part, keyed) : undefined;
+function faultOfTwins(twins: Twins, part: Part, keyed: KeyedList): Omit<ApplyFault, 'remedy'> | undefined {
+  const key = `${keyed.mergeKey} ${shown(JSON.parse(twins.key))}`;
+  // A list that did not exist is stored as a whole, and all entries with one key are removed together.
+  const loss = list(part.from).length > 0 && twins.next.length > 0 ? lossOf(twins, part, keyed) : undefined;
   const isAmbiguous = hasDuplicates(twins.next, keyed);
   const isNewlyAmbiguous = isAmbiguous && !hasDuplicates(twins.old, keyed);
-  if (loss === undefined && !isNewlyAmbiguous && !isUnreadable) return undefined;
+  const isRepairRefused = twins.isUnreadable && !isAmbiguous;
+  if (loss === undefined && !isNewlyAmbiguous && !isRepairRefused) return undefined;
 
   const onlyOrder = isReordered(twins) ? 'only the order changes, but ' : '';
   const clientSide: Failure = {
     effect: 'hazard',
     reason: `${onlyOrder}client-side apply cannot tell apart the entries with the ${key}, so ${loss}`,
   };
-  const serverSide: Failure = isUnreadable
+  const serverSide: Failure = isRepairRefused
     ? { effect: 'hazard', reason: `server-side apply fails while the cluster has a second entry with the ${key}` }
     : { effect: 'rejected', reason: `server-side apply does not allow two entries with the ${key}` };
   const changed = changedEntry(twins, part);
@@ -155,7 +150,7 @@ function faultOfTwins(
     },
     failures: {
       ...(loss && { 'client-side': clientSide }),
-      ...((isAmbiguous || isUnreadable) && { 'server-side': serverSide }),
+      ...((isAmbiguous || isRepairRefused) && { 'server-side': serverSide }),
     },
   };
 }
@@ -167,7 +162,9 @@ function remedyOf(twins: Twins, keyed: KeyedList, { spec }: Json, method: ApplyM
     isInContainer: OF_CONTAINERS.includes(keyed.type),
     statesReplicas: spec.replicas !== undefined,
   };
-  const way = wayToApply(changed, method);
+  const way = twins.isUnreadable
+    ? { remedy: afterRemoving('the repeated entries'), isFixedByHand: true }
+    : wayToApply(changed, method);
   if (hasDuplicates(next, keyed)) {
     return old.length > 1 && method.tool !== 'flux'
       ? { ...way, remedy: `${AS_ONE}, and ${way.remedy}` }

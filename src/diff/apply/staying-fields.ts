@@ -95,13 +95,13 @@ function removedFromService({ old, next }: Pair, field: string): StayingValue[] 
 function stayingNodePorts(pair: Pair, minor: number): StayingValue[] {
   const allocates = ({ type, allocateLoadBalancerNodePorts }: Json): boolean =>
     type === 'NodePort' || (type === 'LoadBalancer' && allocateLoadBalancerNodePorts !== false);
+  const has = (spec: Json, nodePort?: number): boolean => list(spec.ports).some((port) => port?.nodePort === nodePort);
+  const isLeftOut = ({ from, to }: Part): boolean => allocates(from) && has(to, undefined);
+  const isZeroInVain = ({ from, to }: Part): boolean =>
+    minor < RELEASES_NODE_PORTS && has(to, 0) && (allocates(from) || (from.type === 'LoadBalancer' && !has(from, 0)));
   return serviceSpecsOf(pair)
-    .filter(({ from, to }) => allocates(from) && to.type === 'LoadBalancer' && !allocates(to))
-    .filter(({ to }) =>
-      list(to.ports).some(
-        (port) => port?.nodePort === undefined || (port.nodePort === 0 && minor < RELEASES_NODE_PORTS),
-      ),
-    )
+    .filter(({ to }) => to.type === 'LoadBalancer' && !allocates(to))
+    .filter((spec) => isLeftOut(spec) || isZeroInVain(spec))
     .map((spec) => fieldOf(spec, 'ports'));
 }
 

@@ -33,6 +33,7 @@ export function mayBePatched({ old, next }: Pair, renderings: Renderings): boole
 export function reportFault(pair: Pair, fault: ApplyFault, renderings: Renderings, results: Results): void {
   const { next } = pair;
   const method = methodOf(next, renderings);
+  if (fault.sparesFlux && method.tool === 'flux') return;
   const kinds = method.kind === undefined || method.kind === 'replace' ? APPLY_KINDS : [method.kind];
   const failures = kinds.flatMap((kind) => fault.failures[kind] ?? []);
   if (failures.length === 0) {
@@ -85,11 +86,12 @@ function listForReview(
   results.addConcerns(owner, [{ topic, field, message: risk, risk, values: { from, to, place } }]);
 }
 
-function conditionsOf(pair: Pair, { failures, condition }: ApplyFault, renderings: Renderings): string[] {
+function conditionsOf(pair: Pair, { failures, condition, sparesFlux }: ApplyFault, renderings: Renderings): string[] {
   const kinds = Object.keys(failures);
+  const usesTool = sparesFlux ? 'a tool other than Flux applies it server-side' : USES[kinds[0]];
   const usesKind = methodOf(pair.next, renderings).dependsOnBuild
     ? `the sync options in the kustomization that was not built make Argo CD apply ${kinds[0]}`
-    : USES[kinds[0]];
+    : usesTool;
   return [
     ...(kinds.length === 1 ? [usesKind] : []),
     ...(condition ? [condition] : []),

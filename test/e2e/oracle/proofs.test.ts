@@ -626,3 +626,11 @@ describe("reading the outcomes of a rule's example", () => {
     [[{ kind: 'accepted' }, { version: '1.28', kind: 'runs' }], 'Kubernetes 1.28 has two outcomes'],
   ])('fails for %j', (outcomes, message) => expect(() => read(...outcomes)).toThrow(message));
 });
+
+test('a field that diff calls unknown is excused only if the API server has dropped it', () => {
+  const change = { ruleId: 'diff-unknown-field', path: 'spec.ports[0].color' };
+  const excused = [{ port: 80 }, { port: 80, color: 'red' }].map((port) =>
+    isErrorInDroppedField(change, { spec: { ports: [port] } }),
+  );
+  expect(excused).toEqual([true, false]);
+});

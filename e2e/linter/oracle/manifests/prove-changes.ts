@@ -14,7 +14,7 @@ import { NEW_ERROR } from '../../../../src/diff/engine/new-errors';
 import { compare } from '../../../../src/diff/pipeline/compare';
 import { PODS_OF_A_CLUSTER } from '../../../../src/diff/pipeline/compare-texts';
 import { uniqueBy } from '../../../../src/model/values/collections';
-import { list, map } from '../../../../src/model/values/json';
+import { type FieldPath, formatPath, list, map } from '../../../../src/model/values/json';
 import { RULES } from '../../../../src/rules';
 import { VALIDATES_TEMPLATES } from '../../../../src/rules/pod/template-annotations-valid';
 import { judge } from '../../../../src/rules/runner/run';
@@ -150,7 +150,7 @@ class Trial {
       );
     }
     const difference =
-      (isForeseen(seen, forecast) || isStoredOnce(seen, edit)
+      (isForeseen(seen, forecast) || (this.applier.kind === 'client-side' && isStoredOnce(seen, edit, forecast))
         ? undefined
         : contradiction(forecast.changes, seen, edit)) ??
       (seen.stored && surprisesIn(seen.stored, fresh, edit.now, forecast).at(0));
@@ -258,7 +258,8 @@ function isForeseen({ refused = '' }: Seen, forecast: Comparison): boolean {
 }
 
 /** Client-side apply stores a repeated entry once. `diff` then announces a restart that does not happen, which does no harm. */
-function isStoredOnce({ revises }: Seen, { old, now }: Edit): boolean {
+function isStoredOnce({ revises }: Seen, { old, now }: Edit, { changes }: Comparison): boolean {
+  if (changes.some(({ effect }) => effect === 'rejected')) return false;
   const withEachEntryOnce = (object: any) =>
     JSON.stringify(object, (key, value) =>
       MERGED_LISTS.includes(key) && Array.isArray(value) ? uniqueBy(value, (entry) => JSON.stringify(entry)) : value,
@@ -271,7 +272,7 @@ function isStoredOnce({ revises }: Seen, { old, now }: Edit): boolean {
  * the first, and an invalid value in the second.
  */
 export function isErrorInDroppedField({ ruleId, path }: Pick<Change, 'ruleId' | 'path'>, live: any): boolean {
-  if (ruleId === 'diff-unknown-field') return true;
+  if (ruleId === 'diff-unknown-field') return !pathsIn(live).includes(path);
   return ruleId === NEW_ERROR && path === MAX_UNAVAILABLE.join('.') && valueAt(live, MAX_UNAVAILABLE) === undefined;
 }
 
@@ -403,4 +404,10 @@ function withOwnNodePorts(service: object, i: number): object {
   const first = 30_000 + NODE_PORTS.length * (i % 600);
   const ownPort = (port: string) => String(first + NODE_PORTS.indexOf(port));
   return JSON.parse(JSON.stringify(service).replace(new RegExp(NODE_PORTS.join('|'), 'g'), ownPort));
+}
+
+function pathsIn(value: unknown, path: FieldPath = []): string[] {
+  if (typeof value !== 'object' || value === null) return [formatPath(path)];
+  const entries = Array.isArray(value) ? [...value.entries()] : Object.entries(value);
+  return [formatPath(path), ...entries.flatMap(([key, held]) => pathsIn(held, [...path, key]))];
 }

@@ -29,7 +29,9 @@ export function forecastOf(
   kind: ApplyKind,
   version: Version,
 ): Comparison {
-  const settings = { ...DEFAULT_SETTINGS, appliedBy: TOOL_OF[kind] };
+  // kubectl sends a probe that is null, as Helm does. Flux drops it.
+  const sendsNull = kind === 'server-side' && /Probe":null/.test(JSON.stringify(now));
+  const settings = { ...DEFAULT_SETTINGS, appliedBy: sendsNull ? ('helm' as const) : TOOL_OF[kind] };
   return compare(old, now, { minor: Number(version.split('.')[1]), settings });
 }
 
@@ -41,7 +43,7 @@ export function losesEntry({ ruleId, effect }: Change): boolean {
   return ruleId === 'diff-merge-key' && effect === 'hazard';
 }
 
-/** kubectl sends a probe that is null and Flux does not, so `diff` lists for review that the probe may stay. */
+/** Whether `diff` lists for review that a probe which is null may stay. */
 export function warnsOfNullProbe({ notJudged }: Comparison): boolean {
   return notJudged.some(({ message }) => message.includes('not allowed with a probe that is null'));
 }
