@@ -123,7 +123,9 @@ const zooKeeper: Driver = {
     const tlsNames = () => server.tlsNames().filter((each) => !/^zookeeper-[34]/.test(each));
     return {
       workload: server.workload,
-      connect: (client) => server.connect(withTimeForJava(client)),
+      // The fault `stale-names` runs two servers without TLS. With the higher request, their two clients would leave
+      // room for only one member on their node, and a member whose volume is there could stay Pending.
+      connect: (client) => server.connect(props.tls ? withTimeForJava(client) : client),
       restrictNetwork: (options) => server.restrictNetwork(options),
       tlsNames,
     };
