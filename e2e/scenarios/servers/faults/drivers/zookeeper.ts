@@ -1,5 +1,14 @@
 import { deepStrictEqual, match, ok, rejects } from 'assert';
-import { appendFileSync, closeSync, existsSync, openSync, readFileSync, readdirSync, writeSync } from 'fs';
+import {
+  appendFileSync,
+  closeSync,
+  existsSync,
+  openSync,
+  readFileSync,
+  readdirSync,
+  writeFileSync,
+  writeSync,
+} from 'fs';
 import { join } from 'path';
 import { ApiObject, JsonPatch, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
@@ -9,7 +18,7 @@ import { cordon, uncordon } from '../../../support/nodes';
 import { followProcedure } from '../../../support/printed-procedure';
 import { VERSION, clientImage, zooKeeperImage } from '../../zookeeper/images';
 import { assertMajorityGoesOn, cutOff } from '../cut-off';
-import { moveToSmallDisks } from '../disk-faults';
+import { crashAndChangeDisk, moveToSmallDisks } from '../disk-faults';
 import { newestFile } from '../disks';
 import { crash } from '../faults';
 import { migration, switchSecurity } from '../migration';
@@ -233,6 +242,23 @@ const unsavedEpoch: Fault = {
   },
 };
 
+/** A member that tries to lead on full disks raises its accepted epoch. That is rare, so this fault writes it directly. */
+const higherEpoch: Fault = {
+  name: 'higher-epoch',
+  title: 'a member has accepted a higher epoch than that of the leader, as after failed elections on full disks',
+  run: async (trial) => {
+    const member = await trial.follower();
+    const file = join(await trial.folderOf(trial.claimOf(member.ordinal)), 'version-2', 'acceptedEpoch');
+    const raiseEpoch = async () => writeFileSync(file, String(Number(readFileSync(file, 'utf8')) + 5));
+    await crashAndChangeDisk(trial, 'higher-epoch', member, raiseEpoch);
+    await whenLogged(trial, member.ordinal, /is less than accepted epoch/);
+    await trial.hold(20);
+    ok(!(await trial.isComplete()), 'the member joined by itself, so the page needs no steps for it');
+    await trial.runPage('new-election');
+    trial.notes.add('by the steps of the page');
+  },
+};
+
 const declareSoftware: Driver['declare'] = (chart, name, { replicas, storage }) => {
   const members = Members.quorum({ bootstrapSize: replicas });
   const server = { claim: { storage }, resources: { cpu: RESOURCES.cpu } };
@@ -258,4 +284,7 @@ const move = migration({
   },
 });
 
-export const ZOOKEEPER_DRIVER: Driver = { ...zooKeeper, faults: [cutOff, purge, unsavedEpoch, emptyMajority, move] };
+export const ZOOKEEPER_DRIVER: Driver = {
+  ...zooKeeper,
+  faults: [cutOff, purge, unsavedEpoch, higherEpoch, emptyMajority, move],
+};
