@@ -1,5 +1,5 @@
 import { deepStrictEqual, ok } from 'assert';
-import { copyOfRunning, crashAndChangeDisk } from './disk-faults';
+import { SECONDS_WATCHED, copyOfRunning, crashAndChangeDisk } from './disk-faults';
 import { spreadOverNodes } from './isolation-faults';
 import type { Fault, Trial } from './trial';
 import { cordon, uncordon } from '../../support/nodes';
@@ -67,7 +67,7 @@ async function returnWithNewerCopy(trial: Trial, absence: Absence): Promise<void
     ASKS_ABOUT_OLDER_DISK.test(await trial.log(primary.name)),
   );
   const writes = trial.writer.times.length;
-  await trial.hold(20);
+  await trial.hold(SECONDS_WATCHED);
   ok(trial.writer.times.length === writes, 'the primary still takes writes');
   ok(!(await trial.set.pod(newer.ordinal)).ready, `${newer.name} is ready with another history`);
   await trial.whenHolding(newer.name, kept);

@@ -8,7 +8,7 @@ import { Pod } from '../../support/pod';
 /** How many confirmed writes the copy of a disk must lack before the test restores the copy. */
 const WRITES_SINCE_COPY = 8;
 /** How long the test observes a member that waits for manual recovery. */
-const SECONDS_WATCHED = 20;
+export const SECONDS_WATCHED = 20;
 
 /** The messages for a full disk. */
 const NO_SPACE = [

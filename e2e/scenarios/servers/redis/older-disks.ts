@@ -1,13 +1,10 @@
 import { doesNotMatch, match, ok, strictEqual } from 'assert';
 import { cordon, uncordon } from '../../support/nodes';
 import { Pod } from '../../support/pod';
-import { copyOfRunning, crashAndChangeDisk, whenCopyIsOld } from '../faults/disk-faults';
+import { SECONDS_WATCHED, copyOfRunning, crashAndChangeDisk, whenCopyIsOld } from '../faults/disk-faults';
 import { DiskCopy } from '../faults/disks';
 import { crash } from '../faults/faults';
 import { Fault, PATIENCE, Trial } from '../faults/trial';
-
-/** How long the test observes a member that waits for manual recovery. */
-const SECONDS_WATCHED = 20;
 
 export const ASKS_FOR_DECISION = /recover\.sh MEMBER\n.*recover\.sh --roll-back/;
 

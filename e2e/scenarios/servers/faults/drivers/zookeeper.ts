@@ -18,7 +18,7 @@ import { cordon, uncordon } from '../../../support/nodes';
 import { followProcedure } from '../../../support/printed-procedure';
 import { VERSION, clientImage, zooKeeperImage } from '../../zookeeper/images';
 import { assertMajorityGoesOn, cutOff } from '../cut-off';
-import { crashAndChangeDisk, moveToSmallDisks } from '../disk-faults';
+import { SECONDS_WATCHED, crashAndChangeDisk, moveToSmallDisks } from '../disk-faults';
 import { newestFile } from '../disks';
 import { crash } from '../faults';
 import { migration, switchSecurity } from '../migration';
@@ -252,7 +252,7 @@ const higherEpoch: Fault = {
     const raiseEpoch = async () => writeFileSync(file, String(Number(readFileSync(file, 'utf8')) + 5));
     await crashAndChangeDisk(trial, 'higher-epoch', member, raiseEpoch);
     await whenLogged(trial, member.ordinal, /is less than accepted epoch/);
-    await trial.hold(20);
+    await trial.hold(SECONDS_WATCHED);
     ok(!(await trial.isComplete()), 'the member joined by itself, so the page needs no steps for it');
     await trial.runPage('new-election');
     trial.notes.add('by the steps of the page');
