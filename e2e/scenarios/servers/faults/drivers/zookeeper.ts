@@ -242,7 +242,12 @@ const unsavedEpoch: Fault = {
   },
 };
 
-/** A member that tries to lead on full disks raises its accepted epoch. That is rare, so this fault writes it directly. */
+/**
+ * An elected member saves the new epoch before the others do. If their disks are full, it can end up with a higher
+ * epoch than a later leader. That happens only sometimes, so this fault writes the epoch directly.
+ *
+ * @see https://github.com/apache/zookeeper/blob/release-3.9.5/zookeeper-server/src/main/java/org/apache/zookeeper/server/quorum/Leader.java#L1476
+ */
 const higherEpoch: Fault = {
   name: 'higher-epoch',
   title: 'a member has accepted a higher epoch than that of the leader, as after failed elections on full disks',
