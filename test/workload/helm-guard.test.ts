@@ -65,6 +65,16 @@ describe('the guard in a Helm chart', () => {
     expect(guard).toContain('if and $owner (or (ne $owner $.Release.Name) (ne $ownerNamespace $.Release.Namespace))');
   });
 
+  test('searches all namespaces for the records of the old release, but deletes them in only one', () => {
+    const { workload } = db({}, new Chart(helmApp(), 'shop', { namespace: 'prod' }));
+    const guard = guardOf(workload.statefulSet.toJson());
+    expect(guard).toContain("'kubectl get secret -A -l owner=helm,name=%[3]s'");
+    expect(guard).toContain("'kubectl -n %[7]s delete secret -l owner=helm,name=%[3]s'");
+    expect(guard).toContain(
+      '(dig `metadata` `labels` `helm.toolkit.fluxcd.io/namespace` `` .) | default $ownerNamespace',
+    );
+  });
+
   test('causes no finding', () => {
     const ruleIds = (app: App): string[] =>
       new ManifestChecker().checkYaml(yaml(grownPostgres(app))).map(({ ruleId }) => ruleId);

@@ -9,6 +9,8 @@ import { manualPage } from '../../text/manual';
 
 const RELEASE_NAME = 'meta.helm.sh/release-name';
 const RELEASE_NAMESPACE = 'meta.helm.sh/release-namespace';
+/** The namespace of a HelmRelease. By default, Flux keeps the records there, and not in the release's namespace. */
+const FLUX_NAMESPACE = 'helm.toolkit.fluxcd.io/namespace';
 
 /**
  * Adds a Helm template that looks the object up in the cluster, and fails if the release could later delete it by
@@ -44,7 +46,7 @@ function failIfNotKept(kind: string): string[] {
     `${kind} %s exists without the annotation that makes Helm keep it, so a rollback could delete it. ` +
     `Run '${keepCommandFor(kind, '%s', '%s')}' and try again. See ${manualPage('reference/helm.md')}`;
   return [
-    `if ne \`keep\` ${liveAnnotation(HELM_POLICY_ANNOTATION)}`,
+    `if ne \`keep\` ${liveValue('annotations', HELM_POLICY_ANNOTATION)}`,
     ...(kind === 'PersistentVolumeClaim' ? NAMES_OF_ALL_MEMBERS : ['$names := list .metadata.name']),
     `fail (printf ${stringOf(message)} .metadata.name .metadata.namespace (join \` \` $names))`,
     'end',
@@ -56,27 +58,32 @@ function failIfNotKept(kind: string): string[] {
  * Flux lets it take them over by default. A StatefulSet without a release passes, so that it can be adopted.
  */
 function failIfOfOtherRelease(): string[] {
-  const values = '.metadata.name .metadata.namespace $owner $ownerNamespace $.Release.Name $.Release.Namespace';
+  const values =
+    '.metadata.name .metadata.namespace $owner $ownerNamespace $.Release.Name $.Release.Namespace $recordsIn';
   // The records of the old release must go, because `helm uninstall` deletes what they list, whoever owns it by then.
-  const forgetOldRelease = 'kubectl -n %[4]s delete secret -l owner=helm,name=%[3]s';
+  // Only the search covers all namespaces, because another environment may have a release of the same name.
+  const findRecords = 'kubectl get secret -A -l owner=helm,name=%[3]s';
+  const forgetOldRelease = 'kubectl -n %[7]s delete secret -l owner=helm,name=%[3]s';
   const changeOwner = `kubectl -n %[2]s annotate --overwrite statefulset %[1]s ${RELEASE_NAME}=%[5]s ${RELEASE_NAMESPACE}=%[6]s`;
   const message =
     'StatefulSet %[2]s/%[1]s belongs to the Helm release %[4]s/%[3]s, so uninstalling the release %[6]s/%[5]s could delete it. ' +
     'For a second environment, synthesize a chart with another namespace. ' +
     `To replace the old release on purpose, first read ${manualPage('reference/helm.md#move-a-statefulset-to-another-release')}. ` +
+    `Find the records of the old release with '${findRecords}', and if they are not in %[7]s, put their namespace into the next command. ` +
     `Then run '${forgetOldRelease}' and '${changeOwner}'`;
   return [
-    `$owner := ${liveAnnotation(RELEASE_NAME)}`,
-    `$ownerNamespace := ${liveAnnotation(RELEASE_NAMESPACE)} | default $.Release.Namespace`,
+    `$owner := ${liveValue('annotations', RELEASE_NAME)}`,
+    `$ownerNamespace := ${liveValue('annotations', RELEASE_NAMESPACE)} | default $.Release.Namespace`,
+    `$recordsIn := ${liveValue('labels', FLUX_NAMESPACE)} | default $ownerNamespace`,
     'if and $owner (or (ne $owner $.Release.Name) (ne $ownerNamespace $.Release.Namespace))',
     `fail (printf ${stringOf(message)} ${values})`,
     'end',
   ];
 }
 
-/** An expression for an annotation of the live object, which is empty if the object lacks it. */
-function liveAnnotation(key: string): string {
-  return `(dig ${['metadata', 'annotations', key, ''].map(stringOf).join(' ')} .)`;
+/** An expression for an annotation or a label of the live object, which is empty if the object lacks it. */
+function liveValue(field: 'annotations' | 'labels', key: string): string {
+  return `(dig ${['metadata', field, key, ''].map(stringOf).join(' ')} .)`;
 }
 
 /** Helm stops at the first guard that fails, so the command covers all PVCs whose names differ only in the ordinal. */
