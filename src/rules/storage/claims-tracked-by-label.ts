@@ -18,7 +18,7 @@ export const claimsTrackedByLabel: Rule = {
       path: label.path,
       // The fix is a single setting of Argo CD for the whole cluster.
       oneOf: `StatefulSet ${shown(set.name)}`,
-      message: message(label.value),
+      message: message(label.key, label.value),
       fix: `${TRACK_BY_ANNOTATION}. For a new StatefulSet only, you can instead ${label.remedy}. Without Argo CD there is nothing to do`,
     });
   },
@@ -26,29 +26,43 @@ export const claimsTrackedByLabel: Rule = {
 
 const TRACK_BY_ANNOTATION = 'set application.resourceTrackingMethod: annotation in the ConfigMap argocd-cm and sync';
 
+/** The label that is commonly chosen as `application.instanceLabelKey`. */
+const ARGO_CD_INSTANCE = 'argocd.argoproj.io/instance';
+
+interface TrackingLabel {
+  readonly key: string;
+  readonly path: FieldPath;
+  readonly value: unknown;
+  readonly remedy: string;
+}
+
+function trackingLabelOf(set: SetView): TrackingLabel | undefined {
+  return copiedLabel(set, APP_INSTANCE) ?? copiedLabel(set, ARGO_CD_INSTANCE);
+}
+
 /** A PVC gets the labels of its template, and those of the selector, which take precedence. */
-function trackingLabelOf({
-  selector,
-  claims,
-}: SetView): { path: FieldPath; value: unknown; remedy: string } | undefined {
+function copiedLabel({ selector, claims }: SetView, key: string): TrackingLabel | undefined {
   const { matchLabels } = cleaned(selector);
-  if (claims.length > 0 && APP_INSTANCE in matchLabels) {
-    const remedy = 'declare it with `untracked: true`, or leave this label out of its selector and pods';
-    return { path: ['spec', 'selector', 'matchLabels', APP_INSTANCE], value: matchLabels[APP_INSTANCE], remedy };
+  if (claims.length > 0 && key in matchLabels) {
+    const leaveOut = 'leave this label out of its selector and pods';
+    const remedy = key === APP_INSTANCE ? `declare it with \`untracked: true\`, or ${leaveOut}` : leaveOut;
+    return { key, path: ['spec', 'selector', 'matchLabels', key], value: matchLabels[key], remedy };
   }
-  const index = claims.findIndex(({ metadata }) => APP_INSTANCE in map(metadata?.labels));
+  const index = claims.findIndex(({ metadata }) => key in map(metadata?.labels));
   if (index < 0) return undefined;
   return {
-    path: ['spec', 'volumeClaimTemplates', index, 'metadata', 'labels', APP_INSTANCE],
-    value: claims[index].metadata.labels[APP_INSTANCE],
+    key,
+    path: ['spec', 'volumeClaimTemplates', index, 'metadata', 'labels', key],
+    value: claims[index].metadata.labels[key],
     remedy: 'leave this label out of its volume claim templates',
   };
 }
 
-function message(instance: unknown): Message {
+function message(key: string, instance: unknown): Message {
+  const tracking = key === APP_INSTANCE ? 'by label (the default up to 2.x)' : 'by this label';
   return explained(
-    `the controller copies ${APP_INSTANCE}: ${shown(instance)} to the PVCs`,
-    'if Argo CD tracks resources by label (the default up to 2.x) and an Application has that name, it deletes the PVCs and their data ' +
+    `the controller copies ${key}: ${shown(instance)} to the PVCs`,
+    `if Argo CD tracks resources ${tracking} and an Application has that name, it deletes the PVCs and their data ` +
       'when the StatefulSet is deleted, even with --cascade=orphan',
   );
 }

@@ -46,6 +46,23 @@ describe('claims-tracked-by-label', () => {
     ]);
   });
 
+  test.each<[string, (set: any) => object]>([
+    ['spec.selector.matchLabels', (set) => set.spec.selector.matchLabels],
+    ['spec.volumeClaimTemplates[0].metadata.labels', (set) => (set.spec.volumeClaimTemplates[0].metadata.labels = {})],
+  ])('reports argocd.argoproj.io/instance in %s', (path, labelsOf) => {
+    const { objects, set } = validSet();
+    for (const labels of [labelsOf(set), set.spec.template.metadata.labels]) {
+      Object.assign(labels, { 'argocd.argoproj.io/instance': 'shop' });
+    }
+    expect(findings(claimsTrackedByLabel, objects)).toMatchObject([
+      {
+        path: `${path}["argocd.argoproj.io/instance"]`,
+        message: expect.stringContaining('if Argo CD tracks resources by this label'),
+        fix: expect.not.stringContaining('untracked'),
+      },
+    ]);
+  });
+
   test('combines all StatefulSets that select by app.kubernetes.io/instance in one finding that counts them', () => {
     const found = findings(
       claimsTrackedByLabel,
