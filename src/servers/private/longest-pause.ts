@@ -1,11 +1,4 @@
-/** The fields of a cron schedule, in order. The value of a name such as `feb` is its index plus `least`. */
-const FIELDS: ReadonlyArray<{ readonly least: number; readonly most: number; readonly names?: readonly string[] }> = [
-  { least: 0, most: 59 },
-  { least: 0, most: 23 },
-  { least: 1, most: 31 },
-  { least: 1, most: 12, names: ['jan', 'feb', 'mar', 'apr', 'may', 'jun', 'jul', 'aug', 'sep', 'oct', 'nov', 'dec'] },
-  { least: 0, most: 6, names: ['sun', 'mon', 'tue', 'wed', 'thu', 'fri', 'sat'] },
-];
+import { type CronField, readSchedule } from './cron-schedule';
 
 const MINUTES_OF_DAY = 24 * 60;
 /** The end of daylight saving time makes one interval between runs an hour longer. */
@@ -15,22 +8,16 @@ const CLOCK_CHANGE_MINUTES = 60;
  */
 const CALENDAR = { firstYear: 2024, days: 32 * 366 };
 
-interface CronField {
-  readonly values: ReadonlySet<number>;
-  /** Whether the field contains `*` or `?` without a step. */
-  readonly isEvery: boolean;
-}
-
 const known = new Map<string, number | undefined>();
 
 /**
  * The longest time between two runs of a CronJob, in minutes, in a time zone without daylight saving time.
  *
  * @returns undefined if the schedule never runs or cannot be read
- * @see github.com/robfig/cron v3.0.1 parser.go (getRange) and spec.go (dayMatches), which the controller uses
+ * @see github.com/robfig/cron v3.0.1 spec.go (dayMatches), which the controller uses
  */
 export function longestPause(schedule: string): number | undefined {
-  if (!known.has(schedule)) known.set(schedule, pauseOf(schedule.split(' ')));
+  if (!known.has(schedule)) known.set(schedule, pauseOf(schedule));
   return known.get(schedule);
 }
 
@@ -40,37 +27,15 @@ export function overdueMinutes(schedule: string, timeoutMinutes: number): number
   return (longestPause(schedule) ?? 0) + timeoutMinutes + CLOCK_CHANGE_MINUTES;
 }
 
-function pauseOf(texts: readonly string[]): number | undefined {
-  if (texts.length !== FIELDS.length) return undefined;
-  const [minute, hour, day, month, weekDay] = texts.map(readField);
+function pauseOf(schedule: string): number | undefined {
+  const fields = readSchedule(schedule);
+  if (fields === undefined || fields.some(({ mistakes }) => mistakes.length > 0)) return undefined;
+  const [minute, hour, day, month, weekDay] = fields;
   const times = [...hour.values].flatMap((h) => [...minute.values].map((m) => h * 60 + m)).sort((a, b) => a - b);
   const days = daysThatRun(day, month, weekDay);
   if (times.length === 0 || days.length < 2) return undefined;
   const overnight = largestStep(days) * MINUTES_OF_DAY + times[0] - times[times.length - 1];
   return Math.max(largestStep(times), overnight);
-}
-
-function readField(text: string, index: number): CronField {
-  const { least, most, names = [] } = FIELDS[index];
-  const numberOf = (word: string) => (/^\d+$/.test(word) ? Number(word) : nameToNumber(word, names, least));
-  const values = new Set<number>();
-  let isEvery = false;
-  for (const part of text.split(',')) {
-    const [range, stepText] = part.split('/');
-    const step = stepText === undefined ? 1 : Number(stepText);
-    if (!(Number.isInteger(step) && step >= 1)) continue;
-    const isStar = range === '*' || range === '?';
-    // A single value with a step, as in 5/15, runs to the end of the field.
-    const [from, to = stepText === undefined ? from : most] = isStar ? [least, most] : range.split('-').map(numberOf);
-    for (let value = from; value <= Math.min(to, most); value += step) values.add(value);
-    isEvery ||= isStar && step === 1;
-  }
-  return { values, isEvery };
-}
-
-function nameToNumber(word: string, names: readonly string[], least: number): number {
-  const index = names.indexOf(word.toLowerCase());
-  return index < 0 ? NaN : least + index;
 }
 
 /**

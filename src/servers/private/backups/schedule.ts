@@ -1,15 +1,10 @@
 import type { Cron } from 'cdk8s';
 import type { DeclarationProblem } from '../../../workload/validation/problem';
 import type { BackupOptions } from '../../backup';
+import { readSchedule } from '../cron-schedule';
 
-/** The fields of a schedule, in their order, with the numbers that a CronJob accepts. */
-const FIELDS = [
-  ['minute', 0, 59],
-  ['hour', 0, 23],
-  ['day', 1, 31],
-  ['month', 1, 12],
-  ['weekDay', 0, 6],
-] as const;
+/** A variable of Flux or a template of Helm, which is replaced before the API server sees the schedule. */
+const PLACEHOLDER = /\$|\{\{/;
 
 /** Checks the schedule and the time zone of the backups. */
 export function* scheduleProblems({
@@ -39,8 +34,8 @@ export function* cronProblems(field: string, schedule: Cron, tooOften: string): 
     yield { field, message: 'expected a cdk8s Cron', fix: 'write for example Cron.daily()' };
     return;
   }
-  const values = schedule.expressionString.split(' ');
-  if (values.length !== FIELDS.length) {
+  const fields = readSchedule(schedule.expressionString);
+  if (fields === undefined) {
     yield {
       field,
       message: `"${schedule.expressionString}" has a space within a field`,
@@ -48,36 +43,15 @@ export function* cronProblems(field: string, schedule: Cron, tooOften: string): 
     };
     return;
   }
-  for (const [range, from, to] of schedule.expressionString.matchAll(/(\d+)-(\d+)/g)) {
-    if (Number(from) > Number(to)) {
-      yield {
-        field,
-        message: `the API server rejects the range ${range}, because it ends before it starts`,
-        fix: "split it into two ranges, as in hour: '22-23,0-2'",
-      };
-    }
+  for (const { text, mistakes } of fields) {
+    if (!PLACEHOLDER.test(text)) yield* mistakes.map((mistake) => ({ field, ...mistake }));
   }
-  for (const [index, [name, least, most]] of FIELDS.entries()) {
-    const wrong = numbersIn(values[index]).find((number) => number < least || number > most);
-    if (wrong !== undefined) {
-      yield {
-        field,
-        message: `the API server rejects ${wrong} in the ${name} field`,
-        fix: `write a number from ${least} to ${most}`,
-      };
-    }
-  }
-  const [minute, ...others] = values;
+  const [minute, ...others] = fields.map(({ text }) => text);
   // Cron.schedule() turns an omitted field into `*`.
   if (minute === '*' && others.some((value) => value !== '*')) {
     const message = `"${schedule.expressionString}" starts ${tooOften}`;
     yield { field, message, fix: "add minute: '0' to Cron.schedule()" };
   }
-}
-
-/** The numbers in a cron field, except steps: `0-30/15` gives 0 and 30. */
-function numbersIn(value: string): number[] {
-  return value.replace(/\/\d+/g, '').match(/\d+/g)?.map(Number) ?? [];
 }
 
 function isTimeZone(timeZone: string): boolean {
