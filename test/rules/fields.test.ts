@@ -1,5 +1,5 @@
 import { parse, VALID } from './harness';
-import { addressKey, isCidr, isIp, isWithin } from '../../src/rules/fields/addresses';
+import { addressKey, isCidr, isIp, isWithin } from '../../src/model/values/addresses';
 import * as allow from '../../src/rules/fields/allow';
 import { exactWords, range, some } from '../../src/rules/fields/allow';
 import { unknownFields } from '../../src/rules/fields/known-fields';

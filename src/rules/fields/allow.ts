@@ -1,7 +1,7 @@
-import { isCidr, isIp, withoutHostBits } from './addresses';
 import { FILE_OWNERS } from './gated-fields';
 import type { Allow } from './shape';
 import { isDnsLabel, isDnsSubdomain } from '../../model/identity/dns-names';
+import { isCidr, isIp, withoutHostBits } from '../../model/values/addresses';
 import { map } from '../../model/values/json';
 import { badAnnotations, badLabels, isLabelValue, isQualifiedName } from '../../model/values/label-syntax';
 import { parseQuantity } from '../../model/values/quantity';

@@ -1,9 +1,9 @@
-import { isWithin } from './addresses';
 import { anyOf, cidr, exactWords, port, range } from './allow';
 import { ANY_FINALIZER, CHECKED_SELECTOR, COUNTED, metadata } from './metadata';
 import type { Allow } from './shape';
 import { typed } from './typed';
 import { isDnsSubdomain } from '../../model/identity/dns-names';
+import { isWithin } from '../../model/values/addresses';
 import { list as listOf, map } from '../../model/values/json';
 
 /** The name of a PodDisruptionBudget only has to be a valid URL path segment, not a DNS name. */

@@ -1,9 +1,9 @@
 import { identityOf, namespaceOf } from '../../model/objects/object-set';
 import { isHook } from '../../model/objects/other-workloads';
+import { addressKey } from '../../model/values/addresses';
 import { type FieldPath, type Json, list, map, shown, text } from '../../model/values/json';
 import { nodePortsOf } from '../../model/values/service-spec';
 import { explained } from '../../text/message';
-import { addressKey } from '../fields/addresses';
 import { ALWAYS, type Rule } from '../rule';
 
 /** A cluster IP or node port that a Service requests explicitly. */

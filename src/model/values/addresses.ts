@@ -47,17 +47,23 @@ export function withoutHostBits(text: string): string | undefined {
 /** Whether a range lies within another one, and is smaller. */
 export function isWithin(inner: string, outer: string): boolean {
   const [small, large] = [rangeOf(inner), rangeOf(outer)];
-  if (!small || !large || small.address.size !== large.address.size || small.bits <= large.bits) return false;
-  const outside = ~hostMask(large);
-  return (small.address.value & outside) === (large.address.value & outside);
+  return small !== undefined && large !== undefined && small.bits > large.bits && contains(large, small);
 }
 
-interface Range {
+export interface Range {
   readonly address: Address;
   readonly bits: number;
 }
 
-function rangeOf(text: string): Range | undefined {
+/** Whether all addresses of `inner` are in `outer`. */
+export function contains(outer: Range, inner: Range): boolean {
+  if (inner.address.size !== outer.address.size || inner.bits < outer.bits) return false;
+  const outside = ~hostMask(outer);
+  return (inner.address.value & outside) === (outer.address.value & outside);
+}
+
+/** Parses a CIDR range; undefined if no version of the API server accepts it. */
+export function rangeOf(text: string): Range | undefined {
   const [written, bits, ...more] = text.split('/');
   const address = addressOf(written);
   if (!address || more.length > 0 || !/^\d+$/.test(bits ?? '') || Number(bits) > address.size) return undefined;
