@@ -1,3 +1,4 @@
+import { styleText } from 'node:util';
 import { Cell, LOADERS, LOADING, VARIANTS } from './cells';
 import { Verdict } from './goals';
 import { median } from './median';
@@ -73,5 +74,5 @@ function aligned(rows: readonly string[][]): string[] {
 }
 
 function dim(text: string): string {
-  return process.stdout.isTTY ? `\u001b[2m${text}\u001b[0m` : text;
+  return process.stdout.isTTY ? styleText('dim', text) : text;
 }

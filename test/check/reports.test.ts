@@ -566,7 +566,7 @@ describe('the text format', () => {
   test('prints the same text with and without colors', () => {
     // eslint-disable-next-line no-control-regex
     expect(written('text', BROKEN, true).replace(/\u001b\[[0-9]+m/g, '')).toBe(written('text', BROKEN));
-    expect(written('text', BROKEN, true)).toContain('\u001b[31merror\u001b[0m');
+    expect(written('text', BROKEN, true)).toContain('\u001b[31merror\u001b[39m');
   });
 
   test('keeps the tabs of the source line, so that the caret is under the right column', () => {

@@ -257,7 +257,7 @@ You can also put the part after the slash under acceptedHazards in .cdk8s-statef
     );
     const prose = text.split('\n').filter((line) => !/new\.yaml|  (kubectl get |accept\.cdk8s)/.test(line));
     expect(prose.every((line) => line.length <= 70)).toBe(true);
-    expect(text).toContain('\u001b[31mrejected\u001b[0m  spec.serviceName');
+    expect(text).toContain('\u001b[31mrejected\u001b[39m  spec.serviceName');
     expect(text.replace(/\n +/g, ' ')).toContain(
       'the same changes apply to prod/s1, prod/s2, prod/s3, prod/s4, prod/s5, prod/s6, prod/s7, prod/s8, prod/s9, prod/s10, prod/s11, prod/s12, … and 7 more (see --all)',
     );

@@ -10,15 +10,16 @@ import { blank, wrapped } from '../../text/columns';
 import { manualPage } from '../../text/manual';
 import { partsOf } from '../../text/message';
 import { logged, oneLine, printable } from '../../text/printable';
+import { type Style, styled } from '../../text/styled';
 import { buildsOf } from '../engine/kustomize/shared-findings';
 
-const COLOURS: Readonly<Record<string, string>> = {
-  error: '31',
-  warning: '33',
-  info: '36',
-  dim: '2',
-  bold: '1',
-  fix: '32',
+const COLOURS: Readonly<Record<string, Style>> = {
+  error: 'red',
+  warning: 'yellow',
+  info: 'cyan',
+  dim: 'dim',
+  bold: 'bold',
+  fix: 'green',
 };
 /** A source line that is longer than this, or than the terminal, is cropped around the finding's column. */
 const WIDTH = 140;
@@ -259,7 +260,7 @@ class FindingsPage {
   }
 
   private paint(style: string, text: string): string {
-    return this.report.colours ? `\u001b[${COLOURS[style]}m${text}\u001b[0m` : text;
+    return this.report.colours ? styled(COLOURS[style], text) : text;
   }
 }
 

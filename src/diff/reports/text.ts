@@ -29,24 +29,25 @@ import { MANUAL_STEPS, scriptOf } from './script';
 import { position, subject } from '../../check/reports/report';
 import { wrapped } from '../../text/columns';
 import { logged, oneLine } from '../../text/printable';
+import { type Style, styled } from '../../text/styled';
 import type { Procedure } from '../procedures';
 import { fieldAfter } from './field-name';
 import { formatField } from '../engine/field';
 
-const COLOURS: Readonly<Record<EntryLevel | ChangedLine['sign'] | 'bold' | 'dim', string>> = {
-  'rejected': '31',
-  'hazard': '31',
-  'accepted': '33',
-  'warning': '33',
-  'review': '33',
-  'change': '36',
-  'built-in': '2',
-  'harmless': '2',
-  '-': '31',
-  '+': '32',
-  '~': '33',
-  'bold': '1',
-  'dim': '2',
+const COLOURS: Readonly<Record<EntryLevel | ChangedLine['sign'] | 'bold' | 'dim', Style>> = {
+  'rejected': 'red',
+  'hazard': 'red',
+  'accepted': 'yellow',
+  'warning': 'yellow',
+  'review': 'yellow',
+  'change': 'cyan',
+  'built-in': 'dim',
+  'harmless': 'dim',
+  '-': 'red',
+  '+': 'green',
+  '~': 'yellow',
+  'bold': 'bold',
+  'dim': 'dim',
 };
 /** Without `--all`, entries of these levels take one line. */
 const COUNTED: readonly EntryLevel[] = ['built-in', 'harmless'];
@@ -232,7 +233,7 @@ class ChangesPage {
   }
 
   private paint(style: keyof typeof COLOURS, text: string): string {
-    return this.report.colours ? `\u001b[${COLOURS[style]}m${text}\u001b[0m` : text;
+    return this.report.colours ? styled(COLOURS[style], text) : text;
   }
 }
 
