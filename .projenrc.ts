@@ -68,7 +68,7 @@ const project = new cdk8s.ConstructLibraryCdk8s({
     'commander@14.0.2',
     'js-yaml@5.5.0',
     'picomatch@4.0.7',
-    'yaml@2.9.1',
+    'tar@7.5.24',
   ],
   peerDeps: [`cdk8s-plus-${PLUS}@^2.3.4`],
   peerDependencyOptions: { pinnedDevDependency: false },
@@ -78,6 +78,10 @@ const project = new cdk8s.ConstructLibraryCdk8s({
     `cdk8s-plus-${PLUS}@2.5.6`,
     PLUS_NEXT,
     'cdk8s-cli@2.207.60',
+    // An ES module, which Node 20.16 cannot require. scripts/build/inlined-packages.ts puts it into a chunk.
+    '@exodus/bytes@1.16.0',
+    // The tests read our YAML with a second parser, and the generator of the templates writes as cdk8s-cli does.
+    'yaml@2.9.1',
     'fast-check@4.10.2',
     'dns-packet@5.6.1',
     'esbuild@0.25.12',
@@ -370,7 +374,10 @@ project
 project.deps.removeDependency('ts-jest');
 project.jest!.config.transform = {
   '\\.ts$': ['@swc/jest', { jsc: { parser: { syntax: 'typescript' }, target: 'es2022' } }],
+  // jest cannot require an ES module either.
+  '@exodus.bytes.+\\.js$': ['@swc/jest', { jsc: { target: 'es2022' } }],
 };
+project.jest!.config.transformIgnorePatterns = ['/node_modules/(?!@exodus/bytes/)'];
 
 // Tests name the package like the examples do; without this they would read what the last build left in lib/.
 project.tryFindObjectFile('test/tsconfig.json')!.addOverride('compilerOptions.paths', { 'cdk8s-stateful': ['../src'] });

@@ -1,4 +1,4 @@
-import { encodingOf, letters } from '../src/text/encoding';
+import { letters } from '../src/text/encoding';
 import { invisibleAt, isTechnical, nameOf, revealed, typed } from '../src/text/invisible';
 import { nearest } from '../src/text/nearest';
 import { json, logged, oneLine, printable, xml } from '../src/text/printable';
@@ -12,12 +12,8 @@ describe('decoding text', () => {
   });
 
   test('takes the encoding from the byte order mark, and assumes UTF-8 without one', () => {
-    expect([utf16('\ufeffa'), utf16('\ufeffa').swap16(), Buffer.from('\ufeffa'), bytes()].map(encodingOf)).toEqual([
-      'utf-16le',
-      'utf-16be',
-      'utf-8',
-      'utf-8',
-    ]);
+    const files = [utf16('\ufeffä'), utf16('\ufeffä').swap16(), Buffer.from('\ufeffä'), Buffer.from('ä'), bytes()];
+    expect(files.map(letters)).toEqual(['ä', 'ä', 'ä', 'ä', '']);
   });
 });
 

@@ -12,6 +12,7 @@ import { type OutputChunk, type Plugin, type PluginContext, rollup } from 'rollu
 import { removeUnreachableDeclarations } from './declarations';
 import { commandFile, indexFile, loaderFile } from './entry-files';
 import { type ExportedModule, exportedModules } from './exported-modules';
+import { inlinedPackages } from './inlined-packages';
 import { writeRenderedScripts } from './rendered-scripts';
 
 /** The module that starts the command, as a path below `src` without its extension. */
@@ -72,7 +73,7 @@ function chunkName(module: string): string {
 async function chunksOf(sources: string, modules: readonly ExportedModule[]): Promise<OutputChunk[]> {
   const build = await rollup({
     external: (name) => !name.startsWith('.') && !isAbsolute(name),
-    plugins: [typeScript(sources, modules), entryPoints(sources, modules)],
+    plugins: [inlinedPackages(), typeScript(sources, modules), entryPoints(sources, modules)],
     preserveEntrySignatures: 'allow-extension',
     treeshake: false,
     onwarn: ({ code, message }) => {

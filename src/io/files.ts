@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, statSync, writ
 import { dirname, join, relative, resolve } from 'path';
 import { letters } from '../text/encoding';
 
-/** Reads a text file, detecting the encoding from its first bytes. */
+/** Reads a text file, which is UTF-8 unless it has the byte order mark of UTF-16. */
 export function readText(path: string): string {
   return letters(readFileSync(path));
 }

@@ -33,12 +33,6 @@ export function inputs(paths: readonly string[]): Input[] {
     .filter(({ file, real = file }) => seen.size !== seen.add(real).size);
 }
 
-export async function stdinText(): Promise<Buffer> {
-  const parts: Buffer[] = [];
-  for await (const part of process.stdin) parts.push(part as Buffer);
-  return Buffer.concat(parts);
-}
-
 function named(path: string): Input[] {
   if (path === '-') return [{ file: '-' }];
   const { value: stats, problem } = statsOf(path);

@@ -1,4 +1,5 @@
-import { Input, stdinText } from './inputs';
+import { buffer } from 'stream/consumers';
+import { Input } from './inputs';
 import { Check, decode } from '../../check/engine';
 import { decryptionOf } from '../../check/engine/input/unrendered-files';
 import type { InputProblem } from '../../model/yaml/input-problem';
@@ -49,5 +50,5 @@ async function textOf(input: Input): Promise<string | InputProblem> {
 
 async function bytesOf({ problem, read: produce }: Input): Promise<Attempt<Buffer>> {
   if (problem !== undefined) return { problem };
-  return produce === undefined ? { value: await stdinText() } : attempt(produce);
+  return produce === undefined ? { value: await buffer(process.stdin) } : attempt(produce);
 }

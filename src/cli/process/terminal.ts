@@ -1,13 +1,8 @@
+import { buffer } from 'stream/consumers';
 import { Exit, Terminal } from './output';
 import { readText, writeAll } from '../../io/files';
 import { letters } from '../../text/encoding';
 import { printable } from '../../text/printable';
-
-async function readStdin(): Promise<string> {
-  const chunks: Buffer[] = [];
-  for await (const chunk of process.stdin) chunks.push(chunk as Buffer);
-  return letters(Buffer.concat(chunks));
-}
 
 /** Readable messages for system error codes. */
 const WORDS: Readonly<Record<string, string>> = {
@@ -33,7 +28,7 @@ export function processTerminal(): Terminal {
     out: (text) => void process.stdout.write(text),
     err: (text) => void process.stderr.write(printable(text)),
     readFile: readText,
-    readStdin,
+    readStdin: async () => letters(await buffer(process.stdin)),
     writeFiles: writeAll,
   };
 }

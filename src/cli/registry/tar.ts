@@ -1,11 +1,9 @@
-// Finds one file in the tar archive that `crane export` writes. That archive always has the format PAX, and has each
-// path once. It can hold gigabytes, so it is read as a stream.
+// Finds one file in the tar archive that `crane export` writes. That archive has each path once. It can hold gigabytes,
+// so it is read as a stream.
+import { Parser, type ReadEntry } from 'tar';
 
-const BLOCK = 512;
-/** The most bytes that are kept in memory, for the file or for an extended header. */
+/** The most bytes of the file that are kept in memory. */
 const LARGEST = 1024 * 1024;
-/** The type flags of a header. */
-const TYPE = { file: '0', hardLink: '1', symbolicLink: '2', extension: 'x' };
 
 /**
  * The text of a file, or the path that a symbolic link leads to; undefined if the archive does not have the file.
@@ -15,41 +13,55 @@ const TYPE = { file: '0', hardLink: '1', symbolicLink: '2', extension: 'x' };
  */
 export type Found = { readonly text: string } | { readonly linkedTo: string } | 'hardLink' | undefined;
 
-interface Header {
-  readonly path: string;
-  readonly type: string;
-  readonly size: number;
-  readonly link: string;
-}
-
 /**
  * Reads an archive up to a file, or up to a link that stands for the file or for one of its directories.
  *
  * @param path an absolute path
  */
 export async function findInTar(archive: AsyncIterable<Buffer>, path: string): Promise<Found> {
-  const reader = new Reader(archive[Symbol.asyncIterator]());
-  try {
-    for (let header = await nextHeader(reader); header; header = await nextHeader(reader)) {
-      if (header.path === path && header.type === TYPE.hardLink) return 'hardLink';
-      const linkedTo = destination(header, path);
-      if (linkedTo !== undefined) return { linkedTo };
-      if (header.path === path && header.type === TYPE.file) return { text: String(await reader.content(header)) };
-      await reader.advance(padded(header.size));
-    }
-    // crane also ends the archive properly when a download fails, and reports the failure only afterwards.
-    await reader.advance(Infinity);
-    return undefined;
-  } finally {
-    await reader.close();
+  let outcome: Found | Error;
+  let isComplete = false;
+  const settle = (result: Found | Error) => (outcome ??= result);
+  const parser = new Parser({
+    strict: true,
+    filter: (_, entry) => isOnPath(entry as ReadEntry, path),
+    onReadEntry: (entry) => readEntry(entry, path, settle),
+  });
+  parser.on('eof', () => (isComplete = true));
+  parser.on('error', ({ message }: Error) => settle(new Error(`the layers are not a valid tar archive (${message})`)));
+
+  // crane also ends the archive properly when a download fails, and reports the failure only afterwards. Without a
+  // result, its output is therefore read to the end.
+  for await (const chunk of archive) {
+    parser.write(chunk);
+    if (outcome !== undefined) break;
   }
+  // This reports an archive that was cut off. It would also reject that of an image without files.
+  if (outcome === undefined && !isComplete) parser.end();
+  if (outcome instanceof Error) throw outcome;
+  return outcome;
 }
 
-/** Where a path leads, if the entry is a symbolic link on that path. */
-function destination({ path: entry, type, link }: Header, path: string): string | undefined {
-  if (type !== TYPE.symbolicLink || !`${path}/`.startsWith(`${entry}/`)) return undefined;
-  const target = link.startsWith('/') ? link : `${entry}/../${link}`;
-  return absolute(target + path.slice(entry.length));
+/** Whether an entry is the file, or a symbolic link that stands for one of its directories. */
+function isOnPath(entry: ReadEntry, path: string): boolean {
+  if (entry.type === 'SymbolicLink') return `${path}/`.startsWith(`${absolute(entry.path)}/`);
+  return (entry.type === 'File' || entry.type === 'Link') && absolute(entry.path) === path;
+}
+
+function readEntry(entry: ReadEntry, path: string, settle: (result: Found | Error) => void): void {
+  if (entry.type === 'Link') return settle('hardLink');
+  if (entry.type === 'SymbolicLink') return settle({ linkedTo: destination(entry, path) });
+  if (entry.size > LARGEST) return settle(new Error(`${path} is larger than 1 MiB`));
+  const parts: Buffer[] = [];
+  entry.on('end', () => settle({ text: String(Buffer.concat(parts)) }));
+  entry.on('data', (part) => parts.push(part));
+}
+
+/** Where a path leads through a symbolic link that is on it. */
+function destination({ path: written, linkpath = '' }: ReadEntry, path: string): string {
+  const link = absolute(written);
+  const target = linkpath.startsWith('/') ? linkpath : `${link}/../${linkpath}`;
+  return absolute(target + path.slice(link.length));
 }
 
 /** The path from the root of the image, without `.` and `..`. */
@@ -60,90 +72,4 @@ function absolute(path: string): string {
     else if (part !== '' && part !== '.') parts.push(part);
   }
   return `/${parts.join('/')}`;
-}
-
-/** The next header, with the values of the extended header before it; undefined at the end of the archive. */
-async function nextHeader(reader: Reader): Promise<Header | undefined> {
-  const first = parseHeader(await reader.bytes(BLOCK));
-  if (first?.type !== TYPE.extension) return first;
-  const records = parseRecords(await reader.content(first));
-  const header = parseHeader(await reader.bytes(BLOCK));
-  return (
-    header && {
-      type: header.type,
-      path: absolute(records.get('path') ?? header.path),
-      link: records.get('linkpath') ?? header.link,
-      size: Number(records.get('size') ?? header.size),
-    }
-  );
-}
-
-function parseHeader(block: Buffer): Header | undefined {
-  if (block.length < BLOCK || block.every((byte) => byte === 0)) return undefined;
-  const field = (start: number, length: number) => block.toString('utf8', start, start + length).split('\0', 1)[0];
-  if (field(257, 5) !== 'ustar') throw new Error('the layers are not a tar archive');
-  const [name, prefix] = [field(0, 100), field(345, 155)];
-  return {
-    path: absolute(`${prefix}/${name}`),
-    type: field(156, 1),
-    size: parseInt(field(124, 12), 8) || 0,
-    link: field(157, 100),
-  };
-}
-
-/** Each record has the form `LENGTH KEY=VALUE\n`, where the length counts the bytes of the whole record. */
-function parseRecords(content: Buffer): Map<string, string> {
-  const records = new Map<string, string>();
-  for (let start = 0; start < content.length;) {
-    const space = content.indexOf(' ', start);
-    const end = start + Number(content.toString('utf8', start, space));
-    if (space < 0 || !(end > space)) throw new Error('the layers have a damaged tar header');
-    const [key, ...value] = content.toString('utf8', space + 1, end - 1).split('=');
-    records.set(key, value.join('='));
-    start = end;
-  }
-  return records;
-}
-
-function padded(size: number): number {
-  return Math.ceil(size / BLOCK) * BLOCK;
-}
-
-/** Hands out the bytes of a stream in the amounts that are asked for. */
-class Reader {
-  private unread: Buffer = Buffer.alloc(0);
-
-  constructor(private readonly chunks: AsyncIterator<Buffer>) {}
-
-  /** Moves on by this many bytes, or to the end of the stream. */
-  async advance(count: number, keep?: (bytes: Buffer) => void): Promise<void> {
-    for (let missing = count; missing > 0;) {
-      if (this.unread.length === 0) {
-        const { done, value } = await this.chunks.next();
-        if (done) return;
-        this.unread = value;
-      }
-      const taken = this.unread.subarray(0, missing);
-      this.unread = this.unread.subarray(taken.length);
-      missing -= taken.length;
-      keep?.(taken);
-    }
-  }
-
-  async bytes(count: number): Promise<Buffer> {
-    const parts: Buffer[] = [];
-    await this.advance(count, (part) => parts.push(part));
-    return Buffer.concat(parts);
-  }
-
-  async content({ path, size }: Header): Promise<Buffer> {
-    if (size > LARGEST) throw new Error(`${path} is larger than 1 MiB`);
-    const blocks = await this.bytes(padded(size));
-    if (blocks.length < size) throw new Error(`the layers end in the middle of ${path}`);
-    return blocks.subarray(0, size);
-  }
-
-  async close(): Promise<void> {
-    await this.chunks.return?.();
-  }
 }

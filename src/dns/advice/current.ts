@@ -1,4 +1,4 @@
-import { parseAllDocuments } from 'yaml';
+import { loadAll } from 'js-yaml';
 
 /** The metadata that is copied from the fetched ConfigMap to the generated one. */
 export interface ConfigMapMetadata {
@@ -99,15 +99,12 @@ function fromObject(object: Record<string, any>): Current | Unusable {
 
 /** Parses YAML or JSON into objects, and expands each List into its items. */
 function objectsOf(text: string): Record<string, any>[] | Unusable {
-  const documents = parseAllDocuments(text);
-  if (!Array.isArray(documents)) return [];
-  const [error] = documents.flatMap((document) => document.errors);
-  if (error) return unusable(`the YAML cannot be read: ${error.message.split('\n')[0].replace(/:$/, '')}`);
   let values: unknown[];
   try {
-    values = documents.map((document) => document.toJS());
+    values = loadAll(text);
   } catch (e) {
-    return unusable(`the YAML cannot be read: ${(e as Error).message}`);
+    // The further lines quote the input.
+    return unusable(`the YAML cannot be read: ${(e as Error).message.split('\n')[0]}`);
   }
   const present = values.filter((value) => value !== null && value !== undefined);
   return present.flatMap((value) => (isMap(value) && Array.isArray(value.items) ? value.items : [value])).filter(isMap);

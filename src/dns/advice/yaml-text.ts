@@ -1,4 +1,4 @@
-import { Document, Scalar, visit } from 'yaml';
+import { SCALAR_STYLE, type ScalarNode, dump, visit } from 'js-yaml';
 
 /**
  * Whether a string survives as a block literal in every YAML parser. Trailing spaces make kubectl print a quoted
@@ -13,28 +13,24 @@ function literal(text: string): boolean {
   );
 }
 
-/**
- * Characters to escape: YAML 1.1 line breaks, which Go's parser folds, and characters that editors drop. They occur
- * only inside double-quoted strings.
- */
-const BREAKS = /[\u007f-\u009f\u2028\u2029\ufeff]/g;
-
-/** Strings that the yaml package leaves unquoted but other parsers misread: `=` in PyYAML, and `0o17` in Go. */
-const TAKEN = /^(=|[-+]?0[xob][\da-f_]+)$/i;
+/** Strings that may be misread without quotes: `=` in PyYAML, `0O17` in Go, and `.`, which is a float in YAML 1.1. */
+const MISREAD = /^([=.]|[-+]?0[xob][\da-f_]+)$/i;
 
 /**
  * Serializes a value as YAML. Multi-line strings become block literals, or are quoted if a literal would alter them.
  * The output means the same in YAML 1.1 and 1.2, since kubectl, Helm and Ansible read an unquoted `yes` as a boolean.
  */
 export function yamlText(value: unknown): string {
-  const document = new Document(value, { compat: 'yaml-1.1' });
-  visit(document, {
-    Scalar(_, node) {
-      if (typeof node.value !== 'string') return;
-      if (literal(node.value)) node.type = Scalar.BLOCK_LITERAL;
-      else if (TAKEN.test(node.value) || /[^\x20-\x7e]/.test(node.value)) node.type = Scalar.QUOTE_DOUBLE;
-    },
+  return dump(value, {
+    lineWidth: -1,
+    quoteStyle: 'double',
+    noRefs: true,
+    skipInvalid: true,
+    transform: (documents) => visit(documents, (node) => void (node.kind === 'scalar' && chooseStyle(node))),
   });
-  const text = document.toString({ lineWidth: 0, doubleQuotedMinMultiLineLength: Number.MAX_SAFE_INTEGER });
-  return text.replace(BREAKS, (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`);
+}
+
+function chooseStyle(node: ScalarNode): void {
+  if (literal(node.value)) node.style = SCALAR_STYLE.LITERAL_BLOCK;
+  else if (MISREAD.test(node.value) || /[^\x20-\x7e]/.test(node.value)) node.style = SCALAR_STYLE.DOUBLE_QUOTED;
 }

@@ -167,8 +167,12 @@ describe('/etc/passwd', () => {
   sampledTest.each<[string, Buffer, string]>([
     ['it leads through more than 4 links', tar({ path: 'etc/passwd', symbolicLink: 'passwd' }), ''],
     ['/etc/passwd is larger than 1 MiB', tar({ ...PASSWD, text: 'x'.repeat(2 ** 20 + 1) }), ''],
-    ['the layers are not a tar archive', Buffer.alloc(600, 'x'), ''],
-    ['the layers end in the middle of /etc/passwd', tar(PASSWD).subarray(0, 520), ''],
+    ['the layers are not a valid tar archive (TAR_ENTRY_INVALID: checksum failure)', Buffer.alloc(600, 'x'), ''],
+    [
+      'the layers are not a valid tar archive (TAR_BAD_ARCHIVE: Truncated input (needed 512 more bytes, only 8 available))',
+      tar(PASSWD).subarray(0, 520),
+      '',
+    ],
     ['crane says: BLOB_UNKNOWN', tar(), 'echo Error: BLOB_UNKNOWN >&2; exit 1'],
   ])('is reported as unreadable if %s, and the user is still printed', async (reason, archive, end) => {
     crane.has(APP, { User: 'app' });

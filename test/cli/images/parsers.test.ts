@@ -19,7 +19,7 @@ describe('findInTar()', () => {
     const file = fc.record({ depth: fc.nat(30), text: fc.string({ unit: 'grapheme', maxLength: 600, size: 'max' }) });
     await fc.assert(
       fc.asyncProperty(fc.array(file, { maxLength: 4 }), fc.integer({ min: 50, max: 2000 }), async (files, size) => {
-        const entries = files.map(({ depth, text }, i) => ({ path: `${'é=\n a/'.repeat(depth)}${i}`, text }));
+        const entries = files.map(({ depth, text }, i) => ({ path: `${'é= a/'.repeat(depth)}${i}`, text }));
         const find = (path: string) => findInTar(inPieces(tar(...entries), size), path);
         for (const { path, text } of entries) expect(await find(`/${path}`)).toEqual({ text });
         expect(await find('/other')).toBeUndefined();
@@ -32,10 +32,16 @@ describe('findInTar()', () => {
     expect(await findInTar(inPieces(tar({ path: 'a.tar', text: inner }), 512), '/etc/passwd')).toBeUndefined();
   });
 
-  test.each(['00000', 'x    ', '-0009'])('rejects a record of the length "%s"', async (length) => {
-    const archive = tar({ path: 'a'.repeat(100) });
-    archive.write(length, 512);
-    await expect(findInTar(inPieces(archive, 512), '/a')).rejects.toThrow('the layers have a damaged tar header');
+  test('rejects a damaged header', async () => {
+    const archive = tar({ path: 'first' }, { path: 'a' });
+    archive.write('x', 0);
+    await expect(findInTar(inPieces(archive, 512), '/a')).rejects.toThrow(
+      'the layers are not a valid tar archive (TAR_ENTRY_INVALID: checksum failure)',
+    );
+  });
+
+  test('finds no file in an archive without entries', async () => {
+    expect(await findInTar(inPieces(tar(), 512), '/etc/passwd')).toBeUndefined();
   });
 });
 

@@ -1,6 +1,7 @@
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'fs';
 import { tmpdir } from 'os';
 import { join } from 'path';
+import { Header, Pax } from 'tar';
 
 /** An entry of a tar archive: a file with its text, or a link. */
 export interface Entry {
@@ -13,28 +14,15 @@ export interface Entry {
 /** An archive in the format PAX. A path or a link that does not fit into the header gets an extended one. */
 export function tar(...entries: readonly Entry[]): Buffer {
   const blocks = entries.flatMap(({ path, text = '', symbolicLink, hardLink }) => {
-    const link = symbolicLink ?? hardLink ?? '';
-    const type = symbolicLink ? '2' : hardLink ? '1' : '0';
-    if (Buffer.byteLength(path + link) < 100) return [member(path, type, text, link)];
-    return [member('PaxHeaders', 'x', record('path', path) + record('linkpath', link)), member('cut', type, text)];
+    const linkpath = symbolicLink ?? hardLink;
+    const type = symbolicLink ? 'SymbolicLink' : hardLink ? 'Link' : 'File';
+    const size = Buffer.byteLength(text);
+    const member = Buffer.alloc(512 + Math.ceil(size / 512) * 512);
+    const needsPax = new Header({ path, type, size, linkpath }).encode(member);
+    member.write(text, 512);
+    return needsPax ? [new Pax({ path, linkpath }).encode(), member] : [member];
   });
   return Buffer.concat([...blocks, Buffer.alloc(1024)]);
-}
-
-function record(key: string, value: string): string {
-  const rest = ` ${key}=${value}\n`;
-  return String(Buffer.byteLength(rest) + 5).padStart(5, '0') + rest;
-}
-
-function member(path: string, type: string, text: string, link = ''): Buffer {
-  const size = Buffer.byteLength(text);
-  const blocks = Buffer.alloc(512 + Math.ceil(size / 512) * 512);
-  blocks.write(path, 0);
-  blocks.write(size.toString(8).padStart(11, '0'), 124);
-  blocks.write(type + link, 156);
-  blocks.write('ustar', 257);
-  blocks.write(text, 512);
-  return blocks;
 }
 
 /** Runs the script that was left for its command and image, and otherwise answers like a registry without that tag. */

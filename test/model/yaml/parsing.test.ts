@@ -85,26 +85,19 @@ describe('decoding the bytes of a manifest file', () => {
   });
 
   test.each([
-    [
-      'UTF-16 without a byte order mark',
-      utf16('kind: A\n'),
-      'the file is UTF-16 without a byte order mark, which kubectl rejects',
-    ],
-    [
-      'big-endian UTF-16 without a byte order mark',
-      utf16('kind: A\n').swap16(),
-      'the file is UTF-16 without a byte order mark, which kubectl rejects',
-    ],
-    ['UTF-32', bytes(0xff, 0xfe, 0, 0, 0x61, 0, 0, 0), 'the file is UTF-32, which kubectl rejects'],
-    ['big-endian UTF-32', bytes(0, 0, 0xfe, 0xff, 0, 0, 0, 0x61), 'the file is UTF-32, which kubectl rejects'],
-    ['a file with a zero byte', bytes(0x61, 0, 0x62), 'byte 1 is 0, so this is not a text file'],
-    [
-      'a PNG image',
-      bytes(0x89, 0x50, 0x4e, 0x47, 0x0d, 0x0a, 0x1a, 0x0a, 0, 0, 0, 0x0d),
-      'byte 8 is 0, so this is not a text file',
-    ],
-  ])('rejects %s', (_, given, message) => {
-    expect(decode(given)).toMatchObject({ id: 'input-not-text', message });
+    ['UTF-16 without a byte order mark', utf16('kind: A\n')],
+    ['big-endian UTF-16 without a byte order mark', utf16('kind: A\n').swap16()],
+    ['UTF-32', bytes(0xff, 0xfe, 0, 0, 0x61, 0, 0, 0)],
+    ['big-endian UTF-32', bytes(0, 0, 0xfe, 0xff, 0, 0, 0, 0x61)],
+    ['a file with a zero byte', bytes(0x61, 0, 0x62)],
+    ['UTF-16 with a zero character', utf16('\ufeffa\0b')],
+    ['a PNG image', bytes(0x89, 0x50, 0x4e, 0x47, 0x0d, 0x0a, 0x1a, 0x0a, 0, 0, 0, 0x0d)],
+  ])('rejects %s', (_, given) => {
+    expect(decode(given)).toMatchObject({
+      id: 'input-not-text',
+      message: 'the file has a zero character, so it is binary or has an encoding that kubectl rejects',
+      fix: 'leave the file out, or save it as UTF-8; in PowerShell: … | Out-File -Encoding utf8',
+    });
   });
 });
 
