@@ -1,7 +1,7 @@
-import { ADOPTED } from './declare/amendments';
 import { keyOf } from './selection';
 import { joinOmitted } from '../check/engine/input/namespaces';
 import { IGNORE_ANNOTATION, ignoreLines } from '../model/identity/labels';
+import { ADOPTED } from '../model/objects/acknowledged';
 import { Secrets } from '../model/secrets';
 import type { Json } from '../model/values/json';
 import { RULES, acknowledged, judge } from '../rules/engine';

@@ -12,8 +12,6 @@ export interface Amendments {
   readonly findings: ReadonlyMap<Json, readonly Finding[]>;
 }
 
-export const ADOPTED = 'already so when adopted';
-
 /** Explanations of why a field needs a JSON patch although it has a prop, matched against the path of the patch. */
 const REASONS: ReadonlyArray<readonly [path: RegExp, reason: string]> = [
   [/^\/spec\/replicas$/, 'Without replicas, applying the manifest keeps the current number of pods.'],

@@ -1,4 +1,4 @@
-import { ADOPTED, Amendments, declarePatches, onePerRule, todo } from './amendments';
+import { Amendments, declarePatches, onePerRule, todo } from './amendments';
 import { declareContainer } from './containers';
 import type { SetContext } from './context';
 import { declareScheduling } from './scheduling';
@@ -6,6 +6,7 @@ import { clientOptions } from './services';
 import { declareStorage } from './storage';
 import { each, labelExpression } from './values';
 import { commonLabelsOf, workloadProps } from './workload-props';
+import { ADOPTED } from '../../model/objects/acknowledged';
 import { list } from '../../model/values/json';
 import { Code, code, paragraphs } from '../code/code';
 import type { WorkloadObjects } from '../families';

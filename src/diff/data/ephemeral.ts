@@ -7,7 +7,7 @@ import { EMPTY_DIR, type Mount, keepsData, mountOf, mounts } from './volumes';
 import { NO_SERVER_PROGRAM } from '../../facts/helpers';
 import { applicationOf } from '../../facts/recognition';
 import { IGNORE_ANNOTATION } from '../../model/identity/labels';
-import { acknowledged } from '../../model/objects/acknowledged';
+import { isAcknowledgedOnPurpose } from '../../model/objects/acknowledged';
 import { presumedVersionOf } from '../../model/objects/images/presumed-images';
 import { type ContainerView, SetView } from '../../model/objects/set-view';
 import { normalPath } from '../../model/objects/storage/mounts';
@@ -36,7 +36,7 @@ interface LostDirectory {
 /** Reports the data that is lost when a StatefulSet's pods restart, because it is in an emptyDir or on no volume. */
 export function judgeRestart(old: SetView, next: SetView): DataOutcome {
   const outcome = new DataOutcome();
-  if (acknowledged(next.object, DISPOSABLE_BY_INTENT)) return outcome;
+  if (isAcknowledgedOnPurpose(next.object, DISPOSABLE_BY_INTENT)) return outcome;
   const application = applicationIn(old);
   if (application === undefined && !mayLoseData(old)) return outcome;
   const containers = runningContainers(old, next).filter((container) => !isHelper(container));
@@ -56,7 +56,7 @@ export function judgeRestart(old: SetView, next: SetView): DataOutcome {
  */
 export function judgeRestartOfDeployment(old: SetView, next: SetView): DataOutcome {
   const outcome = new DataOutcome();
-  if (acknowledged(next.object, DISPOSABLE_BY_INTENT) || !mayLoseData(old)) return outcome;
+  if (isAcknowledgedOnPurpose(next.object, DISPOSABLE_BY_INTENT) || !mayLoseData(old)) return outcome;
   const containers = runningContainers(old, next).filter((container) => !isHelper(container));
   const hasVolume = (container: ComparedContainer): boolean => mounts(container).some(({ keptBy }) => keptBy);
   const withVolume = [...containers, ...runningContainers(next, old)].filter(hasVolume);
@@ -99,7 +99,7 @@ function judgeServer(container: ComparedContainer, next: SetView, outcome: DataO
       : `${reason} and holds the only copy`;
     const remedy =
       'back it up first and move it to a PVC, or if losing it is acceptable, give the workload the annotation ' +
-      `${IGNORE_ANNOTATION}: "${DISPOSABLE_BY_INTENT}: <reason>"`;
+      `${IGNORE_ANNOTATION}: "${DISPOSABLE_BY_INTENT}: <reason>", with a reason of your own`;
     const message = `the restart deletes the data of ${software.title}, ${loss}; ${remedy}`;
     outcome.hazard(RULE, next.podPath(), message, { what: at, values: [] });
   }
@@ -169,7 +169,7 @@ function judgeApplication(
 }
 
 function meansNoVolume({ object }: SetView): boolean {
-  return WITHOUT_VOLUME_BY_INTENT.some((ruleId) => acknowledged(object, ruleId));
+  return WITHOUT_VOLUME_BY_INTENT.some((ruleId) => isAcknowledgedOnPurpose(object, ruleId));
 }
 
 function reviewLoss(container: ComparedContainer, lost: LostDirectory, title: string, outcome: DataOutcome): void {

@@ -76,6 +76,11 @@ export class Renderings {
       this.keptKeys = keptKeys;
     }
     this.allPairs = [...this.paired.pairs, ...this.paired.others];
+    for (const { old, next } of this.allPairs) {
+      if (old === undefined || next === undefined) continue;
+      this.successors.set(old, next);
+      this.predecessors.set(next, old);
+    }
     this.before = new Sets(
       this.allPairs.flatMap(({ old }) => old ?? []),
       this.settings.images,
@@ -83,6 +88,7 @@ export class Renderings {
     this.after = new Sets(
       this.allPairs.flatMap(({ next }) => next ?? []),
       this.settings.images,
+      (next) => this.predecessorOf(next),
     );
     this.live = this.paired.pairs.some(({ old }) => isLive(old));
     const withoutSets = this.allPairs.filter(({ old, next }) => kindOf(next ?? old) !== 'StatefulSet');
@@ -94,11 +100,6 @@ export class Renderings {
     this.kustomizations = new Producers(
       after.filter((object) => object?.metadata?.name === undefined && isMap(object)),
     );
-    for (const { old, next } of this.allPairs) {
-      if (old === undefined || next === undefined) continue;
-      this.successors.set(old, next);
-      this.predecessors.set(next, old);
-    }
     for (const { old, next } of this.paired.pairs) {
       if (old === undefined) this.addedObjects.set(keyOf(next), next);
     }

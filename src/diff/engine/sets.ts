@@ -2,6 +2,7 @@ import { OperatorProducts, Producers } from './producers';
 import { joinOmitted } from '../../check/engine/input/namespaces';
 import type { StatedImages } from '../../facts/stated/stated-images';
 import { splitOrdinal } from '../../model/identity/names';
+import { withoutAdoptedFindings } from '../../model/objects/acknowledged';
 import { ObjectSet, namespaceOf } from '../../model/objects/object-set';
 import { SetView } from '../../model/objects/set-view';
 import { claimKey, claimOwners } from '../../model/objects/storage/claim-names';
@@ -22,8 +23,13 @@ export class Sets {
   private operatorProducts?: OperatorProducts;
   private named?: Map<string, Json[]>;
 
-  constructor(objects: readonly Json[], images?: StatedImages) {
-    const copies = objects.map((object) => ({ ...object }));
+  /**
+   * What `adopt` has acknowledged counts only in the change that adds it. Later, it would hide new findings of that rule.
+   *
+   * @param earlierVersionOf the old version of a new object
+   */
+  constructor(objects: readonly Json[], images?: StatedImages, earlierVersionOf = (object: Json): Json => object) {
+    const copies = objects.map((object) => withoutAdoptedFindings(object, earlierVersionOf(object)));
     joinOmitted(copies);
     copies.forEach((copy, i) => {
       this.objects.set(copy, objects[i]);

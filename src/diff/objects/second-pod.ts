@@ -1,5 +1,5 @@
 // A Deployment gets a second pod on its data through more replicas, or for the time of a rolling update.
-import { acknowledged } from '../../model/objects/acknowledged';
+import { isAcknowledgedOnPurpose } from '../../model/objects/acknowledged';
 import { PAUSED_REPLICAS } from '../../model/objects/autoscalers';
 import {
   autoscalerOfDeployment,
@@ -67,7 +67,7 @@ export function reportRollingUpdate(
   const losesRecreate = hasRecreateStrategy(old);
   if ((!restarts && !losesRecreate) || hasRecreateStrategy(withKept(old, next))) return;
   const deployment = after.viewOf(next);
-  if (mostReplicasOf(deployment) === 0 || acknowledged(next, deploymentPodsOverlap.id)) return;
+  if (mostReplicasOf(deployment) === 0 || isAcknowledgedOnPurpose(next, deploymentPodsOverlap.id)) return;
 
   const isInUse = ({ claim }: ClaimedData): boolean =>
     claimedDataOfServers(before.viewOf(old)).some((each) => each.claim === claim);

@@ -1,7 +1,7 @@
 import { isQuorum, votersOf } from './quorum';
 import type { SetChange } from './set-change';
 import { tolerated } from '../../model/identity/quorum';
-import { acknowledged } from '../../model/objects/acknowledged';
+import { isAcknowledgedOnPurpose } from '../../model/objects/acknowledged';
 import { MAX_UNAVAILABLE, strategyOf } from '../../model/objects/disruption/update-order';
 import { parallelUpdateAtOnce } from '../../rules/ordering/parallel-update-at-once';
 import { type Classification, hazard, inPlace, none, rollingRestart } from '../engine/change';
@@ -109,7 +109,11 @@ function whyMajorityIsLost({ next, minor, images }: SetChange, batches: readonly
     return `${downAtOnce} of ${replicas} members are down at once, so the quorum is lost; set maxUnavailable: 1 to restart one at a time`;
   }
   const replacesYoungPodsAtOnce = minor >= MAX_UNAVAILABLE && podManagementPolicy === 'Parallel' && minReadySeconds > 0;
-  if (replacesYoungPodsAtOnce && batches.flat().length > mayBeDown && !acknowledged(next, parallelUpdateAtOnce.id)) {
+  if (
+    replacesYoungPodsAtOnce &&
+    batches.flat().length > mayBeDown &&
+    !isAcknowledgedOnPurpose(next, parallelUpdateAtOnce.id)
+  ) {
     return (
       `but members that have been ready for less than minReadySeconds (${minReadySeconds}) are restarted first, ` +
       'all at once, which loses the quorum if most of them started recently'
