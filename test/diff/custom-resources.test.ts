@@ -1,4 +1,5 @@
 import { object, outcome } from './other-objects';
+import { compare } from '../../src/diff/pipeline/compare';
 
 describe('a removed custom resource', () => {
   const cluster = (name = 'pg', version = 'v1', metadata = {}) =>
@@ -143,5 +144,42 @@ describe('an object from which a controller renders manifests', () => {
     const valuesFrom = [{ kind: 'ConfigMap', name: 'values' }];
     const release = object('helm.toolkit.fluxcd.io/v2', 'HelmRelease', 'db', { valuesFrom });
     expect(outcome([release, values('1')], [release, values('2')]).unrendered).toEqual(['HelmRelease db']);
+  });
+});
+
+describe('a HelmRelease that Flux uninstalls', () => {
+  const release = (chart: string, spec: object = {}) =>
+    object('helm.toolkit.fluxcd.io/v2', 'HelmRelease', 'db', {
+      releaseName: 'db',
+      chart: { spec: { chart } },
+      ...spec,
+    });
+  const messagesOf = (old: object, next: object): string[] =>
+    compare([old], [next], { minor: 37 }).notJudged.map(({ message }) => message);
+
+  test.each([
+    ['its name', release('shop', { releaseName: 'store' })],
+    ['its targetNamespace', release('shop', { targetNamespace: 'other' })],
+    ['its storageNamespace', release('shop', { storageNamespace: 'other' })],
+    ['the name of its chart', release('store')],
+  ])('is listed for review if %s changes', (cause, next) => {
+    expect(messagesOf(release('shop'), next)).toEqual([
+      expect.stringContaining(`Flux uninstalls release db and installs it again, because ${cause} changes`),
+    ]);
+  });
+
+  test.each([
+    [
+      'states the namespaces that it already has',
+      release('shop', { targetNamespace: 'prod', storageNamespace: 'prod' }),
+    ],
+    ['updates a renamed chart in place', release('store', { upgrade: { chartNameChangeStrategy: 'InPlaceUpdate' } })],
+  ])('is not one that %s', (_, next) => {
+    expect(messagesOf(release('shop'), next)).toEqual([expect.stringContaining('diff does not render it')]);
+  });
+
+  test('is a hazard if its chart is known to have data', () => {
+    const { hazards } = outcome([release('postgresql')], [release('postgresql', { storageNamespace: 'other' })]);
+    expect(hazards).toEqual(['diff-database-removed']);
   });
 });

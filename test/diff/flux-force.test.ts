@@ -109,7 +109,7 @@ test('a Job of a base is not listed for review if its overlay reports that Flux 
       side: builtSide({ ...base, 'prod/kustomization.yaml': 'resources: [../base]' }, { prod: output(text) }),
     };
   });
-  const included = [{ old: before.alone, next: after.alone, overlays: ['prod'] }];
+  const included = [{ old: before.alone, next: after.alone, isBase: true, overlays: ['prod'] }];
   expect(compareBuilds(before.side, after.side, { minor: 37 }, included)).toMatchObject({
     changes: [{ ruleId: 'diff-recreated' }],
     notJudged: [],

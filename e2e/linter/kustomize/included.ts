@@ -14,6 +14,13 @@ const prodWith = (size: string): Files => ({
 const stagingWith = (fields = ''): Files => ({
   'staging/kustomization.yaml': `resources: [../prod]\nnamespace: staging\n${fields}`,
 });
+const application = (path: string, name = 'a'): string =>
+  JSON.stringify({
+    apiVersion: 'argoproj.io/v1alpha1',
+    kind: 'Application',
+    metadata: { name, finalizers: ['resources-finalizer.argocd.argoproj.io'] },
+    spec: { source: { path } },
+  });
 const OVERRIDDEN = { ...prodWith('10Gi'), ...stagingWith(jsonPatch(SIZE, '1Gi')) };
 
 /** The ways in which a base provides the Secret of its StatefulSet, and the fields of the overlay. */
@@ -29,28 +36,73 @@ const RENAMED_SECRETS: ReadonlyArray<readonly [provided: string, remaining: stri
 ];
 
 export function declareIncludedOverlays(): void {
-  slowTest('diff lists a rejection for review if only an including overlay hides it', async (run) => {
+  slowTest('diff stops a rejection of prod that staging includes and hides', async (run) => {
     const app = new App(run, OVERRIDDEN).commit().write(prodWith('20Gi'));
-    const { code, json } = await diff(app.folder, { failOnReview: true });
-    deepStrictEqual(
-      [code, json.changes, json.notJudged.map(({ name, builds }: Json) => `${name} ${builds}`)],
-      [1, [], ['db prod']],
-    );
+    deepStrictEqual(hazardsOf(await diff(app.folder)), ['diff-vct-size prod']);
     const report = await diff(app.folder, { format: 'text' });
-    strictEqual(report.code, 0);
-    match(report.text, /StatefulSet prod\/db \(kustomization prod\)[^]*10Gi[^]*20Gi[^]*also\s+deployed\s+by\s+itself/);
+    strictEqual(report.code, 1);
+    match(report.text, /StatefulSet prod\/db \(kustomization prod\)[^]*10Gi[^]*20Gi/);
   });
 
-  slowTest('diff does not list a rejection of an included overlay again if the including one has it', async (run) => {
+  slowTest('diff stops a rejection that prod gets from its base, and that staging hides', async (run) => {
+    const prod = { 'prod/kustomization.yaml': overlay('namespace: prod') };
+    const app = new App(run, { ...prod, ...stagingWith(jsonPatch(SIZE, '1Gi')) }).commit();
+    app.write({ 'base/db.yaml': BASE.replace(/storage: \w+/, 'storage: 77Gi') });
+    deepStrictEqual(hazardsOf(await diff(app.folder)), ['diff-vct-size prod']);
+  });
+
+  slowTest('diff lists a rejection of a base for review if its overlays hide it', async (run) => {
+    const bases: Array<[string, Files]> = [
+      ['bases/db', {}],
+      ['common', {}],
+      ['shared', { 'argo/staging.yaml': application('staging') }],
+    ];
+    for (const [folder, others] of bases) {
+      const base = (size: string): Files => ({
+        [`${folder}/kustomization.yaml`]: `resources: [db.yaml]\n${jsonPatch(SIZE, size)}`,
+        [`${folder}/db.yaml`]: BASE,
+      });
+      const staging = { 'staging/kustomization.yaml': `resources: [../${folder}]\n${jsonPatch(SIZE, '1Gi')}` };
+      const app = new App(run, { ...base('10Gi'), ...staging, ...others }).commit().write(base('20Gi'));
+      const { code, json } = await diff(app.folder);
+      deepStrictEqual(
+        [code, json.notJudged.map(({ name, builds }: Json) => `${name} ${builds}`)],
+        [0, [`db ${folder}`]],
+      );
+      match(json.notJudged[0].message, /also deployed by itself/);
+    }
+  });
+
+  slowTest('diff reports a rejection for both prod and the staging that includes it', async (run) => {
     const app = new App(run, { ...prodWith('10Gi'), ...stagingWith('namePrefix: qa-') }).commit();
     const outcome = await diff(app.write(prodWith('20Gi')).folder);
-    deepStrictEqual([hazardsOf(outcome), outcome.json.notJudged], [['diff-vct-size staging'], []]);
+    deepStrictEqual(hazardsOf(outcome), ['diff-vct-size staging', 'diff-vct-size prod']);
+  });
+
+  slowTest('diff passes an object that moves between the directories that one kustomization collects', async (run) => {
+    const collected = (owner: string, other: string): Files => ({
+      'apps/kustomization.yaml': 'resources: [a, b]',
+      [`apps/${owner}/kustomization.yaml`]: 'resources: [../../base]',
+      [`apps/${other}/kustomization.yaml`]: 'resources: []',
+    });
+    const app = new App(run, collected('a', 'b')).commit().write(collected('b', 'a'));
+    deepStrictEqual(hazardsOf(await diff(app.folder)), []);
+  });
+
+  slowTest('diff stops the rename of an Application if only the build shows that it deletes PVCs', async (run) => {
+    const policy = jsonPatch('/spec/persistentVolumeClaimRetentionPolicy', '{whenDeleted: Delete}');
+    const prod = { 'prod/kustomization.yaml': overlay(policy.replace('replace', 'add')) };
+    const app = new App(run, { ...prod, 'argo/prod.yaml': application('prod') }).commit();
+    const { json } = await diff(app.write({ 'argo/prod.yaml': application('prod', 'b') }).folder);
+    const hazards = json.changes.filter(({ effect }: Json) => effect === 'hazard');
+    deepStrictEqual(
+      hazards.map(({ ruleId, name }: Json) => `${ruleId} ${name}`),
+      ['diff-claim-removed a'],
+    );
   });
 
   slowTest('diff rejects a change of an included overlay that Argo CD applies', async (run) => {
-    const application =
-      '{apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: a}, spec: {source: {path: prod}}}';
-    const app = new App(run, { ...OVERRIDDEN, 'argo/prod.yaml': application }).commit();
+    const app = new App(run, { ...OVERRIDDEN, 'argo/prod.yaml': application('prod') }).commit();
     deepStrictEqual(hazardsOf(await diff(app.write(prodWith('20Gi')).folder)), ['diff-vct-size prod']);
   });
 

@@ -15,7 +15,7 @@ import { screenOf } from '../../io/screen';
 import { Builder } from '../kustomize/builder';
 import { type BuiltSides, groupsOf } from '../kustomize/diff-builds';
 import type { BuildArguments } from '../kustomize/options';
-import { complaintAbout } from '../kustomize/required-builds';
+import { complaintAbout, complaintAboutProgram } from '../kustomize/required-builds';
 import { fromFile, minorOf, pathsForSettings } from '../options/settings-file';
 import { Exit } from '../process/output';
 import { Progress } from '../process/progress';
@@ -84,14 +84,16 @@ export async function runDiff(args: DiffArguments, out: (text: string) => void):
       ...screenOf(process.stdout, process.env),
     }),
   );
-  const complaint = complaintAbout(
-    built.notBuilt.filter(
-      (each) => !built.repaired.has(each) && !(built.failing.has(each) && broken.isAccepted(each.directory)),
-    ),
-    both[1].texts,
-    { ...args, file, allowUnbuilt: settings.allowUnbuilt },
-    new Set([...built.failing].map(({ directory }) => directory)),
-  );
+  const requirement = { ...args, file, allowUnbuilt: settings.allowUnbuilt };
+  const complaint =
+    complaintAbout(
+      built.notBuilt.filter(
+        (each) => !built.repaired.has(each) && !(built.failing.has(each) && broken.isAccepted(each.directory)),
+      ),
+      both[1].texts,
+      requirement,
+      new Set([...built.failing].map(({ directory }) => directory)),
+    ) ?? complaintAboutProgram(built.notBuiltWithData, both[1].texts, requirement);
   if (complaint !== undefined) {
     process.stderr.write(`${complaint}\n`);
     return Exit.UNUSABLE;

@@ -39,6 +39,14 @@ interface InputFile {
   readonly isYaml?: boolean;
 }
 
+/** The kustomizations in the input of each side, by their keys. */
+export function kustomizationsOf(sides: Both<DiffSide>): Array<Map<string, Kustomization>> {
+  return sides.map(
+    ({ texts, tree, keyOf }) =>
+      new Map(texts.builds(tree).kustomizations.inInput.map((each) => [keyOf(each.folder), each])),
+  );
+}
+
 export function changedFilesOf(
   versions: Both<Kustomization | undefined>,
   sides: Both<DiffSide>,

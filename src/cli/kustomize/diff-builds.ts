@@ -7,10 +7,12 @@ import {
   type FileChange,
   changedFilesOf,
   changesOfSkippedFiles,
+  kustomizationsOf,
   resolveToSamePaths,
   unreadableChanges,
 } from './changed-files';
 import { GitTree } from './git-tree';
+import { buildIncluded } from './included-builds';
 import { judgeOutsideFiles } from './outside-files';
 import { Repairs } from './repairs';
 import { type Outcome, isNotBuiltReason } from '../../check/engine/kustomize/builds';
@@ -20,6 +22,7 @@ import {
   isEmpty,
   linksFrom,
   reachedFrom,
+  resourceFilesOf,
 } from '../../check/engine/kustomize/kustomization';
 import { type NotBuiltReason, type NotBuilt, notBuilt } from '../../check/engine/kustomize/not-built';
 import { mayBeEmpty } from '../../check/engine/kustomize/tools';
@@ -30,11 +33,14 @@ import { pairGroups } from '../../diff/builds/group-pairs';
 import type { IncludedPair } from '../../diff/builds/hidden-changes';
 import type { FileToReview, UnrenderedChange } from '../../diff/builds/unrendered-changes';
 import { mayPatchForce } from '../../diff/engine/flux-force';
-import { append } from '../../model/values/collections';
+import { LOST_IF_PRUNED } from '../../diff/review/no-longer-applied';
+import { identityOf } from '../../model/objects/object-set';
 
 export interface BuiltSides {
   /** The changed kustomizations that were not built. */
   readonly notBuilt: readonly NotBuilt[];
+  /** Those of them that have a StatefulSet or a PVC, also in a base, before or after the change. */
+  readonly notBuiltWithData: readonly NotBuilt[];
   /** Those of them that built before the change, and for which Kustomize now reports an error. */
   readonly failing: ReadonlySet<NotBuilt>;
   /** Those of them for which Kustomize reported an error before the change, and that now build or are gone. */
@@ -100,13 +106,15 @@ export async function buildSides(
   settle();
 
   const needed = unchanged.length === 0 ? new Set() : neededAlthoughUnchanged(sides);
-  const neighbours = unchanged.filter(({ tops }) => needed.has(tops[1]));
+  const neighbours = unchanged.filter((pair) => needed.has(pair.tops[1]) || losesApplier(pair, sides));
   const ofNeighbours = await builder.build(neighbours.map(({ tops }) => jobFor(tops[1]!, sides[1])));
   neighbours.forEach((pair, i) => record(pair, [ofNeighbours[i], ofNeighbours[i]]));
   if (neighbours.length > 0) settle();
 
-  const built = changed.filter((pair) => !unbuiltPairs.has(pair)).flatMap(({ tops }) => tops[1] ?? []);
-  const included = await buildIncluded(built, sides, builder);
+  const overlays = changed.flatMap((pair) =>
+    pair.tops[1] === undefined ? [] : { top: pair.tops[1], isBuilt: !unbuiltPairs.has(pair) },
+  );
+  const included = await buildIncluded(overlays, sides, builder);
   const wasBuilt = (top: Kustomization | undefined): boolean =>
     top !== undefined && !isNotBuiltReason(outcomes.get(top));
   const ofKustomizations = [...unbuiltPairs].flatMap(([{ changes }, { directory }]) =>
@@ -125,6 +133,7 @@ export async function buildSides(
   const unrendered = [...corrected, ...ofKustomizations, ...changesOfSkippedFiles(sides), ...unreadableChanges(sides)];
   return {
     notBuilt: [...unbuiltPairs.values()],
+    notBuiltWithData: [...unbuiltPairs].filter(([pair]) => hasData(pair, sides)).map(([, each]) => each),
     failing: new Set(failing.map(([, each]) => each)),
     broken: [...failing.map(([pair, each]) => brokenBuild(pair, each, outcomes.get(pair.tops[1]!))), ...outside.broken],
     repaired: new Set(repaired.map(([, each]) => each)),
@@ -147,17 +156,29 @@ export function groupsOf(sides: Both<DiffSide>): Parameters<typeof pairGroups> {
   return [before, after];
 }
 
+function hasData({ tops }: TopPair, sides: Both<DiffSide>): boolean {
+  return sides.some(({ texts }, i) => {
+    const files = tops[i] === undefined ? [] : resourceFilesOf(tops[i]!);
+    return files.some((file) =>
+      texts
+        .builds()
+        .objectsIn(file)
+        .some(({ object }) => LOST_IF_PRUNED.has(object?.kind)),
+    );
+  });
+}
+
+/** Whether an object of Flux or Argo CD is removed that has applied a kustomization. Only a build shows what it deletes. */
+function losesApplier({ tops }: TopPair, sides: Both<DiffSide>): boolean {
+  const [old, next] = sides.map(({ texts }, i) =>
+    (tops[i] ? texts.builds().kustomizations.usesOf(tops[i]!) : []).map(({ object }) => identityOf(object)),
+  );
+  return old.some((key) => !next.includes(key));
+}
+
 function neededAlthoughUnchanged(sides: Both<DiffSide>): Set<Kustomization> {
   const withForce = sides[1].texts.groups.filter((group) => group.kind === 'skipped' && mayPatchForce(group));
   return new Set([...neededUnchanged(pairGroups(...groupsOf(sides))), ...withForce.map(({ top }) => top!)]);
-}
-
-/** The kustomizations in the input of each side, by their keys. */
-function kustomizationsOf(sides: Both<DiffSide>): Array<Map<string, Kustomization>> {
-  return sides.map(
-    ({ texts, tree, keyOf }) =>
-      new Map(texts.builds(tree).kustomizations.inInput.map((each) => [keyOf(each.folder), each])),
-  );
 }
 
 /** A kustomization that one side builds may well be deployed on the other side too, where another one includes it. */
@@ -188,45 +209,6 @@ function pairTops(sides: Both<DiffSide>): TopPair[] {
     const hasBecomeBase = sides[1].texts.builds().kustomizations.builtBases.has(tops[1]!);
     return { tops, changes, isNeeded: changes.length > 0 || !resolveToSamePaths(tops) || hasBecomeBase };
   });
-}
-
-/** Builds the kustomizations of the input whose own files have changed, and that only these overlays have built so far. */
-async function buildIncluded(
-  overlays: readonly Kustomization[],
-  sides: Both<DiffSide>,
-  builder: Builder,
-): Promise<IncludedPair[]> {
-  const overlaysOf = new Map<Kustomization, string[]>();
-  for (const overlay of overlays) {
-    const bases = linksFrom(overlay).flatMap(({ role, kustomization }) => (role === 'resource' && kustomization) || []);
-    for (const base of new Set(bases)) append(overlaysOf, base, overlay.folder);
-  }
-  for (const top of sides[1].texts.builds().kustomizations.tops) overlaysOf.delete(top);
-  const [old, next] = kustomizationsOf(sides);
-  const changed = [...next]
-    .flatMap(([key, to]): Array<Both<Kustomization>> =>
-      old.has(key) && overlaysOf.has(to) ? [[old.get(key)!, to]] : [],
-    )
-    .filter((versions) => changedFilesOf(versions, sides, withComponents).length > 0);
-  const outcomes = await builder.build(
-    changed.flatMap((versions) => sides.map(({ tree }, i) => ({ top: versions[i], tree }))),
-  );
-  return changed.flatMap((versions, index) => {
-    const [from, to] = sides.map(({ texts }, i) => {
-      const outcome = outcomes[2 * index + i];
-      return outcome === 'skipped' || isNotBuiltReason(outcome)
-        ? undefined
-        : texts.builds().groupOf(versions[i], outcome);
-    });
-    // What cannot be built alone is not deployed alone.
-    return from && to ? { old: from, next: to, overlays: overlaysOf.get(versions[1])! } : [];
-  });
-}
-
-/** A kustomization with its components and the directories of its plugins, which are never built alone. */
-function withComponents(kustomization: Kustomization): Kustomization[] {
-  const parts = kustomization.links.flatMap(({ role, kustomization: part }) => (role !== 'resource' && part) || []);
-  return [kustomization, ...reachedFrom(...parts)];
 }
 
 function brokenBuild({ tops, changes }: TopPair, { directory, reason, fix }: NotBuilt, outcome?: Outcome): BrokenBuild {

@@ -1,4 +1,4 @@
-// Decides whether the kustomizations that were not built fail `--require-build`.
+// Decides whether the kustomizations that were not built make a command exit with 2.
 import type { BuildArguments } from './options';
 import type { Texts } from '../../check/engine';
 import { type Cause, type NotBuilt, obstacleCausesIn } from '../../check/engine/kustomize/not-built';
@@ -13,8 +13,9 @@ import { listed } from '../../check/reports/report';
 import { logged, oneLine } from '../../text/printable';
 import { pathsForSettings } from '../options/settings-file';
 
+const WITHOUT_PROGRAM: readonly Cause[] = ['no-program', 'old-program'];
 /** These are cured on the machine, so a setting for everybody is the wrong way out. */
-const OF_THE_MACHINE: readonly Cause[] = ['no-program', 'old-program', 'interrupted'];
+const OF_THE_MACHINE: readonly Cause[] = [...WITHOUT_PROGRAM, 'interrupted'];
 
 export interface BuildRequirement extends BuildArguments {
   /** The settings file that was read, if any. */
@@ -58,6 +59,31 @@ export function complaintAbout(
   ]
     .map(logged)
     .join('\n');
+}
+
+/**
+ * The message that goes with exit code 2 of `diff`, even without `--require-build`. A machine without Kustomize would
+ * otherwise pass every change that an overlay makes to a database.
+ *
+ * @param withData the changed kustomizations that were not built, and that have a StatefulSet or a PVC
+ */
+export function complaintAboutProgram(
+  withData: readonly NotBuilt[],
+  texts: Texts,
+  requirement: BuildRequirement,
+): string | undefined {
+  const describe = describer(texts, requirement);
+  const isAllowed = allowedBy(requirement.allowUnbuilt ?? NONE_ALLOWED);
+  const failing = withData.filter((each) => WITHOUT_PROGRAM.includes(each.cause) && !isAllowed(describe(each)));
+  if (failing.length === 0) return undefined;
+  const [{ reason, fix }] = failing;
+  const directories = listed(failing.map(({ directory }) => directory));
+  return logged(
+    oneLine(
+      `cannot tell what the change does to the StatefulSets and PVCs of ${directories}, because ${reason}; ` +
+        `${fix}, or pass --no-build to compare the files as they are written`,
+    ),
+  );
 }
 
 function describer(texts: Texts, { file, config, allowExternal }: BuildRequirement): (each: NotBuilt) => Unbuilt {

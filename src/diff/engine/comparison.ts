@@ -113,6 +113,8 @@ export interface CompareOptions {
   readonly applierAt?: (file: string) => Applier | undefined;
   /** The old and the new StatefulSets and PVCs that an object of Flux or Argo CD in the input applies. */
   readonly appliedObjects?: ReadonlyMap<Json, Applier['tool']>;
+  /** For each removed object of Flux or Argo CD, the PVCs that stay in the files but are deleted with it. */
+  readonly claimsOfAppliers?: ReadonlyMap<Json, readonly string[]>;
   /** Set if some objects are in several files. */
   readonly copyFactsOf?: (object: Json) => CopyFacts | undefined;
   /** New objects that are on the old side too, in place of an old version that is invalid. */

@@ -30,6 +30,7 @@ export class Renderings {
   readonly kustomized: NonNullable<CompareOptions['kustomized']>;
   readonly unused: ReadonlySet<Json>;
   readonly appliedObjects: NonNullable<CompareOptions['appliedObjects']>;
+  readonly claimsOfAppliers: NonNullable<CompareOptions['claimsOfAppliers']>;
   readonly acceptances: CompareOptions['acceptances'];
   readonly copyFactsOf: NonNullable<CompareOptions['copyFactsOf']>;
   readonly repaired: ReadonlySet<Json>;
@@ -60,6 +61,7 @@ export class Renderings {
     this.kustomized = options.kustomized ?? (() => undefined);
     this.unused = options.unused ?? new Set();
     this.appliedObjects = options.appliedObjects ?? new Map();
+    this.claimsOfAppliers = options.claimsOfAppliers ?? new Map();
     this.forcedAt = options.forcedAt;
     this.applierAt = options.applierAt;
     this.unlistedFiles = options.unlistedFiles;

@@ -4,6 +4,7 @@ import { namespaceOf } from '../../model/objects/object-set';
 import { type FieldPath, type Json, isMap, list, map, text } from '../../model/values/json';
 import { nameOf } from '../engine/object-names';
 import { groupOf } from '../engine/pairs';
+import type { Renderings } from '../engine/renderings';
 import type { Sets } from '../engine/sets';
 
 /** A Helm chart that a controller installs for an object. */
@@ -34,6 +35,22 @@ export function releasesOf(object: Json, rendering: Sets): ChartRelease[] {
     default:
       return [];
   }
+}
+
+/** The part of a HelmRelease whose change makes Flux uninstall it. See ReleaseTargetChanged in helm-controller. */
+export function causeOfReinstall(old: Json, next: Json, { before, after }: Renderings): string | undefined {
+  if (next.kind !== 'HelmRelease' || groupOf(next) !== 'helm.toolkit.fluxcd.io') return undefined;
+  const [from, to] = [ofHelmRelease(old, before), ofHelmRelease(next, after)];
+  if (from.name !== to.name) return 'its name';
+  // A namespace that the manifests leave out may be the one that they now state.
+  const differ = (a: string, b: string): boolean => a !== b && a !== '' && b !== '';
+  if (differ(from.namespace, to.namespace)) return 'its targetNamespace';
+  const storageOf = (object: Json, sets: Sets): string =>
+    text(object.spec?.storageNamespace) ?? sets.namespaceOf(object);
+  if (differ(storageOf(old, before), storageOf(next, after))) return 'its storageNamespace';
+  const updatesInPlace = next.spec?.upgrade?.chartNameChangeStrategy === 'InPlaceUpdate';
+  const isOtherChart = differ(from.chart, to.chart) && !from.isGuess && !to.isGuess;
+  return isOtherChart && !updatesInPlace ? 'the name of its chart' : undefined;
 }
 
 function ofApplication(application: Json, specPath: FieldPath): ChartRelease[] {

@@ -1,24 +1,32 @@
 // Reports removed custom resources. Whatever an operator or a chart created for one is deleted with it, although the
 // manifests do not show that.
-import { type ChartRelease, releasesOf } from './chart-releases';
+import { type ChartRelease, causeOfReinstall, releasesOf } from './chart-releases';
 import { isWithoutPersistence, switchesOf } from './chart-values';
 import { reportTurnedOff } from './turned-off';
 import { dataOfChart } from '../../facts/catalogs/charts';
 import { isKnownToHaveNoData } from '../../facts/catalogs/dataless-resources';
 import { type Operator, operatorOf } from '../../facts/catalogs/operators';
 import { COPYING_PAGE } from '../../facts/copying';
+import { hasResourcesFinalizer } from '../../model/objects/cascading-deletion';
 import { isKept } from '../../model/objects/pruning';
 import { append } from '../../model/values/collections';
-import { type Json, list, map } from '../../model/values/json';
+import { type Json, map } from '../../model/values/json';
 import { hazard, inPlace, ofWholeObject } from '../engine/change';
 import { objectField } from '../engine/field';
 import { nameOf } from '../engine/object-names';
 import { groupOf } from '../engine/pairs';
 import type { Renderings } from '../engine/renderings';
 import type { Results } from '../engine/results';
+import { listed } from '../review/concern';
 
 const RULE_ID = 'diff-database-removed';
 const WAY_OUT = `keep it until its data has been copied, as described in ${COPYING_PAGE}`;
+/** How to make each kind leave its objects in the cluster when it is deleted. */
+const HOW_TO_ORPHAN: Readonly<Record<string, string>> = {
+  Application: 'remove its finalizer resources-finalizer.argocd.argoproj.io',
+  ApplicationSet: 'set syncPolicy.preserveResourcesOnDeletion: true',
+  Kustomization: 'set prune: false without a deletionPolicy',
+};
 /** The groups below k8s.io that are not part of the API server. */
 const CUSTOM_K8S_GROUP = /^(gateway\.networking|(group)?snapshot\.storage|autoscaling)\.k8s\.io$/;
 
@@ -30,8 +38,12 @@ export function reportRemovedCustomResources(renderings: Renderings, results: Re
   const successors = new Successors(renderings);
   for (const { old, next } of renderings.objectChanges) {
     if (old === undefined || !isCustom(old)) continue;
-    if (next !== undefined) reportReleases(old, next, successors, renderings, results);
-    else reportRemoved(old, successors, renderings, results);
+    if (next === undefined) {
+      reportRemoved(old, successors, renderings, results);
+    } else {
+      reportReleases(old, next, successors, renderings, results);
+      reportReinstall(old, next, renderings, results);
+    }
   }
   reportTurnedOff(renderings, results);
 }
@@ -46,6 +58,7 @@ function reportRemoved(old: Json, successors: Successors, renderings: Renderings
   if (!isLeftAlone && !hasMoved) {
     reportReleases(old, undefined, successors, renderings, results);
     reportOperatorResource(old, results);
+    reportAppliedClaims(old, renderings, results);
   }
   if (results.isReported(old) && !hasMoved) return;
   if (isKnownToHaveNoData(groupOf(old), old.kind)) {
@@ -101,7 +114,7 @@ function reportReleases(old: Json, next: Json, successors: Successors, rendering
         ? `the ${old.kind} is removed from the manifests, and with it ${called} of the chart ${release.chart}`
         : `the ${old.kind} no longer installs the chart ${release.chart} as ${called}${release.namespace && ` in namespace ${release.namespace}`}`;
     const outcome =
-      next === undefined && old.kind === 'Application' && !hasFinalizer(old)
+      next === undefined && old.kind === 'Application' && !hasResourcesFinalizer(old)
         ? `a cascading deletion stops ${data} and may delete its PVCs, and any other leaves it running unmanaged`
         : `uninstalling it stops ${data} and may delete its PVCs`;
     const identity = { what: `${release.namespace}/${release.name}`, values: [release.chart] };
@@ -109,8 +122,31 @@ function reportReleases(old: Json, next: Json, successors: Successors, rendering
   }
 }
 
-function hasFinalizer({ metadata }: Json): boolean {
-  return list(metadata.finalizers).some((name) => String(name).startsWith('resources-finalizer.argocd.argoproj.io'));
+/** A successor under another name does not help, because the old object may be deleted before that has taken over. */
+function reportAppliedClaims(old: Json, { claimsOfAppliers }: Renderings, results: Results): void {
+  const claims = claimsOfAppliers.get(old) ?? [];
+  if (claims.length === 0) return;
+  const message =
+    `the ${old.kind} is removed or renamed: once it is pruned, it deletes what it has applied, and with that ` +
+    `${claims.length === 1 ? 'the PVC' : 'the PVCs'} ${listed(claims, 3)} and usually the data; ` +
+    `to keep the data, first ${HOW_TO_ORPHAN[old.kind]} in a change of its own, and wait until that is in the cluster`;
+  const identity = { what: 'applied', values: claims };
+  results.add(old, { ...ofWholeObject(hazard('diff-claim-removed', message)), identity });
+}
+
+/** Flux cannot move a release, so it uninstalls the old one first. */
+function reportReinstall(old: Json, next: Json, renderings: Renderings, results: Results): void {
+  const cause = results.isReported(next) ? undefined : causeOfReinstall(old, next, renderings);
+  if (cause === undefined) return;
+  const [release] = releasesOf(old, renderings.before);
+  const data = dataOfChart(release.chart, release.repository);
+  const what = `Flux uninstalls release ${release.name} and installs it again, because ${cause} changes`;
+  if (data === undefined || isWithoutPersistence(switchesOf(release.values))) {
+    return review(next, `${what}; that deletes its objects, including any PVC that the chart does not keep`, results);
+  }
+  const message = `${what}: that stops ${data} and may delete its PVCs; ${WAY_OUT}`;
+  const identity = { what: `${release.namespace}/${release.name}`, values: [release.chart] };
+  results.add(next, { ...ofWholeObject(hazard(RULE_ID, message)), identity });
 }
 
 function whatRemovalDoes(old: Json, isLeftAlone: boolean, isTakenOver: boolean): string {

@@ -7,9 +7,10 @@ import { folderOf } from '../../check/engine/kustomize/file-tree';
 import { shellPath } from '../../model/identity/shell-word';
 import { Secrets } from '../../model/secrets';
 import type { Json } from '../../model/values/json';
+import { claimsDeletedWithAppliers } from '../builds/applied-claims';
 import { isSkipped, withBorrowedObjects } from '../builds/borrowed';
 import { type GroupPair, type Side, pairGroups } from '../builds/group-pairs';
-import { type IncludedPair, hiddenChanges } from '../builds/hidden-changes';
+import { type IncludedPair, hiddenChanges, oldObjectsOf } from '../builds/hidden-changes';
 import { merged, withMoreWorkloads } from '../builds/merged';
 import { type RepairedFiles, withRepairedObjects } from '../builds/repaired-files';
 import { AcceptanceLog } from '../engine/acceptance';
@@ -61,14 +62,17 @@ function comparePairs({ before, after, pairs, included, pathOf }: PairedSides, o
   );
   const appliers = new Appliers(after.groups, after.folders);
   const unlistedFiles = new Set(before.groups.flatMap(unlistedFilesOf));
+  const oldAppliers = new Appliers(before.groups, before.folders);
   const appliedObjects = new Map([
-    ...appliedAmong(before.groups, new Appliers(before.groups, before.folders)),
+    ...appliedAmong(before.groups, oldAppliers),
     ...appliedAmong(after.groups, appliers),
   ]);
+  const claimsOfAppliers = claimsDeletedWithAppliers(before.groups, oldAppliers, pairs);
   const howApplied = (group: Group) => ({
     forcedAt: flux.in(group),
     applierAt: appliers.in(group),
     appliedObjects,
+    claimsOfAppliers,
     unlistedFiles,
   });
   const comparePair = ({ group, old, next }: GroupPair, shared: TextOptions): ComparedTexts =>
@@ -88,10 +92,15 @@ function comparePairs({ before, after, pairs, included, pathOf }: PairedSides, o
     build: pair.group.top?.folder,
     compared: comparePair(pair, common),
   }));
-  const comparedAlone = included.map(({ old, next, overlays }) => ({
-    build: next.folder!,
-    overlays,
-    compared: compareRenderings({ loaded: old.objects }, { loaded: next.objects }, { ...common, ...howApplied(next) }),
+  const comparedAlone = included.map((pair) => ({
+    build: pair.next.folder!,
+    overlays: pair.overlays,
+    isBase: pair.isBase,
+    compared: compareRenderings(
+      { loaded: oldObjectsOf(pair, pairs) },
+      { loaded: pair.next.objects },
+      { ...common, ...howApplied(pair.next) },
+    ),
   }));
   const result = merged([...builds, ...hiddenChanges(comparedAlone, builds)]);
   const unchanged = pairs.filter(isSkipped).flatMap(({ next }) => next.map(({ object }) => object));

@@ -37,6 +37,7 @@ export interface TextOptions extends Pick<
   | 'forcedAt'
   | 'applierAt'
   | 'appliedObjects'
+  | 'claimsOfAppliers'
   | 'unused'
   | 'unlistedFiles'
   | 'copyFactsOf'
@@ -76,13 +77,17 @@ export function compareRenderings(before: Rendering, after: Rendering, options: 
 /** The options that name objects, with each object replaced by its copy. */
 function optionsForCopies(options: TextOptions, originals: readonly Json[], copies: readonly Json[]): TextOptions {
   const copiesOf = (objects?: ReadonlySet<Json>) => new Set(copies.filter((_, i) => objects?.has(originals[i])));
-  const appliedObjects = new Map(
-    copies.flatMap((copy, i) => {
-      const tool = options.appliedObjects?.get(originals[i]);
-      return tool === undefined ? [] : [[copy, tool] as const];
-    }),
-  );
-  return { ...options, unused: copiesOf(options.unused), repaired: copiesOf(options.repaired), appliedObjects };
+  const byCopies = <T>(values?: ReadonlyMap<Json, T>): Map<Json, T> =>
+    new Map(
+      copies.flatMap((copy, i) => (values?.has(originals[i]) ? [[copy, values.get(originals[i])!] as const] : [])),
+    );
+  return {
+    ...options,
+    unused: copiesOf(options.unused),
+    repaired: copiesOf(options.repaired),
+    appliedObjects: byCopies(options.appliedObjects),
+    claimsOfAppliers: byCopies(options.claimsOfAppliers),
+  };
 }
 
 function objectsOf({ loaded, bare = [] }: Rendering): Json[] {

@@ -89,3 +89,48 @@ test.each([
   write({ [SETTINGS]: `allowUnbuilt: ${value}` });
   await expect(check()).rejects.toThrow(message);
 });
+
+describe('diff without --require-build, on a machine without Kustomize,', () => {
+  const CLAIM = '{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: files}}';
+  const NOTE = '{apiVersion: v1, kind: ConfigMap, metadata: {name: note}}';
+
+  function writeOverlays(ofBase: string, extra = ''): void {
+    for (const [side, tag] of [
+      ['old', '16'],
+      ['new', '17'],
+    ]) {
+      writeApp(`${side}/base`, '', ofBase);
+      const images = `images: [{name: postgres, newTag: "${tag}"}]`;
+      write({ [`${side}/prod/kustomization.yaml`]: `resources: [../base]\n${images}\n${extra}` });
+    }
+  }
+
+  test.each([
+    ['a StatefulSet', 2, manifest(), ''],
+    ['a PVC', 2, CLAIM, ''],
+    ['neither', 0, NOTE, ''],
+    ['a StatefulSet, and needs Helm', 0, manifest(), HELM],
+    ['a StatefulSet, and needs a remote base', 0, manifest(), REMOTE],
+    ['a StatefulSet, and needs a plugin', 0, manifest(), PLUGIN],
+  ])('exits for a changed overlay that has %s with %d', async (_, code, ofBase, extra) => {
+    writeOverlays(ofBase, extra);
+    expect((await diff({ build: true })).code).toBe(code);
+  });
+
+  test('names the overlay and both ways out', async () => {
+    writeOverlays(manifest());
+    await diff({ build: true });
+    expect(complaint()).toEqual([
+      'cannot tell what the change does to the StatefulSets and PVCs of new/prod, because neither kustomize nor kubectl is on the PATH; ' +
+        'install kustomize or kubectl, or pass --no-build to compare the files as they are written',
+    ]);
+  });
+
+  test('passes with --no-build, if allowUnbuilt lists the overlay, or if nothing changes', async () => {
+    writeOverlays(manifest());
+    expect((await diff({ build: false })).code).toBe(0);
+    expect((await diff({ build: true, paths: ['new', 'new'] })).code).toBe(0);
+    write({ [SETTINGS]: 'allowUnbuilt: {paths: [new/prod]}' });
+    expect((await diff({ build: true })).code).toBe(0);
+  });
+});

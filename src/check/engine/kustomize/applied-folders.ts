@@ -6,6 +6,8 @@ import { rendersManifests } from '../input/unrendered-objects';
 
 /** How an object applies a directory. */
 export interface Use {
+  /** The Application, the ApplicationSet or the Flux Kustomization. */
+  readonly object: Json;
   /** With `plugin`, Argo CD leaves the rendering to a program that we do not know. */
   readonly tool: 'flux' | 'argo-cd' | 'plugin';
   /** The components that are added to its build, written from this directory. */
@@ -16,7 +18,7 @@ export interface Use {
 }
 
 /** A directory, written from the root of a repository. In an ApplicationSet, `*` stands for any part of a name. */
-interface AppliedPath extends Use {
+interface AppliedPath extends Omit<Use, 'object'> {
   readonly path: string;
   /** Whether the files in its subdirectories are applied too, if it has no kustomization file. */
   readonly isRecursive: boolean;
@@ -27,7 +29,7 @@ interface AppliedPath extends Use {
 const FOUND_DIRECTORY = /^\{\{\s*(path|\.path\.path)\s*\}\}/;
 
 export class AppliedFolders {
-  private readonly folders = new Map<string, AppliedPath[]>();
+  private readonly folders = new Map<string, Array<AppliedPath & Use>>();
   private readonly components = new Set<string>();
   private readonly roots = new Map<string, boolean>();
   private known?: ReadonlySet<string>;
@@ -41,7 +43,7 @@ export class AppliedFolders {
   /** Records the directories that an object applies. */
   add(object: Json, file: string): void {
     for (const applied of rendersManifests(object) ? appliedPathsIn(object) : []) {
-      for (const folder of this.foldersAt(applied, file)) append(this.folders, folder, applied);
+      for (const folder of this.foldersAt(applied, file)) append(this.folders, folder, { ...applied, object });
       for (const component of applied.components.flatMap((each) => text(each) ?? [])) {
         const added = { ...applied, path: `${applied.path}/${component}`, excluded: [] };
         for (const folder of this.foldersAt(added, file)) this.components.add(folder);
@@ -80,7 +82,8 @@ export class AppliedFolders {
 
   private matching(root: string, path: string): string[] {
     this.known ??= new Set(this.files.flatMap(foldersAbove));
-    const pattern = normal(`${root}/${path}`);
+    // The top of a Git revision is called `main:.`, and a directory in it `main:apps`.
+    const pattern = normal(`${root}/${path}`).replace(':./', ':');
     if (!pattern.includes('*')) return this.known.has(pattern) ? [pattern] : [];
     const parts = pattern.split('/');
     const fits = (names: readonly string[]): boolean =>

@@ -2,6 +2,7 @@
 import { AppliedFolders, type Use } from './applied-folders';
 import { foldersAbove, normal, treeOfSources } from './file-tree';
 import { isDnsLabel } from '../../../model/identity/dns-names';
+import type { Json } from '../../../model/values/json';
 import type { Group } from '../input/groups';
 
 export interface Applier {
@@ -30,6 +31,11 @@ export class Appliers {
       const namespace = others.length === 0 && isDnsLabel(named ?? '') ? named : undefined;
       return use && { namespace, tool: use.tool === 'flux' ? 'flux' : 'argo-cd', syncOptions: use.syncOptions ?? [] };
     };
+  }
+
+  /** The objects of Flux and Argo CD that apply a file of a group. */
+  objectsApplying({ top }: Group, file: string): Json[] {
+    return this.usesOf(normal(top?.source.file ?? file)).map(({ object }) => object);
   }
 
   private usesOf(file: string): readonly Use[] {

@@ -1,0 +1,45 @@
+// What Argo CD and Flux delete together with an Application, an ApplicationSet or a Kustomization.
+// See shouldBeDeleted in Argo CD's appcontroller.go, and finalize in Flux's kustomization_controller.go.
+import { hasKeepPolicy } from './helm-policy';
+import { SYNC_OPTIONS } from '../identity/sync-options';
+import { type Json, list, map, textsIn } from '../values/json';
+
+const FLUX_PRUNE = 'kustomize.toolkit.fluxcd.io/prune';
+/** Flux skips an object that has one of these as a label or as an annotation. */
+const FLUX_EXCLUSIONS: Readonly<Record<string, string>> = {
+  [FLUX_PRUNE]: 'disabled',
+  'kustomize.toolkit.fluxcd.io/reconcile': 'disabled',
+  'kustomize.toolkit.fluxcd.io/ssa': 'ignore',
+};
+/** `Prune=false` only holds while the Application exists. */
+const ARGO_CD_KEEPS = /\bDelete=(false|confirm)\b/;
+
+export function hasResourcesFinalizer({ metadata }: Json): boolean {
+  return list(metadata?.finalizers).some((name) => String(name).startsWith('resources-finalizer.argocd.argoproj.io'));
+}
+
+/** Whether the deletion of an object of Argo CD or Flux also deletes an object that it has applied. */
+export function deletesWithItself(applier: Json, applied: Json): boolean {
+  return applier.kind === 'Kustomization' ? fluxDeletes(map(applier.spec), applied) : argoCdDeletes(applier, applied);
+}
+
+function fluxDeletes({ suspend, prune, deletionPolicy, commonMetadata, patches }: Json, applied: Json): boolean {
+  const cascades = (deletionPolicy ?? 'MirrorPrune') === 'MirrorPrune' ? prune === true : deletionPolicy !== 'Orphan';
+  const marks = [applied.metadata, commonMetadata].flatMap((each) => [map(each?.labels), map(each?.annotations)]);
+  const isExcluded = Object.entries(FLUX_EXCLUSIONS).some(([key, value]) =>
+    marks.some((each) => String(each[key]).toLowerCase() === value),
+  );
+  // These patches are not applied to the build, so one that names the annotation may protect any object.
+  const mayBePatched = textsIn(patches).some((patch) => patch.replaceAll('~1', '/').includes(FLUX_PRUNE));
+  return cascades && suspend !== true && !isExcluded && !mayBePatched;
+}
+
+function argoCdDeletes(applier: Json, applied: Json): boolean {
+  // An ApplicationSet adds the finalizer to its Applications.
+  const cascades =
+    applier.kind === 'ApplicationSet'
+      ? applier.spec?.syncPolicy?.preserveResourcesOnDeletion !== true
+      : hasResourcesFinalizer(applier);
+  const syncOptions = String(applied.metadata?.annotations?.[SYNC_OPTIONS]);
+  return cascades && !ARGO_CD_KEEPS.test(syncOptions) && !hasKeepPolicy(applied);
+}
