@@ -56,7 +56,7 @@ function booleanOf(value: unknown): boolean | undefined {
 
 function parsed(yaml: string): unknown {
   try {
-    return readDocument(yaml).value;
+    return readDocument(yaml, { isLenient: true }).value;
   } catch (error) {
     if (error instanceof Unreadable) return undefined;
     throw error;

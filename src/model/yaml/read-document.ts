@@ -1,7 +1,8 @@
-import { SCALAR_STYLE_DOUBLE_QUOTED } from 'js-yaml';
+import { SCALAR_STYLE_DOUBLE_QUOTED, SCALAR_STYLE_PLAIN } from 'js-yaml';
 import { AliasBudget, AliasedText } from './alias-budget';
 import { type SyntaxWords, Unreadable, markedAsFreeOfInput, syntaxProblem } from './input-problem';
 import { Scalar, plainScalar } from './plain-scalar';
+import { misplacedTabIn } from './strict-text';
 import { taggedScalar } from './tagged-scalar';
 import {
   ScalarEvent,
@@ -13,6 +14,7 @@ import {
   isPlain,
   isQuoted,
   isScalar,
+  opensFlow,
   scalarText,
   tagOf,
   withEndAsWritten,
@@ -42,6 +44,8 @@ export interface ReadOptions {
   readonly aliased?: AliasedText;
   /** kubectl adds a line break to a text that has no final one, but Kustomize does not. */
   readonly endsAsWritten?: boolean;
+  /** For a text that kubectl never reads: accepts the tabs and the unquoted values that only kubectl rejects. */
+  readonly isLenient?: boolean;
 }
 
 /**
@@ -52,18 +56,35 @@ export interface ReadOptions {
  */
 export function readDocument(text: string, options?: ReadOptions): YamlDocument {
   const read = options?.endsAsWritten ? withEndAsWritten(yamlEvents(text)) : yamlEvents(text);
+  // kubectl reads a text that starts with a brace as JSON.
+  if (!options?.isLenient && !/^\s*\{/.test(text)) refuseMisplacedTab(read.text);
   if (read.events.length === 0) return { value: undefined, duplicates: [] };
-  const reader = new DocumentReader(read.text, read.events, new AliasBudget(options?.aliased ?? new AliasedText(text)));
+  const budget = new AliasBudget(options?.aliased ?? new AliasedText(text));
+  const reader = new DocumentReader(read.text, read.events, budget, options?.isLenient === true);
   const value = reader.value();
   return { value, duplicates: reader.duplicates, unread: reader.rest() };
 }
 
+function refuseMisplacedTab(text: string): void {
+  const offset = misplacedTabIn(text);
+  if (offset === undefined) return;
+  const words = {
+    what: 'there is a tab here, where kubectl expects spaces',
+    fix: 'delete it, or replace it with spaces',
+  };
+  throw new Unreadable(syntaxProblem(offset, words));
+}
+
+/** Between brackets or braces, kubectl's parser starts no unquoted value with a colon, and ends one at a question mark. */
+const SIGN_IN_FLOW = /^:|\?/;
 const JSON_ESCAPE = /(?<!\\)(?:\\\\)*(\\(?:\/|u[dD][89a-fA-F][0-9a-fA-F]{2}))/;
 
 class DocumentReader {
   readonly duplicates: DuplicateKey[] = [];
   /** The index of the next event. It starts after the event that opens the document. */
   private at = 1;
+  /** Whether the next event is between brackets or braces. */
+  private isInFlow = false;
   /** The value of each anchor. It is undefined while the node is being read, so that a circular alias is detected. */
   private readonly anchors = new Map<string, Json>();
 
@@ -71,6 +92,7 @@ class DocumentReader {
     private readonly text: string,
     private readonly events: readonly YamlEvent[],
     private readonly budget: AliasBudget,
+    private readonly isLenient: boolean,
   ) {}
 
   value(): Json {
@@ -99,18 +121,33 @@ class DocumentReader {
     this.budget.count(isScalar(event) ? event.valueEnd - event.valueStart : 0);
     this.at++;
     if (isScalar(event)) return this.scalar(event);
-    return isMapping(event) ? this.mapping() : this.sequence();
+    const wasInFlow = this.isInFlow;
+    this.isInFlow ||= opensFlow(event);
+    const collection = isMapping(event) ? this.mapping() : this.sequence();
+    this.isInFlow = wasInFlow;
+    return collection;
+  }
+
+  private textOf(event: ScalarEvent): string {
+    const value = scalarText(this.text, event);
+    const needsCheck = this.isInFlow && !this.isLenient && event.style === SCALAR_STYLE_PLAIN;
+    const sign = needsCheck ? SIGN_IN_FLOW.exec(value)?.[0] : undefined;
+    if (sign === undefined) return value;
+    throw refusal(event, {
+      what: `between brackets or braces, kubectl does not read the "${sign}" of this value as text`,
+      fix: 'quote the value',
+    });
   }
 
   /** Reads a plain scalar that is used as a key. Unlike a value, a key may be `.inf` or `.nan`. */
   private plain(event: ScalarEvent): Scalar {
     this.budget.count(event.valueEnd - event.valueStart);
     this.at++;
-    return plainScalar(scalarText(this.text, event));
+    return plainScalar(this.textOf(event));
   }
 
   private scalar(event: ScalarEvent): Scalar {
-    const value = scalarText(this.text, event);
+    const value = this.textOf(event);
     if (isPlain(event)) return finite(plainScalar(value), event.valueStart);
     if (!event.fast && event.style === SCALAR_STYLE_DOUBLE_QUOTED) this.requireEscapes(event);
     const tag = tagOf(this.text, event);

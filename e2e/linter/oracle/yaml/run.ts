@@ -12,7 +12,7 @@ import { parseArgs } from 'util';
 import * as fc from 'fast-check';
 import { Reading, kubectl } from './kubectl';
 import { ours } from './ours';
-import { styledDocuments } from './styles';
+import { documentsWithTabs, styledDocuments } from './styles';
 import { FILES, TEXTS } from './texts';
 import { exampleManifests } from '../../../../scripts/docs/example-folders';
 import { slowTest } from '../../../harness/slow-test';
@@ -71,13 +71,15 @@ function compare(name: string, texts: readonly (string | Buffer)[]): Record<Diff
 
 /** The scalars are not tried as keys, because Go writes a key such as 98E6 as 9.8e+07, which no manifest has. */
 const scalar = fc
-  .string({ unit: fc.constantFrom(...'0123456789+-._eExXobnNyYtTfF~:'), minLength: 1, maxLength: 8 })
+  .string({ unit: fc.constantFrom(...'0123456789+-._eExXobnNyYtTfF~:?'), minLength: 1, maxLength: 8 })
   .filter((text) => !text.endsWith(':'));
-const inFlow = scalar.filter((text) => !text.startsWith(':'));
+/** In a list, kubectl takes a leading question mark for the start of a key. We refuse that, because a string was meant. */
+const inList = scalar.filter((text) => !text.startsWith('?'));
 const entry = fc.oneof(
   scalar.map((text) => `a: ${text}\n`),
   scalar.map((text) => `- ${text}\n`),
-  inFlow.map((text) => `x: {a: ${text}}\n`),
+  scalar.map((text) => `x: {a: ${text}}\n`),
+  inList.map((text) => `x: [a, ${text}]\n`),
 );
 
 const PIECES = [
@@ -156,6 +158,9 @@ slowTest('every style that kubectl accepts is read as kubectl reads it', () => {
   const theirs = kubectl(documents);
   const accepted = documents.filter((_, i) => theirs[i].error === undefined);
   expectAgreement(compare('styles', accepted));
+});
+slowTest('tabs are accepted and refused where kubectl accepts and refuses them', () => {
+  expectAgreement(compare('tabs', documentsWithTabs()));
 });
 slowTest('scalars are read as kubectl reads them', () => {
   expectAgreement(compare('scalars', fc.sample(entry, { numRuns: SCALARS, seed })));

@@ -72,3 +72,22 @@ export function styledDocuments(): string[] {
   );
   return [...new Set(documents)];
 }
+
+/** Valid documents with every kind of line. */
+const WITHOUT_TABS = [
+  'a:\n  - x\n\n  - b: "y"\n\n    # c\n    d: z # c\n\n    e: 1\n',
+  'a:\n  b: |\n    x\n\n      y\n\n  c: >-\n\n    x\n  d: |2\n     x\n\ne: 1\n',
+  'a:\n  b: [\n    x,\n    "y",\n    z\n  ]\n\n  c: {\n    d: 1, # c\n    e: 2\n  }\n',
+  'a:\n  b: x\n    y\n\n  # c\n  c: "x\n    y"\n  ? d\n  : &e 1\n',
+];
+
+/** Each of those documents with a tab in one place, which is either added or replaces the spaces there. */
+export function documentsWithTabs(): string[] {
+  const documents = WITHOUT_TABS.flatMap((text) =>
+    [...text].flatMap((_, at) => {
+      const [before, after] = [text.slice(0, at), text.slice(at)];
+      return [`${before}\t${after}`, `${before}\t${after.replace(/^ +/, '')}`, `${before}    \t${after}`];
+    }),
+  );
+  return [...new Set(documents)];
+}

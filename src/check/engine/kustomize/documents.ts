@@ -16,6 +16,9 @@ import {
   yamlEvents,
 } from '../../../model/yaml/yaml-events';
 
+/** Kustomize has a parser of its own, which decides for itself what it rejects. */
+const LENIENT = { isLenient: true };
+
 const MERGE_TAG = /!!merge|:merge>/;
 const ANCHOR = /(?:^|[\s[{,:?])&[\w-]/;
 const LINE_SEPARATOR = /[\u2028\u2029]/;
@@ -29,7 +32,7 @@ export function valuesOf(written: string, aliased: AliasedText = new AliasedText
   const values: Json[] = [];
   try {
     for (const chunk of documents(written)) {
-      const { value, unread } = readDocument(chunk.text, { aliased, endsAsWritten: true });
+      const { value, unread } = readDocument(chunk.text, { aliased, endsAsWritten: true, ...LENIENT });
       if (chunk.problem !== undefined || unread !== undefined) return undefined;
       if (value !== undefined && value !== null) values.push(value);
     }
@@ -68,8 +71,8 @@ export function startsWithEmptyDocument(written: string): boolean {
   const [first, second] = documents(written);
   if (second === undefined) return false;
   // Comments before the first separator are not a document.
-  const { value } = readDocument(first.text);
-  return !isMap(value === undefined ? readDocument(second.text).value : value);
+  const { value } = readDocument(first.text, LENIENT);
+  return !isMap(value === undefined ? readDocument(second.text, LENIENT).value : value);
 }
 
 /** The configurations of generators or transformers in a text; undefined if Kustomize may read it differently. */
@@ -136,7 +139,9 @@ function withListItems(value: Json): Json[] {
 
 /** Kustomize has two YAML parsers, which disagree about repeated keys and about the precedence of a merge key. */
 function hasAmbiguousKeys(written: string): boolean {
-  const hasDuplicates = [...documents(written)].some((chunk) => readDocument(chunk.text).duplicates.length > 0);
+  const hasDuplicates = [...documents(written)].some(
+    (chunk) => readDocument(chunk.text, LENIENT).duplicates.length > 0,
+  );
   return hasDuplicates || MERGE_TAG.test(written) || hasMergeKey(written);
 }
 
