@@ -24,6 +24,7 @@ describe('the rules whose warnings stop a change', () => {
 
   test('are those about a failed start and about unknown fields', () => {
     expect([...stopping].sort()).toEqual([
+      'argument-size',
       'corefile-custom-conflict',
       'corefile-forward-address',
       'corefile-plugin-once',

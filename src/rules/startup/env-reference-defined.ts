@@ -4,6 +4,7 @@ import { otherPodTemplates } from '../../model/objects/workloads';
 import { list, text } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { SETTINGS } from '../constraints/rows';
+import { type UnexpandedVariable, unexpandedVariablesOf } from '../readers/unexpanded-variables';
 import type { Report, Rule } from '../rule';
 
 /** Matches `$(NAME)`, and also `$$` so that an escaped dollar sign is skipped. */
@@ -18,7 +19,7 @@ export const envReferenceDefined: Rule = {
   id: 'env-reference-defined',
   severity: 'warning',
   stopsChange: 'no-start',
-  title: 'a $(NAME) reference in an environment variable names a variable that is defined above it',
+  title: 'each reference to a variable in env or in a command is one that Kubernetes or a shell expands',
   source: 'kubernetes pkg/kubelet/kubelet_pods.go (makeEnvironmentVariables); hashicorp/vault-helm#582',
   dependsOn: [SETTINGS],
   set: checkPod,
@@ -36,6 +37,7 @@ function checkPod(set: SetView, report: Report): void {
       checkContainer(set, holder, report);
     }
     checkArguments(set, holder, report);
+    for (const found of unexpandedVariablesOf(set, holder)) reportUnexpanded(found, set, report);
   }
 }
 
@@ -95,6 +97,28 @@ function checkArguments(set: SetView, holder: ContainerView, report: Report): vo
       fix: `define ${missing} in env, with valueFrom.fieldRef`,
     });
   }
+}
+
+function reportUnexpanded(found: UnexpandedVariable, set: SetView, report: Report): void {
+  const { name, written, path, isArgument } = found;
+  const ofKubelet =
+    name === 'HOSTNAME'
+      ? 'define POD_NAME in env with valueFrom.fieldRef, and write $(POD_NAME)'
+      : `write $(${name}), which Kubernetes expands`;
+  report({
+    object: set.object,
+    path,
+    word: written,
+    // The program usually starts, but with a wrong value.
+    failsStart: false,
+    message: explained(
+      `the command has ${written}, but no shell runs it`,
+      `the program gets the literal string ${written}, unless it expands variables itself`,
+    ),
+    fix: isArgument
+      ? `${ofKubelet}; if the pods already run, first check what relies on the literal string, such as clients that use it as their password`
+      : `run the command with sh -c, and put "${written}" in double quotes`,
+  });
 }
 
 /** Whether the command reads the variable, in which case a script may expand the reference itself. */

@@ -1,3 +1,4 @@
+import { argumentSize } from './argument-size';
 import { destructiveSetting } from './destructive-setting';
 import { discoveryPermitted } from './discovery-permitted';
 import { envReferenceDefined } from './env-reference-defined';
@@ -20,6 +21,7 @@ import type { Rule } from '../rule';
 
 export const STARTUP_RULES: readonly Rule[] = [
   envReferenceDefined,
+  argumentSize,
   memoryUnitPlausible,
   memoryFitsLimit,
   writtenPathWritable,

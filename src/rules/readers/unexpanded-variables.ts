@@ -1,0 +1,78 @@
+// Finds `$NAME` in the commands that the kubelet runs without a shell. People who come from Compose expect it to be expanded.
+import { POD_NAME_ENV, POD_ORDINAL_ENV } from '../../model/identity/labels';
+import { baseName } from '../../model/objects/containers/container-commands';
+import { commandLine, variablesOf } from '../../model/objects/containers/container-inputs';
+import { probesOf } from '../../model/objects/containers/probes';
+import { isDeclared } from '../../model/objects/declared';
+import type { ContainerView, SetView } from '../../model/objects/set-view';
+import { type FieldPath, list, text, valueAt } from '../../model/values/json';
+
+/** Matches `$NAME` and `${NAME}`, and also `$$` so that an escaped dollar sign is skipped. */
+const SHELL_VARIABLE = /\$\$|\$(\w+)|\$\{(\w+)\}/g;
+/** Programs that expand variables in their arguments, or that pass them to a shell. */
+const EXPANDS =
+  /^((ba|a|da|z|k|c|tc|fi)?sh|pwsh|powershell(\.exe)?|su|runuser|ssh|watch|envsubst|perl|php|[gm]?awk|make)$/;
+
+export interface UnexpandedVariable {
+  readonly name: string;
+  /** The reference as it is written. */
+  readonly written: string;
+  readonly path: FieldPath;
+  /** Whether it is in `command` or `args`, and not in a probe or a hook. */
+  readonly isArgument: boolean;
+}
+
+type Word = ReturnType<typeof commandLine>[number];
+
+/** The first such reference in each command of a container. */
+export function unexpandedVariablesOf(set: SetView, holder: ContainerView): UnexpandedVariable[] {
+  const hooks = ['postStart', 'preStop'].map((hook) => [...holder.path, 'lifecycle', hook]);
+  const actions = [...probesOf(holder).map(({ path }) => path), ...hooks];
+  const ofActions = actions.flatMap((path) => firstIn(wordsAt(set, [...path, 'exec', 'command']), set, holder) ?? []);
+  const ofArguments = firstIn(argumentsOf(holder), set, holder);
+  return [
+    ...(ofArguments ? [{ ...ofArguments, isArgument: true }] : []),
+    ...ofActions.map((found) => ({ ...found, isArgument: false })),
+  ];
+}
+
+/** Without `command`, the image's entry point may be a shell, so arguments that look like a script are not judged. */
+function argumentsOf(holder: ContainerView): Word[] {
+  const words = commandLine(holder);
+  const mayBeScript = list(holder.container.command).length === 0 && words.slice(0, 2).some(looksLikeScript);
+  return mayBeScript ? [] : words;
+}
+
+function looksLikeScript({ word }: Word): boolean {
+  return /^[^-\s][^\s=]*\s/.test(word.trim());
+}
+
+function wordsAt({ object }: SetView, path: FieldPath): Word[] {
+  return list(valueAt(object, path)).map((word, i) => ({ word: text(word) ?? '', path: [...path, i] }));
+}
+
+function firstIn(
+  words: readonly Word[],
+  set: SetView,
+  holder: ContainerView,
+): Omit<UnexpandedVariable, 'isArgument'> | undefined {
+  if (!words.some(({ word }) => word.includes('$')) || words.some(({ word }) => EXPANDS.test(baseName(word)))) {
+    return undefined;
+  }
+  for (const { word, path } of words) {
+    for (const [written, bare, name = bare] of word.matchAll(SHELL_VARIABLE)) {
+      if (name !== undefined && isMeantForShell(name, set, holder)) return { name, written, path };
+    }
+  }
+  return undefined;
+}
+
+/** Any other name may be a placeholder for the program, or for a tool that renders the manifests. */
+function isMeantForShell(name: string, set: SetView, holder: ContainerView): boolean {
+  // The synth reports a misplaced `selfShell()` itself.
+  if ((name === POD_NAME_ENV || name === POD_ORDINAL_ENV) && isDeclared(set)) return false;
+  const variable = variablesOf(set, holder).find((each) => each.name === name);
+  if (variable === undefined) return name === 'HOSTNAME';
+  // `NAME: ${NAME}` shows that a tool such as Flux or envsubst fills in this name.
+  return variable.value !== `\${${name}}` && variable.value !== `$${name}`;
+}
