@@ -1,3 +1,4 @@
+import { clientSideApplySize } from './client-side-apply-size';
 import { envNameUnique } from './env-name-unique';
 import { fieldTypes } from './field-types';
 import { fieldValues } from './field-values';
@@ -73,6 +74,7 @@ export const POD_RULES: readonly Rule[] = [
   priorityFromClass,
   podOsValid,
   referencedObjectsExist,
+  clientSideApplySize,
   annotationKeysValid,
   templateAnnotationsValid,
   envNameValid,

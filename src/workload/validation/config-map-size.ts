@@ -1,11 +1,8 @@
 import type { DeclarationProblem } from './problem';
+import { MOST_ANNOTATION_BYTES, annotationBytesAfterApply } from '../../model/values/applied-size';
 
 /** The maximum total size of the values in a ConfigMap. */
 export const MOST_DATA_BYTES = 1024 * 1024;
-/** The maximum total size of an object's annotations, including their keys. */
-const MOST_ANNOTATION_BYTES = 256 * 1024;
-/** A client-side apply keeps the whole object in this annotation. */
-const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
 
 interface ConfigMap {
   readonly apiVersion: string;
@@ -32,12 +29,4 @@ export function* configMapWarnings(ruleId: string, configMap: ConfigMap): Iterab
     message: `a client-side apply copies the ConfigMap into an annotation, which brings its annotations to ${annotationBytes} bytes, and the API server rejects more than ${MOST_ANNOTATION_BYTES}`,
     fix: `use kubectl apply --server-side, or ServerSideApply=true in Argo CD; or ${smaller}`,
   };
-}
-
-function annotationBytesAfterApply({ metadata, ...rest }: ConfigMap): number {
-  const { annotations = {} } = metadata;
-  // kubectl's JSON ends with a newline, and writes characters such as < and & as six-byte escapes.
-  const json = JSON.stringify({ ...rest, metadata: { ...metadata, annotations } });
-  const copy = `${json.replace(/[<>&\u2028\u2029]/g, '\\u0000')}\n`;
-  return Buffer.byteLength([...Object.entries(annotations).flat(), LAST_APPLIED, copy].join(''));
 }

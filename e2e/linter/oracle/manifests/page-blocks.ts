@@ -48,7 +48,12 @@ export function blocksOf(id: string, file: string, text: string): PageBlock[] {
 
 function without(mark: '+' | '-', lines: readonly string[]): string {
   const kept = lines.filter((line) => !line.startsWith(mark));
-  return kept.map((line) => `${line.replace(MARK, '')}\n`).join('');
+  return kept.map((line) => `${withLongTexts(line.replace(MARK, ''))}\n`).join('');
+}
+
+/** A page about a limit writes `<300 KiB of SQL>` in the place of a text of that size. */
+function withLongTexts(line: string): string {
+  return line.replace(/<(\d+) KiB of \w+>/, (_, kibibytes) => 'x'.repeat(Number(kibibytes) * 1024));
 }
 
 function lineAt(offset: number, text: string): number {

@@ -1,4 +1,5 @@
 // Runs the rules on the objects, and turns what they report into findings with a position and a final severity.
+import { resolvedByTools } from './server-side';
 import { acknowledgementProblems } from './acknowledgements';
 import type { Alike, CheckedFinding } from './checked-finding';
 import { type FilePosition, made } from './made-finding';
@@ -56,13 +57,21 @@ export function findingsOfObjects(input: CheckedObjects, settings: Settings, pla
 }
 
 /** Runs the rules on each group by itself. Returns the findings of each group, in the order of its objects. */
-function judgeGroups(groups: readonly Group[], custom: GuardedRules, { target, images }: Settings): Judged[][] {
+function judgeGroups(
+  groups: readonly Group[],
+  custom: GuardedRules,
+  { target, images, appliedBy }: Settings,
+): Judged[][] {
   const rules = custom.rules.length === 0 ? RULES : [...RULES, ...custom.rules];
   const run: RunRules = (objects, chosen) => reportedBy(objects, chosen, target, images);
   // A custom rule may demand an object, so it also runs on an input that has none.
   const all = groups.length > 0 ? groups : [{ kind: 'loose', objects: [] } as const];
   const found = new Map(all.map((group): [Group, Judged[]] => [group, run(objectsOf(group), rules)]));
-  const resolved = new Set([...resolvedByNeighbours(found, run), ...resolvedByDestinations(found, run)]);
+  const resolved = new Set([
+    ...resolvedByNeighbours(found, run),
+    ...resolvedByDestinations(found, run),
+    ...resolvedByTools(found, appliedBy),
+  ]);
   return [...found].map(([group, ofGroup]) => {
     const doubts = new Map(group.objects.map((loaded) => [loaded.object, loaded.doubts]));
     const doubtsOf = (object: Json) => doubts.get(object);

@@ -57,6 +57,6 @@ export class Appliers {
   }
 }
 
-function isServerSide({ tool, syncOptions = [] }: Use): boolean {
+export function isServerSide({ tool, syncOptions = [] }: Pick<Use, 'tool' | 'syncOptions'>): boolean {
   return tool === 'flux' || (syncOptions.includes('ServerSideApply=true') && !syncOptions.includes('Replace=true'));
 }

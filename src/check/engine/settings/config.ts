@@ -92,7 +92,7 @@ class ConfigReader {
 
   private parsed(): Json {
     try {
-      const { value = {}, unread, duplicates } = readDocument(this.text);
+      const { value = {}, unread, duplicates } = readDocument(this.text, { isLenient: true });
       this.locator = new Locator(this.text);
       if (unread !== undefined) {
         this.problemAt(
