@@ -97,7 +97,7 @@ export const PARTS: readonly Part[] = [
   },
   {
     name: 'compat',
-    about: 'the API and the rendered pods against every release',
+    about: 'the API and the manifests against the last release',
     minutes: 8,
     forEveryChange: true,
     commands: [script('e2e/package/release/compat.ts')],

@@ -91,7 +91,7 @@ test('the built index exports the same names as the plainly compiled index, both
   expect(node('--input-type=module', '-e', program)).toBe('Postgres\n');
 });
 
-test('an app with only a StatefulWorkload loads the modules of the rules, but not those of the CLI commands, server classes, recipes or server settings', () => {
+test('an app with only a StatefulWorkload loads the modules of the rules, but not those of the CLI commands, server classes or server settings', () => {
   const loaded = loadedBy(`
     new lib.StatefulWorkload(chart, 'db', {
       replicas: 3,
@@ -100,7 +100,7 @@ test('an app with only a StatefulWorkload loads the modules of the rules, but no
     })`);
 
   expect(loaded).toContain('rules/index.ts');
-  expect(matching(loaded, /^(adopt|check|cli|diff|dns|servers|facts\/settings|workload\/recipes)\//)).toEqual([]);
+  expect(matching(loaded, /^(adopt|check|cli|diff|dns|servers|facts\/settings)\//)).toEqual([]);
 });
 
 test('an app with only a Postgres does not load the modules of the CLI commands, or the class or settings of another server', () => {
@@ -112,7 +112,7 @@ test('an app with only a Postgres does not load the modules of the CLI commands,
       settings: { work_mem: '8MB' },
     })`);
 
-  expect(matching(loaded, /^(adopt|check|cli|diff|dns|workload\/recipes)\//)).toEqual([]);
+  expect(matching(loaded, /^(adopt|check|cli|diff|dns)\//)).toEqual([]);
   expect(
     matching(loaded, /^servers\/.*(etcd|kafka|mariadb|memcached|mysql|nats|postgres|prometheus|redis|zookeeper)/),
   ).toEqual(['servers/postgres.ts']);
@@ -208,7 +208,7 @@ test('exports that are first read after a reset of the module cache still see th
     resetModules();
     const db = declare(lib, 'db');
     resetModules();
-    JSON.stringify([lib.IdentitySnapshot.of(app).text, app.synthYaml(), db instanceof kplus.Workload])`);
+    JSON.stringify([lib.IdentitySnapshot.complete(app).text, app.synthYaml(), db instanceof kplus.Workload])`);
 
   expect(snapshot).toContain('db-0');
   expect(manifests).toContain('storageClassName: fast');
@@ -244,20 +244,13 @@ describe('an app with two copies of the package', () => {
   test.each([
     ['workloads', "declare(lib, 'a'); declare(other, 'b'); declare(other, 'c')"],
     ['defaults', "other.PlatformDefaults.of(app).add({ storageClassName: 'fast' }); declare(lib, 'a')"],
-    ['snapshot', "declare(lib, 'a'); other.IdentitySnapshot.of(app)"],
+    ['snapshot', "declare(lib, 'a'); other.IdentitySnapshot.complete(app)"],
     ['Services for CoreDNS', "declare(lib, 'a'); other.CoreDnsPatch.servicesOf(app)"],
   ])('gets one warning that names both if it takes its %s from the second copy', (_, program) => {
     const copy = `version ${version} in ${ROOT}`;
     expect(warningsOf(program, copyOfLibrary('second'))).toEqual([
       expect.stringContaining(`this app uses two copies of cdk8s-stateful: ${copy}, and ${copy}. Each copy sees only`),
     ]);
-  });
-
-  test('gets a warning that names the workload of an older copy, which does not announce itself', () => {
-    const program = `
-      lib.PlatformDefaults.of(app).add({ storageClassName: 'fast' });
-      Object.assign(new (require('constructs').Construct)(chart, 'b'), { _objects: [], _target: {} })`;
-    expect(warningsOf(program, index)).toEqual([expect.stringContaining('an older version, which declares chart/b.')]);
   });
 
   test('gets no warning if both names lead to the same copy', () => {

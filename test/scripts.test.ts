@@ -130,26 +130,6 @@ describe('the links and the index of the API reference', () => {
     ]);
   });
 
-  test('the index lists deprecated types and superseded members in a last section, and not under their topic', () => {
-    const types = [
-      { ...type('Software', 'enum', 'src/workload/software.ts'), docs: { deprecated: 'Use a\nclass.' } },
-      {
-        ...type('IdentitySnapshot', 'class', 'src/workload/identity-snapshot.ts'),
-        properties: [{ name: 'text' }, { name: 'table', docs: { deprecated: 'Use `text`.' } }],
-        methods: [{ name: 'complete' }, { name: 'of' }],
-      },
-    ];
-    expect(withIndex('# API\n\n## Constructs\n', types).split('\n').filter(Boolean).slice(2, -1)).toEqual([
-      '**Snapshot tests**',
-      '- [`IdentitySnapshot`](#cdk8s-stateful.IdentitySnapshot): A summary.',
-      '**Superseded**',
-      'These keep working, but do not use them in new code.',
-      '- [`Software`](#cdk8s-stateful.Software): Use a class.',
-      '- [`IdentitySnapshot.table`](#cdk8s-stateful.IdentitySnapshot.property.table): Use `text`.',
-      '- [`IdentitySnapshot.of()`](#cdk8s-stateful.IdentitySnapshot.of): Use `IdentitySnapshot.complete()`, which also covers volumes and Services.',
-    ]);
-  });
-
   test('a type in a folder without a topic fails the build', () => {
     expect(() => withIndex('# API\n\n## Constructs\n', [type('New', 'class', 'src/new/new.ts')])).toThrow(
       'New is in src/new/new.ts, which belongs to no topic',

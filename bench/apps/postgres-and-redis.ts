@@ -1,10 +1,10 @@
 // What most users declare: one Postgres with backups, and one Redis.
 import { App, Chart, Cron, Size } from 'cdk8s';
-import { Bucket, BucketCredentials, Corrections, Credentials, Postgres, Redis } from 'cdk8s-stateful';
+import { Bucket, BucketCredentials, Credentials, Postgres, Redis } from 'cdk8s-stateful';
 
 const app = new App();
 const chart = new Chart(app, 'chart', { namespace: 'prod' });
-const common = { corrections: Corrections.V2, replicas: 1, storage: Size.gibibytes(20) };
+const common = { replicas: 1, storage: Size.gibibytes(20) };
 const bucket = Bucket.s3({
   name: 'backups',
   prefix: 'production',

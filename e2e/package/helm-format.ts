@@ -15,12 +15,11 @@ const ESCAPED_SUMMARY = '{{`{{ $labels.pod }}`}} is down';
 function writeMain(app: string, appProps: object, summary: string): void {
   const rule = { alert: 'Down', expr: 'up == 0', annotations: { summary } };
   const main = `import { App, Chart, Size } from 'cdk8s';
-import { CoreDnsPatch, Corrections, DnsPlatform, Prometheus } from 'cdk8s-stateful';
+import { CoreDnsPatch, DnsPlatform, Prometheus } from 'cdk8s-stateful';
 
 const app = new App(${JSON.stringify(appProps)});
 new Prometheus(new Chart(app, 'monitoring', { namespace: 'prod' }), 'prometheus', {
   version: '3.13.2',
-  corrections: Corrections.V2,
   storage: Size.gibibytes(1),
   growTo: Size.gibibytes(2),
   ruleGroups: [{ name: 'ours', rules: [${JSON.stringify(rule)}] }],

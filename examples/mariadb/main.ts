@@ -1,7 +1,7 @@
 import { App, Chart, ChartProps, Duration, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { Construct } from 'constructs';
-import { Corrections, Members, StatefulWorkload } from 'cdk8s-stateful';
+import { Members, StatefulWorkload } from 'cdk8s-stateful';
 
 const DATA = '/var/lib/mysql';
 
@@ -14,7 +14,6 @@ export class MariaDbChart extends Chart {
     const workload = (this.workload = new StatefulWorkload(this, 'mariadb', {
       replicas: 3,
       untracked: true,
-      corrections: Corrections.V2,
       members: Members.primary(),
       // An empty pod 0 must find the replicas that hold data, ready or not.
       headlessService: { publishNotReadyAddresses: true },

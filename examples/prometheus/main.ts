@@ -1,7 +1,7 @@
 import { App, Chart, ChartProps, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { Construct } from 'constructs';
-import { Corrections, Prometheus, StatefulWorkload } from 'cdk8s-stateful';
+import { Prometheus, StatefulWorkload } from 'cdk8s-stateful';
 
 /** Two Prometheus replicas that scrape each other, and alert when one is missing. */
 export class PrometheusChart extends Chart {
@@ -12,7 +12,6 @@ export class PrometheusChart extends Chart {
     const replicas = 2;
     const prometheus = new Prometheus(this, 'prometheus', {
       version: '3.13.2',
-      corrections: Corrections.V2,
       replicas,
       storage: Size.gibibytes(20),
       config: { global: { scrape_interval: '15s', external_labels: { prometheus: 'monitoring/prometheus' } } },

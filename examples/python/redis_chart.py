@@ -1,6 +1,6 @@
 from cdk8s import Chart, Duration, Size
 from cdk8s_plus_28 import ContainerPort, ContainerResources, Cpu, CpuResources, EnvValue, MemoryResources, PodManagementPolicy, Probe, Secret, SecretValue
-from cdk8s_stateful import Corrections, HeadlessServiceOptions, StatefulWorkload, UnhealthyPodEviction
+from cdk8s_stateful import HeadlessServiceOptions, StatefulWorkload, UnhealthyPodEviction
 from constructs import Construct
 
 IMAGE = "redis:8.10.2"
@@ -29,7 +29,6 @@ class RedisChart(Chart):
             self, "test-redis-pod",
             replicas=3,
             untracked=True,
-            corrections=Corrections.V2,
             # An empty master asks its replicas before it starts, so they must run without it.
             pod_management_policy=PodManagementPolicy.PARALLEL,
             # A name that is asked for before it exists is cached as missing; the replicas ask while the master still loads.

@@ -1,7 +1,7 @@
 import { App, Chart, ChartProps, Duration, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { Construct } from 'constructs';
-import { Corrections, StatefulWorkload, UnhealthyPodEviction } from 'cdk8s-stateful';
+import { StatefulWorkload, UnhealthyPodEviction } from 'cdk8s-stateful';
 
 const IMAGE = 'redis:8.10.2';
 
@@ -28,7 +28,6 @@ export class RedisReplicationChart extends Chart {
     const workload = (this.workload = new StatefulWorkload(this, 'test-redis-pod', {
       replicas: 3,
       untracked: true,
-      corrections: Corrections.V2,
       // An empty master asks its replicas before it starts, so they must run without it.
       podManagementPolicy: kplus.PodManagementPolicy.PARALLEL,
       // A name that is asked for before it exists is cached as missing; the replicas ask while the master still loads.

@@ -4,7 +4,6 @@ import { Construct } from 'constructs';
 import {
   Bucket,
   BucketCredentials,
-  Corrections,
   Credentials,
   Metrics,
   Postgres,
@@ -37,7 +36,6 @@ class Shop extends Construct {
 
     const db = new Postgres(this, 'db', {
       version: '17.11-trixie',
-      corrections: Corrections.V2,
       replicas: 1,
       credentials: password('admin-password'),
       ...sizeAndCare,

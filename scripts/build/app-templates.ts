@@ -82,7 +82,7 @@ function workloadIdentities(): string {
 }
 
 function serversText(): string {
-  const entries = [...new Set([...Object.values(library.Software), ...Object.keys(CHOICES)])]
+  const entries = Object.keys(CHOICES)
     .map(serverOf)
     .map((server) =>
       [

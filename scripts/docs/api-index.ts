@@ -3,7 +3,7 @@
 /** What the index needs of a type or a member in the jsii assembly. */
 interface Documented {
   readonly name: string;
-  readonly docs?: { readonly summary?: string; readonly deprecated?: string };
+  readonly docs?: { readonly summary?: string };
 }
 
 export interface ApiType extends Documented {
@@ -36,11 +36,6 @@ const TOPICS: readonly Topic[] = [
 /** The topics that most readers look for come first. */
 const FIRST = ['StatefulWorkload', 'Server classes', 'CoreDNS', 'Snapshot tests'];
 
-/** Members that have a successor but are not deprecated, because users need not change their code. */
-const SUPERSEDED: Readonly<Record<string, string>> = {
-  'IdentitySnapshot.of': 'Use `IdentitySnapshot.complete()`, which also covers volumes and Services.',
-};
-
 function topicOf({ name, locationInModule: { filename } }: ApiType): Topic {
   const topic = TOPICS.find(({ files }) => files.test(filename.replace(/^src\/|\.ts$/g, '')));
   if (topic === undefined) {
@@ -60,36 +55,12 @@ function section(title: string, types: readonly ApiType[]): string[] {
   return [`**${title}**`, '', ...classLines, ...otherLines, ''];
 }
 
-const isDeprecated = ({ docs }: Documented) => docs?.deprecated !== undefined;
-
-/** A line for a deprecated type, or else one for each of its members that has a successor. */
-function supersededLines(type: ApiType): string[] {
-  const line = (label: string, anchor: string, advice: string) =>
-    `- [\`${label}\`](#cdk8s-stateful.${anchor}): ${advice.replace(/\s+/g, ' ')}`;
-  if (isDeprecated(type)) return [line(type.name, type.name, type.docs!.deprecated!)];
-  const members = [
-    ...(type.properties ?? []).map((member) => ({ member, label: member.name, anchor: `property.${member.name}` })),
-    ...(type.methods ?? []).map((member) => ({ member, label: `${member.name}()`, anchor: member.name })),
-  ];
-  return members.flatMap(({ member, label, anchor }) => {
-    const advice = member.docs?.deprecated ?? SUPERSEDED[`${type.name}.${member.name}`];
-    return advice === undefined ? [] : [line(`${type.name}.${label}`, `${type.name}.${anchor}`, advice)];
-  });
-}
-
-function supersededSection(types: readonly ApiType[]): string[] {
-  const lines = types.flatMap(supersededLines);
-  if (lines.length === 0) return [];
-  return ['**Superseded**', '', 'These keep working, but do not use them in new code.', '', ...lines, ''];
-}
-
-/** Lists every current type under its topic, with the summary of each class, and then the superseded API. */
+/** Lists every type under its topic, with the summary of each class. */
 export function indexOf(types: readonly ApiType[]): string {
-  const current = types.filter((type) => !isDeprecated(type));
   const titles = new Set([...FIRST, ...TOPICS.map(({ title }) => title)]);
   const sections = [...titles].flatMap((title) => {
-    const ofTopic = current.filter((type) => topicOf(type).title === title);
+    const ofTopic = types.filter((type) => topicOf(type).title === title);
     return ofTopic.length > 0 ? section(title, ofTopic) : [];
   });
-  return ['## Index by topic', '', ...sections, ...supersededSection(types)].join('\n');
+  return ['## Index by topic', '', ...sections].join('\n');
 }

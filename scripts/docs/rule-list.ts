@@ -72,13 +72,6 @@ export const OF_THE_DECLARATION: ReadonlyArray<
     false,
     '`replicas` and `autoscale` are not both set, and `autoscale` is a range of positive whole numbers',
   ],
-  ['corrections-missing', 'warning', true, 'the pods have no known fault that `corrections` would remove'],
-  [
-    'corrections-after-v1',
-    'warning',
-    true,
-    'pods with `Corrections.V1` have no known fault that a later value would remove',
-  ],
   [
     'client-selector-replaced',
     'warning',
@@ -163,12 +156,6 @@ export const OF_THE_DECLARATION: ReadonlyArray<
   ['server-client-pull-secret', 'warning', true, 'a client has the pull secret for the init container of `connect()`'],
   ['server-disruption-twice', 'warning', true, 'a server does not have both `disruption` and `workload.disruption`'],
   ['defaults-policy-selects', 'warning', true, 'a default pod label alone puts no workload under a NetworkPolicy'],
-  [
-    'deletion-protection-deprecated',
-    'warning',
-    true,
-    'a workload uses `preventDeletion` in place of `deletionProtection`',
-  ],
   ['dns-zone-missed', 'warning', true, 'no JSON patch moves a workload out of the zones of a `CoreDnsPatch`'],
   ['server-image-not-found', 'warning', true, '`version`, `image` and `registry` together name images that exist'],
   [
@@ -233,7 +220,7 @@ export const OF_THE_DECLARATION: ReadonlyArray<
     true,
     'the `settings` of a server do not override values that its members and scripts depend on',
   ],
-  ['server-backup-untested', 'warning', true, 'with `Corrections.V2`, the backups of a server have a trial restore'],
+  ['server-backup-untested', 'warning', true, 'the backups of a server have a trial restore'],
   [
     'server-backup-memory',
     'warning',
@@ -262,28 +249,6 @@ export const OF_THE_DECLARATION: ReadonlyArray<
   ],
   ['server-script-line-endings', 'warning', true, 'the shell scripts in `initScripts` do not have CRLF line endings'],
   ['server-config-map-size', 'warning', true, 'the ConfigMaps of a server are small enough to be applied'],
-  [
-    'software-empty-member',
-    'warning',
-    true,
-    'with `software`, a member that has lost its disk neither erases nor replaces the data of the others',
-  ],
-  ['software-crash-loss', 'warning', true, 'with `software`, a crash loses no acknowledged writes'],
-  [
-    'software-incomplete-setup',
-    'warning',
-    true,
-    'with `software`, a member whose first start has failed half-way is not ready',
-  ],
-  ['software-stale-replica', 'warning', true, 'with `software`, a replica that cannot follow its primary is not ready'],
-  ['software-without-password', 'warning', true, 'with `software`, a server that holds data has a password'],
-  [
-    'software-cache-size',
-    'warning',
-    true,
-    'with `software`, the size of a cache and the memory of its container are increased together',
-  ],
-  ['software-fills-up', 'warning', true, 'with `software`, old data is dropped before the server runs out of space'],
   [
     'autoscaler-missing',
     'warning',

@@ -227,15 +227,6 @@ export const POD_FILES_SIZE = 'pod-files-size';
 /** The result of `selfShell()` is in a place where no shell expands it. */
 export const SELF_SHELL_UNEXPANDED = 'self-shell-unexpanded';
 
-/** Ids for known faults of the pods that the `software` prop renders. */
-export const SOFTWARE_EMPTY_MEMBER = 'software-empty-member';
-export const SOFTWARE_CRASH_LOSS = 'software-crash-loss';
-export const SOFTWARE_FILLS_UP = 'software-fills-up';
-export const SOFTWARE_STALE_REPLICA = 'software-stale-replica';
-export const SOFTWARE_SETUP = 'software-incomplete-setup';
-export const SOFTWARE_CACHE_SIZE = 'software-cache-size';
-export const SOFTWARE_OPEN = 'software-without-password';
-
 /** A field of `podMetadata` that is not rendered. */
 export const POD_METADATA_IGNORED = 'pod-metadata-ignored';
 
@@ -245,19 +236,11 @@ export const SOURCE_PLACEHOLDER = 'claim-source-placeholder';
 /** `growTo` renders PVCs for pods that an autoscaler may never start. */
 export const GROWTH_AUTOSCALED = 'claim-growth-autoscaled';
 
-/** The deprecated prop `deletionProtection` is set. */
-export const PROTECTION_DEPRECATED = 'deletion-protection-deprecated';
-
 /** A JSON patch has moved a workload out of the zones of a `CoreDnsPatch`. */
 export const DNS_ZONE_MISSED = 'dns-zone-missed';
 
 /** A default pod label alone puts the pods under a NetworkPolicy. */
 export const DEFAULTS_POLICY = 'defaults-policy-selects';
-
-/** The pods have faults that the prop `corrections` would remove. */
-export const CORRECTIONS_MISSING = 'corrections-missing';
-/** The pods have `Corrections.V1`, and faults that a later value would remove. */
-export const CORRECTIONS_AFTER_V1 = 'corrections-after-v1';
 
 /** Ids for declarations of a server class that Kubernetes accepts but that do not work. */
 export const METRICS_BLOCKED = 'server-metrics-blocked';
@@ -314,13 +297,6 @@ export const OF_DECLARATIONS: readonly string[] = [
   PROP_CHANGED,
   CONTAINER_PROPS_SHARED,
   AUTOSCALER_BUDGET,
-  SOFTWARE_EMPTY_MEMBER,
-  SOFTWARE_CRASH_LOSS,
-  SOFTWARE_OPEN,
-  SOFTWARE_FILLS_UP,
-  SOFTWARE_SETUP,
-  SOFTWARE_STALE_REPLICA,
-  SOFTWARE_CACHE_SIZE,
   SOURCE_PLACEHOLDER,
   GROWTH_AUTOSCALED,
   METRICS_BLOCKED,
@@ -338,7 +314,6 @@ export const OF_DECLARATIONS: readonly string[] = [
   TOKEN_UNUSABLE,
   DEFAULTS_POLICY,
   DNS_ZONE_MISSED,
-  PROTECTION_DEPRECATED,
   COPY_DATABASE,
   COPY_VERSION,
   NAMESPACE_MISSING,
@@ -354,6 +329,4 @@ export const OF_DECLARATIONS: readonly string[] = [
   BINARY_LOGS_KEPT,
   STARTS_EMPTY,
   BUCKET_IDENTITY_SHARED,
-  CORRECTIONS_MISSING,
-  CORRECTIONS_AFTER_V1,
 ];

@@ -91,8 +91,8 @@ export interface BackupOptions extends HelperPodOptions {
    * What the server does when no member has data and `bucket` has backups of it, as after a lost volume or in a
    * rebuilt cluster.
    *
-   * Without such backups, the server starts empty. Applies to the SQL servers and `Redis`, and requires
-   * `Corrections.V2`. See docs/guides/recovery.md.
+   * Without such backups, the server starts empty. Applies to the SQL servers and `Redis`.
+   * See docs/guides/recovery.md.
    *
    * @default WhenEmpty.waitForChoice(); with a cloud identity, the server does not look into the bucket
    */
@@ -102,7 +102,7 @@ export interface BackupOptions extends HelperPodOptions {
    * Replaces the data of a running server with a backup from `bucket`, once.
    *
    * The server restarts, loads the backup beside its data, and then swaps the two. The previous data stays on the
-   * volume. If the backup does not load, the server keeps its data. Requires one member and `Corrections.V2`.
+   * volume. If the backup does not load, the server keeps its data. Requires one member.
    *
    * @default - the server keeps its data
    */

@@ -14,7 +14,6 @@ import { ServerSet } from './private/server-set';
 import { DataServerProps } from './server-props';
 import { StatefulServer } from './stateful-server';
 import { etcd } from '../facts/etcd';
-import { Corrections } from '../workload/corrections';
 import { Members } from '../workload/members';
 
 /** Properties for `Etcd`. */
@@ -26,7 +25,6 @@ const METRICS = { name: 'metrics', number: etcd.ports.metrics };
 /** The port on which members tell each other whether they have data. */
 const STATE = { name: 'state', number: 2382 };
 const DATA = dataMountOf(etcd);
-const KILLED_IN_DEFRAGMENTATION = 'the liveness probe kills a member whose defragmentation takes over 2 minutes';
 
 const DEFINITION: ServerDefinition = {
   software: etcd,
@@ -147,9 +145,7 @@ export class Etcd extends StatefulServer {
     const own = ({ number }: typeof CLIENT) => workload.self(`${scheme}://{fqdn}:${number}`);
     const probe = { port: METRICS.number, periodSeconds: Duration.seconds(5), timeoutSeconds: Duration.seconds(3) };
     // The serializable_read check reads a key, which blocks during a defragmentation.
-    const alive = set.corrects(Corrections.V1, KILLED_IN_DEFRAGMENTATION)
-      ? '/livez?exclude=serializable_read'
-      : '/livez';
+    const alive = '/livez?exclude=serializable_read';
     set.addServer({
       command: script('start.sh'),
       args: [

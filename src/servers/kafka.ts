@@ -284,7 +284,7 @@ export class Kafka extends StatefulServer {
       command: script('start.sh'),
       args: Object.entries(settings).map(([name, value]) => `--${name}=${set.literal(value)}`),
       envVariables: environment({
-        // The ID and the directory match Software.KAFKA, whose volumes this class can take over. In the volume's root,
+        // The ID and the directory are stored in the volumes of running servers. In the volume's root,
         // Kafka would mistake lost+found for a partition.
         CLUSTER_ID: workload.identity.pod(set.first).id,
         KAFKA_LOG_DIRS: `${DATA}/logs`,

@@ -16,11 +16,10 @@ import { warning } from './private/validation/warning';
 import { SqlServerProps } from './sql-server-props';
 import { StatefulServer } from './stateful-server';
 import { IMAGE_MISMATCH } from '../rules/rule';
-import { Corrections } from '../workload/corrections';
 import { Members } from '../workload/members';
 import type { DeclarationProblem } from '../workload/validation/problem';
 
-/** Properties for `MariaDb`. The server has one pod, and always includes `Corrections.V2`. */
+/** Properties for `MariaDb`. The server has one pod. */
 export interface MariaDbProps extends SqlServerProps {}
 
 const REPLICATION_EXAMPLE = `the example that ${manualPage('software/mariadb.md')}#replicas describes`;
@@ -84,9 +83,7 @@ export class MariaDb extends StatefulServer {
    */
   public constructor(scope: Construct, id: string, props: MariaDbProps) {
     super(scope, id);
-    // No release has rendered this class with less than V2, so there are no older pods to preserve.
-    const corrections = props.corrections === Corrections.V1 ? Corrections.V2 : (props.corrections ?? Corrections.V2);
-    this._set = new ServerSet(this, { ...props, corrections, replicas: 1 }, DEFINITION);
+    this._set = new ServerSet(this, { ...props, replicas: 1 }, DEFINITION);
     this._set.report(...replicaProblems(props), ...ubiWarnings(props, this._set.image));
     this._set.report(...timeZoneWarnings('mariadb', this._set.props), ...binaryLogWarnings(this._set));
     this.#databases = addMySqlServer(this._set, props, { longestUser: 80 });

@@ -13,7 +13,6 @@ import { StatefulServer } from './stateful-server';
 import { Tls } from './tls';
 import { nats } from '../facts/nats';
 import { goDuration } from '../model/corefile/go-duration';
-import { Corrections } from '../workload/corrections';
 import { Members } from '../workload/members';
 
 /** Properties for `Nats`. */
@@ -38,8 +37,6 @@ const DATA = '/data';
 const SHARE_OF_DISK = 0.9;
 /** The shortest `lame_duck_duration` that NATS allows, in seconds. */
 const SHORTEST_LAME_DUCK = 30;
-const KILLED_WHILE_WAITING =
-  'the startup probe restarts a member that waits over 15 minutes for a force-deleted pod to leave its volume';
 
 const DEFINITION: ServerDefinition = {
   software: nats,
@@ -108,7 +105,7 @@ export class Nats extends StatefulServer {
     }
     this.#checkLameDuck(props.settings?.lame_duck_duration);
     this.#addServer(props.storage);
-    if (set.corrects(Corrections.V2, KILLED_WHILE_WAITING)) this.#addWaitForVolume();
+    this.#addWaitForVolume();
     const endpoint = set.addService('client', CLIENT);
     set.publish({
       endpoint,

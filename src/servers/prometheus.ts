@@ -11,7 +11,6 @@ import { settingWarnings } from './private/validation/setting-warnings';
 import { StatefulServerProps, StorageProps } from './server-props';
 import { StatefulServer } from './stateful-server';
 import { type Json, list, map } from '../model/values/json';
-import { Corrections } from '../workload/corrections';
 import { Members } from '../workload/members';
 import type { DeclarationProblem } from '../workload/validation/problem';
 
@@ -51,7 +50,6 @@ const CONFIG = '/etc/prometheus';
 const REPLICA_LABEL = 'prometheus_replica';
 /** The share of the volume for samples. Compaction needs the rest, because it briefly keeps both old and new blocks. */
 const SHARE_OF_DISK = 0.8;
-const SLOW_REPLAY = 'a replica that replays its log for more than 15 minutes is killed, and starts over each time';
 
 /** The flags that take any text, including `true` and `false`. */
 const TEXT_FLAGS = /^web\.(page-title|cors\.origin|user-assets|console\.(templates|libraries))$/;
@@ -119,7 +117,7 @@ export class Prometheus extends StatefulServer {
       ports: [WEB],
       volumeMounts: [this.#addConfig(props)],
       // Prometheus is healthy while it replays its write-ahead log, and ready only afterwards.
-      startup: probe(set.corrects(Corrections.V1, SLOW_REPLAY) ? '/-/healthy' : '/-/ready', 180),
+      startup: probe('/-/healthy', 180),
       readiness: probe('/-/ready', 3),
       liveness: probe('/-/healthy', 24),
       resources: requests(200, 2048),

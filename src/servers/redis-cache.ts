@@ -20,11 +20,10 @@ import { RedisEngine } from './redis-engine';
 import { StatefulServerProps } from './server-props';
 import { StatefulServer } from './stateful-server';
 import { Tls } from './tls';
-import { Corrections } from '../workload/corrections';
 import { Members } from '../workload/members';
 import type { DeclarationProblem } from '../workload/validation/problem';
 
-/** Properties for `Redis.cache()`. A cache has one pod, and includes `Corrections.V1` unless you choose a later value. */
+/** Properties for `Redis.cache()`. A cache has one pod. */
 export interface RedisCacheProps extends StatefulServerProps {
   /**
    * The memory request and limit of the container. Must be at least 64 MiB.
@@ -93,8 +92,8 @@ export class RedisCache extends StatefulServer {
    */
   public constructor(scope: Construct, id: string, props: RedisCacheProps) {
     super(scope, id);
-    const { engine = RedisEngine.REDIS, corrections = Corrections.V1, memory } = props;
-    const set = (this._set = new ServerSet(this, { ...props, corrections, replicas: 1 }, definition(engine, props)));
+    const { engine = RedisEngine.REDIS, memory } = props;
+    const set = (this._set = new ServerSet(this, { ...props, replicas: 1 }, definition(engine, props)));
     set.report(...cacheProblems(props));
 
     // This is the working directory, to which the command SAVE writes all keys.

@@ -66,7 +66,7 @@ export class RestoreSource {
    * @param file name of the backup file; the newest backup by default
    */
   public static fromClaim(claimName: string, file: string = 'latest'): RestoreSource {
-    return new RestoreSource({ claimName, file, isRepeatable: true });
+    return new RestoreSource({ claimName, file });
   }
 
   /**
@@ -77,7 +77,7 @@ export class RestoreSource {
    * ServiceAccount by default
    */
   public static fromContainer(download: kplus.ContainerProps, serviceAccount?: kplus.IServiceAccount): RestoreSource {
-    return new RestoreSource({ download, serviceAccount, file: 'download', isRepeatable: true });
+    return new RestoreSource({ download, serviceAccount, file: 'download' });
   }
 
   /**
@@ -114,11 +114,6 @@ export class RestoreSource {
       download?: kplus.ContainerProps;
       serviceAccount?: kplus.IServiceAccount;
       server?: SourceServerOptions;
-      /**
-       * Set for the sources that earlier releases load into every empty volume. Without corrections, that still
-       * happens.
-       */
-      isRepeatable?: boolean;
     },
   ) {}
 }

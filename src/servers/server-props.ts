@@ -3,7 +3,6 @@ import * as kplus from 'cdk8s-plus-28';
 import { Credentials } from './credentials';
 import { Metrics } from './metrics';
 import { Tls } from './tls';
-import { Corrections } from '../workload/corrections';
 import { Disruption } from '../workload/disruption';
 import { StatefulWorkloadProps } from '../workload/stateful-workload-props';
 
@@ -25,15 +24,6 @@ export interface StatefulServerProps {
    * such as `17-trixie`, and you can append the image digest, as Renovate does: `17.10-trixie@sha256:…`.
    */
   readonly version: string;
-
-  /**
-   * The set of corrections to apply to the pod template.
-   *
-   * Use the newest set for a new server. Adding this property or changing it to a newer set restarts the pods once.
-   *
-   * @default - none: the pod template stays as earlier releases rendered it, and a warning lists its known problems
-   */
-  readonly corrections?: Corrections;
 
   /**
    * Number of members.

@@ -1,7 +1,5 @@
 import { IConstruct } from 'constructs';
-import { identityTables, tableText } from './output/identity-table';
 import { blocksText } from './output/snapshot-block';
-import { type CheckedConstruct, remainingObjects } from './synth/checked-construct';
 import { hasInventedName } from './synth/invented-names';
 import { Registry } from './synth/registry';
 import { blocksBelow } from './synth/snapshot-scope';
@@ -35,25 +33,6 @@ export class IdentitySnapshot {
       );
     }
     return new IdentitySnapshot(scope, blocksText(blocks), blocks);
-  }
-
-  /**
-   * Takes a short snapshot of the `StatefulWorkload`s and servers in a scope. `complete()` supersedes this method.
-   *
-   * It has only their DNS names, PVC names, selectors, PodDisruptionBudgets and order. It does not notice a change of a
-   * StorageClass, a size, a mount or a client Service, and it is empty if the scope has no such workload. Existing tests
-   * keep working. To move them to `complete()`, see docs/guides/snapshot-tests.md.
-   *
-   * @param scope an app, a chart or any other construct
-   */
-  public static of(scope: IConstruct): IdentitySnapshot {
-    const byDomain = (construct: CheckedConstruct) =>
-      identityTables(
-        remainingObjects(construct).map((object) => object._render()),
-        construct._internals.target.clusterDomain,
-      );
-    const tables = Registry.of(scope).below(scope).flatMap(byDomain);
-    return new IdentitySnapshot(scope, tableText(tables), tables);
   }
 
   private constructor(

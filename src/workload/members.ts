@@ -1,4 +1,3 @@
-import { compact } from './renderers/json';
 import { resolvedValue } from './synth/tokens';
 
 /** Options for `Members.quorum` and `Members.independent`. */
@@ -95,18 +94,10 @@ export class Members {
   /** Number of members at the first start, if you set it. */
   public readonly bootstrapSize?: number;
 
-  private constructor(
-    private readonly kind: MembersKind,
-    private readonly options: MembersOptions,
-  ) {
+  private constructor(kind: MembersKind, options: MembersOptions) {
     this.decidesByMajority = kind === 'quorum';
     this.followPrimary = kind === 'primary';
     this.bootstrapTogether = options.bootstrapTogether ?? false;
     this.bootstrapSize = resolvedValue(options.bootstrapSize);
-  }
-
-  /** Fills unset options from `others`, if both are of the same kind. @internal */
-  public _or(others: Members): Members {
-    return this.kind === others.kind ? new Members(this.kind, { ...others.options, ...compact(this.options) }) : this;
   }
 }

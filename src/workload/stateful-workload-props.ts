@@ -3,10 +3,8 @@ import * as kplus from 'cdk8s-plus-28';
 /** @ts-ignore: missing before cdk8s-plus-28 2.5. As a doc comment this reaches the declarations, so that apps with older peers compile. */
 import type { SeccompProfile } from 'cdk8s-plus-28';
 import { ClaimRetentionOptions } from './claim-template';
-import { Corrections } from './corrections';
 import { BudgetOptions, Disruption, UnhealthyPodEviction } from './disruption';
 import { Members } from './members';
-import { ServerOptions, Software } from './named-software';
 import { PodDefaults } from './pod-defaults';
 import { HeadlessServiceOptions } from './service-options';
 import { Spread } from './spread';
@@ -85,31 +83,9 @@ export interface StatefulWorkloadProps extends kplus.AbstractPodProps {
   readonly ordinalsStart?: number;
 
   /**
-   * A well-known server that the pods run, for example `Software.REDIS`.
-   *
-   * It sets the container, a volume claim template, probes, the user, and the configuration that the members need to
-   * find each other. You can override these with `server` or the other props. The rendered manifests stay the same in
-   * later releases.
-   *
-   * @default - none: add containers yourself
-   * @deprecated Use the server's class, such as `Redis` or `Kafka`. To migrate without losing data, see
-   * docs/reference/software-prop.md.
-   */
-  readonly software?: Software;
-
-  /**
-   * Changes to the server that you chose with `software`, such as another image or more memory.
-   *
-   * @default - no changes
-   * @deprecated Use the props of the server's class, such as `image`, `resources` and `settings`. See
-   * docs/reference/software-prop.md.
-   */
-  readonly server?: ServerOptions;
-
-  /**
    * How the pods work together: as a quorum, as a primary with replicas, or independently.
    *
-   * @default - the value that `software` needs, otherwise Members.independent()
+   * @default Members.independent()
    */
   readonly members?: Members;
 
@@ -144,7 +120,7 @@ export interface StatefulWorkloadProps extends kplus.AbstractPodProps {
    * instead. Use it only for a new StatefulSet, because the selector is immutable. Labels that you set in `selector`
    * are kept.
    *
-   * @default - true with `software`, otherwise false
+   * @default false
    */
   readonly untracked?: boolean;
 
@@ -229,28 +205,6 @@ export interface StatefulWorkloadProps extends kplus.AbstractPodProps {
   readonly preventDeletion?: boolean;
 
   /**
-   * Makes the API server refuse to delete the StatefulSet, its namespace and the PVCs of its current pods.
-   *
-   * It has no effect if `preventDeletion` is set.
-   *
-   * @default false
-   * @deprecated Use `preventDeletion`. Argo CD, Flux and Helm prune this protection together with the StatefulSet, and
-   * it silently stops working once the cluster's last such binding has been deleted.
-   */
-  readonly deletionProtection?: boolean;
-
-  /**
-   * The set of corrections to apply to the pod template.
-   *
-   * It matters only if the workload uses `byOrdinal()`, `selfShell()` or `software`, or if one of its shell scripts
-   * reads `POD_NAME` in braces. If a correction applies, adding this property restarts the pods once.
-   * See docs/guides/major-version.md#apply-corrections.
-   *
-   * @default - none: the pod template stays as earlier releases rendered it, and a warning lists its known problems
-   */
-  readonly corrections?: Corrections;
-
-  /**
    * How many pods can be unavailable at the same time during node drains.
    *
    * @default - Disruption.oneAtATime(); with one replica, you must choose a value
@@ -279,7 +233,7 @@ export interface StatefulWorkloadProps extends kplus.AbstractPodProps {
    * this user. For an image that must start as root, use `PodDefaults.baseline()` instead, because `runAs: 0` leaves
    * root without capabilities.
    *
-   * @default - the user that `software` needs, otherwise the image's user, which `PodDefaults.recommended()` requires to be numeric and not 0
+   * @default - the image's user, which `PodDefaults.recommended()` requires to be numeric and not 0
    */
   readonly runAs?: number;
 

@@ -9,7 +9,6 @@ import { PodFiles } from './parts/pod-files';
 import { resolvedProps } from './parts/resolved-props';
 import { restoreClaims } from './parts/restored-claims';
 import { asPlusContext } from './parts/security-context';
-import { addServer, withSoftware } from './parts/server';
 import { WorkloadInternals } from './parts/workload-internals';
 import { PeersOptions } from './peers';
 import { byOrdinalCommand } from './renderers/by-ordinal';
@@ -71,7 +70,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    * @param props properties of the workload
    */
   public constructor(scope: Construct, id: string, props: StatefulWorkloadProps = {}) {
-    props = resolvedProps(withSoftware(props));
+    props = resolvedProps(props);
     // cdk8s-plus would add containers and volumes before this class is initialized, and its `isolate` would select the
     // pods by a hash of the construct path.
     const later = { containers: undefined, initContainers: undefined, volumes: undefined };
@@ -99,10 +98,6 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
     if (internals.level === 'baseline') {
       // cdk8s-plus assigns this property once, but fsGroup depends on the PVCs that are added later.
       Object.defineProperty(this, 'securityContext', { get: () => asPlusContext(internals.pod.securityContext) });
-    }
-    if (props.software !== undefined || props.server !== undefined) {
-      internals.report(...addServer(this, props));
-      internals.pod.inspectScripts();
     }
     props.volumes?.forEach((volume) => this.addVolume(volume));
     props.containers?.forEach((c) => this.addContainer(c));
@@ -281,7 +276,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    *
    * The shell expands `${POD_NAME}`. Unlike `self()`, this method supports arithmetic with the ordinal.
    *
-   * With `corrections`, shell scripts in the pod template use the same variables without braces, so that Flux does not
+   * Shell scripts in the pod template use the same variables without braces, so that Flux does not
    * substitute them.
    *
    * @param template for example `server-id={ordinal+100}`
@@ -346,7 +341,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
     const { cases, problems } = ordinalCases(options, identity);
     this._internals.declaration.use.own();
     this._internals.report(...problems);
-    return byOrdinalCommand(labels.POD_NAME_ENV, cases, options.others, !this._internals.pod.braces.drops());
+    return byOrdinalCommand(labels.POD_NAME_ENV, cases, options.others);
   }
 
   /**

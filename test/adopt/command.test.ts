@@ -12,7 +12,7 @@ import { differencesFromOriginals } from '../../src/adopt/proof';
 import { provideTarball, tarballName } from '../../src/cli/apps/tarball';
 import { ran } from '../cli/terminal';
 import { sampleSize, sampledTest } from '../sample';
-import { renderedToday } from '../servers/released';
+import { withOwnImage } from '../servers/own-image';
 
 const folder = mkdtempSync(join(tmpdir(), 'adopt-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -442,7 +442,7 @@ test('the generated code reproduces any string in a value or a key exactly, and 
 
 test('adopt keeps the class and version annotations of a StatefulSet that a server class rendered', async () => {
   const file = join(folder, 'postgres.yaml');
-  writeFileSync(file, renderedToday('postgres').yaml);
+  writeFileSync(file, withOwnImage('postgres').yaml);
   const { status, out } = await ran(`adopt ${file}`);
   expect(status).toBe(0);
   expect(rendered(out).find(({ kind }) => kind === 'StatefulSet').metadata.annotations).toMatchObject({
@@ -451,9 +451,9 @@ test('adopt keeps the class and version annotations of a StatefulSet that a serv
   });
 });
 
-test('adopt reproduces the scripts that byOrdinal() and selfShell() render with Corrections.V1, without patches', async () => {
+test('adopt reproduces the scripts that byOrdinal() and selfShell() render, without patches', async () => {
   const chart = new cdk8s.Chart(new cdk8s.App(), 'chart', { namespace: 'prod' });
-  const set = new library.StatefulWorkload(chart, 'db', { replicas: 3, corrections: library.Corrections.V1 });
+  const set = new library.StatefulWorkload(chart, 'db', { replicas: 3 });
   const script = ['sh', '-c', set.selfShell('exec db {fqdn} {name}_log {ordinal+1}')];
   set.addInitContainer({ name: 'init', image: 'example.com/db:1', command: script });
   set.addContainer({ image: 'example.com/db:1', command: set.byOrdinal({ first: ['db'], others: script }) });

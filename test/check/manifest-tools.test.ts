@@ -12,7 +12,6 @@ import {
   ManifestCheckerProps,
   ManifestDiff,
   ManifestValidation,
-  Software,
   StatefulWorkload,
 } from '../../src';
 import { manifestParts, objectsOf } from '../../src/diff/private/manifest-parts';
@@ -401,10 +400,13 @@ describe('ManifestChecker', () => {
   test("honors a StatefulWorkload's acknowledgement of a custom rule that the synth does not know", () => {
     const chart = new Chart(new App(), 'test', { namespace: 'prod' });
     const workload = new StatefulWorkload(chart, 'cache', {
-      software: Software.REDIS,
+      runAs: 999,
       replicas: 3,
       acknowledge: { 'acme/storage-class': 'filled anew at each start' },
     });
+    workload
+      .claim('data', { storage: Size.gibibytes(5) })
+      .mount(workload.addContainer({ image: 'redis:8.8.0' }), '/data');
     expect(workload.findings.filter(({ severity }) => severity === 'error')).toEqual([]);
     const ids = new ManifestChecker({ rules: ['examples/platform-template/platform/rules.js'] })
       .checkObjects(Testing.synth(chart))

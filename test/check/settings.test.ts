@@ -10,6 +10,7 @@ import { ConfigError, readConfig } from '../../src/check/engine/settings/config'
 import { propProblems } from '../../src/check/engine/settings/prop-problems';
 import { DEFAULT_SETTINGS, Settings, severityContextOf } from '../../src/check/engine/settings/settings';
 import { Finding } from '../../src/rules/finding';
+import { RETIRED_IDS } from '../../src/rules/retired-ids';
 import { OF_DECLARATIONS } from '../../src/rules/rule';
 import { withDecidedSeverity } from '../../src/rules/runner/severity';
 
@@ -477,7 +478,7 @@ describe('the known rule ids', () => {
     const listed = catalogue(28)
       .map(({ id }) => id)
       .filter((id) => id !== 'acknowledgement');
-    expect([...ruleIds()].sort()).toEqual([...listed, ...OF_DECLARATIONS].sort());
+    expect([...ruleIds()].sort()).toEqual([...listed, ...OF_DECLARATIONS, ...RETIRED_IDS].sort());
   });
 });
 

@@ -1,9 +1,10 @@
 import { Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
-import { Corrections, Credentials, ManifestDiff, Postgres, StatefulWorkloadProps } from '../../src';
+import { Credentials, ManifestDiff, Postgres, StatefulWorkloadProps } from '../../src';
+import { oldProtection } from '../old-protection';
 import { rendered } from '../servers/support';
 
-const [NEW, OLD] = [{ preventDeletion: true }, { deletionProtection: true }];
+const NEW = { preventDeletion: true };
 
 const server = (workload: StatefulWorkloadProps, name = 'db', growTo?: Size): any[] =>
   rendered((chart) => {
@@ -11,7 +12,6 @@ const server = (workload: StatefulWorkloadProps, name = 'db', growTo?: Size): an
     new kplus.Namespace(chart, 'Namespace', { metadata: { name: 'prod', annotations } });
     new Postgres(chart, name, {
       version: '17.10',
-      corrections: Corrections.V2,
       replicas: 1,
       storage: Size.gibibytes(5),
       growTo,
@@ -20,8 +20,10 @@ const server = (workload: StatefulWorkloadProps, name = 'db', growTo?: Size): an
     });
   }).objects;
 
+const withOldProtection = (): any[] => [...server({}), ...oldProtection()];
+
 describe.each(['preventDeletion', 'deletionProtection'])('the prop %s', (prop) => {
-  const on = () => server({ [prop]: true });
+  const on = () => (prop === 'preventDeletion' ? server(NEW) : withOldProtection());
   const isBinding = ({ kind }: { kind: string }) => kind === 'ValidatingAdmissionPolicyBinding';
   const warning = (binding: any) => ({ ...binding, spec: { ...binding.spec, validationActions: ['Warn'] } });
   // The StatefulSet and the Namespace lose three annotations each.
@@ -47,13 +49,13 @@ describe.each(['preventDeletion', 'deletionProtection'])('the prop %s', (prop) =
 
 describe('a switch between the two props', () => {
   test('to preventDeletion has no hazard, restart, review or note', () => {
-    const { changes, notJudged, notices } = new ManifestDiff().compareObjects(server(OLD), server(NEW));
+    const { changes, notJudged, notices } = new ManifestDiff().compareObjects(withOldProtection(), server(NEW));
     expect([...new Set(changes.map(({ ruleId }) => ruleId))]).toEqual(['diff-metadata']);
     expect([notJudged, notices]).toEqual([undefined, []]);
   });
 
   test('to deletionProtection needs review', () => {
-    expect(new ManifestDiff().compareObjects(server(NEW), server(OLD)).notJudged).toContainEqual(
+    expect(new ManifestDiff().compareObjects(server(NEW), withOldProtection()).notJudged).toContainEqual(
       expect.stringContaining('preventDeletion: is replaced by the deprecated deletionProtection'),
     );
   });
@@ -110,7 +112,7 @@ describe('the removal of a protected server', () => {
   });
 
   test('keeps nothing with deletionProtection', () => {
-    expect(hazards(server(OLD), rest, 'flux')['diff-sts-removed']).toContain('pruning deletes its pods');
+    expect(hazards(withOldProtection(), rest, 'flux')['diff-sts-removed']).toContain('pruning deletes its pods');
   });
 
   test('by a new name leaves the old StatefulSet running', () => {

@@ -2,7 +2,6 @@ import { Chart, Cron, Size, Testing } from 'cdk8s';
 import {
   Bucket,
   BucketCredentials,
-  Corrections,
   Credentials,
   MariaDb,
   MySql,
@@ -17,7 +16,7 @@ import type { Json } from '../../src/model/values/json';
 type Props = Partial<Pick<PostgresProps, 'replicas' | 'restoreFrom' | 'backup'>>;
 
 const credentials = Credentials.fromSecretName('password');
-const BASE = { corrections: Corrections.V2, replicas: 1, storage: Size.gibibytes(5), credentials };
+const BASE = { replicas: 1, storage: Size.gibibytes(5), credentials };
 const CLASSES = {
   Postgres: (chart: Chart, id: string, props: Props) =>
     new Postgres(chart, id, { ...BASE, version: '17.10', ...props }),

@@ -1,13 +1,5 @@
 import { Cron, Size } from 'cdk8s';
-import {
-  Bucket,
-  BucketCredentials,
-  Corrections,
-  Credentials,
-  Postgres,
-  type PostgresProps,
-  RestoreSource,
-} from '../../src';
+import { Bucket, BucketCredentials, Credentials, Postgres, type PostgresProps, RestoreSource } from '../../src';
 import { compareTexts } from '../../src/diff/pipeline/compare-texts';
 import { textChanges } from '../../src/diff/reports/text';
 import { assetsNamed } from '../../src/io/assets';
@@ -23,7 +15,7 @@ const backup = (keep = 7, name = 'backups') => ({
     verify: Cron.weekly(),
   },
 });
-const USUAL = { version: '17.10', corrections: Corrections.V2, replicas: 1, storage: Size.gibibytes(5), credentials };
+const USUAL = { version: '17.10', replicas: 1, storage: Size.gibibytes(5), credentials };
 const RESTORE = { restoreFrom: RestoreSource.fromServer({ host: 'old', credentials }) };
 
 function postgres(props: Partial<PostgresProps> = {}, databases = ['shop']): any[] {
@@ -112,7 +104,6 @@ describe('adding a backup bucket', () => {
     ['keeps its PVC for backups', { backup: ON_PVC }, { backup: { ...ON_PVC, bucket } }],
     ['keeps more backups from now on', { backup: ON_PVC }, { backup: { ...ON_PVC, bucket, keep: 30 } }],
     ['gives up its PVC for backups', { backup: ON_PVC }, {}],
-    ['does not set the prop corrections', { backup: ON_PVC, corrections: undefined }, { corrections: undefined }],
   ])('is one entry in the report for a server that %s', (_, old, next) => {
     expect(compared(postgres(old), postgres(next)).fields).toEqual(['backup.bucket']);
   });

@@ -4,7 +4,6 @@ import { type Short, rendering } from './short-set';
 import {
   Bucket,
   BucketCredentials,
-  Corrections,
   Credentials,
   Kafka,
   PlatformDefaults,
@@ -31,7 +30,7 @@ function shop(defaults: PlatformDefaultsOptions, backupSchedule = Cron.daily()):
   const chart = new Chart(new App(), 'shop', { namespace: 'prod' });
   PlatformDefaults.of(chart).add(defaults);
   const credentials = Credentials.fromSecretName('password');
-  const common = { corrections: Corrections.V2, storage: Size.gibibytes(10), credentials };
+  const common = { storage: Size.gibibytes(10), credentials };
   const bucket = Bucket.s3({
     name: 'backups',
     prefix: 'prod',
@@ -43,7 +42,7 @@ function shop(defaults: PlatformDefaultsOptions, backupSchedule = Cron.daily()):
   db.addDatabase('orders', { credentials });
   new Redis(chart, 'redis', { ...common, version: '8.8.2', sentinel: {} });
   new Kafka(chart, 'kafka', { ...common, version: '4.3.1' });
-  const alerts = new StatefulWorkload(chart, 'alerts', { replicas: 3, runAs: 65534, corrections: Corrections.V2 });
+  const alerts = new StatefulWorkload(chart, 'alerts', { replicas: 3, runAs: 65534 });
   const main = alerts.addContainer({ image: 'quay.io/prometheus/alertmanager:v0.33.1', portNumber: 9093 });
   alerts.claim('data', { storage: Size.gibibytes(1) }).mount(main, '/alertmanager');
   return chart.toJson();

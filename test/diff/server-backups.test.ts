@@ -2,7 +2,6 @@ import { Cron, Size } from 'cdk8s';
 import {
   Bucket,
   BucketCredentials,
-  Corrections,
   Credentials,
   ManifestDiff,
   Postgres,
@@ -13,7 +12,6 @@ import { rendered } from '../servers/support';
 
 const BASE = {
   version: '17.10',
-  corrections: Corrections.V1,
   replicas: 1,
   storage: Size.gibibytes(5),
   credentials: Credentials.fromSecretName('password'),
@@ -72,8 +70,7 @@ test('diff does not warn when backups are added, more are kept, or restoreFrom i
 });
 
 describe('diff, for a server that restores from its own backup bucket,', () => {
-  const withV2 = (rollBackTo?: { file: string; attempt?: number }) => ({
-    corrections: Corrections.V2,
+  const rolledBackTo = (rollBackTo?: { file: string; attempt?: number }) => ({
     backup: { ...backupIn('one').backup, rollBackTo },
   });
 
@@ -83,12 +80,14 @@ describe('diff, for a server that restores from its own backup bucket,', () => {
   }
 
   test('reports a hazard when rollBackTo is added, and when its attempt number changes', () => {
-    expect(hazardsOf(withV2(), withV2({ file: 'a' }))).toEqual([['diff-rollback', 'a']]);
-    expect(hazardsOf(withV2({ file: 'a' }), withV2({ file: 'a', attempt: 2 }))).toEqual([['diff-rollback', 'a']]);
+    expect(hazardsOf(rolledBackTo(), rolledBackTo({ file: 'a' }))).toEqual([['diff-rollback', 'a']]);
+    expect(hazardsOf(rolledBackTo({ file: 'a' }), rolledBackTo({ file: 'a', attempt: 2 }))).toEqual([
+      ['diff-rollback', 'a'],
+    ]);
   });
 
   test('says that the data is replaced again if only the attempt number of rollBackTo changes', () => {
-    const { changes } = changesBetween(withV2({ file: 'a' }), withV2({ file: 'a', attempt: 2 }));
+    const { changes } = changesBetween(rolledBackTo({ file: 'a' }), rolledBackTo({ file: 'a', attempt: 2 }));
     expect(changes.filter(({ effect }) => effect === 'hazard').map(({ message }) => message)).toEqual([
       'rollBackTo has another attempt, so it replaces the data of the server with a again, unless that number has been used before; clients no longer see what they have written since',
     ]);
@@ -96,20 +95,19 @@ describe('diff, for a server that restores from its own backup bucket,', () => {
 
   test('names the backup in the hazard of a rollback, although the name looks like a random secret', () => {
     const file = 'db-20261227T000000Z-1a2b3c4d-5e6f7a8b.sql.gz';
-    const { changes } = changesBetween(withV2(), withV2({ file }));
+    const { changes } = changesBetween(rolledBackTo(), rolledBackTo({ file }));
     expect(changes.filter(({ effect }) => effect === 'hazard')).toMatchObject([
       { to: file, message: expect.stringContaining(`replaces the data of the server with ${file},`) },
     ]);
   });
 
-  test('reports no hazard for opting in to Corrections.V2, or for keeping or removing rollBackTo', () => {
-    expect(hazardsOf(backupIn('one'), withV2())).toEqual([]);
-    expect(hazardsOf(withV2({ file: 'a' }), { ...withV2({ file: 'a' }), version: '17.11' })).toEqual([]);
-    expect(hazardsOf(withV2({ file: 'a' }), withV2())).toEqual([]);
+  test('reports no hazard for keeping or removing rollBackTo', () => {
+    expect(hazardsOf(rolledBackTo({ file: 'a' }), { ...rolledBackTo({ file: 'a' }), version: '17.11' })).toEqual([]);
+    expect(hazardsOf(rolledBackTo({ file: 'a' }), rolledBackTo())).toEqual([]);
   });
 
   test('warns that adding restoreFrom loads nothing into the running server', () => {
-    expect(warningsOf(withV2(), { ...withV2(), ...RESTORE })).toEqual([
+    expect(warningsOf(rolledBackTo(), { ...rolledBackTo(), ...RESTORE })).toEqual([
       expect.stringContaining('diff-restore-not-loaded'),
     ]);
   });

@@ -1,10 +1,10 @@
 import { Size } from 'cdk8s';
-import { Corrections, Credentials, ManifestDiff, MySql, Postgres, PostgresProps } from '../../src';
+import { Credentials, ManifestDiff, MySql, Postgres, PostgresProps } from '../../src';
 import { sampledTest } from '../sample';
 import { rendered } from '../servers/support';
 
 const credentials = Credentials.fromSecretName('password');
-const BASE = { corrections: Corrections.V1, storage: Size.gibibytes(5), credentials };
+const BASE = { storage: Size.gibibytes(5), credentials };
 
 const postgres = (add: (db: Postgres) => unknown, props: Partial<PostgresProps> = {}) =>
   rendered((chart) => add(new Postgres(chart, 'db', { version: '17.10', ...BASE, ...props }))).objects;

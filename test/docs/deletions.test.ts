@@ -12,7 +12,7 @@ const objectsOf = (commands: string, verb: string): string[] =>
 
 test('the shell blocks that delete a StatefulSet or a PVC are found in the guides, the reference and the examples', () => {
   expect(deletions.map(({ place }) => place.split(':')[0])).toEqual(
-    expect.arrayContaining(['docs/guides/recovery.md', 'docs/reference/software-prop.md', 'examples/etcd/README.md']),
+    expect.arrayContaining(['docs/guides/recovery.md', 'docs/reference/server-faults.md', 'examples/etcd/README.md']),
   );
 });
 

@@ -23,7 +23,6 @@ export function exampleOf(page: string, heading = ''): string {
 export function serverWith(props = '', scope = 'chart'): string {
   return `const usualProps = {
     version: '17.11-trixie',
-    corrections: Corrections.V2,
     replicas: 1,
     storage: Size.gibibytes(20),
     credentials: Credentials.fromSecretName('orders-password'),

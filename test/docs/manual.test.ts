@@ -11,13 +11,10 @@ function pagesIn(folder: string): string[] {
     .map((name) => posix.join(folder, name));
 }
 
-/** A pointer only keeps the address of a page that has moved. */
-const isPointer = (page: string): boolean => read(page).startsWith('<!-- pointer -->\n');
 const wordsOf = (page: string): number => read(page).trim().split(/\s+/).length;
 const totalWordsOf = (pages: string[]): number => pages.map(wordsOf).reduce((sum, words) => sum + words);
 
-const GUIDES = pagesIn('guides').filter((page) => !isPointer(page));
-const POINTERS = pagesIn('guides').filter(isPointer);
+const GUIDES = pagesIn('guides');
 
 describe('the guides', () => {
   test('are at most 31 pages', () => {
@@ -27,11 +24,6 @@ describe('the guides', () => {
 
   test('have at most 34,200 words', () => {
     expect(totalWordsOf(GUIDES)).toBeLessThanOrEqual(34_200);
-  });
-
-  test('include no pointer that has more than 100 words', () => {
-    expect(POINTERS).toContain('guides/data-hazards.md');
-    expect(POINTERS.filter((page) => wordsOf(page) > 100)).toEqual([]);
   });
 });
 
@@ -53,9 +45,5 @@ describe('the index of the manual', () => {
   ])('links to every %s', (_, pages) => {
     expect(pages).not.toEqual([]);
     expect(pages.filter((page) => !linked.includes(page))).toEqual([]);
-  });
-
-  test('links to no pointer', () => {
-    expect(POINTERS.filter((page) => linked.includes(page))).toEqual([]);
   });
 });

@@ -2,7 +2,6 @@ import { execFileSync } from 'child_process';
 import { existsSync, readdirSync, readFileSync } from 'fs';
 import { join } from 'path';
 import { deadLinks, hasAnchor } from './links';
-import { RELEASED_ADDRESSES } from './released-addresses';
 import { RULES } from '../../src/rules';
 
 const ROOT = join(__dirname, '../..');
@@ -75,14 +74,6 @@ test('every section of the manual that the code or a script refers to exists', (
   const named = [...textsBelow('src'), ...textsBelow('assets')].flatMap(namedSections);
   expect(named).toContainEqual(['docs/guides/backups.md', 'if-the-server-has-started-empty']);
   expect(named.filter(([page, anchor]) => !hasAnchor(page, anchor))).toEqual([]);
-});
-
-test.each(RELEASED_ADDRESSES)('the address %s, which a release prints, resolves in the npm package', (address) => {
-  const [page, anchor] = `docs/${address}`.split('#');
-  expect({
-    hasPage: packed.includes(page),
-    hasSection: anchor === undefined || hasAnchor(page, anchor),
-  }).toEqual({ hasPage: true, hasSection: true });
 });
 
 test('the npm package contains no pages for contributors and no records of test runs', () => {

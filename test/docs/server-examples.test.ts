@@ -67,7 +67,7 @@ test('the Job that rewrites the log of Redis gets the address and the password o
   const job = exampleOf('software/redis', '### Lower the memory limit').replace(/^(import|declare) .*$/gm, '');
   const { ofKind, warnings } = synthesized(
     `const redis = new Redis(chart, 'redis', {
-      version: '8.8.2', corrections: Corrections.V2, replicas: 1, storage: Size.gibibytes(10), credentials: Credentials.fromSecretName('password'),
+      version: '8.8.2', replicas: 1, storage: Size.gibibytes(10), credentials: Credentials.fromSecretName('password'),
     });
     ${job}`,
   );

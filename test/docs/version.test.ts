@@ -54,7 +54,7 @@ test.each(['docs/guides/installing.md', 'docs/plus-33.md', 'examples/platform-te
 );
 
 test('the list of releases gives the commit of each earlier version', () => {
-  expect(RELEASES.slice(0, 13)).toEqual([
+  expect(RELEASES.slice(0, 14)).toEqual([
     '0.1.0',
     '0.2.0',
     '0.3.0',
@@ -68,6 +68,7 @@ test('the list of releases gives the commit of each earlier version', () => {
     '0.11.0',
     '0.12.0',
     '0.13.0',
+    '0.14.0',
   ]);
   expect(commitOf('0.3.0')).toBe('94690f5');
   expect(() => commitOf('0.0.1')).toThrow('e2e/package/release/releases.ts lists no release 0.0.1');

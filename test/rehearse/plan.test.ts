@@ -6,7 +6,6 @@ import { declareProgram } from '../../scripts/declare-program';
 import {
   Bucket,
   BucketCredentials,
-  Corrections,
   Credentials,
   Postgres,
   type PostgresProps,
@@ -47,7 +46,6 @@ const bucket = Bucket.s3({
 function postgres(chart: Chart, props: Partial<PostgresProps> = {}, name = 'db'): Postgres {
   const common = {
     version: '17.11',
-    corrections: Corrections.V2,
     replicas: 1,
     storage: Size.gibibytes(1),
     credentials,

@@ -2,7 +2,6 @@ import { readFileSync } from 'fs';
 import { join } from 'path';
 import { ApiObject, Cron, Duration, JsonPatch, Size } from 'cdk8s';
 import {
-  Corrections,
   Credentials,
   Disruption,
   Etcd,
@@ -22,7 +21,6 @@ import { chart, rendered } from '../support';
 // What the rules do with real series is tested with promtool, in e2e/servers/alerts.
 
 const COMMON = {
-  corrections: Corrections.V1,
   storage: Size.gibibytes(10),
   credentials: Credentials.fromSecretName('login'),
   metrics: Metrics.podMonitor({ alerts: true }),

@@ -4,7 +4,6 @@ import * as kplus from 'cdk8s-plus-28';
 import { rendered, variablesOf } from './support';
 import {
   ConnectionDetails,
-  Corrections,
   Credentials,
   DatabaseOptions,
   MariaDb,
@@ -21,7 +20,6 @@ const DB_PASSWORD = 'app-password/password';
 const REDIS_PASSWORD = 'redis-password/password';
 
 const SERVER = {
-  corrections: Corrections.V2,
   replicas: 1,
   storage: Size.gibibytes(10),
   credentials: Credentials.fromSecretName('admin-password'),

@@ -18,13 +18,15 @@ test('the Job that binds the backup PVC lists it as a volume without mounting it
   expect(Object.keys(spec)).toEqual(['template']);
   const { volumes, containers, initContainers } = spec.template.spec;
   expect(volumes).toEqual([{ name: 'backup', persistentVolumeClaim: { claimName: 'cache-backup', readOnly: false } }]);
-  expect(containers).toEqual([expect.objectContaining({ image: 'redis:8.8.0', command: ['/bin/sh', '-c', 'exit 0'] })]);
+  expect(containers).toEqual([
+    expect.objectContaining({ image: 'docker.io/library/redis:8.8.0', command: ['/bin/sh', '-c', 'exit 0'] }),
+  ]);
   expect([containers[0].volumeMounts, containers[0].env, initContainers]).toEqual([undefined, undefined, undefined]);
 });
 
 test('the Job that binds the backup PVC uses BusyBox for etcd, whose image has no shell', () => {
   const { object } = rendered((chart) => new Etcd(chart, 'etcd', { version: '3.6.16', ...DATA, backup: BACKUP }));
-  expect(object('Job').spec.template.spec.containers[0].image).toBe('busybox:1.37.0');
+  expect(object('Job').spec.template.spec.containers[0].image).toBe('docker.io/library/busybox:1.37.0');
 });
 
 test('the Job that binds the backup PVC has the node selector, tolerations and priority of the backup CronJob, including patches', () => {

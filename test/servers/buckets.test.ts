@@ -5,7 +5,6 @@ import {
   BackupOptions,
   Bucket,
   BucketCredentials,
-  Corrections,
   Credentials,
   Etcd,
   ManifestChecker,
@@ -18,7 +17,6 @@ import {
 
 const KEYS = BucketCredentials.fromSecretName('s3-keys');
 const COMMON = {
-  corrections: Corrections.V1,
   storage: Size.gibibytes(1),
   credentials: Credentials.fromSecretName('password'),
 };
@@ -54,8 +52,8 @@ describe('backups in a bucket', () => {
     ]);
   });
 
-  test('adding a bucket and a trial restore does not change the pod template of the server', () => {
-    expect(withBackup({ bucket: s3(), verify }).pod).toEqual(postgres({}).pod);
+  test('adding a trial restore does not change the pod template of the server', () => {
+    expect(withBackup({ bucket: s3(), verify }).pod).toEqual(withBackup({ bucket: s3() }).pod);
   });
 
   test('if there is also a backup PVC, it is pruned before the upload, so that an unreachable bucket cannot fill it up', () => {

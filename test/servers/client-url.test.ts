@@ -4,7 +4,6 @@ import * as kplus from 'cdk8s-plus-28';
 import { rendered, variablesOf } from './support';
 import {
   ConnectOptions,
-  Corrections,
   Credentials,
   Etcd,
   IStatefulServer,
@@ -18,7 +17,6 @@ import { describeOnLinux } from '../on-linux';
 import { sampledTest } from '../sample';
 
 const BASE = {
-  corrections: Corrections.V1,
   storage: Size.gibibytes(5),
   credentials: Credentials.fromSecretName('admin'),
 };
@@ -44,7 +42,6 @@ const cache: Declare = (chart) =>
   Redis.cache(chart, 'cache', {
     version: '8.8.0',
     memory: Size.mebibytes(256),
-    corrections: Corrections.V1,
     credentials: BASE.credentials,
   });
 const etcd: Declare = (chart) => new Etcd(chart, 'etcd', { version: '3.6.5', ...BASE });

@@ -3,7 +3,6 @@ import { rendered, variablesOf } from './support';
 import {
   Bucket,
   BucketCredentials,
-  Corrections,
   Credentials,
   Etcd,
   ManifestChecker,
@@ -17,7 +16,6 @@ import {
 } from '../../src';
 
 const DATA = {
-  corrections: Corrections.V2,
   storage: Size.gibibytes(5),
   credentials: Credentials.fromSecretName('admin'),
 };
@@ -159,16 +157,15 @@ describe('the restore receipt, a PVC that records a finished restore', () => {
   const hasReceipt = (props: Partial<PostgresProps>) =>
     postgres(props).object('PersistentVolumeClaim', 'db-restore-receipt') !== undefined;
 
-  test('every restore gets the PVC, except one from RestoreSource.fromClaim() that sets neither corrections nor restoreAttempt', () => {
+  test('every restore gets the PVC', () => {
     const credentials = BucketCredentials.fromSecretName('keys');
     const declarations = [
-      { restoreFrom, corrections: undefined },
       { restoreFrom },
-      { restoreFrom, corrections: undefined, restoreAttempt: 1 },
-      { ...from(), corrections: undefined },
-      { restoreFrom: RestoreSource.fromBucket(Bucket.s3({ name: 'backups', credentials })), corrections: undefined },
+      { restoreFrom, restoreAttempt: 1 },
+      from(),
+      { restoreFrom: RestoreSource.fromBucket(Bucket.s3({ name: 'backups', credentials })) },
     ];
-    expect(declarations.map(hasReceipt)).toEqual([false, true, true, true, true]);
+    expect(declarations.map(hasReceipt)).toEqual([true, true, true, true]);
   });
 
   test('the PVC has the StorageClass of the server', () => {

@@ -1,20 +1,11 @@
 import { Chart, Cron, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { rendered, variablesOf } from './support';
-import {
-  Corrections,
-  Credentials,
-  ManifestChecker,
-  MySql,
-  Postgres,
-  PostgresProps,
-  RestoreSource,
-  Tls,
-} from '../../src';
+import { Credentials, ManifestChecker, MySql, Postgres, PostgresProps, RestoreSource, Tls } from '../../src';
 import { sampledTest } from '../sample';
 
 const secret = (name: string) => ({ credentials: Credentials.fromSecretName(name) });
-const BASE = { corrections: Corrections.V1, storage: Size.gibibytes(5), ...secret('admin') };
+const BASE = { storage: Size.gibibytes(5), ...secret('admin') };
 
 function postgres(add: (db: Postgres, chart: Chart) => unknown, props: Partial<PostgresProps> = {}, name = 'db') {
   return rendered((chart) => add(new Postgres(chart, name, { version: '17.10', ...BASE, ...props }), chart));

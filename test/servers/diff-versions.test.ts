@@ -1,4 +1,4 @@
-import { RELEASED, OWN_IMAGE, releasedSet, renderedToday } from './released';
+import { VARIANTS, OWN_IMAGE, withOwnImage } from './own-image';
 import { Credentials, ManifestDiff, Tls } from '../../src';
 import { sample, sampledTest } from '../sample';
 
@@ -6,12 +6,18 @@ const NEXT_IMAGE = 'registry.example.com/db:2026.3';
 const CLASS = 'cdk8s-stateful.dev/class';
 const VERSION = 'cdk8s-stateful.dev/version';
 
-const today = (name: string, props = {}): any[] => renderedToday(name, props).objects;
+const today = (name: string, props = {}): any[] => withOwnImage(name, props).objects;
 const postgres = (version: string, image = OWN_IMAGE) => today('postgres', { version, image });
 const isSet = ({ kind }: any) => kind === 'StatefulSet';
 
-/** The StatefulSet of the release, among the other objects of its declaration. */
-const released = (name: string) => today(name).map((object) => (isSet(object) ? releasedSet(name) : object));
+/** A server as it runs if it was rendered before the classes wrote these two annotations. */
+function released(name: string): any[] {
+  const objects = today(name);
+  const { annotations } = objects.find(isSet).metadata;
+  delete annotations[CLASS];
+  delete annotations[VERSION];
+  return objects;
+}
 
 /** As a tool would change the manifests after the synth. */
 function patched(objects: any[], { image, version }: { image?: string; version?: string }): any[] {
@@ -164,7 +170,7 @@ describe('a custom image that changes while the declared version stays the same'
 });
 
 describe('diff for a StatefulSet from a release without the class and version annotations', () => {
-  sampledTest.each(RELEASED)(
+  sampledTest.each(VARIANTS)(
     'reports neither a hazard nor a restart when %s gains or loses the annotations',
     (name) => {
       for (const [old, now] of [

@@ -1,21 +1,11 @@
 import { readFileSync } from 'fs';
 import { join } from 'path';
-import { Chart, Size } from 'cdk8s';
+import { ApiObject, Chart, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
+import { loadAll } from 'js-yaml';
+import { storedWorkload } from './software-0.14.0';
 import { rendered } from './support';
-import {
-  Credentials,
-  Kafka,
-  ManifestDiff,
-  Members,
-  Nats,
-  Postgres,
-  Redis,
-  Software,
-  StatefulWorkload,
-  Tls,
-  ZooKeeper,
-} from '../../src';
+import { Credentials, Kafka, ManifestDiff, Nats, Postgres, Redis, Tls, ZooKeeper } from '../../src';
 import { Texts } from '../../src/check/engine/input/texts';
 import { compareTexts } from '../../src/diff/pipeline/compare-texts';
 import { jsonChanges } from '../../src/diff/reports/json';
@@ -24,7 +14,6 @@ import { sampledTest } from '../sample';
 type Declare = (chart: Chart) => unknown;
 
 const OPEN = { credentials: Credentials.none('a test') };
-const FIRST_THREE = { members: Members.quorum({ bootstrapTogether: true, bootstrapSize: 3 }) };
 const TLS = { tls: Tls.fromSecretName('tls') };
 
 const server =
@@ -41,10 +30,13 @@ const nats = server(Nats, '2.14.5');
 const postgres = server(Postgres, '17.10');
 const redis = server(Redis, '8.8.0');
 const zooKeeper = server(ZooKeeper, '3.9.5');
-const bySoftware =
-  (software: Software, props = {}): Declare =>
-  (chart) =>
-    new StatefulWorkload(chart, 'db', { software, replicas: 3, ...props });
+const stored =
+  (name: string, replicas = 3): Declare =>
+  (chart) => {
+    const { yaml } = storedWorkload(name);
+    const objects: any[] = loadAll(yaml.replace('replicas: 3', `replicas: ${replicas}`));
+    objects.forEach((object, index) => new ApiObject(chart, `${index}`, object));
+  };
 
 function report(...declarations: [Declare, Declare]) {
   const [old, now] = declarations.map((declare) => {
@@ -96,12 +88,8 @@ sampledTest.each<[string, string, string, Declare, Declare]>([
 test.each<[string, Declare, Declare]>([
   ['a downgrade of the class Postgres', postgres({ version: '18.6' }), postgres()],
   ['enabling TLS for the class Redis', redis(), redis(TLS)],
-  [
-    'scaling Software.NATS down',
-    bySoftware(Software.NATS, { ...FIRST_THREE, replicas: 5 }),
-    bySoftware(Software.NATS, FIRST_THREE),
-  ],
-  ['a move to the class Kafka that also adds a password', bySoftware(Software.KAFKA), kafka()],
+  ['scaling a NATS without the class down', stored('nats', 5), stored('nats')],
+  ['a move to the class Kafka that also adds a password', stored('kafka'), kafka({ name: 'kafka' })],
 ])(
   'the hazard that diff reports for %s does not link to the manual, which has no tested steps for that change',
   (_, old, now) => {

@@ -4,21 +4,18 @@ import { tmpdir } from 'os';
 import { join } from 'path';
 import { Cron, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
+import { storedWorkload } from './software-0.14.0';
 import { scriptOutsidePod } from './script-text';
 import { rendered, variablesOf } from './support';
 import {
-  Corrections,
   Credentials,
   Disruption,
   Etcd,
   EtcdProps,
   ManifestChecker,
   ManifestDiff,
-  Members,
   Metrics,
   RestoreSource,
-  Software,
-  StatefulWorkload,
   Tls,
 } from '../../src';
 import { compare } from '../../src/diff/pipeline/compare';
@@ -57,7 +54,7 @@ test.each<[string, Partial<EtcdProps>]>([
   ],
   ['arbitraryUser', { arbitraryUser: true }],
 ])('neither the synth nor check reports a finding for etcd with %s', (_, props) => {
-  const { server, yaml } = etcd({ corrections: Corrections.V1, ...props });
+  const { server, yaml } = etcd({ ...props });
   expect(server.workload.findings).toEqual([]);
   expect(new ManifestChecker().checkYaml(yaml)).toEqual([]);
 });
@@ -186,50 +183,17 @@ describe('diff', () => {
     expect(hazards(etcd(), open)).toEqual([expect.stringContaining('still requires the password')]);
   });
 
-  test('replacing a StatefulWorkload with Software.ETCD by the class Etcd is no hazard', () => {
-    const old = rendered((chart) => new StatefulWorkload(chart, 'etcd', { software: Software.ETCD, replicas: 3 }));
+  test('replacing the StatefulSet of the former software prop by the class Etcd is no hazard', () => {
+    const old = storedWorkload('etcd');
     expect(hazards(old, etcd({ credentials: Credentials.none('a test') }))).toEqual([]);
   });
 });
 
-describe('a StatefulWorkload with the deprecated Software.ETCD', () => {
-  const warnings = (props: object) =>
-    rendered((chart) => new StatefulWorkload(chart, 'etcd', { software: Software.ETCD, replicas: 3, ...props }))
-      .server.findings.map(({ severity, ruleId }) => `${severity} ${ruleId}`)
-      .sort();
-
-  test('gets no error, but warnings about members that restart empty, a database that fills up and the missing password', () => {
-    expect(warnings({})).toEqual([
-      'warning software-empty-member',
-      'warning software-fills-up',
-      'warning software-without-password',
-    ]);
-  });
-
-  test.each([
-    { server: { args: ['--auto-compaction-retention=1h', '--initial-cluster-state=existing'] } },
-    {
-      server: { args: ['--auto-compaction-retention=1h'] },
-      replicas: 5,
-      members: Members.quorum({ bootstrapSize: 3 }),
-    },
-    { acknowledge: { 'software-empty-member': 'a test', 'software-fills-up': 'a test' } },
-  ])(
-    'keeps only the missing-password warning once its other two warnings are fixed or acknowledged (case %#)',
-    (props) => {
-      expect(warnings(props)).toEqual(['warning software-without-password']);
-    },
-  );
-});
-
-test("with Corrections.V1, etcd's liveness probe excludes the serializable_read check, which a defragmentation would block", () => {
-  const paths = [undefined, Corrections.V1].map((corrections) => {
-    const { livenessProbe, readinessProbe } = etcd({ corrections }).pod.containers[0];
-    return [livenessProbe.httpGet.path, readinessProbe.httpGet.path];
-  });
-  expect(paths).toEqual([
-    ['/livez', '/readyz'],
-    ['/livez?exclude=serializable_read', '/readyz'],
+test("etcd's liveness probe excludes the serializable_read check, which a defragmentation would block", () => {
+  const { livenessProbe, readinessProbe } = etcd().pod.containers[0];
+  expect([livenessProbe.httpGet.path, readinessProbe.httpGet.path]).toEqual([
+    '/livez?exclude=serializable_read',
+    '/readyz',
   ]);
 });
 

@@ -2,7 +2,6 @@ import { Chart, Size } from 'cdk8s';
 import { Construct } from 'constructs';
 import { rendered } from './support';
 import {
-  Corrections,
   Credentials,
   Etcd,
   Kafka,
@@ -42,7 +41,7 @@ export const SERVER_NAMES = Object.keys(CLASSES) as ServerName[];
 /** Declares a server with the props that it requires and these. */
 export function declaredServer(scope: Construct, name: ServerName, props: object, id = 'db'): StatefulServer {
   const [Class, required] = CLASSES[name];
-  return new Class(scope, id, { ...required, corrections: Corrections.V2, ...props } as any);
+  return new Class(scope, id, { ...required, ...props } as any);
 }
 
 export function declaredPostgres(scope: Construct, props: Partial<PostgresProps> = {}, id = 'db'): Postgres {

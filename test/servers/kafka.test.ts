@@ -4,20 +4,9 @@ import { join } from 'path';
 import { Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import * as fc from 'fast-check';
+import { storedWorkload } from './software-0.14.0';
 import { rendered, variablesOf } from './support';
-import {
-  Corrections,
-  Credentials,
-  Disruption,
-  Kafka,
-  KafkaProps,
-  ManifestChecker,
-  ManifestDiff,
-  Metrics,
-  Software,
-  StatefulWorkload,
-  Tls,
-} from '../../src';
+import { Credentials, Disruption, Kafka, KafkaProps, ManifestChecker, ManifestDiff, Metrics, Tls } from '../../src';
 import { compare } from '../../src/diff/pipeline/compare';
 import { describeOnLinux, testOnLinux } from '../on-linux';
 import { sampleSize, sampledTest } from '../sample';
@@ -51,7 +40,7 @@ sampledTest.each<[string, Partial<KafkaProps>]>([
   ['one member without a password', { replicas: 1, disruption: Disruption.allowOutage('a test'), ...OPEN }],
   ['arbitraryUser', { arbitraryUser: true }],
 ])('neither the synth nor check reports a finding for Kafka with %s', (_, props) => {
-  const { server, yaml } = kafka({ corrections: Corrections.V1, ...props });
+  const { server, yaml } = kafka({ ...props });
   expect(server.workload.findings).toEqual([]);
   expect(new ManifestChecker().checkYaml(yaml)).toEqual([]);
 });
@@ -64,7 +53,7 @@ test.each([{}, EVERYTHING])(
 );
 
 describe('the PodDisruptionBudget of a Kafka cluster in which only some brokers are controllers', () => {
-  const budgeted = (props: Partial<KafkaProps>) => kafka({ corrections: Corrections.V1, replicas: 5, ...props });
+  const budgeted = (props: Partial<KafkaProps>) => kafka({ replicas: 5, ...props });
   const findingsOf = (props: Partial<KafkaProps>) =>
     budgeted(props).server.workload.findings.map(
       ({ severity, ruleId, message }) => `${severity} ${ruleId}: ${message}`,
@@ -113,9 +102,9 @@ describe('the PodDisruptionBudget of a Kafka cluster in which only some brokers 
 
 describe('Kafka settings that override something the class depends on', () => {
   const superUsers = (users: string, props: Partial<KafkaProps> = {}) =>
-    kafka({ corrections: Corrections.V1, settings: { 'super.users': users }, ...props }).pod.containers[0].args.at(-1);
+    kafka({ settings: { 'super.users': users }, ...props }).pod.containers[0].args.at(-1);
   const warningsOf = (props: Partial<KafkaProps>) =>
-    kafka({ corrections: Corrections.V1, ...props }).server.workload.findings.map(
+    kafka({ ...props }).server.workload.findings.map(
       ({ severity, ruleId, message }) => `${severity} ${ruleId}: ${message}`,
     );
 
@@ -130,13 +119,6 @@ describe('Kafka settings that override something the class depends on', () => {
 
   test('User:admin is not added to super.users if the server has no password', () => {
     expect(superUsers('User:ops', OPEN)).toBe('--super.users=User:ops');
-  });
-
-  test('without corrections, super.users is left unchanged, and a warning says that it lacks User:admin', () => {
-    expect(superUsers('User:ops', { corrections: undefined })).toBe('--super.users=User:ops');
-    expect(warningsOf({ corrections: undefined, settings: { 'super.users': 'User:ops' } })).toEqual([
-      expect.stringMatching(/^warning corrections-missing: .*super.users does not include User:admin/),
-    ]);
   });
 
   const AUTHORIZER = { 'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer' };
@@ -430,23 +412,8 @@ describe('diff', () => {
     expect(hazards(kafka({ tls: EVERYTHING.tls }), kafka({ ...EVERYTHING, version: '4.3.2' }))).toEqual([]);
   });
 
-  test('replacing a StatefulWorkload with Software.KAFKA by the class Kafka is no hazard', () => {
-    const old = rendered((chart) => new StatefulWorkload(chart, 'kafka', { software: Software.KAFKA, replicas: 3 }));
+  test('replacing the StatefulSet of the former software prop by the class Kafka is no hazard', () => {
+    const old = storedWorkload('kafka');
     expect(hazards(old, kafka(OPEN))).toEqual([]);
   });
-});
-
-test('a StatefulWorkload with the deprecated Software.KAFKA gets three warnings, which can be acknowledged', () => {
-  const warnings = (acknowledge = {}) =>
-    rendered((chart) => new StatefulWorkload(chart, 'kafka', { software: Software.KAFKA, replicas: 3, acknowledge }))
-      .server.findings.map(({ severity, ruleId }) => `${severity} ${ruleId}`)
-      .sort();
-  expect(warnings()).toEqual([
-    'warning software-empty-member',
-    'warning software-stale-replica',
-    'warning software-without-password',
-  ]);
-  expect(warnings({ 'software-empty-member': 'a test', 'software-stale-replica': 'a test' })).toEqual([
-    'warning software-without-password',
-  ]);
 });

@@ -5,7 +5,6 @@ import * as kplus from 'cdk8s-plus-28';
 import { renderedServer, warningsOf } from './every-class';
 import { variablesOf } from './support';
 import {
-  Corrections,
   Credentials,
   ManifestChecker,
   ManifestDiff,
@@ -30,7 +29,6 @@ const EVERYTHING = {
 
 sampledTest.each<[string, Partial<MariaDbProps>]>([
   ['the defaults', {}],
-  ['no corrections prop', { corrections: undefined }],
   ['every option', EVERYTHING],
   ['version 11.4', { version: '11.4' }],
   ['arbitraryUser', { arbitraryUser: true }],
@@ -44,13 +42,6 @@ test.each([{}, EVERYTHING])(
   'the MariaDB pod template matches its snapshot with default props and with a database, TLS, metrics, backups and a restore, since a change would restart the server (case %#)',
   (props) => {
     expect(mariadb(props).object('StatefulSet').spec.template).toMatchSnapshot();
-  },
-);
-
-test.each([undefined, Corrections.V1])(
-  'MariaDB renders the same manifests with the corrections prop set to %s as with Corrections.V2',
-  (corrections) => {
-    expect(mariadb({ ...EVERYTHING, corrections }).yaml).toBe(mariadb(EVERYTHING).yaml);
   },
 );
 

@@ -1,16 +1,7 @@
 import { Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { rendered, variablesOf } from './support';
-import {
-  Corrections,
-  Disruption,
-  ManifestChecker,
-  Memcached,
-  MemcachedProps,
-  ServerOptions,
-  Software,
-  StatefulWorkload,
-} from '../../src';
+import { Disruption, ManifestChecker, Memcached, MemcachedProps } from '../../src';
 
 const memcached = (props: Partial<MemcachedProps> = {}) =>
   rendered((chart) => new Memcached(chart, 'cache', { version: '1.6.45', ...props }));
@@ -30,7 +21,7 @@ test.each<[string, Partial<MemcachedProps>]>([
   ['one member', { replicas: 1, disruption: Disruption.allowOutage('a test') }],
   ['arbitraryUser', { arbitraryUser: true }],
 ])('neither the synth nor check reports a finding for Memcached with %s', (_, props) => {
-  const { server, yaml } = memcached({ corrections: Corrections.V1, ...props });
+  const { server, yaml } = memcached({ ...props });
   expect(server.workload.findings).toEqual([]);
   expect(new ManifestChecker().checkYaml(yaml)).toEqual([]);
 });
@@ -85,7 +76,7 @@ test.each<Record<string, string>>([
   { 'max-item-size': '1536k' },
   { 'max-item-size': '256k', 'extended': 'slab_chunk_max=128' },
 ])('Memcached with the default cache size gets no finding for the settings %j', (settings) => {
-  expect(memcached({ corrections: Corrections.V1, settings }).server.workload.findings).toEqual([]);
+  expect(memcached({ settings }).server.workload.findings).toEqual([]);
 });
 
 test('a setting of "true" becomes a flag without a value, and one of "false" is left out', () => {
@@ -108,21 +99,3 @@ test('connect() gives a client the addresses of all pods, and the only Service i
   });
   expect(objects.filter(({ kind }) => kind === 'Service').map(({ spec }) => spec.clusterIP)).toEqual(['None']);
 });
-
-test.each<[ServerOptions, string[]]>([
-  [{}, []],
-  [{ args: ['--memory-limit=1024'], resources: memory(1328) }, []],
-  [{ args: ['--memory-limit=1024'] }, ['warning software-cache-size']],
-  [{ args: ['-m', '1024'] }, ['warning software-cache-size']],
-  [{ args: ['-m', '32'] }, []],
-  [{ resources: memory(4096) }, ['warning software-cache-size']],
-  [{ resources: memory(128, 128) }, []],
-])(
-  'a StatefulWorkload with Software.MEMCACHED gets a warning only if the cache size is raised without the memory of the container, or the memory without the cache size (case %#)',
-  (server, expected) => {
-    const { findings } = rendered(
-      (chart) => new StatefulWorkload(chart, 'cache', { software: Software.MEMCACHED, replicas: 3, server }),
-    ).server;
-    expect(findings.map(({ severity, ruleId }) => `${severity} ${ruleId}`)).toEqual(expected);
-  },
-);

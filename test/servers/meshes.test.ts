@@ -1,6 +1,6 @@
 import { Cron, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
-import { RELEASED, renderedToday } from './released';
+import { VARIANTS, withOwnImage } from './own-image';
 import { rendered } from './support';
 import { Credentials, Metrics, Redis, RedisProps, RestoreSource } from '../../src';
 
@@ -17,8 +17,8 @@ const redis = (props: Partial<RedisProps>) =>
 const protocolsOf = ({ spec }: any) => spec.ports.map(({ port, appProtocol }: any) => `${port} ${appProtocol}`);
 
 describe('the appProtocol of Service ports', () => {
-  test.each(RELEASED)('is set on every port of every Service of %s', (name) => {
-    const ports = renderedToday(name)
+  test.each(VARIANTS)('is set on every port of every Service of %s', (name) => {
+    const ports = withOwnImage(name)
       .objects.filter(({ kind }) => kind === 'Service')
       .flatMap(protocolsOf);
     expect(ports).not.toEqual([]);
@@ -41,7 +41,7 @@ describe('the appProtocol of Service ports', () => {
   });
 
   test('is http for Prometheus', () => {
-    expect(protocolsOf(renderedToday('prometheus').object('Service'))).toEqual(['9090 http']);
+    expect(protocolsOf(withOwnImage('prometheus').object('Service'))).toEqual(['9090 http']);
   });
 
   test("can be overridden by the user, and is not set for a port of the user's own container", () => {

@@ -4,7 +4,6 @@ import { Chart, Cron, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { rendered, variablesOf } from './support';
 import {
-  Corrections,
   Credentials,
   Disruption,
   ManifestChecker,
@@ -45,7 +44,7 @@ test.each<[string, Partial<MySqlProps>]>([
   ],
   ['arbitraryUser', { arbitraryUser: true }],
 ])('neither the synth nor check reports a finding for MySQL with %s', (_, props) => {
-  const { server, yaml } = mysql({ corrections: Corrections.V2, ...props });
+  const { server, yaml } = mysql({ ...props });
   expect(server.workload.findings).toEqual([]);
   expect(new ManifestChecker().checkYaml(yaml)).toEqual([]);
 });
@@ -57,14 +56,12 @@ test.each([{}, EVERYTHING])(
   },
 );
 
-test('MySQL gets a volume at /tmp with Corrections.V1, but not without the corrections prop', () => {
-  const mounts = (props: Partial<MySqlProps>) => mysql(props).pod.containers[0].volumeMounts;
-  expect(mounts({ corrections: Corrections.V1 })).toContainEqual({ name: 'tmp', mountPath: '/tmp' });
-  expect(mounts({})).not.toContainEqual({ name: 'tmp', mountPath: '/tmp' });
+test('MySQL gets a volume at /tmp', () => {
+  expect(mysql({}).pod.containers[0].volumeMounts).toContainEqual({ name: 'tmp', mountPath: '/tmp' });
 });
 
-test('with Corrections.V2, an init container supplies the flock command that the image lacks', () => {
-  const { pod } = mysql({ corrections: Corrections.V2 });
+test('an init container supplies the flock command that the image lacks', () => {
+  const { pod } = mysql({});
   expect(pod.initContainers).toMatchObject([
     {
       image: 'docker.io/library/busybox:1.37.0-musl',
@@ -73,7 +70,6 @@ test('with Corrections.V2, an init container supplies the flock command that the
     },
   ]);
   expect(pod.containers[0].volumeMounts).toContainEqual({ name: 'flock', mountPath: '/opt/flock', readOnly: true });
-  expect(mysql({ corrections: Corrections.V1 }).pod.initContainers).toBeUndefined();
 });
 
 test('check recognises MySQL behind its start script, and reports a PVC that is mounted outside the data directory', () => {
@@ -107,10 +103,10 @@ describe('clients of MySQL', () => {
 });
 
 test('a setting replaces the default even if it is spelt with underscores, and "$" in its value is escaped', () => {
-  const { args } = mysql({ settings: { replica_net_timeout: '30', init_connect: 'SET @a$ = 1' } }).pod.containers[0];
+  const { args } = mysql({ settings: { replica_net_timeout: '30', init_connect: 'SET @a$$ = 1' } }).pod.containers[0];
   expect(args.filter((arg: string) => /net.timeout|init.connect/.test(arg))).toEqual([
     '--replica-net-timeout=30',
-    '--init-connect=SET @a$$ = 1',
+    '--init-connect=SET @a$$$$ = 1',
   ]);
 });
 

@@ -2,11 +2,10 @@ import { App, Chart, Size } from 'cdk8s';
 import { Construct } from 'constructs';
 import { SERVER_NAMES, renderedServer } from './every-class';
 import { rendered } from './support';
-import { Corrections, Credentials, Kafka, Postgres, PostgresProps, StatefulWorkload } from '../../src';
+import { Credentials, Kafka, Postgres, PostgresProps, StatefulWorkload } from '../../src';
 
 const PROPS: PostgresProps = {
   version: '17-trixie',
-  corrections: Corrections.V1,
   storage: Size.gibibytes(1),
   credentials: Credentials.fromSecretName('password'),
 };
@@ -45,8 +44,8 @@ test.each([
   ['Events', undefined],
   ['Default', 'events'],
 ])('the ServiceAccount of a Kafka with the id %s and the name %s is named after the StatefulSet', (id, name) => {
-  const { corrections, storage, credentials } = PROPS;
-  const props = { name, corrections, storage, credentials, version: '4.3.1', rackFromZone: true };
+  const { storage, credentials } = PROPS;
+  const props = { name, storage, credentials, version: '4.3.1', rackFromZone: true };
   const { object } = rendered((chart) => new Kafka(chart, id, props));
   expect(object('ServiceAccount').metadata.name).toBe('events');
   expect(object('StatefulSet').spec.template.spec.serviceAccountName).toBe('events');

@@ -1,18 +1,8 @@
 import { Duration, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
+import { storedWorkload } from './software-0.14.0';
 import { rendered, variablesOf } from './support';
-import {
-  Corrections,
-  Credentials,
-  Disruption,
-  ManifestChecker,
-  ManifestDiff,
-  Nats,
-  NatsProps,
-  Software,
-  StatefulWorkload,
-  Tls,
-} from '../../src';
+import { Credentials, Disruption, ManifestChecker, ManifestDiff, Nats, NatsProps, Tls } from '../../src';
 import { sampledTest } from '../sample';
 
 const USUAL = {
@@ -24,8 +14,6 @@ const TLS = { tls: Tls.fromIssuer('ca') };
 const ALONE = { replicas: 1, disruption: Disruption.allowOutage('a test') };
 const OPEN = { credentials: Credentials.none('a test') };
 const nats = (props: Partial<NatsProps> = {}) => rendered((chart) => new Nats(chart, 'nats', { ...USUAL, ...props }));
-const byName = (props: object = {}) =>
-  rendered((chart) => new StatefulWorkload(chart, 'nats', { software: Software.NATS, replicas: 3, ...props }));
 const hazards = (old: { yaml: string }, now: { yaml: string }) =>
   new ManifestDiff()
     .compareYaml(old.yaml, now.yaml)
@@ -39,7 +27,7 @@ test.each<[string, Partial<NatsProps>]>([
   ['one member without a password', { ...ALONE, ...OPEN }],
   ['arbitraryUser', { arbitraryUser: true }],
 ])('neither the synth nor check reports a finding for NATS with %s', (_, props) => {
-  const { server, yaml } = nats({ corrections: Corrections.V2, ...props });
+  const { server, yaml } = nats({ ...props });
   expect(server.workload.findings).toEqual([]);
   expect(new ManifestChecker().checkYaml(yaml)).toEqual([]);
 });
@@ -55,7 +43,9 @@ test('NATS refuses a variant of the official image that has no shell for its sta
   expect(() => nats({ image: 'nats:2.14.5' })).toThrow(
     'nats:2.14.5 is not the alpine variant, which the start script needs',
   );
-  expect(nats({ image: 'nats:2.14.5-alpine3.22' }).pod.containers[0].image).toBe('nats:2.14.5-alpine3.22');
+  expect(nats({ image: 'docker.io/library/nats:2.14.5-alpine3.22' }).pod.containers[0].image).toBe(
+    'docker.io/library/nats:2.14.5-alpine3.22',
+  );
 });
 
 test('check reports a PVC that is mounted outside the data directory, although a script starts NATS', () => {
@@ -64,8 +54,8 @@ test('check reports a PVC that is mounted outside the data directory, although a
 });
 
 test.each([
-  [{}, 'nats:2.14.5-alpine'],
-  [{ version: '2.14.5-alpine3.22' }, 'nats:2.14.5-alpine3.22'],
+  [{}, 'docker.io/library/nats:2.14.5-alpine'],
+  [{ version: '2.14.5-alpine3.22' }, 'docker.io/library/nats:2.14.5-alpine3.22'],
   [{ image: 'example.com/nats' }, 'example.com/nats:2.14.5-alpine'],
 ])('NATS with the props %j runs the image %s, an Alpine variant that has a shell', (props, image) =>
   expect(nats(props).pod.containers[0].image).toBe(image),
@@ -141,7 +131,6 @@ test.each([
   ['2m', 120],
 ])('NATS accepts a lame_duck_duration of %s with a termination grace period of %d s', (duration, grace) => {
   const { server } = nats({
-    corrections: Corrections.V2,
     settings: { lame_duck_duration: duration },
     workload: { terminationGracePeriod: Duration.seconds(grace) },
   });
@@ -172,9 +161,9 @@ describe('diff for NATS', () => {
     expect(hazards(nats({ replicas: 5 }), nats())).toContainEqual(expect.stringContaining('peer-remove'));
   });
 
-  test('neither a patch release nor replacing Software.NATS by the class Nats is a hazard', () => {
+  test('neither a patch release nor replacing the StatefulSet of the former software prop by the class Nats is a hazard', () => {
     expect(hazards(nats(), nats({ version: '2.14.6' }))).toEqual([]);
-    expect(hazards(byName(), nats(OPEN))).toEqual([]);
+    expect(hazards(storedWorkload('nats'), nats(OPEN))).toEqual([]);
   });
 
   sampledTest.each<[string, string, Partial<NatsProps>, Partial<NatsProps>]>([
@@ -195,35 +184,8 @@ describe('diff for NATS', () => {
   });
 });
 
-describe('a StatefulWorkload with the deprecated Software.NATS', () => {
-  const warnings = (props: object) =>
-    byName(props)
-      .server.findings.map(({ severity, ruleId }) => `${severity} ${ruleId}`)
-      .sort();
-
-  test('gets three warnings about known problems, and no error', () => {
-    expect(warnings({})).toEqual([
-      'warning software-crash-loss',
-      'warning software-stale-replica',
-      'warning software-without-password',
-    ]);
-  });
-
-  test('gets no warning for a problem that the user has fixed or acknowledged', () => {
-    const server = {
-      startup: kplus.Probe.fromHttpGet('/healthz', { port: 8222, failureThreshold: 90 }),
-      args: ['--user=app', '--pass=$(PASSWORD)'],
-    };
-    expect(
-      warnings({ server, acknowledge: { 'software-crash-loss': 'a test' } }).filter((each) =>
-        each.includes('software-'),
-      ),
-    ).toEqual([]);
-  });
-});
-
-test('with Corrections.V2, a pod waits for its volume lock in an init container, so that no probe restarts it meanwhile', () => {
-  const { pod, object } = nats({ corrections: Corrections.V2 });
+test('a pod waits for its volume lock in an init container, so that no probe restarts it meanwhile', () => {
+  const { pod, object } = nats();
   expect(pod.initContainers).toMatchObject([
     {
       image: pod.containers[0].image,
@@ -234,5 +196,4 @@ test('with Corrections.V2, a pod waits for its volume lock in an init container,
   expect(Object.keys(object('ConfigMap', 'nats-scripts').data)).toEqual(
     expect.arrayContaining(['wait-for-volume.sh', 'volume-lock.sh']),
   );
-  expect(nats({ corrections: Corrections.V1 }).pod.initContainers).toBeUndefined();
 });

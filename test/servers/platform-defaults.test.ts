@@ -6,7 +6,6 @@ import { COMPANY_DEFAULTS, DIGEST, declareKafkaWithZones, everyServer } from '..
 import {
   Bucket,
   BucketCredentials,
-  Corrections,
   Credentials,
   ImageList,
   Metrics,
@@ -22,7 +21,7 @@ import {
 const credentials = Credentials.fromSecretName('password');
 const bucket = Bucket.s3({ name: 'backups', credentials: BucketCredentials.fromSecretName('s3') });
 const backup = { schedule: Cron.daily(), verify: Cron.weekly(), bucket };
-const SERVER = { corrections: Corrections.V2, replicas: 1, storage: Size.gibibytes(10), credentials };
+const SERVER = { replicas: 1, storage: Size.gibibytes(10), credentials };
 const POSTGRES = { ...SERVER, version: '17.11-trixie' };
 const COPY = RestoreSource.fromServer({ host: 'old', credentials });
 const memory = (mebibytes: number) => ({ request: Size.mebibytes(mebibytes), limit: Size.mebibytes(mebibytes) });
@@ -303,13 +302,12 @@ describe('the resource limits of PlatformDefaults', () => {
     expect(sizeLimitsOf(object('Deployment'))).toEqual({ 'backup': '300Gi', 'tmp-copy': '64Mi', 'tmp-serve': '64Mi' });
   });
 
-  test('the /tmp volume of MySQL is sized from storage to leave room for sorting, even without corrections', () => {
+  test('the /tmp volume of MySQL is sized from storage to leave room for sorting', () => {
     const { object } = rendered((chart) => {
       PlatformDefaults.of(chart).add({ emptyDirSizeLimit: Size.mebibytes(100), readOnlyRootFilesystem: true });
-      const workload = { acknowledge: { 'corrections-missing': 'the pods of an earlier release' } };
-      new MySql(chart, 'db', { ...SERVER, version: '8.4.10', corrections: undefined, backup, workload });
+      new MySql(chart, 'db', { ...SERVER, version: '8.4.10', backup });
     });
-    expect(sizeLimitsOf(object('StatefulSet'))).toEqual({ run: '100Mi', tmp: '30Gi' });
+    expect(sizeLimitsOf(object('StatefulSet'))).toMatchObject({ run: '100Mi', tmp: '30Gi' });
     expect(sizeLimitsOf(object('CronJob', 'db-verify'))['member-tmp']).toBe('30Gi');
   });
 

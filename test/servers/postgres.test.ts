@@ -2,7 +2,6 @@ import { Cron, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { rendered, variablesOf } from './support';
 import {
-  Corrections,
   Credentials,
   Disruption,
   ManifestChecker,
@@ -22,7 +21,7 @@ const EVERYTHING = {
   initScripts: { 'schema.sql': 'CREATE TABLE t ();' },
   tls: Tls.fromIssuer('ca'),
   metrics: Metrics.podMonitor(),
-  backup: { schedule: Cron.daily(), storage: Size.gibibytes(20) },
+  backup: { schedule: Cron.daily(), verify: Cron.weekly(), storage: Size.gibibytes(20) },
   restoreFrom: RestoreSource.fromClaim('orders-backup'),
 };
 
@@ -55,7 +54,7 @@ sampledTest.each<[string, Partial<PostgresProps>]>([
   ],
   ['arbitraryUser', { arbitraryUser: true }],
 ])('neither the synth nor check reports a finding for Postgres with %s', (_, props) => {
-  const { server, yaml } = postgres({ corrections: Corrections.V1, version: '17.10-trixie', ...props });
+  const { server, yaml } = postgres({ version: '17.10-trixie', ...props });
   expect(server.workload.findings).toEqual([]);
   expect(new ManifestChecker().checkYaml(yaml)).toEqual([]);
 });
@@ -80,8 +79,8 @@ test.each([
 
 test('settings replace the default flags, and "$" in a value is escaped so that the kubelet does not expand it', () => {
   expect(
-    postgres({ settings: { hot_standby_feedback: 'off', search_path: '"$user", public' } }).pod.containers[0].args,
-  ).toEqual(['--hot_standby_feedback=off', '--wal_receiver_timeout=30s', '--search_path="$$user", public']);
+    postgres({ settings: { hot_standby_feedback: 'off', search_path: '"$(user)", public' } }).pod.containers[0].args,
+  ).toEqual(['--hot_standby_feedback=off', '--wal_receiver_timeout=30s', '--search_path="$$(user)", public']);
 });
 
 describe('a client that is connected to Postgres', () => {
@@ -232,7 +231,6 @@ test('Postgres with TLS, metrics, backups and a client renders a Certificate, a 
   const { server, yaml, objects } = rendered((chart) => {
     const secret = kplus.Secret.fromSecretName(chart, 'secret', 'orders-password');
     const db = new Postgres(chart, 'orders', {
-      corrections: Corrections.V1,
       version: '17.10-trixie',
       replicas: 3,
       storage: Size.gibibytes(50),
@@ -241,7 +239,7 @@ test('Postgres with TLS, metrics, backups and a client renders a Certificate, a 
       metrics: Metrics.podMonitor({
         scrapers: [kplus.Namespaces.select(chart, 'monitoring', { names: ['monitoring'] })],
       }),
-      backup: { schedule: Cron.daily(), keep: 7, storage: Size.gibibytes(100) },
+      backup: { schedule: Cron.daily(), verify: Cron.weekly(), keep: 7, storage: Size.gibibytes(100) },
     });
     db.workload.addNetworkPolicy();
     db.connect(new kplus.Deployment(chart, 'shop', { containers: [{ image: 'shop:1' }] }));

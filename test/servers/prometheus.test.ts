@@ -1,27 +1,15 @@
 import { Duration, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { parse } from 'yaml';
+import { storedWorkload } from './software-0.14.0';
 import { rendered, variablesOf } from './support';
-import {
-  Corrections,
-  Disruption,
-  ManifestChecker,
-  ManifestDiff,
-  Prometheus,
-  PrometheusProps,
-  Software,
-  StatefulWorkload,
-} from '../../src';
+import { Disruption, ManifestChecker, ManifestDiff, Prometheus, PrometheusProps } from '../../src';
 
 const USUAL = { version: '3.13.2', storage: Size.gibibytes(20) };
 const prometheus = (props: Partial<PrometheusProps> = {}) =>
   rendered((chart) => new Prometheus(chart, 'prometheus', { ...USUAL, ...props }));
 const configOf = (props: Partial<PrometheusProps>, file = 'prometheus.yml') =>
   parse(prometheus(props).object('ConfigMap').data[file]);
-const byName = (props: object = {}) =>
-  rendered(
-    (chart) => new StatefulWorkload(chart, 'prometheus', { software: Software.PROMETHEUS, replicas: 3, ...props }),
-  );
 const hazards = (old: { yaml: string }, now: { yaml: string }) =>
   new ManifestDiff()
     .compareYaml(old.yaml, now.yaml)
@@ -45,13 +33,13 @@ test.each<[string, Partial<PrometheusProps>]>([
   ['one replica', { replicas: 1, disruption: Disruption.allowOutage('a test') }],
   ['arbitraryUser', { arbitraryUser: true }],
 ])('neither the synth nor check reports a finding for Prometheus with %s', (_, props) => {
-  const { server, yaml } = prometheus({ corrections: Corrections.V1, ...props });
+  const { server, yaml } = prometheus({ ...props });
   expect(server.workload.findings).toEqual([]);
   expect(new ManifestChecker().checkYaml(yaml)).toEqual([]);
 });
 
-test('with Corrections.V1, only the readiness probe waits for the replay of the write-ahead log', () => {
-  const [container] = prometheus({ corrections: Corrections.V1 }).pod.containers;
+test('only the readiness probe waits for the replay of the write-ahead log', () => {
+  const [container] = prometheus().pod.containers;
   const paths = ['startupProbe', 'livenessProbe', 'readinessProbe'].map((probe) => container[probe].httpGet.path);
   expect(paths).toEqual(['/-/healthy', '/-/healthy', '/-/ready']);
 });
@@ -132,21 +120,10 @@ test('connect() gives a client the URL of Prometheus', () => {
   });
 });
 
-test('diff reports a downgrade and a change of the volume size, but no hazard when the class replaces Software.PROMETHEUS', () => {
+test('diff reports a downgrade and a change of the volume size, but no hazard when the class replaces the StatefulSet of the former software prop', () => {
   expect(hazards(prometheus(), prometheus({ image: 'example.com/prometheus/prometheus:v2.54.0' }))).toEqual([
     expect.stringContaining('cannot read the newer data'),
   ]);
   expect(hazards(prometheus(), prometheus({ storage: Size.gibibytes(50) }))).toHaveLength(1);
-  expect(hazards(byName(), prometheus())).toEqual([]);
+  expect(hazards(storedWorkload('prometheus'), prometheus())).toEqual([]);
 });
-
-test.each<[object, string[]]>([
-  [{}, ['warning software-fills-up']],
-  [{ server: { args: ['--storage.tsdb.retention.size=16GB'] } }, []],
-  [{ acknowledge: { 'software-fills-up': 'a test' } }, []],
-])(
-  'a StatefulWorkload with Software.PROMETHEUS gets a warning that its volume fills up, unless its retention size is limited or the warning is acknowledged (case %#)',
-  (props, expected) => {
-    expect(byName(props).server.findings.map(({ severity, ruleId }) => `${severity} ${ruleId}`)).toEqual(expected);
-  },
-);

@@ -5,7 +5,6 @@ import {
   BackupOptions,
   Bucket,
   BucketCredentials,
-  Corrections,
   ManifestChecker,
   Metrics,
   RestoreSource,
@@ -17,7 +16,6 @@ const bucket = bucketWith(BucketCredentials.fromSecretName('s3-keys'));
 const FILE = 'db-20260101T000000Z-1a2b3c4d-5e6f7a8b.sql.gz';
 
 const propsWith = (backup: Partial<BackupOptions> = {}, others: object = {}) => ({
-  corrections: Corrections.V2,
   replicas: 1,
   backup: { schedule: Cron.daily(), verify: Cron.weekly(), bucket, ...backup },
   ...others,
@@ -27,7 +25,7 @@ const idsOf = (...props: Parameters<typeof propsWith>) =>
   warningsOf('Redis', propsWith(...props)).map((warning) => warning.split(':')[0]);
 const namesOf = (items: any[] = []) => items.map(({ name }) => name);
 
-describe.each<ServerName>(['Postgres', 'MySql', 'MariaDb', 'Redis'])('%s with a bucket and Corrections.V2', (name) => {
+describe.each<ServerName>(['Postgres', 'MySql', 'MariaDb', 'Redis'])('%s with a bucket', (name) => {
   const { pod, objects } = renderedServer(name, propsWith());
   const [server, fetch] = pod.containers;
 
@@ -108,9 +106,8 @@ describe('a bucket that is accessed through a ServiceAccount', () => {
 });
 
 describe('warnings about backups in a bucket', () => {
-  test('backups without a trial restore get a warning with Corrections.V2, but not with Corrections.V1', () => {
+  test('backups without a trial restore get a warning', () => {
     expect(idsOf({ verify: undefined })).toEqual(['server-backup-untested']);
-    expect(idsOf({ verify: undefined }, { corrections: Corrections.V1 })).toEqual([]);
   });
 
   test('a server that is told to start empty although it has a bucket gets a warning', () => {
@@ -121,18 +118,6 @@ describe('warnings about backups in a bucket', () => {
   test('a server with isolate: true gets a warning that it cannot reach the bucket', () => {
     expect(idsOf({}, { workload: { isolate: true } })).toEqual(['server-egress-blocked']);
   });
-
-  test('a server with Corrections.V1 gets a warning about what V2 fixes, even if corrections-missing is acknowledged', () => {
-    const workload = { acknowledge: { 'corrections-missing': 'from before V1' } };
-    expect(redis({}, { corrections: Corrections.V1, workload }).server.workload.findings).toEqual([
-      expect.objectContaining({
-        ruleId: 'corrections-after-v1',
-        severity: 'warning',
-        message:
-          'corrections is Corrections.V1, so the pods have these known problems: a server that loses its volumes starts with an empty database, although its bucket has backups',
-      }),
-    ]);
-  });
 });
 
 test.each<[string, ServerName, Partial<BackupOptions>, object]>([
@@ -140,12 +125,6 @@ test.each<[string, ServerName, Partial<BackupOptions>, object]>([
   ['"../other" is not a valid backup file name', 'Redis', { rollBackTo: { file: '../other' } }, {}],
   ['0 is not a valid attempt number', 'Redis', { whenEmpty: WhenEmpty.restoreBackup({ file: FILE, attempt: 0 }) }, {}],
   ['expected a WhenEmpty', 'Redis', { whenEmpty: 'restore' as any }, {}],
-  [
-    'cannot read the bucket without Corrections.V2',
-    'Redis',
-    { rollBackTo: { file: FILE } },
-    { corrections: Corrections.V1 },
-  ],
   [
     'does not restore backups by itself',
     'Etcd',

@@ -3,7 +3,6 @@ import { join } from 'path';
 import { Cron, Duration, Size } from 'cdk8s';
 import { rendered, variablesOf } from './support';
 import {
-  Corrections,
   Credentials,
   Disruption,
   ManifestChecker,
@@ -31,7 +30,7 @@ const redis = (props: Partial<RedisProps> = {}) =>
 const EVERYTHING = {
   tls: Tls.fromIssuer('ca'),
   metrics: Metrics.podMonitor(),
-  backup: { schedule: Cron.daily(), storage: Size.gibibytes(20) },
+  backup: { schedule: Cron.daily(), storage: Size.gibibytes(20), verify: Cron.weekly() },
   restoreFrom: RestoreSource.fromClaim('redis-backup'),
 };
 
@@ -46,7 +45,7 @@ sampledTest.each<[string, Partial<RedisProps>]>([
   ],
   ['arbitraryUser', { arbitraryUser: true }],
 ])('neither the synth nor check reports a finding for Redis with %s', (_, props) => {
-  const { server, yaml } = redis({ corrections: Corrections.V1, ...props });
+  const { server, yaml } = redis(props);
   expect(server.workload.findings).toEqual([]);
   expect(new ManifestChecker().checkYaml(yaml)).toEqual([]);
 });
@@ -80,9 +79,9 @@ test('replicas replicate from the first pod, even if the ordinals do not start a
   expect(env).toContainEqual({ name: 'FIRST_HOST', value: 'redis-5.redis.prod.svc.cluster.local' });
 });
 
-test('settings replace the default flags, and "$" in a value is escaped so that the kubelet does not expand it', () => {
+test('settings replace the default flags, and "$$" in a value is escaped so that the kubelet does not expand it', () => {
   expect(
-    redis({ settings: { 'appendfsync': 'everysec', 'notify-keyspace-events': 'K$' } }).pod.containers[0].args,
+    redis({ settings: { 'appendfsync': 'everysec', 'notify-keyspace-events': 'K$$' } }).pod.containers[0].args,
   ).toEqual([
     '--dir',
     '/data',
@@ -93,7 +92,7 @@ test('settings replace the default flags, and "$" in a value is escaped so that 
     '--save',
     '',
     '--notify-keyspace-events',
-    'K$$',
+    'K$$$$',
   ]);
 });
 

@@ -4,7 +4,7 @@ import { join } from 'path';
 import { Size } from 'cdk8s';
 import * as fc from 'fast-check';
 import { rendered } from './support';
-import { Corrections, Credentials, Postgres } from '../../src';
+import { Credentials, Postgres } from '../../src';
 import { asset, renderedAsset } from '../../src/io/assets';
 import { withoutCommentLines } from '../../src/model/values/shell-script';
 import { testOnLinux } from '../on-linux';
@@ -61,7 +61,6 @@ describe('a script that is rendered into a ConfigMap without its comments', () =
     (chart) =>
       new Postgres(chart, 'db', {
         version: '17.11-trixie',
-        corrections: Corrections.V2,
         replicas: 1,
         storage: Size.gibibytes(5),
         credentials: Credentials.fromSecretName('password'),

@@ -1,10 +1,10 @@
 import { ApiObject, App, Chart, Cron, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { warningsOf } from './every-class';
-import { Corrections, Credentials, Postgres, PostgresProps, RestoreSource } from '../../src';
+import { Credentials, Postgres, PostgresProps, RestoreSource } from '../../src';
 
 const credentials = Credentials.fromSecretName('password');
-const PROPS = { version: '17-trixie', corrections: Corrections.V2, storage: Size.gibibytes(1), credentials };
+const PROPS = { version: '17-trixie', storage: Size.gibibytes(1), credentials };
 const copyOf = (host: string) => ({ restoreFrom: RestoreSource.fromServer({ host, credentials }) });
 const object = (chart: Chart, kind: string, name: string, spec?: object, namespace?: string) =>
   new ApiObject(chart, `${kind}-${name}-${namespace}`, {

@@ -1,6 +1,6 @@
 import { Chart, Size, Testing } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
-import { Corrections, Credentials, Postgres, PostgresProps, StatefulWorkload, Tls } from '../../src';
+import { Credentials, Postgres, PostgresProps, StatefulWorkload, Tls } from '../../src';
 
 const RULE = 'container-props-shared';
 
@@ -10,7 +10,6 @@ function declare(props: Partial<PostgresProps> = {}) {
   const postgres = (scope: Chart, id = 'db') =>
     new Postgres(scope, id, {
       version: '17.11-trixie',
-      corrections: Corrections.V2,
       replicas: 1,
       storage: Size.gibibytes(20),
       credentials: Credentials.fromSecretName(`${id}-password`),

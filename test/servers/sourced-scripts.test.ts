@@ -1,5 +1,5 @@
 import { Chart, Cron, Size, Testing } from 'cdk8s';
-import { Corrections, Credentials, Etcd, Kafka, Nats, Redis, RestoreSource, ZooKeeper } from '../../src';
+import { Credentials, Etcd, Kafka, Nats, Redis, RestoreSource, ZooKeeper } from '../../src';
 
 const BASE = { storage: Size.gibibytes(5), credentials: Credentials.fromSecretName('login') };
 const REDIS = { ...BASE, version: '8.8.0' };
@@ -9,12 +9,7 @@ const restoreFrom = RestoreSource.fromClaim('old-backups');
 test.each<[string, string, (chart: Chart) => unknown]>([
   ['etcd', 'flush.sh', (chart) => new Etcd(chart, 'db', { ...BASE, version: '3.6.16' })],
   ['a server with backups', 'flush.sh', (chart) => new Redis(chart, 'db', { ...REDIS, backup })],
-  ['a restored server without corrections', 'flush.sh', (chart) => new Redis(chart, 'db', { ...REDIS, restoreFrom })],
-  [
-    'a restored server',
-    'flush.sh',
-    (chart) => new Redis(chart, 'db', { ...REDIS, restoreFrom, corrections: Corrections.V2 }),
-  ],
+  ['a restored server', 'flush.sh', (chart) => new Redis(chart, 'db', { ...REDIS, restoreFrom })],
   ['Kafka', 'messages.sh', (chart) => new Kafka(chart, 'db', { ...BASE, version: '4.3.1' })],
   ['NATS', 'messages.sh', (chart) => new Nats(chart, 'db', { ...BASE, version: '2.14.5' })],
   ['ZooKeeper', 'messages.sh', (chart) => new ZooKeeper(chart, 'db', { ...BASE, version: '3.9.4' })],

@@ -8,7 +8,6 @@ import {
   BackupOptions,
   Bucket,
   BucketCredentials,
-  Corrections,
   Credentials,
   ManifestDiff,
   MariaDb,
@@ -20,7 +19,6 @@ import {
 import { sample, sampledTest } from '../sample';
 
 const PROPS = {
-  corrections: Corrections.V2,
   replicas: 1,
   storage: Size.gibibytes(1),
   credentials: Credentials.fromSecretName('login'),

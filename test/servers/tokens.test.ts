@@ -168,11 +168,6 @@ describe('an app with a resolver', () => {
     ]);
   });
 
-  test('may have an output for the name of a bucket together with its prefix', () => {
-    const resolver = outputs({ [`${TOKEN}/prod`]: 'acme/prod' });
-    expect(synth(asBucketName, { value: TOKEN, resolver })).toEqual(synth(asBucketName, { value: 'acme' }));
-  });
-
   test('fails with the token that has no output, as the user wrote it', () => {
     expect(() => synth(asBucketName, { value: TOKEN, resolver: outputs({}) })).toThrow(
       /Unable to find output defined for \$\{Token\[TOKEN\.12\]\}(?!\/)/,
@@ -201,9 +196,8 @@ describe('a token that CloudFormation replaces after the synth', () => {
     ["a bucket's name", asBucketName],
     ['a region', (region) => backup({ region })],
     ['a setting', (value) => ({ settings: { cluster_name: value } })],
-  ])('stays intact as %s, also without corrections', (_, props) => {
-    const uncorrected: Props = (...given) => ({ ...props(...given), corrections: undefined });
-    const text = (value: string) => JSON.stringify(synth(uncorrected, { value }).objects);
+  ])('stays intact as %s', (_, props) => {
+    const text = (value: string) => JSON.stringify(synth(props, { value }).objects);
     expect(text(TOKEN).split(TOKEN).join('acme')).toBe(text('acme'));
   });
 

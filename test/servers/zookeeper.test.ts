@@ -1,15 +1,13 @@
 import { Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
+import { storedWorkload } from './software-0.14.0';
 import { rendered, variablesOf } from './support';
 import {
-  Corrections,
   Credentials,
   Disruption,
   ManifestChecker,
   ManifestDiff,
   Metrics,
-  Software,
-  StatefulWorkload,
   Tls,
   ZooKeeper,
   ZooKeeperProps,
@@ -25,10 +23,6 @@ const OPEN = { credentials: Credentials.none('a test') };
 const EVERYTHING = { tls: Tls.fromIssuer('ca'), metrics: Metrics.podMonitor() };
 const zooKeeper = (props: Partial<ZooKeeperProps> = {}) =>
   rendered((chart) => new ZooKeeper(chart, 'zookeeper', { ...USUAL, ...props }));
-const bySoftware = (props: object = {}) =>
-  rendered(
-    (chart) => new StatefulWorkload(chart, 'zookeeper', { software: Software.ZOOKEEPER, replicas: 3, ...props }),
-  );
 const hazards = (old: { yaml: string }, now: { yaml: string }) =>
   new ManifestDiff()
     .compareYaml(old.yaml, now.yaml)
@@ -48,7 +42,7 @@ test.each<[string, Partial<ZooKeeperProps>]>([
   ['arbitraryUser', { arbitraryUser: true }],
   ['a memory limit', { resources: { memory: { request: Size.mebibytes(512), limit: Size.mebibytes(512) } } }],
 ])('neither the synth nor check reports a finding for ZooKeeper with %s', (_, props) => {
-  const { server, yaml } = zooKeeper({ corrections: Corrections.V1, ...props });
+  const { server, yaml } = zooKeeper({ ...props });
   expect(server.workload.findings).toEqual([]);
   expect(new ManifestChecker().checkYaml(yaml)).toEqual([]);
 });
@@ -190,28 +184,7 @@ describe('diff for ZooKeeper', () => {
     expect(hazards(zooKeeper(), zooKeeper(OPEN))).toEqual([expect.stringContaining('restart all members at once')]);
   });
 
-  test('replacing a StatefulWorkload with Software.ZOOKEEPER by the class ZooKeeper is no hazard', () => {
-    expect(hazards(bySoftware(), zooKeeper(OPEN))).toEqual([]);
+  test('replacing the StatefulSet of the former software prop by the class ZooKeeper is no hazard', () => {
+    expect(hazards(storedWorkload('zookeeper'), zooKeeper(OPEN))).toEqual([]);
   });
-});
-
-describe('a StatefulWorkload with the deprecated Software.ZOOKEEPER', () => {
-  const warnings = (props: object) =>
-    bySoftware(props)
-      .server.findings.map(({ severity, ruleId }) => `${severity} ${ruleId}`)
-      .sort();
-
-  test('gets two warnings about known problems, and no error', () => {
-    expect(warnings({})).toEqual(['warning software-empty-member', 'warning software-without-password']);
-  });
-
-  test.each([
-    { server: { envVariables: { JVMFLAGS: kplus.EnvValue.fromValue('-Dzookeeper.db.autocreate=false') } } },
-    { acknowledge: { 'software-empty-member': 'a test' } },
-  ])(
-    'gets no software-empty-member warning if zookeeper.db.autocreate is false or the warning is acknowledged (case %#)',
-    (props) => {
-      expect(warnings(props)).toEqual(['warning software-without-password']);
-    },
-  );
 });

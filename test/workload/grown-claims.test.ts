@@ -3,7 +3,6 @@ import * as kplus from 'cdk8s-plus-28';
 import { parse } from 'yaml';
 import {
   ClaimOptions,
-  Corrections,
   Credentials,
   ExactSize,
   ManifestChecker,
@@ -127,7 +126,7 @@ describe('the growTo option of a claim', () => {
 });
 
 describe('the growTo prop of a server class', () => {
-  const COMMON = { corrections: Corrections.V2, storage: Size.gibibytes(10) };
+  const COMMON = { storage: Size.gibibytes(10) };
   const credentials = Credentials.fromSecretName('login');
   const declared = (Server: any, props: object) => {
     const scope = chart();

@@ -1,5 +1,5 @@
 import { App, Chart, Cron, JsonPatch, Size } from 'cdk8s';
-import { Corrections, Credentials, ManifestChecker, Postgres } from '../../src';
+import { Credentials, ManifestChecker, Postgres } from '../../src';
 import { guardOf, helmApps } from '../helm-chart';
 import { db, rendered, yaml } from '../support';
 
@@ -9,7 +9,6 @@ function grownPostgres(app: App): Chart {
   const chart = new Chart(app, 'shop', { namespace: 'prod' });
   new Postgres(chart, 'db', {
     version: '17.10',
-    corrections: Corrections.V2,
     replicas: 2,
     storage: Size.gibibytes(1),
     growTo: Size.gibibytes(2),

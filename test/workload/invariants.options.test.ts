@@ -33,17 +33,13 @@ type Exception = readonly [reason: string, applies: (given: Partial<Arguments>, 
 
 /** The options that may change nothing without a finding. */
 const NEED_NO_EFFECT: Readonly<Record<string, Exception>> = {
-  'props.corrections': ['it changes only pods that have a known fault', () => true],
   'props.kubernetesVersion': ['it is an input of the checks', () => true],
   'props.members': [
     'bootstrapSize alone is for PeerSelection.bootstrap()',
     ({ props }) => props!.members!.bootstrapSize && !props!.members!.bootstrapTogether,
   ],
-  'props.podManagementPolicy': [
-    'Parallel is their default',
-    ({ props }) => props!.members?.bootstrapTogether || props!.software,
-  ],
-  'props.untracked': ['the selector is already chosen', ({ props }) => props!.software || props!.selector],
+  'props.podManagementPolicy': ['Parallel is their default', ({ props }) => props!.members?.bootstrapTogether],
+  'props.untracked': ['the selector is already chosen', ({ props }) => props!.selector],
   'headlessService.publishNotReadyAddresses': [
     'it is their default',
     ({ props }) => props!.members?.bootstrapTogether || props!.members?.followPrimary,
@@ -60,7 +56,7 @@ const NEED_NO_EFFECT: Readonly<Record<string, Exception>> = {
   'defaults.helperResources': ['there is no helper pod', ({ addJob }) => !addJob],
   'defaults.priorityClassName': ['a prop wins over a default', ({ props }) => props!.priorityClassName],
   'defaults.storageClassName': ['a prop wins over a default', ({ claim }) => claim!.storageClassName],
-  'defaults.registry': ['it applies only to the images that the library chooses', ({ props }) => !props!.software],
+  'defaults.registry': ['it applies only to the images that the library chooses', () => true],
 };
 
 describe('each option changes the manifests, gets a finding, or is listed with the reason why it need not', () => {

@@ -34,13 +34,13 @@ function sharedProps(scope: Chart): { [P in Prop]?: [value: StatefulWorkloadProp
 
 /** The other props, by the reason why they are not copied into the pod spec of a Job. */
 const NOT_SHARED: Readonly<Record<string, readonly Prop[]>> = {
-  'a Job has its own': ['containers', 'initContainers', 'volumes', 'restartPolicy', 'server', 'software'],
+  'a Job has its own': ['containers', 'initContainers', 'volumes', 'restartPolicy'],
   'only the server needs it': ['hostNetwork', 'shareProcessNamespace', 'terminationGracePeriod'],
   'it could leave no node for the Job': ['spread'],
   'it is metadata': ['app', 'commonLabels', 'podMetadata', 'podTemplateName', 'selector', 'untracked'],
   'it is about the members as a group': ['replicas', 'autoscale', 'ordinalsStart', 'members', 'podManagementPolicy'],
-  'it is about updates': ['updatePolicy', 'minReady', 'revisionHistoryLimit', 'corrections'],
-  'it is about deletions': ['claimRetention', 'preventDeletion', 'deletionProtection'],
+  'it is about updates': ['updatePolicy', 'minReady', 'revisionHistoryLimit'],
+  'it is about deletions': ['claimRetention', 'preventDeletion'],
   'it is about another object': ['headlessService', 'isolate', 'disruption', 'budget', 'unhealthyPodEviction'],
   'it is an input of the checks': ['acknowledge', 'kubernetesVersion', 'clusterDomain'],
 };

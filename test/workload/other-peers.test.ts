@@ -2,7 +2,7 @@ import { execFileSync } from 'child_process';
 import { Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import * as fc from 'fast-check';
-import { Corrections, Members, PeerSelection, type StatefulWorkload } from '../../src';
+import { Members, PeerSelection, type StatefulWorkload } from '../../src';
 import { otherPeersInShell, otherPeersOf } from '../../src/model/identity/other-peers';
 import { db, mistakes, pod, refusal, rendered, ruleIds } from '../support';
 
@@ -30,8 +30,8 @@ describe('otherPeers() in a file of addPodFile()', () => {
 });
 
 describe('otherPeers() in a script', () => {
-  test.each([undefined, Corrections.V2])('gives each other member as one argument (corrections: %#)', (corrections) => {
-    const { workload, chart } = db({ corrections });
+  test('gives each other member as one argument', () => {
+    const { workload, chart } = db();
     const script = `printf '<%s>' ${workload.otherPeers('-join={host}', { separator: ' ' })}`;
     workload.addContainer({ name: 'agent', image: 'agent:1', command: ['sh', '-c', script] });
     const { command, env } = pod(chart).containers[1];

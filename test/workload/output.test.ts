@@ -1,4 +1,5 @@
-import { identityTables, tableText } from '../../src/workload/output/identity-table';
+import { ObjectSet } from '../../src/model/objects/object-set';
+import { identityTable } from '../../src/workload/output/identity-table';
 import { Scalars, yamlText } from '../../src/workload/output/yaml-text';
 import { validSet } from '../rules/harness';
 
@@ -6,7 +7,7 @@ describe('the identity table of a StatefulSet', () => {
   function table(change: (s: ReturnType<typeof validSet>) => void = () => undefined, domain = 'cluster.local') {
     const s = validSet();
     change(s);
-    return identityTables(s.objects, domain)[0];
+    return identityTable(new ObjectSet(s.objects).sets[0], s.set.metadata.namespace ?? 'default', domain);
   }
 
   test('lists the Service, the budget, the pods, their PVCs and their order from the manifests alone', () => {
@@ -111,19 +112,6 @@ describe('the identity table of a StatefulSet', () => {
         objects.pop();
       }).budget,
     ).toBe('none');
-  });
-
-  test('is printed in aligned columns, with a dash for a pod without a PVC', () => {
-    const lines = tableText([
-      table(({ set }) => {
-        delete set.spec.volumeClaimTemplates;
-      }),
-    ]).split('\n');
-    expect(lines[0]).toBe('StatefulSet prod/web');
-    expect(lines.slice(8, 10)).toEqual([
-      '  #  pod    fqdn                              claims',
-      '  0  web-0  web-0.web.prod.svc.cluster.local  -',
-    ]);
   });
 
   test('prints the selector with sorted labels, followed by the expressions', () => {

@@ -1,14 +1,7 @@
 import { App, Chart, Size, Testing } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { Construct } from 'constructs';
-import {
-  FastApp,
-  PlatformDefaults,
-  PodDisruptionBudget,
-  Software,
-  StatefulWorkload,
-  StatefulWorkloadProps,
-} from '../../src';
+import { FastApp, PlatformDefaults, PodDisruptionBudget, StatefulWorkload, StatefulWorkloadProps } from '../../src';
 
 const DIGEST = `sha256:${'ab12'.repeat(16)}`;
 
@@ -132,15 +125,6 @@ describe('PlatformDefaults for containers', () => {
     PlatformDefaults.of(chart).add({ registry: 'mirror.example', imageDigests: { 'acme.example/web:1': DIGEST } });
     addWorkload(chart);
     expect(statefulSetOf(chart).spec.template.spec.containers[0].image).toBe(`acme.example/web:1@${DIGEST}`);
-  });
-
-  test('the image that the software prop chooses comes from the default registry, with its digest', () => {
-    const chart = newChart();
-    PlatformDefaults.of(chart).add({ registry: 'mirror.example', imageDigests: { 'redis:8.10.2': DIGEST } });
-    const workload = new StatefulWorkload(chart, 'cache', { software: Software.REDIS, replicas: 3 });
-    expect(workload.statefulSet.toJson().spec.template.spec.containers[0].image).toBe(
-      `mirror.example/library/redis:8.10.2@${DIGEST}`,
-    );
   });
 });
 

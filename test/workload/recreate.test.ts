@@ -55,9 +55,7 @@ describe('the snapshots of a StatefulSet with Recreate', () => {
     [{ replicas: 1 }, 'OrderedReady, Recreate', '0'],
   ])('give the true order for %j', (props, policy, update) => {
     const scope = db({ ...RECREATE, ...props }).chart;
-    for (const snapshot of [IdentitySnapshot.of(scope), IdentitySnapshot.complete(scope)]) {
-      expect(linesOf(snapshot)).toEqual([`policy: ${policy}`, `update: ${update}`]);
-    }
+    expect(linesOf(IdentitySnapshot.complete(scope))).toEqual([`policy: ${policy}`, `update: ${update}`]);
   });
 });
 

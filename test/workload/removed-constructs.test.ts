@@ -101,13 +101,13 @@ describe('the rules', () => {
   });
 });
 
-test.each([IdentitySnapshot.of, IdentitySnapshot.complete])('%p leaves out removed workloads and objects', (take) => {
+test('a snapshot leaves out removed workloads and objects', () => {
   const { chart: scope, workload } = db();
   db({}, scope, 'old');
-  expect(take(scope).text).toMatch(/maxUnavailable[^]*old-0/);
+  expect(IdentitySnapshot.complete(scope).text).toMatch(/maxUnavailable[^]*old-0/);
   scope.node.tryRemoveChild('old');
   workload.node.tryRemoveChild('PodDisruptionBudget');
-  expect(take(scope).text).not.toMatch(/maxUnavailable|old-0/);
+  expect(IdentitySnapshot.complete(scope).text).not.toMatch(/maxUnavailable|old-0/);
 });
 
 describe('CoreDnsPatch', () => {

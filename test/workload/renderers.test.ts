@@ -5,7 +5,7 @@ import { protectionName } from '../../src/model/identity/names';
 import { shellWord } from '../../src/model/identity/shell-word';
 import { byOrdinalCommand } from '../../src/workload/renderers/by-ordinal';
 import { claimTemplate, quantity } from '../../src/workload/renderers/claim-template';
-import { deprecatedBindingSpec, deprecatedPolicySpec } from '../../src/workload/renderers/deletion-protection';
+import { protectionPolicySpec } from '../../src/workload/renderers/deletion-protection';
 import { disruptionBudgetSpec } from '../../src/workload/renderers/disruption-budget';
 import { compact, nonEmpty } from '../../src/workload/renderers/json';
 import { networkPolicySpec } from '../../src/workload/renderers/network-policy';
@@ -45,7 +45,7 @@ describe('the shell command that byOrdinal() renders', () => {
     expect(byOrdinalCommand('POD_NAME', [{ ordinal: 0, command: ['a'] }], ['b'])).toEqual([
       '/bin/sh',
       '-c',
-      'case "${POD_NAME##*-}" in\n0) exec a "$@" ;;\n*) exec b "$@" ;;\nesac',
+      'case "$POD_NAME" in\n*-0) exec a "$@" ;;\n*) exec b "$@" ;;\nesac',
       'sh',
     ]);
   });
@@ -106,11 +106,11 @@ describe('rendering a volume claim template', () => {
   });
 });
 
-describe('the ValidatingAdmissionPolicy of deletionProtection', () => {
+describe('the ValidatingAdmissionPolicy of preventDeletion', () => {
   const redis = { set: 'redis', namespace: 'cache', claims: ['data', 'log'] };
 
   test('matches only deletions of the StatefulSet, its PVCs and its namespace', () => {
-    const { matchConstraints, matchConditions: [{ expression }] = [] } = deprecatedPolicySpec(redis);
+    const { matchConstraints, matchConditions: [{ expression }] = [] } = protectionPolicySpec(redis);
     expect(matchConstraints).toEqual({
       namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': 'cache' } },
       resourceRules: [
@@ -128,77 +128,14 @@ describe('the ValidatingAdmissionPolicy of deletionProtection', () => {
 
   test('escapes a dot in the name of the StatefulSet, and matches no PVC if there are no claim templates', () => {
     const ofClaims = (claims: string[]) =>
-      deprecatedPolicySpec({ set: 'a.b', namespace: 'cache', claims }).matchConditions![0].expression;
+      protectionPolicySpec({ set: 'a.b', namespace: 'cache', claims }).matchConditions![0].expression;
     expect(ofClaims(['data'])).toContain("matches('^(data)-a[.]b-[0-9]+$')");
     expect(ofClaims([])).toContain("== 'persistentvolumeclaims' ? false :");
-  });
-
-  // What API servers make of these expressions is shown by `npm run test:all -- oracle --parts protection`.
-  test('allows a deletion if the deleted object or the StatefulSet has the allow-deletion annotation, but ignores it on a namespace', () => {
-    const key = "'cdk8s-stateful.dev/allow-deletion'";
-    expect(deprecatedPolicySpec(redis).variables).toContainEqual({
-      name: 'allowed',
-      expression:
-        "(request.resource.resource != 'namespaces'" +
-        ` && has(oldObject.metadata.annotations) && ${key} in oldObject.metadata.annotations && oldObject.metadata.annotations[${key}] == 'true')` +
-        ` || (has(params.metadata.annotations) && ${key} in params.metadata.annotations && params.metadata.annotations[${key}] == 'true')`,
-    });
-  });
-
-  test('always protects the StatefulSet, and protects a PVC only while its ordinal is in use', () => {
-    const { variables, validations } = deprecatedPolicySpec(redis);
-    expect(variables?.slice(1)).toEqual([
-      {
-        name: 'start',
-        expression:
-          'has(params.spec.ordinals) && has(params.spec.ordinals.start) ? int(params.spec.ordinals.start) : 0',
-      },
-      {
-        name: 'ordinal',
-        expression: "int(oldObject.metadata.name.substring(oldObject.metadata.name.lastIndexOf('-') + 1))",
-      },
-    ]);
-    expect(validations).toMatchObject([
-      { reason: 'Forbidden', expression: "request.resource.resource == 'persistentvolumeclaims' || variables.allowed" },
-      {
-        reason: 'Forbidden',
-        expression:
-          "!(request.resource.resource == 'persistentvolumeclaims') || variables.allowed" +
-          ' || variables.ordinal < variables.start || variables.ordinal >= variables.start + int(params.spec.replicas)',
-      },
-    ]);
-  });
-
-  test('gives the kubectl command that allows the deletion in its message', () => {
-    const [ofSet, ofClaim] = deprecatedPolicySpec(redis).validations!;
-    expect(ofSet.message).toBe(
-      'StatefulSet redis is protected from deletion. To delete it nevertheless, run this first: ' +
-        'kubectl -n cache annotate statefulset redis cdk8s-stateful.dev/allow-deletion=true',
-    );
-    expect(ofClaim.messageExpression).toBe(
-      "'pod redis-' + string(variables.ordinal) + ' keeps its data in this claim. To delete it nevertheless, run this first: " +
-        "kubectl -n cache annotate pvc ' + oldObject.metadata.name + ' cdk8s-stateful.dev/allow-deletion=true'",
-    );
-  });
-
-  test('has a binding that takes the StatefulSet as its parameter, and allows everything once that is gone', () => {
-    expect(deprecatedBindingSpec(redis)).toEqual({
-      policyName: 'redis.cache.deletion-protection',
-      paramRef: { name: 'redis', namespace: 'cache', parameterNotFoundAction: 'Allow' },
-      validationActions: ['Deny'],
-    });
   });
 
   test('has a name that includes both the StatefulSet and its namespace', () => {
     expect(protectionName('b', 'a')).not.toBe(protectionName('a', 'b'));
     expect(protectionName('redis', 'cache')).toBe('redis.cache.deletion-protection');
-  });
-
-  test('takes a StatefulSet as its parameter, and denies the deletion if it cannot be evaluated', () => {
-    expect(deprecatedPolicySpec(redis)).toMatchObject({
-      failurePolicy: 'Fail',
-      paramKind: { apiVersion: 'apps/v1', kind: 'StatefulSet' },
-    });
   });
 });
 

@@ -3,7 +3,6 @@ import * as kplus from 'cdk8s-plus-28';
 import { parseAllDocuments } from 'yaml';
 import {
   ClaimOptions,
-  Corrections,
   Credentials,
   FastApp,
   ManifestChecker,
@@ -110,7 +109,6 @@ describe('restoreClaims()', () => {
     const scope = chart();
     const { workload } = new Postgres(scope, 'orders', {
       version: '17.10-trixie',
-      corrections: Corrections.V1,
       storage: Size.gibibytes(5),
       credentials: Credentials.fromSecretName('login'),
     });

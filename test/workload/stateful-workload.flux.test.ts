@@ -1,18 +1,10 @@
 import { execFileSync } from 'child_process';
 import { Size, Testing, Yaml } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
-import {
-  Corrections,
-  ManifestChecker,
-  ManifestDiff,
-  Software,
-  StatefulWorkload,
-  StatefulWorkloadProps,
-} from '../../src';
+import { ManifestDiff, StatefulWorkload, StatefulWorkloadProps } from '../../src';
 import { sampledTest } from '../sample';
 import { rendered } from '../servers/support';
 
-const V1 = { corrections: Corrections.V1 };
 const FOR_FLUX = /\$[${]/;
 
 type Container = (set: StatefulWorkload) => Partial<kplus.ContainerProps>;
@@ -28,8 +20,6 @@ const declared = (container: Container, props: StatefulWorkloadProps = {}) =>
     set.claim('data', { storage: Size.gibibytes(1) }).mount(server, '/data');
     return set;
   });
-const warnsOfFlux = ({ server }: ReturnType<typeof declared>) =>
-  server.findings.some(({ ruleId }) => ruleId === 'corrections-missing');
 
 /** What the container's command prints in the pod of this ordinal. */
 function output({ pod }: ReturnType<typeof declared>, ordinal: number): string {
@@ -52,8 +42,8 @@ describe('byOrdinal()', () => {
     args: ['argument'],
   });
 
-  test('with Corrections.V1, renders nothing that Flux would substitute, and each pod still runs its own command', () => {
-    const corrected = declared(container, V1);
+  test('renders nothing that Flux would substitute, and each pod still runs its own command', () => {
+    const corrected = declared(container);
     expect(corrected.yaml).not.toMatch(FOR_FLUX);
     expect([0, 2, 10, 12].map((ordinal) => output(corrected, ordinal))).toEqual([
       'first argument',
@@ -61,24 +51,17 @@ describe('byOrdinal()', () => {
       'other argument',
       'other argument',
     ]);
-    expect(warnsOfFlux(corrected)).toBe(false);
-  });
-
-  test('without corrections, renders the ${...} syntax of earlier releases, and warns that Flux would substitute it', () => {
-    const released = declared(container);
-    expect(released.pod.containers[0].command[2]).toMatch(/^case "\$\{POD_NAME##\*-\}" in\n0\) /);
-    expect(warnsOfFlux(released)).toBe(true);
   });
 
   test("leaves the user's own ${VARIABLE} for Flux to substitute", () => {
-    const { pod } = declared((set) => ({ command: set.byOrdinal({ others: ['echo', '${DOMAIN}'] }) }), V1);
+    const { pod } = declared((set) => ({ command: set.byOrdinal({ others: ['echo', '${DOMAIN}'] }) }));
     expect(pod.containers[0].command[2]).toBe(`case "$POD_NAME" in\n*) exec echo '\${DOMAIN}' "$@" ;;\nesac`);
   });
 });
 
 describe('selfShell()', () => {
-  test('with Corrections.V1, renders no ${...} that Flux would substitute, even if the script follows "bash -c -o pipefail"', () => {
-    const set = declared((own) => ({ command: ['bash', '-c', '-o', 'pipefail', own.selfShell('echo {name}')] }), V1);
+  test('renders no ${...} that Flux would substitute, even if the script follows "bash -c -o pipefail"', () => {
+    const set = declared((own) => ({ command: ['bash', '-c', '-o', 'pipefail', own.selfShell('echo {name}')] }));
     expect(set.pod.containers[0].command[4]).not.toMatch(FOR_FLUX);
     expect(output(set, 12)).toBe('my-db-12');
   });
@@ -95,28 +78,23 @@ describe('selfShell()', () => {
 
   describe.each(['sh', 'bash'])('with %s as the shell', (shell) => {
     sampledTest.each(SCRIPTS)(
-      'the script %j prints the same output with and without Corrections.V1, which avoids the ${...} that Flux would substitute',
+      'the script %j prints its output, and avoids the ${...} that Flux would substitute',
       (script, expected) => {
         const container: Container = (set) => ({ command: [shell, '-ec'], args: [set.selfShell(script)] });
-        const corrected = [V1, { ...V1, kubernetesVersion: '1.27' }].map((props) => declared(container, props));
+        const corrected = [{}, { kubernetesVersion: '1.27' }].map((props) => declared(container, props));
         for (const { yaml } of corrected) expect(yaml).not.toMatch(FOR_FLUX);
-        expect([declared(container), ...corrected].map((each) => output(each, 12))).toEqual([
-          expected,
-          expected,
-          expected,
-        ]);
+        expect(corrected.map((each) => output(each, 12))).toEqual([expected, expected]);
       },
     );
   });
 
-  test('with Corrections.V1, renders $POD_NAME without braces in probes and lifecycle hooks, so that Flux does not substitute it', () => {
+  test('renders $POD_NAME without braces in probes and lifecycle hooks, so that Flux does not substitute it', () => {
     const container: Container = (set) => {
       const command = ['sh', '-c', set.selfShell('test -e {name}')];
       const [probe, hook] = [kplus.Probe.fromCommand(command), kplus.Handler.fromCommand(command)];
       return { startup: probe, readiness: probe, liveness: probe, lifecycle: { postStart: hook, preStop: hook } };
     };
-    expect(declared(container, V1).yaml.match(/test -e \$POD_NAME$/gm)).toHaveLength(5);
-    expect(warnsOfFlux(declared(container))).toBe(true);
+    expect(declared(container).yaml.match(/test -e \$POD_NAME$/gm)).toHaveLength(5);
   });
 
   test.each([
@@ -125,22 +103,22 @@ describe('selfShell()', () => {
     [['sh', '-c', "echo 'node.name: {name}' > config"]],
     [['sh', '-c', "cat <<'END' > config\nnode.name: {name}\nEND"]],
     [['sh', '-c', 'echo "node.name: \\{name}" \\{name} ${name} > config']],
-  ])(
-    'renders the command %j identically with and without Corrections.V1, and gives no Flux warning, because no shell expands its variables',
-    (words) => {
-      const container: Container = (set) => ({ command: words.map((word) => set.selfShell(word)) });
-      expect(declared(container, V1).pod).toEqual(declared(container).pod);
-      expect(warnsOfFlux(declared(container))).toBe(false);
-    },
-  );
+  ])('keeps the braces in the command %j, because no shell expands its variables', (words) => {
+    const container: Container = (set) => ({ command: words.map((word) => set.selfShell(word)) });
+    const aside = new StatefulWorkload(Testing.chart(), 'my-db');
+    aside.addContainer({ image: 'example.com/db:1', ...container(aside) });
+    expect(aside._internals.podSpec().containers[0].command).toEqual(
+      words.map((word) => word.replaceAll('{name}', '${POD_NAME}')),
+    );
+  });
 
-  test('Corrections.V1 keeps the braces of a ${POD_NAME} that the user wrote by hand instead of with selfShell()', () => {
-    const { pod } = declared(() => ({ command: ['sh', '-c', 'echo ${POD_NAME}'] }), V1);
+  test('keeps the braces of a ${POD_NAME} that the user wrote by hand instead of with selfShell()', () => {
+    const { pod } = declared(() => ({ command: ['sh', '-c', 'echo ${POD_NAME}'] }));
     expect(pod.containers[0].command[2]).toBe('echo ${POD_NAME}');
   });
 });
 
-describe('when Corrections.V1 rewrites ${VAR} as $VAR in generated scripts', () => {
+describe('a script whose variables have no braces', () => {
   const script = (image: string, template: string): Container => {
     return (set) => ({ image, command: ['sh', '-c', set.selfShell(template)] });
   };
@@ -151,51 +129,6 @@ describe('when Corrections.V1 rewrites ${VAR} as $VAR in generated scripts', () 
       args,
     });
   };
-  const CONTAINERS: Array<[string, Container]> = [
-    ['a Redis command from byOrdinal()', redis(['--appendonly', 'yes'])],
-    [
-      'a script that names a missing peer Service',
-      script('example.com/db:1', 'exec db --advertise={name}-peer.prod.svc:1'),
-    ],
-    ['a MariaDB script', script('mariadb:11.8', 'exec mariadbd --datadir=/data/{name}_db --server-id={ordinal+100}')],
-    [
-      'a ZooKeeper script',
-      script(
-        'zookeeper:3.9.5',
-        'ZOO_MY_ID={ordinal+1} ZOO_DATA_LOG_DIR=/data/log exec /docker-entrypoint.sh zkServer.sh start-foreground',
-      ),
-    ],
-    [
-      'a Kafka script',
-      script(
-        'apache/kafka:4.3.1',
-        'export KAFKA_NODE_ID={ordinal} KAFKA_LOG_DIRS=/data/{name}; exec /etc/kafka/docker/run',
-      ),
-    ],
-    [
-      'an etcd script',
-      script(
-        'bitnami/etcd:3.6.1',
-        'exec etcd --name={name} --data-dir=/data/{ordinal} --advertise-client-urls=http://{fqdn}:1',
-      ),
-    ],
-    [
-      'a script that names the wrong Service',
-      script('example.com/db:1', 'exec db --advertise=http://{name}.missing.prod.svc:1'),
-    ],
-  ];
-
-  sampledTest.each(CONTAINERS)(
-    'check gives %s the same findings as without the correction, and diff reports only a rolling restart',
-    (_, container) => {
-      const [released, corrected] = [{}, V1].map((props) => yamlOf(container, props));
-      const ruleIds = (yaml: string) => new ManifestChecker().checkYaml(yaml).map(({ ruleId }) => ruleId);
-      expect(ruleIds(corrected)).toEqual(ruleIds(released));
-      expect(new ManifestDiff().compareYaml(released, corrected).changes.map(({ effect }) => effect)).toEqual([
-        'rolling-restart',
-      ]);
-    },
-  );
 
   test.each<[string, Container, Container]>([
     [
@@ -210,7 +143,7 @@ describe('when Corrections.V1 rewrites ${VAR} as $VAR in generated scripts', () 
     ],
     ['a --dir argument after byOrdinal()', redis(['--dir', '/data']), redis(['--dir', '/data/other'])],
   ])('diff still reports moved data for a change to %s', (_, before, after) => {
-    const { changes } = new ManifestDiff().compareYaml(yamlOf(before, V1), yamlOf(after, V1));
+    const { changes } = new ManifestDiff().compareYaml(yamlOf(before), yamlOf(after));
     expect(changes.map(({ ruleId }) => ruleId)).toContain('diff-data-moved');
   });
 
@@ -218,16 +151,15 @@ describe('when Corrections.V1 rewrites ${VAR} as $VAR in generated scripts', () 
     const { server } = declared((set) => {
       set.addPeerServices();
       return script('example.com/db:1', 'exec db --advertise={peerFqdn}:1')(set);
-    }, V1);
+    });
     expect(server.findings.map(({ ruleId }) => ruleId)).not.toContain('peer-services-unused');
   });
 
   /** The container is put into a valid set afterwards, since the synth would refuse the mistakes that some of them have. */
-  function yamlOf(container: Container, props: StatefulWorkloadProps): string {
+  function yamlOf(container: Container): string {
     const aside = new StatefulWorkload(Testing.chart(), 'my-db', {
       replicas: 13,
       metadata: { namespace: 'prod' },
-      ...props,
     });
     aside.addContainer({ image: 'none', ...container(aside) });
     const [{ image, command, args }] = aside._internals.podSpec().containers;
@@ -235,30 +167,4 @@ describe('when Corrections.V1 rewrites ${VAR} as $VAR in generated scripts', () 
     Object.assign(pod.containers[0], { image, command, args });
     return Yaml.stringify(...objects);
   }
-});
-
-describe('a StatefulWorkload with the software prop and Corrections.V1', () => {
-  const bySoftware = (software: Software, props = {}) =>
-    rendered((chart) => {
-      const server = [Software.MYSQL, Software.POSTGRES].includes(software) ? { passwordSecret: 'password' } : {};
-      return new StatefulWorkload(chart, 'db', { software, replicas: 3, server, ...props });
-    });
-
-  test('has the annotation that turns Flux substitution off even before a synth', () => {
-    const { statefulSet } = new StatefulWorkload(Testing.chart(), 'db', { software: Software.ZOOKEEPER, ...V1 });
-    expect(statefulSet.toJson().metadata.annotations['kustomize.toolkit.fluxcd.io/substitute']).toBe('disabled');
-  });
-
-  sampledTest.each(Object.values(Software))(
-    'keeps the pod template of %s, and turns Flux substitution off only if the template has ${...}',
-    (software) => {
-      const [released, corrected] = [{}, V1].map((props) => bySoftware(software, props).object('StatefulSet'));
-      expect(corrected.spec).toEqual(released.spec);
-      const hasBraces = ['kafka', 'mysql', 'postgres', 'redis', 'zookeeper'].includes(software);
-      expect(FOR_FLUX.test(JSON.stringify(released))).toBe(hasBraces);
-      expect(corrected.metadata.annotations?.['kustomize.toolkit.fluxcd.io/substitute']).toBe(
-        hasBraces ? 'disabled' : undefined,
-      );
-    },
-  );
 });

@@ -103,7 +103,7 @@ describe('autoscaling a StatefulWorkload', () => {
     expect(ruleIds(workload).concat(ruleIds(workload, 'warning'))).toEqual(['autoscaler-budget', 'autoscaler-missing']);
     workload.acknowledge('autoscaler-missing', 'the platform scales it');
     expect(ruleIds(workload).concat(ruleIds(workload, 'warning'))).toEqual(['autoscaler-budget']);
-    expect(IdentitySnapshot.of(scope).text).toContain('minAvailable 2 of 3: a drain may take 1');
+    expect(IdentitySnapshot.complete(scope).text).toContain('minAvailable 2 of 3: a drain may take 1');
   });
 
   test('a HorizontalPodAutoscaler is rejected if it exceeds the autoscale range, or if replicas is fixed', () => {

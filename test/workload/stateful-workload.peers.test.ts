@@ -180,9 +180,7 @@ describe('DNS names in templates', () => {
       image: 'example/two:1',
       command: ['sh', '-c', workload.selfShell('id={ordinal+1} at={fqdn}')],
     });
-    expect(pod(scope).containers[1].command[2]).toBe(
-      'id=$((${POD_NAME##*-}+1)) at=${POD_NAME}.db.prod.svc.cluster.local',
-    );
+    expect(pod(scope).containers[1].command[2]).toBe('id=$(($POD_ORDINAL+1)) at=$POD_NAME.db.prod.svc.cluster.local');
     expect(pod(scope).containers[1].env[0].name).toBe('POD_NAME');
   });
 

@@ -3,7 +3,6 @@ import { Chart, Size, Testing } from 'cdk8s';
 import { Construct } from 'constructs';
 import {
   CoreDnsPatch,
-  Corrections,
   Credentials,
   DnsPlatform,
   PodDisruptionBudget,
@@ -44,7 +43,7 @@ class TeamDatabase extends Postgres {
     private readonly databases = ['wiki', 'shop'],
   ) {
     const credentials = Credentials.fromSecretName('password');
-    super(scope, 'db', { version: '17.10', corrections: Corrections.V2, storage: Size.gibibytes(1), credentials });
+    super(scope, 'db', { version: '17.10', storage: Size.gibibytes(1), credentials });
     for (const name of this.databases) this.addDatabase(`${this.props.team}_${name}`, { credentials });
   }
 }

@@ -10,15 +10,13 @@ import {
   Members,
   PeerSelection,
   PodDefaults,
-  Software,
   Spread,
   StatefulIdentity,
-  StatefulWorkload,
   UnhealthyPodEviction,
   UpdatePolicy,
   WhenUnsatisfiable,
 } from '../../src';
-import { chart, db, pod, refusal, rendered, ruleIds, set } from '../support';
+import { db, pod, refusal, rendered, ruleIds, set } from '../support';
 
 describe('the Kubernetes version and cluster domain of a workload', () => {
   function inContext(context: Record<string, unknown>) {
@@ -162,14 +160,6 @@ describe('the members prop', () => {
     });
   });
 
-  test("inherits the options of a software preset's Members.quorum() if it is a quorum itself, but not if it is Members.independent()", () => {
-    const known = Members.quorum({ bootstrapTogether: true });
-    const five = Members.quorum({ bootstrapSize: 5 })._or(known);
-    expect([five.decidesByMajority, five.bootstrapTogether, five.bootstrapSize]).toEqual([true, true, 5]);
-    const alone = Members.independent()._or(known);
-    expect([alone.decidesByMajority, alone.bootstrapTogether]).toEqual([false, false]);
-  });
-
   test('with bootstrapTogether, uses Parallel and publishNotReadyAddresses', () => {
     expect(of(Members.independent({ bootstrapTogether: true }))).toMatchObject({
       annotations: { [BOOTSTRAP]: 'together, 3' },
@@ -197,16 +187,6 @@ describe('the members prop', () => {
     expect([members.decidesByMajority, members.bootstrapTogether, members.bootstrapSize]).toEqual([true, true, 3]);
     const plain = Members.independent();
     expect([plain.decidesByMajority, plain.bootstrapTogether, plain.bootstrapSize]).toEqual([false, false, undefined]);
-  });
-});
-
-describe('the software prop', () => {
-  test('is enough to render a Service, a StatefulSet with a claim template, and a PodDisruptionBudget', () => {
-    const scope = chart();
-    new StatefulWorkload(scope, 'zk', { software: Software.ZOOKEEPER, replicas: 3 });
-    const objects = rendered(scope);
-    expect(Object.keys(objects)).toEqual(['Service/zk', 'StatefulSet/zk', 'PodDisruptionBudget/zk']);
-    expect(objects['StatefulSet/zk'].spec.volumeClaimTemplates).toHaveLength(1);
   });
 });
 

@@ -2,7 +2,7 @@ import { compileFunction } from 'vm';
 import { Chart, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { codeBlocksOf } from './container-guide';
-import { Corrections, Members, StatefulWorkload, UpdatePolicy } from '../../../src';
+import { Members, StatefulWorkload, UpdatePolicy } from '../../../src';
 
 export type GuideServer = 'consul' | 'nomad';
 
@@ -20,6 +20,6 @@ export function withPodAddresses(example: string): string {
 }
 
 export function declarePeerExample(chart: Chart, server: GuideServer, code = peerExample(server)): StatefulWorkload {
-  const scope = { chart, kplus, Corrections, Members, Size, StatefulWorkload, UpdatePolicy };
+  const scope = { chart, kplus, Members, Size, StatefulWorkload, UpdatePolicy };
   return compileFunction(`${code}\nreturn ${server};`, Object.keys(scope))(...Object.values(scope));
 }

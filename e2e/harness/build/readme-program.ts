@@ -25,6 +25,6 @@ export function readmeProgramWithOwnAddress(): string {
 export function readmeProgramWithPostgres(): string {
   const postgres = readmeBlock('postgres').replace('(chart,', '(this,');
   return readmeProgram()
-    .replace('{ StatefulWorkload }', '{ Corrections, Credentials, Postgres, StatefulWorkload }')
+    .replace('{ StatefulWorkload }', '{ Credentials, Postgres, StatefulWorkload }')
     .replace(/^ *super\(.*\n/m, (line) => line + postgres);
 }

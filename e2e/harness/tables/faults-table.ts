@@ -114,10 +114,10 @@ export function faultsPage(records: Pick<FaultRecords, 'of'> = new FaultRecords(
     );
   const oneMember = tableOf(({ replicas }) => replicas === 1);
   const threeMembers = tableOf(({ replicas }) => replicas !== 1);
-  const deprecated = DRIVERS.filter(({ control }) => control)
+  const controls = DRIVERS.filter(({ control }) => control)
     .flatMap((driver) => controlRows(driver, records.of(driver.id)))
     .join('\n');
-  const isAnyOutOfDate = [oneMember, threeMembers, deprecated].some((table) => table.includes('out of date'));
+  const isAnyOutOfDate = [oneMember, threeMembers, controls].some((table) => table.includes('out of date'));
   return `<!-- Generated from docs/measured/servers. Do not edit: run ${COMMAND} -->
 
 # Results of the fault suite
@@ -142,13 +142,13 @@ ${oneMember}
 
 ${threeMembers}
 
-## Deprecated declarations
+## The control
 
-These results are for the deprecated [\`software:\` prop](../reference/software-prop.md) and its manual steps. These declarations are known to lose writes in some faults, so the suite expects the losses below.
+This Redis has none of our scripts. It must lose writes in two faults, which shows that the suite notices a loss.
 
 | Declaration | Fault | Result |
 |---|---|---|
-${deprecated}
+${controls}
 
 To repeat one test, run \`npm run test:e2e -- --servers redis --faults kill-all\`. See [How the project is tested](../contributing/testing.md).
 `;

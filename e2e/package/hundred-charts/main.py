@@ -1,12 +1,12 @@
 # The same app as main.ts: 100 charts with a set each, one of whose warnings is due in every chart.
 from cdk8s import App, Chart, Duration, Size
 from cdk8s_plus_28 import ConfigMap, ContainerPort, Pods, Volume, VolumeMount
-from cdk8s_stateful import ClientGroup, Corrections, JobContainerOptions, PodFileOverride, StatefulWorkload
+from cdk8s_stateful import ClientGroup, JobContainerOptions, PodFileOverride, StatefulWorkload
 
 app = App()
 for i in range(100):
     chart = Chart(app, f"team-{i}", namespace=f"team-{i}")
-    redis = StatefulWorkload(chart, "redis", replicas=3, run_as=999, corrections=Corrections.V1)
+    redis = StatefulWorkload(chart, "redis", replicas=3, run_as=999)
     server = redis.add_container(
         image="redis:8.10.2",
         command=redis.by_ordinal(first=["redis-server"], others=["redis-server", "--replicaof", redis.fqdn(0), "6379"]),

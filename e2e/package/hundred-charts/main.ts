@@ -1,12 +1,12 @@
 // The same app as main.py. It has 100 charts, each with a StatefulSet that gets a warning.
 import { App, Chart, Duration, Size } from 'cdk8s';
 import { ConfigMap, Pods, Volume } from 'cdk8s-plus-28';
-import { Corrections, StatefulWorkload } from 'cdk8s-stateful';
+import { StatefulWorkload } from 'cdk8s-stateful';
 
 const app = new App();
 for (let i = 0; i < 100; i++) {
   const chart = new Chart(app, `team-${i}`, { namespace: `team-${i}` });
-  const redis = new StatefulWorkload(chart, 'redis', { replicas: 3, runAs: 999, corrections: Corrections.V1 });
+  const redis = new StatefulWorkload(chart, 'redis', { replicas: 3, runAs: 999 });
   const server = redis.addContainer({
     image: 'redis:8.10.2',
     command: redis.byOrdinal({

@@ -3,13 +3,13 @@ import importlib
 import sys
 
 from cdk8s import App, Chart, Size
-from cdk8s_stateful import Corrections, Credentials, Postgres
+from cdk8s_stateful import Credentials, Postgres
 
 kplus = importlib.import_module(sys.argv[1])
 app = App()
 chart = Chart(app, "shop", namespace="prod")
 credentials = Credentials.from_secret(kplus.Secret.from_secret_name(chart, "password", "password"))
-db = Postgres(chart, "db", version="17.10", corrections=Corrections.V1, storage=Size.gibibytes(1), credentials=credentials)
+db = Postgres(chart, "db", version="17.10", storage=Size.gibibytes(1), credentials=credentials)
 client = kplus.Deployment(chart, "client")
 container = client.add_container(image="example.com/shop:1.0")
 

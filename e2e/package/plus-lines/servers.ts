@@ -2,17 +2,7 @@
 // the import.
 import { App, Chart, Cron, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
-import {
-  Bucket,
-  BucketCredentials,
-  Corrections,
-  Credentials,
-  IStatefulServer,
-  Metrics,
-  Postgres,
-  Redis,
-  Tls,
-} from 'cdk8s-stateful';
+import { Bucket, BucketCredentials, Credentials, IStatefulServer, Metrics, Postgres, Redis, Tls } from 'cdk8s-stateful';
 
 const app = new App();
 const chart = new Chart(app, 'shop', { namespace: 'prod' });
@@ -22,7 +12,6 @@ const resources = { cpu: { request: kplus.Cpu.millis(200) }, memory: { request: 
 
 const db = new Postgres(chart, 'db', {
   version: '17.10',
-  corrections: Corrections.V1,
   replicas: 1,
   storage: Size.gibibytes(20),
   credentials,
@@ -55,7 +44,6 @@ shop.connect(web, { url: 'DATABASE_URL' });
 
 const cache: IStatefulServer = Redis.cache(chart, 'cache', {
   version: '8.8.0',
-  corrections: Corrections.V1,
   memory: Size.mebibytes(256),
   credentials,
 });

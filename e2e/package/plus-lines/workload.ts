@@ -2,11 +2,11 @@
 // the import.
 import { App, Chart, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
-import { Corrections, StatefulWorkload } from 'cdk8s-stateful';
+import { StatefulWorkload } from 'cdk8s-stateful';
 
 const app = new App();
 const chart = new Chart(app, 'queue', { namespace: 'prod' });
-const queue = new StatefulWorkload(chart, 'queue', { replicas: 3, runAs: 999, corrections: Corrections.V1 });
+const queue = new StatefulWorkload(chart, 'queue', { replicas: 3, runAs: 999 });
 const container: kplus.Container = queue.addContainer({
   image: 'example.com/queue:1.0',
   ports: [{ name: 'queue', number: 7000 }],

@@ -3,23 +3,23 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import { deserialize, serialize } from 'v8';
 import { brotliCompressSync, brotliDecompressSync, constants } from 'zlib';
-import { releasedLibrary } from './released-sources';
-import { commitOf } from './releases';
-import type { Declaration, Library } from './server-declarations';
+import { allDeclarations } from './declarations';
+import { type Library, releasedLibrary } from './released-sources';
+import { LAST_RELEASE, commitOf } from './releases';
 import { cachedFolder } from '../../harness/build/cached-folder';
-
-export type Program = (library: Library) => Declaration[];
 
 export interface Rendering {
   readonly name: string;
   readonly objects: any[];
+  /** The text and the JSON of the complete identity snapshot. */
+  readonly snapshot: readonly string[];
 }
 
 const FILE = 'renderings.br';
 /** The declarations repeat the same scripts, so even the quickest compression makes the file small. */
 const QUICK = { params: { [constants.BROTLI_PARAM_QUALITY]: 3 } };
 
-/** Released declarations lack `corrections` on purpose, and hundreds of warnings would hide the result. */
+/** Hundreds of warnings about the test's own declarations would hide the result. */
 export function withoutWarnings<T>(render: () => T): T {
   const { write } = process.stderr;
   process.stderr.write = () => true;
@@ -30,23 +30,29 @@ export function withoutWarnings<T>(render: () => T): T {
   }
 }
 
-export function renderingsOf(program: Program, library: Library): Rendering[] {
-  return program(library).map(({ name, render }) => ({ name, objects: withoutWarnings(render) }));
+export function renderingsOf(library: Library): Rendering[] {
+  return withoutWarnings(() =>
+    allDeclarations(library).map(({ name, declare }) => {
+      const chart = declare();
+      const { text, json } = library.IdentitySnapshot.complete(chart.node.root);
+      return { name, objects: chart.toJson(), snapshot: [text, json] };
+    }),
+  );
 }
 
-/** Everything besides the release that decides what a program renders: the declarations, and the installed packages. */
+/** Everything besides the release that decides what is rendered: the declarations, and the installed packages. */
 function inputs(): string[] {
-  const declarations = readdirSync(__dirname).filter((name) => name.endsWith('-declarations.ts'));
+  const declarations = readdirSync(join(__dirname, 'declarations')).map((name) => `declarations/${name}`);
   return [...declarations.sort(), '../../../package-lock.json'].map((name) =>
     readFileSync(join(__dirname, name), 'utf8'),
   );
 }
 
-/** What a program renders with the sources of a release. */
-export function releasedRenderings(release: string, program: Program): Rendering[] {
-  const key = JSON.stringify([commitOf(release), program.name, process.version, ...inputs()]);
+/** What the declarations render with the sources of the last release. */
+export function releasedRenderings(): Rendering[] {
+  const key = JSON.stringify([commitOf(LAST_RELEASE), process.version, ...inputs()]);
   const folder = cachedFolder('released-renderings', key, (target) => {
-    const renderings = renderingsOf(program, releasedLibrary(release));
+    const renderings = renderingsOf(releasedLibrary(LAST_RELEASE));
     mkdirSync(target);
     writeFileSync(join(target, FILE), brotliCompressSync(serialize(renderings), QUICK));
   });

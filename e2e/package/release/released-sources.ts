@@ -2,8 +2,10 @@ import { existsSync, mkdirSync, renameSync, rmSync } from 'fs';
 import { createRequire } from 'module';
 import { join, resolve } from 'path';
 import { commitOf } from './releases';
-import type { Library } from './server-declarations';
+import type * as library from '../../../src';
 import { runTool } from '../../harness/build/cached-folder';
+
+export type Library = typeof library;
 
 const ROOT = resolve(__dirname, '../../..');
 
@@ -16,7 +18,7 @@ export function extract(release: string, folder: string, ...paths: string[]): vo
 }
 
 /** Loads a release from its sources. They lie inside this package, so that they use the same cdk8s. */
-export function releasedLibrary(release: string): Library {
+export function libraryWithoutCorrections(release: string): Library {
   const folder = join(ROOT, '.cache', 'released-sources', commitOf(release));
   if (!existsSync(folder)) {
     const incomplete = `${folder}-${process.pid}`;
@@ -30,4 +32,23 @@ export function releasedLibrary(release: string): Library {
     }
   }
   return createRequire(__filename)(join(folder, 'src'));
+}
+
+/** A release as its manual told users to call it: every workload and server gets the newest value of its prop `corrections`. */
+export function releasedLibrary(release: string): Library {
+  const released: any = libraryWithoutCorrections(release);
+  const corrections = Object.values(released.Corrections ?? {}).at(-1);
+  if (corrections === undefined) return released;
+  const takesCorrections = (type: any): boolean =>
+    type === released.StatefulWorkload || type.prototype instanceof released.StatefulServer;
+  const corrected = (type: any): unknown =>
+    new Proxy(type, {
+      construct: (_, [scope, id, props], target) =>
+        Reflect.construct(type, [scope, id, { corrections, ...props }], target),
+    });
+  const exports = Object.entries(released).map(([name, type]) => [
+    name,
+    takesCorrections(type) ? corrected(type) : type,
+  ]);
+  return Object.fromEntries(exports);
 }

@@ -13,9 +13,11 @@ const COMMITS: ReadonlyMap<string, string> = new Map([
   ['0.11.0', 'b9d2e224'],
   ['0.12.0', 'd43b4858'],
   ['0.13.0', 'ae3f98bd'],
+  ['0.14.0', '98ef94ba'],
 ]);
 
 export const RELEASES: readonly string[] = [...COMMITS.keys()];
+export const LAST_RELEASE: string = RELEASES.at(-1)!;
 
 export function commitOf(release: string): string {
   const commit = COMMITS.get(release);

@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { compileFunction } from 'node:vm';
 import { App, Chart, Cron, Size } from 'cdk8s';
 import { mockCloudFormation } from './cloudformation';
-import { Bucket, BucketCredentials, Corrections, Credentials, Postgres, RestoreSource } from '../../../src';
+import { Bucket, BucketCredentials, Credentials, Postgres, RestoreSource } from '../../../src';
 import { SERVER_NAMES, type ServerName, declaredServer } from '../../../test/servers/every-class';
 import { cachedFolder, runTool } from '../../harness/build/cached-folder';
 import { shared, slowTest } from '../../harness/slow-test';
@@ -130,7 +130,7 @@ function evaluated(value: any): any {
 function chartOfGuide(): Chart {
   const guide = readFileSync(join(__dirname, '../../../docs/reference/synthesizing.md'), 'utf8');
   const [, code] = /^```typescript\n([^]*?)^```$/m.exec(guide)!;
-  const ours = { Bucket, BucketCredentials, Corrections, Credentials, Postgres };
+  const ours = { Bucket, BucketCredentials, Credentials, Postgres };
   const names = { ...awsStack('deployed'), ...ours, App, Chart, Cron, Size, AwsCdkResolver, CfnOutput: aws.CfnOutput };
   return compileFunction(`${code}return chart;`, Object.keys(names))(...Object.values(names));
 }

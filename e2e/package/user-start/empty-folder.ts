@@ -10,10 +10,10 @@ const LINES = [20, 22, 24];
 const UNUSED = /\.map$|\/browser\/|^lib\/cli\/.*\.d\.ts$/;
 /** An ES module in plain JavaScript, which needs no compiler and uses named imports. */
 const REDIS = `import { App, Chart, Size } from 'cdk8s';
-import { Corrections, StatefulWorkload } from 'cdk8s-stateful';
+import { StatefulWorkload } from 'cdk8s-stateful';
 
 const app = new App();
-const redis = new StatefulWorkload(new Chart(app, 'cache', { namespace: 'prod' }), 'redis', { replicas: 3, runAs: 999, corrections: Corrections.V2 });
+const redis = new StatefulWorkload(new Chart(app, 'cache', { namespace: 'prod' }), 'redis', { replicas: 3, runAs: 999 });
 const server = redis.addContainer({
   image: 'redis:8.2',
   ports: [{ name: 'redis', number: 6379 }],

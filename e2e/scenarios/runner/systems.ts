@@ -19,7 +19,7 @@ import { mariaDbOlderData } from '../servers/mariadb/older-data';
 import { memcachedCache } from '../servers/memcached/cache';
 import { mongoDbReplicaSet } from '../servers/mongodb/replica-set';
 import { mariaDbReplication } from '../servers/mysql/mariadb';
-import { NAMED } from '../servers/named/servers';
+import { etcdProcedures } from '../servers/etcd/procedures';
 import { natsFullDisk } from '../servers/nats/full-disk';
 import { natsNamespaceCopy } from '../servers/nats/namespace-copy';
 import { podFiles } from '../servers/nats/pod-files';
@@ -130,7 +130,7 @@ export const SYSTEMS: readonly Scenario[] = [
   giteaLifeCycle,
   giteaOnMariaDb,
   giteaOrdinaryYear,
-  ...NAMED,
+  etcdProcedures,
   redisCache,
   redisNoCopies,
   serverAlerts,

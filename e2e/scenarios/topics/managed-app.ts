@@ -131,7 +131,6 @@ function declareCopy(chart: cdk8s.Chart, copies: boolean): void {
   const volume = { storage: cdk8s.Size.gibibytes(1), storageClassName: 'gp3' };
   new library.Postgres(chart, 'copy', {
     version: POSTGRES_VERSION,
-    corrections: library.Corrections.V2,
     replicas: 1,
     credentials,
     ...volume,

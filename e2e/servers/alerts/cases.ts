@@ -2,18 +2,7 @@
 // (pkg/kubelet/metrics/collectors/volume_stats.go), and the label `instance` that a scrape adds.
 import { Chart, Cron, Size } from 'cdk8s';
 import { AlertTest, Firing, Series } from './promtool';
-import {
-  Bucket,
-  BucketCredentials,
-  Corrections,
-  Credentials,
-  Etcd,
-  Kafka,
-  Metrics,
-  MySql,
-  Postgres,
-  Redis,
-} from '../../../src';
+import { Bucket, BucketCredentials, Credentials, Etcd, Kafka, Metrics, MySql, Postgres, Redis } from '../../../src';
 
 export interface AlertCase extends AlertTest {
   readonly description: string;
@@ -24,7 +13,7 @@ const WATCHED = {
   credentials: Credentials.fromSecretName('password'),
   metrics: Metrics.podMonitor({ alerts: true }),
 };
-export const COMMON = { ...WATCHED, corrections: Corrections.V1, storage: Size.gibibytes(10) };
+export const COMMON = { ...WATCHED, storage: Size.gibibytes(10) };
 const BACKUP = { schedule: Cron.daily(), storage: Size.gibibytes(50), verify: Cron.weekly() };
 
 export const postgres = (chart: Chart) => new Postgres(chart, 'db', { ...COMMON, version: '17.10', backup: BACKUP });
@@ -107,7 +96,6 @@ const BUCKET = Bucket.s3({ name: 'backups', credentials: BucketCredentials.fromS
 const recovering = (chart: Chart) =>
   new Postgres(chart, 'db', {
     ...COMMON,
-    corrections: Corrections.V2,
     version: '17.10',
     backup: { ...BACKUP, storage: undefined, bucket: BUCKET },
   });

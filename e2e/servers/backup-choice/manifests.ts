@@ -1,6 +1,6 @@
 import { App, Chart, Cron, Size } from 'cdk8s';
 import type { NamedBackup, RestoreSource } from '../../../src';
-import type { Library } from '../../package/release/server-declarations';
+import type { Library } from '../../package/release/released-sources';
 
 /** The folder of the server in the bucket, and a dump of another server that `restoreFrom` can load. */
 export const FOLDER = 'prod/db/';
@@ -47,7 +47,6 @@ export function render(lib: Library, props: Props, keep: number, endpoint: strin
   new lib.Redis(chart, 'db', {
     name: 'db',
     version: '8.8.2',
-    corrections: lib.Corrections.V2,
     replicas: 1,
     storage: Size.gibibytes(1),
     credentials: lib.Credentials.fromSecretName('password'),

@@ -5,7 +5,7 @@ import { Backup, BucketModel } from './model';
 import { LocalServer } from './server';
 import { OTHER_CONTENT, Shared, Site } from './site';
 import { Interruption, JOB_STEPS, JobStep, Place, Sequence, Step } from './steps';
-import type { Library } from '../../package/release/server-declarations';
+import type { Library } from '../../package/release/released-sources';
 import type { Store } from '../buckets/store';
 
 const USUAL: Props = { whenEmpty: 'restoreNewest' };

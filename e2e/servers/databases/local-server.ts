@@ -1,6 +1,6 @@
 import { mkdirSync } from 'fs';
 import { Chart, Size } from 'cdk8s';
-import { Corrections, Credentials, SqlServerProps } from '../../../src';
+import { Credentials, SqlServerProps } from '../../../src';
 import { LocalPod } from '../../harness/pod/local-pod';
 import { Variables, render } from '../../harness/pod/rendered';
 import { Outcome } from '../../harness/process/execute';
@@ -29,7 +29,7 @@ export abstract class LocalServer<T> {
 
   /** Runs the container of the Job that `add` causes the class to render. */
   public runJob(add: (server: T) => unknown, secrets: Secrets): Promise<Outcome> {
-    const props = { corrections: Corrections.V1, storage: Size.gibibytes(1), ...secret('admin') };
+    const props = { storage: Size.gibibytes(1), ...secret('admin') };
     const objects = render((chart) => add(this.declare(chart, props)));
     const passwords: Secrets = { admin: ADMIN_PASSWORD, ...secrets };
     const pod = new LocalPod(this.run, `${this.name}-job-${this.jobs++}`, {

@@ -7,7 +7,6 @@ import { Connections, NAMESPACE, OUTSIDE, SOURCE, Site, TRUSTED } from './site';
 import {
   Bucket,
   BucketCredentials,
-  Corrections,
   Credentials,
   Metrics,
   Postgres,
@@ -93,7 +92,6 @@ function declareServer(chart: Chart, name: Name, props: object): StatefulServer 
   return Redis.cache(chart, 'db', {
     ...props,
     version: '8.8.2',
-    corrections: Corrections.V2,
     memory: Size.gibibytes(1),
     credentials,
   });

@@ -1,14 +1,13 @@
 import { dirname, join } from 'path';
 import { Size } from 'cdk8s';
 import { LocalImage, addressOf } from './member';
-import { Corrections } from '../../../src';
 import { condaPackages } from '../../harness/build/conda-packages';
 import { linkFirstPlace } from '../../linter/settings/postgres';
 import { secret } from '../databases/local-server';
 import { Build, MARIADB, MYSQL } from '../databases/mysql-copies/flavor';
 
 /** The props of a single server, except for its version. */
-export const SINGLE = { corrections: Corrections.V2, replicas: 1, storage: Size.gibibytes(1), ...secret('admin') };
+export const SINGLE = { replicas: 1, storage: Size.gibibytes(1), ...secret('admin') };
 
 const postgres: LocalImage = {
   install: () => join(condaPackages('postgresql=17.10'), 'bin'),

@@ -5,7 +5,6 @@ import { Construct } from 'constructs';
 import {
   Bucket,
   BucketCredentials,
-  Corrections,
   Credentials,
   Etcd,
   ImageList,
@@ -55,7 +54,7 @@ export const COMPANY_DEFAULTS: PlatformDefaultsOptions = {
 const cpu = { request: kplus.Cpu.millis(500), limit: kplus.Cpu.units(2) };
 const resources = { cpu, memory: { request: Size.gibibytes(2), limit: Size.gibibytes(2) } };
 const credentials = Credentials.fromSecretName('password');
-const ANY = { corrections: Corrections.V2, resources };
+const ANY = { resources };
 const STORED = { ...ANY, storage: Size.gibibytes(20) };
 const DATA = { ...STORED, credentials, metrics: Metrics.podMonitor({ alerts: true }) };
 
@@ -143,7 +142,7 @@ function declareSqlServers(scope: Construct, client: StatefulWorkload): void {
 }
 
 function declareClient(scope: Construct): StatefulWorkload {
-  const client = new StatefulWorkload(scope, 'client', { replicas: 2, runAs: 1000, corrections: Corrections.V2 });
+  const client = new StatefulWorkload(scope, 'client', { replicas: 2, runAs: 1000 });
   const container = client.addContainer({
     image: 'registry.acme.example/shop/web:4.2.0',
     ports: [{ name: 'http', number: 8080 }],

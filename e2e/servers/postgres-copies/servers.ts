@@ -3,7 +3,7 @@ import { chmodSync, copyFileSync, mkdirSync, readFileSync } from 'fs';
 import { dirname, join } from 'path';
 import { App, Chart, Cron, Size } from 'cdk8s';
 import { Container, Major, Variables } from './container';
-import { Corrections, Postgres, PostgresProps, RestoreSource, SourceServerOptions } from '../../../src';
+import { Postgres, PostgresProps, RestoreSource, SourceServerOptions } from '../../../src';
 import { commandOf, configMapData, containersIn } from '../../harness/pod/rendered';
 import { Outcome, succeeded } from '../../harness/process/execute';
 import { freePort } from '../../harness/process/ports';
@@ -141,7 +141,7 @@ export class NewServer extends Server {
   public apply({ add, ...props }: Program): void {
     const chart = new Chart(new App(), 'chart', { namespace: 'prod' });
     const backup = { schedule: Cron.daily(), verify: Cron.weekly(), storage: Size.gibibytes(1) };
-    const usual = { version: this.version, corrections: Corrections.V2, replicas: 1, storage: Size.gibibytes(1) };
+    const usual = { version: this.version, replicas: 1, storage: Size.gibibytes(1) };
     const db = new Postgres(chart, 'db', { ...usual, ...LOGIN, backup, ...props });
     add?.(db);
     this.objects = chart.toJson();

@@ -2,7 +2,7 @@ import { execFileSync } from 'child_process';
 import { mkdirSync, rmSync, symlinkSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import { Size } from 'cdk8s';
-import { Corrections, Credentials, Postgres } from '../../../src';
+import { Credentials, Postgres } from '../../../src';
 import { condaPackages } from '../../harness/build/conda-packages';
 import { LocalPod } from '../../harness/pod/local-pod';
 import { newDisk } from '../../harness/pod/new-disk';
@@ -97,6 +97,6 @@ export class Member {
 
 function objectsOf(version: string): any[] {
   const credentials = Credentials.none('only sockets');
-  const props = { version, corrections: Corrections.V2, storage: Size.gibibytes(1), credentials };
+  const props = { version, storage: Size.gibibytes(1), credentials };
   return render((chart) => new Postgres(chart, 'db', props));
 }

@@ -9,7 +9,7 @@ import { Outcome, succeeded } from '../../harness/process/execute';
 import type { RunningProcess } from '../../harness/process/processes';
 import type { Run } from '../../harness/process/run';
 import { waitFor } from '../../harness/process/wait';
-import type { Library } from '../../package/release/server-declarations';
+import type { Library } from '../../package/release/released-sources';
 
 const HOSTS = ['db-0.db', 'db-primary', 'db-read'].map((name) => `${name}.prod.svc.cluster.local`);
 
@@ -53,7 +53,6 @@ export class Server {
     const credentials = library.Credentials.fromSecretName('password');
     const props = {
       version: engine.version,
-      corrections: library.Corrections.V2,
       replicas: 1,
       storage: Size.gibibytes(20),
       credentials,

@@ -1,6 +1,6 @@
 import { strictEqual } from 'assert';
 import { Chart, Size } from 'cdk8s';
-import { NEWEST_CORRECTIONS, SmokeTest, clientNode } from './smoke-test';
+import { SmokeTest, clientNode } from './smoke-test';
 import { advisedVersion } from './versions';
 import { Credentials, Memcached, Redis, StatefulServer } from '../../../src';
 import { BUSYBOX } from '../../../src/servers/private/containers';
@@ -38,7 +38,6 @@ export const REDIS_CACHE: CacheDriver = {
   declare: (chart) =>
     Redis.cache(chart, 'cache', {
       version: REDIS_VERSION,
-      corrections: NEWEST_CORRECTIONS,
       memory: Size.mebibytes(256),
       credentials: Credentials.fromSecretName('password'),
     }),
@@ -57,8 +56,7 @@ export const MEMCACHED: CacheDriver = {
   write: askMemcached('set key 0 0 4', 'kept'),
   read: askMemcached('get key'),
   answers: { empty: 'END\r\n', stored: 'VALUE key 0 4\r\nkept\r\nEND\r\n' },
-  declare: (chart) =>
-    new Memcached(chart, 'cache', { version: MEMCACHED_VERSION, corrections: NEWEST_CORRECTIONS, replicas: 1 }),
+  declare: (chart) => new Memcached(chart, 'cache', { version: MEMCACHED_VERSION, replicas: 1 }),
 };
 
 export function cacheTest(cache: CacheDriver): SmokeTest {

@@ -1,6 +1,6 @@
 import { ok } from 'assert';
 import { SmokeDriver } from './drivers';
-import { NEWEST_CORRECTIONS, SmokeTest, clientNode } from './smoke-test';
+import { SmokeTest, clientNode } from './smoke-test';
 import { RestoreSource } from '../../../src';
 import { Context } from '../../scenarios/runner/context';
 import { checkMetrics, replaceDisk } from '../../scenarios/servers/faults/faults';
@@ -49,7 +49,7 @@ async function startServer(context: Context, driver: SmokeDriver): Promise<Trial
   const s3 = driver.hasBackups ? await S3Server.start(context) : undefined;
   await s3?.giveKeys(context);
   context.step(`starting the server in the namespace ${context.namespace}`);
-  await trial.create({ corrections: NEWEST_CORRECTIONS, backup: s3 && { schedule: LEAP_DAY, bucket: s3.bucket() } });
+  await trial.create({ backup: s3 && { schedule: LEAP_DAY, bucket: s3.bucket() } });
   await trial.set.whenComplete(2 * PATIENCE);
   await driver.prepareWrites?.(trial);
   await trial.verify();

@@ -1,6 +1,6 @@
 import { deepStrictEqual } from 'assert';
 import { Chart, Size } from 'cdk8s';
-import { NEWEST_CORRECTIONS, SmokeTest } from './smoke-test';
+import { SmokeTest } from './smoke-test';
 import { advisedVersion } from './versions';
 import { Prometheus, StatefulWorkload } from '../../../src';
 import { Context } from '../../scenarios/runner/context';
@@ -40,7 +40,6 @@ export const PROMETHEUS_TEST: SmokeTest = {
 function declarePrometheus(chart: Chart): StatefulWorkload {
   return new Prometheus(chart, 'prometheus', {
     version: VERSION,
-    corrections: NEWEST_CORRECTIONS,
     replicas: PODS.length,
     storage: Size.gibibytes(1),
     resources: { memory: { request: Size.mebibytes(512) } },

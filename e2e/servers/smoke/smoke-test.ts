@@ -1,12 +1,9 @@
-import { Corrections } from '../../../src';
 import { Context } from '../../scenarios/runner/context';
 import { Scenario } from '../../scenarios/runner/scenario';
 import { schedulableNodes } from '../../scenarios/support/nodes';
 
 /** The test of one class. Only our own cluster uses `images` and `packages`, because other clusters pull the images. */
 export type SmokeTest = Omit<Scenario, 'name'>;
-
-export const NEWEST_CORRECTIONS = Object.values(Corrections).at(-1)!;
 
 /** The hostname label of the node for the client pod. In some clouds, the label differs from the node's name. */
 export async function clientNode(context: Context): Promise<string> {

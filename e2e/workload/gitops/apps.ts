@@ -10,7 +10,7 @@ import { readmeProgramWithPostgres } from '../../harness/build/readme-program';
 import { KubernetesObject } from '../../harness/control-plane/resource-paths';
 import { LEAP_DAY } from '../../scenarios/support/leap-day';
 
-const { Corrections, Credentials, Metrics, RestoreSource, Software, StatefulWorkload, Tls } = library;
+const { Credentials, Metrics, RestoreSource, StatefulWorkload, Tls } = library;
 
 /** The default storage class, which waits for the first consumer. */
 export const WAITING_CLASS = 'waits';
@@ -19,7 +19,6 @@ const STORAGE = Size.gibibytes(10);
 const HELPER_POD = { podMetadata: { labels: { team: 'shop' } }, priorityClassName: PRIORITY_CLASS };
 
 const COMMON = {
-  corrections: Corrections.V1,
   image: 'registry.example.com/server:${TAG}',
   registry: 'mirror.example.com',
   resources: { cpu: { request: kplus.Cpu.units(1) }, memory: { request: Size.gibibytes(3) } },
@@ -143,7 +142,6 @@ function ownScript(chart: Chart): void {
     replicas: 2,
     runAs: 999,
     untracked: true,
-    corrections: Corrections.V1,
   });
   const script = `exec db ${set.selfShell('--id={ordinal+1} --host={fqdn} --log={name}_log')} --domain=\${DOMAIN}`;
   const container = set.addContainer({
@@ -155,14 +153,6 @@ function ownScript(chart: Chart): void {
   set.claim('data', { storage: STORAGE }).mount(container, '/data');
 }
 
-function recipes(chart: Chart): void {
-  for (const software of Object.values(Software)) {
-    const needsPassword = software === Software.MYSQL || software === Software.POSTGRES;
-    const options = needsPassword ? { passwordSecret: 'password' } : {};
-    new StatefulWorkload(chart, software, { software, replicas: 3, server: options, corrections: Corrections.V1 });
-  }
-}
-
 export const APPS: readonly HealthyApp[] = [
   { name: 'app-readme', subject: "the README's app", what: 'installed', uses: ['TAG'], declare: quickStart },
   {
@@ -172,7 +162,6 @@ export const APPS: readonly HealthyApp[] = [
     uses: ['DOMAIN'],
     declare: ownScript,
   },
-  { name: 'app-software', subject: 'each value of `software`', what: 'installed', uses: [], declare: recipes },
   ...SERVERS,
   ...DATABASE_APPS,
 ];
@@ -181,15 +170,14 @@ export const APPS: readonly HealthyApp[] = [
 export function withBackups(version: string): HealthyApp['declare'] {
   const { storage, credentials } = DATA;
   const backup = { schedule: LEAP_DAY, storage };
-  return (chart) =>
-    new library.Redis(chart, 'db', { corrections: Corrections.V1, version, storage, credentials, backup });
+  return (chart) => new library.Redis(chart, 'db', { version, storage, credentials, backup });
 }
 
 /** A server with these added databases, whose CronJob does not run during the test. */
 export function withDatabases(...names: string[]): HealthyApp['declare'] {
   const { storage, credentials } = DATA;
   return (chart) => {
-    const props = { corrections: Corrections.V1, version: '17.10', replicas: 1, storage, credentials };
+    const props = { version: '17.10', replicas: 1, storage, credentials };
     const db = new library.Postgres(chart, 'db', { ...props, databaseJobs: { schedule: LEAP_DAY } });
     for (const name of names) db.addDatabase(name, { credentials });
   };

@@ -5,7 +5,6 @@ import type { HealthyApp } from './healthy-app';
 import {
   Bucket,
   BucketCredentials,
-  Corrections,
   Credentials,
   Metrics,
   MySql,
@@ -22,7 +21,6 @@ const BUCKET = Bucket.s3({
   endpoint: 'https://s3.${DOMAIN}',
 });
 const COMMON = {
-  corrections: Corrections.V2,
   credentials: Credentials.fromSecretName('password'),
   metrics: Metrics.podMonitor({ alerts: true }),
 };

@@ -5,7 +5,7 @@ import * as kplus from 'cdk8s-plus-28';
 import { App, Controller } from './controller';
 import { Fate, fate, uids } from './fate';
 import { namespace as namespaceObject } from './set-up';
-import { Corrections, Credentials, Postgres, StatefulWorkload } from '../../../src';
+import { Credentials, Postgres, StatefulWorkload } from '../../../src';
 import { ApiError } from '../../harness/control-plane/api-error';
 import { ControlPlane } from '../../harness/control-plane/control-plane';
 import { isReady } from '../../harness/control-plane/pod-status';
@@ -177,7 +177,7 @@ export class GrowingSet {
 function declare(chart: Chart, declared: Declared): void {
   const { growTo, replicas = 2, preventDeletion, storageClassName, restored, postgres } = declared;
   const claim = { storage: Size.gibibytes(1), growTo: growTo ? Size.gibibytes(growTo) : undefined, storageClassName };
-  const common = { replicas, corrections: Corrections.V1 };
+  const common = { replicas };
   if (postgres) {
     const credentials = Credentials.fromSecretName('password');
     new Postgres(chart, 'db', { ...common, ...claim, version: '17.10', credentials, workload: { preventDeletion } });

@@ -3,7 +3,7 @@ import { Chart, Size } from 'cdk8s';
 import { objectsOf } from './apps';
 import { Controller, LIMIT } from './controller';
 import { failed, Named, Result, result } from './result';
-import { Corrections, Credentials, PlatformDefaults, Postgres } from '../../../src';
+import { Credentials, PlatformDefaults, Postgres } from '../../../src';
 import { SYNC_HOOK, SYNC_WAVE } from '../../../src/model/objects/ordering/sync-waves';
 import { syncWaveOrder } from '../../../src/rules/ordering/sync-wave-order';
 import { judge } from '../../../src/rules/runner/run';
@@ -25,7 +25,6 @@ function postgres(chart: Chart, annotations?: Record<string, string>): void {
   const credentials = Credentials.fromSecretName('password');
   const db = new Postgres(chart, 'db', {
     version: '17.10',
-    corrections: Corrections.V2,
     replicas: 1,
     storage: Size.gibibytes(1),
     credentials,

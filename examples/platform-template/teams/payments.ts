@@ -1,5 +1,5 @@
 import { Cron, Size } from 'cdk8s';
-import { Bucket, BucketCredentials, Corrections, Credentials, Postgres } from 'cdk8s-stateful';
+import { Bucket, BucketCredentials, Credentials, Postgres } from 'cdk8s-stateful';
 import { Construct } from 'constructs';
 import { Environment } from '../platform/environments';
 import { TeamChart, resources } from '../platform/team-chart';
@@ -10,7 +10,6 @@ export class PaymentsChart extends TeamChart {
     const bucket = Bucket.s3({ name: environment.bucket, credentials: BucketCredentials.fromSecretName('s3-keys') });
     new Postgres(this, 'ledger', {
       version: '17.10-trixie',
-      corrections: Corrections.V2,
       replicas: environment.replicas,
       resources: resources(500, 2048),
       storage: Size.gibibytes(20),

@@ -1,12 +1,13 @@
 import { INPUT_RULES } from './input/input-rules';
 import { RULES } from '../../rules/engine';
+import { RETIRED_IDS } from '../../rules/retired-ids';
 import { OF_DECLARATIONS, type Rule, isForeign } from '../../rules/rule';
 
 let ours: ReadonlySet<string> | undefined;
 
 /** All rule ids that settings and acknowledgements may refer to. `others` are the custom rules. */
 export function ruleIds(others: ReadonlyArray<Pick<Rule, 'id'>> = []): ReadonlySet<string> {
-  ours ??= new Set([...RULES, ...INPUT_RULES].map(({ id }) => id).concat(OF_DECLARATIONS));
+  ours ??= new Set([...RULES, ...INPUT_RULES].map(({ id }) => id).concat(OF_DECLARATIONS, RETIRED_IDS));
   return others.length === 0 ? ours : new Set([...ours, ...others.map(({ id }) => id)]);
 }
 

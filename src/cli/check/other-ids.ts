@@ -1,4 +1,5 @@
-import { CORRECTIONS_AFTER_V1, CORRECTIONS_MISSING, OF_DECLARATIONS } from '../../rules/rule';
+import { RETIRED_IDS } from '../../rules/retired-ids';
+import { OF_DECLARATIONS } from '../../rules/rule';
 import { manualPage } from '../../text/manual';
 
 /** The ids that docs/reference/hazards.md describes. */
@@ -59,14 +60,10 @@ const HASH = /-[0-9a-f]{8}$/;
 /** Says where an id comes from that is not a rule of `check`, and which page to read. Undefined if it is none of ours. */
 export function aboutOtherId(id: string): string | undefined {
   if (id === 'declaration' || OF_DECLARATIONS.includes(id)) {
-    return `${id} is not a rule of check, but a finding that a synth reports about your code; see ${manualPage(pageOfFinding(id))}`;
+    return `${id} is not a rule of check, but a finding that a synth reports about your code; see ${manualPage('guides/findings.md')}`;
   }
+  if (RETIRED_IDS.includes(id)) return `${id} is no longer reported, so you can remove it wherever you name it`;
   if (!id.startsWith('diff-')) return undefined;
   const page = DATA_HAZARDS.includes(id.replace(HASH, '')) ? 'reference/hazards.md' : 'guides/changes.md';
   return `${id} is not a rule of check: ids that begin with diff- name the changes that diff reports; see ${manualPage(page)}`;
-}
-
-function pageOfFinding(id: string): string {
-  if (id === CORRECTIONS_MISSING || id === CORRECTIONS_AFTER_V1) return 'guides/major-version.md#apply-corrections';
-  return id.startsWith('software-') ? 'reference/software-prop.md' : 'guides/findings.md';
 }

@@ -34,7 +34,6 @@ export function declaration(server: TemplateServer): string {
   const appCredentials = `Credentials.fromSecretName('${secret}', { key: '${APP_PASSWORD_KEY}' })`;
   const props = [
     `version: '${version}'`,
-    'corrections: Corrections.V2',
     ...(replicas === undefined ? [] : [`replicas: ${replicas}`]),
     ...(gibibytes === undefined ? [] : [`storage: Size.gibibytes(${gibibytes})`]),
     ...(secret === undefined ? [] : [`credentials: Credentials.fromSecretName('${secret}')`]),
@@ -47,7 +46,7 @@ export function declaration(server: TemplateServer): string {
 function imported({ className, gibibytes, needsPassword }: TemplateServer): Record<'cdk8s' | 'ours', string[]> {
   return {
     cdk8s: gibibytes === undefined ? [] : ['Size'],
-    ours: [className, 'Corrections', ...(needsPassword ? ['Credentials'] : [])].sort(),
+    ours: [className, ...(needsPassword ? ['Credentials'] : [])].sort(),
   };
 }
 

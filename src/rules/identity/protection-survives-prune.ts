@@ -21,7 +21,7 @@ export const protectionSurvivesPrune: Rule = {
     for (const set of all.sets) {
       const policy = deletionPolicyOf(all, set.namespace, set.name);
       if (policy === undefined) continue;
-      // The StatefulSet of the deprecated prop never has the annotations, and its synth warns about that.
+      // A StatefulSet that was rendered with `deletionProtection` never has the annotations.
       const ownObjects = policy.prop === 'preventDeletion' ? [set.object] : [];
       for (const object of [...ownObjects, all.find('Namespace', '', set.namespace)]) {
         const problem = object !== undefined && addNew(seen, object) && prunable(object, policy);

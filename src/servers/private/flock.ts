@@ -2,11 +2,9 @@ import * as kplus from 'cdk8s-plus-28';
 import { STATIC_BUSYBOX, requests } from './containers';
 import { helperResources } from './helper-sizes';
 import type { ServerSet } from './server-set';
-import { Corrections } from '../../workload/corrections';
 
 /** The start script adds this folder to its PATH. */
 const FOLDER = '/opt/flock';
-const NO_LOCK = 'after a pod is deleted with --force, the next one changes the volume while the old server still runs';
 
 /**
  * Provides `flock`, which volume-lock.sh needs, to a server whose image lacks it.
@@ -14,7 +12,6 @@ const NO_LOCK = 'after a pod is deleted with --force, the next one changes the v
  * @returns the mounts for the server's container
  */
 export function addFlock(set: ServerSet): kplus.VolumeMount[] {
-  if (!set.corrects(Corrections.V2, NO_LOCK)) return [];
   const mount = set.emptyDir('flock', FOLDER);
   set.workload.addInitContainer({
     name: 'flock',

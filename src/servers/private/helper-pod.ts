@@ -5,15 +5,12 @@ import { helperLabels, helperPodLabels } from './helper-labels';
 import { type HelperTask, helperResources, roomFor } from './helper-sizes';
 import { inheritableSettings, missingSettings } from './inherited-settings';
 import type { ServerSet } from './server-set';
-import { Corrections } from '../../workload/corrections';
 import { TMP_PREFIX, withPlatformDefaults } from '../../workload/defaults/pod';
 import type * as kube from '../../workload/renderers/kubernetes';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 import { watch } from '../../workload/validation/changed-props';
 import type { DeclarationProblem } from '../../workload/validation/problem';
 import type { HelperPodOptions } from '../backup';
-
-const ON_ANY_NODE = "the pods of backups, restores and added databases ignore the server's node affinity";
 
 /** The name of the volume through which the steps of a pod pass information to each other. */
 export const NOTES = 'notes';
@@ -49,10 +46,8 @@ export function helperTemplate(set: ServerSet, pod: HelperPod): kube.PodTemplate
   const { scope, defaults } = set;
   const { inheritPodSettings } = options;
   set.report(...labelProblems(set, pod));
-  // Evaluated at synth, so that the warning about missing corrections covers an affinity that is added later.
   set.workload._internals.checkAtSynth(() => {
     const members = set.workload._internals.podSpec();
-    nodeAffinityOf(set, members);
     return inheritPodSettings === undefined ? missingSettings(set, members, role, pod.field) : [];
   });
   const sized = steps.map(({ task = 'small', ...step }) => ({
@@ -69,7 +64,8 @@ export function helperTemplate(set: ServerSet, pod: HelperPod): kube.PodTemplate
       own._internals.podSpec();
     const members = set.workload._internals.podSpec();
     const { securityContext, imagePullSecrets, nodeSelector, tolerations, serviceAccountName } = members;
-    const nodeAffinity = nodeAffinityOf(set, members);
+    // The affinities of the members to other pods are left out, because they could keep a backup away from its own server.
+    const nodeAffinity = members.affinity?.nodeAffinity;
     const declared = finish({
       containers,
       initContainers,
@@ -108,12 +104,6 @@ export function helperTemplate(set: ServerSet, pod: HelperPod): kube.PodTemplate
 /** Any other `emptyDir` of a helper pod may hold a backup or restored data, including those of the user's containers. */
 function roomOf(set: ServerSet, volume: string): number {
   return roomFor(set, volume === NOTES || volume.startsWith(TMP_PREFIX) ? 'small' : 'scratch');
-}
-
-/** The affinities of the members to other pods are left out, because they could keep a backup away from its own server. */
-function nodeAffinityOf(set: ServerSet, members: kube.PodSpec): kube.NodeAffinity | undefined {
-  const nodeAffinity = members.affinity?.nodeAffinity;
-  return nodeAffinity && set.corrects(Corrections.V2, ON_ANY_NODE) ? nodeAffinity : undefined;
 }
 
 export function stepResources(

@@ -1,14 +1,12 @@
 import type { ServerSet } from './server-set';
 import { warning } from './validation/warning';
 import { SETTING_OVERRIDES } from '../../rules/rule';
-import { Corrections } from '../../workload/corrections';
 import type { DeclarationProblem } from '../../workload/validation/problem';
 
 /** The principal that members and scripts log in as, if the server has a password. */
 export const ADMIN = 'User:admin';
 const ANONYMOUS = 'User:ANONYMOUS';
 const JMX_REPORTER = 'org.apache.kafka.common.metrics.JmxReporter';
-const ADMIN_DROPPED = `super.users does not include ${ADMIN}, the user that the members log in as, so an authorizer rejects them`;
 /** A setting of one of the listeners through which members and scripts connect. */
 const OF_INNER_LISTENER = /^listener\.name\.(?:(?:sasl_)?(?:ssl|plaintext)|controller|local)\.(.+)$/;
 const LOGIN_OR_CERTIFICATE =
@@ -21,7 +19,7 @@ const entriesOf = (list: string | undefined, separator: string) =>
 export function settingsWithAdmin(set: ServerSet): ServerSet['settings'] {
   const users = set.settings['super.users'];
   const lacksAdmin = set.password && !entriesOf(users, ';').includes(ADMIN);
-  if (!lacksAdmin || !set.corrects(Corrections.V1, ADMIN_DROPPED)) return set.settings;
+  if (!lacksAdmin) return set.settings;
   return { ...set.settings, 'super.users': users.trim() === '' ? ADMIN : `${ADMIN};${users}` };
 }
 

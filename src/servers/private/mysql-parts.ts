@@ -12,7 +12,6 @@ import type { ServerSet } from './server-set';
 import { type SettingSyntax, sqlMemoryWarnings } from './validation/sql-memory';
 import { mysql } from '../../facts/mysql';
 import { bytesIn, quantityOf } from '../../facts/settings/quantity';
-import { Corrections } from '../../workload/corrections';
 import type { SqlServerProps } from '../sql-server-props';
 
 // Code that the classes MySql and MariaDb share. Their images have the same port and the same paths.
@@ -148,9 +147,6 @@ function addServer(set: ServerSet, application: Application, socket: kplus.Volum
       value,
     ]),
   );
-  const hasOwnTmp =
-    set.defaults.readOnlyRootFilesystem ||
-    set.corrects(Corrections.V1, 'MySQL cannot start if a policy makes its root file system read-only');
   set.addServer({
     command: script('start.sh'),
     args: [...settings].map(([name, value]) => `--${name}=${set.literal(value)}`),
@@ -166,7 +162,7 @@ function addServer(set: ServerSet, application: Application, socket: kplus.Volum
       socket,
       ...mounts,
       // The server sorts in /tmp when it builds an index.
-      ...(hasOwnTmp ? [set.emptyDir('tmp', '/tmp', 'scratch')] : []),
+      set.emptyDir('tmp', '/tmp', 'scratch'),
       ...(flavor.addTools?.(set) ?? []),
     ],
     readiness: scriptProbe('ready.sh'),

@@ -17,7 +17,6 @@ import { NAMESPACE_GUARD_FILE } from '../../model/identity/backups';
 import { CLASS_ANNOTATION, NEVER_SUBSTITUTED, VERSION_ANNOTATION } from '../../model/identity/labels';
 import { serviceFqdn, serviceNames } from '../../model/identity/names';
 import { CONFIG_MAP_SIZE } from '../../rules/rule';
-import { Corrections } from '../../workload/corrections';
 import { fullImageName, inMirror, pinned } from '../../workload/defaults/images';
 import { withDefaultMetadata } from '../../workload/defaults/metadata';
 import { type Defaults, defaultsOf } from '../../workload/defaults/scopes';
@@ -33,7 +32,6 @@ import type { DeclarationProblem } from '../../workload/validation/problem';
 import { removedSourceProblems } from '../../workload/validation/removed-objects';
 import { Endpoint } from '../endpoint';
 
-const SHORT_IMAGE_NAMES = 'image names have no registry, which CRI-O 1.34 can reject, for example on OpenShift and OKE';
 const ONLY_MEMBER = 'the server has one member, which a drain has to stop';
 const NO_OTHER_POD = 'the server has one member, which clients must also reach while it is busy';
 
@@ -129,18 +127,9 @@ export class ServerSet {
     this.workload._internals.report(...problems);
   }
 
-  /**
-   * Whether to render a correction that changes a pod template. If not, a warning names the fault.
-   *
-   * @param fault what goes wrong without the correction, as a clause
-   */
-  public corrects(since: Corrections, fault: string): boolean {
-    return this.workload._internals.corrections.corrects(since, fault);
-  }
-
   /** Escapes a user's string for a command, argument or variable, so that the kubelet passes it on unchanged. */
   public literal(text: string): string {
-    return userText(text, this.workload._internals.corrections);
+    return userText(text);
   }
 
   /** A default image, from the user's registry if there is one. */
@@ -149,8 +138,8 @@ export class ServerSet {
       this.report(...mirrorWarnings(image, this.props.registry));
       return inMirror(this.scope, image, this.props.registry);
     }
-    const addsRegistry = parseImage(image).registry === '' && this.corrects(Corrections.V1, SHORT_IMAGE_NAMES);
-    return addsRegistry ? fullImageName(image) : image;
+    // CRI-O 1.34 can reject a name without a registry, for example on OpenShift and OKE.
+    return parseImage(image).registry === '' ? fullImageName(image) : image;
   }
 
   /** A default image with its digest, for a container in a client's pod. Our own pods get their digests when they are rendered. */
@@ -287,7 +276,7 @@ export class ServerSet {
   private workloadProps(nameOfSet: string): StatefulWorkloadProps {
     const {
       definition,
-      props: { workload = {}, replicas, disruption, arbitraryUser, corrections, publishNotReadyAddresses },
+      props: { workload = {}, replicas, disruption, arbitraryUser, publishNotReadyAddresses },
     } = this;
     const allowed = Object.entries(workload).filter(
       ([name, value]) => value !== undefined && !(name in OWN_WORKLOAD_PROPS),
@@ -300,7 +289,7 @@ export class ServerSet {
       ...definition.workload,
       ...Object.fromEntries(allowed),
       // `replicas: 0` is reported elsewhere. Using it here would add an error for every reference to a member.
-      ...compact({ replicas: replicas || 3, disruption, corrections }),
+      ...compact({ replicas: replicas || 3, disruption }),
       // The user's containers are added last, since kubectl takes the first one by default.
       containers: undefined,
       metadata: { ...workload.metadata, name: nameOfSet },
@@ -431,7 +420,7 @@ function withDefaults(props: AnyServerProps, { registry, storageClassName }: Def
 
 /** The files of assets/ that a server with `restoreFrom` needs besides its own. */
 function restoreScripts({ restoreFrom }: AnyServerProps, { sourceScript }: ServerDefinition): string[] {
-  // Always included, because a pod that was created before the corrections were chosen still runs this script.
+  // Always included, because a pod of 0.14.0 that has no receipt runs this script until it restarts.
   const transfer = 'common/restore-transfer.sh';
   if (sourceScript === undefined) return [transfer];
   return [

@@ -18,23 +18,12 @@ export class TokenValues {
   /** The result of `compute`, which is itself a token if `given` contains one. Such a result must be rendered whole. */
   public derive<T>(given: T, compute: (known: T) => string): string {
     if (!containsToken(given)) return compute(given);
-    return Lazy.any({ produce: () => this.computed(plain(given, false), compute) });
+    return Lazy.any({ produce: () => compute(this.resolved(plain(given, false))) });
   }
 
   /** The current value of a prop, or undefined if a resolver rejects it. A token that no resolver replaces stays. */
   public valueOf<T>(given: T): T | undefined {
     return attempt(() => this.resolved(plain(given, false)));
-  }
-
-  private computed<T>(given: T, compute: (known: T) => string): string {
-    try {
-      return compute(this.resolved(given));
-    } catch (error) {
-      // With earlier releases, an app had to have an output for the combined string instead.
-      const combined = this.valueOf(compute(given));
-      if (combined === undefined) throw error;
-      return combined;
-    }
   }
 
   private resolved<T>(given: T): T {

@@ -1,10 +1,9 @@
 import { POD_NAME_LABEL } from '../../model/identity/labels';
-import { DEFAULT_NAMESPACE, Names, hostFqdn, peerFqdn, peerServiceName, serviceFqdn } from '../../model/identity/names';
+import { Names, hostFqdn, peerFqdn, peerServiceName, serviceFqdn } from '../../model/identity/names';
 import { ordinals } from '../../model/identity/ordinals';
 import { majority, scaled } from '../../model/identity/quorum';
 import { strategyOf } from '../../model/objects/disruption/update-order';
 import { updatedOrdinals } from '../../model/objects/disruption/update-strategy';
-import { ObjectSet } from '../../model/objects/object-set';
 import { voterCount } from '../../model/objects/servers/server-conditions';
 import { SetView } from '../../model/objects/set-view';
 import { map } from '../../model/values/json';
@@ -44,13 +43,6 @@ export interface IdentityTable {
   readonly start: string;
   readonly update: string;
   readonly scaleDown: string;
-}
-
-/** Builds a table for each StatefulSet among the objects. */
-export function identityTables(objects: readonly any[], clusterDomain: string): IdentityTable[] {
-  return new ObjectSet(objects).sets.map((set) =>
-    identityTable(set, set.namespace || DEFAULT_NAMESPACE, clusterDomain),
-  );
 }
 
 /** @param namespace the namespace to use in DNS names */
@@ -140,55 +132,6 @@ export function budgetText(budget: any, set: SetView): string {
   const voters = voterCount(set);
   const quorum = set.quorum ? `, a majority is ${majority(voters)}${voters < n ? ` of ${voters} voters` : ''}` : '';
   return `${said} of ${n}: a drain may take ${allowed}${quorum}${policy ? ` (${policy})` : ''}`;
-}
-
-/** Formats the tables as stable text, with a block for each StatefulSet and a line for each pod. */
-export function tableText(tables: readonly IdentityTable[]): string {
-  return tables
-    .map((t) => {
-      const head = [
-        `StatefulSet ${t.namespace}/${t.statefulSet}`,
-        serviceLine(t),
-        `  selector          ${t.selector}`,
-        `  policy            ${t.podManagementPolicy}, ${t.updateStrategy}`,
-        `  budget            ${t.budget}`,
-        ...(t.replicas === undefined
-          ? []
-          : [
-              `  autoscaled        ${t.replicas} replicas; budget and orders are those of the minimum, + is there only above it`,
-            ]),
-        `  start             ${t.start}`,
-        `  update            ${t.update}`,
-        `  scale down        ${t.scaleDown}`,
-      ];
-      const peers = t.pods.some((pod) => pod.peer !== undefined);
-      const row = (ordinal: string, pod: string, fqdn: string, peer: string, claims: string) => [
-        ordinal,
-        pod,
-        fqdn,
-        ...(peers ? [peer] : []),
-        claims,
-      ];
-      const rows = t.pods.map((pod) =>
-        row(`${pod.ordinal}${pod.scaled ? '+' : ''}`, pod.pod, pod.fqdn, pod.peer ?? '-', pod.claims.join(' ') || '-'),
-      );
-      return (
-        [...head, ...aligned([row('#', 'pod', 'fqdn', 'peer', 'claims'), ...rows]).map((line) => `  ${line}`)].join(
-          '\n',
-        ) + '\n'
-      );
-    })
-    .join('\n');
-}
-
-function serviceLine(table: IdentityTable): string {
-  const label = table.serviceNotHeadless ? 'Service         ' : 'headless Service';
-  const notes = [
-    ...(table.serviceNotHeadless ? ['not headless'] : []),
-    ...(table.serviceSelectsOtherPods ? ['does not select these pods'] : []),
-    ...(table.publishNotReadyAddresses ? ['not-ready addresses published'] : []),
-  ];
-  return `  ${label}  ${table.service}${notes.length > 0 ? ` (${notes.join(', ')})` : ''}`;
 }
 
 /** Formats rows as lines whose columns are aligned. */

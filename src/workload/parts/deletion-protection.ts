@@ -3,13 +3,9 @@ import { neverPrune } from './never-pruned';
 import { protectionName } from '../../model/identity/names';
 import { SYNC_WAVE } from '../../model/objects/ordering/sync-waves';
 import { protectionSurvivesPrune, prunable } from '../../rules/identity/protection-survives-prune';
-import { PROTECTION_DEPRECATED } from '../../rules/rule';
-import { manualPage } from '../../text/manual';
 import {
   PROTECTION_MINOR,
   type Protected,
-  deprecatedBindingSpec,
-  deprecatedPolicySpec,
   protectionBindingSpec,
   protectionPolicySpec,
 } from '../renderers/deletion-protection';
@@ -25,20 +21,11 @@ const WARNING = { severity: 'warning', acknowledgeable: true } as const;
 /** Argo CD prunes the earliest wave last, and does not get there while a deletion in another wave is refused. */
 const PRUNED_LAST = { [SYNC_WAVE]: '-1000' };
 
-/** What each of the two props renders. The objects have the same names, so a switch updates them in place. */
-const DESIGNS = {
-  preventDeletion: { policy: protectionPolicySpec, binding: protectionBindingSpec, annotations: PRUNED_LAST },
-  deletionProtection: { policy: deprecatedPolicySpec, binding: deprecatedBindingSpec, annotations: undefined },
-};
-
-type ProtectingProp = keyof typeof DESIGNS;
-
 /** The part of `StatefulWorkload` that the protection uses. */
 interface Protectable extends CheckedWorkload {
   readonly name: string;
   readonly statefulSet: ApiObject;
   readonly _internals: ConstructChecks & {
-    readonly inServerClass: boolean;
     readonly backupClaim?: string;
     report(...problems: DeclarationProblem[]): void;
     checkAtSynth(check: SynthCheck): void;
@@ -46,37 +33,31 @@ interface Protectable extends CheckedWorkload {
 }
 
 /**
- * Adds the ValidatingAdmissionPolicy that protects a StatefulSet from deletion and its binding, if a prop asks for them.
+ * Adds the ValidatingAdmissionPolicy that protects a StatefulSet from deletion and its binding, if the props ask for them.
  *
  * @param namespace the namespace of the StatefulSet, which must be known because the policy is cluster-scoped
  * @param claims returns the final names of the volume claim templates
  */
 export function protect(
   workload: Protectable,
-  props: Pick<StatefulWorkloadProps, ProtectingProp>,
+  props: Pick<StatefulWorkloadProps, 'preventDeletion'>,
   make: ObjectFactory,
   namespace: string | undefined,
   claims: () => readonly string[],
 ): void {
-  const { preventDeletion } = props;
-  const prop = preventDeletion == null ? 'deletionProtection' : 'preventDeletion';
-  if (props.deletionProtection) {
-    workload._internals.checkAtSynth(() => [deprecation(preventDeletion, workload._internals.inServerClass)]);
-  }
-  if (!props[prop]) return;
-  const problems = obstacles(prop, namespace, workload._internals.target.minor);
+  if (!props.preventDeletion) return workload._internals.report(...lostProtection(props));
+  const problems = obstacles(namespace, workload._internals.target.minor);
   if (namespace === undefined || problems.length > 0) return workload._internals.report(...problems);
 
-  const { policy, binding, annotations } = DESIGNS[prop];
-  const metadata = { name: protectionName(workload.name, namespace), annotations };
+  const metadata = { name: protectionName(workload.name, namespace), annotations: PRUNED_LAST };
   const add = (id: string, kind: string, specOf: (subject: Protected) => object): void => {
     const spec = () =>
       specOf({ set: workload.name, namespace, claims: claims(), backupClaim: workload._internals.backupClaim });
     withoutNamespace(make(id, API, kind, metadata, spec));
   };
-  add('DeletionProtection', 'ValidatingAdmissionPolicy', policy);
-  add('DeletionProtectionBinding', 'ValidatingAdmissionPolicyBinding', binding);
-  if (prop === 'preventDeletion') keepWithNamespace(workload, namespace);
+  add('DeletionProtection', 'ValidatingAdmissionPolicy', protectionPolicySpec);
+  add('DeletionProtectionBinding', 'ValidatingAdmissionPolicyBinding', protectionBindingSpec);
+  keepWithNamespace(workload, namespace);
 }
 
 /** A tool that prunes the StatefulSet also prunes its policy, so the policy alone cannot stop it. */
@@ -101,7 +82,8 @@ function patchedAway(namespace: ApiObject, set: string): DeclarationProblem[] {
   return [{ ...WARNING, ruleId, field: 'preventDeletion', message: String(problem.message), fix: problem.fix }];
 }
 
-function obstacles(field: ProtectingProp, namespace: string | undefined, minor: number): DeclarationProblem[] {
+function obstacles(namespace: string | undefined, minor: number): DeclarationProblem[] {
+  const field = 'preventDeletion';
   const problems: DeclarationProblem[] = [];
   if (namespace === undefined) {
     problems.push({
@@ -121,26 +103,16 @@ function obstacles(field: ProtectingProp, namespace: string | undefined, minor: 
   return problems;
 }
 
-function deprecation(preventDeletion: boolean | undefined, isInServerClass: boolean): DeclarationProblem {
-  const warning = { ...WARNING, ruleId: PROTECTION_DEPRECATED, field: 'deletionProtection' };
-  if (preventDeletion) {
-    return { ...warning, message: 'this prop has no effect, because preventDeletion is set', fix: 'remove it' };
-  }
-  if (preventDeletion != null) {
-    return {
-      ...warning,
-      message: 'the StatefulSet is not protected, because preventDeletion is false and overrides this deprecated prop',
-      fix: 'remove this prop, and set preventDeletion to true if you want the protection',
-    };
-  }
-  const line = isInServerClass ? 'workload: { preventDeletion: true }' : 'preventDeletion: true';
-  return {
-    ...warning,
-    message:
-      'this deprecated prop does not protect reliably: Argo CD, Flux and Helm prune its policy together with the StatefulSet, ' +
-      "and its policy silently stops working once the cluster's last such binding has been deleted",
-    fix: `write ${line} instead, in every protected app of the cluster; no pod restarts; see ${manualPage('reference/deletion-protection.md#switch-from-deletionprotection')}`,
-  };
+/** JavaScript lets the removed prop `deletionProtection` through, and the next apply would prune its policy. */
+function lostProtection(props: object): DeclarationProblem[] {
+  if (!Reflect.get(props, 'deletionProtection')) return [];
+  return [
+    {
+      field: 'deletionProtection',
+      message: 'this prop has been removed, so nothing would protect the StatefulSet from deletion',
+      fix: 'rename it to preventDeletion, in every protected app of the cluster; no pod restarts',
+    },
+  ];
 }
 
 /** cdk8s gives every object the namespace of its chart, even a cluster-scoped one. */

@@ -9,7 +9,6 @@ import { JobOptions } from '../job-options';
 import { Members } from '../members';
 import { attachedProblems } from './attached';
 import { budgetSpec } from './budget';
-import { ChosenCorrections } from './chosen-corrections';
 import { Configuration } from './configuration';
 import { DeclaredPod, labelSelector } from './declared-pod';
 import { protect } from './deletion-protection';
@@ -77,7 +76,6 @@ interface Owner extends kplus.Workload {
 export class WorkloadInternals implements ConstructChecks {
   public readonly objects: PlainObject[] = [];
   public readonly target: Target;
-  public readonly corrections: ChosenCorrections;
   /** What `PlatformDefaults` has set in the scopes around the workload. */
   public readonly defaults: Defaults;
   public readonly level: DefaultsLevel;
@@ -127,7 +125,6 @@ export class WorkloadInternals implements ConstructChecks {
     this.changesOfPodMetadata = [watch('', props, ['podMetadata']), watch('', { selector: props.selector })];
     this.changesOfIdentity = watch('', props, ['autoscale']);
     this.defaults = defaultsOf(workload.node.scope!);
-    this.corrections = new ChosenCorrections(props.corrections);
     this.settings = settings(workload, props.kubernetesVersion, props.clusterDomain);
     this.target = this.settings.target;
     this.members = props.members ?? Members.independent();
@@ -299,7 +296,6 @@ export class WorkloadInternals implements ConstructChecks {
       ...removedSourceProblems(workload, this.objects, app),
       ...attachedProblems(pod.attached),
       ...this.synthChecks.flatMap((check) => check(app)),
-      ...this.corrections.problems(this.inServerClass ? 'server class' : 'workload'),
     ]);
   }
 

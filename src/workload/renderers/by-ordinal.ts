@@ -8,21 +8,17 @@ export interface OrdinalCommand {
 
 /**
  * Builds a shell command that chooses a command by the ordinal in the pod's name. The container's `args` are appended
- * to the chosen command.
- *
- * @param braces whether to extract the ordinal with `${…}`, as the first releases did; Flux would substitute that
+ * to the chosen command. It has no `${…}`, because Flux would substitute that.
  */
 export function byOrdinalCommand(
   nameEnv: string,
   cases: readonly OrdinalCommand[],
   others: readonly string[] | undefined,
-  braces = true,
 ): string[] {
-  const [subject, prefix] = braces ? [`\${${nameEnv}##*-}`, ''] : [`$${nameEnv}`, '*-'];
-  const run = (command: readonly string[]) => exec(braces ? command : withoutBraces(command));
-  const lines = cases.map(({ ordinal, command }) => `${prefix}${ordinal}) ${run(command)} ;;`);
+  const run = (command: readonly string[]): string => exec(withoutBraces(command));
+  const lines = cases.map(({ ordinal, command }) => `*-${ordinal}) ${run(command)} ;;`);
   lines.push(`*) ${others ? run(others) : `echo "no command for $${nameEnv}" >&2; exit 64`} ;;`);
-  return ['/bin/sh', '-c', `case "${subject}" in\n${lines.join('\n')}\nesac`, 'sh'];
+  return ['/bin/sh', '-c', `case "$${nameEnv}" in\n${lines.join('\n')}\nesac`, 'sh'];
 }
 
 /** Whether a script has the form that `byOrdinalCommand()` gives it. */

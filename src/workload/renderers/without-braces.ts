@@ -31,8 +31,16 @@ const PART = new RegExp(
   'gm',
 );
 
-/** Applies `withoutBraces()` to the command, probes and hooks of a container. */
-export function containerWithoutBraces(container: kube.Container): kube.Container {
+/** Applies `withoutBraces()` to the commands, probes and hooks of a pod. */
+export function podWithoutBraces(spec: kube.PodSpec): kube.PodSpec {
+  return {
+    ...spec,
+    containers: spec.containers.map(containerWithoutBraces),
+    initContainers: spec.initContainers?.map(containerWithoutBraces),
+  };
+}
+
+function containerWithoutBraces(container: kube.Container): kube.Container {
   const hasOrdinal = (container.env ?? []).some(
     ({ name, valueFrom }) => name === POD_ORDINAL_ENV && valueFrom?.fieldRef?.fieldPath?.includes(POD_INDEX_LABEL),
   );

@@ -6,8 +6,6 @@ import { manualPage } from '../../text/manual';
 
 /** The global key under which all copies list the apps that use them. Later releases must keep it and its format. */
 const COPIES = Symbol.for('cdk8s-stateful.copies');
-/** The key under which jsii writes the name and the version of its package on a class. */
-const JSII_TYPE = Symbol.for('jsii.rtti');
 
 /** Returns the version and the folder of a copy, for a message. */
 type Copy = () => string;
@@ -24,21 +22,6 @@ export function announceCopy(root: IConstruct): void {
   copies.push(thisCopy);
 }
 
-/** Warns about the workloads of a release before 0.7.0, which does not announce itself. */
-export function warnAboutOlderCopy(root: IConstruct): void {
-  if (copiesIn(root).length > 1) return;
-  // Those releases mark their constructs with these two fields.
-  const foreign = root.node.findAll().find((each) => '_objects' in each && '_target' in each);
-  if (foreign === undefined) return;
-  warn(thisCopy(), `${releaseOf(foreign)}, which declares ${foreign.node.path}`);
-}
-
-function releaseOf(construct: IConstruct): string {
-  const { fqn = '', version } = Reflect.get(construct.constructor, JSII_TYPE) ?? {};
-  // A subclass has the name of its own package, and releases before 0.5.0 call themselves 0.0.0.
-  return fqn.startsWith('cdk8s-stateful') && version !== '0.0.0' ? `version ${version}` : 'an older version';
-}
-
 function copiesIn(root: IConstruct): Copy[] {
   if (!(COPIES in globalThis)) Object.defineProperty(globalThis, COPIES, { value: new WeakMap() });
   const byApp: WeakMap<IConstruct, Copy[]> = Reflect.get(globalThis, COPIES);
@@ -49,7 +32,7 @@ function copiesIn(root: IConstruct): Copy[] {
 function warn(one: string, other: string): void {
   const problem =
     `warning [app] this app uses two copies of cdk8s-stateful: ${one}, and ${other}. ` +
-    'Each copy sees only its own workloads, so those of the other miss its PlatformDefaults, its CoreDnsPatch, IdentitySnapshot.of() and the check for duplicate names. ' +
+    'Each copy sees only its own workloads, so those of the other miss its PlatformDefaults, its CoreDnsPatch and the check for duplicate names. ' +
     'Run "npm ls cdk8s-stateful" to find the library that brings its own copy, and list cdk8s-stateful in its peerDependencies instead: ' +
     `see ${manualPage('guides/installing.md#use-only-one-copy')}`;
   printMessages([{ problem }]);

@@ -3,7 +3,7 @@ import { IConstruct, RootConstruct } from 'constructs';
 import { CheckedConstruct } from './checked-construct';
 import { isBelow } from './in-tree';
 import type { JudgedObject } from './judged-object';
-import { announceCopy, warnAboutOlderCopy } from './package-copies';
+import { announceCopy } from './package-copies';
 import { SynthProgress } from './synth-progress';
 import { publicFinding } from '../../rules/details';
 import { Finding } from '../../rules/finding';
@@ -26,7 +26,7 @@ export class Registry {
     const root = scope.node.root;
     let registry = registries.get(root);
     if (!registry) {
-      registries.set(root, (registry = new Registry(root)));
+      registries.set(root, (registry = new Registry()));
       root.node.addValidation(registry);
       announceCopy(root);
     }
@@ -49,9 +49,6 @@ export class Registry {
    * The phase of a FastApp synth: `waiting` until all validations have run, and `settled` once the rules have run too.
    */
   private moment?: 'waiting' | 'settled';
-  private hasLookedForCopies = false;
-
-  private constructor(private readonly root: IConstruct) {}
 
   public add(construct: CheckedConstruct): void {
     this.constructs.push(construct);
@@ -90,8 +87,6 @@ export class Registry {
    * construct with errors gets its own validation, so that the error names it.
    */
   public validate(): string[] {
-    if (!this.hasLookedForCopies) warnAboutOlderCopy(this.root);
-    this.hasLookedForCopies = true;
     if (this.moment === 'waiting') return NONE;
     // A chart with a custom `toJson()` makes cdk8s validate the app again, even in a FastApp.
     this.moment = undefined;

@@ -1,5 +1,6 @@
 import type { DeclarationProblem } from './problem';
 import { RULES } from '../../rules/engine';
+import { RETIRED_IDS } from '../../rules/retired-ids';
 import { ACKNOWLEDGEMENT, OF_DECLARATIONS, isForeign } from '../../rules/rule';
 
 export function hasReason(reason: string | undefined): boolean {
@@ -15,11 +16,15 @@ export function acknowledgementProblems(
     if (!hasReason(reason)) {
       return { ...where, message: 'the acknowledgement has no reason', fix: 'write why you accept the finding' };
     }
-    if (isForeign(ruleId) || OF_DECLARATIONS.includes(ruleId) || RULES.some((rule) => rule.id === ruleId)) return [];
+    if (isForeign(ruleId) || isOurs(ruleId)) return [];
     return {
       ...where,
       message: 'there is no rule with this id, so the acknowledgement has no effect',
       fix: 'write the id exactly as the finding shows it',
     };
   });
+}
+
+function isOurs(id: string): boolean {
+  return OF_DECLARATIONS.includes(id) || RETIRED_IDS.includes(id) || RULES.some((rule) => rule.id === id);
 }

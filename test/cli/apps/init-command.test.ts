@@ -20,7 +20,7 @@ describe('the init command', () => {
   test('lists the available servers if it is not given one', async () => {
     const { status, out } = await ran('init');
     expect(status).toBe(0);
-    expect(out).toMatch(/^zookeeper {3}ZooKeeper 3\.9, as a cluster of three pods\n/);
+    expect(out).toMatch(/^etcd {8}etcd 3\.6, as a cluster of three pods\n/);
     expect(out).toMatch(/^memcached {3}/m);
     expect(out).toMatch(/^workload {4}A StatefulWorkload with three Alertmanager pods/m);
   });
@@ -28,11 +28,11 @@ describe('the init command', () => {
   test.each([
     [
       'init zookeper',
-      'error: init does not know the server "zookeper" (did you mean zookeeper?); choose one of zookeeper, kafka, mysql, redis, etcd, postgres, nats, prometheus, memcached, mariadb, workload\n',
+      'error: init does not know the server "zookeper" (did you mean zookeeper?); choose one of etcd, kafka, mariadb, memcached, mysql, nats, postgres, prometheus, redis, zookeeper, workload\n',
     ],
     [
       'init cassandra',
-      'error: init does not know the server "cassandra"; choose one of zookeeper, kafka, mysql, redis, etcd, postgres, nats, prometheus, memcached, mariadb, workload\n',
+      'error: init does not know the server "cassandra"; choose one of etcd, kafka, mariadb, memcached, mysql, nats, postgres, prometheus, redis, zookeeper, workload\n',
     ],
   ])('exits with 2 for `%s`, and names the servers that are available', async (line, message) => {
     expect(await ran(line)).toMatchObject({ status: 2, out: '', err: expect.stringContaining(message) });
@@ -268,11 +268,11 @@ describe('running init', () => {
 
   test('from a clone makes the app install a tarball from its own directory, and says so if the tarball is missing', () => {
     expect(runInit('redis', 'without')).toContain(
-      'from file:cdk8s-stateful-0.14.0.tgz. Put that file there first: run npm pack',
+      'from file:cdk8s-stateful-0.15.0.tgz. Put that file there first: run npm pack',
     );
-    writeFileSync('cdk8s-stateful-0.14.0.tgz', '');
+    writeFileSync('cdk8s-stateful-0.15.0.tgz', '');
     expect(runInit('redis', '.')).toContain(
-      '\nCommit cdk8s-stateful-0.14.0.tgz, because npm ci installs the library from it.\n',
+      '\nCommit cdk8s-stateful-0.15.0.tgz, because npm ci installs the library from it.\n',
     );
   });
 

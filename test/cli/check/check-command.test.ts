@@ -63,8 +63,6 @@ describe('the check command', () => {
   });
 
   test.each([
-    ['corrections-missing', 'a finding that a synth reports', 'guides/major-version.md#apply-corrections'],
-    ['software-crash-loss', 'a finding that a synth reports', 'reference/software-prop.md'],
     ['autoscaler-missing', 'a finding that a synth reports', 'guides/findings.md'],
     ['declaration', 'a finding that a synth reports', 'guides/findings.md'],
     ['diff-data-format-9134e5d4', 'the changes that diff reports', 'reference/hazards.md'],

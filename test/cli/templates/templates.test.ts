@@ -2,7 +2,6 @@ import { execSync } from 'child_process';
 import { readFileSync } from 'fs';
 import { join } from 'path';
 import { parse } from 'yaml';
-import { Software } from '../../../src';
 import { appFiles, appName, AppPlan, nextSteps, serverNamed, SERVERS, WORKLOAD } from '../../../src/cli/templates';
 import { chartModule, createSecretCommand, declaration } from '../../../src/cli/templates/example';
 import { SOFTWARE } from '../../../src/facts';
@@ -94,7 +93,7 @@ describe('the app that init writes', () => {
 
   test('declares everything in main.ts, and is named after its directory', () => {
     expect(texts()['main.ts']).toBe(`import { App, Chart, Size } from 'cdk8s';
-import { Corrections, Credentials, Redis } from 'cdk8s-stateful';
+import { Credentials, Redis } from 'cdk8s-stateful';
 import { Construct } from 'constructs';
 
 /**
@@ -108,7 +107,6 @@ export class MyChart extends Chart {
     new Redis(this, 'redis', {
       // renovate: image=redis
       version: '8.8.2',
-      corrections: Corrections.V2,
       replicas: 1,
       storage: Size.gibibytes(10),
       credentials: Credentials.fromSecretName('redis-password'),
@@ -225,9 +223,9 @@ app.synth();
 });
 
 describe('the example declaration of a server', () => {
-  test('has only the required props and the newest corrections', () => {
+  test('has only the required props', () => {
     expect(declaration(serverNamed('memcached')!)).toBe(
-      "new Memcached(this, 'memcached', {\n  version: '1.6.45',\n  corrections: Corrections.V2,\n});",
+      "new Memcached(this, 'memcached', {\n  version: '1.6.45',\n});",
     );
   });
 
@@ -252,14 +250,25 @@ describe('the example declaration of a server', () => {
 
   test('imports from the given package name when it is written as a module', () => {
     expect(chartModule(serverNamed('redis')!, { packageName: 'cdk8s-stateful-33' })).toContain(
-      "\nimport { Corrections, Credentials, Redis } from 'cdk8s-stateful-33';\n",
+      "\nimport { Credentials, Redis } from 'cdk8s-stateful-33';\n",
     );
   });
 });
 
 describe('the names that init accepts', () => {
-  test('are every value of the enum Software, and mariadb', () => {
-    expect(SERVERS.map(({ id }) => id)).toEqual([...Object.values(Software), 'mariadb']);
+  test('are one for each server class', () => {
+    expect(SERVERS.map(({ id }) => id)).toEqual([
+      'etcd',
+      'kafka',
+      'mariadb',
+      'memcached',
+      'mysql',
+      'nats',
+      'postgres',
+      'prometheus',
+      'redis',
+      'zookeeper',
+    ]);
   });
 
   test.each([

@@ -183,12 +183,12 @@ describe('the page with the results of the fault tests', () => {
     expect(noteInSentences(note)).toBe(printed);
   });
 
-  test('an outdated result for the deprecated Software.REDIS is marked "out of date"', () => {
-    const driver = driverOf('software-redis');
+  test('an outdated result for the control is marked "out of date"', () => {
+    const driver = driverOf('plain-redis');
     const records = { drain: { ...RESULT, hash: serverHash(driver) }, update: RESULT };
     expect(controlRows(driver, records)).toEqual([
-      '| `Software.REDIS` | `drain`: the node of the primary or leader is drained | passed |',
-      '| `Software.REDIS` | `update`: rolling update | passed; out of date |',
+      '| Redis without the class | `drain`: the node of the primary or leader is drained | passed |',
+      '| Redis without the class | `update`: rolling update | passed; out of date |',
     ]);
   });
 });
@@ -295,7 +295,7 @@ describe('resuming a recording of the fault suite', () => {
     ['has lost nothing runs again', { passed: true }, ['empty-first']],
     ['has failed for another reason runs again', { passed: false }, ['empty-first']],
   ])('a control that %s', (_, result, left) => {
-    const control = driverOf('software-redis');
+    const control = driverOf('plain-redis');
     const records = { 'empty-first': { ...result, hash: serverHash(control) } };
     expect(faultsLeft(control, records, ['empty-first'])).toEqual(left);
   });

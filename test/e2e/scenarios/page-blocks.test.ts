@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'fs';
 import { basename, dirname, join, sep } from 'path';
 import { DRIVERS } from '../../../e2e/scenarios/servers/faults/drivers';
 import { faultsOf, whySkipped } from '../../../e2e/scenarios/servers/faults/faults';
-import { SOFTWARE_PAGE, pageBlock, softwareBlockName } from '../../../e2e/scenarios/servers/faults/page-commands';
+import { pageBlock } from '../../../e2e/scenarios/servers/faults/page-commands';
 import type { Driver } from '../../../e2e/scenarios/servers/faults/trial';
 import { NATS_DRIVER } from '../../../e2e/scenarios/servers/nats/driver';
 
@@ -27,8 +27,6 @@ const matches = (file: string, pattern: RegExp) => [...read(file).matchAll(patte
 /** The names in calls that leave out the page, as in `trial.runPage('backup')`. */
 const namesIn = (file: string, callee: string) =>
   matches(file, new RegExp(`\\b(?:${callee})\\(\\s*'([\\w-]+)'`, 'g')).flat();
-
-const onSoftwarePage = (page: string, name: string): Block => [SOFTWARE_PAGE, softwareBlockName(page, name)];
 
 function missing(blocks: readonly Block[]): string[] {
   return blocks.flatMap(([page, name]) => {
@@ -56,26 +54,16 @@ describe('the command blocks from the documentation that the fault tests of all 
     'roll-back': (driver) => runs(driver, 'roll-back'),
     'secure': (driver) => callsInItsSource(driver, 'switchSecurity'),
   };
-  const ON_SOFTWARE_PAGE: Needs = {
-    backup: (driver) => runs(driver, 'load-dump', 'rescue'),
-    migrate: (driver) => callsInItsSource(driver, 'migration'),
-    newest: (driver) => runs(driver, 'rescue'),
-    restore: (driver) => runs(driver, 'load-dump', 'rescue'),
-  };
 
-  test.each([
-    ['runPage', ON_ITS_PAGE],
-    ['runSoftwarePage', ON_SOFTWARE_PAGE],
-  ])('are listed in this test file under exactly the names that the tests pass to %s()', (callee, needs) => {
-    expect(new Set(SHARED_SOURCES.flatMap((file) => namesIn(file, callee)))).toEqual(new Set(Object.keys(needs)));
+  test('are listed in this test file under exactly the names that the tests pass to runPage()', () => {
+    expect(new Set(SHARED_SOURCES.flatMap((file) => namesIn(file, 'runPage')))).toEqual(
+      new Set(Object.keys(ON_ITS_PAGE)),
+    );
   });
 
   test.each([...DRIVERS, NATS_DRIVER])('exist in the documentation of the server $id', (driver) => {
-    const needed = (needs: Needs) => Object.keys(needs).filter((name) => needs[name](driver));
-    const blocks = [
-      ...needed(ON_ITS_PAGE).map((name): Block => [driver.page, name]),
-      ...needed(ON_SOFTWARE_PAGE).map((name) => onSoftwarePage(driver.page, name)),
-    ];
+    const needed = Object.keys(ON_ITS_PAGE).filter((name) => ON_ITS_PAGE[name](driver));
+    const blocks = needed.map((name): Block => [driver.page, name]);
     expect(missing(blocks)).toEqual([]);
   });
 });
@@ -95,12 +83,10 @@ function blocksIn(file: string): Block[] {
       ([page, name]): Block => [folder + (page ?? pageOf(file)), name],
     );
   const otherPages = new Map(matches(file, /\brunPage\('([\w-]+)', '(\S+\.md)'/g).map(([name, page]) => [name, page]));
-  const ofSoftware = [...namesIn(file, 'runSoftwarePage'), ...matches(file, /\.(migrate)\(/g).flat()];
   return [
     ...withPage('pageBlock', ''),
     ...withPage('runPage', '../guides/'),
-    ...namesIn(file, 'runPage|page\\.run|rescue').map((name): Block => [otherPages.get(name) ?? pageOf(file), name]),
-    ...ofSoftware.map((name) => onSoftwarePage(pageOf(file), name)),
+    ...namesIn(file, 'runPage|page\\.run').map((name): Block => [otherPages.get(name) ?? pageOf(file), name]),
     ...matches(file, /\bfollowReadme\(\s*context,\s*'([\w-]+)',\s*'([\w-]+)'/g).map(([example, name]): Block => [
       `../../examples/${example}/README.md`,
       name,
@@ -117,8 +103,7 @@ test('every command block that a fault driver or a scenario runs exists on its d
       ['zookeeper.md', 'client'],
       ['../guides/backups.md', 'verify'],
       ['../guides/databases-and-users.md', 'drop'],
-      [SOFTWARE_PAGE, 'redis-append-only-log'],
-      [SOFTWARE_PAGE, 'memcached-migrate'],
+      ['redis.md', 'append-only-log'],
     ]),
   );
   expect(missing(blocks)).toEqual([]);

@@ -9,6 +9,7 @@ import {
 } from '../../../src';
 import { protectionMatchesSet } from '../../../src/rules/identity/protection-matches-set';
 import { protectionSurvivesPrune } from '../../../src/rules/identity/protection-survives-prune';
+import { oldProtection } from '../../old-protection';
 import { findings } from '../harness';
 
 const PROPS = ['preventDeletion', 'deletionProtection'];
@@ -25,7 +26,8 @@ function declare(props: StatefulWorkloadProps = { preventDeletion: true }) {
   return { app, chart, workload, found, patchAll };
 }
 
-const manifests = (prop = 'preventDeletion'): any[] => declare({ [prop]: true }).chart.toJson();
+const manifests = (prop = 'preventDeletion'): any[] =>
+  prop === 'preventDeletion' ? declare().chart.toJson() : [...declare({}).chart.toJson(), ...oldProtection()];
 const overlaid = (objects: any[], change: (metadata: any) => object): any[] =>
   objects.map((object) => ({ ...object, metadata: { ...object.metadata, ...change(object.metadata) } }));
 
@@ -47,33 +49,9 @@ describe.each(PROPS)('protection-matches-set with %s', (prop) => {
     expect(messageAfter(({ name }) => ({ name: `blue-${name}` }))).not.toContain('deleting this copy');
   });
 
-  test.each<[string, (policy: ApiObject, binding: ApiObject) => unknown]>([
-    ['the binding is removed', (_, { node }) => node.scope!.node.tryRemoveChild(node.id)],
-    ['only the policy is renamed', (policy) => policy.addJsonPatch(JsonPatch.replace('/metadata/name', 'team'))],
-    [
-      'the binding only warns',
-      (_, binding) => binding.addJsonPatch(JsonPatch.replace('/spec/validationActions', ['Warn'])),
-    ],
-  ])('warns in a synth and in check if %s', (_, change) => {
-    const { chart, workload, found } = declare({ [prop]: true });
-    const [policy, binding] = ['', 'Binding'].map(
-      (end) => workload.node.findChild(`DeletionProtection${end}`) as ApiObject,
-    );
-    change(policy, binding);
-    const expected = [{ severity: 'warning', message: expect.stringContaining('no ValidatingAdmissionPolicyBinding') }];
-    expect(found('protection-matches-set')).toMatchObject(expected);
-    expect(findings(protectionMatchesSet, chart.toJson())).toMatchObject(expected);
-  });
-
   test('warns about a copy with a prefix beside its original', () => {
     const copy = overlaid(manifests(prop), ({ name }) => ({ name: `blue-${name}` }));
     expect(findings(protectionMatchesSet, [...manifests(prop), ...copy])).toMatchObject([{ name: 'blue-db' }]);
-  });
-
-  test.each(['name', 'namespace'])('warns in a synth if a JSON patch changes the %s', (field) => {
-    const { found, patchAll } = declare({ [prop]: true });
-    patchAll(JsonPatch.replace(`/metadata/${field}`, 'other'));
-    expect(found('protection-matches-set')).toMatchObject([{ severity: 'warning', path: `metadata.${field}` }]);
   });
 
   test('passes unchanged manifests, and a StatefulSet whose namespace is chosen at the apply', () => {
@@ -86,8 +64,39 @@ describe.each(PROPS)('protection-matches-set with %s', (prop) => {
     ).toEqual([]);
   });
 
+  test('warns about a policy without any StatefulSet', () => {
+    const rest = manifests(prop).filter(({ kind }) => kind !== 'StatefulSet');
+    expect(findings(protectionMatchesSet, rest)).toMatchObject([{ kind: 'ValidatingAdmissionPolicy' }]);
+  });
+});
+
+describe('protection-matches-set in a synth', () => {
+  test.each<[string, (policy: ApiObject, binding: ApiObject) => unknown]>([
+    ['the binding is removed', (_, { node }) => node.scope!.node.tryRemoveChild(node.id)],
+    ['only the policy is renamed', (policy) => policy.addJsonPatch(JsonPatch.replace('/metadata/name', 'team'))],
+    [
+      'the binding only warns',
+      (_, binding) => binding.addJsonPatch(JsonPatch.replace('/spec/validationActions', ['Warn'])),
+    ],
+  ])('warns in a synth and in check if %s', (_, change) => {
+    const { chart, workload, found } = declare();
+    const [policy, binding] = ['', 'Binding'].map(
+      (end) => workload.node.findChild(`DeletionProtection${end}`) as ApiObject,
+    );
+    change(policy, binding);
+    const expected = [{ severity: 'warning', message: expect.stringContaining('no ValidatingAdmissionPolicyBinding') }];
+    expect(found('protection-matches-set')).toMatchObject(expected);
+    expect(findings(protectionMatchesSet, chart.toJson())).toMatchObject(expected);
+  });
+
+  test.each(['name', 'namespace'])('warns in a synth if a JSON patch changes the %s', (field) => {
+    const { found, patchAll } = declare();
+    patchAll(JsonPatch.replace(`/metadata/${field}`, 'other'));
+    expect(found('protection-matches-set')).toMatchObject([{ severity: 'warning', path: `metadata.${field}` }]);
+  });
+
   test('warns about a volume claim template that a JSON patch has added', () => {
-    const { workload, found } = declare({ [prop]: true });
+    const { workload, found } = declare();
     workload.claim('logs', { storage: Size.gibibytes(1) }).mount(workload.containers[0], '/logs');
     const spec = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
     workload.statefulSet.addJsonPatch(
@@ -96,11 +105,6 @@ describe.each(PROPS)('protection-matches-set with %s', (prop) => {
     expect(found('protection-matches-set')).toMatchObject([
       { severity: 'warning', path: 'spec.volumeClaimTemplates[2].metadata.name' },
     ]);
-  });
-
-  test('warns about a policy without any StatefulSet', () => {
-    const rest = manifests(prop).filter(({ kind }) => kind !== 'StatefulSet');
-    expect(findings(protectionMatchesSet, rest)).toMatchObject([{ kind: 'ValidatingAdmissionPolicy' }]);
   });
 });
 

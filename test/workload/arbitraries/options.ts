@@ -62,8 +62,6 @@ export function optionValues(scope: Construct): Values {
       containers: [
         [{ name: 'side', image: IMAGE, args: ['run'], resources: { memory: { limit: Size.gibibytes(1) } } }],
       ],
-      corrections: [lib.Corrections.V2],
-      deletionProtection: [true],
       disruption: [
         Disruption.keepMajority(),
         Disruption.keepAtLeastPercent(60),
@@ -110,10 +108,8 @@ export function optionValues(scope: Construct): Values {
       seccompProfile: [{ type: kplus.SeccompProfileType.UNCONFINED }],
       securityContext: [{ fsGroup: 8 }],
       selector: [{ app: 'db' }],
-      server: [{ args: ['-v'] }],
       serviceAccount: [account('members')],
       shareProcessNamespace: [true],
-      software: [lib.Software.MEMCACHED],
       spread: [Spread.perHost()],
       supplementalGroups: [[9]],
       terminationGracePeriod: [Duration.seconds(77)],

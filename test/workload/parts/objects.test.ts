@@ -1,4 +1,4 @@
-import { ApiObject, Chart, Duration, JsonPatch, Lazy, Size, Testing } from 'cdk8s';
+import { ApiObject, Chart, JsonPatch, Lazy, Size, Testing } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { Construct } from 'constructs';
 import {
@@ -7,7 +7,6 @@ import {
   IpFamily,
   IpFamilyPolicy,
   Members,
-  Software,
   StatefulWorkload,
   StatefulWorkloadProps,
   UnhealthyPodEviction,
@@ -15,7 +14,7 @@ import {
 import { BudgetInput, budgetSpec } from '../../../src/workload/parts/budget';
 import { claimProblems, duplicateClaim, usableOptions } from '../../../src/workload/parts/claim-options';
 import { policyPeer } from '../../../src/workload/parts/policy-peer';
-import { chart, db, refusal, rendered, set, yaml } from '../../support';
+import { chart, db, refusal, rendered, yaml } from '../../support';
 
 describe('StatefulWorkload.attachContainer()', () => {
   const warnings = (container: kplus.Container) => {
@@ -144,7 +143,7 @@ describe('validating the options of a claim', () => {
   });
 });
 
-describe('the deletionProtection prop', () => {
+describe('the preventDeletion prop', () => {
   function of(props: StatefulWorkloadProps, namespace?: string) {
     const chart = new Chart(Testing.app(), 'chart', { namespace });
     const workload = new StatefulWorkload(chart, 'redis', { replicas: 3, ...props });
@@ -160,7 +159,7 @@ describe('the deletionProtection prop', () => {
   const policies = (objects: any[]) => objects.filter(({ kind }) => kind.startsWith('ValidatingAdmissionPolicy'));
 
   test('renders a cluster-scoped ValidatingAdmissionPolicy and its binding, which also cover claims that are declared later', () => {
-    const { chart, workload } = of({ deletionProtection: true, runAs: 999 }, 'cache');
+    const { chart, workload } = of({ preventDeletion: true, runAs: 999 }, 'cache');
     workload
       .addContainer({
         image: 'redis:8.2.1',
@@ -178,22 +177,22 @@ describe('the deletionProtection prop', () => {
   });
 
   test('accepts a namespace from the metadata prop instead of the chart', () => {
-    expect(of({ deletionProtection: true, metadata: { namespace: 'db' } }).problems).toEqual([]);
+    expect(of({ preventDeletion: true, metadata: { namespace: 'db' } }).problems).toEqual([]);
   });
 
   test('renders no policy if it is unset or false', () => {
     const made = (props: StatefulWorkloadProps) => of(props, 'cache').workload.node.children.map(({ node }) => node.id);
     expect(made({})).toEqual(['Service', 'StatefulSet', 'PodDisruptionBudget']);
-    expect(made({ deletionProtection: false })).toEqual(['Service', 'StatefulSet', 'PodDisruptionBudget']);
+    expect(made({ preventDeletion: false })).toEqual(['Service', 'StatefulSet', 'PodDisruptionBudget']);
   });
 
   test('reports both a missing namespace and a Kubernetes version before 1.30 at once', () => {
-    expect(of({ deletionProtection: true, kubernetesVersion: '1.29' }).problems).toEqual([
-      'deletionProtection: the StatefulSet has no namespace: the policy is cluster-scoped, so it would also protect StatefulSets with the same name in other namespaces; ' +
+    expect(of({ preventDeletion: true, kubernetesVersion: '1.29' }).problems).toEqual([
+      'preventDeletion: the StatefulSet has no namespace: the policy is cluster-scoped, so it would also protect StatefulSets with the same name in other namespaces; ' +
         'set namespace in the props of the chart, or set metadata.namespace',
-      'deletionProtection: Kubernetes 1.29 has no v1 ValidatingAdmissionPolicy, so nothing would protect the StatefulSet; leave deletionProtection out before Kubernetes 1.30',
+      'preventDeletion: Kubernetes 1.29 has no v1 ValidatingAdmissionPolicy, so nothing would protect the StatefulSet; leave preventDeletion out before Kubernetes 1.30',
     ]);
-    expect(of({ deletionProtection: true, kubernetesVersion: '1.30' }, 'cache').problems).toEqual([]);
+    expect(of({ preventDeletion: true, kubernetesVersion: '1.30' }, 'cache').problems).toEqual([]);
   });
 });
 
@@ -508,127 +507,6 @@ describe('rendering the peers of a NetworkPolicy', () => {
     expect(policyPeer(kplus.Pods.select(scope, 'pods', { labels, namespaces }))).toEqual([
       { podSelector: { matchLabels: labels }, namespaceSelector: { matchLabels: { team: 'x' } } },
     ]);
-  });
-});
-
-describe('a StatefulWorkload with the software prop', () => {
-  function of(props: StatefulWorkloadProps) {
-    const scope = chart();
-    const workload = new StatefulWorkload(scope, 'db', { replicas: 3, ...props });
-    const mistakes = workload.findings.filter(({ ruleId }) => !ruleId.startsWith('software-'));
-    return { scope, workload, problems: mistakes.map(({ path, message, fix }) => `${path}: ${message}; ${fix}`) };
-  }
-
-  const container = (props: StatefulWorkloadProps) => set(of(props).scope).spec.template.spec.containers[0];
-  const values = ({ env }: any) =>
-    Object.fromEntries(env.map(({ name, value, valueFrom }: any) => [name, value ?? valueFrom]));
-
-  test("lets the user's props override those of the preset, except where they are undefined", () => {
-    const { spec } = set(
-      of({ software: Software.KAFKA, runAs: 2000, terminationGracePeriod: Duration.minutes(5), untracked: undefined })
-        .scope,
-    );
-    expect(spec.template.spec).toMatchObject({
-      securityContext: { runAsUser: 2000, fsGroup: 2000 },
-      terminationGracePeriodSeconds: 300,
-    });
-    expect(Object.keys(spec.selector.matchLabels)).toContain('cdk8s-stateful.dev/set');
-  });
-
-  test("keeps the preset's bootstrapTogether when the user passes another Members.quorum()", () => {
-    const { spec, metadata } = set(
-      of({ software: Software.ZOOKEEPER, replicas: 5, members: Members.quorum({ bootstrapSize: 5 }) }).scope,
-    );
-    expect([spec.podManagementPolicy, metadata.annotations['cdk8s-stateful.dev/bootstrap']]).toEqual([
-      'Parallel',
-      'together, 5',
-    ]);
-  });
-
-  test("lets the server prop override the image, and merges its variables, ports and resources with the preset's", () => {
-    const zookeeper = container({
-      software: Software.ZOOKEEPER,
-      server: {
-        image: 'registry.example/zookeeper:3.9.6',
-        envVariables: {
-          ZOO_AUTOPURGE_PURGEINTERVAL: kplus.EnvValue.fromValue('1'),
-          ZOO_TICK_TIME: kplus.EnvValue.fromValue('3000'),
-        },
-        ports: [{ name: 'metrics', number: 7000 }],
-        resources: { memory: { request: Size.gibibytes(4) } },
-      },
-    });
-    expect(zookeeper).toMatchObject({
-      name: 'zookeeper',
-      image: 'registry.example/zookeeper:3.9.6',
-      resources: { requests: { cpu: '200m', memory: '4Gi' } },
-    });
-    expect(values(zookeeper)).toMatchObject({
-      ZOO_AUTOPURGE_PURGEINTERVAL: '1',
-      ZOO_TICK_TIME: '3000',
-      ZOO_STANDALONE_ENABLED: 'false',
-    });
-    expect(zookeeper.ports.map(({ name }: any) => name)).toEqual(['client', 'server', 'election', 'metrics']);
-  });
-
-  test("appends the user's args to the preset's, or uses only the user's args if the user sets a command", () => {
-    const args = ['--quota-backend-bytes=8589934592'];
-    expect(container({ software: Software.ETCD, server: { args } }).args.slice(-2)).toEqual([
-      '--strict-reconfig-check=true',
-      ...args,
-    ]);
-    expect(container({ software: Software.ETCD, server: { command: ['etcd'], args } }).args).toEqual(args);
-  });
-
-  test('takes the size and the StorageClass of its claim from the server prop', () => {
-    const { spec } = set(
-      of({ software: Software.REDIS, server: { claim: { storage: Size.gibibytes(100), storageClassName: 'fast' } } })
-        .scope,
-    );
-    expect(spec.volumeClaimTemplates[0].spec).toMatchObject({
-      storageClassName: 'fast',
-      resources: { requests: { storage: '100Gi' } },
-    });
-  });
-
-  test('reads the Redis password from passwordSecret, and passes it to both the server and redis-cli', () => {
-    const secretKeyRef = { name: 'redis', key: 'password' };
-    const redis = container({ software: Software.REDIS, server: { passwordSecret: 'redis' } });
-    expect(values(redis).REDISCLI_AUTH).toEqual({ secretKeyRef });
-    expect(redis.args.slice(-4)).toEqual(['--requirepass', '$(REDISCLI_AUTH)', '--masterauth', '$(REDISCLI_AUTH)']);
-  });
-
-  test('rejects MySQL without a password, and says which prop to add', () => {
-    const { problems, scope } = of({ software: Software.MYSQL });
-    expect(problems).toEqual([
-      "server.passwordSecret: mysql has no password, and does not create its database without one; write server: { passwordSecret: '<name>' } with the name of a Secret that has the password in the key password",
-    ]);
-    expect(refusal(scope)).toContain('server.passwordSecret');
-    expect(
-      of({
-        software: Software.MYSQL,
-        server: { envVariables: { MYSQL_ALLOW_EMPTY_PASSWORD: kplus.EnvValue.fromValue('yes') } },
-      }).problems,
-    ).toEqual([]);
-  });
-
-  test('rejects an unknown software name, and a server prop without the software prop', () => {
-    expect(of({ software: 'oracle' as Software }).problems[0]).toMatch(
-      /^software: "oracle" is not a supported value for software; write one of zookeeper, kafka, /,
-    );
-    expect(of({ server: { image: 'x:1' } }).problems[0]).toMatch(/^server: software is not set/);
-  });
-
-  test('rejects passwordSecret for etcd, for which the preset configures no password', () => {
-    expect(of({ software: Software.ETCD, server: { passwordSecret: 'etcd' } }).problems[0]).toMatch(
-      /^server\.passwordSecret: this library does not configure a password for etcd/,
-    );
-  });
-
-  test('renders an added container after the server container', () => {
-    const { workload, scope } = of({ software: Software.REDIS });
-    workload.addContainer({ name: 'exporter', image: 'example/exporter:1' });
-    expect(set(scope).spec.template.spec.containers.map(({ name }: any) => name)).toEqual(['redis', 'exporter']);
   });
 });
 

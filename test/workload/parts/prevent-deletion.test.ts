@@ -3,7 +3,6 @@ import * as kplus from 'cdk8s-plus-28';
 import { loadAll } from 'js-yaml';
 import {
   ClusterContext,
-  Corrections,
   Credentials,
   FastApp,
   PlatformDefaults,
@@ -40,7 +39,6 @@ function addWorkload(chart: Chart, props: StatefulWorkloadProps = { preventDelet
 function addPostgres(chart: Chart, workload: StatefulWorkloadProps): Postgres {
   return new Postgres(chart, 'db', {
     version: '17.10-trixie',
-    corrections: Corrections.V2,
     storage,
     credentials: Credentials.fromSecretName('password'),
     backup: { schedule: Cron.daily(), storage },
@@ -55,7 +53,7 @@ const annotationsOf = (app: App, kind: string): unknown => objectOf(app, kind).m
 const warningsOf = ({ findings }: StatefulWorkload) => findings.filter(({ severity }) => severity !== 'info');
 
 describe('the prop preventDeletion', () => {
-  test('renders a policy and a binding without a parameter, under the names of deletionProtection', () => {
+  test('renders a policy and a binding without a parameter', () => {
     const app = new App();
     const workload = addWorkload(chartIn(app));
     const policy = objectOf(app, 'ValidatingAdmissionPolicy');
@@ -162,36 +160,26 @@ describe('the annotations of preventDeletion', () => {
   });
 });
 
-describe('the deprecated prop deletionProtection', () => {
-  test('gets a warning that names both holes and the line to write', () => {
-    expect(warningsOf(addWorkload(chartIn(new App()), { deletionProtection: true }))).toMatchObject([
-      {
-        ruleId: 'deletion-protection-deprecated',
-        severity: 'warning',
-        message: expect.stringMatching(/prune its policy together with the StatefulSet.*silently stops working/),
-        fix: expect.stringMatching(/^write preventDeletion: true instead/),
-      },
-    ]);
-  });
+describe('a leftover deletionProtection in JavaScript', () => {
+  const LEFTOVER: object = { deletionProtection: true };
 
-  test('gets the line for a server class', () => {
-    const { workload } = addPostgres(chartIn(new App()), { deletionProtection: true });
-    expect(warningsOf(workload).map(({ fix }) => fix)).toContainEqual(
-      expect.stringContaining('write workload: { preventDeletion: true } instead'),
+  test.each([
+    ['a workload', addWorkload],
+    ['a server', addPostgres],
+  ])('fails the synth of %s, and names the prop to write', (_, add) => {
+    const app = new App();
+    add(chartIn(app), LEFTOVER);
+    expect(() => app.synthYaml()).toThrow(
+      /deletionProtection: this prop has been removed, so nothing would protect the StatefulSet from deletion.*rename it to preventDeletion/,
     );
   });
 
-  test.each([
-    [true, ['policyName', 'validationActions'], 'this prop has no effect, because preventDeletion is set'],
-    [
-      false,
-      [],
-      'the StatefulSet is not protected, because preventDeletion is false and overrides this deprecated prop',
-    ],
-  ])('gives way to preventDeletion: %p, with a warning', (preventDeletion, fieldsOfBinding, message) => {
-    const app = new App();
-    const workload = addWorkload(chartIn(app), { deletionProtection: true, preventDeletion });
-    expect(Object.keys(objectOf(app, 'ValidatingAdmissionPolicyBinding')?.spec ?? {})).toEqual(fieldsOfBinding);
-    expect(warningsOf(workload)).toMatchObject([{ message }]);
-  });
+  test.each<object>([{ deletionProtection: false }, { ...LEFTOVER, preventDeletion: true }, { team: 'shop' }])(
+    'is no error if no protection is lost, as with %j',
+    (props) => {
+      const app = new App();
+      addWorkload(chartIn(app), props);
+      expect(app.synthYaml()).toContain('kind: StatefulSet');
+    },
+  );
 });

@@ -1,6 +1,6 @@
 import { ApiObject, Duration, JsonPatch } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
-import { Members, PodDisruptionBudget, Software, StatefulWorkload } from '../../../src';
+import { Members, PodDisruptionBudget, StatefulWorkload } from '../../../src';
 import { Finding } from '../../../src/rules/finding';
 import { findingLine } from '../../../src/rules/finding-line';
 import { causesOnly } from '../../../src/workload/validation/consequences';
@@ -198,10 +198,9 @@ describe('one mistake is reported once, without follow-up findings', () => {
     test.each([NaN, '3', 2.5])('the invalid value replicas: %p is reported only at spec.replicas', (replicas) => {
       const { workload } = db({ replicas: anything(replicas) });
       workload.fqdn(0);
-      const known = [Software.REDIS, Software.ETCD].map(
-        (software) => new StatefulWorkload(chart(), 'it', { software, replicas: anything(replicas) }),
-      );
-      for (const one of [workload, ...known]) expect(said(one)).toEqual([['integer-fields', 'spec.replicas']]);
+      workload.peers('{fqdn}');
+      workload.byOrdinal({ first: ['a'], others: ['b'] });
+      expect(said(workload)).toEqual([['integer-fields', 'spec.replicas']]);
     });
 
     test.each([NaN, '1', 2.5])(
@@ -209,12 +208,8 @@ describe('one mistake is reported once, without follow-up findings', () => {
       (start) => {
         const { workload } = db({ ordinalsStart: anything(start) });
         workload.fqdn(0);
-        const known = new StatefulWorkload(chart(), 'it', {
-          software: Software.ETCD,
-          replicas: 3,
-          ordinalsStart: anything(start),
-        });
-        for (const one of [workload, known]) expect(said(one)).toEqual([['integer-fields', 'spec.ordinals.start']]);
+        workload.peers('{fqdn}');
+        expect(said(workload)).toEqual([['integer-fields', 'spec.ordinals.start']]);
       },
     );
 
@@ -222,7 +217,8 @@ describe('one mistake is reported once, without follow-up findings', () => {
       const { workload } = db();
       workload.fqdn(7);
       expect(said(workload)).toEqual([['ordinal-unknown', 'fqdn(7)']]);
-      const parked = new StatefulWorkload(chart(), 'it', { software: Software.REDIS, replicas: 0 });
+      const parked = db({ replicas: 0 }).workload;
+      parked.fqdn(0);
       expect(said(parked)).toEqual([
         ['ordinal-unknown', 'fqdn(0)'],
         ['replicas-zero', 'spec.replicas'],

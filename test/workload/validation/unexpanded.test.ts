@@ -1,6 +1,6 @@
 import { execFileSync } from 'child_process';
 import * as kplus from 'cdk8s-plus-28';
-import { Corrections, StatefulWorkload } from '../../../src';
+import { StatefulWorkload } from '../../../src';
 import { sampledTest } from '../../sample';
 import { chart, pod } from '../../support';
 
@@ -8,14 +8,14 @@ const RULE = 'self-shell-unexpanded';
 
 type Container = (id: string, workload: StatefulWorkload) => Partial<kplus.ContainerProps>;
 
-function declared(container: Container, template = '--id={ordinal+1}', corrections?: Corrections) {
+function declared(container: Container, template = '--id={ordinal+1}') {
   const scope = chart();
-  const workload = new StatefulWorkload(scope, 'db', { replicas: 3, runAs: 1000, corrections });
+  const workload = new StatefulWorkload(scope, 'db', { replicas: 3, runAs: 1000 });
   workload.addContainer({ image: 'db:1', portNumber: 80, ...container(workload.selfShell(template), workload) });
   return { workload, scope, warnings: () => workload.findings.filter(({ ruleId }) => ruleId === RULE) };
 }
 
-describe.each([undefined, Corrections.V2])('the result of selfShell(), with the corrections %s', (corrections) => {
+describe('the result of selfShell()', () => {
   test.each<[string, Container]>([
     ['byOrdinal', (id, set) => ({ command: set.byOrdinal({ first: ['echo', id], others: ['echo', id, '--join'] }) })],
     ['containers["main"].command', (id) => ({ command: ['echo', id] })],
@@ -26,7 +26,7 @@ describe.each([undefined, Corrections.V2])('the result of selfShell(), with the 
     ['containers["main"].preStop', (id) => ({ lifecycle: { preStop: kplus.Handler.fromCommand(['leave', id]) } })],
     ['containers["main"].env.ID', (id) => ({ envVariables: { ID: kplus.EnvValue.fromValue(id) } })],
   ])('gets one warning in %s if no shell expands it (case %#)', (path, container) => {
-    expect(declared(container, undefined, corrections).warnings()).toMatchObject([
+    expect(declared(container).warnings()).toMatchObject([
       {
         severity: 'warning',
         path,
@@ -43,7 +43,7 @@ describe.each([undefined, Corrections.V2])('the result of selfShell(), with the 
       (id, set) => ({ command: set.byOrdinal({ first: ['false'], others: ['sh', '-c', 'exec echo ' + id] }) }),
     ],
   ])('gives the pod db-1 the number 2 without a warning if it is in a script in %s', (_, container) => {
-    const { scope, warnings } = declared(container, undefined, corrections);
+    const { scope, warnings } = declared(container);
     const [{ command, args = [] }] = pod(scope).containers;
     const env = { PATH: process.env.PATH, POD_NAME: 'db-1', POD_ORDINAL: '1' };
     expect(execFileSync(command[0], [...command.slice(1), ...args], { env, encoding: 'utf8' })).toBe('--id=2\n');

@@ -1,5 +1,5 @@
 #!/bin/bash
-# The steps of the published entry point that `software: Software.MYSQL` relies on (docker-library/mysql 8.4): at the first start it creates
+# The steps of the published entry point that the `software` prop of 0.14.0 relies on (docker-library/mysql 8.4): at the first start it creates
 # the database, and sources the scripts of a folder while a server without a network runs.
 set -e
 docker_process_sql() { MYSQL_PWD=$MYSQL_ROOT_PASSWORD mysql -uroot "$@"; }

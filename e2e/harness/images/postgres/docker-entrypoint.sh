@@ -1,5 +1,5 @@
 #!/bin/bash
-# Stands in for the entry point of the published image, as far as `Software.POSTGRES` and hand-written sets use it. The class does not.
+# Stands in for the entry point of the published image, as far as hand-written sets use it. The class does not.
 set -eo pipefail
 export PGHOST=/var/run/postgresql
 POSTGRES_HOST_AUTH_METHOD=scram-sha-256

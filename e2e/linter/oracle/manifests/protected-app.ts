@@ -85,8 +85,13 @@ export class ProtectedApp {
 }
 
 /** Adds a StatefulSet whose pods have one PVC each. */
-export function addWorkload(chart: Chart, props: StatefulWorkloadProps, name = 'db'): StatefulWorkload {
-  const workload = new StatefulWorkload(chart, name, { replicas: 2, runAs: 1000, ...props });
+export function addWorkload(
+  chart: Chart,
+  props: StatefulWorkloadProps,
+  name = 'db',
+  Workload = StatefulWorkload,
+): StatefulWorkload {
+  const workload = new Workload(chart, name, { replicas: 2, runAs: 1000, ...props });
   const container = workload.addContainer({
     image: 'example.com/db:1.0',
     ports: [{ name: 'sql', number: 5432 }],

@@ -1,11 +1,12 @@
 import { deepStrictEqual, ok, rejects } from 'assert';
-import { Cron, JsonPatch, Size } from 'cdk8s';
+import { type Chart, Cron, JsonPatch, Size } from 'cdk8s';
 import { Cluster } from './cluster';
 import { ProtectedApp, addWorkload } from './protected-app';
 import { Version } from './versions';
-import { ClaimRetention, Corrections, Credentials, Postgres } from '../../../../src';
+import { ClaimRetention, Credentials, Postgres } from '../../../../src';
 import { ALLOW_DELETION_ANNOTATION } from '../../../../src/model/identity/labels';
 import { PROTECTION_MINOR } from '../../../../src/workload/renderers/deletion-protection';
+import { releasedLibrary } from '../../../package/release/released-sources';
 import { pageBlock } from '../../../scenarios/servers/faults/page-commands';
 import { type ManualDeletion, manualDeletions } from '../../procedures/manual-deletions';
 import { atATime } from '../at-a-time';
@@ -40,7 +41,6 @@ const CASES: readonly Case[] = [
         (chart) =>
           new Postgres(chart, 'db', {
             version: '17.10-trixie',
-            corrections: Corrections.V2,
             replicas: 1,
             storage,
             credentials: Credentials.fromSecretName('password'),
@@ -112,6 +112,12 @@ async function followManual(app: ProtectedApp, { set, commands }: ManualDeletion
   await app.refused(`namespace ${app.namespace}`);
 }
 
+/** The same workload with the prop `deletionProtection` of 0.14.0. */
+function withOldProtection(chart: Chart): void {
+  const props: object = { deletionProtection: true };
+  addWorkload(chart, props, 'db', releasedLibrary('0.14.0').StatefulWorkload);
+}
+
 /** Switches from `deletionProtection` while dry runs keep trying to delete. None may pass, and no pod may be replaced. */
 async function switchInPlace(app: ProtectedApp, options: string): Promise<void> {
   const namespace = `/api/v1/namespaces/${app.namespace}`;
@@ -127,7 +133,7 @@ async function switchInPlace(app: ProtectedApp, options: string): Promise<void> 
     );
   const deletable = async (): Promise<string[]> => (await Promise.all(paths.map(ifDeletable))).flat();
   const uids = async () => (await app.list('statefulset,pod,pvc')).map(({ metadata }) => metadata.uid);
-  await app.apply((chart) => addWorkload(chart, { deletionProtection: true }), options);
+  await app.apply(withOldProtection, options);
   await app.until('the old protection', async () => (await deletable()).length === 0);
   const before = await uids();
 
@@ -162,7 +168,7 @@ export async function proveProtection(version: Version): Promise<Part> {
   try {
     // The second app is installed first, because a new policy with a parameter does not work once the last one is gone.
     const second = new ProtectedApp(cluster.plane, 'switched-last');
-    await second.apply((chart) => addWorkload(chart, { deletionProtection: true }), '--server-side');
+    await second.apply(withOldProtection, '--server-side');
     await attempt(['a client-side apply switches the prop in place', (app) => switchInPlace(app, '')]);
     await attempt(
       ['a server-side apply switches the prop in place', (app) => switchInPlace(app, '--server-side')],

@@ -8,7 +8,6 @@ import { HARMLESS_AFTER_APPLY, KNOWN_DIFFERENCES, UNREADABLE } from './known-dif
 import { PageBlock, pagesIn, readBlocks } from './page-blocks';
 import { proveApplies } from './prove-applies';
 import { proveChanges } from './prove-changes';
-import { proveDeprecatedProtection } from './prove-deprecated-protection';
 import { proveEvictions } from './prove-evictions';
 import { mutantsOf, proveFields, relatedMutants } from './prove-fields';
 import { proveFixes } from './prove-fixes';
@@ -268,7 +267,6 @@ async function protectionParts({ kubernetes: versions }: Options): Promise<Part[
   const parts: Part[] = [];
   for (const version of versions) {
     parts.push(await attempt(`preventDeletion, Kubernetes ${version}`, () => proveProtection(version)));
-    parts.push(await attempt(`deletionProtection, Kubernetes ${version}`, () => proveDeprecatedProtection(version)));
   }
   return parts;
 }

@@ -1,7 +1,7 @@
 import { Chart } from 'cdk8s';
 import { BackupProps, DataServerProps, StatefulServer } from '../../../../src';
 import { Image } from '../../../harness/images/image';
-import type { Library } from '../../../package/release/server-declarations';
+import type { Library } from '../../../package/release/released-sources';
 
 /** The props that the suite chooses. */
 export interface TrialProps extends Omit<DataServerProps, 'version'>, BackupProps {

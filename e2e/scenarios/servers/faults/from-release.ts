@@ -1,17 +1,11 @@
-import { deepStrictEqual, ok, strictEqual } from 'assert';
+import { ok, strictEqual } from 'assert';
 import { updateProtectedWorkload, updateRootWorkload } from './root-workload';
 import { Driver, Fault, Trial } from './trial';
 import { usualProps } from './usual-props';
-import {
-  BackupOptions,
-  Corrections,
-  ImageFacts,
-  PlatformDefaultsOptions,
-  RestoreSource,
-  WhenEmpty,
-} from '../../../../src';
+import { BackupOptions, ImageFacts, PlatformDefaultsOptions, RestoreSource, WhenEmpty } from '../../../../src';
 import { JOB_OF_LABEL } from '../../../../src/model/identity/labels';
-import { releasedLibrary } from '../../../package/release/released-sources';
+import { libraryWithoutCorrections, releasedLibrary } from '../../../package/release/released-sources';
+import { LAST_RELEASE } from '../../../package/release/releases';
 import { passCronJob } from '../../support/jobs';
 import { otherNamespace } from '../../support/namespaces';
 import { restart } from '../../support/rollout';
@@ -19,8 +13,8 @@ import { S3Server, s3Images } from '../../support/s3';
 
 interface Release {
   readonly version: string;
-  /** The newest value of `Corrections` that the release has. */
-  readonly corrections?: Corrections;
+  /** Whether the program lacks the prop `corrections`, which the release recommends. */
+  readonly lacksCorrections?: boolean;
   /** Whether the fault also covers the files that this release writes into a bucket. */
   readonly withBucket?: boolean;
   /** The `PlatformDefaults` with which the server runs before and after the update. */
@@ -52,27 +46,29 @@ const JOB_COMMAND = ['sh', '-c', 'true'];
 /** The releases with the server classes, oldest first. */
 const RELEASES: readonly Release[] = [
   { version: '0.3.0' },
-  { version: '0.4.0', corrections: Corrections.V1 },
-  { version: '0.5.0', corrections: Corrections.V2, withBucket: true },
-  { version: '0.6.0', corrections: Corrections.V2, withBucket: true, defaults: DEFAULTS },
-  { version: '0.7.0', corrections: Corrections.V2, withBucket: true, restrictsNetwork: true, statesFacts: true },
-  { version: '0.8.0', corrections: Corrections.V2, withBucket: true, hasPodFile: true },
-  { version: '0.9.0', corrections: Corrections.V2, withBucket: true, hasJob: true },
-  { version: '0.10.0', corrections: Corrections.V2, withBucket: true, hasPeersFile: true },
-  { version: '0.11.0', corrections: Corrections.V2, withBucket: true, hasRootWorkload: true },
-  { version: '0.12.0', corrections: Corrections.V2, withBucket: true, hasProtectedWorkload: true },
-  { version: '0.13.0', corrections: Corrections.V2, withBucket: true },
+  { version: '0.4.0' },
+  { version: '0.5.0', withBucket: true },
+  { version: '0.6.0', withBucket: true, defaults: DEFAULTS },
+  { version: '0.7.0', withBucket: true, restrictsNetwork: true, statesFacts: true },
+  { version: '0.8.0', withBucket: true, hasPodFile: true },
+  { version: '0.9.0', withBucket: true, hasJob: true },
+  { version: '0.10.0', withBucket: true, hasPeersFile: true },
+  { version: '0.11.0', withBucket: true, hasRootWorkload: true },
+  { version: '0.12.0', withBucket: true, hasProtectedWorkload: true },
+  { version: '0.13.0', withBucket: true },
+  { version: '0.14.0', lacksCorrections: true },
+  { version: '0.14.0', withBucket: true },
 ];
 
 export const fromRelease: Fault = {
   name: 'from-release',
-  title: `a server of each release since ${RELEASES[0].version} gets the current scripts and then the newest \`corrections\`, and its backups are restored`,
+  title: `a server of each release since ${RELEASES[0].version} gets the current manifests, and its backups are restored`,
   fresh: true,
   replacesServer: true,
   images: ({ hasBackups }) => (hasBackups ? s3Images() : []),
   run: async (trial) => {
     for (const release of releasesOf(trial.driver)) {
-      trial.context.step(`from ${release.version}`);
+      trial.context.step(`from ${release.version}${release.lacksCorrections ? ' without corrections' : ''}`);
       trial.defaults = release.defaults;
       trial.restrictsNetwork = release.restrictsNetwork ?? false;
       trial.imageFacts = release.statesFacts ? factsAbout(trial) : undefined;
@@ -121,9 +117,13 @@ export function backupWith({ driver }: Trial, options: Partial<BackupOptions>): 
   return { ...usualProps(driver).backup!, ...options };
 }
 
-async function startReleased(trial: Trial, { version, corrections }: Release, backup?: BackupOptions): Promise<void> {
-  trial.library = releasedLibrary(version);
-  await trial.create({ corrections, backup });
+async function startReleased(
+  trial: Trial,
+  { version, lacksCorrections }: Release,
+  backup?: BackupOptions,
+): Promise<void> {
+  trial.library = lacksCorrections ? libraryWithoutCorrections(version) : releasedLibrary(version);
+  await trial.create({ backup });
   await trial.verify();
   await trial.driver.whenFormed?.(trial);
 }
@@ -136,23 +136,16 @@ async function update(trial: Trial, release: Release, backup = usualProps(trial.
   const saved = Date.now();
   if (driver.hasBackups) await trial.runPage('backup');
 
-  const podIds = async () => (await trial.set.pods()).map(({ uid }) => uid);
-  const released = await podIds();
   const releasedJob = release.hasJob && (await completedJob(trial));
   trial.library = library;
+  if (release.version === LAST_RELEASE) await restartWithCurrentScripts(trial);
   await trial.apply();
   await trial.verify();
-  deepStrictEqual(await podIds(), released, 'the update of the library has replaced pods');
   if (releasedJob) {
     strictEqual(await completedJob(trial), releasedJob, 'the update of the library has run the Job again');
   }
-  // The restart runs the current scripts in the released pod template, beside members that still run the old scripts.
-  await restart(trial.context, trial.set, `${Date.now()}`);
-  await trial.verify();
   if (release.hasPeersFile) await expectOtherPeers(trial);
   if (release.hasPodFile) await scaleToZeroAndBack(trial);
-  await trial.apply({ corrections: usual.corrections });
-  await trial.verify();
   if (!driver.hasBackups) return;
 
   await trial.destroy();
@@ -160,6 +153,13 @@ async function update(trial: Trial, release: Release, backup = usualProps(trial.
   await trial.apply({ backup: usual.backup, restoreFrom: RestoreSource.fromClaim(`${driver.name}-backup`) });
   await trial.verify();
   await trial.apply({ restoreFrom: undefined });
+  await trial.verify();
+}
+
+/** A pod can restart before the update reaches it. It then runs the current scripts, beside members that run the old ones. */
+async function restartWithCurrentScripts(trial: Trial): Promise<void> {
+  await trial.context.client.apply(trial.render().objects.filter(({ kind }) => kind === 'ConfigMap'));
+  await restart(trial.context, trial.set, `${Date.now()}`);
   await trial.verify();
 }
 

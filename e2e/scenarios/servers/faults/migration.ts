@@ -1,7 +1,7 @@
 import { strictEqual } from 'assert';
 import type { TrialProps } from './driver';
+import { moveCommands } from './move-commands';
 import type { Driver, Fault, Trial } from './trial';
-import { Disruption } from '../../../../src';
 
 /** How a server moves from `software:` to its class. */
 export interface Move {
@@ -16,7 +16,7 @@ export interface Move {
 }
 
 /**
- * Writes to a `software:` workload, runs the guide's steps `migrate`, and asserts that all members keep their volumes.
+ * Writes to a `software:` workload of 0.14.0, runs the steps of that release's manual, and asserts that all members keep their volumes.
  */
 export function migration(move: Move): Fault {
   return {
@@ -30,9 +30,7 @@ export function migration(move: Move): Fault {
 async function migrate(trial: Trial, move: Move): Promise<void> {
   const { driver } = trial;
   trial.driver = { ...driver, ...move.from };
-  // Unlike the class, a `software:` workload with one member requires `disruption`.
-  const disruption = driver.replicas === 1 ? Disruption.allowOutage('a test') : undefined;
-  await trial.create({ tls: undefined, disruption, ...move.props });
+  await trial.create({ tls: undefined, ...move.props });
   await trial.until('the old members to be ready', () => trial.isComplete());
   await move.before?.(trial);
   await trial.verify();
@@ -41,7 +39,7 @@ async function migrate(trial: Trial, move: Move): Promise<void> {
 
   trial.driver = driver;
   trial.writeDist();
-  await trial.runSoftwarePage('migrate');
+  await trial.shell(moveCommands(driver.page, trial.context.namespace));
   await trial.apply();
   const kept = await trial.set.volumes();
   for (const claim of claims) strictEqual(kept[claim], old[claim], `${claim} has another volume`);

@@ -1,16 +1,8 @@
 import { readFileSync } from 'fs';
-import { basename, resolve } from 'path';
+import { resolve } from 'path';
 
 const PAGES = resolve(__dirname, '../../../../docs/software');
 const MARKED_BLOCK = /<!-- run: ([\w-]+) -->\s*\n( *)```sh\n([\s\S]*?)\n *```/g;
-
-/** The page of the deprecated `software:`, as a path from docs/software. */
-export const SOFTWARE_PAGE = '../reference/software-prop.md';
-
-/** All servers share `SOFTWARE_PAGE`, so its block names have a prefix: `migrate` for `redis.md` is `redis-migrate`. */
-export function softwareBlockName(serverPage: string, name: string): string {
-  return `${basename(serverPage, '.md')}-${name}`;
-}
 
 /** The shell blocks of a text that follow a mark `<!-- run: NAME -->`, by name. */
 export function markedBlocks(markdown: string): Map<string, string> {

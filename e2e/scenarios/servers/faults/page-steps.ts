@@ -1,7 +1,8 @@
 import { deepStrictEqual } from 'assert';
 import { writeFileSync } from 'fs';
 import { Yaml } from 'cdk8s';
-import { SOFTWARE_PAGE, filledIn, pageBlock, softwareBlockName } from './page-commands';
+import { moveCommands } from './move-commands';
+import { filledIn, pageBlock } from './page-commands';
 import { PrivateFolder } from '../../../harness/process/private-folder';
 import { Context, Rendered } from '../../runner/context';
 import { LiveSet } from '../../support/live-set';
@@ -29,11 +30,11 @@ export class PageSteps {
     return context.kubectl.shell(filledIn(pageBlock(page, name), context.namespace, values), this.folder.path, LIMIT);
   }
 
-  /** Runs the server's steps `migrate` from the page of `software:`, and asserts that every pod is replaced and keeps its volume. */
+  /** Moves the server from the `software` prop to its class, and asserts that every pod is replaced and keeps its volume. */
   public async migrate(set: LiveSet, next: Rendered<unknown>): Promise<void> {
     const [pods, volumes] = [await set.pods(), await set.volumes()];
     writeFileSync(this.folder.file('dist'), Yaml.stringify(...next.objects));
-    await this.run(softwareBlockName(this.page, 'migrate'), {}, SOFTWARE_PAGE);
+    await this.context.kubectl.shell(moveCommands(this.page, this.context.namespace), this.folder.path, LIMIT);
     await whenUpdated(this.context, set, LIMIT);
     deepStrictEqual(
       (await set.pods()).filter(({ uid }) => pods.some((before) => before.uid === uid)),

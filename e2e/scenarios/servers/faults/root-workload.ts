@@ -4,7 +4,7 @@ import * as thisCheckout from '../../../../src';
 import { ALLOW_DELETION_ANNOTATION } from '../../../../src/model/identity/labels';
 import { protectionName } from '../../../../src/model/identity/names';
 import { BUSYBOX } from '../../../harness/images/library';
-import type { Library } from '../../../package/release/server-declarations';
+import type { Library } from '../../../package/release/released-sources';
 import type { Context } from '../../runner/context';
 import { LiveSet } from '../../support/live-set';
 import { DATA } from '../../support/member-set';
@@ -37,7 +37,7 @@ export async function updateRootWorkload(ofServer: Context, released: Library): 
   await expectSamePod(await otherNamespace(ofServer, 'root'), [asRoot(released), asRoot(thisCheckout)]);
 }
 
-/** Updates the library under a workload with `baseline()` and `deletionProtection`, and then switches to `preventDeletion`. */
+/** Updates the library under a workload with `baseline()` and `deletionProtection`, and switches to `preventDeletion`. */
 export async function updateProtectedWorkload(ofServer: Context, released: Library): Promise<void> {
   const context = await otherNamespace(ofServer, 'protected');
   const { client, namespace } = context;
@@ -52,7 +52,6 @@ export async function updateProtectedWorkload(ofServer: Context, released: Libra
       declare(library, chart, { podDefaults: library.PodDefaults.baseline(), [prop]: true });
   await expectSamePod(context, [
     protectedBy(released, 'deletionProtection'),
-    protectedBy(thisCheckout, 'deletionProtection'),
     protectedBy(thisCheckout, 'preventDeletion'),
   ]);
   await context.eventually('the refusal of preventDeletion', () =>

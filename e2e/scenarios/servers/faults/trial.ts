@@ -8,7 +8,7 @@ import * as kplus from 'cdk8s-plus-28';
 import { Authority } from './authority';
 import { volumeOf } from './disks';
 import type { DriverOf, FaultOf, TestedServer, TrialProps } from './driver';
-import { SOFTWARE_PAGE, filledIn, pageBlock, softwareBlockName } from './page-commands';
+import { filledIn, pageBlock } from './page-commands';
 import { usualProps } from './usual-props';
 import { Writer } from './writer';
 import * as thisCheckout from '../../../../src';
@@ -16,7 +16,7 @@ import { signalContainersOf } from '../../../harness/cluster/node/ctr';
 import { isGone } from '../../../harness/control-plane/api-error';
 import { KubernetesObject } from '../../../harness/control-plane/resource-paths';
 import { PrivateFolder } from '../../../harness/process/private-folder';
-import type { Library } from '../../../package/release/server-declarations';
+import type { Library } from '../../../package/release/released-sources';
 import { Context, Rendered } from '../../runner/context';
 import { nodeFolder } from '../../runner/our-cluster';
 import { LiveSet } from '../../support/live-set';
@@ -273,11 +273,6 @@ export class Trial {
   ): Promise<string> {
     this.context.step(`the steps "${name}" of ${page}`);
     return this.shell(filledIn(pageBlock(page, name), this.context.namespace, values));
-  }
-
-  /** Runs the commands that the page of the deprecated `software:` has for this server. */
-  public runSoftwarePage(name: string, values: Readonly<Record<string, string>> = {}): Promise<string> {
-    return this.runPage(softwareBlockName(this.driver.page, name), values, SOFTWARE_PAGE);
   }
 
   public shell(commands: string): Promise<string> {

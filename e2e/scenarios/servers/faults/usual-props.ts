@@ -1,6 +1,6 @@
 import { Size } from 'cdk8s';
 import type { DriverOf, TrialProps } from './driver';
-import { Corrections, Credentials, Metrics, Tls } from '../../../../src';
+import { Credentials, Metrics, Tls } from '../../../../src';
 import { LEAP_DAY } from '../../support/leap-day';
 
 /** The props with which a server runs, unless a fault changes them. */
@@ -10,7 +10,6 @@ export function usualProps({
   replicas = 3,
 }: Pick<DriverOf<unknown>, 'name' | 'hasBackups' | 'replicas'>): TrialProps {
   return {
-    corrections: Corrections.V2,
     replicas,
     storage: Size.gibibytes(1),
     credentials: Credentials.fromSecretName(`${name}-password`),

@@ -1,6 +1,6 @@
 import { deepStrictEqual, ok, strictEqual } from 'assert';
 import { Size } from 'cdk8s';
-import { Memcached, Software, StatefulWorkload } from '../../../../src';
+import { Memcached } from '../../../../src';
 import { Image } from '../../../harness/images/image';
 import { busybox } from '../../../harness/images/library';
 import { Context } from '../../runner/context';
@@ -9,6 +9,7 @@ import { showDrain, showKill } from '../../support/columns';
 import { startRendered } from '../../support/example';
 import { LiveSet } from '../../support/live-set';
 import { PageSteps } from '../faults/page-steps';
+import { softwareWorkload } from '../../support/software-workload';
 
 export const VERSION = '1.6.45';
 /** The memory limit in MiB, which leaves 64 MiB for the cache. */
@@ -40,9 +41,7 @@ export const memcachedCache: Scenario = {
   disturbs: true,
   slow: true,
   run: async (context) => {
-    const byName = context.synth(
-      (chart) => new StatefulWorkload(chart, 'memcached', { software: Software.MEMCACHED, replicas: 2 }),
-    );
+    const byName = context.synth((chart) => softwareWorkload(chart, 'memcached', 'memcached', { replicas: 2 }));
     const set = await startRendered(context, byName);
     const resources = { memory: { limit: Size.mebibytes(LIMIT) } };
     const byClass = context.synth(

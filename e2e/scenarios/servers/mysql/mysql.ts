@@ -5,7 +5,7 @@ import { MYSQLD_EXPORTER } from '../../../harness/build/programs';
 import { condaPrograms } from '../../../harness/images/conda';
 import { DEFAULT_TEXTS, Image } from '../../../harness/images/image';
 
-/** The tag that `Software.MYSQL` names. */
+/** The tag that the `software` prop of 0.14.0 names. */
 export const VERSION = '8.4.10';
 /** The builds that conda-forge has. The later one stands in for `VERSION`. */
 export const EARLIER_BUILD = '8.4.0';

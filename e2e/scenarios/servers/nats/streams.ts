@@ -2,7 +2,7 @@ import { ok, rejects, strictEqual } from 'assert';
 import { writeFileSync } from 'fs';
 import * as kplus from 'cdk8s-plus-28';
 import { NATS_DRIVER, addStream, monitor, streamOn } from './driver';
-import { Credentials, Members, Software, StatefulWorkload, Tls } from '../../../../src';
+import { Credentials, Tls } from '../../../../src';
 import { Scenario } from '../../runner/scenario';
 import { showDrain, showKill } from '../../support/columns';
 import { nodeNames } from '../../support/nodes';
@@ -10,13 +10,12 @@ import { lastPodAloneOnItsNode } from '../../support/pod';
 import { FAULTS } from '../faults/faults';
 import { migration } from '../faults/migration';
 import { Driver, HARD_PASSWORD, PATIENCE, Trial } from '../faults/trial';
+import { softwareWorkload } from '../../support/software-workload';
 
 const byName: Driver['declare'] = (chart, name, { replicas, storage }) => {
-  const members = Members.quorum({ bootstrapSize: 3 });
-  const workload = new StatefulWorkload(chart, name, {
-    software: Software.NATS,
+  const workload = softwareWorkload(chart, name, 'nats', {
     replicas,
-    members,
+    bootstrapSize: 3,
     server: { claim: { storage } },
   });
   const connect = ({ containers: [{ env }] }: kplus.AbstractPod) =>

@@ -1,7 +1,7 @@
 import { deepStrictEqual } from 'assert';
 import { Size } from 'cdk8s';
 import { prometheusImage, query } from './prometheus';
-import { Corrections, Prometheus } from '../../../../src';
+import { Prometheus } from '../../../../src';
 import { PrivateFolder } from '../../../harness/process/private-folder';
 import { Scenario } from '../../runner/scenario';
 import { startRendered } from '../../support/example';
@@ -13,7 +13,6 @@ import { PATIENCE } from '../faults/trial';
 const POD = 'prometheus-0';
 const PROPS = {
   version: '3.13.2',
-  corrections: Corrections.V2,
   replicas: 1,
   storage: Size.gibibytes(20),
   config: { global: { scrape_interval: '2s' } },

@@ -2,18 +2,18 @@ import { deepStrictEqual, match } from 'assert';
 import { join } from 'path';
 import { Duration, Size } from 'cdk8s';
 import { ask, prometheusImage, query } from './prometheus';
-import { Corrections, Prometheus, Software, StatefulWorkload } from '../../../../src';
+import { Prometheus } from '../../../../src';
 import { signalContainersOf } from '../../../harness/cluster/node/ctr';
 import { Context } from '../../runner/context';
 import { nodeFolder } from '../../runner/our-cluster';
 import { Scenario } from '../../runner/scenario';
 import { startRendered } from '../../support/example';
 import { PageSteps } from '../faults/page-steps';
+import { softwareWorkload } from '../../support/software-workload';
 
 const PODS = ['prometheus-0', 'prometheus-1'];
 const PROPS = {
   version: '3.13.2',
-  corrections: Corrections.V1,
   replicas: 2,
   storage: Size.gibibytes(20),
   retention: Duration.days(30),
@@ -32,9 +32,7 @@ export const prometheusUpkeep: Scenario = {
     const page = new PageSteps(context, 'prometheus.md');
     const set = await startRendered(
       context,
-      context.synth(
-        (chart) => new StatefulWorkload(chart, 'prometheus', { software: Software.PROMETHEUS, replicas: 2 }),
-      ),
+      context.synth((chart) => softwareWorkload(chart, 'prometheus', 'prometheus', { replicas: 2 })),
     );
     for (const pod of PODS) {
       await context.until(`a sample of ${pod}`, 180, async () => (await query(context, pod, 'up')).length === 1, 2000);

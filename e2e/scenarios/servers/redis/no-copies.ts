@@ -4,8 +4,7 @@ import { Chart, Size } from 'cdk8s';
 import { VERSIONS, serverImage } from './images';
 import * as thisCheckout from '../../../../src';
 import type { KubernetesObject } from '../../../harness/control-plane/resource-paths';
-import { releasedLibrary } from '../../../package/release/released-sources';
-import type { Library } from '../../../package/release/server-declarations';
+import { type Library, releasedLibrary } from '../../../package/release/released-sources';
 import { Context } from '../../runner/context';
 import { Scenario } from '../../runner/scenario';
 import { passCronJob } from '../../support/jobs';
@@ -29,9 +28,9 @@ export const redisNoCopies: Scenario = {
   },
 };
 
-function propsOf({ Corrections, Credentials }: Library, replicas: number): thisCheckout.RedisProps {
+function propsOf({ Credentials }: Library, replicas: number): thisCheckout.RedisProps {
   const credentials = Credentials.fromSecretName('password');
-  return { version: VERSIONS.redis, corrections: Corrections.V2, replicas, storage: Size.gibibytes(1), credentials };
+  return { version: VERSIONS.redis, replicas, storage: Size.gibibytes(1), credentials };
 }
 
 async function ask(context: Context, pod: string, ...command: string[]): Promise<string> {

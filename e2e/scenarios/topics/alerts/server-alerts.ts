@@ -2,7 +2,7 @@ import { deepStrictEqual, rejects } from 'assert';
 import { Chart, Cron, Size } from 'cdk8s';
 import { KUBE_STATE_METRICS, Monitoring } from './monitoring';
 import { OVERDUE_SECONDS, shortenedGroups } from './shortened';
-import { Corrections, Credentials, Metrics, Postgres, Redis, RedisCache, StatefulWorkload } from '../../../../src';
+import { Credentials, Metrics, Postgres, Redis, RedisCache, StatefulWorkload } from '../../../../src';
 import { goBinary } from '../../../harness/build/go-binary';
 import { PROMETHEUS } from '../../../harness/build/programs';
 import { Context } from '../../runner/context';
@@ -71,7 +71,6 @@ export const serverAlerts: Scenario = {
 
 function declare(chart: Chart): StatefulWorkload[] {
   const watched = {
-    corrections: Corrections.V2,
     credentials: Credentials.fromSecretName('password'),
     metrics: Metrics.podMonitor({ alerts: true }),
   };

@@ -2,7 +2,7 @@ import { match } from 'assert';
 import { Size } from 'cdk8s';
 import { BackupFixture, scenario } from './fixture';
 import { MARIADB, MYSQL, NAME, POSTGRES, REDIS, Subject } from './subjects';
-import { Corrections, Credentials, RestoreSource } from '../../../../src';
+import { Credentials, RestoreSource } from '../../../../src';
 import { Scenario } from '../../runner/scenario';
 import { passCronJob } from '../../support/jobs';
 import { otherNamespace } from '../../support/namespaces';
@@ -23,7 +23,7 @@ function copiesAndRollsBack(id: string, subject: Subject): Scenario {
       credentials: Credentials.fromSecretName('password'),
       tls: true,
     });
-    await fixture.start({ corrections: Corrections.V2, resources, restoreFrom });
+    await fixture.start({ resources, restoreFrom });
     await fixture.assertWords('first');
 
     const file = await fixture.backUp();

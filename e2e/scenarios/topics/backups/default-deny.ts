@@ -2,7 +2,7 @@ import { match, strictEqual } from 'assert';
 import { Chart, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { NAME, POSTGRES } from './subjects';
-import { Corrections, Credentials, Postgres, WhenEmpty } from '../../../../src';
+import { Credentials, Postgres, WhenEmpty } from '../../../../src';
 import { goBinary } from '../../../harness/build/go-binary';
 import { KUBE_ROUTER } from '../../../harness/build/programs';
 import { ENFORCER_PACKAGES, Enforcer } from '../../../servers/network-policies/enforcer';
@@ -21,7 +21,6 @@ const psql = (statement: string) => `psql -XAtqw -c "${statement}"`;
 function declare(chart: Chart, s3: S3Server, bucketAddress: string): Postgres {
   const credentials = Credentials.fromSecretName('password');
   const server = POSTGRES.declare(chart, {
-    corrections: Corrections.V2,
     replicas: 1,
     storage: Size.gibibytes(1),
     credentials,

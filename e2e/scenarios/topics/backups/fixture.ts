@@ -3,7 +3,7 @@ import { tmpdir } from 'os';
 import { Size } from 'cdk8s';
 import { ContainerStatus, hasRestartedWith } from './restarts';
 import { NAME, Subject, SubjectProps } from './subjects';
-import { BackupOptions, Corrections, Credentials, ManifestChange, StatefulServer, Tls } from '../../../../src';
+import { BackupOptions, Credentials, ManifestChange, StatefulServer, Tls } from '../../../../src';
 import { isGone } from '../../../harness/control-plane/api-error';
 import { isReady } from '../../../harness/control-plane/pod-status';
 import { PrivateFolder } from '../../../harness/process/private-folder';
@@ -262,7 +262,6 @@ export class BackupFixture {
     const verify = subject.trialSays && LEAP_DAY;
     return context.synth((chart) =>
       subject.declare(chart, {
-        corrections: Corrections.V1,
         replicas: 1,
         storage: Size.gibibytes(1),
         credentials: Credentials.fromSecretName('password'),

@@ -1,14 +1,13 @@
 import { deepStrictEqual, doesNotMatch, match, strictEqual } from 'assert';
 import { BackupFixture, scenario } from './fixture';
 import { MYSQL, NAME, POSTGRES, REDIS, Subject } from './subjects';
-import { Corrections, RestoreSource, WhenEmpty } from '../../../../src';
+import { RestoreSource, WhenEmpty } from '../../../../src';
 import { Scenario } from '../../runner/scenario';
 import { passCronJob } from '../../support/jobs';
 import { S3Server, S3_KEYS } from '../../support/s3';
 
 const PAGE = '../guides/recovery.md';
 const SUBJECTS = { postgres: POSTGRES, mysql: MYSQL, redis: REDIS };
-const V2 = { corrections: Corrections.V2 };
 const NEWEST = { backup: { whenEmpty: WhenEmpty.restoreNewest() } };
 const SPARE_BYTES = 8 * 1024 * 1024;
 const NO_SECRET = /The Secret with the keys of the bucket does not exist/;
@@ -20,7 +19,7 @@ async function expectWait(fixture: BackupFixture, reason: RegExp): Promise<void>
 
 /** @returns the name of the first backup */
 async function startEmptyAndBackUp(fixture: BackupFixture, replicas: number): Promise<string> {
-  await fixture.start({ ...V2, replicas });
+  await fixture.start({ replicas });
   await fixture.whenServerSays(/there is no backup in \S+ The server starts empty/);
   await fixture.write('first');
   return fixture.backUp();
@@ -134,7 +133,7 @@ async function rollBack(fixture: BackupFixture, file: string, result: RegExp, at
 function rollsBack(id: string, subject: Subject): Scenario {
   const description = `${subject.title} is rolled back by one merge, keeps its data if the backup does not load, never repeats a rollback, and can return to the data that it set aside`;
   return scenario(`roll-back-${id}`, subject, description, async (fixture, s3) => {
-    await fixture.start({ ...V2, backup: { ...NEWEST.backup, keep: 7 } });
+    await fixture.start({ backup: { ...NEWEST.backup, keep: 7 } });
     await fixture.write('first');
     const good = await fixture.backUp();
     await fixture.write('second');
@@ -177,7 +176,7 @@ function rollsBack(id: string, subject: Subject): Scenario {
 function keepsDataWithoutRoom(id: string, subject: Subject): Scenario {
   const description = `${subject.title} keeps serving its data if its volume has no room for a rollback, and rolls back once the volume has grown`;
   return scenario(`no-room-${id}`, subject, description, async (fixture, s3) => {
-    await fixture.start({ ...V2, backup: { ...NEWEST.backup, keep: 7 } });
+    await fixture.start({ backup: { ...NEWEST.backup, keep: 7 } });
     await fixture.write('first');
     const good = await fixture.backUp();
     await fixture.write('second');
@@ -212,7 +211,7 @@ const choices = scenario(
   POSTGRES,
   'a server waits for a choice if its newest backup does not load, or if restoreFrom is older than its own backups',
   async (fixture, s3) => {
-    await fixture.start({ ...V2, backup: { ...NEWEST.backup, keep: 7 } });
+    await fixture.start({ backup: { ...NEWEST.backup, keep: 7 } });
     await fixture.write('first');
     const first = await fixture.backUp();
     await passCronJob(fixture.context, `${NAME}-verify`);
@@ -249,7 +248,7 @@ const afterFailover = scenario(
   REDIS,
   'a backup that whenEmpty names while Redis has data is not restored later, even if the Sentinels have promoted the primary',
   async (fixture) => {
-    await fixture.start({ ...V2, replicas: 3, backup: { ...NEWEST.backup, keep: 7 } });
+    await fixture.start({ replicas: 3, backup: { ...NEWEST.backup, keep: 7 } });
     await fixture.write('first');
     const file = await fixture.backUp();
     await fixture.write('second');
@@ -270,7 +269,7 @@ const namedBackup = scenario(
   POSTGRES,
   'the steps in the guide restore an older backup into Postgres with three members, and keep the last backup of the replaced data',
   async (fixture) => {
-    await fixture.start({ ...V2, replicas: 3, backup: { ...NEWEST.backup, keep: 1 } });
+    await fixture.start({ replicas: 3, backup: { ...NEWEST.backup, keep: 1 } });
     await fixture.write('first');
     const file = await fixture.backUp();
     await fixture.write('second');

@@ -6,7 +6,7 @@ import { flatMemory } from './memory';
 import { RECOVERY } from './recovery';
 import { SECOND_ATTEMPTS } from './second-attempt';
 import { ETCD, MYSQL, NAME, POSTGRES, PSQL, REDIS, Subject } from './subjects';
-import { Corrections, Credentials, Postgres, RestoreSource } from '../../../../src';
+import { Credentials, Postgres, RestoreSource } from '../../../../src';
 import { isGone } from '../../../harness/control-plane/api-error';
 import { Scenario } from '../../runner/scenario';
 import { filledIn, pageBlock } from '../../servers/faults/page-commands';
@@ -77,7 +77,7 @@ const unrestorable = scenario(
 /** Follows the guide's steps for a server that has started empty. */
 async function restoreBeside({ context }: BackupFixture, restoreFrom: RestoreSource): Promise<void> {
   const credentials = Credentials.fromSecretName('password');
-  const props = { corrections: Corrections.V1, replicas: 1, storage: Size.gibibytes(1), credentials, restoreFrom };
+  const props = { replicas: 1, storage: Size.gibibytes(1), credentials, restoreFrom };
   const second = await LiveSet.apply(
     context,
     context.synth((chart) => new Postgres(chart, 'second', { version: MAJOR_VERSIONS[17], ...props }).workload),

@@ -3,7 +3,7 @@ import { deepStrictEqual } from 'assert';
 import { tmpdir } from 'os';
 import { BackupFixture, Props, scenario } from './fixture';
 import { NAME, POSTGRES, REDIS, Subject } from './subjects';
-import { Corrections, Credentials, Redis, RestoreSource } from '../../../../src';
+import { Credentials, Redis, RestoreSource } from '../../../../src';
 import { Context } from '../../runner/context';
 import { Scenario } from '../../runner/scenario';
 import { filledIn, pageBlock } from '../../servers/faults/page-commands';
@@ -60,7 +60,7 @@ function repeatsMove(id: string, subject: Subject): Scenario {
 
 /** Scales from three members to one, and then rolls back to a backup that lacks a word of the removed members. */
 async function rollBackAfterScaleDown(fixture: BackupFixture): Promise<void> {
-  await fixture.start({ corrections: Corrections.V2, replicas: 3 });
+  await fixture.start({ replicas: 3 });
   await fixture.write('first');
   const file = await fixture.backUp();
   await fixture.write('abandoned');

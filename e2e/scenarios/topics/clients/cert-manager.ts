@@ -6,7 +6,7 @@ import { connect } from 'tls';
 import { Duration, Size } from 'cdk8s';
 import { parse, parseAllDocuments } from 'yaml';
 import { ClientFixture, client, secret } from './fixture';
-import { Corrections, Postgres, Tls } from '../../../../src';
+import { Postgres, Tls } from '../../../../src';
 import { GoProgram, goBinary, goSources } from '../../../harness/build/go-binary';
 import { Run } from '../../../harness/process/run';
 import { namespace } from '../../../workload/gitops/set-up';
@@ -88,7 +88,7 @@ async function followGuide(context: Context): Promise<void> {
   await createSecret(context, 'db-password', { password: 'password' });
   const rendered = context.synth((chart) => {
     const tls = Tls.fromIssuer('internal-ca', { duration: Duration.days(30) });
-    const props = { version: VERSION, corrections: Corrections.V2, replicas: 1, storage: Size.gibibytes(1), tls };
+    const props = { version: VERSION, replicas: 1, storage: Size.gibibytes(1), tls };
     new Postgres(chart, 'db', { ...props, ...secret('db') }).connect(client(chart, 'shop', IMAGE));
   });
   await context.apply(rendered);

@@ -3,7 +3,7 @@ import { existsSync } from 'fs';
 import { Chart } from 'cdk8s';
 import { SERVER_PROPS, ClientFixture, URL_PASSWORD, kubeClient, secret } from './fixture';
 import { MANUAL, makeVolume } from './hand-made';
-import { Corrections, Postgres, RestoreSource } from '../../../../src';
+import { Postgres, RestoreSource } from '../../../../src';
 import { BUSYBOX } from '../../../../src/servers/private/containers';
 import { busybox } from '../../../harness/images/library';
 import { writtenFiles } from '../../../harness/pod/new-disk';
@@ -48,7 +48,6 @@ function declareNew(chart: Chart): Postgres {
   const db = new Postgres(chart, 'db', {
     ...SERVER_PROPS,
     version: VERSION,
-    corrections: Corrections.V2,
     storageClassName: MANUAL,
     restoreFrom,
     databaseJobs: { schedule: LEAP_DAY },

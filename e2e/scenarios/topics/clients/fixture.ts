@@ -1,6 +1,6 @@
 import { Chart, Cron, Duration, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
-import { Corrections, Credentials, StatefulServer, Tls } from '../../../../src';
+import { Credentials, StatefulServer, Tls } from '../../../../src';
 import { KubernetesObject } from '../../../harness/control-plane/resource-paths';
 import { PrivateFolder } from '../../../harness/process/private-folder';
 import { Context } from '../../runner/context';
@@ -17,7 +17,6 @@ export const secret = (name: string) => ({ credentials: Credentials.fromSecretNa
 
 /** One member with TLS, whose CronJob runs each minute. */
 export const SERVER_PROPS = {
-  corrections: Corrections.V1,
   replicas: 1,
   storage: Size.gibibytes(1),
   tls: Tls.fromSecretName('db-tls'),

@@ -2,7 +2,7 @@ import { deepStrictEqual, doesNotMatch, match, strictEqual } from 'assert';
 import { writeFileSync } from 'fs';
 import { Chart, Size } from 'cdk8s';
 import { SERVER_PROPS, ClientFixture, URL_PASSWORD, client, secret } from './fixture';
-import { Corrections, Credentials, Postgres, Redis } from '../../../../src';
+import { Credentials, Postgres, Redis } from '../../../../src';
 import { BUSYBOX } from '../../../../src/servers/private/containers';
 import { busybox } from '../../../harness/images/library';
 import { Context } from '../../runner/context';
@@ -27,7 +27,7 @@ function declare(chart: Chart, isLater: boolean): Postgres {
   const shop = db.addDatabase('shop', { ...secret('shop'), extensions: ['pg_stat_statements'] });
   shop.connect(client(chart, 'shop', IMAGE, { OWN_URL }), { url: 'DATABASE_URL' });
 
-  const cacheProps = { version: VERSIONS.redis, corrections: Corrections.V1, memory: Size.mebibytes(128) };
+  const cacheProps = { version: VERSIONS.redis, memory: Size.mebibytes(128) };
   const cache = Redis.cache(chart, 'cache', { ...cacheProps, ...secret('shop') });
   cache.connect(client(chart, 'worker', `redis:${VERSIONS.redis}`), { url: 'REDIS_URL' });
   if (!isLater) return db;

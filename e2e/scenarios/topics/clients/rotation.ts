@@ -3,7 +3,6 @@ import { Chart, Size } from 'cdk8s';
 import {
   BackupProps,
   ClaimRetention,
-  Corrections,
   Credentials,
   DataServerProps,
   MariaDb,
@@ -116,7 +115,7 @@ async function rotate(context: Context, server: Rotated): Promise<void> {
     workload?: StatefulWorkloadProps,
   ) => {
     const storage = Size.gibibytes(1);
-    const props = { corrections: Corrections.V2, storage, backup: { schedule: LEAP_DAY, verify: LEAP_DAY, storage } };
+    const props = { storage, backup: { schedule: LEAP_DAY, verify: LEAP_DAY, storage } };
     const credentials = Credentials.fromSecretName(secret);
     await merges.merge(what, (chart) => declare(chart, { ...props, credentials, replicas: count, workload }));
     await whenRolledOut(context, PATIENCE);

@@ -1,7 +1,7 @@
 import { match, strictEqual } from 'assert';
 import { text } from 'stream/consumers';
 import { Chart, Size } from 'cdk8s';
-import { Corrections, Credentials, StatefulServer } from '../../../../src';
+import { Credentials, StatefulServer } from '../../../../src';
 import { BUSYBOX } from '../../../../src/servers/private/containers';
 import { KubernetesObject } from '../../../harness/control-plane/resource-paths';
 import { Image } from '../../../harness/images/image';
@@ -17,7 +17,7 @@ import { AWKWARD_PASSWORD, createSecret } from '../../support/secrets';
 /** The value of the Secret `password`, which all servers and users in the copy scenarios share. */
 export const PASSWORD = AWKWARD_PASSWORD.trim();
 export const credentials = Credentials.fromSecretName('password');
-export const SMALL_SERVER = { corrections: Corrections.V1, replicas: 1, storage: Size.gibibytes(1), credentials };
+export const SMALL_SERVER = { replicas: 1, storage: Size.gibibytes(1), credentials };
 
 export function transferImage(): Image {
   return { ...busybox(), name: BUSYBOX };

@@ -6,7 +6,6 @@ import { OLD_PASSWORD_SECRET, OLD_SERVER, OLD_VERSION, addGitea, addOldServer, c
 import {
   Bucket,
   NamedBackup,
-  Corrections,
   Credentials,
   Postgres,
   PostgresProps,
@@ -80,7 +79,6 @@ const password = (key: keyof typeof PASSWORDS) => Credentials.fromSecretName('pa
 function addServers(chart: Chart, { hasReports, ...stage }: Stage) {
   const db = new Postgres(chart, 'db', {
     version: MAJOR_VERSIONS[17],
-    corrections: Corrections.V2,
     replicas: 1,
     storage: Size.gibibytes(1),
     credentials: password('admin'),

@@ -3,7 +3,7 @@ import { Chart, Size } from 'cdk8s';
 import { GiteaApi } from './api';
 import { GITEA_IMAGE, giteaImage } from './image';
 import { addGitea } from './manifests';
-import { Corrections, Credentials, NamedBackup, Postgres, WhenEmpty } from '../../../../src';
+import { Credentials, NamedBackup, Postgres, WhenEmpty } from '../../../../src';
 import { isReady } from '../../../harness/control-plane/pod-status';
 import { pause } from '../../../harness/process/wait';
 import { Context } from '../../runner/context';
@@ -190,7 +190,6 @@ class Year {
     const bucket = this.s3.bucket();
     const db = new Postgres(chart, 'db', {
       version,
-      corrections: Corrections.V2,
       replicas: 1,
       storage: Size.gibibytes(1),
       credentials: password('admin'),

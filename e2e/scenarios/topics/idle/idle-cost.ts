@@ -2,7 +2,7 @@ import { deepStrictEqual, ok } from 'assert';
 import { setTimeout } from 'timers/promises';
 import { Chart, Size } from 'cdk8s';
 import { ProcessorTime, loadBetween, processorTime } from './processor-time';
-import { Corrections, Credentials, MySql, Postgres, Redis, StatefulServer } from '../../../../src';
+import { Credentials, MySql, Postgres, Redis, StatefulServer } from '../../../../src';
 import { staticBusybox } from '../../../harness/images/library';
 import { Context } from '../../runner/context';
 import { Scenario } from '../../runner/scenario';
@@ -20,7 +20,7 @@ const SECONDS_TO_START = 480;
 const POSTGRES_VERSION = '17.10';
 
 const credentials = Credentials.fromSecretName('password');
-const PROPS = { corrections: Corrections.V1, storage: Size.gibibytes(1), credentials };
+const PROPS = { storage: Size.gibibytes(1), credentials };
 
 function oneAndThree(Server: typeof Redis | typeof Postgres | typeof MySql, version: string, chart: Chart) {
   return [

@@ -12,7 +12,7 @@ import { MongoDbChart } from '../../../../examples/mongodb/main';
 import { RabbitMqChart } from '../../../../examples/rabbitmq/main';
 import { RedisClusterChart } from '../../../../examples/redis-cluster/main';
 import { RedisReplicationChart } from '../../../../examples/redis-replication/main';
-import { Corrections, Credentials, Etcd, Postgres, Redis } from '../../../../src';
+import { Credentials, Etcd, Postgres, Redis } from '../../../../src';
 import { REHEARSE_SCRIPT } from '../../../../src/cli/templates/workload';
 import type { Json } from '../../../../src/model/values/json';
 import { STEP_TITLES, StepId } from '../../../../src/rehearse/step-ids';
@@ -53,7 +53,6 @@ const WITH_CURL = `--image=${CURL_IMAGE}`;
 const CURL = 'curl -fsS --max-time 20';
 
 const THREE_MEMBERS = {
-  corrections: Corrections.V2,
   replicas: 3,
   storage: Size.gibibytes(1),
   credentials: Credentials.fromSecretName('login'),

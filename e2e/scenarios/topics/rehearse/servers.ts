@@ -5,7 +5,7 @@ import { resolve } from 'path';
 import { Chart, Size } from 'cdk8s';
 import { consulImage, nomadImage, seaweedImage } from './images';
 import { ALL_PASSED, Stage, resultsOf } from './stage';
-import { Corrections, Credentials, Postgres, RestoreSource } from '../../../../src';
+import { Credentials, Postgres, RestoreSource } from '../../../../src';
 import { REHEARSE_SCRIPT } from '../../../../src/cli/templates/workload';
 import { BUSYBOX } from '../../../../src/servers/private/containers';
 import { goBinary } from '../../../harness/build/go-binary';
@@ -62,7 +62,7 @@ const rehearsePostgres: Scenario = {
   run: async (context) => {
     const stage = await Stage.of(context);
     const credentials = Credentials.fromSecretName('postgres-password');
-    const common = { corrections: Corrections.V2, replicas: 1, storage: Size.gibibytes(1), credentials };
+    const common = { replicas: 1, storage: Size.gibibytes(1), credentials };
     const postgres = (chart: Chart, version: string) =>
       new Postgres(chart, 'postgres', { ...common, version }).addDatabase('shop', {
         credentials,

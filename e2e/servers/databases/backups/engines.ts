@@ -2,7 +2,7 @@ import { writeFileSync } from 'fs';
 import { userInfo } from 'os';
 import { join } from 'path';
 import { Chart, Size } from 'cdk8s';
-import { BackupOptions, Corrections, MariaDb, MySql, Postgres, Redis } from '../../../../src';
+import { BackupOptions, MariaDb, MySql, Postgres, Redis } from '../../../../src';
 import { condaPackages } from '../../../harness/build/conda-packages';
 import { NOT_ROOT, linkFirstPlace } from '../../../linter/settings/postgres';
 import { ADMIN_PASSWORD, secret } from '../local-server';
@@ -35,7 +35,7 @@ export interface Engine {
   readonly connectionsOfBackup: number;
 }
 
-const PROPS = { corrections: Corrections.V2, replicas: 1, storage: Size.gibibytes(1), ...secret('admin') };
+const PROPS = { replicas: 1, storage: Size.gibibytes(1), ...secret('admin') };
 const searchPath = (...folders: string[]) => [...folders, process.env.PATH].join(':');
 
 const POSTGRES: Engine = {

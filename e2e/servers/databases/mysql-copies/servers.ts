@@ -3,7 +3,7 @@ import { userInfo } from 'os';
 import { join } from 'path';
 import { Size } from 'cdk8s';
 import type { Build, Flavor, SqlClass } from './flavor';
-import { Corrections, SqlServerProps } from '../../../../src';
+import { SqlServerProps } from '../../../../src';
 import { LocalPod } from '../../../harness/pod/local-pod';
 import { Variables, render } from '../../../harness/pod/rendered';
 import { Outcome, execute, succeeded } from '../../../harness/process/execute';
@@ -144,7 +144,7 @@ export class NewServer extends PlainServer<Flavor> {
   }
 
   public declare({ props, calls }: Declaration): this {
-    const always = { corrections: Corrections.V2, replicas: 1, storage: Size.gibibytes(1), ...secret('admin') };
+    const always = { replicas: 1, storage: Size.gibibytes(1), ...secret('admin') };
     const objects = render((chart) => {
       const db = this.build.declare(chart, { ...always, ...props });
       calls?.(db);

@@ -14,7 +14,7 @@ import { ScriptedKubelet } from '../../../harness/control-plane/scripted-kubelet
 import { waitFor } from '../../../harness/process/wait';
 import { reportCase } from '../../../harness/slow-test';
 import { Volumes } from '../../../linter/procedures/volumes';
-import type { Library } from '../../../package/release/server-declarations';
+import type { Library } from '../../../package/release/released-sources';
 import { HELM_VERSIONS } from '../../adopt/helm-release';
 import { WAITING_CLASS } from '../apps';
 import { Named, Result, failed, result } from '../result';

@@ -4,7 +4,7 @@ import { resolve } from 'path';
 import { ApiObject, Chart, Size } from 'cdk8s';
 import * as checkout from '../../../../src';
 import type { KubernetesObject } from '../../../harness/control-plane/resource-paths';
-import type { Library } from '../../../package/release/server-declarations';
+import type { Library } from '../../../package/release/released-sources';
 import { LEAP_DAY } from '../../../scenarios/support/leap-day';
 
 export type SafeguardId = 'protected' | 'grown' | 'restored' | 'backup' | 'corefile' | 'custom';
@@ -37,7 +37,6 @@ export function postgres(
 ): checkout.Postgres {
   return new library.Postgres(chart, 'db', {
     version: '17.10-trixie',
-    corrections: library.Corrections.V2,
     replicas: 2,
     storage: Size.gibibytes(4),
     credentials: library.Credentials.fromSecretName('password'),

@@ -6,7 +6,7 @@ import type { KubernetesVersion } from '../../../harness/build/programs';
 import { ControlPlane } from '../../../harness/control-plane/control-plane';
 import type { KubernetesObject } from '../../../harness/control-plane/resource-paths';
 import { pause, waitFor } from '../../../harness/process/wait';
-import type { Library } from '../../../package/release/server-declarations';
+import type { Library } from '../../../package/release/released-sources';
 
 export const SECOND_INSTALLATION = 'second-installation';
 

@@ -12,7 +12,7 @@ import type { ControlPlane } from '../../../harness/control-plane/control-plane'
 import { Follow } from '../../../harness/control-plane/follow';
 import type { KubernetesObject } from '../../../harness/control-plane/resource-paths';
 import { pause, waitFor } from '../../../harness/process/wait';
-import type { Library } from '../../../package/release/server-declarations';
+import type { Library } from '../../../package/release/released-sources';
 import { Fate, fate, uids } from '../fate';
 import { namespace } from '../set-up';
 

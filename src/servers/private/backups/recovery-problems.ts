@@ -1,6 +1,5 @@
 import { isFileName } from './bucket-problems';
 import { BACKUP_UNTESTED, BUCKET_IDENTITY_SHARED, STARTS_EMPTY } from '../../../rules/rule';
-import { Corrections } from '../../../workload/corrections';
 import type { DeclarationProblem } from '../../../workload/validation/problem';
 import type { BackupOptions } from '../../backup';
 import type { NamedBackup } from '../../recovery';
@@ -20,8 +19,7 @@ export function isIdentityShared({ whenEmpty, rollBackTo }: BackupOptions): bool
 export function* recoveryProblems(set: ServerSet, canRecover: boolean): Iterable<DeclarationProblem> {
   const { backup } = set.props;
   if (!backup) return;
-  const isCorrected = set.workload._internals.corrections.includes(Corrections.V2);
-  const lack = whatIsLacking(backup, canRecover, isCorrected);
+  const lack = whatIsLacking(backup, canRecover);
   for (const name of ['whenEmpty', 'rollBackTo'] as const) {
     if (lack && backup[name] !== undefined) yield { field: `backup.${name}`, ...lack };
   }
@@ -29,7 +27,7 @@ export function* recoveryProblems(set: ServerSet, canRecover: boolean): Iterable
   yield* rollbackProblems(backup, set.workload.replicas);
   if (!lack) yield* identityProblems(set, backup);
   if (!lack && backup.whenEmpty?._action === 'start-empty') yield startEmptyWarning();
-  if (canRecover && isCorrected && !backup.verify) {
+  if (canRecover && !backup.verify) {
     yield warning(BACKUP_UNTESTED, {
       field: 'backup.verify',
       message: 'the backups are never tested, so one that cannot be restored is noticed only when it is needed',
@@ -50,7 +48,6 @@ function startEmptyWarning(): DeclarationProblem {
 function whatIsLacking(
   { bucket }: BackupOptions,
   canRecover: boolean,
-  isCorrected: boolean,
 ): Pick<DeclarationProblem, 'message' | 'fix'> | undefined {
   if (!canRecover) {
     return {
@@ -64,11 +61,7 @@ function whatIsLacking(
       fix: 'add bucket to backup; or leave this out, and use restoreFrom for the backups on a PVC',
     };
   }
-  if (isCorrected) return undefined;
-  return {
-    message: 'the pods cannot read the bucket without Corrections.V2, so this would have no effect',
-    fix: 'write corrections: Corrections.V2, which restarts running pods once',
-  };
+  return undefined;
 }
 
 function* whenEmptyProblems({ whenEmpty }: BackupOptions): Iterable<DeclarationProblem> {

@@ -11,7 +11,6 @@ import {
   backupsName,
   recoveryName,
 } from '../../../model/identity/backups';
-import { Corrections } from '../../../workload/corrections';
 import type { Bucket, S3BucketOptions } from '../../bucket';
 import type { NamedBackup } from '../../recovery';
 import { environment, requests, script } from '../containers';
@@ -21,7 +20,6 @@ import { networkOf } from '../server-network';
 import type { ServerSet } from '../server-set';
 import { blockedEgress } from '../validation/policy-warnings';
 
-const STARTS_EMPTY = 'a server that loses its volumes starts with an empty database, although its bucket has backups';
 /** The folder through which the server's container asks for a backup. See exchange.sh. */
 const EXCHANGE = '/run/recovery';
 const SCRIPTS = ['recovery', 'roll-back', 'exchange', 'fetch-backup', 'choose-backup', 'bucket-series'];
@@ -38,8 +36,7 @@ export interface ServedSource {
 export function hasRecovery(set: ServerSet): boolean {
   const { backup } = set.props;
   if (!backup?.bucket || [...bucketProblems('', backup.bucket)].length > 0) return false;
-  if (backup.bucket._options.credentials._serviceAccount && !isIdentityShared(backup)) return false;
-  return set.corrects(Corrections.V2, STARTS_EMPTY);
+  return !backup.bucket._options.credentials._serviceAccount || isIdentityShared(backup);
 }
 
 /**

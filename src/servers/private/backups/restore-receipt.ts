@@ -3,7 +3,6 @@ import { ApiObject } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { RECEIPT_SUFFIX } from '../../../model/identity/backups';
 import { IGNORE_ANNOTATION, RESTORE_RECEIPT_COMPONENT, ignoreLines } from '../../../model/identity/labels';
-import { Corrections } from '../../../workload/corrections';
 import type * as kube from '../../../workload/renderers/kubernetes';
 import { hasRandomTokenNumbers, isToken, withoutTokenNumbers } from '../../../workload/synth/tokens';
 import type { DeclarationProblem } from '../../../workload/validation/problem';
@@ -11,8 +10,6 @@ import type { Variables } from '../definition';
 import { helperLabels, withClaimMetadata } from '../helper-labels';
 import type { ServerSet } from '../server-set';
 import { handMadeVolumeCheck } from '../validation/placement-warnings';
-
-const LOADS_OLD_DATA = 'a member that loses its disk while restoreFrom is set silently loads the old backup again';
 
 /**
  * A record on a separate PVC that stops `restoreFrom` from being loaded into a server that has had data. See
@@ -31,11 +28,9 @@ export interface Receipt {
 
 /** Adds the PVC and Service that record a completed restore. Returns undefined if the server keeps no such record. */
 export function addReceipt(set: ServerSet): Receipt | undefined {
-  const { restoreFrom, restoreAttempt, storageClassName } = set.props;
+  const { restoreAttempt, storageClassName } = set.props;
   set.report(...attemptProblems(set));
   if (set.definition.sourceScript === undefined) return undefined;
-  const isAsReleased = restoreFrom!._source.isRepeatable && restoreAttempt === undefined;
-  if (isAsReleased && !set.corrects(Corrections.V1, LOADS_OLD_DATA)) return undefined;
 
   const name = set.name + RECEIPT_SUFFIX;
   const { namespace } = set.workload.service.metadata;

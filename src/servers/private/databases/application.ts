@@ -3,7 +3,6 @@ import { databaseWords, ownerOptionProblems, rightsWords } from './owner-options
 import { DASH_IN_VARIABLE } from '../../../model/identity/added-databases';
 import { NEVER_SUBSTITUTED } from '../../../model/identity/labels';
 import { SCRIPT_LINE_ENDINGS } from '../../../rules/rule';
-import { Corrections } from '../../../workload/corrections';
 import { MOST_DATA_BYTES } from '../../../workload/validation/config-map-size';
 import type { DeclarationProblem } from '../../../workload/validation/problem';
 import type { Credentials } from '../../credentials';
@@ -13,9 +12,6 @@ import { warning } from '../validation/warning';
 
 /** Where containers find the files of `initScripts`. */
 export const INIT_SCRIPTS = '/init-scripts';
-/** Matches a Flux variable (`${`), or `$$` escaped for Flux (`$$$$`). */
-const MAY_BE_FOR_FLUX = /\$\{|\${4}/;
-const REWRITTEN_BY_FLUX = "Flux's postBuild rewrites ${…} and $$ in initScripts";
 const INSTEAD_OF_ROOT = 'choose another name; a new user gets all privileges on the database, even on a copied one';
 
 /** A server's restrictions on the name of a database or user. */
@@ -163,11 +159,7 @@ function lineEndingWarnings(scripts: Readonly<Record<string, string>>): Declarat
 function addScripts(set: ServerSet, data: Readonly<Record<string, string>>): kplus.VolumeMount[] {
   if (Object.keys(data).length === 0) return [];
   const name = `${set.name}-init`;
-  // Existing apps may rely on Flux to substitute variables in their scripts, so turning that off is opt-in.
-  const isProtected =
-    !Object.values(data).some((text) => MAY_BE_FOR_FLUX.test(text)) || set.corrects(Corrections.V1, REWRITTEN_BY_FLUX);
-  const annotations = isProtected ? NEVER_SUBSTITUTED : undefined;
-  set.addMemberConfigMap('InitScripts', { name, annotations }, data);
+  set.addMemberConfigMap('InitScripts', { name, annotations: NEVER_SUBSTITUTED }, data);
   const volume = kplus.Volume.fromConfigMap(set.scope, 'Volume-init', { name } as kplus.IConfigMap, {
     name: 'init-scripts',
     defaultMode: 0o555,

@@ -14,10 +14,7 @@ import type { AnyServerProps, ServerDefinition } from '../definition';
 /** Workload props that users of a server class must not set, each with the fix to suggest. */
 export const OWN_WORKLOAD_PROPS: Partial<Record<keyof StatefulWorkloadProps, string>> = {
   replicas: 'set replicas on the server, next to version',
-  corrections: 'set corrections on the server, next to version',
   autoscale: 'set a fixed number of replicas on the server, next to version',
-  software: 'leave it out',
-  server: 'use image, resources and settings',
   members: 'leave it out',
   podManagementPolicy: 'leave it out',
   podDefaults: 'override individual defaults with their own props',

@@ -16,7 +16,7 @@ type Server = readonly [create: new (chart: Chart, id: string, props: any) => un
 /** The values that each prop gets, or the reason why it has none. A new prop does not compile until it is listed. */
 type Edits = { [Prop in keyof ServerProps]-?: ReadonlyArray<readonly [Server, ServerProps[Prop]]> | string };
 
-const { Bucket, BucketCredentials, Corrections, Credentials, Disruption, Metrics, RestoreSource, Tls } = stateful;
+const { Bucket, BucketCredentials, Credentials, Disruption, Metrics, RestoreSource, Tls } = stateful;
 const credentials = Credentials.fromSecretName('login');
 const storage = Size.gibibytes(8);
 const tls = Tls.fromSecretName('certificate');
@@ -45,7 +45,7 @@ const inBucket = (access: stateful.BucketCredentials): stateful.BackupOptions =>
   bucket: Bucket.s3({ name: 'backups', credentials: access }),
   whenEmpty: stateful.WhenEmpty.restoreNewest(),
 });
-const WITH_BACKUP = having(POSTGRES, { backup: BACKUP, corrections: Corrections.V2 });
+const WITH_BACKUP = having(POSTGRES, { backup: BACKUP });
 const IMMUTABLE = 'it changes a name or an immutable field, which the part procedures tests';
 const OF_A_JOB = 'it only changes a Job, which gets another name';
 
@@ -61,10 +61,6 @@ const EDITS: Edits = {
   cacheSize: [[[stateful.Memcached, { version: '1.6.45' }], Size.mebibytes(128)]],
   config: [[PROMETHEUS, { global: { scrape_interval: '10s' } }]],
   controllers: 'the voters of a running cluster must not change',
-  corrections: [
-    [POSTGRES, Corrections.V2],
-    [REDIS, Corrections.V2],
-  ],
   credentials: [
     [REDIS, Credentials.none('a test')],
     [POSTGRES, Credentials.fromSecretName('other')],

@@ -1,7 +1,7 @@
 import { deepStrictEqual, match, notStrictEqual, rejects, strictEqual } from 'assert';
 import { readFileSync, writeFileSync } from 'fs';
 import * as kplus from 'cdk8s-plus-28';
-import { Credentials, Members, Software, StatefulWorkload } from '../../../../../src';
+import { Credentials } from '../../../../../src';
 import { staticBusybox } from '../../../../harness/images/library';
 import { wordsIn } from '../../../support/ledger';
 import { cordon, uncordon } from '../../../support/nodes';
@@ -16,6 +16,7 @@ import { loseDisk } from '../faults';
 import { migration } from '../migration';
 import { namespaceCopy } from '../namespace-copy';
 import type { Driver, Fault, Trial } from '../trial';
+import { softwareWorkload } from '../../../support/software-workload';
 
 /**
  * Settings for a busy machine. Each call of etcdctl logs in, which must be cheap, and a slow leader must not be taken
@@ -265,11 +266,9 @@ const copyOfOneMember: Fault = {
 };
 
 const declareSoftware: Driver['declare'] = (chart, name, { replicas, storage }) => {
-  const members = Members.quorum({ bootstrapSize: replicas });
-  const workload = new StatefulWorkload(chart, name, {
-    software: Software.ETCD,
+  const workload = softwareWorkload(chart, name, 'etcd', {
     replicas,
-    members,
+    bootstrapSize: replicas,
     server: { claim: { storage } },
   });
   const endpoints = kplus.EnvValue.fromValue(workload.peers('http://{fqdn}:2379'));

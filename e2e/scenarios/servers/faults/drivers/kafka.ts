@@ -2,7 +2,7 @@ import { deepStrictEqual, match, rejects, strictEqual } from 'assert';
 import { writeFileSync } from 'fs';
 import { Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
-import { Credentials, KafkaProps, Members, Software, StatefulWorkload, Tls } from '../../../../../src';
+import { Credentials, KafkaProps, Tls } from '../../../../../src';
 import { cordon, uncordon } from '../../../support/nodes';
 import { followProcedure } from '../../../support/printed-procedure';
 import { PACKAGES, clientImage, curlImage, exporterImage } from '../../kafka/images';
@@ -18,6 +18,7 @@ import { mixedScripts } from '../mixed-scripts';
 import { namespaceCopy } from '../namespace-copy';
 import { renew } from '../renewal';
 import type { Driver, Fault, Trial } from '../trial';
+import { softwareWorkload } from '../../../support/software-workload';
 
 const EARLIER_VERSION = '4.3.0';
 const LOGS = '/var/lib/kafka/data/logs';
@@ -408,11 +409,9 @@ const otherOrdinals: Fault = {
 const declareSoftware: Driver['declare'] = (chart, name, { replicas, storage }) => {
   const envVariables = { KAFKA_HEAP_OPTS: kplus.EnvValue.fromValue('-Xmx384m') };
   const resources = { memory: { request: Size.mebibytes(768) } };
-  const members = Members.quorum({ bootstrapSize: 3 });
-  const workload = new StatefulWorkload(chart, name, {
-    software: Software.KAFKA,
+  const workload = softwareWorkload(chart, name, 'kafka', {
     replicas,
-    members,
+    bootstrapSize: 3,
     server: { claim: { storage }, envVariables, resources },
   });
   const connect = ({ containers: [{ env }] }: kplus.AbstractPod) => {

@@ -2,7 +2,7 @@ import { match, rejects, strictEqual } from 'assert';
 import { Chart, JsonPatch } from 'cdk8s';
 import { withOneMember } from './single';
 import { MariaDb } from '../../../../../src';
-import type { Library } from '../../../../package/release/server-declarations';
+import type { Library } from '../../../../package/release/released-sources';
 import { wordsIn } from '../../../support/ledger';
 import { transferImage } from '../../../topics/copying/fixture';
 import { VERSION, mariaDbImage } from '../../mariadb/images';

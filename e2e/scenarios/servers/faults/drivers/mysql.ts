@@ -2,19 +2,19 @@ import { deepStrictEqual, match, rejects, strictEqual } from 'assert';
 import { Chart, JsonPatch } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { withOneMember } from './single';
-import { MySql, Software, StatefulWorkload } from '../../../../../src';
+import { MySql } from '../../../../../src';
 import { staticBusybox } from '../../../../harness/images/library';
-import type { Library } from '../../../../package/release/server-declarations';
+import type { Library } from '../../../../package/release/released-sources';
 import { wordsIn } from '../../../support/ledger';
 import { EARLIER_BUILD, VERSION, mySqlExporterImage, mySqlImage } from '../../mysql/mysql';
 import { ABSENT_COPY_FAULTS, ASKS_ABOUT_OLDER_DISK } from '../absent-copy';
 import { appendZeros, newestFile } from '../disks';
 import { TrialProps, everySecond } from '../driver';
-import { loadDump, rescue } from '../dumps';
 import { crash } from '../faults';
 import { lostPackets } from '../lost-packets';
 import { Move, migration } from '../migration';
 import { Driver, Fault, Trial } from '../trial';
+import { softwareWorkload } from '../../../support/software-workload';
 
 /** The command with which the client pod connects. */
 const CLI =
@@ -51,10 +51,11 @@ function declare(chart: Chart, name: string, props: TrialProps, library: Library
     initScripts: { 'numbers.sql': TABLE },
     settings: { ...SMALL, ...props.settings },
   });
-  // Make the root file system read-only, as a cluster's policy might require. The server supports that only with
-  // `corrections`.
+  // Make the root file system read-only, as a cluster's policy might require. That needs a volume at /tmp, which
+  // the pods of some releases lack.
+  const hasOwnTmp = server.workload.containers[0].mounts.some(({ path }) => path === '/tmp');
   const readOnlyRoot = JsonPatch.add('/spec/template/spec/containers/0/securityContext/readOnlyRootFilesystem', true);
-  if (props.corrections) server.workload.statefulSet.addJsonPatch(readOnlyRoot);
+  if (hasOwnTmp) server.workload.statefulSet.addJsonPatch(readOnlyRoot);
   return server;
 }
 
@@ -183,27 +184,13 @@ const pluginSettings: Fault = {
   },
 };
 
-const droppedDatabase: Fault = {
-  name: 'load-dump',
-  title: 'a dump of a replica restores a dropped database',
-  run: (trial) => loadDump(trial, (primary) => ask(trial, primary, 'DROP DATABASE shop')),
-};
-
-/** The deprecated declaration. It loses data, which shows that the suite can fail. */
-const softwareMySql: Driver = {
-  ...mysql,
-  id: 'software-mysql',
-  title: '`Software.MYSQL`',
-  control: true,
-  losesWritesIn: ['empty-first'],
-  faults: [droppedDatabase, rescue('copy-again', /[\da-f-]{36}:1-\d+.*$/)],
+/** How the suite reaches the workload from which the fault `migration` starts. */
+const softwareMySql: Partial<Driver> = {
   password: 'short-and-plain',
   writer: everySecond(`${CLI} -h "$MYSQL_HOST" -e "CREATE DATABASE IF NOT EXISTS shop; ${TABLE}; ${INSERT}"`),
-  declare: (chart, name, { replicas, disruption, storage, credentials }) => {
-    const workload = new StatefulWorkload(chart, name, {
-      software: Software.MYSQL,
+  declare: (chart, name, { replicas, storage, credentials }) => {
+    const workload = softwareWorkload(chart, name, 'mysql', {
       replicas,
-      disruption,
       server: { passwordSecret: `${name}-password`, claim: { storage } },
     });
     const connect = ({ containers: [{ env }] }: kplus.AbstractPod) => {
@@ -253,5 +240,4 @@ const OWN_FAULTS = [
 export const MYSQL_DRIVERS: readonly Driver[] = [
   { ...mysql, faults: [...OWN_FAULTS, migration({ ...MOVE, props: { replicas: 2 }, after: copyAgain })] },
   withOneMember({ ...mysql, faults: [...OWN_FAULTS, migration(MOVE)] }),
-  softwareMySql,
 ];

@@ -3,8 +3,8 @@ import { readFileSync, writeFileSync } from 'fs';
 import { Chart } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { withOneMember } from './single';
-import { Credentials, Postgres, PostgresProps, RestoreSource, Software, StatefulWorkload } from '../../../../../src';
-import type { Library } from '../../../../package/release/server-declarations';
+import { Credentials, Postgres, PostgresProps, RestoreSource } from '../../../../../src';
+import type { Library } from '../../../../package/release/released-sources';
 import { wordsIn } from '../../../support/ledger';
 import { cordon, uncordon } from '../../../support/nodes';
 import { POSTGRES_PACKAGES, exporterImage, serverImage } from '../../postgres/images';
@@ -12,13 +12,13 @@ import { ABSENT_COPY_FAULTS, ASKS_ABOUT_OLDER_DISK } from '../absent-copy';
 import { moveToSmallDisks } from '../disk-faults';
 import { newestFile } from '../disks';
 import { TrialProps, everySecond } from '../driver';
-import { loadDump, rescue } from '../dumps';
 import { FAULTS, crash, loseDisk } from '../faults';
 import { lostPackets } from '../lost-packets';
 import { migration } from '../migration';
 import { mixedScripts } from '../mixed-scripts';
 import { staleNames } from '../stale-names';
 import { Driver, Fault, HARD_PASSWORD, PATIENCE, Trial } from '../trial';
+import { softwareWorkload } from '../../../support/software-workload';
 
 const [EARLIER_VERSION, VERSION, NEXT_VERSION] = ['17.9', '17.10', '18.6'];
 const APP_PASSWORD = `app${HARD_PASSWORD}\n`;
@@ -257,9 +257,9 @@ const nextMajor: Fault = {
   },
 };
 
-const declareSoftware: Driver['declare'] = (chart, name, { replicas, disruption, storage, credentials }) => {
+const declareSoftware: Driver['declare'] = (chart, name, { replicas, storage, credentials }) => {
   const server = { image: `postgres:${VERSION}`, passwordSecret: `${name}-password`, claim: { storage } };
-  const workload = new StatefulWorkload(chart, name, { software: Software.POSTGRES, replicas, disruption, server });
+  const workload = softwareWorkload(chart, name, 'postgres', { replicas, server });
   const connect = ({ containers: [{ env }] }: kplus.AbstractPod) => {
     env.addVariable('PGHOST', kplus.EnvValue.fromValue(workload.fqdn(0)));
     env.addVariable('PGUSER', kplus.EnvValue.fromValue('postgres'));
@@ -322,26 +322,9 @@ const postgres: Driver = {
   scale,
 };
 
-const droppedTable: Fault = {
-  name: 'load-dump',
-  title: 'a dump restores a dropped table',
-  run: (trial) => loadDump(trial, (primary) => sql(trial, primary, 'DROP TABLE numbers')),
-};
-
-/** The deprecated declaration, to test the steps that the manual gives to users who still use it. */
-const softwarePostgres: Driver = {
-  ...postgres,
-  id: 'software-postgres',
-  title: '`Software.POSTGRES`',
-  control: true,
-  faults: [droppedTable, rescue('new-copy', /\d{7,}$/)],
-  writer: everySecond(`${PSQL} -c "CREATE TABLE IF NOT EXISTS numbers (n bigint)" -c "${INSERT}"`),
-  declare: declareSoftware,
-};
-
 const single = withOneMember({
   ...postgres,
   skip: { ...postgres.skip, zeros: 'the zeros overwrite the only copy of a confirmed write' },
 });
 
-export const POSTGRES_DRIVERS: readonly Driver[] = [postgres, single, softwarePostgres];
+export const POSTGRES_DRIVERS: readonly Driver[] = [postgres, single];

@@ -3,7 +3,7 @@ import { appendFileSync, readdirSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import * as kplus from 'cdk8s-plus-28';
 import { withOneMember } from './single';
-import { Credentials, Redis, RedisEngine, RestoreSource, Software, StatefulWorkload } from '../../../../../src';
+import { Credentials, Redis, RedisEngine, RestoreSource, StatefulWorkload } from '../../../../../src';
 import { wordsIn } from '../../../support/ledger';
 import { cordon, uncordon } from '../../../support/nodes';
 import { EARLIER_VERSIONS, VERSIONS, exporterImage, serverImage } from '../../redis/images';
@@ -19,12 +19,13 @@ import {
 import { parseInfo } from '../../redis/redis';
 import { appendZeros, newestFile } from '../disks';
 import { everySecond } from '../driver';
-import { loadDump } from '../dumps';
 import { crash } from '../faults';
 import { overlapPods } from '../force-delete';
 import { lostPackets } from '../lost-packets';
 import { migration, switchSecurity } from '../migration';
 import { Driver, Fault, PATIENCE, Trial } from '../trial';
+import { plainRedis } from './plain-redis';
+import { softwareWorkload } from '../../../support/software-workload';
 
 /** The command with which the client pod connects. Valkey's image also has a program named redis-cli. */
 const CLI =
@@ -335,46 +336,43 @@ const appendOnlyLog: Fault = {
   name: 'append-only-log',
   title: 'the append-only log is turned on, and the primary crashes',
   run: async (trial) => {
-    match(await trial.runSoftwarePage('append-only-log'), /(OK\s+aof_enabled:1\s+aof_last_bgrewrite_status:ok\s+){3}/);
+    match(await trial.runPage('append-only-log'), /(OK\s+aof_enabled:1\s+aof_last_bgrewrite_status:ok\s+){3}/);
     await trial.apply({ settings: { appendonly: 'yes' } });
     await trial.verify();
     await crash(trial, 'kill-leader', [await trial.leader()]);
   },
 };
 
-const flushedKeys: Fault = {
-  name: 'load-dump',
-  title: 'a dump restores flushed keys, without and with the append-only log',
-  fresh: true,
-  run: async (trial) => {
-    for (const appendonly of ['no', 'yes']) {
-      await trial.create({ settings: { appendonly } });
-      await loadDump(trial, (primary) => trial.context.exec(primary, ['redis-cli', '-e', 'flushall']));
-      await trial.verify();
-    }
-  },
-};
+/** The driver's methods for a workload without our scripts. */
+function withoutClass(declare: (...args: Parameters<Driver['declare']>) => StatefulWorkload): Partial<Driver> {
+  return {
+    read: async ({ context }, pod) => wordsIn(await context.exec(pod, ['redis-cli', '-e', 'smembers', 'numbers'])),
+    declare: (chart, name, props, library) => {
+      const workload = declare(chart, name, props, library);
+      const connect = ({ containers: [{ env }] }: kplus.AbstractPod) => {
+        env.addVariable('REDIS_HOST', kplus.EnvValue.fromValue(workload.fqdn(0)));
+        env.addVariable('REDIS_PORT', kplus.EnvValue.fromValue('6379'));
+        env.addVariable('REDIS_PASSWORD', props.credentials.password!);
+      };
+      return { workload, connect, tlsNames: () => [name] };
+    },
+  };
+}
 
-/** The deprecated declaration. It loses data, which shows that the suite can fail. */
-const softwareRedis: Driver = {
+const softwareRedis = withoutClass((chart, name, { replicas, storage }) => {
+  const server = { image: `redis:${VERSIONS.redis}`, passwordSecret: `${name}-password`, claim: { storage } };
+  return softwareWorkload(chart, name, 'redis', { replicas, server });
+});
+
+/** It loses data, which shows that the suite can fail. */
+const control: Driver = {
   ...redis,
-  id: 'software-redis',
-  title: '`Software.REDIS`',
+  ...withoutClass(plainRedis),
+  id: 'plain-redis',
+  title: 'Redis without the class',
   control: true,
   losesWritesIn: ['empty-first', 'kill-leader'],
-  faults: [appendOnlyLog, flushedKeys],
-  read: async ({ context }, pod) => wordsIn(await context.exec(pod, ['redis-cli', '-e', 'smembers', 'numbers'])),
-  declare: (chart, name, { replicas, disruption, storage, credentials, settings = {} }) => {
-    const args = Object.entries(settings).flatMap(([setting, value]) => [`--${setting}`, value]);
-    const server = { image: `redis:${VERSIONS.redis}`, args, passwordSecret: `${name}-password`, claim: { storage } };
-    const workload = new StatefulWorkload(chart, name, { software: Software.REDIS, replicas, disruption, server });
-    const connect = ({ containers: [{ env }] }: kplus.AbstractPod) => {
-      env.addVariable('REDIS_HOST', kplus.EnvValue.fromValue(workload.fqdn(0)));
-      env.addVariable('REDIS_PORT', kplus.EnvValue.fromValue('6379'));
-      env.addVariable('REDIS_PASSWORD', credentials.password!);
-    };
-    return { workload, connect, tlsNames: () => [name] };
-  },
+  faults: [appendOnlyLog],
 };
 
 const withOwnFaults: Driver = {
@@ -392,5 +390,5 @@ export const REDIS_DRIVERS: readonly Driver[] = [
       'first-start': 'the first start takes less than a second, which is too short for the test to interrupt it',
     },
   }),
-  softwareRedis,
+  control,
 ];

@@ -12,7 +12,7 @@ import {
 import { join } from 'path';
 import { ApiObject, JsonPatch, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
-import { Credentials, Members, Software, StatefulWorkload, Tls } from '../../../../../src';
+import { Credentials, Tls } from '../../../../../src';
 import { JAVA_PACKAGES } from '../../../../harness/build/java-libraries';
 import { cordon, uncordon } from '../../../support/nodes';
 import { followProcedure } from '../../../support/printed-procedure';
@@ -24,6 +24,7 @@ import { crash } from '../faults';
 import { migration, switchSecurity } from '../migration';
 import { pageBlock } from '../page-commands';
 import type { Driver, Fault, Trial } from '../trial';
+import { softwareWorkload } from '../../../support/software-workload';
 
 const PAGE = 'zookeeper.md';
 const EARLIER_VERSION = '3.9.4';
@@ -265,9 +266,8 @@ const higherEpoch: Fault = {
 };
 
 const declareSoftware: Driver['declare'] = (chart, name, { replicas, storage }) => {
-  const members = Members.quorum({ bootstrapSize: replicas });
   const server = { claim: { storage }, resources: { cpu: RESOURCES.cpu } };
-  const workload = new StatefulWorkload(chart, name, { software: Software.ZOOKEEPER, replicas, members, server });
+  const workload = softwareWorkload(chart, name, 'zookeeper', { replicas, bootstrapSize: replicas, server });
   const addresses = kplus.EnvValue.fromValue(workload.peers('{fqdn}:2181'));
   const connect = (client: kplus.AbstractPod) =>
     withTimeForJava(client).containers[0].env.addVariable('ZOOKEEPER_CONNECT', addresses);
