@@ -141,9 +141,9 @@ describe('reading the current Corefile', () => {
     ],
     ['broken YAML', 'apiVersion: v1\nkind: ConfigMap\ndata:\n  Corefile: |\n x\n  - "\n', 'the YAML cannot be read'],
     [
-      'YAML with too many aliases',
+      'YAML with many nested aliases, which are not expanded',
       `kind: &a [x]\nb: &b [${'*a,'.repeat(50)}]\nc: &c [${'*b,'.repeat(50)}]\nd: [${'*c,'.repeat(50)}]\n`,
-      'the YAML cannot be read',
+      'the object is a map without a kind',
     ],
   ])('fails for %s', (_, text, message) => {
     expect(read(text).unusable).toContain(message);
