@@ -3,9 +3,9 @@ import type { AppliedBy } from '../../check/engine/settings/applied-by';
 import type { Corefile, ServerBlock } from '../../model/corefile/cst';
 import { differOnlyInOwnCacheLines, isZoneOfServices } from '../../model/corefile/own-cache-lines';
 import { parse } from '../../model/corefile/parse';
-import { directives } from '../../model/corefile/server-block';
+import { blockZones, directives } from '../../model/corefile/server-block';
 import { startProblems } from '../../model/corefile/start-problem';
-import { keyAddress, keyZone } from '../../model/corefile/zone';
+import { covers, keyAddress, keyZone } from '../../model/corefile/zone';
 import { HELM_CONDITION, keepCommand } from '../../model/objects/helm-policy';
 import { corefileRole, isClusterDns, isNodeCache } from '../../model/objects/hosts/cluster-dns-config';
 import { namespaceOf } from '../../model/objects/object-set';
@@ -119,7 +119,7 @@ function reportRemovedBlocks(change: ObjectChange, served: ServedAddresses, resu
     const remaining = new Set(blocksIn(next, key).map(wordsOf));
     for (const block of blocksIn(old, key)) {
       const lost = block.keys.map((each) => each.text).filter((address) => served.isLost(old, address));
-      if (lost.length === 0 || isEditOfOwnBlock(block, lost, remaining)) continue;
+      if (lost.length === 0 || isEditOfOwnBlock(block, lost, remaining) || isWidened(block, lost, next)) continue;
       const message =
         `the server block for ${lost.join(', ')} is removed, so another block now answers for these names, or none does; ` +
         `put it back, and if the Corefile was made from a saved file, fetch that again as described in ${COMPARE_WITH_LIVE}`;
@@ -148,6 +148,17 @@ function isEditOfOwnBlock(block: ServerBlock, lost: readonly string[], remaining
     lost.every((address) => isZoneOfServices(keyZone(address))) &&
     remaining.has(wordsOf(block))
   );
+}
+
+/** Whether a block of our patch for single Services gives way to the one for all Services. */
+function isWidened(block: ServerBlock, lost: readonly string[], configMap: Json): boolean {
+  const own = block.directives.map(({ name }) => name.text);
+  if (!own.includes('kubernetes')) return false;
+  const successors = Object.keys(map(configMap.data))
+    .flatMap((key) => blocksIn(configMap, key))
+    .filter((each) => own.every((plugin) => directives(each, plugin).length > 0));
+  const zones = successors.flatMap(blockZones).filter((zone) => zone.startsWith('svc.'));
+  return lost.every((address) => zones.some((zone) => covers(zone, keyZone(address))));
 }
 
 /** The content of a server block, without its zones. */
