@@ -57,7 +57,10 @@ export interface CoreDnsPatchProps {
   /**
    * Which names CoreDNS should stop caching.
    *
-   * @default DnsScope.SERVICE
+   * With `DnsScope.CLUSTER`, the result stays the same when you add a workload, so on EKS you apply it only once. On
+   * AKS, k3s, DigitalOcean and Gardener, the other two scopes need a `key`.
+   *
+   * @default - DnsScope.SERVICE, but all Services in the default key of `coredns-custom`
    */
   readonly scope?: DnsScope;
 
@@ -73,11 +76,12 @@ export interface CoreDnsPatchProps {
   readonly denialOnly?: boolean;
 
   /**
-   * Your key in the `coredns-custom` ConfigMap, without the `.server` suffix.
+   * A key of your own in the `coredns-custom` ConfigMap, without the `.server` suffix. It covers only the names of `scope`.
    *
-   * Every repository that writes to this ConfigMap needs its own key.
+   * CoreDNS does not start if two keys cover the same zone. So list each Service in only one key, and do not rename a
+   * key that you have applied.
    *
-   * @default - `<service>.<namespace>` of the first Service in alphabetical order
+   * @default - the key `cdk8s-stateful`, which covers all Services of the cluster, and which any number of apps can write
    */
   readonly key?: string;
 }

@@ -58,7 +58,7 @@ export interface GardenerDnsOptions extends DnsPlatformOptions {
    * Gardener 1.132 to 1.144 copies the change into NodeLocal DNSCache, which then fails to start. With these versions,
    * the synth fails unless you set `withoutNodeLocalDns`.
    *
-   * @default - unknown; the change is written, and `costs` warns about this
+   * @default - unknown; the synth then fails, unless you set `withoutNodeLocalDns` or `nodeLocalDns`
    * @see https://github.com/gardener/coredns-config-adapter
    */
   readonly gardenerVersion?: string;

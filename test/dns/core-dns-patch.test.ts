@@ -310,13 +310,13 @@ test('CoreDnsPatch covers the Services of another app if they are exported with 
   );
 });
 
-test('CoreDnsPatch names the key in coredns-custom after the Service, unless the key prop is set', () => {
+test('CoreDnsPatch writes the key cdk8s-stateful in coredns-custom, unless the key prop is set', () => {
   const key = (wish?: string) => {
     const { prod, dns } = declare({ platform: DnsPlatform.k3s(), current: undefined, key: wish });
     db({}, prod);
     return Object.keys(Testing.synth(dns)[0].data);
   };
-  expect([key(), key('team-a')]).toEqual([['db.prod.server'], ['team-a.server']]);
+  expect([key(), key('team-a')]).toEqual([['cdk8s-stateful.server'], ['team-a.server']]);
 });
 
 describe('app.synth() with a CoreDnsPatch', () => {
@@ -398,6 +398,23 @@ describe('the validation of CoreDnsPatch', () => {
     expect(lines(gardener(false))).toEqual([expect.stringMatching(/^node-cache-copies: Gardener 1\.140\.0: /)]);
     expect(() => lines(gardener(true))).toThrow('the synth was not refused');
   });
+
+  test('fails on Gardener of an unknown version, which may be such a version', () => {
+    expect(lines({ platform: DnsPlatform.gardener(), current: undefined })).toEqual([
+      expect.stringMatching(
+        /^node-cache-copies: Gardener of an unknown version: .*gardenerVersion.*withoutNodeLocalDns/,
+      ),
+    ]);
+  });
+
+  test.each([DnsScope.SERVICE, DnsScope.NAMESPACE])(
+    'fails for the scope %s without a key of coredns-custom',
+    (scope) => {
+      expect(lines({ platform: DnsPlatform.aks(), current: undefined, scope })).toEqual([
+        expect.stringMatching(/^scope-without-key: .*leave out the scope; or specify a key/),
+      ]);
+    },
+  );
 
   test('fails for a line in servicesFiles that is not a valid Service name', () => {
     const path = join(folder, 'wrong.txt');

@@ -24,6 +24,7 @@ function outcomeOf(platform: DnsPlatform, before: Use, after: Use = () => undefi
   db({}, prod, 'first');
   const patch = new CoreDnsPatch(new Chart(app, 'dns'), 'coredns', {
     platform,
+    key: platform === K3S ? 'shop' : undefined,
     current: platform === K3S ? undefined : CurrentCorefile.fromText(COREFILE),
   });
   before(patch);

@@ -16,7 +16,7 @@ import { formatsOf } from '../../src/dns/advice/deliver';
 import { PLATFORMS } from '../../src/dns/advice/platforms';
 import { negativeSeconds } from '../../src/model/corefile/caching';
 import { parse } from '../../src/model/corefile/parse';
-import { adviceFor, DEFAULTS, NODE_LOCAL, text, ZONE } from '../dns/advice/situations';
+import { adviceFor, DEFAULTS, NODE_LOCAL, text } from '../dns/advice/situations';
 import { corefile, platforms } from '../model/corefile/corefiles';
 
 describe('simulating how a platform applies a DNS patch', () => {
@@ -53,8 +53,8 @@ describe('simulating how a platform applies a DNS patch', () => {
 
   test("a custom server block is added under its own key, and the platform's Corefile is unchanged", () => {
     const advice = adviceFor('gardener', NEW);
-    const custom = { 'redis.prod.server': advice.serverBlock!.text };
-    expect(advice.serverBlock!.text).toContain(`${ZONE}:8053 {`);
+    const custom = { 'cdk8s-stateful.server': advice.serverBlock!.text };
+    expect(advice.serverBlock!.text).toMatch(/^svc\.cluster\.local:8053 \{/);
     for (const format of ['coredns-custom', 'server-block'] as const) {
       expect(applied(advice, format, DEFAULTS.gardener!)).toEqual({ coreDns: { corefile: DEFAULTS.gardener, custom } });
     }
@@ -291,10 +291,10 @@ describe('the test cases that measure DNS delays', () => {
       'k0s: none; disable success + denial',
       'kubespray: none; disable success + denial',
       'OpenShift: none; operator, negativeTTL 1s',
-      'AKS: none; server block without cache',
-      'k3s: none; server block without cache',
-      'DigitalOcean Kubernetes: none; server block without cache',
-      'Gardener: none; server block without cache',
+      'AKS: none; default key; server block without cache',
+      'k3s: none; default key; server block without cache',
+      'DigitalOcean Kubernetes: none; default key; server block without cache',
+      'Gardener: none; default key; server block without cache',
       'kubeadm from 1.32, Talos: none',
       'NodeLocal, kubeadm to 1.31: none; none, asked again after 9 s; disable success + denial, not on the node; disable success + denial, on the node too; denial 9984 1, on the node too',
       'AKS with LocalDNS: none; server block without cache; server block without cache, LocalDNS with 1 s and Disable',
@@ -322,7 +322,10 @@ describe('the test cases that measure DNS delays', () => {
     );
     expect(server('aks-1-15-0-server-block-without-cache')).toEqual({
       corefile: DEFAULTS.aks,
-      custom: { 'db.dns.server': expect.stringContaining(`${SERVICE}:53 {`) },
+      custom: { 'shop.server': expect.stringContaining(`${SERVICE}:53 {`) },
+    });
+    expect(server('aks-1-15-0-default-key').custom).toEqual({
+      'cdk8s-stateful.server': expect.stringMatching(/^svc\.cluster\.local:53 \{/),
     });
   });
 

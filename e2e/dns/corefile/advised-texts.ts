@@ -72,7 +72,15 @@ function currents({ id, delivery }: Platform): Array<string | undefined> {
   ];
 }
 
+/** A platform with the ConfigMap coredns-custom gets the default key, and one that the user names. */
 function situations(platform: Platform): Situation[] {
+  const usual = situationsWithoutKey(platform);
+  if (platform.delivery !== 'own-server-block') return usual;
+  const gardenerVersion = platform.id === 'gardener' ? '1.145' : undefined;
+  return usual.flatMap((each) => [undefined, 'shop'].map((key) => ({ ...each, key, gardenerVersion })));
+}
+
+function situationsWithoutKey(platform: Platform): Situation[] {
   return currents(platform).flatMap((corefile) =>
     KNOWN.flatMap((known) =>
       FRONTS.flatMap((front) =>
@@ -138,7 +146,7 @@ class Texts {
     const bundled = bundledWith(situation);
     const name = `${this.platform.id} for the ${scope}${denialOnly ? ', denial only' : ''}`;
     for (const [format, { coreDns, nodeLocal }] of this.applied(situation, advice)) {
-      const ownZones = coreDns?.custom && { ownZones: advice.zones };
+      const ownZones = coreDns?.custom && { ownZones: advice.serverBlock!.zones };
       if (coreDns) {
         this.add(`${name}, ${format}`, { ...coreDns, ...ownZones }, versions(coreDns.corefile, reported, bundled));
       }

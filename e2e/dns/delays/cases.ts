@@ -3,6 +3,7 @@ import { AT_ONCE } from './bound';
 import { BEHIND_LOCAL_DNS, BEHIND_NODE_CACHE, DnsCase, promised, Promised } from './dns-case';
 import {
   ClusterDns,
+  DEFAULT_KEY,
   DISABLE_BOTH,
   DISABLE_DENIAL,
   Fix,
@@ -46,10 +47,10 @@ const MEASURED: Readonly<Record<string, Measured>> = {
   k0s: { ttl: 30, fixes: [DISABLE_BOTH] },
   kubespray: { ttl: 5, fixes: [DISABLE_BOTH] },
   openshift: { ttl: 5, fixes: [OPERATOR] },
-  aks: { ttl: 30, fixes: [OWN_SERVER_BLOCK] },
-  k3s: { ttl: 5, fixes: [OWN_SERVER_BLOCK] },
-  doks: { ttl: 5, fixes: [OWN_SERVER_BLOCK] },
-  gardener: { ttl: 30, fixes: [OWN_SERVER_BLOCK] },
+  aks: { ttl: 30, fixes: [DEFAULT_KEY, OWN_SERVER_BLOCK] },
+  k3s: { ttl: 5, fixes: [DEFAULT_KEY, OWN_SERVER_BLOCK] },
+  doks: { ttl: 5, fixes: [DEFAULT_KEY, OWN_SERVER_BLOCK] },
+  gardener: { ttl: 30, fixes: [DEFAULT_KEY, OWN_SERVER_BLOCK] },
 };
 
 /**

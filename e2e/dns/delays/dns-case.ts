@@ -1,5 +1,6 @@
 import { added, AT_ONCE, Bound, FIVE_SECONDS, HALF_A_MINUTE, ONE_SECOND } from './bound';
 import {
+  DEFAULT_KEY,
   DISABLE_BOTH,
   DISABLE_DENIAL,
   Fix,
@@ -63,6 +64,12 @@ export function promised(fix: Fix, ttl: 5 | 30): Promised {
     case DISABLE_BOTH:
     case OWN_SERVER_BLOCK:
       return { newName: AT_ONCE, changedAddress: AT_ONCE, ...all };
+    case DEFAULT_KEY:
+      return {
+        newName: AT_ONCE,
+        changedAddress: AT_ONCE,
+        others: { ...ALL_KEPT, otherService: false, otherDenial: false },
+      };
     case DISABLE_DENIAL:
       return { newName: AT_ONCE, changedAddress: kept, ...all };
     // The cost of these fixes is that negative answers for all names in the server block are cached for only a second.

@@ -12,6 +12,7 @@ export interface Fix {
   /** Whether the advisor is told the versions. If not, it assumes old ones. */
   readonly versionsKnown: boolean;
   readonly denialOnly?: boolean;
+  readonly key?: string;
 }
 
 export const NONE: Fix = { name: 'none', versionsKnown: true };
@@ -20,7 +21,8 @@ export const DISABLE_DENIAL: Fix = { name: 'disable denial', versionsKnown: true
 export const SHORT_DENIAL: Fix = { name: 'denial 9984 1', versionsKnown: false };
 /** `SHORT_DENIAL` for a known CoreDNS version that supports no better fix. */
 export const SHORT_DENIAL_KNOWN_VERSION: Fix = { ...SHORT_DENIAL, versionsKnown: true };
-export const OWN_SERVER_BLOCK: Fix = { name: 'server block without cache', versionsKnown: true };
+export const DEFAULT_KEY: Fix = { name: 'default key', versionsKnown: true };
+export const OWN_SERVER_BLOCK: Fix = { name: 'server block without cache', versionsKnown: true, key: 'shop' };
 export const OPERATOR: Fix = { name: 'operator, negativeTTL 1s', versionsKnown: true };
 /**
  * The common workaround of caching everything for five seconds. It is measured for comparison, and is never advised.
@@ -52,7 +54,7 @@ const current = (corefile: string) => ({ corefile, otherData: {}, immutable: fal
  */
 export function fixedDns(
   dns: ClusterDns,
-  { name, versionsKnown, denialOnly }: Fix,
+  { name, versionsKnown, denialOnly, key }: Fix,
   version: CoreDnsVersion,
   service: string,
 ): FixedDns {
@@ -64,6 +66,8 @@ export function fixedDns(
     services: [{ service: serviceName, namespace, domain: 'cluster.local' }],
     scope: 'service',
     denialOnly,
+    key,
+    withoutNodeLocal: dns.platform === 'gardener',
     ...(versionsKnown && { coreDnsVersion: version }),
     ...(dns.nodeLocal !== undefined && {
       nodeLocal: current(dns.nodeLocal),

@@ -45,10 +45,10 @@ function withCluster(command: Command): Command {
       command
         .createOption(
           '--scope <scope>',
-          'what CoreDNS should stop caching: the names of each Service, its namespace, or the whole cluster domain',
+          'what CoreDNS should stop caching: the names of each Service, its namespace, or the whole cluster domain ' +
+            '(default: service, but all Services in the default key of coredns-custom)',
         )
-        .choices(SCOPES)
-        .default('service'),
+        .choices(SCOPES),
     )
     .option(
       '--denial-only',
@@ -58,7 +58,7 @@ function withCluster(command: Command): Command {
     .option('--about-to-upgrade', 'prepare for an upgrade with kubeadm or kubespray', false)
     .option(
       '--key <name>',
-      'your own key in the ConfigMap coredns-custom, without .server; also use it as the field manager (default: the first Service)',
+      'your own key in the ConfigMap coredns-custom, without .server; also use it as the field manager (default: cdk8s-stateful, which covers all Services)',
     );
 }
 
@@ -109,7 +109,7 @@ Examples:
   cdk8s-stateful corefile patch --platform kubeadm --kubernetes-version 1.31 --for redis.prod --format json-patch coredns.yaml > patch.json
   kubectl -n kube-system patch configmap coredns --type json --patch-file patch.json
 
-  cdk8s-stateful corefile patch --platform k3s --for redis.prod --for etcd.prod --key shop | kubectl apply --server-side --field-manager shop -f -
+  cdk8s-stateful corefile patch --platform k3s --for redis.prod | kubectl apply --server-side --field-manager cdk8s-stateful -f -
 ${EXITS}`,
     );
   patch.action(async (file, options) => ended(await corefilePatch(terminal, file, options)));

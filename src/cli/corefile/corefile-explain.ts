@@ -157,15 +157,15 @@ export async function corefileExplain(
   if (options.json) {
     const live =
       refusals.length > 0 ? [] : liveSentences(input.current && parse(input.current.corefile), input.platform?.live);
+    // The fields of a JSON report stay. `dangers` is empty, because a dangerous change is refused.
     terminal.out(
-      `${json({ domain: input.domain, answer: short, services, sentences, afterwards: then, advice: advice?.kind, dangers: advice?.dangers ?? [], reasons, costs, refusals, live, notes })}\n`,
+      `${json({ domain: input.domain, answer: short, services, sentences, afterwards: then, advice: advice?.kind, dangers: [], reasons, costs, refusals, live, notes })}\n`,
     );
   } else {
     terminal.out(
       [
         ...(short ? [report('today', [short.today]), report('after the change', [short.afterwards])] : []),
         report('refused', refusals.map(refusalLine)),
-        report('danger', advice?.dangers ?? []),
         report('why', sentences),
         report('then', then),
         report('approach', reasons),

@@ -124,8 +124,6 @@ export async function corefilePatch(
       report('note', advice.notes),
       report('live', advice.live),
       report('apply', stepsToApply(files, options.out)),
-      // Dangers are printed last, where they are most visible.
-      report('danger', advice.dangers),
     ].join(''),
   );
   return Exit.DONE;

@@ -61,6 +61,7 @@ export function situation(
       services: stated,
       domainStated: options.clusterDomain !== undefined,
       scope: options.scope ?? 'service',
+      scopeStated: options.scope !== undefined,
       key: options.key,
     }
   );

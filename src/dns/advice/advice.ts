@@ -25,9 +25,11 @@ export interface Situation {
   /** Whether the user stated the cluster domain, rather than it being read from the Corefile. */
   readonly domainStated?: boolean;
   readonly scope: UncachedScope;
+  /** Whether the user stated the scope, rather than it being the default. */
+  readonly scopeStated?: boolean;
   /** Leave positive answers in the cache. */
   readonly denialOnly?: boolean;
-  /** The key in the ConfigMap coredns-custom, without the `.server` suffix. */
+  /** The key in the ConfigMap coredns-custom, without the `.server` suffix. Without one, all apps share a key. */
   readonly key?: string;
 }
 
@@ -47,6 +49,15 @@ export interface ConfigMapEdit {
   readonly text: string;
 }
 
+/** A key of the ConfigMap coredns-custom, with its server block. */
+export interface CustomKey {
+  readonly key: string;
+  readonly text: string;
+  readonly zones: readonly string[];
+  /** Whether this is the key that every app writes, with the same zone whatever its Services are. */
+  readonly isShared: boolean;
+}
+
 export type AdviceKind = 'nothing' | 'edit' | 'own-server-block' | 'operator-field' | 'refused';
 
 /** The recommended change to a cluster's DNS caching, with its explanation. */
@@ -57,8 +68,6 @@ export interface Advice {
   readonly zones: readonly string[];
   /** Why this change was chosen. */
   readonly reasons: readonly string[];
-  /** Conditions to check before applying the change, which could otherwise break DNS. */
-  readonly dangers: readonly string[];
   /** The drawbacks and side effects of the change. */
   readonly costs: readonly string[];
   /** Assumptions and warnings that can only be checked against the real cluster or image. */
@@ -73,7 +82,7 @@ export interface Advice {
   /** The change of NodeLocal DNSCache's Corefile. */
   readonly nodeLocalEdit?: ConfigMapEdit;
   /** A server block for coredns-custom. */
-  readonly serverBlock?: { readonly key: string; readonly text: string };
+  readonly serverBlock?: CustomKey;
   /** The TTL of negative answers in seconds, for OpenShift's DNS operator. */
   readonly negativeTtl?: number;
   readonly refusals: readonly AdviceRefusal[];

@@ -1,7 +1,7 @@
 import { Advice, AdviceKind, AdviceRefusal, Situation } from './advice';
 import { WaitExplanation, explain } from './explain';
 import { FrontCache, frontCacheSentences } from './front-cache';
-import { copiedBlocks, gardenerDangers } from './gardener';
+import { copiedBlocks } from './gardener';
 import { inputRefusals } from './input-refusals';
 import {
   autopathNotes,
@@ -16,6 +16,7 @@ import {
   restoredNotes,
   templateNotes,
 } from './notes';
+import { IMPORT_OF_OVERRIDES } from './own-server-block';
 import { nodeLocalPlan } from './plan/node-local';
 import { operatorField } from './plan/operator-field';
 import { ownServerBlock } from './plan/own-server-block';
@@ -55,9 +56,13 @@ function effect(
   nodeLocalText?: string,
 ): WaitExplanation | undefined {
   const { current } = situation;
-  const copied = own.serverBlock && copiedBlocks(situation, asked.nodeLocalFile, zones);
+  const copied = own.serverBlock && copiedBlocks(situation, asked.nodeLocalFile, own.serverBlock.zones);
   const front = nodeLocalText ?? (copied === undefined ? asked.front : `${asked.front}\n${copied}`);
-  if (own.serverBlock) return explain(`${current?.corefile ?? ''}\n${own.serverBlock.text}`, front, services, readings);
+  if (own.serverBlock) {
+    // The overrides cannot add a cache: the main block imports them too, and CoreDNS allows it only one.
+    const block = own.serverBlock.text.replace(IMPORT_OF_OVERRIDES, '');
+    return explain(`${current?.corefile ?? ''}\n${block}`, front, services, readings);
+  }
   if (!current) return undefined;
   if (own.negativeTtl === undefined) return explain(own.edit?.text ?? current.corefile, front, services, readings);
   // Simulate the Corefile that the DNS operator renders for `negativeTTL`.
@@ -82,7 +87,6 @@ function refused(asked: Question, refusals: readonly AdviceRefusal[], before?: W
     services,
     zones,
     reasons: [],
-    dangers: [],
     costs: [],
     notes: [],
     live: [],
@@ -128,7 +132,6 @@ export function advise(situation: Situation): Advice {
     services: asked.services,
     zones: asked.zones,
     reasons: [...own.reasons, ...front.reasons],
-    dangers: own.serverBlock ? gardenerDangers(situation) : [],
     costs: [
       ...own.costs,
       ...front.costs,

@@ -52,9 +52,9 @@ export function frontCacheClause(platform: Platform | undefined): string {
   return platform?.frontCache ? `; ${platform.frontCache.summary}` : '';
 }
 
-function afterwards({ kind, after, refusals, dangers, platform }: Advice): string {
+function afterwards({ kind, after, refusals, platform }: Advice): string {
   if (kind === 'refused') return `no change is written: ${refusals[0].message}`;
-  const besides = `${frontCacheClause(platform)}${dangers.length > 0 ? '; but the change may break DNS: see below' : ''}`;
+  const besides = frontCacheClause(platform);
   if (kind === 'nothing') {
     const remains = after !== undefined && !after.services.every(isAtOnce);
     return `the same: there is nothing to change${remains ? ' in this Corefile for these names; the remaining delay is explained below' : ''}${besides}`;

@@ -79,11 +79,11 @@ export function gardenerRefusals(asked: GardenerSituation, nodeLocalFile: Corefi
   ];
 }
 
-/** Warns that the change may break Gardener's NodeLocal DNSCache, if the input is not enough to decide that. */
-export function gardenerDangers(asked: GardenerSituation): string[] {
+/** Rejects a server block if the input does not show whether Gardener's NodeLocal DNSCache survives it. */
+export function unknownGardenerRefusals(asked: GardenerSituation): AdviceRefusal[] {
   const { platform, withoutNodeLocal, nodeLocal } = asked;
   if (platform.id !== 'gardener' || withoutNodeLocal || nodeLocal || known(asked)) return [];
-  return [`${SAID}; ${HOW}`];
+  return [{ code: 'node-cache-copies', where: 'Gardener of an unknown version', message: SAID, fix: HOW }];
 }
 
 /** The server block that Gardener 1.145 and later adds to NodeLocal DNSCache. It forwards the zones uncached. */

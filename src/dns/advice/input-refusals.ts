@@ -140,7 +140,7 @@ export function versionRefusals(
   return refusals;
 }
 
-function platform({ situation: { platform: stated, current, nodeLocal, scope } }: Question, refuse: Refuse): void {
+function platform({ situation: { platform: stated, current, nodeLocal } }: Question, refuse: Refuse): void {
   if (stated.delivery === 'no-setting') refuse('no-setting', stated.title, stated.because, BY_HAND);
   if (stated.delivery === 'no-corefile' && current) {
     refuse(
@@ -174,12 +174,27 @@ function platform({ situation: { platform: stated, current, nodeLocal, scope } }
       'leave it out, or choose the platform of CoreDNS and provide its Corefile',
     );
   }
-  if (stated.delivery === 'own-server-block' && scope === 'cluster') {
+}
+
+/** Refuses a scope that the key of coredns-custom cannot have. */
+function scopeOfKey({ situation }: Question, refuse: Refuse): void {
+  if (situation.platform.delivery !== 'own-server-block') return;
+  const { key, scope, scopeStated } = situation;
+  if (key !== undefined && scope === 'cluster') {
     refuse(
       'scope',
       'scope',
       'a separate server block for the cluster domain would take over all names from the main block, so they would lose all its plugins',
-      'choose the scope service or namespace',
+      'leave out the key, because the default key covers all Services; or choose the scope service or namespace',
+    );
+  }
+  if (key === undefined && scopeStated && scope !== 'cluster') {
+    refuse(
+      'scope-without-key',
+      'scope',
+      `the scope ${scope} needs a key of its own in coredns-custom, because the default key covers all Services of the cluster`,
+      'leave out the scope; or specify a key (--key, key), and if coredns-custom already has one for these Services, use its name without .server, ' +
+        'because CoreDNS does not start with two keys for one zone',
     );
   }
 }
@@ -274,6 +289,7 @@ export function inputRefusals(question: Question): AdviceRefusal[] {
     ),
   );
   platform(question, refuse);
+  scopeOfKey(question, refuse);
   platformVersion(question, refuse);
   keys(question, refuse);
   refusals.push(

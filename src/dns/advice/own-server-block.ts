@@ -3,7 +3,7 @@ import { Platform } from './platform';
 import { kubernetesOf } from '../../model/corefile/answer-ttl';
 import { Corefile, Option, ServerBlock } from '../../model/corefile/cst';
 import { blocksServing, blockZones } from '../../model/corefile/server-block';
-import { zoneOf } from '../../model/corefile/zone';
+import { covers, zoneOf } from '../../model/corefile/zone';
 
 /**
  * Plugins that are not reported as lost when zones move to a separate server block. That block has them too, or they
@@ -53,6 +53,10 @@ const MONITORING = new Set(['ready', 'prometheus']);
 /** The monitoring plugins in the default Corefiles of AKS, k3s, DigitalOcean and Gardener. */
 const USUAL_MONITORING = ['ready', 'prometheus :9153'];
 const SERVERS = /\.server$/;
+/** The pattern is relative to the file of the key, so it finds the other keys of coredns-custom. */
+export const IMPORT_OF_OVERRIDES = 'import *.override';
+/** These lines keep the overrides working. `forward` gets only the names that they rewrite to one outside the cluster. */
+const OVERRIDE_LINES = [IMPORT_OF_OVERRIDES, 'forward . /etc/resolv.conf'];
 
 /** Validates the requested key of coredns-custom. Returns undefined if the key can be used. */
 export function keyProblem(
@@ -124,6 +128,26 @@ export function serverBlockRefusals(file: Corefile, zones: readonly string[]): A
   return refusals;
 }
 
+/** Rejects a Corefile in which a longer zone would keep the queries for the pods from the new server block. */
+export function narrowerBlockRefusals(
+  file: Corefile,
+  zones: readonly string[],
+  podNames: readonly string[],
+): AdviceRefusal[] {
+  const isNarrower = (zone: string): boolean =>
+    !zones.includes(zone) && podNames.some((name) => covers(zone, name)) && zones.some((own) => covers(own, zone));
+  return file.blocks.flatMap((block) =>
+    blockZones(block)
+      .filter(isNarrower)
+      .map((zone) => ({
+        code: 'zone-already-served',
+        where: `Corefile line ${block.keys[0].token.line}`,
+        message: `the Corefile already has a server block for ${zone}, which would still answer for these pods`,
+        fix: 'change the caching in that server block by hand',
+      })),
+  );
+}
+
 function wordsOf({ name, args }: Pick<Option, 'name' | 'args'>, { source }: Corefile): string {
   return [name, ...args].map(({ start, end }) => source.slice(start, end)).join(' ');
 }
@@ -144,12 +168,15 @@ function monitoringLines(file: Corefile | undefined, main: ServerBlock | undefin
  *
  * The kubernetes plugin gets the cluster domain rather than the zones, because it looks up Services relative to that
  * argument. Its API server, namespace and label options are copied from the main block.
+ *
+ * @param withOverrides whether the `*.override` keys apply, which a block for other people's Services needs
  */
 export function serverBlock(
   zones: readonly string[],
   domains: readonly string[],
   file: Corefile | undefined,
   defaultPort: number,
+  withOverrides = false,
 ): string {
   const main = file && mainBlock(file, zones);
   const port = (main && portOf(main)) ?? `${defaultPort}`;
@@ -169,6 +196,7 @@ export function serverBlock(
     '        ttl 5',
     '    }',
     '    loadbalance',
+    ...(withOverrides ? OVERRIDE_LINES.map((line) => `    ${line}`) : []),
     '}',
     '',
   ].join('\n');

@@ -50,6 +50,11 @@ export function searchedName(name: ServiceName): string {
   return `${podName(name.service, 0)}.${serviceText(name)}.${namespaceFqdn(name)}`;
 }
 
+/** The zone with the names of all Services of a cluster. */
+export function servicesZone(domain: string): string {
+  return `svc.${domain}`;
+}
+
 /** The DNS zones that cover the Services at the given scope, sorted and without duplicates. */
 export function zonesOf(services: readonly ServiceName[], scope: UncachedScope): string[] {
   const zone = (name: ServiceName) =>

@@ -16,14 +16,15 @@ function ofEdit({ namespace, name, current }: ConfigMapEdit, isNodeCache: boolea
   };
 }
 
-export function targets({ edit, nodeLocalEdit, serverBlock, negativeTtl, zones, platform }: Advice): PatchedObject[] {
+export function targets({ edit, nodeLocalEdit, serverBlock, negativeTtl, platform }: Advice): PatchedObject[] {
   return [
     ...(edit ? [ofEdit(edit, platform.id === NODE_LOCAL_PLATFORM)] : []),
     ...(nodeLocalEdit ? [ofEdit(nodeLocalEdit, true)] : []),
-    ...(serverBlock
+    // Several patches may write the shared key, because each of them covers the Services of all.
+    ...(serverBlock && !serverBlock.isShared
       ? [
           { what: `the key ${serverBlock.key} of ConfigMap coredns-custom` },
-          ...zones.map((zone) => ({ what: `the zone ${zone} in ConfigMap coredns-custom` })),
+          ...serverBlock.zones.map((zone) => ({ what: `the zone ${zone} in ConfigMap coredns-custom` })),
         ]
       : []),
     ...(negativeTtl === undefined ? [] : [{ what: 'the cache of the DNS operator' }]),

@@ -134,6 +134,7 @@ export function dnsQuestion(
       services,
       domainStated: domain !== undefined,
       scope: width ?? 'service',
+      scopeStated: width !== undefined,
       denialOnly,
       key,
     },

@@ -553,7 +553,7 @@ describe('corefile patch', () => {
     expect(err).toContain('note: the Corefile is a template: __PILLAR__DNS__DOMAIN__ is read as cluster.local');
   });
 
-  test('warns of broken DNS on Gardener of an unknown version, and corefile explain honors --gardener-version and --no-node-local-dns', async () => {
+  test('refuses Gardener of an unknown version, and corefile explain honors --gardener-version and --no-node-local-dns', async () => {
     const afterwards = async (flags: string) =>
       /^after the change: (.*)$/m.exec(
         (
@@ -565,11 +565,15 @@ describe('corefile patch', () => {
       )?.[1];
     expect(await afterwards('--platform kubespray kubespray')).toContain('up to 5 s late');
     expect(await afterwards('--platform kubespray --no-node-local-dns kubespray')).toContain('at once');
-    expect(await afterwards('--platform gardener gardener')).toContain('the change may break DNS');
+    expect(await afterwards('--platform gardener gardener')).toContain('no change is written: Gardener 1.132 to 1.144');
     expect(await afterwards('--platform gardener --gardener-version 1.145 gardener')).toMatch(/at once$/);
-    expect(
-      (await ran('corefile patch --platform gardener --for redis.prod gardener', { gardener: DEFAULTS.gardener! })).err,
-    ).toMatch(/\ndanger: Gardener 1\.132 to 1\.144 copies [^\n]+\n$/);
+    expect(await ran('corefile patch --platform gardener --for redis.prod')).toMatchObject({
+      status: 1,
+      out: '',
+      err: expect.stringMatching(
+        /^refused: .*Gardener 1\.132 to 1\.144 copies .*--gardener-version.*--no-node-local-dns/,
+      ),
+    });
   });
 
   test('exits with 2 on EKS Auto Mode without a Corefile, and says where to find the initial one', async () => {

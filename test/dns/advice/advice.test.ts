@@ -421,7 +421,19 @@ describe('the advice on changing the DNS cache of a cluster', () => {
         ['no-node-cache'],
       ],
       ['EKS when the current Corefile is not given', 'eks', { current: undefined }, ['corefile-needed']],
-      ['the scope "cluster" on a platform that needs a separate server block', 'aks', { scope: 'cluster' }, ['scope']],
+      ['the scope "cluster" for a key of coredns-custom', 'aks', { scope: 'cluster', key: 'shop' }, ['scope']],
+      ['a stated scope "service" without a key', 'aks', { scopeStated: true }, ['scope-without-key']],
+      ['the scope "namespace" without a key', 'k3s', { scope: 'namespace', scopeStated: true }, ['scope-without-key']],
+      [
+        'a server block for all Services in the Corefile of AKS',
+        'aks',
+        {
+          current: text(
+            `${corefile('AKS', 'cache 30')}svc.cluster.local:53 {\n kubernetes cluster.local\n cache 30\n}\n`,
+          ),
+        },
+        ['zone-already-served'],
+      ],
       [
         'a Service in a cluster domain that the Corefile does not serve',
         'kubeadm',

@@ -195,7 +195,7 @@ describe('the ConfigMap output format', () => {
 });
 
 describe('the coredns-custom output format', () => {
-  const BLOCK = { key: 'redis.prod.server', text: 'a.test:53 {\n    errors\n}\n' };
+  const BLOCK = { key: 'redis.prod.server', text: 'a.test:53 {\n    errors\n}\n', zones: ['a.test'], isShared: false };
 
   test('is a ConfigMap with one key, annotated so that Flux does not prune it', () => {
     const { metadata, data } = parse(corednsCustom(BLOCK, 'kube-system').text);

@@ -51,32 +51,31 @@ describe('the DNS advice for Gardener', () => {
   /** The end of the text of Gardener's node cache: pkg/component/networking/nodelocaldns/resources.go. */
   const OWN_CACHE = `${NODE_LOCAL}import generated-config/custom-server-block.server\n`;
   const outcome = (more: Partial<Situation>) => {
-    const advice = adviceFor('gardener', more);
-    return [advice.kind, codes(advice).join(), advice.dangers.length];
+    const advice = adviceFor('gardener', { gardenerVersion: undefined, ...more });
+    return [advice.kind, codes(advice).join()];
   };
 
   /** The tags of gardener/gardener whose node cache imports the server blocks as they are. */
   test.each(['1.131.0', 'v1.132.0', '1.133', '1.140.2', '1.144.6'])(
     'is refused on Gardener %s, where NodeLocal DNSCache would not start with the added server block',
     (gardenerVersion) => {
-      expect(outcome({ gardenerVersion })).toEqual(['refused', 'node-cache-copies', 0]);
-      expect(outcome({ gardenerVersion, withoutNodeLocal: true })).toEqual(['own-server-block', '', 0]);
+      expect(outcome({ gardenerVersion })).toEqual(['refused', 'node-cache-copies']);
+      expect(outcome({ gardenerVersion, withoutNodeLocal: true })).toEqual(['own-server-block', '']);
     },
   );
 
   test.each(['1.130.5', '1.131.1', '1.145.0', 'v1.149.3'])('adds a server block on Gardener %s', (gardenerVersion) => {
-    expect(outcome({ gardenerVersion })).toEqual(['own-server-block', '', 0]);
+    expect(outcome({ gardenerVersion })).toEqual(['own-server-block', '']);
   });
 
-  test('warns that the change may break DNS if the Gardener version is unknown, unless there is no NodeLocal DNSCache', () => {
-    expect(outcome({})).toEqual(['own-server-block', '', 1]);
-    expect(outcome({ withoutNodeLocal: true })).toEqual(['own-server-block', '', 0]);
-    expect(adviceFor('aks').dangers).toEqual([]);
+  test('is refused if the Gardener version is unknown, unless there is no NodeLocal DNSCache', () => {
+    expect(outcome({})).toEqual(['refused', 'node-cache-copies']);
+    expect(outcome({ withoutNodeLocal: true })).toEqual(['own-server-block', '']);
   });
 
   test('is refused if the NodeLocal DNSCache Corefile imports the custom server blocks, unless the Gardener version makes that safe', () => {
     const nodeLocal = text(OWN_CACHE);
-    expect(outcome({ nodeLocal })).toEqual(['refused', 'node-cache-copies', 0]);
+    expect(outcome({ nodeLocal })).toEqual(['refused', 'node-cache-copies']);
     const advice = adviceFor('gardener', { nodeLocal, gardenerVersion: '1.145.1' });
     expect([advice.kind, advice.nodeLocalEdit]).toEqual(['own-server-block', undefined]);
     expect(advice.after!.services).toMatchObject([{ negative: { seconds: 0 }, positive: { seconds: 0 } }]);

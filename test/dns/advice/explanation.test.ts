@@ -45,7 +45,7 @@ describe('the summary of the DNS advice', () => {
     expect(answer(adviceFor('aks')).afterwards).toBe(
       `${BOTH} at once; but AKS LocalDNS, if it is enabled, adds up to 5 s and can give one stale answer (its settings are described below)`,
     );
-    expect(answer(adviceFor('gardener')).afterwards).toBe(`${BOTH} at once; but the change may break DNS: see below`);
+    expect(answer(adviceFor('gardener')).afterwards).toBe(`${BOTH} at once`);
   });
 
   test('gives the longest delay of several Services, and says that it is the worst case', () => {

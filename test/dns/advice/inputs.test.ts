@@ -172,6 +172,7 @@ describe('validating the input of the DNS advice', () => {
         kubernetesVersion: 'x',
         coreDnsVersion: 'y',
         scope: 'cluster',
+        key: 'shop',
       }),
     ).toEqual(['service-name', 'kubernetes-version', 'coredns-version', 'scope']);
   });

@@ -1,4 +1,6 @@
 import { DEFAULTS, ETCD, NODE_LOCAL, REDIS, situation, text, ZONE } from './situations';
+import type { Situation } from '../../../src/dns/advice/advice';
+import { advise } from '../../../src/dns/advice/advise';
 import { nodeLocalPlan } from '../../../src/dns/advice/plan/node-local';
 import { operatorField } from '../../../src/dns/advice/plan/operator-field';
 import { ownServerBlock } from '../../../src/dns/advice/plan/own-server-block';
@@ -53,22 +55,56 @@ describe('the planned DNS change for the OpenShift DNS operator', () => {
 describe('the plan to give Services their own CoreDNS server block', () => {
   const plan = (more: object = {}) => ownServerBlock(question(situation('aks', more)));
 
-  test('puts all zones into one server block, under a ConfigMap key named after the first Service unless a key is given', () => {
-    const { kind, serverBlock } = plan({ services: [REDIS, ETCD] });
-    expect([kind, serverBlock?.key, serverBlock?.text.split('\n')[0]]).toEqual([
-      'own-server-block',
-      'etcd.prod.server',
-      'etcd.prod.svc.cluster.local:53 redis.prod.svc.cluster.local:53 {',
-    ]);
-    expect(plan({ key: 'team-a' }).serverBlock?.key).toBe('team-a.server');
+  test.each([
+    ['aks', 53],
+    ['k3s', 53],
+    ['doks', 53],
+    ['gardener', 8053],
+  ])('writes the same key on %s for any Services, with or without the Corefile', (id, port) => {
+    const wishes: Array<Partial<Situation>> = [
+      { services: [REDIS] },
+      { services: [REDIS, ETCD] },
+      { services: [{ ...ETCD, namespace: 'test' }], current: undefined },
+      { scope: 'cluster', scopeStated: true },
+    ];
+    for (const wish of wishes) {
+      expect(advise(situation(id, wish)).serverBlock).toMatchObject({
+        key: 'cdk8s-stateful.server',
+        text: `svc.cluster.local:${port} {
+    errors
+    ready
+    prometheus :9153
+    kubernetes cluster.local {
+        ttl 5
+    }
+    loadbalance
+    import *.override
+    forward . /etc/resolv.conf
+}
+`,
+      });
+    }
   });
 
-  test('warns that the ConfigMap key depends on the first Service, unless a key is given', () => {
-    const advisedFor = (more: object) =>
-      plan(more).costs.some((cost) =>
-        cost.startsWith('the key and the field manager are named after the first Service'),
-      );
-    expect([advisedFor({}), advisedFor({ key: 'team-a' })]).toEqual([true, false]);
+  test('puts the zones of the Services into one server block under a key that is given', () => {
+    expect(plan({ services: [REDIS, ETCD], key: 'team-a' }).serverBlock).toMatchObject({
+      key: 'team-a.server',
+      text: `etcd.prod.svc.cluster.local:53 redis.prod.svc.cluster.local:53 {
+    errors
+    ready
+    prometheus :9153
+    kubernetes cluster.local {
+        ttl 5
+    }
+    loadbalance
+}
+`,
+    });
+  });
+
+  test('warns of two keys for one zone only if a key is given', () => {
+    const warns = (more: object) => plan(more).costs.some((cost) => cost.includes('list each Service in only one key'));
+    expect([warns({}), warns({ key: 'team-a' })]).toEqual([false, true]);
   });
 
   test('lists the options of the kubernetes plugin that are not copied', () => {

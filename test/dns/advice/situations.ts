@@ -51,6 +51,7 @@ export function situation(id: string, more: Partial<Situation> = {}): Situation 
     ...(own !== undefined && { current: text(own) }),
     services: [REDIS],
     scope: 'service',
+    ...(id === 'gardener' && { gardenerVersion: '1.145' }),
     ...more,
   };
 }

@@ -1,5 +1,6 @@
 import { kept } from './gitops';
 import { Rendered } from './rendered';
+import type { CustomKey } from '../advice';
 import { yamlText } from '../yaml-text';
 
 const NAME = 'coredns-custom';
@@ -16,10 +17,7 @@ export function fieldManager(key: string): string {
 }
 
 /** Renders the server block as a key of the ConfigMap coredns-custom, which the platform's Corefile imports. */
-export function corednsCustom(
-  { key, text }: { readonly key: string; readonly text: string },
-  namespace: string,
-): Rendered {
+export function corednsCustom({ key, text, isShared }: CustomKey, namespace: string): Rendered {
   const object = {
     apiVersion: 'v1',
     kind: 'ConfigMap',
@@ -32,13 +30,13 @@ export function corednsCustom(
     object,
     how: (path) => [
       `kubectl apply --server-side --field-manager ${fieldManager(key)} -f ${path}: you take ownership of only the key ${key}`,
-      "use your own field manager, and the same one each time: with kubectl's default field manager, the next person who applies a key deletes yours",
+      `use ${isShared ? 'this' : 'your own'} field manager, and the same one each time: with kubectl's default field manager, the next person who applies a key deletes yours`,
       'Argo CD and Flux apply everything with one field manager, so let a single app manage all keys',
     ],
   };
 }
 
 /** Renders the server block as a plain file, without a ConfigMap. */
-export function serverBlockText({ key, text }: { readonly key: string; readonly text: string }): Rendered {
+export function serverBlockText({ key, text }: CustomKey): Rendered {
   return { fileName: key, text, how: () => [`the value of the key ${key} in ConfigMap ${NAME}`] };
 }

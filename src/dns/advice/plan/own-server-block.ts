@@ -1,8 +1,15 @@
 import { NEEDS_NO_CHANGE, hasEffectAlready, nothing, DeliveryPlan, refused } from './plan';
-import { lostOptions, lostPlugins, serverBlock, serverBlockRefusals } from '../own-server-block';
+import { unknownGardenerRefusals } from '../gardener';
+import { lostOptions, lostPlugins, narrowerBlockRefusals, serverBlock, serverBlockRefusals } from '../own-server-block';
 import { Question } from '../question';
 import { remedy } from '../remedy';
-import { serviceText } from '../service-name';
+import { servicesZone } from '../service-name';
+
+/**
+ * The key of every app that states none. Its zone is the same for every list of Services, and no key with a stated name
+ * has that zone, so no sequence of applies can leave two server blocks for one zone.
+ */
+const SHARED_KEY = 'cdk8s-stateful';
 
 const WATCH_COST =
   'a second kubernetes plugin watches the API: requests at the start of CoreDNS rise from 9 to 18, and memory from 66-70 to 79-83 MiB with 3000 Services of 3 endpoints, ' +
@@ -14,35 +21,36 @@ const OVERRIDES = 'the *.override keys of coredns-custom no longer apply to thes
 const ONE_KEY =
   'CoreDNS does not start if two keys have a server block for the same zone: list each Service in only one key';
 const SHARED =
-  'coredns-custom is shared: use server-side apply with your own field manager; a client-side apply by a second owner, ' +
+  'coredns-custom is shared: use server-side apply with a field manager for each key; a client-side apply by a second owner, ' +
   "or a server-side apply with the same field manager, deletes the first owner's keys; Argo CD and Flux use one field manager for all apps, so let a single app " +
   'manage all keys and read the Service names of the other apps from files';
-const NAMED_AFTER =
-  'the key and the field manager are named after the first Service in alphabetical order: if that Service changes, the old key remains, and its zones are then served ' +
-  'twice; choose a stable key (--key, key)';
+const ALL_SERVICES =
+  'the server block answers for all Services of the cluster, without a cache and with a TTL of 5 s, so it stays the same when you add or remove one';
 
-/** Plans a separate server block for the zones, for platforms on which the main block cannot be changed. */
+/** Plans a separate server block, for platforms on which the main block cannot be changed. */
 export function ownServerBlock(question: Question): DeliveryPlan {
-  const {
-    situation: { platform, key },
-    services,
-    zones,
-    file,
-    situation,
-  } = question;
-  if (hasEffectAlready(file, question, { ...remedy(situation, zones, file), disables: true })) {
+  const { services, file, situation } = question;
+  const { platform, key } = situation;
+  if (hasEffectAlready(file, question, { ...remedy(situation, question.zones, file), disables: true })) {
     return nothing(NEEDS_NO_CHANGE);
   }
-  const refusals = file ? serverBlockRefusals(file, zones) : [];
-  if (refusals.length > 0) return refused(refusals);
+  const isShared = key === undefined;
   const domains = [...new Set(services.map(({ domain }) => domain))];
+  const zones = isShared ? domains.map(servicesZone) : question.zones;
+  const refusals = [
+    ...(file ? [...serverBlockRefusals(file, zones), ...narrowerBlockRefusals(file, zones, question.names)] : []),
+    ...unknownGardenerRefusals(situation),
+  ];
+  if (refusals.length > 0) return refused(refusals);
   const lost = lostPlugins(file, zones);
   const options = lostOptions(file, zones);
   return {
     kind: 'own-server-block',
     serverBlock: {
-      key: `${key ?? serviceText(services[0])}.server`,
-      text: serverBlock(zones, domains, file, platform.port),
+      key: `${key ?? SHARED_KEY}.server`,
+      text: serverBlock(zones, domains, file, platform.port, isShared),
+      zones,
+      isShared,
     },
     reasons: [platform.because, 'the server block has no cache, so neither positive nor negative answers are cached'],
     costs: [
@@ -53,10 +61,9 @@ export function ownServerBlock(question: Question): DeliveryPlan {
       ...(options.length > 0
         ? [`these options of the kubernetes plugin in the main server block are not copied: ${options.join(', ')}`]
         : []),
-      OVERRIDES,
+      isShared ? ALL_SERVICES : OVERRIDES,
       ...(file ? [] : [UNCHECKED]),
-      ONE_KEY,
-      ...(key === undefined ? [NAMED_AFTER] : []),
+      ...(isShared ? [] : [ONE_KEY]),
       SHARED,
     ],
     refusals,
