@@ -28,7 +28,8 @@ export interface CoreDnsPatchProps {
   /**
    * Workloads whose pods must find each other.
    *
-   * @default - every StatefulWorkload in all charts of the app, including those that you add later
+   * @default - every StatefulWorkload of the app, including those that you add later, except in charts whose
+   * `ClusterContext.CLUSTER` names another cluster
    */
   readonly workloads?: StatefulWorkload[];
 
@@ -41,7 +42,7 @@ export interface CoreDnsPatchProps {
 
   /**
    * Files that list headless Services, one per line, in the format of `CoreDnsPatch.servicesOf`. A `#` starts a
-   * comment.
+   * comment. The constructor reads them.
    *
    * @default - none
    */

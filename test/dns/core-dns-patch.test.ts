@@ -80,16 +80,6 @@ test('CoreDnsPatch covers only the listed workloads when the workloads prop is s
   expect(patch.corefile).toBe(disabled('db.prod.svc.cluster.local etcd.prod.svc.cluster.local'));
 });
 
-test('CoreDnsPatch includes a workload that is added after the corefile property was first read', () => {
-  const { prod, dns, patch } = declare();
-  db({}, prod, 'db');
-  expect(patch.corefile).toBe(disabled('db.prod.svc.cluster.local'));
-  expect(Testing.synth(dns)[0].data.Corefile).toBe(patch.corefile);
-  db({}, prod, 'etcd');
-  expect(patch.corefile).toBe(disabled('db.prod.svc.cluster.local etcd.prod.svc.cluster.local'));
-  expect(Testing.synth(dns)[0].data.Corefile).toBe(patch.corefile);
-});
-
 test('CoreDnsPatch respects the props scope and denialOnly, and takes the cluster domain and Kubernetes version from the context', () => {
   const text = (props: Partial<CoreDnsPatchProps>, domain = 'cluster.local') => {
     const app = Testing.app();
@@ -124,18 +114,12 @@ test('CoreDnsPatch keeps the name, other keys and labels of the original ConfigM
   });
 });
 
-test('CoreDnsPatch renders no object and writes no file when the Corefile needs no change', () => {
+test('CoreDnsPatch renders no object and no patch when the Corefile needs no change, and returns that Corefile', () => {
   const { prod, dns, patch } = declare({ current: CurrentCorefile.fromText(kubeadm(FIXED_CACHE)) });
   db({}, prod);
   expect(Testing.synth(dns)).toEqual([]);
-  expect([
-    patch.isNeeded,
-    patch.apiObject,
-    patch.corefile,
-    patch.jsonPatch,
-    patch.writeFiles(join(folder, 'none')),
-  ]).toEqual([false, undefined, undefined, undefined, []]);
-  expect(existsSync(join(folder, 'none'))).toBe(false);
+  expect([patch.isNeeded, patch.apiObject, patch.jsonPatch]).toEqual([false, undefined, undefined]);
+  expect(patch.corefile).toBe(kubeadm(FIXED_CACHE));
 });
 
 test.each<[string, DnsPlatform, string, string]>([
@@ -154,6 +138,7 @@ test('CoreDnsPatch leaves the chart empty and provides the change as text on EKS
   const texts = (id: string, platform: DnsPlatform) => {
     const { prod, dns, patch } = declare({ platform, current: CurrentCorefile.fromText(DEFAULTS[id]!) });
     db({}, prod);
+    expect(patch.corefile).toContain('denial');
     expect(Testing.synth(dns)).toEqual([]);
     return patch;
   };
@@ -209,28 +194,6 @@ describe('when CoreDnsPatch has nothing to render', () => {
   test('the synth does not warn if the app has read isNeeded or reasons', () => {
     expect(warnings(GKE, (patch) => patch.isNeeded)).toEqual([]);
     expect(warnings(GKE, (patch) => patch.reasons)).toEqual([]);
-  });
-});
-
-describe('a DNS change that is not a Kubernetes object', () => {
-  const EKS = {
-    platform: DnsPlatform.eks({ kubernetesVersion: '1.30' }),
-    current: CurrentCorefile.fromText(DEFAULTS.eks!),
-  };
-
-  test('makes the synth warn once, with instructions to write the change to files and apply it', () => {
-    expect(warnings(EKS)).toEqual([
-      expect.stringMatching(/needs a change .*\n {2}call writeFiles\('dns'\) .*\n {4}aws eks update-addon /),
-    ]);
-    expect(warnings({ platform: DnsPlatform.kops(), current: CurrentCorefile.fromText(DEFAULTS.kops!) })).toEqual([
-      expect.stringContaining('kops edit cluster'),
-    ]);
-  });
-
-  test('causes no warning once the app has read it or written it to files, and a change that is rendered as an object causes none at all', () => {
-    expect(warnings(EKS, (patch) => patch.writeFiles(join(folder, 'eks')))).toEqual([]);
-    expect(warnings(EKS, (patch) => patch.eksConfigurationValues)).toEqual([]);
-    expect(warnings({})).toEqual([]);
   });
 });
 
@@ -290,8 +253,20 @@ test('CoreDnsPatch applies addJsonPatch() whether it is called before or after t
   expect(patch.apiObject?.name).toBe('coredns');
   patch.addJsonPatch(JsonPatch.add('/metadata/labels/late', 'y'));
   expect(Testing.synth(dns)[0].metadata.labels).toEqual({ early: 'x', late: 'y' });
+});
+
+test('CoreDnsPatch keeps its JSON patches if a workload is declared after a synth', () => {
+  const { prod, dns, patch } = declare();
+  db({}, prod);
+  Testing.synth(dns);
+  patch.addJsonPatch(JsonPatch.add('/metadata/labels', { team: 'x' }));
   db({}, prod, 'etcd');
-  expect(Testing.synth(dns)[0].metadata.labels).toEqual({ early: 'x', late: 'y' });
+  expect(Testing.synth(dns)).toMatchObject([
+    {
+      metadata: { labels: { team: 'x' } },
+      data: { Corefile: disabled('db.prod.svc.cluster.local etcd.prod.svc.cluster.local') },
+    },
+  ]);
 });
 
 test('CoreDnsPatch covers the Services of another app if they are exported with servicesOf() and passed in servicesFiles', () => {
@@ -459,7 +434,7 @@ describe('two CoreDnsPatch constructs in one app', () => {
   test('fail if they change the same Corefile, and the error names both', () => {
     expect(refused([{}, {}])).toEqual([
       'second-patch: dns-0/patch and dns-1/patch: both change the Corefile of ConfigMap kube-system/coredns: the one that is applied last reverts the other, or prevents CoreDNS from starting; ' +
-        'list all Services in one patch; or, if the patches are for different clusters, set ClusterContext.CLUSTER to a different name on each chart, and list the workloads of each cluster in the prop workloads',
+        'list all Services in one patch; or, if the patches are for different clusters, set ClusterContext.CLUSTER to a different name on the charts of each cluster',
     ]);
     expect(refused([{}, {}, {}])).toHaveLength(3);
   });
@@ -496,7 +471,7 @@ describe('two CoreDnsPatch constructs in one app', () => {
       platform: DnsPlatform.eks({ kubernetesVersion: '1.30' }),
       current: CurrentCorefile.fromText(DEFAULTS.eks!),
     };
-    expect(refused([eks, eks])).toHaveLength(1);
+    expect(refused([eks, eks]).filter((line) => line.startsWith('second-patch'))).toHaveLength(1);
     expect(
       refused([
         { platform: DnsPlatform.openShift(), current: undefined },

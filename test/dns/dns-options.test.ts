@@ -96,7 +96,7 @@ describe('DnsPlatform', () => {
 describe('turning the props of CoreDnsPatch into input for the DNS advice', () => {
   const asked = (props: Partial<CoreDnsPatchProps>, scope = chart()) => {
     db({}, scope);
-    return dnsQuestion(scope, { platform: DnsPlatform.eks(), ...props }, workloadsBelow(scope.node.root));
+    return dnsQuestion(scope, { platform: DnsPlatform.eks(), ...props }, workloadsBelow(scope.node.root), []);
   };
 
   test('finds the workloads under a construct and identifies each by its headless Service', () => {

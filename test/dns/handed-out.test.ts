@@ -2,131 +2,98 @@ import { mkdtempSync, rmSync } from 'fs';
 import { tmpdir } from 'os';
 import { join } from 'path';
 import { App, Chart, Testing } from 'cdk8s';
-import { Construct } from 'constructs';
-import { ClusterContext, CoreDnsPatch, CurrentCorefile, DnsPlatform, FastApp, IdentitySnapshot } from '../../src';
-import { kubeadm } from '../model/corefile/corefiles';
+import { DEFAULTS } from './advice/situations';
+import { CoreDnsPatch, CoreDnsPatchProps, CurrentCorefile, DnsPlatform, DnsScope, FastApp } from '../../src';
 import { db } from '../support';
 
 const folder = mkdtempSync(join(tmpdir(), 'handed-out-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-const COREFILE = kubeadm('cache 30');
 const KUBEADM = DnsPlatform.kubeadm({ kubernetesVersion: '1.29' });
-const K3S = DnsPlatform.k3s();
-const EKS = DnsPlatform.eks({ kubernetesVersion: '1.31', coreDnsVersion: '1.11.3' });
+const VERSION = { coreDnsVersion: '1.11.3' };
+
+const on = (id: string, platform: DnsPlatform) => ({ platform, current: CurrentCorefile.fromText(DEFAULTS[id]!) });
 
 type Use = (patch: CoreDnsPatch) => unknown;
 
-/** Uses a patch before and after a second workload is declared. */
-function outcomeOf(platform: DnsPlatform, before: Use, after: Use = () => undefined) {
+/** Uses a patch before and after a second workload is declared, and returns the manifests. */
+function synthWith(props: CoreDnsPatchProps, before: Use, after: Use = () => undefined): string {
   const app = Testing.app();
   const prod = new Chart(app, 'prod', { namespace: 'prod' });
   db({}, prod, 'first');
-  const patch = new CoreDnsPatch(new Chart(app, 'dns'), 'coredns', {
-    platform,
-    key: platform === K3S ? 'shop' : undefined,
-    current: platform === K3S ? undefined : CurrentCorefile.fromText(COREFILE),
-  });
+  const patch = new CoreDnsPatch(new Chart(app, 'dns'), 'coredns', props);
   before(patch);
   db({}, prod, 'later');
   after(patch);
-  const stderr = jest.spyOn(process.stderr, 'write').mockReturnValue(true);
-  try {
-    app.synthYaml();
-    const warnings = stderr.mock.calls.map(([text]) => String(text)).filter((text) => text.includes('out of date'));
-    return {
-      warnings,
-      covers: IdentitySnapshot.complete(app)
-        .text.split('CoreDnsPatch')[1]
-        .match(/\w+(?=\.prod)/g),
-    };
-  } finally {
-    stderr.mockRestore();
-  }
+  return app.synthYaml();
 }
 
-describe.each<[string, DnsPlatform, Use]>([
-  ['writeFiles', EKS, (patch) => patch.writeFiles(folder)],
-  ['eksConfigurationValues', EKS, (patch) => patch.eksConfigurationValues],
-  ['corefile', KUBEADM, (patch) => patch.corefile],
-  ['jsonPatch', KUBEADM, (patch) => patch.jsonPatch],
-  ['serverBlock', K3S, (patch) => patch.serverBlock],
-])('the result of %s', (name, platform, use) => {
-  test('gets one warning if a workload is declared afterwards, and the snapshot leaves that workload out', () => {
-    expect(outcomeOf(platform, use)).toEqual({
-      warnings: [
-        expect.stringMatching(new RegExp(`the result of ${name}.*it does not cover later.prod.svc.cluster.local`)),
-      ],
-      covers: ['first'],
-    });
+describe.each<[keyof CoreDnsPatch, CoreDnsPatchProps]>([
+  ['apiObject', on('kubeadm', KUBEADM)],
+  ['corefile', on('kubeadm', KUBEADM)],
+  ['jsonPatch', on('kubeadm', KUBEADM)],
+  ['kustomizePatch', on('kubeadm', KUBEADM)],
+  ['strategicMergePatch', on('kubeadm', KUBEADM)],
+  ['serverBlock', { platform: DnsPlatform.k3s(), key: 'shop' }],
+  ['eksConfigurationValues', on('eks', DnsPlatform.eks(VERSION))],
+  ['helmValues', on('helm', DnsPlatform.helmChart(VERSION))],
+  ['k0sConfig', on('k0s', DnsPlatform.k0s(VERSION))],
+  ['kopsSpec', on('kops', DnsPlatform.kops(VERSION))],
+  ['kubesprayVariables', on('kubespray', DnsPlatform.kubespray(VERSION))],
+])('the result of %s', (name, props) => {
+  const read: Use = (patch) => patch[name];
+
+  test('fails the synth if a workload is declared afterwards, even if it is read again', () => {
+    expect(() => synthWith(props, read, read)).toThrow(
+      `[dns/coredns] the result of ${name} is out of date, because a workload was added or removed afterwards; ` +
+        'use the results of the patch only after you have declared all workloads',
+    );
   });
 
-  test('gets no warning after the last workload', () => {
-    expect(outcomeOf(platform, () => undefined, use)).toEqual({ warnings: [], covers: ['first', 'later'] });
+  test('passes if it is read after the last workload', () => {
+    expect(synthWith(props, () => undefined, read)).toContain('name: later');
   });
 });
 
-test('files that are written again are up to date, and so is a result that has not changed', () => {
-  const write: Use = (patch) => [patch.writeFiles(folder), patch.isNeeded, patch.kopsSpec];
-  expect(outcomeOf(EKS, write, write)).toEqual({ warnings: [], covers: ['first', 'later'] });
-});
-
-test('an apiObject that a later workload replaces gets a warning, while its successor covers all workloads', () => {
-  expect(outcomeOf(KUBEADM, (patch) => patch.apiObject)).toEqual({
-    warnings: [expect.stringContaining('your changes to apiObject are lost')],
-    covers: ['first', 'later'],
-  });
+test.each<[string, CoreDnsPatchProps, Use]>([
+  [
+    'the default key of coredns-custom',
+    { platform: DnsPlatform.k3s() },
+    (patch) => [patch.serverBlock, patch.apiObject],
+  ],
+  [
+    'the values for the whole cluster',
+    { ...on('eks', DnsPlatform.eks(VERSION)), scope: DnsScope.CLUSTER },
+    (patch) => patch.eksConfigurationValues,
+  ],
+  ['the sentences for people', on('kubeadm', KUBEADM), (patch) => [patch.isNeeded, patch.afterwards, patch.costs]],
+])('%s may be read before the last workload', (_, props, read) => {
+  expect(synthWith(props, read)).toContain('name: later');
 });
 
 describe.each([App, FastApp])('the result of servicesOf() in %p', (AppClass) => {
   /** Takes the list of the app or of its chart prod, and then changes the app. */
-  function warningsOf(listed: 'app' | 'prod', change: (prod: Chart, other: Chart) => unknown): string[] {
+  function synth(listed: 'app' | 'prod', change: (prod: Chart, other: Chart) => unknown): void {
     const app = new AppClass({ outdir: join(folder, 'dist') });
     const [prod, other] = ['prod', 'other'].map((namespace) => new Chart(app, namespace, { namespace }));
     db({}, prod, 'first');
     CoreDnsPatch.servicesOf(listed === 'app' ? app : prod);
     change(prod, other);
-    const stderr = jest.spyOn(process.stderr, 'write').mockReturnValue(true);
-    try {
-      app.synth();
-      return stderr.mock.calls.map(([text]) => String(text)).filter((text) => text.includes('out of date'));
-    } finally {
-      stderr.mockRestore();
-    }
+    app.synth();
   }
 
-  test('gets one warning if a workload is declared afterwards', () => {
-    expect(warningsOf('app', (_, other) => db({}, other, 'later'))).toEqual([
-      'warning the result of CoreDnsPatch.servicesOf() is out of date, because a workload was added or removed ' +
-        'afterwards: it does not list later.other; call it only after you have declared all workloads\n',
-    ]);
+  test('fails the synth if a workload is declared afterwards', () => {
+    expect(() => synth('app', (_, other) => db({}, other, 'later'))).toThrow(
+      'the result of CoreDnsPatch.servicesOf() is out of date, because a workload was added or removed ' +
+        'afterwards: it does not list later.other; call it only after you have declared all workloads',
+    );
   });
 
-  test('gets one warning if a workload is removed afterwards', () => {
-    expect(warningsOf('prod', (prod) => prod.node.tryRemoveChild('first'))).toEqual([
-      expect.stringMatching(/^warning \[prod\] .*: it still lists first.prod;/),
-    ]);
+  test('fails the synth if a workload is removed afterwards', () => {
+    expect(() => synth('prod', (prod) => prod.node.tryRemoveChild('first'))).toThrow('it still lists first.prod;');
   });
 
-  test('gets no warning for a later workload outside its scope', () => {
-    expect(warningsOf('prod', (_, other) => db({}, other, 'later'))).toEqual([]);
+  test('passes with a later workload outside its scope', () => {
+    expect(() => synth('prod', (_, other) => db({}, other, 'later'))).not.toThrow();
   });
-});
-
-test('two clusters with different domains are told to list their workloads, and then pass', () => {
-  const synth = (listsWorkloads: boolean) => {
-    const app = Testing.app();
-    for (const name of ['eu', 'us']) {
-      const cluster = new Construct(app, name);
-      cluster.node.setContext(ClusterContext.CLUSTER, name);
-      cluster.node.setContext(ClusterContext.CLUSTER_DOMAIN, `${name}.local`);
-      const { workload } = db({}, new Chart(cluster, 'app', { namespace: 'prod' }));
-      const current = CurrentCorefile.fromText(COREFILE.replace('cluster.local', `${name}.local`));
-      const workloads = listsWorkloads ? [workload] : undefined;
-      new CoreDnsPatch(new Chart(cluster, 'dns'), 'coredns', { platform: KUBEADM, current, workloads });
-    }
-    return app.synthYaml();
-  };
-  expect(() => synth(false)).toThrow('list only those of its own cluster in the prop workloads');
-  expect(synth(true)).toContain('disable denial db.prod.svc.us.local');
 });

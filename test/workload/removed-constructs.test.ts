@@ -137,12 +137,11 @@ describe('CoreDnsPatch', () => {
     expect(App.of(scope).synthYaml()).toContain('disable denial db.prod');
   });
 
-  test('keeps its ConfigMap and warns if no workload remains', () => {
+  test('fails the synth if no workload remains', () => {
     const { chart: scope } = db();
     patchIn(scope);
     scope.node.tryRemoveChild('db');
-    expect(App.of(scope).synthYaml()).toContain('kind: ConfigMap');
-    expect(printed.mock.calls).toEqual([[expect.stringContaining('the patch still covers the removed workloads')]]);
+    expect(() => App.of(scope).synthYaml()).toThrow('no-service: services: there is no headless Service');
   });
 });
 

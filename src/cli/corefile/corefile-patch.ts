@@ -2,6 +2,7 @@ import { join, resolve } from 'path';
 import { CorefileOptions, readInput, situation, STDIN } from './input';
 import { Advice } from '../../dns/advice/advice';
 import { advise } from '../../dns/advice/advise';
+import { completed, isPatchedInValues } from '../../dns/advice/complete';
 import { Current, undecodedCharacter } from '../../dns/advice/current';
 import { deliver, Format, formatsOf } from '../../dns/advice/deliver';
 import { Rendered } from '../../dns/advice/delivery/rendered';
@@ -106,7 +107,9 @@ export async function corefilePatch(
     return Exit.REFUSED;
   }
   const format = chosen(advice, options.format);
-  const files = format === undefined ? [] : deliver(advice, format);
+  // Empty or outdated values would undo an earlier patch, or the edits that others have made since.
+  const result = isPatchedInValues(asked) ? completed(asked, advice) : advice;
+  const files = format === undefined ? [] : deliver(result, format);
   // In the `corefile` format, even an unchanged Corefile is printed, so that `> file` never gives an empty file.
   const read = [path, options.nodeLocalDns || undefined, ...options.forFile].filter(
     (each) => each !== undefined && each !== STDIN,
@@ -123,7 +126,7 @@ export async function corefilePatch(
       report('cost', advice.costs),
       report('note', advice.notes),
       report('live', advice.live),
-      report('apply', stepsToApply(files, options.out)),
+      report('apply', advice.kind === 'nothing' ? [] : stepsToApply(files, options.out)),
     ].join(''),
   );
   return Exit.DONE;

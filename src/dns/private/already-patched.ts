@@ -3,9 +3,9 @@ import { hasOwnCacheLines } from '../../model/corefile/own-cache-lines';
 import { hasKeepPolicy } from '../../model/objects/helm-policy';
 import { hasPatchAnnotations } from '../../model/objects/hosts/cluster-dns-config';
 import type { Advice, ConfigMapEdit, Situation } from '../advice/advice';
+import { unchanged } from '../advice/complete';
 import type { Current } from '../advice/current';
 import { nodeLocalHome } from '../advice/plan/node-local';
-import type { CorefileHome } from '../advice/plan/text-edit';
 import { type Question, question } from '../advice/question';
 import { kubernetesMinor } from '../advice/version';
 
@@ -46,9 +46,4 @@ function mayBeInRelease(current: Current, file: Corefile, ownZones: readonly str
   const isKeptOutsideHelm =
     current.isFetched && hasKeepPolicy(current) && !current.metadata?.annotations?.['meta.helm.sh/release-name'];
   return !isKeptOutsideHelm && (hasPatchAnnotations(current) || hasOwnCacheLines(file, ownZones));
-}
-
-function unchanged(current: Current, home: Omit<CorefileHome, 'what'>): ConfigMapEdit {
-  const { name, namespace } = current.metadata ?? { name: home.configMap, namespace: home.namespace };
-  return { current, name, namespace, text: current.corefile };
 }

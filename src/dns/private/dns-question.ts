@@ -1,3 +1,4 @@
+import { App } from 'cdk8s';
 import { IConstruct } from 'constructs';
 import { readText } from '../../io/files';
 import { ClusterContext } from '../../workload/cluster-context';
@@ -19,7 +20,32 @@ export interface DnsQuestion {
 
 /** Every StatefulWorkload below a scope, in construction order. */
 export function workloadsBelow(scope: IConstruct): CheckedWorkload[] {
-  return Registry.of(scope).below(scope).filter(isWorkload);
+  return Registry.find(App.of(scope))?.below(scope).filter(isWorkload) ?? [];
+}
+
+/** The name that `ClusterContext.CLUSTER` gives to the cluster of a construct. */
+export function clusterOf({ node }: IConstruct): string | undefined {
+  return node.tryGetContext(ClusterContext.CLUSTER);
+}
+
+/** The workloads in the cluster of a patch. A chart that names no cluster may be applied to each. */
+export function workloadsInClusterOf(patch: IConstruct): CheckedWorkload[] {
+  const all = workloadsBelow(patch.node.root);
+  const cluster = clusterOf(patch);
+  return cluster === undefined ? all : all.filter((workload) => (clusterOf(workload) ?? cluster) === cluster);
+}
+
+/** A line of a file in `servicesFiles`, or the reason why that file cannot be read. */
+export type ListedService = { readonly text: string; readonly where: string } | AdviceRefusal;
+
+export function readServicesFile(path: string): ListedService[] {
+  try {
+    return serviceLines(readText(path)).map(({ text, line }) => ({ text, where: `${path} line ${line}` }));
+  } catch (e) {
+    const message = `it cannot be read: ${(e as Error).message.split(',')[0]}`;
+    const fix = 'give the path of a file with one <service>.<namespace> per line';
+    return [{ code: 'services-file', where: path, message, fix }];
+  }
 }
 
 export function serviceOf({ identity }: { readonly identity: StatefulIdentity }): ServiceName {
@@ -47,8 +73,8 @@ class PatchPropsReader {
     return undefined;
   }
 
-  public services(workloads: readonly CheckedWorkload[]): ServiceName[] {
-    const { services = [], servicesFiles = [], clusterDomain } = this.props;
+  public services(workloads: readonly CheckedWorkload[], listed: readonly ListedService[]): ServiceName[] {
+    const { services = [], clusterDomain } = this.props;
     const own = workloads.map(serviceOf);
     const { target, problems } = settings(this.scope, undefined, clusterDomain);
     const problem = problems.find(({ field }) => field === 'clusterDomain');
@@ -60,7 +86,8 @@ class PatchPropsReader {
         fix: problem.fix,
       });
     }
-    const lines = servicesFiles.flatMap((path) => this.lines(path));
+    this.refusals.push(...listed.filter((each) => 'code' in each));
+    const lines = listed.filter((each) => 'text' in each);
     const named = [...services.map((text) => ({ text, where: 'services' })), ...lines].map(({ text, where }) =>
       this.service(text, where, target.clusterDomain),
     );
@@ -79,20 +106,6 @@ class PatchPropsReader {
     }
     return name;
   }
-
-  private lines(path: string): { text: string; where: string }[] {
-    try {
-      return serviceLines(readText(path)).map(({ text, line }) => ({ text, where: `${path} line ${line}` }));
-    } catch (e) {
-      this.refusals.push({
-        code: 'services-file',
-        where: path,
-        message: `it cannot be read: ${(e as Error).message.split(',')[0]}`,
-        fix: 'give the path of a file with one <service>.<namespace> per line',
-      });
-      return [];
-    }
-  }
 }
 
 /** Converts the props of a `CoreDnsPatch` into the input for `advise`. */
@@ -100,6 +113,7 @@ export function dnsQuestion(
   scope: IConstruct,
   props: CoreDnsPatchProps,
   workloads: readonly CheckedWorkload[],
+  listed: readonly ListedService[],
 ): DnsQuestion {
   const { platform, scope: width, denialOnly, key } = props;
   const { kubernetesVersion, coreDnsVersion, nodeLocalDns, nodeLocalCoreDnsVersion, withoutNodeLocalDns } =
@@ -107,7 +121,7 @@ export function dnsQuestion(
   const reader = new PatchPropsReader(scope, props);
   const current = reader.current(props.current, 'current');
   const nodeLocal = reader.current(nodeLocalDns, 'nodeLocalDns');
-  const services = reader.services(workloads);
+  const services = reader.services(workloads, listed);
   if (key !== undefined && !/^[-._a-zA-Z0-9]{1,240}$/.test(key)) {
     reader.refusals.push({
       code: 'key',

@@ -2,13 +2,15 @@
 import type * as PatchedDns from './already-patched';
 import type * as DnsAdvice from '../advice/advise';
 import type * as DnsAnswer from '../advice/answer';
+import type * as CompleteDns from '../advice/complete';
 import type * as CurrentDns from '../advice/current';
 import type * as DnsDelivery from '../advice/deliver';
 
 // Most apps only declare workloads, and loading modules is a large part of a small synth. The public classes therefore
-// load these modules, and the YAML libraries behind them, when they are first used.
+// load these modules, and the YAML library behind them, when they are first used.
 
 export const currentDns = (): typeof CurrentDns => require('../advice/current');
+export const completeDns = (): typeof CompleteDns => require('../advice/complete');
 export const patchedDns = (): typeof PatchedDns => require('./already-patched');
 export const dnsAdvice = (): typeof DnsAdvice => require('../advice/advise');
 export const dnsAnswer = (): typeof DnsAnswer => require('../advice/answer');

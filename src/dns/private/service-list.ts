@@ -1,17 +1,16 @@
 // The list of Services that one repository gives to another, which patches the cluster's DNS.
 import type { IConstruct } from 'constructs';
 import { serviceOf, workloadsBelow } from './dns-question';
-import { printMessages } from '../../io/synth-messages';
+import { errorLine } from '../../io/synth-messages';
 import { upToThree } from '../../model/values/up-to-three';
-import { Registry } from '../../workload/synth/registry';
 
 /** The scopes whose list the app has taken. The first list counts, because the app may have used it. */
 const listedScopes = new WeakSet<IConstruct>();
 
-/** Returns the names of the headless Services below a scope. The synth warns if they are no longer the same. */
+/** Returns the names of the headless Services below a scope. The synth fails if they are no longer the same. */
 export function handOutServices(scope: IConstruct): string[] {
   const names = servicesBelow(scope);
-  if (!listedScopes.has(scope)) warnAtSynthIfOutdated(scope, names);
+  if (!listedScopes.has(scope)) scope.node.addValidation({ validate: () => outdatedErrors(scope, names) });
   listedScopes.add(scope);
   return names;
 }
@@ -23,20 +22,13 @@ function servicesBelow(scope: IConstruct): string[] {
   return [...new Set(names)].sort();
 }
 
-function warnAtSynthIfOutdated(scope: IConstruct, listed: readonly string[]): void {
-  const { registered } = Registry.of(scope);
-  let comparedAt: number | undefined;
-  let hasWarned = false;
-  const validate = (): string[] => {
-    // cdk8s validates the app once per chart.
-    if (hasWarned || comparedAt === registered.length) return [];
-    comparedAt = registered.length;
-    const effects = differences(listed, servicesBelow(scope));
-    hasWarned = effects.length > 0;
-    if (hasWarned) printWarning(scope, effects);
-    return [];
-  };
-  scope.node.addValidation({ validate });
+function outdatedErrors(scope: IConstruct, listed: readonly string[]): string[] {
+  const effects = differences(listed, servicesBelow(scope));
+  if (effects.length === 0) return [];
+  const problem =
+    'the result of CoreDnsPatch.servicesOf() is out of date, ' +
+    `because a workload was added or removed afterwards: ${effects.join(', and ')}`;
+  return [errorLine({ problem, fix: 'call it only after you have declared all workloads' })];
 }
 
 function differences(listed: readonly string[], current: readonly string[]): string[] {
@@ -50,11 +42,4 @@ function differences(listed: readonly string[], current: readonly string[]): str
 function namesOnlyIn(names: readonly string[], others: readonly string[]): string | undefined {
   const known = new Set(others);
   return upToThree(names, (name) => !known.has(name), String);
-}
-
-function printWarning({ node }: IConstruct, effects: readonly string[]): void {
-  const problem =
-    `warning ${node.path === '' ? '' : `[${node.path}] `}the result of CoreDnsPatch.servicesOf() is out of date, ` +
-    `because a workload was added or removed afterwards: ${effects.join(', and ')}`;
-  printMessages([{ problem, fix: 'call it only after you have declared all workloads' }]);
 }

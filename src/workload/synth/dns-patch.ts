@@ -4,8 +4,6 @@ import type { IConstruct } from 'constructs';
 export interface DnsPatch extends IConstruct {
   /** @internal */
   _coveredZones(): readonly string[];
-  /** @internal */
-  _deliveredZones(): readonly string[];
 }
 
 export function isDnsPatch(construct: IConstruct): construct is DnsPatch {

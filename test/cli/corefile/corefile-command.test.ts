@@ -576,6 +576,15 @@ describe('corefile patch', () => {
     });
   });
 
+  test('writes the complete values of EKS again if the Corefile is already patched, and prints no step to apply them', async () => {
+    const command = 'corefile patch --platform eks --kubernetes-version 1.34 --for redis.prod Corefile';
+    const patched = JSON.parse((await ran(command, { Corefile: DEFAULTS.eks! })).out).corefile;
+    const Corefile = `${patched}corp.example:53 {\n    forward . 192.0.2.53\n}\n`;
+    const { status, out, err } = await ran(command, { Corefile });
+    expect([status, JSON.parse(out)]).toEqual([0, { corefile: Corefile }]);
+    expect(err).not.toContain('apply:');
+  });
+
   test('exits with 2 on EKS Auto Mode without a Corefile, and says where to find the initial one', async () => {
     expect(await ran('corefile patch --platform eks-auto --for redis.prod')).toMatchObject({
       status: 2,

@@ -2,6 +2,7 @@ import { NEEDS_NO_CHANGE, hasEffectAlready, nothing, DeliveryPlan, refused, unre
 import { editText, TextEdit } from './text-edit';
 import { parse } from '../../../model/corefile/parse';
 import { AdviceRefusal } from '../advice';
+import { inexpressibleRefusals, isPatchedInValues } from '../complete';
 import { chartOf, filesBeside, helmValues, lostComments, lostFiles } from '../helm-servers';
 import { kubernetesDomains, missesFallThrough } from '../kubernetes-domain';
 import { probeProblems } from '../notes';
@@ -59,6 +60,12 @@ function deliverable(
   };
 }
 
+/** The plan for a Corefile that stays as it is. If an earlier patch is in the platform's values, they must still be written. */
+function noChange(question: Question, reasons: readonly string[] = []): DeliveryPlan {
+  const refusals = isPatchedInValues(question.situation) ? inexpressibleRefusals(question) : [];
+  return refusals.length > 0 ? refused(refusals) : nothing(NEEDS_NO_CHANGE, ...reasons);
+}
+
 /** Plans replacing the whole Corefile with a copy that has new cache settings. */
 export function wholeText(question: Question): DeliveryPlan {
   const { situation, zones, names, file } = question;
@@ -67,7 +74,7 @@ export function wholeText(question: Question): DeliveryPlan {
   const clears = wantedChange.request.withoutDisable ?? false;
   const stopped = clears ? [] : upgradeRefusals(situation, file);
   if (stopped.length > 0) return refused(stopped);
-  if (!clears && hasEffectAlready(file, question, wantedChange)) return nothing(NEEDS_NO_CHANGE);
+  if (!clears && hasEffectAlready(file, question, wantedChange)) return noChange(question);
   const found = editText(
     current!,
     wantedChange,
@@ -79,7 +86,7 @@ export function wholeText(question: Question): DeliveryPlan {
     ? upgradeRefusals(situation, found.edit ? parse(found.edit.text, question.readings.coreDns) : file)
     : [];
   if (left.length > 0) return refused(left);
-  if (!found.edit) return nothing(NEEDS_NO_CHANGE, ...unreadReasons(found.unread));
+  if (!found.edit) return noChange(question, unreadReasons(found.unread));
   const { refusals, costs } = deliverable(question, found);
   if (refusals.length > 0) return refused(refusals);
   const fallsThrough = wantedChange.disables && names.some((name) => missesFallThrough(file!, name));
