@@ -241,9 +241,9 @@ export const PARTS: readonly Part[] = [
   },
   {
     name: 'dns',
-    about: 'seconds until a name resolves, with a real control plane and the current CoreDNS',
-    minutes: 3,
-    commands: [script('e2e/dns/delays/run.ts')],
+    about: 'seconds until a name resolves, and keys of coredns-custom, with a real control plane and CoreDNS',
+    minutes: 5,
+    commands: [script('e2e/dns/delays/run.ts'), script('e2e/dns/keys/run.ts')],
   },
   {
     name: 'cert-manager',
