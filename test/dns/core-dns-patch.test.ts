@@ -4,7 +4,7 @@ import { join } from 'path';
 import { App, Chart, JsonPatch, Testing, Yaml } from 'cdk8s';
 import { parse } from 'yaml';
 import { DEFAULTS, FIXED_CACHE, NODE_LOCAL } from './advice/situations';
-import { ClusterContext, CoreDnsPatch, CoreDnsPatchProps, CurrentCorefile, DnsPlatform, DnsScope } from '../../src';
+import { ClusterContext, CoreDnsPatch, CoreDnsPatchProps, CurrentCorefile, DnsPlatform, DnsScope, IdentitySnapshot } from '../../src';
 import { yamlText } from '../../src/dns/advice/yaml-text';
 import { kubeadm } from '../model/corefile/corefiles';
 import { db, refusal } from '../support';
@@ -292,6 +292,12 @@ test('CoreDnsPatch writes the key cdk8s-stateful in coredns-custom, unless the k
     return Object.keys(Testing.synth(dns)[0].data);
   };
   expect([key(), key('team-a')]).toEqual([['cdk8s-stateful.server'], ['team-a.server']]);
+});
+
+test('the identity snapshot lists the Services of a patch, although the default key covers all others too', () => {
+  const { app, prod } = declare({ platform: DnsPlatform.k3s(), current: undefined });
+  db({}, prod);
+  expect(IdentitySnapshot.complete(app).text.split('CoreDnsPatch')[1]).toMatch(/covers:? +db\.prod\.svc\.cluster\.local\n/);
 });
 
 describe('app.synth() with a CoreDnsPatch', () => {

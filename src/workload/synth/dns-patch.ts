@@ -4,6 +4,8 @@ import type { IConstruct } from 'constructs';
 export interface DnsPatch extends IConstruct {
   /** @internal */
   _coveredZones(): readonly string[];
+  /** @internal */
+  _listedZones(): readonly string[];
 }
 
 export function isDnsPatch(construct: IConstruct): construct is DnsPatch {

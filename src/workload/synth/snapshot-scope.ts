@@ -27,7 +27,7 @@ export function blocksBelow(scope: IConstruct): SnapshotBlock[] {
     const origins = new Map([...described, ...relatedIn(chart).filter(counts)]);
     return completeBlocks([...origins.keys()], (manifest) => clusterDomainOf(origins.get(manifest)!));
   });
-  return [...blocks, ...constructs.filter(isDnsPatch).map((patch) => dnsPatchBlock(patch._coveredZones()))];
+  return [...blocks, ...constructs.filter(isDnsPatch).map((patch) => dnsPatchBlock(patch._listedZones()))];
 }
 
 /** The Services and PodDisruptionBudgets of a StatefulSet count wherever in its chart they are declared. */
