@@ -1,6 +1,7 @@
 import type { Platform } from './advice/platform';
 import { platformOf } from './advice/platforms';
 import { CurrentCorefile } from './current-corefile';
+import { copyInput } from '../io/copy-input';
 
 /** Versions and caches of your cluster's DNS. */
 export interface DnsPlatformOptions {
@@ -283,12 +284,17 @@ export class DnsPlatform {
     return new DnsPlatform('self-managed', options);
   }
 
+  /** @internal */
+  public readonly _options: DnsPlatformOptions;
+
   private constructor(
     private readonly id: string,
-    /** @internal */ public readonly _options: DnsPlatformOptions,
+    options: DnsPlatformOptions,
     /** @internal */ public readonly _aboutToUpgrade: boolean = false,
     /** @internal */ public readonly _gardenerVersion?: string,
-  ) {}
+  ) {
+    this._options = copyInput(options);
+  }
 
   /** @internal */
   public get _platform(): Platform {

@@ -300,6 +300,21 @@ test('the identity snapshot lists the Services of a patch, although the default 
   expect(IdentitySnapshot.complete(app).text.split('CoreDnsPatch')[1]).toMatch(/covers:? +db\.prod\.svc\.cluster\.local\n/);
 });
 
+test('CoreDnsPatch and DnsPlatform copy their props, so the app can reuse them for another patch', () => {
+  const app = Testing.app();
+  const prod = new Chart(app, 'prod', { namespace: 'prod' });
+  const options = { coreDnsVersion: '1.11.1' };
+  const platform = DnsPlatform.kubeadm(options);
+  options.coreDnsVersion = '1.8.0';
+  const workloads = [db({}, prod).workload];
+  const props = { platform, current: OLD, workloads, services: ['redis.cache'], scope: DnsScope.SERVICE };
+  const patch = new CoreDnsPatch(new Chart(app, 'dns'), 'coredns', props);
+  workloads.push(db({}, prod, 'later').workload);
+  props.services.push('kafka.shop');
+  props.scope = DnsScope.CLUSTER;
+  expect(patch.corefile).toBe(disabled('db.prod.svc.cluster.local redis.cache.svc.cluster.local'));
+});
+
 describe('app.synth() with a CoreDnsPatch', () => {
   const synth = (current: CurrentCorefile, charts = 1, props: Partial<CoreDnsPatchProps> = {}) => {
     const outdir = mkdtempSync(join(folder, 'out-'));
