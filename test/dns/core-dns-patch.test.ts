@@ -4,7 +4,15 @@ import { join } from 'path';
 import { App, Chart, JsonPatch, Testing, Yaml } from 'cdk8s';
 import { parse } from 'yaml';
 import { DEFAULTS, FIXED_CACHE, NODE_LOCAL } from './advice/situations';
-import { ClusterContext, CoreDnsPatch, CoreDnsPatchProps, CurrentCorefile, DnsPlatform, DnsScope, IdentitySnapshot } from '../../src';
+import {
+  ClusterContext,
+  CoreDnsPatch,
+  CoreDnsPatchProps,
+  CurrentCorefile,
+  DnsPlatform,
+  DnsScope,
+  IdentitySnapshot,
+} from '../../src';
 import { yamlText } from '../../src/dns/advice/yaml-text';
 import { kubeadm } from '../model/corefile/corefiles';
 import { db, refusal } from '../support';
@@ -297,7 +305,9 @@ test('CoreDnsPatch writes the key cdk8s-stateful in coredns-custom, unless the k
 test('the identity snapshot lists the Services of a patch, although the default key covers all others too', () => {
   const { app, prod } = declare({ platform: DnsPlatform.k3s(), current: undefined });
   db({}, prod);
-  expect(IdentitySnapshot.complete(app).text.split('CoreDnsPatch')[1]).toMatch(/covers:? +db\.prod\.svc\.cluster\.local\n/);
+  expect(IdentitySnapshot.complete(app).text.split('CoreDnsPatch')[1]).toMatch(
+    /covers:? +db\.prod\.svc\.cluster\.local\n/,
+  );
 });
 
 test('CoreDnsPatch and DnsPlatform copy their props, so the app can reuse them for another patch', () => {

@@ -178,7 +178,12 @@ describe('IdentitySnapshot.complete()', () => {
     const covered = (scope?: DnsScope) => {
       const app = Testing.app();
       const dns = new Chart(app, 'dns');
-      new CoreDnsPatch(dns, 'coredns', { platform: DnsPlatform.aks(), services: ['mq.other'], scope });
+      new CoreDnsPatch(dns, 'coredns', {
+        platform: DnsPlatform.aks(),
+        services: ['mq.other'],
+        scope,
+        key: scope && 'shop',
+      });
       db({}, new Chart(app, 'app', { namespace: 'prod' }));
       return textOf(dns);
     };

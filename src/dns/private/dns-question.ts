@@ -1,4 +1,3 @@
-import { App } from 'cdk8s';
 import { IConstruct } from 'constructs';
 import { readText } from '../../io/files';
 import { ClusterContext } from '../../workload/cluster-context';
@@ -20,7 +19,7 @@ export interface DnsQuestion {
 
 /** Every StatefulWorkload below a scope, in construction order. */
 export function workloadsBelow(scope: IConstruct): CheckedWorkload[] {
-  return Registry.find(App.of(scope))?.below(scope).filter(isWorkload) ?? [];
+  return Registry.of(scope).below(scope).filter(isWorkload);
 }
 
 /** The name that `ClusterContext.CLUSTER` gives to the cluster of a construct. */

@@ -56,7 +56,8 @@ describe('namespace-explicit', () => {
     ],
     [
       'a CoreDnsPatch',
-      (_, scope) => new CoreDnsPatch(new Chart(scope.node.root, 'dns'), 'coredns', { platform: DnsPlatform.aks() }),
+      (_, scope) =>
+        new CoreDnsPatch(new Chart(scope.node.root, 'dns'), 'coredns', { platform: DnsPlatform.aks(), key: 'shop' }),
     ],
   ])("warns when a chart has no namespace and only %s uses a pod's FQDN", (_, use) => {
     const { chart: scope, workload } = db({}, withoutNamespace());

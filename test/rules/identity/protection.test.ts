@@ -151,7 +151,7 @@ describe('dns-zone-missed', () => {
   function afterPatch(patch: JsonPatch, props?: Partial<CoreDnsPatchProps>): string[] {
     const { app, workload, found } = declare({});
     workload.statefulSet.addJsonPatch(patch);
-    if (props) new CoreDnsPatch(new Chart(app, 'dns'), 'patch', { platform: DnsPlatform.k3s(), ...props });
+    if (props) new CoreDnsPatch(new Chart(app, 'dns'), 'patch', { platform: DnsPlatform.k3s(), key: 'shop', ...props });
     return found('dns-zone-missed').map(({ severity, path, fix }) => `${severity} ${path}: ${fix.split(' to ')[0]}`);
   }
   const moved = JsonPatch.replace('/metadata/namespace', 'staging');
@@ -169,6 +169,7 @@ describe('dns-zone-missed', () => {
   test('is silent if the new names are covered, or if the app has no CoreDnsPatch', () => {
     expect(afterPatch(moved, { services: ['db.staging'] })).toEqual([]);
     expect(afterPatch(renamed, { scope: DnsScope.NAMESPACE })).toEqual([]);
+    expect(afterPatch(moved, { key: undefined })).toEqual([]);
     expect(afterPatch(moved)).toEqual([]);
   });
 });
