@@ -65,7 +65,7 @@ export class CustomConfigMap {
     });
   }
 
-  public async apply(manager: string, key: string, text: string, annotations = {}): Promise<void> {
+  public async apply(manager: string, key: string, text: string, annotations?: object): Promise<void> {
     const metadata = { name: 'coredns-custom', namespace: 'kube-system', annotations };
     const manifest = stringify({ apiVersion: 'v1', kind: 'ConfigMap', metadata, data: { [key]: text } });
     await this.kubectl(`apply --server-side --field-manager ${manager} -f -`, manifest);

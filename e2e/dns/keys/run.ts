@@ -37,7 +37,7 @@ const anyStep = fc.record({
 
 const SEQUENCES: Readonly<Record<string, readonly Step[]>> = {
   'a first Service is added and removed': [shop('redis.prod'), shop('etcd.prod', 'redis.prod'), shop('redis.prod')],
-  'an upgrade alone': [released('etcd.prod', 'redis.prod'), shop('etcd.prod', 'redis.prod')],
+  'only the library is upgraded': [released('etcd.prod', 'redis.prod'), shop('etcd.prod', 'redis.prod')],
   'an upgrade adds a first Service': [released('redis.prod'), shop('etcd.prod', 'redis.prod')],
   'an upgrade removes the first Service': [released('etcd.prod', 'redis.prod'), shop('redis.prod')],
   'an upgrade is reverted': [released('redis.prod'), shop('redis.prod'), released('redis.prod')],
