@@ -1,6 +1,7 @@
 // `compat` runs these declarations with the last release and with this checkout. They follow the upgrade steps of the
 // changelog, and use nothing that the last release lacks.
 import { protectedDeclarations } from './baseline';
+import { dnsDeclarations } from './cluster-dns';
 import { helperDeclarations } from './helper-pods';
 import { jobDeclarations } from './jobs';
 import { networkDeclarations } from './networks';
@@ -22,6 +23,7 @@ const TOPICS = [
   rootDeclarations,
   protectedDeclarations,
   helperDeclarations,
+  dnsDeclarations,
 ];
 
 export function allDeclarations(library: Library): Declaration[] {
