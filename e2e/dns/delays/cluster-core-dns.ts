@@ -40,12 +40,13 @@ export async function launchInCluster(access: Access, host: Host, options: Clust
     upstream,
     clusterDns,
   };
+  // An override has lines of a server block, and no block whose port could be replaced.
+  const local = (file: string, text: string): string =>
+    file.endsWith('.override') ? text : localCorefile(text, places);
   const files = {
     kubeconfig: kubeconfig(access),
     Corefile: localCorefile(corefile, places),
-    ...Object.fromEntries(
-      Object.entries(custom).map(([file, text]) => [`custom/${file}`, localCorefile(text, places)]),
-    ),
+    ...Object.fromEntries(Object.entries(custom).map(([file, text]) => [`custom/${file}`, local(file, text)])),
   };
   return CoreDns.start(host, folder, { version, files, port: places.port });
 }
