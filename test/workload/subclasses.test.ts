@@ -79,7 +79,7 @@ test('a subclass of CoreDnsPatch with the field props renders its patch', () => 
   new Cluster(chart, { size: 3 });
   const dns = new Chart(chart.node.root, 'dns');
   new ClusterDns(dns, { key: 'team' });
-  expect(JSON.stringify(ofKind(dns, 'ConfigMap').data)).toContain('db.prod.svc.cluster.local');
+  expect(Object.keys(ofKind(dns, 'ConfigMap').data)).toEqual(['cdk8s-stateful.server']);
 });
 
 test.each<[string, (chart: Chart) => Construct]>([
