@@ -1,6 +1,7 @@
 -- The primary runs this file at every start. If the environment variable for a password is not set, that password is left unchanged.
 \getenv admin_password POSTGRES_PASSWORD
 \getenv replication_password REPLICATION_PASSWORD
+\getenv metrics_password METRICS_PASSWORD
 \getenv app_database POSTGRES_DB
 \getenv app_user APP_USER
 \getenv app_password APP_PASSWORD
@@ -13,6 +14,10 @@ GRANT CONNECT ON DATABASE postgres TO replication, postgres_exporter;
 \if :{?admin_password}
   ALTER ROLE postgres PASSWORD :'admin_password';
   ALTER ROLE replication PASSWORD :'replication_password';
+\endif
+
+\if :{?metrics_password}
+  ALTER ROLE postgres_exporter PASSWORD :'metrics_password';
 \endif
 
 \if :{?app_user}

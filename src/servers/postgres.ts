@@ -11,6 +11,7 @@ import { AddedDatabases } from './private/databases/added-databases';
 import { type Application, type Login, addApplication } from './private/databases/application';
 import type { Access, RefusedSetting, ServerDefinition, Variables } from './private/definition';
 import { dataMountOf } from './private/facts';
+import { helperResources } from './private/helper-sizes';
 import { ServerSet } from './private/server-set';
 import { postgresValues } from './private/validation/on-demand';
 import { type SettingSyntax, sqlMemoryWarnings } from './private/validation/sql-memory';
@@ -28,6 +29,8 @@ export interface PostgresProps extends SqlServerProps {}
 const PORT = { name: 'postgres', number: postgres.ports.postgresql };
 /** A standby without data listens at this port plus its ordinal: see `empty_port` in lib.sh. */
 const EMPTY_PORT = 25432;
+/** The folder into which metrics-password.sh writes the password of the exporter. */
+const METRICS_FOLDER = '/run/metrics';
 const ADMINISTRATOR = 'postgres';
 /** The default of `max_wal_senders` and of `max_replication_slots`. */
 const USUAL_STANDBYS = 10;
@@ -101,16 +104,11 @@ export class Postgres extends StatefulServer {
     // A folder below the volume, which Postgres can own and rename.
     const data = `${volume}/pgdata`;
     const sockets = set.emptyDir('run', SOCKETS);
+    const metricsPassword = this.#addMetricsPassword();
 
-    this.#addServer(data, sockets, application);
+    this.#addServer(data, [sockets, ...metricsPassword], application);
     this.#declareEmptyPorts();
-    addMetrics(set, 9187, {
-      image: 'quay.io/prometheuscommunity/postgres-exporter:v0.20.1',
-      envVariables: environment({
-        DATA_SOURCE_NAME: `host=${SOCKETS} user=postgres_exporter dbname=postgres sslmode=disable`,
-      }),
-      volumeMounts: [sockets],
-    });
+    this.#addExporter(metricsPassword);
     const accessOf = this.#addServices();
     set.publish(accessOf(application));
     this.#databases = new AddedDatabases(set, props, {
@@ -150,7 +148,7 @@ export class Postgres extends StatefulServer {
 
   #addServer(
     data: string,
-    sockets: kplus.VolumeMount,
+    folders: readonly kplus.VolumeMount[],
     { database, user, credentials, options, mounts }: Application,
   ): void {
     const set = this._set;
@@ -173,9 +171,45 @@ export class Postgres extends StatefulServer {
         APP_OPTIONS: options,
       }),
       ports: [PORT],
-      volumeMounts: [sockets, sharedMemory, ...mounts],
+      volumeMounts: [...folders, sharedMemory, ...mounts],
       readiness: scriptProbe('ready.sh'),
       resources: requests(500, 1024),
+    });
+  }
+
+  /** Returns the mount with the password of the exporter, or none if no exporter needs a password. */
+  #addMetricsPassword(): kplus.VolumeMount[] {
+    const set = this._set;
+    if (!set.props.metrics || !set.password) return [];
+    const folder = set.emptyDir('metrics-password', METRICS_FOLDER);
+    set.addScripts('postgres/metrics-password.sh');
+    set.workload.addInitContainer({
+      name: 'metrics-password',
+      image: set.image,
+      command: script('metrics-password.sh'),
+      envVariables: environment({ POSTGRES_PASSWORD: set.password }),
+      volumeMounts: [folder, ...set.mounts.scripts],
+      resources: helperResources(set, 'small', requests(50, 16)),
+    });
+    return [{ ...folder, readOnly: true }];
+  }
+
+  /**
+   * The exporter's /probe endpoint connects with any connection string that a caller names. So the exporter must get
+   * neither the socket, which trusts every role, nor PGPASSWORD, which would apply to those connections too.
+   */
+  #addExporter(password: readonly kplus.VolumeMount[]): void {
+    const set = this._set;
+    // The certificate does not name the loopback address, and this connection never leaves the pod.
+    const sslMode = set.tlsSecret ? 'require' : 'disable';
+    addMetrics(set, 9187, {
+      image: 'quay.io/prometheuscommunity/postgres-exporter:v0.20.1',
+      envVariables: environment({
+        DATA_SOURCE_URI: `127.0.0.1:${PORT.number}/postgres?sslmode=${sslMode}`,
+        DATA_SOURCE_USER: 'postgres_exporter',
+        DATA_SOURCE_PASS_FILE: set.password && `${METRICS_FOLDER}/password`,
+      }),
+      volumeMounts: [...password],
     });
   }
 

@@ -113,8 +113,8 @@ describe("the warning that a helper's limit caps the pod of a member", () => {
 
   test('names the container and the limit of the pod', () => {
     expect(capped('Postgres', withDefault(Size.mebibytes(50), { metrics }))).toEqual([
-      'the server\'s container has no ephemeral-storage limit, so that of "metrics" applies to the whole pod; ' +
-        'the kubelet evicts the server when its logs and emptyDir volumes exceed 114Mi',
+      'the server\'s container has no ephemeral-storage limit, so that of "metrics" and "metrics-password" applies to the whole pod; ' +
+        'the kubelet evicts the server when its logs and emptyDir volumes exceed 178Mi',
     ]);
   });
 

@@ -254,6 +254,7 @@ describe('the resource limits of PlatformDefaults', () => {
     const defaults = { helperResources: { memory: memory(32) } };
     const { object } = postgresWith(defaults, { ...props, resources: { memory: memory(4096) } });
     expect(byContainer(object('StatefulSet'), memoryOf)).toEqual({
+      'metrics-password': '64Mi 64Mi',
       'postgres': '4Gi 4Gi',
       'metrics': '128Mi 128Mi',
       'fetch-backup': '256Mi 256Mi',

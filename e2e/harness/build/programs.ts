@@ -41,6 +41,11 @@ export const MYSQLD_EXPORTER: GoProgram = {
   module: 'e2e/harness/go/mysqld-exporter',
   package: 'github.com/prometheus/mysqld_exporter',
 };
+/** The Postgres metrics exporter. Version 0.19.0 stands in for 0.20.1, which the construct uses. */
+export const POSTGRES_EXPORTER: GoProgram = {
+  module: 'e2e/harness/go/postgres-exporter',
+  package: 'github.com/prometheus-community/postgres_exporter/cmd/postgres_exporter',
+};
 export const REDIS_EXPORTER: GoProgram = {
   module: 'e2e/harness/go/redis-exporter',
   package: 'github.com/oliver006/redis_exporter',

@@ -1,4 +1,4 @@
-import { mkdirSync, writeFileSync } from 'fs';
+import { mkdirSync, rmSync, writeFileSync } from 'fs';
 import { CLAIM_FOLDERS, newDisk } from './new-disk';
 import { POD_FOLDERS, withLocalPaths } from './paths';
 import { RenderedContainer, Variables, commandOf, configMapData, containersIn } from './rendered';
@@ -63,6 +63,19 @@ export class LocalPod {
     writeFileSync(this.file(place), this.localized(text), { mode: 0o755 });
   }
 
+  /** Replaces the volume at this folder with a new one. */
+  public loseDisk(folder: string): void {
+    rmSync(this.file(folder), { recursive: true });
+    newDisk(this.file(folder));
+  }
+
+  /** The first container with this name. */
+  public container(name: string): RenderedContainer {
+    const container = this.findContainer(name);
+    if (!container) throw new Error(`there is no container ${name}`);
+    return container;
+  }
+
   /** The first container that has this script as its command. */
   public containerOf(script: string): RenderedContainer {
     const container = containersIn(this.objects).find(({ command }) => command?.[0].endsWith(`/${script}`));
@@ -98,6 +111,10 @@ export class LocalPod {
   /** The containers of the StatefulSet. The first one is the server. */
   protected get memberContainers(): any[] {
     return this.objects.find(({ kind }) => kind === 'StatefulSet')?.spec.template.spec.containers ?? [];
+  }
+
+  protected findContainer(name: string): RenderedContainer | undefined {
+    return containersIn(this.objects).find((container) => container.name === name);
   }
 
   private commandLine(command: readonly string[]): string[] {

@@ -13,6 +13,7 @@ export interface RenderedContainer {
   readonly command?: readonly string[];
   readonly args?: readonly string[];
   readonly env?: readonly EnvVar[];
+  readonly volumeMounts?: ReadonlyArray<{ readonly mountPath: string }>;
 }
 
 /** Renders a chart. The server in it must be called `db`. */

@@ -1,5 +1,6 @@
 import { LocalPod } from '../../harness/pod/local-pod';
-import { Outcome } from '../../harness/process/execute';
+import { commandOf } from '../../harness/pod/rendered';
+import { Outcome, succeeded } from '../../harness/process/execute';
 import type { RunningProcess } from '../../harness/process/processes';
 import type { Run } from '../../harness/process/run';
 import { waitFor } from '../../harness/process/wait';
@@ -43,6 +44,18 @@ export class Member extends LocalPod {
 
   public start(): void {
     for (const container of this.memberContainers) this.running.set(container.name, this.startContainer(container));
+  }
+
+  /** Starts only the container of the server. */
+  public startServer(): void {
+    const [server] = this.memberContainers;
+    this.running.set(server.name, this.startContainer(server));
+  }
+
+  /** Does nothing if the pod has no such container. */
+  public async runInitContainer(name: string): Promise<void> {
+    const container = this.findContainer(name);
+    if (container) succeeded(await this.exec(commandOf(container), { container }));
   }
 
   /** Kills the containers. Their volumes stay, as they do when the kubelet restarts a container. */

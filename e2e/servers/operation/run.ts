@@ -7,6 +7,7 @@
 import { writeFileSync } from 'fs';
 import type { Case } from './case';
 import { CONNECTION_CASES } from './connections';
+import { EXPORTER_CASES } from './exporters';
 import { GUARD_CASES } from './guards';
 import { START_CASES } from './mariadb-start';
 import { addressOf } from './member';
@@ -24,6 +25,7 @@ import { assertLoopbackAlone, withLoopbackAlone } from '../../workload/gitops/lo
 
 const CASES: readonly Case[] = [
   ...CONNECTION_CASES,
+  ...EXPORTER_CASES,
   ...GUARD_CASES,
   ...MIGRATION_CASES,
   ...IMAGE_CASES,
