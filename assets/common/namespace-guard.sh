@@ -5,7 +5,7 @@
 # The pod of a trial restore lists its scripts and lacks this one, so a script that it runs must first test whether this file exists.
 # test/servers/host-names.test.ts lists every place that uses a host name, and e2e/scenarios/servers/faults/namespace-copy.ts runs the copies.
 
-# Sets $own_namespace for a member. Whatever its dnsPolicy, the kubelet writes "ADDRESS POD.SERVICE.NAMESPACE.svc.DOMAIN POD" into its
+# Sets $own_namespace and $own_name for a member. Whatever its dnsPolicy, the kubelet writes "ADDRESS POD.SERVICE.NAMESPACE.svc.DOMAIN POD" into its
 # /etc/hosts, before the user's hostAliases. The pod of a Job and a member with hostNetwork have no such line.
 read_namespace_from_hosts() {
   own_namespace=
@@ -15,6 +15,7 @@ read_namespace_from_hosts() {
     [ "$short_name" = "${POD_NAME:-}" ] || continue
     case $full_name in
       "$short_name".*.*.svc.*)
+        own_name=$full_name
         own_namespace=${full_name#*.*.}
         own_namespace=${own_namespace%%.*}
         return 0
@@ -70,12 +71,24 @@ is_alias() {
   [ -n "$twin_address" ] && [ "$twin_address" = "$declared_address" ]
 }
 
+# Succeeds if this member's name in the declared namespace leads to one of its own addresses. A virtual cluster such as k3k runs its pods in a
+# namespace of the host cluster, and the kubelet writes that one into /etc/hosts. This also recognizes an alias on dual stack, where a
+# pod resolves its own name to its IPv6 address, although its Service may have only IPv4.
+has_declared_name() {
+  pod_and_service=${own_name%%."$own_namespace".svc.*}
+  address_in_declared=$(address_of "$pod_and_service.$declared_namespace.svc.$cluster_domain")
+  while read -r listed_address listed_name _; do
+    if [ "$listed_name" = "$own_name" ] && [ "$listed_address" = "$address_in_declared" ]; then return 0; fi
+  done < /etc/hosts
+  return 1
+}
+
 # is_elsewhere HOST: succeeds if this pod is a member, and HOST is in another namespace. It starts no process unless the namespaces differ.
 is_elsewhere() {
   read_namespace_from_hosts
   names_other_namespace "$1" || return 1
   look_up_both "$1"
-  ! is_alias
+  ! is_alias && ! has_declared_name
 }
 
 # is_elsewhere_for_helper HOST: the guess counts only if the guessed namespace has the same Service.

@@ -73,6 +73,28 @@ describe('the guard of a member', () => {
     expect(verdictOf(`is_elsewhere ${PROD}`)).toBe('home');
   });
 
+  describe('whose /etc/hosts names another namespace than its manifest', () => {
+    const MEMBER = 'db-0.db.prod.svc.cluster.local';
+    const OTHER_MEMBER = 'db-1.db.prod.svc.cluster.local';
+    const lines = (namespace: string, ...addresses: string[]) =>
+      addresses.map((address) => `${address}\tdb-0.db.${namespace}.svc.cluster.local\tdb-0\n`).join('');
+
+    test.each([
+      ['in k3k, with the name of a Service', 'home', lines('k3k-team', '10.0.0.9'), PROD],
+      ['in k3k, with the name of another member', 'home', lines('k3k-team', '10.0.0.9'), OTHER_MEMBER],
+      ['in k3k, with its own name', 'home', lines('k3k-team', '10.0.0.9'), MEMBER],
+      ['in k3k on dual stack', 'home', lines('k3k-team', 'fd00::9', '10.0.0.9'), MEMBER],
+      ['behind an IPv4 alias on dual stack', 'home', lines('moved', '10.0.0.9', 'fd00::9'), MEMBER],
+      ['in a copy on dual stack', 'copy', lines('copy', '10.0.1.9', 'fd00::1:9'), MEMBER],
+      ['in a copy with a host alias for the original', 'copy', `${lines('copy', '10.0.1.9')}10.0.0.9\told\n`, PROD],
+    ])('is judged %s as %s', (_, verdict, hosts, host) => {
+      pod.write('/etc/hosts', hosts);
+      const moved = { 'db-0.db.moved.svc.cluster.local': 'fd00::9' };
+      pod.setRecords({ ...RECORDS, ...moved, [MEMBER]: '10.0.0.9', [OTHER_MEMBER]: '10.0.0.10' });
+      expect(verdictOf(`is_elsewhere ${host}`)).toBe(verdict);
+    });
+  });
+
   test('starts no program in its own namespace', () => {
     inNamespace('prod');
     expect(run(`PATH=; is_elsewhere ${PROD} || echo home`)).toEqual({ status: 0, log: 'home\n' });
