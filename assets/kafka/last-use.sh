@@ -51,16 +51,7 @@ state_of() {
     [ $status = 1 ] || break
     sleep 0.2
   done
-  [ "$state" != "$1 is empty" ] || name_outdated_member "$1"
   [ "${state%%$'\n'*}" = "$1.$DOMAIN" ] && echo "$state"
-}
-
-# name_outdated_member POD: up to 0.7.0, an empty member gave only the name of its pod, which a cluster in another namespace can have too.
-# A file keeps the message from being repeated, because this runs in a subshell.
-name_outdated_member() {
-  [ ! -e "$RUN/outdated-$1" ] || return 0
-  touch "$RUN/outdated-$1"
-  echo "An empty member answers, but does not prove that it is $1, because it runs the scripts of cdk8s-stateful 0.7.0 or earlier. If this member keeps waiting, delete the pod $1, but not its PVC." >&2
 }
 
 # empty_state POD: prints what the pod publishes while its disk is empty.

@@ -271,10 +271,7 @@ found_or_join() {
   local role=--no-initial-controllers
   publish "$(empty_state "$POD_NAME")"
   until may_join empty 'all members say that their disks are empty too'; do
-    if [[ $CONTROLLERS != "$ID@"* ]]; then
-      # A founder with older scripts cannot read this member's answer, and would wait without saying why. state_of names it in the log.
-      state_of "$(head -n 1 /scripts/members)" > /dev/null || true
-    elif others_are_empty; then
+    if [[ $CONTROLLERS == "$ID@"* ]] && others_are_empty; then
       role=--standalone
       break
     fi

@@ -119,7 +119,7 @@ has_listener() {
 
 # why_unproven POD
 why_unproven() {
-  echo "an empty member answers, but does not prove that it is $1. Either DNS still leads to another pod, or $1 runs the scripts of cdk8s-stateful 0.7.0 or earlier. If this lasts, delete the pod $1, but not its PVC"
+  echo "an empty member answers, but does not prove that it is $1. DNS may still lead to another pod. If this lasts, delete the pod $1, but not its PVC"
 }
 
 # report_unknown POD REASON: logs the reason whenever it changes. A file remembers it, because compare_with runs in a subshell.

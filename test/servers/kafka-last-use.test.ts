@@ -68,12 +68,6 @@ describe('a Kafka member with an empty disk', () => {
   ])('%s if the others are empty and the name of kafka-1 leads to the answer %j', (decision, answer) => {
     expect(inMember(DECIDE, {}, { ...OTHERS, 'kafka-1_9095': answer })).toBe(decision);
   });
-
-  test('names each empty pod with older scripts once', () => {
-    const ports = { 'kafka-1_9095': 'kafka-1 is empty', 'kafka-3_9095': 'kafka-3 is empty' };
-    const log = inMember(`exec 2>&1; ${DECIDE}; ${DECIDE}`, {}, ports);
-    expect(log.match(/delete the pod [\w-]+/g)).toEqual(['delete the pod kafka-1', 'delete the pod kafka-3']);
-  });
 });
 
 test.each([

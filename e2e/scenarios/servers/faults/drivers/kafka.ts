@@ -14,7 +14,6 @@ import { everySecond } from '../driver';
 import { loseDisk } from '../faults';
 import { spreadOverNodes } from '../isolation-faults';
 import { migration, switchSecurity } from '../migration';
-import { mixedScripts } from '../mixed-scripts';
 import { namespaceCopy } from '../namespace-copy';
 import { renew } from '../renewal';
 import type { Driver, Fault, Trial } from '../trial';
@@ -461,7 +460,6 @@ export const KAFKA_DRIVER: Driver = {
     crashAndLoseDisk,
     crashWithOlderDisk,
     olderMajority,
-    mixedScripts({ olderFirstMemberStarts: false }),
     moved,
     namespaceCopy({ unblockCopy: letCopyReadNodes }),
   ],

@@ -15,7 +15,6 @@ import { TrialProps, everySecond } from '../driver';
 import { FAULTS, crash, loseDisk } from '../faults';
 import { lostPackets } from '../lost-packets';
 import { migration } from '../migration';
-import { mixedScripts } from '../mixed-scripts';
 import { staleNames } from '../stale-names';
 import { Driver, Fault, HARD_PASSWORD, PATIENCE, Trial } from '../trial';
 import { softwareWorkload } from '../../../support/software-workload';
@@ -302,7 +301,6 @@ const postgres: Driver = {
     ...ABSENT_COPY_FAULTS,
     lostPackets((trial, primary) => sql(trial, primary, 'SELECT pg_terminate_backend(pid) FROM pg_stat_replication')),
     staleNames({ followersUseService: true }),
-    mixedScripts({ olderFirstMemberStarts: true }),
     declaredPort,
     furthestAhead,
     longRead,

@@ -17,7 +17,6 @@ const SKIPPED: Readonly<Record<string, string>> = Object.fromEntries([
     'broken-replica',
     'partition',
     'stale-names',
-    'mixed-scripts',
     'lost-packets',
     'roll-back',
     'cold-without-replica',
