@@ -179,13 +179,9 @@ index_memory() {
   echo $((wanted > 4096 ? wanted : 4096))
 }
 
-# Prints max_wal_size in megabytes: at most a tenth of the free space, but at least the two WAL segments that Postgres requires.
-# See https://github.com/postgres/postgres/blob/REL_17_2/src/backend/access/transam/xlog.c#L4514
+# Prints max_wal_size in megabytes for a restore: at most a tenth of the free space.
 log_size() {
-  local size least
-  size=$(df -Pm "$VOLUME" | awk 'NR == 2 { print ($4 > 10240 ? 1024 : int($4 / 10)) }')
-  least=$(LC_ALL=C pg_controldata "$NEW" | awk '/^Bytes per WAL segment/ { print 2 * $NF / 1048576 }')
-  echo $((size > least ? size : least))
+  at_least_two_segments "$NEW" "$(df -Pm "$VOLUME" | awk 'NR == 2 { print ($4 > 10240 ? 1024 : int($4 / 10)) }')"
 }
 
 # A server that loads a backup has no clients, and the load starts over after a crash. So the server needs no durability until the flush at
@@ -253,7 +249,7 @@ create() {
   init_folder --pgdata="$NEW" --data-checksums --no-sync "${arguments[@]}"
   # Timeouts that the user has set for clients would cancel a long init script.
   if is_at_least 17; then no_limits+=(--transaction_timeout=0); fi
-  if [ -e "$BACKUP" ]; then mapfile -t for_loading < <(loader_settings); fi
+  if [ -e "$BACKUP" ]; then mapfile -t for_loading < <(loader_settings); else mapfile -t for_loading < <(wal_size_options "$NEW"); fi
   start_private_server "$NEW" "${settings[@]}" "${no_limits[@]}" "${for_loading[@]}"
   if [ -e "$BACKUP" ]; then
     restore

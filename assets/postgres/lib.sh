@@ -179,6 +179,31 @@ stop_server() {
   wait "$server"
 }
 
+# Prints the size of the volume. A file system without a size, such as Amazon EFS, reports exabytes.
+volume_megabytes() {
+  df -Pm "$VOLUME" | awk 'NR == 2 { print $2 }'
+}
+
+# at_least_two_segments FOLDER MEGABYTES: prints a max_wal_size with which Postgres starts on this data folder.
+# See https://github.com/postgres/postgres/blob/REL_17_2/src/backend/access/transam/xlog.c#L4514
+at_least_two_segments() {
+  local least
+  least=$(LC_ALL=C pg_controldata "$1" | awk '/^Bytes per WAL segment/ { print 2 * $NF / 1048576 }')
+  echo $(($2 > least ? $2 : least))
+}
+
+# wal_size_options FOLDER: on a volume that the default max_wal_size of 1GB could fill, prints an option that lowers it to an eighth of the
+# volume. The value is in a configuration file, because on the command line it would override ALTER SYSTEM. That file is outside the
+# data folder, which a standby copies to a volume of another size.
+# See https://www.postgresql.org/docs/17/config-setting.html#CONFIG-SETTING-CONFIGURATION-FILE
+wal_size_options() {
+  local eighth file=$RUN/postgresql.conf
+  eighth=$(($(volume_megabytes) / 8))
+  ((eighth < 1024)) || return 0
+  printf '%s\n' "include '$1/postgresql.conf'" "max_wal_size = $(at_least_two_segments "$1" "$eighth")MB" > "$file"
+  echo "--config_file=$file"
+}
+
 # standby_limits FOLDER SETTING...: prints options that raise the limits below to the primary's values, until the standby's next start. A
 # standby exits if one of these limits is lower than on the primary, which a rolling update restarts last.
 # See https://www.postgresql.org/docs/17/hot-standby.html#HOT-STANDBY-ADMIN

@@ -29,11 +29,11 @@ $kind replication all all $method
 END
 }
 
-# Prints how much WAL may be retained for an absent standby, so that the WAL does not fill the volume. A file system without a size, such as
-# Amazon EFS, reports exabytes and gets a fixed limit.
+# Prints how much WAL may be retained for an absent standby, so that the WAL does not fill the volume. A file system without a size gets
+# a fixed limit.
 slot_limit() {
   local megabytes petabyte=$((1024 ** 3))
-  megabytes=$(df -Pm "$VOLUME" | awk 'NR == 2 { print $2 }')
+  megabytes=$(volume_megabytes)
   if ((megabytes < petabyte)); then echo "$((megabytes / 4))MB"; else echo 16GB; fi
 }
 
@@ -78,6 +78,8 @@ chmod 00700 "$PGDATA"
 # After a crash, these lock files contain a process ID from the old container, which another process may have by now.
 # See https://github.com/postgres/postgres/blob/REL_17_2/src/backend/utils/init/miscinit.c#L1322
 rm -f "$PGDATA/postmaster.pid" "$RUN"/.s.PGSQL.*
+mapfile -t wal_size < <(wal_size_options "$PGDATA")
+settings+=("${wal_size[@]}")
 
 # The check is skipped if the primary has the data of a standby. Such a primary accepts no writes anyway, and its
 # readiness probe says what to do. In a copy of the namespace, no standby can answer or follow.

@@ -34,8 +34,8 @@ const VERSION_IN_TAG = /(?:^|-)pg(\d+(?:\.\d+)?)/;
 const PORTS = { postgresql: 5432 };
 export const SOCKETS = '/var/run/postgresql';
 
-/** The default of `max_wal_size`, and the least with which the server starts, which is two segments of the log. */
-export const MAX_WAL_SIZE = { defaultMebibytes: 1024, leastMebibytes: 32 };
+/** The least `max_wal_size` with which the server starts, which is two segments of the log. */
+export const LEAST_WAL_MEBIBYTES = 32;
 
 /** The server reads the name of a setting in any case. */
 function usualName(written: string): string {

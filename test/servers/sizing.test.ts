@@ -12,31 +12,31 @@ describe('the size of the write-ahead log of Postgres', () => {
   const about = (mebibytes: number, settings: object = {}, props: object = {}) =>
     warningsWithId('server-wal-size', 'Postgres', { storage: Size.mebibytes(mebibytes), settings, ...props });
 
-  test('the default on a small volume gets a warning with the value to set', () => {
-    expect(about(1024)).toEqual([
-      'settings["max_wal_size"]: the default of 1024MB lets the write-ahead log take more than a quarter of the volume of 1024Mi, ' +
+  test('a large value on a small volume gets a warning with the value to set', () => {
+    expect(about(1024, { max_wal_size: '1GB' })).toEqual([
+      'settings["max_wal_size"]: 1GB lets the write-ahead log take more than a quarter of the volume of 1024Mi, ' +
         'so a large import can fill the volume, after which the server does not start until the volume has grown; ' +
         "write max_wal_size: '128MB' in settings, which restarts the pods",
     ]);
   });
 
   test.each<[number, object, string]>([
-    [4095, {}, '511MB'],
+    [4095, { max_wal_size: '1GB' }, '511MB'],
     [20480, { max_wal_size: '32GB' }, '2560MB'],
     [1024, { MAX_WAL_SIZE: '257' }, '128MB'],
     [1024, { max_wal_size: '0.5 GB' }, '128MB'],
-    [100, {}, '32MB'],
+    [100, { max_wal_size: '1GB' }, '32MB'],
   ])('a volume of %i MiB with %j is advised %s, which then gets no warning', (volume, settings, advised) => {
     expect(about(volume, settings)).toEqual([expect.stringContaining(`write max_wal_size: '${advised}'`)]);
     expect(about(volume, { max_wal_size: advised })).toEqual([]);
   });
 
   test.each<[string, number, object, object?]>([
-    ['the default on 4Gi', 4096, {}],
+    ['the default, which the start script fits to the volume,', 1024, {}],
     ['exactly a quarter', 1024, { max_wal_size: '256MB' }],
     ['a placeholder', 1024, { max_wal_size: '${WAL}' }],
     ['a value that has a warning of its own', 1024, { max_wal_size: '1Gi' }],
-    ['a volume that has grown', 1024, {}, { growTo: Size.gibibytes(4) }],
+    ['a volume that has grown', 1024, { max_wal_size: '1GB' }, { growTo: Size.gibibytes(4) }],
   ])('%s gets no warning', (_, volume, settings, props = {}) => {
     expect(about(volume, settings, props)).toEqual([]);
   });

@@ -15,6 +15,7 @@ import { MIGRATION_CASES } from './migrations';
 import { IMAGE_CASES } from './postgres-image';
 import { MEMBER_CASES } from './postgres-members';
 import { STOP_CASES } from './postgres-stops';
+import { WAL_CASES } from './postgres-wal';
 import { CLOCK_CASES } from './redis-clock';
 import { HAND_OVER_CASES } from './redis-hand-over';
 import { RECOVERY_CASES } from './redis-recovery';
@@ -31,6 +32,7 @@ const CASES: readonly Case[] = [
   ...IMAGE_CASES,
   ...MEMBER_CASES,
   ...STOP_CASES,
+  ...WAL_CASES,
   ...START_CASES,
   ...CLOCK_CASES,
   ...HAND_OVER_CASES,

@@ -1,6 +1,6 @@
 import { postgresValues } from './on-demand';
 import { warning } from './warning';
-import { MAX_WAL_SIZE } from '../../../facts/postgres';
+import { LEAST_WAL_MEBIBYTES } from '../../../facts/postgres';
 import { WAL_SIZE } from '../../../rules/rule';
 import type { DeclarationProblem } from '../../../workload/validation/problem';
 import { findSetting } from '../find-setting';
@@ -12,21 +12,22 @@ const LARGEST_SHARE = 1 / 4;
 /** The advice stays below that share, because Postgres exceeds `max_wal_size` under heavy writes. */
 const ADVISED_SHARE = 1 / 8;
 
-/** Warns if the write-ahead log can take so much of the volume that an import fills it. */
+/** Warns if the user's `max_wal_size` lets the write-ahead log take so much of the volume that an import fills it. */
 export function* walSizeWarnings(set: ServerSet): Iterable<DeclarationProblem> {
   const volume = volumeMebibytesRoundedUp(set);
   const written = findSetting(set.settings, /^max_wal_size$/i);
+  // Without the setting, start.sh derives a value from the size of the volume.
+  if (written === undefined) return;
   // A value that cannot be read is a placeholder, or gets a warning of its own.
-  const size = written ? postgresValues().parseMebibytes(written.value, 'MB') : MAX_WAL_SIZE.defaultMebibytes;
+  const size = postgresValues().parseMebibytes(written.value, 'MB');
   if (volume === 0 || size === undefined) return;
-  if (size <= Math.max(volume * LARGEST_SHARE, MAX_WAL_SIZE.leastMebibytes)) return;
+  if (size <= Math.max(volume * LARGEST_SHARE, LEAST_WAL_MEBIBYTES)) return;
 
-  const advised = Math.max(Math.floor(volume * ADVISED_SHARE), MAX_WAL_SIZE.leastMebibytes);
-  const subject = written ? written.value : `the default of ${MAX_WAL_SIZE.defaultMebibytes}MB`;
+  const advised = Math.max(Math.floor(volume * ADVISED_SHARE), LEAST_WAL_MEBIBYTES);
   yield warning(WAL_SIZE, {
-    field: `settings[${JSON.stringify(written?.name ?? 'max_wal_size')}]`,
+    field: `settings[${JSON.stringify(written.name)}]`,
     message:
-      `${subject} lets the write-ahead log take more than a quarter of the volume of ${volume}Mi, ` +
+      `${written.value} lets the write-ahead log take more than a quarter of the volume of ${volume}Mi, ` +
       'so a large import can fill the volume, after which the server does not start until the volume has grown',
     fix: `write max_wal_size: '${advised}MB' in settings, which restarts the pods`,
   });
