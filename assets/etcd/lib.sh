@@ -2,7 +2,8 @@
 # Variables and functions that the scripts of etcd share.
 #
 # Every member serves a file `state` at port 2382, even while etcd is not running or has no majority. The file has these lines:
-#   empty POD DISK BACKUP     the member has no data and waits. DISK is a random name of its disk, BACKUP the checksum of its backup
+#   empty POD DISK BACKUP     the member has no data and waits. DISK is a random name of its disk, BACKUP the checksum of its backup,
+#                             "none", or "refused" if it has not got the backup that restoreFrom names
 #   data POD                  the member belongs to a cluster
 #   founder POD DISK BACKUP   one line for each disk with which that cluster was founded
 

@@ -7,6 +7,8 @@ set -eu
 . /scripts/volume-lock.sh
 trap 'exit 1' TERM
 BACKUP=$CLAIM/restore.db
+# restore-once.sh leaves this file. Its text says why the member must not start empty.
+PENDING=$CLAIM/restore.pending
 AUTHORITY=/etc/tls/ca.crt
 URL_IN_OWN_NAMESPACE=$SCHEME://$POD_NAME.${DOMAIN%%.*}:2379
 
@@ -26,6 +28,7 @@ describe_disk() {
   mkdir -p "$MEMBER"
   [ -e "$MEMBER/disk" ] || write "$MEMBER/disk" "$(cat /proc/sys/kernel/random/uuid)"
   checksum=none
+  [ ! -e "$PENDING" ] || checksum=refused
   [ ! -e "$BACKUP" ] || checksum=$(sha256sum "$BACKUP" | cut -d ' ' -f 1)
   disk="$POD_NAME $(cat "$MEMBER/disk") $checksum"
 }
@@ -46,6 +49,7 @@ agree_on_founders() {
       return 0
     fi
     case $state in
+      empty*" refused") answer="is empty, and has not got the data of restoreFrom; its log says why" ;;
       empty*" $checksum") answer="is empty" disks=$(printf '%s\n' "$disks" "founder ${state#empty }") ;;
       empty*) answer="would restore another backup; delete all pods, so that they fetch the same one" ;;
       data*) answer="has data" ;;
@@ -53,6 +57,7 @@ agree_on_founders() {
     esac
     answers=$(printf '%s\n' "$answers" "  $pod $answer")
   done
+  [ "$checksum" != refused ] || return 0
   [ "$(echo "$disks" | cut -d ' ' -f 2 | sort)" = "$(sort /scripts/members)" ] || return 0
   write "$MEMBER/founders" "$(echo "$disks" | sort)"
 }
@@ -65,6 +70,8 @@ is_announced() {
     elif echo "$answers" | grep -q 'has data'; then
       report "This member has an empty disk, and no majority of the others answers:$answers
 If the majority is lost for good, restore a backup, or run in a pod that has data: /scripts/member.sh go-on-alone"
+    elif [ "$checksum" = refused ]; then
+      report "$(cat "$PENDING")$answers"
     else
       report "This member has an empty disk. It founds a cluster only if all others are empty too:$answers"
     fi
@@ -234,7 +241,7 @@ if ! has_data || needs_password; then
   ! needs_password || protect "$@"
   stop_answering_probes
 fi
-rm -rf "$BACKUP" "$CLAIM/restored"
+rm -rf "$CLAIM"/restore.* "$CLAIM/restored"
 [ -n "${ETCDCTL_USER:-}" ] || rm -f "$MEMBER/protected"
 
 if [ -e "$RUN/go-on-alone" ]; then

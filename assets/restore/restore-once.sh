@@ -9,6 +9,9 @@
 #   ATTEMPT         the value of restoreAttempt. Each attempt has its own receipt
 #   READY_MEMBERS   a DNS name that exists while a member is ready
 #   ON_DEMAND       set if copy.sh writes the file when a member asks for it
+#
+# A member has EVERY_MEMBER if all members load the data together, as the founders of an etcd cluster do. Each founder then gets a receipt
+# of its own, and the common receipt only says that the server has had a ready member.
 set -eu
 . /scripts/flush.sh
 
@@ -33,9 +36,9 @@ fsync_and_rename() {
   flush "$1" && mv "$1" "$2" && flush "$(dirname "$2")"
 }
 
-# write_receipt DISK: from now on, the data is served only to the disk with this ID.
+# write_receipt DISK [FILE]: from now on, the data is served only to the disk with this ID.
 write_receipt() {
-  put "$RECEIPT" "$1 $RESTORE_SOURCE $(date -u '+%Y-%m-%d %H:%M UTC')"
+  put "${2:-$RECEIPT}" "$1 $RESTORE_SOURCE $(date -u '+%Y-%m-%d %H:%M UTC')"
 }
 
 # A server that had data before restoreFrom was set never asks for data, so the receipt is written as soon as a member is ready. Readiness
@@ -73,22 +76,36 @@ serve() {
   exec httpd -f -p "$1" -h "$folder"
 }
 
-# answer QUESTION DISK: httpd runs this function for each request. A member asks "want" if it needs the data, "keep" if it has a file from
-# an earlier start, and "confirm" after a download. The first word of the answer is "used", "done", "ready" or "wait".
+# Succeeds if a member may load the file that it has downloaded for an earlier pod.
+may_keep() {
+  [ "$filled_from" = "$RESTORE_SOURCE" ] || return 1
+  # The copy of a running server is never kept for a new pod, since clients may have returned to that server in the meantime.
+  [ -z "${ON_DEMAND:-}" ] || return 1
+  # Founders wait for each other until they have the same file, and a link such as "latest" may lead to a newer one by now.
+  [ -z "$founder" ] || [ -e "$RECEIPT" ]
+}
+
+# answer QUESTION DISK [ORDINAL]: httpd runs this function for each request. A member asks "want" if it needs the data, "keep" if it has a
+# file from an earlier start, and "confirm" after a download. A founder adds its ordinal. The first word of the answer is "used", "done",
+# "ready" or "wait".
 answer() {
   printf 'Content-Type: text/plain\r\n\r\n'
+  founder=${3:-}
   case $2 in '' | *[!0-9a-f]*) return ;; esac
+  case $founder in *[!0-9]*) return ;; esac
   copy_folder=$(dirname "$BACKUP_FILE")
+  own_receipt=$RECEIPT${founder:+-member-$founder}
   filled=$2 filled_from='' filled_at=''
-  [ ! -e "$RECEIPT" ] || read -r filled filled_from filled_at < "$RECEIPT"
+  for receipt in "$RECEIPT" "$own_receipt"; do
+    [ ! -e "$receipt" ] || read -r filled filled_from filled_at < "$receipt"
+  done
   if [ "$filled" != "$2" ]; then
     echo "used $((ATTEMPT + 1)) $filled_at"
   elif [ "$1" = confirm ]; then
-    write_receipt "$2" || return
+    write_receipt "$2" "$own_receipt" || return
     [ -z "${ON_DEMAND:-}" ] || rm -f "$copy_folder/wanted" "$BACKUP_FILE"
     echo "done"
-  elif [ "$1" = keep ] && [ "$filled_from" = "$RESTORE_SOURCE" ] && [ -z "${ON_DEMAND:-}" ]; then
-    # The copy of a running server is never kept for a new pod, since clients may have returned to that server in the meantime.
+  elif [ "$1" = keep ] && may_keep; then
     echo "done"
   elif [ -s "$BACKUP_FILE" ]; then
     echo ready
@@ -114,7 +131,7 @@ get() {
 # This uses timeout, because the option -T crashes wget in some builds of BusyBox.
 # See https://github.com/vda-linux/busybox_mirror/pull/29
 ask() {
-  get "cgi-bin/$token?$1-$disk" - timeout 30 2> /dev/null || true
+  get "cgi-bin/$token?$1-$disk${EVERY_MEMBER:+-${POD_NAME##*-}}" - timeout 30 2> /dev/null || true
 }
 
 download() {
@@ -127,7 +144,8 @@ refuse() {
   members=${members:-$(grep -c . /scripts/members)}
   reason="This member has an empty disk, but the server already had data at $2. What restoreFrom names may be out of date, so it is not loaded.
 To load it anyway, or another source that you name in restoreFrom, set restoreAttempt: $1"
-  [ "$members" -le 1 ] || reason="$reason, and then delete the pod $POD_NAME. That is needed only if no other member has data"
+  if [ -n "${EVERY_MEMBER:-}" ]; then pods='the pods of all members'; else pods="the pod $POD_NAME"; fi
+  [ "$members" -le 1 ] || reason="$reason, and then delete $pods. That is needed only if no other member has data"
   reason="$reason. See $PAGE#a-lost-disk."
   [ "$reason" = "${reported:-}" ] || put "$pending" "$reason" || return
   report "$reason"
@@ -207,4 +225,8 @@ fetch_once() {
   try_to_fetch
 }
 
-if [ -n "${GATEWAY_INTERFACE:-}" ]; then answer "${QUERY_STRING%%-*}" "${QUERY_STRING#*-}"; else "$@"; fi
+if [ -n "${GATEWAY_INTERFACE:-}" ]; then
+  echo "$QUERY_STRING" | { IFS=- read -r question asking_disk ordinal && answer "$question" "$asking_disk" "$ordinal"; }
+else
+  "$@"
+fi

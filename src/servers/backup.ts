@@ -244,7 +244,7 @@ export interface BackupProps {
    *
    * Once a server has had data, `restoreFrom` is not loaded into an empty volume again, so that a lost disk cannot
    * silently bring back old data. The empty member waits instead. To load `restoreFrom` anyway, increase this number
-   * while the member waits. Applies to the SQL servers and `Redis`.
+   * while the member waits.
    *
    * @default 1
    */

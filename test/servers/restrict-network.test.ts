@@ -150,7 +150,7 @@ describe('restrictNetwork() under a default-deny policy', () => {
     expect(reachable(result.objects)).toEqual({
       'db': ['DNS', 'db', 'db-restore'],
       'db-backup': ['DNS', 'bucket:443', 'db:2379'],
-      'db-restore': [],
+      'db-restore': ['DNS'],
     });
     expect(warningsIn(result)).toEqual([]);
   });

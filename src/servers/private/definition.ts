@@ -25,10 +25,7 @@ export interface ServerDefinition {
   readonly dataMount?: string;
   /** Files of assets/ that the pods get in /scripts, such as `redis/start.sh`. */
   readonly scripts?: readonly string[];
-  /**
-   * The script in assets/ that dumps a running server for `RestoreSource.fromServer()`. If it is set, the class's start
-   * script must also handle the file `restore.pending`.
-   */
+  /** The script in assets/ that dumps a running server for `RestoreSource.fromServer()`. */
   readonly sourceScript?: string;
   /** Set if the class has the props of `ServerServiceProps`. Its single member must refuse clients until it has its data. */
   readonly hasServiceProps?: boolean;

@@ -420,14 +420,9 @@ function withDefaults(props: AnyServerProps, { registry, storageClassName }: Def
 
 /** The files of assets/ that a server with `restoreFrom` needs besides its own. */
 function restoreScripts({ restoreFrom }: AnyServerProps, { sourceScript }: ServerDefinition): string[] {
-  // Always included, because a pod of 0.14.0 that has no receipt runs this script until it restarts.
-  const transfer = 'common/restore-transfer.sh';
-  if (sourceScript === undefined) return [transfer];
-  return [
-    transfer,
-    'restore/restore-once.sh',
-    ...(restoreFrom?._source.server ? ['restore/copy.sh', 'restore/get.sh', sourceScript] : []),
-  ];
+  const ofCopy = restoreFrom?._source.server && sourceScript ? ['restore/copy.sh', 'restore/get.sh', sourceScript] : [];
+  // A pod of 0.14.0 that has no receipt runs restore-transfer.sh until it restarts.
+  return ['common/restore-transfer.sh', 'restore/restore-once.sh', ...ofCopy];
 }
 
 /** The props of a server, with the digest of `version` taken out of it. */

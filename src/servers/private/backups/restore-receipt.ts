@@ -26,11 +26,10 @@ export interface Receipt {
   readonly sourceHash: string;
 }
 
-/** Adds the PVC and Service that record a completed restore. Returns undefined if the server keeps no such record. */
-export function addReceipt(set: ServerSet): Receipt | undefined {
+/** Adds the PVC and Service that record a completed restore. */
+export function addReceipt(set: ServerSet): Receipt {
   const { restoreAttempt, storageClassName } = set.props;
   set.report(...attemptProblems(set));
-  if (set.definition.sourceScript === undefined) return undefined;
 
   const name = set.name + RECEIPT_SUFFIX;
   const { namespace } = set.workload.service.metadata;
@@ -86,17 +85,11 @@ function hashOfSource({ props: { restoreFrom, restoreAttempt = 1 }, tokens }: Se
   return needsValues ? tokens.derive(parts, hashOf) : hashOf(parts);
 }
 
-function* attemptProblems({ props: { restoreAttempt }, definition }: ServerSet): Iterable<DeclarationProblem> {
-  if (restoreAttempt === undefined) return;
-  const field = 'restoreAttempt';
-  if (definition.sourceScript === undefined) {
-    const message = `${definition.software.title} keeps no record of its restores, so this has no effect`;
-    yield { field, message, fix: 'leave it out' };
-  } else if (!(Number.isSafeInteger(restoreAttempt) && restoreAttempt >= 1)) {
-    yield {
-      field,
-      message: `${restoreAttempt} is not a valid attempt number`,
-      fix: 'write an integer of at least 1',
-    };
-  }
+function* attemptProblems({ props: { restoreAttempt } }: ServerSet): Iterable<DeclarationProblem> {
+  if (restoreAttempt === undefined || (Number.isSafeInteger(restoreAttempt) && restoreAttempt >= 1)) return;
+  yield {
+    field: 'restoreAttempt',
+    message: `${restoreAttempt} is not a valid attempt number`,
+    fix: 'write an integer of at least 1',
+  };
 }

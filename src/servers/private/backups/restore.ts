@@ -45,16 +45,13 @@ export function addRestore(set: ServerSet, method: RestoreMethod): void {
   set.report(...recoveryProblems(set, method.loader !== undefined));
   if (method.loader && hasRecovery(set)) {
     addRecovery(set, method.loader, receipt && { address: transferAddress(set), hash: receipt.sourceHash });
-  } else if (source) {
+  } else if (receipt) {
     addFetch(set, method, receipt);
   }
-  if (!source) return;
+  if (!source || !receipt) return;
   addDeployment(set, servingTemplate(set, source, method, receipt, scratch));
-  // With a receipt, the pod asks DNS whether a member is ready.
-  networkOf(set).addHelper('restore', {
-    destinations: destinationsOf(set, source),
-    resolvesNames: receipt !== undefined,
-  });
+  // The pod asks DNS whether a member is ready.
+  networkOf(set).addHelper('restore', { destinations: destinationsOf(set, source), resolvesNames: true });
 }
 
 function destinationsOf(set: ServerSet, { inBucket, server, download }: RestoreSource['_source']): Destination[] {
@@ -68,21 +65,22 @@ function transferAddress(set: ServerSet): string {
 }
 
 /** The container that serves or fetches the backup, depending on `args[0]`. */
-function transfer(set: ServerSet, receipt: Receipt | undefined, args: string[], variables?: Variables) {
+function transfer(set: ServerSet, args: string[], variables?: Variables) {
   return {
     name: args[0],
     image: set.mirrored(BUSYBOX),
-    command: script(receipt ? 'restore-once.sh' : 'restore-transfer.sh', ...args),
+    command: script('restore-once.sh', ...args),
     envVariables: environment({ PASSWORD: set.password, ...variables }),
     resources: stepResources(set, 'small', set.props.restorePod),
   };
 }
 
-function addFetch(set: ServerSet, { file, unless, everyMember }: RestoreMethod, receipt?: Receipt): void {
+function addFetch(set: ServerSet, { file, unless, everyMember }: RestoreMethod, receipt: Receipt): void {
   const member = everyMember ? '$(POD_NAME)' : set.workload.identity.pod(set.first).name;
   set.workload.addInitContainer({
-    ...transfer(set, receipt, ['fetch', transferAddress(set), file, unless, member], {
-      RESTORE_SOURCE: receipt?.sourceHash,
+    ...transfer(set, ['fetch', transferAddress(set), file, unless, member], {
+      RESTORE_SOURCE: receipt.sourceHash,
+      EVERY_MEMBER: everyMember ? 'true' : undefined,
     }),
     name: FETCH_CONTAINER,
     volumeMounts: [...set.mounts.data, ...set.mounts.scripts],
@@ -93,7 +91,7 @@ function servingTemplate(
   set: ServerSet,
   source: RestoreSource['_source'],
   { copy }: RestoreMethod,
-  receipt?: Receipt,
+  receipt: Receipt,
   scratch?: ScratchClaim,
 ): kube.PodTemplateSpec {
   const volume =
@@ -102,11 +100,11 @@ function servingTemplate(
       : claimVolume(set, 'RestoreVolume', source.claimName);
   const path = `${BACKUP_FOLDER}/${set.literal(source.file)}`;
   const serve = {
-    ...transfer(set, receipt, ['serve', `${TRANSFER_PORT}`], {
-      ...receipt?.variables,
+    ...transfer(set, ['serve', `${TRANSFER_PORT}`], {
+      ...receipt.variables,
       ON_DEMAND: source.server && 'copy',
     }),
-    volumeMounts: [...set.mounts.scripts, ...(receipt ? [receipt.mount] : [])],
+    volumeMounts: [...set.mounts.scripts, receipt.mount],
   };
   const steps = [withBackup(serve, volume, path, source.server ? undefined : true)];
   if (source.download) steps.unshift(withBackup({ name: 'download', task: 'data', ...source.download }, volume, path));
