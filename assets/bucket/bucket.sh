@@ -1,9 +1,10 @@
 #!/bin/sh
 # The steps that use a bucket. They run in the image of rclone, and read these variables:
-#   BUCKET                the name of the bucket, with the user's prefix
-#   NAMESPACE, SERVER     the server that the backups belong to
-#   BACKUP_FILE           the path of the backup in this pod
-#   RCLONE_*              settings of rclone
+#   BUCKET                  the name of the bucket, with the user's prefix
+#   NAMESPACE, SERVER       the server that the backups belong to
+#   BACKUP_FILE             the path of the backup in this pod
+#   EMPTY_TABLES_EXIT_CODE  set in the last step of a backup of a SQL server, see empty-tables.sh
+#   RCLONE_*                settings of rclone
 set -eu
 . /scripts/bucket-files.sh
 . /scripts/overdue.sh
@@ -161,6 +162,7 @@ prune() {
     esac
   done
   [ -n "$(newest_in_series "$listing" "$(cluster_id)")" ] || echo "Warning: $(wait_warning)"
+  [ -z "${EMPTY_TABLES_EXIT_CODE:-}" ] || /scripts/empty-tables.sh "$EMPTY_TABLES_EXIT_CODE"
 }
 
 wait_warning() {

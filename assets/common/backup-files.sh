@@ -28,8 +28,11 @@ commit() {
   rm -f "$BACKUP_FILE.began"
   name="$1-$(date -u -d "@$began" +%Y%m%dT%H%M%SZ).$2"
   flush "$BACKUP_FILE"
-  # After a migration, dump-check.sh may leave a list of tables, and earlier dumps. They move first, so that the backup never lacks them.
-  for suffix in empty-tables dump-1 dump-2; do
+  [ ! -e /notes/origin ] || cp /notes/origin "$BACKUP_FILE.origin" || echo "Warning: the origin of this backup cannot be noted, for the reason above." >&2
+  # The last step has no access to this folder if the backup goes to a bucket.
+  if [ -d /notes ] && [ -e "$BACKUP_FILE.empty-tables" ]; then cp "$BACKUP_FILE.empty-tables" /notes/empty-tables; fi
+  # After a migration, dump-check.sh may leave a list of tables, and earlier dumps. These files move first, so that the backup never lacks them.
+  for suffix in origin empty-tables dump-1 dump-2; do
     [ -e "$BACKUP_FILE.$suffix" ] || continue
     flush "$BACKUP_FILE.$suffix"
     mv "$BACKUP_FILE.$suffix" "$name.$suffix"
@@ -53,6 +56,11 @@ newest_clean() {
   for backup in "$@"; do [ -e "$backup.empty-tables" ] || echo "$backup"; done | tail -n 1
 }
 
+# is_last_of_origin BACKUP NEXT: see note-origin.sh. A backup without that file is of a release or a class that notes no origin.
+is_last_of_origin() {
+  [ -s "$1.origin" ] && [ "$(cat "$1.origin")" != "$(cat "$2.origin" 2> /dev/null)" ]
+}
+
 # prune SERVER EXTENSION KEEP: deletes old backups. Files whose names do not match those of this server's backups are never deleted.
 prune() {
   keep=$3
@@ -62,14 +70,17 @@ prune() {
     # A server that has lost its data still makes successful, small backups, which would otherwise replace all good backups.
     if is_large "$@"; then
       echo "$1 stays, since all newer backups have less than half its size. Delete it if no data was lost."
+    elif is_last_of_origin "$1" "$2"; then
+      echo "$1 stays, since the next backup is of another database, as after a lost disk. Delete it if no data was lost."
     elif [ "$1" = "$last_clean" ]; then
       echo "$1 stays, since all newer backups have tables that a migration changed during the dump."
     elif [ "$1" != "$(readlink latest)" ]; then
-      rm -f "$1" "$1.empty-tables" "$1".dump-[12]
+      rm -f "$1" "$1.origin" "$1.empty-tables" "$1".dump-[12]
     fi
     shift
   done
   printf '%s\n' "$@"
+  [ -z "${EMPTY_TABLES_EXIT_CODE:-}" ] || /scripts/empty-tables.sh "$EMPTY_TABLES_EXIT_CODE"
 }
 
 "$@"

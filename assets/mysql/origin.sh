@@ -1,16 +1,23 @@
 #!/bin/bash
-# Writes the origin of the data, a random ID, to /notes/origin for the name of the backup (see bucket-files.sh). The origin is stored in a
-# table, so that dumps include it.
+# Notes the origin of the data (see note-origin.sh). It is stored in a table, so that dumps include it.
 set -euo pipefail
 . /scripts/lib.sh
 . /scripts/login.sh
+. /scripts/note-origin.sh
 
-TABLE=mysql.cdk8s_backup_origin
+TABLE=cdk8s_backup_origin
+
+read_origin() {
+  local table
+  table=$(ask "$PRIMARY_HOST" "SHOW TABLES FROM mysql LIKE '$TABLE'") || return
+  [ -z "$table" ] || ask "$PRIMARY_HOST" "SELECT origin FROM mysql.$TABLE"
+}
+
+store_origin() {
+  ask "$PRIMARY_HOST" "$SESSION
+    CREATE TABLE IF NOT EXISTS mysql.$TABLE (id INT PRIMARY KEY, origin CHAR(8) NOT NULL) ENGINE = InnoDB;
+    INSERT IGNORE INTO mysql.$TABLE VALUES (1, '$1')"
+}
 
 wait_before_backup "$PRIMARY_HOST"
-ask "$PRIMARY_HOST" "SELECT origin FROM $TABLE" > /notes/origin 2> /dev/null && [ -s /notes/origin ] && exit
-
-ask "$PRIMARY_HOST" "$SESSION
-  CREATE TABLE IF NOT EXISTS $TABLE (id INT PRIMARY KEY, origin CHAR(8) NOT NULL) ENGINE = InnoDB;
-  INSERT IGNORE INTO $TABLE VALUES (1, '$(od -An -N4 -tx4 /dev/urandom | tr -d ' ')');
-  SELECT origin FROM $TABLE" > /notes/origin
+note_origin

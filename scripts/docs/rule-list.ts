@@ -222,6 +222,12 @@ export const OF_THE_DECLARATION: ReadonlyArray<
   ],
   ['server-backup-untested', 'warning', true, 'the backups of a server have a trial restore'],
   [
+    'server-backup-empty-tables',
+    'error',
+    true,
+    'no migration or import has emptied a table during a backup. This fails the Job of that backup, and never a synth',
+  ],
+  [
     'server-backup-memory',
     'warning',
     true,

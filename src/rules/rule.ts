@@ -263,6 +263,8 @@ export const VOLUME_MISSING = 'server-volume-missing';
 export const SETTING_INVALID = 'server-setting-invalid';
 export const SETTING_OVERRIDES = 'server-setting-overrides';
 export const BACKUP_UNTESTED = 'server-backup-untested';
+/** No finding has this id. Acknowledging it lets the Job of a backup with empty tables succeed. */
+export const BACKUP_EMPTY_TABLES = 'server-backup-empty-tables';
 export const BACKUP_MEMORY = 'server-backup-memory';
 export const MEMORY_LIMIT = 'server-memory-limit';
 export const WAL_SIZE = 'server-wal-size';
@@ -323,6 +325,7 @@ export const OF_DECLARATIONS: readonly string[] = [
   SCRIPT_LINE_ENDINGS,
   CONFIG_MAP_SIZE,
   BACKUP_UNTESTED,
+  BACKUP_EMPTY_TABLES,
   BACKUP_MEMORY,
   MEMORY_LIMIT,
   WAL_SIZE,

@@ -73,6 +73,7 @@ describe('the pods of backups and restores', () => {
     expect(spec.priorityClassName).toBe('batch');
     expect(resourcesOf(spec)).toEqual({
       clean: RESOURCES,
+      origin: RESOURCES,
       dump: RESOURCES,
       commit: RESOURCES,
       upload: { requests: { cpu: '1' } },

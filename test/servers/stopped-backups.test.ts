@@ -228,6 +228,7 @@ describe('diff', () => {
   test('asks for a review if the age is no longer checked', () => {
     const after = withoutAgeAndNotes(objectsOf('Postgres', ON_CLAIM));
     expect(fieldsToReview(objectsOf('Postgres', ON_CLAIM), after)).toEqual([
+      expect.stringContaining('container dump, volumeMounts'),
       expect.stringContaining('container fetch, variable OVERDUE_AFTER_MINUTES'),
     ]);
   });

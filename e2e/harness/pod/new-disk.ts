@@ -10,6 +10,7 @@ export const CLAIM_FOLDERS: readonly string[] = [
   '/data',
   '/receipt',
   '/source',
+  '/var/lib/etcd',
   '/var/lib/mysql',
   '/var/lib/postgresql/data',
 ];

@@ -1,5 +1,6 @@
 /** The folders of a pod that the scripts, the arguments and the variables name. */
 export const POD_FOLDERS: readonly string[] = [
+  '/backup',
   '/bucket-keys',
   '/cluster',
   '/data',
@@ -8,6 +9,7 @@ export const POD_FOLDERS: readonly string[] = [
   '/notes',
   '/receipt',
   '/recovery',
+  '/run/etcd',
   '/run/metrics',
   '/run/redis',
   '/scripts',
@@ -16,6 +18,7 @@ export const POD_FOLDERS: readonly string[] = [
   '/usr/lib/postgresql',
   // This stays empty, because MySQL would take longer to load the time zones than to do everything else.
   '/usr/share/zoneinfo',
+  '/var/lib/etcd',
   '/var/lib/mysql',
   '/var/lib/postgresql/data',
   '/var/run/mysqld',

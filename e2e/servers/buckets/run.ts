@@ -138,6 +138,22 @@ const CASES: ReadonlyArray<readonly [description: string, StoreOptions, (pod: Po
     },
   ],
   [
+    'the last step of a backup with empty tables fails, after it has deleted the outdated backups',
+    {},
+    async (pod) => {
+      for (const name of ['db-20260102T000000Z.sql.gz', 'db-20260103T000000Z.sql.gz']) {
+        pod.write(name, 'dump');
+        await pod.succeed(UPLOAD, { BACKUP_FILE: pod.file(name) });
+      }
+      pod.write('scripts/empty-tables.sh', readFileSync(join(ASSETS, 'sql/empty-tables.sh'), 'utf8'));
+      pod.write('notes/empty-tables', 'app.staging\n');
+      const outcome = await pod.step(['prune', '1'], { EMPTY_TABLES_EXIT_CODE: '65' });
+      strictEqual(outcome.ok, false);
+      match(outcome.output, /The backup is stored, but these tables may lack rows.*\napp\.staging\n/);
+      strictEqual(pod.store.objects.size, 1);
+    },
+  ],
+  [
     'an earlier dump is uploaded beside its backup, and is deleted with it',
     {},
     async (pod) => {

@@ -7,6 +7,7 @@
 import { writeFileSync } from 'fs';
 import type { Case } from './case';
 import { CONNECTION_CASES } from './connections';
+import { ETCD_RESTORE_CASES } from './etcd-restores';
 import { EXPORTER_CASES } from './exporters';
 import { GUARD_CASES } from './guards';
 import { START_CASES } from './mariadb-start';
@@ -16,6 +17,7 @@ import { IMAGE_CASES } from './postgres-image';
 import { MEMBER_CASES } from './postgres-members';
 import { STOP_CASES } from './postgres-stops';
 import { WAL_CASES } from './postgres-wal';
+import { PVC_BACKUP_CASES } from './pvc-backups';
 import { CLOCK_CASES } from './redis-clock';
 import { HAND_OVER_CASES } from './redis-hand-over';
 import { RECOVERY_CASES } from './redis-recovery';
@@ -26,9 +28,11 @@ import { assertLoopbackAlone, withLoopbackAlone } from '../../workload/gitops/lo
 
 const CASES: readonly Case[] = [
   ...CONNECTION_CASES,
+  ...ETCD_RESTORE_CASES,
   ...EXPORTER_CASES,
   ...GUARD_CASES,
   ...MIGRATION_CASES,
+  ...PVC_BACKUP_CASES,
   ...IMAGE_CASES,
   ...MEMBER_CASES,
   ...STOP_CASES,
@@ -45,7 +49,7 @@ const INSIDE = 'CDK8S_STATEFUL_OPERATION';
 function hosts(): string {
   const lines = ['prod.svc.cluster.local', 'staging.svc.cluster.local'].flatMap((domain) => [
     ...[0, 1, 2].map((n) => `${addressOf(n)} db-${n}.db.${domain} db-${n}-peer.${domain}`),
-    `${addressOf(0)} db-primary.${domain}`,
+    `${addressOf(0)} db-primary.${domain} db-read.${domain} db-restore.${domain}`,
   ]);
   return ['127.0.0.1 localhost', ...lines, ''].join('\n');
 }

@@ -267,5 +267,6 @@ async function tryHardestPassword(trial: Trial): Promise<void> {
 }
 
 async function filesOf(trial: Trial, claim: string): Promise<string[]> {
-  return writtenFiles(await trial.folderOf(claim)).sort();
+  const files = writtenFiles(await trial.folderOf(claim));
+  return files.filter((name) => !name.endsWith('.origin')).sort();
 }

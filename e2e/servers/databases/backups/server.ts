@@ -93,7 +93,7 @@ export class BackedUpServer {
 class BackupPod extends LocalPod {
   /** The content of the backup that the container `dump` has written. */
   public get backup(): string {
-    const bytes = readFileSync(this.file('backup'));
+    const bytes = readFileSync(this.file('backup/dump'));
     return (bytes[0] === 0x1f ? gunzipSync(bytes) : bytes).toString('latin1');
   }
 
@@ -104,7 +104,7 @@ class BackupPod extends LocalPod {
   public start(name: string): RunningProcess {
     const container = this.containers.find((each) => each.name === name)!;
     const command = commandOf(container).map((word) => word.replace(/^db-read\..*/, HOST));
-    return this.spawn(name, command, { container, variables: { BACKUP_FILE: this.file('backup') } });
+    return this.spawn(name, command, { container, variables: { BACKUP_FILE: this.file('backup/dump') } });
   }
 
   private get containers(): RenderedContainer[] {

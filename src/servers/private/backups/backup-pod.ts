@@ -28,19 +28,24 @@ export function dumpLimits({ timeout = DEFAULT_TIMEOUT, storage, scratchStorage,
   return `${timeout.toSeconds()} ${resources?.ephemeralStorage?.limit?.toKibibytes() ?? 0}\n`;
 }
 
+interface ScheduledJob extends Pick<kube.JobSpec, 'backoffLimit' | 'podFailurePolicy' | 'template'> {
+  readonly name: string;
+  readonly schedule: string;
+}
+
 /** Adds the CronJob of the backups or of their trial restores. */
 export function addCronJob(
   set: ServerSet,
   id: string,
-  job: { name: string; schedule: string; backoffLimit: number; template: kube.PodTemplateSpec },
+  job: ScheduledJob,
   { timeZone, suspend, timeout = DEFAULT_TIMEOUT, scratchStorage }: BackupOptions,
 ) {
-  const { name, schedule, backoffLimit, template } = job;
+  const { name, schedule, template, ...retries } = job;
   // Keep only one successful Job, because a finished pod keeps its scratch PVC.
   const history: Partial<kube.CronJobSpec> | undefined = scratchStorage && { successfulJobsHistoryLimit: 1 };
   const jobTemplate: kube.JobTemplateSpec = {
     metadata: jobMetadata(set, template),
-    spec: { backoffLimit, activeDeadlineSeconds: timeout.toSeconds(), template: undisrupted(template) },
+    spec: { ...retries, activeDeadlineSeconds: timeout.toSeconds(), template: undisrupted(template) },
   };
   const spec: kube.CronJobSpec = { schedule, timeZone, suspend, concurrencyPolicy: 'Forbid', ...history, jobTemplate };
   return set.addObject(id, 'batch/v1', 'CronJob', { name }, { spec });

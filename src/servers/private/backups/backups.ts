@@ -5,6 +5,7 @@ import { backupProblems } from './backup-problems';
 import { BACKUP_FOLDER, claimVolume, withBackup } from './backup-volume';
 import { BindJob } from './bind-job';
 import { BucketSteps } from './bucket-steps';
+import { failingOnEmptyTables, noRetryForEmptyTables } from './empty-tables';
 import { type TrialMethod, addTrialRestore } from './trial-restore';
 import { DUMP_LIMITS_FILE, backupsName } from '../../../model/identity/backups';
 import { NEVER_PRUNED } from '../../../model/identity/labels';
@@ -17,6 +18,9 @@ import { type HelperStep, helperTemplate } from '../helper-pod';
 import { type Destination, bucketDestination, networkOf } from '../server-network';
 import type { ServerContainer, ServerSet } from '../server-set';
 import { handMadeVolumeCheck } from '../validation/placement-warnings';
+
+/** The name of the last step of every backup. */
+const PRUNE = 'prune';
 
 /** How a server is backed up. */
 export interface BackupMethod {
@@ -65,7 +69,8 @@ export function addBackup(set: ServerSet, method: BackupMethod): void {
     finish: (spec) => withScratchStorage(set, spec, backup),
   });
   const schedule = backup.schedule.expressionString;
-  const cronJob = addCronJob(set, 'Backup', { name, schedule, backoffLimit: 2, template }, backup);
+  const podFailurePolicy = method.mayRepeatDump ? noRetryForEmptyTables(PRUNE) : undefined;
+  const cronJob = addCronJob(set, 'Backup', { name, schedule, backoffLimit: 2, podFailurePolicy, template }, backup);
   if (claim && backup.bindClaim !== false) new BindJob(set, cronJob);
   networkOf(set).addHelper('backup', { serverPorts: method.ports, destinations: destinationsOf(backup) });
 
@@ -104,7 +109,7 @@ function addClaim(set: ServerSet, name: string, storage: Size, storageClassName?
 
 function backupSteps(
   set: ServerSet,
-  { dump, extension, origin }: BackupMethod,
+  { dump, extension, origin, mayRepeatDump }: BackupMethod,
   { upload, keep = 7 }: BackupOptions,
   claim?: kplus.Volume,
   bucket?: BucketSteps,
@@ -113,47 +118,40 @@ function backupSteps(
   const writing = (container: HelperStep) => withBackup(container, volume, `${BACKUP_FOLDER}/.incomplete-$(POD_NAME)`);
   const reading = (container: HelperStep) => withBackup(container, volume, `${BACKUP_FOLDER}/latest`, true);
   const image = set.definition.noShell ? set.mirrored(BUSYBOX) : set.image;
+  const notes = bucket || origin ? [notesMount(set, 'BackupNotes')] : [];
+  const volumeMounts = [...set.mounts.scripts, ...notes];
   const files = (name: string, ...args: string[]) =>
-    writing({ name, image, command: script('backup-files.sh', name, ...args), volumeMounts: set.mounts.scripts });
+    writing({ name, image, command: script('backup-files.sh', name, ...args), volumeMounts });
   const ca = set.tlsSecret ? [{ path: TLS, volume: set.caVolume(set.scope, 'ca', set.tlsSecret), readOnly: true }] : [];
   const client = {
     image: set.image,
     ...dump,
-    volumeMounts: [...set.mounts.scripts, ...ca, ...(dump.volumeMounts ?? [])],
+    // The dump looks for the note of origin.sh, to know whether it may wait for the server. See wait-for-login.sh.
+    volumeMounts: [...set.mounts.scripts, ...ca, ...(dump.volumeMounts ?? []), ...(origin ? notes : [])],
   };
 
-  const notes = bucket && notesMount(set, 'BackupNotes');
-  // The dump looks for the note of origin.sh, to know whether it may wait for the server. See wait-for-login.sh.
-  const dumpMounts = [...client.volumeMounts, ...(notes && origin ? [notes] : [])];
-
-  const clean = files('clean');
   const make = [
-    writing({ name: 'dump', task: 'data', ...client, volumeMounts: dumpMounts }),
+    ...(claim || !bucket ? [files('clean')] : []),
+    // origin.sh stores an ID in the database. It runs before the dump, which must contain that ID.
+    ...(origin && (claim || bucket) ? [originStep(set, origin, client)] : []),
+    writing({ name: 'dump', task: 'data', ...client }),
     files('commit', set.name, extension),
     ...(upload ? [reading({ name: 'upload', task: 'data', ...upload })] : []),
   ];
-  const prune = files('prune', set.name, extension, `${keep}`);
-  if (!bucket || !notes) return [clean, ...make, prune];
+  const prune = files(PRUNE, set.name, extension, `${keep}`);
+  const asLast = (step: HelperStep) => (mayRepeatDump ? failingOnEmptyTables(set, step) : step);
+  if (!bucket) return [...make, asLast(prune)];
 
   return [
-    ...(claim ? [clean] : []),
-    // origin.sh stores an ID in the database. It runs before the dump, which must contain that ID.
-    ...(origin ? [originStep(set, origin, client, notes)] : []),
     ...make,
     // Prune before the upload, so that the PVC does not fill up while the bucket is unreachable.
     ...(claim ? [{ ...prune, name: 'prune-pvc' }] : []),
-    reading({ ...bucket.step('upload-to-bucket', ['upload', extension], [notes]), task: 'upload' }),
-    bucket.step('prune', ['prune', `${keep}`], [notes]),
+    reading({ ...bucket.step('upload-to-bucket', ['upload', extension], notes), task: 'upload' }),
+    asLast(bucket.step(PRUNE, ['prune', `${keep}`], notes)),
   ];
 }
 
-function originStep(
-  set: ServerSet,
-  asset: string,
-  client: kplus.ContainerProps,
-  notes: kplus.VolumeMount,
-): kplus.ContainerProps {
-  set.addScripts(asset);
-  const command = script('origin.sh', ...client.command!.slice(1));
-  return { ...client, name: 'origin', command, volumeMounts: [...client.volumeMounts!, notes] };
+function originStep(set: ServerSet, asset: string, client: kplus.ContainerProps): kplus.ContainerProps {
+  set.addScripts(asset, 'common/note-origin.sh');
+  return { ...client, name: 'origin', command: script('origin.sh', ...client.command!.slice(1)) };
 }
