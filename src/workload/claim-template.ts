@@ -5,7 +5,7 @@ import { writtenSize } from './parts/spelled-size';
 import { claimTemplate } from './renderers/claim-template';
 import { compact, withoutUndefined } from './renderers/json';
 import type * as kube from './renderers/kubernetes';
-import { recordAddition } from './validation/shared-props';
+import { recordMount } from './validation/shared-mounts';
 
 /** A VolumeSnapshot or PVC whose data is copied into a new PVC (`dataSource`). */
 export interface ClaimDataSource {
@@ -283,7 +283,7 @@ export class ClaimTemplate extends Construct implements kplus.IStorage {
   public mount(container: kplus.Container, path: string, options: kplus.MountOptions = {}): ClaimTemplate {
     this.needs(container, 'mount');
     container.mount(path, this, options);
-    recordAddition(container, 'volumeMounts', this);
+    recordMount(container, this);
     return this;
   }
 

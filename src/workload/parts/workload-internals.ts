@@ -56,7 +56,7 @@ import { rootWithoutCapabilitiesProblems } from '../validation/root-without-capa
 import { fewestReplicas, wholeSeconds } from '../validation/scale-problems';
 import { scaleTarget } from '../validation/scale-targets';
 import { ClusterSettings, settings } from '../validation/settings';
-import { sharedClaimProblems } from '../validation/shared-props';
+import { sharedClaimProblems } from '../validation/shared-mounts';
 import { unknownUserProblems } from '../validation/unknown-user';
 
 /** The public side of `StatefulWorkload`, whose methods a subclass may override. */

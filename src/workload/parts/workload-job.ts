@@ -25,7 +25,6 @@ import { isBelow } from '../synth/in-tree';
 import { attempt } from '../synth/plain';
 import { AppObjects } from '../validation/app-objects';
 import { type ChangeCheck, watch } from '../validation/changed-props';
-import { recordContainersOfJob } from '../validation/container-stores';
 import type { DeclarationProblem } from '../validation/problem';
 import { isRootWithoutCapabilities, rootWithoutCapabilitiesProblems } from '../validation/root-without-capabilities';
 import { unknownJobUserProblems } from '../validation/unknown-user';
@@ -97,10 +96,6 @@ export class WorkloadJob {
       defaults: owner._internals.defaults,
       spec: () => this.spec(),
     });
-    recordContainersOfJob(
-      this.object,
-      this.containers.map(({ container }) => container),
-    );
   }
 
   /** Runs at each synth, before the Job is rendered. */

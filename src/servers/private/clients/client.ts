@@ -34,8 +34,6 @@ export interface ClientContainer {
   readonly name: string;
   /** The container's current environment variables. */
   variables(): Readonly<Record<string, VariableValue>>;
-  /** Whether it has a variable only because `connect()` was called for another container with the same `envVariables`. */
-  hasFromOther?(variable: string): boolean;
   /** The command and the arguments. */
   commandLine(): readonly unknown[];
   addVariables(added: Readonly<Record<string, kplus.EnvValue>>): void;

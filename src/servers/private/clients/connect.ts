@@ -8,7 +8,6 @@ import { type LoginFacts, caMountOf, loginFacts } from './login-facts';
 import { objectClient } from './object-client';
 import { isPlusWorkload, plusClient } from './plus-client';
 import { shortHostProblems, withShortHosts } from './short-host';
-import { adviceToCopy } from '../../../workload/validation/shared-props';
 import type { ConnectOptions } from '../../server-props';
 import type { Access } from '../definition';
 import type { ServerSet } from '../server-set';
@@ -76,20 +75,13 @@ function* containerProblems(
   }
   for (const container of containers) {
     const existing = container.variables();
-    // Equal values are no conflict: containers that share one envVariables object also share the added variables.
+    // Equal values are no conflict, so that a call can be repeated.
     const taken = Object.keys(values).filter((name) => name in existing && !isSame(existing[name], values[name]));
     if (taken.length === 0) continue;
     const isOfUrl = (name: string) =>
       name === url || (options.encodedPassword !== undefined && name === `${url}_PASSWORD`);
     const [noun, those, them] =
       taken.length > 1 ? ['variables', 'those variables', 'them'] : ['variable', 'that variable', 'it'];
-    if (taken.some((name) => container.hasFromOther?.(name))) {
-      yield {
-        message: `container ${container.name} already has the environment ${noun} ${taken.join(', ')}, because it shares or has copied the envVariables object of a container that is connected too`,
-        fix: adviceToCopy('envVariables'),
-      };
-      continue;
-    }
     const ofDefaults = taken.every(isOfUrl) ? `remove ${those}, or pass another name as url` : 'pass another prefix';
     yield {
       message: `container ${container.name} already has the environment ${noun} ${taken.join(', ')}, which would be overwritten`,
