@@ -57,9 +57,8 @@ class Shop extends Construct {
     );
     db.addDatabase('shop', { credentials: password('shop-password') }).connect(app, {
       url: 'DATABASE_URL',
-      shortHost: true,
     });
-    cache.connect(app, { url: 'REDIS_URL', shortHost: true });
+    cache.connect(app, { url: 'REDIS_URL' });
   }
 }
 

@@ -98,6 +98,7 @@ export class Memcached extends StatefulServer {
       // There is no load-balancing Service, because it would send the same key to different members.
       endpoint: new Endpoint(set.workload.identity.serviceFqdn, PORT.number),
       ports: [PORT.name],
+      hashesNames: true,
       prefix: 'MEMCACHED_',
       variables: () => ({ SERVERS: this.memberEndpoints.map(({ socketAddress }) => socketAddress).join() }),
     });

@@ -286,12 +286,12 @@ export interface ConnectOptions {
    * Whether the client gets host names without the namespace, such as `db-primary`.
    *
    * A copy of the client in another namespace, such as a restore by Velero, then connects to the copy of the server, and
-   * not to the original. The client must be in the server's namespace. Kafka and Redis with Sentinel do not support this
-   * option, because they give full names to their clients.
+   * not to the original. Set it to false if an overlay moves only the client, or if the client ignores the DNS search
+   * list. Kafka and Redis with Sentinel do not support short names, because they give full names to their clients.
    *
    * With `Tls.fromSecretName()`, your certificate must contain the short names. `tlsNames()` includes them.
    *
-   * @default false
+   * @default - true for a client in the server's namespace, with the exceptions in docs/reference/server-options.md
    */
   readonly shortHost?: boolean;
 }

@@ -14,8 +14,8 @@ import {
   StatefulServer,
 } from '../../src';
 
-const DB = 'db-primary.prod.svc.cluster.local';
-const REDIS = 'redis-primary.prod.svc.cluster.local';
+const DB = 'db-primary';
+const REDIS = 'redis-primary';
 const DB_PASSWORD = 'app-password/password';
 const REDIS_PASSWORD = 'redis-password/password';
 
@@ -118,7 +118,7 @@ test('Synapse gets a Postgres database with the locale C, whose address Connecti
   expect(variables).toEqual({ PGPASSWORD: DB_PASSWORD });
   expect(ownerOptions).toBe('locale=C');
   expect(JSON.parse(object('ConfigMap', 'synapse').data['homeserver.yaml']).database.args).toEqual({
-    host: DB,
+    host: 'db-primary.prod.svc.cluster.local',
     user: 'synapse',
     dbname: 'synapse',
   });

@@ -1,7 +1,7 @@
 import { spawnSync } from 'child_process';
 import { Chart, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
-import { rendered, variablesOf } from './support';
+import { rendered, variablesOf, withOpenPeerPort } from './support';
 import {
   ConnectOptions,
   Credentials,
@@ -44,7 +44,7 @@ const cache: Declare = (chart) =>
     memory: Size.mebibytes(256),
     credentials: BASE.credentials,
   });
-const etcd: Declare = (chart) => new Etcd(chart, 'etcd', { version: '3.6.5', ...BASE });
+const etcd: Declare = (chart) => withOpenPeerPort(new Etcd(chart, 'etcd', { version: '3.6.5', ...BASE }));
 const names = (items: any[]) => items.map(({ name }) => name);
 const values = (variables: Record<string, string>) =>
   Object.fromEntries(Object.entries(variables).map(([name, value]) => [name, kplus.EnvValue.fromValue(value)]));
@@ -59,20 +59,20 @@ function clientOf(props: kplus.DeploymentProps, ...calls: Array<[Declare, Connec
 }
 
 describe('the url option of connect()', () => {
-  const DB = 'db-primary.prod.svc.cluster.local';
-  const CACHE = 'cache-primary.prod.svc.cluster.local:6379';
+  const DB = 'db-primary';
+  const CACHE = 'cache-primary:6379';
 
   sampledTest.each<[string, Declare]>([
     [`postgresql://shop:$(PGPASSWORD)@${DB}:5432/shop?sslmode=disable`, postgres()],
     [
-      `postgresql://postgres:$(PGPASSWORD)@${DB}:5432/postgres?sslmode=verify-full&sslrootcert=/etc/db-ca/ca.crt`,
+      `postgresql://postgres:$(PGPASSWORD)@${DB}.prod.svc.cluster.local:5432/postgres?sslmode=verify-full&sslrootcert=/etc/db-ca/ca.crt`,
       postgres(TLS),
     ],
     [`postgresql://postgres@${DB}:5432/postgres?sslmode=disable`, postgres(OPEN)],
     [`mysql://shop:$(MYSQL_PASSWORD)@${DB}:3306/shop`, mySql(DATABASE)],
     [`mysql://root:$(MYSQL_PASSWORD)@${DB}:3306/`, mySql()],
     [`redis://default:$(REDIS_PASSWORD)@${CACHE}`, redis()],
-    [`rediss://default:$(REDIS_PASSWORD)@${CACHE}`, redis(TLS)],
+    ['rediss://default:$(REDIS_PASSWORD)@cache-primary.prod.svc.cluster.local:6379', redis(TLS)],
     [`redis://${CACHE}`, redis(OPEN)],
     [`redis://default:$(REDIS_PASSWORD)@${CACHE}`, cache],
   ])('adds the URL %s as the last environment variable', (value, declare) => {

@@ -102,7 +102,7 @@ test('connect() on an added database or read-only user gives the client the logi
     PGUSER: 'shop',
     PGPASSWORD: 'shop/password',
     BI_PASSWORD: 'bi/password',
-    BI_URL: 'postgresql://bi:$(BI_PASSWORD)@db-primary.prod.svc.cluster.local:5432/shop?sslmode=disable',
+    BI_URL: 'postgresql://bi:$(BI_PASSWORD)@db-primary:5432/shop?sslmode=disable',
   });
 });
 

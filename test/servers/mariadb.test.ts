@@ -114,8 +114,8 @@ test('a client of an added database gets its login in both a mysql:// URL and a 
   });
   expect(variablesOf(object('Deployment').spec.template.spec.containers[0])).toEqual({
     PASS: 'crm/password',
-    URL: 'mysql://crm:$(PASS)@db-primary.prod.svc.cluster.local:3306/crm',
-    JDBC: 'jdbc:mariadb://db-primary.prod.svc.cluster.local:3306/crm?sslMode=verify-full&serverSslCert=/etc/db-ca/ca.crt',
+    URL: 'mysql://crm:$(PASS)@db-primary:3306/crm',
+    JDBC: 'jdbc:mariadb://db-primary:3306/crm?sslMode=verify-full&serverSslCert=/etc/db-ca/ca.crt',
   });
 });
 

@@ -87,8 +87,8 @@ describe('clients of MySQL', () => {
 
   test('get the login of the user in the database prop instead of the root password', () => {
     expect(variables({ database: { ...DATABASE, user: 'clerk' }, tls: Tls.fromIssuer('ca') })).toEqual({
-      MYSQL_HOST: 'mysql-primary.prod.svc.cluster.local',
-      MYSQL_READ_HOST: 'mysql-read.prod.svc.cluster.local',
+      MYSQL_HOST: 'mysql-primary',
+      MYSQL_READ_HOST: 'mysql-read',
       MYSQL_PORT: '3306',
       MYSQL_DATABASE: 'shop',
       MYSQL_USER: 'clerk',

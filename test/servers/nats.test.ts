@@ -147,12 +147,12 @@ test('connect() gives a client the variables that the nats CLI reads', () => {
       }).object('Deployment').spec.template.spec.containers[0],
     );
   expect(clientOf(TLS)).toEqual({
-    NATS_URL: 'tls://nats-client.prod.svc.cluster.local:4222',
+    NATS_URL: 'tls://nats-client:4222',
     NATS_USER: 'app',
     NATS_PASSWORD: 'nats-password/password',
     NATS_CA: '/etc/nats-ca/ca.crt',
   });
-  expect(clientOf(OPEN)).toEqual({ NATS_URL: 'nats://nats-client.prod.svc.cluster.local:4222' });
+  expect(clientOf(OPEN)).toEqual({ NATS_URL: 'nats://nats-client:4222' });
 });
 
 describe('diff for NATS', () => {

@@ -85,8 +85,8 @@ test('settings replace the default flags, and "$" in a value is escaped so that 
 
 describe('a client that is connected to Postgres', () => {
   const ADDRESS = {
-    PGHOST: 'orders-primary.prod.svc.cluster.local',
-    PGREADHOST: 'orders-read.prod.svc.cluster.local',
+    PGHOST: 'orders-primary',
+    PGREADHOST: 'orders-read',
     PGPORT: '5432',
   };
 

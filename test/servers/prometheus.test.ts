@@ -116,7 +116,7 @@ test('connect() gives a client the URL of Prometheus', () => {
     );
   });
   expect(variablesOf(object('Deployment').spec.template.spec.containers[0])).toEqual({
-    PROMETHEUS_URL: 'http://prometheus-client.prod.svc.cluster.local:9090',
+    PROMETHEUS_URL: 'http://prometheus-client:9090',
   });
 });
 

@@ -56,8 +56,8 @@ test('connect() gives a client of a cache the usual Redis variables', () => {
     ),
   );
   expect(variablesOf(object('Deployment').spec.template.spec.containers[0])).toEqual({
-    REDIS_HOST: 'cache-primary.prod.svc.cluster.local',
-    REDIS_READ_HOST: 'cache-primary.prod.svc.cluster.local',
+    REDIS_HOST: 'cache-primary',
+    REDIS_READ_HOST: 'cache-primary',
     REDIS_PORT: '6379',
     REDIS_PASSWORD: 'password/password',
   });

@@ -1,4 +1,4 @@
-import { App, Chart, Size } from 'cdk8s';
+import { ApiObject, App, Chart, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { ServerName, declaredPostgres, renderedServer } from './every-class';
 import { rendered, variablesOf } from './support';
@@ -13,6 +13,71 @@ function connected(name: ServerName, props: object, options: ConnectOptions) {
   const { object } = renderedServer(name, props, (server, chart) => server.connect(deployment(chart), options));
   return variablesOfClient(object('Deployment'));
 }
+
+describe('the host names that connect() chooses', () => {
+  const FULL = 'db-primary.prod.svc.cluster.local';
+  const hostOf = (client: (chart: Chart) => unknown, props: object = {}, options: ConnectOptions = {}) => {
+    const { object } = renderedServer('Postgres', props, (server, chart) => server.connect(client(chart), options));
+    return variablesOfClient(object('Deployment')).PGHOST;
+  };
+  const plusClient = (props: kplus.DeploymentProps) => (chart: Chart) =>
+    new kplus.Deployment(chart, 'app', { containers: [{ image: 'app:1' }], ...props });
+  const objectClient = (pod: object) => (chart: Chart) =>
+    new ApiObject(chart, 'app', {
+      apiVersion: 'apps/v1',
+      kind: 'Deployment',
+      spec: {
+        selector: { matchLabels: { app: 'app' } },
+        template: {
+          metadata: { labels: { app: 'app' } },
+          spec: { containers: [{ name: 'app', image: 'app:1' }], ...pod },
+        },
+      },
+    });
+
+  test.each<ServerName>(['Postgres', 'MySql', 'MariaDb', 'Redis', 'Valkey', 'Etcd', 'Nats', 'ZooKeeper', 'Prometheus'])(
+    'have no namespace for a client beside %s',
+    (name) => expect(JSON.stringify(connected(name, {}, {}))).toMatch(/^(?!.*prod).*db-(primary|client)/),
+  );
+
+  test.each<[string, ServerName, object]>([
+    ['Kafka', 'Kafka', {}],
+    ['Sentinel', 'Redis', { sentinel: {} }],
+    ['Memcached', 'Memcached', {}],
+  ])('stay full for %s', (_, name, props) => {
+    expect(JSON.stringify(connected(name, props, {}))).toContain('.prod.svc.cluster.local');
+  });
+
+  const COPY = { credentials: Credentials.fromSecretName('copy') };
+  const OWN_DNS = { policy: kplus.DnsPolicy.NONE, nameservers: ['192.0.2.53'] };
+  test.each<[string, string, ...Parameters<typeof hostOf>]>([
+    ['a certificate of cert-manager', 'db-primary', deployment, { tls: Tls.fromIssuer('ca') }, {}],
+    ['an ApiObject', 'db-primary', objectClient({}), {}, {}],
+    [
+      'hostNetwork and the DNS policy for it',
+      'db-primary',
+      objectClient({ hostNetwork: true, dnsPolicy: 'ClusterFirstWithHostNet' }),
+      {},
+      {},
+    ],
+    ['shortHost: false', FULL, deployment, {}, { shortHost: false }],
+    ["the user's own certificate", FULL, deployment, { tls: Tls.fromSecretName('certificate') }, {}],
+    ['a copied Secret', FULL, deployment, {}, COPY],
+    ['another namespace', FULL, (chart) => deployment(chart, 'web'), { credentials: Credentials.none('a test') }, {}],
+    ['the DNS policy None', FULL, plusClient({ dns: OWN_DNS }), {}, {}],
+    ['the DNS policy Default', FULL, objectClient({ dnsPolicy: 'Default' }), {}, {}],
+    ['hostNetwork', FULL, plusClient({ hostNetwork: true }), {}, {}],
+  ])('with %s are like %s', (_, expected, client, props, options) => {
+    expect(hostOf(client, props, options)).toBe(expected);
+  });
+
+  test('stay full if only the server has a namespace', () => {
+    const app = new App();
+    const client = deployment(new Chart(app, 'client'));
+    declaredPostgres(new Chart(app, 'server', { namespace: 'prod' })).connect(client);
+    expect(client.containers[0].env.variables.PGHOST.value).toBe(FULL);
+  });
+});
 
 describe('the shortHost option of connect()', () => {
   test.each<[ServerName, object]>([

@@ -69,12 +69,12 @@ test('connect() gives a client the address of ZooKeeper, plus the login and the 
       }).object('Deployment').spec.template.spec.containers[0],
     );
   expect(clientOf(EVERYTHING)).toEqual({
-    ZOOKEEPER_CONNECT: 'zookeeper-client.prod.svc.cluster.local:2281',
+    ZOOKEEPER_CONNECT: 'zookeeper-client:2281',
     ZOOKEEPER_USER: 'app',
     ZOOKEEPER_PASSWORD: 'zookeeper-password/password',
     ZOOKEEPER_CA_FILE: '/etc/zookeeper-ca/ca.crt',
   });
-  expect(clientOf(OPEN)).toEqual({ ZOOKEEPER_CONNECT: 'zookeeper-client.prod.svc.cluster.local:2181' });
+  expect(clientOf(OPEN)).toEqual({ ZOOKEEPER_CONNECT: 'zookeeper-client:2181' });
 });
 
 test('the TLS certificate of ZooKeeper has a wildcard name that covers members that are added later', () => {

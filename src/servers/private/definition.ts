@@ -61,6 +61,8 @@ export interface Access {
   readonly tlsNames?: readonly string[];
   /** Set if clients ask the server for further addresses, and get full names. Names who answers, such as `Kafka`. */
   readonly fullNamesFrom?: string;
+  /** Set if clients choose a member by hashing its name, so that all of them must spell the names alike. */
+  readonly hashesNames?: boolean;
   /** The default prefix of the variables, such as `REDIS_` or `PG`. */
   readonly prefix: string;
   /** The variables of a client, without the prefix. */

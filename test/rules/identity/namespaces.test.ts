@@ -154,7 +154,7 @@ describe('service-host-namespace', () => {
     );
   });
 
-  test('reports the outdated host names in Postgres, its Jobs and its client when their manifests are moved to another namespace after the synth', () => {
+  test('reports the outdated host names in Postgres and its Jobs, but not the short one of its client, when their manifests are moved to another namespace after the synth', () => {
     const scope = withoutNamespace();
     const backup = { schedule: Cron.daily(), verify: Cron.weekly(), storage: Size.gibibytes(2) };
     connectClient(postgres(scope, 3, { backup }), scope);
@@ -164,7 +164,7 @@ describe('service-host-namespace', () => {
     }));
     const found = new ManifestChecker().checkObjects(moved);
     const kinds = found.filter(({ ruleId }) => ruleId === 'service-host-namespace').map(({ kind }) => kind);
-    expect([...new Set(kinds)].sort()).toEqual(['CronJob', 'Deployment', 'Job', 'StatefulSet']);
+    expect([...new Set(kinds)].sort()).toEqual(['CronJob', 'Job', 'StatefulSet']);
     const errors = found.filter(({ severity }) => severity === 'error').map(({ kind }) => kind);
     expect([...new Set(errors)].sort()).toEqual(['CronJob', 'Job', 'StatefulSet']);
   });

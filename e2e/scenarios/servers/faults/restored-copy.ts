@@ -45,7 +45,7 @@ export async function restoreServer(original: Trial, copy: Trial, disks: readonl
   copy.set = await LiveSet.apply(copy.context, { declared: declared.workload, objects: movedTo(copy, restored) });
 }
 
-/** Starts a client in the copy with the host names of `shortHost`, which not every server or release allows. */
+/** Starts a client in the copy with short host names, which `connect()` does not give to every client. */
 export async function restoreClient(original: Trial, copy: Trial): Promise<void> {
   const client = original.render().objects.find(({ kind }) => kind === 'DaemonSet');
   const withShortHosts = JSON.stringify(client).replaceAll(`.${original.context.namespace}.svc.cluster.local`, '');

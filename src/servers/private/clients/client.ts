@@ -15,6 +15,8 @@ export interface Client {
   readonly namespace?: string;
   /** Whether the pod's security context sets a non-root `runAsUser`. */
   readonly hasUser: boolean;
+  /** Whether the pod has the search list of its namespace, which completes a short host name. */
+  readonly hasSearchList: boolean;
   /** The names of all containers, including init containers. */
   readonly containerNames: readonly string[];
   /** The containers that get the variables. */
@@ -38,6 +40,15 @@ export interface ClientContainer {
   commandLine(): readonly unknown[];
   addVariables(added: Readonly<Record<string, kplus.EnvValue>>): void;
   mountCa(ca: CaMount): void;
+}
+
+/**
+ * With any other DNS settings, a full name may still work through the DNS server of the node or of the user.
+ *
+ * @see https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/#pod-s-dns-policy
+ */
+export function hasSearchList(dnsPolicy: string = 'ClusterFirst', hostNetwork: boolean = false): boolean {
+  return dnsPolicy === 'ClusterFirstWithHostNet' || (dnsPolicy === 'ClusterFirst' && !hostNetwork);
 }
 
 /** Matches `$(NAME)`, and also `$$`, which is an escaped dollar sign. */

@@ -7,7 +7,7 @@ import { administratorCheck, pullSecretCheck, referenceCheck, urlPasswordCheck }
 import { type LoginFacts, caMountOf, loginFacts } from './login-facts';
 import { objectClient } from './object-client';
 import { isPlusWorkload, plusClient } from './plus-client';
-import { shortHostProblems, withShortHosts } from './short-host';
+import { shortHostProblems, suitsShortHosts, withShortHosts } from './short-host';
 import type { ConnectOptions } from '../../server-props';
 import type { Access } from '../definition';
 import type { ServerSet } from '../server-set';
@@ -19,7 +19,8 @@ export function connectClient(set: ServerSet, access: Access, given: any, option
   const client = clientOf(set, given, options);
   if ('message' in client) return refuse(client);
 
-  const login = { set, access: options.shortHost ? withShortHosts(set, access) : access };
+  const isShort = options.shortHost ?? suitsShortHosts(set, access, client, options);
+  const login = { set, access: isShort ? withShortHosts(set, access) : access };
   const ca = caMountOf(set, options.caSecret);
   const facts = loginFacts(login, { credentials: options.credentials, ca });
   const variables = clientVariables(login, facts, options);
@@ -39,7 +40,7 @@ export function connectClient(set: ServerSet, access: Access, given: any, option
     set.workload._internals.checkAtSynth(urlPasswordCheck(client, inUrl, field), pullSecretCheck(set, client, field));
   }
   set.workload._internals.checkAtSynth(
-    administratorCheck(login, field),
+    administratorCheck({ set, access }, field),
     referenceCheck(login, facts, options, client, field),
   );
   admit(set, client, access.ports, field);

@@ -1,6 +1,6 @@
 import { ApiObject, JsonPatch } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
-import { type Client, type ClientContainer, type ConnectProblem, placeOf } from './client';
+import { type Client, type ClientContainer, type ConnectProblem, hasSearchList, placeOf } from './client';
 import type { CaMount } from './login-facts';
 import { type FieldPath, type Json, list, valueAt } from '../../../model/values/json';
 import type * as kube from '../../../workload/renderers/kubernetes';
@@ -36,6 +36,7 @@ export function objectClient(object: ApiObject, chosen?: readonly any[]): Client
     construct: object,
     namespace,
     hasUser: Boolean(spec.securityContext?.runAsUser),
+    hasSearchList: hasSearchList(spec.dnsPolicy, spec.hostNetwork),
     containerNames: names,
     containers: all
       .filter(({ name }) => (chosen ? chosen.includes(name) : !pod.checks.includes(name)))

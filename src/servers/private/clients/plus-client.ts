@@ -1,6 +1,6 @@
 // The client may come from another cdk8s-plus package, so this code must not use `instanceof`.
 import type * as kplus from 'cdk8s-plus-28';
-import { type Client, type ClientContainer, type ConnectProblem, placeOf } from './client';
+import { type Client, type ClientContainer, type ConnectProblem, hasSearchList, placeOf } from './client';
 import { defaultsOf } from '../../../workload/defaults/scopes';
 import { isChecked } from '../../../workload/synth/checked-construct';
 import type { ServerSet } from '../server-set';
@@ -25,6 +25,7 @@ export function plusClient(set: ServerSet, pod: kplus.AbstractPod, chosen?: read
     construct: pod,
     namespace: pod.metadata.namespace,
     hasUser: Boolean(pod.securityContext.user),
+    hasSearchList: hasSearchList(pod.dns.policy, pod.hostNetwork),
     containerNames: all.map(({ name }) => name),
     containers: (chosen ?? all.filter((each) => !checks.has(each))).map((each) => containerOf(set, pod, each)),
     peer: pod,

@@ -1,7 +1,19 @@
 import type { Client, ConnectProblem } from './client';
 import { Endpoint } from '../../endpoint';
+import type { ConnectOptions } from '../../server-props';
 import type { Access } from '../definition';
 import type { ServerSet } from '../server-set';
+
+/** Whether a client gets short names unless the user chooses. They must work wherever the full names do. */
+export function suitsShortHosts(set: ServerSet, access: Access, client: Client, options: ConnectOptions): boolean {
+  if (access.fullNamesFrom !== undefined || access.hashesNames) return false;
+  // A copy of a Secret shows that the client is deployed elsewhere, even if neither chart names a namespace.
+  const hasCopiedSecret = options.credentials !== undefined || options.caSecret !== undefined;
+  const isBesideServer = client.namespace === set.workload.metadata.namespace && !hasCopiedSecret;
+  // The user's own certificate may have only the full names.
+  const hasOwnCertificate = set.tlsSecret !== undefined && set.props.tls!._issuer === undefined;
+  return isBesideServer && client.hasSearchList && !hasOwnCertificate;
+}
 
 /** The same access, with host names that a pod resolves in its own namespace, whichever that is. */
 export function withShortHosts(set: ServerSet, access: Access): Access {
