@@ -8,12 +8,7 @@ const PORTS = [
   [ServiceMesh.LINKERD, 4143],
   [ServiceMesh.ISTIO_AMBIENT, 15008],
 ] as const;
-const PROBES = {
-  from: [
-    { ipBlock: { cidr: '169.254.7.127/32' } },
-    { ipBlock: { cidr: 'fd16:9254:7127:1337:ffff:ffff:ffff:ffff/128' } },
-  ],
-};
+const from = (cidr: string) => ({ from: [{ ipBlock: { cidr } }] });
 const ofLinkerd = (component: string, ...ports: number[]) => ({
   to: [
     {
@@ -62,9 +57,25 @@ describe('addNetworkPolicy() in a service mesh', () => {
     expect(portsOf(object('NetworkPolicy').spec.ingress)).toEqual([undefined, [5432]]);
   });
 
-  test("admits the addresses of the kubelet's probes in Istio's ambient mode", () => {
-    const { object } = workload(() => ({ mesh: ServiceMesh.ISTIO_AMBIENT }));
-    expect(object('NetworkPolicy').spec.ingress.slice(1)).toEqual([PROBES]);
+  test("admits the kubelet's probes in Istio's ambient mode, with the IPv6 address in a policy of its own", () => {
+    const { objects } = workload(() => ({ mesh: ServiceMesh.ISTIO_AMBIENT }));
+    const [main, ipv6] = ['db', 'db-ipv6-probes'].map(
+      (name) => objects.find(({ kind, metadata }) => kind === 'NetworkPolicy' && metadata.name === name).spec,
+    );
+    expect(main.ingress.slice(1)).toEqual([from('169.254.7.127/32')]);
+    expect(ipv6).toEqual({
+      podSelector: main.podSelector,
+      policyTypes: ['Ingress'],
+      ingress: [from('fd16:9254:7127:1337:ffff:ffff:ffff:ffff/128')],
+    });
+  });
+
+  test('leaves no policy for the probes behind if the user removes the policy', () => {
+    const { objects } = workload(
+      () => ({ mesh: ServiceMesh.ISTIO_AMBIENT }),
+      (set) => set.node.tryRemoveChild('NetworkPolicy'),
+    );
+    expect(objects.filter(({ kind }) => kind === 'NetworkPolicy')).toEqual([]);
   });
 
   test("lets the members and the Jobs reach Linkerd's control plane", () => {

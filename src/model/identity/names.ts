@@ -141,6 +141,11 @@ export function jobPolicyName(policy: string): string {
   return `${policy}-jobs`;
 }
 
+/** The name of the NetworkPolicy that admits the probes of the mesh of `policy` over IPv6. */
+export function ipv6ProbePolicyName(policy: string): string {
+  return `${policy}-ipv6-probes`;
+}
+
 /** The name of the policy and the binding of `preventDeletion`. It is unique, because a namespace cannot contain a dot. */
 export function protectionName(set: string, namespace: string): string {
   return `${set}.${namespace}.deletion-protection`;

@@ -18,10 +18,10 @@ import { ignoredPolicyOptions, servicePortProblems } from './ignored-options';
 import { meshOf, meshProblems } from './mesh-option';
 import { policyPeer } from './policy-peer';
 import { POD_NAME_LABEL } from '../../model/identity/labels';
-import { clientServiceName, externalServiceName, jobPolicyName, peerServiceName } from '../../model/identity/names';
+import { clientServiceName, externalServiceName, ipv6ProbePolicyName, jobPolicyName, peerServiceName } from '../../model/identity/names';
 import type * as kube from '../renderers/kubernetes';
-import type { MeshName } from '../renderers/mesh-rules';
-import { jobPolicySpec, networkPolicySpec } from '../renderers/network-policy';
+import { type MeshName, probeIngress } from '../renderers/mesh-rules';
+import { ipv6ProbePolicySpec, jobPolicySpec, networkPolicySpec } from '../renderers/network-policy';
 import { ServicePort, clientServiceSpec, peerServiceSpec } from '../renderers/service';
 import type {
   ClientServiceOptions,
@@ -267,6 +267,7 @@ export class SetServices {
     const policy: Policy = { options, mesh, object };
     this.policies.push(policy);
     this.addJobPolicy(policy);
+    this.addIpv6ProbePolicy(policy);
     return object;
   }
 
@@ -324,6 +325,13 @@ export class SetServices {
       restrictEgress: options.restrictEgress ?? false,
       mesh,
     });
+  }
+
+  /** It is a child of the policy, so that it is removed with that one. Alone, it would block all other traffic. */
+  private addIpv6ProbePolicy({ mesh, object }: Policy): void {
+    if (probeIngress(mesh, 'IPv6').length === 0) return;
+    const spec = () => ipv6ProbePolicySpec(this.owner.matchLabels, mesh);
+    this.make('Ipv6Probes', POLICY_API, 'NetworkPolicy', { name: ipv6ProbePolicyName(object.name) }, spec, object);
   }
 
   private addJobPolicy(policy: Policy): void {

@@ -1,11 +1,13 @@
 // The rules that a NetworkPolicy needs in addition if its pods are in a service mesh.
 import type * as kube from './kubernetes';
 
+type IpFamily = 'IPv4' | 'IPv6';
+
 interface Mesh {
   /** The TCP port that replaces the port of every connection between two pods of the mesh. */
   readonly tunnelPort: number;
   /** The addresses from which the probes of the kubelet seem to come, if that is not the node. */
-  readonly probeSources: readonly string[];
+  readonly probeSources?: Readonly<Record<IpFamily, string>>;
   /** The connections that the proxy in each pod needs before the pod's containers can start. */
   readonly controlPlane: readonly kube.NetworkPolicyEgressRule[];
 }
@@ -23,7 +25,6 @@ const MESHES = {
    */
   'linkerd': {
     tunnelPort: 4143,
-    probeSources: [],
     controlPlane: [toLinkerd('identity', 8080), toLinkerd('destination', 8086, 8090)],
   },
   /**
@@ -34,7 +35,7 @@ const MESHES = {
    */
   'istio-ambient': {
     tunnelPort: 15008,
-    probeSources: ['169.254.7.127/32', 'fd16:9254:7127:1337:ffff:ffff:ffff:ffff/128'],
+    probeSources: { IPv4: '169.254.7.127/32', IPv6: 'fd16:9254:7127:1337:ffff:ffff:ffff:ffff/128' },
     controlPlane: [],
   },
 } satisfies Record<string, Mesh>;
@@ -62,9 +63,10 @@ export function withTunnel<Rule extends { readonly ports?: readonly kube.Network
 }
 
 /** A NetworkPolicy always admits the node, but not the addresses that a mesh puts in its place. */
-export function probeIngress(mesh: MeshName | undefined): kube.NetworkPolicyIngressRule[] {
-  const sources = mesh === undefined ? [] : MESHES[mesh].probeSources;
-  return sources.length === 0 ? [] : [{ from: sources.map((cidr) => ({ ipBlock: { cidr } })) }];
+export function probeIngress(name: MeshName | undefined, family: IpFamily): kube.NetworkPolicyIngressRule[] {
+  const mesh: Mesh | undefined = name && MESHES[name];
+  const cidr = mesh?.probeSources?.[family];
+  return cidr === undefined ? [] : [{ from: [{ ipBlock: { cidr } }] }];
 }
 
 export function controlPlaneEgress(mesh: MeshName | undefined): readonly kube.NetworkPolicyEgressRule[] {

@@ -72,6 +72,14 @@ export function jobPolicySpec(jobs: Readonly<Record<string, string>>, members: E
   };
 }
 
+/**
+ * Admits the probes of a mesh over IPv6. This is a policy of its own, because Azure's Network Policy Manager ignores
+ * every policy that has an IPv6 address.
+ */
+export function ipv6ProbePolicySpec(selector: NetworkPolicyModel['selector'], mesh?: MeshName): kube.NetworkPolicySpec {
+  return { podSelector: { matchLabels: selector }, policyTypes: ['Ingress'], ingress: probeIngress(mesh, 'IPv6') };
+}
+
 function ingressRules(model: NetworkPolicyModel, self: kube.NetworkPolicyPeer): kube.NetworkPolicyIngressRule[] {
   const rules: kube.NetworkPolicyIngressRule[] = [{ from: [self] }];
   // Kubernetes reads an empty list as every source or every port, so a rule with such a list is left out.
@@ -84,7 +92,7 @@ function ingressRules(model: NetworkPolicyModel, self: kube.NetworkPolicyPeer): 
   if (model.jobs) rules.push({ from: [{ podSelector: { matchLabels: model.jobs } }] });
   // Traffic from outside does not pass through the mesh, and the mesh's port would open all other ports to everyone.
   const inMesh = rules.map((rule) => (rule.from ? withTunnel(rule, model.mesh) : rule));
-  return [...inMesh, ...probeIngress(model.mesh)].map(withoutUndefined);
+  return [...inMesh, ...probeIngress(model.mesh, 'IPv4')].map(withoutUndefined);
 }
 
 function egressRules(model: Egress, self: kube.NetworkPolicyPeer): kube.NetworkPolicyEgressRule[] {
