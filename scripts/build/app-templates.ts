@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { compileFunction } from 'node:vm';
 import { Chart, Size, Testing } from 'cdk8s';
+import * as kplus from 'cdk8s-plus-28';
 import { stringify } from 'yaml';
 import { APP_COMMAND, COMPILER_OPTIONS, DENIED_SCRIPTS, JEST_TRANSFORM, SCRIPTS, TOOLS } from './app-toolchain';
 import { renovateConfig } from './renovate-config';
@@ -20,9 +21,11 @@ const ROOT = resolve(__dirname, '../..');
 const COMMAND = 'ts-node -P scripts/tsconfig.json scripts/build/app-templates.ts';
 const CDK8S = join(ROOT, 'node_modules/cdk8s-cli/templates/typescript-app');
 
+type Choices = Pick<TemplateServer, 'about' | 'replicas' | 'hasDatabase' | 'needsPolicy' | 'gibibytes'>;
+
 /** What the examples choose. Their class, version and password follow from src/facts. `about` has at most 80 characters. */
-const CHOICES: Readonly<Record<string, Pick<TemplateServer, 'about' | 'replicas' | 'hasDatabase' | 'gibibytes'>>> = {
-  etcd: { about: 'etcd 3.6, as a cluster of three pods', gibibytes: 20 },
+const CHOICES: Readonly<Record<string, Choices>> = {
+  etcd: { about: 'etcd 3.6, as a cluster of three pods', needsPolicy: true, gibibytes: 20 },
   kafka: { about: 'Kafka 4.3 without ZooKeeper (KRaft)', gibibytes: 20 },
   mariadb: { about: 'MariaDB 11.8, as one pod with a database for your application', hasDatabase: true, gibibytes: 20 },
   memcached: { about: 'Memcached 1.6, as independent pods that store nothing on disk' },
@@ -51,7 +54,7 @@ const literal = (text: string) => `\`${text.replace(/[\\`]|\$\{/g, '\\$&')}\``;
 /** Runs and checks the declaration, and adds what the test of a new app compares with. */
 function withSnapshots(server: TemplateServer): TemplateServer {
   const chart = new Chart(Testing.app(), 'example', { namespace: NAMESPACE });
-  compileFunction(declaration(server), [], { contextExtensions: [{ ...library, Size }] }).call(chart);
+  compileFunction(declaration(server), [], { contextExtensions: [{ ...library, Size, kplus }] }).call(chart);
   Testing.synth(chart);
   return {
     ...server,
@@ -90,7 +93,7 @@ function serversText(): string {
         ...(['id', 'title', 'about', 'className', 'repository', 'version'] as const).map(
           (name) => `    ${name}: ${quoted(server[name])},`,
         ),
-        ...(['replicas', 'hasDatabase', 'gibibytes', 'needsPassword'] as const)
+        ...(['replicas', 'hasDatabase', 'needsPolicy', 'gibibytes', 'needsPassword'] as const)
           .filter((name) => server[name] !== undefined)
           .map((name) => `    ${name}: ${server[name]},`),
         `    identities: ${literal(server.identities)},`,

@@ -9,7 +9,8 @@ import { SEVERITIES, type Severity } from '../../src/rules/rule';
 const FOLDERS = ['workload', 'servers', 'dns'].map((folder) => resolve(__dirname, '../../src', folder));
 /** The functions that turn their first argument, a rule id, into warnings. */
 const MAKES_WARNINGS = /^(warning|configMapWarnings)$/;
-const MAY_REPORT = /\bruleId\b|[wW]arnings?\(/;
+const MAKES_ERRORS = /^acceptableError$/;
+const MAY_REPORT = /\bruleId\b|[wW]arnings?\(|acceptableError\(/;
 
 /** One place in the source that creates a finding. */
 interface Report {
@@ -35,8 +36,10 @@ function filesThatMayReport(folder: string): string[] {
 function reportsIn(source: ts.SourceFile): Report[] {
   const found: Report[] = [];
   const visit = (node: ts.Node): void => {
-    if (ts.isCallExpression(node) && ts.isIdentifier(node.expression) && MAKES_WARNINGS.test(node.expression.text)) {
-      found.push({ ids: stringsOf(node.arguments[0]), severities: ['warning'] });
+    if (ts.isCallExpression(node) && ts.isIdentifier(node.expression)) {
+      const [name, [id]] = [node.expression.text, node.arguments];
+      if (MAKES_WARNINGS.test(name)) found.push({ ids: stringsOf(id), severities: ['warning'] });
+      if (MAKES_ERRORS.test(name)) found.push({ ids: stringsOf(id), severities: ['error'] });
     } else if (ts.isObjectLiteralExpression(node) && (propertyOf(node, 'field') ?? propertyOf(node, 'severity'))) {
       const severity = propertyOf(node, 'severity');
       // As in `DeclarationProblem`, a problem without a severity is an error.

@@ -40,9 +40,11 @@ const GROUPS: ReadonlyArray<readonly [title: string, about: string, rules: reado
 const OLDEST = 25;
 const [, NEWEST] = PROVED_MINORS;
 
+type StatedSeverity = 'error' | 'warning' | 'error or warning';
+
 /** Ids of findings about the code of a user: src/workload/validation/declaration.ts and src/workload/synth/registry.ts. */
 export const OF_THE_DECLARATION: ReadonlyArray<
-  readonly [id: string, severity: 'error' | 'warning', acknowledgeable: boolean, sentence: string]
+  readonly [id: string, severity: StatedSeverity, acknowledgeable: boolean, sentence: string]
 > = [
   ['target', 'error', false, '`kubernetesVersion` is a version of Kubernetes 1.x and `clusterDomain` is a DNS name'],
   [
@@ -140,6 +142,7 @@ export const OF_THE_DECLARATION: ReadonlyArray<
     true,
     'the NetworkPolicy of a server with `metrics` allows the metrics to be scraped',
   ],
+  ['server-peer-port-open', 'error', true, 'an etcd with a password has `tls`, or a NetworkPolicy that closes its peer port'],
   [
     'server-egress-blocked',
     'warning',
@@ -160,11 +163,11 @@ export const OF_THE_DECLARATION: ReadonlyArray<
   ['server-image-not-found', 'warning', true, '`version`, `image` and `registry` together name images that exist'],
   [
     'server-image-distribution',
-    'warning',
+    'error or warning',
     true,
     'the tag of a Postgres image names its distribution, because text indexes depend on it',
   ],
-  ['server-image-limited', 'warning', true, 'the `image` of a server needs nothing that its class does not provide'],
+  ['server-image-limited', 'error or warning', true, 'the `image` of a server needs nothing that its class does not provide'],
   [
     'server-version-untested',
     'warning',
@@ -173,7 +176,7 @@ export const OF_THE_DECLARATION: ReadonlyArray<
   ],
   [
     'server-client-administrator',
-    'warning',
+    'error',
     true,
     'the clients of a server with added or copied databases do not log in as the administrator',
   ],
@@ -191,7 +194,7 @@ export const OF_THE_DECLARATION: ReadonlyArray<
   ],
   [
     'server-copy-database',
-    'warning',
+    'error',
     true,
     'a copy of selected databases includes the database that the server declares',
   ],
@@ -243,7 +246,7 @@ export const OF_THE_DECLARATION: ReadonlyArray<
   ['server-binary-logs-kept', 'warning', true, 'a MariaDB server with `log-bin` removes its old binary logs'],
   [
     'server-starts-empty',
-    'warning',
+    'error or warning',
     true,
     'a server with backups in a bucket does not start empty after it loses its volumes',
   ],

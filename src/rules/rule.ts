@@ -244,6 +244,7 @@ export const DEFAULTS_POLICY = 'defaults-policy-selects';
 
 /** Ids for declarations of a server class that Kubernetes accepts but that do not work. */
 export const METRICS_BLOCKED = 'server-metrics-blocked';
+export const PEER_PORT_OPEN = 'server-peer-port-open';
 export const EGRESS_BLOCKED = 'server-egress-blocked';
 export const IMAGE_MISMATCH = 'server-image-mismatch';
 export const IMAGE_NOT_FOUND = 'server-image-not-found';
@@ -302,6 +303,7 @@ export const OF_DECLARATIONS: readonly string[] = [
   SOURCE_PLACEHOLDER,
   GROWTH_AUTOSCALED,
   METRICS_BLOCKED,
+  PEER_PORT_OPEN,
   EGRESS_BLOCKED,
   IMAGE_MISMATCH,
   IMAGE_NOT_FOUND,

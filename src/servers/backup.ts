@@ -94,7 +94,7 @@ export interface BackupOptions extends HelperPodOptions {
    * Without such backups, the server starts empty. Applies to the SQL servers and `Redis`.
    * See docs/guides/recovery.md.
    *
-   * @default WhenEmpty.waitForChoice(); with a cloud identity, the server does not look into the bucket
+   * @default WhenEmpty.waitForChoice(); with a cloud identity, there is no default, and you must choose
    */
   readonly whenEmpty?: WhenEmpty;
 

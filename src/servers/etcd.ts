@@ -11,6 +11,7 @@ import type { ServerDefinition, Variables } from './private/definition';
 import { dataMountOf } from './private/facts';
 import { helperResources } from './private/helper-sizes';
 import { ServerSet } from './private/server-set';
+import { peerPortCheck } from './private/validation/peer-port';
 import { DataServerProps } from './server-props';
 import { StatefulServer } from './stateful-server';
 import { etcd } from '../facts/etcd';
@@ -85,6 +86,7 @@ export class Etcd extends StatefulServer {
     const set = (this._set = new ServerSet(this, props, DEFINITION));
     this.#scheme = props.tls ? 'https' : 'http';
     this.#checkCompaction();
+    set.workload._internals.checkAtSynth(peerPortCheck(set, { port: PEER.number }));
     this.#addServer(this.#addShell());
     addMetrics(set, METRICS.number);
 

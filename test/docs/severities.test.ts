@@ -48,6 +48,7 @@ test.each([
   ['the id of an imported rule', 'namespace-explicit', ['warning']],
   ['a condition', 'probe-port-exists', ['error', 'warning']],
   ['a spread constant', 'pod-file-literals', ['warning']],
+  ['a call of acceptableError()', 'server-peer-port-open', ['error']],
   ['a call of warning()', 'server-wal-size', ['warning']],
 ])('the severities of a construct are read from %s', (_, id, severities) => {
   expect(constructSeveritiesOf(id)).toEqual(severities);
@@ -57,6 +58,6 @@ test('the list of rules about code has every id that can be acknowledged, and no
   const listed = OF_THE_DECLARATION.map(([id]) => id);
   expect([...OF_DECLARATIONS].filter((id) => !listed.includes(id))).toEqual([]);
   expect(
-    OF_THE_DECLARATION.filter(([id, stated]) => constructSeveritiesOf(id).some((real) => real !== stated)),
+    OF_THE_DECLARATION.filter(([id, stated]) => constructSeveritiesOf(id).some((real) => !stated.includes(real))),
   ).toEqual([]);
 });

@@ -12,6 +12,7 @@ import {
   Redis,
   RedisCache,
   RedisEngine,
+  Tls,
   ZooKeeper,
 } from '../../src';
 import { longestPause } from '../../src/servers/private/longest-pause';
@@ -104,7 +105,7 @@ describe('the Prometheus alerts of a server', () => {
     ['MySql', { version: '8.4.10' }, MySql, PRIMARY],
     ['Redis', { version: '8.8.0' }, Redis, PRIMARY],
     ['Redis', { version: '8.8.0', sentinel: {}, replicas: 5 }, Redis, THREE_OF_FIVE],
-    ['Etcd', { version: '3.6.16', replicas: 5 }, Etcd, THREE_OF_FIVE],
+    ['Etcd', { version: '3.6.16', replicas: 5, tls: Tls.fromIssuer('ca') }, Etcd, THREE_OF_FIVE],
     ['ZooKeeper', { version: '3.9.5' }, ZooKeeper, TWO_OF_THREE],
     ['Kafka', { version: '4.3.1', replicas: 5, controllers: 3 }, Kafka, TWO_OF_THREE],
   ])('%s with %j has a critical alert for the pods that writes need', (_, props, Server, description) => {

@@ -1,6 +1,6 @@
 import { ApiObject, Chart, Cron, JsonPatch, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
-import { rendered } from './support';
+import { rendered, withOpenPeerPort } from './support';
 import { BackupOptions, Credentials, Etcd, ManifestChecker, ManifestDiff, Redis, RedisProps } from '../../src';
 
 const DATA = { storage: Size.gibibytes(1), credentials: Credentials.fromSecretName('password') };
@@ -25,7 +25,9 @@ test('the Job that binds the backup PVC lists it as a volume without mounting it
 });
 
 test('the Job that binds the backup PVC uses BusyBox for etcd, whose image has no shell', () => {
-  const { object } = rendered((chart) => new Etcd(chart, 'etcd', { version: '3.6.16', ...DATA, backup: BACKUP }));
+  const { object } = rendered((chart) =>
+    withOpenPeerPort(new Etcd(chart, 'etcd', { version: '3.6.16', ...DATA, backup: BACKUP })),
+  );
   expect(object('Job').spec.template.spec.containers[0].image).toBe('docker.io/library/busybox:1.37.0');
 });
 

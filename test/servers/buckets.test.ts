@@ -1,6 +1,6 @@
 import { Cron, Size, Yaml } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
-import { rendered, variablesOf } from './support';
+import { rendered, variablesOf, withOpenPeerPort } from './support';
 import {
   BackupOptions,
   Bucket,
@@ -13,6 +13,7 @@ import {
   Redis,
   RestoreSource,
   S3BucketOptions,
+  WhenEmpty,
 } from '../../src';
 
 const KEYS = BucketCredentials.fromSecretName('s3-keys');
@@ -74,6 +75,7 @@ describe('backups in a bucket', () => {
     expect(variablesOf(stepOf(pod, 'prune'))).toEqual({
       BUCKET: 'backups/eu/prod',
       SERVER: 'db',
+      EMPTY_TABLES_EXIT_CODE: '65',
       RCLONE_S3_PROVIDER: 'AWS',
       RCLONE_S3_NO_CHECK_BUCKET: 'true',
       RCLONE_S3_REGION: 'eu-central-1',
@@ -86,7 +88,7 @@ describe('backups in a bucket', () => {
   test('the ServiceAccount of the bucket is used by the backup, trial restore and restore pods, but not by the server', () => {
     const bucket = s3({ credentials: BucketCredentials.fromServiceAccountName('backups') });
     const { object, pod, yaml } = postgres({
-      backup: { schedule, bucket, verify },
+      backup: { schedule, bucket, verify, whenEmpty: WhenEmpty.startEmpty() },
       restoreFrom: RestoreSource.fromBucket(bucket),
     });
     const pods = [
@@ -122,7 +124,7 @@ describe('backups in a bucket', () => {
 
   test('an etcd backup has only the steps dump, commit, upload and prune, and a trial restore of etcd is refused with the advice to use restoreFrom', () => {
     const etcd = (backup: BackupOptions) =>
-      rendered((chart) => new Etcd(chart, 'etcd', { ...COMMON, version: '3.6.16', backup }));
+      rendered((chart) => withOpenPeerPort(new Etcd(chart, 'etcd', { ...COMMON, version: '3.6.16', backup })));
     expect(namesOf(stepsOf(podOf(etcd({ schedule, bucket: s3() }).object('CronJob')))).join()).toBe(
       'dump,commit,upload-to-bucket,prune',
     );

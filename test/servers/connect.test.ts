@@ -1,6 +1,6 @@
 import { ApiObject, Chart, Lazy, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
-import { ServerName, renderedServer, warningsOf } from './every-class';
+import { ServerName, errorsOf, renderedServer, warningsOf } from './every-class';
 import { rendered, variablesOf } from './support';
 import {
   ConnectOptions,
@@ -32,12 +32,12 @@ describe('the variables option of connect()', () => {
 
   test('a client gets the named variables and no others', () => {
     expect(given('Postgres', DATABASE, { variables: { ...LOGIN, database: 'D', url: 'URL' } })).toEqual({
-      H: HOST,
+      H: 'db-primary',
       P: '5432',
       D: 'shop',
       U: 'clerk',
       S: 'shop/password',
-      URL: `postgresql://clerk:$(S)@${HOST}:5432/shop?sslmode=disable`,
+      URL: 'postgresql://clerk:$(S)@db-primary:5432/shop?sslmode=disable',
     });
   });
 
@@ -45,13 +45,12 @@ describe('the variables option of connect()', () => {
     ['MySql', 'db-primary', '3306', 'root'],
     ['Redis', 'db-primary', '6379', 'default'],
     ['Etcd', 'db-client', '2379', 'root'],
-    ['Kafka', 'db-client', '9092', 'admin'],
+    ['Kafka', 'db-client.prod.svc.cluster.local', '9092', 'admin'],
     ['Nats', 'db-client', '4222', 'app'],
     ['ZooKeeper', 'db-client', '2181', 'app'],
   ])(
     'a client of %s gets the host, the port, the user and the password under the names that it chose',
-    (name, service, P, U) => {
-      const H = `${service}.prod.svc.cluster.local`;
+    (name, H, P, U) => {
       expect(given(name, {}, { variables: LOGIN })).toEqual({ H, P, U, S: 'password/password' });
     },
   );
@@ -80,7 +79,7 @@ describe('the variables option of connect()', () => {
     const { containers, initContainers } = podOf('Redis', {}, { variables: { url: 'URL' } });
     expect(Object.entries(variablesOf(containers[0]))).toEqual([
       ['URL_PASSWORD', 'password/password'],
-      ['URL', `redis://default:$(URL_PASSWORD)@${HOST}:6379`],
+      ['URL', 'redis://default:$(URL_PASSWORD)@db-primary:6379'],
     ]);
     expect(names(initContainers)).toEqual(['check-url']);
   });
@@ -90,20 +89,20 @@ describe('the variables option of connect()', () => {
     expect(given('Redis', {}, { variables: { password: 'S' }, url: 'URL', encodedPassword })).toEqual({
       S: 'password/password',
       URL_PASSWORD: 'password/encoded',
-      URL: `redis://default:$(URL_PASSWORD)@${HOST}:6379`,
+      URL: 'redis://default:$(URL_PASSWORD)@db-primary:6379',
     });
   });
 
   test('the password and the CA are left out if the server has none', () => {
     const variables = { password: 'S', caFile: 'CA', url: 'URL' };
-    expect(given('Redis', OPEN, { variables })).toEqual({ URL: `redis://${HOST}:6379` });
+    expect(given('Redis', OPEN, { variables })).toEqual({ URL: 'redis://db-primary:6379' });
     expect(given('Redis', TLS, { variables }).CA).toBe('/etc/db-ca/ca.crt');
   });
 
   sampledTest.each<[string, ServerName, object]>([
-    [`jdbc:postgresql://${HOST}:5432/shop`, 'Postgres', {}],
+    ['jdbc:postgresql://db-primary:5432/shop', 'Postgres', {}],
     [`jdbc:postgresql://${HOST}:5432/shop?sslmode=verify-full&sslrootcert=/etc/db-ca/ca.crt`, 'Postgres', TLS],
-    [`jdbc:mysql://${HOST}:3306/shop`, 'MySql', {}],
+    ['jdbc:mysql://db-primary:3306/shop', 'MySql', {}],
     [`jdbc:mysql://${HOST}:3306/shop?sslMode=REQUIRED`, 'MySql', TLS],
   ])('the JDBC URL %s is set without an init container that checks the password', (JDBC, name, props) => {
     const { containers, initContainers } = podOf(name, { ...DATABASE, ...props }, { variables: { jdbcUrl: 'JDBC' } });
@@ -221,7 +220,7 @@ describe('connect() with a plain ApiObject as the client', () => {
         db.connect(plain(chart, 'ScaledJob', spec), { variables: { host: 'H' } }),
       ).object('ScaledJob').spec.jobs[0].template.spec.containers[0].env;
     const job = { template: template() };
-    expect(envOf({ jobs: [job] })).toEqual([{ name: 'H', value: HOST }]);
+    expect(envOf({ jobs: [job] })).toEqual([{ name: 'H', value: 'db-primary' }]);
     expect(() => envOf({ jobs: [job, job] })).toThrow('the ScaledJob has more than one pod template with containers');
   });
 
@@ -297,13 +296,13 @@ describe('ConnectionDetails.of()', () => {
 
 describe('a client of a server with added databases', () => {
   const withCrm = (props: object, use: (db: Postgres, chart: Chart) => unknown) =>
-    warningsOf('Postgres', props, (db, chart) => {
+    errorsOf('Postgres', props, (db, chart) => {
       use(db as Postgres, chart);
       (db as Postgres).addDatabase('crm', SHOP);
     });
   const connect = (db: IStatefulServer, chart: Chart) => db.connect(deployment(chart));
 
-  test('gets a warning if it connects as the administrator, even if the database is added after connect()', () => {
+  test('gets an error if it connects as the administrator, even if the database is added after connect()', () => {
     expect(withCrm({}, connect)).toEqual([
       'server-client-administrator: connect(app): the client logs in as the administrator and not to an added database (crm), ' +
         'so the application does not find its data; use the result of addDatabase() instead of the server',
@@ -313,13 +312,9 @@ describe('a client of a server with added databases', () => {
     ]);
   });
 
-  test('gets a warning if it connects as the administrator instead of to a database that restoreFrom copies from an old server', () => {
+  test('gets an error if it connects as the administrator instead of to a database that restoreFrom copies from an old server', () => {
     const copying = (name: ServerName, databases?: string[], props = {}) =>
-      warningsOf(
-        name,
-        { ...props, restoreFrom: RestoreSource.fromServer({ host: 'old', ...SHOP, databases }) },
-        connect,
-      );
+      errorsOf(name, { ...props, restoreFrom: RestoreSource.fromServer({ host: 'old', ...SHOP, databases }) }, connect);
     expect(copying('Postgres', ['shop'])).toEqual([
       'server-client-administrator: connect(app): the client logs in as the administrator and not to a copied database (shop), ' +
         'so the application does not find its data; set the database prop, with the name that the database has on the old server',
@@ -335,7 +330,7 @@ describe('a client of a server with added databases', () => {
     ).toEqual([]);
   });
 
-  test('gets no warning if it connects as the user of a database, or if the warning is acknowledged', () => {
+  test('gets no error if it connects as the user of a database, or if the error is acknowledged', () => {
     expect(withCrm(DATABASE, connect)).toEqual([]);
     expect(withCrm({}, (db, chart) => connect(db.addDatabase('wiki', SHOP), chart))).toEqual([]);
     expect(withCrm({ workload: { acknowledge: { 'server-client-administrator': 'pgAdmin' } } }, connect)).toEqual([]);
@@ -421,13 +416,11 @@ describe("a connection URL's password that is in a Secret of the same cdk8s app"
 
 describe('copying only some databases from another server', () => {
   const copying = (databases: string[] | undefined, props: object, ...added: string[]) =>
-    warningsOf(
-      'MySql',
-      { ...props, restoreFrom: RestoreSource.fromServer({ host: 'old', ...SHOP, databases }) },
-      (db) => added.forEach((name) => (db as Postgres).addDatabase(name, SHOP)),
+    errorsOf('MySql', { ...props, restoreFrom: RestoreSource.fromServer({ host: 'old', ...SHOP, databases }) }, (db) =>
+      added.forEach((name) => (db as Postgres).addDatabase(name, SHOP)),
     );
 
-  test('gets a warning if the database that the new server declares is not among them', () => {
+  test('gets an error if the database that the new server declares is not among them', () => {
     expect(copying(['store'], DATABASE)).toEqual([
       'server-copy-database: restoreFrom.databases: only store would be copied, so the clients of shop would get an empty database; ' +
         'declare the database under the name that it has on the old server, and list that name in databases',
@@ -435,7 +428,7 @@ describe('copying only some databases from another server', () => {
     expect(copying(['store'], {}, 'crm')).toHaveLength(1);
   });
 
-  test('gets no warning if a declared database is among them, if none is declared, or if all are copied', () => {
+  test('gets no error if a declared database is among them, if none is declared, or if all are copied', () => {
     expect([
       ...copying(['store', 'shop'], DATABASE, 'crm'),
       ...copying(undefined, DATABASE),

@@ -6,7 +6,7 @@ import { Cron, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { storedWorkload } from './software-0.14.0';
 import { scriptOutsidePod } from './script-text';
-import { rendered, variablesOf } from './support';
+import { rendered, variablesOf, withOpenPeerPort } from './support';
 import {
   Credentials,
   Disruption,
@@ -26,7 +26,8 @@ const USUAL = {
   storage: Size.gibibytes(10),
   credentials: Credentials.fromSecretName('etcd-password'),
 };
-const etcd = (props: Partial<EtcdProps> = {}) => rendered((chart) => new Etcd(chart, 'etcd', { ...USUAL, ...props }));
+const etcd = (props: Partial<EtcdProps> = {}) =>
+  rendered((chart) => withOpenPeerPort(new Etcd(chart, 'etcd', { ...USUAL, ...props })));
 const EVERYTHING = {
   tls: Tls.fromIssuer('ca'),
   metrics: Metrics.podMonitor(),
@@ -75,19 +76,19 @@ test('a client of etcd gets the environment variables that etcdctl reads', () =>
   const clientOf = (props: Partial<EtcdProps>) =>
     variablesOf(
       rendered((chart) => {
-        new Etcd(chart, 'etcd', { ...USUAL, ...props }).connect(
+        withOpenPeerPort(new Etcd(chart, 'etcd', { ...USUAL, ...props })).connect(
           new kplus.Deployment(chart, 'shop', { containers: [{ image: 'shop:1' }] }),
         );
       }).object('Deployment').spec.template.spec.containers[0],
     );
   expect(clientOf({ tls: EVERYTHING.tls })).toEqual({
-    ETCDCTL_ENDPOINTS: 'https://etcd-client.prod.svc.cluster.local:2379',
+    ETCDCTL_ENDPOINTS: 'https://etcd-client:2379',
     ETCDCTL_USER: 'root',
     ETCDCTL_PASSWORD: 'etcd-password/password',
     ETCDCTL_CACERT: '/etc/etcd-ca/ca.crt',
   });
   expect(clientOf({ credentials: Credentials.none('a test') })).toEqual({
-    ETCDCTL_ENDPOINTS: 'http://etcd-client.prod.svc.cluster.local:2379',
+    ETCDCTL_ENDPOINTS: 'http://etcd-client:2379',
   });
 });
 

@@ -1,6 +1,6 @@
-import { Chart, Size } from 'cdk8s';
+import { App, Chart, Size } from 'cdk8s';
 import { Construct } from 'constructs';
-import { rendered } from './support';
+import { rendered, withOpenPeerPort } from './support';
 import {
   Credentials,
   Etcd,
@@ -23,7 +23,6 @@ const DATA = { ...STORED, credentials: Credentials.fromSecretName('password') };
 const CLASSES = {
   Redis: [Redis, { ...DATA, version: '8.8.0' }],
   Valkey: [Redis, { ...DATA, version: '9.1.0', engine: RedisEngine.VALKEY }],
-  // On a smaller volume, the default size of the write-ahead log gets a warning.
   Postgres: [Postgres, { ...DATA, version: '17.10-trixie', storage: Size.gibibytes(8) }],
   MySql: [MySql, { ...DATA, version: '8.4.10' }],
   MariaDb: [MariaDb, { ...DATA, version: '11.8.8' }],
@@ -38,10 +37,16 @@ const CLASSES = {
 export type ServerName = keyof typeof CLASSES;
 export const SERVER_NAMES = Object.keys(CLASSES) as ServerName[];
 
-/** Declares a server with the props that it requires and these. */
-export function declaredServer(scope: Construct, name: ServerName, props: object, id = 'db'): StatefulServer {
+/** Constructs a server with the props that it requires and these. */
+export function constructedServer(scope: Construct, name: ServerName, props: object, id = 'db'): StatefulServer {
   const [Class, required] = CLASSES[name];
   return new Class(scope, id, { ...required, ...props } as any);
+}
+
+/** The same, but an etcd passes the synth without TLS or a NetworkPolicy. */
+export function declaredServer(scope: Construct, name: ServerName, props: object, id = 'db'): StatefulServer {
+  const server = constructedServer(scope, name, props, id);
+  return server instanceof Etcd ? withOpenPeerPort(server) : server;
 }
 
 export function declaredPostgres(scope: Construct, props: Partial<PostgresProps> = {}, id = 'db'): Postgres {
@@ -66,5 +71,19 @@ export function renderedServer(
 export function warningsOf(...declaration: Parameters<typeof renderedServer>) {
   return renderedServer(...declaration)
     .server.workload.findings.filter(({ ruleId }) => ruleId.startsWith('server-'))
+    .map(({ ruleId, path, message, fix }) => `${ruleId}: ${path}: ${message}; ${fix.split('; or accept it: ')[0]}`);
+}
+
+/** The errors about the declaration of a server, in the format of `warningsOf()`. */
+export function errorsOf(
+  name: ServerName,
+  props: object,
+  afterwards?: (server: StatefulServer, chart: Chart) => unknown,
+) {
+  const chart = new Chart(new App(), 'chart', { namespace: 'prod' });
+  const server = declaredServer(chart, name, props);
+  afterwards?.(server, chart);
+  return server.workload.findings
+    .filter(({ severity }) => severity === 'error')
     .map(({ ruleId, path, message, fix }) => `${ruleId}: ${path}: ${message}; ${fix.split('; or accept it: ')[0]}`);
 }

@@ -1,5 +1,5 @@
 import { Cron, Size } from 'cdk8s';
-import { rendered } from './support';
+import { rendered, withOpenPeerPort } from './support';
 import { Credentials, Etcd, Metrics, Redis, RedisProps, RestoreSource } from '../../src';
 
 const DATA = { storage: Size.gibibytes(1), credentials: Credentials.fromSecretName('password') };
@@ -24,7 +24,7 @@ describe('the names of images', () => {
 
   test("a default image that is not from Docker Hub, such as etcd's from gcr.io, gets no docker.io prefix", () => {
     const props = { version: '3.6.16', ...DATA };
-    expect(imagesIn(rendered((chart) => new Etcd(chart, 'etcd', props)).yaml)).toEqual([
+    expect(imagesIn(rendered((chart) => withOpenPeerPort(new Etcd(chart, 'etcd', props))).yaml)).toEqual([
       'docker.io/library/busybox:1.37.0-musl',
       'gcr.io/etcd-development/etcd:v3.6.16',
     ]);

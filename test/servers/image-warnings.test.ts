@@ -1,5 +1,5 @@
 import { Cron, Size } from 'cdk8s';
-import { SERVER_NAMES, ServerName, warningsOf } from './every-class';
+import { SERVER_NAMES, ServerName, errorsOf, warningsOf } from './every-class';
 import { Metrics, RestoreSource } from '../../src';
 import { sampledTest } from '../sample';
 
@@ -152,9 +152,9 @@ describe('a Postgres image with extensions', () => {
     ['restoreFrom', { image: TIMESCALE, restoreFrom: RestoreSource.fromClaim('old') }],
     ['backup', { image: 'example.com/db:3', settings: { shared_preload_libraries: 'timescaledb' }, backup }],
   ])(
-    'TimescaleDB gets a warning with the prop %s, because its hypertables cannot be restored (case %#)',
+    'TimescaleDB gets an error with the prop %s, because its hypertables cannot be restored (case %#)',
     (field, props) => {
-      expect(warningsOf('Postgres', props)).toEqual([
+      expect(errorsOf('Postgres', props)).toEqual([
         expect.stringMatching(`^server-image-limited: ${field}: .* whose hypertables this class cannot restore`),
       ]);
     },

@@ -21,7 +21,7 @@ const STORAGE = { storage: Size.gibibytes(20) };
 const DATA = { ...STORAGE, credentials: Credentials.fromSecretName('login') };
 
 const DECLARATIONS: Record<string, [new (chart: Chart, id: string, props: any) => unknown, object]> = {
-  'etcd': [Etcd, { ...DATA, version: '3.6.16' }],
+  'etcd': [Etcd, { ...DATA, version: '3.6.16', workload: { acknowledge: { 'server-peer-port-open': 'a test' } } }],
   'kafka': [Kafka, { ...DATA, version: '4.3.1' }],
   'memcached': [Memcached, { version: '1.6.45' }],
   'mysql': [MySql, { ...DATA, version: '8.4.10' }],

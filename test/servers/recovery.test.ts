@@ -91,11 +91,11 @@ test('the access key id and the secret access key of a bucket can come from two 
 describe('a bucket that is accessed through a ServiceAccount', () => {
   const withIdentity = { bucket: bucketWith(BucketCredentials.fromServiceAccountName('backups')) };
 
-  test('the server pods do not get the ServiceAccount by default, and a warning says that they may start empty', () => {
-    const { pod } = redis(withIdentity);
+  test('with WhenEmpty.startEmpty(), the server pods do not get the ServiceAccount, and a warning says that they may start empty', () => {
+    const backup = { ...withIdentity, whenEmpty: WhenEmpty.startEmpty() };
+    const { pod } = redis(backup);
     expect([namesOf(pod.containers), pod.serviceAccountName]).toEqual([['redis'], undefined]);
-    expect(idsOf(withIdentity)).toEqual(['server-starts-empty']);
-    expect(idsOf({ ...withIdentity, whenEmpty: WhenEmpty.startEmpty() })).toEqual(['server-starts-empty']);
+    expect(idsOf(backup)).toEqual(['server-starts-empty']);
   });
 
   test('with WhenEmpty.restoreNewest(), the server pods get the ServiceAccount, and a warning says so', () => {

@@ -150,7 +150,12 @@ describe('a time zone in the settings of Postgres', () => {
     ['TimeZone', 'asia/calcutta', {}, 'Asia/Kolkata'],
     ['log_timezone', 'Europe/Kiev', {}, 'Europe/Kyiv'],
     ['timezone', 'CET', { version: '18.1' }, 'Europe/Brussels'],
-    ['timezone', 'Japan', { version: '17' }, 'Asia/Tokyo'],
+    [
+      'timezone',
+      'Japan',
+      { version: '17', workload: { acknowledge: { 'server-image-distribution': 'a test' } } },
+      'Asia/Tokyo',
+    ],
     ['timezone', 'Japan', { version: '16.9' }, 'Asia/Tokyo'],
     ['timezone', 'Japan', { version: '17.10', image: 'postgres:17.10-trixie' }, 'Asia/Tokyo'],
   ])('%s: %s with %j gets the advice to write %s', (name, zone, props, current) => {

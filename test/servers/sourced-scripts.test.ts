@@ -1,4 +1,5 @@
 import { Chart, Cron, Size, Testing } from 'cdk8s';
+import { withOpenPeerPort } from './support';
 import { Credentials, Etcd, Kafka, Nats, Redis, RestoreSource, ZooKeeper } from '../../src';
 
 const BASE = { storage: Size.gibibytes(5), credentials: Credentials.fromSecretName('login') };
@@ -7,7 +8,7 @@ const backup = { schedule: Cron.daily(), storage: Size.gibibytes(20) };
 const restoreFrom = RestoreSource.fromClaim('old-backups');
 
 test.each<[string, string, (chart: Chart) => unknown]>([
-  ['etcd', 'flush.sh', (chart) => new Etcd(chart, 'db', { ...BASE, version: '3.6.16' })],
+  ['etcd', 'flush.sh', (chart) => withOpenPeerPort(new Etcd(chart, 'db', { ...BASE, version: '3.6.16' }))],
   ['a server with backups', 'flush.sh', (chart) => new Redis(chart, 'db', { ...REDIS, backup })],
   ['a restored server', 'flush.sh', (chart) => new Redis(chart, 'db', { ...REDIS, restoreFrom })],
   ['Kafka', 'messages.sh', (chart) => new Kafka(chart, 'db', { ...BASE, version: '4.3.1' })],

@@ -1,5 +1,6 @@
 import { App, Chart } from 'cdk8s';
 import { loadAll } from 'js-yaml';
+import type { Etcd } from '../../src';
 
 /** Synthesizes a chart in the namespace prod. */
 export function rendered<T>(declare: (chart: Chart) => T) {
@@ -10,6 +11,11 @@ export function rendered<T>(declare: (chart: Chart) => T) {
   const object = (kind: string, name?: string) =>
     objects.find((each) => each.kind === kind && (name === undefined || each.metadata.name === name));
   return { server, yaml, objects, object, pod: object('StatefulSet').spec.template.spec };
+}
+
+export function withOpenPeerPort(etcd: Etcd): Etcd {
+  etcd.workload.acknowledge('server-peer-port-open', 'a test');
+  return etcd;
 }
 
 /** The variables of a container by name; one from a Secret as `<secret>/<key>`. */

@@ -10,6 +10,7 @@ import {
   RestoreSource,
   type StatefulServer,
   Tls,
+  WhenEmpty,
 } from '../../src';
 import { sample, sampledTest } from '../sample';
 
@@ -56,7 +57,9 @@ function bucket(options: object): Bucket {
   return Bucket.s3({ name: 'acme', credentials: BucketCredentials.fromSecretName('keys'), ...options });
 }
 
-const backup = (options: object) => ({ backup: { schedule: Cron.daily(), bucket: bucket(options) } });
+const backup = (options: object) => ({
+  backup: { schedule: Cron.daily(), bucket: bucket(options), whenEmpty: WhenEmpty.waitForChoice() },
+});
 const asImage: Props = (image) => ({ image });
 const asBucketName: Props = (name) => backup({ name, prefix: 'prod/' });
 const asRestoredBucket: Props = (name) => ({ restoreFrom: RestoreSource.fromBucket(bucket({ name, prefix: 'prod' })) });

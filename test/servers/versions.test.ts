@@ -67,7 +67,7 @@ describe('a short version tag, such as 17 or 8.4', () => {
 
 describe('a Postgres tag that names no Linux distribution', () => {
   sampledTest.each([
-    [{ version: '17' }, 'version: the tag 17', '17-trixie'],
+    [{ version: '17.10' }, 'version: the tag 17.10', '17-trixie'],
     [{ version: '16.14', registry: 'example.com/mirror' }, 'version: the tag 16.14', '16-trixie'],
     [{ version: '17.10', image: 'postgres:17.10' }, 'image: the tag 17.10', '17-trixie'],
   ])('gets a warning about text indexes with the props %j', (props, start, suggested) => {

@@ -62,7 +62,8 @@ describe('the snapshots of a StatefulSet with Recreate', () => {
 describe('a server class with UpdatePolicy.recreate()', () => {
   const common = { storage: Size.gibibytes(1), credentials: Credentials.fromSecretName('login'), workload: RECREATE };
   const SERVERS: Record<string, (scope: ReturnType<typeof chart>, replicas: number) => unknown> = {
-    etcd: (scope, replicas) => new Etcd(scope, 'db', { ...common, version: '3.6.5', replicas }),
+    etcd: (scope, replicas) =>
+      new Etcd(scope, 'db', { ...common, version: '3.6.5', replicas }).workload.addNetworkPolicy(),
     Postgres: (scope, replicas) => new Postgres(scope, 'db', { ...common, version: '17.10', replicas }),
     Redis: (scope, replicas) => new Redis(scope, 'db', { ...common, version: '8.2.1', replicas }),
     Sentinel: (scope, replicas) => new Redis(scope, 'db', { ...common, version: '8.2.1', replicas, sentinel: {} }),

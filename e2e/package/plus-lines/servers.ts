@@ -53,6 +53,6 @@ const nightly = new kplus.CronJob(chart, 'nightly', {
   schedule: Cron.daily(),
   containers: [{ image: 'example.com/shop:1.0' }],
 });
-db.connect(nightly, { caSecret: secret('ca') });
+shop.connect(nightly, { caSecret: secret('ca') });
 
 app.synth();

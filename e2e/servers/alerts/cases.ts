@@ -278,7 +278,7 @@ export const CASES: readonly AlertCase[] = [
   },
   {
     description: 'a member of etcd that stops applying raises an alert, and one that is a few entries behind none',
-    declare: (chart) => new Etcd(chart, 'db', { ...COMMON, version: '3.6.16' }),
+    declare: (chart) => new Etcd(chart, 'db', { ...COMMON, version: '3.6.16', workload: { isolate: true } }),
     series: {
       ...HEALTHY,
       [member('etcd_server_proposals_committed_total', 'db-0')]: '100+100x30',

@@ -26,7 +26,7 @@ const mySql = (chart: Chart) => new MySql(chart, 'db', { ...COMMON, version: '8.
 const mariaDb = (chart: Chart) => new MariaDb(chart, 'db', { ...COMMON, version: '11.8.6' });
 const redis = (chart: Chart) => new Redis(chart, 'db', { ...COMMON, version: '8.8.0' });
 const sentinel = (chart: Chart) => new Redis(chart, 'db', { ...COMMON, version: '8.8.0', sentinel: {} });
-const etcd = (chart: Chart) => new Etcd(chart, 'db', { ...COMMON, version: '3.6.16' });
+const etcd = (chart: Chart) => new Etcd(chart, 'db', { ...COMMON, version: '3.6.16', workload: { isolate: true } });
 const zooKeeper = (chart: Chart) => new ZooKeeper(chart, 'db', { ...COMMON, version: '3.9.5' });
 const kafka = (chart: Chart) => new Kafka(chart, 'db', { ...COMMON, version: '4.3.1', replicas: 5, controllers: 3 });
 const withDatabase = (schedule?: Cron) => (chart: Chart) => {

@@ -114,8 +114,8 @@ function restricted(
       ...props,
       ...(metricsPort && { metrics: Metrics.podMonitor({ scrapers }) }),
     });
-    if ('addDatabase' in server) (server as Postgres).addDatabase('shop', { credentials });
-    server.connect(
+    const login = 'addDatabase' in server ? (server as Postgres).addDatabase('shop', { credentials }) : server;
+    login.connect(
       new kplus.Deployment(chart, 'client', {
         metadata: { name: 'client' },
         containers: [{ image: 'example.com/shop:1.0' }],

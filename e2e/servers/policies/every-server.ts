@@ -106,6 +106,7 @@ function declareServers(scope: Construct): void {
     version: '3.6.16',
     backup: { ...TO_BUCKET, ...TO_CLAIM, verify: undefined },
     restoreFrom: RestoreSource.fromBucket(bucket),
+    tls: Tls.fromIssuer('acme'),
   });
   new Kafka(scope, 'kafka', { ...DATA, version: '4.3.1', tls: Tls.fromIssuer('acme') });
   new ZooKeeper(scope, 'zookeeper', { ...DATA, version: '3.9.5' });

@@ -91,10 +91,12 @@ function plusOf({ peerDependencies }: Library): string {
 function serverModule(server: TemplateServer, library: Library): string {
   const page = manualPage(`software/${server.id}.md`);
   const comment = `/**\n * ${server.about}.\n *\n * All settings, and how to change them: ${page}\n */\n`;
-  return chartModule(server, { packageName: library.name, cdk8s: 'App, Chart', comment }).replace(
-    /^( *)version: /m,
-    (line, indent) => `${indent}// renovate: image=${server.repository}\n${line}`,
-  );
+  return chartModule(server, {
+    packageName: library.name,
+    plusName: plusOf(library),
+    cdk8s: 'App, Chart',
+    comment,
+  }).replace(/^( *)version: /m, (line, indent) => `${indent}// renovate: image=${server.repository}\n${line}`);
 }
 
 function test(packageName: string): string {

@@ -27,7 +27,7 @@ export function createSecretCommand(server: TemplateServer): string | undefined 
   return `node -p "JSON.stringify(${manifest})" | kubectl -n ${NAMESPACE} create -f -`;
 }
 
-/** The TypeScript statement that creates the example's server, such as `new Postgres(…)`. */
+/** The TypeScript code that creates the example's server, such as `new Postgres(…)`. */
 export function declaration(server: TemplateServer): string {
   const { id, className, version, replicas, gibibytes, hasDatabase } = server;
   const secret = passwordSecret(server);
@@ -39,7 +39,11 @@ export function declaration(server: TemplateServer): string {
     ...(secret === undefined ? [] : [`credentials: Credentials.fromSecretName('${secret}')`]),
     ...(hasDatabase ? [`database: { name: 'app', credentials: ${appCredentials} }`] : []),
   ];
-  return `new ${className}(this, '${id}', {\n${props.map((prop) => `  ${prop},\n`).join('')}});`;
+  const construction = `new ${className}(this, '${id}', {\n${props.map((prop) => `  ${prop},\n`).join('')}});`;
+  if (!server.needsPolicy) return construction;
+  return `const ${id} = ${construction}
+// The password does not protect the peer port, so this policy opens only the client port, to the pods of this namespace.
+${id}.workload.addNetworkPolicy({ clients: [kplus.Pods.all(this, 'clients')], clientPorts: ['client'] });`;
 }
 
 /** The names that the example imports from cdk8s and from this package. */
@@ -53,11 +57,12 @@ function imported({ className, gibibytes, needsPassword }: TemplateServer): Reco
 /** The source code of a module that defines a chart with the server in it. */
 export function chartModule(
   server: TemplateServer,
-  { packageName = 'cdk8s-stateful', cdk8s = 'Chart', comment = '' } = {},
+  { packageName = 'cdk8s-stateful', plusName = 'cdk8s-plus-28', cdk8s = 'Chart', comment = '' } = {},
 ): string {
   const names = imported(server);
   const imports = [
     `import { ${[cdk8s, ...names.cdk8s].join(', ')} } from 'cdk8s';`,
+    ...(server.needsPolicy ? [`import * as kplus from '${plusName}';`] : []),
     `import { ${names.ours.join(', ')} } from '${packageName}';`,
     "import { Construct } from 'constructs';",
   ];

@@ -20,6 +20,8 @@ export interface TemplateServer extends Template {
   readonly replicas?: number;
   /** Whether the example declares a database and a user for the application. */
   readonly hasDatabase?: boolean;
+  /** Whether only a NetworkPolicy keeps other pods from getting around the password. */
+  readonly needsPolicy?: boolean;
   /** The size of each pod's volume; undefined if the server stores no data. */
   readonly gibibytes?: number;
   /** Whether the server needs a Secret with its password in order to start. */

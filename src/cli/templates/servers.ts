@@ -10,6 +10,7 @@ export const SERVERS: readonly TemplateServer[] = [
     className: 'Etcd',
     repository: 'gcr.io/etcd-development/etcd',
     version: '3.6.16',
+    needsPolicy: true,
     gibibytes: 20,
     needsPassword: true,
     identities: `StatefulSet prod/etcd

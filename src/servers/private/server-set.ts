@@ -86,17 +86,18 @@ export class ServerSet {
     this.workload = new StatefulWorkload(scope, 'Workload', this.workloadProps(named.name));
     this.workload._internals.inServerClass = true;
     this.workload._internals.roomOf = (volume) => roomFor(this, this.volumeContents.get(volume) ?? 'small');
+    this.tokens = new TokenValues(this.workload.statefulSet);
+    this.image = this.serverImage(digest);
+    const isPinned = `${pinned(scope, this.image, this.defaults.imageDigests)}`.includes('@');
     this.report(
       ...named.problems,
-      ...serverProblems(this.props, definition),
+      ...serverProblems(this.props, definition, isPinned),
       ...digestProblems(digest, props, definition),
     );
-    this.tokens = new TokenValues(this.workload.statefulSet);
     this.workload._internals.checkAtSynth(namespaceCheck(this.workload, props), ...tokenChecks(this));
     this.workload._internals.checkAtSynth((app) => removedSourceProblems(scope, this.objects, app));
     this.watchProps();
     this.annotate();
-    this.image = this.serverImage(digest);
     const settings = Object.entries({ ...definition.defaultSettings, ...props.settings });
     this.settings = Object.fromEntries(settings.map(([name, value]) => [name, String(value)]));
     this.password = props.credentials?.password;

@@ -18,7 +18,13 @@ import { ignoredPolicyOptions, servicePortProblems } from './ignored-options';
 import { meshOf, meshProblems } from './mesh-option';
 import { policyPeer } from './policy-peer';
 import { POD_NAME_LABEL } from '../../model/identity/labels';
-import { clientServiceName, externalServiceName, ipv6ProbePolicyName, jobPolicyName, peerServiceName } from '../../model/identity/names';
+import {
+  clientServiceName,
+  externalServiceName,
+  ipv6ProbePolicyName,
+  jobPolicyName,
+  peerServiceName,
+} from '../../model/identity/names';
 import type * as kube from '../renderers/kubernetes';
 import { type MeshName, probeIngress } from '../renderers/mesh-rules';
 import { ipv6ProbePolicySpec, jobPolicySpec, networkPolicySpec } from '../renderers/network-policy';

@@ -1,7 +1,7 @@
 import { ApiObject, Chart } from 'cdk8s';
 import type { IConstruct } from 'constructs';
-import { type ContainerOf, containersByStore } from './container-stores';
 import { SelectorIndex } from '../../model/objects/selector-index';
+import type { Json } from '../../model/values/json';
 import { type Labels, type Selector, selects } from '../../model/values/selector';
 import { ClusterContext } from '../cluster-context';
 import { isDnsPatch } from '../synth/dns-patch';
@@ -40,7 +40,6 @@ const WITH_SERVERS = ['StatefulSet', 'Deployment'];
 export class AppObjects {
   private all?: ApiObject[];
   private zones?: Array<ReadonlySet<string>>;
-  private containers?: ReadonlyMap<object, readonly ContainerOf[]>;
   private selectors?: SelectorIndex<Selecting>;
   private readonly indexes = new Map<string, Map<string, ApiObject[]>>();
 
@@ -70,12 +69,6 @@ export class AppObjects {
   public dnsZones(reader: IConstruct): ReadonlyArray<ReadonlySet<string>> {
     const patches = () => reader.node.root.node.findAll().filter(isDnsPatch);
     return (this.zones ??= patches().map((patch) => new Set(attempt(() => patch._coveredZones()))));
-  }
-
-  /** The containers that were given this `envVariables` object, `volumeMounts` list or `EnvValue`. */
-  public containersWith(reader: IConstruct, store: object): readonly ContainerOf[] {
-    this.containers ??= containersByStore(reader.node.root.node.findAll());
-    return this.containers.get(store) ?? [];
   }
 
   /** The images of the pods that a Service selects. */
@@ -110,6 +103,11 @@ export class AppObjects {
     );
     const candidates = this.selectors.candidates(placeOf(reader, namespace), labels);
     return candidates.filter(({ selector }) => selects(selector, labels)).map(({ object }) => object);
+  }
+
+  /** The manifests of the NetworkPolicies that select a pod with these labels. */
+  public policiesOf(reader: IConstruct, namespace: string | undefined, labels: Labels): Json[] {
+    return this.selectorsOf(reader, namespace, labels).filter(isNetworkPolicy).map(manifestOf);
   }
 
   /** Whether an autoscaler of cdk8s-plus in any chart has this workload as its target. */
@@ -158,11 +156,15 @@ export function isNetworkPolicy({ apiVersion, kind }: ApiObject): boolean {
   return kind === 'NetworkPolicy' && apiVersion === 'networking.k8s.io/v1';
 }
 
+function manifestOf(object: ApiObject): Json {
+  // For our own objects, toJson() would start this check again.
+  return attempt(() => ('_render' in object ? (object as JudgedObject)._render() : object.toJson()));
+}
+
 function selectingOf(object: ApiObject): Selecting[] {
   const isService = object.kind === 'Service' && object.apiVersion === 'v1';
   if (!isService && !isNetworkPolicy(object) && object.kind !== 'PodDisruptionBudget') return [];
-  // For our own objects, toJson() would start this check again.
-  const json = attempt(() => ('_render' in object ? (object as JudgedObject)._render() : object.toJson()));
+  const json = manifestOf(object);
   const selector = isNetworkPolicy(object) ? json?.spec?.podSelector : json?.spec?.selector;
   return selector ? [{ object, selector: isService ? { matchLabels: selector } : selector }] : [];
 }

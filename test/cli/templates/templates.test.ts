@@ -57,6 +57,15 @@ describe('the app that init writes', () => {
     );
   });
 
+  test('opens only the client port of etcd, with the cdk8s-plus of the installed build', () => {
+    const library = { name: 'cdk8s-stateful-33', version: '1.2.3', peerDependencies: { 'cdk8s-plus-33': '^2.0.0' } };
+    const main = texts({ server: serverNamed('etcd')!, library })['main.ts'];
+    expect(main).toContain("import * as kplus from 'cdk8s-plus-33';");
+    expect(main).toContain(
+      "addNetworkPolicy({ clients: [kplus.Pods.all(this, 'clients')], clientPorts: ['client'] });",
+    );
+  });
+
   test('has a .gitignore for the files with Secrets that the guides create, but for no JavaScript', () => {
     expect(texts()['.gitignore']).toBe('node_modules\ntsconfig.tsbuildinfo\nrunning.yaml\nhelm-records.yaml\n');
   });

@@ -1,7 +1,7 @@
 // Declarations with buckets, trial restores, copies and added databases, in addition to the options of servers.ts.
 import { Cron, Size } from 'cdk8s';
 import { Options, ServerClass, serverClasses } from './servers';
-import type { MySql, Postgres } from '../../../../src';
+import type { MariaDb, MySql, Postgres } from '../../../../src';
 import type { Library } from '../released-sources';
 
 type Additions = Partial<Pick<ServerClass, 'options' | 'alternatives'>>;
@@ -21,8 +21,11 @@ export function bucketOf({ Bucket, BucketCredentials }: Library, kind: 'keys' | 
     : Bucket.s3({ name: 'backups', credentials: BucketCredentials.fromServiceAccountName('backups'), prefix: 'shop' });
 }
 
-/** @param trial the options of a trial restore, for a class that has one */
-function withBuckets(lib: Library, trial: object = {}): Required<Additions> {
+/**
+ * @param trial the options of a trial restore, for a class that has one
+ * @param ofIdentity the options that a cloud identity requires
+ */
+function withBuckets(lib: Library, trial: object = {}, ofIdentity: object = {}): Required<Additions> {
   const { RestoreSource } = lib;
   const [withKeys, withIdentity] = [bucketOf(lib, 'keys'), bucketOf(lib, 'identity')];
   return {
@@ -36,7 +39,7 @@ function withBuckets(lib: Library, trial: object = {}): Required<Additions> {
         restoreFrom: RestoreSource.fromClaim('old-backup'),
       }),
       'a cloud identity': () => ({
-        backup: { ...SCHEDULE, bucket: withIdentity, ...trial },
+        backup: { ...SCHEDULE, bucket: withIdentity, ...trial, ...ofIdentity },
         restoreFrom: RestoreSource.fromBucket(withIdentity),
       }),
       'options of the helper pods': () => ({
@@ -50,13 +53,21 @@ function withBuckets(lib: Library, trial: object = {}): Required<Additions> {
 
 /** The options of Postgres, MySql and Redis. */
 function withTrialsAndCopies(lib: Library, ownOptions: Options = {}): Additions {
-  const { options, alternatives } = withBuckets(lib, { verify: Cron.weekly() });
+  const { options, alternatives } = withBuckets(
+    lib,
+    { verify: Cron.weekly() },
+    { whenEmpty: lib.WhenEmpty.startEmpty() },
+  );
   const source = { host: 'old', credentials: lib.Credentials.fromSecretName('old'), caSecretName: 'old-ca' };
   return {
     options: { ...options, ...ownOptions },
     alternatives: {
       ...alternatives,
-      'a copy': () => ({ restoreFrom: lib.RestoreSource.fromServer(source), restoreAttempt: 2 }),
+      'a copy': () => ({
+        restoreFrom: lib.RestoreSource.fromServer(source),
+        restoreAttempt: 2,
+        workload: { acknowledge: { 'server-client-administrator': 'the clients manage the server' } },
+      }),
     },
   };
 }
@@ -66,9 +77,15 @@ function withAddedDatabase({ create }: ServerClass): ServerClass['create'] {
   return (chart, id, { added, ...props }) => {
     const server = create(chart, id, props) as Postgres | MySql;
     // A server without a password refuses a database that has one.
-    if (added && props.credentials.password) server.addDatabase('billing', added);
+    if (added && props.credentials.password) addBilling(server, added);
     return server;
   };
+}
+
+/** Without the prop `database`, the clients of the server are administrators. */
+export function addBilling(server: Postgres | MySql | MariaDb, options: any): void {
+  server.addDatabase('billing', options);
+  server.workload.acknowledge('server-client-administrator', 'the clients manage the server');
 }
 
 function cache(lib: Library): ServerClass {

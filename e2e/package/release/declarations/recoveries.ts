@@ -2,7 +2,7 @@
 import { Cron } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { Declaration, Options, ServerClass, declarationsOf } from './servers';
-import { bucketOf, classesWithBackups } from './backups';
+import { addBilling, bucketOf, classesWithBackups } from './backups';
 import type { Library } from '../released-sources';
 
 const FILE = 'server-20260101T000000Z-0000aaaa-0000bbbb';
@@ -49,7 +49,7 @@ function mariaDb(lib: Library, mySql: ServerClass): ServerClass {
   return {
     create: (chart, id, { added, ...props }) => {
       const server = new lib.MariaDb(chart, id, props);
-      if (added && props.credentials.password) server.addDatabase('billing', added);
+      if (added && props.credentials.password) addBilling(server, added);
       return server;
     },
     required: { ...mySql.required, version: '11.8.9' },

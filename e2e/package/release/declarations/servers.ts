@@ -125,7 +125,14 @@ export function serverClasses(lib: Library): Readonly<Record<string, ServerClass
       { ...otherBackups, 'version 18': () => ({ version: '18.6' }), 'Alpine': () => ({ version: '17.10-alpine' }) },
     ),
     MySql: dataServer(lib.MySql, '8.4.10', { max_connections: '500' }, { ...backups, ...database }, otherBackups),
-    Etcd: dataServer(lib.Etcd, '3.6.16', { 'heartbeat-interval': '200' }, backups, otherBackups),
+    Etcd: {
+      ...dataServer(lib.Etcd, '3.6.16', { 'heartbeat-interval': '200' }, backups, otherBackups),
+      create: (chart, id, props) => {
+        const etcd = new lib.Etcd(chart, id, props);
+        if (!props.tls) etcd.workload.addNetworkPolicy();
+        return etcd;
+      },
+    },
     Kafka: dataServer(
       lib.Kafka,
       '4.3.1',

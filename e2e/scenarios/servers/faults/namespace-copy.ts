@@ -67,6 +67,7 @@ function withAddedDatabase(driver: Driver): Driver {
     declare: (chart, name, props, library) => {
       const server = driver.declare(chart, name, props, library) as Postgres;
       server.addDatabase(ADDED.name, { credentials: library.Credentials.fromSecretName(ADDED.secret) });
+      server.workload.acknowledge('server-client-administrator', 'the writer does not use the added database');
       return server;
     },
   };

@@ -100,11 +100,10 @@ const CLASSES: readonly Server[] = [
     images: () => [etcd.serverImage(), staticBusybox()],
     // Each call of etcdctl logs in, which must be cheap on a small machine.
     synth: (stage) =>
-      stage.synth(
-        'app.yaml',
-        (chart) =>
-          new Etcd(chart, 'etcd', { ...THREE_MEMBERS, version: etcd.VERSION, settings: { 'bcrypt-cost': '4' } }),
-      ),
+      stage.synth('app.yaml', (chart) => {
+        const props = { ...THREE_MEMBERS, version: etcd.VERSION, settings: { 'bcrypt-cost': '4' } };
+        new Etcd(chart, 'etcd', props).workload.addNetworkPolicy();
+      }),
     secrets: LOGIN,
     ...ETCD_WORDS,
     // An empty member waits for an administrator, because it has forgotten its votes.

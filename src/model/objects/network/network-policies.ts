@@ -35,6 +35,23 @@ export interface Listening {
   readonly protocol?: string;
 }
 
+/** The containers of a pod, which give the names of ports their numbers. */
+interface PodWithPorts {
+  readonly containers: ReadonlyArray<{ readonly container: Json }>;
+}
+
+/** Whether every pod of the cluster can reach a port of a pod that these policies select. */
+export function admitsEveryPod(pod: PodWithPorts, selecting: readonly Json[], port: Listening): boolean {
+  const policies = selecting.filter(({ spec }) => restricts(map(spec), 'ingress'));
+  const selectsAll = ({ matchLabels, matchExpressions }: Json) =>
+    Object.keys(map(matchLabels)).length === 0 && list(matchExpressions).length === 0;
+  const isEveryPod = ({ namespaceSelector, podSelector }: Json) =>
+    Boolean(namespaceSelector) && selectsAll(map(namespaceSelector)) && selectsAll(map(podSelector));
+  const isForEveryPod = ({ from }: Json) => list(from).length === 0 || list(from).map(map).some(isEveryPod);
+  const isOpen = (rule: Json) => opens(rule, pod, port) && isForEveryPod(rule);
+  return policies.length === 0 || rulesOf(policies, 'ingress').some(isOpen);
+}
+
 /** Whether the policies allow traffic between a StatefulSet's pods, on `port` or, if it is omitted, on any port. */
 export function letsMembersThrough(
   set: SetView,
@@ -144,7 +161,7 @@ function rulesOf(policies: readonly Json[], direction: Direction): Json[] {
   return policies.flatMap((policy) => list(map(policy.spec)[direction]).map(map));
 }
 
-function opens({ ports }: Json, set: SetView, wanted: Listening | undefined): boolean {
+function opens({ ports }: Json, set: PodWithPorts, wanted: Listening | undefined): boolean {
   const open = list(ports).map(map);
   if (open.length === 0 || wanted === undefined) return true;
   return open.some(({ port, endPort, protocol }) => {
@@ -158,7 +175,7 @@ function opens({ ports }: Json, set: SetView, wanted: Listening | undefined): bo
 }
 
 /** Resolves a named port. Undefined if no container declares it, in which case the rule allows nothing. */
-function numberOf(set: SetView, name: string): number | undefined {
+function numberOf(set: PodWithPorts, name: string): number | undefined {
   return set.containers.flatMap(({ container }) => list(container.ports).map(map)).find((port) => port.name === name)
     ?.containerPort;
 }

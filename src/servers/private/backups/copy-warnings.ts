@@ -7,7 +7,7 @@ import type { SqlServerProps } from '../../sql-server-props';
 import type { ServerSet } from '../server-set';
 import { showsVersion } from '../validation/image-warnings';
 import * as onDemand from '../validation/on-demand';
-import { warning } from '../validation/warning';
+import { acceptableError, warning } from '../validation/warning';
 
 /** A copied database keeps its name, so an application whose database has another name finds it empty. */
 export function copiedDatabaseCheck(set: ServerSet, { database, restoreFrom }: SqlServerProps): SynthCheck {
@@ -17,7 +17,7 @@ export function copiedDatabaseCheck(set: ServerSet, { database, restoreFrom }: S
     const declared = database ? [database.name] : set.addedDatabases;
     if (!Array.isArray(copied) || declared.length === 0 || declared.some((name) => copied.includes(name))) return [];
     return [
-      warning(COPY_DATABASE, {
+      acceptableError(COPY_DATABASE, {
         field: 'restoreFrom.databases',
         message: `only ${copied.join(', ')} would be copied, so the clients of ${declared.join(', ')} would get an empty database`,
         fix: 'declare the database under the name that it has on the old server, and list that name in databases',

@@ -4,7 +4,7 @@ import type { DeclarationProblem } from '../../../workload/validation/problem';
 import type { BackupOptions } from '../../backup';
 import type { NamedBackup } from '../../recovery';
 import type { ServerSet } from '../server-set';
-import { warning } from '../validation/warning';
+import { acceptableError, warning } from '../validation/warning';
 
 /** Whether the user has asked for something that needs the bucket's cloud identity in the pods of the members. */
 export function isIdentityShared({ whenEmpty, rollBackTo }: BackupOptions): boolean {
@@ -105,11 +105,11 @@ function* identityProblems({ props }: ServerSet, backup: BackupOptions): Iterabl
   if (identity === undefined) return;
   if (!isIdentityShared(backup)) {
     if (backup.whenEmpty) return;
-    yield warning(STARTS_EMPTY, {
+    yield acceptableError(STARTS_EMPTY, {
       field: 'backup.whenEmpty',
       message:
         'with a cloud identity, the server does not look into its bucket, so it starts empty after it loses its volumes',
-      fix: `write whenEmpty: WhenEmpty.restoreNewest(), which gives its pods the ServiceAccount ${identity}`,
+      fix: `write whenEmpty: WhenEmpty.restoreNewest() or WhenEmpty.waitForChoice(), which give its pods the ServiceAccount ${identity} and restart them; or WhenEmpty.startEmpty(), which leaves the pods as they are`,
     });
     return;
   }

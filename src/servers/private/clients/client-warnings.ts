@@ -8,7 +8,7 @@ import type { AppObjects } from '../../../workload/validation/app-objects';
 import type { DeclarationProblem, SynthCheck } from '../../../workload/validation/problem';
 import type { ConnectOptions, ConnectVariables } from '../../server-props';
 import type { ServerSet } from '../server-set';
-import { warning } from '../validation/warning';
+import { acceptableError, warning } from '../validation/warning';
 
 /** These patterns match the passwords that url-password.sh and url-encoded-password.sh accept. */
 const FITS_URL = /^[A-Za-z0-9._~=!*'()-]+$/;
@@ -16,14 +16,14 @@ const ENCODED = /^([A-Za-z0-9._~=!*'()-]|%[0-9A-Fa-f]{2})*$/;
 /** Text that Flux, Helm, SOPS, vals or a plugin of Argo CD replaces before the Secret is applied. */
 const REPLACED_LATER = /\$\{.*\}|\{\{.*\}\}|^ENC\[|^ref\+|^vault:|^<.*>$/;
 
-/** Warns if a client logs in as the administrator, although its data is probably in an added or copied database. */
+/** Reports a client that logs in as the administrator, although its data is probably in an added or copied database. */
 export function administratorCheck({ set, access }: ServerLogin, field: string): SynthCheck {
   return () => {
     const isAdministrator = access === set.access && access.credentials === undefined;
     if (!isAdministrator) return [];
-    if (set.addedDatabases.length === 0) return missedCopyWarnings({ set, access }, field);
+    if (set.addedDatabases.length === 0) return missedCopyProblems({ set, access }, field);
     return [
-      warning(CLIENT_ADMINISTRATOR, {
+      acceptableError(CLIENT_ADMINISTRATOR, {
         field,
         message: `the client logs in as the administrator and not to an added database (${set.addedDatabases.join(', ')}), so the application does not find its data`,
         fix: 'use the result of addDatabase() instead of the server',
@@ -33,17 +33,17 @@ export function administratorCheck({ set, access }: ServerLogin, field: string):
 }
 
 /**
- * Warns if the client's database is not among the copied ones. A full copy of Postgres includes the default database
+ * Reports a client whose database is not among the copied ones. A full copy of Postgres includes the default database
  * `postgres`, which may well hold the application's data.
  */
-function missedCopyWarnings(login: ServerLogin, field: string): DeclarationProblem[] {
+function missedCopyProblems(login: ServerLogin, field: string): DeclarationProblem[] {
   const source = login.set.props.restoreFrom?._source.server;
   const { database, jdbcUrl } = loginFacts(login, {});
   if (source === undefined || jdbcUrl === undefined) return [];
   const copied = Array.isArray(source.databases) ? source.databases : undefined;
   if (database !== undefined && (copied === undefined || copied.includes(database))) return [];
   return [
-    warning(CLIENT_ADMINISTRATOR, {
+    acceptableError(CLIENT_ADMINISTRATOR, {
       field,
       message: `the client logs in as the administrator and not to a copied database${copied ? ` (${copied.join(', ')})` : ''}, so the application does not find its data`,
       fix: 'set the database prop, with the name that the database has on the old server',

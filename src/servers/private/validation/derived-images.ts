@@ -1,4 +1,4 @@
-import { warning } from './warning';
+import { acceptableError, warning } from './warning';
 import { parseImage } from '../../../facts/image';
 import { IMAGE_LIMITED } from '../../../rules/rule';
 import type { DeclarationProblem } from '../../../workload/validation/problem';
@@ -10,7 +10,7 @@ const IMMICH = /(^|\/)immich-app\/postgres:|:.*vectorchord/;
 const VCHORD = /(^|\/)vchord-postgres:/;
 const TIMESCALE = /(^|\/)timescaledb(-ha)?:/;
 
-/** Warns about images derived from Postgres that need something that the `Postgres` class does not provide. */
+/** Reports images derived from Postgres that need something that the `Postgres` class does not provide. */
 export function* derivedImageWarnings(
   props: AnyServerProps,
   { software }: ServerDefinition,
@@ -33,7 +33,7 @@ export function* derivedImageWarnings(
   // A restore would have to call timescaledb_pre_restore() and timescaledb_post_restore() in each database.
   const hasTimescale = TIMESCALE.test(name) || /\btimescaledb\b/.test(preloaded);
   if (hasTimescale && (backup || restoreFrom)) {
-    yield warning(IMAGE_LIMITED, {
+    yield acceptableError(IMAGE_LIMITED, {
       field: backup ? 'backup' : 'restoreFrom',
       message: `${image} contains TimescaleDB, whose hypertables this class cannot restore from a backup or copy from another server`,
       fix: "back up and restore this server with volume snapshots, or with TimescaleDB's own procedure",

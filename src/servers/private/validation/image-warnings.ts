@@ -1,5 +1,5 @@
 import * as onDemand from './on-demand';
-import { warning } from './warning';
+import { acceptableError, warning } from './warning';
 import { softwareOf } from '../../../facts';
 import { vendorImageOf } from '../../../facts/catalogs/vendors';
 import { DOCKER_HUB, parseImage } from '../../../facts/image';
@@ -35,10 +35,15 @@ const NEARBY_MAJORS = { older: 5, newer: 2 };
 /** Matches Google's mirror of Docker Hub, and common names for such a mirror in a private registry. */
 const CACHE_OF_DOCKER_HUB = /^mirror\.gcr\.io$|\/(hub|docker[-_.]?(hub|io))([-_](proxy|cache|mirror|remote))?$/;
 
-/** Warnings about `image` and `version`. Call it only if neither prop has an error. */
+/**
+ * Findings about `image` and `version`. Call it only if neither prop has an error.
+ *
+ * @param isPinned whether the image of the pods has a digest, wherever that comes from
+ */
 export function* imageWarnings(
   { image, version }: AnyServerProps,
   { software }: ServerDefinition,
+  isPinned: boolean,
 ): Iterable<DeclarationProblem> {
   const { tag = '', digest = '' } = image === undefined ? {} : parseImage(image);
   if (tag === '' && digest === '') yield* missingTagWarnings(image, version, software.serverClass);
@@ -47,7 +52,8 @@ export function* imageWarnings(
   if (mismatch) yield warning(IMAGE_MISMATCH, { field: 'image', ...mismatch });
   // A digest alone does not show the tag.
   const isOfficial = image === undefined || (softwareOf(image)?.original && (tag !== '' || digest === ''));
-  if (isOfficial && !mismatch) yield* distributionWarnings(tag === '' ? 'version' : 'image', tag || version, software);
+  if (!isOfficial || mismatch) return;
+  yield* distributionProblems({ field: tag === '' ? 'version' : 'image', tag: tag || version, isPinned }, software);
 }
 
 /** A folder in the name of an image. See pathComponent in regexp.go of github.com/distribution/reference. */
@@ -73,20 +79,32 @@ export function* mirrorWarnings(image: string, mirror: string): Iterable<Declara
   });
 }
 
-/** Warns about a tag without a Linux distribution, if the server's data depends on the image's C library. */
-function* distributionWarnings(
-  field: string,
-  tag: string,
+interface ChosenTag {
+  /** The prop that names the tag. */
+  readonly field: string;
+  readonly tag: string;
+  readonly isPinned: boolean;
+}
+
+/**
+ * Reports a tag without a Linux distribution, if the server's data depends on the image's C library. That is an error
+ * if any restart of a pod can pull another image.
+ */
+function* distributionProblems(
+  { field, tag, isPinned }: ChosenTag,
   { serverClass: { versions } }: ServerDefinition['software'],
 ): Iterable<DeclarationProblem> {
   if (versions.suffix === undefined || tag.includes('-')) return;
-  yield warning(IMAGE_DISTRIBUTION, {
+  const numbers = versionOf(tag)!;
+  const problem = {
     field,
     message: `the tag ${tag} names no distribution, so an update can bring a new Debian release, which may sort text differently and invalidate text indexes`,
     fix:
-      `for a new server, write a tag such as '${versionOf(tag)![0]}${versions.suffix}'; ` +
+      `for a new server, write a tag such as '${numbers[0]}${versions.suffix}'; ` +
       'for a running one, add the release that SELECT version() shows: pgdg12 is -bookworm, and pgdg13 is -trixie',
-  });
+  };
+  const movesByItself = numbers.length === 1 && !isPinned;
+  yield movesByItself ? acceptableError(IMAGE_DISTRIBUTION, problem) : warning(IMAGE_DISTRIBUTION, problem);
 }
 
 /** Warns if the image tag that is derived from `version` probably does not exist. */

@@ -22,14 +22,23 @@ export const OWN_WORKLOAD_PROPS: Partial<Record<keyof StatefulWorkloadProps, str
 
 type PropsCheck = (props: AnyServerProps, definition: ServerDefinition) => Iterable<DeclarationProblem>;
 
-/** Checks the props that all server classes share. */
-export function serverProblems(props: AnyServerProps, definition: ServerDefinition): DeclarationProblem[] {
+/**
+ * Checks the props that all server classes share.
+ *
+ * @param isPinned whether the image of the pods has a digest
+ */
+export function serverProblems(
+  props: AnyServerProps,
+  definition: ServerDefinition,
+  isPinned: boolean,
+): DeclarationProblem[] {
   const run = (...checks: PropsCheck[]) => checks.flatMap((find) => [...find(props, definition)]);
   // A token of cdk8s has no text yet, so `tokenChecks()` examines such an image at synth.
   const unlessToken = (...checks: PropsCheck[]) => (isToken(props.image) ? [] : checks);
   const ofImage = run(versionProblems, imageProblems, ...unlessToken(tagProblems));
+  const ofTag: PropsCheck = () => imageWarnings(props, definition, isPinned);
   return [
-    ...(ofImage.length > 0 ? ofImage : run(versionWarnings, ...unlessToken(imageWarnings, derivedImageWarnings))),
+    ...(ofImage.length > 0 ? ofImage : run(versionWarnings, ...unlessToken(ofTag, derivedImageWarnings))),
     ...run(
       credentialsProblems,
       settingsProblems,

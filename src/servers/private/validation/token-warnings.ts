@@ -35,7 +35,8 @@ export function tokenChecks(set: ServerWithTokens): SynthCheck[] {
   return checks;
 }
 
-function* imageTokenWarnings({ props, definition, tokens }: ServerWithTokens): Iterable<DeclarationProblem> {
+function* imageTokenWarnings(set: ServerWithTokens): Iterable<DeclarationProblem> {
+  const { props, definition, tokens } = set;
   const image = text(tokens.valueOf(props.image));
   const field = 'image';
   if (image === undefined) return;
@@ -50,7 +51,7 @@ function* imageTokenWarnings({ props, definition, tokens }: ServerWithTokens): I
     const message = 'the token resolves to text that is not an image name, so the pods would not start';
     yield warning(TOKEN_UNUSABLE, { field, message, fix: NOT_DEPLOYED });
   } else if (!isTextWithToken(image) && numbersOf(props.version) !== undefined) {
-    yield* imageWarnings({ ...props, image }, definition);
+    yield* imageWarnings({ ...props, image }, definition, `${tokens.valueOf(set.image)}`.includes('@'));
   }
 }
 

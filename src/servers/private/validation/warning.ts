@@ -1,11 +1,15 @@
 import { acknowledgementOf } from '../../../workload/validation/advice';
 import type { DeclarationProblem } from '../../../workload/validation/problem';
 
-/** Creates a warning, for a mistake that must not fail the synth because an earlier release accepted it. */
-export function warning(
-  ruleId: string,
-  problem: Pick<DeclarationProblem, 'field' | 'message' | 'fix'>,
-): DeclarationProblem {
+type Description = Pick<DeclarationProblem, 'field' | 'message' | 'fix'>;
+
+/** Creates a warning, for a mistake that is not certain to do harm. */
+export function warning(ruleId: string, problem: Description): DeclarationProblem {
   const fix = `${problem.fix}; or accept it: ${acknowledgementOf(ruleId, 'server class')}`;
   return { ...problem, ruleId, severity: 'warning', acknowledgeable: true, fix };
+}
+
+/** Creates an error that the user can acknowledge. The report of the synth adds how to do that. */
+export function acceptableError(ruleId: string, problem: Description): DeclarationProblem {
+  return { ...problem, ruleId, severity: 'error', acknowledgeable: true };
 }

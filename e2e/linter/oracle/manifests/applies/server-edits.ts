@@ -34,7 +34,7 @@ const WITH_DATA: readonly Server[] = [
   KAFKA,
   [stateful.MySql, { version: '8.4.11', ...DATA }],
   [stateful.MariaDb, { version: '11.8.8', ...DATA }],
-  [stateful.Etcd, { version: '3.6.16', ...DATA }],
+  [stateful.Etcd, { version: '3.6.16', ...DATA, workload: { acknowledge: { 'server-peer-port-open': 'a test' } } }],
   [stateful.ZooKeeper, { version: '3.9.5', ...DATA }],
 ];
 const NATS: Server = [stateful.Nats, { version: '2.14.5', ...DATA }];

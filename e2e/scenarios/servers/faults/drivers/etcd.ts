@@ -117,6 +117,7 @@ const etcd: Driver = {
       resources: { cpu: { request: kplus.Cpu.millis(500) } },
       ...props,
     });
+    if (!props.tls) server.workload.addNetworkPolicy();
     // As in a real cluster, the certificate does not list the members that are added later.
     return {
       workload: server.workload,

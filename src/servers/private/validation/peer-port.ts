@@ -1,0 +1,29 @@
+import { acceptableError } from './warning';
+import { type Listening, admitsEveryPod } from '../../../model/objects/network/network-policies';
+import { PEER_PORT_OPEN } from '../../../rules/rule';
+import type { SynthCheck } from '../../../workload/validation/problem';
+import type { ServerSet } from '../server-set';
+
+/**
+ * Reports an etcd whose password any pod can get around. The class adds no NetworkPolicy by itself: one that admits
+ * every client would defeat a default-deny policy, and one that admits only those of `connect()` would lock others out.
+ */
+export function peerPortCheck({ scope, workload, tlsSecret, password }: ServerSet, peer: Listening): SynthCheck {
+  return (app) => {
+    // With Credentials.none(), the user has already accepted that every pod has full access.
+    if (tlsSecret || !password) return [];
+    const policies = app.policiesOf(scope, workload.metadata.namespace, workload.podMetadata.toJson()?.labels ?? {});
+    const containers = workload._internals.podSpec().containers.map((container) => ({ container }));
+    if (!admitsEveryPod({ containers }, policies, peer)) return [];
+    return [
+      acceptableError(PEER_PORT_OPEN, {
+        field: 'tls',
+        message: `the password does not protect the peer port ${peer.port}, so every pod in the cluster can talk to etcd as if it were a member`,
+        fix:
+          'call workload.addNetworkPolicy(), whose clients must list every client that connect() does not configure; ' +
+          'or set tls, but only on a new cluster, because it cannot be turned on in place; ' +
+          'if a policy outside this app closes the port, name that policy as the reason when you accept this',
+      }),
+    ];
+  };
+}
