@@ -65,6 +65,7 @@ import { HARD_REHEARSALS } from '../topics/rehearse/hard-servers';
 import { HARD_WRITER_REHEARSALS } from '../topics/rehearse/hard-writers';
 import { REHEARSED_SERVERS } from '../topics/rehearse/servers';
 import { imageEntryPoint, imageNginx, rehearseRights } from '../topics/rights/servers';
+import { upgradedApp } from '../topics/upgraded-app';
 
 /** The scenarios that run real servers. */
 export const SYSTEMS: readonly Scenario[] = [
@@ -120,6 +121,7 @@ export const SYSTEMS: readonly Scenario[] = [
   ...COPYING,
   firstApp,
   managedApp,
+  upgradedApp,
   readmeApp,
   firstWorkloadGuide,
   containerGuide,

@@ -1,29 +1,20 @@
 import { deepStrictEqual, match, strictEqual } from 'assert';
-import { compileFunction } from 'vm';
 import * as cdk8s from 'cdk8s';
-import * as kplus from 'cdk8s-plus-28';
-import { Construct } from 'constructs';
-import { ScriptTarget, transpile } from 'typescript';
 import { Context } from '../runner/context';
 import { CopyFixture } from './copying/fixture';
+import { POSTGRES_VERSION, SHOP, declareApp, prepareApp, serverImages } from './guide-app';
 import * as library from '../../../src';
-import { type Edit, SNIPPETS, allOf, appProgram } from '../../../test/docs/managed-app';
+import { type Edit, SNIPPETS, allOf } from '../../../test/docs/managed-app';
 import { busybox } from '../../harness/images/library';
 import { defaultStorageClass } from '../runner/foreign';
 import { Scenario } from '../runner/scenario';
-import { MAJOR_VERSIONS, POSTGRES_PACKAGES, serverImage as postgresImage } from '../servers/postgres/images';
-import { serverImage as redisImage } from '../servers/redis/images';
+import { POSTGRES_PACKAGES } from '../servers/postgres/images';
 import { passCronJob } from '../support/jobs';
-import { otherNamespace } from '../support/namespaces';
-import { S3Server, s3Images } from '../support/s3';
-import { createSecret } from '../support/secrets';
 
 const CLASSES = '/apis/storage.k8s.io/v1/storageclasses';
 const IS_DEFAULT = 'storageclass.kubernetes.io/is-default-class';
-const [POSTGRES_VERSION, REDIS_VERSION] = [...appProgram().matchAll(/version: '(.+)'/g)].map(([, version]) => version);
 /** The scheduler may not notice the class that a waiting PVC gets, and tries its pod again only after five minutes. */
 const SCHEDULER_RETRY = 420;
-const SHOP = 'example.com/shop:1.0';
 const { backupScratch, defaultClass, requests, selectors } = SNIPPETS;
 
 export const managedApp: Scenario = {
@@ -31,13 +22,7 @@ export const managedApp: Scenario = {
   description:
     'Without a default StorageClass, the app of the guide waits until it gets the class of the guide to managed clusters, and then makes and tests a backup; a copy with `restoreScratch` needs no default class, and its PVC is deleted afterwards',
   system: 'Postgres',
-  // conda-forge lacks the patch releases that the guide names, so earlier ones run under their names.
-  images: () => [
-    { ...postgresImage(MAJOR_VERSIONS[17]), name: `postgres:${POSTGRES_VERSION}` },
-    { ...redisImage('redis'), name: `redis:${REDIS_VERSION}` },
-    { ...busybox(), name: SHOP, entrypoint: ['sleep', '3600'], user: '1000' },
-    ...s3Images(),
-  ],
+  images: () => [...serverImages(), { ...busybox(), name: SHOP, entrypoint: ['sleep', '3600'], user: '1000' }],
   packages: POSTGRES_PACKAGES,
   // The application has the defaults of cdk8s-plus, which the level `restricted` refuses.
   privileged: true,
@@ -45,13 +30,11 @@ export const managedApp: Scenario = {
   ours: true,
   slow: true,
   run: async (context) => {
-    const s3 = await S3Server.start(await otherNamespace(context, 's3'));
-    await s3.giveKeys(context);
-    await createSecret(context, 'postgres-password', { 'password': 'admin', 'app-password': 'shop' });
-    await createSecret(context, 'cache-password', { password: 'cache' });
+    const s3 = await prepareApp(context);
     const provisioner = await removeDefaultClass(context);
     const fixture = new CopyFixture(context);
-    const declare = (chart: cdk8s.Chart, edit: Edit) => declareApp(chart, s3, provisioner, edit);
+    const withProvisioner: Edit = (program) => program.replace('ebs.csi.eks.amazonaws.com', provisioner);
+    const declare = (chart: cdk8s.Chart, edit: Edit) => declareApp(chart, s3, allOf(edit, withProvisioner));
     const sql = (pod: string, text: string) => fixture.shell(pod, 'psql -XAt -d app -c "$1"', [text]);
 
     const withoutClass = allOf(selectors, requests, backupScratch);
@@ -110,20 +93,6 @@ async function removeDefaultClass(context: Context): Promise<string> {
   context.atEnd(() => markAsDefault(context, name, true));
   await markAsDefault(context, name, false);
   return (await context.client.get(`${CLASSES}/${name}`)).provisioner;
-}
-
-/** Runs the guide's program with the namespace, the bucket and the provisioner of the test cluster. */
-function declareApp(chart: cdk8s.Chart, s3: S3Server, provisioner: string, edit: Edit): void {
-  const program = appProgram(edit)
-    .replace('extends Chart', 'extends Construct')
-    .replace("super(scope, id, { namespace: 'prod' })", 'super(scope, id)')
-    // cdk8s-plus always pulls an image, and the test cluster has no registry.
-    .replace(`image: '${SHOP}'`, '$&, imagePullPolicy: kplus.ImagePullPolicy.IF_NOT_PRESENT')
-    .replace('ebs.csi.eks.amazonaws.com', provisioner);
-  const Bucket = { s3: ({ prefix }: library.S3BucketOptions) => s3.bucket({ prefix }) };
-  const names = { ...cdk8s, ...library, Bucket, Construct, kplus, chart };
-  const code = transpile(`${program}\nnew MyChart(chart, 'Default');`, { target: ScriptTarget.ES2022 });
-  compileFunction(code, Object.keys(names))(...Object.values(names));
 }
 
 function declareCopy(chart: cdk8s.Chart, copies: boolean): void {
