@@ -122,13 +122,7 @@ export const OF_THE_DECLARATION: ReadonlyArray<
     'container-props-shared',
     'warning',
     true,
-    'what `connect()` or `claim().mount()` adds to a container reaches no other one through a shared `envVariables` or `volumeMounts`',
-  ],
-  [
-    'server-helper-settings',
-    'warning',
-    true,
-    '`inheritPodSettings` says whether backups and other helper pods get the runtime class, scheduler and DNS settings of their server',
+    'what `claim().mount()` adds to a container reaches no other one through a shared `volumeMounts` list',
   ],
   [
     'pod-metadata-ignored',
@@ -142,7 +136,12 @@ export const OF_THE_DECLARATION: ReadonlyArray<
     true,
     'the NetworkPolicy of a server with `metrics` allows the metrics to be scraped',
   ],
-  ['server-peer-port-open', 'error', true, 'an etcd with a password has `tls`, or a NetworkPolicy that closes its peer port'],
+  [
+    'server-peer-port-open',
+    'error',
+    true,
+    'an etcd with a password has `tls`, or a NetworkPolicy that closes its peer port',
+  ],
   [
     'server-egress-blocked',
     'warning',
@@ -167,7 +166,12 @@ export const OF_THE_DECLARATION: ReadonlyArray<
     true,
     'the tag of a Postgres image names its distribution, because text indexes depend on it',
   ],
-  ['server-image-limited', 'error or warning', true, 'the `image` of a server needs nothing that its class does not provide'],
+  [
+    'server-image-limited',
+    'error or warning',
+    true,
+    'the `image` of a server needs nothing that its class does not provide',
+  ],
   [
     'server-version-untested',
     'warning',

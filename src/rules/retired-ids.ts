@@ -3,6 +3,7 @@ export const RETIRED_IDS: readonly string[] = [
   'corrections-after-v1',
   'corrections-missing',
   'deletion-protection-deprecated',
+  'server-helper-settings',
   'software-cache-size',
   'software-crash-loss',
   'software-empty-member',

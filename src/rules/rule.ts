@@ -192,13 +192,10 @@ export const PROP_IGNORED = 'prop-ignored';
 /** A `Disruption` holds for `autoscale.min` pods, but not for more. */
 export const AUTOSCALER_BUDGET = 'autoscaler-budget';
 
-/** A helper pod lacks the runtime class, scheduler or DNS settings of its server. */
-export const HELPER_SETTINGS = 'server-helper-settings';
-
 /** The caller has changed a value that a construct reads later. */
 export const PROP_CHANGED = 'prop-changed';
 
-/** What is added to one container also reaches others, because they were given the same object or list. */
+/** What is mounted in one container also reaches others, because they were given the same list. */
 export const CONTAINER_PROPS_SHARED = 'container-props-shared';
 
 /** Reported for labels, annotations and variables without a value. */
@@ -296,7 +293,6 @@ export const OF_DECLARATIONS: readonly string[] = [
   POD_FILES_SIZE,
   POD_METADATA_IGNORED,
   PROP_IGNORED,
-  HELPER_SETTINGS,
   PROP_CHANGED,
   CONTAINER_PROPS_SHARED,
   AUTOSCALER_BUDGET,

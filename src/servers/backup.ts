@@ -56,7 +56,7 @@ export interface HelperPodOptions {
   /**
    * Whether the pod gets the `runtimeClassName`, `schedulerName`, `hostAliases` and `dnsConfig` of the server's pods.
    *
-   * @default - false, with a warning if the server has one of these settings
+   * @default true
    */
   readonly inheritPodSettings?: boolean;
 }

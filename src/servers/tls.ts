@@ -27,7 +27,10 @@ export interface TlsIssuerOptions {
   /**
    * How long the certificate is valid.
    *
-   * @default - 90 days, the default of cert-manager
+   * The Secret gets a renewed CA only with a renewed certificate. A longer duration therefore needs a CA that is valid
+   * for years, or an expired copy of the CA can lock clients out.
+   *
+   * @default Duration.days(30)
    */
   readonly duration?: Duration;
 }
@@ -57,9 +60,8 @@ export class Tls {
   /**
    * Adds a cert-manager `Certificate` for all DNS names of the server. Its Secret is named `<server>-tls`.
    *
-   * Changing `ca.crt` causes downtime, so use a CA that is valid for years. If your CA has cert-manager's default of 90
-   * days, set `duration` to 30 days. Otherwise the Secret can keep an expired copy of the CA, which locks clients out
-   * for up to 30 days while the pods stay ready. SelfSigned and ACME issuers are not suitable. See docs/guides/tls.md.
+   * Changing `ca.crt` causes downtime, so use a CA that is valid for years. SelfSigned and ACME issuers are not
+   * suitable. See docs/guides/tls.md.
    *
    * @param name name of an issuer that writes the root certificate into `ca.crt`, such as a CA issuer. An intermediate
    * CA does that only if its own Secret contains the root

@@ -156,6 +156,10 @@ describe('the props that all server classes share', () => {
     expect(pod.containers[0].resources).toEqual({ requests: { cpu: '100m', memory: '2Gi' } });
   });
 
+  test('a certificate of Tls.fromIssuer() lasts 30 days by default', () => {
+    expect(server({ tls: Tls.fromIssuer('ca') }).object('Certificate').spec.duration).toBe('2592000s');
+  });
+
   test('Tls.fromIssuer() renders a Certificate for the DNS names of the pods and the Services', () => {
     const tls = Tls.fromIssuer('ca', {
       kind: 'Issuer',
@@ -290,7 +294,7 @@ describe('backups', () => {
       concurrencyPolicy: 'Forbid',
       jobTemplate: { spec: { activeDeadlineSeconds: 3600 } },
     });
-    expect(names(pod.initContainers)).toEqual(['clean', 'dump', 'commit', 'upload']);
+    expect(names(pod.initContainers)).toEqual(['clean', 'origin', 'dump', 'commit', 'upload']);
     expect(pod.containers[0].command).toEqual(['/scripts/backup-files.sh', 'prune', 'cache', 'rdb', '3']);
     expect(metadata.labels).toEqual({ 'app.kubernetes.io/component': 'backup', 'app.kubernetes.io/part-of': 'cache' });
   });

@@ -1,6 +1,6 @@
 import { readFileSync } from 'fs';
 import { join } from 'path';
-import { type ApiObject, type Chart, Cron, JsonPatch, Size, Testing } from 'cdk8s';
+import { type Chart, Cron, Size, Testing } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { Credentials, Postgres, RestoreSource, type StatefulWorkloadProps } from '../../src';
 import { chart, db, set } from '../support';
@@ -91,49 +91,25 @@ describe('the helper pods of a server', () => {
       workload: Object.fromEntries(shared.map(([prop, [value]]) => [prop, value])),
     });
     server.addDatabase('shop', { credentials: Credentials.fromSecretName('shop') });
-    const warnings = () => server.workload.findings.filter(({ ruleId }) => ruleId === 'server-helper-settings');
-    return { scope, server, shared, warnings };
+    const helpers = Testing.synth(scope).filter(({ kind }) => ['Job', 'CronJob', 'Deployment'].includes(kind));
+    return { scope, shared, pods: helpers.map(({ spec }) => (spec.jobTemplate?.spec ?? spec).template.spec) };
   }
 
-  test('get every prop that a Job shares with inheritPodSettings, unless it is listed as left out', () => {
-    const { scope, shared, warnings } = declare(true);
-    const helpers = Testing.synth(scope).filter(({ kind }) => ['Job', 'CronJob', 'Deployment'].includes(kind));
-    expect(helpers).toHaveLength(6);
-    for (const { spec } of helpers) {
-      const pod = (spec.jobTemplate?.spec ?? spec).template.spec;
+  test('get every prop that a Job shares, unless it is listed as left out', () => {
+    const { shared, pods } = declare();
+    expect(pods).toHaveLength(6);
+    for (const pod of pods) {
       for (const [prop, [, fields]] of shared) {
         if (prop in LEFT_OUT) expect(pod).not.toMatchObject(fields);
         else expect(pod).toMatchObject(fields);
       }
     }
-    expect(warnings()).toEqual([]);
+  });
+
+  test('get no runtime class, scheduler or DNS settings with inheritPodSettings: false, which changes no member', () => {
+    const { scope, pods } = declare(false);
+    const inherited = pods.flatMap((pod) => [pod.runtimeClassName, pod.schedulerName, pod.hostAliases, pod.dnsConfig]);
+    expect(inherited).toEqual(Array(24).fill(undefined));
     expect(set(scope)).toEqual(set(declare().scope));
-  });
-
-  test('get a warning without that option, which false removes without changing a manifest', () => {
-    const [unset, declined] = [declare(), declare(false)];
-    expect(
-      unset
-        .warnings()
-        .map(({ path }) => path)
-        .sort(),
-    ).toEqual(['backup', 'backup', 'databaseJobs', 'restorePod']);
-    expect(declined.warnings()).toEqual([]);
-    expect(Testing.synth(declined.scope)).toEqual(Testing.synth(unset.scope));
-  });
-
-  test('get the advice to let a running restore finish only if the fix replaces its pod', () => {
-    const { warnings } = declare();
-    const cautious = warnings().filter(({ fix }) => fix.includes('let a running restore finish first'));
-    expect(cautious.map(({ path }) => path)).toEqual(['restorePod']);
-  });
-
-  test('get no warning about a setting that a patch has added', () => {
-    const { server, warnings } = declare();
-    const cronJob = server.node.findChild('Databases') as ApiObject;
-    cronJob.addJsonPatch(JsonPatch.add('/spec/jobTemplate/spec/template/spec/runtimeClassName', 'gvisor'));
-    expect(warnings().find(({ path }) => path === 'databaseJobs')!.message).toMatch(
-      /: schedulerName, hostAliases, dnsConfig$/,
-    );
   });
 });

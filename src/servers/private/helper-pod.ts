@@ -3,7 +3,6 @@ import * as kplus from 'cdk8s-plus-28';
 import { requests } from './containers';
 import { helperLabels, helperPodLabels } from './helper-labels';
 import { type HelperTask, helperResources, roomFor } from './helper-sizes';
-import { inheritableSettings, missingSettings } from './inherited-settings';
 import type { ServerSet } from './server-set';
 import { TMP_PREFIX, withPlatformDefaults } from '../../workload/defaults/pod';
 import type * as kube from '../../workload/renderers/kubernetes';
@@ -14,6 +13,9 @@ import type { HelperPodOptions } from '../backup';
 
 /** The name of the volume through which the steps of a pod pass information to each other. */
 export const NOTES = 'notes';
+
+/** `dnsPolicy` is not among these, because a helper pod finds its server through cluster DNS. */
+const INHERITED = ['runtimeClassName', 'schedulerName', 'hostAliases', 'dnsConfig'] as const;
 
 /** A container of a helper pod. */
 export interface HelperStep extends kplus.ContainerProps {
@@ -44,12 +46,8 @@ export interface HelperPod {
 export function helperTemplate(set: ServerSet, pod: HelperPod): kube.PodTemplateSpec {
   const { role, steps, serviceAccount, spec, together = 1, options = {}, finish = (whole) => whole } = pod;
   const { scope, defaults } = set;
-  const { inheritPodSettings } = options;
+  const { inheritPodSettings = true } = options;
   set.report(...labelProblems(set, pod));
-  set.workload._internals.checkAtSynth(() => {
-    const members = set.workload._internals.podSpec();
-    return inheritPodSettings === undefined ? missingSettings(set, members, role, pod.field) : [];
-  });
   const sized = steps.map(({ task = 'small', ...step }) => ({
     ...step,
     resources: step.resources ?? stepResources(set, task, options),
@@ -99,6 +97,11 @@ export function helperTemplate(set: ServerSet, pod: HelperPod): kube.PodTemplate
     }),
   );
   return { metadata, spec: Lazy.any({ produce }) };
+}
+
+function inheritableSettings(members: kube.PodSpec): Partial<kube.PodSpec> {
+  const present = INHERITED.filter((field) => members[field] !== undefined);
+  return Object.fromEntries(present.map((field) => [field, members[field]]));
 }
 
 /** Any other `emptyDir` of a helper pod may hold a backup or restored data, including those of the user's containers. */

@@ -1,5 +1,5 @@
 import { basename } from 'path';
-import { ApiObject, ApiObjectMetadata, JsonPatch } from 'cdk8s';
+import { ApiObject, ApiObjectMetadata, Duration, JsonPatch } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { Construct } from 'constructs';
 import { SCRIPTS, TLS, renderedAsset } from './containers';
@@ -32,6 +32,11 @@ import type { DeclarationProblem } from '../../workload/validation/problem';
 import { removedSourceProblems } from '../../workload/validation/removed-objects';
 import { Endpoint } from '../endpoint';
 
+/**
+ * The Secret keeps its copy of the CA until the certificate is renewed. By default, cert-manager renews a CA 30 days
+ * before it expires, so that copy could expire under a certificate that lasts much longer.
+ */
+const CERTIFICATE_DURATION = Duration.days(30);
 const ONLY_MEMBER = 'the server has one member, which a drain has to stop';
 const NO_OTHER_POD = 'the server has one member, which clients must also reach while it is busy';
 
@@ -385,7 +390,7 @@ export class ServerSet {
   private addCertificate(): void {
     const { tls } = this.props;
     if (!tls?._issuer) return;
-    const { kind = 'ClusterIssuer', group, duration } = tls._issuer;
+    const { kind = 'ClusterIssuer', group, duration = CERTIFICATE_DURATION } = tls._issuer;
     this.addObject(
       'Certificate',
       'cert-manager.io/v1',
@@ -397,7 +402,7 @@ export class ServerSet {
           issuerRef: { name: tls._name, kind, group },
           commonName: this.name,
           dnsNames: this.tlsNames(),
-          duration: duration && `${duration.toSeconds()}s`,
+          duration: `${duration.toSeconds()}s`,
           // Members are each other's clients too.
           usages: ['digital signature', 'key encipherment', 'server auth', 'client auth'],
           // Java reads private keys in PKCS #8.

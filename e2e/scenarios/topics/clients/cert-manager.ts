@@ -87,7 +87,7 @@ async function followGuide(context: Context): Promise<void> {
   await context.client.apply(parseAllDocuments(yaml).map((document) => document.toJS()));
   await createSecret(context, 'db-password', { password: 'password' });
   const rendered = context.synth((chart) => {
-    const tls = Tls.fromIssuer('internal-ca', { duration: Duration.days(30) });
+    const tls = Tls.fromIssuer('internal-ca');
     const props = { version: VERSION, replicas: 1, storage: Size.gibibytes(1), tls };
     new Postgres(chart, 'db', { ...props, ...secret('db') }).connect(client(chart, 'shop', IMAGE));
   });
