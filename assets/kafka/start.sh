@@ -14,7 +14,7 @@ TLS=/etc/tls
 CONTROLLER_PORT=9093
 # At this port, a member tells the others that its disk is empty, or when each disk was last in use.
 STATE_PORT=9095
-# This file marks a disk that this script has formatted. Disks without the file were formatted by the recipe Software.KAFKA.
+# This file marks a disk that this script has formatted. Disks without the file were formatted by the image's own entrypoint.
 OURS=$KAFKA_LOG_DIRS/formatted-for-dynamic-quorum
 
 others() {
@@ -123,7 +123,7 @@ listener_properties() {
   property controller.listener.names CONTROLLER
 }
 
-# A cluster that the recipe Software.KAFKA created keeps a fixed list of controllers until the feature kraft.version is raised.
+# A cluster that the entrypoint of the image created keeps a fixed list of controllers until the feature kraft.version is raised.
 has_fixed_voters() {
   [ -e "$KAFKA_LOG_DIRS/meta.properties" ] && [ ! -e "$OURS" ] && ! grep -qs '"data_version":1' "$KAFKA_LOG_DIRS/__cluster_metadata-0/quorum-state"
 }

@@ -80,7 +80,7 @@ check_own_disk() {
 
 check_passwords
 
-# The image has no flock command. With Corrections.V2, an init container installs flock in /opt/flock.
+# The image has no flock command. An init container installs flock in /opt/flock.
 PATH=$PATH:/opt/flock
 lock_volume "$VOLUME"
 adopt_data_at_top mysql.ibd
