@@ -52,6 +52,10 @@ data:
     set -euo pipefail
     . /scripts/lib.sh
     . /scripts/rights.sh
+    if [ -e /run/metrics/password ]; then
+      METRICS_PASSWORD=$(cat /run/metrics/password)
+      export METRICS_PASSWORD
+    fi
     options=${APP_OPTIONS:-}
     REPLICATION_PASSWORD=$(replication_password) as_administrator postgres --set locale="$(locale_clause "$options")" --file=/scripts/accounts.sql
     if [ -n "${APP_USER:-}" ]; then
@@ -62,6 +66,7 @@ data:
     -- The primary runs this file at every start. If the environment variable for a password is not set, that password is left unchanged.
     \getenv admin_password POSTGRES_PASSWORD
     \getenv replication_password REPLICATION_PASSWORD
+    \getenv metrics_password METRICS_PASSWORD
     \getenv app_database POSTGRES_DB
     \getenv app_user APP_USER
     \getenv app_password APP_PASSWORD
@@ -74,6 +79,10 @@ data:
     \if :{?admin_password}
       ALTER ROLE postgres PASSWORD :'admin_password';
       ALTER ROLE replication PASSWORD :'replication_password';
+    \endif
+
+    \if :{?metrics_password}
+      ALTER ROLE postgres_exporter PASSWORD :'metrics_password';
     \endif
 
     \if :{?app_user}
@@ -934,10 +943,7 @@ data:
       echo $((wanted > 4096 ? wanted : 4096))
     }
     log_size() {
-      local size least
-      size=$(df -Pm "$VOLUME" | awk 'NR == 2 { print ($4 > 10240 ? 1024 : int($4 / 10)) }')
-      least=$(LC_ALL=C pg_controldata "$NEW" | awk '/^Bytes per WAL segment/ { print 2 * $NF / 1048576 }')
-      echo $((size > least ? size : least))
+      at_least_two_segments "$NEW" "$(df -Pm "$VOLUME" | awk 'NR == 2 { print ($4 > 10240 ? 1024 : int($4 / 10)) }')"
     }
     loader_settings() {
       printf '%s\n' --fsync=off --full_page_writes=off --autovacuum=off "--maintenance_work_mem=$(index_memory)kB"
@@ -988,7 +994,7 @@ data:
       read -ra arguments <<< "${POSTGRES_INITDB_ARGS:-}"
       init_folder --pgdata="$NEW" --data-checksums --no-sync "${arguments[@]}"
       if is_at_least 17; then no_limits+=(--transaction_timeout=0); fi
-      if [ -e "$BACKUP" ]; then mapfile -t for_loading < <(loader_settings); fi
+      if [ -e "$BACKUP" ]; then mapfile -t for_loading < <(loader_settings); else mapfile -t for_loading < <(wal_size_options "$NEW"); fi
       start_private_server "$NEW" "${settings[@]}" "${no_limits[@]}" "${for_loading[@]}"
       if [ -e "$BACKUP" ]; then
         restore
@@ -1201,7 +1207,7 @@ data:
       pg_isready --quiet --timeout=3 --host="$1.$MEMBER_DOMAIN" --port="$(empty_port "$1")"
     }
     why_unproven() {
-      echo "an empty member answers, but does not prove that it is $1. Either DNS still leads to another pod, or $1 runs the scripts of cdk8s-stateful 0.7.0 or earlier. If this lasts, delete the pod $1, but not its PVC"
+      echo "an empty member answers, but does not prove that it is $1. DNS may still lead to another pod. If this lasts, delete the pod $1, but not its PVC"
     }
     report_unknown() {
       local file=$PRIVATE/unknown-$1
@@ -1378,6 +1384,21 @@ data:
       while kill -INT "$server" 2> /dev/null; do sleep 0.2; done
       wait "$server"
     }
+    volume_megabytes() {
+      df -Pm "$VOLUME" | awk 'NR == 2 { print $2 }'
+    }
+    at_least_two_segments() {
+      local least
+      least=$(LC_ALL=C pg_controldata "$1" | awk '/^Bytes per WAL segment/ { print 2 * $NF / 1048576 }')
+      echo $(($2 > least ? $2 : least))
+    }
+    wal_size_options() {
+      local eighth file=$RUN/postgresql.conf
+      eighth=$(($(volume_megabytes) / 8))
+      ((eighth < 1024)) || return 0
+      printf '%s\n' "include '$1/postgresql.conf'" "max_wal_size = $(at_least_two_segments "$1" "$eighth")MB" > "$file"
+      echo "--config_file=$file"
+    }
     standby_limits() {
       local control name needed
       control=$(LC_ALL=C pg_controldata "$1")
@@ -1427,6 +1448,7 @@ data:
         [ "$short_name" = "${POD_NAME:-}" ] || continue
         case $full_name in
           "$short_name".*.*.svc.*)
+            own_name=$full_name
             own_namespace=${full_name#*.*.}
             own_namespace=${own_namespace%%.*}
             return 0
@@ -1468,11 +1490,19 @@ data:
     is_alias() {
       [ -n "$twin_address" ] && [ "$twin_address" = "$declared_address" ]
     }
+    has_declared_name() {
+      pod_and_service=${own_name%%."$own_namespace".svc.*}
+      address_in_declared=$(address_of "$pod_and_service.$declared_namespace.svc.$cluster_domain")
+      while read -r listed_address listed_name _; do
+        if [ "$listed_name" = "$own_name" ] && [ "$listed_address" = "$address_in_declared" ]; then return 0; fi
+      done < /etc/hosts
+      return 1
+    }
     is_elsewhere() {
       read_namespace_from_hosts
       names_other_namespace "$1" || return 1
       look_up_both "$1"
-      ! is_alias
+      ! is_alias && ! has_declared_name
     }
     is_elsewhere_for_helper() {
       guess_namespace_from_search_list
@@ -2050,7 +2080,7 @@ data:
     }
     slot_limit() {
       local megabytes petabyte=$((1024 ** 3))
-      megabytes=$(df -Pm "$VOLUME" | awk 'NR == 2 { print $2 }')
+      megabytes=$(volume_megabytes)
       if ((megabytes < petabyte)); then echo "$((megabytes / 4))MB"; else echo 16GB; fi
     }
     check_own_disk() {
@@ -2080,6 +2110,8 @@ data:
     rm -f "$VOLUME"/restore.*
     chmod 00700 "$PGDATA"
     rm -f "$PGDATA/postmaster.pid" "$RUN"/.s.PGSQL.*
+    mapfile -t wal_size < <(wal_size_options "$PGDATA")
+    settings+=("${wal_size[@]}")
     if is_primary && ! $was_empty && [ -n "$(other_members)" ] && [ ! -e "$PGDATA/standby.signal" ] && [ -z "${ORIGINAL_HOST:-}" ]; then
       check_own_disk
     fi

@@ -57,6 +57,10 @@ data:
     set -euo pipefail
     . /scripts/lib.sh
     . /scripts/rights.sh
+    if [ -e /run/metrics/password ]; then
+      METRICS_PASSWORD=$(cat /run/metrics/password)
+      export METRICS_PASSWORD
+    fi
     options=${APP_OPTIONS:-}
     REPLICATION_PASSWORD=$(replication_password) as_administrator postgres --set locale="$(locale_clause "$options")" --file=/scripts/accounts.sql
     if [ -n "${APP_USER:-}" ]; then
@@ -67,6 +71,7 @@ data:
     -- The primary runs this file at every start. If the environment variable for a password is not set, that password is left unchanged.
     \getenv admin_password POSTGRES_PASSWORD
     \getenv replication_password REPLICATION_PASSWORD
+    \getenv metrics_password METRICS_PASSWORD
     \getenv app_database POSTGRES_DB
     \getenv app_user APP_USER
     \getenv app_password APP_PASSWORD
@@ -79,6 +84,10 @@ data:
     \if :{?admin_password}
       ALTER ROLE postgres PASSWORD :'admin_password';
       ALTER ROLE replication PASSWORD :'replication_password';
+    \endif
+
+    \if :{?metrics_password}
+      ALTER ROLE postgres_exporter PASSWORD :'metrics_password';
     \endif
 
     \if :{?app_user}
@@ -111,7 +120,9 @@ data:
       rm -f "$BACKUP_FILE.began"
       name="$1-$(date -u -d "@$began" +%Y%m%dT%H%M%SZ).$2"
       flush "$BACKUP_FILE"
-      for suffix in empty-tables dump-1 dump-2; do
+      [ ! -e /notes/origin ] || cp /notes/origin "$BACKUP_FILE.origin" || echo "Warning: the origin of this backup cannot be noted, for the reason above." >&2
+      if [ -d /notes ] && [ -e "$BACKUP_FILE.empty-tables" ]; then cp "$BACKUP_FILE.empty-tables" /notes/empty-tables; fi
+      for suffix in origin empty-tables dump-1 dump-2; do
         [ -e "$BACKUP_FILE.$suffix" ] || continue
         flush "$BACKUP_FILE.$suffix"
         mv "$BACKUP_FILE.$suffix" "$name.$suffix"
@@ -130,6 +141,9 @@ data:
     newest_clean() {
       for backup in "$@"; do [ -e "$backup.empty-tables" ] || echo "$backup"; done | tail -n 1
     }
+    is_last_of_origin() {
+      [ -s "$1.origin" ] && [ "$(cat "$1.origin")" != "$(cat "$2.origin" 2> /dev/null)" ]
+    }
     prune() {
       keep=$3
       set -- "$1"-????????T??????Z."$2"
@@ -137,14 +151,17 @@ data:
       while [ $# -gt "$keep" ]; do
         if is_large "$@"; then
           echo "$1 stays, since all newer backups have less than half its size. Delete it if no data was lost."
+        elif is_last_of_origin "$1" "$2"; then
+          echo "$1 stays, since the next backup is of another database, as after a lost disk. Delete it if no data was lost."
         elif [ "$1" = "$last_clean" ]; then
           echo "$1 stays, since all newer backups have tables that a migration changed during the dump."
         elif [ "$1" != "$(readlink latest)" ]; then
-          rm -f "$1" "$1.empty-tables" "$1".dump-[12]
+          rm -f "$1" "$1.origin" "$1.empty-tables" "$1".dump-[12]
         fi
         shift
       done
       printf '%s\n' "$@"
+      [ -z "${EMPTY_TABLES_EXIT_CODE:-}" ] || /scripts/empty-tables.sh "$EMPTY_TABLES_EXIT_CODE"
     }
     "$@"
   backup.sh: |
@@ -481,6 +498,7 @@ data:
         esac
       done
       [ -n "$(newest_in_series "$listing" "$(cluster_id)")" ] || echo "Warning: $(wait_warning)"
+      [ -z "${EMPTY_TABLES_EXIT_CODE:-}" ] || /scripts/empty-tables.sh "$EMPTY_TABLES_EXIT_CODE"
     }
     wait_warning() {
       echo "A restore from this folder would wait for you to name a backup. $(reason_to_wait "$listing" "$(cluster_id)")
@@ -1390,6 +1408,17 @@ data:
     without_creation() {
       LC_ALL=C sed '1,/^CREATE DATABASE /s/^CREATE DATABASE /-- &/'
     }
+  empty-tables.sh: |
+    #!/bin/sh
+    # For the comments, see assets/sql/empty-tables.sh in the package cdk8s-stateful.
+    set -eu
+    [ -e /notes/empty-tables ] || exit 0
+    echo "The backup is stored, but these tables may lack rows or values in it, because a migration or an import kept changing them:
+    $(cat /notes/empty-tables)
+    Schedule the backup for a time at which these tables are not replaced, or empty them with DELETE instead of TRUNCATE.
+    If you accept such backups, write workload: { acknowledge: { 'server-backup-empty-tables': '<why>' } } on the server.
+    See node_modules/cdk8s-stateful/docs/reference/backups-and-restores.md#migrations-during-a-backup." >&2
+    exit "$1"
   exchange.sh: |
     # For the comments, see assets/recovery/exchange.sh in the package cdk8s-stateful.
     PAGE=node_modules/cdk8s-stateful/docs/guides/recovery.md
@@ -1602,10 +1631,7 @@ data:
       echo $((wanted > 4096 ? wanted : 4096))
     }
     log_size() {
-      local size least
-      size=$(df -Pm "$VOLUME" | awk 'NR == 2 { print ($4 > 10240 ? 1024 : int($4 / 10)) }')
-      least=$(LC_ALL=C pg_controldata "$NEW" | awk '/^Bytes per WAL segment/ { print 2 * $NF / 1048576 }')
-      echo $((size > least ? size : least))
+      at_least_two_segments "$NEW" "$(df -Pm "$VOLUME" | awk 'NR == 2 { print ($4 > 10240 ? 1024 : int($4 / 10)) }')"
     }
     loader_settings() {
       printf '%s\n' --fsync=off --full_page_writes=off --autovacuum=off "--maintenance_work_mem=$(index_memory)kB"
@@ -1656,7 +1682,7 @@ data:
       read -ra arguments <<< "${POSTGRES_INITDB_ARGS:-}"
       init_folder --pgdata="$NEW" --data-checksums --no-sync "${arguments[@]}"
       if is_at_least 17; then no_limits+=(--transaction_timeout=0); fi
-      if [ -e "$BACKUP" ]; then mapfile -t for_loading < <(loader_settings); fi
+      if [ -e "$BACKUP" ]; then mapfile -t for_loading < <(loader_settings); else mapfile -t for_loading < <(wal_size_options "$NEW"); fi
       start_private_server "$NEW" "${settings[@]}" "${no_limits[@]}" "${for_loading[@]}"
       if [ -e "$BACKUP" ]; then
         restore
@@ -1874,7 +1900,7 @@ data:
       pg_isready --quiet --timeout=3 --host="$1.$MEMBER_DOMAIN" --port="$(empty_port "$1")"
     }
     why_unproven() {
-      echo "an empty member answers, but does not prove that it is $1. Either DNS still leads to another pod, or $1 runs the scripts of cdk8s-stateful 0.7.0 or earlier. If this lasts, delete the pod $1, but not its PVC"
+      echo "an empty member answers, but does not prove that it is $1. DNS may still lead to another pod. If this lasts, delete the pod $1, but not its PVC"
     }
     report_unknown() {
       local file=$PRIVATE/unknown-$1
@@ -2051,6 +2077,21 @@ data:
       while kill -INT "$server" 2> /dev/null; do sleep 0.2; done
       wait "$server"
     }
+    volume_megabytes() {
+      df -Pm "$VOLUME" | awk 'NR == 2 { print $2 }'
+    }
+    at_least_two_segments() {
+      local least
+      least=$(LC_ALL=C pg_controldata "$1" | awk '/^Bytes per WAL segment/ { print 2 * $NF / 1048576 }')
+      echo $(($2 > least ? $2 : least))
+    }
+    wal_size_options() {
+      local eighth file=$RUN/postgresql.conf
+      eighth=$(($(volume_megabytes) / 8))
+      ((eighth < 1024)) || return 0
+      printf '%s\n' "include '$1/postgresql.conf'" "max_wal_size = $(at_least_two_segments "$1" "$eighth")MB" > "$file"
+      echo "--config_file=$file"
+    }
     standby_limits() {
       local control name needed
       control=$(LC_ALL=C pg_controldata "$1")
@@ -2111,6 +2152,11 @@ data:
     }
   members: |
     db-0
+  metrics-password.sh: |
+    #!/bin/bash
+    # For the comments, see assets/postgres/metrics-password.sh in the package cdk8s-stateful.
+    set -euo pipefail
+    printf 'metrics:%s' "$POSTGRES_PASSWORD" | sha256sum | cut -d ' ' -f 1 > /run/metrics/password
   namespace-guard.sh: |
     # For the comments, see assets/common/namespace-guard.sh in the package cdk8s-stateful.
     read_namespace_from_hosts() {
@@ -2121,6 +2167,7 @@ data:
         [ "$short_name" = "${POD_NAME:-}" ] || continue
         case $full_name in
           "$short_name".*.*.svc.*)
+            own_name=$full_name
             own_namespace=${full_name#*.*.}
             own_namespace=${own_namespace%%.*}
             return 0
@@ -2162,11 +2209,19 @@ data:
     is_alias() {
       [ -n "$twin_address" ] && [ "$twin_address" = "$declared_address" ]
     }
+    has_declared_name() {
+      pod_and_service=${own_name%%."$own_namespace".svc.*}
+      address_in_declared=$(address_of "$pod_and_service.$declared_namespace.svc.$cluster_domain")
+      while read -r listed_address listed_name _; do
+        if [ "$listed_name" = "$own_name" ] && [ "$listed_address" = "$address_in_declared" ]; then return 0; fi
+      done < /etc/hosts
+      return 1
+    }
     is_elsewhere() {
       read_namespace_from_hosts
       names_other_namespace "$1" || return 1
       look_up_both "$1"
-      ! is_alias
+      ! is_alias && ! has_declared_name
     }
     is_elsewhere_for_helper() {
       guess_namespace_from_search_list
@@ -2299,18 +2354,37 @@ data:
         unseen=("${remaining[@]}")
       done
     }
+  note-origin.sh: |
+    # For the comments, see assets/common/note-origin.sh in the package cdk8s-stateful.
+    NO_ORIGIN=00000000
+    note_origin() {
+      origin=$(read_origin)
+      if [ -z "$origin" ]; then
+        refusal=$(store_origin "$(od -An -N4 -tx4 /dev/urandom | tr -d ' ')" 2>&1) || true
+        origin=$(read_origin)
+      fi
+      [ -n "$origin" ] || echo "Warning: the server does not store the origin of its backups, so this backup has none: $refusal" >&2
+      echo "${origin:-$NO_ORIGIN}" > /notes/origin
+    }
   origin.sh: |
     #!/bin/bash
     # For the comments, see assets/postgres/origin.sh in the package cdk8s-stateful.
     set -euo pipefail
     . /scripts/lib.sh
     . /scripts/login.sh
+    . /scripts/note-origin.sh
+    ORIGIN="substring(shobj_description('replication'::regrole, 'pg_authid') FROM '^Origin of backups: ([0-9a-f]{8})$')"
+    ask_primary() {
+      PGPASSWORD=${POSTGRES_PASSWORD:-} private_sql --dbname="$(login "$PRIMARY_HOST" postgres) dbname=postgres" <<< "$1"
+    }
+    read_origin() {
+      ask_primary "SELECT $ORIGIN"
+    }
+    store_origin() {
+      ask_primary "SELECT format('COMMENT ON ROLE replication IS %L', 'Origin of backups: $1') WHERE $ORIGIN IS NULL \\gexec"
+    }
     wait_before_backup "$PRIMARY_HOST"
-    PGPASSWORD=${POSTGRES_PASSWORD:-} private_sql --dbname="$(login "$PRIMARY_HOST" postgres) dbname=postgres" > /notes/origin <<'END'
-    \set origin 'substring(shobj_description(''replication''::regrole, ''pg_authid'') FROM ''^Origin of backups: ([0-9a-f]{8})$'')'
-    SELECT format('COMMENT ON ROLE replication IS %L', 'Origin of backups: ' || left(gen_random_uuid()::text, 8)) WHERE :origin IS NULL \gexec
-    SELECT :origin;
-    END
+    note_origin
   overdue.sh: |
     # For the comments, see assets/trial/overdue.sh in the package cdk8s-stateful.
     note_if_overdue() {
@@ -2957,7 +3031,7 @@ data:
     }
     slot_limit() {
       local megabytes petabyte=$((1024 ** 3))
-      megabytes=$(df -Pm "$VOLUME" | awk 'NR == 2 { print $2 }')
+      megabytes=$(volume_megabytes)
       if ((megabytes < petabyte)); then echo "$((megabytes / 4))MB"; else echo 16GB; fi
     }
     check_own_disk() {
@@ -2987,6 +3061,8 @@ data:
     rm -f "$VOLUME"/restore.*
     chmod 00700 "$PGDATA"
     rm -f "$PGDATA/postmaster.pid" "$RUN"/.s.PGSQL.*
+    mapfile -t wal_size < <(wal_size_options "$PGDATA")
+    settings+=("${wal_size[@]}")
     if is_primary && ! $was_empty && [ -n "$(other_members)" ] && [ ! -e "$PGDATA/standby.signal" ] && [ -z "${ORIGINAL_HOST:-}" ]; then
       check_own_disk
     fi
@@ -3298,6 +3374,9 @@ spec:
               readOnly: true
             - mountPath: /var/run/postgresql
               name: run
+            - mountPath: /run/metrics
+              name: metrics-password
+              readOnly: true
             - mountPath: /dev/shm
               name: shm
             - mountPath: /run/recovery
@@ -3311,8 +3390,12 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.labels['apps.kubernetes.io/pod-index']
-            - name: DATA_SOURCE_NAME
-              value: host=/var/run/postgresql user=postgres_exporter dbname=postgres sslmode=disable
+            - name: DATA_SOURCE_URI
+              value: 127.0.0.1:5432/postgres?sslmode=disable
+            - name: DATA_SOURCE_USER
+              value: postgres_exporter
+            - name: DATA_SOURCE_PASS_FILE
+              value: /run/metrics/password
           image: quay.io/prometheuscommunity/postgres-exporter:v0.20.1
           name: metrics
           ports:
@@ -3328,8 +3411,9 @@ spec:
               drop:
                 - ALL
           volumeMounts:
-            - mountPath: /var/run/postgresql
-              name: run
+            - mountPath: /run/metrics
+              name: metrics-password
+              readOnly: true
         - command:
             - /scripts/fetch-backup.sh
           env:
@@ -3386,6 +3470,40 @@ spec:
               name: bucket-secret
               readOnly: true
       enableServiceLinks: false
+      initContainers:
+        - command:
+            - /scripts/metrics-password.sh
+          env:
+            - name: POD_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.name
+            - name: POD_ORDINAL
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.labels['apps.kubernetes.io/pod-index']
+            - name: POSTGRES_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: admin-password
+                  name: shop
+          image: docker.io/library/postgres:17.11-trixie
+          name: metrics-password
+          resources:
+            requests:
+              cpu: 50m
+              memory: 16Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+          volumeMounts:
+            - mountPath: /run/metrics
+              name: metrics-password
+            - mountPath: /scripts
+              name: scripts
+              readOnly: true
       securityContext:
         fsGroup: 999
         fsGroupChangePolicy: OnRootMismatch
@@ -3402,6 +3520,8 @@ spec:
           name: scripts
         - emptyDir: {}
           name: run
+        - emptyDir: {}
+          name: metrics-password
         - emptyDir:
             medium: Memory
           name: shm
@@ -3711,6 +3831,14 @@ spec:
     spec:
       activeDeadlineSeconds: 21600
       backoffLimit: 2
+      podFailurePolicy:
+        rules:
+          - action: FailJob
+            onExitCodes:
+              containerName: prune
+              operator: In
+              values:
+                - 65
       template:
         metadata:
           annotations:
@@ -3756,6 +3884,8 @@ spec:
                     secretKeyRef:
                       key: AWS_SECRET_ACCESS_KEY
                       name: shop
+                - name: EMPTY_TABLES_EXIT_CODE
+                  value: "65"
               image: docker.io/rclone/rclone:1.73.3
               name: prune
               resources:
@@ -3885,6 +4015,8 @@ spec:
                 - mountPath: /scripts
                   name: scripts
                   readOnly: true
+                - mountPath: /notes
+                  name: notes
             - command:
                 - /scripts/bucket.sh
                 - upload
@@ -4161,6 +4293,9 @@ spec:
                   readOnly: true
                 - mountPath: /var/run/postgresql
                   name: member-run
+                - mountPath: /run/metrics
+                  name: member-metrics-password
+                  readOnly: true
                 - mountPath: /dev/shm
                   name: member-shm
                 - mountPath: /run/recovery
@@ -4245,6 +4380,8 @@ spec:
                     path: flush.sh
                   - key: volume-lock.sh
                     path: volume-lock.sh
+                  - key: metrics-password.sh
+                    path: metrics-password.sh
                   - key: bucket.sh
                     path: bucket.sh
                   - key: bucket-files.sh
@@ -4253,6 +4390,10 @@ spec:
                     path: overdue.sh
                   - key: origin.sh
                     path: origin.sh
+                  - key: note-origin.sh
+                    path: note-origin.sh
+                  - key: empty-tables.sh
+                    path: empty-tables.sh
                   - key: trial.sh
                     path: trial.sh
                   - key: verify.sh
@@ -4277,6 +4418,8 @@ spec:
               name: member-scripts
             - emptyDir: {}
               name: member-run
+            - emptyDir: {}
+              name: member-metrics-password
             - emptyDir:
                 medium: Memory
               name: member-shm
