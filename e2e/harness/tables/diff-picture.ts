@@ -43,7 +43,7 @@ function report(): string {
 function textElement(line: string, index: number): string {
   // The text and the codes that style it alternate.
   const parts = line.split(/\u001b\[(\d+)m/);
-  const tagFor = (code: string): string => (code === '0' ? '</tspan>' : `<tspan ${STYLES[code]}>`);
+  const tagFor = (code: string): string => (code in STYLES ? `<tspan ${STYLES[code]}>` : '</tspan>');
   const styled = parts.map((part, i) => (i % 2 === 0 ? xml(part) : tagFor(part))).join('');
   return `<text x="${MARGIN}" y="${MARGIN + (index + 0.75) * LINE_HEIGHT}" xml:space="preserve">${styled}</text>`;
 }
