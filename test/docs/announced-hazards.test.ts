@@ -265,7 +265,7 @@ describe('changing whenEmpty, as backups-and-restores.md describes it', () => {
       'restarts a server with a cloud identity when it begins to read the bucket',
       IDENTITY,
       undefined,
-      [false, true, false, false],
+      [true, false, false],
     ],
     [
       'never restarts a server with a cloud identity and rollBackTo',
@@ -275,7 +275,8 @@ describe('changing whenEmpty, as backups-and-restores.md describes it', () => {
     ],
   ])('%s', (_, login, rollBackTo, restarts) => {
     const options = { bucket: Bucket.s3({ name: 'backups', credentials: login }), rollBackTo };
-    const templates = VALUES.map((whenEmpty) => {
+    const mustChoose = login === IDENTITY && !rollBackTo;
+    const templates = VALUES.slice(mustChoose ? 1 : 0).map((whenEmpty) => {
       const objects = objectsOf(withBackup({ ...options, whenEmpty }));
       return JSON.stringify(objects.find(({ kind }) => kind === 'StatefulSet').spec.template);
     });

@@ -58,7 +58,7 @@ function bucket(options: object): Bucket {
 }
 
 const backup = (options: object) => ({
-  backup: { schedule: Cron.daily(), bucket: bucket(options), whenEmpty: WhenEmpty.waitForChoice() },
+  backup: { schedule: Cron.daily(), bucket: bucket(options), whenEmpty: WhenEmpty.startEmpty() },
 });
 const asImage: Props = (image) => ({ image });
 const asBucketName: Props = (name) => backup({ name, prefix: 'prod/' });
