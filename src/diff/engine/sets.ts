@@ -98,7 +98,7 @@ export class Sets {
   /** The PodDisruptionBudgets that select the pods of a StatefulSet. */
   budgetsOf(set: Json): readonly Json[] {
     return this.all
-      .budgetsSelecting(this.namespaces.get(set) ?? '', this.viewOf(set).podLabels)
+      .budgetsSelecting(this.viewOf(set))
       .map((budget) => this.objects.get(budget));
   }
 

@@ -16,11 +16,13 @@ export function changesOfBudget(change: NeighbourChange): FieldChange[] {
   }));
 }
 
-function judge({ old, next, sets, images }: NeighbourChange, { path: [top, field] }: Difference): Classification {
+function judge(
+  { old, next, sets, images, stillSelectsPods }: NeighbourChange,
+  { path: [top, field] }: Difference,
+): Classification {
   if (top === 'metadata') return none('diff-metadata', 'the labels and annotations of a PDB do not affect evictions');
   const protectedSets = sets.filter((set) => selects(old.spec?.selector, podLabelsOf(set)));
-  const isStillSelected = (set: Json): boolean => selects(next.spec?.selector, podLabelsOf(set));
-  if (field === 'selector' && protectedSets.length > 0 && !protectedSets.some(isStillSelected)) {
+  if (field === 'selector' && sets.length > 0 && !stillSelectsPods) {
     return hazard(
       'diff-pdb-selector',
       'no running pod has these labels, so a node drain may evict all pods at once until they have been replaced with the new template',

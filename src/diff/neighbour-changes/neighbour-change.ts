@@ -17,6 +17,8 @@ export interface NeighbourChange {
   readonly isGoverning: boolean;
   /** Whether the running pods may have the labels that a Service now requires, because a program or the controller sets them. */
   readonly onlyAddsRunTimeLabels?: boolean;
+  /** Whether the new selector of a PodDisruptionBudget matches a running pod of `sets`. */
+  readonly stillSelectsPods?: boolean;
   /** Whether the old manifest has `clusterIP: None` and the new one has no `clusterIP`. */
   readonly dropsClusterIpNone: boolean;
   /** Whether the new manifest itself has `ipFamilyPolicy: SingleStack`. */

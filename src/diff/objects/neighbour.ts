@@ -1,7 +1,8 @@
 import { onlyAddsRunTimeLabels } from './lost-endpoints';
 import type { Update } from './update';
 import { withRejectedExpansion } from './volume-expansion';
-import { map } from '../../model/values/json';
+import { selectsSomePod } from '../../model/objects/selected-pods';
+import { type Json, map } from '../../model/values/json';
 import type { FieldChange } from '../engine/change';
 import { isLive, withAllocated } from '../engine/kept';
 import type { Renderings } from '../engine/renderings';
@@ -35,7 +36,7 @@ export function judgeNeighbour(update: Update, renderings: Renderings): FieldCha
         next: withAllocated(oldStored, newStored, next),
       });
     case 'PodDisruptionBudget':
-      return changesOfBudget(change);
+      return changesOfBudget({ ...change, stillSelectsPods: selectsRunningPods(old, newStored, renderings) });
     case 'PersistentVolumeClaim': {
       // The cluster adds `volumeName` and the default StorageClass to a PVC. An apply keeps them, because it only
       // removes fields that an earlier manifest had.
@@ -46,4 +47,13 @@ export function judgeNeighbour(update: Update, renderings: Renderings): FieldCha
     default:
       return [];
   }
+}
+
+function selectsRunningPods(old: Json, next: Json, renderings: Renderings): boolean {
+  const { before } = renderings;
+  return before
+    .selectedBy(old)
+    .some(
+      (set) => renderings.successorOf(set) !== undefined && selectsSomePod(next.spec?.selector, before.viewOf(set)),
+    );
 }

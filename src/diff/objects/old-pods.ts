@@ -49,6 +49,10 @@ function looksDifferent(old: SetView, next: SetView): boolean {
   return !isSame(old.templateLabels, next.templateLabels) || !isSame(declaredPorts(old), declaredPorts(next));
 }
 
+export function listeningPorts(set: SetView): Listening[] {
+  return declaredPorts(set).map(({ containerPort, protocol }) => ({ port: containerPort, protocol }));
+}
+
 function declaredPorts({ containers }: SetView): Json[] {
   return containers.flatMap(({ container }) => list(container.ports).map(map));
 }
@@ -71,10 +75,7 @@ function reportPolicies(rollout: Rollout, renderings: Renderings, results: Resul
 
 /** What stops working during the rollout, as the end of a sentence. */
 function lostTraffic({ before, waiting, after }: Rollout): string | undefined {
-  const ports = declaredPorts(before).map(({ containerPort, protocol }): Listening => ({
-    port: containerPort,
-    protocol,
-  }));
+  const ports = listeningPorts(before);
   const mixedPairs = [
     [waiting, waiting],
     [waiting, after],
@@ -96,7 +97,7 @@ function lostTraffic({ before, waiting, after }: Rollout): string | undefined {
   return isInterrupted(resolvesNames) ? 'the old pods cannot reach DNS' : undefined;
 }
 
-function reaches(from: SetView, to: SetView, port: Listening | undefined): boolean {
+export function reaches(from: SetView, to: SetView, port: Listening | undefined): boolean {
   const [egress, ingress] = [closing(from, 'egress'), closing(to, 'ingress')];
   return (
     (egress.length === 0 || letsThrough(from, to, egress, 'egress', port)) &&

@@ -1,6 +1,7 @@
 import { fromAutoscaledSize, overridesAutoscaler } from './autoscaled';
 import { judgeData, reportDataLostInRestart } from './data-hazards';
 import { judgeNeighbour } from './neighbour';
+import { reportLockedOutPods } from './locked-out-pods';
 import { reportOldPodsCutOff } from './old-pods';
 import { isRenamed, reportRenamed } from './renamed';
 import { judgeSet, transitionOf } from './stateful-set';
@@ -55,6 +56,7 @@ export function reportUpdated(old: Json, next: Json, renderings: Renderings, res
   if (update !== undefined && next.kind === 'StatefulSet') {
     reportDataLostInRestart(old, next, renderings, results);
     reportOldPodsCutOff(old, next, renderings, results);
+    reportLockedOutPods(old, next, renderings, results);
     reviewStatefulSet(old, next, update, renderings, results);
   }
 }

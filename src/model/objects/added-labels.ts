@@ -1,18 +1,18 @@
 // The labels that Kubernetes adds to the pods of a workload.
-import { CONTROLLER_LABELS } from '../identity/labels';
+import { CONTROLLER_LABELS, POD_NAME_LABEL } from '../identity/labels';
 import { type Json, map, text } from '../values/json';
 
 export const JOB_NAME_LABEL = 'batch.kubernetes.io/job-name';
 
 /** Stands for a value that only the cluster knows, or that differs between the pods. It is not a valid label value, so no selector can name it. */
-const GENERATED = '<generated>';
+export const GENERATED = '<generated>';
 
 const OF_STATEFUL_SET = Object.fromEntries(CONTROLLER_LABELS.map((key) => [key, GENERATED]));
 
 export function labelsAddedTo({ kind, metadata, spec }: Json): Record<string, string> {
   switch (kind) {
     case 'StatefulSet':
-      return OF_STATEFUL_SET;
+      return { ...OF_STATEFUL_SET, [POD_NAME_LABEL]: `${text(metadata?.name)}-${GENERATED}` };
     case 'Job':
       return labelsOfJob(map(spec), text(metadata?.name) ?? GENERATED);
     case 'CronJob':

@@ -1,4 +1,5 @@
 import { type Autoscaler, autoscalerIn } from './autoscalers';
+import { selectsSomePod } from './selected-pods';
 import { LabelIndex, SelectorIndex } from './selector-index';
 import { SetView } from './set-view';
 import type { Server } from '../../facts';
@@ -6,7 +7,7 @@ import { CERTAIN, type Recognition, withStatedFacts } from '../../facts/recognit
 import { NO_STATED_IMAGES, type StatedFacts, type StatedImages } from '../../facts/stated/stated-images';
 import { append } from '../values/collections';
 import { type Json, text } from '../values/json';
-import { mapSelects, selects } from '../values/selector';
+import { mapSelects } from '../values/selector';
 
 /** The number of objects that a message lists, plus one to detect that there are more. */
 const A_FEW = 4;
@@ -107,9 +108,9 @@ export class ObjectSet {
       .filter((service) => mapSelects(service.spec?.selector, labels));
   }
 
-  budgetsSelecting(namespace: string, labels: Record<string, unknown>): readonly Json[] {
+  budgetsSelecting(set: SetView): readonly Json[] {
     this.budgetsBy ??= new SelectorIndex(this.budgets, (budget) => budget.spec?.selector, namespaceOf);
-    return this.budgetsBy.candidates(namespace, labels).filter((budget) => selects(budget.spec?.selector, labels));
+    return this.budgetsBy.candidates(set.namespace, set.podLabels).filter((budget) => selectsSomePod(budget.spec?.selector, set));
   }
 
   /** The StatefulSets in a namespace whose pods match a label selector (`matchLabels`, `matchExpressions`). */
@@ -160,6 +161,7 @@ export class ObjectSet {
       this.sets,
       ({ podLabels }) => podLabels,
       ({ namespace }) => [namespace],
+      selectsSomePod,
     ));
   }
 }

@@ -1,6 +1,16 @@
+import { GENERATED } from './added-labels';
+import { POD_INDEX_LABEL, POD_NAME_LABEL } from '../identity/labels';
 import { append } from '../values/collections';
 import { list, map } from '../values/json';
-import { type Labels, pairs, selects, type Selector } from '../values/selector';
+import { type Labels, selects, type Selector } from '../values/selector';
+
+const ORDINAL = new RegExp(`-(\\d+|${GENERATED})$`);
+
+/** The index key of a label. All pods of a StatefulSet share their keys, so these leave out the ordinal. */
+function entryOf(key: unknown, value: unknown): string {
+  if (key === POD_INDEX_LABEL) return `${key}=`;
+  return `${String(key)}=${key === POD_NAME_LABEL ? String(value).replace(ORDINAL, '') : String(value)}`;
+}
 
 /**
  * A selector's requirements as index keys (`key=value` or `key`). A matching pod has one entry from each list. `NotIn`
@@ -8,9 +18,9 @@ import { type Labels, pairs, selects, type Selector } from '../values/selector';
  */
 function needsOf(selector: unknown): string[][] {
   const { matchLabels, matchExpressions } = map(selector);
-  const needs = pairs(matchLabels).map((pair) => [pair]);
+  const needs = Object.entries(map(matchLabels)).map(([key, value]) => [entryOf(key, value)]);
   for (const { key, operator, values } of list(matchExpressions).map(map)) {
-    if (operator === 'In') needs.push([...new Set(list(values).map((value) => `${String(key)}=${String(value)}`))]);
+    if (operator === 'In') needs.push([...new Set(list(values).map((value) => entryOf(key, value)))]);
     if (operator === 'Exists') needs.push([String(key)]);
   }
   return needs;
@@ -18,18 +28,21 @@ function needsOf(selector: unknown): string[][] {
 
 /** The index keys for these labels. The empty key is for selectors that require no label. */
 function entriesOf(labels: Labels): string[] {
-  return ['', ...pairs(labels), ...Object.keys(labels)];
+  const keys = Object.keys(labels);
+  return ['', ...keys.map((key) => entryOf(key, labels[key])), ...keys];
 }
 
 /** An index of labelled items, to find the matches of a selector without scanning all items. */
 export class LabelIndex<T> {
   private readonly found = new Map<string, T[]>();
+  private readonly selected = new Map<string, readonly T[]>();
 
   /** @param scopesOf - the scopes in which an item can be found, such as its namespace. */
   constructor(
     items: Iterable<T>,
-    private readonly labelsOf: (item: T) => Labels,
+    labelsOf: (item: T) => Labels,
     scopesOf: (item: T) => readonly string[],
+    private readonly matches = (selector: Selector | null | undefined, item: T) => selects(selector, labelsOf(item)),
   ) {
     for (const item of items) {
       const entries = entriesOf(labelsOf(item));
@@ -37,8 +50,12 @@ export class LabelIndex<T> {
     }
   }
 
+  /** Equal selectors get the same list, so that many objects with one selector do not take quadratic time. */
   public selectedBy(scope: string, selector: Selector | null | undefined): readonly T[] {
-    return this.candidates(scope, selector).filter((item) => selects(selector, this.labelsOf(item)));
+    const key = `${scope}/${JSON.stringify(selector)}`;
+    const items = this.selected.get(key) ?? this.candidates(scope, selector).filter((item) => this.matches(selector, item));
+    this.selected.set(key, items);
+    return items;
   }
 
   /** A superset of the selector's matches: the items that meet its most selective requirement. */

@@ -15,13 +15,6 @@ export interface ContainerView {
   readonly sidecar: boolean;
 }
 
-interface Related {
-  readonly service: Json | undefined;
-  readonly services: readonly Json[];
-  readonly budgets: readonly Json[];
-  readonly scaler: Autoscaler | undefined;
-}
-
 const TEMPLATE: FieldPath = ['spec', 'template'];
 
 /** A read-only view of a StatefulSet for rules. It never throws, even if the manifest is malformed. */
@@ -42,7 +35,10 @@ export class SetView {
   /** Whether `spec.replicas` is written. */
   readonly replicasWritten: boolean;
   readonly start: number;
-  private found?: Related;
+  private ownService?: { readonly found: Json | undefined };
+  private ownScaler?: { readonly found: Autoscaler | undefined };
+  private selectingServices?: readonly Json[];
+  private selectingBudgets?: readonly Json[];
   private labelsOfPods?: Record<string, unknown>;
 
   /** @param templatePath the location of the pod template, so that rules about pods can also read other kinds */
@@ -112,22 +108,24 @@ export class SetView {
 
   /** The Service that `serviceName` names, in the same namespace; undefined if it is not in the manifests. */
   get service(): Json | undefined {
-    return this.related.service;
+    const { all, namespace, serviceName } = this;
+    this.ownService ??= { found: serviceName === undefined ? undefined : all.find('Service', namespace, serviceName) };
+    return this.ownService.found;
   }
 
   /** Every Service of the namespace whose selector matches the template's labels. */
   get services(): readonly Json[] {
-    return this.related.services;
+    return (this.selectingServices ??= this.all.servicesSelecting(this.namespace, this.templateLabels));
   }
 
-  /** Every PodDisruptionBudget of the namespace that matches the template's labels. */
+  /** Every PodDisruptionBudget of the namespace that selects at least one of the pods. */
   get budgets(): readonly Json[] {
-    return this.related.budgets;
+    return (this.selectingBudgets ??= this.all.budgetsSelecting(this));
   }
 
   /** The HorizontalPodAutoscaler or ScaledObject that targets this StatefulSet. */
   get scaler(): Autoscaler | undefined {
-    return this.related.scaler;
+    return (this.ownScaler ??= { found: scalerOf(this) }).found;
   }
 
   /** The manifest of the HorizontalPodAutoscaler, which custom rules read. To find out how a StatefulSet scales, use `scaler`. */
@@ -160,16 +158,6 @@ export class SetView {
 
   get annotations(): Record<string, unknown> {
     return map(this.object.metadata?.annotations);
-  }
-
-  /** The StatefulSet's Services, PodDisruptionBudgets and autoscaler, cached because many rules need them. */
-  private get related(): Related {
-    return (this.found ??= {
-      service: this.serviceName === undefined ? undefined : this.all.find('Service', this.namespace, this.serviceName),
-      services: this.all.servicesSelecting(this.namespace, this.templateLabels),
-      budgets: this.all.budgetsSelecting(this.namespace, this.podLabels),
-      scaler: scalerOf(this),
-    });
   }
 
   /** Path of a field of the pod spec. */

@@ -1,4 +1,5 @@
 import type { ObjectSet } from './object-set';
+import { selectsSomePod } from './selected-pods';
 import { LabelIndex } from './selector-index';
 import { SetView } from './set-view';
 import { type FieldPath, type Json, list, map, valueAt } from '../values/json';
@@ -48,6 +49,7 @@ export class Workloads {
       everyWorkload(all),
       ({ podLabels }) => podLabels,
       ({ namespace }) => [namespace, ANYWHERE],
+      selectsPodOf,
     );
   }
 
@@ -65,13 +67,17 @@ export class Workloads {
     const clean = cleaned(selector);
     return this.index
       .candidates(namespace ?? ANYWHERE, clean)
-      .find((each) => isWanted(each) && selects(clean, each.podLabels));
+      .find((each) => isWanted(each) && selectsPodOf(clean, each));
   }
 
   /** The first StatefulSet in any namespace whose pods a selector matches. */
   firstSetAnywhere(selector: Json): SetView | undefined {
     return this.firstSelectedBy(undefined, selector, ({ set }) => set !== undefined)?.set;
   }
+}
+
+function selectsPodOf(selector: Json, { set, podLabels }: Workload): boolean {
+  return set === undefined ? selects(selector, podLabels) : selectsSomePod(selector, set);
 }
 
 function* everyWorkload(all: ObjectSet): Iterable<Workload> {

@@ -24,3 +24,12 @@ export function uniqueBy<T>(items: readonly T[], keyOf: (item: T) => unknown): T
   const seen = new Set<unknown>();
   return items.filter((item) => addNew(seen, keyOf(item)));
 }
+
+/** Caches a function of a list that many objects share and that never changes, such as the matches of one selector. */
+export function oncePerList<T, R>(read: (items: readonly T[]) => R): typeof read {
+  const known = new WeakMap<readonly T[], R>();
+  return (items) => {
+    if (!known.has(items)) known.set(items, read(items));
+    return known.get(items)!;
+  };
+}

@@ -20,7 +20,9 @@ export const pdbNeverEvictable: Rule = {
         object: budget.object,
         path: verdict.path,
         message: explained(
-          `${verdict.written}: ${verdict.desired} of ${verdict.pods} pods must stay healthy, so no pod can ever be evicted`,
+          verdict.isPartial
+            ? `${verdict.written}: the number of pods that must stay healthy is ${verdict.desired}, and the selector matches only ${verdict.pods}, so none can ever be evicted`
+            : `${verdict.written}: ${verdict.desired} of ${verdict.pods} pods must stay healthy, so no pod can ever be evicted`,
           'node drains and cluster autoscalers hang',
         ),
         ...betterBudget(verdict),

@@ -2,6 +2,8 @@ import { isDeclared } from '../../model/objects/declared';
 import { budgetViews } from '../../model/objects/disruption/budget-view';
 import { strategyOf } from '../../model/objects/disruption/update-order';
 import { needsMajority } from '../../model/objects/servers/server-conditions';
+import type { SetView } from '../../model/objects/set-view';
+import { oncePerList } from '../../model/values/collections';
 import { shown } from '../../model/values/json';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
@@ -13,18 +15,13 @@ export const pdbNotForRollouts: Rule = {
   source: 'kubernetes#89820, kubernetes#91808, kubernetes#58146',
   all: (all, report) => {
     for (const { object, sets, others } of budgetViews(all)) {
-      // Count by name, so that a duplicated StatefulSet counts once.
-      if (new Set(sets.map(({ name }) => name)).size < 2 || others.length > 0) continue;
-      if (sets.every(({ spec }) => spec.updateStrategy?.type === 'OnDelete')) continue;
-      const ofRecreate = sets.some(({ spec }) => strategyOf(spec) === 'Recreate')
-        ? ', or all its pods with Recreate'
-        : '';
+      if (others.length > 0 || !restartIndependently(sets)) continue;
+      const ofRecreate = hasRecreate(sets) ? ', or all its pods with Recreate' : '';
       const more = sets.length > 3 ? ` and ${sets.length - 3} more` : '';
       report({
         object,
         path: ['spec', 'selector'],
-        // Sharing is usually deliberate. It is a risk if the StatefulSets may hold the voters of one quorum.
-        severity: sets.some(isDeclared) || sets.filter(needsMajority).length > 1 ? 'warning' : 'info',
+        severity: mayHoldOneQuorum(sets) ? 'warning' : 'info',
         message: causing(
           `one PodDisruptionBudget selects the pods of StatefulSets ${sets
             .slice(0, 3)
@@ -38,3 +35,16 @@ export const pdbNotForRollouts: Rule = {
     }
   },
 };
+
+/** StatefulSets are counted by name, so that a duplicated one counts once. */
+const restartIndependently = oncePerList(
+  (sets: readonly SetView[]) =>
+    new Set(sets.map(({ name }) => name)).size > 1 && sets.some(({ spec }) => strategyOf(spec) !== 'OnDelete'),
+);
+
+const hasRecreate = oncePerList((sets: readonly SetView[]) => sets.some(({ spec }) => strategyOf(spec) === 'Recreate'));
+
+/** Sharing is usually deliberate. It is a risk if the StatefulSets may hold the voters of one quorum. */
+const mayHoldOneQuorum = oncePerList(
+  (sets: readonly SetView[]) => sets.some(isDeclared) || sets.filter(needsMajority).length > 1,
+);

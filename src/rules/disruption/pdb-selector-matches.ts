@@ -1,6 +1,7 @@
 import { unlessItBlocks } from './blocking-budget';
 import { budgetViews, setsByNamespace } from '../../model/objects/disruption/budget-view';
 import { isSinglePod } from '../../model/objects/purpose/purpose';
+import { isOwnLabel } from '../../model/objects/selected-pods';
 import type { SetView } from '../../model/objects/set-view';
 import { cleaned } from '../../model/objects/workloads';
 import { type Json, inFull, shown } from '../../model/values/json';
@@ -83,6 +84,7 @@ function mismatch(selector: Json, set: SetView): string {
     return `the selector ${shown(selector)} matches no pod template in this namespace`;
   }
   const [[key, value]] = differing;
-  const carried = key in set.templateLabels ? shown(set.templateLabels[key]) : 'no such label';
+  const ofTemplate = key in set.templateLabels ? shown(set.templateLabels[key]) : 'no such label';
+  const carried = isOwnLabel(key) ? 'other names and indexes' : ofTemplate;
   return `the selector matches no pod template in this namespace; it asks for ${key}: ${shown(value)}, but the pods of StatefulSet ${shown(set.name)} have ${carried}`;
 }

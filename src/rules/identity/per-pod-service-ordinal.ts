@@ -1,4 +1,4 @@
-import { POD_NAME_LABEL } from '../../model/identity/labels';
+import { POD_INDEX_LABEL, POD_NAME_LABEL } from '../../model/identity/labels';
 import { splitOrdinal } from '../../model/identity/names';
 import { isOperatorWorkload } from '../../model/objects/completion/operator-workloads';
 import { mayBeDeclared } from '../../model/objects/declared';
@@ -26,13 +26,14 @@ export const perPodServiceOrdinal: Rule = {
       covered.set(member.set, (covered.get(member.set) ?? new Set()).add(member.ordinal));
       const range = ordinalRange(member.set);
       if (!range || (member.ordinal >= range.first && member.ordinal <= range.last)) continue;
+      const label = POD_NAME_LABEL in selector ? POD_NAME_LABEL : POD_INDEX_LABEL;
       report({
         object: service,
-        path: ['spec', 'selector', POD_NAME_LABEL],
+        path: ['spec', 'selector', label],
         set: member.set,
         proof: proofOfUse(usersOfHost(all, namespaceOf(service), name).length > 0),
         message: explained(
-          `${shown(selector[POD_NAME_LABEL])} names ordinal ${member.ordinal}, but StatefulSet ${shown(member.set.name)} has ordinals ${range.first} to ${range.last}`,
+          `${shown(selector[label])} names ordinal ${member.ordinal}, but StatefulSet ${shown(member.set.name)} has ordinals ${range.first} to ${range.last}`,
           'the Service never has an endpoint',
         ),
         fix: `remove the Service, or select one of ${member.set.podName(range.first)} to ${member.set.podName(range.last)}`,

@@ -15,6 +15,12 @@ const OVERLAPS = [
   { applies: isScaledToZero, severity: 'info', when: 'once they are scaled up from 0, ' },
 ] as const;
 
+interface Overlap {
+  readonly worst: (typeof OVERLAPS)[number];
+  /** The first few workloads of that category. */
+  readonly others: readonly Workload[];
+}
+
 export const serviceSelectorExact: Rule = {
   id: 'service-selector-exact',
   severity: 'error',
@@ -22,20 +28,19 @@ export const serviceSelectorExact: Rule = {
   source:
     'run of kube-controller-manager v1.28.15 and v1.36.3: a foreign pod with the same labels is in the headless record',
   all: (all, report) => {
-    // Cache lookups by selector, so that many Services with the same selector do not take quadratic time.
-    const known = new Map<string, readonly Workload[]>();
+    // Copies of one Service would otherwise take quadratic time.
+    const known = new Map<string, Overlap | undefined>();
     for (const view of serviceViews(all)) {
       const { service, selector, name, namespace } = view;
       const governs = governedBy(view);
       if (governs.length === 0 || Object.keys(selector).length === 0) continue;
-      const key = `${namespace}/${JSON.stringify(selector)}`;
-      const found = known.get(key) ?? workloadsOf(all).selectedBy(namespace, { matchLabels: selector });
-      known.set(key, found);
-      // StatefulSets with this Service as their serviceName share it on purpose, and their pods do get DNS names.
-      const wanted = (workload: Workload) => isIndependent(workload) && workload.set?.serviceName !== name;
-      const worst = OVERLAPS.find(({ applies }) => found.some((workload) => wanted(workload) && applies(workload)));
-      if (!worst) continue;
-      const others = firstFew(found, (workload) => wanted(workload) && worst.applies(workload));
+      const key = `${namespace}/${name}/${JSON.stringify(selector)}`;
+      if (!known.has(key)) {
+        known.set(key, overlapOf(name, workloadsOf(all).selectedBy(namespace, { matchLabels: selector })));
+      }
+      const overlap = known.get(key);
+      if (!overlap) continue;
+      const { worst, others } = overlap;
       const workloads = others.map(title);
       const isAlone = isPodNameUnused(governs[0]);
       // `service-selector-matches-template` reports a Service that is for another workload altogether.
@@ -59,3 +64,10 @@ export const serviceSelectorExact: Rule = {
     }
   },
 };
+
+function overlapOf(service: string, selected: readonly Workload[]): Overlap | undefined {
+  // StatefulSets with this Service as their serviceName share it on purpose, and their pods do get DNS names.
+  const isForeign = (workload: Workload) => workload.set?.serviceName !== service && isIndependent(workload);
+  const worst = OVERLAPS.find(({ applies }) => selected.some((workload) => isForeign(workload) && applies(workload)));
+  return worst && { worst, others: firstFew(selected, (workload) => isForeign(workload) && worst.applies(workload)) };
+}

@@ -2,6 +2,7 @@
 // because the API server refuses to evict a pod that two of them select.
 import { type BudgetView, budgetViews, setsByNamespace } from '../../model/objects/disruption/budget-view';
 import { oncePerInput } from '../../model/objects/per-container';
+import { isOwnLabel, selectsSomePod } from '../../model/objects/selected-pods';
 import type { SetView } from '../../model/objects/set-view';
 import { cleaned } from '../../model/objects/workloads';
 import { groupBy } from '../../model/values/collections';
@@ -10,9 +11,11 @@ import { type Json, map, shown } from '../../model/values/json';
 /** The maximum number of StatefulSets to search for the closest match to a selector. */
 const COMPARED = 20;
 
-/** The labels of a selector that the pod template lacks, or has with another value. */
-export function differingLabels(selector: Json, { templateLabels }: SetView): Array<[string, unknown]> {
-  return Object.entries(cleaned(selector).matchLabels).filter(([key, value]) => templateLabels[key] !== value);
+/** The labels of a selector that the pods lack, or have with another value. */
+export function differingLabels(selector: Json, set: SetView): Array<[string, unknown]> {
+  return Object.entries(cleaned(selector).matchLabels).filter(([key, value]) =>
+    isOwnLabel(key) ? !selectsSomePod({ matchLabels: { [key]: value } }, set) : set.templateLabels[key] !== value,
+  );
 }
 
 /** The StatefulSet that a stray budget was most likely written for, among those of its namespace. */

@@ -427,7 +427,7 @@ describe('looking up objects in a set of manifests', () => {
       object('v1', 'Service', 'away', 'stage', { selector: { app: 'web' } }),
     ]);
     expect(all.servicesSelecting('prod', { app: 'web', tier: 'x' })).toEqual([service]);
-    expect(all.budgetsSelecting('prod', { app: 'web' })).toEqual([budget]);
+    expect(all.budgetsSelecting(all.sets[0])).toEqual([budget]);
     expect(all.setsSelectedBy('prod', { matchLabels: { app: 'web' } }).map((view) => view.object)).toEqual([set]);
     expect(all.setsSelectedBy('stage', { matchLabels: { app: 'web' } })).toEqual([]);
     expect(all.setsServedBy('prod', { app: 'web' }).map(({ name }) => name)).toEqual(['web']);

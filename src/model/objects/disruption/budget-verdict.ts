@@ -1,9 +1,11 @@
 import type { BudgetView } from './budget-view';
 import { majority, tolerated } from '../../identity/quorum';
 import { allowedDisruptions, desiredHealthy, evictsUnreadyPod } from '../../values/budget-arithmetic';
+import { oncePerList } from '../../values/collections';
 import type { Correction } from '../../values/correction';
-import { type FieldPath, shown } from '../../values/json';
+import { type FieldPath, type Json, shown } from '../../values/json';
 import { fewest, most, scalesToZero } from '../scale';
+import { countSelected, namesPods } from '../selected-pods';
 import { needsMajority, voterCount } from '../servers/server-conditions';
 import type { SetView } from '../set-view';
 
@@ -24,6 +26,8 @@ export interface BudgetVerdict {
   readonly set: SetView;
   /** The number of pods that the PodDisruptionBudget covers. */
   readonly pods: number;
+  /** Whether it leaves out some pods of its StatefulSets. */
+  readonly isPartial?: boolean;
   readonly desired: number;
   readonly allowed: number;
   readonly value: unknown;
@@ -40,7 +44,7 @@ export function verdictOn({
 }: Pick<BudgetView, 'sets' | 'others' | 'spec'>): BudgetVerdict | undefined {
   const min = spec.minAvailable ?? undefined;
   const max = spec.maxUnavailable ?? undefined;
-  const pods = sets.reduce((sum, set) => sum + Math.max(0, fewest(set)), 0);
+  const pods = fewestPodsOf(sets);
   if (others.length > 0 || pods === 0 || (min === undefined) === (max === undefined)) return undefined;
   const field = min !== undefined ? 'minAvailable' : 'maxUnavailable';
   const value = min ?? max;
@@ -48,6 +52,9 @@ export function verdictOn({
   if (desired === undefined) return undefined;
   const allowed = allowedDisruptions(desired, pods);
   const common = { pods, desired, allowed, value, path: ['spec', field], written: `${field} is ${shown(value)}` };
+  if (namesPods(spec.selector) && selectedPods(spec.selector, sets) < pods) {
+    return verdictOnSomePods(spec.selector, sets, common);
+  }
   if (allowed === 0) {
     const scaling = typeof min === 'number' ? sets.find((set) => set.scaler !== undefined) : undefined;
     if (scaling === undefined) return { ...common, outcome: 'never', set: sets[0] };
@@ -56,13 +63,43 @@ export function verdictOn({
     return { ...common, pods: mostPods, outcome: 'never', set: scaling };
   }
   if (pods === 1) return { ...common, outcome: scalesToZero(sets[0]) ? 'fits' : 'single', set: sets[0] };
-  // No PodDisruptionBudget suits two voters, so two are reported only if the StatefulSet declares a quorum.
-  const lost = sets.find(
-    (set) =>
-      fewest(set) > (set.quorum ? 1 : 2) && allowed > tolerated(voterCount(set, fewest(set))) && needsMajority(set),
-  );
+  const lost = quorumLostBy(allowed, sets);
   if (lost) return { ...common, outcome: 'quorum', set: lost };
   return { ...common, outcome: allowed >= pods ? 'nothing' : 'fits', set: sets[0] };
+}
+
+/** Kubernetes computes the pods that must stay healthy from all replicas, but counts only the selected ones as healthy. */
+function verdictOnSomePods(
+  selector: Json,
+  sets: readonly SetView[],
+  ofAllPods: Omit<BudgetVerdict, 'outcome' | 'set'>,
+): BudgetVerdict | undefined {
+  if (sets.some((set) => most(set) > fewest(set))) return undefined;
+  const pods = selectedPods(selector, sets);
+  const allowed = allowedDisruptions(ofAllPods.desired, pods);
+  const common = { ...ofAllPods, pods, allowed, isPartial: true };
+  const lost = quorumLostBy(allowed, sets);
+  if (lost) return { ...common, outcome: 'quorum', set: lost };
+  return { ...common, outcome: allowed === 0 ? 'never' : 'fits', set: sets[0] };
+}
+
+function selectedPods(selector: Json, sets: readonly SetView[]): number {
+  return sets.reduce((sum, set) => sum + countSelected([selector], set, Math.max(0, fewest(set))), 0);
+}
+
+const fewestPodsOf = oncePerList((sets: readonly SetView[]) =>
+  sets.reduce((sum, set) => sum + Math.max(0, fewest(set)), 0),
+);
+
+/** No PodDisruptionBudget suits two voters, so two count only if the StatefulSet declares a quorum. */
+const quorumsAmong = oncePerList((sets: readonly SetView[]) =>
+  sets
+    .filter((set) => fewest(set) > (set.quorum ? 1 : 2) && needsMajority(set))
+    .map((set) => ({ set, mayBeDown: tolerated(voterCount(set, fewest(set))) })),
+);
+
+function quorumLostBy(evictions: number, sets: readonly SetView[]): SetView | undefined {
+  return quorumsAmong(sets).find(({ mayBeDown }) => evictions > mayBeDown)?.set;
 }
 
 /** The rounding of a percentage repeats after this many pods. */
@@ -110,7 +147,15 @@ const ONE_AT_A_TIME = {
 };
 
 /** Suggests a PodDisruptionBudget that suits the StatefulSet. */
-export function betterBudget({ set, pods }: BudgetVerdict): { readonly fix: string; readonly correction?: Correction } {
+export function betterBudget({ set, pods, isPartial }: BudgetVerdict): {
+  readonly fix: string;
+  readonly correction?: Correction;
+} {
+  if (isPartial) {
+    return {
+      fix: `let one PodDisruptionBudget with maxUnavailable: 1 select all pods of StatefulSet ${shown(set.name)}`,
+    };
+  }
   if (pods === 1) return { fix: 'remove the PodDisruptionBudget, or write maxUnavailable: 1 and accept the outage' };
   const members = voterCount(set, fewest(set));
   if (!set.quorum || members < 2) return ONE_AT_A_TIME;

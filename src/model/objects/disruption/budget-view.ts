@@ -1,3 +1,4 @@
+import { oncePerList } from '../../values/collections';
 import { type Json, map, text } from '../../values/json';
 import { selectsOperatorPods } from '../completion/operator-workloads';
 import { type ObjectSet, namespaceOf } from '../object-set';
@@ -15,6 +16,7 @@ export interface BudgetView {
   readonly selector: Json | undefined;
   /** The selector is empty: it selects every pod of the namespace. `sets` and `others` then stay empty. */
   readonly everything: boolean;
+  /** The StatefulSets of which it selects at least one pod. Budgets with equal selectors share this list. */
   readonly sets: readonly SetView[];
   /** The selected workloads other than StatefulSets. */
   readonly others: readonly Workload[];
@@ -55,10 +57,7 @@ function build(all: ObjectSet): readonly BudgetView[] {
     const spec = map(object.spec);
     const selector = spec.selector === map(spec.selector) ? spec.selector : undefined;
     const everything = selector !== undefined && isEverything(selector);
-    const matched =
-      selector === undefined || everything
-        ? []
-        : workloads.selectedBy(namespace, selector).filter((workload) => !isTestOnlyHook(workload));
+    const { matched, sets, others } = divided(selector === undefined || everything ? NONE : workloads.selectedBy(namespace, selector));
     const isOfOperator = matched.length === 0 && selectsOperatorPods(all, namespace, selector);
     const matchesNothing = selector !== undefined && !everything && matched.length === 0 && !isOfOperator;
     const elsewhere = matchesNothing ? workloads.firstSetAnywhere(selector) : undefined;
@@ -73,12 +72,23 @@ function build(all: ObjectSet): readonly BudgetView[] {
       everything,
       elsewhere,
       isOfOperator,
-      sets: matched.flatMap(({ set }) => set ?? []),
-      others: matched.filter(({ set }) => set === undefined),
+      sets,
+      others,
       meant: matched.length > 0 || isOfOperator ? undefined : (elsewhere ?? guess),
     };
   });
 }
+
+const NONE: readonly Workload[] = [];
+
+const divided = oncePerList((workloads: readonly Workload[]) => {
+  const matched = workloads.filter((workload) => !isTestOnlyHook(workload));
+  return {
+    matched,
+    sets: matched.flatMap(({ set }) => set ?? []),
+    others: matched.filter(({ set }) => set === undefined),
+  };
+});
 
 function isEverything(selector: Json): boolean {
   const { matchLabels, matchExpressions } = cleaned(selector);

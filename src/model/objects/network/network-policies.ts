@@ -1,8 +1,9 @@
 import { DNS_PODS_ON_OTHER_PORTS, DNS_PORT } from '../../identity/dns-pods';
 import { mayHoldPods } from '../../values/address-ranges';
 import { type Json, list, map, text } from '../../values/json';
-import { selects } from '../../values/selector';
+import { type Labels, selects } from '../../values/selector';
 import { namespaceOf, type ObjectSet } from '../object-set';
+import { distinctOrdinals, labelsOfPod, namesPods, selectsSomePod } from '../selected-pods';
 import { SelectorIndex } from '../selector-index';
 import type { SetView } from '../set-view';
 import { workloadsOf } from '../workloads';
@@ -11,7 +12,7 @@ export type Direction = 'ingress' | 'egress';
 
 const known = new WeakMap<ObjectSet, SelectorIndex<Json>>();
 
-/** The NetworkPolicies that isolate a StatefulSet's pods for ingress or egress. */
+/** The NetworkPolicies that isolate at least one of a StatefulSet's pods for ingress or egress. */
 export function closing(set: SetView, direction: Direction): readonly Json[] {
   const index =
     known.get(set.all) ??
@@ -19,7 +20,7 @@ export function closing(set: SetView, direction: Direction): readonly Json[] {
   known.set(set.all, index);
   return index
     .candidates(set.namespace, set.podLabels)
-    .filter(({ spec }) => restricts(map(spec), direction) && selects(map(map(spec).podSelector), set.podLabels));
+    .filter(({ spec }) => restricts(map(spec), direction) && selectsSomePod(map(map(spec).podSelector), set));
 }
 
 function restricts({ policyTypes, egress }: Json, direction: Direction): boolean {
@@ -52,7 +53,7 @@ export function admitsEveryPod(pod: PodWithPorts, selecting: readonly Json[], po
   return policies.length === 0 || rulesOf(policies, 'ingress').some(isOpen);
 }
 
-/** Whether the policies allow traffic between a StatefulSet's pods, on `port` or, if it is omitted, on any port. */
+/** Whether the policies allow traffic between all pods of a StatefulSet, on `port` or, if it is omitted, on any port. */
 export function letsMembersThrough(
   set: SetView,
   policies: readonly Json[],
@@ -62,7 +63,10 @@ export function letsMembersThrough(
   return letsThrough(set, set, policies, direction, port);
 }
 
-/** Whether the policies of `set` allow ingress from, or egress to, the pods of `other`. */
+/**
+ * Whether the policies of `set` allow ingress from, or egress to, the pods of `other`. Members must all reach each other.
+ * Another workload may need only one pod, such as the primary.
+ */
 export function letsThrough(
   set: SetView,
   other: SetView,
@@ -73,13 +77,34 @@ export function letsThrough(
   const listening = direction === 'ingress' ? set : other;
   const reaches = ({ ipBlock, namespaceSelector }: Json) =>
     other.namespace === set.namespace || ipBlock || namespaceSelector;
-  return rulesOf(policies, direction).some((rule) => {
-    const peers = list(rule[direction === 'ingress' ? 'from' : 'to']).map(map);
-    return (
-      opens(rule, listening, port) &&
-      (peers.length === 0 || peers.some((peer) => reaches(peer) && isMember(peer, other)))
-    );
+  const allows = (applying: readonly Json[], labels: Labels): boolean =>
+    rulesOf(applying, direction).some((rule) => {
+      const peers = peersOf(rule, direction);
+      return (
+        opens(rule, listening, port) &&
+        (peers.length === 0 || peers.some((peer) => reaches(peer) && isMember(peer, other, labels)))
+      );
+    });
+  const selectors = selectorsNamingPods(policies, direction);
+  if (selectors.length === 0) return allows(policies, other.podLabels);
+
+  const verdicts = distinctOrdinals(set, selectors).flatMap((own) => {
+    const applying = policies.filter(({ spec }) => selects(map(spec?.podSelector), labelsOfPod(set, own)));
+    return distinctOrdinals(other, selectors)
+      .filter((ordinal) => other !== set || ordinal !== own)
+      .map((ordinal) => applying.length === 0 || allows(applying, labelsOfPod(other, ordinal)));
   });
+  return other === set ? !verdicts.includes(false) : verdicts.includes(true);
+}
+
+/** The selectors of the policies and of their peers that name pods by their name or index. */
+export function selectorsNamingPods(policies: readonly Json[], direction: Direction): Json[] {
+  const peers = rulesOf(policies, direction).flatMap((rule) => peersOf(rule, direction));
+  return [...policies.map(({ spec }) => spec), ...peers].map((each) => each?.podSelector).filter(namesPods);
+}
+
+function peersOf(rule: Json, direction: Direction): Json[] {
+  return list(rule[direction === 'ingress' ? 'from' : 'to']).map(map);
 }
 
 /** Whether an ingress rule allows only the StatefulSet's own pods, which shows that it was written for them. */
@@ -181,10 +206,10 @@ function numberOf(set: PodWithPorts, name: string): number | undefined {
 }
 
 /** Whether a NetworkPolicy peer includes the pods. Assumed for IP blocks and namespaces with unknown labels. */
-function isMember({ podSelector, namespaceSelector, ipBlock }: Json, set: SetView): boolean {
+function isMember({ podSelector, namespaceSelector, ipBlock }: Json, set: SetView, labels: Labels): boolean {
   if (ipBlock) return true;
   if (namespaceSelector && !mayBeOf(namespaceSelector, set)) return false;
-  return !podSelector || selects(map(podSelector), set.podLabels);
+  return !podSelector || selects(map(podSelector), labels);
 }
 
 /** Whether a NetworkPolicy peer has every label of the StatefulSet's selector and selects no other workload. */

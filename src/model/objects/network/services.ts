@@ -1,4 +1,4 @@
-import { POD_NAME_LABEL } from '../../identity/labels';
+import { POD_INDEX_LABEL, POD_NAME_LABEL } from '../../identity/labels';
 import { peerServiceOf, splitOrdinal } from '../../identity/names';
 import { append } from '../../values/collections';
 import { type Json, list, map, text } from '../../values/json';
@@ -21,7 +21,7 @@ export interface ServiceView {
   readonly governs: readonly SetView[];
   /** The StatefulSets whose pods this Service selects. */
   readonly selects: readonly SetView[];
-  /** The pod that this Service selects by the label `statefulset.kubernetes.io/pod-name`. */
+  /** The pod that this Service selects by its name or its index. */
   readonly member?: { readonly set: SetView; readonly ordinal: number };
   /** The pod that this Service is named after as `<pod>-peer`, regardless of the selector. */
   readonly peerOf?: { readonly set: SetView; readonly ordinal: number };
@@ -74,10 +74,11 @@ function join(all: ObjectSet): ServiceView[] {
     const selects = served.get(key) ?? (Object.keys(selector).length > 0 ? all.setsServedBy(namespace, selector) : []);
     served.set(key, selects);
     const pod = splitOrdinal(text(selector[POD_NAME_LABEL]) ?? '');
-    const memberOf = pod && named.get(`${namespace}/${pod.prefix}`);
+    const owner = pod && named.get(`${namespace}/${pod.prefix}`);
+    const member = owner ? { set: owner, ordinal: pod.ordinal } : memberByIndex(all, namespace, selector);
     const peer = governs.length > 0 ? undefined : peerServiceOf(name);
     const peerSet = peer && named.get(`${namespace}/${peer.set}`);
-    const set = governs[0] ?? selects[0] ?? memberOf ?? peerSet;
+    const set = governs[0] ?? selects[0] ?? member?.set ?? peerSet;
     return set === undefined
       ? []
       : [
@@ -93,11 +94,19 @@ function join(all: ObjectSet): ServiceView[] {
             set,
             ports: list(spec.ports).map(map),
             headless: !externalName && spec.clusterIP === 'None',
-            member: pod && memberOf && { set: memberOf, ordinal: pod.ordinal },
+            member,
             peerOf: peer && peerSet && { set: peerSet, ordinal: peer.ordinal },
           },
         ];
   });
+}
+
+/** The pod that a selector names by its index, if its other labels match only one StatefulSet. */
+function memberByIndex(all: ObjectSet, namespace: string, selector: Json): ServiceView['member'] {
+  if (!/^(0|[1-9]\d*)$/.test(text(selector[POD_INDEX_LABEL]) ?? '')) return undefined;
+  const { [POD_INDEX_LABEL]: index, ...shared } = selector;
+  const sets = all.setsServedBy(namespace, shared);
+  return sets.length === 1 ? { set: sets[0], ordinal: Number(index) } : undefined;
 }
 
 /**
