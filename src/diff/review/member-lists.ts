@@ -2,6 +2,7 @@
 import { type Concern, listed } from './concern';
 import { CLASS_ANNOTATION } from '../../model/identity/labels';
 import { commandLine, mountedFiles, variablesOf } from '../../model/objects/containers/container-inputs';
+import { needsMajority } from '../../model/objects/servers/server-conditions';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
 import { append } from '../../model/values/collections';
 import type { Json } from '../../model/values/json';
@@ -61,9 +62,15 @@ export function reviewMemberLists(renderings: Renderings, results: Results): voi
         const missing = podsMissingIn(ordinals, scaleUp.next);
         if (missing.length === 0 || !namedEveryPod(earlier.get(scaleUp), text, scaleUp.old)) continue;
         reported.add(scaleUp);
+        if (namesFounders(ordinals, scaleUp.next)) continue;
         const field = reader === scaleUp ? text.field : { ...text.field, ...objectField(reader.object) };
         results.addConcerns(scaleUp.object, [
-          concernOf(field, { ...text.place, object: after.original(text.place.object) ?? reader.object }, missing),
+          concernOf(
+            field,
+            { ...text.place, object: after.original(text.place.object) ?? reader.object },
+            missing,
+            scaleUp.next,
+          ),
         ]);
       }
     }
@@ -73,6 +80,15 @@ export function reviewMemberLists(renderings: Renderings, results: Results): voi
 function isScaleUp({ old, next }: ScaleUp): boolean {
   const areSets = [old, next].every(({ object }) => object.kind === 'StatefulSet');
   return areSets && old.name === next.name && old.replicas > 0 && next.replicas > old.replicas;
+}
+
+/** The list of the first start must stay as it is, because members with different lists can form two clusters. */
+function namesFounders(ordinals: readonly number[], { start, bootstrapSize }: SetView): boolean {
+  return (
+    bootstrapSize !== undefined &&
+    new Set(ordinals).size === bootstrapSize &&
+    Math.max(...ordinals) < start + bootstrapSize
+  );
 }
 
 function namedEveryPod(ordinals: readonly number[] = [], { name }: Text, set: SetView): boolean {
@@ -129,9 +145,12 @@ function textsOfContainer(set: SetView, holder: ContainerView): Text[] {
   ];
 }
 
-function concernOf(field: Field, location: ChangePlace, missing: readonly string[]): Concern {
-  const message =
-    `it named every pod before the scale-up, but does not name ${listed(missing, 3)}; ` +
-    'if it lists the members, add the new pods, or they may run alone or get no clients';
+function concernOf(field: Field, location: ChangePlace, missing: readonly string[], set: SetView): Concern {
+  const advice =
+    set.quorum || needsMajority(set)
+      ? 'leave it as it is if it lists the members of the first start, because different lists can form two clusters; ' +
+        'otherwise add the new pods one at a time'
+      : 'if it lists the members, add the new pods, or they may run alone or get no clients';
+  const message = `it named every pod before the scale-up, but does not name ${listed(missing, 3)}; ${advice}`;
   return { topic: 'settings', field, message, location };
 }

@@ -8,7 +8,9 @@ import type { SelectedLabels } from './selected-labels';
 import { type SetSide, type SetUpdate, podSpecOf } from './set-update';
 import { CLASS_ANNOTATION } from '../../model/identity/labels';
 import { lowestOfAutoscaler } from '../../model/objects/scale';
+import type { SetView } from '../../model/objects/set-view';
 import { type Json, map, text } from '../../model/values/json';
+import { manualPage } from '../../text/manual';
 import { mergedPods, pairsByPod } from '../data/configuration';
 import { membersOf } from '../data/members';
 import { keepsData } from '../data/volumes';
@@ -121,12 +123,27 @@ function reviewScaleUp({ old, next }: SetUpdate): Concern[] {
   const isKnownToJoin = (): boolean =>
     next.view.annotations[CLASS_ANNOTATION] !== undefined || membersOf(next.view, old.view) !== undefined;
   if (from === 0 || !keepsData(next.view) || isKnownToJoin()) return harmless('scaling');
-  const risk =
-    next.view.claims.length > 0
-      ? 'the new pods start with empty volumes; unless they copy the data, clients get different answers from different pods'
-      : 'several pods then write to the same volume, or cannot attach it';
+  const risk = riskOfNewPods(old.view, next.view);
   const path = ['spec', 'replicas'];
   const change = { field: { path }, path, from, to };
   if (lowest === undefined) return review('rollout', risk)(change);
   return review('rollout', `if the autoscaler has chosen fewer pods, ${risk}`)({ ...change, from: undefined });
+}
+
+function riskOfNewPods(old: SetView, next: SetView): string {
+  if (next.quorum) {
+    const steps = `add one member at a time, tell the server about each, and end with an odd number, as described in ${manualPage('guides/scaling.md')}`;
+    return `the new pods may not join the quorum by themselves; ${steps}${adviceOnFounders(old, next)}`;
+  }
+  return next.claims.length > 0
+    ? 'the new pods start with empty volumes; unless they copy the data, clients get different answers from different pods'
+    : 'several pods then write to the same volume, or cannot attach it';
+}
+
+function adviceOnFounders({ bootstrapSize }: SetView, next: SetView): string {
+  if (bootstrapSize === undefined) return '';
+  const reason = 'members that start with different lists can form two clusters';
+  return next.bootstrapSize === bootstrapSize
+    ? `; leave the peer list of the first start as it is, because ${reason}`
+    : `; keep bootstrapSize: ${bootstrapSize}, because ${reason}`;
 }

@@ -1,5 +1,5 @@
 import { claimTemplateRule, withRenamedClaimTemplates } from './claim-templates';
-import { fixOfAddedClass, fixOfDefault, fixOfRejected } from './rejected-fields';
+import { fixOfAddedClass, fixOfDefault, fixOfLargerClaim, fixOfRejected } from './rejected-fields';
 import { deletesClaimsWithSet } from './removal';
 import { deleteMayStay, judgeOrdinals, judgeReplicas } from './replicas';
 import { judgeTemplate, judgeUpdateStrategy } from './rollout';
@@ -54,7 +54,8 @@ function judgeRefusal(
       refused.get(field)!,
       mayBeOfDefaults ? fixOfDefault(difference.path) : undefined,
     );
-    const fixes = [deletesClaimsWithSet(old) && DO_NOT_RECREATE, refusal.fix, fixOfAddedClass(difference)];
+    const mainFix = fixOfLargerClaim(difference, next) ?? refusal.fix;
+    const fixes = [deletesClaimsWithSet(old) && DO_NOT_RECREATE, mainFix, fixOfAddedClass(difference)];
     return { ...refusal, fix: fixes.filter(Boolean).join('; ') };
   }
   const isPodLabel = field === 'template' && rest[0] === 'metadata' && rest[1] === 'labels';

@@ -1,7 +1,11 @@
+import { isDeclared } from '../../model/objects/declared';
+import { ObjectSet } from '../../model/objects/object-set';
+import { SetView } from '../../model/objects/set-view';
 import { MARK_DEFAULT_CLASS } from '../../model/objects/storage/storage-class';
-import type { FieldPath } from '../../model/values/json';
+import type { FieldPath, Json } from '../../model/values/json';
 import { manualPage } from '../../text/manual';
 import type { Difference } from '../engine/differences';
+import { isLarger } from '../engine/quantity';
 
 const PAGE = manualPage('guides/changes.md');
 
@@ -29,6 +33,13 @@ const DEFAULT_OF_FIELD: ReadonlyMap<unknown, string> = new Map([
 
 export function fixOfRejected(ruleId: string): string {
   return FIXES[ruleId] ?? 'keep the old value';
+}
+
+/** Our constructs can expand the PVCs, which needs no manual steps. */
+export function fixOfLargerClaim({ path, from, to }: Difference, set: Json): string | undefined {
+  const grows = path[1] === 'volumeClaimTemplates' && path.at(-1) === 'storage' && isLarger(to, from);
+  if (!grows || !isDeclared(new SetView(set, new ObjectSet([])))) return undefined;
+  return `leave storage as it was and set growTo to the new size, which expands the PVCs, as described in ${manualPage('guides/growing-a-volume.md')}`;
 }
 
 /** Advice for a changed field of a StatefulSet from our constructs, if a default may have caused the change. */

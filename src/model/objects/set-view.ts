@@ -148,6 +148,12 @@ export class SetView {
     return this.annotations[BOOTSTRAP_ANNOTATION] !== undefined;
   }
 
+  /** The number of members at the first start, if an annotation records it. */
+  get bootstrapSize(): number | undefined {
+    const size = /\d+$/.exec(text(this.annotations[BOOTSTRAP_ANNOTATION]) ?? '');
+    return size ? Number(size[0]) : undefined;
+  }
+
   get parallel(): boolean {
     return this.spec.podManagementPolicy === 'Parallel';
   }
