@@ -5,6 +5,7 @@ import type { Source } from '../../check/engine/input/source';
 import { decryptionOf } from '../../check/engine/input/unrendered-files';
 import { foldersAbove, normal } from '../../check/engine/kustomize/file-tree';
 import { listed } from '../../diff/review/concern';
+import { groupBy } from '../../model/values/collections';
 import type { InputProblem } from '../../model/yaml/input-problem';
 
 /**
@@ -84,7 +85,10 @@ export class ManifestsOnly {
         nested,
       ),
       ...note('documents that are not Kubernetes objects were skipped in', foreign),
-      ...note('empty, which may mean that a command such as helm template has failed', filesOfBoth(oldEmpty, newEmpty)),
+      ...note(
+        'empty, which may mean that a command such as helm template has failed',
+        emptyOnOneSide(oldEmpty, newEmpty),
+      ),
     ];
   }
 
@@ -112,6 +116,13 @@ function note(reason: string, files: readonly string[]): string[] {
 function filesOfBoth(old: readonly Source[], next: readonly Source[]): string[] {
   const names = new Set(next.map(({ file }) => nameOfFile(file)));
   return [...next, ...old.filter(({ file }) => !names.has(nameOfFile(file)))].map(({ file }) => file);
+}
+
+/** A file that was and stays empty is meant to be, as is that of a chart whose only construct renders no object. */
+function emptyOnOneSide(old: readonly Source[], next: readonly Source[]): string[] {
+  const [before, after] = [old, next].map((sources) => groupBy(sources, ({ file }) => nameOfFile(file)));
+  const differs = (name: string): boolean => before.get(name)?.length !== after.get(name)?.length;
+  return filesOfBoth(old, next).filter((file) => differs(nameOfFile(file)));
 }
 
 function namesOfFilesWithObjects(texts: Texts | undefined): Set<string> {

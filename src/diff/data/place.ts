@@ -172,7 +172,10 @@ class DataDirectories {
       });
     }
     const there = locationOf(next, mount.at);
-    if (isSameLocation(mount, there)) return this.checkWritable(mount.at);
+    if (isSameLocation(mount, there)) {
+      const isOwnData = !mount.isShared || settings.some(({ name }) => DATA_SETTING.test(name));
+      return isOwnData ? this.checkWritable(mount.at) : this.reviewSharedFolder(mount.at);
+    }
     if (this.reviewMoveWithHome(mount) || settings.some(follows)) return;
     const elsewhere = mounts(next).find((each) => isSameLocation(each, mount));
     if (elsewhere && [...paths.values()].some(({ value }) => mountOf(next, value) === elsewhere)) {
@@ -216,6 +219,18 @@ class DataDirectories {
         { what: 'readOnly', values: [mount.at] },
       );
     }
+  }
+
+  /** Another workload may be the one that writes to a shared folder, as with a media library. */
+  private reviewSharedFolder(directory: string): void {
+    const { next, outcome } = this;
+    const mount = mountOf(next, directory);
+    if (!mount?.readOnly) return;
+    outcome.review(
+      itemIn(containerField(next.name), 'mount', mount.at),
+      `the shared folder ${mount.at} becomes read-only; check that container "${next.name}" does not write to it`,
+      mount.path,
+    );
   }
 
   private moved(previous: VolumeFolder, proposed: VolumeFolder, directory: Directory): void {

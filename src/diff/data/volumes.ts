@@ -1,5 +1,6 @@
 import type { ComparedContainer } from './compared-container';
 import { scalar } from './configuration';
+import { boundVolumeOf } from '../../model/objects/completion/volume-binding';
 import type { SetView } from '../../model/objects/set-view';
 import {
   type MountView,
@@ -11,7 +12,7 @@ import {
 } from '../../model/objects/storage/mounts';
 import { type VolumeKind, kindOfVolume, volumesOf } from '../../model/objects/storage/volumes';
 import { landingOf } from '../../model/paths/landing';
-import type { FieldPath } from '../../model/values/json';
+import { type FieldPath, type Json, list, map } from '../../model/values/json';
 
 /** A folder on a volume. */
 export interface VolumeFolder {
@@ -22,6 +23,10 @@ export interface VolumeFolder {
   readonly folder: string;
   /** The kind of storage that keeps the data when the pod is replaced; undefined if the data is lost. */
   readonly keptBy?: 'template' | 'claim' | 'node' | 'server';
+  /** The NFS server and the directory on it in which `folder` starts. Several volumes can lead to the same place. */
+  readonly nfsRoot?: string;
+  /** Whether the volume is made for several workloads. */
+  readonly isShared?: boolean;
 }
 
 export interface Mount extends VolumeFolder {
@@ -45,18 +50,39 @@ export function volumeOf(set: SetView, name: string): VolumeFolder {
   }
   if (field === 'persistentVolumeClaim') {
     const claim = scalar(source.claimName);
-    return { volume: `claim ${claim}`, title: `the PVC "${claim}"`, folder: '/', keptBy: 'claim' };
+    return {
+      volume: `claim ${claim}`,
+      title: `the PVC "${claim}"`,
+      folder: '/',
+      keptBy: 'claim',
+      ...sharingOf(set, claim),
+    };
   }
   if (field === 'hostPath' && !SYSTEM_PATH.test(scalar(source.path))) {
     return { volume: 'the node', title: "the node's file system", folder: scalar(source.path), keptBy: 'node' };
   }
   if (field === 'nfs') {
     const volume = `NFS server ${scalar(source.server)}`;
-    return { volume, title: `the ${volume}`, folder: scalar(source.path), keptBy: 'server' };
+    const sharing = { nfsRoot: scalar(source.server), isShared: true };
+    return { volume, title: `the ${volume}`, folder: scalar(source.path), keptBy: 'server', ...sharing };
   }
   return field === 'emptyDir'
     ? { volume: EMPTY_DIR, title: EMPTY_DIR, folder: '/' }
     : { volume: `volume ${name}`, title: `the pod's volume "${name}"`, folder: '/' };
+}
+
+function sharingOf(set: SetView, name: string): Pick<VolumeFolder, 'nfsRoot' | 'isShared'> {
+  const claim = set.all.find('PersistentVolumeClaim', set.namespace, name);
+  return {
+    nfsRoot: nfsRootOf(map(boundVolumeOf(set, name, claim)?.spec)),
+    isShared: list(claim?.spec?.accessModes).includes('ReadWriteMany'),
+  };
+}
+
+function nfsRootOf({ nfs, csi }: Json): string | undefined {
+  if (nfs) return `${scalar(nfs.server)}/${scalar(nfs.path)}`;
+  const { server, share, subDir, subdir = subDir } = map(csi?.volumeAttributes);
+  return csi?.driver === 'nfs.csi.k8s.io' ? [server, share, subdir].map(scalar).join('/') : undefined;
 }
 
 /** Whether the pods of a StatefulSet have a volume that outlives them. */
@@ -72,16 +98,14 @@ export function mounts(container: ComparedContainer): readonly Mount[] {
     const views = [...mountsOf(container.holder), ...devicesOf(container.holder)].filter(hasPath);
     const found = views.map((view): Mount => {
       const { name, at, mount, path } = view;
-      const { volume, title, folder, keptBy } = volumeOf(container.set, name);
+      const { folder, ...ofVolume } = volumeOf(container.set, name);
       const expanded = container.expanded(scalar(mount.subPathExpr));
       const below = scalar(mount.subPath) || (expanded.secret ? mount.subPathExpr : expanded.value);
       return {
         view,
         kind: kindOfVolume(container.set, name),
         name,
-        volume,
-        title,
-        keptBy,
+        ...ofVolume,
         path,
         folder: normalPath(`${folder}/${below}`),
         at: normalPath(at ?? scalar(mount.devicePath)),
@@ -124,12 +148,20 @@ export function locationOf(container: ComparedContainer, directory: string, imag
   if (landingOf(container.set, container.holder, directory, imageVolumes).kind === 'image volume') {
     return { ...NO_VOLUME, volume: "the image's own volume", title: 'the temporary volume that the image declares' };
   }
-  const { volume, title, keptBy, view, at } = mount;
-  return { volume, title, keptBy, folder: normalPath(`${mount.folder}/${pathBelow({ ...view, at }, directory)}`) };
+  const { volume, title, keptBy, nfsRoot, view, at } = mount;
+  return {
+    volume,
+    title,
+    keptBy,
+    nfsRoot,
+    folder: normalPath(`${mount.folder}/${pathBelow({ ...view, at }, directory)}`),
+  };
 }
 
 export function isSameLocation(one: VolumeFolder, other: VolumeFolder): boolean {
-  return one.volume === other.volume && one.folder === other.folder;
+  if (one.volume === other.volume) return one.folder === other.folder;
+  const [from, to] = [one, other].map(({ nfsRoot, folder }) => nfsRoot && normalPath(`/${nfsRoot}/${folder}`));
+  return from !== undefined && from === to;
 }
 
 export function described({ title, folder, keptBy }: VolumeFolder): string {

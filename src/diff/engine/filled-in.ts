@@ -1,7 +1,7 @@
 import { amountOf, written } from './quantity';
 import { parseImage, isValidImage } from '../../facts/image';
 import { needsTwoClusterIps } from '../../model/objects/network/services';
-import { type Json, isMap, list, map } from '../../model/values/json';
+import { type Json, isMap, list, map, unquoted } from '../../model/values/json';
 import { enabledSince } from '../../rules/fields/gated-fields';
 import { KnownField, fieldsOf } from '../../rules/fields/known-fields';
 
@@ -57,11 +57,16 @@ function isDropped(of: KnownField | undefined, type: string, key: string, minor:
   return of === undefined || minor < of.since || minor >= of.until || minor < enabledSince(type, key);
 }
 
+/** `check` rejects quotes around such a number. The comparison reads what was meant, so that the repair changes nothing. */
+function isCountOfPods(type: string, key: string): boolean {
+  return key === 'replicas' || key === 'partition' || (key === 'start' && type === 'StatefulSetOrdinals');
+}
+
 function struct(value: FieldsToFill, type: string, where: Where): FieldsToFill {
   const fields = fieldsOf(type)!;
   const found: FieldsToFill = {};
   for (const key of Object.keys(value)) {
-    const held = value[key];
+    const held = isCountOfPods(type, key) ? unquoted(value[key]) : value[key];
     if (held === null || held === undefined) continue;
     const of = fields.get(key);
     if (where.minor !== undefined && isDropped(of, type, key, where.minor)) {

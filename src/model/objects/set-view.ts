@@ -3,7 +3,7 @@ import { type Autoscaler, isMadeByKeda } from './autoscalers';
 import type { ObjectSet } from './object-set';
 import { BOOTSTRAP_ANNOTATION, MEMBERS_ANNOTATION, QUORUM, REPLICAS_ANNOTATION } from '../identity/labels';
 import { claimName, podName } from '../identity/names';
-import { type FieldPath, type Json, list, map, text } from '../values/json';
+import { type FieldPath, type Json, list, map, text, unquoted } from '../values/json';
 
 /** A container of a pod template with its path. */
 export interface ContainerView {
@@ -83,7 +83,8 @@ export class SetView {
    * `spec.replicas`, or else the minimum of the autoscaler or of the annotated range, or else the API's default of 1.
    */
   get replicas(): number {
-    if (Number.isInteger(this.spec.replicas)) return this.spec.replicas;
+    const written = unquoted(this.spec.replicas);
+    if (Number.isInteger(written)) return written;
     return this.scaler?.activeMin ?? Math.max(this.range?.[0] ?? 1, 1);
   }
 

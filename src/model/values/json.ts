@@ -93,3 +93,8 @@ export function isSame(old: Json, next: Json): boolean {
     keys.every((key) => Object.hasOwn(next, key) && isSame(old[key], next[key]))
   );
 }
+
+/** The number that a quoted one such as `"3"` was meant to be. Other values stay as they are. */
+export function unquoted(value: Json): Json {
+  return typeof value === 'string' && /^\d{1,10}$/.test(value) ? Number(value) : value;
+}

@@ -3,6 +3,7 @@ import { beginsEmpty, isForLocalCluster, isWorker } from '../../model/objects/pu
 import { fewest } from '../../model/objects/scale';
 import { shown } from '../../model/values/json';
 import { causing } from '../../text/message';
+import { SPEC } from '../constraints/rows';
 import { splitsWork } from '../readers/shards';
 import { strayBudgetOf } from '../readers/stray-budgets';
 import type { Rule } from '../rule';
@@ -13,6 +14,7 @@ export const pdbPresent: Rule = {
   title: 'a StatefulSet with more than one replica has a PodDisruptionBudget',
   source:
     'kubernetes v1.28.15 pkg/registry/core/pod/storage/eviction.go; kube-score statefulset-has-poddisruptionbudget',
+  dependsOn: [`${SPEC}.replicas`],
   all: (all, report) => {
     const budgets = budgetViews(all);
     const covered = new Set(budgets.flatMap(({ sets, meant }) => [...sets, ...(meant ? [meant] : [])]));

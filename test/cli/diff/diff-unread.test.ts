@@ -106,7 +106,6 @@ test.each([
   ['en.yaml', 'Error: Something went wrong\nerror: "failed: try again"\n', 'skipped'],
   ['values.yaml', below('objects'), 'not compared'],
   ['prod.yaml', below('extraDeploy'), 'not compared'],
-  ['db.yaml', '', 'empty'],
 ])(
   'diff prints one note about the file %s with the content %j, whichever directory has it',
   async (name, text, word) => {
@@ -121,6 +120,15 @@ test.each([
     }
   },
 );
+
+test.each<[Record<string, string>, Record<string, string>, string[]]>([
+  [{ 'db.yaml': '' }, {}, ['empty db.yaml']],
+  [{}, { 'db.yaml': '' }, ['empty db.yaml']],
+  [{ 'db.yaml': '' }, { 'db.yaml': '' }, []],
+])('diff notes an empty file only if one side has it, as for %j and %j', async (old, next, expected) => {
+  expect(await exitCode(old, next)).toBe(0);
+  expect(notices.map((notice) => notice.replace(/,.*[\\/]/, ' '))).toEqual(expected);
+});
 
 test('diff compares a manifest even if its file is named values.yaml', async () => {
   expect(await exitCode({ 'values.yaml': OLD }, { 'values.yaml': NEW })).toBe(1);

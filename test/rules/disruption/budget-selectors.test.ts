@@ -247,7 +247,7 @@ describe('pdb-present', () => {
   });
 
   test('accepts a StatefulSet with at most one replica and no PodDisruptionBudget', () => {
-    for (const replicas of [0, 1, undefined, '3']) {
+    for (const replicas of [0, 1, undefined, 'three']) {
       expect(
         afterChange(pdbPresent, ({ objects, set }) => {
           objects.pop();

@@ -2,7 +2,7 @@
 // that it goes elsewhere. This drops the findings that rest only on the wrong assumption.
 import { Appliers } from './appliers';
 import { type RunRules, goneAmong } from './neighbours';
-import { assumeNamespace, hasAssumedNamespace, namespaceOf } from '../../../model/objects/object-set';
+import { CLUSTER_SCOPED, assumeNamespace, hasAssumedNamespace, namespaceOf } from '../../../model/objects/object-set';
 import type { Json } from '../../../model/values/json';
 import { type Judged, RULES } from '../../../rules/engine';
 import { type Group, objectsOf } from '../input/groups';
@@ -24,11 +24,16 @@ export function resolvedByDestinations(found: ReadonlyMap<Group, readonly Judged
 function copiesInDestinations(group: Group, appliers: Appliers): Map<Json, Json> {
   const applierAt = appliers.in(group);
   const copies = new Map<Json, Json>();
-  for (const { object, source } of group.objects.filter((each) => hasAssumedNamespace(each.object))) {
+  for (const { object, source } of group.objects.filter((each) => statesNoNamespace(each.object))) {
     const namespace = source && applierAt(source.file)?.namespace;
     if (!namespace || namespace === namespaceOf(object)) continue;
     copies.set(object, { ...object });
     assumeNamespace(copies.get(object), namespace);
   }
   return copies;
+}
+
+/** No namespace is assumed if the other objects name several. */
+function statesNoNamespace(object: Json): boolean {
+  return hasAssumedNamespace(object) || (namespaceOf(object) === '' && !CLUSTER_SCOPED.has(object?.kind));
 }

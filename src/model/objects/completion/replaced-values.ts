@@ -1,4 +1,4 @@
-import { type FieldPath, type Json, map, text, valueAt } from '../../values/json';
+import { type FieldPath, type Json, isMap, map, text, valueAt } from '../../values/json';
 
 const ENCRYPTED = /ENC\[AES256_GCM,data:[^\]]*\]/;
 
@@ -13,6 +13,8 @@ const PLUGIN_VARIABLE = /\$\{?ARGOCD_(ENV|APP)_\w+\}?/;
 /** A reference of helmfile/vals, such as `ref+vault://kv/db#/password`. */
 const VALS_REFERENCE = /\bref\+\w+:\/\/\S+/;
 
+const LABEL_MAPS: ReadonlySet<unknown> = new Set(['selector', 'matchLabels', 'nodeSelector', 'labels']);
+
 /** Whether SOPS has encrypted an object. Decrypting it also removes the field `sops`. */
 export function isEncrypted(object: Json): boolean {
   const { mac, version } = map(object?.sops);
@@ -26,7 +28,14 @@ export function hasCiphertext(value: unknown): boolean {
 
 /** How much of a field's value SOPS or a plugin of Argo CD replaces before the object is applied. */
 export function replacedBeforeApply(object: Json, path: FieldPath): 'all' | 'part' | 'nothing' {
-  const value = text(valueAt(object, path)) ?? '';
+  const held = valueAt(object, path);
+  // Labels are judged as a whole, although SOPS and the plugins replace them one by one.
+  if (LABEL_MAPS.has(path.at(-1)) && isMap(held)) {
+    return Object.keys(held).some((key) => replacedBeforeApply(object, [...path, key]) !== 'nothing')
+      ? 'part'
+      : 'nothing';
+  }
+  const value = text(held) ?? '';
   const [placeholder] = placeholdersOf(object).flatMap((pattern) => pattern.exec(value)?.[0] ?? []);
   if (placeholder === undefined) return 'nothing';
   return placeholder === value.trim() ? 'all' : 'part';

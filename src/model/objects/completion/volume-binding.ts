@@ -31,13 +31,19 @@ export function isDirectoryVolume(set: SetView, volume: string): boolean {
   const template = claimsByName(set).get(volume);
   const name = template ? set.claimName(volume, set.start) : (text(volumesOf(set).get(volume)?.source.claimName) ?? '');
   const claim = all.find('PersistentVolumeClaim', namespace, name) ?? template;
-  const bound =
-    all.find('PersistentVolume', '', text(claim?.spec?.volumeName) ?? '') ??
-    reservedVolumesIn(all).get(`${namespace}/${name}`);
+  const bound = boundVolumeOf(set, name, claim);
   if (bound) return isDirectory(map(bound.spec));
   return (
     claim !== undefined &&
     MAKES_DIRECTORIES.test(text(classOfClaim(all, claim)?.provisioner) ?? storageClassOf(claim) ?? '')
+  );
+}
+
+/** The PersistentVolume in the manifests that a PVC names, or that is reserved for it. */
+export function boundVolumeOf({ all, namespace }: SetView, name: string, claim: Json): Json | undefined {
+  return (
+    all.find('PersistentVolume', '', text(claim?.spec?.volumeName) ?? '') ??
+    reservedVolumesIn(all).get(`${namespace}/${name}`)
   );
 }
 
