@@ -6,7 +6,7 @@ import { withoutAdoptedFindings } from '../../model/objects/acknowledged';
 import { ObjectSet, namespaceOf } from '../../model/objects/object-set';
 import { SetView } from '../../model/objects/set-view';
 import { claimKey, claimOwners } from '../../model/objects/storage/claim-names';
-import { append } from '../../model/values/collections';
+import { append, oncePerList } from '../../model/values/collections';
 import { type Json, list, map, text } from '../../model/values/json';
 
 /**
@@ -22,6 +22,9 @@ export class Sets {
   private producers?: Producers;
   private operatorProducts?: OperatorProducts;
   private named?: Map<string, Json[]>;
+  private readonly objectsOf = oncePerList((sets: readonly SetView[]): readonly Json[] =>
+    sets.map(({ object }) => this.objects.get(object)),
+  );
 
   /**
    * What `adopt` has acknowledged counts only in the change that adds it. Later, it would hide new findings of that rule.
@@ -97,9 +100,7 @@ export class Sets {
 
   /** The PodDisruptionBudgets that select the pods of a StatefulSet. */
   budgetsOf(set: Json): readonly Json[] {
-    return this.all
-      .budgetsSelecting(this.viewOf(set))
-      .map((budget) => this.objects.get(budget));
+    return this.all.budgetsSelecting(this.viewOf(set)).map((budget) => this.objects.get(budget));
   }
 
   /** The StatefulSet that an object belongs to, or the first one if there are several. */
@@ -145,9 +146,5 @@ export class Sets {
       }
     }
     return undefined;
-  }
-
-  private objectsOf(sets: readonly SetView[]): readonly Json[] {
-    return sets.map(({ object }) => this.objects.get(object));
   }
 }

@@ -17,9 +17,14 @@ const SELECTOR = ['spec', 'selector'];
 
 /** Reports the Services that selected the pods of a StatefulSet, and now select none. Call it after the objects have been compared. */
 export function reportLostEndpoints(renderings: Renderings, results: Results): void {
+  // Many Services may have the same selectors, which are judged only once if they still select pods.
+  const intact = new Set<string>();
   for (const { old, next } of renderings.paired.pairs) {
     if (old?.kind !== 'Service' || next?.kind !== 'Service' || next.spec?.type === 'ExternalName') continue;
-    if (results.isReported(next)) continue;
+    const namespaces = [renderings.before.namespaceOf(old), renderings.after.namespaceOf(next)];
+    const selectors = JSON.stringify([namespaces, old.spec?.selector, next.spec?.selector]);
+    if (results.isReported(next) || intact.has(selectors)) continue;
+    intact.add(selectors);
     const served = servedSets(old, renderings).filter(
       ([, set]) => !results.isRejected(renderings.after.original(set.object)),
     );
@@ -28,6 +33,7 @@ export function reportLostEndpoints(renderings: Renderings, results: Results): v
     const selectsSet = served.some(([, set], i) => missingIn(set, required[i]).length === 0);
     if (selectsSet || selectsOtherPods(next, Object.fromEntries(required[0]), renderings)) continue;
 
+    intact.delete(selectors);
     const [[before, after]] = served;
     const missing = missingIn(after, required[0]);
     const message =

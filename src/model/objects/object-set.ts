@@ -1,6 +1,6 @@
 import { type Autoscaler, autoscalerIn } from './autoscalers';
 import { selectsSomePod } from './selected-pods';
-import { LabelIndex, SelectorIndex } from './selector-index';
+import { LabelIndex, SharedSelectors } from './selector-index';
 import { SetView } from './set-view';
 import type { Server } from '../../facts';
 import { CERTAIN, type Recognition, withStatedFacts } from '../../facts/recognition';
@@ -19,8 +19,9 @@ export class ObjectSet {
   private ofKinds?: ReadonlyMap<string, readonly Json[]>;
   private ofNames?: ReadonlyMap<string, Json>;
   private ofSets?: readonly SetView[];
-  private servicesBy?: SelectorIndex<Json>;
-  private budgetsBy?: SelectorIndex<Json>;
+  private servicesBy?: SharedSelectors;
+  private budgetsBy?: SharedSelectors;
+  private readonly served = new Map<string, readonly SetView[]>();
   private setsBy?: LabelIndex<SetView>;
   private autoscalers?: Map<string, Autoscaler>;
   private named?: Map<string, Json[]>;
@@ -98,19 +99,17 @@ export class ObjectSet {
   }
 
   servicesSelecting(namespace: string, labels: Record<string, unknown>): readonly Json[] {
-    this.servicesBy ??= new SelectorIndex(
+    this.servicesBy ??= new SharedSelectors(
       this.services,
-      (service) => ({ matchLabels: service.spec?.selector }),
+      ({ spec }) => ({ matchLabels: spec?.selector }),
       namespaceOf,
     );
-    return this.servicesBy
-      .candidates(namespace, labels)
-      .filter((service) => mapSelects(service.spec?.selector, labels));
+    return this.servicesBy.matching(namespace, labels, ({ matchLabels }) => mapSelects(matchLabels, labels));
   }
 
   budgetsSelecting(set: SetView): readonly Json[] {
-    this.budgetsBy ??= new SelectorIndex(this.budgets, (budget) => budget.spec?.selector, namespaceOf);
-    return this.budgetsBy.candidates(set.namespace, set.podLabels).filter((budget) => selectsSomePod(budget.spec?.selector, set));
+    this.budgetsBy ??= new SharedSelectors(this.budgets, ({ spec }) => spec?.selector, namespaceOf);
+    return this.budgetsBy.matching(set.namespace, set.podLabels, (selector) => selectsSomePod(selector, set));
   }
 
   /** The StatefulSets in a namespace whose pods match a label selector (`matchLabels`, `matchExpressions`). */
@@ -120,9 +119,15 @@ export class ObjectSet {
 
   /** The StatefulSets in a namespace whose pods match a Service's selector. */
   setsServedBy(namespace: string, selector: unknown): readonly SetView[] {
-    return this.labelled
-      .candidates(namespace, { matchLabels: selector })
-      .filter((set) => mapSelects(selector, set.templateLabels));
+    const key = `${namespace}/${JSON.stringify(selector)}`;
+    if (!this.served.has(key)) {
+      const candidates = this.labelled.candidates(namespace, { matchLabels: selector });
+      this.served.set(
+        key,
+        candidates.filter((set) => mapSelects(selector, set.templateLabels)),
+      );
+    }
+    return this.served.get(key)!;
   }
 
   /** The autoscaler of one kind that targets a StatefulSet. */

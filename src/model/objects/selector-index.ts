@@ -1,7 +1,7 @@
 import { GENERATED } from './added-labels';
 import { POD_INDEX_LABEL, POD_NAME_LABEL } from '../identity/labels';
-import { append } from '../values/collections';
-import { list, map } from '../values/json';
+import { append, groupBy } from '../values/collections';
+import { type Json, list, map } from '../values/json';
 import { type Labels, selects, type Selector } from '../values/selector';
 
 const ORDINAL = new RegExp(`-(\\d+|${GENERATED})$`);
@@ -53,7 +53,8 @@ export class LabelIndex<T> {
   /** Equal selectors get the same list, so that many objects with one selector do not take quadratic time. */
   public selectedBy(scope: string, selector: Selector | null | undefined): readonly T[] {
     const key = `${scope}/${JSON.stringify(selector)}`;
-    const items = this.selected.get(key) ?? this.candidates(scope, selector).filter((item) => this.matches(selector, item));
+    const items =
+      this.selected.get(key) ?? this.candidates(scope, selector).filter((item) => this.matches(selector, item));
     this.selected.set(key, items);
     return items;
   }
@@ -97,6 +98,29 @@ export class SelectorIndex<T> {
     const items: T[] = [];
     for (const entry of entriesOf(labels)) this.found.get(`${scope}/${entry}`)?.forEach((item) => items.push(item));
     return items;
+  }
+}
+
+/** Like `SelectorIndex`, but it evaluates a selector only once however many objects have it. */
+export class SharedSelectors {
+  private readonly groups: SelectorIndex<readonly Json[]>;
+
+  constructor(
+    objects: readonly Json[],
+    private readonly selectorOf: (object: Json) => Json,
+    scopeOf: (object: Json) => string,
+  ) {
+    const groups = groupBy(objects, (object) => `${scopeOf(object)}/${JSON.stringify(selectorOf(object))}`);
+    this.groups = new SelectorIndex<readonly Json[]>(
+      [...groups.values()],
+      ([first]) => selectorOf(first),
+      ([first]) => scopeOf(first),
+    );
+  }
+
+  public matching(scope: string, labels: Labels, matches: (selector: Json) => boolean): readonly Json[] {
+    const groups = this.groups.candidates(scope, labels).filter(([first]) => matches(this.selectorOf(first)));
+    return groups.length === 1 ? groups[0] : groups.flat();
   }
 }
 

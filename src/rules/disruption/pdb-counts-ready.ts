@@ -1,4 +1,4 @@
-import { budgetViews } from '../../model/objects/disruption/budget-view';
+import { setsWithBudget } from '../../model/objects/disruption/budget-view';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
 
@@ -9,8 +9,7 @@ export const pdbCountsReady: Rule = {
   title: 'a StatefulSet does not rely on minReadySeconds to slow down a node drain',
   source: 'kubernetes v1.28.15 pkg/controller/disruption/disruption.go L900',
   all: (all, report) => {
-    const protectedSets = new Set(budgetViews(all).flatMap(({ sets }) => sets));
-    for (const set of protectedSets) {
+    for (const set of setsWithBudget(all)) {
       const seconds = set.spec.minReadySeconds;
       if (typeof seconds !== 'number' || seconds <= 0) continue;
       report({

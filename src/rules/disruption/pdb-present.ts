@@ -1,4 +1,4 @@
-import { budgetViews } from '../../model/objects/disruption/budget-view';
+import { budgetViews, setsWithBudget } from '../../model/objects/disruption/budget-view';
 import { beginsEmpty, isForLocalCluster, isWorker } from '../../model/objects/purpose/purpose';
 import { fewest } from '../../model/objects/scale';
 import { shown } from '../../model/values/json';
@@ -17,7 +17,7 @@ export const pdbPresent: Rule = {
   dependsOn: [`${SPEC}.replicas`],
   all: (all, report) => {
     const budgets = budgetViews(all);
-    const covered = new Set(budgets.flatMap(({ sets, meant }) => [...sets, ...(meant ? [meant] : [])]));
+    const covered = new Set([...setsWithBudget(all), ...budgets.flatMap(({ meant }) => meant ?? [])]);
     const namespaces = new Set(budgets.filter(({ everything }) => everything).map(({ namespace }) => namespace));
     for (const set of all.sets) {
       const replicas = fewest(set);

@@ -21,10 +21,17 @@ export const serviceSelectorMatchesTemplate: Rule = {
   title: "every label in the governing Service's selector is in the pod template",
   source: 'kubernetes v1.28.15 staging/src/k8s.io/endpointslice/util/controller_utils.go (ValidatedSetSelector)',
   all: (all, report) => {
+    const mismatched = new Map<string, readonly SetView[]>();
     for (const view of serviceViews(all)) {
       const { service, selector, name, governs, member } = view;
       const pairs = Object.entries(selector);
-      for (const set of governs.filter((each) => !isReplacedBehind(service, each))) {
+      // Copies of one Service would otherwise take quadratic time.
+      const identity = JSON.stringify([view.namespace, name, selector]);
+      const suspects =
+        mismatched.get(identity) ??
+        governs.filter((set) => pairs.length > 0 && !mapSelects(selector, set.templateLabels));
+      mismatched.set(identity, suspects);
+      for (const set of suspects.filter((each) => !isReplacedBehind(service, each))) {
         // Skip labels that the StatefulSet's own selector also requires: `selector-matches-template` reports those.
         const own = map(map(set.selector).matchLabels);
         // `per-pod-service-ordinal` reports an ordinal that this StatefulSet does not have.
@@ -32,7 +39,9 @@ export const serviceSelectorMatchesTemplate: Rule = {
           member?.set === set || selectsSomePod({ matchLabels: label }, set);
         const missing = pairs.filter(([key, value]) => {
           const label = { [key]: value };
-          return isOwnLabel(key) ? !namesOwnPod(label) : !mapSelects(label, set.templateLabels) && !mapSelects(label, own);
+          return isOwnLabel(key)
+            ? !namesOwnPod(label)
+            : !mapSelects(label, set.templateLabels) && !mapSelects(label, own);
         });
         if (missing.length === 0) {
           reportPodsLeftOut(view, set, report);

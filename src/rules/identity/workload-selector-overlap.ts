@@ -5,13 +5,13 @@ import { hasNamedMembers, runsPods } from '../../model/objects/purpose/purpose';
 import type { SetView } from '../../model/objects/set-view';
 import { type Workload, cleaned, workloadsOf } from '../../model/objects/workloads';
 import { BEFORE_DELETING } from '../../model/values/argo-cd-tracking';
-import { type Json, map, shown, text } from '../../model/values/json';
+import { type Json, map, shown } from '../../model/values/json';
 import { isEmptySelector, mapSelects, selects } from '../../model/values/selector';
 import { abridged, firstFew } from '../../model/values/up-to-three';
 import { manualPage } from '../../text/manual';
 import { explained } from '../../text/message';
 import { hasSameImage, isAlternative } from '../readers/alike-workloads';
-import { isServiceUsed, proofOfUse } from '../readers/uses';
+import { proofOfUse, usedServicesOf } from '../readers/uses';
 import type { Rule, Severity } from '../rule';
 
 const BREAKS =
@@ -138,10 +138,7 @@ function ofRunning(set: SetView, others: readonly Workload[] | undefined): Verdi
 
 /** Whether something connects to a Service that leads to the pods of the StatefulSet and to those of another workload. */
 function sharesUsedService(set: SetView, others: ReadonlyArray<Pick<Workload, 'labels'>>): boolean {
-  return set.services.some(
-    ({ metadata, spec }) =>
-      others.some(({ labels }) => mapSelects(spec.selector, labels)) && isServiceUsed(set, text(metadata?.name) ?? ''),
-  );
+  return usedServicesOf(set).some(({ spec }) => others.some(({ labels }) => mapSelects(spec.selector, labels)));
 }
 
 /** Whether an object acts on the pods of both. `pdb-not-for-rollouts` judges a PodDisruptionBudget of two StatefulSets. */

@@ -36,6 +36,17 @@ export function isServiceUsed(set: SetView, service: string): boolean {
   );
 }
 
+const withUsers = new WeakMap<readonly Json[], readonly Json[]>();
+
+/** The Services of a StatefulSet for which `isServiceUsed()` holds. Many StatefulSets may share one list of Services. */
+export function usedServicesOf(set: SetView): readonly Json[] {
+  const used = (): Json[] => set.services.filter((service) => isServiceUsed(set, nameOf(service) ?? ''));
+  const hasOwnUses = literalsOf(set).some(({ called = '' }) => DISCOVERY_SETTING.test(called));
+  if (hasOwnUses) return used();
+  if (!withUsers.has(set.services)) withUsers.set(set.services, used());
+  return withUsers.get(set.services)!;
+}
+
 /** Whether anything fails if the Service that `serviceName` names does not lead to the pods. */
 export function isGoverningServiceUsed(set: SetView): boolean {
   const { all, namespace, serviceName = '' } = set;

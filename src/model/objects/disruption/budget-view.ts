@@ -37,6 +37,12 @@ export function budgetViews(all: ObjectSet): readonly BudgetView[] {
   return found;
 }
 
+/** The StatefulSets of which a PodDisruptionBudget selects at least one pod. */
+export function setsWithBudget(all: ObjectSet): Set<SetView> {
+  const lists = new Set(budgetViews(all).map(({ sets }) => sets));
+  return new Set([...lists].flat());
+}
+
 export function setsByNamespace(all: ObjectSet): ReadonlyMap<string, readonly SetView[]> {
   const sets = new Map<string, SetView[]>();
   for (const set of all.sets) {
@@ -57,7 +63,9 @@ function build(all: ObjectSet): readonly BudgetView[] {
     const spec = map(object.spec);
     const selector = spec.selector === map(spec.selector) ? spec.selector : undefined;
     const everything = selector !== undefined && isEverything(selector);
-    const { matched, sets, others } = divided(selector === undefined || everything ? NONE : workloads.selectedBy(namespace, selector));
+    const { matched, sets, others } = divided(
+      selector === undefined || everything ? NONE : workloads.selectedBy(namespace, selector),
+    );
     const isOfOperator = matched.length === 0 && selectsOperatorPods(all, namespace, selector);
     const matchesNothing = selector !== undefined && !everything && matched.length === 0 && !isOfOperator;
     const elsewhere = matchesNothing ? workloads.firstSetAnywhere(selector) : undefined;

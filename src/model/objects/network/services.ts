@@ -55,7 +55,6 @@ export function isTaken(all: ObjectSet, service: Json): boolean {
 function join(all: ObjectSet): ServiceView[] {
   const governed = new Map<string, SetView[]>();
   const named = new Map<string, SetView>();
-  const served = new Map<string, readonly SetView[]>();
   for (const set of all.sets) {
     named.set(`${set.namespace}/${set.name}`, set);
     if (set.serviceName === undefined) continue;
@@ -70,9 +69,7 @@ function join(all: ObjectSet): ServiceView[] {
     const externalName = spec.type === 'ExternalName';
     const selector = externalName ? {} : map(spec.selector);
     const governs = governed.get(`${namespace}/${name}`) ?? [];
-    const key = `${namespace}/${JSON.stringify(selector)}`;
-    const selects = served.get(key) ?? (Object.keys(selector).length > 0 ? all.setsServedBy(namespace, selector) : []);
-    served.set(key, selects);
+    const selects = Object.keys(selector).length > 0 ? all.setsServedBy(namespace, selector) : [];
     const pod = splitOrdinal(text(selector[POD_NAME_LABEL]) ?? '');
     const owner = pod && named.get(`${namespace}/${pod.prefix}`);
     const member = owner ? { set: owner, ordinal: pod.ordinal } : memberByIndex(all, namespace, selector);
