@@ -21,6 +21,7 @@ export const clientSideApplySize: Rule = {
   title: 'the ConfigMaps and Secrets that pods use are small enough for a client-side apply',
   source:
     'kubernetes v1.28.15 staging/src/k8s.io/apimachinery/pkg/api/validation/objectmeta.go (TotalAnnotationSizeLimitB)',
+  dependsOn: ['ConfigMap.metadata.annotations', 'Secret.metadata.annotations'],
   all: (all, report) => {
     if (all.ofKind('ConfigMap').length + all.ofKind('Secret').length === 0) return;
     const seen = new Set<Json>();
