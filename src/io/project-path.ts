@@ -1,5 +1,6 @@
 import { existsSync, realpathSync } from 'fs';
 import { basename, dirname, join, relative, resolve, sep } from 'path';
+import { isWithin } from './files';
 
 /** Where a file is, in two forms that depend neither on the working directory nor on how its path was spelt. */
 export interface FileLocation {
@@ -27,6 +28,11 @@ export function fileLocator(): (file: string) => FileLocation {
 export function repositoryOf(folder: string): string | undefined {
   if (existsSync(join(folder, '.git'))) return folder;
   return dirname(folder) === folder ? undefined : repositoryOf(dirname(folder));
+}
+
+/** Returns a function that gives the path of a file from a directory. A file outside it keeps the path that it has. */
+export function pathsFrom(root: string): (file: string) => string {
+  return (file) => withSlashes(isWithin(root, file) ? relative(root, file) : file);
 }
 
 function withSlashes(path: string): string {

@@ -1,6 +1,6 @@
-import { CheckReport, sentenceOf, subject } from './report';
+import { CheckReport, position as positionOf, sentenceOf, subject } from './report';
 import { textReport } from './text';
-import { logged, printable } from '../../text/printable';
+import { logged, oneLine, printable } from '../../text/printable';
 
 const LEVELS: Readonly<Record<string, string>> = { error: 'error', warning: 'warning', info: 'notice' };
 
@@ -10,12 +10,16 @@ const LEVELS: Readonly<Record<string, string>> = { error: 'error', warning: 'war
  * @see https://docs.github.com/actions/reference/workflow-commands-for-github-actions
  */
 export function githubReport(report: CheckReport): string {
+  const { pathInRepository: pathOf = (file) => file.replace(/^\.\//, '') } = report;
   const commands = report.findings.map((finding) => {
     const { severity, ruleId, file, line, column } = finding;
     const position = line === undefined ? [] : [`line=${line}`, `col=${column}`];
-    const place =
-      file === undefined || file === '-' ? [] : [`file=${property(printable(file.replace(/^\.\//, '')))}`, ...position];
-    return `::${LEVELS[severity]} ${[...place, `title=${property(ruleId)}`].join(',')}::${data(logged([subject(finding), sentenceOf(finding)].filter(Boolean).join(': ')))}\n`;
+    const path = file === undefined || file === '-' ? undefined : pathOf(file);
+    const place = path === undefined ? [] : [`file=${property(printable(path))}`, ...position];
+    // GitHub shows only ten annotations of each level, and its log has only their messages.
+    const inLog = file === undefined ? '' : oneLine(positionOf({ file: path ?? file, line, column }));
+    const message = `${[inLog, subject(finding), sentenceOf(finding)].filter(Boolean).join(': ')} (${oneLine(ruleId)})`;
+    return `::${LEVELS[severity]} ${[...place, `title=${property(ruleId)}`].join(',')}::${data(logged(message))}\n`;
   });
   return commands.join('') + textReport({ ...report, findings: [] });
 }

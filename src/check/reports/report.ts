@@ -27,6 +27,12 @@ export interface CheckReport extends CheckResult {
    * @default - only the rule's title and URL are included
    */
   readonly pageOf?: (id: string) => string;
+  /**
+   * Returns the path of a file from the root of the repository, for formats whose readers start there.
+   *
+   * @default - the path as it was given
+   */
+  readonly pathInRepository?: (file: string) => string;
 }
 
 /** Formats an object as `Kind namespace/name`; empty for a finding that is not about an object. */

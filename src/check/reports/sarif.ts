@@ -1,5 +1,5 @@
 import { createHash } from 'crypto';
-import type { Log, Notification, ReportingDescriptor, Result } from 'sarif';
+import type { Log, Message, Notification, ReportingDescriptor, Result } from 'sarif';
 import { LENGTH, lineHashes } from './line-hashes';
 import { CheckReport, counted, sentenceOf, subject } from './report';
 import { scalarLength } from './scalar-length';
@@ -89,7 +89,12 @@ function shown(findings: readonly Finding[]): readonly Finding[] {
 }
 
 function notification(level: Notification.level, text: string): Notification {
-  return { level, message: { text } };
+  return { level, message: messageOf(text) };
+}
+
+/** In a message, single braces enclose a placeholder. See section 3.11.5 of the standard. */
+function messageOf(text: string): Message {
+  return { text: text.replace(/[{}]/g, '$&$&') };
 }
 
 function descriptor(id: string, { pageOf, rules }: CheckReport): ReportingDescriptor {
@@ -117,7 +122,7 @@ function result(finding: Finding, ruleIndex: number, rest: string, hash: string 
     ruleId,
     ruleIndex,
     level: LEVELS[severity as keyof typeof LEVELS],
-    message: { text: `${about && `${about}: `}${sentenceOf(finding)}` },
+    message: messageOf(`${about && `${about}: `}${sentenceOf(finding)}`),
     locations: [
       {
         physicalLocation: {

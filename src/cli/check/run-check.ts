@@ -23,7 +23,7 @@ import type { Source } from '../../check/engine/input/source';
 import { assetsNamed } from '../../io/assets';
 import { findConfig } from '../../io/config-file';
 import { packageRoot, packageVersion } from '../../io/package';
-import { fileLocator } from '../../io/project-path';
+import { fileLocator, pathsFrom, repositoryOf } from '../../io/project-path';
 import { screenOf } from '../../io/screen';
 import { inputs } from '../files/inputs';
 import { read } from '../files/read-input';
@@ -88,6 +88,7 @@ export async function runCheck(args: CheckArguments, out: (text: string) => void
       version: packageVersion(),
       ...screenOf(args.synth ? process.stderr : process.stdout, process.env),
       pageOf,
+      pathInRepository: pathsFrom(repositoryOf(process.cwd()) ?? process.env.GITHUB_WORKSPACE ?? '.'),
     }),
   );
   const left = format === 'sarif' ? leftOut(shown) : undefined;
