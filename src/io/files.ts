@@ -1,5 +1,16 @@
-import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'fs';
-import { dirname, join, relative, resolve } from 'path';
+import {
+  existsSync,
+  lstatSync,
+  mkdirSync,
+  readFileSync,
+  readlinkSync,
+  realpathSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'fs';
+import { basename, dirname, join, relative, resolve } from 'path';
 import { letters } from '../text/encoding';
 
 /** Reads a text file, which is UTF-8 unless it has the byte order mark of UTF-16. */
@@ -45,17 +56,23 @@ export function writeAll(
   files: ReadonlyArray<{ readonly fileName: string; readonly text: string }>,
 ): string[] {
   makeFolder(folder);
-  const planned = files.map(({ fileName, text }) => ({
-    path: join(folder, fileName),
-    draft: join(folder, `.${fileName}.draft`),
-    text,
-  }));
+  const planned = files.map(({ fileName, text }) => {
+    const path = join(folder, fileName);
+    const target = targetOf(path);
+    return { path, target, draft: join(dirname(target), `.${basename(target)}.draft`), text };
+  });
   try {
     for (const { draft, text } of planned) writeFileSync(draft, text);
-    for (const { draft, path } of planned) renameSync(draft, path);
+    for (const { draft, target } of planned) renameSync(draft, target);
   } catch (e) {
     for (const { draft } of planned) rmSync(draft, { force: true });
     throw e;
   }
   return planned.map(({ path }) => path);
+}
+
+/** Renaming a file onto a symbolic link would replace the link, and leave the file that it shares as it was. */
+function targetOf(path: string): string {
+  if (!lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink()) return path;
+  return existsSync(path) ? realpathSync(path) : resolve(realpathSync(dirname(path)), readlinkSync(path));
 }

@@ -6,6 +6,7 @@ import { forWorkspaceOf, pnpmNote } from './pnpm-workspace';
 import { readText } from '../../io/files';
 import { manualPage } from '../../text/manual';
 import { nearest } from '../../text/nearest';
+import { shellPath } from '../../model/identity/shell-word';
 import { attempt } from '../process/attempt';
 import { UsageError } from '../process/usage-error';
 import {
@@ -54,14 +55,13 @@ export function runInit(software: string, out: string): string {
     );
   }
   writeNew(folder, files);
-  const enter = isHere ? '' : `  cd ${shellPath(out)}\n`;
+  const enter = isHere ? '' : `  cd ${pathForShell(out)}\n`;
   return `Created a cdk8s app for ${server.title}: ${files.map(({ fileName }) => fileName).join(', ')}\n${sourceNote(ours.name, plan.from, folder)}\n${attributesNote(folder)}${renovateNote(files)}${pnpmNote(files)}\nNext steps:\n\n${enter}${nextSteps(plan)}`;
 }
 
-/** A path as the user's shell takes it. On Windows, a backslash escapes nothing. */
-function shellPath(path: string): string {
-  if (/^[\w./-]+$/.test(path)) return path;
-  return process.platform === 'win32' ? `"${path}"` : JSON.stringify(path);
+/** A path as the user's shell takes it. The shells of Windows share only double quotes. */
+function pathForShell(path: string): string {
+  return process.platform === 'win32' && !/^[\w./-]+$/.test(path) ? `"${path}"` : shellPath(path);
 }
 
 /** Whether to keep a .gitattributes, a configuration of Renovate or a suitable .npmrc that a repository has before the app. */

@@ -193,7 +193,7 @@ export class BaselineFile {
   private written(baseline: Baseline): Baseline {
     used(
       this.file,
-      attempt(() => writeAll(this.folder, [{ fileName: basename(this.file), text: `${baseline}` }])),
+      attempt(() => writeAll(this.folder, [{ fileName: basename(this.file), text: `${baseline}` }]), 'written'),
     );
     return baseline;
   }

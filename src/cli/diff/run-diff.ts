@@ -12,6 +12,7 @@ import { APPLIED_BY_CHOICES, CHANGE_REPORTS, compareBuilds, isAppliedBy, needsMa
 import { assetsNamed } from '../../io/assets';
 import { findConfig } from '../../io/config-file';
 import { screenOf } from '../../io/screen';
+import { logged, oneLine } from '../../text/printable';
 import { Builder } from '../kustomize/builder';
 import { type BuiltSides, groupsOf } from '../kustomize/diff-builds';
 import type { BuildArguments } from '../kustomize/options';
@@ -67,7 +68,7 @@ export async function runDiff(args: DiffArguments, out: (text: string) => void):
   const filesToReview = [...unrenderedToReview(unrendered), ...built.outsideFiles];
   const compared = ofBuilds && broken.addedTo(withFilesToReview(ofBuilds, filesToReview));
   progress.clear();
-  if (compared === undefined) throw new UsageError(problems.join('\n'));
+  if (compared === undefined) throw new UsageError(problems.map((problem) => logged(oneLine(problem))).join('\n'));
 
   const isChosen = kubernetesVersion !== undefined || settings.target.older === undefined;
   const notices = [...notes, ...compared.notices];

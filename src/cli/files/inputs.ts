@@ -15,10 +15,12 @@ export interface Input {
   readonly read?: () => Buffer;
   /** The path with symbolic links resolved, so that no file is read twice. */
   readonly real?: string;
+  /** Whether a command writes the content, as in `<(helm template …)`. */
+  readonly isPipe?: boolean;
 }
 
 /** The maximum file size, which leaves a margin below the longest string that Node.js supports. */
-const LARGEST = 400 * 1024 * 1024;
+export const LARGEST = 400 * 1024 * 1024;
 /** Names to skip in a folder: dotfiles and node_modules belong to other tools. */
 const HIDDEN = /^(?:\..*|node_modules)$/s;
 const MANIFEST = /\.([Yy][Aa]?[Mm][Ll]|[Jj][Ss][Oo][Nn])$|(^|[\\/])Kustomization$/;
@@ -173,7 +175,7 @@ function regular({ name, path, stats, problem }: InspectedEntry): Input {
       problem: 'a symbolic link leads into .git, which is not read because it may hold credentials',
     };
   }
-  return { file: name, read: () => readFileSync(path), real };
+  return { file: name, read: () => readFileSync(path), real, isPipe: stats?.isFIFO() };
 }
 
 /** A syntax error would print a line of such a file. The user can still name a path in `.git` directly. */

@@ -1,5 +1,5 @@
 import { buffer } from 'stream/consumers';
-import { Input } from './inputs';
+import { Input, LARGEST } from './inputs';
 import { Check, decode } from '../../check/engine';
 import { decryptionOf } from '../../check/engine/input/unrendered-files';
 import type { InputProblem } from '../../model/yaml/input-problem';
@@ -36,6 +36,10 @@ async function textOf(input: Input): Promise<string | InputProblem> {
   if (bytes === undefined) {
     return { id: 'input-unreadable', message: problem, fix: 'pass a file that exists and can be read' };
   }
+  if (bytes.length > LARGEST) {
+    const message = `the input has ${bytes.length} bytes, but at most ${LARGEST} can be read`;
+    return { id: 'input-unreadable', message, fix: 'split it into several files' };
+  }
   const text = decode(bytes);
   if (typeof text !== 'string') return { ...text, decryption: decryptionOf(bytes.toString('latin1', 0, 100)) };
   if (input.read === undefined && text.trim() === '') {
@@ -44,6 +48,10 @@ async function textOf(input: Input): Promise<string | InputProblem> {
       message: 'stdin is empty, so the command before the pipe may have failed',
       fix: 'run that command on its own, and use set -o pipefail',
     };
+  }
+  if (input.isPipe && text.trim() === '') {
+    const message = 'the pipe is empty, so the command that writes to it may have failed';
+    return { id: 'input-unreadable', message, fix: 'run that command on its own' };
   }
   return text;
 }

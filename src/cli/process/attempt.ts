@@ -8,17 +8,17 @@ export const CIRCLE = 'its symbolic links form a loop';
 /** Readable messages for system error codes. */
 const WORDS: ReadonlyMap<string | undefined, string> = new Map([
   ['ENOENT', 'there is no such file or directory'],
-  ['EACCES', 'it cannot be read: permission denied'],
   ['EISDIR', 'expected a file, got a directory'],
   ['ELOOP', CIRCLE],
 ]);
 
 /** Runs a file operation and returns any error as a message. Checking first is not enough, as files can change. */
-export function attempt<T>(produce: () => T): Attempt<T> {
+export function attempt<T>(produce: () => T, access: 'read' | 'written' = 'read'): Attempt<T> {
   try {
     return { value: produce() };
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
+    if (code === 'EACCES') return { problem: `it cannot be ${access}: permission denied` };
     return { problem: WORDS.get(code) ?? message };
   }
 }

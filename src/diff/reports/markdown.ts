@@ -18,7 +18,7 @@ import {
 import type { Repeat, ReportRow } from './rows';
 import { MANUAL_STEPS, scriptOf } from './script';
 import { counted, subject } from '../../check/reports/report';
-import { oneLine } from '../../text/printable';
+import { logged, oneLine } from '../../text/printable';
 import { formatField } from '../engine/field';
 import type { Procedure } from '../procedures';
 
@@ -92,7 +92,7 @@ class MarkdownPage {
 
   add(text: string, what = 'more change'): void {
     const fits = this.left.size === 0 && this.written.length + text.length + 1 <= LIMIT - REST;
-    if (fits) this.written += `${text}\n`;
+    if (fits) this.written += `${text.split('\n').map(logged).join('\n')}\n`;
     else this.left.set(what, (this.left.get(what) ?? 0) + 1);
   }
 

@@ -52,7 +52,9 @@ export function isCalled({ key, ownKey, isNested }: ConfigEntry, name: string): 
  * Parses YAML, JSON, HCL, INI, XML or `key value` lines, from which comments have been removed. Such files are often
  * templates that no strict parser accepts, so unrecognized text is skipped.
  */
-export function configEntries(file: string): ConfigEntry[] {
+export const configEntries = memoizedForFiles(entriesIn);
+
+function entriesIn(file: string): readonly ConfigEntry[] {
   if (file.trimStart().startsWith('<')) return xmlEntries(file);
   const reader = new EntriesReader();
   let statement = '';

@@ -291,7 +291,7 @@ describe('running init', () => {
   });
 
   test('creates the output directory, names the app after it, and begins the next steps with cd', () => {
-    expect(runInit('postgresql', 'My Database')).toContain('\n\n  cd "My Database"\n  npm install ');
+    expect(runInit('postgresql', 'My Database')).toContain('\n\n  cd \'My Database\'\n  npm install ');
     expect(JSON.parse(readFileSync('My Database/package.json', 'utf8')).name).toBe('my-database');
   });
 

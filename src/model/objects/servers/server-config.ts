@@ -2,7 +2,8 @@ import { type Build } from '../../../facts';
 import { parseImage } from '../../../facts/image';
 import type { SoftwareFacts } from '../../../facts/software';
 import type { FileSetting, Setting, Startup } from '../../../facts/startup';
-import { configEntries } from '../../values/config-entries';
+import { oncePerList } from '../../values/collections';
+import { type ConfigEntry, configEntries } from '../../values/config-entries';
 import { isOption, optionsOf } from '../containers/command-options';
 import { configFilesAt } from '../containers/config-files';
 import { type ContainerCommand, type CommandWord, environmentOf, scriptOf } from '../containers/container-commands';
@@ -22,6 +23,8 @@ import { isWithin } from '../storage/mounts';
 const CONFIG_FILE = /\.(conf|cnf|cfg|ya?ml|json|hcl|xml|properties|toml|ini)$/;
 const CONFIG_OPTION =
   /^(-f|--?(config([-_.](file|dir))?|defaults(-extra)?-file)|\w+_(CONFIG_(FILE|PATH|DIR)|PATH_CONF|CONF(_DIR)?))$/;
+
+const keysOf = oncePerList((entries: readonly ConfigEntry[]) => [...new Set(entries.map(({ key }) => key))]);
 
 const known = new WeakMap<SetView, readonly ServerConfig[]>();
 
@@ -51,7 +54,6 @@ export class ServerConfig extends ContainerConfig {
   readonly files: readonly ContainerInput[];
   private readonly options: readonly Value[];
   private readonly serverVariables: readonly ContainerInput[];
-  private readonly keys: readonly Value[];
   private readonly hasUnknownOptions: boolean;
   /** Whether a script reads variables from a file. */
   private readonly sourcesVariables: boolean;
@@ -91,9 +93,6 @@ export class ServerConfig extends ContainerConfig {
       ...files,
       ...[...this.serverVariables, ...this.options].filter(({ name }) => this.startup.configVariables?.includes(name)),
     ];
-    this.keys = this.files.flatMap((file) =>
-      configEntries(file.value ?? '').map(({ key, value, block }) => ({ ...file, name: key, value, block })),
-    );
     this.hasUnreadableFile =
       hasUnreadable || this.files.some(({ value }) => value === undefined) || this.includesUnreadableFile();
     this.mayHaveOtherKeys = mayBeWritten;
@@ -135,8 +134,10 @@ export class ServerConfig extends ContainerConfig {
     if (hasUnknownVariables(this.set, this.holder, variableNames) || this.hasUnknownOptions) return undefined;
 
     if (keys.length === 0) return [];
-    const isListed = ({ name }: Value) => keys.includes(name) || keys.includes(name.replace(/[^.]+$/, '*'));
-    const entries = named(this.keys, setting, isListed);
+    const isListed = (name: string) => keys.includes(name) || keys.includes(name.replace(/[^.]+$/, '*'));
+    const entries = this.keysCalled(
+      (name) => isListed(name) || (!!setting.usualName && isListed(setting.usualName(name))),
+    );
     return this.hasUnreadableFile || (entries.length === 0 && this.mayHaveOtherKeys) ? undefined : entries;
   }
 
@@ -218,9 +219,19 @@ export class ServerConfig extends ContainerConfig {
   private includesUnreadableFile(): boolean {
     const isRead = (path: string) =>
       path.endsWith('mime.types') || this.startup.configPaths?.some((each) => isWithin(path, each));
-    return [...this.keys, ...this.options].some(
-      ({ name, value }) => /(^!?|^--|\.)include/.test(name) && !isRead(value),
-    );
+    const isInclude = (name: string) => /(^!?|^--|\.)include/.test(name);
+    const includes = [...this.keysCalled(isInclude), ...this.options.filter(({ name }) => isInclude(name))];
+    return includes.some(({ value }) => !isRead(value));
+  }
+
+  /** Many StatefulSets may mount one long file, so they share its entries and copy only those that are asked for. */
+  private keysCalled(isWanted: (name: string) => boolean): Value[] {
+    return this.files.flatMap((file) => {
+      const entries = configEntries(file.value ?? '');
+      const wanted = new Set(keysOf(entries).filter(isWanted));
+      const found = wanted.size === 0 ? [] : entries.filter(({ key }) => wanted.has(key));
+      return found.map(({ key, value, block }) => ({ ...file, name: key, value, block }));
+    });
   }
 
   /** Whether a script may set one of these variables or options. */
