@@ -1,4 +1,5 @@
 import type { Difference } from './differences';
+import { INTENDED_FOR_SERVERS } from './intended-for-servers';
 
 /** A change since the last release that the changelog announces. `compat` fails for any other, and for an entry that matches nothing. */
 export interface IntendedDifference {
@@ -10,6 +11,7 @@ export interface IntendedDifference {
 }
 
 export const INTENDED_DIFFERENCES: readonly IntendedDifference[] = [
+  ...INTENDED_FOR_SERVERS,
   {
     reason:
       'The default key of coredns-custom is the same for all Services, so no change leaves two keys for one zone.',

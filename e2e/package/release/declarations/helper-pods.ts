@@ -27,6 +27,12 @@ export function helperDeclarations(lib: Library): Declaration[] {
         workload: { hostAliases: [{ ip: '192.0.2.1', hostnames: ['s3.example.com'] }] },
       }),
     ),
+    declaration('Postgres with host aliases, and backups without an option about them', (chart) =>
+      addPostgres(lib, chart, {
+        backup: { ...schedules, bucket },
+        workload: { hostAliases: [{ ip: '192.0.2.1', hostnames: ['s3.example.com'] }] },
+      }),
+    ),
     declaration('Postgres whose backups Karpenter may evict', (chart) => {
       const podMetadata = { annotations: { 'karpenter.sh/do-not-disrupt': 'false' } };
       addPostgres(lib, chart, { backup: { ...schedules, storage, podMetadata } });

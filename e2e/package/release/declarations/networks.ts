@@ -54,6 +54,10 @@ export function networkDeclarations(lib: Library): Declaration[] {
   ]);
   return [
     ...declarationsOf(Object.fromEntries(classes)),
+    declaration("Redis in Istio's ambient mode", (chart) => {
+      const { create, required } = allClasses(lib).Redis;
+      create(chart, 'server', required).restrictNetwork({ mesh: lib.ServiceMesh.ISTIO_AMBIENT });
+    }),
     withStatedFacts(lib, 'example.com/ledger:4.2', '/data'),
     // These PVCs miss the data. Stated facts give at most a warning, so the synth must still pass.
     withStatedFacts(lib, 'example.com/ledger:4.2', '/srv'),
