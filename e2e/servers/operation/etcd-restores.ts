@@ -191,8 +191,9 @@ async function continuesAfterRestart(cluster: Cluster): Promise<void> {
 async function loadsAnotherFile(cluster: Cluster): Promise<void> {
   await cluster.apply({ restoreFrom: current.RestoreSource.fromClaim('old-backup', 'damaged') });
   await cluster.start();
-  const haveFailed = () => cluster.members.every(({ log }) => /Founding a cluster[^]*Error: /.test(log));
-  await waitFor('the restore to fail', 120, haveFailed);
+  // No kubelet restarts a member that has failed, so the others may never see its empty disk.
+  const hasFailed = () => cluster.members.some(({ log }) => /Founding a cluster[^]*Error: /.test(log));
+  await waitFor('the restore to fail', 120, hasFailed);
 
   await cluster.apply();
   await cluster.restart();
