@@ -129,7 +129,9 @@ class Cluster {
 
   public async assertWord(expected: string): Promise<void> {
     for (const pod of this.members) {
-      const read = async () => succeeded(await pod.exec(['etcdctl', 'get', '--print-value-only', 'word']));
+      // etcdctl logs each attempt that it repeats.
+      const read = async () =>
+        succeeded(await pod.exec(['sh', '-c', 'etcdctl get --print-value-only word 2> /dev/null']));
       strictEqual(await waitFor(`${pod.name} to answer`, 120, read, 500), expected);
     }
   }
@@ -224,7 +226,7 @@ async function replacesOneMember(cluster: Cluster): Promise<void> {
 
   await cluster.loseDisks([lost]);
   await cluster.start([lost]);
-  await waitFor('the advice', 120, () => lost.log.includes('/scripts/member.sh leave, then /scripts/member.sh join'));
+  await waitFor('the advice', 120, () => /member.sh leave, then \S+member.sh join/.test(lost.log));
   for (const step of ['leave', 'join']) succeeded(await lost.exec(['/scripts/member.sh', step]));
   await cluster.assertWord('newer');
   strictEqual(existsSync(lost.file(`${VOLUME}/restore.pending`)), false);

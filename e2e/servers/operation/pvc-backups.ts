@@ -92,7 +92,7 @@ class BackedUpMember extends Member {
     const cronJob = this.objects.find(({ kind, metadata }) => kind === 'CronJob' && metadata.name === 'db-backup');
     const result = { step: '', exitCode: 0, log: '' };
     for (const container of containersIn([cronJob])) {
-      const withExitCode = ['sh', '-c', '"$@" 2>&1; echo; echo $?', 'sh', ...commandOf(container)];
+      const withExitCode = ['sh', '-c', '"$@" 2>&1; code=$?; echo; echo $code', 'sh', ...commandOf(container)];
       const lines = succeeded(await this.exec(withExitCode, { container })).split('\n');
       Object.assign(result, { step: container.name, exitCode: Number(lines.pop()) });
       result.log += lines.join('\n');
