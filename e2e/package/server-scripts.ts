@@ -7,6 +7,7 @@ import { createRequire } from 'module';
 import { basename, join, resolve } from 'path';
 import { compileFunction } from 'vm';
 import { App, Chart, Size } from 'cdk8s';
+import * as kplus from 'cdk8s-plus-28';
 import { pack } from './user-start';
 import { SERVERS, TemplateServer, declaration } from '../../src/cli/templates';
 import { asset, renderedAsset } from '../../src/io/assets';
@@ -22,7 +23,7 @@ const SCRIPTS = readdirSync(join(ROOT, 'assets'), { recursive: true, encoding: '
 /** The scripts that the example of a server gives its pods, by name. */
 function scriptsOf(server: TemplateServer, library: object): Array<[name: string, text: string]> {
   const chart = new Chart(new App(), 'chart', { namespace: 'prod' });
-  compileFunction(declaration(server), [], { contextExtensions: [{ ...library, Size }] }).call(chart);
+  compileFunction(declaration(server), [], { contextExtensions: [{ ...library, Size, kplus }] }).call(chart);
   const { data = {} } = chart.toJson().find(({ metadata }) => metadata.name === `${server.id}-scripts`) ?? {};
   return Object.entries<string>(data).filter(([name]) => name.endsWith('.sh'));
 }
