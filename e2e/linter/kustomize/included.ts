@@ -90,8 +90,8 @@ export function declareIncludedOverlays(): void {
   });
 
   slowTest('diff stops the rename of an Application if only the build shows that it deletes PVCs', async (run) => {
-    const policy = jsonPatch('/spec/persistentVolumeClaimRetentionPolicy', '{whenDeleted: Delete}');
-    const prod = { 'prod/kustomization.yaml': overlay(policy.replace('replace', 'add')) };
+    const policy = jsonPatch('/spec/persistentVolumeClaimRetentionPolicy', { whenDeleted: 'Delete' });
+    const prod = { 'prod/kustomization.yaml': overlay(policy) };
     const app = new App(run, { ...prod, 'argo/prod.yaml': application('prod') }).commit();
     const { json } = await diff(app.write({ 'argo/prod.yaml': application('prod', 'b') }).folder);
     const hazards = json.changes.filter(({ effect }: Json) => effect === 'hazard');
