@@ -14,6 +14,7 @@ import { YamlDocument, readDocument } from '../../../model/yaml/read-document';
 import { unexpectedCharacters } from '../../../model/yaml/unexpected-characters';
 import { causing, explained } from '../../../text/message';
 import type { Doubts } from '../kustomize/object-doubts';
+import { isKustomizationFile } from '../kustomize/kustomization';
 
 /** A parsed object and its location in the source. */
 export interface LoadedObject {
@@ -53,6 +54,8 @@ export function load(source: Source): LoadedSource {
   let otherDocuments = 0;
   const text = withoutNotes(source.text);
   const aliased = new AliasedText(text);
+  // Only Kustomize reads its own file, and the build shows whether it accepts it.
+  const isLenient = isKustomizationFile(source);
   for (const chunk of documents(text)) {
     const refuse = (problem: InputProblem, object?: Json) => problems.push({ source, problem, object });
     if (chunk.problem) {
@@ -73,7 +76,7 @@ export function load(source: Source): LoadedSource {
     }
     let document: YamlDocument;
     try {
-      document = readDocument(chunk.text, { aliased });
+      document = readDocument(chunk.text, { aliased, isLenient });
     } catch (error) {
       if (!(error instanceof Unreadable)) throw error;
       const template = templateProblem(text);
