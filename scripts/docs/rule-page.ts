@@ -3,7 +3,6 @@ import { join, resolve } from 'path';
 import { constructSeveritiesOf } from './construct-severities';
 import { severityRangeOf } from './rule-severities';
 import { type Rule, SEVERITIES, type Severity } from '../../src/rules/rule';
-import { ONLY_WARN_IN_SYNTH } from '../../src/rules/runner/severity';
 import { PROVED_MINORS } from '../../src/rules/runner/target';
 
 const FOLDER = join(resolve(__dirname, '../..'), 'docs/rules');
@@ -46,7 +45,6 @@ function inBold(severities: readonly Severity[]): string {
 
 /** What a synth reports differently from `check`. */
 function synthSentences(rule: Rule): string[] {
-  if (ONLY_WARN_IN_SYNTH.has(rule.id)) return ['In a synth, it is at most a **warning**.'];
   const ofProps = constructSeveritiesOf(rule.id);
   if (ofProps.length === 0 || ofProps.join() === severityRangeOf(rule).severities.join()) return [];
   const consequence = ofProps.includes('error') ? ' An error fails the synth.' : '';
@@ -56,7 +54,6 @@ function synthSentences(rule: Rule): string[] {
 /** The severities that `check` or a construct can give the findings of a rule, the most severe first. */
 export function allSeveritiesOf(rule: Rule): Severity[] {
   const possible = [...severityRangeOf(rule).severities, ...constructSeveritiesOf(rule.id)];
-  if (ONLY_WARN_IN_SYNTH.has(rule.id)) possible.push('warning');
   return SEVERITIES.filter((severity) => possible.includes(severity));
 }
 

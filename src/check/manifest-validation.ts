@@ -5,7 +5,6 @@ import { readText } from '../io/files';
 import { loadModule } from '../io/module-file';
 import { append } from '../model/values/collections';
 import { Finding } from '../rules/finding';
-import { withDecidedSeverity } from '../rules/runner/severity';
 import { oneLine } from '../text/printable';
 
 /** cdk8s-cli does not wrap the lines of its summary. */
@@ -67,9 +66,7 @@ export class ManifestValidation {
     for (const { severity, ruleId, message, fix } of all.filter(({ file }) => file === undefined)) {
       process.stderr.write(`${severity} ${ruleId}: ${message}; ${fix}\n`);
     }
-    const findings = all
-      .filter(({ severity, file }) => severity !== 'info' && file !== undefined)
-      .map((finding) => withDecidedSeverity({ finding }, { synth: 'files' }).finding);
+    const findings = all.filter(({ severity, file }) => severity !== 'info' && file !== undefined);
     for (const alike of grouped(findings)) context.report.addViolation(violation(alike));
     const count = (severity: string) => `${findings.filter((finding) => finding.severity === severity).length}`;
     context.report.submit(findings.some(({ severity }) => severity === 'error') ? 'failure' : 'success', {

@@ -8,7 +8,6 @@ export const nomad: SoftwareFacts = {
   id: 'nomad',
   title: 'Nomad',
   images: ['hashicorp/nomad'],
-  onlyWarnings: true,
   words: /nomad|\b4646\b/i,
   ports: { http: 4646, rpc: 4647, serf: 4648 },
   users: [{ start: 'root', runAs: 1000, source: `hashicorp/nomad Dockerfile@aa026cc: no USER; ${RUN}` }],

@@ -17,7 +17,7 @@ export interface Recognition {
 }
 
 /** Recognizes only the images of which enough is known to report an error. */
-export const CERTAIN: Recognition = { serverOf: forErrors(serverOf), startupOf: forErrors(startupOf), vendorServerOf };
+export const CERTAIN: Recognition = { serverOf, startupOf, vendorServerOf };
 
 /** Also recognizes older names, likely copies, other builds and `APPLICATIONS`. These justify only a warning. */
 export const PRESUMED: Recognition = {
@@ -25,13 +25,6 @@ export const PRESUMED: Recognition = {
   startupOf: memoized((image) => startupOf(usualNameOf(image))),
   vendorServerOf,
 };
-
-function forErrors<T extends { readonly software: SoftwareFacts }>(find: (image: string) => T | undefined) {
-  return (image: string): T | undefined => {
-    const found = find(image);
-    return found?.software.onlyWarnings ? undefined : found;
-  };
-}
 
 /** Adds what a user has stated to the built-in facts. A VOLUME counts as data only where facts are presumed. */
 export function withStatedFacts(builtIn: Recognition, images: StatedImages): Recognition {

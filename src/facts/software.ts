@@ -254,8 +254,6 @@ export interface SoftwareFacts {
   readonly title: string;
   /** The official images as written in a manifest, without the tag and without `docker.io/library`. */
   readonly images: readonly string[];
-  /** Set if earlier releases did not know the server. Its facts then give no error, so that their synths still pass. */
-  readonly onlyWarnings?: true;
   /** Older names and other editions of the official image, which have the same user, paths and entry point. */
   readonly otherNames?: readonly string[];
   /** Names of third-party images that are built on the official one and use the same data directory. */

@@ -52,8 +52,6 @@ export interface Problem {
   readonly rejected?: boolean;
   /** Whether the API server rejects the pods or PVCs that the controller creates, even if it accepts the StatefulSet. */
   readonly rejectsPods?: boolean;
-  /** Whether a release of this rule has missed the problem. A synth that passed must still pass, so it only warns. */
-  readonly wasMissed?: boolean;
   /**
    * Whether the problem is a missing object that may exist in the cluster. That is a warning, or an error with `closedWorld`. Replaces
    * `severity`.

@@ -528,20 +528,20 @@ describe('the cdk8s plugin ManifestValidation', () => {
     });
   });
 
-  test('only warns about a mistake in cluster DNS that a synth of an earlier release accepted', async () => {
+  test('fails for a mistake in cluster DNS', async () => {
     const data = { 'a.server': '.:53 {\n  whoami\n}\n' };
     const metadata = { name: 'coredns-custom', namespace: 'kube-system' };
     const custom = { apiVersion: 'v1', kind: 'ConfigMap', metadata, data };
     const report = await validate({ 'a.k8s.yaml': `${manifest()}\n---\n${JSON.stringify(custom)}\n` });
-    expect(report.toJson().violations.map(({ ruleName }) => ruleName)).toContain('corefile-custom-conflict (warning)');
-    expect(report.success).toBe(true);
+    expect(report.toJson().violations.map(({ ruleName }) => ruleName)).toContain('corefile-custom-conflict (error)');
+    expect(report.success).toBe(false);
   });
 
-  test('only warns about a server that was moved to another namespace, which earlier releases accepted', async () => {
+  test('fails for a server that was moved to another namespace', async () => {
     const { yaml } = renderedServer('Postgres', { replicas: 2 });
     const report = await validate({ 'a.k8s.yaml': yaml.replaceAll('namespace: prod', 'namespace: staging') });
-    expect(report.toJson().violations.map(({ ruleName }) => ruleName)).toContain('service-host-namespace (warning)');
-    expect(report.success).toBe(true);
+    expect(report.toJson().violations.map(({ ruleName }) => ruleName)).toContain('service-host-namespace (error)');
+    expect(report.success).toBe(false);
   });
 
   test('reports warnings without failing the synth, and omits infos', async () => {

@@ -18,8 +18,8 @@ function statedSeverities(id: string): string[] {
 test.each(pages())('the page of %s states the severities that check, a synth and the constructs give', (id) => {
   const { minor = 28, clusterDomain = 'cluster.local' } = PAGE_EXCEPTIONS.get(id) ?? {};
   const { objects } = page(id).incorrect;
-  const ofExample = [undefined, 'constructs' as const]
-    .flatMap((synth) => judge(objects, RULES, { minor, clusterDomain }, undefined, { synth }))
+  const ofExample = [false, true]
+    .flatMap((isSynth) => judge(objects, RULES, { minor, clusterDomain }, undefined, { isSynth }))
     .filter(({ finding }) => finding.ruleId === id)
     .map(({ finding }) => finding.severity);
   expect(ofExample).not.toEqual([]);

@@ -206,10 +206,10 @@ describe('the address that a Raft server advertises', () => {
     expect(severity('member-address-stable', image, setup)).toBe(expected);
   });
 
-  test('the facts about Nomad give only a warning where those about Consul give an error', () => {
+  test('the facts about Nomad give an error, as those about Consul do', () => {
     const [image, setup] = nomad();
     const readinessProbe = http('/v1/agent/health?type=server');
-    expect(severity('ordered-ready-bootstrap-deadlock', image, { ...setup, readinessProbe })).toBe('warning');
+    expect(severity('ordered-ready-bootstrap-deadlock', image, { ...setup, readinessProbe })).toBe('error');
   });
 });
 

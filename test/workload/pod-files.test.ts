@@ -139,11 +139,11 @@ describe('addPodFile()', () => {
     ]);
   });
 
-  test('warns, and still passes, if the file is inside a mounted ConfigMap', () => {
+  test('fails if the file is inside a mounted ConfigMap', () => {
     const { workload, container, chart: scope } = withFile('id={ordinal}');
     const shared = new kplus.ConfigMap(scope, 'Shared', { data: { a: 'b' } });
     container.mount('/etc', kplus.Volume.fromConfigMap(scope, 'Volume', shared));
-    expect([ruleIds(workload), ruleIds(workload, 'warning')]).toEqual([[], ['file-mount-nested']]);
+    expect([ruleIds(workload), ruleIds(workload, 'warning')]).toEqual([['file-mount-nested'], []]);
   });
 
   test('warns if the ConfigMap is too large for a client-side apply', () => {

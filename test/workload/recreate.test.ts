@@ -1,4 +1,4 @@
-import { ApiObject, JsonPatch, Size, Testing } from 'cdk8s';
+import { ApiObject, JsonPatch, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import {
   Credentials,
@@ -10,7 +10,7 @@ import {
   StatefulWorkloadProps,
   UpdatePolicy,
 } from '../../src';
-import { chart, db, refusal, ruleIds, set } from '../support';
+import { chart, db, refusal, mistakes, ruleIds, set } from '../support';
 
 const RECREATE = { updatePolicy: UpdatePolicy.recreate(), kubernetesVersion: '1.38' };
 
@@ -88,7 +88,7 @@ describe('a server class with UpdatePolicy.recreate()', () => {
   });
 });
 
-describe('a synth that passed before the rules knew Kubernetes 1.38', () => {
+describe('a synth with a JSON patch', () => {
   function patched(props: StatefulWorkloadProps, path: string, value: unknown) {
     const declared = db(props);
     ApiObject.of(declared.workload.statefulSet).addJsonPatch(JsonPatch.add(path, value));
@@ -103,7 +103,7 @@ describe('a synth that passed before the rules knew Kubernetes 1.38', () => {
       { kubernetesVersion: '1.38' },
       `${POD}/containers/0/lifecycle`,
       { stopSignal: 'SIGINT' },
-      ['pod-os-valid'],
+      ['error pod-os-valid'],
     ],
     [
       'an acknowledged Recreate',
@@ -117,23 +117,18 @@ describe('a synth that passed before the rules knew Kubernetes 1.38', () => {
       { kubernetesVersion: '1.38', acknowledge },
       '/spec/updateStrategy',
       { type: 'Rolling' },
-      ['update-strategy-valid', 'acknowledgement'],
+      ['error update-strategy-valid', 'error acknowledgement'],
     ],
     [
       'no version, and a value that is rejected from 1.36 on',
       {},
       `${POD}/hostAliases`,
       [{ ip: '010.0.0.1', hostnames: ['old'] }],
-      ['field-values'],
+      ['warning field-values'],
     ],
-  ])('still passes with %s', (_, props, path, value, warnings) => {
-    const { chart: scope, workload } = patched(props, path, value);
-    expect(() => Testing.synth(scope)).not.toThrow();
-    expect(ruleIds(workload, 'warning')).toEqual(warnings);
+  ])('gives the severities of check for %s', (_, props, path, value, expected) => {
+    const { workload } = patched(props, path, value);
+    expect(mistakes(workload).map(({ severity, ruleId }) => `${severity} ${ruleId}`)).toEqual(expected);
   });
 
-  test('is not confused with one that already failed', () => {
-    const { workload } = patched({ kubernetesVersion: '1.38' }, '/spec/updateStrategy', { type: 'Rolling' });
-    expect(ruleIds(workload)).toEqual(['update-strategy-valid']);
-  });
 });

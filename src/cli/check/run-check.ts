@@ -3,7 +3,7 @@ import { join, resolve } from 'path';
 import { BaselineArguments, openBaseline } from './baseline-file';
 import { untestedVersionNote } from './list-rules';
 import { aboutOtherId } from './other-ids';
-import { synthesizedFiles, withSynthSeverities } from './synth-output';
+import { synthesizedFiles } from './synth-output';
 import {
   Check,
   CheckResult,
@@ -76,7 +76,7 @@ export async function runCheck(args: CheckArguments, out: (text: string) => void
   const complaint = complaintAbout(found.summary.notBuilt ?? [], check.texts, requirement);
   const judged = complaint === undefined ? found : { ...found, unusable: true };
   const { result: unrecorded = judged, said } = baseline?.settle(judged, { disabled: wanted.disabled, config }) ?? {};
-  const result = mergedForPrinting(args.synth ? withSynthSeverities(unrecorded, wanted.severities) : unrecorded);
+  const result = mergedForPrinting(unrecorded);
   progress.clear();
   const shown = result.findings.filter(({ severity }) => SEVERITIES.findIndex((known) => known === severity) <= least);
   const pageOf = (id: string) => page(id, wanted.rules).trim();

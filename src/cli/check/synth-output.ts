@@ -1,9 +1,6 @@
 // `check --synth` does the work of the validation plugin, which no cdk8s.yaml can name for both Windows and other systems.
 import { readdirSync, statSync } from 'fs';
 import { join } from 'path';
-import type { CheckResult } from '../../check/engine';
-import type { Severity } from '../../rules/rule';
-import { withDecidedSeverity } from '../../rules/runner/severity';
 import { attempt } from '../process/attempt';
 import { UsageError } from '../process/usage-error';
 
@@ -18,12 +15,4 @@ export function synthesizedFiles(): string[] {
     .map((name) => join(folder, name))
     .filter((file) => /\.ya?ml$/.test(file) && statSync(file).isFile())
     .sort();
-}
-
-/** @param configured the severities that the user has chosen, which stay */
-export function withSynthSeverities(result: CheckResult, configured: ReadonlyMap<string, Severity>): CheckResult {
-  const findings = result.findings.map((finding) =>
-    configured.has(finding.ruleId) ? finding : withDecidedSeverity({ finding }, { synth: 'files' }).finding,
-  );
-  return { ...result, findings };
 }

@@ -206,7 +206,6 @@ export const templateNodeName = constraintRule({
       when: ({ parent }) => repeated(list(parent.schedulingGates).map((gate) => gate?.name)).length === 0,
       // The API server checks this only in pods, not in pod templates.
       rejectsPods: true,
-      wasMissed: true,
       message: 'schedulingGates is set together with nodeName',
       effect: NO_POD,
       fix: 'remove nodeName, because only the scheduler can wait for the gates',

@@ -11,11 +11,6 @@ const USER_NAMESPACES = 33;
 const APP_ARMOR = 30;
 /** The first minor version that was observed to reject `volumeDevices` together with `hostUsers: false`. */
 const NO_DEVICES = 34;
-/**
- * Before this minor version, `volumeDevices` with `hostUsers: false` is only a warning, because earlier releases of
- * this library accepted it.
- */
-const NO_DEVICES_ERROR = 36;
 
 const PROFILES = ['Localhost', 'RuntimeDefault', 'Unconfined'];
 const OF_IPC = /^(kernel\.(sem|shm(all|max|mni|_rmid_forced)|msg(max|mnb|mni))$|kernel\.(shm|msg)\.|fs\.mqueue\.)/;
@@ -57,13 +52,9 @@ export const securityContextValid = constraintRule({
       field: `${CONTAINER}.volumeDevices`,
       since: NO_DEVICES,
       when: hasOwnUsers,
-      faults: (devices, at, minor) => {
-        if (list(devices).length === 0) return [];
-        const isError = minor >= NO_DEVICES_ERROR;
-        const message = `${containerAt(at)} has volumeDevices, and hostUsers is false`;
-        const fix = 'mount a file system, or remove hostUsers';
-        return [isError ? { message, fix } : { message, fix, severity: 'warning', rejected: false }];
-      },
+      accepts: (devices) => list(devices).length === 0,
+      message: (_, at) => `${containerAt(at)} has volumeDevices, and hostUsers is false`,
+      fix: 'mount a file system, or remove hostUsers',
     },
     {
       field: `${CONTAINER}.securityContext`,

@@ -47,8 +47,6 @@ interface ConstraintRow extends Pick<Fault, 'effect' | 'severity' | 'rejected' |
   readonly since?: number;
   /** Whether the harm rests on an assumption in this minor version. @default - Kubernetes demands the constraint */
   readonly isUnproven?: (minor: number) => boolean;
-  /** Whether a release of the rule has lacked this constraint, so that a synth only warns. */
-  readonly wasMissed?: boolean;
   /** Restricts where the constraint applies. It is only called for invalid values, so it may be slow. */
   readonly when?: (at: FieldContext, minor: number) => boolean;
   /** Whether the constraint also gets values of the wrong type, to explain them better than `field-types` does. */

@@ -113,7 +113,6 @@ export const preStopWithinGrace: Rule = {
         rejected: found.rejected,
         severity: found.severity,
         proof: found.proof,
-        wasMissed: grace <= 0 && nativeSleep(preStop) === grace,
       });
     }
   },

@@ -35,8 +35,6 @@ export interface Judged {
   readonly oneOf?: string;
   /** Whether the finding says that a pod does not start or does not become ready. */
   readonly failsStart?: boolean;
-  /** Set if the user has acknowledged a finding that cannot be acknowledged. */
-  readonly isAcknowledged?: boolean;
   readonly severityFacts: SeverityFacts;
 }
 
@@ -96,8 +94,7 @@ export class Collector {
     if (!reason) {
       this.found.push(judged(rule, result));
     } else if (result.rejected) {
-      const both = [judged(rule, result), uselessAcknowledgement(rule, result, this.target)];
-      this.found.push(...both.map((each) => ({ ...each, isAcknowledged: true })));
+      this.found.push(judged(rule, result), uselessAcknowledgement(rule, result, this.target));
     }
   }
 }
@@ -191,7 +188,6 @@ function severityFactsOf(rule: Rule, result: RuleResult): SeverityFacts {
     proof: isForeign(rule.id) ? undefined : proofOf(rule, result),
     mayExistElsewhere: problem.outside,
     isOfSomeVersions,
-    wasMissed: problem.wasMissed,
     mayFailApply: mayBeRejected || isConstraint(rule),
   };
 }

@@ -133,7 +133,6 @@ function describe(row: Constraint, fault: Fault, unreadable: boolean, minor: num
     severity,
     proof: row.isUnproven?.(minor) ? 'none' : undefined,
     unreadable,
-    wasMissed: row.wasMissed,
     // Newer API servers reject in the template what older ones reject only in its pods.
     rejectsPods: fault.rejectsPods ?? row.rejectsPods ?? (typeof rejected === 'function' && rejected(PROVED_MINORS[1])),
     rejected: unreadable || (typeof rejected === 'function' ? rejected(minor) : rejected),

@@ -12,7 +12,7 @@ class ObjectsForErrors extends ObjectSet {
 
 /**
  * Marks the errors that rest on facts about an image that are only presumed, or that the user has stated.
- * The same goes for a ScaledObject and for the files of single pods, because a synth that passed without them must still pass.
+ * The same goes for a ScaledObject and for the files of single pods.
  * Facts reach the rules in many indirect ways, so the rules that reported errors run again without these facts.
  */
 export function withPresumedErrorsMarked(

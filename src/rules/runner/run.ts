@@ -1,6 +1,5 @@
 import { Collector, type Judged } from './collector';
 import { findingsOfJobs } from './job-pods';
-import { withErrorsOfNewerVersionsMarked } from './newer-versions';
 import { withPresumedErrorsMarked } from './presumed-errors';
 import { type SeverityContext, withDecidedSeverity } from './severity';
 import { withPresumedImages } from '../../model/objects/images/presumed-images';
@@ -53,8 +52,7 @@ export function reportedBy(
 }
 
 function checked(all: ObjectSet, rules: readonly Rule[], target: Target): Judged[] {
-  const found = withPresumedErrorsMarked(new Collector(target).check(all, rules), all, rules, target);
-  return withErrorsOfNewerVersionsMarked(found, all, rules, target);
+  return withPresumedErrorsMarked(new Collector(target).check(all, rules), all, rules, target);
 }
 
 /** Returns a test of whether a PodDisruptionBudget selects the pods of a StatefulSet among the objects. */

@@ -18,10 +18,6 @@ export interface SeverityFacts {
   readonly isOfSomeVersions?: boolean;
   /** The rule reports no error without the facts that are only presumed. */
   readonly restsOnPresumedFacts?: boolean;
-  /** Whether earlier releases, which did not know the stated Kubernetes version, let the error pass. */
-  readonly isNewForVersion?: () => boolean;
-  /** Whether a release of the rule has missed the problem. */
-  readonly wasMissed?: boolean;
   /** The problem is a wrong field, or something that an API server may reject, so it matters even if no pod runs. */
   readonly mayFailApply?: boolean;
   /** The object belongs to a kustomization that was not built, and a patch or a plugin may change it. */
@@ -50,8 +46,8 @@ export interface SeverityCase {
 /** Who asks for the findings, and what the user has stated. */
 export interface SeverityContext {
   readonly closedWorld?: boolean;
-  /** Set in a synth, which either checks our constructs or, as a validation plugin, the files that it has written. */
-  readonly synth?: 'constructs' | 'files';
+  /** Whether a synth judges the objects of our constructs. */
+  readonly isSynth?: boolean;
   /** The `severities` of the settings, by rule id. */
   readonly configured?: ReadonlyMap<string, Severity>;
   /** The path of a file within its project, which must not depend on how the user has spelt it. */
@@ -69,15 +65,6 @@ export interface SeverityStep {
   /** Whether the object may not be rejected after all, so that the user can accept the finding. */
   readonly makesAcknowledgeable?: boolean;
 }
-
-/** Rules that report errors in manifests which a synth of an earlier release accepted. Such a synth must still pass. */
-export const ONLY_WARN_IN_SYNTH: ReadonlySet<string> = new Set([
-  'corefile-custom-conflict',
-  'corefile-forward-address',
-  'corefile-kubernetes-reached',
-  'file-mount-nested',
-  'service-host-namespace',
-]);
 
 const isError = ({ finding }: SeverityCase): boolean => finding.severity === 'error';
 const warningIf = (applies: boolean | undefined): Severity | undefined => (applies ? 'warning' : undefined);
@@ -169,14 +156,15 @@ const SETTINGS: SeverityStep = {
 const DECLARED_PORT: SeverityStep = {
   name: 'declared-port',
   reason: 'the author of a construct knows which ports the server listens on',
-  decide: ({ finding }, { synth }) =>
-    warningIf(synth === 'constructs' && finding.ruleId === 'probe-port-exists' && finding.severity === 'info'),
+  decide: ({ finding }, { isSynth }) =>
+    warningIf(isSynth && finding.ruleId === 'probe-port-exists' && finding.severity === 'info'),
 };
 
-const EARLIER_SYNTH: SeverityStep = {
-  name: 'earlier-synth',
-  reason: 'a synth that passed with an earlier release must still pass',
-  decide: (subject, { synth }) => warningIf(synth !== undefined && isError(subject) && passedEarlierSynth(subject)),
+const USED_OBJECT: SeverityStep = {
+  name: 'used-object',
+  reason: 'a construct only uses the object, and the API server accepts it',
+  decide: (subject) =>
+    warningIf(isError(subject) && subject.finding.subjects?.isOfUsedObject && subject.finding.acknowledgeable),
 };
 
 /** Each step sees the severity that the steps before it have left. */
@@ -194,7 +182,7 @@ export const SEVERITY_STEPS: readonly SeverityStep[] = [
   LOCAL_CLUSTER,
   SETTINGS,
   DECLARED_PORT,
-  EARLIER_SYNTH,
+  USED_OBJECT,
 ];
 
 /** Gives a finding its final severity, and records each step that has changed it. */
@@ -208,20 +196,10 @@ export function isErrorBeforePresumedFacts(subject: SeverityCase, context: Sever
   return isError(earlier.reduce((current, step) => afterStep(step, current, context), subject));
 }
 
-/** Whether `check` gives an error where a synth has this finding. */
-export function isErrorInCheck({ severity, severityChanges }: DetailedFinding): boolean {
-  return severity === 'error' || severityChanges?.at(-1)?.step === EARLIER_SYNTH.name;
-}
-
-/** Marks a finding about an object that a workload only uses. Earlier synths ignored those, so it is at most a warning. */
+/** Marks a finding about an object that a workload only uses, once the synth has found that workload. */
 export function ofUsedObject<T extends SeverityCase>(subject: T): T {
   const finding = { ...subject.finding, subjects: { ...subject.finding.subjects, isOfUsedObject: true } };
-  return afterStep(EARLIER_SYNTH, { ...subject, finding }, { synth: 'constructs' });
-}
-
-/** Lowers an error that only the removal of a construct has brought about. Earlier synths did not notice removals. */
-export function afterRemoval(finding: DetailedFinding): DetailedFinding {
-  return afterStep({ ...EARLIER_SYNTH, decide: () => 'warning' }, { finding }, {}).finding;
+  return afterStep(USED_OBJECT, { ...subject, finding }, {});
 }
 
 /** Whether a finding is a warning only because the input does not prove its harm. */
@@ -244,13 +222,6 @@ function afterStep<T extends SeverityCase>(step: SeverityStep, subject: T, conte
     severityChanges: [...(finding.severityChanges ?? []), change],
   };
   return { ...subject, finding: changed };
-}
-
-function passedEarlierSynth({ finding, object, set, severityFacts }: SeverityCase): boolean {
-  if (finding.subjects?.isOfUsedObject || severityFacts?.wasMissed || severityFacts?.isNewForVersion?.()) return true;
-  if (finding.ruleId !== 'pdb-never-evictable') return ONLY_WARN_IN_SYNTH.has(finding.ruleId);
-  // Up to 0.9.0, such a budget only got the warning of `pdb-hpa`, whatever the maximum of the autoscaler was.
-  return set?.scaler !== undefined && typeof object?.spec?.minAvailable === 'number';
 }
 
 /** Our constructs write what their props mean, so nothing about their objects is an assumption. */

@@ -1,7 +1,6 @@
 import { Chart } from 'cdk8s';
 import { neighbours } from './neighbours';
-import { judgeRemaining } from './removals';
-import type { SynthVerdict } from './verdict';
+import { type SynthVerdict, judgeCharts } from './verdict';
 import { type CheckedConstruct, remainingObjects } from '../synth/checked-construct';
 import { isInApp } from '../synth/in-tree';
 import type { JudgedObject } from '../synth/judged-object';
@@ -38,9 +37,9 @@ export class LatestVerdict {
     this.judgedIn = undefined;
     this.compared.clear();
     const { changes } = this;
-    const verdict = judgeRemaining(this.constructs);
+    const verdict = judgeCharts(this.constructs.filter(isInApp));
     // Run the rules again if resolving a lazy value changed a declaration, for example by requesting a peer list.
-    this.verdict = changes === this.changes ? verdict : judgeRemaining(this.constructs);
+    this.verdict = changes === this.changes ? verdict : judgeCharts(this.constructs.filter(isInApp));
     this.judgedIn = pass;
     return this.verdict;
   }

@@ -10,7 +10,6 @@ import { claimKey, claimOwners } from '../../model/objects/storage/claim-names';
 import { otherPodTemplates } from '../../model/objects/workloads';
 import { type Json, list, map, text, valueAt } from '../../model/values/json';
 import type { Judged } from '../../rules/runner/run';
-import { isErrorInCheck } from '../../rules/runner/severity';
 import type { CheckedConstruct } from '../synth/checked-construct';
 import { isTextWithToken } from '../synth/tokens';
 
@@ -32,7 +31,7 @@ export class UsedObjects {
 
   /** For an error of `check`: the first workload that uses its object, unless that has acknowledged it. */
   public reporterOf({ object, path, finding }: Judged): CheckedConstruct | undefined {
-    if (!isErrorInCheck(finding) || isProvisional(valueAt(object, path))) return undefined;
+    if (finding.severity !== 'error' || isProvisional(valueAt(object, path))) return undefined;
     this.users ??= this.index();
     const user = this.users.get(object);
     const isAccepted = user && finding.acknowledgeable && acknowledged(user.set.object, finding.ruleId);

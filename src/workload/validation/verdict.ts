@@ -207,7 +207,7 @@ function judgeChart({ constructs, ours, others, rulesReported, images }: ChartTo
     findings.get(user)!.push(secrets.hideWhenRead(finding, judged));
   };
   for (const target of targets(constructs)) {
-    for (const judged of judge(objects, RULES, target, images, { synth: 'constructs' })) {
+    for (const judged of judge(objects, RULES, target, images, { isSynth: true })) {
       const owner = ownerOf(judged.object) ?? ownerOf(judged.set?.object);
       // A ConfigMap of cluster DNS concerns every construct of the chart: the first one reports it.
       const construct = owner ?? (isClusterDns(judged.object) ? constructs[0] : undefined);

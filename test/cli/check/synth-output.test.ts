@@ -21,7 +21,7 @@ describe('check --synth', () => {
   test.each([
     ['warnings', manifest(), 0],
     ['an error', NOT_HEADLESS, 1],
-    ['a mistake that is an error only outside a synth', `${manifest()}\n---\n${CONFLICTING_DNS}\n`, 0],
+    ['a mistake in cluster DNS', `${manifest()}\n---\n${CONFLICTING_DNS}\n`, 1],
     ['an empty chart', '', 0],
     [
       'an escaped Helm template',
@@ -63,14 +63,6 @@ describe('check --synth', () => {
 
   test('uses the settings file', async () => {
     write({ 'dist/a.yaml': manifest(), '.cdk8s-stateful.yaml': 'severities: { pdb-present: error }' });
-    expect((await ran('check --synth')).status).toBe(1);
-  });
-
-  test('keeps an error that the settings ask for, although a synth only warns by default', async () => {
-    write({
-      'dist/a.yaml': `${manifest()}\n---\n${CONFLICTING_DNS}\n`,
-      '.cdk8s-stateful.yaml': 'severities: { corefile-custom-conflict: error }',
-    });
     expect((await ran('check --synth')).status).toBe(1);
   });
 

@@ -649,8 +649,8 @@ describe('security-context-valid', () => {
       }, minor);
     expect([36, 35, 34, 33].map((minor) => device(minor).map(({ severity }) => severity))).toEqual([
       ['error'],
-      ['warning'],
-      ['warning'],
+      ['error'],
+      ['error'],
       [],
     ]);
   });

@@ -101,8 +101,7 @@ describe('pdb-hpa', () => {
     const found = (context?: SeverityContext) =>
       judge(objects, [pdbHpa, pdbNeverEvictable], DEFAULT_TARGET, undefined, context).map(({ finding }) => finding);
     expect(found().map(({ ruleId, severity }) => `${ruleId} ${severity}`)).toEqual(expected);
-    // Release 0.9.0 only warned about these budgets, so a synth must still pass.
-    expect(found({ synth: 'constructs' }).map(({ severity }) => severity)).toEqual(['warning']);
+    expect(found({ isSynth: true })).toEqual(found());
   });
 
   test('compares minAvailable with the minReplicas of the autoscaler, even if spec.replicas is higher', () => {

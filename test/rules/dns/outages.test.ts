@@ -150,12 +150,10 @@ test.each([
   ['corefile-custom-conflict', keyWith('errors')],
   ['corefile-forward-address', withLines('forward . 10.0.0.1,10.0.0.2')],
   ['corefile-kubernetes-reached', withLines('hosts')],
-  ['corefile-plugin-once', withLines('bind 10.0.0.1\nbind 10.0.0.1')],
-])('a synth that an earlier release accepted only warns with %s', (ruleId, object) => {
+])('a synth fails with %s', (ruleId, object) => {
   const scope = chart();
   const { workload } = db({}, scope);
   new ApiObject(scope, 'dns', object);
-  expect(ruleIds(workload, 'warning')).toContain(ruleId);
-  expect(() => Testing.synth(scope)).not.toThrow();
-  expect(ruleIds(workload)).toEqual([]);
+  expect(ruleIds(workload)).toContain(ruleId);
+  expect(() => Testing.synth(scope)).toThrow(ruleId);
 });

@@ -1,9 +1,9 @@
-import { ApiObject, Cron, JsonPatch, Size } from 'cdk8s';
+import { ApiObject, Cron, JsonPatch, Size, Yaml } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { Bucket, BucketCredentials, Credentials, Postgres } from '../../../src';
 import { Check } from '../../../src/check/engine/check';
 import { sampledTest } from '../../sample';
-import { type WorkloadUnderTest, chart, db, mistakes, yaml } from '../../support';
+import { type WorkloadUnderTest, chart, db, mistakes } from '../../support';
 
 const SIZE = { resources: { requests: { storage: '1Gi' } } };
 const PODS = { 'app.kubernetes.io/name': 'db' };
@@ -36,30 +36,31 @@ sampledTest.each<[string, Manifest, object]>([
     core('NetworkPolicy', { apiVersion: 'networking.k8s.io/v1', spec: { podSelector: {}, ingress: [{}] } }),
     {},
   ],
-])('the errors of check about %s are warnings of a synth that passes', (_, object, podFields) => {
+])('a synth has the errors of check about %s that the API server rejects', (_, object, podFields) => {
   const made = using(object, podFields);
   const check = new Check();
-  check.add({ file: 'app.yaml', text: yaml(made.chart) });
+  const objects = made.chart.node.findAll().filter(ApiObject.isApiObject);
+  check.add({ file: 'app.yaml', text: Yaml.stringify(...objects.map((each) => each.toJson())) });
   const errors = check.run().findings.filter(({ severity, kind }) => severity === 'error' && kind === object.kind);
   const ofSynth = mistakes(made.workload).filter(({ constructPath }) => constructPath === 'test/Used');
   expect(errors).not.toEqual([]);
   expect(ofSynth.map(({ severity, ruleId, path }) => `${severity} ${ruleId} ${path}`).sort()).toEqual(
-    errors.map(({ ruleId, path }) => `warning ${ruleId} ${path}`).sort(),
+    errors.map(({ ruleId, path }) => `error ${ruleId} ${path}`).sort(),
   );
 });
 
-test.each(['the members', 'a Job'])('a PVC without accessModes gets a warning if it is mounted by %s', (user) => {
+test.each(['the members', 'a Job'])('a PVC without accessModes fails the synth if it is mounted by %s', (user) => {
   const { chart: scope, workload, container } = db();
   const claim = new kplus.PersistentVolumeClaim(scope, 'Claim', { metadata: named, storage: Size.gibibytes(1) });
   const volume = kplus.Volume.fromPersistentVolumeClaim(scope, 'Files', claim);
   if (user === 'a Job') workload.addJob('setup', { command: ['setup'], volumeMounts: [{ path: '/files', volume }] });
   else container.mount('/files', volume);
   expect(mistakes(workload).filter(({ name }) => name === 'used')).toMatchObject([
-    { severity: 'warning', kind: 'PersistentVolumeClaim', path: 'spec.accessModes' },
+    { severity: 'error', kind: 'PersistentVolumeClaim', path: 'spec.accessModes' },
   ]);
 });
 
-test('an invalid Secret that only the backups of a server read gets a warning', () => {
+test('an invalid Secret that only the backups of a server read fails the synth', () => {
   const scope = chart();
   new ApiObject(scope, 'Used', core('Secret'));
   const bucket = Bucket.s3({
@@ -75,13 +76,13 @@ test('an invalid Secret that only the backups of a server read gets a warning', 
     backup: { schedule: Cron.daily(), bucket },
   });
   const found = mistakes(workload).filter(({ kind }) => kind === 'Secret');
-  expect(found).toMatchObject([{ severity: 'warning', name: 'used' }]);
+  expect(found).toMatchObject([{ severity: 'error', name: 'used' }]);
 });
 
-test('an invalid StorageClass of a volume claim template gets a warning', () => {
+test('an invalid StorageClass of a volume claim template fails the synth', () => {
   const { workload, container } = using({ apiVersion: 'storage.k8s.io/v1', kind: 'StorageClass', metadata: named });
   workload.claim('logs', { storage: Size.gibibytes(1), storageClassName: 'used' }).mount(container, '/logs');
-  expect(mistakes(workload)).toContainEqual(expect.objectContaining({ severity: 'warning', path: 'provisioner' }));
+  expect(mistakes(workload)).toContainEqual(expect.objectContaining({ severity: 'error', path: 'provisioner' }));
 });
 
 test('an invalid object that no workload uses gets no finding', () => {
