@@ -113,18 +113,6 @@ export const OF_THE_DECLARATION: ReadonlyArray<
     'the PodDisruptionBudget keeps what `disruption` asks for over the whole range of `autoscale`',
   ],
   [
-    'prop-changed',
-    'warning',
-    true,
-    'your code does not change a value after passing it, if the construct reads that value later',
-  ],
-  [
-    'container-props-shared',
-    'warning',
-    true,
-    'what `claim().mount()` adds to a container reaches no other one through a shared `volumeMounts` list',
-  ],
-  [
     'pod-metadata-ignored',
     'warning',
     true,

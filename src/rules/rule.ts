@@ -190,12 +190,6 @@ export const PROP_IGNORED = 'prop-ignored';
 /** A `Disruption` holds for `autoscale.min` pods, but not for more. */
 export const AUTOSCALER_BUDGET = 'autoscaler-budget';
 
-/** The caller has changed a value that a construct reads later. */
-export const PROP_CHANGED = 'prop-changed';
-
-/** What is mounted in one container also reaches others, because they were given the same list. */
-export const CONTAINER_PROPS_SHARED = 'container-props-shared';
-
 /** Reported for labels, annotations and variables without a value. */
 export const ENTRY_WITHOUT_VALUE = 'entry-without-value';
 
@@ -291,8 +285,6 @@ export const OF_DECLARATIONS: readonly string[] = [
   POD_FILES_SIZE,
   POD_METADATA_IGNORED,
   PROP_IGNORED,
-  PROP_CHANGED,
-  CONTAINER_PROPS_SHARED,
   AUTOSCALER_BUDGET,
   SOURCE_PLACEHOLDER,
   GROWTH_AUTOSCALED,

@@ -1,3 +1,5 @@
+import { copyInput } from '../io/copy-input';
+
 /** The keys of the Secret that contain the credentials for a bucket. */
 export interface BucketSecretOptions {
   /**
@@ -124,7 +126,7 @@ export class Bucket {
    * @param options the location of the bucket and its credentials
    */
   public static s3(options: S3BucketOptions): Bucket {
-    return new Bucket(options);
+    return new Bucket(copyInput(options));
   }
 
   private constructor(

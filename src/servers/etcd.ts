@@ -16,6 +16,7 @@ import { DataServerProps } from './server-props';
 import { StatefulServer } from './stateful-server';
 import { etcd } from '../facts/etcd';
 import { Members } from '../workload/members';
+import { copyInput } from '../io/copy-input';
 
 /** Properties for `Etcd`. */
 export interface EtcdProps extends DataServerProps, BackupProps {}
@@ -83,6 +84,7 @@ export class Etcd extends StatefulServer {
    */
   public constructor(scope: Construct, id: string, props: EtcdProps) {
     super(scope, id);
+    props = copyInput(props);
     const set = (this._set = new ServerSet(this, props, DEFINITION));
     this.#scheme = props.tls ? 'https' : 'http';
     this.#checkCompaction();

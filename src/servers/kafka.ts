@@ -19,6 +19,7 @@ import { DataServerProps } from './server-props';
 import { StatefulServer } from './stateful-server';
 import { tolerated } from '../model/identity/quorum';
 import { serverName } from '../workload/parts/set-name';
+import { copyInput } from '../io/copy-input';
 
 /** Properties for `Kafka`. */
 export interface KafkaProps extends DataServerProps {
@@ -130,6 +131,7 @@ export class Kafka extends StatefulServer {
    */
   public constructor(scope: Construct, id: string, props: KafkaProps) {
     super(scope, id);
+    props = copyInput(props);
     const account = props.workload?.serviceAccount?.name ?? serverName(this, props).name;
     const set = (this._set = new ServerSet(
       this,

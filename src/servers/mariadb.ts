@@ -18,6 +18,7 @@ import { StatefulServer } from './stateful-server';
 import { IMAGE_MISMATCH } from '../rules/rule';
 import { Members } from '../workload/members';
 import type { DeclarationProblem } from '../workload/validation/problem';
+import { copyInput } from '../io/copy-input';
 
 /** Properties for `MariaDb`. The server has one pod. */
 export interface MariaDbProps extends SqlServerProps {}
@@ -83,6 +84,7 @@ export class MariaDb extends StatefulServer {
    */
   public constructor(scope: Construct, id: string, props: MariaDbProps) {
     super(scope, id);
+    props = copyInput(props);
     this._set = new ServerSet(this, { ...props, replicas: 1 }, DEFINITION);
     this._set.report(...replicaProblems(props), ...ubiWarnings(props, this._set.image));
     this._set.report(...timeZoneWarnings('mariadb', this._set.props), ...binaryLogWarnings(this._set));
@@ -99,7 +101,7 @@ export class MariaDb extends StatefulServer {
    * @param options the user and the password
    */
   public addDatabase(name: string, options: AddDatabaseOptions): IDatabase {
-    return this.#databases.addDatabase(name, options);
+    return this.#databases.addDatabase(name, copyInput(options));
   }
 }
 

@@ -9,6 +9,7 @@ import { StatefulServerProps } from './server-props';
 import { StatefulServer } from './stateful-server';
 import { memcached } from '../facts/memcached';
 import { Members } from '../workload/members';
+import { copyInput } from '../io/copy-input';
 
 /** Properties for `Memcached`. */
 export interface MemcachedProps extends StatefulServerProps {
@@ -77,6 +78,7 @@ export class Memcached extends StatefulServer {
    */
   public constructor(scope: Construct, id: string, props: MemcachedProps) {
     super(scope, id);
+    props = copyInput(props);
     const set = (this._set = new ServerSet(this, props, DEFINITION));
     const cache = this.#cacheOf(props);
     this.#checkItemSize(cache);

@@ -1,5 +1,6 @@
 import { Duration } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
+import { copyInput } from '../io/copy-input';
 
 /** Options for the metrics of a server. */
 export interface MetricsOptions {
@@ -65,7 +66,7 @@ export class Metrics {
    * @param options labels, interval and exporter
    */
   public static podMonitor(options: PodMonitorOptions = {}): Metrics {
-    return new Metrics('podMonitor', options);
+    return new Metrics('podMonitor', copyInput(options));
   }
 
   /**
@@ -74,7 +75,7 @@ export class Metrics {
    * @param options the exporter
    */
   public static annotations(options: MetricsOptions = {}): Metrics {
-    return new Metrics('annotations', options);
+    return new Metrics('annotations', copyInput(options));
   }
 
   private constructor(

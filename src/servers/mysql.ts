@@ -12,6 +12,7 @@ import { SqlServerProps } from './sql-server-props';
 import { StatefulServer } from './stateful-server';
 import { mysql } from '../facts/mysql';
 import { Members } from '../workload/members';
+import { copyInput } from '../io/copy-input';
 
 /** Properties for `MySql`. */
 export interface MySqlProps extends SqlServerProps {}
@@ -105,6 +106,7 @@ export class MySql extends StatefulServer {
    */
   public constructor(scope: Construct, id: string, props: MySqlProps) {
     super(scope, id);
+    props = copyInput(props);
     this._set = new ServerSet(this, props, DEFINITION);
     this.#databases = addMySqlServer(this._set, props, { longestUser: 32, addTools: addFlock });
   }
@@ -119,6 +121,6 @@ export class MySql extends StatefulServer {
    * @param options the user and the password
    */
   public addDatabase(name: string, options: AddDatabaseOptions): IDatabase {
-    return this.#databases.addDatabase(name, options);
+    return this.#databases.addDatabase(name, copyInput(options));
   }
 }

@@ -14,6 +14,7 @@ import { Tls } from './tls';
 import { nats } from '../facts/nats';
 import { goDuration } from '../model/corefile/go-duration';
 import { Members } from '../workload/members';
+import { copyInput } from '../io/copy-input';
 
 /** Properties for `Nats`. */
 export interface NatsProps extends StatefulServerProps, StorageProps {
@@ -95,6 +96,7 @@ export class Nats extends StatefulServer {
    */
   public constructor(scope: Construct, id: string, props: NatsProps) {
     super(scope, id);
+    props = copyInput(props);
     const set = (this._set = new ServerSet(this, props, DEFINITION));
     if (props.image === undefined && /-(?!alpine)/.test(props.version)) {
       set.report({

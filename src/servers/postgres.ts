@@ -22,6 +22,7 @@ import { StatefulServer } from './stateful-server';
 import { SOCKETS, postgres } from '../facts/postgres';
 import { Members } from '../workload/members';
 import type { DeclarationProblem } from '../workload/validation/problem';
+import { copyInput } from '../io/copy-input';
 
 /** Properties for `Postgres`. */
 export interface PostgresProps extends SqlServerProps {}
@@ -95,6 +96,7 @@ export class Postgres extends StatefulServer {
    */
   public constructor(scope: Construct, id: string, props: PostgresProps) {
     super(scope, id);
+    props = copyInput(props);
     // The image's data directory depends only on the major version.
     const volume = dataMountOf(postgres, `${parseInt(props.version, 10)}`);
     const set = (this._set = new ServerSet(this, props, definition(volume)));
@@ -143,7 +145,7 @@ export class Postgres extends StatefulServer {
    * @param options the user with its password and rights, the locale, and the extensions
    */
   public addDatabase(name: string, options: PostgresDatabaseOptions): IDatabase {
-    return this.#databases.addDatabase(name, options);
+    return this.#databases.addDatabase(name, copyInput(options));
   }
 
   #addServer(

@@ -13,6 +13,7 @@ import { StatefulServer } from './stateful-server';
 import { type Json, list, map } from '../model/values/json';
 import { Members } from '../workload/members';
 import type { DeclarationProblem } from '../workload/validation/problem';
+import { copyInput } from '../io/copy-input';
 
 /** Properties for `Prometheus`. */
 export interface PrometheusProps extends StatefulServerProps, StorageProps {
@@ -97,6 +98,7 @@ export class Prometheus extends StatefulServer {
    */
   public constructor(scope: Construct, id: string, props: PrometheusProps) {
     super(scope, id);
+    props = copyInput(props);
     const set = (this._set = new ServerSet(this, props, DEFINITION));
     const probe = (path: string, failureThreshold: number) => {
       return kplus.Probe.fromHttpGet(path, {

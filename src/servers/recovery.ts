@@ -1,3 +1,5 @@
+import { copyInput } from '../io/copy-input';
+
 /** One backup in the server's folder of its bucket. */
 export interface NamedBackup {
   /** Name of the file, such as `db-20260101T000000Z-1a2b3c4d-5e6f7a8b.sql.gz`. */
@@ -33,7 +35,7 @@ export class WhenEmpty {
    * @param backup the backup to restore
    */
   public static restoreBackup(backup: NamedBackup): WhenEmpty {
-    return new WhenEmpty('restore', backup ?? {});
+    return new WhenEmpty('restore', copyInput(backup ?? {}));
   }
 
   /** Waits until you choose one of the other values. The log says which backup would be restored. */

@@ -22,6 +22,7 @@ import { StatefulServer } from './stateful-server';
 import { Tls } from './tls';
 import { Members } from '../workload/members';
 import type { DeclarationProblem } from '../workload/validation/problem';
+import { copyInput } from '../io/copy-input';
 
 /** Properties for `Redis.cache()`. A cache has one pod. */
 export interface RedisCacheProps extends StatefulServerProps {
@@ -92,6 +93,7 @@ export class RedisCache extends StatefulServer {
    */
   public constructor(scope: Construct, id: string, props: RedisCacheProps) {
     super(scope, id);
+    props = copyInput(props);
     const { engine = RedisEngine.REDIS, memory } = props;
     const set = (this._set = new ServerSet(this, { ...props, replicas: 1 }, definition(engine, props)));
     set.report(...cacheProblems(props));

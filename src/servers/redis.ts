@@ -26,6 +26,7 @@ import { DataServerProps, ServerServiceProps } from './server-props';
 import { StatefulServer } from './stateful-server';
 import { redis } from '../facts/redis';
 import { Members } from '../workload/members';
+import { copyInput } from '../io/copy-input';
 
 /** Options for failover with Redis Sentinel. */
 export interface RedisSentinelOptions {
@@ -150,6 +151,7 @@ export class Redis extends StatefulServer {
    */
   public constructor(scope: Construct, id: string, props: RedisProps) {
     super(scope, id);
+    props = copyInput(props);
     const { sentinel } = props;
     this.#engine = props.engine ?? RedisEngine.REDIS;
     const set = (this._set = new ServerSet(

@@ -1,6 +1,7 @@
 import * as kplus from 'cdk8s-plus-28';
 import { Bucket, BucketRestoreOptions } from './bucket';
 import { Credentials } from './credentials';
+import { copyInput } from '../io/copy-input';
 
 /** Options for copying data from a running server. */
 export interface SourceServerOptions {
@@ -77,7 +78,7 @@ export class RestoreSource {
    * ServiceAccount by default
    */
   public static fromContainer(download: kplus.ContainerProps, serviceAccount?: kplus.IServiceAccount): RestoreSource {
-    return new RestoreSource({ download, serviceAccount, file: 'download' });
+    return new RestoreSource({ download: copyInput(download), serviceAccount, file: 'download' });
   }
 
   /**
@@ -90,7 +91,7 @@ export class RestoreSource {
    * @param options the address of the source and its credentials
    */
   public static fromServer(options: SourceServerOptions): RestoreSource {
-    return new RestoreSource({ server: options, file: 'copy' });
+    return new RestoreSource({ server: copyInput(options), file: 'copy' });
   }
 
   /**
@@ -102,7 +103,7 @@ export class RestoreSource {
    * @param options selects the backup of a different server, or a specific file
    */
   public static fromBucket(bucket: Bucket, options: BucketRestoreOptions = {}): RestoreSource {
-    return new RestoreSource({ inBucket: { bucket, options }, file: 'download' });
+    return new RestoreSource({ inBucket: { bucket, options: copyInput(options) }, file: 'download' });
   }
 
   private constructor(

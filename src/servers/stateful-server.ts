@@ -8,6 +8,7 @@ import type { ServerSet } from './private/server-set';
 import { RestrictNetworkOptions } from './restrict-network';
 import { ConnectOptions } from './server-props';
 import { StatefulWorkload } from '../workload/stateful-workload';
+import { copyInput } from '../io/copy-input';
 
 // The client of connect() has the type `any`. Different cdk8s-plus packages have no common type, and a union with a
 // structural type would break programs that implement IStatefulServer and pass the client on. connectClient() checks it
@@ -101,6 +102,6 @@ export abstract class StatefulServer extends Construct implements IStatefulServe
    * @param options the addresses outside the server, such as those of its bucket
    */
   public restrictNetwork(options: RestrictNetworkOptions = {}): void {
-    networkOf(this._set).restrict(options);
+    networkOf(this._set).restrict(copyInput(options));
   }
 }

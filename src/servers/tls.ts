@@ -1,5 +1,6 @@
 import { Duration } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
+import { copyInput } from '../io/copy-input';
 
 /** Options for a certificate that cert-manager issues. */
 export interface TlsIssuerOptions {
@@ -68,7 +69,7 @@ export class Tls {
    * @param options the kind of the issuer, the duration, and additional DNS names
    */
   public static fromIssuer(name: string, options: TlsIssuerOptions = {}): Tls {
-    return new Tls(name, options);
+    return new Tls(name, copyInput(options));
   }
 
   private constructor(

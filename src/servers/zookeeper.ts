@@ -10,6 +10,7 @@ import { DataServerProps } from './server-props';
 import { StatefulServer } from './stateful-server';
 import { zookeeper } from '../facts/zookeeper';
 import { Members } from '../workload/members';
+import { copyInput } from '../io/copy-input';
 
 /** Properties for `ZooKeeper`. */
 export interface ZooKeeperProps extends DataServerProps {}
@@ -152,6 +153,7 @@ export class ZooKeeper extends StatefulServer {
    */
   public constructor(scope: Construct, id: string, props: ZooKeeperProps) {
     super(scope, id);
+    props = copyInput(props);
     const set = (this._set = new ServerSet(this, props, DEFINITION));
     const client = { name: 'client', number: props.tls ? TLS_PORT : PLAIN_PORT };
     this.#checkVersion();

@@ -5,7 +5,6 @@ import { writtenSize } from './parts/spelled-size';
 import { claimTemplate } from './renderers/claim-template';
 import { compact, withoutUndefined } from './renderers/json';
 import type * as kube from './renderers/kubernetes';
-import { recordMount } from './validation/shared-mounts';
 
 /** A VolumeSnapshot or PVC whose data is copied into a new PVC (`dataSource`). */
 export interface ClaimDataSource {
@@ -282,8 +281,9 @@ export class ClaimTemplate extends Construct implements kplus.IStorage {
    */
   public mount(container: kplus.Container, path: string, options: kplus.MountOptions = {}): ClaimTemplate {
     this.needs(container, 'mount');
+    // cdk8s-plus keeps the list of mounts that a container is given, and other containers may have the same.
+    Object.assign(container, { mounts: [...container.mounts] });
     container.mount(path, this, options);
-    recordMount(container, this);
     return this;
   }
 

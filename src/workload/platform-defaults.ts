@@ -5,6 +5,7 @@ import type { PlatformDefaultsOptions } from './platform-defaults-options';
 import { Registry } from './synth/registry';
 import { manualPage } from '../text/manual';
 import { isChecked } from './synth/checked-construct';
+import { copyInput } from '../io/copy-input';
 
 /**
  * Sets defaults for every `StatefulWorkload` and server in an app, a chart or another construct.
@@ -39,7 +40,7 @@ export class PlatformDefaults {
    */
   public add(options: PlatformDefaultsOptions): void {
     this.refuse('add', optionProblems(options));
-    addLayer(this.scope, { added: options });
+    addLayer(this.scope, { added: copyInput(options) });
   }
 
   /**

@@ -10,7 +10,6 @@ import type { ConstructChecks } from './synth/checked-construct';
 import { PlainObject } from './synth/plain-object';
 import { Registry } from './synth/registry';
 import { acknowledgementProblems, hasReason } from './validation/acknowledgements';
-import { type ChangeCheck, watch } from './validation/changed-props';
 import { DeclarationProblem, declared } from './validation/problem';
 import { settings } from './validation/settings';
 import { isDnsSubdomain } from '../model/identity/dns-names';
@@ -19,6 +18,7 @@ import { MAX_NAME, nameFromId } from '../model/identity/names';
 import { majority } from '../model/identity/quorum';
 import { acknowledged } from '../rules/engine';
 import { Finding } from '../rules/finding';
+import { copyInput } from '../io/copy-input';
 
 /** Properties for `PodDisruptionBudget`. */
 export interface PodDisruptionBudgetProps {
@@ -83,7 +83,6 @@ export interface PodDisruptionBudgetProps {
 export class PodDisruptionBudget extends PlainObject {
   /** @internal */
   public readonly _internals: ConstructChecks;
-  readonly #changes: ChangeCheck;
   readonly #input: PodDisruptionBudgetProps;
 
   /**
@@ -92,11 +91,11 @@ export class PodDisruptionBudget extends PlainObject {
    * @param props the pods to protect, and how many of them can be unavailable
    */
   public constructor(scope: Construct, id: string, props: PodDisruptionBudgetProps) {
+    props = copyInput(props);
     super(scope, id, 'policy/v1', 'PodDisruptionBudget', { name: nameFromId(id), ...props.metadata }, () =>
       budgetSpec(withSelector(props)),
     );
     this.#input = props;
-    this.#changes = watch('', props, ['disruption', 'members', 'replicas', 'selector', 'unhealthyPodEviction']);
     const { target } = settings(this, undefined, undefined);
     this._internals = { objects: [this], target, problems: () => this.#problems() };
     const { _reason: reason, _acknowledges: ruleIds } = props.disruption ?? Disruption.oneAtATime();
@@ -117,7 +116,6 @@ export class PodDisruptionBudget extends PlainObject {
       ...this.#shape(),
       ...this.#arithmetic(),
       ...missedDefaults(this),
-      ...this.#changes(),
       ...mistypedProps({ members: this.#input.members }),
       ...acknowledgements,
     ]

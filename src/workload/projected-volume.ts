@@ -1,6 +1,7 @@
 import type { Duration } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import type { Construct } from 'constructs';
+import { copyInput } from '../io/copy-input';
 
 /** Maps a key of a Secret or ConfigMap to a file. */
 export interface ProjectedKey {
@@ -73,7 +74,7 @@ export class ProjectedSource {
    * @param options which keys become which files
    */
   public static fromSecret(secret: kplus.ISecret, options: ProjectedKeysOptions = {}): ProjectedSource {
-    return new ProjectedSource({ secret: { name: secret.name, ...options } });
+    return new ProjectedSource({ secret: { name: secret.name, ...copyInput(options) } });
   }
 
   /**
@@ -83,7 +84,7 @@ export class ProjectedSource {
    * @param options which keys become which files
    */
   public static fromConfigMap(configMap: kplus.IConfigMap, options: ProjectedKeysOptions = {}): ProjectedSource {
-    return new ProjectedSource({ configMap: { name: configMap.name, ...options } });
+    return new ProjectedSource({ configMap: { name: configMap.name, ...copyInput(options) } });
   }
 
   /**

@@ -1,4 +1,5 @@
 import { SpreadConstraint } from './renderers/spread';
+import { copyInput } from '../io/copy-input';
 
 /** What the scheduler does with a pod that cannot satisfy a topology spread constraint. */
 export enum WhenUnsatisfiable {
@@ -79,7 +80,7 @@ export class Spread {
         maxSkew: c.maxSkew ?? 1,
         whenUnsatisfiable: c.whenUnsatisfiable ?? WhenUnsatisfiable.SCHEDULE_ANYWAY,
         minDomains: c.minDomains,
-        selector: c.selector,
+        selector: copyInput(c.selector),
       })),
     );
   }

@@ -25,12 +25,12 @@ import {
   PodFileOptions,
   StatefulWorkloadProps,
 } from './stateful-workload-props';
-import { watch } from './validation/changed-props';
 import { wholeSeconds } from './validation/scale-problems';
 import { isTargetOfAutoscaler } from './validation/scale-targets';
 import * as labels from '../model/identity/labels';
 import { serviceNames } from '../model/identity/names';
 import { Finding } from '../rules/finding';
+import { copyInput } from '../io/copy-input';
 
 /**
  * A StatefulSet with its headless Service, volume claim templates and PodDisruptionBudget, whose names, labels,
@@ -70,7 +70,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    * @param props properties of the workload
    */
   public constructor(scope: Construct, id: string, props: StatefulWorkloadProps = {}) {
-    props = resolvedProps(props);
+    props = resolvedProps(copyInput(props));
     // cdk8s-plus would add containers and volumes before this class is initialized, and its `isolate` would select the
     // pods by a hash of the construct path.
     const later = { containers: undefined, initContainers: undefined, volumes: undefined };
@@ -147,7 +147,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    * @param cont the container, as in cdk8s-plus
    */
   public addContainer(cont: kplus.ContainerProps): kplus.Container {
-    const { restartPolicy, ...rest } = cont;
+    const { restartPolicy, ...rest } = copyInput(cont);
     if (restartPolicy !== undefined) {
       this._internals.report({
         field: `addContainer(${JSON.stringify(cont.name ?? 'main')}).restartPolicy`,
@@ -167,7 +167,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    * @param cont the container, as in cdk8s-plus
    */
   public addInitContainer(cont: kplus.ContainerProps): kplus.Container {
-    return this._internals.pod.container('addInitContainer', cont, (props) => super.addInitContainer(props));
+    return this._internals.pod.container('addInitContainer', copyInput(cont), (props) => super.addInitContainer(props));
   }
 
   /**
@@ -196,7 +196,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    * @param options the fields
    */
   public extendContainer(container: kplus.Container, options: ContainerExtrasOptions): void {
-    this._internals.pod.extend(container, options);
+    this._internals.pod.extend(container, copyInput(options));
   }
 
   /**
@@ -208,7 +208,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    */
   public claim(name: string, options: ClaimOptions): ClaimTemplate {
     this._internals.forgetIdentity();
-    const template = this._internals.pod.claim(name, options);
+    const template = this._internals.pod.claim(name, copyInput(options));
     if (options?.growTo !== undefined) {
       const field =
         this._internals.inServerClass && name === 'data' ? 'growTo' : `claim(${JSON.stringify(name)}).growTo`;
@@ -301,8 +301,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    */
   public addPodFile(path: string, template: string, options: PodFileOptions = {}): void {
     const files = (this._internals.pod.files ??= new PodFiles(this, this._internals.make));
-    this._internals.declaration.expectUnchanged(watch(`addPodFile(${JSON.stringify(path)}).`, { ...options }));
-    this._internals.report(...files.add({ ...options, path, template }));
+    this._internals.report(...files.add({ ...copyInput(options), path, template }));
     this._internals.declaration.use.own();
     this._internals.declaration.use.derived('the list of files that addPodFile() renders', false);
     this._internals.registry.changed();
@@ -353,7 +352,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    * @param options name, type and ports
    */
   public addClientService(options: ClientServiceOptions = {}): ApiObject {
-    return this._internals.services.addClient(options);
+    return this._internals.services.addClient(copyInput(options));
   }
 
   /**
@@ -367,7 +366,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    * @see StatefulWorkload.addClientService
    */
   public exposeViaService(options: kplus.DeploymentExposeViaServiceOptions = {}): kplus.Service {
-    return this._internals.services.expose(options);
+    return this._internals.services.expose(copyInput(options));
   }
 
   /**
@@ -378,7 +377,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    * @param options options of `exposeViaService()`, the type of the path, and an existing Ingress to extend
    */
   public exposeViaIngress(path: string, options: kplus.ExposeDeploymentViaIngressOptions = {}): kplus.Ingress {
-    return this._internals.services.expose(options).exposeViaIngress(path, options);
+    return this._internals.services.expose(copyInput(options)).exposeViaIngress(path, options);
   }
 
   /**
@@ -402,7 +401,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    */
   public addPeerServices(options: PeerServicesOptions = {}): ApiObject[] {
     this._internals.forgetIdentity();
-    return this._internals.services.addPeers(options);
+    return this._internals.services.addPeers(copyInput(options));
   }
 
   /**
@@ -419,7 +418,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    * @returns the Services, ordered by ordinal, with the construct ids `ExternalService-<ordinal>`
    */
   public addExternalServices(options: ExternalServicesOptions): ApiObject[] {
-    const services = this._internals.services.addExternal(options);
+    const services = this._internals.services.addExternal(copyInput(options));
     this._internals.forgetIdentity();
     return services;
   }
@@ -433,7 +432,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    * @param options which clients can connect to the pods, and what the pods can connect to
    */
   public addNetworkPolicy(options: PeerNetworkPolicyOptions = {}): ApiObject {
-    return this._internals.services.addPolicy(options);
+    return this._internals.services.addPolicy(copyInput(options));
   }
 
   /**
@@ -467,7 +466,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    * @returns the Job, with the construct ID `Job-<name>`; its `name` lacks the hash, which is computed during the synth
    */
   public addJob(name: string, options: JobOptions): ApiObject {
-    return this._internals.addJob(name, options);
+    return this._internals.addJob(name, copyInput(options));
   }
 
   /**

@@ -98,11 +98,10 @@ describe('for any accepted combination of options', () => {
     );
 
   test(
-    'the synth writes each object once, and sees no changed prop',
+    'the synth writes each object once',
     invariant((outcome, declared) => {
       const names = Testing.synth(declared.chart).map(({ kind, metadata }) => `${kind}/${metadata.name}`);
       expect(new Set(names).size).toBe(outcome.objects.length);
-      expect(hasFinding(outcome, 'prop-changed')).toBe(false);
     }),
   );
 

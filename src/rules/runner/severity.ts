@@ -160,6 +160,16 @@ const DECLARED_PORT: SeverityStep = {
     warningIf(isSynth && finding.ruleId === 'probe-port-exists' && finding.severity === 'info'),
 };
 
+const DECLARED_CLAIM: SeverityStep = {
+  name: 'declared-claim',
+  reason: 'the author of a construct has declared the volume claim template in order to mount it',
+  decide: ({ finding, set }, { isSynth, configured }) => {
+    const isUnmounted = finding.ruleId === 'vct-unmounted' && finding.severity === 'warning';
+    const isOurs = isSynth || (set !== undefined && isDeclared(set));
+    return isUnmounted && isOurs && !configured?.has(finding.ruleId) ? 'error' : undefined;
+  },
+};
+
 const USED_OBJECT: SeverityStep = {
   name: 'used-object',
   reason: 'a construct only uses the object, and the API server accepts it',
@@ -182,6 +192,7 @@ export const SEVERITY_STEPS: readonly SeverityStep[] = [
   LOCAL_CLUSTER,
   SETTINGS,
   DECLARED_PORT,
+  DECLARED_CLAIM,
   USED_OBJECT,
 ];
 

@@ -7,7 +7,6 @@ import type { ServerSet } from './server-set';
 import { TMP_PREFIX, withPlatformDefaults } from '../../workload/defaults/pod';
 import type * as kube from '../../workload/renderers/kubernetes';
 import { StatefulWorkload } from '../../workload/stateful-workload';
-import { watch } from '../../workload/validation/changed-props';
 import type { DeclarationProblem } from '../../workload/validation/problem';
 import type { HelperPodOptions } from '../backup';
 
@@ -88,14 +87,6 @@ export function helperTemplate(set: ServerSet, pod: HelperPod): kube.PodTemplate
     labels: helperPodLabels(set, role, labels),
     annotations: defaults.podAnnotations ? { ...defaults.podAnnotations, ...annotations } : annotations,
   };
-  set.workload._internals.checkAtSynth(
-    watch('', set.props, ['arbitraryUser']),
-    watch(`${pod.field}.`, options, ['priorityClassName']),
-    watch(`${pod.field}.`, {
-      'podMetadata.annotations': metadata.annotations,
-      'resources': sized.map(({ resources }) => resources),
-    }),
-  );
   return { metadata, spec: Lazy.any({ produce }) };
 }
 

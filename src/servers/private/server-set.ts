@@ -26,7 +26,6 @@ import type * as kube from '../../workload/renderers/kubernetes';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 import type { StatefulWorkloadProps } from '../../workload/stateful-workload-props';
 import { containsToken } from '../../workload/synth/tokens';
-import { watch } from '../../workload/validation/changed-props';
 import { configMapWarnings } from '../../workload/validation/config-map-size';
 import type { DeclarationProblem } from '../../workload/validation/problem';
 import { removedSourceProblems } from '../../workload/validation/removed-objects';
@@ -101,7 +100,6 @@ export class ServerSet {
     );
     this.workload._internals.checkAtSynth(namespaceCheck(this.workload, props), ...tokenChecks(this));
     this.workload._internals.checkAtSynth((app) => removedSourceProblems(scope, this.objects, app));
-    this.watchProps();
     this.annotate();
     const settings = Object.entries({ ...definition.defaultSettings, ...props.settings });
     this.settings = Object.fromEntries(settings.map(([name, value]) => [name, String(value)]));
@@ -264,19 +262,6 @@ export class ServerSet {
         ...(this.props.tls?._issuer?.dnsNames ?? []),
       ]),
     ];
-  }
-
-  /** The volumes for temporary data get their sizes only during the synth. */
-  private watchProps(): void {
-    const { props, defaults, workload } = this;
-    const { backup } = props;
-    const limitsRoom =
-      defaults.emptyDirSizeLimit ?? defaults.helperResources?.ephemeralStorage ?? props.resources?.ephemeralStorage;
-    if (limitsRoom) workload._internals.checkAtSynth(watch('', props, ['growTo', 'storage']));
-    if (!backup) return;
-    workload._internals.checkAtSynth(
-      watch('backup.', backup, backup.scratchStorage ? ['scratchStorage', 'storageClassName'] : ['scratchStorage']),
-    );
   }
 
   private workloadProps(nameOfSet: string): StatefulWorkloadProps {

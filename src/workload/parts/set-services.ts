@@ -39,7 +39,6 @@ import type {
 import type { StatefulIdentity } from '../stateful-identity';
 import { isBelow } from '../synth/in-tree';
 import type { ObjectFactory } from '../synth/plain-object';
-import { watch } from '../validation/changed-props';
 import type { Declaration } from '../validation/declaration';
 import { DeclarationProblem } from '../validation/problem';
 
@@ -122,7 +121,6 @@ export class SetServices {
     const field = `addClientService(${JSON.stringify(name)})`;
     const { ordinal, ports, appProtocols, ...rest } = options;
     declaration.report(...clientServiceProblems(options), ...servicePortProblems(field, options));
-    declaration.expectUnchanged(watch(`${field}.`, { ...options, labels: undefined, annotations: undefined }));
     if (!options.servicePorts) {
       this.exposures.push({
         field,
@@ -197,7 +195,6 @@ export class SetServices {
     }
     const { annotations, appProtocols, ipFamilies, ipFamilyPolicy } = options;
     this.exposures.push({ field: 'addPeerServices', portless: PEERS_WITHOUT_PORT, appProtocols });
-    declaration.expectUnchanged(watch('addPeerServices.', { appProtocols, ipFamilies }));
     const services = (this.peers = [] as ApiObject[]);
     declaration.use.declarePeers();
     for (const pod of owner.identity.pods) {
@@ -223,14 +220,6 @@ export class SetServices {
     declaration.report(...problems);
     if (problems.length > 0) return [];
     const ports = [options.port];
-    declaration.expectUnchanged(
-      watch('addExternalServices.', options, [
-        'externalTrafficPolicy',
-        'loadBalancerClass',
-        'nodePortBase',
-        'sourceRanges',
-      ]),
-    );
     this.externalHost = options.host;
     declaration.use.declareExternal();
     this.exposures.push({
@@ -262,9 +251,6 @@ export class SetServices {
     this.exposures.push(
       { ...exposure, list: 'clientPorts', ports: clientPorts },
       ...clientGroups.map(({ ports }, index) => ({ ...exposure, list: `clientGroups[${index}].ports`, ports })),
-    );
-    this.declaration.expectUnchanged(
-      watch(`${exposure.field}.`, options, ['clientGroups', 'clientPorts', 'clients', 'restrictEgress', 'upstreams']),
     );
     const mesh = meshOf(options);
     const object = this.make(this.freeId('NetworkPolicy'), POLICY_API, 'NetworkPolicy', { name }, () =>

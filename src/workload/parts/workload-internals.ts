@@ -17,7 +17,6 @@ import { MemberClaims } from './member-claims';
 import { mistypedProps } from './mistyped-props';
 import { plusPropProblems } from './plus-props';
 import { podProblems } from './pod-parts';
-import { watchWorkload } from './read-later';
 import { setName } from './set-name';
 import { type PolicyCheck, SetServices } from './set-services';
 import { WorkloadJob } from './workload-job';
@@ -43,7 +42,6 @@ import { UpdatePolicy } from '../update-policy';
 import { unusableRoleProblems } from '../validation/api-token';
 import type { AppObjects } from '../validation/app-objects';
 import { autoscaledBudgetProblems } from '../validation/autoscaled-budget';
-import { type ChangeCheck, changedProp, watch } from '../validation/changed-props';
 import { claimsElsewhere } from '../validation/claims-elsewhere';
 import { Declaration } from '../validation/declaration';
 import type { DefaultNamespaceUse } from '../validation/default-namespace';
@@ -56,7 +54,6 @@ import { rootWithoutCapabilitiesProblems } from '../validation/root-without-capa
 import { fewestReplicas, wholeSeconds } from '../validation/scale-problems';
 import { scaleTarget } from '../validation/scale-targets';
 import { ClusterSettings, settings } from '../validation/settings';
-import { sharedClaimProblems } from '../validation/shared-mounts';
 import { unknownUserProblems } from '../validation/unknown-user';
 
 /** The public side of `StatefulWorkload`, whose methods a subclass may override. */
@@ -111,9 +108,6 @@ export class WorkloadInternals implements ConstructChecks {
   private readonly objectLabels: { [key: string]: string };
   private readonly jobs: WorkloadJob[] = [];
   private readonly synthChecks: SynthCheck[] = [];
-  /** These check the props that are read when the pods' metadata or the identity is first needed. */
-  private readonly changesOfPodMetadata: ChangeCheck[];
-  private readonly changesOfIdentity: ChangeCheck;
   private podMeta?: ApiObjectMetadataDefinition;
   private known?: StatefulIdentity;
 
@@ -122,8 +116,6 @@ export class WorkloadInternals implements ConstructChecks {
     public readonly props: StatefulWorkloadProps,
   ) {
     this.make = (...object) => this.addObject(...object);
-    this.changesOfPodMetadata = [watch('', props, ['podMetadata']), watch('', { selector: props.selector })];
-    this.changesOfIdentity = watch('', props, ['autoscale']);
     this.defaults = defaultsOf(workload.node.scope!);
     this.settings = settings(workload, props.kubernetesVersion, props.clusterDomain);
     this.target = this.settings.target;
@@ -183,7 +175,6 @@ export class WorkloadInternals implements ConstructChecks {
     this.report(...this.problemsOfName, ...plusPropProblems(props), ...mistypedProps(props));
     this.report(...missedDefaults(workload.node.scope!));
     this.report(...labelProblems(this.selectorLabels, props.podMetadata?.labels), ...ignoredOptions(props));
-    this.declaration.expectUnchanged(...watchWorkload(props));
     this.pod = new DeclaredPod(workload, props, this.level, this.declaration, registry);
     this.services = new SetServices(workload, this.declaration, this.pod, this.make, props.headlessService ?? {});
     this.memberClaims = new MemberClaims(workload, this.make);
@@ -221,7 +212,6 @@ export class WorkloadInternals implements ConstructChecks {
 
   public get identity(): StatefulIdentity {
     if (this.known) return this.known;
-    this.declaration.report(...this.changesOfIdentity());
     const { props, target } = this;
     const identity = new StatefulIdentity({
       setName: this.workload.name,
@@ -249,7 +239,6 @@ export class WorkloadInternals implements ConstructChecks {
 
   public get podMetadata(): ApiObjectMetadataDefinition {
     if (!this.podMeta) {
-      this.declaration.report(...this.changesOfPodMetadata.flatMap((check) => check()));
       const { podMetadata } = this.props;
       this.podMeta = new ApiObjectMetadataDefinition({
         ...podMetadata,
@@ -290,7 +279,6 @@ export class WorkloadInternals implements ConstructChecks {
     return this.declaration.findings(this.services.recordPorts(), workload.hasAutoscaler, [
       ...put,
       ...exposed,
-      ...sharedClaimProblems(workload, parts.claims),
       ...ignoredPodMetadata(workload.podMetadata),
       ...removedServiceProblems(workload, this.ownService, app),
       ...removedSourceProblems(workload, this.objects, app),
@@ -414,10 +402,6 @@ export class WorkloadInternals implements ConstructChecks {
       },
       body,
     );
-    const [first = object] = this.objects;
-    if (object.metadata.namespace !== first.metadata.namespace) {
-      this.checkAtSynth(() => [changedProp('metadata.namespace')]);
-    }
     this.objects.push(withDefaultMetadata(object, this.defaults));
     this.registry.changed();
     return object;

@@ -5,7 +5,6 @@ import { configurationHash } from './configuration';
 import { ENDLESS_RETRIES, HashedJob } from './hashed-job';
 import { jobProblems, laterSourceProblem } from './job-problems';
 import { standaloneContainer } from './pod-template';
-import { watchContainer } from './read-later';
 import { statesCapabilities } from './security-context';
 import { buildAndCollectProblems, withoutLimits } from './tolerant-container';
 import { APP_NAME, CONFIG_HASH_ANNOTATION, JOB_OF_LABEL } from '../../model/identity/labels';
@@ -24,7 +23,6 @@ import { dependsOn } from '../synth/dependencies';
 import { isBelow } from '../synth/in-tree';
 import { attempt } from '../synth/plain';
 import { AppObjects } from '../validation/app-objects';
-import { type ChangeCheck, watch } from '../validation/changed-props';
 import type { DeclarationProblem } from '../validation/problem';
 import { isRootWithoutCapabilities, rootWithoutCapabilitiesProblems } from '../validation/root-without-capabilities';
 import { unknownJobUserProblems } from '../validation/unknown-user';
@@ -56,7 +54,6 @@ const SMALL: kplus.ContainerResources = {
 /** The Job of `addJob()`. */
 export class WorkloadJob {
   public readonly object: ApiObject;
-  private readonly changeChecks: ChangeCheck[];
   private readonly ownLabels: Labels;
   private readonly containers: Array<ReturnType<typeof buildAndCollectProblems>>;
   /** Each synth finds them once for all Jobs, so that rendering a Job does not search the app. */
@@ -74,19 +71,6 @@ export class WorkloadJob {
     this.ownLabels = { [APP_NAME]: fullName, [JOB_OF_LABEL]: owner.name };
     const steps = (options.initContainers ?? []).map((step, index) => this.container(`step-${index + 1}`, step));
     this.containers = [...steps, this.container('main', options)];
-    const call = `addJob(${JSON.stringify(name)})`;
-    this.changeChecks = [
-      watch(`${call}.`, options, [
-        'automountServiceAccountToken',
-        'deadline',
-        'podAnnotations',
-        'podLabels',
-        'serviceAccount',
-      ]),
-      ...this.containers.flatMap(({ container, declaredProps }) =>
-        watchContainer(`${call}.container`, container, declaredProps),
-      ),
-    ];
     this.object = new HashedJob(owner, id, {
       name: fullName,
       namespace: owner.metadata.namespace,
@@ -111,7 +95,6 @@ export class WorkloadJob {
     return [
       ...this.containers.flatMap(({ problems }) => problems),
       ...jobProblems({ set: owner.name, selector: owner.matchLabels, ownLabels: this.ownLabels, name, options, pod }),
-      ...this.changeChecks.flatMap((check) => check()),
       ...ofOrder,
       ...(owner._internals.defaults.podLabels ? ofDefaults(app) : []),
     ];
@@ -155,11 +138,21 @@ export class WorkloadJob {
       ...this.source.owner._internals.defaults.helperResources,
       ...compact({ ...options.resources }),
     };
-    const props = { name, image, command, args, workingDir, envVariables, envFrom, securityContext, resources };
-    // cdk8s-plus keeps the list that it is given.
+    const props = {
+      name,
+      image,
+      command,
+      args,
+      workingDir,
+      envVariables,
+      envFrom,
+      volumeMounts,
+      securityContext,
+      resources,
+    };
     return buildAndCollectProblems(
       `addJob(${JSON.stringify(this.name)}).container`,
-      { ...props, volumeMounts: [...(volumeMounts ?? [])] },
+      props,
       (usable) => new kplus.Container(withoutLimits(usable)),
     );
   }

@@ -1,7 +1,6 @@
 import { ApiObject } from 'cdk8s';
 import { IConstruct } from 'constructs';
 import { acknowledgementProblems, hasReason } from './acknowledgements';
-import type { ChangeCheck } from './changed-props';
 import { WorkloadWithMaps, emptyEntries } from './entries';
 import { IdentityUse } from './identity-use';
 import { DeclarationProblem, declared } from './problem';
@@ -46,7 +45,6 @@ export class Declaration {
   private readonly place: NamespaceToken;
   private readonly acknowledged = new Map<string, string>();
   private readonly fixed = new Map<string, DeclarationProblem>();
-  private readonly changeChecks: ChangeCheck[] = [];
   private nameless = 1;
 
   public constructor(
@@ -113,11 +111,6 @@ export class Declaration {
     this.changed();
   }
 
-  /** Adds checks of options that are read again during the synth. */
-  public expectUnchanged(...checks: ChangeCheck[]): void {
-    this.changeChecks.push(...checks);
-  }
-
   /** Records problems that no later call can solve, without duplicates. */
   public report(...problems: readonly DeclarationProblem[]): void {
     for (const problem of problems) {
@@ -138,7 +131,6 @@ export class Declaration {
     this.write();
     const asked = [
       ...acknowledgementProblems([...this.acknowledged]),
-      ...this.changeChecks.flatMap((check) => check()),
       ...this.use.problems(ports),
       ...this.derivations(autoscaled),
     ];

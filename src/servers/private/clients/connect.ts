@@ -11,9 +11,11 @@ import { shortHostProblems, suitsShortHosts, withShortHosts } from './short-host
 import type { ConnectOptions } from '../../server-props';
 import type { Access } from '../definition';
 import type { ServerSet } from '../server-set';
+import { copyInput } from '../../../io/copy-input';
 
 /** Gives a client its variables and the CA certificate, and admits it in the server's NetworkPolicies. */
 export function connectClient(set: ServerSet, access: Access, given: any, options: ConnectOptions): void {
+  options = copyInput(options);
   const field = `connect(${given?.node?.id})`;
   const refuse = (...refusals: ConnectProblem[]) => set.report(...refusals.map((refusal) => ({ field, ...refusal })));
   const client = clientOf(set, given, options);
