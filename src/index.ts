@@ -50,6 +50,7 @@ export * from './workload/platform-defaults';
 export * from './workload/platform-defaults-options';
 export * from './workload/pod-defaults';
 export * from './workload/pod-disruption-budget';
+export * from './workload/pod-options';
 export * from './workload/projected-volume';
 export * from './workload/service-mesh';
 export * from './workload/service-options';

@@ -42,7 +42,7 @@ const [, NEWEST] = PROVED_MINORS;
 
 type StatedSeverity = 'error' | 'warning' | 'error or warning';
 
-/** Ids of findings about the code of a user: src/workload/validation/declaration.ts and src/workload/synth/registry.ts. */
+/** Ids of findings about the code of a user, which the constructs report. */
 export const OF_THE_DECLARATION: ReadonlyArray<
   readonly [id: string, severity: StatedSeverity, acknowledgeable: boolean, sentence: string]
 > = [
@@ -254,7 +254,7 @@ export const OF_THE_DECLARATION: ReadonlyArray<
     'autoscaler-missing',
     'warning',
     true,
-    'with `autoscale`, the chart has a HorizontalPodAutoscaler for the StatefulSet, which otherwise runs a single pod',
+    'with `autoscale` or `markHasAutoscaler()`, the app has a HorizontalPodAutoscaler for the StatefulSet, which otherwise runs a single pod',
   ],
   [
     'plus-defaults',

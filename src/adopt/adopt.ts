@@ -19,7 +19,7 @@ import type { Finding } from '../rules/finding';
 import type { Target } from '../rules/rule';
 import { IdentitySnapshot } from '../workload/identity-snapshot';
 import { StatefulWorkload } from '../workload/stateful-workload';
-import { judgeCharts } from '../workload/validation/verdict';
+import { verdictOn } from '../workload/synth/stages';
 
 export interface AdoptOptions {
   readonly target: Target;
@@ -139,7 +139,7 @@ function rendering<T>(step: () => T): T {
 /** The acknowledgeable errors and warnings of a synth, including those about props that no manifest shows. */
 function declarationFindings(chart: Chart): HeldFinding[] {
   const workloads = chart.node.children.filter((child) => child instanceof StatefulWorkload);
-  const { findings } = judgeCharts(workloads);
+  const { findings } = verdictOn(chart.node.root, workloads);
   return workloads.flatMap((workload) =>
     findings
       .get(workload)!

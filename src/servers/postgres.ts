@@ -219,7 +219,7 @@ export class Postgres extends StatefulServer {
   #declareEmptyPorts(): void {
     const { workload } = this._set;
     for (const ordinal of workload.identity.ordinals.slice(1)) {
-      workload._internals.addMemberPort(`empty-${ordinal}`, EMPTY_PORT + (ordinal % 1000));
+      workload._internals.pod.addMemberPort(`empty-${ordinal}`, EMPTY_PORT + (ordinal % 1000));
     }
   }
 

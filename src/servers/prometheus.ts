@@ -139,7 +139,7 @@ export class Prometheus extends StatefulServer {
     this._set.report(...problems);
     const config = problems.length === 0 ? this.#configOf(props) : {};
     if (problems.length === 0 && hasRemoteTargets(props.config)) {
-      this.workload._internals.checkPolicies(
+      this.workload._internals.services.checkPolicies(
         blockedEgress('config', 'the targets of config', 'Prometheus reaches none of them'),
       );
     }

@@ -5,20 +5,16 @@ import { defaultsOf, missedDefaults } from './defaults/scopes';
 import { Disruption, UnhealthyPodEviction } from './disruption';
 import { Members } from './members';
 import { BudgetInput, budgetSpec, singleReplica } from './parts/budget';
-import { mistypedProps } from './parts/mistyped-props';
-import type { ConstructChecks } from './synth/checked-construct';
 import { PlainObject } from './synth/plain-object';
 import { Registry } from './synth/registry';
-import { acknowledgementProblems, hasReason } from './validation/acknowledgements';
-import { DeclarationProblem, declared } from './validation/problem';
+import { DeclarationProblem } from './validation/problem';
 import { settings } from './validation/settings';
 import { isDnsSubdomain } from '../model/identity/dns-names';
-import { IGNORE_ANNOTATION, ignoreLines } from '../model/identity/labels';
 import { MAX_NAME, nameFromId } from '../model/identity/names';
 import { majority } from '../model/identity/quorum';
-import { acknowledged } from '../rules/engine';
-import { Finding } from '../rules/finding';
 import { copyInput } from '../io/copy-input';
+import { Declaration } from './validation/declaration';
+import { checkedProps } from './parts/prop-table';
 
 /** Properties for `PodDisruptionBudget`. */
 export interface PodDisruptionBudgetProps {
@@ -82,7 +78,7 @@ export interface PodDisruptionBudgetProps {
  */
 export class PodDisruptionBudget extends PlainObject {
   /** @internal */
-  public readonly _internals: ConstructChecks;
+  public readonly _internals: { readonly declaration: Declaration };
   readonly #input: PodDisruptionBudgetProps;
 
   /**
@@ -97,30 +93,15 @@ export class PodDisruptionBudget extends PlainObject {
     );
     this.#input = props;
     const { target } = settings(this, undefined, undefined);
-    this._internals = { objects: [this], target, problems: () => this.#problems() };
+    const declaration = new Declaration(this, { subject: this, objects: [this], target });
+    this._internals = { declaration };
     const { _reason: reason, _acknowledges: ruleIds } = props.disruption ?? Disruption.oneAtATime();
-    const reasons = new Map(reason ? ruleIds.map((ruleId) => [ruleId, reason]) : []);
-    for (const [ruleId, why] of Object.entries(props.acknowledge ?? {})) if (hasReason(why)) reasons.set(ruleId, why);
-    if (reasons.size > 0) this.metadata.addAnnotation(IGNORE_ANNOTATION, ignoreLines(reasons));
+    if (reason) for (const ruleId of ruleIds) declaration.acknowledge(ruleId, reason);
+    for (const [ruleId, why] of Object.entries(props.acknowledge ?? {})) declaration.acknowledge(ruleId, why);
+    const ofMembers = checkedProps({ members: props.members }).problems.filter(({ field }) => field === 'members');
+    declaration.checkAtSynth(() => [...this.#shape(), ...this.#arithmetic(), ...missedDefaults(this), ...ofMembers]);
     withDefaultMetadata(this, defaultsOf(scope));
     Registry.of(this).add(this);
-  }
-
-  /** Checks the props. The rules cannot do so, because they need a StatefulSet to know the number of pods. */
-  #problems(): readonly Finding[] {
-    const metadata = { annotations: this.metadata.toJson()?.annotations };
-    const stands = ({ ruleId, acknowledgeable }: DeclarationProblem) =>
-      !acknowledgeable || acknowledged({ metadata }, ruleId!) === undefined;
-    const acknowledgements = acknowledgementProblems(Object.entries(this.#input.acknowledge ?? {}));
-    return [
-      ...this.#shape(),
-      ...this.#arithmetic(),
-      ...missedDefaults(this),
-      ...mistypedProps({ members: this.#input.members }),
-      ...acknowledgements,
-    ]
-      .filter(stands)
-      .map((problem) => declared(this, this.node.path, problem));
   }
 
   #shape(): DeclarationProblem[] {

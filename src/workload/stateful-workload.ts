@@ -6,7 +6,7 @@ import { JobOptions } from './job-options';
 import { growClaims } from './parts/grown-claims';
 import { ordinalCases } from './parts/ordinal-cases';
 import { PodFiles } from './parts/pod-files';
-import { resolvedProps } from './parts/resolved-props';
+import { acceptedProps } from './parts/resolved-props';
 import { restoreClaims } from './parts/restored-claims';
 import { asPlusContext } from './parts/security-context';
 import { WorkloadInternals } from './parts/workload-internals';
@@ -19,18 +19,13 @@ import {
   PeerServicesOptions,
 } from './service-options';
 import { StatefulIdentity } from './stateful-identity';
-import {
-  ByOrdinalOptions,
-  ContainerExtrasOptions,
-  PodFileOptions,
-  StatefulWorkloadProps,
-} from './stateful-workload-props';
-import { wholeSeconds } from './validation/scale-problems';
-import { isTargetOfAutoscaler } from './validation/scale-targets';
+import { StatefulWorkloadProps } from './stateful-workload-props';
 import * as labels from '../model/identity/labels';
 import { serviceNames } from '../model/identity/names';
 import { Finding } from '../rules/finding';
 import { copyInput } from '../io/copy-input';
+import { Registry } from './synth/registry';
+import { ByOrdinalOptions, ContainerExtrasOptions, PodFileOptions } from './pod-options';
 
 /**
  * A StatefulSet with its headless Service, volume claim templates and PodDisruptionBudget, whose names, labels,
@@ -70,30 +65,18 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    * @param props properties of the workload
    */
   public constructor(scope: Construct, id: string, props: StatefulWorkloadProps = {}) {
-    props = resolvedProps(copyInput(props));
+    const accepted = acceptedProps(props);
+    props = accepted.props;
     // cdk8s-plus would add containers and volumes before this class is initialized, and its `isolate` would select the
     // pods by a hash of the construct path.
     const later = { containers: undefined, initContainers: undefined, volumes: undefined };
-    super(scope, id, {
-      ...props,
-      ...later,
-      terminationGracePeriod: wholeSeconds(props.terminationGracePeriod),
-      isolate: false,
-      select: false,
-      spread: false,
-    });
-    const internals = (this._internals = new WorkloadInternals(this, props));
+    super(scope, id, { ...props, ...later, isolate: false, select: false, spread: false });
+    const internals = (this._internals = new WorkloadInternals(this, accepted));
     this.replicas = internals.replicas;
     this.hasAutoscaler = props.autoscale !== undefined;
-    this.select(kplus.LabelSelector.of({ labels: internals.selectorLabels }));
-
-    internals.addHeadlessService();
-    this.statefulSet = internals.addStatefulSet();
-    this.apiObject = this.statefulSet;
-    this.node.defaultChild = this.statefulSet;
-    internals.createParts();
-    this.budget = internals.addBudget();
-    internals.addProtection();
+    this.statefulSet = this.apiObject = this.node.defaultChild = internals.statefulSet;
+    this.budget = internals.budget;
+    this.select(kplus.LabelSelector.of({ labels: internals.labels.selector }));
 
     if (internals.level === 'baseline') {
       // cdk8s-plus assigns this property once, but fsGroup depends on the PVCs that are added later.
@@ -102,7 +85,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
     props.volumes?.forEach((volume) => this.addVolume(volume));
     props.containers?.forEach((c) => this.addContainer(c));
     props.initContainers?.forEach((c) => this.addInitContainer(c));
-    internals.registry.add(this);
+    Registry.of(this).add(this);
     // The deny-all NetworkPolicy of cdk8s-plus would cut the members off from each other and from DNS.
     if (props.isolate) this.addNetworkPolicy({ restrictEgress: true });
   }
@@ -120,9 +103,9 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
     return this._internals.identity;
   }
 
-  /** The problems that the rules find in the current objects, except the problems that you have acknowledged. */
+  /** The problems that the rules find in the current objects, except the problems that you have acknowledged. Each read runs the rules on the whole app. */
   public get findings(): Finding[] {
-    return [...this._internals.registry.findings(this)];
+    return Registry.of(this).findings(this);
   }
 
   /**
@@ -186,7 +169,6 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
         fix: 'rename one of them, or add the same object once',
       });
     }
-    this._internals.registry.changed();
   }
 
   /**
@@ -211,9 +193,9 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
     const template = this._internals.pod.claim(name, copyInput(options));
     if (options?.growTo !== undefined) {
       const field =
-        this._internals.inServerClass && name === 'data' ? 'growTo' : `claim(${JSON.stringify(name)}).growTo`;
+        this._internals.props._ofServer && name === 'data' ? 'growTo' : `claim(${JSON.stringify(name)}).growTo`;
       growClaims(this._internals.memberClaims, template._toTemplate(), options.growTo, field);
-      this._internals.declaration.use.fromReplicas.push('the list of PVCs that growTo renders');
+      this._internals.use.derived('the list of PVCs that growTo renders');
     }
     return template;
   }
@@ -302,9 +284,8 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   public addPodFile(path: string, template: string, options: PodFileOptions = {}): void {
     const files = (this._internals.pod.files ??= new PodFiles(this, this._internals.make));
     this._internals.report(...files.add({ ...copyInput(options), path, template }));
-    this._internals.declaration.use.own();
-    this._internals.declaration.use.derived('the list of files that addPodFile() renders', false);
-    this._internals.registry.changed();
+    this._internals.use.own();
+    this._internals.use.derived('the list of files that addPodFile() renders');
   }
 
   /**
@@ -338,7 +319,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   public byOrdinal(options: ByOrdinalOptions): string[] {
     const { identity } = this;
     const { cases, problems } = ordinalCases(options, identity);
-    this._internals.declaration.use.own();
+    this._internals.use.own();
     this._internals.report(...problems);
     return byOrdinalCommand(labels.POD_NAME_ENV, cases, options.others);
   }
@@ -444,7 +425,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    */
   public certificateNames(): string[] {
     const { identity } = this;
-    this._internals.declaration.use.certificateWithClients();
+    this._internals.use.certificateWithClients();
     const ofClients = this._internals.services.clientNames.flatMap((service) =>
       serviceNames({ ...identity._names, service }),
     );
@@ -466,7 +447,9 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    * @returns the Job, with the construct ID `Job-<name>`; its `name` lacks the hash, which is computed during the synth
    */
   public addJob(name: string, options: JobOptions): ApiObject {
-    return this._internals.addJob(name, copyInput(options));
+    const job = this._internals.jobs.add(name, copyInput(options ?? {}));
+    this._internals.services.admitJobs({ [labels.JOB_OF_LABEL]: this.name });
+    return job;
   }
 
   /**
@@ -482,7 +465,6 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    */
   public restartOnChange(...sources: IConstruct[]): void {
     this._internals.report(...this._internals.configuration.add(sources));
-    this._internals.registry.changed();
   }
 
   /**
@@ -509,15 +491,12 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   /** Adds to the selector, which cannot change once the StatefulSet exists. Grown and restored PVCs get its labels too. */
   public select(...selectors: kplus.LabelSelector[]): void {
     super.select(...selectors);
-    // The constructors call this method before there are any PVCs.
-    this._internals?.memberClaims?.addSelectorLabels(this.matchLabels);
+    this._internals.memberClaims.addSelectorLabels(this.matchLabels);
   }
 
   /** Called by a cdk8s-plus autoscaler that targets this workload. You do not need to call it. */
   public markHasAutoscaler(): void {
     this.hasAutoscaler = true;
-    this._internals.markedBy = isTargetOfAutoscaler(this) ? 'autoscaler' : 'user';
-    this._internals.registry.changed();
   }
 
   /** Returns the information that a cdk8s-plus autoscaler needs. You do not need to call it. */

@@ -4,7 +4,7 @@ import { JsonPatch, Testing } from 'cdk8s';
 import { RedisReplicationChart } from '../../examples/redis-replication/main';
 import { exampleNames, EXAMPLES, manifestFolder } from '../../scripts/docs/example-folders';
 import { synthExample } from '../../scripts/docs/synth-examples';
-import { IdentitySnapshot, StatefulWorkload } from 'cdk8s-stateful';
+import { ClusterContext, type Finding, IdentitySnapshot, ManifestChecker, StatefulWorkload } from 'cdk8s-stateful';
 
 const BOOTSTRAP_TOGETHER = ['parallel-update-drops-quorum: the members bootstrap together, which needs Parallel'];
 const ONE_MEMBER = 'pdb-single-replica: the server has one member, which a drain has to stop';
@@ -62,6 +62,22 @@ describe.each(exampleNames())('the example %s', (name) => {
     expect(workloads.flatMap((workload) => workload.findings).filter((finding) => finding.severity !== 'info')).toEqual(
       [],
     );
+  });
+
+  test('gets the same findings about our objects from the synth and from check, including infos', () => {
+    const { charts, manifests } = synthesized();
+    const lineOf = ({ severity, ruleId, kind, name: of, path }: Finding) =>
+      `${severity} ${ruleId} ${kind} ${of} ${path}`;
+    for (const chart of charts) {
+      const workloads = chart.node.findAll().filter((construct) => construct instanceof StatefulWorkload);
+      const objects = workloads.flatMap((workload) => workload._internals.declaration.objects);
+      const isOurs = (finding: Finding) =>
+        objects.some(({ kind, name: of }) => kind === finding.kind && of === finding.name);
+      const checker = new ManifestChecker({ images: chart.node.tryGetContext(ClusterContext.IMAGES) });
+      const ofCheck = checker.checkYaml(manifests.get(`${chart.node.id}.k8s.yaml`)!);
+      const ofSynth = workloads.flatMap(({ findings }) => findings);
+      expect(ofSynth.filter(isOurs).map(lineOf).sort()).toEqual(ofCheck.filter(isOurs).map(lineOf).sort());
+    }
   });
 
   test('acknowledges only the findings that are expected for it', () => {

@@ -107,10 +107,10 @@ describe('StatefulWorkload.claim()', () => {
     expect(ruleIds(w)).toEqual(['block-mode-device']);
   });
 
-  test('warns about a claim that no container mounts', () => {
+  test('rejects a claim that no container mounts', () => {
     const { workload: w } = workload();
     w.claim('data', { storage: Size.gibibytes(1) });
-    expect(ruleIds(w, 'warning')).toEqual(['vct-unmounted']);
+    expect(ruleIds(w)).toEqual(['vct-unmounted']);
   });
 
   test('rejects two claims with the same name, with no other finding', () => {

@@ -140,7 +140,8 @@ describe('changing every input after its call leaves the manifests as they are',
       const client = new kplus.Deployment(scope, 'App', { containers: [{ image: 'app:1' }] });
       const database = server.addDatabase('shop', given({ credentials: Credentials.fromSecretName('shop') }));
       database.connect(client, given({ containers: [client.containers[0]] }));
-      server.restrictNetwork(given({ clients: [kplus.Pods.select(scope, 'Tools', { labels: { app: 'tools' } })] }));
+      const peer = kplus.Pods.select(scope, 'Tools', { labels: { app: 'tools' } });
+      server.restrictNetwork(given({ clients: [peer], bucket: [peer], restoreSource: [peer] }));
     });
   });
 });

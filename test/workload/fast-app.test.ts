@@ -126,7 +126,7 @@ test('FastApp runs a validation once for each synth, whether of twenty charts or
   expect(asked).toBe(3);
 });
 
-test('FastApp prints each warning once in every synth, also when synth() is called through the prototype, as jsii does', () => {
+test('FastApp prints each warning once, also when synth() is called through the prototype, as jsii does', () => {
   const app = appOf(FastApp);
   const [chart] = Array.from(
     { length: 3 },
@@ -138,8 +138,8 @@ test('FastApp prints each warning once in every synth, also when synth() is call
     () => app.synthYaml(),
     () => Testing.synth(chart),
   ];
-  for (const synth of [every, method, whole, alone, alone, every]) {
-    stderr.length = 0;
+  stderr.length = 0;
+  for (const synth of [method, every, whole, alone]) {
     synth();
     expect(stderr).toHaveLength(3);
   }

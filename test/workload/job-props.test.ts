@@ -56,7 +56,7 @@ test('each prop of a workload is listed in this file as shared with its Jobs (in
     ...propsOf('AbstractPodProps', join(__dirname, '../../node_modules/cdk8s-plus-28/lib/pod.d.ts')),
   ]);
   const decided = [...Object.keys(sharedProps(chart())), ...Object.values(NOT_SHARED).flat()];
-  expect(decided.sort()).toEqual([...declared].sort());
+  expect(decided.sort()).toEqual([...declared].filter((prop) => !prop.startsWith('_')).sort());
 });
 
 test('the pod of a Job gets every prop that is listed as shared', () => {

@@ -130,5 +130,4 @@ describe('a synth with a JSON patch', () => {
     const { workload } = patched(props, path, value);
     expect(mistakes(workload).map(({ severity, ruleId }) => `${severity} ${ruleId}`)).toEqual(expected);
   });
-
 });

@@ -86,11 +86,11 @@ describe('the rules', () => {
     expect(mistakes(workload)).toEqual([]);
   });
 
-  test('only warn about a mistake that they did not see while the removed object counted', () => {
+  test('report a mistake in the object that replaces a removed one', () => {
     const { workload } = db();
     workload.node.tryRemoveChild('PodDisruptionBudget');
     ownBudget(workload, workload, { maxUnavailable: 0 });
-    expect(mistakes(workload)).toMatchObject([{ severity: 'warning', ruleId: 'pdb-never-evictable' }]);
+    expect(mistakes(workload)).toMatchObject([{ severity: 'error', ruleId: 'pdb-never-evictable' }]);
   });
 
   test('still refuse a mistake in a workload that replaces another', () => {
@@ -163,22 +163,6 @@ test.each([{ min: 3, max: 9 }, undefined])(
   },
 );
 
-test('a removed autoscaler is noticed without stack traces, and the call of a user is not taken for one', () => {
-  const { stackTraceLimit } = Error;
-  Error.stackTraceLimit = 0;
-  try {
-    const props = { replicas: undefined, disruption: Disruption.allowOutage('a test') };
-    const { chart: scope, workload } = db(props);
-    new kplus.HorizontalPodAutoscaler(scope, 'hpa', { target: workload, minReplicas: 3, maxReplicas: 9 });
-    const marked = db(props, scope, 'marked').workload;
-    marked.markHasAutoscaler();
-    scope.node.tryRemoveChild('hpa');
-    expect([ruleIds(workload, 'warning'), ruleIds(marked, 'warning')]).toEqual([['autoscaler-missing'], []]);
-  } finally {
-    Error.stackTraceLimit = stackTraceLimit;
-  }
-});
-
 test('in an app with thousands of constructs, each workload is judged by its own autoscaler', () => {
   const props = { replicas: undefined, disruption: Disruption.allowOutage('a test') };
   const scope = chart();
@@ -190,11 +174,14 @@ test('in an app with thousands of constructs, each workload is judged by its own
   marked.markHasAutoscaler();
   new kplus.HorizontalPodAutoscaler(scope, 'hpa', { target: removed, ...range });
   new kplus.HorizontalPodAutoscaler(new Construct(scope, 'group'), 'hpa', { target: nested, ...range });
-  new kplus.HorizontalPodAutoscaler(new Chart(App.of(scope), 'other'), 'hpa', { target: kept, ...range });
+  new kplus.HorizontalPodAutoscaler(new Chart(App.of(scope), 'other', { namespace: 'prod' }), 'hpa', {
+    target: kept,
+    ...range,
+  });
   expect(['hpa', 'group', 'absent'].map((id) => scope.node.tryRemoveChild(id))).toEqual([true, true, false]);
   expect(workloads.map((each) => ruleIds(each, 'warning').includes('autoscaler-missing'))).toEqual([
     true,
-    false,
+    true,
     true,
     false,
   ]);

@@ -4,20 +4,17 @@ import { TO_OTHER_DNS_PODS } from './dns-egress';
 import { protectionName } from '../../src/model/identity/names';
 import { shellWord } from '../../src/model/identity/shell-word';
 import { byOrdinalCommand } from '../../src/workload/renderers/by-ordinal';
-import { claimTemplate, quantity } from '../../src/workload/renderers/claim-template';
+import { claimTemplate } from '../../src/workload/renderers/claim-template';
 import { protectionPolicySpec } from '../../src/workload/renderers/deletion-protection';
 import { disruptionBudgetSpec } from '../../src/workload/renderers/disruption-budget';
 import { compact, nonEmpty } from '../../src/workload/renderers/json';
 import { networkPolicySpec } from '../../src/workload/renderers/network-policy';
-import {
-  clientServiceSpec,
-  headlessServiceSpec,
-  peerServiceSpec,
-  publishedPorts,
-} from '../../src/workload/renderers/service';
+import { clientServiceSpec, headlessServiceSpec, peerServiceSpec } from '../../src/workload/renderers/service';
 import { spreadConstraints } from '../../src/workload/renderers/spread';
 import { statefulSetSpec } from '../../src/workload/renderers/stateful-set';
 import { sampleSize } from '../sample';
+import { publishedPorts } from '../../src/workload/renderers/ports';
+import { quantity } from '../../src/workload/parts/quantity';
 
 describe('the shell command that byOrdinal() renders', () => {
   const run = (pod: string, args: string[] = []) => {

@@ -107,7 +107,7 @@ describe('selfShell()', () => {
     const container: Container = (set) => ({ command: words.map((word) => set.selfShell(word)) });
     const aside = new StatefulWorkload(Testing.chart(), 'my-db');
     aside.addContainer({ image: 'example.com/db:1', ...container(aside) });
-    expect(aside._internals.podSpec().containers[0].command).toEqual(
+    expect(aside._internals.pod.spec().containers[0].command).toEqual(
       words.map((word) => word.replaceAll('{name}', '${POD_NAME}')),
     );
   });
@@ -162,7 +162,7 @@ describe('a script whose variables have no braces', () => {
       metadata: { namespace: 'prod' },
     });
     aside.addContainer({ image: 'none', ...container(aside) });
-    const [{ image, command, args }] = aside._internals.podSpec().containers;
+    const [{ image, command, args }] = aside._internals.pod.spec().containers;
     const { objects, pod } = declared(() => ({}));
     Object.assign(pod.containers[0], { image, command, args });
     return Yaml.stringify(...objects);

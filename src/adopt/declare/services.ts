@@ -4,7 +4,7 @@ import { each, ownEnum, plusEnum } from './values';
 import { isSame } from '../../diff/engine/differences';
 import { Json, list } from '../../model/values/json';
 import { compact } from '../../workload/renderers/json';
-import { ServicePort, publishedPorts } from '../../workload/renderers/service';
+import { ServicePort, publishedPorts } from '../../workload/renderers/ports';
 
 /** Generates the `headlessService` prop. */
 export function headlessOptions(service: Json, commonLabels: StringLabels, context: SetContext): object | undefined {

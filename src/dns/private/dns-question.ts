@@ -2,7 +2,6 @@ import { IConstruct } from 'constructs';
 import { readText } from '../../io/files';
 import { ClusterContext } from '../../workload/cluster-context';
 import type { StatefulIdentity } from '../../workload/stateful-identity';
-import { isWorkload, CheckedWorkload } from '../../workload/synth/checked-construct';
 import { Registry } from '../../workload/synth/registry';
 import { settings } from '../../workload/validation/settings';
 import type { AdviceRefusal, Situation } from '../advice/advice';
@@ -10,6 +9,7 @@ import type { Current } from '../advice/current';
 import { type ServiceName, readService, serviceLines } from '../advice/service-name';
 import type { CoreDnsPatchProps } from '../core-dns-patch-props';
 import type { CurrentCorefile } from '../current-corefile';
+import { isWorkload, CheckedWorkload } from '../../workload/validation/checked-workload';
 
 /** Either the input for `advise`, or the problems found while reading the props. */
 export interface DnsQuestion {
@@ -81,7 +81,7 @@ class PatchPropsReader {
       this.refusals.push({
         code: 'cluster-domain',
         where: 'clusterDomain',
-        message: `${problem.value}: ${problem.breaks}`,
+        message: problem.message,
         fix: problem.fix,
       });
     }

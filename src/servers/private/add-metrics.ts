@@ -32,8 +32,8 @@ export function addMetrics(set: ServerSet, port: number, exporter?: kplus.Contai
       resources: helperResources(set, 'exporter', { ...requests(10, 32), ...exporter.resources }, resources),
     });
   }
-  for (const scraper of scrapers) workload._internals.admit(scraper, ['metrics']);
-  workload._internals.checkPolicies(blockedScrape(metrics, port));
+  for (const scraper of scrapers) workload._internals.services.admit(scraper, ['metrics']);
+  workload._internals.services.checkPolicies(blockedScrape(metrics, port));
   if (metrics._discovery === 'annotations') {
     workload.podMetadata.addAnnotation('prometheus.io/scrape', 'true');
     workload.podMetadata.addAnnotation('prometheus.io/port', `${port}`);

@@ -58,8 +58,8 @@ export function helperTemplate(set: ServerSet, pod: HelperPod): kube.PodTemplate
   });
   const produce = () => {
     const { containers, initContainers, volumes, automountServiceAccountToken, enableServiceLinks } =
-      own._internals.podSpec();
-    const members = set.workload._internals.podSpec();
+      own._internals.pod.spec();
+    const members = set.workload._internals.pod.spec();
     const { securityContext, imagePullSecrets, nodeSelector, tolerations, serviceAccountName } = members;
     // The affinities of the members to other pods are left out, because they could keep a backup away from its own server.
     const nodeAffinity = members.affinity?.nodeAffinity;

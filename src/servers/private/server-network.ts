@@ -67,7 +67,7 @@ export class ServerNetwork {
   /** Records a helper pod, and admits it in every NetworkPolicy of the members. */
   public addHelper(role: string, connections: Connections): void {
     const { serverPorts } = connections;
-    if (serverPorts) this.set.workload._internals.admit(this.helperPeer(role), serverPorts);
+    if (serverPorts) this.set.workload._internals.services.admit(this.helperPeer(role), serverPorts);
     this.add({ ...connections, role, labels: helperLabels(this.set, role) });
   }
 

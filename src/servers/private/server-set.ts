@@ -30,6 +30,7 @@ import { configMapWarnings } from '../../workload/validation/config-map-size';
 import type { DeclarationProblem } from '../../workload/validation/problem';
 import { removedSourceProblems } from '../../workload/validation/removed-objects';
 import { Endpoint } from '../endpoint';
+import { backupsName } from '../../model/identity/backups';
 
 /**
  * The Secret keeps its copy of the CA until the certificate is renewed. By default, cert-manager renews a CA 30 days
@@ -88,8 +89,6 @@ export class ServerSet {
     this.props = definition.hasServiceProps ? props : { ...props, publishNotReadyAddresses: undefined };
     const named = serverName(scope, props);
     this.workload = new StatefulWorkload(scope, 'Workload', this.workloadProps(named.name));
-    this.workload._internals.inServerClass = true;
-    this.workload._internals.roomOf = (volume) => roomFor(this, this.volumeContents.get(volume) ?? 'small');
     this.tokens = new TokenValues(this.workload.statefulSet);
     this.image = this.serverImage(digest);
     const isPinned = `${pinned(scope, this.image, this.defaults.imageDigests)}`.includes('@');
@@ -284,6 +283,10 @@ export class ServerSet {
       // The user's containers are added last, since kubectl takes the first one by default.
       containers: undefined,
       metadata: { ...workload.metadata, name: nameOfSet },
+      _ofServer: {
+        roomOf: (volume) => roomFor(this, this.volumeContents.get(volume) ?? 'small'),
+        backupClaim: this.props.backup?.storage && backupsName(nameOfSet),
+      },
       acknowledge: {
         ...definition.workload.acknowledge,
         ...(arbitraryUser && { 'run-as-user-known': reason, 'fs-group-set': reason }),
@@ -368,7 +371,8 @@ export class ServerSet {
   private declareAppProtocols(): void {
     const httpPorts = ['metrics', ...(this.definition.httpPorts ?? [])];
     for (const { name } of this.workload.containers.flatMap(({ ports }) => ports)) {
-      if (name !== undefined) this.workload._internals.setAppProtocol(name, httpPorts.includes(name) ? 'http' : 'tcp');
+      if (name !== undefined)
+        this.workload._internals.pod.setAppProtocol(name, httpPorts.includes(name) ? 'http' : 'tcp');
     }
   }
 

@@ -30,7 +30,7 @@ export function addZoneReader(set: ServerSet, account: string, tmp: kplus.Volume
     roleRef: { apiGroup: RBAC, kind: 'ClusterRole', name: metadata.name },
     subjects: [{ kind: 'ServiceAccount', name: account, namespace }],
   });
-  set.workload._internals.checkPolicies(
+  set.workload._internals.services.checkPolicies(
     blockedEgress('rackFromZone', 'the API server', 'no pod gets past its init container'),
   );
   set.workload.addInitContainer({

@@ -3,9 +3,9 @@ import { pinned } from './images';
 import { type Defaults, NO_DEFAULTS, mergedTolerations } from './scopes';
 import { parseQuantity } from '../../model/values/quantity';
 import { writtenSize } from '../parts/spelled-size';
-import { quantity } from '../renderers/claim-template';
 import { compact, nonEmpty } from '../renderers/json';
 import type * as kube from '../renderers/kubernetes';
+import { quantity } from '../parts/quantity';
 
 /** The names of the volumes that are added for `/tmp` start with this. */
 export const TMP_PREFIX = 'tmp-';

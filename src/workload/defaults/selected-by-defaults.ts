@@ -1,9 +1,9 @@
 // Default pod labels can put pods under a Service, a PodDisruptionBudget or a NetworkPolicy that is meant for an application.
-import type { ApiObject } from 'cdk8s';
 import type { IConstruct } from 'constructs';
 import { DEFAULTS_POLICY } from '../../rules/rule';
-import { isNetworkPolicy } from '../validation/app-objects';
+import { isNetworkPolicy } from '../validation/app-view';
 import type { DeclarationProblem, SynthCheck } from '../validation/problem';
+import type { Json } from '../../model/values/json';
 
 type Labels = Record<string, string>;
 
@@ -41,7 +41,7 @@ export function helperSelectorCheck(workload: Members, pods: string, own: Labels
 }
 
 /** Only a warning, because a platform may use a default label to apply one of its policies on purpose. */
-function underOtherPolicy({ name }: ApiObject): DeclarationProblem {
+function underOtherPolicy({ metadata: { name } }: Json): DeclarationProblem {
   return {
     ruleId: DEFAULTS_POLICY,
     severity: 'warning',
@@ -53,7 +53,7 @@ function underOtherPolicy({ name }: ApiObject): DeclarationProblem {
 }
 
 /** @param pods the pods that the object would select, such as "the server's backup pods" */
-export function selectedByDefaults({ kind, name }: ApiObject, pods: string): DeclarationProblem {
+function selectedByDefaults({ kind, metadata: { name } }: Json, pods: string): DeclarationProblem {
   return {
     field: 'PlatformDefaults.podLabels',
     message: `with these labels, the ${kind} ${name} would select ${pods}, and ${kind === 'Service' ? 'send traffic to them' : 'count them'}`,

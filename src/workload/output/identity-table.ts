@@ -22,18 +22,9 @@ export interface IdentityRow {
 
 /** A summary of one StatefulSet: its names, and the order in which its pods start and stop. */
 export interface IdentityTable {
-  readonly statefulSet: string;
-  readonly namespace: string;
-  readonly service: string;
-  /** Present if the Service is in the manifests and has no `clusterIP: None`. */
-  readonly serviceNotHeadless?: true;
-  /** Present if the Service is in the manifests and its selector does not match the pods. */
-  readonly serviceSelectsOtherPods?: true;
-  readonly publishNotReadyAddresses: boolean;
   readonly podManagementPolicy: string;
   readonly updateStrategy: string;
   readonly selector: string;
-  readonly budget: string;
   /**
    * The replica range of an autoscaled StatefulSet. The PodDisruptionBudget and the orders are shown for the minimum.
    */
@@ -52,16 +43,9 @@ export function identityTable(set: SetView, namespace: string, domain: string): 
   const range = set.replicasWritten ? undefined : set.range;
   const possible = range ? ordinals(set.start, Math.max(range[1], set.replicas)) : all;
   return {
-    statefulSet: set.name,
-    namespace: names.namespace,
-    service: serviceFqdn(names),
-    ...(set.service && set.service.spec?.clusterIP !== 'None' ? { serviceNotHeadless: true } : {}),
-    ...(selectsOtherPods(set) ? { serviceSelectsOtherPods: true } : {}),
-    publishNotReadyAddresses: set.service?.spec?.publishNotReadyAddresses === true,
     podManagementPolicy: set.parallel ? 'Parallel' : 'OrderedReady',
     updateStrategy: strategy(set),
     selector: selectorText(set.selector),
-    budget: set.budgets.length === 0 ? 'none' : set.budgets.map((budget) => budgetText(budget, set)).join('; '),
     ...(range ? { replicas: `${range[0]} to ${range[1]}` } : {}),
     pods: possible.map((ordinal, i) => ({
       ordinal,
@@ -75,12 +59,6 @@ export function identityTable(set: SetView, namespace: string, domain: string): 
     update: updateOrder(set),
     scaleDown: order([...all].reverse(), set.parallel, 'all surplus ones at once', 'each when the one before is gone'),
   };
-}
-
-/** A Service without a selector does not count, because its endpoints may be managed by hand. */
-function selectsOtherPods(set: SetView): boolean {
-  const selector = map(set.service?.spec?.selector);
-  return Object.keys(selector).length > 0 && !mapSelects(selector, set.templateLabels);
 }
 
 function hasPeer(set: SetView, pod: string): boolean {

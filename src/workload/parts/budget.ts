@@ -1,9 +1,17 @@
 import { Disruption, UnhealthyPodEviction } from '../disruption';
 import { Members } from '../members';
-import { disruptionBudgetSpec } from '../renderers/disruption-budget';
+import { type BudgetIntent, disruptionBudgetSpec } from '../renderers/disruption-budget';
 import type * as kube from '../renderers/kubernetes';
 import type { StatefulWorkloadProps } from '../stateful-workload-props';
 import { DeclarationProblem } from '../validation/problem';
+import type { ApiObject } from 'cdk8s';
+import { fewestReplicas } from './prop-table';
+import type { ObjectFactory } from '../synth/plain-object';
+import { isInApp } from '../synth/in-tree';
+import type { AppView } from '../validation/app-view';
+import type { Declaration } from '../validation/declaration';
+import type { IdentityUse } from '../validation/identity-use';
+import { autoscaledBudgetProblems } from '../validation/autoscaled-budget';
 
 /** The input for a PodDisruptionBudget, whether it belongs to a workload or is declared separately. */
 export interface BudgetInput {
@@ -14,6 +22,58 @@ export interface BudgetInput {
   readonly disruption?: Disruption;
   readonly members?: Members;
   readonly unhealthyPodEviction?: UnhealthyPodEviction;
+}
+
+/** What the PodDisruptionBudget of a workload takes from it. */
+interface BudgetSource {
+  /** The name of the StatefulSet. */
+  readonly name: string;
+  readonly make: ObjectFactory;
+  readonly declaration: Declaration;
+  readonly use: IdentityUse;
+  readonly selector: () => kube.LabelSelector;
+}
+
+/** Adds the PodDisruptionBudget of a workload, unless `disruption` asks for none. */
+export function addBudget(props: StatefulWorkloadProps, source: BudgetSource): ApiObject | undefined {
+  const { budget, members, autoscale, unhealthyPodEviction } = props;
+  const disruption = props.disruption || Disruption.oneAtATime();
+  const { _intent: intent, _reason: reason } = disruption;
+  if (reason !== undefined)
+    for (const ruleId of disruption._acknowledges) source.declaration.acknowledge(ruleId, reason);
+  if (!intent) return undefined;
+  if (dependsOnReplicas(intent)) source.use.derived('the PodDisruptionBudget');
+
+  const metadata = { name: budget?.name ?? source.name, labels: budget?.labels, annotations: budget?.annotations };
+  return source.make('PodDisruptionBudget', 'policy/v1', 'PodDisruptionBudget', metadata, () =>
+    budgetSpec({
+      selector: budget?.selector ? { matchLabels: budget.selector } : source.selector(),
+      replicas: fewestReplicas(props),
+      isAutoscaled: Boolean(autoscale),
+      members,
+      disruption,
+      unhealthyPodEviction,
+    }),
+  );
+}
+
+function dependsOnReplicas({ majority, everyMember, minAvailable, maxUnavailable }: BudgetIntent): boolean {
+  return Boolean(majority || everyMember) || minAvailable !== undefined || typeof maxUnavailable === 'string';
+}
+
+/** The problems of a workload's PodDisruptionBudget that only its props show. */
+export function budgetProblems(
+  props: StatefulWorkloadProps,
+  object: ApiObject | undefined,
+  view: AppView,
+): DeclarationProblem[] {
+  if (object === undefined || !isInApp(object)) return [];
+  const { autoscale, disruption, members } = props;
+  const intent = disruption?._intent;
+  if (!autoscale || !intent) return singleReplica(props);
+  const range = { min: fewestReplicas(props), max: autoscale.max };
+  const minAvailable = view.rendered.manifestOf(object)?.spec?.minAvailable;
+  return [...singleReplica(props), ...autoscaledBudgetProblems({ intent, range, members, minAvailable })];
 }
 
 /** `spec` of the PodDisruptionBudget. */

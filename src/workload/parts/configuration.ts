@@ -2,8 +2,8 @@ import { createHash } from 'crypto';
 import { ApiObject } from 'cdk8s';
 import type { IConstruct } from 'constructs';
 import { describeArgument } from '../../io/describe-argument';
-import type { PlainObject } from '../synth/plain-object';
 import type { DeclarationProblem } from '../validation/problem';
+import { currentManifest } from '../synth/current-manifest';
 
 const CALL = 'restartOnChange';
 
@@ -47,15 +47,10 @@ export function configurationHash(objects: readonly ApiObject[], podFiles: strin
     .map((object) => ({ object, place: place(object) }))
     .sort((a, b) => (a.place < b.place ? -1 : 1));
   return createHash('sha256')
-    .update(JSON.stringify(ordered.map(({ object }) => DATA[object.kind](rendered(object)))))
+    .update(JSON.stringify(ordered.map(({ object }) => DATA[object.kind](currentManifest(object)))))
     .update(podFiles)
     .digest('hex')
     .slice(0, 32);
-}
-
-/** Avoids `toJson()` on this library's own objects, which take that call as part of a synth. */
-function rendered(object: ApiObject): any {
-  return '_render' in object ? (object as PlainObject)._render() : object.toJson();
 }
 
 /** Extracts the data that pods can read, by the kind of the object. */

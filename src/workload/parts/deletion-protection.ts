@@ -10,10 +10,12 @@ import {
   protectionPolicySpec,
 } from '../renderers/deletion-protection';
 import type { StatefulWorkloadProps } from '../stateful-workload-props';
-import { type CheckedWorkload, type ConstructChecks } from '../synth/checked-construct';
-import { attempt } from '../synth/plain';
 import type { ObjectFactory } from '../synth/plain-object';
-import type { DeclarationProblem, SynthCheck } from '../validation/problem';
+import type { DeclarationProblem } from '../validation/problem';
+import type { IConstruct } from 'constructs';
+import type { Json } from '../../model/values/json';
+import { ClusterContext } from '../cluster-context';
+import type { Declaration } from '../validation/declaration';
 
 const API = 'admissionregistration.k8s.io/v1';
 const WARNING = { severity: 'warning', acknowledgeable: true } as const;
@@ -21,62 +23,57 @@ const WARNING = { severity: 'warning', acknowledgeable: true } as const;
 /** Argo CD prunes the earliest wave last, and does not get there while a deletion in another wave is refused. */
 const PRUNED_LAST = { [SYNC_WAVE]: '-1000' };
 
-/** The part of `StatefulWorkload` that the protection uses. */
-interface Protectable extends CheckedWorkload {
-  readonly name: string;
-  readonly statefulSet: ApiObject;
-  readonly _internals: ConstructChecks & {
-    readonly backupClaim?: string;
-    report(...problems: DeclarationProblem[]): void;
-    checkAtSynth(check: SynthCheck): void;
-  };
+/** What the protection takes from its workload. */
+interface Protectable {
+  readonly workload: IConstruct;
+  readonly declaration: Declaration;
+  readonly make: ObjectFactory;
+  /** The namespace of the StatefulSet, which must be known because the policy is cluster-scoped. */
+  readonly namespace: string | undefined;
+  /** Returns the final names of the volume claim templates. */
+  readonly claims: () => readonly string[];
 }
 
-/**
- * Adds the ValidatingAdmissionPolicy that protects a StatefulSet from deletion and its binding, if the props ask for them.
- *
- * @param namespace the namespace of the StatefulSet, which must be known because the policy is cluster-scoped
- * @param claims returns the final names of the volume claim templates
- */
-export function protect(
-  workload: Protectable,
-  props: Pick<StatefulWorkloadProps, 'preventDeletion'>,
-  make: ObjectFactory,
-  namespace: string | undefined,
-  claims: () => readonly string[],
-): void {
-  if (!props.preventDeletion) return workload._internals.report(...lostProtection(props));
-  const problems = obstacles(namespace, workload._internals.target.minor);
-  if (namespace === undefined || problems.length > 0) return workload._internals.report(...problems);
+/** Adds the ValidatingAdmissionPolicy that protects a StatefulSet from deletion and its binding, if the props ask for them. */
+export function protect(props: StatefulWorkloadProps, protectable: Protectable): void {
+  const { declaration, make, namespace, claims } = protectable;
+  if (!props.preventDeletion) return declaration.report(...lostProtection(props));
+  const problems = obstacles(namespace, declaration.target.minor);
+  if (namespace === undefined || problems.length > 0) return declaration.report(...problems);
 
-  const metadata = { name: protectionName(workload.name, namespace), annotations: PRUNED_LAST };
+  const { name: set } = declaration.subject;
+  const metadata = { name: protectionName(set, namespace), annotations: PRUNED_LAST };
   const add = (id: string, kind: string, specOf: (subject: Protected) => object): void => {
-    const spec = () =>
-      specOf({ set: workload.name, namespace, claims: claims(), backupClaim: workload._internals.backupClaim });
+    const spec = () => specOf({ set, namespace, claims: claims(), backupClaim: props._ofServer?.backupClaim });
     withoutNamespace(make(id, API, kind, metadata, spec));
   };
   add('DeletionProtection', 'ValidatingAdmissionPolicy', protectionPolicySpec);
   add('DeletionProtectionBinding', 'ValidatingAdmissionPolicyBinding', protectionBindingSpec);
-  keepWithNamespace(workload, namespace);
+  keepWithNamespace(protectable, namespace);
 }
 
 /** A tool that prunes the StatefulSet also prunes its policy, so the policy alone cannot stop it. */
-function keepWithNamespace(workload: Protectable, namespace: string): void {
-  neverPrune(workload.statefulSet, workload);
-  // This is the first moment at which the whole app is declared, and nothing has been rendered yet.
-  workload._internals.checkAtSynth((app) => {
-    const namespaces = app.namespaceObjects(workload, namespace);
-    for (const object of [workload.statefulSet, ...namespaces]) neverPrune(object, workload);
+function keepWithNamespace({ workload, declaration }: Protectable, namespace: string): void {
+  const { subject: statefulSet } = declaration;
+  const clusterOf = ({ node }: IConstruct): unknown => node.tryGetContext(ClusterContext.CLUSTER);
+  // A chart that names no cluster may be applied to each.
+  const isInCluster = (object: ApiObject): boolean => [undefined, clusterOf(workload)].includes(clusterOf(object));
+  let namespaces: readonly ApiObject[] = [];
+  neverPrune(statefulSet, workload);
+  declaration.beforeRendering((app) => {
+    namespaces = app.named('Namespace', namespace).filter(isInCluster);
+    for (const object of [statefulSet, ...namespaces]) neverPrune(object, workload);
+  });
+  declaration.checkAtSynth(({ rendered }) => {
     // The rules see only the workload's own chart.
-    const elsewhere = namespaces.filter(({ chart }) => chart !== workload.statefulSet.chart);
-    return elsewhere.flatMap((object) => patchedAway(object, workload.name));
+    const elsewhere = namespaces.filter(({ chart }) => chart !== statefulSet.chart);
+    return elsewhere.flatMap((object) => patchedAway(rendered.manifestOf(object), statefulSet.name));
   });
 }
 
 /** Warns if a JSON patch of a Namespace has replaced the annotations. */
-function patchedAway(namespace: ApiObject, set: string): DeclarationProblem[] {
-  const manifest = attempt(() => namespace.toJson());
-  const problem = manifest && prunable(manifest, { prop: 'preventDeletion', set });
+function patchedAway(namespace: Json, set: string): DeclarationProblem[] {
+  const problem = namespace && prunable(namespace, { prop: 'preventDeletion', set });
   if (!problem) return [];
   const { id: ruleId } = protectionSurvivesPrune;
   return [{ ...WARNING, ruleId, field: 'preventDeletion', message: String(problem.message), fix: problem.fix }];

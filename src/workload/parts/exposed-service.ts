@@ -4,9 +4,9 @@ import { inApiSpelling } from './api-spelling';
 import { withDefaultMetadata } from '../defaults/metadata';
 import { defaultsOf } from '../defaults/scopes';
 import type * as kube from '../renderers/kubernetes';
-import { ServicePort } from '../renderers/service';
 import type { ObjectFactory } from '../synth/plain-object';
 import type { DeclarationProblem } from '../validation/problem';
+import { ServicePort } from '../renderers/ports';
 
 /** The options of an `ExposedService`, and its callbacks into the workload. */
 export interface Exposed {

@@ -1,8 +1,8 @@
 import * as kplus from 'cdk8s-plus-28';
 import { CLIENT_GROUP_PORTS } from '../../rules/rule';
-import { ServicePort } from '../renderers/service';
 import type { ClientGroup, ClientServiceOptions } from '../service-options';
 import { DeclarationProblem } from '../validation/problem';
+import { ServicePort } from '../renderers/ports';
 
 /** The container ports that a Service or NetworkPolicy refers to. They are checked once all containers are known. */
 export interface Exposure {

@@ -3,10 +3,11 @@ import { isDomain } from '../../model/identity/dns-names';
 import { EXTERNAL_HOST_ANNOTATION, POD_NAME_LABEL } from '../../model/identity/labels';
 import { fill, knownMember } from '../../model/identity/template';
 import type * as kube from '../renderers/kubernetes';
-import { ServicePort, clientServiceSpec } from '../renderers/service';
+import { clientServiceSpec } from '../renderers/service';
 import type { ExternalAddressOptions } from '../service-options';
 import type { PodIdentity, StatefulIdentity } from '../stateful-identity';
 import type { DeclarationProblem } from '../validation/problem';
+import { ServicePort } from '../renderers/ports';
 
 const CALL = 'addExternalServices';
 const LAST_PORT = 65535;

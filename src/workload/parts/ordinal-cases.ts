@@ -1,9 +1,9 @@
 import { upToThree } from '../../model/values/up-to-three';
 import { OrdinalCommand } from '../renderers/by-ordinal';
 import type { StatefulIdentity } from '../stateful-identity';
-import type { ByOrdinalOptions } from '../stateful-workload-props';
 import { DeclarationProblem } from '../validation/problem';
 import { unexpandedInCommand } from '../validation/unexpanded';
+import type { ByOrdinalOptions } from '../pod-options';
 
 /** Converts the options of `byOrdinal()` to one command for each listed ordinal, and checks them. */
 export function ordinalCases(

@@ -11,11 +11,11 @@ import { addNew } from '../../model/values/collections';
 import { POD_FILES_SIZE, POD_FILE_UNUSED } from '../../rules/rule';
 import type * as kube from '../renderers/kubernetes';
 import type { StatefulIdentity } from '../stateful-identity';
-import type { PodFileOptions } from '../stateful-workload-props';
 import type { ObjectFactory } from '../synth/plain-object';
 import { resolvedValue, withoutTokenNumbers } from '../synth/tokens';
 import { MOST_DATA_BYTES, configMapWarnings } from '../validation/config-map-size';
 import { AlreadyReported, type DeclarationProblem } from '../validation/problem';
+import type { PodFileOptions } from '../pod-options';
 
 interface WorkloadWithFiles extends Pick<kplus.Workload, 'containers' | 'initContainers'> {
   readonly identity: StatefulIdentity;

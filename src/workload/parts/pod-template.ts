@@ -4,9 +4,9 @@ import { restoreSpellings } from './spelled-size';
 import { POD_INDEX_LABEL, POD_INDEX_MINOR, POD_NAME_ENV, POD_ORDINAL_ENV } from '../../model/identity/labels';
 import { isMap } from '../../model/values/json';
 import type { DefaultsLevel } from '../defaults/level';
-import { quantity } from '../renderers/claim-template';
 import { compact, nonEmpty } from '../renderers/json';
 import type * as kube from '../renderers/kubernetes';
+import { quantity } from './quantity';
 
 /** The props that the user passed for a container. Fields that they do not set are not rendered. */
 export interface DeclaredContainer {

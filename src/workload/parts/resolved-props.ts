@@ -1,88 +1,42 @@
-import { Duration } from 'cdk8s';
-import { unusableProps } from './mistyped-props';
+import { checkedProps } from './prop-table';
+import { copyInput } from '../../io/copy-input';
 import type { StatefulWorkloadProps } from '../stateful-workload-props';
 import { isToken, resolvedValue } from '../synth/tokens';
 import type { DeclarationProblem } from '../validation/problem';
 
-/** For each result of `resolvedProps()`, the checks that `tokenProblems()` runs at synth. */
-const used = new WeakMap<object, Array<() => DeclarationProblem[]>>();
-
-/** Replaces a `runAs` that is NaN, so that the other checks can continue. */
-const ANY_USER = 1000;
+/** The workload's own copy of its props, in which every value can be used. */
+export interface AcceptedProps {
+  readonly props: StatefulWorkloadProps;
+  /** The mistakes for which a value has been replaced, and all others that the props alone show. */
+  readonly problems: readonly DeclarationProblem[];
+  /** These report the lazy values that had no value yet, or have another one by the time of the synth. */
+  readonly tokenChecks: ReadonlyArray<() => DeclarationProblem[]>;
+}
 
 /**
- * Resolves the tokens that names, labels and numbers are computed from, and substitutes missing values so that nothing is reported
- * twice. Values that are only copied (annotations, images, command arguments) stay tokens until the manifest is rendered.
+ * Copies and checks the props, and resolves the tokens that names, labels and numbers are computed from. Values that are
+ * only passed on (annotations, images, command arguments) stay tokens until the manifest is rendered.
  */
-export function resolvedProps(props: StatefulWorkloadProps): StatefulWorkloadProps {
-  const tokens: Array<() => DeclarationProblem[]> = [];
-  const missing = (field: string, message: string, fix: string) => tokens.push(() => [{ field, message, fix }]);
-  const named = <T extends { readonly name?: string } | undefined>(of: T, field: string, otherwise: string): T => {
-    if (of?.name !== '') return of;
-    missing(field, 'the name is an empty string', `write the name, or leave it out: ${otherwise}`);
-    return { ...of, name: undefined };
-  };
-  const counted = <T extends Record<string, any>>(of: T): T => {
-    const none = ['runAs', 'minReady', 'terminationGracePeriod'].filter((field) => Number.isNaN(secondsOf(of[field])));
-    for (const field of none) {
-      missing(
-        field,
-        'the number is NaN: a value that it is computed from is missing',
-        'check for a variable that is not set, or a misspelled name',
-      );
+export function acceptedProps(given: StatefulWorkloadProps): AcceptedProps {
+  const copy = { ...copyInput(given) };
+  const tokenChecks: Array<() => DeclarationProblem[]> = [];
+  const resolve = (options: Record<string, any> | undefined, prefix: string, fields: readonly string[]): void => {
+    for (const field of fields.filter((each) => isToken(options?.[each]))) {
+      const token = options![field];
+      const value = (options![field] = resolvedValue(token));
+      tokenChecks.push(() => changed(prefix + field, value, resolvedValue(token)));
     }
-    return none.length === 0
-      ? of
-      : { ...of, ...Object.fromEntries(none.map((field) => [field, field === 'runAs' ? ANY_USER : undefined])) };
   };
-  const known = <T extends Record<string, any> | undefined>(of: T, prefix: string, fields: readonly string[]): T => {
-    const late = fields.filter((field) => isToken(of?.[field]));
-    if (!of || late.length === 0) return of;
-    const values = late.map((field) => [field, resolvedValue(of[field])] as const);
-    for (const [field, value] of values) {
-      tokens.push(() => changed(`${prefix}${field}`, value, resolvedValue(of[field])));
-    }
-    return { ...of, ...Object.fromEntries(values) };
-  };
-  const unusable = unusableProps(props);
-  if (unusable.length > 0) tokens.push(() => unusable);
-  const usable: StatefulWorkloadProps = {
-    ...props,
-    ...Object.fromEntries(unusable.map(({ field }) => [field, undefined])),
-  };
-  const { metadata, headlessService, autoscale, app, ...numbers } = usable;
-  const result: StatefulWorkloadProps = {
-    ...counted(known(numbers, '', ['replicas', 'ordinalsStart', 'runAs', 'kubernetesVersion', 'clusterDomain'])),
-    metadata: named(
-      known(metadata, 'metadata.', ['name']),
-      'metadata.name',
-      'the StatefulSet is then named after the construct',
-    ),
-    headlessService: named(
-      known(headlessService, 'headlessService.', ['name']),
-      'headlessService.name',
-      'the Service is then named after the StatefulSet',
-    ),
-    autoscale: known(autoscale, 'autoscale.', ['min', 'max']),
-    app: known(app, 'app.', ['name', 'instance', 'component', 'partOf']),
-  };
-  if (tokens.length === 0) return props;
-  used.set(result, tokens);
-  return result;
-}
-
-/** Converts a Duration to seconds, and returns any other value unchanged. */
-function secondsOf(value: unknown): unknown {
-  return value instanceof Duration ? value.toSeconds({ integral: false }) : value;
-}
-
-/** Reports values that were missing, came too late, or changed after use. */
-export function tokenProblems(props: StatefulWorkloadProps): DeclarationProblem[] {
-  return (used.get(props) ?? []).flatMap((problems) => problems());
+  resolve(copy, '', ['replicas', 'ordinalsStart', 'runAs', 'kubernetesVersion', 'clusterDomain']);
+  resolve(copy.metadata, 'metadata.', ['name']);
+  resolve(copy.headlessService, 'headlessService.', ['name']);
+  resolve(copy.autoscale, 'autoscale.', ['min', 'max']);
+  resolve(copy.app, 'app.', ['name', 'instance', 'component', 'partOf']);
+  return { ...checkedProps(copy), tokenChecks };
 }
 
 /** Reports a lazy value that was missing when it was used, or has changed since. */
-export function changed(field: string, before: unknown, after: unknown): DeclarationProblem[] {
+function changed(field: string, before: unknown, after: unknown): DeclarationProblem[] {
   if (before === undefined) {
     return [
       {

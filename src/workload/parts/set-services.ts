@@ -14,7 +14,6 @@ import {
   pick,
 } from './exposure';
 import { externalAnnotations, externalProblems, externalSpec } from './external-services';
-import { ignoredPolicyOptions, servicePortProblems } from './ignored-options';
 import { meshOf, meshProblems } from './mesh-option';
 import { policyPeer } from './policy-peer';
 import { POD_NAME_LABEL } from '../../model/identity/labels';
@@ -28,7 +27,7 @@ import {
 import type * as kube from '../renderers/kubernetes';
 import { type MeshName, probeIngress } from '../renderers/mesh-rules';
 import { ipv6ProbePolicySpec, jobPolicySpec, networkPolicySpec } from '../renderers/network-policy';
-import { ServicePort, clientServiceSpec, peerServiceSpec } from '../renderers/service';
+import { clientServiceSpec, peerServiceSpec } from '../renderers/service';
 import type {
   ClientServiceOptions,
   ExternalServicesOptions,
@@ -41,10 +40,22 @@ import { isBelow } from '../synth/in-tree';
 import type { ObjectFactory } from '../synth/plain-object';
 import type { Declaration } from '../validation/declaration';
 import { DeclarationProblem } from '../validation/problem';
+import type { IdentityUse } from '../validation/identity-use';
+import { ServicePort } from '../renderers/ports';
+import { ignoredPolicyOptions, servicePortProblems } from './ignored-service-options';
 
 interface ServicesOwner extends kplus.Workload {
   readonly statefulSet: ApiObject;
   readonly identity: StatefulIdentity;
+}
+
+/** What the Services take from the rest of their workload. */
+interface ServicesSource {
+  readonly declaration: Declaration;
+  readonly use: IdentityUse;
+  readonly pod: DeclaredPod;
+  readonly make: ObjectFactory;
+  readonly governing: HeadlessServiceOptions;
 }
 
 /** One call of `addNetworkPolicy()`. */
@@ -64,12 +75,12 @@ export type PolicyCheck = (policies: readonly PeerNetworkPolicyOptions[]) => Dec
 /** Creates the Services and NetworkPolicies of a workload, and checks that the ports they refer to exist. */
 export class SetServices {
   /** Extra clients that every NetworkPolicy admits. An entry without `client` opens its ports to everyone. */
-  public readonly admitted: Array<{ readonly client?: kplus.INetworkPolicyPeer; readonly ports: readonly string[] }> =
+  private readonly admitted: Array<{ readonly client?: kplus.INetworkPolicyPeer; readonly ports: readonly string[] }> =
     [];
   /** Extra egress destinations that every NetworkPolicy allows. */
-  public readonly upstreams: kplus.INetworkPolicyPeer[] = [];
+  private readonly upstreams: kplus.INetworkPolicyPeer[] = [];
   /** These checks run at synth, when all NetworkPolicies are known. */
-  public readonly policyChecks: PolicyCheck[] = [];
+  private readonly policyChecks: PolicyCheck[] = [];
   /** The host name template that was passed to `addExternal()`. */
   public externalHost?: string;
   /** The names of the Services for clients. */
@@ -84,12 +95,9 @@ export class SetServices {
 
   public constructor(
     private readonly owner: ServicesOwner,
-    private readonly declaration: Declaration,
-    private readonly pod: DeclaredPod,
-    private readonly make: ObjectFactory,
-    private readonly governing: HeadlessServiceOptions,
+    private readonly source: ServicesSource,
   ) {
-    this.exposures = [{ field: 'headlessService', appProtocols: governing.appProtocols }];
+    this.exposures = [{ field: 'headlessService', appProtocols: source.governing.appProtocols }];
   }
 
   public get ofEachPod(): boolean {
@@ -98,7 +106,7 @@ export class SetServices {
 
   /** Reports references to unknown ports, and necessary traffic that a NetworkPolicy blocks. */
   public problems(): DeclarationProblem[] {
-    const ports = this.pod.ports();
+    const ports = this.source.pod.ports();
     return [
       ...this.exposures.flatMap((exposure) => exposureProblems(exposure, ports)),
       ...this.selectors.flatMap((selector) => clientSelectorProblems(selector, this.owner)),
@@ -108,15 +116,16 @@ export class SetServices {
 
   /** The ports for which the headless Service has SRV records. */
   public recordPorts(): ServicePort[] {
-    const { servicePorts } = this.governing;
-    if (!servicePorts) return this.pod.ports();
+    const { servicePorts } = this.source.governing;
+    if (!servicePorts) return this.source.pod.ports();
     return servicePorts.flatMap(({ name, port, protocol }) =>
       name === undefined ? [] : { name, number: port, protocol, targetable: false },
     );
   }
 
   public addClient(options: ClientServiceOptions): ApiObject {
-    const { owner, declaration } = this;
+    const { owner } = this;
+    const { declaration } = this.source;
     const name = options.name ?? clientServiceName(owner.name);
     const field = `addClientService(${JSON.stringify(name)})`;
     const { ordinal, ports, appProtocols, ...rest } = options;
@@ -134,7 +143,7 @@ export class SetServices {
     if (rest.selector || rest.podLabels) this.selectors.push({ field, ...options });
     const onePod: { [key: string]: string } =
       ordinal === undefined ? {} : { [POD_NAME_LABEL]: owner.identity._pod(ordinal, `${field}.ordinal`).name };
-    return this.make(
+    return this.source.make(
       this.freeId('ClientService'),
       'v1',
       'Service',
@@ -146,7 +155,7 @@ export class SetServices {
           clusterIP: rest.headless ? 'None' : undefined,
           publishNotReadyAddresses: rest.publishNotReadyAddresses || undefined,
           explicitPorts: rest.servicePorts,
-          ports: pick(this.pod.ports(appProtocols), ports),
+          ports: pick(this.source.pod.ports(appProtocols), ports),
           sessionAffinity: rest.sticky ? 'ClientIP' : undefined,
           loadBalancerClass: rest.loadBalancerClass,
           externalTrafficPolicy: rest.externalTrafficPolicy,
@@ -157,7 +166,8 @@ export class SetServices {
   }
 
   public expose({ ports, serviceType, name: customName }: kplus.DeploymentExposeViaServiceOptions): ExposedService {
-    const { owner, declaration, pod } = this;
+    const { owner } = this;
+    const { declaration, pod } = this.source;
     const standard = clientServiceName(owner.name);
     const field = `exposeViaService(${JSON.stringify(customName ?? standard)})`;
     const typed = clientServiceProblems({ type: serviceType }, field);
@@ -173,7 +183,7 @@ export class SetServices {
     // A rejected name is not rendered, so that it causes no further findings.
     const name = customName === undefined || named.length > 0 ? standard : customName;
     this.declareClient(name);
-    return new ExposedService(owner, this.freeId('ExposedService'), this.make, {
+    return new ExposedService(owner, this.freeId('ExposedService'), this.source.make, {
       name,
       type: serviceType === undefined || typed.length > 0 ? kplus.ServiceType.CLUSTER_IP : serviceType,
       ports,
@@ -183,7 +193,8 @@ export class SetServices {
   }
 
   public addPeers(options: PeerServicesOptions): ApiObject[] {
-    const { owner, declaration } = this;
+    const { owner } = this;
+    const { declaration } = this.source;
     if (this.peers) {
       declaration.report({
         field: 'addPeerServices',
@@ -196,16 +207,21 @@ export class SetServices {
     const { annotations, appProtocols, ipFamilies, ipFamilyPolicy } = options;
     this.exposures.push({ field: 'addPeerServices', portless: PEERS_WITHOUT_PORT, appProtocols });
     const services = (this.peers = [] as ApiObject[]);
-    declaration.use.declarePeers();
+    this.source.use.declarePeers();
     for (const pod of owner.identity.pods) {
       services.push(
-        this.make(`PeerService-${pod.ordinal}`, 'v1', 'Service', { name: peerServiceName(pod.name), annotations }, () =>
-          peerServiceSpec({
-            selector: { ...owner.matchLabels, [POD_NAME_LABEL]: pod.name },
-            ports: this.pod.ports(appProtocols),
-            ipFamilies,
-            ipFamilyPolicy,
-          }),
+        this.source.make(
+          `PeerService-${pod.ordinal}`,
+          'v1',
+          'Service',
+          { name: peerServiceName(pod.name), annotations },
+          () =>
+            peerServiceSpec({
+              selector: { ...owner.matchLabels, [POD_NAME_LABEL]: pod.name },
+              ports: this.source.pod.ports(appProtocols),
+              ipFamilies,
+              ipFamilyPolicy,
+            }),
         ),
       );
     }
@@ -215,13 +231,14 @@ export class SetServices {
   }
 
   public addExternal(options: ExternalServicesOptions): ApiObject[] {
-    const { owner, declaration } = this;
+    const { owner } = this;
+    const { declaration } = this.source;
     const problems = externalProblems(options, owner.identity, this.externalHost);
     declaration.report(...problems);
     if (problems.length > 0) return [];
     const ports = [options.port];
     this.externalHost = options.host;
-    declaration.use.declareExternal();
+    this.source.use.declareExternal();
     this.exposures.push({
       field: 'addExternalServices',
       list: 'port',
@@ -232,8 +249,8 @@ export class SetServices {
     this.admitted.push({ ports });
     return owner.identity.pods.map((pod) => {
       const metadata = { name: externalServiceName(pod.name), annotations: externalAnnotations(options, pod) };
-      const spec = () => externalSpec(options, pod, owner.matchLabels, pick(this.pod.ports(), ports));
-      return this.make(`ExternalService-${pod.ordinal}`, 'v1', 'Service', metadata, spec);
+      const spec = () => externalSpec(options, pod, owner.matchLabels, pick(this.source.pod.ports(), ports));
+      return this.source.make(`ExternalService-${pod.ordinal}`, 'v1', 'Service', metadata, spec);
     });
   }
 
@@ -243,7 +260,7 @@ export class SetServices {
       field: `addNetworkPolicy(${JSON.stringify(name)})`,
       missing: 'the NetworkPolicy would allow no traffic',
     };
-    this.declaration.report(
+    this.source.declaration.report(
       ...clientGroupProblems(exposure.field, clientGroups),
       ...ignoredPolicyOptions(exposure.field, options),
       ...meshProblems(exposure.field, options),
@@ -253,7 +270,7 @@ export class SetServices {
       ...clientGroups.map(({ ports }, index) => ({ ...exposure, list: `clientGroups[${index}].ports`, ports })),
     );
     const mesh = meshOf(options);
-    const object = this.make(this.freeId('NetworkPolicy'), POLICY_API, 'NetworkPolicy', { name }, () =>
+    const object = this.source.make(this.freeId('NetworkPolicy'), POLICY_API, 'NetworkPolicy', { name }, () =>
       this.policySpec(options, mesh),
     );
     const policy: Policy = { options, mesh, object };
@@ -261,6 +278,21 @@ export class SetServices {
     this.addJobPolicy(policy);
     this.addIpv6ProbePolicy(policy);
     return object;
+  }
+
+  /** Opens ports to a client in all NetworkPolicies of the workload, including those that are added later. */
+  public admit(client: kplus.INetworkPolicyPeer, ports: readonly string[]): void {
+    this.admitted.push({ client, ports });
+  }
+
+  /** Lets the pods connect to a peer even if a NetworkPolicy restricts their egress. */
+  public allowUpstream(upstream: kplus.INetworkPolicyPeer): void {
+    this.upstreams.push(upstream);
+  }
+
+  /** Registers a check that gets all NetworkPolicies of the workload at synth. */
+  public checkPolicies(check: PolicyCheck): void {
+    this.policyChecks.push(check);
   }
 
   /** Lets the pods with these labels through all NetworkPolicies, including those that are added later. */
@@ -282,22 +314,20 @@ export class SetServices {
   private replaceAtSynth({ object, ofJobs }: Policy, later: ApiObject): void {
     if (ofJobs === later || ofJobs?.name !== later.name) return;
     const { owner } = this;
-    const validate = (): string[] => {
+    this.source.declaration.beforeRendering(() => {
       const isReplaced = !isBelow(object, owner) && isBelow(ofJobs, owner) && isBelow(later, owner);
       if (isReplaced) owner.node.tryRemoveChild(ofJobs.node.id);
-      return [];
-    };
-    owner.node.addValidation({ validate });
+    });
   }
 
   private declareClient(name: string): void {
     this.clientNames.push(name);
-    this.declaration.use.declareClient(name);
+    this.source.use.declareClient(name);
   }
 
   private policySpec(options: PeerNetworkPolicyOptions, mesh?: MeshName): kube.NetworkPolicySpec {
     const { clients = [], clientPorts, clientGroups = [] } = options;
-    const published = this.pod.ports();
+    const published = this.source.pod.ports();
     const groups = clientGroups
       .map((group) => ({ from: group.clients.flatMap(policyPeer), ports: pick(published, group.ports) }))
       // Kubernetes reads an empty list as every port.
@@ -323,7 +353,14 @@ export class SetServices {
   private addIpv6ProbePolicy({ mesh, object }: Policy): void {
     if (probeIngress(mesh, 'IPv6').length === 0) return;
     const spec = () => ipv6ProbePolicySpec(this.owner.matchLabels, mesh);
-    this.make('Ipv6Probes', POLICY_API, 'NetworkPolicy', { name: ipv6ProbePolicyName(object.name) }, spec, object);
+    this.source.make(
+      'Ipv6Probes',
+      POLICY_API,
+      'NetworkPolicy',
+      { name: ipv6ProbePolicyName(object.name) },
+      spec,
+      object,
+    );
   }
 
   private addJobPolicy(policy: Policy): void {
@@ -331,7 +368,7 @@ export class SetServices {
     const { jobs, owner } = this;
     if (!jobs || !options.restrictEgress) return;
     const name = jobPolicyName(options.name ?? owner.name);
-    policy.ofJobs = this.make(this.freeId('JobNetworkPolicy'), POLICY_API, 'NetworkPolicy', { name }, () =>
+    policy.ofJobs = this.source.make(this.freeId('JobNetworkPolicy'), POLICY_API, 'NetworkPolicy', { name }, () =>
       jobPolicySpec(jobs, { selector: owner.matchLabels, upstreams: this.upstreamsOf(options), mesh }),
     );
     for (const earlier of this.policies) this.replaceAtSynth(earlier, policy.ofJobs);

@@ -11,7 +11,6 @@ import { APP_NAME, CONFIG_HASH_ANNOTATION, JOB_OF_LABEL } from '../../model/iden
 import { jobName } from '../../model/identity/names';
 import { SYNC_WAVE } from '../../model/objects/ordering/sync-waves';
 import { SetView } from '../../model/objects/set-view';
-import type { Target } from '../../rules/rule';
 import { withPlatformDefaults } from '../defaults/pod';
 import type { Defaults } from '../defaults/scopes';
 import { helperSelectorCheck } from '../defaults/selected-by-defaults';
@@ -21,22 +20,20 @@ import { compact } from '../renderers/json';
 import type * as kube from '../renderers/kubernetes';
 import { dependsOn } from '../synth/dependencies';
 import { isBelow } from '../synth/in-tree';
-import { attempt } from '../synth/plain';
-import { AppObjects } from '../validation/app-objects';
+import type { AppView } from '../validation/app-view';
 import type { DeclarationProblem } from '../validation/problem';
 import { isRootWithoutCapabilities, rootWithoutCapabilitiesProblems } from '../validation/root-without-capabilities';
 import { unknownJobUserProblems } from '../validation/unknown-user';
+import { DeclaredObjects, nearest } from '../synth/declared-objects';
+import type { Declaration } from '../validation/declaration';
 
 type Labels = Record<string, string>;
 
-interface JobOwner extends kplus.Workload {
-  readonly _internals: { readonly defaults: Defaults };
-  readonly statefulSet: ApiObject;
-}
-
 /** What a Job takes from its workload. */
-export interface JobSource {
-  readonly owner: JobOwner;
+interface JobSource {
+  readonly owner: kplus.Workload;
+  readonly defaults: Defaults;
+  readonly declaration: Declaration;
   /** The labels that all objects of the workload share. */
   readonly objectLabels: Labels;
   /** The pod spec of the members, without `PlatformDefaults`. */
@@ -51,13 +48,45 @@ const SMALL: kplus.ContainerResources = {
   memory: { request: Size.mebibytes(64) },
 };
 
-/** The Job of `addJob()`. */
-export class WorkloadJob {
+/** The Jobs of `addJob()`. */
+export class WorkloadJobs {
+  private readonly jobs: WorkloadJob[] = [];
+
+  public constructor(private readonly source: JobSource) {}
+
+  public add(given: string, options: JobOptions): ApiObject {
+    const { owner, declaration } = this.source;
+    const name = declaration.textOf('addJob', given);
+    const id = `Job-${name}`;
+    const earlier = owner.node.tryFindChild(id);
+    if (earlier) {
+      declaration.report({
+        field: `addJob(${JSON.stringify(name)})`,
+        message: 'the workload already has a Job with this name',
+        fix: 'give each Job its own name',
+      });
+      return earlier as ApiObject;
+    }
+    const job = new WorkloadJob(this.source, id, name, options);
+    declaration.beforeRendering((app) => job.findSources(app));
+    declaration.checkAtSynth((view) => job.problems(view));
+    this.jobs.push(job);
+    return job.object;
+  }
+
+  /** @param unstated the containers of the members whose capabilities the user has not stated */
+  public userProblems(members: SetView, unstated: readonly string[], view: AppView): DeclarationProblem[] {
+    return this.jobs.flatMap((job) => job.userProblems(members, unstated, view));
+  }
+}
+
+class WorkloadJob {
   public readonly object: ApiObject;
   private readonly ownLabels: Labels;
   private readonly containers: Array<ReturnType<typeof buildAndCollectProblems>>;
   /** Each synth finds them once for all Jobs, so that rendering a Job does not search the app. */
   private configMaps?: ApiObject[];
+  private problemsOfOrder: DeclarationProblem[] = [];
 
   public constructor(
     private readonly source: JobSource,
@@ -77,39 +106,39 @@ export class WorkloadJob {
       labels: { ...objectLabels, ...this.ownLabels },
       // In a later wave, Argo CD would wait forever for members that become ready only after the Job.
       annotations: { [SYNC_WAVE]: Lazy.any({ produce: () => this.waveOfMembers() }) },
-      defaults: owner._internals.defaults,
+      defaults: this.source.defaults,
       spec: () => this.spec(),
     });
   }
 
-  /** Runs at each synth, before the Job is rendered. */
-  public check(app: AppObjects): DeclarationProblem[] {
+  /** Finds the ConfigMaps and Secrets that the Job reads, because they decide its name and its place in the output. */
+  public findSources(app: DeclaredObjects): void {
+    if (!isBelow(this.object, this.source.owner)) return;
+    const pod = this.pod();
+    this.configMaps = this.find(app, pod, 'ConfigMap');
+    this.problemsOfOrder = this.listAfter([...this.configMaps, ...this.find(app, pod, 'Secret')]);
+  }
+
+  public problems(view: AppView): DeclarationProblem[] {
     const { owner } = this.source;
     if (!isBelow(this.object, owner)) return [];
     const { name, options } = this;
     const pod = this.pod();
-    this.configMaps = this.find(app, pod, 'ConfigMap');
-    const ofOrder = this.listAfter([...this.configMaps, ...this.find(app, pod, 'Secret')]);
     const declaredLabels = { ...options.podLabels, ...this.ownLabels };
     const ofDefaults = helperSelectorCheck(owner, `the pod of the Job ${name}`, declaredLabels, this.podLabels());
     return [
       ...this.containers.flatMap(({ problems }) => problems),
       ...jobProblems({ set: owner.name, selector: owner.matchLabels, ownLabels: this.ownLabels, name, options, pod }),
-      ...ofOrder,
-      ...(owner._internals.defaults.podLabels ? ofDefaults(app) : []),
+      ...this.problemsOfOrder,
+      ...(this.source.defaults.podLabels ? ofDefaults(view) : []),
     ];
   }
 
-  /**
-   * Warns if the Job relies on the user of an image that we do not know, or runs as root without capabilities.
-   *
-   * @param unstated the containers of the members whose capabilities the user has not stated
-   */
-  public userProblems(members: SetView, unstated: readonly string[], target: Target): DeclarationProblem[] {
-    if (!isBelow(this.object, this.source.owner)) return [];
-    const json = attempt(() => this.object.toJson());
-    if (json === undefined) return [];
-    const job = new SetView(json, members.all);
+  /** Warns if the Job relies on the user of an image that we do not know, or runs as root without capabilities. */
+  public userProblems(members: SetView, unstated: readonly string[], view: AppView): DeclarationProblem[] {
+    const job = isBelow(this.object, this.source.owner) ? view.podsOf(this.object) : undefined;
+    if (job === undefined) return [];
+    const { target } = this.source.declaration;
     const field = `addJob(${JSON.stringify(this.name)})`;
     const server = members.containers.find(({ init }) => !init);
     // The Job inherits the capabilities of the server, and thereby also the fix for a warning about them.
@@ -126,16 +155,15 @@ export class WorkloadJob {
   }
 
   private waveOfMembers(): string | undefined {
-    const { statefulSet } = this.source.owner;
-    const { defaults } = this.source.owner._internals;
-    return statefulSet.metadata.toJson()?.annotations?.[SYNC_WAVE] ?? defaults.annotations?.[SYNC_WAVE];
+    const { declaration, defaults } = this.source;
+    return declaration.subject.metadata.toJson()?.annotations?.[SYNC_WAVE] ?? defaults.annotations?.[SYNC_WAVE];
   }
 
   private container(name: string, options: JobContainerOptions): ReturnType<typeof buildAndCollectProblems> {
     const { image = '', command, args, workingDir, envVariables, envFrom, volumeMounts, securityContext } = options;
     const resources = {
       ...SMALL,
-      ...this.source.owner._internals.defaults.helperResources,
+      ...this.source.defaults.helperResources,
       ...compact({ ...options.resources }),
     };
     const props = {
@@ -169,16 +197,16 @@ export class WorkloadJob {
       volumes: [...mounted].map((volume) => inApiSpelling(volume._toKube())),
       serviceAccountName: serviceAccount?.name,
       automountServiceAccountToken: automountServiceAccountToken ?? (serviceAccount ? true : undefined),
-      priorityClassName: this.source.owner._internals.defaults.helperPriorityClassName,
+      priorityClassName: this.source.defaults.helperPriorityClassName,
     };
   }
 
   private spec(): kube.JobSpec {
     const { owner, members } = this.source;
     const { deadline, podAnnotations } = this.options;
-    const defaults = owner._internals.defaults;
+    const defaults = this.source.defaults;
     const pod = this.pod();
-    const configMaps = this.configMaps ?? this.find(new AppObjects(), pod, 'ConfigMap');
+    const configMaps = this.configMaps ?? this.find(new DeclaredObjects(owner.node.root), pod, 'ConfigMap');
     const hash = configurationHash(configMaps);
     const annotations = compact({
       ...defaults.podAnnotations,
@@ -198,7 +226,7 @@ export class WorkloadJob {
   /** No label of the selector is among them, so the Services and the PodDisruptionBudget ignore the pod. */
   private podLabels(): Labels {
     const { matchLabels } = this.source.owner;
-    const { defaults } = this.source.owner._internals;
+    const { defaults } = this.source;
     const labels = Object.entries({ ...defaults.podLabels, ...this.options.podLabels, ...this.ownLabels });
     return Object.fromEntries(labels.filter(([key, value]) => matchLabels[key] !== value));
   }
@@ -216,9 +244,11 @@ export class WorkloadJob {
     return later.map((source) => laterSourceProblem(this.name, source));
   }
 
-  private find(app: AppObjects, pod: JobPod, kind: 'ConfigMap' | 'Secret'): ApiObject[] {
+  private find(app: DeclaredObjects, pod: JobPod, kind: 'ConfigMap' | 'Secret'): ApiObject[] {
     const { owner } = this.source;
-    const { namespace } = owner.metadata;
-    return sourcesOf(pod)[kind].flatMap((name) => app.find(owner, kind, { namespace, name }) ?? []);
+    return sourcesOf(pod)[kind].flatMap((name) => {
+      const found = app.named(kind, name).filter(({ metadata }) => metadata.namespace === owner.metadata.namespace);
+      return nearest(found, owner, ({ chart }) => chart) ?? [];
+    });
   }
 }

@@ -16,3 +16,10 @@ export function compact<T extends object>(object: T): T | undefined {
 export function nonEmpty<T>(items: readonly T[]): readonly T[] | undefined {
   return items.length > 0 ? items : undefined;
 }
+
+/** The names of the options that have a value, apart from some. */
+export function givenExcept(options: object | undefined, keys: readonly string[]): string[] {
+  return Object.entries(options ?? {})
+    .filter(([key, value]) => value !== undefined && !keys.includes(key))
+    .map(([key]) => key);
+}

@@ -1,8 +1,8 @@
 import { nonEmpty, withoutUndefined } from './json';
 import type * as kube from './kubernetes';
 import { type MeshName, controlPlaneEgress, probeIngress, withTunnel } from './mesh-rules';
-import { ServicePort } from './service';
 import { DNS_PODS_ON_OTHER_PORTS, DNS_PORT } from '../../model/identity/dns-pods';
+import { ServicePort } from './ports';
 
 export interface NetworkPolicyModel {
   /** The labels of the StatefulSet's pods. */

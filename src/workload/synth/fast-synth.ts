@@ -1,7 +1,6 @@
 import { App, Chart } from 'cdk8s';
 import { viewOf } from './chart-rendering';
 import { textWriter } from './chart-text';
-import { Registry } from './registry';
 
 /**
  * Lets cdk8s synthesize a view of the app, in which each chart renders only itself and each object supplies its YAML.
@@ -13,19 +12,8 @@ import { Registry } from './registry';
 export function fastSynth<T>(app: App, synth: (app: App) => T): T {
   let charts: Chart[] | undefined;
   const look = () => {
-    Registry.find(app)?.settle();
     const write = textWriter();
     return app.charts.map((chart) => viewOf(chart, write));
   };
-  const view: App = Object.create(app, { charts: { get: () => (charts ??= look()) } });
-  Registry.find(app)?.postpone();
-  try {
-    return synth(view);
-  } catch (e) {
-    if (charts) throw e;
-  } finally {
-    Registry.find(app)?.resume();
-  }
-  // Nothing was written yet: repeat with the normal synth, so that cdk8s reports all errors in its usual form.
-  return synth(app);
+  return synth(Object.create(app, { charts: { get: () => (charts ??= look()) } }));
 }

@@ -1,7 +1,6 @@
 import { ApiObject, ApiObjectMetadata, App, JsonPatch, Lazy } from 'cdk8s';
 import { Construct } from 'constructs';
 import { plain } from './plain';
-import { equalsAsJson, same } from './plain-equality';
 import { Registry } from './registry';
 import { maskedPatch } from '../../model/secrets';
 
@@ -43,11 +42,10 @@ export class PlainObject extends ApiObject {
   public addJsonPatch(...ops: JsonPatch[]): void {
     super.addJsonPatch(...ops);
     this.#ops.push(...ops);
-    this.#registry.changed();
   }
 
   public toJson(): any {
-    return this.#registry.emitted(this);
+    return this.#registry.written(this);
   }
 
   /**
@@ -67,16 +65,6 @@ export class PlainObject extends ApiObject {
       [bodyField(this.kind)]: plain(this.#body(), sorted),
     };
     return this.#ops.reduce((patched, op) => this.#patched(patched, op), json);
-  }
-
-  /**
-   * Whether the manifest still equals `known`. This is cheaper than rendering it.
-   *
-   * @internal
-   */
-  public _isUnchanged(known: any): boolean {
-    if (this.#ops.length > 0 || App.of(this).resolvers.length > BUILT_IN_RESOLVERS) return same(known, this._render());
-    return equalsAsJson(known[bodyField(this.kind)], this.#body()) && same(known.metadata, this.metadata.toJson());
   }
 
   #patched(json: any, op: JsonPatch): any {

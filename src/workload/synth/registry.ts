@@ -1,32 +1,28 @@
-import { App } from 'cdk8s';
-import { IConstruct, RootConstruct } from 'constructs';
-import { CheckedConstruct } from './checked-construct';
-import { isBelow } from './in-tree';
-import type { JudgedObject } from './judged-object';
+import type { App, Chart } from 'cdk8s';
+import { type IConstruct, RootConstruct } from 'constructs';
+import type { CheckedConstruct } from './checked-construct';
+import type { JudgedObject } from './current-manifest';
+import { isBelow, isInApp } from './in-tree';
 import { announceCopy } from './package-copies';
-import { SynthProgress } from './synth-progress';
+import { type Verdict, verdictOn } from './stages';
+import type { Json } from '../../model/values/json';
 import { publicFinding } from '../../rules/details';
-import { Finding } from '../../rules/finding';
-import { declarerOf } from '../validation/advice';
-import { LatestVerdict } from '../validation/latest-verdict';
-import { Refusals } from '../validation/refusals';
-import { printWarnings } from '../validation/report';
-import type { SynthVerdict } from '../validation/verdict';
+import type { Finding } from '../../rules/finding';
+import { advisedLine, printWarnings } from '../validation/report';
+import type { Declarer } from '../validation/advice';
 
-const NONE: string[] = [];
 const registries = new WeakMap<IConstruct, Registry>();
 
 /**
- * Runs the rules on this library's constructs in one app. cdk8s validates the whole app once per chart, but the rules
- * run once per synth, and later passes reuse their result (the verdict). If an object has changed by the time it is
- * written, the rules run again.
+ * Connects the constructs of one app to cdk8s. They are judged at the first validation, and again only if an object
+ * that is about to be written differs from what the rules saw.
  */
 export class Registry {
   public static of(scope: IConstruct): Registry {
     const root = scope.node.root;
     let registry = registries.get(root);
     if (!registry) {
-      registries.set(root, (registry = new Registry()));
+      registries.set(root, (registry = new Registry(root)));
       root.node.addValidation(registry);
       announceCopy(root);
     }
@@ -42,18 +38,19 @@ export class Registry {
   public readonly aside = new RootConstruct();
   private asides = 0;
   private readonly constructs: CheckedConstruct[] = [];
-  private readonly verdict = new LatestVerdict(this.constructs);
-  private readonly refusals = new Refusals(this.constructs, () => this.verdict.known);
-  private readonly synth = new SynthProgress();
-  /**
-   * The phase of a FastApp synth: `waiting` until all validations have run, and `settled` once the rules have run too.
-   */
-  private moment?: 'waiting' | 'settled';
+  private verdict?: Verdict;
+  private isOutdated = false;
+  private isJudging = false;
+  /** The charts whose other objects have been compared with the verdict since the last validation. */
+  private readonly compared = new Set<Chart>();
+  private readonly withValidation = new Set<CheckedConstruct>();
+  private readonly printed = new Set<string>();
+
+  private constructor(private readonly root: IConstruct) {}
 
   public add(construct: CheckedConstruct): void {
     this.constructs.push(construct);
-    this.synth.follow(construct);
-    this.changed();
+    this.isOutdated = true;
   }
 
   /** Every construct that was ever registered, including removed ones, in construction order. */
@@ -71,92 +68,83 @@ export class Registry {
     return `${this.asides++}`;
   }
 
-  /** Discards the cached findings after a declaration has changed. */
-  public changed(): void {
-    this.verdict.forget();
+  /** A declaration has a new problem, which no manifest shows. */
+  public noteProblem(): void {
+    this.isOutdated = true;
   }
 
   /** The findings for the current state of a construct's objects. */
-  public findings(construct: CheckedConstruct): readonly Finding[] {
-    if (!this.verdict.holdsFor(construct)) this.verdict.judge();
-    return this.verdict.known!.findings.get(construct)?.map(publicFinding) ?? [];
+  public findings(construct: CheckedConstruct): Finding[] {
+    return this.currentVerdict().findings.get(construct)?.map(publicFinding) ?? [];
   }
 
-  /**
-   * The validation of the root, which cdk8s calls first. Only one node has it, since cdk8s validates every node once per chart. A
-   * construct with errors gets its own validation, so that the error names it.
-   */
+  /** cdk8s calls this before it writes anything, and again for each chart. */
   public validate(): string[] {
-    if (this.moment === 'waiting') return NONE;
-    // A chart with a custom `toJson()` makes cdk8s validate the app again, even in a FastApp.
-    this.moment = undefined;
-    const another = this.synth.validates();
-    const { known } = this.verdict;
-    if (another || !known || known.failed || !this.verdict.isFor()) this.judge();
-    if (this.verdict.known!.failed) this.refusals.attach();
-    return NONE;
+    this.compared.clear();
+    if (this.verdict === undefined || this.verdict.failed || this.isOutdated) this.judge();
+    if (this.verdict!.failed) this.constructs.forEach((construct) => this.refuseIfWrong(construct));
+    return [];
   }
 
-  /** Starts a FastApp synth, in which the rules do not run until `settle()`. */
-  public postpone(): void {
-    this.changed();
-    this.moment = 'waiting';
-  }
-
-  /**
-   * Runs the rules once a FastApp has been validated, when nothing can change any more. Throws if they find an error.
-   */
-  public settle(): void {
-    this.synth.end();
-    const verdict = this.verdict.judge(this.synth.pass);
-    if (verdict.failed) throw new Error('refused');
-    this.print(verdict);
-    this.moment = 'settled';
-  }
-
-  /** Ends a FastApp synth, and returns to normal validation. */
-  public resume(): void {
-    this.moment = undefined;
-    this.verdict.expire();
-    this.synth.end();
-  }
-
-  /** The JSON to write for an object. If the object has changed since the rules ran, they run again. */
-  public emitted(object: JudgedObject): any {
-    const { known } = this.verdict;
-    if (this.moment === 'settled' && known?.rendered.has(object)) return known.rendered.get(object);
-    const again = this.synth.writes(object);
-    // There is no checked manifest if `toJson()` is called outside a synth, or right after a failed one.
-    if (!known?.rendered.has(object) || known.failed) return object._render();
-    const fresh = this.verdict.isFor(this.synth.pass);
-    if (again && fresh) this.print(known);
-    if ((again && !fresh) || !this.verdict.holdsForObject(known, object)) this.judge();
-    this.throwKnownErrors();
-    return this.verdict.known!.rendered.get(object);
+  /** The manifest to write for an object, which is always the one that the rules have judged. */
+  public written(object: JudgedObject): Json {
+    const { verdict } = this;
+    // Outside a synth, and after a failed one, `toJson()` only shows the object.
+    if (verdict === undefined || verdict.failed || this.isJudging || !isInApp(object)) return object._render();
+    const hasChanged = verdict.rendered.hasChanged(object) || this.haveNeighboursChanged(object.chart, verdict);
+    if (hasChanged || this.isOutdated) this.throwErrors();
+    return this.verdict!.rendered.manifestOf(object);
   }
 
   /** Throws the errors that a synth would report now, if there are any. */
   public throwErrors(): void {
-    this.verdict.judge();
-    this.throwKnownErrors();
-  }
-
-  private throwKnownErrors(): void {
-    const errors = this.refusals.lines();
-    if (errors.length > 0) throw new Error(`Validation failed with the following errors:\n  ${errors.join('\n  ')}`);
-  }
-
-  /** Runs the rules and prints new warnings. An error ends the current synth. */
-  private judge(): void {
-    const verdict = this.verdict.judge(this.synth.pass);
-    this.print(verdict);
-    if (verdict.failed) this.synth.end();
-  }
-
-  private print({ findings }: SynthVerdict): void {
-    const declarers = new Map(
-      [...findings].flatMap(([construct, list]) => list.map((finding) => [finding, declarerOf(construct)] as const)),
+    this.judge();
+    if (!this.verdict!.failed) return;
+    const errors = this.constructs.flatMap((construct) =>
+      this.errorsOf(construct).map((line) => `[${construct.node.path}] ${line}`),
     );
-    printWarnings([...findings.values()].flat(), declarers, this.synth.reported);
+    throw new Error(`Validation failed with the following errors:\n  ${errors.join('\n  ')}`);
+  }
+
+  private judge(): void {
+    this.verdict = this.currentVerdict();
+    this.isOutdated = false;
+    const declarers = new Map<Finding, Declarer | undefined>();
+    for (const [{ _internals }, findings] of this.verdict.findings) {
+      for (const finding of findings) declarers.set(finding, _internals.declaration.declarer);
+    }
+    printWarnings([...declarers.keys()], declarers, this.printed);
+  }
+
+  private errorsOf(construct: CheckedConstruct): string[] {
+    const errors = this.verdict!.findings.get(construct)?.filter(({ severity }) => severity === 'error') ?? [];
+    return errors.map((error) => advisedLine(error, construct._internals.declaration.declarer));
+  }
+
+  private currentVerdict(): Verdict {
+    const { isJudging } = this;
+    this.isJudging = true;
+    try {
+      return verdictOn(this.root, this.constructs.filter(isInApp));
+    } finally {
+      this.isJudging = isJudging;
+    }
+  }
+
+  private haveNeighboursChanged(chart: Chart, { rendered }: Verdict): boolean {
+    if (this.compared.has(chart)) return false;
+    this.compared.add(chart);
+    return rendered.haveNeighboursChanged(chart);
+  }
+
+  /**
+   * Gives a construct with errors a validation, so that the message of cdk8s names it. The others get none, because cdk8s
+   * calls every validation once for each chart.
+   */
+  private refuseIfWrong(construct: CheckedConstruct): void {
+    const validate = (): string[] => this.errorsOf(construct);
+    if (this.withValidation.has(construct) || validate().length === 0) return;
+    this.withValidation.add(construct);
+    construct.node.addValidation({ validate });
   }
 }

@@ -1,10 +1,10 @@
 import { ApiObject, Chart } from 'cdk8s';
 import type { IConstruct } from 'constructs';
 import type { CheckedConstruct } from './checked-construct';
-import { currentManifest } from './current-manifest';
+import { currentManifest, isListKind, objectsIn } from './current-manifest';
 import { isDnsPatch } from './dns-patch';
 import { groupBy } from '../../model/values/collections';
-import { type Json, isMap, list, text } from '../../model/values/json';
+import { type Json } from '../../model/values/json';
 import { DESCRIBED_KINDS, RELATED_KINDS, completeBlocks, dnsPatchBlock } from '../output/complete-snapshot';
 import type { SnapshotBlock } from '../output/snapshot-block';
 import { settings } from '../validation/settings';
@@ -40,7 +40,7 @@ function manifestsAmong(constructs: readonly IConstruct[], kinds: readonly strin
   const objects = constructs.filter((each): each is ApiObject => ApiObject.isApiObject(each));
   return objects.flatMap((object): ManifestOrigin[] => {
     if (kinds.includes(object.kind)) return [[currentManifest(object), object]];
-    const items = isListKind(object.kind) ? listedObjects(currentManifest(object)) : [];
+    const items = isListKind(object.kind) ? objectsIn(currentManifest(object)) : [];
     return items.filter(({ kind }) => kinds.includes(kind)).map((item) => [item, object]);
   });
 }
@@ -48,18 +48,5 @@ function manifestsAmong(constructs: readonly IConstruct[], kinds: readonly strin
 /** A `StatefulWorkload` may have a cluster domain of its own. */
 function clusterDomainOf(statefulSet: ApiObject): string {
   const owner = statefulSet.node.scope as Partial<CheckedConstruct>;
-  return (owner._internals?.target ?? settings(statefulSet, undefined, undefined).target).clusterDomain;
-}
-
-/** Whether a kind is `List`, as `kubectl get` writes it, or a typed list such as `StatefulSetList`. */
-function isListKind(kind: unknown): boolean {
-  return text(kind)?.endsWith('List') ?? false;
-}
-
-/** The objects in a list, including those of nested lists. The items of a typed list may leave out their kind. */
-function listedObjects({ apiVersion, kind, items }: Json): Json[] {
-  const inherited = { apiVersion, kind: kind.slice(0, -'List'.length) };
-  return list(items)
-    .filter(isMap)
-    .flatMap((item) => (isListKind(item.kind) ? listedObjects(item) : [{ ...inherited, ...item }]));
+  return (owner._internals?.declaration?.target ?? settings(statefulSet, undefined, undefined).target).clusterDomain;
 }

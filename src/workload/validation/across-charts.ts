@@ -3,11 +3,13 @@ import { acknowledged } from '../../rules/engine';
 import { Finding } from '../../rules/finding';
 import { ClusterContext } from '../cluster-context';
 import type { CheckedConstruct } from '../synth/checked-construct';
+import type { Json } from '../../model/values/json';
+import type { RenderedApp } from '../synth/rendered-app';
+import { isBelow } from '../synth/in-tree';
 
-/** The manifest of a StatefulSet, and the construct that declared it. */
-export interface RenderedSet {
+interface RenderedSet {
   readonly construct: CheckedConstruct;
-  readonly json: any;
+  readonly json: Json;
 }
 
 const RULE = 'duplicate-object';
@@ -17,20 +19,23 @@ const RULE = 'duplicate-object';
  * may go to different clusters. There is no warning if their cluster settings differ, or if they set no namespace.
  */
 export function acrossCharts(
-  sets: Iterable<RenderedSet>,
+  rendered: RenderedApp,
+  constructs: readonly CheckedConstruct[],
 ): Array<{ readonly construct: CheckedConstruct; readonly finding: Finding }> {
   const first = new Map<string, RenderedSet>();
   const found: Array<{ construct: CheckedConstruct; finding: Finding }> = [];
-  for (const set of sets) {
-    const { construct, json } = set;
-    const { name, namespace } = json.metadata ?? {};
-    if (json.kind !== 'StatefulSet' || !name || !namespace) continue;
+  for (const construct of constructs) {
+    const { subject } = construct._internals.declaration;
+    const json = isBelow(subject, construct) ? rendered.manifestOf(subject) : undefined;
+    const { name, namespace } = json?.metadata ?? {};
+    if (json?.kind !== 'StatefulSet' || !name || !namespace) continue;
+    const set = { construct, json };
     const key = JSON.stringify([construct.node.tryGetContext(ClusterContext.CLUSTER), namespace, name]);
     const other = first.get(key);
     if (!other) first.set(key, set);
     if (
       !other ||
-      other.construct._internals.target !== construct._internals.target ||
+      other.construct._internals.declaration.target !== construct._internals.declaration.target ||
       Chart.of(other.construct) === Chart.of(construct)
     ) {
       continue;

@@ -1,6 +1,5 @@
 import type { DetailedFinding } from '../../rules/details';
 import { manualPage } from '../../text/manual';
-import { CheckedConstruct, isWorkload } from '../synth/checked-construct';
 import { isTextWithToken } from '../synth/tokens';
 
 /** The kind of construct that the user declared. It determines which props a message suggests. */
@@ -134,11 +133,6 @@ const JOB_OPTIONS: ReadonlyArray<readonly [path: RegExp, option: string]> = [
 
 /** For an error that quotes a token of the AWS CDK, which the rules take for an ordinary value. */
 const ABOUT_TOKENS = `not every prop can be a token, see ${manualPage('reference/synthesizing.md#where-tokens-work')}`;
-
-export function declarerOf(construct: CheckedConstruct): Declarer | undefined {
-  if (!isWorkload(construct)) return undefined;
-  return construct._internals.inServerClass ? 'server class' : 'workload';
-}
 
 /** The code that acknowledges a finding. A server class has no `acknowledge()` of its own. */
 export function acknowledgementOf(ruleId: string, declarer: Declarer): string {

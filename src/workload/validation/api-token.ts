@@ -6,21 +6,11 @@ import { mountsOf } from '../../model/objects/storage/mounts';
 import { type Json, list, map, shown, text } from '../../model/values/json';
 import { TOKEN_NOT_MOUNTED } from '../../rules/rule';
 
-const BINDINGS = new Set(['RoleBinding', 'ClusterRoleBinding']);
-const ROLES = new Set(['Role', 'ClusterRole']);
-
-/** The roles and bindings among the objects of a chart; undefined if it has no binding. */
-export function permissionsIn(objects: readonly Json[]): ObjectSet | undefined {
-  if (!objects.some(({ kind }) => BINDINGS.has(kind))) return undefined;
-  return new ObjectSet(objects.filter(({ kind }) => BINDINGS.has(kind) || ROLES.has(kind)));
-}
-
 /** Warns if a role is bound to the ServiceAccount of a StatefulSet whose pods have no token to use it with. */
-export function unusableRoleProblems(statefulSet: Json, permissions: ObjectSet): DeclarationProblem[] {
-  const set = new SetView(statefulSet, permissions);
+export function unusableRoleProblems(set: SetView): DeclarationProblem[] {
   if (set.pod.automountServiceAccountToken !== false || mountsOwnToken(set)) return [];
   const account = accountOf(set);
-  const binding = roleBindingsOf(set).find((each) => namesAccount(each, account) && !isForAdmission(each, permissions));
+  const binding = roleBindingsOf(set).find((each) => namesAccount(each, account) && !isForAdmission(each, set.all));
   if (binding === undefined) return [];
   return [
     {

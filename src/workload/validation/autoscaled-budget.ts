@@ -1,27 +1,27 @@
-import type { ApiObject } from 'cdk8s';
 import type { DeclarationProblem } from './problem';
 import { AUTOSCALER_BUDGET } from '../../rules/rule';
 import type { Members } from '../members';
 import { type BudgetIntent, disruptionBudgetSpec } from '../renderers/disruption-budget';
 import type { ReplicaRange } from '../stateful-workload-props';
-import { currentManifest } from '../synth/current-manifest';
-import { isInApp } from '../synth/in-tree';
-import { attempt } from '../synth/plain';
 
 export interface AutoscaledBudget {
   readonly intent: BudgetIntent;
   /** Its minimum is at least 1. */
   readonly range: ReplicaRange;
-  readonly members: Members;
-  /** The PodDisruptionBudget, which the user may have patched or removed. */
-  readonly object: ApiObject;
+  readonly members?: Members;
+  /** As it is in the manifest, which the user may have patched. */
+  readonly minAvailable: unknown;
 }
 
 /** Warns if `minAvailable`, which is computed for the fewest pods, is too low for the most. */
-export function autoscaledBudgetProblems({ intent, range, members, object }: AutoscaledBudget): DeclarationProblem[] {
+export function autoscaledBudgetProblems({
+  intent,
+  range,
+  members,
+  minAvailable,
+}: AutoscaledBudget): DeclarationProblem[] {
   // The rule pdb-quorum reports the majority of a declared quorum.
-  if (intent.majority && members.decidesByMajority) return [];
-  const minAvailable = isInApp(object) ? attempt(() => currentManifest(object))?.spec?.minAvailable : undefined;
+  if (intent.majority && members?.decidesByMajority) return [];
   const [atMin, atMax] = [range.min, range.max].map((replicas) => podsToKeep(intent, replicas));
   const fallsShort = minAvailable === atMin && atMin < atMax;
   if (!fallsShort) return [];

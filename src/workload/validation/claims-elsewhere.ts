@@ -2,7 +2,8 @@ import * as kplus from 'cdk8s-plus-28';
 import { DeclarationProblem } from './problem';
 import { claimPrefix } from '../../model/identity/names';
 import type { ClaimTemplate } from '../claim-template';
-import { type CheckedConstruct, isWorkload } from '../synth/checked-construct';
+import { type CheckedConstruct } from '../synth/checked-construct';
+import { isWorkload } from './checked-workload';
 
 type Pod = Pick<kplus.AbstractPod, 'node' | 'name' | 'containers' | 'initContainers'>;
 

@@ -7,8 +7,7 @@ import { declaredEntries } from '../synth/plain';
 import { resolvedValue } from '../synth/tokens';
 
 /** The maps of a workload with user-chosen keys. Entries without a value are not rendered, so rules cannot find them. */
-export interface WorkloadWithMaps {
-  readonly _internals: { readonly objects: readonly ApiObject[] };
+interface WorkloadWithMaps {
   readonly podMetadata: ApiObjectMetadataDefinition;
   readonly containers: readonly kplus.Container[];
   readonly initContainers: readonly kplus.Container[];
@@ -22,9 +21,10 @@ const isUnset = (variable: kplus.EnvValue | undefined) =>
 /** Reports each label, annotation and environment variable that has no value, once. */
 export function emptyEntries(
   holder: WorkloadWithMaps,
+  objects: readonly ApiObject[],
   selectors: Readonly<Record<string, object | undefined>>,
 ): DeclarationProblem[] {
-  const maps = [...Object.entries(selectors), ...metadataOf(holder)];
+  const maps = [...Object.entries(selectors), ...metadataOf(holder, objects)];
   const containers = [...holder.containers, ...holder.initContainers];
   const found = [
     ...maps.flatMap(([field, entries]) => entriesWithoutValue(field, entries)),
@@ -36,10 +36,10 @@ export function emptyEntries(
 }
 
 /** All maps of labels and annotations, each with the name of its prop. */
-function metadataOf({
-  _internals: { objects },
-  podMetadata,
-}: WorkloadWithMaps): Array<[field: string, entries: object | undefined]> {
+function metadataOf(
+  { podMetadata }: WorkloadWithMaps,
+  objects: readonly ApiObject[],
+): Array<[field: string, entries: object | undefined]> {
   const all = [
     ['podMetadata', podMetadata] as const,
     ...objects.map((object) => ['metadata', object.metadata] as const),

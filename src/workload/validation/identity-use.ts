@@ -3,14 +3,20 @@ import type { OtherPeers } from '../../model/identity/other-peers';
 import { IdentityWatch, IdentityProblem } from '../../model/identity/watch';
 import { upToThree } from '../../model/values/up-to-three';
 import { PEER_SERVICES_UNUSED } from '../../rules/rule';
-import { ServicePort } from '../renderers/service';
+import type { Declaration } from './declaration';
+
+/** A port for which the headless Service has an SRV record. */
+interface RecordPort {
+  readonly name: string;
+  readonly protocol?: string;
+}
 
 /**
  * Tracks which names the user's code has requested from a `StatefulIdentity`, to check them against the final objects.
  */
 export class IdentityUse implements IdentityWatch {
   /** Descriptions of the values that were computed from the number of replicas, such as "the quorum". */
-  public readonly fromReplicas: string[] = [];
+  public readonly fromReplicas = new Set<string>();
   /** Whether a peer list of the initial members was requested. */
   public bootstrapListed = false;
   /** Whether the pods refer to their own name, and so need the POD_NAME variable. */
@@ -22,8 +28,6 @@ export class IdentityUse implements IdentityWatch {
   public readonly otherPeerLists = new Map<string, OtherPeers>();
   /** Whether `self()` was called. */
   public byKubelet = false;
-  /** The places of the pod, as it was last rendered, in which no shell expands the result of `selfShell()`. */
-  public unexpanded: readonly DeclarationProblem[] = [];
   /** Descriptions of the calls and templates that refer to peer Services, which may not exist. */
   private readonly peersNamed = new Set<string>();
   private peersDeclared = false;
@@ -31,73 +35,70 @@ export class IdentityUse implements IdentityWatch {
   private certificateNamed = false;
   private clientsInCertificate = false;
   private readonly records = new Map<string, { readonly port: string; readonly protocol: string }>();
-  private readonly reported = new Set<string>();
 
-  public constructor(
-    private readonly report: (problem: DeclarationProblem) => void,
-    private readonly changed: () => void,
-  ) {}
+  public constructor(private readonly declaration: Declaration) {}
 
   /** Whether `selfShell()` or `otherPeers()` was called. */
   public get needsShell(): boolean {
     return this.inShell || this.otherPeerLists.size > 0;
   }
 
-  public derived(what: string, bootstrap: boolean): void {
-    this.once(`derived ${bootstrap} ${what}`, () => this.fromReplicas.push(what));
+  public derived(what: string, bootstrap = false): void {
+    this.fromReplicas.add(what);
     this.bootstrapListed ||= bootstrap;
   }
 
   public own(): void {
-    this.once('own', () => (this.ownIdentity = true));
+    if (!this.ownIdentity) this.declaration.revision++;
+    this.ownIdentity = true;
   }
 
   public ownByKubelet(): void {
     this.own();
-    this.once('kubelet', () => (this.byKubelet = true));
+    this.byKubelet = true;
   }
 
   public ownInShell(result: string): void {
     this.own();
+    if (!this.inShell) this.declaration.revision++;
+    this.inShell = true;
     this.shellResults.add(result);
-    this.once('shell', () => (this.inShell = true));
   }
 
   public otherPeers(result: string, peers: OtherPeers): void {
     this.own();
-    this.once(`others ${result}`, () => this.otherPeerLists.set(result, peers));
+    this.otherPeerLists.set(result, peers);
   }
 
   public peer(what: string): void {
-    this.once(`peer ${what}`, () => this.peersNamed.add(what));
+    this.peersNamed.add(what);
   }
 
   public certificate(): void {
     this.certificateNamed = true;
-    if (!this.peersDeclared) this.once('certificate', () => (this.certificateWithoutPeers = true));
+    this.certificateWithoutPeers ||= !this.peersDeclared;
   }
 
   public srv(port: string, protocol: string): void {
-    const record = `${port}/${protocol}`;
-    this.once(`srv ${record}`, () => this.records.set(record, { port, protocol }));
+    this.records.set(`${port}/${protocol}`, { port, protocol });
   }
 
   public refused(refusal: IdentityProblem): void {
-    this.report(refusal);
+    this.declaration.report(refusal);
   }
 
   /** Records a call of `addPeerServices()`. */
   public declarePeers(): void {
     this.peersDeclared = true;
-    this.derived('the number of peer Services', false);
+    this.derived('the number of peer Services');
   }
 
   /** Records a call of `addExternalServices()`. */
   public declareExternal(): void {
-    this.derived('the number of external Services', false);
+    this.derived('the number of external Services');
     if (!this.certificateNamed) return;
     const { field, call } = this.certificateCall;
-    this.report({
+    this.declaration.report({
       field,
       message: `${call} was called before addExternalServices(): the certificate would lack the external host names, so clients outside the cluster would reject it`,
       fix: `call addExternalServices() before ${call}`,
@@ -112,7 +113,7 @@ export class IdentityUse implements IdentityWatch {
   /** Records a new client Service. */
   public declareClient(service: string): void {
     if (!this.clientsInCertificate) return;
-    this.report({
+    this.declaration.report({
       field: 'certificateNames',
       message: `certificateNames() was called before the Service ${JSON.stringify(service)} was added: the certificate would lack its names, so its clients would reject the certificate`,
       fix: 'add all Services before you call certificateNames()',
@@ -126,17 +127,9 @@ export class IdentityUse implements IdentityWatch {
       : { field: 'identity.tlsNames', call: 'tlsNames()' };
   }
 
-  /** A lazy value repeats its calls each time it is resolved, so only the first call counts as a change. */
-  private once(what: string, note: () => void): void {
-    if (this.reported.has(what)) return;
-    this.reported.add(what);
-    note();
-    this.changed();
-  }
-
-  /** Reports names that the final ports and Services do not provide, or that nothing expands. */
-  public problems(published: readonly ServicePort[]): DeclarationProblem[] {
-    return [...this.peerProblems(), ...this.recordProblems(published), ...this.unexpanded];
+  /** Reports names that the final ports and Services do not provide. */
+  public problems(published: readonly RecordPort[]): DeclarationProblem[] {
+    return [...this.peerProblems(), ...this.recordProblems(published)];
   }
 
   private peerProblems(): DeclarationProblem[] {
@@ -179,7 +172,7 @@ export class IdentityUse implements IdentityWatch {
   }
 
   /** Reports SRV names that do not exist. Only the named ports of the headless Service have SRV records. */
-  private recordProblems(published: readonly ServicePort[]): DeclarationProblem[] {
+  private recordProblems(published: readonly RecordPort[]): DeclarationProblem[] {
     if (this.records.size === 0) return [];
     const known = published.map(({ name, protocol = 'TCP' }) => ({ name, protocol }));
     return [...this.records.values()]

@@ -7,7 +7,6 @@ import { OTHER_PEERS_START } from '../../model/identity/other-peers';
 import { isShell } from '../../model/objects/containers/container-commands';
 import { commandLine, mountedFiles, variablesOf } from '../../model/objects/containers/container-inputs';
 import { isScript } from '../../model/objects/containers/container-scripts';
-import type { ObjectSet } from '../../model/objects/object-set';
 import { PodView } from '../../model/objects/pod-view';
 import { type ContainerView, SetView } from '../../model/objects/set-view';
 import { mountsOf } from '../../model/objects/storage/mounts';
@@ -55,9 +54,8 @@ interface Place {
 }
 
 /** Warns about results of `self()` and `selfShell()` in files, probes, hooks and other places where nothing expands them. */
-export function ownNameProblems(statefulSet: Json, chart: ObjectSet, use: IdentityUse): DeclarationProblem[] {
+export function ownNameProblems(set: SetView, use: IdentityUse): DeclarationProblem[] {
   if (!use.byKubelet && !use.needsShell) return [];
-  const set = new SetView(statefulSet, chart);
   const pods = [...new Set([set.start, ...ordinalsWithFiles(set)])].map((ordinal) => new PodView(set, set, ordinal));
   const scripts = scriptsOf(pods[0]);
   const places = [

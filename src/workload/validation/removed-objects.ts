@@ -1,6 +1,6 @@
 import type { ApiObject } from 'cdk8s';
 import type { IConstruct } from 'constructs';
-import type { AppObjects } from './app-objects';
+import type { AppView } from './app-view';
 import type { DeclarationProblem } from './problem';
 import { ObjectSet } from '../../model/objects/object-set';
 import { referencesOf } from '../../model/objects/references';
@@ -8,13 +8,13 @@ import { SetView } from '../../model/objects/set-view';
 import { governingServiceExists } from '../../rules/identity/governing-service-exists';
 import { referencedObjectsExist } from '../../rules/pod/referenced-objects-exist';
 import { isBelow } from '../synth/in-tree';
-import { podTemplatesBelow } from '../synth/pods-below';
+import { apiObjectsBelow } from '../synth/declared-objects';
 
 /** Warns if the headless Service was removed and not replaced. For a single pod, the rule itself may give only an info. */
 export function removedServiceProblems(
   workload: IConstruct,
   service: ApiObject | undefined,
-  app: AppObjects,
+  app: AppView,
 ): DeclarationProblem[] {
   if (service === undefined || isBelow(service, workload)) return [];
   const { name, metadata } = service;
@@ -40,13 +40,13 @@ export function removedServiceProblems(
 export function removedSourceProblems(
   owner: IConstruct,
   objects: readonly ApiObject[],
-  app: AppObjects,
+  app: AppView,
 ): DeclarationProblem[] {
   const removed = objects.filter((object) => !isBelow(object, owner));
   if (removed.length === 0) return [];
-  const needed = podTemplatesBelow(owner).flatMap((template) =>
-    referencesOf(new SetView({ spec: { template } }, new ObjectSet([]))),
-  );
+  const specs = apiObjectsBelow(owner).map((object) => app.rendered.manifestOf(object)?.spec);
+  const templates = specs.flatMap((spec) => (spec?.jobTemplate?.spec ?? spec)?.template ?? []);
+  const needed = templates.flatMap((template) => referencesOf(new SetView({ spec: { template } }, new ObjectSet([]))));
   return removed
     .filter(({ kind, name }) => needed.some((reference) => reference.kind === kind && reference.name === name))
     .filter(({ kind, name, metadata }) => !app.find(owner, kind, { namespace: metadata.namespace, name }))

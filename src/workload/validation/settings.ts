@@ -5,16 +5,12 @@ import { Target } from '../../rules/rule';
 import { parseDomain, parseMinor, versionsOf } from '../../rules/runner/target';
 import { ClusterContext } from '../cluster-context';
 import { resolvedValue } from '../synth/tokens';
+import type { DeclarationProblem } from './problem';
 
 /** The target cluster's version, domain and platform, and any problems with the values that the user gave. */
 export interface ClusterSettings {
   readonly target: Target;
-  readonly problems: ReadonlyArray<{
-    readonly field: string;
-    readonly value: string;
-    readonly breaks: string;
-    readonly fix: string;
-  }>;
+  readonly problems: readonly DeclarationProblem[];
 }
 
 const shared = new Map<string, ClusterSettings>();
@@ -33,33 +29,36 @@ export function settings(scope: IConstruct, version: string | undefined, domain:
 
 /** Parses the settings. The caller caches the result, so that constructs can be grouped by the identity of `target`. */
 function read(wantedVersion: unknown, wantedDomain: unknown, wantedPlatform: unknown): ClusterSettings {
-  const problems = [];
+  const problems: DeclarationProblem[] = [];
+  const refuse = (field: string, value: unknown, breaks: string, fix: string): void => {
+    problems.push({ ruleId: 'target', field, message: `${JSON.stringify(value)} is not valid: ${breaks}`, fix });
+  };
   const minor = wantedVersion === undefined ? undefined : parseMinor(wantedVersion);
   if (wantedVersion !== undefined && minor === undefined) {
-    problems.push({
-      field: 'kubernetesVersion',
-      value: JSON.stringify(wantedVersion),
-      breaks: 'the rules cannot tell what the API server of that version accepts',
-      fix: 'write 1.27 or a later 1.x version, as a string',
-    });
+    refuse(
+      'kubernetesVersion',
+      wantedVersion,
+      'the rules cannot tell what the API server of that version accepts',
+      'write 1.27 or a later 1.x version, as a string',
+    );
   }
   const clusterDomain = parseDomain(wantedDomain);
   if (clusterDomain === undefined) {
-    problems.push({
-      field: 'clusterDomain',
-      value: JSON.stringify(wantedDomain),
-      breaks: 'no name in that domain can resolve',
-      fix: "write the kubelet's --cluster-domain, for example cluster.local",
-    });
+    refuse(
+      'clusterDomain',
+      wantedDomain,
+      'no name in that domain can resolve',
+      "write the kubelet's --cluster-domain, for example cluster.local",
+    );
   }
   const platform = isPlatform(wantedPlatform) ? wantedPlatform : undefined;
   if (platform !== wantedPlatform) {
-    problems.push({
-      field: 'platform',
-      value: JSON.stringify(wantedPlatform),
-      breaks: 'the rules cannot tell whether the cluster assigns users to pods',
-      fix: PLATFORM_CHOICES,
-    });
+    refuse(
+      'platform',
+      wantedPlatform,
+      'the rules cannot tell whether the cluster assigns users to pods',
+      PLATFORM_CHOICES,
+    );
   }
   return {
     target: { ...versionsOf(minor), clusterDomain: clusterDomain ?? DEFAULT_CLUSTER_DOMAIN, platform },

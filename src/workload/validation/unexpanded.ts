@@ -6,6 +6,7 @@ import { shellForm } from '../../model/identity/template';
 import { SELF_SHELL_UNEXPANDED } from '../../rules/rule';
 import type * as kube from '../renderers/kubernetes';
 import { scriptIndex } from '../renderers/without-braces';
+import type { SetView } from '../../model/objects/set-view';
 
 /** What `selfShell()` writes for the pod's name, and for its ordinal. */
 export const OWN_NAME = `\${${POD_NAME_ENV}}`;
@@ -54,8 +55,8 @@ export function unexpandedInScript(script: string, field: string): DeclarationPr
 }
 
 /** Checks the commands, probes, hooks and variables of every container. */
-export function unexpandedInPod({ containers, initContainers = [] }: kube.PodSpec): DeclarationProblem[] {
-  return [...containers, ...initContainers].flatMap((container) => {
+export function unexpandedInPod({ containers }: SetView): DeclarationProblem[] {
+  return containers.flatMap(({ container }) => {
     const {
       name,
       command = [],
@@ -65,7 +66,7 @@ export function unexpandedInPod({ containers, initContainers = [] }: kube.PodSpe
       readinessProbe,
       livenessProbe,
       lifecycle,
-    } = container;
+    }: kube.Container = container;
     const field = (part: string): string => `containers[${JSON.stringify(name)}].${part}`;
     const { postStart, preStop } = lifecycle ?? {};
     const actions = { startup: startupProbe, readiness: readinessProbe, liveness: livenessProbe, postStart, preStop };

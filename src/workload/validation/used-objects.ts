@@ -1,4 +1,3 @@
-import type { Neighbour } from './neighbours';
 import { splitOrdinal } from '../../model/identity/names';
 import { acknowledged } from '../../model/objects/acknowledged';
 import { closing } from '../../model/objects/network/network-policies';
@@ -25,8 +24,8 @@ export class UsedObjects {
 
   public constructor(
     private readonly objects: readonly Json[],
-    private readonly others: readonly Neighbour[],
     private readonly ownerOf: (object: Json) => CheckedConstruct | undefined,
+    private readonly pathOf: (object: Json) => string | undefined,
   ) {}
 
   /** For an error of `check`: the first workload that uses its object, unless that has acknowledged it. */
@@ -50,7 +49,8 @@ export class UsedObjects {
       if (!construct) continue;
       const user = { construct, set };
       byPath.set(construct.node.path, user);
-      if (construct._internals.inServerClass) byPath.set(construct.node.scope!.node.path, user);
+      if (construct._internals.declaration.declarer === 'server class')
+        byPath.set(construct.node.scope!.node.path, user);
       add(user, [...neededBy(set), ...appliedTo(set)]);
     }
     for (const claim of all.ofKind('PersistentVolumeClaim')) {
@@ -59,9 +59,8 @@ export class UsedObjects {
       if (construct) add({ construct, set }, [claim]);
     }
     // The Jobs of a workload and the backups of a server class are their children.
-    const paths = new Map(this.others.map(({ json, path }) => [json, path]));
     for (const pods of otherPodTemplates(all)) {
-      const path = paths.get(pods.object) ?? '';
+      const path = this.pathOf(pods.object) ?? '';
       const user = byPath.get(path.slice(0, path.lastIndexOf('/')));
       if (user) add(user, neededBy(pods));
     }

@@ -6,7 +6,7 @@ import * as lib from '../../../src';
 
 /** The objects with options that a declaration passes to the library. */
 export interface Arguments {
-  props: Omit<lib.StatefulWorkloadProps, 'app' | 'budget' | 'headlessService'>;
+  props: Omit<lib.StatefulWorkloadProps, 'app' | 'budget' | 'headlessService' | '_ofServer'>;
   app: lib.AppLabels;
   budget: lib.BudgetOptions;
   headlessService: lib.HeadlessServiceOptions;

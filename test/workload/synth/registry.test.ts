@@ -67,14 +67,14 @@ describe('validation runs once for each synth', () => {
     rmSync(outdir, { recursive: true });
   });
 
-  test('warnings are printed to stderr once for each synth, with the construct path, the rule, the object and a fix', () => {
+  test('warnings are printed to stderr once, with the construct path, the rule, the object and a fix', () => {
     const { chart: scope } = db({ replicas: 0 });
     const lines = () => stderr.filter((line) => line.includes('replicas-zero'));
     Testing.synth(scope);
     expect(lines()).toHaveLength(1);
     expect(lines()[0]).toMatch(/^warning \[test\/db\] replicas-zero: StatefulSet prod\/db spec\.replicas: .+; .+\n$/);
     Testing.synth(scope);
-    expect(lines()).toHaveLength(2);
+    expect(lines()).toHaveLength(1);
   });
 });
 

@@ -7,7 +7,7 @@ import { viewOf } from '../../../src/workload/synth/chart-rendering';
 import { textWriter } from '../../../src/workload/synth/chart-text';
 import { fastSynth } from '../../../src/workload/synth/fast-synth';
 import { declaredEntries, plain } from '../../../src/workload/synth/plain';
-import { equalsAsJson, same } from '../../../src/workload/synth/plain-equality';
+import { isSame } from '../../../src/workload/synth/rendered-app';
 import { PlainObject } from '../../../src/workload/synth/plain-object';
 import { resolvedValue } from '../../../src/workload/synth/tokens';
 import { db, mistakes, refusal, rendered, ruleIds, set } from '../../support';
@@ -297,29 +297,14 @@ describe('the YAML writer of FastApp', () => {
 });
 
 describe('the synth of FastApp', () => {
-  test('runs on a stand-in for the app, and is retried on the real app if it fails before it reads the charts', () => {
+  test('runs on a stand-in for the app, which has the same charts', () => {
     const app = Testing.app();
     const chart = new Chart(app, 'chart');
     const given: App[] = [];
     expect(fastSynth(app, (view) => given.push(view) && view.charts.map(({ node }) => node.path))).toEqual([
       chart.node.path,
     ]);
-    expect(() =>
-      fastSynth(app, (view) => {
-        given.push(view);
-        throw new Error('refused');
-      }),
-    ).toThrow('refused');
-    expect(given.map((each) => each === app)).toEqual([false, false, true]);
-  });
-
-  test('is not retried if it fails after it has read the charts, as on a full disk', () => {
-    let tried = 0;
-    expect(() =>
-      fastSynth(Testing.app(), ({ charts }) => {
-        throw new Error(`no space for ${charts.length} charts, ${++tried}`);
-      }),
-    ).toThrow('no space for 0 charts, 1');
+    expect(given.map((each) => each === app)).toEqual([false]);
   });
 });
 
@@ -337,8 +322,8 @@ describe('comparing JSON values', () => {
             );
     fc.assert(
       fc.property(fc.jsonValue({ noUnicodeString: true }), fc.jsonValue({ maxDepth: 1 }), (a, b) => {
-        expect(same(a, structuredClone(a))).toBe(true);
-        expect(same(a, b)).toBe(JSON.stringify(sorted(a)) === JSON.stringify(sorted(b)));
+        expect(isSame(a, structuredClone(a))).toBe(true);
+        expect(isSame(a, b)).toBe(JSON.stringify(sorted(a)) === JSON.stringify(sorted(b)));
       }),
       { numRuns: 200, seed: 1 },
     );
@@ -350,50 +335,14 @@ describe('comparing JSON values', () => {
     ['two maps whose undefined fields have different names', { a: undefined }, { b: undefined }],
     ['null and an empty map', null, {}],
   ])('%s are not equal', (_, a, b) => {
-    expect([same(a, b), same(b, a)]).toEqual([false, false]);
+    expect([isSame(a, b), isSame(b, a)]).toEqual([false, false]);
   });
 
   test('a field that changes on every rendering, such as a time, is ignored, but other changes are not', () => {
     const look = (time: number, name = 'db') => ({ spec: { name, args: ['--at', time] } });
-    expect(same(look(1), look(2))).toBe(false);
-    expect(same(look(1), look(2), look(3))).toBe(true);
-    expect(same(look(1), look(2, 'other'), look(3, 'other'))).toBe(false);
-  });
-
-  /** What a manifest may hold before it is rendered: absent fields, tokens, quantities. */
-  const { node } = fc.letrec<{ node: unknown }>((tie) => ({
-    node: fc.oneof(
-      { depthSize: 'small' },
-      fc.constantFrom<unknown>(null, undefined, 0, 1, '', 'a', true, Infinity),
-      fc.array(tie('node'), { maxLength: 3 }),
-      fc.dictionary(fc.constantFrom('a', 'b', 'c'), tie('node'), { maxKeys: 3, noNullPrototype: true }),
-      tie('node').map((value) => Lazy.any({ produce: () => value })),
-      fc.constantFrom('1Gi', 2).map((value) => Object.assign(new (class Quantity {})(), { value })),
-    ),
-  }));
-
-  test('a value with Lazy tokens equals a JSON value if and only if it renders to that value', () => {
-    let equal = 0;
-    fc.assert(
-      fc.property(node, node, (a, b) => {
-        const known = plain(a, true);
-        expect(equalsAsJson(known, a)).toBe(true);
-        expect(equalsAsJson(known, b)).toBe(same(known, plain(b, true)));
-        if (equalsAsJson(known, b)) equal++;
-      }),
-      { numRuns: 2000, seed: 1 },
-    );
-    expect(equal).toBeGreaterThan(20);
-  });
-
-  test.each<[string, unknown, unknown]>([
-    ['an extra field', { a: 1 }, { a: 1, b: 2 }],
-    ['a missing field', { a: 1, b: 2 }, { a: 1 }],
-    ['an extra list item', [1], [1, 2]],
-    ['an empty map in place of a list', [], {}],
-    ['a Lazy that produces another value', { a: 1 }, { a: Lazy.any({ produce: () => 2 }) }],
-  ])('a value is not equal to previously rendered JSON if it has %s', (_, known, value) => {
-    expect(equalsAsJson(known, value)).toBe(false);
+    expect(isSame(look(1), look(2))).toBe(false);
+    expect(isSame(look(1), look(2), look(3))).toBe(true);
+    expect(isSame(look(1), look(2, 'other'), look(3, 'other'))).toBe(false);
   });
 });
 

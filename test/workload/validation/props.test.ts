@@ -331,7 +331,9 @@ describe('the target Kubernetes version and cluster domain', () => {
     (version) => {
       const { target, problems } = settings(scope(), version, undefined);
       expect(target).toMatchObject({ minor: 38, older: [35, 36, 37] });
-      expect(problems).toMatchObject([{ field: 'kubernetesVersion', value: JSON.stringify(version) }]);
+      expect(problems).toMatchObject([
+        { field: 'kubernetesVersion', message: expect.stringContaining(`${JSON.stringify(version)} is not valid`) },
+      ]);
     },
   );
 
@@ -343,7 +345,7 @@ describe('the target Kubernetes version and cluster domain', () => {
     'the cluster domain %j is rejected',
     (domain) => {
       expect(settings(scope(), undefined, domain).problems).toMatchObject([
-        { field: 'clusterDomain', value: JSON.stringify(domain) },
+        { field: 'clusterDomain', message: expect.stringContaining(`${JSON.stringify(domain)} is not valid`) },
       ]);
     },
   );

@@ -1,8 +1,8 @@
 import { ApiObject, App, Chart, Cron, Size, Testing } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { ClusterContext, Members, PeerSelection, PodDefaults, StatefulWorkload } from '../../../src';
-import { neighbours } from '../../../src/workload/validation/neighbours';
 import { app, chart, db, mistakes, pod, refusal, ruleIds } from '../../support';
+import { RenderedApp } from '../../../src/workload/synth/rendered-app';
 
 describe('the same StatefulSet declared twice', () => {
   const inCharts = (namespaces: Array<string | undefined>, props: any[] = []) => {
@@ -115,7 +115,7 @@ describe("mounting a workload's claim in another construct", () => {
       '/more',
       kplus.Volume.fromEmptyDir(scope, 'more', 'more'),
     );
-    expect(ruleIds(workload)).toEqual([]);
+    expect(ruleIds(workload)).toEqual(['vct-unmounted']);
   });
 });
 
@@ -428,7 +428,7 @@ describe('validating a workload against the other objects of its chart', () => {
     expect(workload.findings.filter(({ severity }) => severity !== 'info')).toEqual([]);
   });
 
-  test('reads only the replicas, the selector and the pod labels of a cdk8s-plus workload, but the whole manifest of a ConfigMap or Secret', () => {
+  test('reads the whole manifest of every object', () => {
     const scope = chart();
     new kplus.Deployment(scope, 'web', { replicas: 2, ...selecting, spread: true, containers });
     new kplus.CronJob(scope, 'cron', {
@@ -438,17 +438,16 @@ describe('validating a workload against the other objects of its chart', () => {
     });
     new kplus.ConfigMap(scope, 'settings', { metadata: { name: 'settings' }, data: { a: '1' } });
     new kplus.Secret(scope, 'keys', { metadata: { name: 'keys' }, stringData: { b: '2' } });
-    const found = neighbours(scope);
-    expect(found.map(({ path }) => path)).toEqual([
+    const found = new RenderedApp(scope.node.root).inChart(scope);
+    expect(found.map(({ origin }) => origin.node.path)).toEqual([
       'test/web/Resource',
       'test/cron/Resource',
       'test/settings/Resource',
       'test/keys/Resource',
     ]);
-    expect(found[0].json.spec).toEqual({
+    expect(found[0].json.spec).toMatchObject({
       replicas: 2,
-      selector: { matchExpressions: [], matchLabels: {} },
-      template: { metadata: { labels: expect.objectContaining(LABELS) } },
+      template: { metadata: { labels: LABELS }, spec: { containers } },
     });
     expect(found[1].json.spec.jobTemplate.spec.template.metadata.labels).toMatchObject({ a: 'b' });
     expect(found.slice(2).map(({ json }) => [json.kind, json.metadata.name, json.data ?? json.stringData])).toEqual([
@@ -469,13 +468,13 @@ describe('validating a workload against the other objects of its chart', () => {
       new kplus.NetworkPolicy(scope, 'policy', { selector: web });
       new kplus.ServiceAccount(scope, 'account', {});
       new kplus.Pod(scope, 'shell', { containers });
-      for (let i = 0; i < looks; i++) neighbours(scope);
+      for (let i = 0; i < looks; i++) new RenderedApp(scope.node.root).inChart(scope);
       return Testing.synth(scope);
     };
     expect(build(3)).toEqual(build(0));
   });
 
-  test('skips nested charts, custom resources and objects that cannot be rendered', () => {
+  test('skips nested charts and objects that cannot be rendered', () => {
     const scope = chart();
     new kplus.ConfigMap(new Chart(scope, 'inner'), 'settings');
     new ApiObject(scope, 'broken', {
@@ -490,7 +489,7 @@ describe('validating a workload against the other objects of its chart', () => {
       },
     } as any);
     new ApiObject(scope, 'custom', { apiVersion: 'example.com/v1', kind: 'Thing' });
-    expect(neighbours(scope)).toEqual([]);
+    expect(new RenderedApp(scope.node.root).inChart(scope).map(({ json }) => json.kind)).toEqual(['Thing']);
   });
 });
 
@@ -512,7 +511,7 @@ describe('the warning that a workload with the autoscale prop has no autoscaler'
   const missing = [
     [
       'autoscaler-missing',
-      '3 to 5 replicas are declared, but no HorizontalPodAutoscaler or ScaledObject in the chart targets the StatefulSet: ' +
+      '3 to 5 replicas are declared, but no HorizontalPodAutoscaler or ScaledObject in the app targets the StatefulSet: ' +
         'spec.replicas is omitted, so the StatefulSet starts with 1 replica and stays at 1',
     ],
   ];
@@ -527,9 +526,8 @@ describe('the warning that a workload with the autoscale prop has no autoscaler'
     expect(warned(plain('db', 'StatefulSet', { namespace: 'stage' }))).toEqual(missing);
   });
 
-  test('is not given with a matching HorizontalPodAutoscaler, with markHasAutoscaler(), or if it is acknowledged', () => {
+  test('is not given with a matching HorizontalPodAutoscaler, or if it is acknowledged', () => {
     expect(warned(plain('db'))).toEqual([]);
-    expect(warned(({ workload }) => workload.markHasAutoscaler())).toEqual([]);
     expect(warned(({ workload }) => workload.acknowledge('autoscaler-missing', 'KEDA scales it'))).toEqual([]);
     expect(
       warned(({ workload, container }) => {

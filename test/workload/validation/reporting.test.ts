@@ -6,7 +6,7 @@ import { findingLine } from '../../../src/rules/finding-line';
 import { causesOnly } from '../../../src/workload/validation/consequences';
 import { declared } from '../../../src/workload/validation/problem';
 import { advisedLine, printWarnings } from '../../../src/workload/validation/report';
-import { judgeCharts } from '../../../src/workload/validation/verdict';
+import { verdictOn } from '../../../src/workload/synth/stages';
 import { chart, db, mistakes, refusal } from '../../support';
 
 describe('the text of a finding in a synth', () => {
@@ -357,13 +357,14 @@ describe('the result of validating the charts of an app', () => {
       kind: 'ConfigMap',
       metadata: { name: 'config' },
     });
-    const { rendered, neighbours, findings, failed } = judgeCharts([workload]);
-    expect([...rendered].map(([object, json]) => [object.kind, json.metadata.name])).toEqual([
+    const { rendered, findings, failed } = verdictOn(workload.node.root, [workload]);
+    expect(rendered.inChart(scope).map(({ json }) => [json.kind, json.metadata.name])).toEqual([
       ['Service', 'db'],
       ['StatefulSet', 'db'],
       ['PodDisruptionBudget', 'db'],
+      ['ConfigMap', 'config'],
     ]);
-    expect(neighbours.get(scope)).toEqual([{ path: beside.node.path, json: beside.toJson() }]);
+    expect(rendered.manifestOf(beside)).toEqual(beside.toJson());
     expect(findings.size).toBe(1);
     expect(findings.get(workload)).toEqual([]);
     expect(failed).toBe(false);
@@ -372,10 +373,10 @@ describe('the result of validating the charts of an app', () => {
   test('is a failure if any workload has an error, but not if there are only warnings', () => {
     const scope = chart();
     const parked = db({ replicas: 0, untracked: true }, scope, 'parked').workload;
-    expect(judgeCharts([parked]).failed).toBe(false);
+    expect(verdictOn(parked.node.root, [parked]).failed).toBe(false);
     const broken = db({ untracked: true }, scope, 'broken').workload;
     broken.service.addJsonPatch(JsonPatch.remove('/spec/clusterIP'));
-    const { findings, failed } = judgeCharts([parked, broken]);
+    const { findings, failed } = verdictOn(parked.node.root, [parked, broken]);
     expect(failed).toBe(true);
     expect([parked, broken].map((member) => findings.get(member)!.map(({ ruleId }) => ruleId))).toEqual([
       ['replicas-zero'],
@@ -391,7 +392,7 @@ describe('the result of validating the charts of an app', () => {
       readiness: kplus.Probe.fromTcpSocket({ port: 1, periodSeconds: Duration.seconds(NaN) }),
     });
     expect(
-      judgeCharts([workload])
+      verdictOn(workload.node.root, [workload])
         .findings.get(workload)!
         .map(({ message }) => message),
     ).toEqual(['container "two" cannot be rendered: NaN must be a whole number of seconds']);

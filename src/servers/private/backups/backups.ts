@@ -9,7 +9,6 @@ import { failingOnEmptyTables, noRetryForEmptyTables } from './empty-tables';
 import { type TrialMethod, addTrialRestore } from './trial-restore';
 import { DUMP_LIMITS_FILE, backupsName } from '../../../model/identity/backups';
 import { NEVER_PRUNED } from '../../../model/identity/labels';
-import { quantity } from '../../../workload/renderers/claim-template';
 import type * as kube from '../../../workload/renderers/kubernetes';
 import type { BackupOptions } from '../../backup';
 import { BUSYBOX, TLS, script } from '../containers';
@@ -18,6 +17,7 @@ import { type HelperStep, helperTemplate } from '../helper-pod';
 import { type Destination, bucketDestination, networkOf } from '../server-network';
 import type { ServerContainer, ServerSet } from '../server-set';
 import { handMadeVolumeCheck } from '../validation/placement-warnings';
+import { quantity } from '../../../workload/parts/quantity';
 
 /** The name of the last step of every backup. */
 const PRUNE = 'prune';
@@ -99,7 +99,6 @@ function addClaim(set: ServerSet, name: string, storage: Size, storageClassName?
     } satisfies kube.PersistentVolumeClaimSpec,
   });
   withClaimMetadata(set, claim);
-  set.workload._internals.backupClaim = name;
   set.objects.push(claim);
   set.workload._internals.checkAtSynth(
     handMadeVolumeCheck(set.workload, { field: 'backup.storage', name, storageClassName }),

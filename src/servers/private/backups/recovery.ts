@@ -85,7 +85,7 @@ export function addRecovery(set: ServerSet, loader: readonly string[], source?: 
   }
   networkOf(set).addBucketOfMembers(bucket);
   const check = blockedEgress('backup.bucket', 'the object store', 'a server without data never starts');
-  workload._internals.checkPolicies((policies) => (networkOf(set).isRestricted ? [] : check(policies)));
+  workload._internals.services.checkPolicies((policies) => (networkOf(set).isRestricted ? [] : check(policies)));
 }
 
 /** The rollback variables are in the pod template, because a rollback needs a restart. */

@@ -155,5 +155,5 @@ function addDeployment(set: ServerSet, template: kube.PodTemplateSpec): void {
     { name },
     { spec: { replicas: 1, strategy: { type: 'Recreate' }, selector: { matchLabels }, template } },
   );
-  set.workload._internals.allowUpstream(networkOf(set).helperPeer('restore'));
+  set.workload._internals.services.allowUpstream(networkOf(set).helperPeer('restore'));
 }

@@ -109,7 +109,7 @@ function outerSteps(set: ServerSet, place: Trial['place'], notes: kplus.VolumeMo
 
 /** Copies a member's final arguments, variables and mounts to the container of the throwaway server. */
 function withServer(set: ServerSet, spec: kube.PodSpec): kube.PodSpec {
-  const { containers, volumes = [] } = set.workload._internals.podSpec();
+  const { containers, volumes = [] } = set.workload._internals.pod.spec();
   const member = containers.find(({ name }) => name === set.definition.software.serverClass.container)!;
   const step = spec.initContainers!.find(({ name }) => name === SERVER)!;
   const identity: kube.EnvVar[] = [

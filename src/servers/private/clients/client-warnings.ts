@@ -4,7 +4,7 @@ import { type Client, type ClientContainer, referencesIn } from './client';
 import type { UrlPassword } from './client-url';
 import { type LoginFacts, type ServerLogin, loginFacts } from './login-facts';
 import { CLIENT_ADMINISTRATOR, CLIENT_PASSWORD, CLIENT_PULL_SECRET, CLIENT_VARIABLE } from '../../../rules/rule';
-import type { AppObjects } from '../../../workload/validation/app-objects';
+import type { AppView } from '../../../workload/validation/app-view';
 import type { DeclarationProblem, SynthCheck } from '../../../workload/validation/problem';
 import type { ConnectOptions, ConnectVariables } from '../../server-props';
 import type { ServerSet } from '../server-set';
@@ -132,7 +132,7 @@ export function pullSecretCheck({ props, defaults }: ServerSet, client: Client, 
   };
 }
 
-function finalValue(app: AppObjects, { construct, namespace }: Client, source: kplus.EnvValue): string | undefined {
+function finalValue(app: AppView, { construct, namespace }: Client, source: kplus.EnvValue): string | undefined {
   const { name, key } = source.valueFrom.secretKeyRef;
   const value = app.secretValue(construct, { namespace, name, key });
   return value === undefined || REPLACED_LATER.test(value) ? undefined : value;

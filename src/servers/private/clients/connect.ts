@@ -59,10 +59,10 @@ function clientOf(set: ServerSet, given: any, { containers }: ConnectOptions): C
 }
 
 function admit(set: ServerSet, { peer }: Client, ports: readonly string[], field: string): void {
-  if (peer) return set.workload._internals.admit(peer, ports);
+  if (peer) return set.workload._internals.services.admit(peer, ports);
   const message = "the client's pods have no labels, so the server's NetworkPolicy cannot admit them";
   const problem = { field, message, fix: 'add a label to the pod template before you call connect()' };
-  set.workload._internals.checkPolicies((policies) => (policies.length > 0 ? [problem] : []));
+  set.workload._internals.services.checkPolicies((policies) => (policies.length > 0 ? [problem] : []));
 }
 
 function* containerProblems(

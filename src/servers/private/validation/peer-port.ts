@@ -13,7 +13,7 @@ export function peerPortCheck({ scope, workload, tlsSecret, password }: ServerSe
     // With Credentials.none(), the user has already accepted that every pod has full access.
     if (tlsSecret || !password) return [];
     const policies = app.policiesOf(scope, workload.metadata.namespace, workload.podMetadata.toJson()?.labels ?? {});
-    const containers = workload._internals.podSpec().containers.map((container) => ({ container }));
+    const containers = workload._internals.pod.spec().containers.map((container) => ({ container }));
     if (!admitsEveryPod({ containers }, policies, peer)) return [];
     return [
       acceptableError(PEER_PORT_OPEN, {

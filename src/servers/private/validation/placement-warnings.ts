@@ -19,7 +19,7 @@ export function namespaceCheck(workload: StatefulWorkload, props: AnyServerProps
       ['Service', source?.host],
     ];
     for (const [kind, name] of needed) {
-      const places = name === undefined ? [] : app.namespacesOf(workload, kind, name);
+      const places = name === undefined ? [] : app.namespacesOf(kind, name);
       if (places.length === 0 || places.includes(undefined) || places.includes(namespace)) continue;
       return [
         warning(NAMESPACE_MISSING, {
@@ -53,12 +53,10 @@ export function handMadeVolumeCheck(
     const { identity, metadata } = workload;
     const isHere = ({ claimRef }: any) => metadata.namespace === undefined || claimRef.namespace === identity.namespace;
     const [dataClaim] = identity.pod(identity._start).claims;
-    const ofData = dataClaim && app.volumesFor(workload, dataClaim).find(isHere);
-    if (!ofData || app.volumesFor(workload, name).some(isHere)) return [];
+    const ofData = dataClaim && app.volumesFor(dataClaim).find(isHere);
+    if (!ofData || app.volumesFor(name).some(isHere)) return [];
     const hasOtherClass = storageClassName !== undefined && storageClassName !== (ofData.storageClassName ?? '');
-    const hasSpare = app
-      .volumesFor(workload, '')
-      .some((spec) => (spec.storageClassName ?? '') === (storageClassName ?? ''));
+    const hasSpare = app.volumesFor('').some((spec) => (spec.storageClassName ?? '') === (storageClassName ?? ''));
     if (hasOtherClass || hasSpare) return [];
     return [
       warning(VOLUME_MISSING, {

@@ -45,7 +45,7 @@ const secret = (chart: Chart): kplus.ISecret => kplus.Secret.fromSecretName(char
 const account = (name: string) => (chart: Chart) => kplus.ServiceAccount.fromServiceAccountName(chart, 'Account', name);
 const scratch = (chart: Chart): kplus.Volume => kplus.Volume.fromEmptyDir(chart, 'Scratch', 'scratch');
 
-const WORKLOAD: ValuesOf<StatefulWorkloadProps> = {
+const WORKLOAD: ValuesOf<Omit<StatefulWorkloadProps, '_ofServer'>> = {
   acknowledge: [{ 'spread-present': 'a test' }],
   app: [{ partOf: 'shop' }],
   automountServiceAccountToken: [true],

@@ -111,14 +111,14 @@ describe('a synth with a StatefulWorkload does not modify cdk8s', () => {
   );
 });
 
-describe('validation runs once for each synth', () => {
-  test.each(TYPES)('each warning is printed once in every synth, with the output type %s', (type) => {
+describe('an app is judged once', () => {
+  test.each(TYPES)('each warning is printed only in the first synth, with the output type %s', (type) => {
     const app = appOnDisk(type);
     withWarnings(app, 3);
     warnings();
-    for (const _ of [1, 2, 3]) {
+    for (const printed of [3, 0, 0]) {
       app.synth();
-      expect(warnings()).toBe(3);
+      expect(warnings()).toBe(printed);
     }
   });
 
@@ -127,10 +127,7 @@ describe('validation runs once for each synth', () => {
     const [{ chart }] = withWarnings(app, 3);
     warnings();
     const [whole, files, alone] = [() => app.synthYaml(), () => app.synth(), () => Testing.synth(chart)];
-    for (const synth of [whole, whole, alone, alone, files, alone, whole, files, whole]) {
-      synth();
-      expect(warnings()).toBe(3);
-    }
+    for (const synth of [whole, whole, alone, alone, files, alone, whole, files, whole]) synth();
     app.charts.forEach((each) => Testing.synth(each));
     expect(warnings()).toBe(3);
   });
@@ -139,8 +136,6 @@ describe('validation runs once for each synth', () => {
     const app = appOnDisk();
     withWarnings(app, 100);
     warnings();
-    App.prototype.synth.call(app);
-    expect(warnings()).toBe(100);
     App.prototype.synth.call(app);
     expect(warnings()).toBe(100);
   });
@@ -155,9 +150,9 @@ describe('validation runs once for each synth', () => {
     withWarnings(app, 2);
     for (const id of ['x', 'y', 'z']) configMap(new Chart(app, id), 'config');
     warnings();
-    for (const _ of [1, 2]) {
+    for (const printed of [2, 0]) {
       app.synth();
-      expect(warnings()).toBe(2);
+      expect(warnings()).toBe(printed);
     }
   });
 
@@ -172,13 +167,13 @@ describe('validation runs once for each synth', () => {
           .flatMap((object) => (object.toJson().metadata.name === undefined ? ['has no name'] : [])),
     });
     warnings();
-    for (const _ of [1, 2]) {
+    for (const printed of [4, 0]) {
       app.synth();
-      expect(warnings()).toBe(4);
+      expect(warnings()).toBe(printed);
     }
   });
 
-  test('the warnings are printed again in the next synth after a custom validation has failed one', () => {
+  test('the next synth passes after a custom validation has failed one', () => {
     const app = appOnDisk();
     withWarnings(app, 2);
     const refusals = ['refused'];
@@ -188,7 +183,7 @@ describe('validation runs once for each synth', () => {
     expect(warnings()).toBe(2);
     refusals.pop();
     app.synth();
-    expect(warnings()).toBe(2);
+    expect(written(app).match(/^kind: StatefulSet$/gm)).toHaveLength(2);
   });
 
   test('each warning is printed once even if a Lazy calls self() during rendering', () => {

@@ -1,0 +1,29 @@
+import { ApiObject, Chart } from 'cdk8s';
+import type { IConstruct } from 'constructs';
+import { groupBy } from '../../model/values/collections';
+
+/** Finds the objects of an app by the names that they were declared with, for steps that come before the rendering. */
+export class DeclaredObjects {
+  private byName?: ReadonlyMap<string, ApiObject[]>;
+
+  public constructor(private readonly root: IConstruct) {}
+
+  /** The objects of the core API with this kind and name, in all charts and namespaces. */
+  public named(kind: string, name: string): readonly ApiObject[] {
+    this.byName ??= groupBy(
+      apiObjectsBelow(this.root).filter(({ apiVersion }) => apiVersion === 'v1'),
+      (object) => `${object.kind}/${object.name}`,
+    );
+    return this.byName.get(`${kind}/${name}`) ?? [];
+  }
+}
+
+export function apiObjectsBelow(scope: IConstruct): ApiObject[] {
+  return scope.node.findAll().filter((each) => ApiObject.isApiObject(each));
+}
+
+/** Chooses one of several objects with the same name. If several charts declare it, they are for different clusters. */
+export function nearest<T>(found: readonly T[], reader: IConstruct, chartOf: (each: T) => Chart): T | undefined {
+  const isInOneChart = found.every((each) => chartOf(each) === chartOf(found[0]));
+  return (isInOneChart ? found : found.filter((each) => chartOf(each) === Chart.of(reader))).at(-1);
+}
