@@ -20,7 +20,7 @@ const DIFF_FOLDERS = [
   'variables',
 ];
 const DIFF_LOGIC = DIFF_FOLDERS.map((folder) => `diff/${folder}`);
-const REHEARSAL_IMPORTS = [...FOUNDATION, ...CHECK_LOGIC, 'workload/output'];
+const REHEARSAL_IMPORTS = [...FOUNDATION, ...CHECK_LOGIC, 'workload/snapshots/blocks'];
 
 /** Each folder imports only folders that come before it. `adopt` runs programs, so it may import the whole library. */
 const TOP_LEVEL: AllowedImports = {
@@ -48,6 +48,26 @@ const TOP_LEVEL: AllowedImports = {
   ],
 };
 
+/** The folders of `workload`. Each imports only those that come before it. */
+const WORKLOAD_FOLDERS = [
+  'values',
+  'stages',
+  'props',
+  'defaults',
+  'identity',
+  'claims',
+  'pod',
+  'services',
+  'jobs',
+  'budget',
+  'stateful-set',
+  'snapshots',
+  'fast-app',
+];
+
+/** These files are pure too. They turn a plain model into a part of a manifest. */
+const SPEC_FILES = 'src/workload/**/*-spec.ts';
+
 /** These folders are pure. A subfolder among them may import less than the folder that contains it. */
 const PURE_SUBFOLDERS: AllowedImports = {
   'model/identity': [],
@@ -68,8 +88,7 @@ const PURE_SUBFOLDERS: AllowedImports = {
     'rules/finding.ts',
     'rules/details.ts',
   ],
-  'workload/renderers': ['model/identity', 'model/values'],
-  'workload/output': ['model'],
+  'workload/snapshots/blocks': ['model'],
   'rehearse': REHEARSAL_IMPORTS,
   'dns/advice': ['model/corefile', 'model/identity'],
   'cli/templates': ['text'],
@@ -81,6 +100,11 @@ const PURE_SUBFOLDERS: AllowedImports = {
 };
 
 const FORBIDDEN_IMPORTS = [
+  ...WORKLOAD_FOLDERS.slice(0, -1).map((folder, index) => ({
+    target: `./src/workload/${folder}`,
+    from: WORKLOAD_FOLDERS.slice(index + 1).map((later) => `./src/workload/${later}`),
+    message: 'A folder of workload imports only those that come before it in projenrc/layers.ts.',
+  })),
   {
     target: ['./scripts', './projenrc'],
     from: ['./e2e', './test', './bench'],
@@ -102,7 +126,7 @@ const FORBIDDEN_IMPORTS = [
   {
     target: './src/{workload,dns,check,diff}/*/**/*.ts',
     from: [
-      './src/workload/{fast-app,identity-snapshot,pod-disruption-budget,stateful-workload}.ts',
+      './src/workload/{fast-app/fast-app,snapshots/identity-snapshot,budget/pod-disruption-budget,stateful-workload}.ts',
       './src/{dns,check,diff}/{core-dns-patch,manifest-assertions,manifest-checker,manifest-diff,manifest-validation}.ts',
     ],
     message: 'Internals may import public props and values, but not the classes that are built from them.',
@@ -133,16 +157,11 @@ function enforcePurity(eslint: javascript.Eslint, plusPackage: string): void {
   const allButHashes = { name: 'crypto', allowImportNames: ['createHash'] };
   const globals = ['process', 'Date', 'performance', 'setTimeout', 'setInterval', 'fetch', 'require'];
   eslint.addOverride({
-    files: [...FOUNDATION, ...Object.keys(PURE_SUBFOLDERS)].map((folder) => `src/${folder}/**/*.ts`),
+    files: [...[...FOUNDATION, ...Object.keys(PURE_SUBFOLDERS)].map((folder) => `src/${folder}/**/*.ts`), SPEC_FILES],
     rules: {
       'no-restricted-imports': ['error', { paths: [...constructs, ...system, allButHashes] }],
       'no-restricted-globals': ['error', ...globals],
       'no-restricted-properties': ['error', { object: 'Math', property: 'random' }],
     },
-  });
-  const onlyTypes = constructs.map((name) => ({ name, allowTypeImports: true }));
-  eslint.addOverride({
-    files: ['src/workload/renderers/kubernetes.ts', 'src/workload/renderers/kubernetes-beta.ts'],
-    rules: { 'no-restricted-imports': ['error', { paths: [...onlyTypes, ...system, allButHashes] }] },
   });
 }

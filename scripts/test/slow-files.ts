@@ -15,7 +15,7 @@ export const SLOW_FILES: readonly string[] = [
   'test/e2e/',
   'test/packing.test.ts',
   'test/servers/dump-check.test.ts',
-  'test/workload/validation/on-terminal.test.ts',
+  'test/workload/stages/on-terminal.test.ts',
 ];
 
 /**

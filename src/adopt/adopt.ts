@@ -17,9 +17,9 @@ import { append } from '../model/values/collections';
 import { type Json, map } from '../model/values/json';
 import type { Finding } from '../rules/finding';
 import type { Target } from '../rules/rule';
-import { IdentitySnapshot } from '../workload/identity-snapshot';
+import { IdentitySnapshot } from '../workload/snapshots/identity-snapshot';
 import { StatefulWorkload } from '../workload/stateful-workload';
-import { verdictOn } from '../workload/synth/stages';
+import { verdictOn } from '../workload/stages/stages';
 
 export interface AdoptOptions {
   readonly target: Target;

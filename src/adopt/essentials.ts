@@ -5,7 +5,7 @@ import { isLive, lastApplied } from '../diff/engine/kept';
 import { written } from '../diff/engine/quantity';
 import { Json, isMap, list, map } from '../model/values/json';
 import { fieldsOf } from '../rules/fields/known-fields';
-import { compact } from '../workload/renderers/json';
+import { compact } from '../workload/values/compact';
 
 const SERVER_METADATA = [
   'uid',

@@ -4,7 +4,7 @@ import { keyOf, titleOf } from './selection';
 import { compare } from '../diff/pipeline/compare';
 import { IGNORE_ANNOTATION, REPLICAS_ANNOTATION } from '../model/identity/labels';
 import { Json, formatPath } from '../model/values/json';
-import { compact } from '../workload/renderers/json';
+import { compact } from '../workload/values/compact';
 
 /** The patches that make a rendered object equivalent to the original, ignoring this library's own annotations. */
 export function missingFrom(rendered: Json, original: Json): PatchOperation[] {

@@ -15,7 +15,7 @@ import { peerPortCheck } from './private/validation/peer-port';
 import { DataServerProps } from './server-props';
 import { StatefulServer } from './stateful-server';
 import { etcd } from '../facts/etcd';
-import { Members } from '../workload/members';
+import { Members } from '../workload/identity/members';
 import { copyInput } from '../io/copy-input';
 
 /** Properties for `Etcd`. */

@@ -10,15 +10,15 @@ import { helperResources } from './private/helper-sizes';
 import { ADMIN, overrideWarnings, settingsWithAdmin } from './private/kafka-settings';
 import { ServerSet } from './private/server-set';
 import { kafka } from '../facts/kafka';
-import { Disruption } from '../workload/disruption';
-import { Members } from '../workload/members';
-import { ExternalAddressOptions } from '../workload/service-options';
+import { Disruption } from '../workload/budget/disruption';
+import { Members } from '../workload/identity/members';
+import { ExternalAddressOptions } from '../workload/services/service-options';
 import { warning } from './private/validation/warning';
 import { addZoneReader } from './private/zone';
 import { DataServerProps } from './server-props';
 import { StatefulServer } from './stateful-server';
 import { tolerated } from '../model/identity/quorum';
-import { serverName } from '../workload/parts/set-name';
+import { serverName } from '../workload/identity/set-name';
 import { copyInput } from '../io/copy-input';
 
 /** Properties for `Kafka`. */

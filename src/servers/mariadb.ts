@@ -16,8 +16,8 @@ import { warning } from './private/validation/warning';
 import { SqlServerProps } from './sql-server-props';
 import { StatefulServer } from './stateful-server';
 import { IMAGE_MISMATCH } from '../rules/rule';
-import { Members } from '../workload/members';
-import type { DeclarationProblem } from '../workload/validation/problem';
+import { Members } from '../workload/identity/members';
+import type { DeclarationProblem } from '../workload/stages/problem';
 import { copyInput } from '../io/copy-input';
 
 /** Properties for `MariaDb`. The server has one pod. */

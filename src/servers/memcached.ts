@@ -8,7 +8,7 @@ import { ServerSet } from './private/server-set';
 import { StatefulServerProps } from './server-props';
 import { StatefulServer } from './stateful-server';
 import { memcached } from '../facts/memcached';
-import { Members } from '../workload/members';
+import { Members } from '../workload/identity/members';
 import { copyInput } from '../io/copy-input';
 
 /** Properties for `Memcached`. */

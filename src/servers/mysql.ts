@@ -11,7 +11,7 @@ import { ServerSet } from './private/server-set';
 import { SqlServerProps } from './sql-server-props';
 import { StatefulServer } from './stateful-server';
 import { mysql } from '../facts/mysql';
-import { Members } from '../workload/members';
+import { Members } from '../workload/identity/members';
 import { copyInput } from '../io/copy-input';
 
 /** Properties for `MySql`. */

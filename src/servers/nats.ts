@@ -13,7 +13,7 @@ import { StatefulServer } from './stateful-server';
 import { Tls } from './tls';
 import { nats } from '../facts/nats';
 import { goDuration } from '../model/corefile/go-duration';
-import { Members } from '../workload/members';
+import { Members } from '../workload/identity/members';
 import { copyInput } from '../io/copy-input';
 
 /** Properties for `Nats`. */

@@ -20,8 +20,8 @@ import { walSizeWarnings } from './private/validation/wal-size';
 import { SqlServerProps } from './sql-server-props';
 import { StatefulServer } from './stateful-server';
 import { SOCKETS, postgres } from '../facts/postgres';
-import { Members } from '../workload/members';
-import type { DeclarationProblem } from '../workload/validation/problem';
+import { Members } from '../workload/identity/members';
+import type { DeclarationProblem } from '../workload/stages/problem';
 import { copyInput } from '../io/copy-input';
 
 /** Properties for `Postgres`. */

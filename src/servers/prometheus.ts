@@ -11,8 +11,8 @@ import { settingWarnings } from './private/validation/setting-warnings';
 import { StatefulServerProps, StorageProps } from './server-props';
 import { StatefulServer } from './stateful-server';
 import { type Json, list, map } from '../model/values/json';
-import { Members } from '../workload/members';
-import type { DeclarationProblem } from '../workload/validation/problem';
+import { Members } from '../workload/identity/members';
+import type { DeclarationProblem } from '../workload/stages/problem';
 import { copyInput } from '../io/copy-input';
 
 /** Properties for `Prometheus`. */

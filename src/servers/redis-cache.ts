@@ -20,8 +20,8 @@ import { RedisEngine } from './redis-engine';
 import { StatefulServerProps } from './server-props';
 import { StatefulServer } from './stateful-server';
 import { Tls } from './tls';
-import { Members } from '../workload/members';
-import type { DeclarationProblem } from '../workload/validation/problem';
+import { Members } from '../workload/identity/members';
+import type { DeclarationProblem } from '../workload/stages/problem';
 import { copyInput } from '../io/copy-input';
 
 /** Properties for `Redis.cache()`. A cache has one pod. */

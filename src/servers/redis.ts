@@ -25,7 +25,7 @@ import { RedisEngine } from './redis-engine';
 import { DataServerProps, ServerServiceProps } from './server-props';
 import { StatefulServer } from './stateful-server';
 import { redis } from '../facts/redis';
-import { Members } from '../workload/members';
+import { Members } from '../workload/identity/members';
 import { copyInput } from '../io/copy-input';
 
 /** Options for failover with Redis Sentinel. */

@@ -1,5 +1,5 @@
 import * as kplus from 'cdk8s-plus-28';
-import { ServiceMesh } from '../workload/service-mesh';
+import { ServiceMesh } from '../workload/services/service-mesh';
 
 /**
  * The addresses that the NetworkPolicies of `StatefulServer.restrictNetwork` cannot derive from the server's props.

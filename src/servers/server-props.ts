@@ -3,7 +3,7 @@ import * as kplus from 'cdk8s-plus-28';
 import { Credentials } from './credentials';
 import { Metrics } from './metrics';
 import { Tls } from './tls';
-import { Disruption } from '../workload/disruption';
+import { Disruption } from '../workload/budget/disruption';
 import { StatefulWorkloadProps } from '../workload/stateful-workload-props';
 
 /** Properties that all server classes have. */

@@ -9,7 +9,7 @@ import { ServerSet } from './private/server-set';
 import { DataServerProps } from './server-props';
 import { StatefulServer } from './stateful-server';
 import { zookeeper } from '../facts/zookeeper';
-import { Members } from '../workload/members';
+import { Members } from '../workload/identity/members';
 import { copyInput } from '../io/copy-input';
 
 /** Properties for `ZooKeeper`. */

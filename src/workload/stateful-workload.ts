@@ -1,31 +1,31 @@
 import { ApiObject, ApiObjectMetadataDefinition } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { Construct, IConstruct } from 'constructs';
-import { ClaimOptions, ClaimTemplate, RestoreClaimsOptions } from './claim-template';
-import { JobOptions } from './job-options';
-import { growClaims } from './parts/grown-claims';
-import { ordinalCases } from './parts/ordinal-cases';
-import { PodFiles } from './parts/pod-files';
-import { acceptedProps } from './parts/resolved-props';
-import { restoreClaims } from './parts/restored-claims';
-import { asPlusContext } from './parts/security-context';
-import { WorkloadInternals } from './parts/workload-internals';
-import { PeersOptions } from './peers';
-import { byOrdinalCommand } from './renderers/by-ordinal';
+import { ClaimOptions, ClaimTemplate, RestoreClaimsOptions } from './claims/claim-template';
+import { JobOptions } from './jobs/job-options';
+import { growClaims } from './claims/grown-claims';
+import { ordinalCases } from './pod/own-name/ordinal-cases';
+import { PodFiles } from './pod/files/pod-files';
+import { acceptedProps } from './props/accepted-props';
+import { restoreClaims } from './claims/restored-claims';
+import { asPlusContext } from './pod/security-context';
+import { WorkloadInternals } from './stateful-set/workload-internals';
+import { PeersOptions } from './identity/peers';
+import { byOrdinalCommand } from './pod/own-name/by-ordinal-spec';
 import {
   ClientServiceOptions,
   ExternalServicesOptions,
   PeerNetworkPolicyOptions,
   PeerServicesOptions,
-} from './service-options';
-import { StatefulIdentity } from './stateful-identity';
+} from './services/service-options';
+import { StatefulIdentity } from './identity/stateful-identity';
 import { StatefulWorkloadProps } from './stateful-workload-props';
 import * as labels from '../model/identity/labels';
 import { serviceNames } from '../model/identity/names';
 import { Finding } from '../rules/finding';
 import { copyInput } from '../io/copy-input';
-import { Registry } from './synth/registry';
-import { ByOrdinalOptions, ContainerExtrasOptions, PodFileOptions } from './pod-options';
+import { Registry } from './stages/registry';
+import { ByOrdinalOptions, ContainerExtrasOptions, PodFileOptions } from './pod/pod-options';
 
 /**
  * A StatefulSet with its headless Service, volume claim templates and PodDisruptionBudget, whose names, labels,

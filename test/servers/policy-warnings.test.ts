@@ -2,7 +2,7 @@ import { Chart } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { ServerName, renderedServer, warningsOf } from './every-class';
 import { Metrics, StatefulServer } from '../../src';
-import { advisedLine } from '../../src/workload/validation/report';
+import { advisedLine } from '../../src/workload/stages/report';
 
 const monitoring = (chart: Chart) => kplus.Namespaces.select(chart, 'monitoring', { names: ['monitoring'] });
 const close = (server: StatefulServer) => server.workload.addNetworkPolicy();

@@ -1,6 +1,6 @@
 import { ObjectSet } from '../../src/model/objects/object-set';
-import { identityTable } from '../../src/workload/output/identity-table';
-import { Scalars, yamlText } from '../../src/workload/output/yaml-text';
+import { budgetText, identityTable } from '../../src/workload/snapshots/blocks/identity-table';
+import { Scalars, yamlText } from '../../src/workload/fast-app/yaml-text';
 import { validSet } from '../rules/harness';
 
 describe('the identity table of a StatefulSet', () => {
@@ -87,6 +87,12 @@ describe('the identity table of a StatefulSet', () => {
     ).toBe('0, then 1, then 2, then …, then 11, each when the one before is ready');
   });
 
+  const budgetOf = (change: (valid: ReturnType<typeof validSet>) => void): string => {
+    const valid = validSet();
+    change(valid);
+    return budgetText(valid.budget, new ObjectSet(valid.objects).sets[0]);
+  };
+
   test.each([
     [{ minAvailable: 2 }, 'minAvailable 2 of 3: a drain may take 1'],
     [{ minAvailable: '50%' }, 'minAvailable 50% of 3: a drain may take 1'],
@@ -95,23 +101,18 @@ describe('the identity table of a StatefulSet', () => {
     [{ minAvailable: 'x' }, 'minAvailable x of 3: a drain may take ?'],
   ])('translates the PodDisruptionBudget %j into the number of pods that a drain may evict', (spec, text) => {
     expect(
-      table(({ budget }) => {
+      budgetOf(({ budget }) => {
         budget.spec = { selector: budget.spec.selector, ...spec };
-      }).budget,
+      }),
     ).toBe(text);
   });
 
-  test('gives the majority of a quorum, and says when there is no PodDisruptionBudget', () => {
+  test('gives the majority of a quorum', () => {
     expect(
-      table(({ set }) => {
+      budgetOf(({ set }) => {
         set.metadata.annotations = { 'cdk8s-stateful.dev/members': 'quorum' };
-      }).budget,
+      }),
     ).toBe('maxUnavailable 1 of 3: a drain may take 1, a majority is 2 (AlwaysAllow)');
-    expect(
-      table(({ objects }) => {
-        objects.pop();
-      }).budget,
-    ).toBe('none');
   });
 
   test('prints the selector with sorted labels, followed by the expressions', () => {

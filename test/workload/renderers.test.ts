@@ -3,18 +3,18 @@ import * as fc from 'fast-check';
 import { TO_OTHER_DNS_PODS } from './dns-egress';
 import { protectionName } from '../../src/model/identity/names';
 import { shellWord } from '../../src/model/identity/shell-word';
-import { byOrdinalCommand } from '../../src/workload/renderers/by-ordinal';
-import { claimTemplate } from '../../src/workload/renderers/claim-template';
-import { protectionPolicySpec } from '../../src/workload/renderers/deletion-protection';
-import { disruptionBudgetSpec } from '../../src/workload/renderers/disruption-budget';
-import { compact, nonEmpty } from '../../src/workload/renderers/json';
-import { networkPolicySpec } from '../../src/workload/renderers/network-policy';
-import { clientServiceSpec, headlessServiceSpec, peerServiceSpec } from '../../src/workload/renderers/service';
-import { spreadConstraints } from '../../src/workload/renderers/spread';
-import { statefulSetSpec } from '../../src/workload/renderers/stateful-set';
+import { byOrdinalCommand } from '../../src/workload/pod/own-name/by-ordinal-spec';
+import { claimTemplate } from '../../src/workload/claims/claim-spec';
+import { protectionPolicySpec } from '../../src/workload/stateful-set/protection-spec';
+import { disruptionBudgetSpec } from '../../src/workload/budget/budget-spec';
+import { compact, nonEmpty } from '../../src/workload/values/compact';
+import { networkPolicySpec } from '../../src/workload/services/network-policy-spec';
+import { clientServiceSpec, headlessServiceSpec, peerServiceSpec } from '../../src/workload/services/service-spec';
+import { spreadConstraints } from '../../src/workload/pod/spread-spec';
+import { statefulSetSpec } from '../../src/workload/stateful-set/stateful-set-spec';
 import { sampleSize } from '../sample';
-import { publishedPorts } from '../../src/workload/renderers/ports';
-import { quantity } from '../../src/workload/parts/quantity';
+import { publishedPorts } from '../../src/workload/pod/ports';
+import { quantity } from '../../src/workload/values/quantity';
 
 describe('the shell command that byOrdinal() renders', () => {
   const run = (pod: string, args: string[] = []) => {

@@ -1,7 +1,7 @@
 import { withProtection } from './protection';
 import { MEMBERS_ANNOTATION, QUORUM } from '../../../src/model/identity/labels';
 import { RECREATE } from '../../../src/model/objects/disruption/update-order';
-import { PROTECTION_MINOR } from '../../../src/workload/renderers/deletion-protection';
+import { PROTECTION_MINOR } from '../../../src/workload/stateful-set/protection-spec';
 
 /** A change to a StatefulSet for which `diff` prints manual steps. */
 export interface Case {

@@ -1,7 +1,7 @@
 import type { Shell } from './shell';
 import { NEVER_PRUNED } from '../../../src/model/identity/labels';
 import { protectionName } from '../../../src/model/identity/names';
-import { protectionBindingSpec, protectionPolicySpec } from '../../../src/workload/renderers/deletion-protection';
+import { protectionBindingSpec, protectionPolicySpec } from '../../../src/workload/stateful-set/protection-spec';
 import type { KubernetesObject } from '../../harness/control-plane/resource-paths';
 import { waitFor } from '../../harness/process/wait';
 

@@ -1,7 +1,7 @@
 import type { SetContext } from './context';
 import { cpu, duration, each, ownEnum, plusEnum, seccompProfile, size } from './values';
 import { Json, list, map } from '../../model/values/json';
-import { compact } from '../../workload/renderers/json';
+import { compact } from '../../workload/values/compact';
 import { Code, call, code } from '../code/code';
 
 /** Names that cannot be keys of `envVariables`: JavaScript reorders numeric keys and treats `__proto__` specially. */

@@ -1,7 +1,7 @@
 import type { SetContext } from './context';
 import { duration, each, fileMode } from './values';
 import { type Json, list } from '../../model/values/json';
-import { compact } from '../../workload/renderers/json';
+import { compact } from '../../workload/values/compact';
 import { type Code, call, code } from '../code/code';
 
 /** Generates a projected volume; undefined if `ProjectedSource` cannot express one of its sources. */

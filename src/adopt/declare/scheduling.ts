@@ -3,7 +3,7 @@ import { duration, each, expression, labelExpression, ownEnum, plusEnum } from '
 import { isSame } from '../../diff/engine/differences';
 import { Json, list, map } from '../../model/values/json';
 import { selects } from '../../model/values/selector';
-import { compact } from '../../workload/renderers/json';
+import { compact } from '../../workload/values/compact';
 import { Code, call, code } from '../code/code';
 
 const TOPOLOGIES = new Map([

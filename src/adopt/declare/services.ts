@@ -3,8 +3,8 @@ import { StringLabels, SetContext, labelsBeyond } from './context';
 import { each, ownEnum, plusEnum } from './values';
 import { isSame } from '../../diff/engine/differences';
 import { Json, list } from '../../model/values/json';
-import { compact } from '../../workload/renderers/json';
-import { ServicePort, publishedPorts } from '../../workload/renderers/ports';
+import { compact } from '../../workload/values/compact';
+import { ServicePort, publishedPorts } from '../../workload/pod/ports';
 
 /** Generates the `headlessService` prop. */
 export function headlessOptions(service: Json, commonLabels: StringLabels, context: SetContext): object | undefined {

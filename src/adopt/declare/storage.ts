@@ -3,7 +3,7 @@ import { projectedVolume } from './projected';
 import { binarySize, each, fileMode, labelExpression, plusEnum, size } from './values';
 import { isSame } from '../../diff/engine/differences';
 import { Json, list, map } from '../../model/values/json';
-import { compact } from '../../workload/renderers/json';
+import { compact } from '../../workload/values/compact';
 import { Code, call, code, comment } from '../code/code';
 
 export interface Storage {

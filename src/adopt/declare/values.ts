@@ -1,7 +1,7 @@
 import * as kplus from 'cdk8s-plus-28';
 import * as library from '../..';
 import { Json, map } from '../../model/values/json';
-import { compact } from '../../workload/renderers/json';
+import { compact } from '../../workload/values/compact';
 import { Code, call, code, source } from '../code/code';
 
 // The functions in this file return undefined for a value that is absent, or that the props cannot express. A value

@@ -5,7 +5,7 @@ import { duration, each, ownEnum, plusEnum, seccompProfile } from './values';
 import { isSame } from '../../diff/engine/differences';
 import { isChecksum } from '../../model/secrets';
 import { Json, list, map } from '../../model/values/json';
-import { compact } from '../../workload/renderers/json';
+import { compact } from '../../workload/values/compact';
 import { Code, Commented, call, code } from '../code/code';
 import { kebabCase } from '../code/names';
 import { WorkloadObjects, objectsOf } from '../families';

@@ -5,7 +5,7 @@ import { App } from 'cdk8s';
 import type { IConstruct } from 'constructs';
 import { clusterOf } from './dns-question';
 import { isWithin, readText, writeAll } from '../../io/files';
-import { isInApp } from '../../workload/synth/in-tree';
+import { isInApp } from '../../workload/stages/in-tree';
 import type { Rendered } from '../advice/delivery/rendered';
 
 /** The patch that has last written each file, by its absolute path. A program may have an App for each cluster. */

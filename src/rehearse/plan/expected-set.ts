@@ -4,8 +4,8 @@ import { podsUpdatedAtOnce, updatedOrdinals } from '../../model/objects/disrupti
 import type { ObjectSet } from '../../model/objects/object-set';
 import type { SetView } from '../../model/objects/set-view';
 import type { Json } from '../../model/values/json';
-import { identityTable } from '../../workload/output/identity-table';
-import { servicesBySet } from '../../workload/output/service-facts';
+import { identityTable } from '../../workload/snapshots/blocks/identity-table';
+import { servicesBySet } from '../../workload/snapshots/blocks/service-facts';
 import type { ObjectName } from '../names';
 
 export interface ExpectedPod extends ObjectName {

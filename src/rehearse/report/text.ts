@@ -2,7 +2,7 @@ import { type Failure, type Report, type StepReport, type Writes } from './repor
 import { counted, listed } from '../../check/reports/report';
 import { groupBy } from '../../model/values/collections';
 import { logged, oneLine, printable } from '../../text/printable';
-import { aligned } from '../../workload/output/identity-table';
+import { aligned } from '../../workload/snapshots/blocks/identity-table';
 import { WORD_EXPLANATION } from '../checks/words';
 import { enumerated, titleOf } from '../names';
 import { deleteCommand } from '../plan/cluster-refusals';

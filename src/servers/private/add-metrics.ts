@@ -10,7 +10,7 @@ import type { ServerSet } from './server-set';
 import { blockedScrape } from './validation/policy-warnings';
 import { databasesName } from '../../model/identity/added-databases';
 import { FETCH_CONTAINER, backupsName, trialRestoreName } from '../../model/identity/backups';
-import { isBelow } from '../../workload/synth/in-tree';
+import { isBelow } from '../../workload/stages/in-tree';
 import type { BackupOptions } from '../backup';
 
 /**

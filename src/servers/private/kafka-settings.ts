@@ -1,7 +1,7 @@
 import type { ServerSet } from './server-set';
 import { warning } from './validation/warning';
 import { SETTING_OVERRIDES } from '../../rules/rule';
-import type { DeclarationProblem } from '../../workload/validation/problem';
+import type { DeclarationProblem } from '../../workload/stages/problem';
 
 /** The principal that members and scripts log in as, if the server has a password. */
 export const ADMIN = 'User:admin';

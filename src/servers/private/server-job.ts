@@ -1,6 +1,6 @@
 import type { ServerSet } from './server-set';
-import { HashedJob } from '../../workload/parts/hashed-job';
-import type * as kube from '../../workload/renderers/kubernetes';
+import { HashedJob } from '../../workload/jobs/hashed-job';
+import type * as kube from '../../workload/values/kubernetes';
 
 /** A Job of a server class. It has the namespace and the labels of the server's other objects. */
 export class ServerJob extends HashedJob {

@@ -3,12 +3,12 @@ import { helperLabels } from './helper-labels';
 import type { ServerSet } from './server-set';
 import { egressPolicyName } from '../../model/identity/backups';
 import { PORT_OPTIONS, endpointOf } from '../../model/objects/network/helper-connections';
-import { meshOf, meshProblems } from '../../workload/parts/mesh-option';
-import { policyPeer } from '../../workload/parts/policy-peer';
-import type * as kube from '../../workload/renderers/kubernetes';
-import { controlPlaneEgress, tcpPort, withTunnel } from '../../workload/renderers/mesh-rules';
-import { DNS_EGRESS, OTHER_DNS_EGRESS } from '../../workload/renderers/network-policy';
-import type { DeclarationProblem } from '../../workload/validation/problem';
+import { meshOf, meshProblems } from '../../workload/services/mesh-option';
+import { policyPeer } from '../../workload/services/policy-peer';
+import type * as kube from '../../workload/values/kubernetes';
+import { controlPlaneEgress, tcpPort, withTunnel } from '../../workload/services/mesh-spec';
+import { DNS_EGRESS, OTHER_DNS_EGRESS } from '../../workload/services/network-policy-spec';
+import type { DeclarationProblem } from '../../workload/stages/problem';
 import type { Bucket } from '../bucket';
 import type { RestrictNetworkOptions } from '../restrict-network';
 

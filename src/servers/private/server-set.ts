@@ -13,24 +13,23 @@ import { namespaceCheck } from './validation/placement-warnings';
 import { OWN_WORKLOAD_PROPS, digestProblems, serverProblems } from './validation/server-problems';
 import { tokenChecks } from './validation/token-warnings';
 import { parseImage } from '../../facts/image';
-import { NAMESPACE_GUARD_FILE } from '../../model/identity/backups';
+import { NAMESPACE_GUARD_FILE, backupsName } from '../../model/identity/backups';
 import { CLASS_ANNOTATION, NEVER_SUBSTITUTED, VERSION_ANNOTATION } from '../../model/identity/labels';
 import { serviceFqdn, serviceNames } from '../../model/identity/names';
 import { CONFIG_MAP_SIZE } from '../../rules/rule';
 import { fullImageName, inMirror, pinned } from '../../workload/defaults/images';
 import { withDefaultMetadata } from '../../workload/defaults/metadata';
 import { type Defaults, defaultsOf } from '../../workload/defaults/scopes';
-import { serverName } from '../../workload/parts/set-name';
-import { compact } from '../../workload/renderers/json';
-import type * as kube from '../../workload/renderers/kubernetes';
+import { serverName } from '../../workload/identity/set-name';
+import { compact } from '../../workload/values/compact';
+import type * as kube from '../../workload/values/kubernetes';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 import type { StatefulWorkloadProps } from '../../workload/stateful-workload-props';
-import { containsToken } from '../../workload/synth/tokens';
-import { configMapWarnings } from '../../workload/validation/config-map-size';
-import type { DeclarationProblem } from '../../workload/validation/problem';
-import { removedSourceProblems } from '../../workload/validation/removed-objects';
+import { containsToken } from '../../workload/values/tokens';
+import { configMapWarnings } from '../../workload/pod/files/config-map-size';
+import type { DeclarationProblem } from '../../workload/stages/problem';
+import { removedSourceProblems } from '../../workload/stages/removed-objects';
 import { Endpoint } from '../endpoint';
-import { backupsName } from '../../model/identity/backups';
 
 /**
  * The Secret keeps its copy of the CA until the certificate is renewed. By default, cert-manager renews a CA 30 days
@@ -371,8 +370,9 @@ export class ServerSet {
   private declareAppProtocols(): void {
     const httpPorts = ['metrics', ...(this.definition.httpPorts ?? [])];
     for (const { name } of this.workload.containers.flatMap(({ ports }) => ports)) {
-      if (name !== undefined)
+      if (name !== undefined) {
         this.workload._internals.pod.setAppProtocol(name, httpPorts.includes(name) ? 'http' : 'tcp');
+      }
     }
   }
 

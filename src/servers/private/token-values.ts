@@ -1,6 +1,6 @@
 import { type ApiObject, Lazy, resolve } from 'cdk8s';
-import { attempt, plain } from '../../workload/synth/plain';
-import { containsToken, isTextWithToken } from '../../workload/synth/tokens';
+import { attempt, plain } from '../../workload/values/plain';
+import { containsToken, isTextWithToken } from '../../workload/values/tokens';
 
 /**
  * Computes values from props that may be tokens.

@@ -1,4 +1,4 @@
-import { aroundTokens } from '../../workload/synth/tokens';
+import { aroundTokens } from '../../workload/values/tokens';
 
 /**
  * Matches the dollar signs to escape for the kubelet: `$$`, `$` before `(`, and `$` before a non-ASCII character, which

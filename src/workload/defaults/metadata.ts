@@ -1,6 +1,6 @@
 import type { ApiObject } from 'cdk8s';
 import type { Defaults } from './scopes';
-import { declaredEntries } from '../synth/plain';
+import { declaredEntries } from '../values/plain';
 
 /** Gives an object the default labels and annotations whose keys it does not have yet. */
 export function withDefaultMetadata<T extends Pick<ApiObject, 'metadata'>>(

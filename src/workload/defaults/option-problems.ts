@@ -9,8 +9,8 @@ import { SYNC_WAVE, integerIn } from '../../model/objects/ordering/sync-waves';
 import { isMap } from '../../model/values/json';
 import { parseQuantity } from '../../model/values/quantity';
 import { nearest } from '../../text/nearest';
-import type { PlatformDefaultsOptions, PodToleration } from '../platform-defaults-options';
-import { containsToken, isToken } from '../synth/tokens';
+import type { PlatformDefaultsOptions, PodToleration } from './platform-defaults-options';
+import { containsToken, isToken } from '../values/tokens';
 
 type Check = (field: string, value: any) => Iterable<string>;
 

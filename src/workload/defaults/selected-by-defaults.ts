@@ -1,8 +1,8 @@
 // Default pod labels can put pods under a Service, a PodDisruptionBudget or a NetworkPolicy that is meant for an application.
 import type { IConstruct } from 'constructs';
 import { DEFAULTS_POLICY } from '../../rules/rule';
-import { isNetworkPolicy } from '../validation/app-view';
-import type { DeclarationProblem, SynthCheck } from '../validation/problem';
+import { isNetworkPolicy } from '../stages/app-view';
+import type { DeclarationProblem, SynthCheck } from '../stages/problem';
 import type { Json } from '../../model/values/json';
 
 type Labels = Record<string, string>;

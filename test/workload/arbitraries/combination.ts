@@ -4,8 +4,8 @@ import * as kplus from 'cdk8s-plus-28';
 import * as fc from 'fast-check';
 import { type Arguments, type Group, IMAGE, optionValues } from './options';
 import { type Finding, PlatformDefaults, StatefulWorkload } from '../../../src';
-import { currentManifest } from '../../../src/workload/synth/current-manifest';
-import { attempt } from '../../../src/workload/synth/plain';
+import { currentManifest } from '../../../src/workload/stages/current-manifest';
+import { attempt } from '../../../src/workload/values/plain';
 import { mistakes } from '../../support';
 
 /** One value of one option. Without `option`, it only asks for the call that takes the group. */

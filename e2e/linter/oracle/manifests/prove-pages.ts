@@ -5,7 +5,7 @@ import { objectsOf, PageBlock } from './page-blocks';
 import { claimsOf, ServerClaim } from './server-claim';
 import { isLonely, proveClaim } from './verdicts';
 import { Version, VERSIONS } from './versions';
-import { PROTECTION_MINOR } from '../../../../src/workload/renderers/deletion-protection';
+import { PROTECTION_MINOR } from '../../../../src/workload/stateful-set/protection-spec';
 import { VERSIONS_BETWEEN } from '../../../harness/build/programs';
 import { define, schemaless } from '../../../workload/gitops/set-up';
 import { atATime } from '../at-a-time';

@@ -5,7 +5,7 @@ import { ProtectedApp, addWorkload } from './protected-app';
 import { Version } from './versions';
 import { ClaimRetention, Credentials, Postgres } from '../../../../src';
 import { ALLOW_DELETION_ANNOTATION } from '../../../../src/model/identity/labels';
-import { PROTECTION_MINOR } from '../../../../src/workload/renderers/deletion-protection';
+import { PROTECTION_MINOR } from '../../../../src/workload/stateful-set/protection-spec';
 import { releasedLibrary } from '../../../package/release/released-sources';
 import { pageBlock } from '../../../scenarios/servers/faults/page-commands';
 import { type ManualDeletion, manualDeletions } from '../../procedures/manual-deletions';

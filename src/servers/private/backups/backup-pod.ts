@@ -1,8 +1,8 @@
 import { Duration, Lazy } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { withScratchClaim } from './scratch-claim';
-import { compact } from '../../../workload/renderers/json';
-import type * as kube from '../../../workload/renderers/kubernetes';
+import { compact } from '../../../workload/values/compact';
+import type * as kube from '../../../workload/values/kubernetes';
 import type { BackupOptions } from '../../backup';
 import { helperLabels } from '../helper-labels';
 import { NOTES } from '../helper-pod';

@@ -1,6 +1,6 @@
 import { bucketProblems } from './bucket-problems';
 import { cronProblems, scheduleProblems } from './schedule';
-import type { DeclarationProblem } from '../../../workload/validation/problem';
+import type { DeclarationProblem } from '../../../workload/stages/problem';
 import type { BackupOptions } from '../../backup';
 
 /** The CronJob controller appends 11 characters to name each Job, and a Job's name can have 63. */

@@ -1,7 +1,7 @@
 import { ApiObject } from 'cdk8s';
 import { BIND_BACKUP_COMPONENT } from '../../../model/identity/labels';
 import { NO_MESH_PROXY } from '../../../model/objects/network/mesh-opt-outs';
-import type * as kube from '../../../workload/renderers/kubernetes';
+import type * as kube from '../../../workload/values/kubernetes';
 import { helperLabels } from '../helper-labels';
 import { ServerJob } from '../server-job';
 import type { ServerSet } from '../server-set';

@@ -1,8 +1,8 @@
 import { releaseLineOf } from '../../../facts/upgrades/release-line';
 import { isBefore, versionOf } from '../../../facts/upgrades/version';
 import { COPY_DATABASE, COPY_VERSION } from '../../../rules/rule';
-import type { ObjectName } from '../../../workload/validation/app-view';
-import type { SynthCheck } from '../../../workload/validation/problem';
+import type { ObjectName } from '../../../workload/stages/app-view';
+import type { SynthCheck } from '../../../workload/stages/problem';
 import type { SqlServerProps } from '../../sql-server-props';
 import type { ServerSet } from '../server-set';
 import { showsVersion } from '../validation/image-warnings';

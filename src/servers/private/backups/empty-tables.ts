@@ -2,7 +2,7 @@
 import { Lazy } from 'cdk8s';
 import { acknowledged } from '../../../model/objects/acknowledged';
 import { BACKUP_EMPTY_TABLES } from '../../../rules/rule';
-import type * as kube from '../../../workload/renderers/kubernetes';
+import type * as kube from '../../../workload/values/kubernetes';
 import { environment } from '../containers';
 import type { HelperStep } from '../helper-pod';
 import type { ServerSet } from '../server-set';

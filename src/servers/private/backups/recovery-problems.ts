@@ -1,6 +1,6 @@
 import { isFileName } from './bucket-problems';
 import { BACKUP_UNTESTED, BUCKET_IDENTITY_SHARED, STARTS_EMPTY } from '../../../rules/rule';
-import type { DeclarationProblem } from '../../../workload/validation/problem';
+import type { DeclarationProblem } from '../../../workload/stages/problem';
 import type { BackupOptions } from '../../backup';
 import type { NamedBackup } from '../../recovery';
 import type { ServerSet } from '../server-set';

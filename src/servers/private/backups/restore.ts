@@ -6,7 +6,7 @@ import { type Receipt, addReceipt } from './restore-receipt';
 import { restoreScratchOf, withScratchClaim } from './scratch-claim';
 import { type CopyMethod, copyContainer } from './server-copy';
 import { FETCH_CONTAINER, TRANSFER_PORT, restoreName } from '../../../model/identity/backups';
-import type * as kube from '../../../workload/renderers/kubernetes';
+import type * as kube from '../../../workload/values/kubernetes';
 import type { ScratchClaim } from '../../backup';
 import type { RestoreSource } from '../../restore-source';
 import { BUSYBOX, environment, script } from '../containers';

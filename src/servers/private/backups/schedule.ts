@@ -1,5 +1,5 @@
 import type { Cron } from 'cdk8s';
-import type { DeclarationProblem } from '../../../workload/validation/problem';
+import type { DeclarationProblem } from '../../../workload/stages/problem';
 import type { BackupOptions } from '../../backup';
 import { readSchedule } from '../cron-schedule';
 

@@ -1,7 +1,7 @@
 import * as kplus from 'cdk8s-plus-28';
 import { sourceVersionCheck } from './copy-warnings';
 import { COPY_CONTAINER } from '../../../model/identity/backups';
-import type { DeclarationProblem } from '../../../workload/validation/problem';
+import type { DeclarationProblem } from '../../../workload/stages/problem';
 import type { SourceServerOptions } from '../../restore-source';
 import { environment, script } from '../containers';
 import type { Variables } from '../definition';

@@ -5,7 +5,7 @@ import type { BucketSteps } from './bucket-steps';
 import { withRoomForData } from './trial-room';
 import { OVERDUE_ENV, isMountedInTrial, trialRestoreName } from '../../../model/identity/backups';
 import { POD_NAME_ENV, POD_ORDINAL_ENV } from '../../../model/identity/labels';
-import type * as kube from '../../../workload/renderers/kubernetes';
+import type * as kube from '../../../workload/values/kubernetes';
 import type { BackupOptions } from '../../backup';
 import { SCRIPTS, environment, script } from '../containers';
 import { helperLabels } from '../helper-labels';

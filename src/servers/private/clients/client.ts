@@ -1,7 +1,7 @@
 import type * as kplus from 'cdk8s-plus-28';
 import type { IConstruct } from 'constructs';
 import type { CaMount } from './login-facts';
-import type { DeclarationProblem } from '../../../workload/validation/problem';
+import type { DeclarationProblem } from '../../../workload/stages/problem';
 
 /** A mistake in a call of `connect()`. */
 export type ConnectProblem = Pick<DeclarationProblem, 'message' | 'fix'>;

@@ -3,8 +3,8 @@ import * as kplus from 'cdk8s-plus-28';
 import { type Client, type ClientContainer, type ConnectProblem, hasSearchList, placeOf } from './client';
 import type { CaMount } from './login-facts';
 import { type FieldPath, type Json, list, valueAt } from '../../../model/values/json';
-import type * as kube from '../../../workload/renderers/kubernetes';
-import { attempt } from '../../../workload/synth/plain';
+import type * as kube from '../../../workload/values/kubernetes';
+import { attempt } from '../../../workload/values/plain';
 
 const CONTAINER_LISTS = ['containers', 'initContainers'] as const;
 

@@ -2,7 +2,7 @@
 import type * as kplus from 'cdk8s-plus-28';
 import { type Client, type ClientContainer, type ConnectProblem, hasSearchList, placeOf } from './client';
 import { defaultsOf } from '../../../workload/defaults/scopes';
-import { isChecked } from '../../../workload/synth/checked-construct';
+import { isChecked } from '../../../workload/stages/checked-construct';
 import type { ServerSet } from '../server-set';
 
 /** The init containers that `connect()` has added. */

@@ -5,7 +5,7 @@ import { DatabaseJobs, type DatabaseScripts } from './database-jobs';
 import { SUPERUSER, databaseWords, declaresRights, ownerOptionProblems, rightsWords } from './owner-options';
 import type { Grant } from '../../../model/identity/added-databases';
 import { manualPage } from '../../../text/manual';
-import type { DeclarationProblem } from '../../../workload/validation/problem';
+import type { DeclarationProblem } from '../../../workload/stages/problem';
 import type { Credentials } from '../../credentials';
 import type {
   IDatabase,

@@ -3,8 +3,8 @@ import { databaseWords, ownerOptionProblems, rightsWords } from './owner-options
 import { DASH_IN_VARIABLE } from '../../../model/identity/added-databases';
 import { NEVER_SUBSTITUTED } from '../../../model/identity/labels';
 import { SCRIPT_LINE_ENDINGS } from '../../../rules/rule';
-import { MOST_DATA_BYTES } from '../../../workload/validation/config-map-size';
-import type { DeclarationProblem } from '../../../workload/validation/problem';
+import { MOST_DATA_BYTES } from '../../../workload/pod/files/config-map-size';
+import type { DeclarationProblem } from '../../../workload/stages/problem';
 import type { Credentials } from '../../credentials';
 import type { SqlServerProps } from '../../sql-server-props';
 import type { ServerSet } from '../server-set';

@@ -10,8 +10,8 @@ import {
   passwordVariable,
 } from '../../../model/identity/added-databases';
 import { NEVER_SUBSTITUTED } from '../../../model/identity/labels';
-import { ENDLESS_RETRIES } from '../../../workload/parts/hashed-job';
-import type * as kube from '../../../workload/renderers/kubernetes';
+import { ENDLESS_RETRIES } from '../../../workload/jobs/hashed-job';
+import type * as kube from '../../../workload/values/kubernetes';
 import type { DatabaseJobOptions } from '../../database';
 import { jobMetadata } from '../backups/backup-pod';
 import { scheduleProblems, timeZoneProblems } from '../backups/schedule';

@@ -1,4 +1,4 @@
-import type { DeclarationProblem } from '../../../workload/validation/problem';
+import type { DeclarationProblem } from '../../../workload/stages/problem';
 import type { PostgresOwnerOptions } from '../../database';
 
 /** The option of postgres/rights.sh that declares a superuser. */

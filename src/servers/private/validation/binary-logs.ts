@@ -1,6 +1,6 @@
 import { warning } from './warning';
 import { BINARY_LOGS_KEPT } from '../../../rules/rule';
-import type { DeclarationProblem } from '../../../workload/validation/problem';
+import type { DeclarationProblem } from '../../../workload/stages/problem';
 import { findSetting } from '../find-setting';
 import { spellings } from '../mysql-parts';
 import type { ServerSet } from '../server-set';

@@ -1,7 +1,7 @@
 import { acceptableError, warning } from './warning';
 import { parseImage } from '../../../facts/image';
 import { IMAGE_LIMITED } from '../../../rules/rule';
-import type { DeclarationProblem } from '../../../workload/validation/problem';
+import type { DeclarationProblem } from '../../../workload/stages/problem';
 import type { AnyServerProps, ServerDefinition } from '../definition';
 
 /** Matches Immich's Postgres image. Tags such as `17-vectorchord0.4.3` also identify it in another registry. */

@@ -9,7 +9,7 @@ import { releaseLineOf } from '../../../facts/upgrades/release-line';
 import { versionOf } from '../../../facts/upgrades/version';
 import { IMAGE_DISTRIBUTION, IMAGE_MISMATCH, IMAGE_NOT_FOUND } from '../../../rules/rule';
 import { REGISTRY } from '../../../workload/defaults/images';
-import type { DeclarationProblem } from '../../../workload/validation/problem';
+import type { DeclarationProblem } from '../../../workload/stages/problem';
 import type { AnyServerProps, ServerDefinition } from '../definition';
 
 /**

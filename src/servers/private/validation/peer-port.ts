@@ -1,7 +1,7 @@
 import { acceptableError } from './warning';
 import { type Listening, admitsEveryPod } from '../../../model/objects/network/network-policies';
 import { PEER_PORT_OPEN } from '../../../rules/rule';
-import type { SynthCheck } from '../../../workload/validation/problem';
+import type { SynthCheck } from '../../../workload/stages/problem';
 import type { ServerSet } from '../server-set';
 
 /**

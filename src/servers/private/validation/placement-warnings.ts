@@ -2,7 +2,7 @@
 import { warning } from './warning';
 import { NAMESPACE_MISSING, VOLUME_MISSING } from '../../../rules/rule';
 import type { StatefulWorkload } from '../../../workload/stateful-workload';
-import type { SynthCheck } from '../../../workload/validation/problem';
+import type { SynthCheck } from '../../../workload/stages/problem';
 import type { AnyServerProps } from '../definition';
 
 /**

@@ -2,7 +2,7 @@ import { warning } from './warning';
 import { bytesOf } from '../../../facts/catalogs/redis-sizes';
 import { MEBIBYTE, fillsLimit } from '../../../facts/memory-use';
 import { BACKUP_MEMORY, MEMORY_LIMIT } from '../../../rules/rule';
-import type { DeclarationProblem } from '../../../workload/validation/problem';
+import type { DeclarationProblem } from '../../../workload/stages/problem';
 import type { AnyServerProps } from '../definition';
 import { findSetting } from '../find-setting';
 import { mebibytesRoundedUp } from '../helper-sizes';

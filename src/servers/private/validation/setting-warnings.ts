@@ -2,7 +2,7 @@ import { redisModules, settingMistakes } from './on-demand';
 import { warning } from './warning';
 import { versionOf } from '../../../facts/upgrades/version';
 import { SETTING_INVALID } from '../../../rules/rule';
-import type { DeclarationProblem } from '../../../workload/validation/problem';
+import type { DeclarationProblem } from '../../../workload/stages/problem';
 import type { AnyServerProps, ServerDefinition } from '../definition';
 
 /** Warns about a setting whose name or value the server cannot read. `field` is the prop to name in the message. */

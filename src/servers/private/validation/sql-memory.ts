@@ -1,7 +1,7 @@
 import { warning } from './warning';
 import { MEBIBYTE, type MemoryUse, fillsLimit, usedBesidesCache } from '../../../facts/memory-use';
 import { MEMORY_LIMIT } from '../../../rules/rule';
-import type { DeclarationProblem } from '../../../workload/validation/problem';
+import type { DeclarationProblem } from '../../../workload/stages/problem';
 import { findSetting } from '../find-setting';
 import { mebibytesRoundedUp } from '../helper-sizes';
 import type { ServerSet } from '../server-set';

@@ -5,7 +5,7 @@ import { parseImage } from '../../../facts/image';
 import type { ZoneFacts } from '../../../facts/settings/legacy-zones';
 import { versionOf } from '../../../facts/upgrades/version';
 import { SETTING_INVALID } from '../../../rules/rule';
-import type { DeclarationProblem } from '../../../workload/validation/problem';
+import type { DeclarationProblem } from '../../../workload/stages/problem';
 import type { AnyServerProps } from '../definition';
 
 /** The settings that name a time zone. */

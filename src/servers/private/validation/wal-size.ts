@@ -2,7 +2,7 @@ import { postgresValues } from './on-demand';
 import { warning } from './warning';
 import { LEAST_WAL_MEBIBYTES } from '../../../facts/postgres';
 import { WAL_SIZE } from '../../../rules/rule';
-import type { DeclarationProblem } from '../../../workload/validation/problem';
+import type { DeclarationProblem } from '../../../workload/stages/problem';
 import { findSetting } from '../find-setting';
 import { volumeMebibytesRoundedUp } from '../helper-sizes';
 import type { ServerSet } from '../server-set';

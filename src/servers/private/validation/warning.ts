@@ -1,5 +1,5 @@
-import { acknowledgementOf } from '../../../workload/validation/advice';
-import type { DeclarationProblem } from '../../../workload/validation/problem';
+import { acknowledgementOf } from '../../../workload/stages/advice';
+import type { DeclarationProblem } from '../../../workload/stages/problem';
 
 type Description = Pick<DeclarationProblem, 'field' | 'message' | 'fix'>;
 

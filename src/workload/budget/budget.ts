@@ -1,0 +1,134 @@
+import { Disruption, UnhealthyPodEviction } from './disruption';
+import { Members } from '../identity/members';
+import { type BudgetIntent, disruptionBudgetSpec } from './budget-spec';
+import type * as kube from '../values/kubernetes';
+import type { StatefulWorkloadProps } from '../stateful-workload-props';
+import { DeclarationProblem } from '../stages/problem';
+import type { ApiObject } from 'cdk8s';
+import { fewestReplicas } from '../props/prop-table';
+import type { ObjectFactory } from '../stages/plain-object';
+import { isInApp } from '../stages/in-tree';
+import type { AppView } from '../stages/app-view';
+import type { Declaration } from '../stages/declaration';
+import type { IdentityUse } from '../identity/identity-use';
+import { autoscaledBudgetProblems } from './autoscaled-budget';
+
+/** The input for a PodDisruptionBudget, whether it belongs to a workload or is declared separately. */
+export interface BudgetInput {
+  readonly selector: kube.LabelSelector;
+  readonly replicas: number;
+  /** If true, `replicas` is only the minimum. */
+  readonly isAutoscaled?: boolean;
+  readonly disruption?: Disruption;
+  readonly members?: Members;
+  readonly unhealthyPodEviction?: UnhealthyPodEviction;
+}
+
+/** What the PodDisruptionBudget of a workload takes from it. */
+interface BudgetSource {
+  /** The name of the StatefulSet. */
+  readonly name: string;
+  readonly make: ObjectFactory;
+  readonly declaration: Declaration;
+  readonly use: IdentityUse;
+  readonly selector: () => kube.LabelSelector;
+}
+
+/** Adds the PodDisruptionBudget of a workload, unless `disruption` asks for none. */
+export function addBudget(props: StatefulWorkloadProps, source: BudgetSource): ApiObject | undefined {
+  const { budget, members, autoscale, unhealthyPodEviction } = props;
+  const disruption = props.disruption || Disruption.oneAtATime();
+  const { _intent: intent, _reason: reason } = disruption;
+  if (reason !== undefined) {
+    for (const ruleId of disruption._acknowledges) source.declaration.acknowledge(ruleId, reason);
+  }
+  if (!intent) return undefined;
+  if (dependsOnReplicas(intent)) source.use.derived('the PodDisruptionBudget');
+
+  const metadata = { name: budget?.name ?? source.name, labels: budget?.labels, annotations: budget?.annotations };
+  return source.make('PodDisruptionBudget', 'policy/v1', 'PodDisruptionBudget', metadata, () =>
+    budgetSpec({
+      selector: budget?.selector ? { matchLabels: budget.selector } : source.selector(),
+      replicas: fewestReplicas(props),
+      isAutoscaled: Boolean(autoscale),
+      members,
+      disruption,
+      unhealthyPodEviction,
+    }),
+  );
+}
+
+function dependsOnReplicas({ majority, everyMember, minAvailable, maxUnavailable }: BudgetIntent): boolean {
+  return Boolean(majority || everyMember) || minAvailable !== undefined || typeof maxUnavailable === 'string';
+}
+
+/** The problems of a workload's PodDisruptionBudget that only its props show. */
+export function budgetProblems(
+  props: StatefulWorkloadProps,
+  object: ApiObject | undefined,
+  view: AppView,
+): DeclarationProblem[] {
+  if (object === undefined || !isInApp(object)) return [];
+  const { autoscale, disruption, members } = props;
+  const intent = disruption?._intent;
+  if (!autoscale || !intent) return singleReplica(props);
+  const range = { min: fewestReplicas(props), max: autoscale.max };
+  const minAvailable = view.rendered.manifestOf(object)?.spec?.minAvailable;
+  return [...singleReplica(props), ...autoscaledBudgetProblems({ intent, range, members, minAvailable })];
+}
+
+/** `spec` of the PodDisruptionBudget. */
+export function budgetSpec(input: BudgetInput): kube.PodDisruptionBudgetSpec {
+  const policy = input.unhealthyPodEviction ?? defaultPolicy(input);
+  return specWithPolicy(input, policy === UnhealthyPodEviction.UNSET ? undefined : policy);
+}
+
+function specWithPolicy(input: BudgetInput, unhealthyPodEvictionPolicy?: string): kube.PodDisruptionBudgetSpec {
+  const intent = (input.disruption ?? Disruption.oneAtATime())._intent ?? {};
+  const { replicas, selector } = input;
+  return disruptionBudgetSpec({ intent, replicas, selector, unhealthyPodEvictionPolicy });
+}
+
+function defaultPolicy(input: BudgetInput): UnhealthyPodEviction {
+  const needEachOther = input.members?.decidesByMajority || input.members?.followPrimary;
+  // With IfHealthyBudget, a drain could evict the only pod while it works, but never while it is broken.
+  const protectsUnreadyPods = needEachOther && !hasOneEvictablePod(input);
+  return protectsUnreadyPods ? UnhealthyPodEviction.IF_HEALTHY_BUDGET : UnhealthyPodEviction.ALWAYS_ALLOW;
+}
+
+function hasOneEvictablePod(input: BudgetInput): boolean {
+  if (input.replicas !== 1 || input.isAutoscaled) return false;
+  const { minAvailable, maxUnavailable } = specWithPolicy(input);
+  return minAvailable === 0 || Number(maxUnavailable) >= 1;
+}
+
+/**
+ * Reports a single replica without a choice of `disruption`. A rule reports a PodDisruptionBudget that blocks eviction.
+ */
+export function singleReplica({
+  replicas,
+  autoscale,
+  disruption,
+}: Pick<StatefulWorkloadProps, 'replicas' | 'autoscale' | 'disruption'>): DeclarationProblem[] {
+  const fewest = autoscale?.min ?? replicas ?? 1;
+  if (
+    fewest !== 1 ||
+    disruption?._reason !== undefined ||
+    disruption?._intent?.maxUnavailable === 0 ||
+    Number(budgetSpec({ selector: {}, replicas: 1, disruption }).minAvailable) > 0
+  ) {
+    return [];
+  }
+  const field = autoscale ? 'autoscale.min' : 'replicas';
+  const isDefault = !autoscale && (replicas === undefined || replicas === null);
+  const cause = isDefault ? 'replicas is 1 by default' : `${field} is 1`;
+  return [
+    {
+      ruleId: 'pdb-single-replica',
+      acknowledgeable: true,
+      field,
+      message: `${cause}, and disruption does not say whether a drain may evict the only pod: the PodDisruptionBudget allows it, so draining the pod's node causes an outage`,
+      fix: 'run two replicas or more, or choose what a drain does',
+    },
+  ];
+}

@@ -1,0 +1,96 @@
+import type { ApiObject } from 'cdk8s';
+import type { IConstruct } from 'constructs';
+import { GROWN_LABEL, NEVER_PRUNED, RESTORED_LABEL } from '../../model/identity/labels';
+import { claimName } from '../../model/identity/names';
+import type * as kube from '../values/kubernetes';
+import type { StatefulIdentity } from '../identity/stateful-identity';
+import { guardInHelmChart } from '../stages/helm-chart';
+import type { ObjectFactory } from '../stages/plain-object';
+import type { DeclarationProblem } from '../stages/problem';
+
+export interface WorkloadWithClaims extends IConstruct {
+  readonly identity: StatefulIdentity;
+  readonly statefulSet: ApiObject;
+  readonly matchLabels: Record<string, string>;
+  readonly _internals: { report(...problems: DeclarationProblem[]): void };
+}
+
+/** IgnoreExtraneous keeps the Argo CD app in sync after the PVCs are removed from the manifests. */
+const ANNOTATIONS = { ...NEVER_PRUNED, 'argocd.argoproj.io/compare-options': 'IgnoreExtraneous' };
+
+interface MemberClaim {
+  readonly object: ApiObject;
+  /** The fields in which the PVC's spec differs from the volume claim template. */
+  readonly differences: Partial<kube.PersistentVolumeClaimSpec>;
+}
+
+/**
+ * The members' PVCs that are rendered explicitly. Each equals the PVC that the StatefulSet controller would create,
+ * except that it is larger, restored from a snapshot, or both.
+ */
+export class MemberClaims {
+  private readonly claims = new Map<string, MemberClaim>();
+
+  public constructor(
+    public readonly owner: WorkloadWithClaims,
+    private readonly make: ObjectFactory,
+  ) {}
+
+  public grow(template: kube.PersistentVolumeClaim, ordinal: number, storage: string): ApiObject {
+    return this.differ(template, ordinal, GROWN_LABEL, { resources: { requests: { storage } } });
+  }
+
+  public restore(template: kube.PersistentVolumeClaim, ordinal: number, snapshot: string): ApiObject {
+    const dataSource: kube.TypedLocalObjectReference = {
+      apiGroup: 'snapshot.storage.k8s.io',
+      kind: 'VolumeSnapshot',
+      name: snapshot,
+    };
+    return this.differ(template, ordinal, RESTORED_LABEL, { dataSource, dataSourceRef: undefined });
+  }
+
+  public isRestored(claim: string, ordinal: number): boolean {
+    return this.claims.get(idOf(claim, ordinal))?.differences.dataSource !== undefined;
+  }
+
+  /** Labels the PVCs that were declared before the selector changed. */
+  public addSelectorLabels(labels: Record<string, string>): void {
+    for (const { object } of this.claims.values()) {
+      for (const [key, value] of Object.entries(labels)) object.metadata.addLabel(key, value);
+    }
+  }
+
+  /** Overrides fields of a member's PVC. `label` is the key of a label that records why the PVC is rendered. */
+  private differ(
+    template: kube.PersistentVolumeClaim,
+    ordinal: number,
+    label: string,
+    fields: MemberClaim['differences'],
+  ): ApiObject {
+    const id = idOf(template.metadata.name, ordinal);
+    if (!this.claims.has(id)) this.claims.set(id, this.add(id, template, ordinal));
+    const { object, differences } = this.claims.get(id)!;
+    Object.assign(differences, fields);
+    object.metadata.addLabel(label, this.owner.identity.setName);
+    return object;
+  }
+
+  private add(id: string, { metadata, spec }: kube.PersistentVolumeClaim, ordinal: number): MemberClaim {
+    const { identity, matchLabels, statefulSet } = this.owner;
+    const name = claimName(metadata.name, identity.setName, ordinal);
+    // The StatefulSet controller also adds the selector's labels to the PVCs that it creates.
+    const labels = { ...metadata.labels, ...matchLabels };
+    const annotations = { ...metadata.annotations, ...ANNOTATIONS };
+    const differences = {};
+    const body = (): kube.PersistentVolumeClaimSpec => ({ ...spec, ...differences });
+    const object = this.make(id, 'v1', 'PersistentVolumeClaim', { name, labels, annotations }, body);
+    guardInHelmChart(object);
+    // The PVC must be applied first, or the StatefulSet controller creates it from the template.
+    statefulSet.addDependency(object);
+    return { object, differences };
+  }
+}
+
+function idOf(claim: string, ordinal: number): string {
+  return `Claim-${claim}-${ordinal}`;
+}

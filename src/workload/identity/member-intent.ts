@@ -1,0 +1,40 @@
+import type { Declaration } from '../stages/declaration';
+import type { IdentityUse } from './identity-use';
+import type { DeclarationProblem } from '../stages/problem';
+import { BOOTSTRAP_ANNOTATION, MEMBERS_ANNOTATION, QUORUM } from '../../model/identity/labels';
+import { RANGE_UNSTATED } from '../../rules/rule';
+import type { Members } from './members';
+
+/** With this many replicas, the user does not have to set `bootstrapSize`. */
+const USUAL_SIZE = 3;
+
+/** Records in annotations how the members depend on each other, because the rules read only manifests. */
+export function declareMembers(members: Members, replicas: number, declaration: Declaration, use: IdentityUse): void {
+  const { metadata } = declaration.subject;
+  if (members.decidesByMajority) {
+    metadata.addAnnotation(MEMBERS_ANNOTATION, QUORUM);
+    use.derived('the quorum');
+  }
+  if (!members.bootstrapTogether) return;
+  metadata.addAnnotation(BOOTSTRAP_ANNOTATION, `together, ${members.bootstrapSize ?? replicas}`);
+  if (members.decidesByMajority) {
+    declaration.acknowledge('parallel-update-drops-quorum', 'the members bootstrap together, which needs Parallel');
+  }
+}
+
+/** Reports a list of the initial members that would follow `replicas`. */
+export function bootstrapProblems(members: Members, replicas: number, use: IdentityUse): DeclarationProblem[] {
+  const needsSize = use.bootstrapListed && replicas !== USUAL_SIZE && replicas > 1;
+  if (!needsSize || members.bootstrapSize !== undefined) return [];
+  return [
+    {
+      ruleId: RANGE_UNSTATED,
+      acknowledgeable: true,
+      field: 'members.bootstrapSize',
+      message:
+        `the list of initial members has ${replicas} entries, but bootstrapSize is not set: ` +
+        'the list would change when you scale up, which restarts every member, and members with different lists can form two clusters',
+      fix: `write bootstrapSize: ${replicas} for a new StatefulSet, or the number of members that it was first started with`,
+    },
+  ];
+}

@@ -1,0 +1,103 @@
+import { resolvedValue } from '../values/tokens';
+
+/** Options for `Members.quorum` and `Members.independent`. */
+export interface MembersOptions {
+  /**
+   * Set this if members must find each other before any of them can become ready, as in etcd, Kafka (KRaft) and
+   * Elasticsearch masters.
+   *
+   * It sets `podManagementPolicy: Parallel` and `publishNotReadyAddresses: true`. A three-member etcd cluster never
+   * starts without both.
+   *
+   * `Parallel` makes updates less safe. In Kubernetes 1.36 and earlier, an update does not wait for a member that is
+   * not ready for an unrelated reason. This option acknowledges the rule that reports this,
+   * `parallel-update-drops-quorum`. In 1.37 and later, an update deletes all unavailable members at once, so do not
+   * combine this option with `minReady` (see the rule `parallel-update-at-once`).
+   *
+   * @default false - pod 0 becomes ready alone, and the others follow in order
+   * @see https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#pod-management-policies
+   */
+  readonly bootstrapTogether?: boolean;
+
+  /**
+   * Number of members when the cluster was first started. Must be between 1 and `replicas`.
+   *
+   * With `bootstrapTogether` or `PeerSelection.bootstrap()`, `peers()` lists only these members, even if you add more
+   * later. The list must stay the same when you scale up,
+   * because a changed list restarts all pods, and members that start with different lists can form two separate
+   * clusters. For Elasticsearch, remove the list after the cluster has formed.
+   *
+   * @default - 3 for three replicas, and 1 for one replica. For any other number you must set it, because five members
+   * might have started as five or been scaled up from three
+   */
+  readonly bootstrapSize?: number;
+}
+
+type MembersKind = 'independent' | 'primary' | 'quorum';
+
+/**
+ * How the pods of a StatefulSet work together: as a quorum, as a primary with replicas, or independently.
+ *
+ * Your choice sets safe defaults for start order, DNS and node drains. It is also recorded in an annotation on the
+ * StatefulSet, which the rules read.
+ */
+export class Members {
+  /**
+   * The pods do not depend on each other, as with shards, caches, or Prometheus replicas that scrape the same targets.
+   *
+   * @param options how the members start
+   */
+  public static independent(options: MembersOptions = {}): Members {
+    return new Members('independent', options);
+  }
+
+  /**
+   * The first pod is the primary and the others replicate from it, as in Redis, MySQL and Postgres.
+   *
+   * The primary becomes ready before the other pods start. DNS also includes pods that are not ready, because replicas
+   * look up the primary while it is still loading its data. While the primary is unavailable, replicas that are not
+   * ready are not evicted (`unhealthyPodEvictionPolicy: IfHealthyBudget`), because they might hold the last good copy
+   * of the data.
+   *
+   * Do not use this for a server that elects its primary, such as Patroni. After a stop of all pods, the first pod
+   * would start alone, and might promote itself with older data. Use `Members.quorum({ bootstrapTogether: true })`.
+   */
+  public static primary(): Members {
+    return new Members('primary', {});
+  }
+
+  /**
+   * The pods need a majority to work, as in etcd, ZooKeeper, Kafka controllers, MongoDB and Elasticsearch masters.
+   *
+   * The rules check that the PodDisruptionBudget keeps a majority (⌊n/2⌋+1) available. A member that is not ready is
+   * evicted only if enough other members are healthy (`unhealthyPodEvictionPolicy: IfHealthyBudget`), because it might
+   * hold the last good copy of the data.
+   *
+   * This also fits a server that elects its primary, such as Patroni. Set `bootstrapTogether` for it, because after a
+   * stop of all pods they must start together to elect the one with the newest data.
+   *
+   * @param options how the members start
+   */
+  public static quorum(options: MembersOptions = {}): Members {
+    return new Members('quorum', options);
+  }
+
+  /** Whether the pods need a majority to work. */
+  public readonly decidesByMajority: boolean;
+
+  /** Whether the first pod is a primary from which the others replicate. */
+  public readonly followPrimary: boolean;
+
+  /** Whether the members must find each other before any of them is ready. */
+  public readonly bootstrapTogether: boolean;
+
+  /** Number of members at the first start, if you set it. */
+  public readonly bootstrapSize?: number;
+
+  private constructor(kind: MembersKind, options: MembersOptions) {
+    this.decidesByMajority = kind === 'quorum';
+    this.followPrimary = kind === 'primary';
+    this.bootstrapTogether = options.bootstrapTogether ?? false;
+    this.bootstrapSize = resolvedValue(options.bootstrapSize);
+  }
+}

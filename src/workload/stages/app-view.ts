@@ -1,0 +1,149 @@
+import { type ApiObject, Chart } from 'cdk8s';
+import type { IConstruct } from 'constructs';
+import type { StatedImages } from '../../facts/stated/stated-images';
+import { ObjectSet } from '../../model/objects/object-set';
+import { SelectorIndex } from '../../model/objects/selector-index';
+import { SetView } from '../../model/objects/set-view';
+import { append, groupBy } from '../../model/values/collections';
+import { type Json, list, map, text } from '../../model/values/json';
+import { type Labels, type Selector, selects } from '../../model/values/selector';
+import { ClusterContext } from '../cluster-context';
+import { nearest } from './declared-objects';
+import type { Rendered, RenderedApp } from './rendered-app';
+import { resolvedValue } from '../values/tokens';
+
+export interface ObjectName {
+  readonly namespace?: string;
+  readonly name: string;
+}
+
+export interface SecretKey extends ObjectName {
+  readonly key: string;
+}
+
+/**
+ * What every check sees of an app: its rendered manifests, with their JSON patches and the items of their lists.
+ *
+ * A `reader` is a construct in the chart that refers to the object.
+ */
+export class AppView {
+  private readonly computed = new Map<unknown, unknown>();
+
+  /** @param imagesOf the facts about images that are stated for a chart */
+  public constructor(
+    public readonly rendered: RenderedApp,
+    private readonly imagesOf: (chart: Chart) => StatedImages | undefined,
+  ) {}
+
+  /** Calls a function only once for this view, so that an index of the whole app is shared by all workloads. */
+  public once<T>(compute: (view: AppView) => T): T {
+    return this.cached(compute, () => compute(this));
+  }
+
+  /** The pods of a StatefulSet or a Job, among the other objects of its chart. Undefined if it cannot be rendered. */
+  public podsOf(object: ApiObject): SetView | undefined {
+    const manifest = this.rendered.manifestOf(object);
+    const { chart } = object;
+    const objects = (): Json[] => this.rendered.inChart(chart).map(({ json }) => json);
+    const all = this.cached(chart, () => new ObjectSet(objects(), this.imagesOf(chart)));
+    return manifest && new SetView(manifest, all);
+  }
+
+  /** The manifest of the core API with this kind and name, or undefined if the app does not declare it. */
+  public find(reader: IConstruct, kind: string, { namespace, name }: ObjectName): Json {
+    const wanted = resolvedValue(namespace);
+    const found = this.named(kind, name).filter(({ json }) => json.metadata.namespace === wanted);
+    return nearest(found, reader, ({ origin }) => origin.chart)?.json;
+  }
+
+  /** The namespaces that have an object with this name; undefined stands for an object without one. */
+  public namespacesOf(kind: string, name: string): Array<string | undefined> {
+    return [...new Set(this.named(kind, name).map(({ json }) => json.metadata.namespace))];
+  }
+
+  /** The decoded value of a Secret's key, or undefined if the app does not declare it. */
+  public secretValue(reader: IConstruct, { key, ...name }: SecretKey): string | undefined {
+    const { stringData, data } = this.find(reader, 'Secret', name) ?? {};
+    if (typeof stringData?.[key] === 'string') return stringData[key];
+    const isBase64 = typeof data?.[key] === 'string' && /^[A-Za-z0-9+/\n]*=*$/.test(data[key]);
+    return isBase64 ? Buffer.from(data[key], 'base64').toString() : undefined;
+  }
+
+  /** The images of the pods that a Service selects. */
+  public imagesBehind(reader: IConstruct, name: ObjectName): string[] {
+    const service = this.find(reader, 'Service', name);
+    return (this.once(podsByService).get(service) ?? [])
+      .flatMap((template) => list(template.spec?.containers))
+      .flatMap((container) => text(container?.image) ?? []);
+  }
+
+  /** The specs of the PersistentVolumes that are reserved for a PVC with this name, or for no PVC if it is empty. */
+  public volumesFor(claim: string): Json[] {
+    return this.once(volumesByClaim).get(claim) ?? [];
+  }
+
+  /** The manifests of the Services, PodDisruptionBudgets and NetworkPolicies that select a pod with these labels. */
+  public selectorsOf(reader: IConstruct, namespace: string | undefined, labels: Labels): Json[] {
+    const candidates = this.once(selectorIndex).candidates(placeOf(reader, namespace), labels);
+    return candidates.filter(({ selector }) => selects(selector, labels)).map(({ json }) => json);
+  }
+
+  /** The manifests of the NetworkPolicies that select a pod with these labels. */
+  public policiesOf(reader: IConstruct, namespace: string | undefined, labels: Labels): Json[] {
+    return this.selectorsOf(reader, namespace, labels).filter(isNetworkPolicy);
+  }
+
+  private named(kind: string, name: string): readonly Rendered[] {
+    const ofCore = (): Rendered[] => this.rendered.inAllCharts(kind).filter(({ json }) => json.apiVersion === 'v1');
+    return this.cached(kind, () => groupBy(ofCore(), ({ json }) => json.metadata?.name)).get(name) ?? [];
+  }
+
+  private cached<T>(key: unknown, compute: () => T): T {
+    if (!this.computed.has(key)) this.computed.set(key, compute());
+    return this.computed.get(key) as T;
+  }
+}
+
+export function isNetworkPolicy({ apiVersion, kind }: Json): boolean {
+  return kind === 'NetworkPolicy' && apiVersion === 'networking.k8s.io/v1';
+}
+
+/** Identifies a namespace of a cluster. */
+export function placeOf(construct: IConstruct, namespace: string | undefined): string {
+  return `${construct.node.tryGetContext(ClusterContext.CLUSTER) ?? ''} ${resolvedValue(namespace) ?? ''}`;
+}
+
+function selectorIndex({ rendered }: AppView): SelectorIndex<Rendered & { readonly selector: Selector }> {
+  const selecting = rendered.inAllCharts('Service', 'PodDisruptionBudget', 'NetworkPolicy').flatMap((each) => {
+    const selector = selectorOf(each.json);
+    return selector ? { ...each, selector } : [];
+  });
+  return new SelectorIndex(
+    selecting,
+    ({ selector }) => selector,
+    ({ origin, json }) => placeOf(origin, json.metadata?.namespace),
+  );
+}
+
+function selectorOf(manifest: Json): Selector | undefined {
+  const { selector, podSelector } = map(manifest.spec);
+  if (manifest.kind === 'NetworkPolicy') return isNetworkPolicy(manifest) ? podSelector : undefined;
+  if (manifest.kind !== 'Service') return selector;
+  return manifest.apiVersion === 'v1' && selector ? { matchLabels: selector } : undefined;
+}
+
+/** The pod templates that each Service selects. */
+function podsByService(view: AppView): Map<Json, Json[]> {
+  const templates = new Map<Json, Json[]>();
+  for (const { json, origin } of view.rendered.inAllCharts('StatefulSet', 'Deployment')) {
+    const template = map(json.spec?.template);
+    const selecting = view.selectorsOf(origin, json.metadata?.namespace, map(template.metadata?.labels));
+    for (const service of selecting.filter(({ kind }) => kind === 'Service')) append(templates, service, template);
+  }
+  return templates;
+}
+
+function volumesByClaim({ rendered }: AppView): Map<string, Json[]> {
+  const specs = rendered.inAllCharts('PersistentVolume').map(({ json }) => map(json.spec));
+  return groupBy(specs, ({ claimRef }) => claimRef?.name ?? '');
+}

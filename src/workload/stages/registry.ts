@@ -1,0 +1,150 @@
+import type { App, Chart } from 'cdk8s';
+import { type IConstruct, RootConstruct } from 'constructs';
+import type { CheckedConstruct } from './checked-construct';
+import type { JudgedObject } from './current-manifest';
+import { isBelow, isInApp } from './in-tree';
+import { announceCopy } from './package-copies';
+import { type Verdict, verdictOn } from './stages';
+import type { Json } from '../../model/values/json';
+import { publicFinding } from '../../rules/details';
+import type { Finding } from '../../rules/finding';
+import { advisedLine, printWarnings } from './report';
+import type { Declarer } from './advice';
+
+const registries = new WeakMap<IConstruct, Registry>();
+
+/**
+ * Connects the constructs of one app to cdk8s. They are judged at the first validation, and again only if an object
+ * that is about to be written differs from what the rules saw.
+ */
+export class Registry {
+  public static of(scope: IConstruct): Registry {
+    const root = scope.node.root;
+    let registry = registries.get(root);
+    if (!registry) {
+      registries.set(root, (registry = new Registry(root)));
+      root.node.addValidation(registry);
+      announceCopy(root);
+    }
+    return registry;
+  }
+
+  /** The registry of an app; undefined if it has none. */
+  public static find(app: App): Registry | undefined {
+    return registries.get(app);
+  }
+
+  /** A scope outside the app's tree, for helper constructs that the synth need not visit. */
+  public readonly aside = new RootConstruct();
+  private asides = 0;
+  private readonly constructs: CheckedConstruct[] = [];
+  private verdict?: Verdict;
+  private isOutdated = false;
+  private isJudging = false;
+  /** The charts whose other objects have been compared with the verdict since the last validation. */
+  private readonly compared = new Set<Chart>();
+  private readonly withValidation = new Set<CheckedConstruct>();
+  private readonly printed = new Set<string>();
+
+  private constructor(private readonly root: IConstruct) {}
+
+  public add(construct: CheckedConstruct): void {
+    this.constructs.push(construct);
+    this.isOutdated = true;
+  }
+
+  /** Every construct that was ever registered, including removed ones, in construction order. */
+  public get registered(): readonly CheckedConstruct[] {
+    return this.constructs;
+  }
+
+  /** Every construct that is still below a scope, in construction order. */
+  public below(scope: IConstruct): CheckedConstruct[] {
+    return this.constructs.filter((construct) => isBelow(construct, scope));
+  }
+
+  /** Returns an unused construct ID in the scope `aside`. */
+  public asideId(): string {
+    return `${this.asides++}`;
+  }
+
+  /** A declaration has a new problem, which no manifest shows. */
+  public noteProblem(): void {
+    this.isOutdated = true;
+  }
+
+  /** The findings for the current state of a construct's objects. */
+  public findings(construct: CheckedConstruct): Finding[] {
+    return this.currentVerdict().findings.get(construct)?.map(publicFinding) ?? [];
+  }
+
+  /** cdk8s calls this before it writes anything, and again for each chart. */
+  public validate(): string[] {
+    this.compared.clear();
+    if (this.verdict === undefined || this.verdict.failed || this.isOutdated) this.judge();
+    if (this.verdict!.failed) this.constructs.forEach((construct) => this.refuseIfWrong(construct));
+    return [];
+  }
+
+  /** The manifest to write for an object, which is always the one that the rules have judged. */
+  public written(object: JudgedObject): Json {
+    const { verdict } = this;
+    // Outside a synth, and after a failed one, `toJson()` only shows the object.
+    if (verdict === undefined || verdict.failed || this.isJudging || !isInApp(object)) return object._render();
+    const hasChanged = verdict.rendered.hasChanged(object) || this.haveNeighboursChanged(object.chart, verdict);
+    if (hasChanged || this.isOutdated) this.throwErrors();
+    return this.verdict!.rendered.manifestOf(object);
+  }
+
+  /** Throws the errors that a synth would report now, if there are any. */
+  public throwErrors(): void {
+    this.judge();
+    if (!this.verdict!.failed) return;
+    const errors = this.constructs.flatMap((construct) =>
+      this.errorsOf(construct).map((line) => `[${construct.node.path}] ${line}`),
+    );
+    throw new Error(`Validation failed with the following errors:\n  ${errors.join('\n  ')}`);
+  }
+
+  private judge(): void {
+    this.verdict = this.currentVerdict();
+    this.isOutdated = false;
+    const declarers = new Map<Finding, Declarer | undefined>();
+    for (const [{ _internals }, findings] of this.verdict.findings) {
+      for (const finding of findings) declarers.set(finding, _internals.declaration.declarer);
+    }
+    printWarnings([...declarers.keys()], declarers, this.printed);
+  }
+
+  private errorsOf(construct: CheckedConstruct): string[] {
+    const errors = this.verdict!.findings.get(construct)?.filter(({ severity }) => severity === 'error') ?? [];
+    return errors.map((error) => advisedLine(error, construct._internals.declaration.declarer));
+  }
+
+  private currentVerdict(): Verdict {
+    const { isJudging } = this;
+    this.isJudging = true;
+    try {
+      return verdictOn(this.root, this.constructs.filter(isInApp));
+    } finally {
+      this.isJudging = isJudging;
+    }
+  }
+
+  private haveNeighboursChanged(chart: Chart, { rendered }: Verdict): boolean {
+    if (this.compared.has(chart)) return false;
+    this.compared.add(chart);
+    return rendered.haveNeighboursChanged(chart);
+  }
+
+  /**
+   * Gives a construct with errors a validation, so that the message of cdk8s names it. The others get none, because cdk8s
+   * calls every validation once for each chart.
+   */
+  private refuseIfWrong(construct: CheckedConstruct): void {
+    const validate = (): string[] => this.errorsOf(construct);
+    if (this.withValidation.has(construct) || validate().length === 0) return;
+    this.withValidation.add(construct);
+    construct.node.addValidation({ validate });
+  }
+}
