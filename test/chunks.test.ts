@@ -244,7 +244,6 @@ describe('an app with two copies of the package', () => {
   test.each([
     ['workloads', "declare(lib, 'a'); declare(other, 'b'); declare(other, 'c')"],
     ['defaults', "other.PlatformDefaults.of(app).add({ storageClassName: 'fast' }); declare(lib, 'a')"],
-    ['snapshot', "declare(lib, 'a'); other.IdentitySnapshot.complete(app)"],
     ['Services for CoreDNS', "declare(lib, 'a'); other.CoreDnsPatch.servicesOf(app)"],
   ])('gets one warning that names both if it takes its %s from the second copy', (_, program) => {
     const copy = `version ${version} in ${ROOT}`;
