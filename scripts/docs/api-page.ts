@@ -14,7 +14,6 @@ const NOTHING = '*No description.*';
 /** What members are that others have written no sentence for. */
 const INHERITED: Readonly<Record<string, string>> = {
   'FastApp.of': 'The app that a construct belongs to.',
-  'ServerOptions.port': 'Old name of `portNumber`.',
   'StatefulWorkload.addHostAlias': 'Adds a line to `/etc/hosts` of the pods.',
   'StatefulWorkload.attachContainer': 'Adds a container that was created with `new Container()`.',
   'StatefulWorkload.automountServiceAccountToken':

@@ -9,6 +9,7 @@ import { PodDefaults } from './pod/pod-defaults';
 import { HeadlessServiceOptions } from './services/service-options';
 import { Spread } from './pod/spread';
 import { UpdatePolicy } from './stateful-set/update-policy';
+import type { ServerTraits } from './props/server-traits';
 
 /** The smallest and the largest number of replicas that an autoscaler may choose. */
 export interface ReplicaRange {
@@ -339,10 +340,5 @@ export interface StatefulWorkloadProps extends kplus.AbstractPodProps {
   readonly clusterDomain?: string;
 
   /** What the server class that owns the workload knows about it. @internal */
-  readonly _ofServer?: {
-    /** The KiB that an `emptyDir` may have to hold. */
-    readonly roomOf: (volume: string) => number;
-    /** The name of the PVC with the backups, which `preventDeletion` protects too. */
-    readonly backupClaim?: string;
-  };
+  readonly _ofServer?: ServerTraits;
 }

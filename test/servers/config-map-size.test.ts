@@ -1,15 +1,11 @@
-import { ServerName, warningsOf } from './every-class';
+import { ServerName, errorsOf, warningsOf } from './every-class';
 
 const KIB = 1024;
 const rules = (bytes: number) => ({ ruleGroups: [{ name: 'x'.repeat(bytes), rules: [] }] });
 const script = (text: string) => ({ initScripts: { 'a.sql': text } });
 
-test('a server warns about a ConfigMap of more than 1 MiB, which the API server would reject', () => {
-  expect(warningsOf('Prometheus', rules(1024 * KIB))).toEqual([
-    expect.stringMatching(
-      /^server-config-map-size: ConfigMap db-config: the ConfigMap has 104\d{4} bytes of data, and the API server rejects more than 1048576; move part/,
-    ),
-  ]);
+test('a ConfigMap of more than 1 MiB, which the API server would reject, fails the synth of a server', () => {
+  expect(errorsOf('Prometheus', rules(1024 * KIB))).toEqual([expect.stringContaining('write at most 1 MiB of data')]);
 });
 
 test.each<[ServerName, string, object]>([

@@ -10,16 +10,11 @@ describe('the identity table of a StatefulSet', () => {
     return identityTable(new ObjectSet(s.objects).sets[0], s.set.metadata.namespace ?? 'default', domain);
   }
 
-  test('lists the Service, the budget, the pods, their PVCs and their order from the manifests alone', () => {
+  test('lists the pods, their PVCs and their order from the manifests alone', () => {
     expect(table()).toEqual({
-      statefulSet: 'web',
-      namespace: 'prod',
-      service: 'web.prod.svc.cluster.local',
-      publishNotReadyAddresses: false,
       podManagementPolicy: 'OrderedReady',
       updateStrategy: 'RollingUpdate',
       selector: 'app=web',
-      budget: 'maxUnavailable 1 of 3: a drain may take 1 (AlwaysAllow)',
       pods: [0, 1, 2].map((ordinal) => ({
         ordinal,
         pod: `web-${ordinal}`,

@@ -11,6 +11,7 @@ import { ClusterContext } from '../cluster-context';
 import { nearest } from './declared-objects';
 import type { Rendered, RenderedApp } from './rendered-app';
 import { resolvedValue } from '../values/tokens';
+import { POD_NAME_LABEL } from '../../model/identity/labels';
 
 export interface ObjectName {
   readonly namespace?: string;
@@ -109,8 +110,12 @@ export function isNetworkPolicy({ apiVersion, kind }: Json): boolean {
 }
 
 /** Identifies a namespace of a cluster. */
-export function placeOf(construct: IConstruct, namespace: string | undefined): string {
+function placeOf(construct: IConstruct, namespace: string | undefined): string {
   return `${construct.node.tryGetContext(ClusterContext.CLUSTER) ?? ''} ${resolvedValue(namespace) ?? ''}`;
+}
+
+function placeOfManifest({ origin, json }: Rendered): string {
+  return placeOf(origin, json.metadata?.namespace);
 }
 
 function selectorIndex({ rendered }: AppView): SelectorIndex<Rendered & { readonly selector: Selector }> {
@@ -118,11 +123,7 @@ function selectorIndex({ rendered }: AppView): SelectorIndex<Rendered & { readon
     const selector = selectorOf(each.json);
     return selector ? { ...each, selector } : [];
   });
-  return new SelectorIndex(
-    selecting,
-    ({ selector }) => selector,
-    ({ origin, json }) => placeOf(origin, json.metadata?.namespace),
-  );
+  return new SelectorIndex(selecting, ({ selector }) => selector, placeOfManifest);
 }
 
 function selectorOf(manifest: Json): Selector | undefined {
@@ -132,13 +133,21 @@ function selectorOf(manifest: Json): Selector | undefined {
   return manifest.apiVersion === 'v1' && selector ? { matchLabels: selector } : undefined;
 }
 
-/** The pod templates that each Service selects. */
-function podsByService(view: AppView): Map<Json, Json[]> {
+/** The pod templates that each Service selects. A Service for one pod counts for the whole template. */
+function podsByService({ rendered }: AppView): Map<Json, Json[]> {
+  const services = rendered.inAllCharts('Service').filter(({ json }) => json.spec?.selector);
+  const selectorOfTemplate = ({ json }: Rendered): Selector => {
+    const { [POD_NAME_LABEL]: _, ...matchLabels } = json.spec.selector;
+    return { matchLabels };
+  };
+  const index = new SelectorIndex(services, selectorOfTemplate, placeOfManifest);
   const templates = new Map<Json, Json[]>();
-  for (const { json, origin } of view.rendered.inAllCharts('StatefulSet', 'Deployment')) {
-    const template = map(json.spec?.template);
-    const selecting = view.selectorsOf(origin, json.metadata?.namespace, map(template.metadata?.labels));
-    for (const service of selecting.filter(({ kind }) => kind === 'Service')) append(templates, service, template);
+  for (const workload of rendered.inAllCharts('StatefulSet', 'Deployment')) {
+    const template = map(workload.json.spec?.template);
+    const labels = map(template.metadata?.labels);
+    for (const service of index.candidates(placeOfManifest(workload), labels)) {
+      if (selects(selectorOfTemplate(service), labels)) append(templates, service.json, template);
+    }
   }
   return templates;
 }

@@ -15,14 +15,14 @@ export function causesOnly<T>(findings: Map<T, readonly DetailedFinding[]>): voi
 
   for (const [construct, list] of findings) {
     // A warning about an object that the construct only uses must not hide an error of its own.
-    const ofUsedObjects = list.filter(isOfUsedObject);
-    const own = list.filter((finding) => !isOfUsedObject(finding) && !isMountedElsewhere(finding));
+    const ofUsedObjects = list.filter(isWarningOfUsedObject);
+    const own = list.filter((finding) => !isWarningOfUsedObject(finding) && !isMountedElsewhere(finding));
     findings.set(construct, [...withoutConsequences(own).map(forDeclaration), ...withoutConsequences(ofUsedObjects)]);
   }
 }
 
-function isOfUsedObject({ subjects }: DetailedFinding): boolean {
-  return subjects?.isOfUsedObject === true;
+function isWarningOfUsedObject({ subjects, severity }: DetailedFinding): boolean {
+  return subjects?.isOfUsedObject === true && severity !== 'error';
 }
 
 /** Adapts a manifest finding for the author of a declaration. */
