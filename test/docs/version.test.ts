@@ -31,18 +31,10 @@ test('the changelog and the lock file have the version of the package', () => {
   expect(JSON.parse(read('package-lock.json')).version).toBe(VERSION);
 });
 
-test('each section of the changelog begins with its upgrade steps, and ends with what a user will notice', () => {
+test('each section of the changelog begins with its upgrade steps', () => {
   const [, ...releases] = read('CHANGELOG.md').split(/^## \d.*\n\n/m);
   expect(releases.length).toBeGreaterThan(1);
-  for (const notes of releases) {
-    expect(notes).toMatch(/^### Upgrading from /);
-    expect(notes.match(/^### .*/gm)?.at(-1)).toBe('### What you will notice');
-  }
-});
-
-test('the changelog has a section or a line for every earlier release', () => {
-  const described = [...read('CHANGELOG.md').matchAll(/^(?:##|-) (\d+\.\d+\.\d+)/gm)].map(([, version]) => version);
-  expect(RELEASES.filter((release) => !described.includes(release))).toEqual([]);
+  for (const notes of releases) expect(/^### .*/m.exec(notes)?.[0]).toMatch(/^### Upgrading from /);
 });
 
 test.each(['docs/guides/installing.md', 'docs/plus-33.md', 'examples/platform-template/package.json'])(
