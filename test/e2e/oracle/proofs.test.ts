@@ -53,8 +53,8 @@ describe('the advised Corefiles that are tested with real CoreDNS', () => {
   test('the advised server block for Gardener is loaded with the default Corefile, and CoreDNS must serve both on port 8053', () => {
     const [trial] = adviceTrials(of('gardener').texts);
     expect(trial.text).toBe(DEFAULTS.gardener);
-    expect(Object.keys(trial.files)).toEqual(['custom/db.prod.server']);
-    expect(trial.expected).toEqual({ served: ['.:8053', 'db.prod.svc.cluster.local.:8053'] });
+    expect(Object.keys(trial.files)).toEqual(['custom/cdk8s-stateful.server']);
+    expect(trial.expected).toEqual({ served: ['.:8053', 'svc.cluster.local.:8053'] });
   });
 
   test("the example's Corefile is tested both before and after its patch", () => {
