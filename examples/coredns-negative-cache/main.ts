@@ -12,7 +12,6 @@ export class CoreDnsNegativeCacheChart extends Chart {
     super(scope, id, { namespace: 'default' });
     const workload = (this.workload = new StatefulWorkload(this, 'etcd', {
       replicas: 3,
-      untracked: true,
       runAs: 1000,
       // All start at once, and their addresses are published before they are ready. Both shorten the wait, neither
       // ends it: the first member that asks makes CoreDNS remember that the others do not exist.

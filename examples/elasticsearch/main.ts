@@ -18,7 +18,6 @@ export class ElasticsearchChart extends Chart {
     super(scope, id, { namespace: 'elasticsearch', ...props });
     const workload = (this.workload = new StatefulWorkload(this, 'es', {
       replicas: 3,
-      untracked: true,
       members: Members.quorum({ bootstrapTogether: true, bootstrapSize: 3 }),
       runAs: 1000,
       terminationGracePeriod: Duration.minutes(3),

@@ -21,7 +21,6 @@ export class EtcdChart extends Chart {
     const { members = 3, bootstrapped = members > 3 } = props;
     const workload = (this.workload = new StatefulWorkload(this, 'etcd', {
       replicas: members,
-      untracked: true,
       members: Members.quorum({ bootstrapTogether: true, bootstrapSize: 3 }),
       // Two members on one host: its failure is the failure of the majority.
       spread: Spread.perHost(),

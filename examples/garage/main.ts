@@ -42,7 +42,6 @@ export class GarageChart extends Chart {
     const workload = (this.workload = new StatefulWorkload(this, 'garage', {
       replicas: 3,
       runAs: 1000,
-      untracked: true,
       members: Members.quorum({ bootstrapTogether: true }),
       spread: Spread.perHost(),
     }));

@@ -11,7 +11,6 @@ export class GlusterFsChart extends Chart {
     super(scope, id, { namespace: 'glusterfs', ...props });
     const workload = (this.workload = new StatefulWorkload(this, 'gluster', {
       replicas: 3,
-      untracked: true,
       members: Members.quorum({ bootstrapTogether: true, bootstrapSize: 3 }),
       spread: Spread.perHost(),
       runAs: 0,

@@ -13,7 +13,6 @@ export class MariaDbChart extends Chart {
     super(scope, id, { namespace: 'mariadb', ...props });
     const workload = (this.workload = new StatefulWorkload(this, 'mariadb', {
       replicas: 3,
-      untracked: true,
       members: Members.primary(),
       // An empty pod 0 must find the replicas that hold data, ready or not.
       headlessService: { publishNotReadyAddresses: true },

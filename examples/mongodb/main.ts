@@ -11,7 +11,6 @@ export class MongoDbChart extends Chart {
     super(scope, id, { namespace: 'mongodb', ...props });
     const workload = (this.workload = new StatefulWorkload(this, 'mongo', {
       replicas: 3,
-      untracked: true,
       members: Members.quorum({ bootstrapTogether: true, bootstrapSize: 3 }),
       spread: Spread.perHost(),
       runAs: 999,

@@ -14,7 +14,6 @@ class EtcdChart(Chart):
         workload = self.workload = StatefulWorkload(
             self, "etcd",
             replicas=3,
-            untracked=True,
             members=Members.quorum(bootstrap_together=True, bootstrap_size=3),
             # Two members on one host: its failure is the failure of the majority.
             spread=Spread.per_host(),

@@ -28,7 +28,6 @@ class RedisChart(Chart):
         workload = self.workload = StatefulWorkload(
             self, "test-redis-pod",
             replicas=3,
-            untracked=True,
             # An empty master asks its replicas before it starts, so they must run without it.
             pod_management_policy=PodManagementPolicy.PARALLEL,
             # A name that is asked for before it exists is cached as missing; the replicas ask while the master still loads.

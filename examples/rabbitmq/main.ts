@@ -28,7 +28,6 @@ export class RabbitMqChart extends Chart {
     const workload = (this.workload = new StatefulWorkload(this, 'rabbitmq', {
       replicas: 3,
       runAs: 999,
-      untracked: true,
       // After a stop of all pods, a node becomes ready only when a majority is back.
       members: Members.quorum({ bootstrapTogether: true }),
       spread: Spread.perHost(),

@@ -9,7 +9,6 @@ export const STORAGE = Size.gibibytes(5);
 export function addRedisCluster(chart: Chart, replicas: number, storageClassName?: string): StatefulWorkload {
   const workload = new StatefulWorkload(chart, 'redis-app', {
     replicas,
-    untracked: true,
     headlessService: { name: 'redis-service' },
     members: Members.independent({ bootstrapTogether: true, bootstrapSize: 6 }),
     // A replica without its master is not ready, and holds the last copy of their keys.

@@ -27,7 +27,6 @@ export class RedisReplicationChart extends Chart {
     super(scope, id, { namespace: 'default', ...props });
     const workload = (this.workload = new StatefulWorkload(this, 'test-redis-pod', {
       replicas: 3,
-      untracked: true,
       // An empty master asks its replicas before it starts, so they must run without it.
       podManagementPolicy: kplus.PodManagementPolicy.PARALLEL,
       // A name that is asked for before it exists is cached as missing; the replicas ask while the master still loads.

@@ -31,7 +31,6 @@ export class VaultChart extends Chart {
     const workload = (this.workload = new StatefulWorkload(this, 'vault', {
       replicas: 3,
       runAs: 100,
-      untracked: true,
       members: Members.quorum({ bootstrapTogether: true }),
       // You replace the standbys before the leader, and unseal each new pod.
       updatePolicy: UpdatePolicy.onDelete(),

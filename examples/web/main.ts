@@ -35,7 +35,6 @@ export class WebChart extends Chart {
     super(scope, id, { namespace: 'web', ...props });
     const workload = (this.workload = new StatefulWorkload(this, 'web', {
       replicas: 3,
-      untracked: true,
       updatePolicy,
       podMetadata: { annotations: { release } },
       runAs: 101,

@@ -114,14 +114,14 @@ export interface StatefulWorkloadProps extends kplus.AbstractPodProps {
   readonly selector?: { [key: string]: string };
 
   /**
-   * Prevents GitOps tools from deleting the PVCs of the StatefulSet.
+   * Keeps the immutable fields of a StatefulSet that was deployed with version 0.14.0 or earlier. A new one does not need it.
    *
-   * Some tools track their objects by the label `app.kubernetes.io/instance`, as Argo CD 2.x does by default, and
-   * delete the PVCs when the StatefulSet is gone. This option selects the pods by the label `cdk8s-stateful.dev/set`
-   * instead. Use it only for a new StatefulSet, because the selector is immutable. Labels that you set in `selector`
-   * are kept.
+   * Argo CD 2.x tracks objects by the label `app.kubernetes.io/instance`, which the PVCs get from the selector, and would
+   * delete them when the StatefulSet is gone. `true` selects the pods by the label `cdk8s-stateful.dev/set` instead.
+   * `false` keeps the label, and does not protect the PVCs. Never add, change or remove this prop once the StatefulSet is
+   * deployed: the API server rejects that, and without `true` the Services lose their endpoints.
    *
-   * @default false
+   * @default - unless you set `selector`, the volume claim templates get annotations by which Argo CD keeps the PVCs
    */
   readonly untracked?: boolean;
 

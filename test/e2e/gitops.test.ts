@@ -30,10 +30,10 @@ describe('the GitOps test cases about PVCs', () => {
   const CLAIM_CASES = claimCases(true);
 
   test('expect all PVCs to be kept if the GitOps tool does not track its objects by label', () => {
-    expect(claimCases(false).map(({ promised }) => promised.claims)).toEqual(Array(8).fill('kept'));
+    expect(claimCases(false).map(({ promised }) => promised.claims)).toEqual(Array(12).fill('kept'));
   });
 
-  test('expect a tool that tracks objects by label to delete the PVCs of a StatefulSet, unless the untracked prop is set', () => {
+  test('expect a tool that tracks objects by label to delete the PVCs of a StatefulSet only with untracked: false', () => {
     for (const happening of HAPPENINGS) {
       expect(
         CLAIM_CASES.filter((each) => each.happening === happening).map(({ untracked, promised: { claims } }) => ({
@@ -43,6 +43,7 @@ describe('the GitOps test cases about PVCs', () => {
       ).toEqual([
         { untracked: false, claims: 'deleted' },
         { untracked: true, claims: 'kept' },
+        { untracked: undefined, claims: 'kept' },
       ]);
     }
   });

@@ -26,7 +26,15 @@ describe('StatefulWorkload.claim()', () => {
       {
         apiVersion: 'v1',
         kind: 'PersistentVolumeClaim',
-        metadata: { name: 'data', labels: { tier: 'hot' }, annotations: { backup: 'yes' } },
+        metadata: {
+          name: 'data',
+          labels: { tier: 'hot' },
+          annotations: {
+            'backup': 'yes',
+            'argocd.argoproj.io/compare-options': 'IgnoreExtraneous',
+            'argocd.argoproj.io/sync-options': 'Prune=false,Delete=false',
+          },
+        },
         spec: {
           accessModes: ['ReadWriteOncePod'],
           storageClassName: 'fast',

@@ -56,6 +56,7 @@ describe('the text of IdentitySnapshot.complete()', () => {
                     selects only db-0
   selector          app.kubernetes.io/instance=db, app.kubernetes.io/name=db
   volume            data: 10Gi, ReadWriteOnce, StorageClass ssd
+                    annotations argocd.argoproj.io/compare-options=IgnoreExtraneous, argocd.argoproj.io/sync-options=Prune=false,Delete=false
                     mounted at /data (subPath v2) in main
                     --dir=/data/files
   retention         PVCs are kept on a scale-down, and deleted when the StatefulSet is deleted
@@ -125,7 +126,7 @@ describe('the text of IdentitySnapshot.complete()', () => {
   });
 
   test('is also available as JSON', () => {
-    const [block] = JSON.parse(IdentitySnapshot.complete(db().chart).json);
+    const [block] = JSON.parse(IdentitySnapshot.complete(db({ untracked: false }).chart).json);
     expect(block).toMatchObject({ kind: 'StatefulSet', namespace: 'prod', name: 'db' });
     expect(block.facts).toContainEqual({
       label: 'volume',

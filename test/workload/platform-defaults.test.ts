@@ -57,8 +57,8 @@ describe('the scopes of PlatformDefaults', () => {
     PlatformDefaults.of(existing).remove('storageClassName', 'claimLabels');
     addWorkload(existing);
     const { volumeClaimTemplates, template } = statefulSetOf(chart).spec;
-    expect([volumeClaimTemplates[0].metadata, volumeClaimTemplates[0].spec.storageClassName]).toEqual([
-      { name: 'data' },
+    expect([volumeClaimTemplates[0].metadata.labels, volumeClaimTemplates[0].spec.storageClassName]).toEqual([
+      undefined,
       undefined,
     ]);
     expect(template.spec.priorityClassName).toBe('data');

@@ -13,7 +13,7 @@ export function codeBlocksOf(guide: string): string[] {
 
 /** Declares the Alertmanager that the guide to containers builds step by step, or that these blocks build. */
 export function declareContainerGuide(chart: Chart, blocks = codeBlocksOf('containers.md')): StatefulWorkload {
-  const workload = new StatefulWorkload(chart, 'alerts', { replicas: 2, runAs: 65534, untracked: true });
+  const workload = new StatefulWorkload(chart, 'alerts', { replicas: 2, runAs: 65534 });
   const scope = { chart, workload, kplus, Duration, JsonPatch, Size, ProjectedSource, ProjectedVolume };
   compileFunction(blocks.join('\n'), Object.keys(scope))(...Object.values(scope));
   return workload;

@@ -8,9 +8,9 @@ import { TOOLS } from '../../workload/gitops/tools';
 
 const COMMAND = 'npx ts-node -T -P e2e/tsconfig.json e2e/harness/tables/gitops-table.ts';
 
-/** What each tool does to the PVCs and pods of a StatefulSet, with or without `untracked: true`. */
-export function claimsTable(untracked: boolean): string {
-  const title = untracked ? 'With `untracked: true`' : 'With the default labels';
+/** What each tool does to the PVCs and pods of a StatefulSet, for one value of the prop `untracked`. */
+export function claimsTable(untracked: boolean | undefined): string {
+  const title = untracked === undefined ? 'With the defaults' : `With \`untracked: ${untracked}\``;
   const rows = HAPPENINGS.map((happening) => {
     const cells = TOOLS.map(({ tracksByLabel }) => {
       const found = claimCases(tracksByLabel).find(
@@ -42,7 +42,7 @@ export function gitOpsGuide(): Guide {
   const [path, text] = guideWith(
     '../measured/gitops.md',
     'generated',
-    [claimsTable(false), claimsTable(true)].join('\n'),
+    [undefined, true, false].map(claimsTable).join('\n'),
   );
   return [path, withSection(text, 'safeguards', safeguardsTable())];
 }

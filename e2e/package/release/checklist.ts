@@ -5,6 +5,8 @@ import { join } from 'path';
 const EDITS: ReadonlyArray<readonly [pattern: RegExp, replacement: string]> = [
   // Only the line is deleted. The unused import disappears when the example is compiled.
   [/corrections: Corrections\.V2,?/g, ''],
+  // A workload that has neither `untracked` nor `selector` in its props gets `untracked: false`.
+  [/new StatefulWorkload\([^{]*\{(?![^;]*\b(untracked|selector):)/g, '$& untracked: false,'],
 ];
 
 /** Edits every TypeScript file below a folder. */

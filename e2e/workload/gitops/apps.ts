@@ -141,7 +141,6 @@ function ownScript(chart: Chart): void {
   const set = new StatefulWorkload(chart, 'db', {
     replicas: 2,
     runAs: 999,
-    untracked: true,
   });
   const script = `exec db ${set.selfShell('--id={ordinal+1} --host={fqdn} --log={name}_log')} --domain=\${DOMAIN}`;
   const container = set.addContainer({

@@ -26,7 +26,8 @@ export interface Happening {
  */
 export interface ClaimCase extends Named {
   readonly happening: Happening;
-  readonly untracked: boolean;
+  /** The prop of the same name. */
+  readonly untracked?: boolean;
   readonly promised: Promised;
 }
 
@@ -59,22 +60,24 @@ export const HAPPENINGS: readonly Happening[] = [
 ];
 
 /**
- * Each event runs with and without `untracked`. Under label tracking, the StatefulSet without it must lose its PVCs, or
- * the other case would prove nothing.
+ * Each event runs with the defaults and with both values of `untracked`. Under label tracking, the StatefulSet with
+ * `untracked: false` must lose its PVCs, or the other cases would prove nothing.
  */
 export function claimCases(tracksByLabel: boolean): ClaimCase[] {
   return HAPPENINGS.flatMap((happening): ClaimCase[] => {
     const { id, what, untracked: kept } = happening;
+    const event = { what, happening };
     return [
       {
-        name: `${id}-default`,
-        subject: 'default',
-        what,
-        happening,
+        ...event,
+        name: `${id}-tracked`,
+        subject: 'untracked: false',
         untracked: false,
         promised: tracksByLabel ? { claims: 'deleted' } : kept,
       },
-      { name: `${id}-untracked`, subject: 'untracked: true', what, happening, untracked: true, promised: kept },
+      { ...event, name: `${id}-untracked`, subject: 'untracked: true', untracked: true, promised: kept },
+      // The pods have the label too, so Argo CD prunes them while they have no owner.
+      { ...event, name: `${id}-default`, subject: 'default', promised: tracksByLabel ? { claims: 'kept' } : kept },
     ];
   });
 }

@@ -29,7 +29,7 @@ export class DeliveredSet {
     private readonly plane: ControlPlane,
     private readonly controller: Controller,
     public readonly name: string,
-    private readonly untracked: boolean,
+    private readonly untracked: boolean | undefined,
   ) {}
 
   /** @returns the PVCs and pods, once all pods are running */

@@ -12,7 +12,7 @@ export const REPLICAS = 2;
  * @param untracked the prop of the same name
  * @param storage the size in the volume claim template in GiB, which is immutable
  */
-export function renderedSet(name: string, untracked: boolean, storage = 1): readonly KubernetesObject[] {
+export function renderedSet(name: string, untracked: boolean | undefined, storage = 1): readonly KubernetesObject[] {
   const app = new App();
   const workload = new StatefulWorkload(new Chart(app, name, { namespace: name }), name, {
     replicas: REPLICAS,

@@ -17,7 +17,7 @@ export const SETUP_JOB: Named = {
 };
 
 function declare(chart: Chart, script: string, deadline?: Duration): void {
-  const workload = new StatefulWorkload(chart, 'db', { replicas: 2, runAs: 1000, untracked: true, isolate: true });
+  const workload = new StatefulWorkload(chart, 'db', { replicas: 2, runAs: 1000, isolate: true });
   workload.addContainer({ image: 'example.com/db:1.0', ports: [{ name: 'sql', number: 5000 }] });
   const config = new kplus.ConfigMap(chart, 'Script', { data: { 'setup.sh': script } });
   const volumeMounts = [{ path: '/setup', volume: kplus.Volume.fromConfigMap(chart, 'Volume', config) }];

@@ -20,8 +20,8 @@ spec:
       targetPort: 2380
   publishNotReadyAddresses: true
   selector:
+    app.kubernetes.io/instance: etcd
     app.kubernetes.io/name: etcd
-    cdk8s-stateful.dev/set: etcd
   type: ClusterIP
 ---
 apiVersion: apps/v1
@@ -42,14 +42,14 @@ spec:
   replicas: 3
   selector:
     matchLabels:
+      app.kubernetes.io/instance: etcd
       app.kubernetes.io/name: etcd
-      cdk8s-stateful.dev/set: etcd
   serviceName: etcd
   template:
     metadata:
       labels:
+        app.kubernetes.io/instance: etcd
         app.kubernetes.io/name: etcd
-        cdk8s-stateful.dev/set: etcd
     spec:
       automountServiceAccountToken: false
       containers:
@@ -112,15 +112,15 @@ spec:
       topologySpreadConstraints:
         - labelSelector:
             matchLabels:
+              app.kubernetes.io/instance: etcd
               app.kubernetes.io/name: etcd
-              cdk8s-stateful.dev/set: etcd
           maxSkew: 1
           topologyKey: kubernetes.io/hostname
           whenUnsatisfiable: ScheduleAnyway
         - labelSelector:
             matchLabels:
+              app.kubernetes.io/instance: etcd
               app.kubernetes.io/name: etcd
-              cdk8s-stateful.dev/set: etcd
           maxSkew: 1
           topologyKey: topology.kubernetes.io/zone
           whenUnsatisfiable: ScheduleAnyway
@@ -130,6 +130,9 @@ spec:
     - apiVersion: v1
       kind: PersistentVolumeClaim
       metadata:
+        annotations:
+          argocd.argoproj.io/compare-options: IgnoreExtraneous
+          argocd.argoproj.io/sync-options: Prune=false,Delete=false
         name: data
       spec:
         accessModes:
@@ -152,8 +155,8 @@ spec:
   maxUnavailable: 1
   selector:
     matchLabels:
+      app.kubernetes.io/instance: etcd
       app.kubernetes.io/name: etcd
-      cdk8s-stateful.dev/set: etcd
   unhealthyPodEvictionPolicy: IfHealthyBudget
 ---
 apiVersion: networking.k8s.io/v1
@@ -170,8 +173,8 @@ spec:
     - from:
         - podSelector:
             matchLabels:
+              app.kubernetes.io/instance: etcd
               app.kubernetes.io/name: etcd
-              cdk8s-stateful.dev/set: etcd
     - from:
         - podSelector:
             matchLabels:
@@ -181,7 +184,7 @@ spec:
           protocol: TCP
   podSelector:
     matchLabels:
+      app.kubernetes.io/instance: etcd
       app.kubernetes.io/name: etcd
-      cdk8s-stateful.dev/set: etcd
   policyTypes:
     - Ingress

@@ -24,8 +24,8 @@ spec:
       targetPort: 8080
   publishNotReadyAddresses: true
   selector:
+    app.kubernetes.io/instance: es
     app.kubernetes.io/name: es
-    cdk8s-stateful.dev/set: es
   type: ClusterIP
 ---
 apiVersion: apps/v1
@@ -46,14 +46,14 @@ spec:
   replicas: 3
   selector:
     matchLabels:
+      app.kubernetes.io/instance: es
       app.kubernetes.io/name: es
-      cdk8s-stateful.dev/set: es
   serviceName: es
   template:
     metadata:
       labels:
+        app.kubernetes.io/instance: es
         app.kubernetes.io/name: es
-        cdk8s-stateful.dev/set: es
     spec:
       automountServiceAccountToken: false
       containers:
@@ -124,15 +124,15 @@ spec:
       topologySpreadConstraints:
         - labelSelector:
             matchLabels:
+              app.kubernetes.io/instance: es
               app.kubernetes.io/name: es
-              cdk8s-stateful.dev/set: es
           maxSkew: 1
           topologyKey: kubernetes.io/hostname
           whenUnsatisfiable: ScheduleAnyway
         - labelSelector:
             matchLabels:
+              app.kubernetes.io/instance: es
               app.kubernetes.io/name: es
-              cdk8s-stateful.dev/set: es
           maxSkew: 1
           topologyKey: topology.kubernetes.io/zone
           whenUnsatisfiable: ScheduleAnyway
@@ -146,6 +146,9 @@ spec:
     - apiVersion: v1
       kind: PersistentVolumeClaim
       metadata:
+        annotations:
+          argocd.argoproj.io/compare-options: IgnoreExtraneous
+          argocd.argoproj.io/sync-options: Prune=false,Delete=false
         name: data
       spec:
         accessModes:
@@ -168,8 +171,8 @@ spec:
   maxUnavailable: 1
   selector:
     matchLabels:
+      app.kubernetes.io/instance: es
       app.kubernetes.io/name: es
-      cdk8s-stateful.dev/set: es
   unhealthyPodEvictionPolicy: IfHealthyBudget
 ---
 apiVersion: v1
@@ -188,8 +191,8 @@ spec:
       protocol: TCP
       targetPort: http
   selector:
+    app.kubernetes.io/instance: es
     app.kubernetes.io/name: es
-    cdk8s-stateful.dev/set: es
   type: ClusterIP
 ---
 apiVersion: networking.k8s.io/v1
@@ -206,8 +209,8 @@ spec:
     - from:
         - podSelector:
             matchLabels:
+              app.kubernetes.io/instance: es
               app.kubernetes.io/name: es
-              cdk8s-stateful.dev/set: es
     - from:
         - podSelector:
             matchLabels:
@@ -217,8 +220,8 @@ spec:
           protocol: TCP
   podSelector:
     matchLabels:
+      app.kubernetes.io/instance: es
       app.kubernetes.io/name: es
-      cdk8s-stateful.dev/set: es
   policyTypes:
     - Ingress
 ---

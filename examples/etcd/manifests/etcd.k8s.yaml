@@ -24,8 +24,8 @@ spec:
       targetPort: 2381
   publishNotReadyAddresses: true
   selector:
+    app.kubernetes.io/instance: etcd
     app.kubernetes.io/name: etcd
-    cdk8s-stateful.dev/set: etcd
   type: ClusterIP
 ---
 apiVersion: apps/v1
@@ -46,14 +46,14 @@ spec:
   replicas: 3
   selector:
     matchLabels:
+      app.kubernetes.io/instance: etcd
       app.kubernetes.io/name: etcd
-      cdk8s-stateful.dev/set: etcd
   serviceName: etcd
   template:
     metadata:
       labels:
+        app.kubernetes.io/instance: etcd
         app.kubernetes.io/name: etcd
-        cdk8s-stateful.dev/set: etcd
     spec:
       automountServiceAccountToken: false
       containers:
@@ -143,15 +143,15 @@ spec:
       topologySpreadConstraints:
         - labelSelector:
             matchLabels:
+              app.kubernetes.io/instance: etcd
               app.kubernetes.io/name: etcd
-              cdk8s-stateful.dev/set: etcd
           maxSkew: 1
           topologyKey: kubernetes.io/hostname
           whenUnsatisfiable: DoNotSchedule
         - labelSelector:
             matchLabels:
+              app.kubernetes.io/instance: etcd
               app.kubernetes.io/name: etcd
-              cdk8s-stateful.dev/set: etcd
           maxSkew: 1
           topologyKey: topology.kubernetes.io/zone
           whenUnsatisfiable: ScheduleAnyway
@@ -161,6 +161,9 @@ spec:
     - apiVersion: v1
       kind: PersistentVolumeClaim
       metadata:
+        annotations:
+          argocd.argoproj.io/compare-options: IgnoreExtraneous
+          argocd.argoproj.io/sync-options: Prune=false,Delete=false
         name: data
       spec:
         accessModes:
@@ -183,8 +186,8 @@ spec:
   maxUnavailable: 1
   selector:
     matchLabels:
+      app.kubernetes.io/instance: etcd
       app.kubernetes.io/name: etcd
-      cdk8s-stateful.dev/set: etcd
   unhealthyPodEvictionPolicy: IfHealthyBudget
 ---
 apiVersion: v1
@@ -203,8 +206,8 @@ spec:
       protocol: TCP
       targetPort: client
   selector:
+    app.kubernetes.io/instance: etcd
     app.kubernetes.io/name: etcd
-    cdk8s-stateful.dev/set: etcd
   type: ClusterIP
 ---
 apiVersion: networking.k8s.io/v1
@@ -221,8 +224,8 @@ spec:
     - to:
         - podSelector:
             matchLabels:
+              app.kubernetes.io/instance: etcd
               app.kubernetes.io/name: etcd
-              cdk8s-stateful.dev/set: etcd
     - ports:
         - port: 53
           protocol: UDP
@@ -250,8 +253,8 @@ spec:
     - from:
         - podSelector:
             matchLabels:
+              app.kubernetes.io/instance: etcd
               app.kubernetes.io/name: etcd
-              cdk8s-stateful.dev/set: etcd
     - from:
         - podSelector:
             matchLabels:
@@ -261,8 +264,8 @@ spec:
           protocol: TCP
   podSelector:
     matchLabels:
+      app.kubernetes.io/instance: etcd
       app.kubernetes.io/name: etcd
-      cdk8s-stateful.dev/set: etcd
   policyTypes:
     - Ingress
     - Egress

@@ -24,8 +24,8 @@ spec:
       targetPort: 3903
   publishNotReadyAddresses: true
   selector:
+    app.kubernetes.io/instance: garage
     app.kubernetes.io/name: garage
-    cdk8s-stateful.dev/set: garage
   type: ClusterIP
 ---
 apiVersion: v1
@@ -53,8 +53,8 @@ spec:
       targetPort: 3903
   publishNotReadyAddresses: true
   selector:
+    app.kubernetes.io/instance: garage
     app.kubernetes.io/name: garage
-    cdk8s-stateful.dev/set: garage
     statefulset.kubernetes.io/pod-name: garage-0
   type: ClusterIP
 ---
@@ -83,8 +83,8 @@ spec:
       targetPort: 3903
   publishNotReadyAddresses: true
   selector:
+    app.kubernetes.io/instance: garage
     app.kubernetes.io/name: garage
-    cdk8s-stateful.dev/set: garage
     statefulset.kubernetes.io/pod-name: garage-1
   type: ClusterIP
 ---
@@ -113,8 +113,8 @@ spec:
       targetPort: 3903
   publishNotReadyAddresses: true
   selector:
+    app.kubernetes.io/instance: garage
     app.kubernetes.io/name: garage
-    cdk8s-stateful.dev/set: garage
     statefulset.kubernetes.io/pod-name: garage-2
   type: ClusterIP
 ---
@@ -189,16 +189,16 @@ spec:
   replicas: 3
   selector:
     matchLabels:
+      app.kubernetes.io/instance: garage
       app.kubernetes.io/name: garage
-      cdk8s-stateful.dev/set: garage
   serviceName: garage
   template:
     metadata:
       annotations:
         cdk8s-stateful.dev/config-hash: 1cfbe7bdbdc2f7611b154eab87a2d409
       labels:
+        app.kubernetes.io/instance: garage
         app.kubernetes.io/name: garage
-        cdk8s-stateful.dev/set: garage
     spec:
       automountServiceAccountToken: false
       containers:
@@ -269,15 +269,15 @@ spec:
       topologySpreadConstraints:
         - labelSelector:
             matchLabels:
+              app.kubernetes.io/instance: garage
               app.kubernetes.io/name: garage
-              cdk8s-stateful.dev/set: garage
           maxSkew: 1
           topologyKey: kubernetes.io/hostname
           whenUnsatisfiable: DoNotSchedule
         - labelSelector:
             matchLabels:
+              app.kubernetes.io/instance: garage
               app.kubernetes.io/name: garage
-              cdk8s-stateful.dev/set: garage
           maxSkew: 1
           topologyKey: topology.kubernetes.io/zone
           whenUnsatisfiable: ScheduleAnyway
@@ -291,6 +291,9 @@ spec:
     - apiVersion: v1
       kind: PersistentVolumeClaim
       metadata:
+        annotations:
+          argocd.argoproj.io/compare-options: IgnoreExtraneous
+          argocd.argoproj.io/sync-options: Prune=false,Delete=false
         name: meta
       spec:
         accessModes:
@@ -302,6 +305,9 @@ spec:
     - apiVersion: v1
       kind: PersistentVolumeClaim
       metadata:
+        annotations:
+          argocd.argoproj.io/compare-options: IgnoreExtraneous
+          argocd.argoproj.io/sync-options: Prune=false,Delete=false
         name: data
       spec:
         accessModes:
@@ -324,8 +330,8 @@ spec:
   maxUnavailable: 1
   selector:
     matchLabels:
+      app.kubernetes.io/instance: garage
       app.kubernetes.io/name: garage
-      cdk8s-stateful.dev/set: garage
   unhealthyPodEvictionPolicy: IfHealthyBudget
 ---
 apiVersion: batch/v1
@@ -418,8 +424,8 @@ spec:
       protocol: TCP
       targetPort: s3
   selector:
+    app.kubernetes.io/instance: garage
     app.kubernetes.io/name: garage
-    cdk8s-stateful.dev/set: garage
   type: ClusterIP
 ---
 apiVersion: networking.k8s.io/v1
@@ -436,8 +442,8 @@ spec:
     - from:
         - podSelector:
             matchLabels:
+              app.kubernetes.io/instance: garage
               app.kubernetes.io/name: garage
-              cdk8s-stateful.dev/set: garage
     - from:
         - podSelector: {}
       ports:
@@ -449,7 +455,7 @@ spec:
               cdk8s-stateful.dev/job-of: garage
   podSelector:
     matchLabels:
+      app.kubernetes.io/instance: garage
       app.kubernetes.io/name: garage
-      cdk8s-stateful.dev/set: garage
   policyTypes:
     - Ingress

@@ -16,8 +16,8 @@ spec:
       targetPort: 24007
   publishNotReadyAddresses: true
   selector:
+    app.kubernetes.io/instance: gluster
     app.kubernetes.io/name: gluster
-    cdk8s-stateful.dev/set: gluster
   type: ClusterIP
 ---
 apiVersion: apps/v1
@@ -38,14 +38,14 @@ spec:
   replicas: 3
   selector:
     matchLabels:
+      app.kubernetes.io/instance: gluster
       app.kubernetes.io/name: gluster
-      cdk8s-stateful.dev/set: gluster
   serviceName: gluster
   template:
     metadata:
       labels:
+        app.kubernetes.io/instance: gluster
         app.kubernetes.io/name: gluster
-        cdk8s-stateful.dev/set: gluster
     spec:
       automountServiceAccountToken: false
       containers:
@@ -109,15 +109,15 @@ spec:
       topologySpreadConstraints:
         - labelSelector:
             matchLabels:
+              app.kubernetes.io/instance: gluster
               app.kubernetes.io/name: gluster
-              cdk8s-stateful.dev/set: gluster
           maxSkew: 1
           topologyKey: kubernetes.io/hostname
           whenUnsatisfiable: DoNotSchedule
         - labelSelector:
             matchLabels:
+              app.kubernetes.io/instance: gluster
               app.kubernetes.io/name: gluster
-              cdk8s-stateful.dev/set: gluster
           maxSkew: 1
           topologyKey: topology.kubernetes.io/zone
           whenUnsatisfiable: ScheduleAnyway
@@ -127,6 +127,9 @@ spec:
     - apiVersion: v1
       kind: PersistentVolumeClaim
       metadata:
+        annotations:
+          argocd.argoproj.io/compare-options: IgnoreExtraneous
+          argocd.argoproj.io/sync-options: Prune=false,Delete=false
         name: state
       spec:
         accessModes:
@@ -138,6 +141,9 @@ spec:
     - apiVersion: v1
       kind: PersistentVolumeClaim
       metadata:
+        annotations:
+          argocd.argoproj.io/compare-options: IgnoreExtraneous
+          argocd.argoproj.io/sync-options: Prune=false,Delete=false
         name: bricks
       spec:
         accessModes:
@@ -160,8 +166,8 @@ spec:
   maxUnavailable: 1
   selector:
     matchLabels:
+      app.kubernetes.io/instance: gluster
       app.kubernetes.io/name: gluster
-      cdk8s-stateful.dev/set: gluster
   unhealthyPodEvictionPolicy: IfHealthyBudget
 ---
 apiVersion: networking.k8s.io/v1
@@ -178,12 +184,12 @@ spec:
     - from:
         - podSelector:
             matchLabels:
+              app.kubernetes.io/instance: gluster
               app.kubernetes.io/name: gluster
-              cdk8s-stateful.dev/set: gluster
   podSelector:
     matchLabels:
+      app.kubernetes.io/instance: gluster
       app.kubernetes.io/name: gluster
-      cdk8s-stateful.dev/set: gluster
   policyTypes:
     - Ingress
 ---
@@ -204,7 +210,7 @@ spec:
           protocol: TCP
   podSelector:
     matchLabels:
+      app.kubernetes.io/instance: gluster
       app.kubernetes.io/name: gluster
-      cdk8s-stateful.dev/set: gluster
   policyTypes:
     - Ingress

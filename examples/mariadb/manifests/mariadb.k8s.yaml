@@ -16,8 +16,8 @@ spec:
       targetPort: 3306
   publishNotReadyAddresses: true
   selector:
+    app.kubernetes.io/instance: mariadb
     app.kubernetes.io/name: mariadb
-    cdk8s-stateful.dev/set: mariadb
   type: ClusterIP
 ---
 apiVersion: apps/v1
@@ -34,14 +34,14 @@ spec:
   replicas: 3
   selector:
     matchLabels:
+      app.kubernetes.io/instance: mariadb
       app.kubernetes.io/name: mariadb
-      cdk8s-stateful.dev/set: mariadb
   serviceName: mariadb
   template:
     metadata:
       labels:
+        app.kubernetes.io/instance: mariadb
         app.kubernetes.io/name: mariadb
-        cdk8s-stateful.dev/set: mariadb
     spec:
       automountServiceAccountToken: false
       containers:
@@ -169,15 +169,15 @@ spec:
       topologySpreadConstraints:
         - labelSelector:
             matchLabels:
+              app.kubernetes.io/instance: mariadb
               app.kubernetes.io/name: mariadb
-              cdk8s-stateful.dev/set: mariadb
           maxSkew: 1
           topologyKey: kubernetes.io/hostname
           whenUnsatisfiable: ScheduleAnyway
         - labelSelector:
             matchLabels:
+              app.kubernetes.io/instance: mariadb
               app.kubernetes.io/name: mariadb
-              cdk8s-stateful.dev/set: mariadb
           maxSkew: 1
           topologyKey: topology.kubernetes.io/zone
           whenUnsatisfiable: ScheduleAnyway
@@ -187,6 +187,9 @@ spec:
     - apiVersion: v1
       kind: PersistentVolumeClaim
       metadata:
+        annotations:
+          argocd.argoproj.io/compare-options: IgnoreExtraneous
+          argocd.argoproj.io/sync-options: Prune=false,Delete=false
         name: data
       spec:
         accessModes:
@@ -209,8 +212,8 @@ spec:
   maxUnavailable: 1
   selector:
     matchLabels:
+      app.kubernetes.io/instance: mariadb
       app.kubernetes.io/name: mariadb
-      cdk8s-stateful.dev/set: mariadb
   unhealthyPodEvictionPolicy: IfHealthyBudget
 ---
 apiVersion: v1
@@ -229,6 +232,6 @@ spec:
       protocol: TCP
       targetPort: mysql
   selector:
+    app.kubernetes.io/instance: mariadb
     app.kubernetes.io/name: mariadb
-    cdk8s-stateful.dev/set: mariadb
   type: ClusterIP

@@ -16,8 +16,8 @@ spec:
       targetPort: 27017
   publishNotReadyAddresses: true
   selector:
+    app.kubernetes.io/instance: mongo
     app.kubernetes.io/name: mongo
-    cdk8s-stateful.dev/set: mongo
   type: ClusterIP
 ---
 apiVersion: apps/v1
@@ -38,14 +38,14 @@ spec:
   replicas: 3
   selector:
     matchLabels:
+      app.kubernetes.io/instance: mongo
       app.kubernetes.io/name: mongo
-      cdk8s-stateful.dev/set: mongo
   serviceName: mongo
   template:
     metadata:
       labels:
+        app.kubernetes.io/instance: mongo
         app.kubernetes.io/name: mongo
-        cdk8s-stateful.dev/set: mongo
     spec:
       automountServiceAccountToken: false
       containers:
@@ -145,15 +145,15 @@ spec:
       topologySpreadConstraints:
         - labelSelector:
             matchLabels:
+              app.kubernetes.io/instance: mongo
               app.kubernetes.io/name: mongo
-              cdk8s-stateful.dev/set: mongo
           maxSkew: 1
           topologyKey: kubernetes.io/hostname
           whenUnsatisfiable: DoNotSchedule
         - labelSelector:
             matchLabels:
+              app.kubernetes.io/instance: mongo
               app.kubernetes.io/name: mongo
-              cdk8s-stateful.dev/set: mongo
           maxSkew: 1
           topologyKey: topology.kubernetes.io/zone
           whenUnsatisfiable: ScheduleAnyway
@@ -163,6 +163,9 @@ spec:
     - apiVersion: v1
       kind: PersistentVolumeClaim
       metadata:
+        annotations:
+          argocd.argoproj.io/compare-options: IgnoreExtraneous
+          argocd.argoproj.io/sync-options: Prune=false,Delete=false
         name: data
       spec:
         accessModes:
@@ -185,6 +188,6 @@ spec:
   maxUnavailable: 1
   selector:
     matchLabels:
+      app.kubernetes.io/instance: mongo
       app.kubernetes.io/name: mongo
-      cdk8s-stateful.dev/set: mongo
   unhealthyPodEvictionPolicy: IfHealthyBudget

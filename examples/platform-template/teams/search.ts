@@ -8,7 +8,7 @@ import { TeamChart, resources } from '../platform/team-chart';
 export class SearchChart extends TeamChart {
   public constructor(scope: Construct, environment: Environment) {
     super(scope, 'search', '4200', environment);
-    const index = new StatefulWorkload(this, 'index', { replicas: environment.replicas, runAs: 1000, untracked: true });
+    const index = new StatefulWorkload(this, 'index', { replicas: environment.replicas, runAs: 1000 });
     const server = index.addContainer({
       image: 'registry.acme.example/search/index:4.2.0',
       args: ['--peers', index.peers('{fqdn}:7700')],

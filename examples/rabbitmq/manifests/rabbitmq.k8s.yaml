@@ -32,8 +32,8 @@ spec:
       targetPort: 25672
   publishNotReadyAddresses: true
   selector:
+    app.kubernetes.io/instance: rabbitmq
     app.kubernetes.io/name: rabbitmq
-    cdk8s-stateful.dev/set: rabbitmq
   type: ClusterIP
 ---
 apiVersion: apps/v1
@@ -54,16 +54,16 @@ spec:
   replicas: 3
   selector:
     matchLabels:
+      app.kubernetes.io/instance: rabbitmq
       app.kubernetes.io/name: rabbitmq
-      cdk8s-stateful.dev/set: rabbitmq
   serviceName: rabbitmq
   template:
     metadata:
       annotations:
         cdk8s-stateful.dev/config-hash: fde6116a3097f9fb801baa7ae8e2cb6c
       labels:
+        app.kubernetes.io/instance: rabbitmq
         app.kubernetes.io/name: rabbitmq
-        cdk8s-stateful.dev/set: rabbitmq
     spec:
       automountServiceAccountToken: false
       containers:
@@ -180,15 +180,15 @@ spec:
       topologySpreadConstraints:
         - labelSelector:
             matchLabels:
+              app.kubernetes.io/instance: rabbitmq
               app.kubernetes.io/name: rabbitmq
-              cdk8s-stateful.dev/set: rabbitmq
           maxSkew: 1
           topologyKey: kubernetes.io/hostname
           whenUnsatisfiable: DoNotSchedule
         - labelSelector:
             matchLabels:
+              app.kubernetes.io/instance: rabbitmq
               app.kubernetes.io/name: rabbitmq
-              cdk8s-stateful.dev/set: rabbitmq
           maxSkew: 1
           topologyKey: topology.kubernetes.io/zone
           whenUnsatisfiable: ScheduleAnyway
@@ -207,6 +207,9 @@ spec:
     - apiVersion: v1
       kind: PersistentVolumeClaim
       metadata:
+        annotations:
+          argocd.argoproj.io/compare-options: IgnoreExtraneous
+          argocd.argoproj.io/sync-options: Prune=false,Delete=false
         name: data
       spec:
         accessModes:
@@ -229,8 +232,8 @@ spec:
   maxUnavailable: 1
   selector:
     matchLabels:
+      app.kubernetes.io/instance: rabbitmq
       app.kubernetes.io/name: rabbitmq
-      cdk8s-stateful.dev/set: rabbitmq
   unhealthyPodEvictionPolicy: IfHealthyBudget
 ---
 apiVersion: v1
@@ -253,8 +256,8 @@ spec:
       protocol: TCP
       targetPort: management
   selector:
+    app.kubernetes.io/instance: rabbitmq
     app.kubernetes.io/name: rabbitmq
-    cdk8s-stateful.dev/set: rabbitmq
   type: ClusterIP
 ---
 apiVersion: v1

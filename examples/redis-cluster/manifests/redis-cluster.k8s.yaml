@@ -20,8 +20,8 @@ spec:
       targetPort: 16379
   publishNotReadyAddresses: true
   selector:
+    app.kubernetes.io/instance: redis-app
     app.kubernetes.io/name: redis-app
-    cdk8s-stateful.dev/set: redis-app
   type: ClusterIP
 ---
 apiVersion: apps/v1
@@ -40,14 +40,14 @@ spec:
   replicas: 6
   selector:
     matchLabels:
+      app.kubernetes.io/instance: redis-app
       app.kubernetes.io/name: redis-app
-      cdk8s-stateful.dev/set: redis-app
   serviceName: redis-service
   template:
     metadata:
       labels:
+        app.kubernetes.io/instance: redis-app
         app.kubernetes.io/name: redis-app
-        cdk8s-stateful.dev/set: redis-app
     spec:
       automountServiceAccountToken: false
       containers:
@@ -146,15 +146,15 @@ spec:
       topologySpreadConstraints:
         - labelSelector:
             matchLabels:
+              app.kubernetes.io/instance: redis-app
               app.kubernetes.io/name: redis-app
-              cdk8s-stateful.dev/set: redis-app
           maxSkew: 1
           topologyKey: kubernetes.io/hostname
           whenUnsatisfiable: ScheduleAnyway
         - labelSelector:
             matchLabels:
+              app.kubernetes.io/instance: redis-app
               app.kubernetes.io/name: redis-app
-              cdk8s-stateful.dev/set: redis-app
           maxSkew: 1
           topologyKey: topology.kubernetes.io/zone
           whenUnsatisfiable: ScheduleAnyway
@@ -164,6 +164,9 @@ spec:
     - apiVersion: v1
       kind: PersistentVolumeClaim
       metadata:
+        annotations:
+          argocd.argoproj.io/compare-options: IgnoreExtraneous
+          argocd.argoproj.io/sync-options: Prune=false,Delete=false
         name: data
       spec:
         accessModes:
@@ -186,8 +189,8 @@ spec:
   maxUnavailable: 1
   selector:
     matchLabels:
+      app.kubernetes.io/instance: redis-app
       app.kubernetes.io/name: redis-app
-      cdk8s-stateful.dev/set: redis-app
   unhealthyPodEvictionPolicy: IfHealthyBudget
 ---
 apiVersion: v1
@@ -206,8 +209,8 @@ spec:
       protocol: TCP
       targetPort: redis
   selector:
+    app.kubernetes.io/instance: redis-app
     app.kubernetes.io/name: redis-app
-    cdk8s-stateful.dev/set: redis-app
   type: ClusterIP
 ---
 apiVersion: networking.k8s.io/v1
@@ -224,8 +227,8 @@ spec:
     - from:
         - podSelector:
             matchLabels:
+              app.kubernetes.io/instance: redis-app
               app.kubernetes.io/name: redis-app
-              cdk8s-stateful.dev/set: redis-app
     - from:
         - podSelector: {}
       ports:
@@ -233,7 +236,7 @@ spec:
           protocol: TCP
   podSelector:
     matchLabels:
+      app.kubernetes.io/instance: redis-app
       app.kubernetes.io/name: redis-app
-      cdk8s-stateful.dev/set: redis-app
   policyTypes:
     - Ingress

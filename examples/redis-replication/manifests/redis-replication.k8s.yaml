@@ -16,8 +16,8 @@ spec:
       targetPort: 6379
   publishNotReadyAddresses: true
   selector:
+    app.kubernetes.io/instance: test-redis-pod
     app.kubernetes.io/name: test-redis-pod
-    cdk8s-stateful.dev/set: test-redis-pod
   type: ClusterIP
 ---
 apiVersion: apps/v1
@@ -34,14 +34,14 @@ spec:
   replicas: 3
   selector:
     matchLabels:
+      app.kubernetes.io/instance: test-redis-pod
       app.kubernetes.io/name: test-redis-pod
-      cdk8s-stateful.dev/set: test-redis-pod
   serviceName: test-redis-service
   template:
     metadata:
       labels:
+        app.kubernetes.io/instance: test-redis-pod
         app.kubernetes.io/name: test-redis-pod
-        cdk8s-stateful.dev/set: test-redis-pod
     spec:
       automountServiceAccountToken: false
       containers:
@@ -175,15 +175,15 @@ spec:
       topologySpreadConstraints:
         - labelSelector:
             matchLabels:
+              app.kubernetes.io/instance: test-redis-pod
               app.kubernetes.io/name: test-redis-pod
-              cdk8s-stateful.dev/set: test-redis-pod
           maxSkew: 1
           topologyKey: kubernetes.io/hostname
           whenUnsatisfiable: ScheduleAnyway
         - labelSelector:
             matchLabels:
+              app.kubernetes.io/instance: test-redis-pod
               app.kubernetes.io/name: test-redis-pod
-              cdk8s-stateful.dev/set: test-redis-pod
           maxSkew: 1
           topologyKey: topology.kubernetes.io/zone
           whenUnsatisfiable: ScheduleAnyway
@@ -193,6 +193,9 @@ spec:
     - apiVersion: v1
       kind: PersistentVolumeClaim
       metadata:
+        annotations:
+          argocd.argoproj.io/compare-options: IgnoreExtraneous
+          argocd.argoproj.io/sync-options: Prune=false,Delete=false
         name: data
       spec:
         accessModes:
@@ -215,8 +218,8 @@ spec:
   maxUnavailable: 1
   selector:
     matchLabels:
+      app.kubernetes.io/instance: test-redis-pod
       app.kubernetes.io/name: test-redis-pod
-      cdk8s-stateful.dev/set: test-redis-pod
   unhealthyPodEvictionPolicy: IfHealthyBudget
 ---
 apiVersion: v1
@@ -235,8 +238,8 @@ spec:
       protocol: TCP
       targetPort: redis
   selector:
+    app.kubernetes.io/instance: test-redis-pod
     app.kubernetes.io/name: test-redis-pod
-    cdk8s-stateful.dev/set: test-redis-pod
     statefulset.kubernetes.io/pod-name: test-redis-pod-0
   type: ClusterIP
 ---
@@ -256,6 +259,6 @@ spec:
       protocol: TCP
       targetPort: redis
   selector:
+    app.kubernetes.io/instance: test-redis-pod
     app.kubernetes.io/name: test-redis-pod
-    cdk8s-stateful.dev/set: test-redis-pod
   type: ClusterIP

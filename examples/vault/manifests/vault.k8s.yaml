@@ -27,8 +27,8 @@ spec:
       targetPort: 8201
   publishNotReadyAddresses: true
   selector:
+    app.kubernetes.io/instance: vault
     app.kubernetes.io/name: vault
-    cdk8s-stateful.dev/set: vault
   type: ClusterIP
 ---
 apiVersion: v1
@@ -129,16 +129,16 @@ spec:
   replicas: 3
   selector:
     matchLabels:
+      app.kubernetes.io/instance: vault
       app.kubernetes.io/name: vault
-      cdk8s-stateful.dev/set: vault
   serviceName: vault
   template:
     metadata:
       annotations:
         cdk8s-stateful.dev/config-hash: 53921ddae58caec6711ef168763485d9
       labels:
+        app.kubernetes.io/instance: vault
         app.kubernetes.io/name: vault
-        cdk8s-stateful.dev/set: vault
     spec:
       automountServiceAccountToken: true
       containers:
@@ -215,15 +215,15 @@ spec:
       topologySpreadConstraints:
         - labelSelector:
             matchLabels:
+              app.kubernetes.io/instance: vault
               app.kubernetes.io/name: vault
-              cdk8s-stateful.dev/set: vault
           maxSkew: 1
           topologyKey: kubernetes.io/hostname
           whenUnsatisfiable: DoNotSchedule
         - labelSelector:
             matchLabels:
+              app.kubernetes.io/instance: vault
               app.kubernetes.io/name: vault
-              cdk8s-stateful.dev/set: vault
           maxSkew: 1
           topologyKey: topology.kubernetes.io/zone
           whenUnsatisfiable: ScheduleAnyway
@@ -241,6 +241,9 @@ spec:
     - apiVersion: v1
       kind: PersistentVolumeClaim
       metadata:
+        annotations:
+          argocd.argoproj.io/compare-options: IgnoreExtraneous
+          argocd.argoproj.io/sync-options: Prune=false,Delete=false
         name: data
       spec:
         accessModes:
@@ -263,8 +266,8 @@ spec:
   maxUnavailable: 1
   selector:
     matchLabels:
+      app.kubernetes.io/instance: vault
       app.kubernetes.io/name: vault
-      cdk8s-stateful.dev/set: vault
   unhealthyPodEvictionPolicy: IfHealthyBudget
 ---
 apiVersion: v1
@@ -283,8 +286,8 @@ spec:
       protocol: TCP
       targetPort: https
   selector:
+    app.kubernetes.io/instance: vault
     app.kubernetes.io/name: vault
-    cdk8s-stateful.dev/set: vault
     vault-active: "true"
   type: ClusterIP
 ---

@@ -15,8 +15,8 @@ spec:
       protocol: TCP
       targetPort: 8080
   selector:
+    app.kubernetes.io/instance: web
     app.kubernetes.io/name: web
-    cdk8s-stateful.dev/set: web
   type: ClusterIP
 ---
 apiVersion: apps/v1
@@ -33,16 +33,16 @@ spec:
   replicas: 3
   selector:
     matchLabels:
+      app.kubernetes.io/instance: web
       app.kubernetes.io/name: web
-      cdk8s-stateful.dev/set: web
   serviceName: web
   template:
     metadata:
       annotations:
         release: "1"
       labels:
+        app.kubernetes.io/instance: web
         app.kubernetes.io/name: web
-        cdk8s-stateful.dev/set: web
     spec:
       automountServiceAccountToken: false
       containers:
@@ -90,15 +90,15 @@ spec:
       topologySpreadConstraints:
         - labelSelector:
             matchLabels:
+              app.kubernetes.io/instance: web
               app.kubernetes.io/name: web
-              cdk8s-stateful.dev/set: web
           maxSkew: 1
           topologyKey: kubernetes.io/hostname
           whenUnsatisfiable: ScheduleAnyway
         - labelSelector:
             matchLabels:
+              app.kubernetes.io/instance: web
               app.kubernetes.io/name: web
-              cdk8s-stateful.dev/set: web
           maxSkew: 1
           topologyKey: topology.kubernetes.io/zone
           whenUnsatisfiable: ScheduleAnyway
@@ -108,6 +108,9 @@ spec:
     - apiVersion: v1
       kind: PersistentVolumeClaim
       metadata:
+        annotations:
+          argocd.argoproj.io/compare-options: IgnoreExtraneous
+          argocd.argoproj.io/sync-options: Prune=false,Delete=false
         name: www
       spec:
         accessModes:
@@ -130,8 +133,8 @@ spec:
   maxUnavailable: 1
   selector:
     matchLabels:
+      app.kubernetes.io/instance: web
       app.kubernetes.io/name: web
-      cdk8s-stateful.dev/set: web
   unhealthyPodEvictionPolicy: AlwaysAllow
 ---
 apiVersion: v1
@@ -150,6 +153,6 @@ spec:
       protocol: TCP
       targetPort: http
   selector:
+    app.kubernetes.io/instance: web
     app.kubernetes.io/name: web
-    cdk8s-stateful.dev/set: web
   type: ClusterIP

@@ -320,8 +320,9 @@ export const WORKLOAD: Template = {
   identities: `StatefulSet prod/alerts
   headless Service  alerts.prod.svc.cluster.local
                     ports peer 9094, web 9093
-  selector          app.kubernetes.io/name=alerts, cdk8s-stateful.dev/set=alerts
+  selector          app.kubernetes.io/instance=alerts, app.kubernetes.io/name=alerts
   volume            data: 1Gi, ReadWriteOnce, default StorageClass
+                    annotations argocd.argoproj.io/compare-options=IgnoreExtraneous, argocd.argoproj.io/sync-options=Prune=false,Delete=false
                     mounted at /alertmanager in main
                     --storage.path=/alertmanager
   retention         PVCs are kept on a scale-down, and kept when the StatefulSet is deleted

@@ -26,7 +26,6 @@ export class MyChart extends Chart {
     const alerts = new StatefulWorkload(this, 'alerts', {
       replicas: 3,
       runAs: 65534,
-      untracked: true, // keeps Argo CD from deleting the PVCs
     });
     const container = alerts.addContainer({
       image: 'quay.io/prometheus/alertmanager:v0.33.1',

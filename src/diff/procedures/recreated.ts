@@ -10,7 +10,7 @@ import { manualPage } from '../../text/manual';
 import type { FieldChange } from '../engine/change';
 import { isSame } from '../engine/differences';
 import { filledIn } from '../engine/filled-in';
-import { changesOfSet, deletesClaimsWithSet } from '../set-changes';
+import { changesOfSet, deletesClaimsWithSet, untrackedFixOfClaims, untrackedFixOfSelector } from '../set-changes';
 
 /** The rejected changes that can be made by deleting and recreating the StatefulSet. */
 const REFUSED = new Set([
@@ -89,11 +89,13 @@ export function recreated(transition: Transition): ManualSteps | Obstacle {
         { what: 'confirm that the old PVCs are still there', command: members, ...settled },
       ]
     : [{ ...create, ...settled }];
+  const ofProp = untrackedFixOfClaims(old, next);
   const ownsClaims = deletesClaimsWithSet(old);
   const removal = [...(ownsClaims ? [claimsRetained(target)] : []), remove(target)];
   return {
     ruleIds: [...new Set(fieldChanges.flatMap(({ ruleId, effect }) => (effect === 'rejected' ? ruleId : [])))],
     before: [
+      ...(ofProp === undefined ? [] : [{ what: ofProp }]),
       ...(ownsClaims ? [DELETES_CLAIMS] : []),
       ...(fieldChanges.some(isOfStorageClass) ? [MOVES_NO_DATA] : []),
       ...growth.alternative,
@@ -114,6 +116,8 @@ export function recreated(transition: Transition): ManualSteps | Obstacle {
 
 function obstacleTo(transition: Transition, next: Json, fieldChanges: readonly FieldChange[]): Obstacle | undefined {
   const { old, declared } = transition;
+  const ofProp = untrackedFixOfSelector(old, next);
+  if (ofProp !== undefined) return { because: `an edit of the program is enough: ${ofProp}` };
   const untested = fieldChanges.filter(({ ruleId, effect }) =>
     effect === 'rejected' ? !REFUSED.has(ruleId) : effect === 'hazard' || !MAY_ACCOMPANY.has(ruleId),
   );

@@ -9,6 +9,7 @@ import { type FieldChange, type Classification, hazard, inPlace, none, rejected 
 import { type Difference, differences, isSame } from '../engine/differences';
 import { refusals, selectorMismatch } from '../engine/refusals';
 import { replacedPods } from '../engine/restarts';
+import { untrackedFixOfClaims, untrackedFixOfSelector } from './untracked';
 
 /** The rule ids of the immutable fields. The tests in e2e/linter/oracle send each such change to real API servers. */
 const IMMUTABLE_FIELD_RULES: Readonly<Record<string, string>> = {
@@ -16,6 +17,12 @@ const IMMUTABLE_FIELD_RULES: Readonly<Record<string, string>> = {
   selector: 'diff-selector',
   podManagementPolicy: 'diff-pod-management-policy',
   revisionHistoryLimit: 'diff-revision-history-limit',
+};
+
+/** The rejections that the prop `untracked` can cause. */
+const UNTRACKED_FIXES: Readonly<Record<string, typeof untrackedFixOfSelector | undefined>> = {
+  'diff-selector': untrackedFixOfSelector,
+  'diff-vct-metadata': untrackedFixOfClaims,
 };
 
 /** Deleting the StatefulSet is the usual answer to a rejected change, so this comes before any other advice. */
@@ -54,7 +61,7 @@ function judgeRefusal(
       refused.get(field)!,
       mayBeOfDefaults ? fixOfDefault(difference.path) : undefined,
     );
-    const mainFix = fixOfLargerClaim(difference, next) ?? refusal.fix;
+    const mainFix = UNTRACKED_FIXES[ruleId]?.(old, next) ?? fixOfLargerClaim(difference, next) ?? refusal.fix;
     const fixes = [deletesClaimsWithSet(old) && DO_NOT_RECREATE, mainFix, fixOfAddedClass(difference)];
     return { ...refusal, fix: fixes.filter(Boolean).join('; ') };
   }

@@ -4,3 +4,4 @@ export { deletesClaimsWithSet, type Keeping, type Pruning, setRemoved, setRename
 export { judgeScaleDown } from './replicas';
 export { releasedPods, stopsAllAtOnce } from './rollout';
 export type { Scaling, SetChange } from './set-change';
+export { untrackedFixOfClaims, untrackedFixOfSelector } from './untracked';

@@ -78,6 +78,15 @@ export const NEVER_PRUNED: Readonly<Record<string, string>> = {
   'helm.sh/resource-policy': 'keep',
 };
 
+/**
+ * The annotations by which Argo CD keeps a PVC that it tracks but does not find in the manifests, and still calls the
+ * app synced.
+ */
+export const KEPT_BY_ARGO_CD: Readonly<Record<string, string>> = {
+  'argocd.argoproj.io/sync-options': 'Prune=false,Delete=false',
+  'argocd.argoproj.io/compare-options': 'IgnoreExtraneous',
+};
+
 /** Disables Flux's `postBuild` substitution for an object, which would replace `${NAME}` and turn `$$` into `$`. */
 export const NEVER_SUBSTITUTED: Readonly<Record<string, string>> = {
   'kustomize.toolkit.fluxcd.io/substitute': 'disabled',

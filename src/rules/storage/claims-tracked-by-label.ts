@@ -1,9 +1,11 @@
-import { APP_INSTANCE } from '../../model/identity/labels';
+import { APP_INSTANCE, KEPT_BY_ARGO_CD } from '../../model/identity/labels';
 import type { SetView } from '../../model/objects/set-view';
 import { cleaned } from '../../model/objects/workloads';
 import { type FieldPath, map, shown } from '../../model/values/json';
 import { type Message, explained } from '../../text/message';
 import type { Rule } from '../rule';
+import { isKeptByArgoCd } from '../../model/objects/storage/kept-claims';
+import { SYNC_OPTIONS } from '../../model/identity/sync-options';
 
 export const claimsTrackedByLabel: Rule = {
   id: 'claims-tracked-by-label',
@@ -43,12 +45,11 @@ function trackingLabelOf(set: SetView): TrackingLabel | undefined {
 /** A PVC gets the labels of its template, and those of the selector, which take precedence. */
 function copiedLabel({ selector, claims }: SetView, key: string): TrackingLabel | undefined {
   const { matchLabels } = cleaned(selector);
-  if (claims.length > 0 && key in matchLabels) {
-    const leaveOut = 'leave this label out of its selector and pods';
-    const remedy = key === APP_INSTANCE ? `declare it with \`untracked: true\`, or ${leaveOut}` : leaveOut;
+  if (!claims.every(isKeptByArgoCd) && key in matchLabels) {
+    const remedy = `annotate its volume claim templates with "${SYNC_OPTIONS}: ${KEPT_BY_ARGO_CD[SYNC_OPTIONS]}"`;
     return { key, path: ['spec', 'selector', 'matchLabels', key], value: matchLabels[key], remedy };
   }
-  const index = claims.findIndex(({ metadata }) => key in map(metadata?.labels));
+  const index = claims.findIndex((claim) => key in map(claim.metadata?.labels) && !isKeptByArgoCd(claim));
   if (index < 0) return undefined;
   return {
     key,

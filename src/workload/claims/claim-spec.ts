@@ -1,5 +1,6 @@
 import { withoutUndefined } from '../values/compact';
 import type * as kube from '../values/kubernetes';
+import { annotationsOfKeptClaim } from '../../model/objects/storage/kept-claims';
 
 export interface ClaimModel {
   readonly name: string;
@@ -41,4 +42,9 @@ export function claimTemplate(model: ClaimModel): kube.PersistentVolumeClaim {
       volumeMode: model.volumeMode,
     }),
   };
+}
+
+export function keptByArgoCd(template: kube.PersistentVolumeClaim): kube.PersistentVolumeClaim {
+  const { metadata } = template;
+  return { ...template, metadata: { ...metadata, annotations: annotationsOfKeptClaim(metadata.annotations) } };
 }

@@ -1,6 +1,6 @@
 import type { ApiObject } from 'cdk8s';
 import type { IConstruct } from 'constructs';
-import { GROWN_LABEL, NEVER_PRUNED, RESTORED_LABEL } from '../../model/identity/labels';
+import { GROWN_LABEL, KEPT_BY_ARGO_CD, NEVER_PRUNED, RESTORED_LABEL } from '../../model/identity/labels';
 import { claimName } from '../../model/identity/names';
 import type * as kube from '../values/kubernetes';
 import type { StatefulIdentity } from '../identity/stateful-identity';
@@ -15,8 +15,7 @@ export interface WorkloadWithClaims extends IConstruct {
   readonly _internals: { report(...problems: DeclarationProblem[]): void };
 }
 
-/** IgnoreExtraneous keeps the Argo CD app in sync after the PVCs are removed from the manifests. */
-const ANNOTATIONS = { ...NEVER_PRUNED, 'argocd.argoproj.io/compare-options': 'IgnoreExtraneous' };
+const ANNOTATIONS = { ...NEVER_PRUNED, ...KEPT_BY_ARGO_CD };
 
 interface MemberClaim {
   readonly object: ApiObject;

@@ -22,6 +22,7 @@ import { AlreadyReported } from '../stages/problem';
 import type { IdentityUse } from '../identity/identity-use';
 import type { ContainerExtrasOptions } from './pod-options';
 import { ServicePort, publishedPorts } from './ports';
+import { keptByArgoCd } from '../claims/claim-spec';
 
 interface PodOwner extends kplus.Workload {
   readonly replicas: number;
@@ -59,7 +60,10 @@ export class DeclaredPod {
   }
 
   public get claimTemplates(): kube.PersistentVolumeClaim[] {
-    return [...this.claims.values()].map((claim) => claim._toTemplate());
+    const templates = [...this.claims.values()].map((claim) => claim._toTemplate());
+    const { selector, untracked } = this.source.props;
+    // The controller copies the default selector to the PVCs, and Argo CD may track objects by one of its labels.
+    return !selector && typeof untracked !== 'boolean' ? templates.map(keptByArgoCd) : templates;
   }
 
   public get parts(): PodParts {

@@ -91,7 +91,7 @@ export function addWorkload(
   name = 'db',
   Workload = StatefulWorkload,
 ): StatefulWorkload {
-  const workload = new Workload(chart, name, { replicas: 2, runAs: 1000, ...props });
+  const workload = new Workload(chart, name, { replicas: 2, runAs: 1000, untracked: false, ...props });
   const container = workload.addContainer({
     image: 'example.com/db:1.0',
     ports: [{ name: 'sql', number: 5432 }],

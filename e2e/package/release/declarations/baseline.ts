@@ -9,6 +9,7 @@ const storage = Size.gibibytes(1);
 
 function addWebServer(lib: Library, chart: Chart, props: StatefulWorkloadProps, readOnly = false): void {
   const workload = new lib.StatefulWorkload(chart, 'web', {
+    untracked: false,
     replicas: 2,
     podDefaults: lib.PodDefaults.baseline(),
     ...props,

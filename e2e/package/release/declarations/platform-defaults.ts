@@ -49,7 +49,7 @@ function withDefaults(lib: Library, { create, required, options, alternatives }:
 }
 
 function ownWorkload({ StatefulWorkload }: Library, scope: Construct): void {
-  const ledger = new StatefulWorkload(scope, 'ledger', { replicas: 3, runAs: 1000 });
+  const ledger = new StatefulWorkload(scope, 'ledger', { untracked: false, replicas: 3, runAs: 1000 });
   const container = ledger.addContainer({ image: 'example.com/ledger:4.2', ports: [{ name: 'api', number: 8080 }] });
   ledger.claim('data', { storage: Size.gibibytes(5) }).mount(container, '/data');
 }

@@ -18,7 +18,7 @@ function addWebServer(
   props: StatefulWorkloadProps,
   securityContext?: kplus.ContainerSecurityContextProps,
 ): StatefulWorkload {
-  const workload = new lib.StatefulWorkload(chart, 'web', { replicas: 3, ...props });
+  const workload = new lib.StatefulWorkload(chart, 'web', { untracked: false, replicas: 3, ...props });
   const claim = workload.claim('www', { storage: Size.gibibytes(1) });
   const server = workload.addContainer({ image: 'nginx:1.29', ports: [{ name: 'web', number: 80 }], securityContext });
   const owner = workload.addInitContainer({

@@ -18,7 +18,12 @@ function declare(
 ): thisCheckout.StatefulWorkload {
   const annotations = { 'accept.cdk8s-stateful.dev/diff-pods-overlap-8115d080': 'the old pod is stopped first' };
   const disruption = library.Disruption.allowOutage('a test');
-  const workload = new library.StatefulWorkload(chart, 'files', { ...props, disruption, metadata: { annotations } });
+  const workload = new library.StatefulWorkload(chart, 'files', {
+    untracked: false,
+    ...props,
+    disruption,
+    metadata: { annotations },
+  });
   const command = ['sh', '-c', 'trap exit TERM; while :; do sleep 1 & wait $!; done'];
   workload
     .claim('data', { storage: Size.gibibytes(1) })
