@@ -156,8 +156,8 @@ test('a class keeps the type tag that the compiler has given it', () => {
 
 test('a server renders the scripts that the build has written, which equal those that the sources render', () => {
   const program = `
-    const { Size, Testing } = require('cdk8s');
-    const chart = Testing.chart();
+    const { Chart, Size, Testing } = require('cdk8s');
+    const chart = new Chart(Testing.app(), 'test', { namespace: 'prod' });
     const credentials = lib.Credentials.fromSecretName('password');
     new lib.Redis(chart, 'db', { version: '8.8.2', storage: Size.gibibytes(1), credentials });
     JSON.stringify(Testing.synth(chart).find(({ kind }) => kind === 'ConfigMap').data['start.sh'])`;

@@ -48,11 +48,9 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   /** Number of pods: `replicas`, or the minimum number if the workload is autoscaled, which is 1 if it can scale to zero. */
   public readonly replicas: number;
   /**
-   * The prop `securityContext`, completed with the defaults of cdk8s-plus, which this library does not render.
+   * The security context of the pods, with `runAs` and `PodDefaults`.
    *
-   * This property and the `securityContext` of each container match the manifest only with `PodDefaults.baseline()`.
-   * Otherwise they ignore `runAs`, `PodDefaults` and `PlatformDefaults`. To test what the pods get, including JSON
-   * patches, read `statefulSet.toJson().spec.template.spec`.
+   * To see JSON patches too, read `statefulSet.toJson().spec.template.spec`.
    */
   declare public readonly securityContext: kplus.PodSecurityContext;
   /** The state of the workload. It is one object, so that no field of a subclass can replace a part of it. @internal */
@@ -78,10 +76,8 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
     this.budget = internals.budget;
     this.select(kplus.LabelSelector.of({ labels: internals.labels.selector }));
 
-    if (internals.level === 'baseline') {
       // cdk8s-plus assigns this property once, but fsGroup depends on the PVCs that are added later.
       Object.defineProperty(this, 'securityContext', { get: () => asPlusContext(internals.pod.securityContext) });
-    }
     props.volumes?.forEach((volume) => this.addVolume(volume));
     props.containers?.forEach((c) => this.addContainer(c));
     props.initContainers?.forEach((c) => this.addInitContainer(c));
@@ -121,8 +117,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   /**
    * Adds a container, and adds its ports to the Services.
    *
-   * Fields that you do not set are omitted from the manifest, except those that `PodDefaults` adds. The container's
-   * `securityContext` may still report the defaults of cdk8s-plus, so read what is rendered from `statefulSet.toJson()`.
+   * Fields that you do not set are omitted from the manifest, except those that `PodDefaults` adds.
    *
    * Mistakes that cdk8s-plus rejects, such as two ports with the same name, are reported during the synth. The invalid
    * parts are left out of the returned container.

@@ -340,31 +340,31 @@ describe('a client of a server with added databases', () => {
 
 describe('a client that refers to a variable of connect() by its default name, such as $(REDIS_PASSWORD)', () => {
   const referring = (value: string, ...calls: ConnectOptions[]) =>
-    warningsOf('Postgres', {}, (db, chart) => {
+    errorsOf('Postgres', {}, (db, chart) => {
       const client = deployment(chart);
       for (const options of calls) db.connect(client, options);
       client.containers[0].env.addVariable('DSN', kplus.EnvValue.fromValue(value));
     });
 
-  test('gets a warning if a prefix has renamed the variable', () => {
+  test('gets an error if a prefix has renamed the variable', () => {
     expect(referring('a:$(PGPASSWORD)', { prefix: 'DB_' })).toEqual([
       'server-client-variable: connect(app): container main refers to $(PGPASSWORD), which connect() does not set because of prefix, ' +
         'so the reference is not expanded; write $(DB_PASSWORD)',
     ]);
   });
 
-  test('gets a warning if the variables option has renamed or omitted the variable, even if the client is a plain ApiObject', () => {
+  test('gets an error if the variables option has renamed or omitted the variable, even if the client is a plain ApiObject', () => {
     const spec = { containers: [{ name: 'web', args: ['$(REDIS_PASSWORD)@$(REDIS_HOST)'] }] };
-    const warnings = warningsOf('Redis', {}, (server, chart) =>
+    const errors = errorsOf('Redis', {}, (server, chart) =>
       server.connect(new kplus.k8s.KubePod(chart, 'app', { spec }), { variables: { password: 'PASS' } }),
     );
-    expect(warnings.map((line) => line.split('; ')[1])).toEqual([
+    expect(errors.map((line) => line.split('; ')[1])).toEqual([
       'refer to a name that you have listed in variables',
       'write $(PASS)',
     ]);
   });
 
-  test('gets no warning if the reference is escaped, or if another call of connect() sets the variable', () => {
+  test('gets no error if the reference is escaped, or if another call of connect() sets the variable', () => {
     expect(referring('$$(PGPASSWORD) $PGPASSWORD $(DB_PASSWORD) $(OTHER)', { prefix: 'DB_' })).toEqual([]);
     expect(referring('$(PGPASSWORD)', { prefix: 'DB_' }, {})).toEqual([]);
   });
@@ -372,14 +372,14 @@ describe('a client that refers to a variable of connect() by its default name, s
 
 describe("a connection URL's password that is in a Secret of the same cdk8s app", () => {
   const withSecret = (body: object, options: ConnectOptions = { url: 'URL' }, namespace = 'prod') =>
-    warningsOf('Redis', {}, (server: StatefulServer, chart) => {
+    errorsOf('Redis', {}, (server: StatefulServer, chart) => {
       server.connect(deployment(chart), options);
       const secrets = new Chart(chart.node.root, 'secrets', { namespace });
       new kplus.k8s.KubeSecret(secrets, 'secret', { metadata: { name: 'password' }, ...body });
     });
 
   test.each([{ stringData: { password: 'hunter2/+' } }, { data: { password: btoa('hunter2\n') } }])(
-    'gets a warning that does not reveal it if it has characters that a URL cannot contain (case %#)',
+    'gets an error that does not reveal it if it has characters that a URL cannot contain (case %#)',
     (body) => {
       expect(withSecret(body)).toEqual([
         'server-client-password: connect(app): the value in the key password of the Secret password cannot be put into URL as it is, ' +
@@ -390,11 +390,11 @@ describe("a connection URL's password that is in a Secret of the same cdk8s app"
   );
 
   sampledTest.each(["azAZ09-._~=!*'()", '${PASSWORD}', '<path:shop#password>', 'ENC[AES256_GCM,data:a/b]'])(
-    'gets no warning if it is URL-safe or a placeholder, such as %s',
+    'gets no error if it is URL-safe or a placeholder, such as %s',
     (password) => expect(withSecret({ stringData: { password } })).toEqual([]),
   );
 
-  test('gets no warning if the client uses no URL, or if the Secret is in another namespace', () => {
+  test('gets no error if the client uses no URL, or if the Secret is in another namespace', () => {
     const body = { stringData: { password: 'a/b' } };
     expect([...withSecret(body, {}), ...withSecret(body, { url: 'URL' }, 'staging')]).toEqual([]);
   });
@@ -404,7 +404,7 @@ describe("a connection URL's password that is in a Secret of the same cdk8s app"
     ['é/b', 1],
     ['old', 1],
   ])(
-    'gets a warning unless encodedPassword is its percent-encoded form (encodedPassword: %s, warnings: %i)',
+    'gets an error unless encodedPassword is its percent-encoded form (encodedPassword: %s, errors: %i)',
     (encoded, count) => {
       const encodedPassword = Credentials.fromSecretName('password', { key: 'encoded' });
       expect(withSecret({ stringData: { password: 'é/b', encoded } }, { url: 'URL', encodedPassword })).toHaveLength(

@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'f
 import { tmpdir } from 'os';
 import { join } from 'path';
 import { gunzipSync } from 'zlib';
-import { Cron, Duration, Size, Testing } from 'cdk8s';
+import { Chart, Cron, Duration, Size, Testing } from 'cdk8s';
 import { scriptOutsidePod } from './script-text';
 import { BackupOptions, Bucket, BucketCredentials, Credentials, Postgres } from '../../src';
 
@@ -154,7 +154,7 @@ describe('the limits for repeating a dump', () => {
   const resources = { ephemeralStorage: { limit: Size.gibibytes(2) } };
 
   function render(options: Partial<BackupOptions>): any[] {
-    const chart = Testing.chart();
+    const chart = new Chart(Testing.app(), 'test', { namespace: 'prod' });
     const backup = { schedule: Cron.daily(), verify: Cron.weekly(), bucket, ...options };
     new Postgres(chart, 'db', {
       version: '17.11-trixie',

@@ -1,6 +1,6 @@
 import { ApiObject, Chart, JsonPatch, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
-import { renderedServer, warningsOf } from './every-class';
+import { errorsOf, renderedServer, warningsOf } from './every-class';
 import { rendered } from './support';
 import {
   Credentials,
@@ -100,9 +100,9 @@ test.each([
   ['registry.example.com/hub/old_', 1],
   ['registry.example.com/a..b', 1],
   ['Registry.example.com:5000/team_a/docker--hub', 0],
-])('the registry %s gets %i warnings about the name of an image', (registry, count) => {
-  const warnings = warningsOf('Postgres', { registry, version: '17.11-trixie' });
-  expect(warnings.filter((line) => line.includes('cannot be part of an image name'))).toHaveLength(count);
+])('the registry %s gets %i errors about the name of an image', (registry, count) => {
+  const errors = errorsOf('Postgres', { registry, version: '17.11-trixie' });
+  expect(errors.filter((line) => line.includes('cannot be part of an image name'))).toHaveLength(count);
 });
 
 /** The warnings of a rule for a Postgres whose chart has these defaults and further constructs. */

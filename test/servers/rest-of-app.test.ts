@@ -72,6 +72,7 @@ describe('a server without a namespace', () => {
     const app = new App();
     const chart = new Chart(app, 'chart');
     const db = new Postgres(chart, 'db', { ...PROPS, ...props });
+    db.workload.acknowledge('namespace-explicit', 'it runs in default');
     const others = new Chart(app, 'others');
     for (const namespace of namespaces) object(others, kind, name, undefined, namespace);
     app.synthYaml();

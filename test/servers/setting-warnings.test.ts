@@ -1,11 +1,11 @@
 import { Cron, Size } from 'cdk8s';
-import { ServerName, warningsOf } from './every-class';
+import { ServerName, errorsOf, warningsOf } from './every-class';
 import { sampledTest } from '../sample';
 
 type Case = [name: ServerName, setting: string, value: string];
 
-const about = ([name, setting, value]: Case, props: object = {}) =>
-  warningsOf(name, { settings: { [setting]: value }, ...props }).map((line) =>
+const about = ([name, setting, value]: Case, props: object = {}, findingsOf: typeof errorsOf = warningsOf) =>
+  findingsOf(name, { settings: { [setting]: value }, ...props }).map((line) =>
     line.replace(`server-setting-invalid: settings["${setting}"]: `, ''),
   );
 
@@ -138,9 +138,9 @@ test('the warning about an invalid setting can be acknowledged', () => {
 
 describe('a time zone in the settings of Postgres', () => {
   const aboutZone = (given: Case, props: object = {}) =>
-    about(given, props).filter((line) => !line.startsWith('server-image-'));
+    about(given, props, errorsOf).filter((line) => !line.startsWith('server-image-'));
 
-  test('an old name that the trixie image lacks gets a warning with the current name', () => {
+  test('an old name that the trixie image lacks gets an error with the current name', () => {
     expect(aboutZone(['Postgres', 'timezone', 'US/Eastern'])).toEqual([
       "the image with the tag 17.10-trixie is based on Debian trixie, which lacks the old time zone name US/Eastern, so Postgres does not start; write 'America/New_York'",
     ]);
@@ -170,16 +170,16 @@ describe('a time zone in the settings of Postgres', () => {
     ['US/Eastern', { version: '17.10-alpine' }],
     ['US/Eastern', { version: '17.4' }],
     ['US/Eastern', { image: 'example.com/own-database:17.10-trixie' }],
-  ])('%s with %j gets no warning', (zone, props) => {
+  ])('%s with %j gets no error', (zone, props) => {
     expect(aboutZone(['Postgres', 'timezone', zone], props)).toEqual([]);
   });
 });
 
 describe('the default time zone of MariaDB', () => {
   const aboutZone = (zone: string, props: object = {}, name = 'default-time-zone') =>
-    about(['MariaDb', name, zone], props).filter((line) => !line.startsWith('server-image-'));
+    about(['MariaDb', name, zone], props, errorsOf).filter((line) => !line.startsWith('server-image-'));
 
-  test('an old name that the Ubuntu image lacks gets a warning with the current name', () => {
+  test('an old name that the Ubuntu image lacks gets an error with the current name', () => {
     expect(aboutZone('US/Eastern')).toEqual([
       "the image with the tag 11.8.8 is based on Ubuntu noble, which lacks the old time zone name US/Eastern, so MariaDB does not start on a volume that this image has set up; write 'America/New_York'",
     ]);
@@ -202,7 +202,7 @@ describe('the default time zone of MariaDB', () => {
     ['CET', {}],
     ['US/Eastern', { version: '11.8.8-ubi9' }],
     ['US/Eastern', { image: 'example.com/own-database:11.8.8' }],
-  ])('%s with %j gets no warning', (zone, props) => {
+  ])('%s with %j gets no error', (zone, props) => {
     expect(aboutZone(zone, props)).toEqual([]);
   });
 });

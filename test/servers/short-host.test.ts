@@ -127,7 +127,7 @@ describe('the shortHost option of connect()', () => {
 
   test('works if neither the client nor the server has a namespace', () => {
     const chart = new Chart(new App(), 'chart');
-    declaredPostgres(chart).connect(deployment(chart), SHORT);
+    declaredPostgres(chart, { replicas: 1 }).connect(deployment(chart), SHORT);
     const client = chart.toJson().find(({ kind }) => kind === 'Deployment');
     expect(variablesOfClient(client).PGHOST).toBe('db-primary');
   });

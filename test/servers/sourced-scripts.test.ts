@@ -15,7 +15,7 @@ test.each<[string, string, (chart: Chart) => unknown]>([
   ['NATS', 'messages.sh', (chart) => new Nats(chart, 'db', { ...BASE, version: '2.14.5' })],
   ['ZooKeeper', 'messages.sh', (chart) => new ZooKeeper(chart, 'db', { ...BASE, version: '3.9.4' })],
 ])('the ConfigMap of %s contains %s and every other file that its scripts source', (_, file, declare) => {
-  const chart = Testing.chart();
+  const chart = new Chart(Testing.app(), 'test', { namespace: 'prod' });
   declare(chart);
   const { data } = Testing.synth(chart).find(({ kind, data: files }) => kind === 'ConfigMap' && files?.['start.sh']);
   const text = Object.values<string>(data).join('\n');

@@ -21,11 +21,11 @@ describe('a budget that is computed for the minimum of autoscale', () => {
     [Disruption.blockDrains('by hand'), 3, 'evict 6 at once, although 9 should stay', 0],
     [Disruption.blockDrains('by hand'), 1, 'evict 8 at once, although 9 should stay', 0],
     [Disruption.blockDrains('by hand'), 0, 'evict 8 at once, although 9 should stay', 0],
-  ])('gets a warning if it keeps too few of nine pods, and none after the fix (%#)', (disruption, min, text, spare) => {
-    const [warning] = aboutBudget(autoscaled({ disruption }, min));
-    expect(warning).toMatchObject({ ruleId: 'autoscaler-budget', severity: 'warning' });
-    expect(warning.message).toContain(text);
-    expect(warning.fix).toContain(`Disruption.atMost(${spare})`);
+  ])('gets an error if it keeps too few of nine pods, and none after the fix (%#)', (disruption, min, text, spare) => {
+    const [error] = aboutBudget(autoscaled({ disruption }, min));
+    expect(error).toMatchObject({ ruleId: 'autoscaler-budget', severity: 'error' });
+    expect(error.message).toContain(text);
+    expect(error.fix).toContain(`Disruption.atMost(${spare})`);
 
     const fixed = autoscaled({ disruption: Disruption.atMost(spare) }, min);
     if (spare === 0) fixed.acknowledge('pdb-never-evictable', 'by hand');

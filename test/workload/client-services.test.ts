@@ -112,12 +112,13 @@ describe('clientGroups of addNetworkPolicy()', () => {
     ]);
   });
 
-  test('warns if JavaScript code leaves out ports, and still opens every port', () => {
+  test('is an error if JavaScript code leaves out ports, and opens every port once that is acknowledged', () => {
     const { workload, chart } = db();
     workload.addNetworkPolicy({ clientGroups: [{ clients: [kplus.Pods.all(chart, 'All')] } as any] });
     expect(mistakes(workload)).toMatchObject([
-      { ruleId: 'client-group-ports', severity: 'warning', path: 'addNetworkPolicy("db").clientGroups[0]' },
+      { ruleId: 'client-group-ports', severity: 'error', path: 'addNetworkPolicy("db").clientGroups[0]' },
     ]);
+    workload.acknowledge('client-group-ports', 'they need all ports');
     expect(rendered(chart)['NetworkPolicy/db'].spec.ingress[1].ports).toEqual([{ port: 5432, protocol: 'TCP' }]);
   });
 

@@ -16,9 +16,9 @@ describe('upstreams', () => {
     );
   });
 
-  test('gets a warning in a policy without restrictEgress', () => {
+  test('is an error in a policy without restrictEgress', () => {
     expect(mistakes(withUpstream(true, { name: 'more' }).workload)).toMatchObject([
-      { ruleId: 'prop-ignored', severity: 'warning', path: 'addNetworkPolicy("more").upstreams' },
+      { ruleId: 'prop-ignored', severity: 'error', path: 'addNetworkPolicy("more").upstreams' },
     ]);
   });
 

@@ -105,9 +105,9 @@ describe('the findings about otherPeers()', () => {
         agent(workload, {}).mount('/config', kplus.Volume.fromConfigMap(workload, 'Volume', config));
       },
     ],
-  ])('warn about %s, which no shell reads', (_place, use) => {
+  ])('are refused in %s, which no shell reads', (_place, use) => {
     const workload = withUse(use);
-    expect(ruleIds(workload, 'warning')).toEqual(['self-shell-unexpanded']);
+    expect(ruleIds(workload)).toEqual(['self-shell-unexpanded']);
     expect(mistakes(workload)[0].message).toContain('the result of otherPeers()');
   });
 

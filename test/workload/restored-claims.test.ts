@@ -144,9 +144,9 @@ describe('restoreClaims()', () => {
   );
 });
 
-test('a placeholder such as {ordinal} in dataSource is not expanded, and gets a warning that can be acknowledged', () => {
+test('a placeholder such as {ordinal} in dataSource is not expanded, and gets an error that can be acknowledged', () => {
   const { chart: scope, workload } = restored(undefined, {}, { dataSource: { ...SNAPSHOT, name: 'snap-{ordinal}' } });
-  expect(ruleIds(workload, 'warning')).toEqual(['claim-source-placeholder']);
+  expect(ruleIds(workload)).toEqual(['claim-source-placeholder']);
   workload.acknowledge('claim-source-placeholder', 'the claims exist');
   expect(mistakes(workload)).toEqual([]);
   expect(set(scope).spec.volumeClaimTemplates[1].spec.dataSource.name).toBe('snap-{ordinal}');

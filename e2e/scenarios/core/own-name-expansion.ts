@@ -1,7 +1,7 @@
 import { deepStrictEqual } from 'assert';
 import { Chart, Duration, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
-import { Disruption, StatefulWorkload } from '../../../src';
+import { StatefulWorkload } from '../../../src';
 import { BUSYBOX } from '../../harness/images/library';
 import { Scenario } from '../runner/scenario';
 import { LiveSet } from '../support/live-set';
@@ -18,7 +18,8 @@ httpd -f -vv -p 8080 2> /data/httpGet &
 while :; do sleep 1 & wait $!; done`;
 
 function declare(chart: Chart): StatefulWorkload {
-  const workload = new StatefulWorkload(chart, 'member', { runAs: 1000, disruption: Disruption.allowOutage('a test') });
+  const acknowledge = { 'self-unexpanded': 'the scenario shows what the pod gets' };
+  const workload = new StatefulWorkload(chart, 'member', { runAs: 1000, acknowledge });
   const name = workload.self('{name}');
   const record = (place: string): string[] => [
     ...['sh', '-c', `echo "self=$1 variable=$2 selfShell=${workload.selfShell('{name}')}" >> /data/${place}`],

@@ -18,7 +18,8 @@ import { assignsUsers } from '../../model/objects/completion/platform';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
 import { type Json, shown, text } from '../../model/values/json';
 import { causing } from '../../text/message';
-import type { Rule, Problem, Target } from '../rule';
+import type { Rule, Problem, Severity, Target } from '../rule';
+import { isDeclared, isOfServerClass } from '../../model/objects/declared';
 
 /** A container that the kubelet will not start, because it cannot verify that the image's user is not root. */
 interface RejectedContainer {
@@ -30,7 +31,7 @@ interface RejectedContainer {
 
 export const runAsUserKnown: Rule = {
   id: 'run-as-user-known',
-  // Only a warning: an admission policy may add a runAsUser to pods that have none.
+  // An admission policy may add a runAsUser. The author of a workload can state that, but other manifests cannot.
   severity: 'warning',
   stopsChange: 'no-start',
   title: 'a container with runAsNonRoot has a numeric user ID from its image or from runAsUser',
@@ -53,7 +54,7 @@ export const runAsUserKnown: Rule = {
       report({
         object: set.object,
         path,
-        severity: software.original ? 'warning' : 'info',
+        severity: software.original ? severityOfRefusal(set) : 'info',
         message: causing(
           `container ${shown(holder.container.name)} must not run as root (runAsNonRoot), has no runAsUser, and image ${shown(image)} ${software.original ? 'starts' : `starts, if it is a copy of the ${software.id} image,`} as ${user.start === 'root' ? 'root' : `${shown(user.start)}, a user name that the kubelet cannot verify as non-root`}`,
           'the kubelet does not start it, unless the cluster assigns a user, as OpenShift does',
@@ -63,6 +64,11 @@ export const runAsUserKnown: Rule = {
     }
   },
 };
+
+/** The pods of a server class lack a user only if `arbitraryUser` says that the cluster assigns one. */
+function severityOfRefusal(set: SetView): Severity {
+  return isDeclared(set) && !isOfServerClass(set) ? 'error' : 'warning';
+}
 
 /** Whether a container must not run as root and has no runAsUser, so that the kubelet checks the user of its image. */
 export function needsUserOfImage({ pod }: SetView, { container }: ContainerView): boolean {

@@ -2,6 +2,8 @@ import { type Json, formatPath } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { type UnknownField, unknownFields } from '../fields/known-fields';
 import type { Rule, Problem } from '../rule';
+import { isDeclared, isFromCdk8s } from '../../model/objects/declared';
+import type { ObjectSet } from '../../model/objects/object-set';
 
 /**
  * Fields with their own rule. `template-hostname-override` reports this one in every version, so upgrading is no fix.
@@ -16,14 +18,23 @@ export const unknownField: Rule = {
   source:
     '/openapi/v3 of kube-apiserver v1.28.15 and v1.36.3; kubernetes v1.28.15 staging/src/k8s.io/apiserver/pkg/endpoints/handlers/create.go (fieldValidation)',
   all: (all, report, target) => {
+    let declared: ReadonlySet<Json> | undefined;
     for (const object of all.objects) {
       for (const field of unknownFields(object, target)) {
         if (OWN_RULE.has(formatPath(field.path))) continue;
-        report({ object, path: field.path, ...words(object, field, target.minor) });
+        const isInNoVersion = field.since === undefined && field.until === undefined;
+        const severity = isInNoVersion && (declared ??= objectsOfConstructs(all)).has(object) ? 'error' : 'warning';
+        report({ object, path: field.path, severity, ...words(object, field, target.minor) });
       }
     }
   },
 };
+
+/** In these objects, an unknown field comes from a JSON patch that the author means to take effect. */
+function objectsOfConstructs({ sets }: ObjectSet): ReadonlySet<Json> {
+  const related = sets.filter(isDeclared).flatMap((set) => [set.object, ...set.services, ...set.budgets]);
+  return new Set(related.filter(isFromCdk8s));
+}
 
 function words(
   object: Json,

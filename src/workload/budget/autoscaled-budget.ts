@@ -13,7 +13,7 @@ export interface AutoscaledBudget {
   readonly minAvailable: unknown;
 }
 
-/** Warns if `minAvailable`, which is computed for the fewest pods, is too low for the most. */
+/** Reports a `minAvailable` that is computed for the fewest pods, and is too low for the most. */
 export function autoscaledBudgetProblems({
   intent,
   range,
@@ -28,7 +28,6 @@ export function autoscaledBudgetProblems({
   return [
     {
       ruleId: AUTOSCALER_BUDGET,
-      severity: 'warning',
       acknowledgeable: true,
       field: 'disruption',
       message:

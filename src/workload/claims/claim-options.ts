@@ -44,16 +44,12 @@ export function claimProblems(name: string, options: ClaimOptions): DeclarationP
   ];
 }
 
-/**
- * Reports a placeholder such as `{ordinal}` in the name of a data source. It is only a warning, and the name is
- * rendered unchanged, because the volume claim template of an existing StatefulSet is immutable.
- */
+/** Reports a placeholder such as `{ordinal}` in the name of a data source. */
 function placeholderProblem(field: string, source: unknown): DeclarationProblem[] {
   if (typeof source !== 'string' || !hasPlaceholder(source)) return [];
   return [
     {
       ruleId: SOURCE_PLACEHOLDER,
-      severity: 'warning',
       acknowledgeable: true,
       field,
       message: `${JSON.stringify(source)} is the same for all pods, because placeholders are not replaced in a volume claim template: no object has that name, so new PVCs stay Pending`,

@@ -6,7 +6,7 @@ import { DNS_ZONE_MISSED } from '../../rules/rule';
 import { isDnsPatch } from '../stages/dns-patch';
 import { attempt } from '../values/plain';
 
-/** Warns if a JSON patch has moved the pods' names out of the zones of a `CoreDnsPatch`, which reads only the props. */
+/** Reports a JSON patch that has moved the pods' names out of the zones of a `CoreDnsPatch`, which reads only the props. */
 export function missedZoneProblems(
   declared: Omit<Names, 'set'>,
   statefulSet: Json,
@@ -21,7 +21,6 @@ export function missedZoneProblems(
   return [
     {
       ruleId: DNS_ZONE_MISSED,
-      severity: 'warning',
       acknowledgeable: true,
       field: namespace === declared.namespace ? 'spec.serviceName' : 'metadata.namespace',
       message: `a JSON patch moves the pods' names to ${after}, but the CoreDnsPatch covers ${before}: cluster DNS still caches that a new pod does not exist`,

@@ -84,7 +84,7 @@ export class DeclaredPod {
   }
 
   public get securityContext(): kube.PodSecurityContext | undefined {
-    // With the other defaults, released pods have no fsGroup for such a PVC.
+    // With the other defaults, the user must state it: a new fsGroup would open the private files of a running server.
     const hasClaim = this.claims.size > 0 || (this.source.level === 'baseline' && this.writesToOtherClaim());
     return podSecurity(this.source.props, this.source.level, hasClaim);
   }
@@ -195,17 +195,16 @@ export class DeclaredPod {
     return mounts.some(({ volume, readOnly }) => !readOnly && volume._toKube().persistentVolumeClaim !== undefined);
   }
 
-  /**
-   * Makes `container.securityContext` report what holds in the pod. With the other defaults, released programs may have
-   * copied the values of cdk8s-plus into their pods, so those stay.
-   */
+  /** Makes `container.securityContext` report what holds in the pod. */
   private withRenderedSecurityContext(props: kplus.ContainerProps): kplus.ContainerProps {
-    if (this.source.level !== 'baseline') return props;
+    const said = withoutUndefined({ ...props.securityContext });
+    const isRestricted = this.source.level === 'restricted' && !said.privileged;
     const securityContext: kplus.ContainerSecurityContextProps = {
-      ensureNonRoot: this.source.props.securityContext?.ensureNonRoot ?? false,
+      ensureNonRoot: podSecurity(this.source.props, this.source.level, false)?.runAsNonRoot ?? false,
       readOnlyRootFilesystem: this.source.defaults.readOnlyRootFilesystem ?? false,
-      allowPrivilegeEscalation: true,
-      ...withoutUndefined({ ...props.securityContext }),
+      allowPrivilegeEscalation: !isRestricted,
+      ...said,
+      ...(isRestricted && { capabilities: { ...said.capabilities, drop: said.capabilities?.drop ?? [kplus.Capability.ALL] } }),
     };
     return { ...props, securityContext };
   }

@@ -58,7 +58,10 @@ const PROP_TABLE: readonly PropCheck[] = [
     mistake: updateAboveLastPod,
   },
 
-  isOfPlus('strategy', 'write updatePolicy: UpdatePolicy.rolling() or UpdatePolicy.onDelete()'),
+  {
+    ...isOfPlus('strategy', 'write updatePolicy: UpdatePolicy.rolling() or UpdatePolicy.onDelete()'),
+    severity: 'error',
+  },
   isOfPlus(
     'service',
     'leave it out if the StatefulSet exists, because its Service cannot change; for a new one, write headlessService: { name, create: false }',
@@ -68,10 +71,13 @@ const PROP_TABLE: readonly PropCheck[] = [
     'leave it out if the StatefulSet exists, because its selector cannot change; for a new one, write selector with the labels of the pods',
   ),
   isOfPlus('progressDeadline', 'leave it out, because a StatefulSet has no deadline for its rollout'),
-  isOfPlus(
-    'volumeClaimTemplates',
-    'call claim() for each of them, and mount() on its result; an existing StatefulSet has to be created again for that',
-  ),
+  {
+    ...isOfPlus(
+      'volumeClaimTemplates',
+      'call claim() for each of them, and mount() on its result; an existing StatefulSet has to be created again for that',
+    ),
+    severity: 'error',
+  },
 ];
 
 /** The mistakes in the props, and props that can be used in spite of them. */

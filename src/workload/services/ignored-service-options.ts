@@ -8,6 +8,7 @@ export function ignoredPolicyOptions(call: string, options: PeerNetworkPolicyOpt
   if (options.upstreams?.length && !options.restrictEgress) {
     problems.push({
       ...PROP_HAS_NO_EFFECT,
+      severity: 'error',
       field: `${call}.upstreams`,
       message:
         'upstreams has no effect without restrictEgress in the same call, so these destinations stay blocked if isolate or another policy blocks them',

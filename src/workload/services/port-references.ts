@@ -15,6 +15,8 @@ export interface Exposure {
   /** The consequence of naming a port that no container has, as a clause for the message. */
   readonly missing?: string;
   readonly appProtocols?: { readonly [portName: string]: string };
+  /** The type of the Service. */
+  readonly type?: kplus.ServiceType;
   /** The problem to report if no container has a port. Absent if that is harmless. */
   readonly portless?: Pick<DeclarationProblem, 'ruleId' | 'message' | 'fix'>;
 }
@@ -51,8 +53,7 @@ export function clientServiceProblems(
     ];
   }
   const balanced = type === kplus.ServiceType.LOAD_BALANCER;
-  const external = balanced || type === kplus.ServiceType.NODE_PORT;
-  return (external || externalTrafficPolicy === undefined) && (balanced || loadBalancerClass === undefined)
+  return (isExternal(type) || externalTrafficPolicy === undefined) && (balanced || loadBalancerClass === undefined)
     ? []
     : [
         {
@@ -65,13 +66,12 @@ export function clientServiceProblems(
       ];
 }
 
-/** Warns about a group without `ports`. The types require them, but JavaScript does not check that. */
+/** Reports a group without `ports`. The types require them, but JavaScript does not check that. */
 export function clientGroupProblems(call: string, groups: readonly ClientGroup[]): DeclarationProblem[] {
   return [...groups.entries()]
     .filter(([, { ports }]) => ports === undefined)
     .map(([index]) => ({
       ruleId: CLIENT_GROUP_PORTS,
-      severity: 'warning',
       acknowledgeable: true,
       field: `${call}.clientGroups[${index}]`,
       message:
@@ -94,6 +94,9 @@ export function governingName(field: string, name: string): DeclarationProblem {
 export function exposureProblems(exposure: Exposure, published: readonly ServicePort[]): DeclarationProblem[] {
   const { field, ports, numbers = [], list = 'ports', missing, appProtocols = {}, portless } = exposure;
   if (portless && published.length === 0) return [{ field, ...portless }];
+  if (isExternal(exposure.type) && published.length > 1 && (ports ?? exposure.numbers) === undefined) {
+    return [everyPortExternal(exposure, published)];
+  }
   // Most Services publish every port, and name none.
   if (ports === undefined && exposure.numbers === undefined && exposure.appProtocols === undefined) return [];
   const names = published.map(({ name }) => name);
@@ -134,6 +137,19 @@ export function exposureProblems(exposure: Exposure, published: readonly Service
           },
         ]),
   ];
+}
+
+function isExternal(type: kplus.ServiceType | undefined): boolean {
+  return type === kplus.ServiceType.LOAD_BALANCER || type === kplus.ServiceType.NODE_PORT;
+}
+
+function everyPortExternal({ field, type }: Exposure, published: readonly ServicePort[]): DeclarationProblem {
+  const ports = published.map(({ name, number }) => `${name} (${number})`).join(', ');
+  return {
+    field: `${field}.ports`,
+    message: `a Service of type ${type} would open all ports of the pods outside the cluster, including any for peers or metrics: ${ports}`,
+    fix: 'list in ports those that clients outside the cluster need',
+  };
 }
 
 /** Selects ports by name, or all ports if `names` is undefined. `exposureProblems()` reports unknown names. */

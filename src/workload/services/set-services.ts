@@ -135,6 +135,7 @@ export class SetServices {
         field,
         missing: 'the Service would have no target',
         portless: CLIENTS_WITHOUT_PORT,
+        type: rest.type,
         ports,
         appProtocols,
       });
@@ -178,6 +179,7 @@ export class SetServices {
       field,
       missing: 'the Service would have no target',
       portless: CLIENTS_WITHOUT_PORT,
+      type: serviceType,
       numbers: ports?.map(({ port, targetPort = port }) => targetPort),
     });
     // A rejected name is not rendered, so that it causes no further findings.

@@ -123,8 +123,8 @@ function merged(
   const isReplaced = ({ ruleId, subjects }: DetailedFinding): boolean =>
     !subjects?.isOfUsedObject && first.some((finding) => finding.ruleId === ruleId);
   const found = [...first, ...ofRules.filter((finding) => !isReplaced(finding))];
-  const isNew = ({ ruleId }: DeclarationProblem): boolean =>
-    !found.some((finding) => finding.ruleId === ruleId && finding.severity !== 'info');
+  const isNew = ({ ruleId, severity }: DeclarationProblem): boolean =>
+    !found.some((finding) => finding.ruleId === ruleId && [severity, 'error'].includes(finding.severity));
   return [...found, ...problems.filter((problem) => problem.yieldsToRule && isNew(problem)).map(asFinding)];
 }
 

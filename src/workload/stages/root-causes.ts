@@ -38,12 +38,13 @@ function forDeclaration(finding: DetailedFinding): DetailedFinding {
 function withRemedyInCode(finding: DetailedFinding, remedy: Remedy): DetailedFinding {
   const { imageUser, isOfAddedJob } = finding.subjects ?? {};
   const fix = inCode(remedy, isOfAddedJob);
-  if (imageUser === undefined || finding.severity !== 'warning') return { ...finding, fix };
+  if (imageUser === undefined || finding.severity === 'info') return { ...finding, fix };
   const message = causing(
     `${imageUser.image} runs as user ${imageUser.runAs}, but your code sets no user`,
     'the kubelet does not start a container that might run as root',
   );
-  return { ...finding, ...messageFields(message), fix };
+  const wayOut = finding.severity === 'error' ? '; or, on OpenShift, set ClusterContext.PLATFORM' : '';
+  return { ...finding, ...messageFields(message), fix: fix + wayOut };
 }
 
 /** Matches the variables of Flux, envsubst and Kustomize, and the expressions of Helm. */

@@ -52,6 +52,7 @@ import { unexpandedInPod } from '../pod/own-name/unexpanded-in-commands';
 import { unknownUserProblems } from '../pod/unknown-user';
 import { isBelow } from '../stages/in-tree';
 import { recreateProblems } from './recreate-problems';
+import { missingFsGroupProblems } from '../pod/missing-fs-group';
 
 /** The public side of `StatefulWorkload`. Its own properties are not yet set while the internal object is constructed. */
 interface Owner extends kplus.Workload {
@@ -272,6 +273,7 @@ export class WorkloadInternals {
       ...(hasDefaultToken && !needsNoApi ? unusableRoleProblems(set) : []),
       ...(use.needsShell ? unexpandedInPod(set) : []),
       ...ownNameProblems(set, use),
+      ...(level === 'restricted' && !props._ofServer ? missingFsGroupProblems(set, this.declaration.target) : []),
       ...ofOmissions.map((problem) => ({ ...problem, yieldsToRule: true })),
     ];
   }

@@ -301,7 +301,7 @@ test.each([
 
 test('a synth searches for secrets only when the text of a finding is printed or read', () => {
   const search = jest.spyOn(Secrets.prototype, 'repeatedIn');
-  const { chart, workload, container } = workloadOfThree();
+  const { chart, workload, container } = workloadOfThree({ untracked: false });
   container.env.addVariable('TOKEN', kplus.EnvValue.fromValue('QXZJQXZJ'));
   Testing.synth(chart);
   expect(search).not.toHaveBeenCalled();

@@ -151,7 +151,7 @@ describe('a server class in its own namespace', () => {
 
   test('gets no error for a namespace that is only assumed from another workload', () => {
     const scope = new Chart(Testing.app(), 'test');
-    declaredPostgres(scope, { replicas: 2 });
+    declaredPostgres(scope, { replicas: 2 }).workload.acknowledge('namespace-explicit', 'it runs in default');
     new kplus.Deployment(scope, 'agent', { metadata: { namespace: 'monitoring' }, containers: [{ image: 'agent:1' }] });
     expect(aboutNamespaces(Testing.synth(scope)).map(({ severity }) => severity)).toEqual(['warning', 'warning']);
   });

@@ -4,7 +4,7 @@ import { CoreDnsPatch, Credentials, DnsPlatform, ManifestChecker, Postgres } fro
 import { namespaceExplicit } from '../../../src/rules/identity/namespace-explicit';
 import { serviceHostNamespace } from '../../../src/rules/identity/service-host-namespace';
 import { declaredPostgres } from '../../servers/every-class';
-import { chart, db, refusal, ruleIds } from '../../support';
+import { chart, db, mistakes, refusal, ruleIds } from '../../support';
 import { afterChange, findings, type ValidSet } from '../harness';
 
 const withoutNamespace = () => new Chart(Testing.app(), 'test');
@@ -22,22 +22,27 @@ function connectClient(server: Postgres, scope: Chart): void {
 }
 
 describe('namespace-explicit', () => {
-  test('warns once, without failing the synth, when a chart without a namespace renders a peer list', () => {
+  test('is one error when a chart without a namespace renders a peer list', () => {
     const { chart: scope, workload } = db({}, withoutNamespace());
     workload.containers[0].env.addVariable('PEERS', kplus.EnvValue.fromValue(workload.peers('{fqdn}')));
     expect(workload.findings.filter(({ severity }) => severity !== 'info')).toMatchObject([
       {
         ruleId: 'namespace-explicit',
-        severity: 'warning',
+        severity: 'error',
         path: 'metadata.namespace',
         message: expect.stringContaining('host names such as "db.default.svc" are rendered for the namespace default'),
       },
     ]);
-    expect(findings(namespaceExplicit, Testing.synth(scope))).toHaveLength(1);
+    workload.acknowledge('namespace-explicit', 'a test');
+    const objects = Testing.synth(scope).map(({ metadata, ...rest }) => ({
+      ...rest,
+      metadata: { ...metadata, annotations: {} },
+    }));
+    expect(findings(namespaceExplicit, objects)).toHaveLength(1);
   });
 
-  test('warns of a replicated Postgres in a chart without a namespace, because the DNS name of its primary includes a namespace', () => {
-    expect(ruleIds(postgres(withoutNamespace(), 3).workload, 'warning')).toContain('namespace-explicit');
+  test('refuses a replicated Postgres in a chart without a namespace, because the DNS name of its primary includes a namespace', () => {
+    expect(ruleIds(postgres(withoutNamespace(), 3).workload)).toContain('namespace-explicit');
   });
 
   test.each<[string, (host: string, scope: Chart) => unknown]>([
@@ -59,21 +64,21 @@ describe('namespace-explicit', () => {
       (_, scope) =>
         new CoreDnsPatch(new Chart(scope.node.root, 'dns'), 'coredns', { platform: DnsPlatform.aks(), key: 'shop' }),
     ],
-  ])("warns when a chart has no namespace and only %s uses a pod's FQDN", (_, use) => {
+  ])("is an error when a chart has no namespace and only %s uses a pod's FQDN", (_, use) => {
     const { chart: scope, workload } = db({}, withoutNamespace());
     use(workload.fqdn(0), scope);
-    expect(ruleIds(workload, 'warning')).toEqual(['namespace-explicit']);
+    expect(ruleIds(workload)).toEqual(['namespace-explicit']);
   });
 
-  test('does not warn if the manifests contain no pod DNS name, or only a short one', () => {
+  test('is silent if the manifests contain no pod DNS name, or only a short one', () => {
     const { workload } = db({}, withoutNamespace());
     workload.fqdn(0);
     workload.containers[0].env.addVariable('FIRST', kplus.EnvValue.fromValue('db-0.db'));
-    expect(ruleIds(workload, 'warning')).toEqual([]);
+    expect(mistakes(workload)).toEqual([]);
   });
 
-  test('does not warn if the chart sets the namespace "default", or if the finding is acknowledged', () => {
-    expect(ruleIds(postgres(chart('default'), 3).workload, 'warning')).not.toContain('namespace-explicit');
+  test('is silent if the chart sets the namespace "default", or if the finding is acknowledged', () => {
+    expect(ruleIds(postgres(chart('default'), 3).workload)).not.toContain('namespace-explicit');
     const workload = { acknowledge: { 'namespace-explicit': 'only for a local cluster' } };
     expect(postgres(withoutNamespace(), 3, { workload }).workload.findings.map(({ ruleId }) => ruleId)).not.toContain(
       'namespace-explicit',
@@ -155,7 +160,7 @@ describe('service-host-namespace', () => {
   });
 
   test('reports the outdated host names in Postgres and its Jobs, but not the short one of its client, when their manifests are moved to another namespace after the synth', () => {
-    const scope = withoutNamespace();
+    const scope = chart('default');
     const backup = { schedule: Cron.daily(), verify: Cron.weekly(), storage: Size.gibibytes(2) };
     connectClient(postgres(scope, 3, { backup }), scope);
     const moved = Testing.synth(scope).map((object) => ({

@@ -157,9 +157,9 @@ describe('dns-zone-missed', () => {
   const moved = JsonPatch.replace('/metadata/namespace', 'staging');
   const renamed = JsonPatch.replace('/spec/serviceName', 'peers');
 
-  test('warns if a JSON patch changes the namespace or the Service', () => {
-    expect(afterPatch(moved, {})).toEqual(['warning metadata.namespace: add "db.staging"']);
-    expect(afterPatch(renamed, {})).toEqual(['warning spec.serviceName: add "peers.prod"']);
+  test('is an error if a JSON patch changes the namespace or the Service', () => {
+    expect(afterPatch(moved, {})).toEqual(['error metadata.namespace: add "db.staging"']);
+    expect(afterPatch(renamed, {})).toEqual(['error spec.serviceName: add "peers.prod"']);
   });
 
   test('is silent if the CoreDnsPatch did not cover the workload before it was moved', () => {

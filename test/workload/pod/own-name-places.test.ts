@@ -12,11 +12,11 @@ const inFile =
     return { volumeMounts: [{ path: '/config', volume }], command: script ? ['sh', '-c', script] : undefined };
   };
 
-function warnings(method: 'self' | 'selfShell', place: Place): number {
+function severities(method: 'self' | 'selfShell', place: Place): string[] {
   const workload = new StatefulWorkload(chart(), 'db', { replicas: 3, runAs: 1000 });
   workload.addContainer({ image: 'db:1', portNumber: 80, ...place(workload[method]('{name}'), workload) });
   const rule = method === 'self' ? 'self-unexpanded' : 'self-shell-unexpanded';
-  return workload.findings.filter(({ ruleId, severity }) => ruleId === rule && severity === 'warning').length;
+  return workload.findings.filter(({ ruleId }) => ruleId === rule).map(({ severity }) => severity);
 }
 
 test.each<[string, number, number, Place]>([
@@ -78,8 +78,16 @@ test.each<[string, number, number, Place]>([
     }),
   ],
   ['workingDir', 1, 1, (text) => ({ workingDir: `/${text}` })],
-])('in %s, self() gets %d warnings and selfShell() gets %d', (_, ofSelf, ofShell, place) => {
-  expect([warnings('self', place), warnings('selfShell', place)]).toEqual([ofSelf, ofShell]);
+])('in %s, self() gets %d errors and selfShell() gets %d findings', (_, ofSelf, ofShell, place) => {
+  expect(severities('self', place)).toEqual(Array(ofSelf).fill('error'));
+  expect(severities('selfShell', place)).toHaveLength(ofShell);
+});
+
+test.each<[string, string, Place]>([
+  ['a file, which the server may expand', 'warning', inFile('db.conf')],
+  ['workingDir', 'error', (text) => ({ workingDir: `/${text}` })],
+])('in %s, the name from selfShell() has the severity %s', (_, severity, place) => {
+  expect(severities('selfShell', place)).toEqual([severity]);
 });
 
 test('the error for self() in the subPath of a ConfigMap names container.mount()', () => {

@@ -106,7 +106,9 @@ describe('the advice of a synth', () => {
   });
 
   test('names the sysctl beside a known user', () => {
-    expect(fixesOf(declare({}, { image: 'redis:7.4', portNumber: 379 }))[0]).toBe(`write runAs: 999, and ${SYSCTL}`);
+    expect(fixesOf(declare({}, { image: 'redis:7.4', portNumber: 379 }))[0]).toBe(
+      `write runAs: 999, and ${SYSCTL}; or, on OpenShift, set ClusterContext.PLATFORM`,
+    );
   });
 
   test('does not change the user of the server for the sake of a second container', () => {

@@ -25,10 +25,10 @@ describe('the result of selfShell()', () => {
     ['containers["main"].readiness', (id) => ({ readiness: kplus.Probe.fromCommand(['check', id]) })],
     ['containers["main"].preStop', (id) => ({ lifecycle: { preStop: kplus.Handler.fromCommand(['leave', id]) } })],
     ['containers["main"].env.ID', (id) => ({ envVariables: { ID: kplus.EnvValue.fromValue(id) } })],
-  ])('gets one warning in %s if no shell expands it (case %#)', (path, container) => {
+  ])('gets one error in %s if no shell expands it (case %#)', (path, container) => {
     expect(declared(container).warnings()).toMatchObject([
       {
-        severity: 'warning',
+        severity: 'error',
         path,
         fix: expect.stringContaining("['sh', '-c', 'exec server --id=' + workload.selfShell('{ordinal+1}')]"),
       },

@@ -46,8 +46,10 @@ describe('a workload without runAs', () => {
     expect(aboutUsers(workload).map(({ message }) => /"(.*)"/.exec(message)![1])).toEqual(['example/db:1']);
   });
 
-  test('gets one warning with the user id of a known image, and none if that image already sets a numeric user', () => {
-    expect(aboutUsers(running('redis:8.2')).map(({ fix }) => fix)).toEqual(['write runAs: 999']);
+  test('gets one error with the user id of a known image, and none if that image already sets a numeric user', () => {
+    expect(aboutUsers(running('redis:8.2')).map(({ fix }) => fix)).toEqual([
+      'write runAs: 999; or, on OpenShift, set ClusterContext.PLATFORM',
+    ]);
     expect(aboutUsers(running('bitnami/redis:8.2'))).toEqual([]);
   });
 

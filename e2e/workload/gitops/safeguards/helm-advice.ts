@@ -5,6 +5,7 @@ import type { Mishap } from './mishaps';
 import { OTHER_RELEASES } from './other-releases';
 import { BACKUPS, DELETES_CLAIMS, Declare, NOTHING, corefilePatch, postgres } from './safeguards';
 import type { Trial } from './trial';
+import type { Postgres } from '../../../../src';
 import { WAITING_CLASS } from '../apps';
 
 const PAGE = '../reference/helm.md';
@@ -56,8 +57,10 @@ const CASES: ReadonlyArray<Omit<Mishap, 'under'>> = [
     act: async (trial, { declared, removed }) => {
       const unplaced =
         (declare: Declare): Declare =>
-        (chart, library) =>
-          declare(new Chart(chart.node.root, 'unplaced'), library);
+        (chart, library) => {
+          const server = declare(new Chart(chart.node.root, 'unplaced'), library) as Postgres;
+          server.workload.acknowledge('namespace-explicit', 'the test is about a chart without a namespace');
+        };
       await trial.deploy(unplaced(removed));
       await trial.remember();
       await trial.deploy(unplaced(declared));

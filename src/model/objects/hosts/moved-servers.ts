@@ -3,8 +3,8 @@ import { isOfServerClass } from '../declared';
 import { type ObjectSet, hasAssumedNamespace } from '../object-set';
 import { type Literal, namedTexts } from './peer-names';
 import { type ServiceHost, serviceHostsIn } from './service-hosts';
-import { SET_LABEL } from '../../identity/labels';
-import { type Json, text, valueAt } from '../../values/json';
+import { CLASS_ANNOTATION, SET_LABEL } from '../../identity/labels';
+import { type Json, list, map, text, valueAt } from '../../values/json';
 import type { SetView } from '../set-view';
 
 /** The variables by which members reach each other. A single member connects to none of these hosts. */
@@ -58,6 +58,22 @@ export class MovedServers {
     if (scripts === undefined) return undefined;
     return this.byScripts.get(`${pods.namespace}/${scripts}`) ?? this.byScripts.get(scripts);
   }
+}
+
+/** A manifest without the variables of a server's only member that hold hosts to which it never connects. */
+export function withoutUnusedHosts(object: Json): Json {
+  const { replicas, template } = map(object?.spec);
+  const isSingleServer = replicas <= 1 && CLASS_ANNOTATION in map(object.metadata?.annotations);
+  if (object?.kind !== 'StatefulSet' || !isSingleServer) return object;
+  const { containers, initContainers } = map(template?.spec);
+  const used = [...list(initContainers), ...list(containers)].map((container) => ({
+    ...container,
+    env: list(container?.env).filter((variable) => !MEMBER_VARIABLES.has(variable?.name)),
+  }));
+  return {
+    ...object,
+    spec: { template: { ...template, spec: { ...template?.spec, initContainers: [], containers: used } } },
+  };
 }
 
 function scriptsOf({ volumes }: SetView): string | undefined {

@@ -52,7 +52,7 @@ function missedCopyProblems(login: ServerLogin, field: string): DeclarationProbl
 }
 
 /**
- * Warns about a reference such as `$(PGPASSWORD)` to a variable that was renamed. The kubelet would leave it
+ * Reports a reference such as `$(PGPASSWORD)` to a variable that was renamed. The kubelet would leave it
  * unexpanded.
  */
 export function referenceCheck(
@@ -76,7 +76,7 @@ export function referenceCheck(
         .filter((ending) => unknown.has(access.prefix + ending))
         .map((ending) => {
           const renamed = variables ? variables[ending.toLowerCase() as keyof ConnectVariables] : prefix + ending;
-          return warning(CLIENT_VARIABLE, {
+          return acceptableError(CLIENT_VARIABLE, {
             field,
             message: `container ${container.name} refers to $(${access.prefix}${ending}), which connect() does not set because of ${variables ? 'variables' : 'prefix'}, so the reference is not expanded`,
             fix: renamed ? `write $(${renamed})` : 'refer to a name that you have listed in variables',
@@ -92,7 +92,7 @@ function unknownReferences(container: ClientContainer): Set<string> {
   return new Set(texts.flatMap(referencesIn).filter((name) => !(name in variables)));
 }
 
-/** Warns at synth about a password that is not safe in a URL. This works only if the app declares the Secret. */
+/** Reports a password that is not safe in a URL. This works only if the app declares the Secret. */
 export function urlPasswordCheck(client: Client, { url, password, encoded }: UrlPassword, field: string): SynthCheck {
   return (app) => {
     const [plain, copy] = [password, encoded].map((value) => value && finalValue(app, client, value));
@@ -103,7 +103,7 @@ export function urlPasswordCheck(client: Client, { url, password, encoded }: Url
     const { name, key } = (encoded ?? password).valueFrom.secretKeyRef;
     const fault = encoded ? 'is not the percent-encoded password' : `cannot be put into ${url} as it is`;
     return [
-      warning(CLIENT_PASSWORD, {
+      acceptableError(CLIENT_PASSWORD, {
         field,
         message: `the value in the key ${key} of the Secret ${name} ${fault}, so an init container will stop the client from starting`,
         fix: encoded

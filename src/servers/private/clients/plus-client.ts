@@ -4,12 +4,20 @@ import { type Client, type ClientContainer, type ConnectProblem, hasSearchList, 
 import { defaultsOf } from '../../../workload/defaults/scopes';
 import { isChecked } from '../../../workload/stages/checked-construct';
 import type { ServerSet } from '../server-set';
+import type { StatefulWorkload } from '../../../workload/stateful-workload';
 
 /** The init containers that `connect()` has added. */
 const checks = new WeakSet<kplus.Container>();
 
 export function isPlusWorkload(client: any): client is kplus.AbstractPod {
   return typeof client?.addInitContainer === 'function';
+}
+
+/** With `runAs` alone, the init container has always had its own user, and another would restart the pods. */
+function statedUserOf(pod: kplus.AbstractPod): number | undefined {
+  const internals = (pod as Partial<StatefulWorkload>)._internals;
+  const isByProps = internals !== undefined && internals.level !== 'baseline';
+  return isByProps ? internals.props.securityContext?.user : pod.securityContext.user;
 }
 
 /** Adapts a cdk8s-plus workload to `Client`. */
@@ -24,7 +32,7 @@ export function plusClient(set: ServerSet, pod: kplus.AbstractPod, chosen?: read
   return {
     construct: pod,
     namespace: pod.metadata.namespace,
-    hasUser: Boolean(pod.securityContext.user),
+    hasUser: Boolean(statedUserOf(pod)),
     hasSearchList: hasSearchList(pod.dns.policy, pod.hostNetwork),
     containerNames: all.map(({ name }) => name),
     containers: (chosen ?? all.filter((each) => !checks.has(each))).map((each) => containerOf(set, pod, each)),

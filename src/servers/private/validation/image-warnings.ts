@@ -64,7 +64,7 @@ export function* mirrorWarnings(image: string, mirror: string): Iterable<Declara
   const [, ...folders] = String(mirror).split('/');
   const invalid = REGISTRY.test(mirror) ? folders.find((folder) => !PATH_COMPONENT.test(folder)) : undefined;
   if (invalid !== undefined) {
-    yield warning(IMAGE_NOT_FOUND, {
+    yield acceptableError(IMAGE_NOT_FOUND, {
       field: 'registry',
       message: `${JSON.stringify(invalid)} in ${mirror} cannot be part of an image name, so the pods would not start`,
       fix: 'after the host, write only lowercase letters and digits, with dots, dashes or underscores between them',

@@ -1,5 +1,5 @@
 import { legacyZones } from './on-demand';
-import { warning } from './warning';
+import { acceptableError } from './warning';
 import { softwareOf } from '../../../facts';
 import { parseImage } from '../../../facts/image';
 import type { ZoneFacts } from '../../../facts/settings/legacy-zones';
@@ -11,7 +11,7 @@ import type { AnyServerProps } from '../definition';
 /** The settings that name a time zone. */
 const ZONE_SETTINGS = { postgres: /^(log_)?timezone$/i, mariadb: /^(loose[-_])?default[-_]time[-_]zone$/ };
 
-/** Warns about a time zone in the settings that the official image lacks. Another image may have added it. */
+/** Reports a time zone in the settings that the official image lacks. Another image may have added it. */
 export function* timeZoneWarnings(
   server: keyof typeof ZONE_SETTINGS,
   { image, version, settings = {} }: AnyServerProps,
@@ -25,7 +25,7 @@ export function* timeZoneWarnings(
   for (const [name, zone] of zones) {
     const current = legacyZones().currentZoneName(String(zone));
     if (current === undefined || keeps?.test(String(zone))) continue;
-    yield warning(SETTING_INVALID, {
+    yield acceptableError(SETTING_INVALID, {
       field: `settings[${JSON.stringify(name)}]`,
       message: `the image with the tag ${tag} is based on ${distribution}, which lacks the old time zone name ${zone}, so ${consequence}`,
       fix: `write '${current}'`,

@@ -1,7 +1,7 @@
 // The scenario own-name-expansion shows what a real kubelet does with the pod's name in each of these places.
 import type { IdentityUse } from '../../identity/identity-use';
 import type { DeclarationProblem } from '../../stages/problem';
-import { IN_ACTION, OWN_NAME, OWN_ORDINAL, otherPeersWarning, unexpandedInScript } from './unexpanded-in-commands';
+import { IN_ACTION, OWN_NAME, OWN_ORDINAL, otherPeersProblem, unexpandedInScript } from './unexpanded-in-commands';
 import { POD_NAME_ENV, POD_NAME_LABEL, POD_ORDINAL_ENV } from '../../../model/identity/labels';
 import { OTHER_PEERS_START } from '../../../model/identity/other-peers';
 import { isShell } from '../../../model/objects/containers/container-commands';
@@ -51,9 +51,11 @@ interface Place {
   readonly isScriptFile?: boolean;
   /** Whether the kubelet or the server expands the result of `self()` here. */
   readonly expandsSelf?: boolean;
+  /** Whether a program outside the pod reads the string, of which nothing is known. */
+  readonly hasUnknownReader?: boolean;
 }
 
-/** Warns about results of `self()` and `selfShell()` in files, probes, hooks and other places where nothing expands them. */
+/** Reports results of `self()` and `selfShell()` in files, probes, hooks and other places where nothing expands them. */
 export function ownNameProblems(set: SetView, use: IdentityUse): DeclarationProblem[] {
   if (!use.byKubelet && !use.needsShell) return [];
   const pods = [...new Set([set.start, ...ordinalsWithFiles(set)])].map((ordinal) => new PodView(set, set, ordinal));
@@ -66,7 +68,7 @@ export function ownNameProblems(set: SetView, use: IdentityUse): DeclarationProb
   const problems = places.flatMap((place) => [
     ...(use.byKubelet ? ofSelf(place, scripts) : []),
     ...ofSelfShell(place, scripts, use.shellResults, set),
-    ...(!place.isForShell && place.text.includes(OTHER_PEERS_START) ? [otherPeersWarning(place.field)] : []),
+    ...(!place.isForShell && place.text.includes(OTHER_PEERS_START) ? [otherPeersProblem(place.field)] : []),
     ...(place.isScriptFile && use.needsShell ? unexpandedInScript(place.text, place.field) : []),
   ]);
   const reported = new Set<string>();
@@ -78,7 +80,7 @@ function ofSelf(place: Place, scripts: readonly string[]): DeclarationProblem[] 
   if (reference === undefined || place.expandsSelf) return [];
   if (place.isInput && scripts.some((script) => editsOwnName(script) || RELOADER.test(script))) return [];
   const message = `the result of self() is in ${place.title}, where the kubelet does not replace ${reference} with the pod's own value`;
-  return [warning(SELF_UNEXPANDED, place, message)];
+  return [unexpanded(SELF_UNEXPANDED, place, message)];
 }
 
 function ofSelfShell(
@@ -91,9 +93,10 @@ function ofSelfShell(
   const used = [...results].filter((result) => place.text.includes(result));
   const reference = [OWN_ORDINAL, OWN_NAME].find((each) => used.some((result) => result.includes(each)));
   if (reference === undefined || (place.isInput && isReplaced(reference, scripts, set))) return [];
-  const exception = place.isInput && reference === OWN_NAME ? ', which works only if it expands variables itself' : '';
+  const mayBeExpanded = place.isInput && reference === OWN_NAME;
+  const exception = mayBeExpanded ? ', which works only if it expands variables itself' : '';
   const message = `the result of selfShell() is in ${place.title} and not in a shell script, so the program gets the literal text ${reference}${exception}`;
-  return [warning(SELF_SHELL_UNEXPANDED, place, message)];
+  return [unexpanded(SELF_SHELL_UNEXPANDED, place, message, mayBeExpanded)];
 }
 
 function editsOwnName(script: string): boolean {
@@ -111,8 +114,10 @@ function isReplaced(reference: string, scripts: readonly string[], { all, contai
   );
 }
 
-function warning(ruleId: string, { field, fix }: Place, message: string): DeclarationProblem {
-  return { ruleId, severity: 'warning', acknowledgeable: true, field, message, fix };
+function unexpanded(ruleId: string, place: Place, message: string, mayBeExpanded = false): DeclarationProblem {
+  const { field, fix, hasUnknownReader } = place;
+  const severity = mayBeExpanded || hasUnknownReader ? 'warning' : 'error';
+  return { ruleId, severity, acknowledgeable: true, field, message, fix };
 }
 
 /** The command lines, probes, hooks and mounted scripts of all containers. */
@@ -211,6 +216,7 @@ function annotationsIn({ spec }: SetView): Place[] {
     field: `podMetadata.annotations[${JSON.stringify(key)}]`,
     text: String(value),
     title: 'an annotation',
+    hasUnknownReader: true,
     fix: `all pods have the same annotations, so let their reader use the label ${POD_NAME_LABEL}`,
   }));
 }

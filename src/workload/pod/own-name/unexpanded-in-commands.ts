@@ -18,7 +18,7 @@ export const IN_ACTION =
 const EVALUATES = /\beval\b|-c "\$/;
 const SCRIPT_OPTION = /^-[a-z]*c$/;
 
-/** Warns if a word of a command holds the result of `selfShell()`, although no shell reads that word as a script. */
+/** Reports a word of a command that holds the result of `selfShell()`, although no shell reads that word as a script. */
 export function unexpandedInCommand(
   words: readonly unknown[],
   field: string,
@@ -34,7 +34,7 @@ export function unexpandedInCommand(
     (word, at) =>
       [OWN_NAME, OWN_ORDINAL, OTHER_PEERS_START].some((own) => word.includes(own)) && !mayBeScript(word, at),
   );
-  if (literal !== undefined) return [warning(field, literal, fixOfName)];
+  if (literal !== undefined) return [unexpanded(field, literal, fixOfName)];
   return texts.filter(mayBeScript).flatMap((text) => unexpandedInScript(text, field));
 }
 
@@ -80,15 +80,14 @@ export function unexpandedInPod({ containers }: SetView): DeclarationProblem[] {
       ...Object.entries(actions).flatMap(([part, action]) =>
         unexpandedInCommand(action?.exec?.command ?? [], field(part), IN_ACTION),
       ),
-      ...variables.map((variable) => warning(field(`env.${variable.name}`), variable.value!)),
+      ...variables.map((variable) => unexpanded(field(`env.${variable.name}`), variable.value!)),
     ];
   });
 }
 
-export function otherPeersWarning(field: string): DeclarationProblem {
+export function otherPeersProblem(field: string): DeclarationProblem {
   return {
     ruleId: SELF_SHELL_UNEXPANDED,
-    severity: 'warning',
     acknowledgeable: true,
     field,
     message:
@@ -98,12 +97,13 @@ export function otherPeersWarning(field: string): DeclarationProblem {
 }
 
 /** The message quotes only our own expression, because the rest of the text may be a secret. */
-function warning(field: string, text: string, fixOfName = 'use self() in place of selfShell()'): DeclarationProblem {
-  if (text.includes(OTHER_PEERS_START)) return otherPeersWarning(field);
+function unexpanded(field: string, text: string, fixOfName = 'use self() in place of selfShell()'): DeclarationProblem {
+  if (text.includes(OTHER_PEERS_START)) return otherPeersProblem(field);
   const isOrdinal = text.includes(OWN_ORDINAL);
   return {
     ruleId: SELF_SHELL_UNEXPANDED,
-    severity: 'warning',
+    // A program may expand a plain variable itself, but only a shell can take the ordinal from it.
+    severity: isOrdinal ? 'error' : 'warning',
     acknowledgeable: true,
     field,
     message:
