@@ -59,7 +59,7 @@ export const OF_THE_DECLARATION: ReadonlyArray<
     'bootstrap-range-unstated',
     'error',
     true,
-    '`bootstrapSize` is set if members bootstrap together and use a peer list, unless there are one or three replicas',
+    '`bootstrapSize` is set if members bootstrap together and their pods get a peer list, unless there are one or three replicas',
   ],
   ['bootstrap-size', 'error', false, '`bootstrapSize` is a whole number from 1 to the number of replicas'],
   [

@@ -122,7 +122,6 @@ export function starter({ id, images, users, ports = {}, data, changes, stop }: 
     user
       ? `  runAs: ${user.runAs ?? user.start},`
       : '  podDefaults: PodDefaults.baseline(), // runs the image as its own user',
-    "  disruption: Disruption.allowOutage('there is only one pod'),",
     ...(stop ? [`  terminationGracePeriod: Duration.seconds(${stop.seconds}),`] : []),
     '});',
     'const server = workload.addContainer({',

@@ -327,8 +327,9 @@ export interface StatefulWorkloadProps extends kplus.AbstractPodProps {
    * The rules were tested with the API servers of Kubernetes 1.28 to 1.38. For older and newer versions, they assume
    * the behavior of the nearest tested version.
    *
-   * @default - the context value ClusterContext.KUBERNETES_VERSION. Without it, all versions that are supported
-   * upstream; anything that only some of them reject is a warning
+   * @default - the context value ClusterContext.KUBERNETES_VERSION, or else `kubernetesVersion` in the nearest
+   * `.cdk8s-stateful.yaml` at or above the working directory. Without these, all versions that are supported upstream;
+   * anything that only some of them reject is a warning
    */
   readonly kubernetesVersion?: string;
 

@@ -76,8 +76,8 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
     this.budget = internals.budget;
     this.select(kplus.LabelSelector.of({ labels: internals.labels.selector }));
 
-      // cdk8s-plus assigns this property once, but fsGroup depends on the PVCs that are added later.
-      Object.defineProperty(this, 'securityContext', { get: () => asPlusContext(internals.pod.securityContext) });
+    // cdk8s-plus assigns this property once, but fsGroup depends on the PVCs that are added later.
+    Object.defineProperty(this, 'securityContext', { get: () => asPlusContext(internals.pod.securityContext) });
     props.volumes?.forEach((volume) => this.addVolume(volume));
     props.containers?.forEach((c) => this.addContainer(c));
     props.initContainers?.forEach((c) => this.addInitContainer(c));
@@ -465,7 +465,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   /**
    * Accepts the findings of a rule for this workload, so that they are no longer reported.
    *
-   * @param ruleId id of the rule, for example `pdb-single-replica`
+   * @param ruleId id of the rule, for example `pdb-quorum`
    * @param reason why you accept it
    */
   public acknowledge(ruleId: string, reason: string): void {

@@ -159,7 +159,7 @@ describe('the summary of check', () => {
     const check = new Check(readConfig('s.yaml', JSON.stringify({ hideValues, images: facts && { [APP]: facts } })));
     check.addObjects(s.objects);
     const report = textReport({ ...check.run(), version: '0', colours: false });
-    return report.split('--kubernetes-version)\n')[1].split('\n').slice(0, -1);
+    return report.split('for another version)\n')[1].split('\n').slice(0, -1);
   }
 
   test.each([

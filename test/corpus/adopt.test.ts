@@ -14,8 +14,7 @@ test('adopt does not take a checksum or a shell variable for a literal password'
 test('adopt gives a PodDisruptionBudget for a single pod the same severity as check does', async () => {
   const { out, err } = await adopt('misjudged', 'single-replica-info-or-error.yaml');
   expect(err).toContain('pdb-single-replica (info;');
-  // A synth still demands the acknowledgement.
-  expect(out).toContain("acknowledge('pdb-single-replica'");
+  expect(out).not.toContain("acknowledge('pdb-single-replica'");
 });
 
 test.each(['old.yaml', 'new.yaml', 'bad.yaml'])(

@@ -3,7 +3,7 @@ import * as kplus from 'cdk8s-plus-28';
 import { constructSeveritiesOf } from '../../scripts/docs/construct-severities';
 import { OF_THE_DECLARATION } from '../../scripts/docs/rule-list';
 import { pages, readPage } from '../../scripts/docs/rule-page';
-import { StatefulWorkload } from '../../src';
+import { Disruption, PodDisruptionBudget, StatefulWorkload } from '../../src';
 import { RULES } from '../../src/rules';
 import { OF_DECLARATIONS } from '../../src/rules/rule';
 import { judge } from '../../src/rules/runner/run';
@@ -26,6 +26,8 @@ test.each(pages())('the page of %s states the severities that check, a synth and
   expect(statedSeverities(id)).toEqual(expect.arrayContaining([...ofExample, ...constructSeveritiesOf(id)]));
 });
 
+const NEVER_EVICTABLE = { selector: { app: 'db' }, replicas: 1, disruption: Disruption.keepAtLeast(1) };
+
 function shadowedVolume(chart: Chart): void {
   const workload = new StatefulWorkload(chart, 'db', { replicas: 3 });
   workload.claim('data', { storage: Size.gibibytes(1) }).mount(workload.addContainer({ image: 'db:1' }), '/data');
@@ -33,7 +35,7 @@ function shadowedVolume(chart: Chart): void {
 }
 
 test.each([
-  ['pdb-single-replica', (chart: Chart) => new StatefulWorkload(chart, 'db').addContainer({ image: 'db:1' })],
+  ['pdb-never-evictable', (chart: Chart) => new PodDisruptionBudget(chart, 'db', NEVER_EVICTABLE)],
   ['vct-shadows-volume', shadowedVolume],
 ])('%s fails a synth, and its page says so', (id, declare) => {
   const chart = Testing.chart();
@@ -45,7 +47,7 @@ test.each([
 test.each([
   ['a literal without a severity', 'container-present', ['error']],
   ['a constant of the file', 'service-type-fields', ['error']],
-  ['the id of an imported rule', 'namespace-explicit', ['warning']],
+  ['the id of an imported rule', 'governing-service-exists', ['warning']],
   ['a condition', 'probe-port-exists', ['error', 'warning']],
   ['a spread constant', 'pod-file-literals', ['warning']],
   ['a call of acceptableError()', 'server-peer-port-open', ['error']],

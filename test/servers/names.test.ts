@@ -65,17 +65,15 @@ test.each([
 });
 
 test.each(['Workload', 'Default', 'Resource'])(
-  'the construct id %s is refused as too generic to name a StatefulSet, with one error for each use',
+  'the construct id %s takes the name of its wrapper, and is refused as too generic directly in a chart',
   (id) => {
     for (const [declare, prop] of [
       [server, 'name'],
       [workload, 'metadata.name'],
     ] as const) {
       const error = `${prop}: the construct ID ${id} is too generic to name the StatefulSet and its PVCs; set ${prop},`;
-      expect(errorsOf((chart) => ['Shop', 'Crm'].map((use) => declare(new Construct(chart, use), id)))).toEqual([
-        expect.stringContaining(error),
-        expect.stringContaining(error),
-      ]);
+      expect(errorsOf((chart) => ['Shop', 'Crm'].map((use) => declare(new Construct(chart, use), id)))).toEqual([]);
+      expect(errorsOf((chart) => declare(chart, id))).toEqual([expect.stringContaining(error)]);
     }
   },
 );

@@ -58,7 +58,7 @@ test.each(rows.flatMap(([prop, row]) => ('renders' in row ? [[prop, row.renders]
 test.each(rows.flatMap(([prop, row]) => ('fix' in row ? [[prop, row.fix]] : [])))(
   'the prop %s of cdk8s-plus gets a message with "%s"',
   (prop, fix) => {
-    const severity = prop === 'spread' ? 'error' : 'warning';
+    const severity = ['spread', 'strategy', 'volumeClaimTemplates'].includes(prop) ? 'error' : 'warning';
     expect(mistakes(declared(prop).workload)).toMatchObject([
       { path: prop, severity, fix: expect.stringContaining(fix) },
     ]);
@@ -66,7 +66,7 @@ test.each(rows.flatMap(([prop, row]) => ('fix' in row ? [[prop, row.fix]] : []))
 );
 
 test('an ignored prop changes no manifest', () => {
-  expect(yaml(declared('strategy').chart)).toBe(yaml(db().chart));
+  expect(yaml(declared('progressDeadline').chart)).toBe(yaml(db().chart));
 });
 
 test.each<[string, (workload: StatefulWorkload) => void]>([

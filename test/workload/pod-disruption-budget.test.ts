@@ -49,11 +49,7 @@ const refused = (props: object, id = 'web') => {
     .map((line) => /\] (.*)/.exec(line)![1]);
 };
 
-test('a PodDisruptionBudget for one replica is rejected unless the user says what a drain should do', () => {
-  expect(refused({ replicas: 1 })).toEqual([
-    'pdb-single-replica: PodDisruptionBudget prod/web replicas: replicas is 1, and disruption does not say whether a drain may evict the only pod: the PodDisruptionBudget allows it, ' +
-      "so draining the pod's node causes an outage; run two replicas or more, or use Disruption.allowOutage() or Disruption.blockDrains() with a reason",
-  ]);
+test('a PodDisruptionBudget for one replica lets a drain evict it, unless the user blocks drains', () => {
   expect(spec({ replicas: 1, disruption: Disruption.allowOutage('a cache') }).spec.maxUnavailable).toBe(1);
   expect(spec({ replicas: 1, disruption: Disruption.blockDrains('moved by hand') }).spec.minAvailable).toBe(1);
   expect(

@@ -99,10 +99,11 @@ describe('autoscaling a StatefulWorkload', () => {
       autoscale: { min: 3, max: 5 },
       disruption: Disruption.keepMajority(),
     });
-    expect(set(scope).metadata.annotations['cdk8s-stateful.dev/replicas']).toBe('3-5');
     expect(ruleIds(workload).concat(ruleIds(workload, 'warning'))).toEqual(['autoscaler-budget', 'autoscaler-missing']);
     workload.acknowledge('autoscaler-missing', 'the platform scales it');
     expect(ruleIds(workload).concat(ruleIds(workload, 'warning'))).toEqual(['autoscaler-budget']);
+    workload.acknowledge('autoscaler-budget', 'the added pods do not vote');
+    expect(set(scope).metadata.annotations['cdk8s-stateful.dev/replicas']).toBe('3-5');
     expect(IdentitySnapshot.complete(scope).text).toContain('minAvailable 2 of 3: a drain may take 1');
   });
 
@@ -191,7 +192,7 @@ describe('security', () => {
 describe('peer lists and commands by ordinal', () => {
   test('PeerSelection.bootstrap() is rejected for five replicas unless bootstrapSize is set', () => {
     const { workload } = db({ replicas: 5 });
-    workload.peers('{name}', { members: PeerSelection.bootstrap() });
+    workload.addPodFile('/etc/peers', workload.peers('{name}', { members: PeerSelection.bootstrap() }));
     expect(ruleIds(workload)).toEqual(['bootstrap-range-unstated']);
   });
 

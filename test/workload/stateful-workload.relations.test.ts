@@ -62,17 +62,12 @@ describe('the PodDisruptionBudget of a StatefulWorkload', () => {
   });
 
   test.each([
-    ['replicas is set to 1', { replicas: 1 }, 'replicas is 1'],
-    ['replicas defaults to 1', { replicas: undefined }, 'replicas is 1 by default'],
-    ['replicas is 1 with atMost(1)', { replicas: 1, disruption: Disruption.atMost(1) }, 'replicas is 1'],
-    ['the autoscaling minimum is 1', { replicas: undefined, autoscale: { min: 1, max: 3 } }, 'autoscale.min is 1'],
-  ])('gets one error that asks what a drain should do if %s', (_, props, given) => {
-    const { workload } = db(props);
-    const said = workload.findings.filter((f) => f.ruleId === 'pdb-single-replica');
-    expect(said).toMatchObject([{ severity: 'error', kind: 'StatefulSet', acknowledgeable: true }]);
-    expect(said[0].message).toBe(
-      `${given}, and disruption does not say whether a drain may evict the only pod: the PodDisruptionBudget allows it, so draining the pod's node causes an outage`,
-    );
+    ['replicas is set to 1', { replicas: 1 }],
+    ['replicas defaults to 1', { replicas: undefined }],
+    ['replicas is 1 with atMost(1)', { replicas: 1, disruption: Disruption.atMost(1) }],
+    ['the autoscaling minimum is 1', { replicas: undefined, autoscale: { min: 1, max: 3 } }],
+  ])('does not ask what a drain should do if %s', (_, props) => {
+    expect(db(props).workload.findings.map(({ ruleId }) => ruleId)).not.toContain('pdb-single-replica');
   });
 
   test.each([

@@ -143,8 +143,8 @@ describe('the objects of a StatefulWorkload', () => {
     expect(ruleIds(workload, 'info')).not.toContain('claims-tracked-by-label');
   });
 
-  test('a workload whose PVCs get the instance label has an info finding about Argo CD tracking them', () => {
-    expect(ruleIds(db().workload, 'info')).toContain('claims-tracked-by-label');
+  test('a workload with untracked: false has an info finding about Argo CD tracking them', () => {
+    expect(ruleIds(db({ untracked: false }).workload, 'info')).toContain('claims-tracked-by-label');
   });
 });
 
@@ -269,13 +269,13 @@ describe('members that bootstrap together', () => {
 
   test('are rejected if identity.peersJson() is used with five replicas and no bootstrapSize gives the initial number of members', () => {
     const { workload } = db({ ...together, replicas: 5 });
-    workload.identity.peersJson('{name}');
+    workload.addPodFile('/etc/peers', workload.identity.peersJson('{name}'));
     expect(ruleIds(workload)).toEqual(['bootstrap-range-unstated']);
   });
 
   test('are rejected if peers() is used with five replicas and no bootstrapSize, in an error that asks for bootstrapSize', () => {
     const { workload } = db({ ...together, replicas: 5 });
-    workload.peers('{name}');
+    workload.addPodFile('/etc/peers', workload.peers('{name}'));
     expect(ruleIds(workload)).toEqual(['bootstrap-range-unstated']);
     expect(workload.findings.find((f) => f.ruleId === 'bootstrap-range-unstated')!.fix).toBe(
       'write bootstrapSize: 5 for a new StatefulSet, or the number of members that it was first started with',

@@ -61,7 +61,9 @@ export function textReport(report: CheckReport): string {
     `${counted(errors, 'error')}, ${counted(warnings, 'warning')}, ${counted(infos, 'info')}: ` +
     `${seen}${old}${unusable ? '; some of the input could not be read' : ''}`;
   const judgedFor =
-    assumed === undefined ? [] : [`checked for Kubernetes ${assumed} (set another version with --kubernetes-version)`];
+    assumed === undefined
+      ? []
+      : [`checked for Kubernetes ${assumed} (set kubernetesVersion in .cdk8s-stateful.yaml for another version)`];
   const notes = [...judgedFor, ...missingFactsNotes(report), ...closingNotes(summary).map(logged)];
   const opening = leadingNotes(summary).flatMap((note) => [logged(note), '']);
   return `${[...opening, ...findingLines(report), total, ...notes].join('\n')}\n`;

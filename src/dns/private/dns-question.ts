@@ -3,7 +3,7 @@ import { readText } from '../../io/files';
 import { ClusterContext } from '../../workload/cluster-context';
 import type { StatefulIdentity } from '../../workload/identity/stateful-identity';
 import { Registry } from '../../workload/stages/registry';
-import { settings } from '../../workload/stages/cluster-settings';
+import { settings, versionOfApp } from '../../workload/stages/cluster-settings';
 import type { AdviceRefusal, Situation } from '../advice/advice';
 import type { Current } from '../advice/current';
 import { type ServiceName, readService, serviceLines } from '../advice/service-name';
@@ -129,7 +129,7 @@ export function dnsQuestion(
       fix: 'use letters, digits, "-", "_" and "."',
     });
   }
-  const version = kubernetesVersion ?? scope.node.tryGetContext(ClusterContext.KUBERNETES_VERSION);
+  const version = kubernetesVersion ?? versionOfApp(scope);
   const domain = props.clusterDomain ?? scope.node.tryGetContext(ClusterContext.CLUSTER_DOMAIN);
   if (reader.refusals.length > 0) return { refusals: reader.refusals };
   return {

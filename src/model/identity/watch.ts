@@ -15,8 +15,10 @@ export interface IdentityProblem {
 export interface IdentityWatch {
   /** The lists that `otherPeers()` was called for, by their text for a shell. */
   readonly otherPeerLists: ReadonlyMap<string, OtherPeers>;
-  /** Called when a string is derived from the number of members, or from the initial number if `bootstrap` is true. */
-  derived(what: string, bootstrap: boolean): void;
+  /** Called when a string is derived from the number of members. */
+  derived(what: string): void;
+  /** Called for a list of the initial members, with the texts by which its last member can be recognized. */
+  listedAtBootstrap(texts: readonly string[]): void;
   /** Called when a string needs the pod's own name at run time. */
   own(): void;
   /** Called when a string needs the kubelet to expand the pod's name or ordinal. */

@@ -7,19 +7,19 @@ import type { Rule } from '../rule';
 
 export const pdbSingleReplica: Rule = {
   id: 'pdb-single-replica',
-  severity: 'warning',
+  // Helm charts render a harmless PodDisruptionBudget for any number of replicas.
+  severity: 'info',
   title: 'a StatefulSet with one replica has no PodDisruptionBudget that allows its only pod to be evicted',
   source: 'kubernetes v1.28.15 pkg/controller/disruption/disruption.go',
   dependsOn: [`${SPEC}.replicas`],
   all: (all, report) => {
     for (const budget of budgetViews(all)) {
       const verdict = verdictOn(budget);
-      if (verdict?.outcome !== 'single') continue;
+      // Our constructs render this budget on purpose: it lets a drain pass, and is right once replicas are added.
+      if (verdict?.outcome !== 'single' || isDeclared(verdict.set)) continue;
       report({
         object: budget.object,
         path: verdict.path,
-        // Only info outside constructs: Helm charts render a harmless PodDisruptionBudget for any number of replicas.
-        severity: isDeclared(verdict.set) ? 'warning' : 'info',
         message: causing(
           `${verdict.written} for the only pod`,
           'the PodDisruptionBudget allows that pod to be evicted, so it does not prevent an outage during a node drain',

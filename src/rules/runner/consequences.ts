@@ -79,7 +79,7 @@ const ofField = (start: string) => (cause: Finding) => cause.path.startsWith(sta
 const OF_MEMBERS = ['ordinal-unknown', 'bootstrap-range-unstated', 'peer-name-levels'];
 
 const CHAINS: readonly Chain[] = [
-  { cause: 'declaration', effects: ['pdb-single-replica', 'peer-list-empty'], follows: ofField('replicas') },
+  { cause: 'declaration', effects: ['peer-list-empty'], follows: ofField('replicas') },
   { cause: 'declaration', effects: ['peer-list-domain'], follows: ofField('metadata.namespace') },
   // A construct sets the namespace of all its objects in one place.
   {
@@ -151,7 +151,7 @@ const CHAINS: readonly Chain[] = [
   { cause: 'ordinals-nonnegative', effects: OF_MEMBERS, follows: ofMembers },
   { cause: 'integer-fields', effects: ['peer-list-empty'], follows: ofReplicas },
   { cause: 'ordinals-nonnegative', effects: ['peer-list-empty'], follows: ofReplicas },
-  { cause: 'replicas-or-autoscale', effects: ['pdb-single-replica', 'peer-list-empty', 'autoscaler-missing'] },
+  { cause: 'replicas-or-autoscale', effects: ['peer-list-empty', 'autoscaler-missing'] },
   // The autoscaler is at fault, so its minimum is no reason to remove the PodDisruptionBudget.
   { cause: 'hpa-owns-replicas', effects: ['pdb-single-replica'] },
   // The more specific finding is kept, because it says why the pod needs the API token.

@@ -38,10 +38,8 @@ interface BudgetSource {
 export function addBudget(props: StatefulWorkloadProps, source: BudgetSource): ApiObject | undefined {
   const { budget, members, autoscale, unhealthyPodEviction } = props;
   const disruption = props.disruption || Disruption.oneAtATime();
-  const { _intent: intent, _reason: reason } = disruption;
-  if (reason !== undefined) {
-    for (const ruleId of disruption._acknowledges) source.declaration.acknowledge(ruleId, reason);
-  }
+  const { _intent: intent } = disruption;
+  acknowledgeChoice(disruption, autoscale?.max ?? fewestReplicas(props), source.declaration);
   if (!intent) return undefined;
   if (dependsOnReplicas(intent)) source.use.derived('the PodDisruptionBudget');
 
@@ -58,6 +56,13 @@ export function addBudget(props: StatefulWorkloadProps, source: BudgetSource): A
   );
 }
 
+/** Accepts the findings that follow from a `Disruption`. For a single pod, that needs no reason. */
+export function acknowledgeChoice(disruption: Disruption, mostReplicas: number, declaration: Declaration): void {
+  const reason = disruption._reason ?? (mostReplicas === 1 ? 'there is only one pod' : undefined);
+  if (reason === undefined) return;
+  for (const ruleId of disruption._acknowledges ?? []) declaration.acknowledge(ruleId, reason);
+}
+
 function dependsOnReplicas({ majority, everyMember, minAvailable, maxUnavailable }: BudgetIntent): boolean {
   return Boolean(majority || everyMember) || minAvailable !== undefined || typeof maxUnavailable === 'string';
 }
@@ -71,10 +76,10 @@ export function budgetProblems(
   if (object === undefined || !isInApp(object)) return [];
   const { autoscale, disruption, members } = props;
   const intent = disruption?._intent;
-  if (!autoscale || !intent) return singleReplica(props);
+  if (!autoscale || !intent) return [];
   const range = { min: fewestReplicas(props), max: autoscale.max };
   const minAvailable = view.rendered.manifestOf(object)?.spec?.minAvailable;
-  return [...singleReplica(props), ...autoscaledBudgetProblems({ intent, range, members, minAvailable })];
+  return autoscaledBudgetProblems({ intent, range, members, minAvailable });
 }
 
 /** `spec` of the PodDisruptionBudget. */
@@ -100,35 +105,4 @@ function hasOneEvictablePod(input: BudgetInput): boolean {
   if (input.replicas !== 1 || input.isAutoscaled) return false;
   const { minAvailable, maxUnavailable } = specWithPolicy(input);
   return minAvailable === 0 || Number(maxUnavailable) >= 1;
-}
-
-/**
- * Reports a single replica without a choice of `disruption`. A rule reports a PodDisruptionBudget that blocks eviction.
- */
-export function singleReplica({
-  replicas,
-  autoscale,
-  disruption,
-}: Pick<StatefulWorkloadProps, 'replicas' | 'autoscale' | 'disruption'>): DeclarationProblem[] {
-  const fewest = autoscale?.min ?? replicas ?? 1;
-  if (
-    fewest !== 1 ||
-    disruption?._reason !== undefined ||
-    disruption?._intent?.maxUnavailable === 0 ||
-    Number(budgetSpec({ selector: {}, replicas: 1, disruption }).minAvailable) > 0
-  ) {
-    return [];
-  }
-  const field = autoscale ? 'autoscale.min' : 'replicas';
-  const isDefault = !autoscale && (replicas === undefined || replicas === null);
-  const cause = isDefault ? 'replicas is 1 by default' : `${field} is 1`;
-  return [
-    {
-      ruleId: 'pdb-single-replica',
-      acknowledgeable: true,
-      field,
-      message: `${cause}, and disruption does not say whether a drain may evict the only pod: the PodDisruptionBudget allows it, so draining the pod's node causes an outage`,
-      fix: 'run two replicas or more, or choose what a drain does',
-    },
-  ];
 }

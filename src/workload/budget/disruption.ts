@@ -110,29 +110,29 @@ export class Disruption {
   }
 
   /**
-   * Allows a drain to cause an outage. Use this for a single replica, or for a quorum of two members.
+   * Allows a drain to cause an outage. Use this for a quorum of two members. For a single pod, it is the default.
    *
-   * @param reason why you accept the outage
+   * @param reason why you accept the outage. A single pod needs no reason
    */
-  public static allowOutage(reason: string): Disruption {
+  public static allowOutage(reason?: string): Disruption {
     return new Disruption({ maxUnavailable: 1 }, reason, ['pdb-single-replica', 'pdb-quorum', 'pdb-no-protection']);
   }
 
   /**
    * Blocks a drain until someone deletes the pod manually (`minAvailable` equals the number of replicas).
    *
-   * @param reason who deletes the pod, and when
+   * @param reason who deletes the pod, and when. A single pod needs no reason
    */
-  public static blockDrains(reason: string): Disruption {
+  public static blockDrains(reason?: string): Disruption {
     return new Disruption({ everyMember: true }, reason, ['pdb-never-evictable', 'pdb-single-replica']);
   }
 
   /**
    * Creates no PodDisruptionBudget. A drain may then evict all pods at once.
    *
-   * @param reason why you accept that, or what else protects the pods
+   * @param reason why you accept that, or what else protects the pods. A single pod needs no reason
    */
-  public static none(reason: string): Disruption {
+  public static none(reason?: string): Disruption {
     return new Disruption(undefined, reason, ['pdb-present']);
   }
 

@@ -4,7 +4,7 @@ import { withDefaultMetadata } from '../defaults/metadata';
 import { defaultsOf, missedDefaults } from '../defaults/scopes';
 import { Disruption, UnhealthyPodEviction } from './disruption';
 import { Members } from '../identity/members';
-import { BudgetInput, budgetSpec, singleReplica } from './budget';
+import { BudgetInput, acknowledgeChoice, budgetSpec } from './budget';
 import { PlainObject } from '../stages/plain-object';
 import { Registry } from '../stages/registry';
 import { DeclarationProblem } from '../stages/problem';
@@ -31,7 +31,7 @@ export interface PodDisruptionBudgetProps {
   /**
    * Number of pods, or the minimum number if the workload is autoscaled.
    *
-   * Must be an integer of at least 1. For a single pod, also set `disruption`.
+   * Must be an integer of at least 1.
    */
   readonly replicas: number;
 
@@ -95,8 +95,7 @@ export class PodDisruptionBudget extends PlainObject {
     const { target } = settings(this, undefined, undefined);
     const declaration = new Declaration(this, { subject: this, objects: [this], target });
     this._internals = { declaration };
-    const { _reason: reason, _acknowledges: ruleIds } = props.disruption ?? Disruption.oneAtATime();
-    if (reason) for (const ruleId of ruleIds) declaration.acknowledge(ruleId, reason);
+    if (props.disruption) acknowledgeChoice(props.disruption, props.replicas, declaration);
     for (const [ruleId, why] of Object.entries(props.acknowledge ?? {})) declaration.acknowledge(ruleId, why);
     const ofMembers = checkedProps({ members: props.members }).problems.filter(({ field }) => field === 'members');
     declaration.checkAtSynth(() => [...this.#shape(), ...this.#arithmetic(), ...missedDefaults(this), ...ofMembers]);
@@ -134,7 +133,7 @@ export class PodDisruptionBudget extends PlainObject {
   }
 
   #arithmetic(): DeclarationProblem[] {
-    const { replicas, members, disruption } = this.#input;
+    const { replicas, members } = this.#input;
     const { minAvailable, maxUnavailable } = budgetSpec(withSelector(this.#input));
     const stay = Number(minAvailable ?? replicas - Number(maxUnavailable));
     if (!(Number.isInteger(replicas) && replicas >= 1)) {
@@ -168,10 +167,7 @@ export class PodDisruptionBudget extends PlainObject {
         },
       ];
     }
-    return singleReplica({ replicas, disruption }).map((problem) => ({
-      ...problem,
-      fix: 'run two replicas or more, or use Disruption.allowOutage() or Disruption.blockDrains() with a reason',
-    }));
+    return [];
   }
 }
 

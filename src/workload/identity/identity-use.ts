@@ -17,8 +17,8 @@ interface RecordPort {
 export class IdentityUse implements IdentityWatch {
   /** Descriptions of the values that were computed from the number of replicas, such as "the quorum". */
   public readonly fromReplicas = new Set<string>();
-  /** Whether a peer list of the initial members was requested. */
-  public bootstrapListed = false;
+  /** The pod name and the entry of the last member in each list of the initial members. */
+  public readonly bootstrapTexts = new Set<string>();
   /** Whether the pods refer to their own name, and so need the POD_NAME variable. */
   public ownIdentity = false;
   /** Whether `selfShell()` was called. */
@@ -43,9 +43,12 @@ export class IdentityUse implements IdentityWatch {
     return this.inShell || this.otherPeerLists.size > 0;
   }
 
-  public derived(what: string, bootstrap = false): void {
+  public derived(what: string): void {
     this.fromReplicas.add(what);
-    this.bootstrapListed ||= bootstrap;
+  }
+
+  public listedAtBootstrap(texts: readonly string[]): void {
+    for (const text of texts) this.bootstrapTexts.add(text);
   }
 
   public own(): void {

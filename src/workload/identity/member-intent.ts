@@ -22,10 +22,17 @@ export function declareMembers(members: Members, replicas: number, declaration: 
   }
 }
 
-/** Reports a list of the initial members that would follow `replicas`. */
-export function bootstrapProblems(members: Members, replicas: number, use: IdentityUse): DeclarationProblem[] {
-  const needsSize = use.bootstrapListed && replicas !== USUAL_SIZE && replicas > 1;
+/** Reports a list of the initial members that would follow `replicas`, if the members get it. */
+export function bootstrapProblems(
+  members: Members,
+  replicas: number,
+  use: IdentityUse,
+  inputsOfPods: () => string,
+): DeclarationProblem[] {
+  const needsSize = use.bootstrapTexts.size > 0 && replicas !== USUAL_SIZE && replicas > 1;
   if (!needsSize || members.bootstrapSize !== undefined) return [];
+  const inputs = inputsOfPods();
+  if (use.otherPeerLists.size === 0 && ![...use.bootstrapTexts].some((text) => inputs.includes(text))) return [];
   return [
     {
       ruleId: RANGE_UNSTATED,

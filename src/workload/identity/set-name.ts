@@ -1,3 +1,4 @@
+import { Chart } from 'cdk8s';
 import type { IConstruct } from 'constructs';
 import { hasLabelCharacters } from '../../model/identity/dns-names';
 import { nameFromId } from '../../model/identity/names';
@@ -10,7 +11,8 @@ const GENERIC_IDS = ['Workload', 'Default', 'Resource'];
 const PLAIN_TEXT = /^[\w .-]+$/;
 
 /**
- * The name of a StatefulSet: the given one, or else one from the construct's id. It is never taken from a parent, because renaming that would rename the PVCs.
+ * The name of a StatefulSet: the given one, or else one from the construct's id. The child of a wrapper may have a
+ * generic id, and is then named after the wrapper.
  *
  * @param prop where the user can write a name
  */
@@ -19,7 +21,7 @@ export function setName(
   given: string | undefined,
   prop: string,
 ): { name: string; problems: DeclarationProblem[] } {
-  const name = given ?? (GENERIC_IDS.includes(node.id) ? undefined : nameFromId(node.id));
+  const name = given ?? nameInTree(node);
   if (name !== undefined) return { name, problems: [] };
   const problem = {
     field: prop,
@@ -27,6 +29,12 @@ export function setName(
     fix: `set ${prop}, for example to a name that the caller of your construct passes in`,
   };
   return { name: substituteName(node), problems: [problem] };
+}
+
+/** The id of a chart often names an environment, so it does not name a StatefulSet. */
+function nameInTree({ id, scope }: IConstruct['node']): string | undefined {
+  if (!GENERIC_IDS.includes(id)) return nameFromId(id);
+  return scope === undefined || Chart.isChart(scope) ? undefined : nameInTree(scope.node);
 }
 
 /** Like `setName()`, but replaces an invalid name. Otherwise every object of the server would report the same error. */
@@ -44,7 +52,7 @@ export function serverName(
   const problem = {
     ruleId: 'sts-name-dns-label',
     field: 'name',
-    message: `${given === undefined ? 'the construct ID' : 'the name'} ${JSON.stringify(given ?? server.node.id)} cannot name a StatefulSet and its Services`,
+    message: `${given === undefined ? 'the construct ID' : 'the name'} ${JSON.stringify(given ?? (GENERIC_IDS.includes(server.node.id) ? name : server.node.id))} cannot name a StatefulSet and its Services`,
     fix: `set name to lower-case letters, digits and inner hyphens, such as '${words.join('-')}'`,
   };
   return { name: substituteName(server.node), problems: [problem] };

@@ -408,7 +408,7 @@ export class StatefulIdentity {
    * pod's own address.
    */
   public tlsNames(): string[] {
-    this._watch?.derived('the names of a certificate', false);
+    this._watch?.derived('the names of a certificate');
     this._watch?.certificate();
     const own = (pod: PodIdentity) =>
       this.peerServices ? [...peerShortNames(this._names, pod.name), pod.peerFqdn] : [];
@@ -471,7 +471,7 @@ export class StatefulIdentity {
       bootstrap = false,
       problem,
     } = (options.members ?? this.listed)._choice;
-    this._watch?.derived(`the peer list ${JSON.stringify(template)}`, bootstrap);
+    this._watch?.derived(`the peer list ${JSON.stringify(template)}`);
     if (template.trim() === '') {
       this.template(
         field,
@@ -492,10 +492,12 @@ export class StatefulIdentity {
     } else {
       for (const ordinal of named) this.expect(ordinal, field, otherwise);
     }
-    return pick(this.ordinals, this.bootstrapOrdinals).map((ordinal) => {
+    const entries = pick(this.ordinals, this.bootstrapOrdinals).map((ordinal) => {
       const pod = PodIdentity._of(this, ordinal);
       return { pod: pod.name, entry: pod._format(template, field) };
     });
+    if (bootstrap) this._watch?.listedAtBootstrap(entries.slice(-1).flatMap(({ pod, entry }) => [pod, entry]));
+    return entries;
   }
 
   /** Reports a template that is missing or not a string, and substitutes one so that the other checks can continue. */

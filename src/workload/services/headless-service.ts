@@ -5,6 +5,8 @@ import type { Members } from '../identity/members';
 import { headlessServiceSpec } from './service-spec';
 import type { HeadlessServiceOptions } from './service-options';
 import type { ObjectFactory } from '../stages/plain-object';
+import type { Declaration } from '../stages/declaration';
+import { governingServiceExists } from '../../rules/identity/governing-service-exists';
 
 /** Adds the Service that gives each pod its DNS name, unless the user declares it elsewhere. */
 export function addHeadlessService(
@@ -27,4 +29,13 @@ export function addHeadlessService(
       ipFamilyPolicy: options.ipFamilyPolicy,
     }),
   );
+}
+
+/** With `create: false`, a Service that the app lacks exists elsewhere or is not wanted. `check` must know that too. */
+export function acceptMissingService(name: string, declaration: Declaration): void {
+  const { id } = governingServiceExists;
+  declaration.beforeRendering((app) => {
+    if (app.named('Service', name).length > 0 || declaration.acknowledges(id)) return;
+    declaration.acknowledge(id, 'headlessService.create is false');
+  });
 }

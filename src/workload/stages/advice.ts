@@ -17,7 +17,6 @@ const BLOCK = "Disruption.blockDrains('<why>')";
 
 /** Advice by rule ID, for findings whose field path is not enough to choose a prop. */
 const BY_RULE: Readonly<Record<string, PropAdvice>> = {
-  'pdb-single-replica': { write: `disruption: ${ALLOW} or ${BLOCK}`, accepts: true },
   'pdb-quorum': {
     write: `disruption: Disruption.oneAtATime() with three replicas or more, or ${ALLOW}`,
     accepts: true,

@@ -12,6 +12,7 @@ import { nearest } from './declared-objects';
 import type { Rendered, RenderedApp } from './rendered-app';
 import { resolvedValue } from '../values/tokens';
 import { POD_NAME_LABEL } from '../../model/identity/labels';
+import { allReferencesOf } from '../../model/objects/references';
 
 export interface ObjectName {
   readonly namespace?: string;
@@ -48,6 +49,19 @@ export class AppView {
     const objects = (): Json[] => this.rendered.inChart(chart).map(({ json }) => json);
     const all = this.cached(chart, () => new ObjectSet(objects(), this.imagesOf(chart)));
     return manifest && new SetView(manifest, all);
+  }
+
+  /** All text that pods get: their template, and the data of the app's ConfigMaps and Secrets that they refer to. */
+  public inputsOf(reader: IConstruct, pods: SetView): string {
+    const { namespace } = pods.object.metadata;
+    const data = allReferencesOf(pods).flatMap(({ kind, name }) => {
+      const source = this.find(reader, kind, { namespace, name });
+      const entries = Object.entries(map({ ...source?.data, ...source?.stringData }));
+      return entries.map(([key, value]) =>
+        kind === 'Secret' ? this.secretValue(reader, { namespace, name, key }) : value,
+      );
+    });
+    return [JSON.stringify(pods.spec.template), ...data].join('\n');
   }
 
   /** The manifest of the core API with this kind and name, or undefined if the app does not declare it. */

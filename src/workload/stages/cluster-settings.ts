@@ -6,6 +6,7 @@ import { parseDomain, parseMinor, versionsOf } from '../../rules/runner/target';
 import { ClusterContext } from '../cluster-context';
 import { resolvedValue } from '../values/tokens';
 import type { DeclarationProblem } from './problem';
+import { versionSettingAbove } from '../../io/version-setting';
 
 /** The target cluster's version, domain and platform, and any problems with the values that the user gave. */
 export interface ClusterSettings {
@@ -15,9 +16,19 @@ export interface ClusterSettings {
 
 const shared = new Map<string, ClusterSettings>();
 
+const versionsOfApps = new WeakMap<IConstruct, unknown>();
+
+/** The Kubernetes version in the context, or else in the settings file that `check` would find. */
+export function versionOfApp({ node }: IConstruct): unknown {
+  const ofContext: unknown = node.tryGetContext(ClusterContext.KUBERNETES_VERSION);
+  if (ofContext !== undefined) return ofContext;
+  if (!versionsOfApps.has(node.root)) versionsOfApps.set(node.root, versionSettingAbove(process.cwd()));
+  return versionsOfApps.get(node.root);
+}
+
 /** Reads props first, then the construct context, then the defaults. */
 export function settings(scope: IConstruct, version: string | undefined, domain: string | undefined): ClusterSettings {
-  const wantedVersion = resolvedValue(version ?? scope.node.tryGetContext(ClusterContext.KUBERNETES_VERSION));
+  const wantedVersion = resolvedValue(version ?? versionOfApp(scope));
   const wantedDomain =
     resolvedValue(domain ?? scope.node.tryGetContext(ClusterContext.CLUSTER_DOMAIN)) ?? DEFAULT_CLUSTER_DOMAIN;
   const platform: unknown = scope.node.tryGetContext(ClusterContext.PLATFORM) ?? undefined;
@@ -39,7 +50,7 @@ function read(wantedVersion: unknown, wantedDomain: unknown, wantedPlatform: unk
       'kubernetesVersion',
       wantedVersion,
       'the rules cannot tell what the API server of that version accepts',
-      'write 1.27 or a later 1.x version, as a string',
+      'write 1.27 or a later 1.x version, as a string, in the prop, the context or .cdk8s-stateful.yaml',
     );
   }
   const clusterDomain = parseDomain(wantedDomain);

@@ -105,12 +105,13 @@ export class Declaration implements DeclarationProps {
   /** All current problems that are not acknowledged. */
   public problems(view: AppView): DeclarationProblem[] {
     const found = this.checks.flatMap((check) => check(view));
-    return [...this.reported.values(), ...found].filter((problem) => !this.isAcknowledged(problem));
+    return [...this.reported.values(), ...found].filter(
+      ({ ruleId, acknowledgeable }) => !(acknowledgeable && this.acknowledges(ruleId!)),
+    );
   }
 
-  private isAcknowledged({ ruleId, acknowledgeable }: DeclarationProblem): boolean {
-    if (!acknowledgeable) return false;
-    return acknowledged({ metadata: { annotations: this.annotations() } }, ruleId!) !== undefined;
+  public acknowledges(ruleId: string): boolean {
+    return acknowledged({ metadata: { annotations: this.annotations() } }, ruleId) !== undefined;
   }
 
   /** Writes the acknowledgements into the ignore annotation, after any lines that the user put there directly. */

@@ -11,7 +11,7 @@ export function recreateProblems(policy: UpdatePolicy | undefined, { older }: Ta
       ruleId: 'update-strategy-valid',
       field: 'updatePolicy',
       message: `UpdatePolicy.recreate() needs Kubernetes 1.${RECREATE} or later, but no version is set: an older API server rejects the StatefulSet`,
-      fix: 'set kubernetesVersion to the version of your cluster, or write UpdatePolicy.rolling()',
+      fix: 'set kubernetesVersion in .cdk8s-stateful.yaml to the version of your cluster, unless a prop or the context states another; or write UpdatePolicy.rolling()',
     },
   ];
 }

@@ -5,7 +5,7 @@ import { addBudget, budgetProblems } from '../budget/budget';
 import { Configuration } from '../pod/restart-on-change';
 import { DeclaredPod, labelSelector } from '../pod/declared-pod';
 import { protect } from './deletion-protection';
-import { addHeadlessService } from '../services/headless-service';
+import { acceptMissingService, addHeadlessService } from '../services/headless-service';
 import { ignoredOptions, ignoredPodMetadata } from './ignored-options';
 import { MemberClaims } from '../claims/member-claims';
 import { podProblems } from '../pod/pod-problems';
@@ -142,6 +142,7 @@ export class WorkloadInternals {
       members: () => this.pod.declaredSpec(),
     });
 
+    if (!this.ownService) acceptMissingService(this.serviceName, declaration);
     declareMembers(members, this.replicas, declaration, use);
     if (props.autoscale) {
       statefulSet.metadata.addAnnotation(REPLICAS_ANNOTATION, `${props.autoscale.min}-${props.autoscale.max}`);
@@ -236,7 +237,7 @@ export class WorkloadInternals {
     const set = isBelow(this.statefulSet, workload) ? view.podsOf(this.statefulSet) : undefined;
     return [
       ...use.problems(this.services.recordPorts()),
-      ...bootstrapProblems(this.members, replicas, use),
+      ...bootstrapProblems(this.members, replicas, use, () => (set ? view.inputsOf(workload, set) : '')),
       ...(hasUnknownSize
         ? fixedReplicaProblems(replicas, [...use.fromReplicas])
         : budgetProblems(props, this.budget, view)),

@@ -39,7 +39,7 @@ describe('the check command', () => {
     const { status, out, err } = await ran(`check ${CHART} --min-severity error`);
     expect([status, err]).toEqual([0, '']);
     expect(out).toMatch(
-      /^0 errors, .* 1 StatefulSet among \d+ objects in 1 file\nchecked for Kubernetes 1\.35 to 1\.38 \(set another version with --kubernetes-version\)\n$/,
+      /^0 errors, .* 1 StatefulSet among \d+ objects in 1 file\nchecked for Kubernetes 1\.35 to 1\.38 \(set kubernetesVersion in .cdk8s-stateful.yaml for another version\)\n$/,
     );
   });
 

@@ -468,13 +468,13 @@ describe('pdb-single-replica', () => {
     );
   });
 
-  test("reports a budget for a single replica as a warning if this library's constructs generated the StatefulSet", () => {
+  test("accepts a budget for a single replica if this library's constructs generated the StatefulSet", () => {
     expect(
       afterChange(pdbSingleReplica, ({ set }) => {
         set.spec.replicas = 1;
         markAsDeclared(set);
       }),
-    ).toMatchObject([{ severity: 'warning' }]);
+    ).toEqual([]);
   });
 
   test('reports a budget that lets the only pod be evicted through maxUnavailable: 1% or minAvailable: 0, or when replicas defaults to 1', () => {

@@ -64,7 +64,7 @@ describe('the props of a StatefulWorkload', () => {
     const members = (bootstrapSize?: number) => Members.quorum({ bootstrapTogether: true, bootstrapSize });
     const listed = (props: any) => {
       const { workload } = db({ replicas: 5, ...props });
-      workload.peers('{fqdn}');
+      workload.addPodFile('/etc/peers', workload.peers('{fqdn}'));
       return ruleIds(workload);
     };
     expect(listed({ members: members() })).toEqual(['bootstrap-range-unstated']);

@@ -1,4 +1,4 @@
-import { IdentitySnapshot } from '../../../src';
+import { IdentitySnapshot, Members } from '../../../src';
 import { chart, db } from '../../support';
 
 describe('IdentitySnapshot.complete()', () => {
@@ -9,7 +9,7 @@ describe('IdentitySnapshot.complete()', () => {
 
   test('describes a workload with other errors, even if its name looks invented and its neighbor has none', () => {
     const scope = db({}, chart(), 'Workload').chart;
-    const { workload } = db({ replicas: 1 }, scope, 'unnamed-abcdef');
+    const { workload } = db({ replicas: 2, members: Members.quorum() }, scope, 'unnamed-abcdef');
     expect(IdentitySnapshot.complete(workload).text).toContain('unnamed-abcdef-0');
   });
 });

@@ -4,7 +4,7 @@ import { compiled } from '../../compiled';
 
 const program = compiled(`
   import { Chart, Testing } from 'cdk8s';
-  import { CoreDnsPatch, CurrentCorefile, DnsPlatform, FastApp, StatefulWorkload } from './src';
+  import { CoreDnsPatch, CurrentCorefile, DnsPlatform, FastApp, Members, StatefulWorkload } from './src';
 
   const COREFILE = '.:53 {\\n kubernetes cluster.local\\n cache 30\\n}';
   const has = (word) => process.argv.includes(word);
@@ -14,7 +14,7 @@ const program = compiled(`
 
   const app = has('fast') ? new FastApp() : Testing.app();
   const chart = new Chart(app, 'shop', { namespace: 'prod' });
-  new StatefulWorkload(chart, 'db', { replicas: 1 }).addContainer({ image: 'example.com/db:1.0' });
+  new StatefulWorkload(chart, 'db', { replicas: 2, members: Members.quorum() }).addContainer({ image: 'example.com/db:1.0' });
   if (has('dns')) new CoreDnsPatch(chart, 'dns', { platform: DnsPlatform.kubeadm() });
   if (has('files')) {
     const props = { platform: DnsPlatform.kubeadm(), current: CurrentCorefile.fromText(COREFILE) };
@@ -41,7 +41,7 @@ describe('a synth on a terminal', () => {
   ])('of %s gives the fix of a warning and of an uncaught error a line of its own', (_, options) => {
     const { status, stderr } = synth(['terminal', ...options]);
     expect(stderr).toMatch(/^warning \[shop\/db\] run-as-user-known: .+\n {2}fix: /m);
-    expect(stderr).toMatch(/^ {2}\[shop\/db\] pdb-single-replica: .+\n {4}fix: /m);
+    expect(stderr).toMatch(/^ {2}\[shop\/db\] pdb-quorum: .+\n {4}fix: /m);
     expect(status).toBe(1);
   });
 
@@ -54,8 +54,8 @@ describe('a synth on a terminal', () => {
   });
 
   test.each([
-    ['an error that a test catches', 'caught', 'pdb-single-replica'],
-    ['an error that a test runner handles', 'handled', 'pdb-single-replica'],
+    ['an error that a test catches', 'caught', 'pdb-quorum'],
+    ['an error that a test runner handles', 'handled', 'pdb-quorum'],
     ['a warning that a test captures', 'captured', 'run-as-user-known'],
   ])('keeps the text of %s', (_, option, ruleId) => {
     const { stdout } = synth(['terminal', option]);
@@ -66,6 +66,6 @@ describe('a synth on a terminal', () => {
 
 test('a synth writes each finding to a log as one line', () => {
   const { stderr } = synth([], 60);
-  expect(stderr).toMatch(/^ {2}\[shop\/db\] pdb-single-replica: .+Disruption\.allowOutage/m);
+  expect(stderr).toMatch(/^ {2}\[shop\/db\] pdb-quorum: .+Disruption\.allowOutage/m);
   expect(stderr).not.toContain('fix:');
 });

@@ -1,6 +1,6 @@
 import { ApiObject, Duration, JsonPatch } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
-import { Members, PodDisruptionBudget, StatefulWorkload } from '../../../src';
+import { Disruption, Members, PodDisruptionBudget, StatefulWorkload } from '../../../src';
 import { Finding } from '../../../src/rules/finding';
 import { findingLine } from '../../../src/rules/finding-line';
 import { causesOnly } from '../../../src/workload/stages/root-causes';
@@ -86,7 +86,11 @@ describe('the text of a finding in a synth', () => {
 
   test('suggests no props of StatefulWorkload for a standalone PodDisruptionBudget', () => {
     const scope = chart();
-    new PodDisruptionBudget(scope, 'web', { replicas: 1, selector: { app: 'web' } });
+    new PodDisruptionBudget(scope, 'web', {
+      replicas: 1,
+      selector: { app: 'web' },
+      disruption: Disruption.keepAtLeast(1),
+    });
     expect(refusal(scope)).not.toMatch(/in your code|acknowledge[(:]/);
   });
 });
@@ -146,7 +150,7 @@ describe('one mistake is reported once, without follow-up findings', () => {
       });
       if (containers === 2) workload.addContainer({ name: 'exporter', image: 'example/exporter:1' });
       expect(mistakes(workload).map((finding) => findingLine(finding).split('.runAsUser: ')[1])).toEqual([
-        `redis:8.2 runs as user 999, but your code sets no user: the kubelet does not start a container that might run as root; ${line}`,
+        `redis:8.2 runs as user 999, but your code sets no user: the kubelet does not start a container that might run as root; ${line}; or, on OpenShift, set ClusterContext.PLATFORM`,
       ]);
     },
   );
