@@ -1,4 +1,4 @@
-export * from './check/image-facts';
+export * from './facts/stated/image-facts';
 export * from './check/manifest-checker';
 export * from './check/manifest-validation';
 export * from './diff/manifest-assertions';

@@ -81,6 +81,7 @@ export const OF_THE_DECLARATION: ReadonlyArray<
     'the `selector` of a client Service has a label that only its workload has',
   ],
   ['client-group-ports', 'error', true, 'each entry of `clientGroups` lists its `ports`'],
+  ['mesh-unstated', 'warning', true, 'a NetworkPolicy states `mesh` if its pods ask for the proxy of Linkerd'],
   ['job-before-source', 'warning', true, 'no ConfigMap or Secret that a Job of `addJob()` reads depends on that Job'],
   [
     'pod-file-literals',
@@ -90,7 +91,7 @@ export const OF_THE_DECLARATION: ReadonlyArray<
   ],
   ['pod-file-placeholder', 'warning', true, 'a template of `addPodFile()` has no mistyped placeholder'],
   ['pod-file-unused', 'warning', true, 'each override of `addPodFile()` is for a pod that exists'],
-  ['pod-files-size', 'error or warning', true, 'the ConfigMap of `addPodFile()` is small enough to be applied'],
+  ['pod-files-size', 'warning', true, 'the ConfigMap of `addPodFile()` is small enough to be applied'],
   ['self-unexpanded', 'error or warning', true, 'the result of `self()` is used only where the kubelet expands it'],
   ['peer-services-unused', 'warning', true, 'the names of peer Services are used somewhere'],
   [
@@ -147,7 +148,12 @@ export const OF_THE_DECLARATION: ReadonlyArray<
   ['server-disruption-twice', 'warning', true, 'a server does not have both `disruption` and `workload.disruption`'],
   ['defaults-policy-selects', 'warning', true, 'a default pod label alone puts no workload under a NetworkPolicy'],
   ['dns-zone-missed', 'error', true, 'no JSON patch moves a workload out of the zones of a `CoreDnsPatch`'],
-  ['server-image-not-found', 'error or warning', true, '`version`, `image` and `registry` together name images that exist'],
+  [
+    'server-image-not-found',
+    'error or warning',
+    true,
+    '`version`, `image` and `registry` together name images that exist',
+  ],
   [
     'server-image-distribution',
     'error or warning',
@@ -249,7 +255,7 @@ export const OF_THE_DECLARATION: ReadonlyArray<
     'the pods of a server do not have the cloud identity of its bucket',
   ],
   ['server-script-line-endings', 'warning', true, 'the shell scripts in `initScripts` do not have CRLF line endings'],
-  ['server-config-map-size', 'error or warning', true, 'the ConfigMaps of a server are small enough to be applied'],
+  ['server-config-map-size', 'warning', true, 'the ConfigMaps of a server are small enough to be applied'],
   [
     'autoscaler-missing',
     'warning',

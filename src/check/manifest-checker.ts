@@ -1,7 +1,7 @@
 import { isAbsolute } from 'path';
 import type { CheckResult, ForeignRule } from './engine';
 import { publicFindingOfCheck } from './engine/findings/checked-finding';
-import type { ImageFacts } from './image-facts';
+import type { ImageFacts } from '../facts/stated/image-facts';
 import { checker } from './private/on-demand';
 import { assetsNamed } from '../io/assets';
 import { describeArgument } from '../io/describe-argument';

@@ -3,7 +3,7 @@ import { ManifestComparison } from './manifest-change';
 import { manifestParts } from './private/manifest-parts';
 import { changes } from './private/on-demand';
 import type { Settings } from '../check/engine/settings/settings';
-import type { ImageFacts } from '../check/image-facts';
+import type { ImageFacts } from '../facts/stated/image-facts';
 import { assetsNamed } from '../io/assets';
 import { describeArgument } from '../io/describe-argument';
 import { PLATFORM_CHOICES, isPlatform } from '../model/objects/completion/platform';

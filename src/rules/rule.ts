@@ -225,6 +225,9 @@ export const SOURCE_PLACEHOLDER = 'claim-source-placeholder';
 /** `growTo` renders PVCs for pods that an autoscaler may never start. */
 export const GROWTH_AUTOSCALED = 'claim-growth-autoscaled';
 
+/** A NetworkPolicy lacks `mesh`, although its pods ask for the proxy of Linkerd. */
+export const MESH_UNSTATED = 'mesh-unstated';
+
 /** A JSON patch has moved a workload out of the zones of a `CoreDnsPatch`. */
 export const DNS_ZONE_MISSED = 'dns-zone-missed';
 
@@ -276,6 +279,7 @@ export const OF_DECLARATIONS: readonly string[] = [
   ENTRY_WITHOUT_VALUE,
   CLIENT_SELECTOR_REPLACED,
   CLIENT_GROUP_PORTS,
+  MESH_UNSTATED,
   JOB_BEFORE_SOURCE,
   SELF_SHELL_UNEXPANDED,
   SELF_UNEXPANDED,

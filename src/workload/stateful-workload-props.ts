@@ -10,6 +10,7 @@ import { HeadlessServiceOptions } from './services/service-options';
 import { Spread } from './pod/spread';
 import { UpdatePolicy } from './stateful-set/update-policy';
 import type { ServerTraits } from './props/server-traits';
+import type { ImageFacts } from '../facts/stated/image-facts';
 
 /** The smallest and the largest number of replicas that an autoscaler may choose. */
 export interface ReplicaRange {
@@ -320,6 +321,16 @@ export interface StatefulWorkloadProps extends kplus.AbstractPodProps {
    * @default - none
    */
   readonly acknowledge?: { [ruleId: string]: string };
+
+  /**
+   * Facts about the images of this workload, by repository or `repository:tag`, for a construct that others use.
+   *
+   * They are recorded in an annotation of the StatefulSet, where `check` and `diff` read them, and apply only to it.
+   * They are ignored for an image that this library knows, or that the settings describe.
+   *
+   * @default - none
+   */
+  readonly imageFacts?: { [image: string]: ImageFacts };
 
   /**
    * Kubernetes version of your cluster, for example `1.33`.

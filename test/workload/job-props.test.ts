@@ -42,7 +42,7 @@ const NOT_SHARED: Readonly<Record<string, readonly Prop[]>> = {
   'it is about updates': ['updatePolicy', 'minReady', 'revisionHistoryLimit'],
   'it is about deletions': ['claimRetention', 'preventDeletion'],
   'it is about another object': ['headlessService', 'isolate', 'disruption', 'budget', 'unhealthyPodEviction'],
-  'it is an input of the checks': ['acknowledge', 'kubernetesVersion', 'clusterDomain'],
+  'it is an input of the checks': ['acknowledge', 'imageFacts', 'kubernetesVersion', 'clusterDomain'],
 };
 
 function propsOf(name: string, file: string): string[] {

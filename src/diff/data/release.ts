@@ -16,7 +16,9 @@ export function releaseIn(pod: PodView, holder: ContainerView): Release | undefi
   const counterpart = pod.other.containers.find((each) => each.container.name === container.name)?.container;
   if (server !== undefined) return releaseOfClass(server, counterpart && classServerIn(pod.other, counterpart));
   const [image, other] = [container, counterpart ?? container].map((each) => scalar(each.image));
-  return releaseWithStatedFacts(image, other, pod.all.images) ?? derivedReleaseIn(pod, holder);
+  // Facts that only one side states hold for both, so that removing them hides no hazard.
+  const { images } = pod.images.of(image) ? pod : pod.other;
+  return releaseWithStatedFacts(image, other, images) ?? derivedReleaseIn(pod, holder);
 }
 
 function derivedReleaseIn(pod: PodView, holder: ContainerView): Release | undefined {

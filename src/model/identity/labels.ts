@@ -87,6 +87,9 @@ export const KEPT_BY_ARGO_CD: Readonly<Record<string, string>> = {
   'argocd.argoproj.io/compare-options': 'IgnoreExtraneous',
 };
 
+/** The facts that a construct states about the images of one StatefulSet, as JSON in the form of the setting `images`. */
+export const IMAGES_ANNOTATION = 'cdk8s-stateful.dev/images';
+
 /** Disables Flux's `postBuild` substitution for an object, which would replace `${NAME}` and turn `$$` into `$`. */
 export const NEVER_SUBSTITUTED: Readonly<Record<string, string>> = {
   'kustomize.toolkit.fluxcd.io/substitute': 'disabled',

@@ -1,16 +1,22 @@
 import { type Autoscaler, autoscalerIn } from './autoscalers';
 import { selectsSomePod } from './selected-pods';
 import { LabelIndex, SharedSelectors } from './selector-index';
-import { SetView } from './set-view';
+import { SetView, imagesAnnotationOf } from './set-view';
 import type { Server } from '../../facts';
 import { CERTAIN, type Recognition, withStatedFacts } from '../../facts/recognition';
 import { NO_STATED_IMAGES, type StatedFacts, type StatedImages } from '../../facts/stated/stated-images';
 import { append } from '../values/collections';
 import { type Json, text } from '../values/json';
 import { mapSelects } from '../values/selector';
+import { withAnnotatedFacts } from '../../facts/stated/annotated-images';
 
 /** The number of objects that a message lists, plus one to detect that there are more. */
 const A_FEW = 4;
+
+interface ImageKnowledge {
+  readonly images: StatedImages;
+  readonly recognition: Recognition;
+}
 
 /** All objects that are checked together. Lazily built indexes keep every rule linear in the number of objects. */
 export class ObjectSet {
@@ -25,39 +31,45 @@ export class ObjectSet {
   private setsBy?: LabelIndex<SetView>;
   private autoscalers?: Map<string, Autoscaler>;
   private named?: Map<string, Json[]>;
-  private readonly recognition: Recognition;
+  private readonly ofSettings: ImageKnowledge;
+  private readonly byAnnotation = new Map<string, ImageKnowledge>();
 
   constructor(
     readonly objects: readonly Json[],
     readonly images: StatedImages = NO_STATED_IMAGES,
-    builtIn: Recognition = CERTAIN,
+    private readonly builtIn: Recognition = CERTAIN,
   ) {
-    this.recognition = withStatedFacts(builtIn, images);
+    this.ofSettings = { images, recognition: withStatedFacts(builtIn, images) };
+  }
+
+  /** The stated facts that apply to a container: those of the settings, and those of its StatefulSet. */
+  imagesFor(container: Json): StatedImages {
+    return this.knowledgeOf(container).images;
   }
 
   /** What the user has stated about a container's image. */
   statedFor(container: Json): StatedFacts | undefined {
-    return this.images.of(text(container.image) ?? '');
+    return this.imagesFor(container).of(text(container.image) ?? '');
   }
 
   /** The image that a container's image is stated to be built from, or else its own. */
   knownImageIn(container: Json): string {
-    return this.images.knownAs(text(container.image) ?? '');
+    return this.imagesFor(container).knownAs(text(container.image) ?? '');
   }
 
   /** The server of a container that runs another vendor's image, with the data directory of that image. */
   vendorServerIn(container: Json): Server | undefined {
-    return this.recognition.vendorServerOf(text(container.image) ?? '');
+    return this.knowledgeOf(container).recognition.vendorServerOf(text(container.image) ?? '');
   }
 
   /** The server that a container runs, with the facts that apply to its image. */
   serverIn(container: Json): Server | undefined {
-    return this.recognition.serverOf(text(container.image) ?? '');
+    return this.knowledgeOf(container).recognition.serverOf(text(container.image) ?? '');
   }
 
   /** The server that a container's image is named after, and who has built that image. */
   startupIn(container: Json): ReturnType<Recognition['startupOf']> {
-    return this.recognition.startupOf(text(container.image) ?? '');
+    return this.knowledgeOf(container).recognition.startupOf(text(container.image) ?? '');
   }
 
   get sets(): readonly SetView[] {
@@ -168,6 +180,16 @@ export class ObjectSet {
       ({ namespace }) => [namespace],
       selectsSomePod,
     ));
+  }
+
+  private knowledgeOf(container: Json): ImageKnowledge {
+    const annotation = this.isForErrors ? undefined : imagesAnnotationOf(container);
+    if (annotation === undefined) return this.ofSettings;
+    if (!this.byAnnotation.has(annotation)) {
+      const images = withAnnotatedFacts(this.images, annotation);
+      this.byAnnotation.set(annotation, { images, recognition: withStatedFacts(this.builtIn, images) });
+    }
+    return this.byAnnotation.get(annotation)!;
   }
 }
 

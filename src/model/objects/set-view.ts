@@ -1,9 +1,16 @@
 import { labelsAddedTo } from './added-labels';
 import { type Autoscaler, isMadeByKeda } from './autoscalers';
 import type { ObjectSet } from './object-set';
-import { BOOTSTRAP_ANNOTATION, MEMBERS_ANNOTATION, QUORUM, REPLICAS_ANNOTATION } from '../identity/labels';
+import {
+  IMAGES_ANNOTATION,
+  BOOTSTRAP_ANNOTATION,
+  MEMBERS_ANNOTATION,
+  QUORUM,
+  REPLICAS_ANNOTATION,
+} from '../identity/labels';
 import { claimName, podName } from '../identity/names';
 import { type FieldPath, type Json, list, map, text, unquoted } from '../values/json';
+import type { StatedImages } from '../../facts/stated/stated-images';
 
 /** A container of a pod template with its path. */
 export interface ContainerView {
@@ -16,6 +23,13 @@ export interface ContainerView {
 }
 
 const TEMPLATE: FieldPath = ['spec', 'template'];
+
+const imagesAnnotations = new WeakMap<Json, string>();
+
+/** The facts about images that the StatefulSet of a container states. The container must come from a `SetView`. */
+export function imagesAnnotationOf(container: Json): string | undefined {
+  return imagesAnnotations.get(container);
+}
 
 /** A read-only view of a StatefulSet for rules. It never throws, even if the manifest is malformed. */
 export class SetView {
@@ -68,10 +82,17 @@ export class SetView {
       sidecar: false,
     }));
     this.containers = [...main, ...init];
+    const facts = text(object.metadata?.annotations?.[IMAGES_ANNOTATION]);
+    if (facts !== undefined) for (const { container } of this.containers) imagesAnnotations.set(container, facts);
     this.volumes = list(this.pod.volumes).map(map);
     this.claims = list(this.spec.volumeClaimTemplates).map(map);
     this.replicasWritten = this.spec.replicas !== undefined && this.spec.replicas !== null;
     this.start = Number.isInteger(this.spec.ordinals?.start) ? this.spec.ordinals.start : 0;
+  }
+
+  /** The stated facts that apply to the images of these pods. */
+  get images(): StatedImages {
+    return this.all.imagesFor(this.containers[0]?.container);
   }
 
   /** The labels that a selector sees: those of the template, and those that Kubernetes adds to the pods. */

@@ -81,7 +81,7 @@ export function needsUserOfImage({ pod }: SetView, { container }: ContainerView)
 function refusal(set: SetView, holder: ContainerView): RejectedContainer | undefined {
   if (!needsUserOfImage(set, holder)) return undefined;
   const image = text(holder.container.image) ?? '';
-  const software = softwareWithUser(image, set.all.images);
+  const software = softwareWithUser(image, set.images);
   return software?.user === undefined || typeof software.user.start === 'number'
     ? undefined
     : { holder, image, software, user: software.user };

@@ -67,7 +67,7 @@ function nonRoot(set: SetView, holder: ContainerView): boolean {
 }
 
 function imageUserOf({ all }: SetView, { container }: ContainerView): number | string | undefined {
-  return nonRootUserOf(text(container.image) ?? '', all.images);
+  return nonRootUserOf(text(container.image) ?? '', all.imagesFor(container));
 }
 
 /** Describes the container's user for the message. The image's user is named, because the manifest does not show it. */

@@ -1,3 +1,4 @@
+import type { JsonPatch } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { inApiSpelling } from '../values/api-spelling';
 import { claimProblems, duplicateClaim, usableOptions } from '../claims/claim-options';
@@ -23,6 +24,8 @@ import type { IdentityUse } from '../identity/identity-use';
 import type { ContainerExtrasOptions } from './pod-options';
 import { ServicePort, publishedPorts } from './ports';
 import { keptByArgoCd } from '../claims/claim-spec';
+import { withContainerPatches } from './container-patches';
+import { append } from '../../model/values/collections';
 
 interface PodOwner extends kplus.Workload {
   readonly replicas: number;
@@ -49,6 +52,7 @@ export class DeclaredPod {
   private readonly doubles: ClaimTemplate[] = [];
   private readonly declaredProps = new Map<kplus.Container, kplus.ContainerProps>();
   private readonly extras = new Map<kplus.Container, ContainerExtrasOptions>();
+  private readonly patches = new Map<string, JsonPatch[]>();
 
   public constructor(
     private readonly owner: PodOwner,
@@ -131,6 +135,7 @@ export class DeclaredPod {
 
   public extend(container: kplus.Container, options: ContainerExtrasOptions): void {
     this.extras.set(container, { ...this.extras.get(container), ...options });
+    for (const patch of options?.patches ?? []) append(this.patches, container.name, patch);
   }
 
   public claim(rawName: string, options: ClaimOptions): ClaimTemplate {
@@ -150,15 +155,16 @@ export class DeclaredPod {
   public spec(): kube.PodSpec {
     const { owner } = this;
     const declared = this.declaredSpec();
-    const spec = withPlatformDefaults(this.files?.mountedIn(declared) ?? declared, {
+    const withDefaults = withPlatformDefaults(this.files?.mountedIn(declared) ?? declared, {
       scope: owner,
       defaults: this.source.defaults,
       roomOf: this.source.props._ofServer?.roomOf,
     });
+    const spec = withContainerPatches(withDefaults, this.patches);
     return this.source.use.inShell ? podWithoutBraces(spec) : spec;
   }
 
-  /** The pod spec without pod files and `PlatformDefaults`. */
+  /** The pod spec without pod files, `PlatformDefaults` and the patches of containers. */
   public declaredSpec(): kube.PodSpec {
     const { owner } = this;
     const { props, level } = this.source;
@@ -204,7 +210,9 @@ export class DeclaredPod {
       readOnlyRootFilesystem: this.source.defaults.readOnlyRootFilesystem ?? false,
       allowPrivilegeEscalation: !isRestricted,
       ...said,
-      ...(isRestricted && { capabilities: { ...said.capabilities, drop: said.capabilities?.drop ?? [kplus.Capability.ALL] } }),
+      ...(isRestricted && {
+        capabilities: { ...said.capabilities, drop: said.capabilities?.drop ?? [kplus.Capability.ALL] },
+      }),
     };
     return { ...props, securityContext };
   }

@@ -1,3 +1,4 @@
+import type { JsonPatch } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 
 /** Container commands that differ between pods, for `StatefulWorkload.byOrdinal`. */
@@ -92,6 +93,16 @@ export interface ContainerExtrasOptions {
    * @default - chosen by the container runtime
    */
   readonly seLinuxOptions?: SeLinuxOptions;
+
+  /**
+   * JSON patches whose paths begin at the container, such as `JsonPatch.add('/resources/limits/nvidia.com~1gpu', 1)`.
+   *
+   * `add` creates the objects that its path lacks. The patches of several calls apply in order, after all defaults.
+   * Services do not publish a port that a patch adds, and Jobs do not inherit the patches.
+   *
+   * @default - none
+   */
+  readonly patches?: JsonPatch[];
 }
 
 /** A different text for the file of one pod. */

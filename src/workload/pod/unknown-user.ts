@@ -29,7 +29,7 @@ export function unknownJobUserProblems(
   target: Target,
 ): DeclarationProblem[] {
   const ofMembers = doubtfulImages(members, target);
-  const ofJob = doubtfulImages(job, target).filter((image) => !ofMembers.includes(image));
+  const ofJob = doubtfulImages(job, target, members.images).filter((image) => !ofMembers.includes(image));
   return ofJob.map((image) => ({
     ...warningAbout(image),
     field,
@@ -37,12 +37,12 @@ export function unknownJobUserProblems(
   }));
 }
 
-function doubtfulImages(set: SetView, { platform }: Target): string[] {
+function doubtfulImages(set: SetView, { platform }: Target, stated = set.images): string[] {
   if (assignsUsers(set, platform)) return [];
   const images = set.containers
     .filter((holder) => needsUserOfImage(set, holder))
     .flatMap(({ container }) => text(container.image) || []);
-  return [...new Set(images)].filter((image) => typeof nonRootUserOf(image, set.all.images) !== 'number');
+  return [...new Set(images)].filter((image) => typeof nonRootUserOf(image, stated) !== 'number');
 }
 
 function warningAbout(image: string): Omit<DeclarationProblem, 'field' | 'fix'> {
@@ -57,7 +57,7 @@ function warningAbout(image: string): Omit<DeclarationProblem, 'field' | 'fix'> 
 }
 
 function fixFor(image: string, set: SetView, target: Target): string {
-  const id = set.all.images.of(image)?.runAs;
+  const id = set.images.of(image)?.runAs;
   if (id) return inCode([{ kind: 'user', id, isOfPod: true }, ...besidesUser(set, set.containers)]);
   const choice = inCode(userOrOwn(set, set.containers, true, target));
   return `${choice}; "cdk8s-stateful images dist/" prints the user of the image, and ${manualPage('guides/identities.md#find-the-user-of-an-image')} helps you choose`;

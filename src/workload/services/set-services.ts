@@ -14,7 +14,7 @@ import {
   pick,
 } from './port-references';
 import { externalAnnotations, externalProblems, externalSpec } from './external-services';
-import { meshOf, meshProblems } from './mesh-option';
+import { asksForLinkerd, meshOf, meshProblems, meshUnstated } from './mesh-option';
 import { policyPeer } from './policy-peer';
 import { POD_NAME_LABEL } from '../../model/identity/labels';
 import {
@@ -43,6 +43,9 @@ import { DeclarationProblem } from '../stages/problem';
 import type { IdentityUse } from '../identity/identity-use';
 import { ServicePort } from '../pod/ports';
 import { ignoredPolicyOptions, servicePortProblems } from './ignored-service-options';
+import type { SetView } from '../../model/objects/set-view';
+import type { AppView } from '../stages/app-view';
+import { findBeside } from '../../model/objects/permissions';
 
 interface ServicesOwner extends kplus.Workload {
   readonly statefulSet: ApiObject;
@@ -112,6 +115,15 @@ export class SetServices {
       ...this.selectors.flatMap((selector) => clientSelectorProblems(selector, this.owner)),
       ...this.policyChecks.flatMap((check) => check(this.remainingPolicies().map(({ options }) => options))),
     ];
+  }
+
+  /** Warns about the NetworkPolicies that would block the proxy of Linkerd. */
+  public unstatedMeshProblems(set: SetView, view: AppView): DeclarationProblem[] {
+    const withoutMesh = this.remainingPolicies().filter(({ options }) => options.mesh === undefined);
+    if (withoutMesh.length === 0) return [];
+    const namespace =
+      view.find(this.owner, 'Namespace', { name: set.namespace }) ?? findBeside(set, 'Namespace', set.namespace);
+    return asksForLinkerd(set, namespace) ? withoutMesh.map(({ object }) => meshUnstated(object.name)) : [];
   }
 
   /** The ports for which the headless Service has SRV records. */

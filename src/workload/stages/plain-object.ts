@@ -64,17 +64,18 @@ export class PlainObject extends ApiObject {
       metadata: this.metadata.toJson(),
       [bodyField(this.kind)]: plain(this.#body(), sorted),
     };
-    return this.#ops.reduce((patched, op) => this.#patched(patched, op), json);
+    return this.#ops.reduce(patched, json);
   }
+}
 
-  #patched(json: any, op: JsonPatch): any {
-    try {
-      return JsonPatch.apply(json, op);
-    } catch (e) {
-      throw new Error(
-        `the JSON patch ${JSON.stringify(maskedPatch(op._toJson()))} cannot be applied: ${(e as Error).message.split('\n')[0]}`,
-      );
-    }
+/** Applies one patch. The error names the patch, but no secret in it. */
+export function patched(json: any, op: JsonPatch): any {
+  try {
+    return JsonPatch.apply(json, op);
+  } catch (e) {
+    throw new Error(
+      `the JSON patch ${JSON.stringify(maskedPatch(op._toJson()))} cannot be applied: ${(e as Error).message.split('\n')[0]}`,
+    );
   }
 }
 

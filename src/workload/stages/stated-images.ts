@@ -4,6 +4,8 @@ import { readImages } from '../../facts/stated/read';
 import { StatedImages } from '../../facts/stated/stated-images';
 import { formatPath } from '../../model/values/json';
 import { ClusterContext } from '../cluster-context';
+import type { Declaration } from './declaration';
+import { IMAGES_ANNOTATION } from '../../model/identity/labels';
 
 /** The facts that the context states for the constructs of one chart, and the mistakes in them. */
 export function statedImagesOf(constructs: readonly IConstruct[]): {
@@ -21,6 +23,15 @@ export function statedImagesOf(constructs: readonly IConstruct[]): {
       fix,
     })),
   };
+}
+
+/** Records the prop `imageFacts` in an annotation, because the rules read only manifests. */
+export function declareImageFacts(facts: object, declaration: Declaration): void {
+  const { problems } = readImages(facts);
+  declaration.report(
+    ...problems.map(({ path, message, fix }) => ({ field: formatPath(['imageFacts', ...path]), message, fix })),
+  );
+  declaration.subject.metadata.addAnnotation(IMAGES_ANNOTATION, JSON.stringify(facts));
 }
 
 /** The values of all scopes, the widest first, so that a chart adds to the facts of its app instead of hiding them. */

@@ -53,6 +53,7 @@ import { unknownUserProblems } from '../pod/unknown-user';
 import { isBelow } from '../stages/in-tree';
 import { recreateProblems } from './recreate-problems';
 import { missingFsGroupProblems } from '../pod/missing-fs-group';
+import { declareImageFacts } from '../stages/stated-images';
 
 /** The public side of `StatefulWorkload`. Its own properties are not yet set while the internal object is constructed. */
 interface Owner extends kplus.Workload {
@@ -144,6 +145,7 @@ export class WorkloadInternals {
 
     if (!this.ownService) acceptMissingService(this.serviceName, declaration);
     declareMembers(members, this.replicas, declaration, use);
+    if (props.imageFacts) declareImageFacts(props.imageFacts, declaration);
     if (props.autoscale) {
       statefulSet.metadata.addAnnotation(REPLICAS_ANNOTATION, `${props.autoscale.min}-${props.autoscale.max}`);
     }
@@ -274,6 +276,7 @@ export class WorkloadInternals {
       ...(hasDefaultToken && !needsNoApi ? unusableRoleProblems(set) : []),
       ...(use.needsShell ? unexpandedInPod(set) : []),
       ...ownNameProblems(set, use),
+      ...this.services.unstatedMeshProblems(set, view),
       ...(level === 'restricted' && !props._ofServer ? missingFsGroupProblems(set, this.declaration.target) : []),
       ...ofOmissions.map((problem) => ({ ...problem, yieldsToRule: true })),
     ];

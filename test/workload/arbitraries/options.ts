@@ -1,5 +1,5 @@
 // Values for every option of a workload. The types demand an entry for each new option.
-import { Duration, Size } from 'cdk8s';
+import { Duration, Size, JsonPatch } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import type { Construct } from 'constructs';
 import * as lib from '../../../src';
@@ -73,6 +73,7 @@ export function optionValues(scope: Construct): Values {
       enableServiceLinks: [true],
       hostAliases: [[{ ip: '192.0.2.1', hostnames: ['old'] }]],
       hostNetwork: [true],
+      imageFacts: [{ 'example.org/other': { user: '1000' } }],
       initContainers: [
         [{ name: 'prepare', image: IMAGE, imagePullPolicy: kplus.ImagePullPolicy.NEVER, securityContext: { user: 5 } }],
       ],
@@ -139,6 +140,7 @@ export function optionValues(scope: Construct): Values {
     },
     restoreClaims: { snapshot: ['weekly-{ordinal}'], ordinals: [[1, 2]] },
     extendContainer: {
+      patches: [[JsonPatch.add('/resources/limits/nvidia.com~1gpu', 1)]],
       probePortNames: [true],
       seLinuxOptions: [{ level: 's0:c1' }],
       terminationMessagePath: ['/tmp/message'],

@@ -28,7 +28,7 @@ export function startUserIn(set: SetView, holder: ContainerView, platform?: Plat
 
 function userOfImage({ all }: SetView, { container }: ContainerView): number | string | undefined {
   const image = text(container.image) ?? '';
-  return softwareWithUser(image, all.images)?.user?.start ?? startUserOf(all.knownImageIn(container));
+  return softwareWithUser(image, all.imagesFor(container))?.user?.start ?? startUserOf(all.knownImageIn(container));
 }
 
 /** The names in `capabilities.add`, without the prefix that some runtimes accept. */

@@ -17,7 +17,8 @@ export function presumedVersionOf(all: ObjectSet): ObjectSet {
 }
 
 /** Whether some container's image has facts that are presumed or stated, and so justify no error. */
-export function hasPresumedImage({ sets, images }: ObjectSet): boolean {
-  const hasSuchFacts = (image: string) => isPresumed(image) || images.of(image) !== undefined;
-  return sets.some(({ containers }) => containers.some(({ container }) => hasSuchFacts(text(container.image) ?? '')));
+export function hasPresumedImage(all: ObjectSet): boolean {
+  const hasSuchFacts = (container: Json) =>
+    isPresumed(text(container.image) ?? '') || all.statedFor(container) !== undefined;
+  return all.sets.some(({ containers }) => containers.some(({ container }) => hasSuchFacts(container)));
 }

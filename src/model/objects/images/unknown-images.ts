@@ -8,6 +8,7 @@ import { ObjectSet } from '../object-set';
 import { hasNamedMembers } from '../purpose/purpose';
 import { most } from '../scale';
 import type { SetView } from '../set-view';
+import { groupBy } from '../../values/collections';
 
 /** The images in StatefulSets that lack facts, sorted. Init containers and helpers are left out. */
 export interface MissingFacts {
@@ -22,18 +23,35 @@ export interface MissingFacts {
 }
 
 export function missingFacts(objects: readonly Json[], stated: StatedImages): MissingFacts {
-  const { sets } = new ObjectSet(objects);
-  const images = [...new Set(sets.flatMap(runningImages))].filter((image) => image !== '' && !isHelperImage(image));
-  const hasBuiltInFacts = (image: string) => isKnownImage(stated.knownAs(image));
-  const hasFacts = (image: string) => hasBuiltInFacts(image) || stated.of(image) !== undefined;
-  const hasSettings = (image: string) => PRESUMED.startupOf(stated.knownAs(image))?.software.startup !== undefined;
-  const withFacts = images.filter(hasFacts);
+  const { sets } = new ObjectSet(objects, stated);
+  const imagesWith = (lack: (image: string, facts: StatedImages) => boolean): string[] =>
+    listOf(
+      [...groupBy(sets, (set) => set.images)].flatMap(([facts, alike]) =>
+        [...new Set(alike.flatMap(runningImages))].filter(
+          (image) => image !== '' && !isHelperImage(image) && lack(image, facts),
+        ),
+      ),
+    );
   return {
-    all: listOf(images.filter((image) => !hasFacts(image))),
-    dataDirectories: listOf(withFacts.filter((image) => !hasBuiltInFacts(image) && !stated.of(image)!.dataDirectories)),
-    settings: listOf(withFacts.filter((image) => !hasSettings(image))),
-    clustering: listOf(sets.flatMap((set) => uncheckedClusters(set, stated))),
+    all: imagesWith((image, facts) => !hasFacts(image, facts)),
+    dataDirectories: imagesWith(
+      (image, facts) => hasFacts(image, facts) && !hasBuiltInFacts(image, facts) && !facts.of(image)!.dataDirectories,
+    ),
+    settings: imagesWith((image, facts) => hasFacts(image, facts) && !hasSettings(image, facts)),
+    clustering: listOf(sets.flatMap((set) => uncheckedClusters(set, set.images))),
   };
+}
+
+function hasBuiltInFacts(image: string, stated: StatedImages): boolean {
+  return isKnownImage(stated.knownAs(image));
+}
+
+function hasFacts(image: string, stated: StatedImages): boolean {
+  return hasBuiltInFacts(image, stated) || stated.of(image) !== undefined;
+}
+
+function hasSettings(image: string, stated: StatedImages): boolean {
+  return PRESUMED.startupOf(stated.knownAs(image))?.software.startup !== undefined;
 }
 
 /** The images are asked first, because few have such a server and finding the Services of a StatefulSet is costly. */

@@ -69,6 +69,7 @@ const WORKLOAD: ValuesOf<Omit<StatefulWorkloadProps, '_ofServer'>> = {
   ],
   hostAliases: [[{ ip: '192.0.2.1', hostnames: ['a'] }]],
   hostNetwork: [true],
+  imageFacts: 'it only adds an annotation to the StatefulSet',
   initContainers: [[SIDECAR]],
   isolate: 'it only adds an object',
   kubernetesVersion: 'it only chooses the rules and the defaults of other props',
@@ -131,13 +132,13 @@ const CONTAINER: ValuesOf<kplus.ContainerProps> = {
   workingDir: ['/data'],
 };
 
-const BALANCED = { type: kplus.ServiceType.LOAD_BALANCER };
+const BALANCED = { type: kplus.ServiceType.LOAD_BALANCER, ports: [WEB.name, TCP.name] };
 const CLIENT_SERVICES: readonly ClientServiceOptions[] = [
   NOTES,
   DUAL_STACK,
   BALANCED,
   { ...BALANCED, externalTrafficPolicy: ExternalTrafficPolicy.LOCAL, loadBalancerClass: 'example.org/lb' },
-  { type: kplus.ServiceType.NODE_PORT },
+  { type: kplus.ServiceType.NODE_PORT, ports: BALANCED.ports },
   { ports: ['web'] },
   { servicePorts: [{ name: 'web', port: 80, targetPortName: 'web' }] },
   { ordinal: 0 },
