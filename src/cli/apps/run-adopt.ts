@@ -18,6 +18,7 @@ import { Exit, Terminal, report } from '../process/output';
 import { UsageError } from '../process/usage-error';
 import { Library, appName } from '../templates';
 import { STEPS_AFTER_ADOPTING, adoptedAppFiles } from '../templates/adopted-app';
+import { forRepositoryOf } from './repository';
 
 export interface AdoptArguments {
   readonly paths: readonly string[];
@@ -71,7 +72,8 @@ function writeApp(folder: string, name: string, ours: Library, adoption: adoptin
   const source = installedFrom(ours, resolve(folder));
   // Refer to a tarball inside the app, because a path outside it would exist only on this machine.
   const from = source.startsWith('file:') ? `file:${tarballName(ours)}` : source;
-  const files = forWorkspaceOf(folder, adoptedAppFiles({ name, library: ours, from }, adoption));
+  const wanted = forWorkspaceOf(folder, adoptedAppFiles({ name, library: ours, from }, adoption));
+  const { files, note: ofWorkflow } = forRepositoryOf(folder, name, wanted);
   const fileNames = files.map(({ fileName }) => fileName);
   const there = present(folder, fileNames);
   if (there.length > 0) {
@@ -81,7 +83,7 @@ function writeApp(folder: string, name: string, ours: Library, adoption: adoptin
   }
   writeNew(resolve(folder), files);
   const note = source.startsWith('file:') ? provideTarball(ours, source, resolve(folder)) : '';
-  return `Created a cdk8s app: ${fileNames.join(', ')}\nIt installs ${ours.name} from ${from}${note}\n${pnpmNote(files)}\nIn ${folder}, run:\n\n${STEPS_AFTER_ADOPTING}`;
+  return `Created a cdk8s app: ${fileNames.join(', ')}\nIt installs ${ours.name} from ${from}${note}\n${pnpmNote(files)}${ofWorkflow}\nIn ${folder}, run:\n\n${STEPS_AFTER_ADOPTING}`;
 }
 
 function settingsOf({ kubernetesVersion, config = findConfig(process.cwd()) }: AdoptArguments): Settings {

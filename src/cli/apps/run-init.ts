@@ -19,6 +19,7 @@ import {
   nextSteps,
   templateNamed,
 } from '../templates';
+import { forRepositoryOf } from './repository';
 
 const ATTRIBUTES = '.gitattributes';
 /** The places where Renovate looks for its configuration. It reads only the first that exists, which would be ours. */
@@ -43,7 +44,9 @@ export function runInit(software: string, out: string): string {
   const isHere = relative(process.cwd(), folder) === '';
   const ours = library();
   const plan = { name: appName(basename(folder), server.id), server, library: ours, from: installedFrom(ours, folder) };
-  const files = forWorkspaceOf(folder, appFiles(plan)).filter((file) => !isLeftToUser(folder, file));
+  const wanted = appFiles(plan);
+  const placed = forRepositoryOf(folder, plan.name, forWorkspaceOf(folder, wanted));
+  const files = placed.files.filter((file) => !isLeftToUser(folder, file));
   const there = present(
     folder,
     files.map(({ fileName }) => fileName),
@@ -56,7 +59,7 @@ export function runInit(software: string, out: string): string {
   }
   writeNew(folder, files);
   const enter = isHere ? '' : `  cd ${pathForShell(out)}\n`;
-  return `Created a cdk8s app for ${server.title}: ${files.map(({ fileName }) => fileName).join(', ')}\n${sourceNote(ours.name, plan.from, folder)}\n${attributesNote(folder)}${renovateNote(files)}${pnpmNote(files)}\nNext steps:\n\n${enter}${nextSteps(plan)}`;
+  return `Created a cdk8s app for ${server.title}: ${files.map(({ fileName }) => fileName).join(', ')}\n${sourceNote(ours.name, plan.from, folder)}\n${attributesNote(folder)}${renovateNote(wanted, files)}${pnpmNote(files)}${placed.note}\nNext steps:\n\n${enter}${nextSteps(plan)}`;
 }
 
 /** A path as the user's shell takes it. The shells of Windows share only double quotes. */
@@ -77,10 +80,11 @@ function attributesNote(folder: string): string {
     .join('');
 }
 
-function renovateNote(written: readonly NewFile[]): string {
-  if (written.some(({ fileName }) => fileName === RENOVATE_FILE)) return '';
+function renovateNote(wanted: readonly NewFile[], written: readonly NewFile[]): string {
+  const isForRenovate = ({ fileName }: NewFile): boolean => fileName === RENOVATE_FILE;
+  if (!wanted.some(isForRenovate) || written.some(isForRenovate)) return '';
   const page = manualPage('guides/major-version.md#add-the-renovate-rules-to-an-existing-app');
-  return `Your configuration of Renovate is unchanged. To let it update the server, see ${page}\n`;
+  return `Renovate has not been configured for this app. To let it update the server, see ${page}\n`;
 }
 
 function sourceNote(name: string, from: string, folder: string): string {

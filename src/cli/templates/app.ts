@@ -53,6 +53,7 @@ export const GIT_ATTRIBUTES = [
   { line: 'dist/** linguist-generated gitlab-generated', purpose: 'fold dist/ in pull requests' },
 ];
 
+export const WORKFLOW_FILE = '.github/workflows/ci.yml';
 export const RENOVATE_FILE = 'renovate.json';
 export const PNPM_FILE = 'pnpm-workspace.yaml';
 
@@ -70,8 +71,9 @@ export function appFiles(plan: AppPlan): AppFile[] {
     [PNPM_FILE]: CDK8S_APP[PNPM_FILE],
     '.gitignore': IGNORED.map((line) => `${line}\n`).join(''),
     '.gitattributes': GIT_ATTRIBUTES.map(({ line }) => `${line}\n`).join(''),
-    '.github/workflows/ci.yml': WORKFLOW,
-    [RENOVATE_FILE]: RENOVATE_CONFIG,
+    [WORKFLOW_FILE]: workflowFor(),
+    // Its rules find only the versions of server classes.
+    ...(isServer(plan.server) && { [RENOVATE_FILE]: RENOVATE_CONFIG }),
     'help': nextSteps(plan),
     ...(FROM_GIT.test(from) ? { '.npmrc': 'allow-git=root\n' } : {}),
   };
@@ -132,8 +134,18 @@ function manifest({ name, server, library, from }: AppPlan): string {
   return `${JSON.stringify({ ...rest, name, scripts, dependencies, devDependencies, allowScripts }, undefined, 2)}\n`;
 }
 
-/** The GitHub Actions workflow that docs/guides/ci.md shows. */
-const WORKFLOW = `name: ci
+/**
+ * The GitHub Actions workflow that docs/guides/ci.md shows.
+ *
+ * @param below the app and its path in the repository, unless it is at the root
+ */
+export function workflowFor(below?: { readonly name: string; readonly directory: string }): string {
+  if (below === undefined) return `name: ci\n${WORKFLOW}`;
+  const defaults = `defaults:\n  run: { working-directory: ${JSON.stringify(below.directory)} }\n`;
+  return `name: ${JSON.stringify(below.name)}\n${defaults}${WORKFLOW}`;
+}
+
+const WORKFLOW = `\
 on:
   push: { branches: [main] }
   pull_request:
@@ -146,7 +158,7 @@ jobs:
       - uses: actions/checkout@v7.0.1
         with: { fetch-depth: 0 }
       - uses: actions/setup-node@v7.0.0
-        with: { node-version: 22 }
+        with: { node-version: 24 }
       - run: npm ci
       - run: npm run build
       - run: npx cdk8s-stateful check dist/ --format github --require-build

@@ -78,16 +78,20 @@ describe('the .gitattributes file of a new app', () => {
 describe('the configuration of Renovate in a new app', () => {
   let folder: string;
   beforeEach(() => {
-    folder = mkdtempSync(join(tmpdir(), 'renovate-'));
+    folder = mkdtempSync(join(tmpdir(), 'init-'));
   });
   afterEach(() => rmSync(folder, { recursive: true }));
 
   test('is written if the repository has none', () => {
-    expect(runInit('etcd', folder)).not.toContain('Your configuration of Renovate');
+    expect(runInit('etcd', folder)).not.toContain('Renovate has not been configured');
     expect(JSON.parse(readFileSync(join(folder, 'renovate.json'), 'utf8')).extends).toEqual(['config:recommended']);
     expect(readFileSync(join(folder, 'main.ts'), 'utf8')).toContain(
       "      // renovate: image=gcr.io/etcd-development/etcd\n      version: '3.6.16',\n",
     );
+  });
+
+  test('is neither written nor mentioned for a workload, whose image it would not find', () => {
+    expect(runInit('workload', folder)).not.toMatch(/renovate/i);
   });
 
   test.each(['renovate.json', 'renovate.json5', '.github/renovate.json', '.gitlab/renovate.json5', '.renovaterc'])(
@@ -291,7 +295,7 @@ describe('running init', () => {
   });
 
   test('creates the output directory, names the app after it, and begins the next steps with cd', () => {
-    expect(runInit('postgresql', 'My Database')).toContain('\n\n  cd \'My Database\'\n  npm install ');
+    expect(runInit('postgresql', 'My Database')).toContain("\n\n  cd 'My Database'\n  npm install ");
     expect(JSON.parse(readFileSync('My Database/package.json', 'utf8')).name).toBe('my-database');
   });
 
@@ -302,5 +306,29 @@ describe('running init', () => {
     );
     expect(readdirSync('.').sort()).toEqual(['main.ts', 'package.json']);
     expect(readFileSync('main.ts', 'utf8')).toBe('mine');
+  });
+});
+
+describe('an app below the root of a repository', () => {
+  let root: string;
+  beforeEach(() => {
+    root = mkdtempSync(join(tmpdir(), 'repository-'));
+    mkdirSync(join(root, '.git'));
+  });
+  afterEach(() => rmSync(root, { recursive: true }));
+
+  test('gets its workflow at the root, where GitHub reads it, and no file for Renovate', () => {
+    const message = runInit('postgres', join(root, 'deploy/database'));
+    const workflow = readFileSync(join(root, '.github/workflows/database.yml'), 'utf8');
+    expect(workflow).toContain('name: "database"\ndefaults:\n  run: { working-directory: "deploy/database" }\non:\n');
+    expect(['.github', 'renovate.json'].filter((name) => existsSync(join(root, 'deploy/database', name)))).toEqual([]);
+    expect(message).toContain(', ../../.github/workflows/database.yml\n');
+    expect(message).toContain('Renovate has not been configured for this app.');
+  });
+
+  test('keeps an existing workflow of its name, and says which step is left', () => {
+    writeNew(root, [{ fileName: '.github/workflows/database.yml', text: 'name: mine' }]);
+    expect(runInit('postgres', join(root, 'database'))).toContain('so no workflow checks this app yet');
+    expect(readFileSync(join(root, '.github/workflows/database.yml'), 'utf8')).toBe('name: mine');
   });
 });
