@@ -13,7 +13,7 @@ const VERSION = '0.15.0';
 const PLUS = '28';
 /** The cdk8s-plus line that `cdk8s init` gives today; the same sources are compiled and tested against it. */
 const PLUS_NEXT = 'cdk8s-plus-33@2.5.57';
-const WORKFLOW_NODE = '22.x';
+const WORKFLOW_NODE = '24.x';
 
 const project = new cdk8s.ConstructLibraryCdk8s({
   name: 'cdk8s-stateful',

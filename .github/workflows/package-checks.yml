@@ -23,7 +23,7 @@ jobs:
       - id: auto_eed99646
         uses: actions/setup-node@v7.0.0
         with:
-          node-version: 22.x
+          node-version: 24.x
       - id: auto_afd3034a
         uses: actions/setup-go@v7.0.0
         with:
@@ -73,7 +73,7 @@ jobs:
       - id: auto_eed99646
         uses: actions/setup-node@v7.0.0
         with:
-          node-version: 22.x
+          node-version: 24.x
       - id: auto_9db3f780
         run: npm ci
       - id: auto_0d670c53
@@ -111,7 +111,7 @@ jobs:
       - id: auto_eed99646
         uses: actions/setup-node@v7.0.0
         with:
-          node-version: 22.x
+          node-version: 24.x
       - id: auto_9db3f780
         run: npm ci
       - id: auto_0d670c53

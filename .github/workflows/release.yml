@@ -38,7 +38,7 @@ jobs:
         id: setup_node_js
         uses: actions/setup-node@v7.0.0
         with:
-          node-version: 22.x
+          node-version: 24.x
           package-manager-cache: false
       - name: Install dependencies
         id: install_dependencies
@@ -108,7 +108,7 @@ jobs:
     steps:
       - uses: actions/setup-node@v7.0.0
         with:
-          node-version: 22.x
+          node-version: 24.x
           package-manager-cache: false
       - name: Download build artifacts
         id: download_build_artifacts
@@ -142,7 +142,7 @@ jobs:
     steps:
       - uses: actions/setup-node@v7.0.0
         with:
-          node-version: 22.x
+          node-version: 24.x
           package-manager-cache: false
       - name: Download build artifacts
         id: download_build_artifacts
@@ -172,7 +172,7 @@ jobs:
     steps:
       - uses: actions/setup-node@v7.0.0
         with:
-          node-version: 22.x
+          node-version: 24.x
           package-manager-cache: false
       - uses: actions/setup-python@v7.0.0
         with:

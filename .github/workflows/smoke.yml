@@ -52,7 +52,7 @@ jobs:
       - id: auto_eed99646
         uses: actions/setup-node@v7.0.0
         with:
-          node-version: 22.x
+          node-version: 24.x
       - id: auto_9db3f780
         run: npm ci
       - id: auto_5211a6be

@@ -22,7 +22,7 @@ jobs:
       - id: auto_eed99646
         uses: actions/setup-node@v7.0.0
         with:
-          node-version: 22.x
+          node-version: 24.x
       - id: auto_afd3034a
         uses: actions/setup-go@v7.0.0
         with:

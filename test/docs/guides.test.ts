@@ -274,7 +274,12 @@ describe('the guides to checking and CI', () => {
     expect(gitlab['check-manifests']).toMatchObject({
       artifacts: { when: 'always', reports: { junit: 'findings.xml' } },
     });
-    expect(gitlab['check-manifests'].script.at(-1)).toContain('> findings.xml');
+    // The last command decides the result, and shows the findings in the log.
+    expect(gitlab['check-manifests'].script.slice(-2)).toEqual([
+      'npx cdk8s-stateful check dist/ --format junit > findings.xml || true',
+      'npx cdk8s-stateful check dist/',
+    ]);
+    expect(blocks('docs/guides/ci.md', 'yaml').join()).toContain('- cat comment.md\n');
   });
 
   test('the pre-commit hook has the required fields, and matches the configuration in the guide', () => {

@@ -76,7 +76,7 @@ imports:
     "@swc/core": "^1.16.32",
     "@swc/jest": "^0.2.39",
     "@types/jest": "^30.0.0",
-    "@types/node": "^20.19.43",
+    "@types/node": "^24.19.3",
     "@typescript/native": "npm:typescript@^7.1.2",
     "cdk8s-cli": "^2.207.60",
     "jest": "^30.5.2",
