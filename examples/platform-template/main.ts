@@ -11,8 +11,7 @@ export function deploy(app: App, environment: Environment): void {
 }
 
 if (require.main === module) {
-  // Nothing but manifests in a folder that is applied as it is.
-  const app = new App({ recordConstructMetadata: false });
+  const app = new App();
   const environment = ENVIRONMENTS[basename(app.outdir) as keyof typeof ENVIRONMENTS];
   if (!environment) throw new Error(`${app.outdir} is not named after an environment; run npm run synth`);
   deploy(app, environment);

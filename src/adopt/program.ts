@@ -37,7 +37,7 @@ export class Program {
   }
 
   text(packages: Packages): string {
-    const start = code`const app = new App({ recordConstructMetadata: false });\nnew MyChart(app, ${this.chartName});\napp.synth();\n`;
+    const start = code`const app = new App();\nnew MyChart(app, ${this.chartName});\napp.synth();\n`;
     const body = joined([...this.parts.map((part) => part.code), start], '\n');
     const usedOf = (module: object) =>
       source(

@@ -16,7 +16,7 @@ const CLUSTERS_PAGE = 'reference/synthesizing.md';
 const CLUSTERS = ['eu', 'us'];
 /** The lines of main.ts that create the app. */
 const END_OF_MAIN = /^const app = [^]*/m;
-const ONE_APP = `const app = new App({ recordConstructMetadata: false });
+const ONE_APP = `const app = new App();
 for (const cluster of ['eu', 'us']) new MyChart(app, cluster);
 app.synth();
 `;

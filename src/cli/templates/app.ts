@@ -82,7 +82,7 @@ export function appFiles(plan: AppPlan): AppFile[] {
 
 function main({ name, server, library }: AppPlan): string {
   const module = isServer(server) ? serverModule(server, library) : workloadModule(library.name, plusOf(library));
-  return `${module}\n// Write only manifests to dist/, because the whole directory is applied.\nconst app = new App({ recordConstructMetadata: false });\nnew MyChart(app, '${name}');\napp.synth();\n`;
+  return `${module}\nconst app = new App();\nnew MyChart(app, '${name}');\napp.synth();\n`;
 }
 
 /** The package of cdk8s-plus that this build of the library is compiled against. */

@@ -123,8 +123,7 @@ export class MyChart extends Chart {
   }
 }
 
-// Write only manifests to dist/, because the whole directory is applied.
-const app = new App({ recordConstructMetadata: false });
+const app = new App();
 new MyChart(app, 'my-app');
 app.synth();
 `);

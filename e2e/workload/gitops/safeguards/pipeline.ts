@@ -22,7 +22,7 @@ export interface Pipeline {
 export function synthesize(program: Program, outdir: string): KubernetesObject[] {
   rmSync(outdir, { recursive: true, force: true });
   mkdirSync(outdir, { recursive: true });
-  const app = new CdkApp({ outdir, recordConstructMetadata: false });
+  const app = new CdkApp({ outdir });
   program(app);
   app.synth();
   return readdirSync(outdir).flatMap((file) => Yaml.load(join(outdir, file)));
