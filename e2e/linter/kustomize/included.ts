@@ -1,7 +1,7 @@
 // An overlay that another one includes, and objects that Kustomize renames.
 import { deepStrictEqual, match, strictEqual } from 'assert';
 import { rmSync } from 'fs';
-import { App, BASE, type Files, jsonPatch, overlay } from './app';
+import { App, BASE, type Files, appliedByFlux, jsonPatch, overlay } from './app';
 import { diff, hazardsOf } from './commands';
 import type { Json } from '../../../src/model/values/json';
 import { slowTest } from '../../harness/slow-test';
@@ -100,6 +100,29 @@ export function declareIncludedOverlays(): void {
       ['diff-claim-removed a'],
     );
   });
+
+  const claim = '{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: files}}';
+  const shop = { 'apps/shop/kustomization.yaml': 'resources: [claim.yaml]', 'apps/shop/claim.yaml': claim };
+  const appOfApps = {
+    'apps/all/kustomization.yaml': 'resources: [shop.yaml]',
+    'apps/all/shop.yaml': application('apps/shop', 'shop'),
+  };
+  for (const [what, applier, files] of [
+    ['an Application', application('apps/shop'), shop],
+    ['a Flux Kustomization', appliedByFlux('./apps/shop', 'prune: true'), shop],
+    ['an app of apps', application('apps/all'), { ...shop, ...appOfApps }],
+  ] as const) {
+    slowTest(`diff stops the removal of ${what} whose unchanged kustomization has a PVC of its own`, async (run) => {
+      const app = new App(run, { ...files, 'cluster/a.yaml': applier }).commit();
+      rmSync(app.path('cluster'), { recursive: true });
+      const { code, json } = await diff(app.folder);
+      const hazards = json.changes.filter(({ effect }: Json) => effect === 'hazard');
+      deepStrictEqual(
+        [code, hazards.map(({ ruleId, name }: Json) => `${ruleId} ${name}`)],
+        [1, ['diff-claim-removed a']],
+      );
+    });
+  }
 
   slowTest('diff rejects a change of an included overlay that Argo CD applies', async (run) => {
     const app = new App(run, { ...OVERRIDDEN, 'argo/prod.yaml': application('prod') }).commit();

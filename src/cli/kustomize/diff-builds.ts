@@ -23,6 +23,7 @@ import {
   linksFrom,
   reachedFrom,
   resourceFilesOf,
+  yamlFilesOf,
 } from '../../check/engine/kustomize/kustomization';
 import { type NotBuiltReason, type NotBuilt, notBuilt } from '../../check/engine/kustomize/not-built';
 import { mayBeEmpty } from '../../check/engine/kustomize/tools';
@@ -108,7 +109,7 @@ export async function buildSides(
   const needed = unchanged.length === 0 ? new Set() : neededAlthoughUnchanged(sides);
   const neighbours = unchanged.filter((pair) => needed.has(pair.tops[1]) || losesApplier(pair, sides));
   const ofNeighbours = await builder.build(neighbours.map(({ tops }) => jobFor(tops[1]!, sides[1])));
-  neighbours.forEach((pair, i) => record(pair, [ofNeighbours[i], ofNeighbours[i]]));
+  neighbours.forEach((pair, i) => record(pair, [forOldVersion(ofNeighbours[i], pair, sides), ofNeighbours[i]]));
   if (neighbours.length > 0) settle();
 
   const overlays = changed.flatMap((pair) =>
@@ -154,6 +155,23 @@ export function groupsOf(sides: Both<DiffSide>): Parameters<typeof pairGroups> {
     keyOf,
   }));
   return [before, after];
+}
+
+/**
+ * One build serves both versions of an unchanged kustomization. The old objects must still come from the old files,
+ * because the paths of the old Applications and Flux Kustomizations are looked up among those.
+ */
+function forOldVersion(outcome: Outcome, { tops }: TopPair, [old, next]: Both<DiffSide>): Outcome {
+  if (outcome === 'skipped' || isNotBuiltReason(outcome)) return outcome;
+  const oldFiles = [...reachedFrom(tops[0]!).map(({ source }) => source), ...yamlFilesOf(tops[0]!)];
+  const byKey = new Map(oldFiles.map((source) => [old.keyOf(source.file), source]));
+  return {
+    ...outcome,
+    sourceOf: (origin) => {
+      const source = outcome.sourceOf(origin);
+      return source && (byKey.get(next.keyOf(source.file)) ?? source);
+    },
+  };
 }
 
 function hasData({ tops }: TopPair, sides: Both<DiffSide>): boolean {
