@@ -1,5 +1,5 @@
 // The changes for which `diff` must not be more lenient than Kustomize, or stricter than the tool that applies them.
-import { deepStrictEqual, match, strictEqual, throws } from 'assert';
+import { deepStrictEqual, match, rejects, strictEqual, throws } from 'assert';
 import { cpSync, renameSync, rmSync } from 'fs';
 import { App, BASE, type Files, appliedByArgo, appliedByFlux, jsonPatch, overlay } from './app';
 import { type Outcome, diff, git, kustomizeBuild } from './commands';
@@ -21,7 +21,6 @@ const BREAKS: readonly Files[] = [
   { [PROD]: `---\n# A comment.\n---\n${overlay()}` },
   { [PROD]: overlay('kind: kustomization') },
   { [PROD]: overlay('apiVersion: v1') },
-  { 'base/db.yaml': `${BASE}\t# A comment.\n` },
   { 'base/kustomization.yaml': 'resources: [db.yaml' },
 ];
 
@@ -57,6 +56,12 @@ function declareBreaks(): void {
       throws(() => kustomizeBuild(app.write(files).path('prod')), /Error: /, JSON.stringify(files));
       strictEqual(brokenIn(await diff(app.folder, { paths: ['prod'] })).length, 1, JSON.stringify(files));
     }
+  });
+
+  slowTest('diff names the position of a tab in a manifest that Kustomize rejects', async (run) => {
+    const app = new App(run).commit().write({ 'base/db.yaml': `${BASE}\t# A comment.\n` });
+    throws(() => kustomizeBuild(app.path('prod')), /Error: /);
+    await rejects(diff(app.folder, { paths: ['prod'] }), /base\/db\.yaml:35:1: there is a tab here/);
   });
 
   slowTest('diff sees the restart that a final line break in a literal causes', async (run) => {
