@@ -39,6 +39,7 @@ import { reviewOwnEndpoints } from '../review/own-endpoints';
 import { reportOwnParts } from '../review/own-parts';
 import { reviewUnrendered } from '../review/unrendered';
 import { reviewVariableNumbers } from '../review/variable-numbers';
+import { reviewLargeObjects } from '../apply/large-objects';
 
 /**
  * Determines the effect of each change in the manifests on the running workloads, for one Kubernetes minor version. The
@@ -86,6 +87,7 @@ export function compare(before: readonly Json[], after: readonly Json[], options
   reportRemovedDependencies(renderings, results);
   reviewUsedObjects(renderings, results);
   reviewStayingKeys(renderings, results);
+  reviewLargeObjects(renderings, results);
   reviewAddedJobs(renderings, results);
   reviewOwnEndpoints(renderings, results);
   reviewMemberLists(renderings, results);

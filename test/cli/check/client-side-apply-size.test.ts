@@ -1,14 +1,16 @@
 import { validSet } from '../../rules/harness';
-import { check, useEmptyDirectory, write } from '../repository';
+import { check, diff, useEmptyDirectory, write } from '../repository';
 
 const LARGE = { 'seed.sql': 'x'.repeat(300_000) };
 const MOUNTED = { name: 'seed', configMap: { name: 'seed' } };
 
-function writeApp(volume: object, fields: object): void {
+function writeApp(volume: object, fields: object, folder = 'app'): void {
   const { objects, pod } = validSet();
   pod.volumes = [volume];
   const seed = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'seed', namespace: 'prod' } };
-  write({ 'app/all.yaml': [...objects, { ...seed, ...fields }].map((each) => JSON.stringify(each)).join('\n---\n') });
+  write({
+    [`${folder}/all.yaml`]: [...objects, { ...seed, ...fields }].map((each) => JSON.stringify(each)).join('\n---\n'),
+  });
 }
 
 async function reportedKinds(): Promise<string[]> {
@@ -46,4 +48,22 @@ test.each<[string, number, Record<string, string>]>([
   writeApp(MOUNTED, { data: LARGE });
   write(files);
   expect(await reportedKinds()).toHaveLength(count);
+});
+
+const SMALL = { 'seed.sql': 'x' };
+
+test.each<[string, string[], object, string]>([
+  ['outgrows the apply of an unknown tool', ['other'], SMALL, '{}'],
+  ['outgrows the apply of Argo CD', ['other'], SMALL, 'appliedBy: argo-cd'],
+  ['grows under Flux', [], SMALL, 'appliedBy: flux'],
+  ['grows under Helm', [], SMALL, 'appliedBy: helm'],
+  ['was already too large', [], { 'seed.sql': 'y'.repeat(300_000) }, 'appliedBy: argo-cd'],
+])('if a ConfigMap %s, diff passes and reviews its size under the topics %j', async (_, topics, data, settings) => {
+  writeApp(MOUNTED, { data }, 'old');
+  writeApp(MOUNTED, { data: LARGE }, 'new');
+  write({ '.cdk8s-stateful.yaml': settings });
+  const { code, out } = await diff();
+  const reviews: Array<Record<string, string>> = JSON.parse(out).notJudged;
+  const aboutSize = reviews.filter(({ message }) => message.includes('a client-side apply copies the ConfigMap'));
+  expect([code, aboutSize.map(({ topic }) => topic)]).toEqual([0, topics]);
 });
