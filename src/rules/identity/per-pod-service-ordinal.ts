@@ -27,16 +27,19 @@ export const perPodServiceOrdinal: Rule = {
       const range = ordinalRange(member.set);
       if (!range || (member.ordinal >= range.first && member.ordinal <= range.last)) continue;
       const label = POD_NAME_LABEL in selector ? POD_NAME_LABEL : POD_INDEX_LABEL;
+      const [first, last] = [range.first, range.last].map((ordinal) => member.set.podName(ordinal));
+      const hasOnePod = range.first === range.last;
+      const ordinals = hasOnePod ? `only the ordinal ${range.first}` : `ordinals ${range.first} to ${range.last}`;
       report({
         object: service,
         path: ['spec', 'selector', label],
         set: member.set,
         proof: proofOfUse(usersOfHost(all, namespaceOf(service), name).length > 0),
         message: explained(
-          `${shown(selector[label])} names ordinal ${member.ordinal}, but StatefulSet ${shown(member.set.name)} has ordinals ${range.first} to ${range.last}`,
+          `${shown(selector[label])} names ordinal ${member.ordinal}, but StatefulSet ${shown(member.set.name)} has ${ordinals}`,
           'the Service never has an endpoint',
         ),
-        fix: `remove the Service, or select one of ${member.set.podName(range.first)} to ${member.set.podName(range.last)}`,
+        fix: `remove the Service, or select ${hasOnePod ? first : `one of ${first} to ${last}`}`,
       });
     }
     reportUnknownSets(all, report);

@@ -500,6 +500,16 @@ describe('per-pod-service-ordinal', () => {
     expect(finding.fix).toBe('remove the Service, or select one of web-0 to web-2');
   });
 
+  test('names no range for a StatefulSet with one pod', () => {
+    const [{ message, fix }] = forPod('web-1', ({ set }) => {
+      set.spec.replicas = 1;
+    });
+    expect([message, fix]).toEqual([
+      '"web-1" names ordinal 1, but StatefulSet "web" has only the ordinal 0; the Service never has an endpoint',
+      'remove the Service, or select web-0',
+    ]);
+  });
+
   test('reports a per-pod Service for an ordinal below ordinals.start', () => {
     expect(
       forPod('web-0', ({ set }) => {
