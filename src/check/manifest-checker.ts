@@ -4,6 +4,7 @@ import { publicFindingOfCheck } from './engine/findings/checked-finding';
 import type { ImageFacts } from '../facts/stated/image-facts';
 import { checker } from './private/on-demand';
 import { assetsNamed } from '../io/assets';
+import { copyInput } from '../io/copy-input';
 import { describeArgument } from '../io/describe-argument';
 import { loadModule } from '../io/module-file';
 import { fileLocator } from '../io/project-path';
@@ -94,7 +95,7 @@ export class ManifestChecker {
     const { ownRules, propProblems } = checker();
     const problems = propProblems(props, loadModule);
     if (problems.length > 0) throw new Error(problems.join('\n'));
-    this.props = { ...props };
+    this.props = copyInput(props ?? {});
     this.rules = ownRules(props, loadModule).rules;
   }
 

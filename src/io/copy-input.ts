@@ -1,11 +1,16 @@
 /**
  * Copies the lists and plain objects in an argument of a public constructor or method, so that the caller may reuse or
- * change them afterwards. Constructs, tokens, lazy values and other instances of a class stay references.
+ * change them afterwards. Constructs, tokens, lazy values and other instances of a class in it stay references.
  */
 export function copyInput<T>(input: T): T {
-  // The props of a subclass may have a callback, which must not keep them from being copied.
-  const isProps = isPlainObject(input) && typeof input.resolve !== 'function';
-  return isProps || Array.isArray(input) ? copyOf(input, new Map()) : input;
+  if (typeof input !== 'object' || input === null || isResolvedLater(input)) return input;
+  // The argument itself may have a callback, or be an instance of a class that implements the interface of the props.
+  const copy = copyOf(input, new Map());
+  return isPlainObject(input) ? copy : Object.setPrototypeOf(copy, Object.getPrototypeOf(input));
+}
+
+function isResolvedLater({ resolve, produce }: { resolve?: unknown; produce?: unknown }): boolean {
+  return typeof resolve === 'function' || typeof produce === 'function';
 }
 
 type Data = Record<string, unknown>;

@@ -171,6 +171,29 @@ test("two workloads that share an envVariables object do not get each other's pa
   expect(envVariables).toEqual({});
 });
 
+test("two workloads whose container is one instance of a class do not get each other's password", () => {
+  class Database implements kplus.ContainerProps {
+    public readonly image = 'example/db:1';
+    public readonly envVariables = {};
+  }
+  const scope = chart();
+  const containers = [new Database()];
+  for (const name of ['a', 'b']) {
+    const workload = new StatefulWorkload(scope, name, { replicas: 3, runAs: 999, containers });
+    workload.containers[0].env.addVariable(`PASSWORD_${name}`, kplus.EnvValue.fromValue('secret'));
+  }
+  expect(pod(scope, 'a').containers[0].env.at(-1).name).toBe('PASSWORD_a');
+  expect(containers[0].envVariables).toEqual({});
+});
+
+test('a ManifestChecker still runs a rule that is added to its list of disabled rules afterwards', () => {
+  const disable: string[] = [];
+  const checker = new ManifestChecker({ disable });
+  disable.push('pdb-present');
+  const findings = checker.checkObjects([set(db().chart), db().workload.service.toJson()]);
+  expect(findings.map(({ ruleId }) => ruleId)).toContain('pdb-present');
+});
+
 test('a claim is mounted in only one of two attached containers that were given the same list of mounts', () => {
   const scope = chart();
   const workload = new StatefulWorkload(scope, 'db', { replicas: 3, runAs: 999 });
