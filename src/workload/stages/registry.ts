@@ -4,6 +4,7 @@ import type { CheckedConstruct } from './checked-construct';
 import type { JudgedObject } from './current-manifest';
 import { isBelow, isInApp } from './in-tree';
 import { announceCopy } from './package-copies';
+import type { RenderedApp } from './rendered-app';
 import { type Verdict, verdictOn } from './stages';
 import type { Json } from '../../model/values/json';
 import { publicFinding } from '../../rules/details';
@@ -43,6 +44,9 @@ export class Registry {
   private isJudging = false;
   /** The charts whose other objects have been compared with the verdict since the last validation. */
   private readonly compared = new Set<Chart>();
+  /** For each object that has been written, how many validations had run by then. */
+  private readonly writtenAt = new Map<JudgedObject, number>();
+  private validations = 0;
   private readonly withValidation = new Set<CheckedConstruct>();
   private readonly printed = new Set<string>();
 
@@ -80,6 +84,7 @@ export class Registry {
 
   /** cdk8s calls this before it writes anything, and again for each chart. */
   public validate(): string[] {
+    this.validations++;
     this.compared.clear();
     if (this.verdict === undefined || this.verdict.failed || this.isOutdated) this.judge();
     if (this.verdict!.failed) this.constructs.forEach((construct) => this.refuseIfWrong(construct));
@@ -91,9 +96,9 @@ export class Registry {
     const { verdict } = this;
     // Outside a synth, and after a failed one, `toJson()` only shows the object.
     if (verdict === undefined || verdict.failed || this.isJudging || !isInApp(object)) return object._render();
-    const hasChanged = verdict.rendered.hasChanged(object) || this.haveNeighboursChanged(object.chart, verdict);
-    if (hasChanged || this.isOutdated) this.throwErrors();
-    return this.verdict!.rendered.manifestOf(object);
+    if (this.hasChanged(object, verdict) || this.isOutdated) this.throwErrors();
+    this.writtenAt.set(object, this.validations);
+    return this.verdict!.rendered.handOut(object);
   }
 
   /** Throws the errors that a synth would report now, if there are any. */
@@ -131,7 +136,16 @@ export class Registry {
     }
   }
 
-  private haveNeighboursChanged(chart: Chart, { rendered }: Verdict): boolean {
+  private hasChanged(object: JudgedObject, { rendered }: Verdict): boolean {
+    // An object that is written again after a validation starts another synth, and any chart may have changed since.
+    if ((this.writtenAt.get(object) ?? this.validations) < this.validations) {
+      this.writtenAt.clear();
+      if (rendered.hasAnythingChanged()) return true;
+    }
+    return rendered.hasChanged(object) || this.haveNeighboursChanged(object.chart, rendered);
+  }
+
+  private haveNeighboursChanged(chart: Chart, rendered: RenderedApp): boolean {
     if (this.compared.has(chart)) return false;
     this.compared.add(chart);
     return rendered.haveNeighboursChanged(chart);

@@ -2,6 +2,7 @@ import { ApiObject, Chart } from 'cdk8s';
 import type { IConstruct } from 'constructs';
 import { currentManifest, isJudged, isListKind, objectsIn } from './current-manifest';
 import { attempt } from '../values/plain';
+import { copyInput } from '../../io/copy-input';
 import type { Json } from '../../model/values/json';
 
 /** A manifest, and the API object that renders it or the list that it is in. */
@@ -16,6 +17,7 @@ export class RenderedApp {
   private readonly errors = new Map<ApiObject, Error>();
   private readonly objectsByChart = new Map<Chart, readonly ApiObject[]>();
   private readonly entries = new Map<ApiObject, readonly Rendered[]>();
+  private readonly handedOut = new Set<ApiObject>();
   private charts?: readonly Chart[];
 
   public constructor(public readonly root: IConstruct) {}
@@ -33,6 +35,14 @@ export class RenderedApp {
     return manifest;
   }
 
+  /** The manifest for a caller who may change it, so no two callers get the same one. */
+  public handOut(object: ApiObject): Json {
+    const manifest = this.manifestOf(object);
+    if (this.handedOut.has(object)) return copyInput(manifest);
+    this.handedOut.add(object);
+    return manifest;
+  }
+
   /** Why an object cannot be rendered. */
   public errorOf(object: ApiObject): Error | undefined {
     this.manifestOf(object);
@@ -47,7 +57,7 @@ export class RenderedApp {
   /** The manifests of all charts, or only those of some kinds. */
   public inAllCharts(...kinds: string[]): Rendered[] {
     const isWanted = (kind: string): boolean => kinds.length === 0 || kinds.includes(kind);
-    this.charts ??= this.root.node.findAll().filter((each) => Chart.isChart(each));
+    this.charts ??= chartsOf(this.root);
     return this.charts
       .flatMap((chart) => this.objectsOf(chart))
       .filter(({ kind }) => isWanted(kind) || isListKind(kind))
@@ -66,10 +76,22 @@ export class RenderedApp {
 
   /** Whether a chart has gained or lost an object, or one of those that are not ours has changed. */
   public haveNeighboursChanged(chart: Chart): boolean {
+    if (this.hasOtherObjects(chart)) return true;
+    return this.objectsOf(chart).some((object) => !isJudged(object) && this.hasChanged(object));
+  }
+
+  /** Whether any of the charts and manifests that have been read would now be different. */
+  public hasAnythingChanged(): boolean {
+    return (
+      (this.charts !== undefined && !isSameList(this.charts, chartsOf(this.root))) ||
+      [...this.objectsByChart.keys()].some((chart) => this.hasOtherObjects(chart)) ||
+      [...this.manifests.keys()].some((object) => this.hasChanged(object))
+    );
+  }
+
+  private hasOtherObjects(chart: Chart): boolean {
     const known = this.objectsByChart.get(chart);
-    const now = apiObjectsOf(chart);
-    if (known?.length !== now.length) return true;
-    return now.some((object, i) => object !== known[i] || (!isJudged(object) && this.hasChanged(object)));
+    return known === undefined || !isSameList(known, apiObjectsOf(chart));
   }
 
   private objectsOf(chart: Chart): readonly ApiObject[] {
@@ -84,6 +106,14 @@ export class RenderedApp {
     }
     return this.entries.get(origin)!;
   }
+}
+
+function chartsOf(root: IConstruct): Chart[] {
+  return root.node.findAll().filter((each) => Chart.isChart(each));
+}
+
+function isSameList<T>(known: readonly T[], now: readonly T[]): boolean {
+  return known.length === now.length && known.every((each, i) => each === now[i]);
 }
 
 function apiObjectsOf(scope: IConstruct, found: ApiObject[] = []): ApiObject[] {

@@ -1,7 +1,8 @@
+import { readdirSync } from 'fs';
 import { ApiObject, Chart, JsonPatch, Lazy, Testing } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { PodDefaults } from '../../../src';
-import { chart, db, mistakes, pod, refusal, ruleIds } from '../../support';
+import { chart, db, mistakes, pod, refusal, ruleIds, set } from '../../support';
 
 describe('the checks of a synth see the manifests as they are written', () => {
   test("a JSON patch that gives a Deployment's pods the labels of the StatefulSet fails the synth", () => {
@@ -44,6 +45,44 @@ describe('the checks of a synth see the manifests as they are written', () => {
     Testing.synth(scope);
     workload.fqdn(7);
     expect(refusal(scope)).toContain('has no pod with ordinal 7');
+  });
+});
+
+describe('a second synth of the same app', () => {
+  test('returns manifests that can be changed without changing those of the first', () => {
+    const scope = db({ replicas: 3 }).chart;
+    const [before, after] = [set(scope), set(scope)];
+    after.spec.replicas = 5;
+    expect([before.spec.replicas, set(scope).spec.replicas]).toEqual([3, 3]);
+  });
+
+  test('writes no chart if a later one has become wrong', () => {
+    const app = Testing.app();
+    const [, last] = ['a', 'b'].map((id) => db({}, new Chart(app, id, { namespace: id })).workload);
+    app.synthYaml();
+    last.podMetadata.addLabel('app.kubernetes.io/name', 'other');
+    expect(() => app.synth()).toThrow('selector-matches-template');
+    expect(readdirSync(app.outdir)).toEqual([]);
+  });
+
+  test('notices that a chart without a workload has lost an object that the checks have read', () => {
+    const app = Testing.app();
+    const [scope, other] = ['a', 'b'].map((id) => new Chart(app, id, { namespace: 'prod' }));
+    db({ replicas: undefined, autoscale: { min: 3, max: 5 } }, scope);
+    const scaleTargetRef = { apiVersion: 'apps/v1', kind: 'StatefulSet', name: 'db' };
+    new kplus.k8s.KubeHorizontalPodAutoscalerV2(other, 'Scaler', {
+      spec: { scaleTargetRef, minReplicas: 3, maxReplicas: 5 },
+    });
+    const warningsOfSynth = (): string => {
+      const write = jest.spyOn(process.stderr, 'write').mockImplementation(() => true);
+      app.synthYaml();
+      const printed = write.mock.calls.join();
+      write.mockRestore();
+      return printed;
+    };
+    expect(warningsOfSynth()).not.toContain('autoscaler-missing');
+    other.node.tryRemoveChild('Scaler');
+    expect(warningsOfSynth()).toContain('autoscaler-missing');
   });
 });
 
