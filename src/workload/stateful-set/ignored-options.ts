@@ -54,7 +54,6 @@ function ignoredAppLabels({ app, commonLabels, podDefaults, selector }: Stateful
 /** Reports the fields of the pods' metadata that are not rendered, whether a prop or a later call has set them. */
 export function ignoredPodMetadata(podMetadata: ApiObjectMetadataDefinition): DeclarationProblem[] {
   const fields = attempt(() => podMetadata.toJson());
-  // These fields stay unrendered, because rendering them now would restart existing pods.
   return givenExcept(fields, ['labels', 'annotations']).map((key): DeclarationProblem => ({
     ruleId: POD_METADATA_IGNORED,
     severity: 'warning',
