@@ -89,12 +89,10 @@ describe('a token as the image of a server', () => {
     test.each([
       [TOKEN, 'example.com/ours'],
       [`${TOKEN}:17.10-trixie`, 'example.com/ours:17.10-trixie'],
-    ])('keeps the image that 0.6.0 rendered for %s, and warns that the digest is not used', (value, output) => {
+    ])('pins the image that %s resolves to', (value, output) => {
       expect(synth(withDigest, { value, resolver: outputs({ [value]: output }) })).toMatchObject({
-        image: 'example.com/ours:17.10-trixie',
-        warnings: [
-          'server-token-unusable: image: imageDigests has a digest for example.com/ours:17.10-trixie, but does not apply to a token, so the pods run whatever the tag points to',
-        ],
+        image: `example.com/ours:17.10-trixie@${digest}`,
+        warnings: [],
       });
     });
 

@@ -317,8 +317,8 @@ export class ServerSet {
       return tag || digest ? name : `${name}:${usualTag}${pin}`;
     };
     if (!containsToken(image)) return withTag(image);
-    // `imageDigests` does not apply to this image, because a digest would restart the pods of earlier releases.
-    return this.tokens.derive(image, (name) => withTag(name.trim()));
+    // The workload cannot pin a token, because it does not know its value.
+    return this.tokens.derive(image, (name) => pinned(this.scope, withTag(name.trim()), this.defaults.imageDigests));
   }
 
   private addClaim(): kplus.VolumeMount[] {

@@ -3,7 +3,6 @@ import { numbersOf } from './version-problems';
 import { warning } from './warning';
 import { text } from '../../../model/values/json';
 import { TOKEN_UNUSABLE } from '../../../rules/rule';
-import { fullImageName } from '../../../workload/defaults/images';
 import { containsToken, isSingleToken, isTextWithToken } from '../../../workload/values/tokens';
 import type { DeclarationProblem, SynthCheck } from '../../../workload/stages/problem';
 import type { Bucket } from '../../bucket';
@@ -15,7 +14,6 @@ interface ServerWithTokens {
   readonly props: AnyServerProps;
   readonly definition: ServerDefinition;
   readonly tokens: TokenValues;
-  readonly defaults: { readonly imageDigests?: Readonly<Record<string, string>> };
   /** The image of the pods, with its tag. */
   readonly image: string;
 }
@@ -27,7 +25,7 @@ const NOT_DEPLOYED =
 export function tokenChecks(set: ServerWithTokens): SynthCheck[] {
   const { image, backup, restoreFrom } = set.props;
   const buckets = { 'backup.bucket': backup?.bucket, 'restoreFrom.bucket': restoreFrom?._source?.inBucket?.bucket };
-  const checks: SynthCheck[] = containsToken(image) ? [() => [...imageTokenWarnings(set), ...digestWarnings(set)]] : [];
+  const checks: SynthCheck[] = containsToken(image) ? [() => [...imageTokenWarnings(set)]] : [];
   for (const [field, bucket] of Object.entries(buckets)) {
     const { name, prefix, region } = bucket?._options ?? {};
     if (containsToken([name, prefix, region])) checks.push(() => [...bucketTokenWarnings(set, field, bucket!)]);
@@ -53,17 +51,6 @@ function* imageTokenWarnings(set: ServerWithTokens): Iterable<DeclarationProblem
   } else if (!isTextWithToken(image) && numbersOf(props.version) !== undefined) {
     yield* imageWarnings({ ...props, image }, definition, `${tokens.valueOf(set.image)}`.includes('@'));
   }
-}
-
-function* digestWarnings({ image: token, defaults, tokens }: ServerWithTokens): Iterable<DeclarationProblem> {
-  const image = text(tokens.valueOf(token));
-  if (image === undefined || image.includes('@')) return;
-  if (defaults.imageDigests?.[fullImageName(image)] === undefined) return;
-  yield warning(TOKEN_UNUSABLE, {
-    field: 'image',
-    message: `imageDigests has a digest for ${image}, but does not apply to a token, so the pods run whatever the tag points to`,
-    fix: 'append the digest to version, or to the value of the token if that has a tag; this restarts the pods',
-  });
 }
 
 function* bucketTokenWarnings(
