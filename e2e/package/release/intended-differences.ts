@@ -13,6 +13,10 @@ export interface IntendedDifference {
 export const INTENDED_DIFFERENCES: readonly IntendedDifference[] = [
   ...INTENDED_FOR_SERVERS,
   {
+    reason: 'The properties securityContext report what the manifest has, so a container that copies them matches.',
+    place: /^StatefulSet\/web .*containers\[log\]\.securityContext\.(readOnlyRootFilesystem|runAsUser)$/,
+  },
+  {
     reason:
       'The default key of coredns-custom is the same for all Services, so no change leaves two keys for one zone.',
     place: /^ConfigMap\/coredns-custom data\.(db\.prod|cdk8s-stateful)\.server$/,

@@ -38,7 +38,8 @@ export function rootDeclarations(lib: Library): Declaration[] {
       declaration(`runAs: 0 with ${name}`, (chart) => void addWebServer(lib, chart, { runAs: 0 }, context)),
     ),
     declaration('a root init container, and settings of cdk8s-plus that are ignored', (chart) => {
-      const props = { runAs: 101, strategy: kplus.StatefulSetUpdateStrategy.onDelete() };
+      const acknowledge = { 'prop-ignored': 'the pods keep their rolling update' };
+      const props = { runAs: 101, strategy: kplus.StatefulSetUpdateStrategy.onDelete(), acknowledge };
       addWebServer(lib, chart, props).podMetadata.addFinalizers('example.com/keep');
     }),
     declaration('a container that copies the inherited security properties', (chart) => {
