@@ -75,8 +75,8 @@ export function* versionWarnings(
 }
 
 /**
- * Whether a version has too few parts to be a published tag. Too many parts is only a warning, since earlier releases
- * accepted that.
+ * Whether a version has too few parts to be a published tag. Too many parts is only a warning, because the project may
+ * publish such a tag one day.
  */
 function isUnpublished(length: number, published: readonly number[]): boolean {
   return length < Math.max(...published) && !published.includes(length);
