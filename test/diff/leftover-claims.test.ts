@@ -9,6 +9,7 @@ import {
   type PostgresProps,
   Redis,
   RestoreSource,
+  StatefulWorkload,
 } from '../../src';
 import { compare } from '../../src/diff/pipeline/compare';
 import type { Json } from '../../src/model/values/json';
@@ -43,6 +44,10 @@ function manifests(
   const chart = new Chart(Testing.app(), 'chart', chartProps);
   CLASSES[className](chart, 'old', {});
   if (props) CLASSES[className](chart, 'db', props);
+  if (chart.namespace === undefined) {
+    const workloads = chart.node.findAll().filter((each) => each instanceof StatefulWorkload);
+    for (const workload of workloads) workload.acknowledge('namespace-explicit', 'it runs in default');
+  }
   return Testing.synth(chart);
 }
 
