@@ -42,6 +42,6 @@ export const SNIPPETS = {
 
 /** The class `MyChart` of the app, after an edit. */
 export function appProgram(edit: Edit = allOf()): string {
-  const [, program] = /^```ts\n([\s\S]*?)^\/\/ Write only manifests/m.exec(textOf('guides/app-database'))!;
+  const [, program] = /^```ts\n([\s\S]*?)^const app = /m.exec(textOf('guides/app-database'))!;
   return edit(program.replace(/^import .*$/gm, '').replace('export class', 'class'));
 }
