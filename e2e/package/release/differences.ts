@@ -6,6 +6,15 @@ export interface Difference {
   readonly after: unknown;
 }
 
+/** A change since the last release that the changelog announces. `compat` fails for any other, and for an entry that matches nothing. */
+export interface IntendedDifference {
+  /** What users gain. */
+  readonly reason: string;
+  readonly place: RegExp;
+  /** A further condition, for a place that can also change by mistake. */
+  readonly holds?: (difference: Difference) => boolean;
+}
+
 const isContainer = (value: unknown): value is object => typeof value === 'object' && value !== null;
 
 /** The fields of a map, or the entries of a list. Entries are keyed by their names if possible, so that a new one does not shift the others. */

@@ -1,5 +1,4 @@
-import type { Difference } from './differences';
-import type { IntendedDifference } from './intended-differences';
+import type { Difference, IntendedDifference } from './differences';
 
 /** Matches the whole place. The pattern may use `POD` for the pod spec of a workload or of a CronJob. */
 function at(pattern: string): RegExp {

@@ -93,7 +93,7 @@ export class PodDisruptionBudget extends PlainObject {
     );
     this.#input = props;
     const { target } = settings(this, undefined, undefined);
-    const declaration = new Declaration(this, { subject: this, objects: [this], target });
+    const declaration = new Declaration(this, Registry.of(this), { subject: this, objects: [this], target });
     this._internals = { declaration };
     if (props.disruption) acknowledgeChoice(props.disruption, props.replicas, declaration);
     for (const [ruleId, why] of Object.entries(props.acknowledge ?? {})) declaration.acknowledge(ruleId, why);

@@ -12,7 +12,6 @@ import type { JudgedObject } from './current-manifest';
 import type { DeclaredObjects } from './declared-objects';
 import { isBelow } from './in-tree';
 import { inventedName } from './invented-names';
-import { Registry } from './registry';
 import { resolvedValue } from '../values/tokens';
 
 export interface DeclarationProps {
@@ -44,6 +43,7 @@ export class Declaration implements DeclarationProps {
 
   public constructor(
     private readonly construct: IConstruct,
+    private readonly registry: { noteProblem(): void },
     props: DeclarationProps,
   ) {
     this.subject = props.subject;
@@ -61,7 +61,7 @@ export class Declaration implements DeclarationProps {
   public report(...problems: readonly DeclarationProblem[]): void {
     for (const problem of problems) {
       const key = `${problem.field} ${problem.message}`;
-      if (!this.reported.has(key)) Registry.of(this.construct).noteProblem();
+      if (!this.reported.has(key)) this.registry.noteProblem();
       this.reported.set(key, problem);
     }
   }

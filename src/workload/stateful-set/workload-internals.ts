@@ -54,6 +54,7 @@ import { isBelow } from '../stages/in-tree';
 import { recreateProblems } from './recreate-problems';
 import { missingFsGroupProblems } from '../pod/missing-fs-group';
 import { declareImageFacts } from '../stages/stated-images';
+import { Registry } from '../stages/registry';
 
 /** The public side of `StatefulWorkload`. Its own properties are not yet set while the internal object is constructed. */
 interface Owner extends kplus.Workload {
@@ -125,7 +126,7 @@ export class WorkloadInternals {
 
     const declarer = props._ofServer ? 'server class' : 'workload';
     const { objects } = this;
-    const declaration = (this.declaration = new Declaration(workload, {
+    const declaration = (this.declaration = new Declaration(workload, Registry.of(workload), {
       subject: statefulSet,
       objects,
       target,
