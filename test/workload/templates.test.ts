@@ -55,6 +55,11 @@ describe('imageFacts', () => {
     expect(offClaim(cache(cache(chart(), 'with', FACTS), 'without'))).toEqual(['warning with']);
   });
 
+  test('are recorded in an annotation that check does not take for a mistake', () => {
+    const findings = new ManifestChecker().checkYaml(yaml(cache(chart(), 'cache', FACTS)));
+    expect(findings.filter(({ ruleId }) => ruleId === 'acknowledgement')).toEqual([]);
+  });
+
   test('do not replace the facts of the settings', () => {
     const scope = cache(chart(), 'cache', { [`${IMAGE}:1`]: FACTS[IMAGE] });
     expect(offClaim(scope, { [IMAGE]: { dataDirectories: ['/data'] } })).toEqual([]);

@@ -3,6 +3,7 @@ import {
   BOOTSTRAP_ANNOTATION,
   CLASS_ANNOTATION,
   IGNORE_ANNOTATION,
+  IMAGES_ANNOTATION,
   MEMBERS_ANNOTATION,
   QUORUM,
   REPLICAS_ANNOTATION,
@@ -26,7 +27,7 @@ export interface AcknowledgementProblem {
 export const NO_REASON = 'an acknowledgement without a reason has no effect';
 export const NO_RULE = 'there is no rule with this id';
 
-const READ = [IGNORE_ANNOTATION, MEMBERS_ANNOTATION, BOOTSTRAP_ANNOTATION, REPLICAS_ANNOTATION];
+const READ = [IGNORE_ANNOTATION, MEMBERS_ANNOTATION, BOOTSTRAP_ANNOTATION, REPLICAS_ANNOTATION, IMAGES_ANNOTATION];
 /** Annotations that no rule reads, but the API server (for deletion protection), Helm or `diff` does. */
 const READ_ELSEWHERE = [ALLOW_DELETION_ANNOTATION, CLASS_ANNOTATION, HELM_GUARD_ANNOTATION, VERSION_ANNOTATION];
 const PREFIX = IGNORE_ANNOTATION.slice(0, IGNORE_ANNOTATION.indexOf('/') + 1);
