@@ -123,7 +123,7 @@ export function exposureProblems(exposure: Exposure, published: readonly Service
             ruleId: SERVICE_FIELDS,
             field: `${field}.${list}`,
             message: 'the list is empty: the API server rejects a Service without a port',
-            fix: `list some of the container ports (${portNames}), or leave the list out to expose all of them`,
+            fix: `list some of the container ports (${portNames})${isExternal(exposure.type) ? '' : ', or leave the list out to expose all of them'}`,
           },
         ]
       : []),

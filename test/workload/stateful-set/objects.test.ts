@@ -421,6 +421,12 @@ describe("the ports and the type of a workload's Services", () => {
     ]);
   });
 
+  test('a load balancer with an empty list of ports is not advised to expose all ports', () => {
+    const options = { type: kplus.ServiceType.LOAD_BALANCER, ports: [] };
+    const [[, , , fix]] = errors(({ workload }) => workload.addClientService(options));
+    expect(fix).toBe('list some of the container ports (sql)');
+  });
+
   test('an appProtocols entry for an unknown port is rejected in headless, client and peer Services', () => {
     const appProtocols = { sql: 'tcp', zz: 'http' };
     expect(
