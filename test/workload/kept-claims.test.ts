@@ -51,7 +51,8 @@ describe('diff', () => {
     [true, false, 'put untracked: true back, and never remove it'],
     [undefined, true, 'do not add untracked: true to a deployed workload'],
     [false, true, 'do not add untracked: true to a deployed workload'],
-    [undefined, false, 'if you have added untracked: false'],
+    [undefined, false, '0.14.0 or earlier, keep it and accept this change'],
+    [undefined, false, 'if it was first deployed later, remove the prop again'],
   ])('names the prop if untracked changes from %s to %s', (old, next, advice) => {
     const { text } = compared(old, next);
     expect(text).toContain(advice);

@@ -14,7 +14,8 @@ const WRITE_FALSE =
   'which needs no manual steps and restarts no pod; where a workload has untracked: true, never remove it, ' +
   'because its Services would lose their endpoints';
 const REMOVE_FALSE =
-  'if you have added untracked: false to a StatefulWorkload that was deployed without it, remove it again';
+  'if you have added untracked: false to a StatefulWorkload that was first deployed with cdk8s-stateful 0.14.0 or earlier, ' +
+  'keep it and accept this change, because the cluster never got the annotations; if it was first deployed later, remove the prop again';
 
 /** The edit of `untracked` that undoes a change of the selector, if the prop explains that change. */
 export function untrackedFixOfSelector(old: Json, next: Json): string | undefined {
