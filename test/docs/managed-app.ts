@@ -32,7 +32,7 @@ const copy = snippet('## GKE Autopilot', 1);
 
 export const SNIPPETS = {
   defaultClass: inChart(snippet('### Create a default StorageClass')),
-  doNotDisrupt: inServers(snippet('### Keep Karpenter from evicting the servers')),
+  doNotDisrupt: inChart(snippet('### Keep Karpenter from evicting the servers')),
   backupScratch: after('backup: {', snippet('## GKE Autopilot')),
   copyWithoutScratch: inPostgres(copy.replace(/^restoreScratch.*$/m, '')),
   copyWithScratch: inPostgres(copy),

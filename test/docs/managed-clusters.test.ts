@@ -111,7 +111,7 @@ const PLATFORMS = {
   'EKS': allOf(defaultClass, doNotDisrupt),
   'GKE Autopilot': backupScratch,
   'GKE Autopilot with a copy': allOf(backupScratch, copyWithScratch),
-  'AKS Automatic': allOf(selectors, requests),
+  'AKS Automatic': allOf(doNotDisrupt, selectors, requests),
 };
 
 test.each([
@@ -152,7 +152,7 @@ test.each([
   ['the annotation for Karpenter', plain, doNotDisrupt, ['cache', 'postgres']],
   ['scratchStorage', plain, backupScratch, []],
   ['restoreScratch', copyWithoutScratch, copyWithScratch, ['postgres-restore']],
-  ['the shorter selectors', doNotDisrupt, selectors, []],
+  ['the shorter selectors', plain, selectors, []],
   ['the higher requests', plain, requests, ['postgres', 'shop']],
 ])('adding %s later restarts only the pods that the guide names', (_, before, after, restarted) => {
   const running = (edit: Edit) => podsOf(objectsOf(edit)).filter(({ kind }) => kind !== 'CronJob');
