@@ -37,7 +37,17 @@ describe('the reference page of the commands', () => {
 
   test('has the same commands and options as the help of the program', async () => {
     const [, ...sections] = PAGE.split(/^## /m);
-    const listed = sections.map((section) => [section.split('\n')[0], matchesOf(section, /^\| `(--[a-z-]+)/gm)]);
+    const inTableOf = (name: string) =>
+      matchesOf(
+        sections.find((section) => section.startsWith(`${name}\n`))!,
+        /^\| `(--[a-z-]+)/gm,
+      );
+    const listed = sections.map((section) => {
+      const [name] = section.split('\n');
+      const [, first, exceptions] = /has the options of \[`(.*?)`\](.*)/.exec(section) ?? [];
+      const shared = first ? inTableOf(first).filter((option) => !exceptions.includes(`\`${option}\``)) : [];
+      return [name, [...shared, ...inTableOf(name)]];
+    });
     expect(listed).toContainEqual(['init', ['--out']]);
     expect(listed).toEqual(await commandsInHelp());
   });

@@ -22,13 +22,13 @@ describe('the guides', () => {
     expect(GUIDES.length).toBeLessThanOrEqual(31);
   });
 
-  test('have at most 34,200 words', () => {
-    expect(totalWordsOf(GUIDES)).toBeLessThanOrEqual(34_200);
+  test('have at most 33,560 words', () => {
+    expect(totalWordsOf(GUIDES)).toBeLessThanOrEqual(33_560);
   });
 });
 
-test('the guides and the reference together have at most 66,650 words', () => {
-  expect(totalWordsOf([...pagesIn('guides'), ...pagesIn('reference')])).toBeLessThanOrEqual(66_650);
+test('the guides and the reference together have at most 62,690 words', () => {
+  expect(totalWordsOf([...pagesIn('guides'), ...pagesIn('reference')])).toBeLessThanOrEqual(62_690);
 });
 
 test('ARCHITECTURE.md has at most 1,300 words', () => {
