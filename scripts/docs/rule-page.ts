@@ -43,8 +43,12 @@ function inBold(severities: readonly Severity[]): string {
   return bold.length === 1 ? bold[0] : `${bold.slice(0, -1).join(', ')} or ${bold.at(-1)}`;
 }
 
+/** The rule whose warning the step `declared-claim` turns into an error. */
+const RAISED_FOR_CONSTRUCTS = 'vct-unmounted';
+
 /** What a synth reports differently from `check`. */
 function synthSentences(rule: Rule): string[] {
+  if (rule.id === RAISED_FOR_CONSTRUCTS) return ['If a construct declares the template, the severity is **error**.'];
   const ofProps = constructSeveritiesOf(rule.id);
   if (ofProps.length === 0 || ofProps.join() === severityRangeOf(rule).severities.join()) return [];
   const consequence = ofProps.includes('error') ? ' An error fails the synth.' : '';
@@ -54,6 +58,7 @@ function synthSentences(rule: Rule): string[] {
 /** The severities that `check` or a construct can give the findings of a rule, the most severe first. */
 export function allSeveritiesOf(rule: Rule): Severity[] {
   const possible = [...severityRangeOf(rule).severities, ...constructSeveritiesOf(rule.id)];
+  if (rule.id === RAISED_FOR_CONSTRUCTS) possible.push('error');
   return SEVERITIES.filter((severity) => possible.includes(severity));
 }
 
