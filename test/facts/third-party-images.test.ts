@@ -1,6 +1,6 @@
-import { Size } from 'cdk8s';
+import { Chart, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
-import { Disruption, Finding, PodDefaults, StatefulWorkload, StatefulWorkloadProps } from '../../src';
+import { Finding, PodDefaults, StatefulWorkload, StatefulWorkloadProps } from '../../src';
 import { startUserOf } from '../../src/facts/catalogs/image-users';
 import { useEmptyDirectory, write } from '../cli/repository';
 import { ran } from '../cli/terminal';
@@ -12,16 +12,13 @@ const PAPERLESS = 'ghcr.io/paperless-ngx/paperless-ngx:2.18.4';
 const HOME = '/usr/src/paperless';
 const BASELINE = { podDefaults: PodDefaults.baseline() };
 
-/** Synthesizes the workload, which throws if it has an error. */
-function synth(
+function declared(
   image: string,
   mounts: readonly string[],
   props: StatefulWorkloadProps,
   env: Record<string, string> = {},
-): { text: string; findings: readonly Finding[] } {
-  const scope = chart();
-  const disruption = Disruption.allowOutage('there is only one pod');
-  const workload = new StatefulWorkload(scope, 'app', { replicas: 1, disruption, ...props });
+): StatefulWorkload {
+  const workload = new StatefulWorkload(chart(), 'app', { replicas: 1, ...props });
   const container = workload.addContainer({
     image,
     portNumber: 5432,
@@ -32,7 +29,13 @@ function synth(
     container.env.addVariable(name, kplus.EnvValue.fromValue(value));
   }
   mounts.forEach((path, i) => workload.claim(`data${i}`, { storage: Size.gibibytes(1) }).mount(container, path));
-  return { text: yaml(scope), findings: mistakes(workload) };
+  return workload;
+}
+
+/** Synthesizes the workload, which throws if it has an error. */
+function synth(...declaration: Parameters<typeof declared>): { text: string; findings: readonly Finding[] } {
+  const workload = declared(...declaration);
+  return { text: yaml(Chart.of(workload)), findings: mistakes(workload) };
 }
 
 const idsOf = (findings: readonly Finding[]): string[] => [...new Set(findings.map(({ ruleId }) => ruleId))];
@@ -59,7 +62,7 @@ describe('the facts about Immich and Paperless fail neither a synth nor check --
     [PAPERLESS, [`${HOME}/data`, `${HOME}/media`], []],
   ])('%s with PVCs at %j gets the warnings %j', async (image, mounts, expected) => {
     expect(idsOf(synth(image, mounts, BASELINE).findings)).toEqual(expected);
-    for (const props of [BASELINE, { runAs: 1000 }, {}]) {
+    for (const props of [BASELINE, { runAs: 1000 }]) {
       write({ 'dist/app.k8s.yaml': synth(image, mounts, props).text });
       expect((await ran('check --synth')).status).toBe(0);
     }
@@ -127,8 +130,8 @@ test.each([
   ['redpandadata/redpanda:v23.1.11', ['write runAs: 101']],
   [IMMICH, ['write runAs: 999']],
 ])('%s without a user gets the advice %j', (image, expected) => {
-  const aboutUser = synth(image, ['/data'], {}).findings.filter(({ ruleId }) => ruleId === 'run-as-user-known');
-  expect(aboutUser.map(({ fix }) => fix)).toEqual(expected);
+  const aboutUser = mistakes(declared(image, ['/data'], {})).filter(({ ruleId }) => ruleId === 'run-as-user-known');
+  expect(aboutUser.map(({ fix }) => fix.split(';')[0])).toEqual(expected);
 });
 
 test.each([

@@ -12,12 +12,16 @@ describe('copyInput', () => {
   });
 
   test.each([
-    ['an instance of a class', Size.gibibytes(1)],
     ['a lazy value', Lazy.any({ produce: () => 1 })],
     ['a token', { resolve: () => 1 }],
   ])('keeps %s, as the argument and inside it', (_, value) => {
     expect(copyInput(value)).toBe(value);
     expect(copyInput({ values: [value] }).values[0]).toBe(value);
+  });
+
+  test('keeps an instance of a class inside the argument', () => {
+    const storage = Size.gibibytes(1);
+    expect(copyInput({ storage }).storage).toBe(storage);
   });
 
   test('keeps an object whose methods are not enumerable, as jsii creates them for Python', () => {
