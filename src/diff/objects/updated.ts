@@ -1,7 +1,7 @@
 import { fromAutoscaledSize, overridesAutoscaler } from './autoscaled';
 import { judgeData, reportDataLostInRestart } from './data-hazards';
-import { judgeNeighbour } from './neighbour';
 import { reportLockedOutPods } from './locked-out-pods';
+import { judgeNeighbour } from './neighbour';
 import { reportOldPodsCutOff } from './old-pods';
 import { isRenamed, reportRenamed } from './renamed';
 import { judgeSet, transitionOf } from './stateful-set';

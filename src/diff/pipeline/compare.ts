@@ -1,5 +1,6 @@
 import type { Json } from '../../model/values/json';
 import { reportMergesOfOtherWorkloads, reportMovedNodePorts } from '../apply';
+import { reviewLargeObjects } from '../apply/large-objects';
 import { reviewStayingKeys } from '../apply/staying-keys';
 import { restartingTogether } from '../data/members';
 import { DUPLICATE, hazard, none, ofWholeObject, rejected } from '../engine/change';
@@ -39,7 +40,6 @@ import { reviewOwnEndpoints } from '../review/own-endpoints';
 import { reportOwnParts } from '../review/own-parts';
 import { reviewUnrendered } from '../review/unrendered';
 import { reviewVariableNumbers } from '../review/variable-numbers';
-import { reviewLargeObjects } from '../apply/large-objects';
 
 /**
  * Determines the effect of each change in the manifests on the running workloads, for one Kubernetes minor version. The

@@ -25,6 +25,8 @@ export function reviewImage(old: ContainerSide, next: ContainerSide): Concern[] 
     return concern('its version depends on a variable, so check that the new version can use the existing data');
   }
   const step = imageStep(old.config, next.config);
+  // The tag of a custom image may suggest a minor version, whereas the server is judged by its declared version.
+  if (step === 'minor' && old.sharesImageOfServer && next.sharesImageOfServer) return [];
   const isCompatible = step === 'patch' || ((step === 'minor' || step === 'floating') && isStableHelper(next));
   if (!isCompatible) return concern(step === 'minor' ? riskOfMinor(old, next) : STEP_RISKS[step]);
   if (repositoryOf(from) !== repositoryOf(to)) {

@@ -1,3 +1,4 @@
+import { isOfServerClass } from '../../model/objects/declared';
 import { PodView } from '../../model/objects/pod-view';
 import type { SetView } from '../../model/objects/set-view';
 import { type FieldPath, type Json, list, map } from '../../model/values/json';
@@ -48,6 +49,11 @@ export class ContainerSide {
   /** Whether it is the first container, which by convention is the server. */
   get isMain(): boolean {
     return !this.isInit && this.path.at(-1) === 0;
+  }
+
+  /** Whether it is a further container of a server class that runs the image of the server. */
+  get sharesImageOfServer(): boolean {
+    return !this.isMain && isOfServerClass(this.set) && this.set.pod.containers?.[0]?.image === this.config.image;
   }
 
   /** The place of the container, or of one of its fields. */

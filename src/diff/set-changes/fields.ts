@@ -4,12 +4,12 @@ import { deletesClaimsWithSet } from './removal';
 import { deleteMayStay, judgeOrdinals, judgeReplicas } from './replicas';
 import { judgeTemplate, judgeUpdateStrategy } from './rollout';
 import type { SetChange } from './set-change';
+import { untrackedFixOfClaims, untrackedFixOfSelector } from './untracked';
 import { APP_MANAGED_BY } from '../../model/identity/labels';
 import { type FieldChange, type Classification, hazard, inPlace, none, rejected } from '../engine/change';
 import { type Difference, differences, isSame } from '../engine/differences';
 import { refusals, selectorMismatch } from '../engine/refusals';
 import { replacedPods } from '../engine/restarts';
-import { untrackedFixOfClaims, untrackedFixOfSelector } from './untracked';
 
 /** The rule ids of the immutable fields. The tests in e2e/linter/oracle send each such change to real API servers. */
 const IMMUTABLE_FIELD_RULES: Readonly<Record<string, string>> = {
