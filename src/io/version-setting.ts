@@ -1,18 +1,17 @@
 import { join } from 'path';
-import { FAILSAFE_SCHEMA, load } from 'js-yaml';
 import { findConfig } from './config-file';
 import { readText } from './files';
+import { yamlStrings } from './on-demand';
 
 const NULL = /^(|~|null)$/i;
 
-/** `kubernetesVersion` of the nearest settings file, as it is written: the usual schema would read 1.30 as 1.3. */
+/** `kubernetesVersion` of the nearest settings file. */
 export function versionSettingAbove(folder: string): unknown {
   const file = findConfig(folder);
   const text = file === undefined ? '' : textOf(folder, file);
   // Other mistakes in the file are for `check` to report.
   if (!/^[^#\n]*kubernetesVersion/m.test(text)) return undefined;
-  const version = (load(text, { schema: FAILSAFE_SCHEMA, filename: file }) as Record<string, unknown>)
-    .kubernetesVersion;
+  const { kubernetesVersion: version } = yamlStrings().loadAsStrings(text, file) as Record<string, unknown>;
   return NULL.test(String(version)) ? undefined : version;
 }
 
