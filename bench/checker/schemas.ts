@@ -1,7 +1,7 @@
-import { spawnSync } from 'child_process';
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'fs';
 import { join, resolve } from 'path';
-import { KUBERNETES_VERSIONS } from '../../e2e/harness/build/programs';
+import { goSources } from '../../e2e/harness/build/go-binary';
+import { KUBERNETES_VERSIONS, kubernetes } from '../../e2e/harness/build/programs';
 
 const ROOT = resolve(__dirname, '..', '..');
 const [, NEWEST] = KUBERNETES_VERSIONS;
@@ -35,7 +35,8 @@ export function schemas(): string {
 }
 
 function files(): Map<string, unknown> {
-  const text = readFileSync(join(sources(), 'api', 'openapi-spec', 'swagger.json'), 'utf8');
+  const sources = goSources(kubernetes('kube-apiserver', NEWEST), 'k8s.io/kubernetes');
+  const text = readFileSync(join(sources, 'api', 'openapi-spec', 'swagger.json'), 'utf8');
   // Swagger 2 has no word for a value of either type.
   const definitions: Record<string, Definition> = JSON.parse(text, (_key, value) =>
     value?.format === 'int-or-string' ? { oneOf: [{ type: 'string' }, { type: 'integer' }] } : value,
@@ -48,14 +49,4 @@ function files(): Map<string, unknown> {
     }
   }
   return found;
-}
-
-/** Folder of the sources of Kubernetes, which are there since its programs were built of them, or are fetched. */
-function sources(): string {
-  const { status, stdout, stderr } = spawnSync('go', ['mod', 'download', '-json', 'k8s.io/kubernetes'], {
-    cwd: join(ROOT, 'e2e/harness/go', `kubernetes-${NEWEST}`),
-    encoding: 'utf8',
-  });
-  if (status !== 0) throw new Error(`the sources of Kubernetes ${NEWEST} cannot be fetched:\n${stderr}`);
-  return JSON.parse(stdout).Dir;
 }
