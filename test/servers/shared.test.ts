@@ -109,7 +109,7 @@ describe('the props that all server classes share', () => {
   });
 
   sampledTest.each<[Partial<RedisProps>, string]>([
-    [{ version: '8.8.0-alpine' }, 'redis:8.8.0-alpine'],
+    [{ version: '8.8.0-alpine' }, 'docker.io/library/redis:8.8.0-alpine'],
     [{ image: 'example.com:5000/redis' }, 'example.com:5000/redis:8.8.0'],
     [{ image: 'redis:8.8.0-trixie' }, 'redis:8.8.0-trixie'],
     [{ image: 'example.com/redis:3' }, 'example.com/redis:3'],

@@ -102,7 +102,7 @@ describe.each<[string, (workload: StatefulWorkload) => string, string]>([
       command: ['sh', '-c', script.split('X').join(resultOf(set))],
     }));
     const [{ command }] = pod(scope).containers;
-    const env = { PATH: process.env.PATH, POD_NAME: 'db-1' };
+    const env = { PATH: process.env.PATH, POD_NAME: 'db-1', POD_ORDINAL: '1' };
     expect(execFileSync('sh', command.slice(1), { env, encoding: 'utf8' }) === expanded).toBe(isExpanded);
     expect(warnings()).toMatchObject(isExpanded ? [] : quoted);
   });
