@@ -1,15 +1,7 @@
 import { ApiObject, App, Chart, Cron, JsonPatch, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { Construct } from 'constructs';
-import {
-  Bucket,
-  BucketCredentials,
-  Credentials,
-  Metrics,
-  Postgres,
-  PostgresProps,
-  Redis,
-} from 'cdk8s-stateful';
+import { Bucket, BucketCredentials, Credentials, Metrics, Postgres, PostgresProps, Redis } from 'cdk8s-stateful';
 
 const SECRET = 'shop';
 

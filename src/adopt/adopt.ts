@@ -18,8 +18,8 @@ import { type Json, map } from '../model/values/json';
 import type { Finding } from '../rules/finding';
 import type { Target } from '../rules/rule';
 import { IdentitySnapshot } from '../workload/snapshots/identity-snapshot';
-import { StatefulWorkload } from '../workload/stateful-workload';
 import { verdictOn } from '../workload/stages/stages';
+import { StatefulWorkload } from '../workload/stateful-workload';
 
 export interface AdoptOptions {
   readonly target: Target;

@@ -1,8 +1,8 @@
 import { isAbsolute } from 'path';
 import type { CheckResult, ForeignRule } from './engine';
 import { publicFindingOfCheck } from './engine/findings/checked-finding';
-import type { ImageFacts } from '../facts/stated/image-facts';
 import { checker } from './private/on-demand';
+import type { ImageFacts } from '../facts/stated/image-facts';
 import { assetsNamed } from '../io/assets';
 import { copyInput } from '../io/copy-input';
 import { describeArgument } from '../io/describe-argument';

@@ -15,8 +15,8 @@ import { peerPortCheck } from './private/validation/peer-port';
 import { DataServerProps } from './server-props';
 import { StatefulServer } from './stateful-server';
 import { etcd } from '../facts/etcd';
-import { Members } from '../workload/identity/members';
 import { copyInput } from '../io/copy-input';
+import { Members } from '../workload/identity/members';
 
 /** Properties for `Etcd`. */
 export interface EtcdProps extends DataServerProps, BackupProps {}

@@ -10,6 +10,7 @@ import { helperResources } from './private/helper-sizes';
 import { ADMIN, overrideWarnings, settingsWithAdmin } from './private/kafka-settings';
 import { ServerSet } from './private/server-set';
 import { kafka } from '../facts/kafka';
+import { copyInput } from '../io/copy-input';
 import { Disruption } from '../workload/budget/disruption';
 import { Members } from '../workload/identity/members';
 import { ExternalAddressOptions } from '../workload/services/service-options';
@@ -19,7 +20,6 @@ import { DataServerProps } from './server-props';
 import { StatefulServer } from './stateful-server';
 import { tolerated } from '../model/identity/quorum';
 import { serverName } from '../workload/identity/set-name';
-import { copyInput } from '../io/copy-input';
 
 /** Properties for `Kafka`. */
 export interface KafkaProps extends DataServerProps {

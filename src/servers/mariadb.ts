@@ -9,6 +9,7 @@ import { SHARED_SCRIPTS, addMySqlServer, refusedSettings, spellings } from './pr
 import { ServerSet } from './private/server-set';
 import { parseImageProp } from '../facts/image';
 import { mariadb } from '../facts/mariadb';
+import { copyInput } from '../io/copy-input';
 import { manualPage } from '../text/manual';
 import { binaryLogWarnings } from './private/validation/binary-logs';
 import { timeZoneWarnings } from './private/validation/time-zone-warnings';
@@ -18,7 +19,6 @@ import { StatefulServer } from './stateful-server';
 import { IMAGE_MISMATCH } from '../rules/rule';
 import { Members } from '../workload/identity/members';
 import type { DeclarationProblem } from '../workload/stages/problem';
-import { copyInput } from '../io/copy-input';
 
 /** Properties for `MariaDb`. The server has one pod. */
 export interface MariaDbProps extends SqlServerProps {}

@@ -8,8 +8,8 @@ import { ServerSet } from './private/server-set';
 import { StatefulServerProps } from './server-props';
 import { StatefulServer } from './stateful-server';
 import { memcached } from '../facts/memcached';
-import { Members } from '../workload/identity/members';
 import { copyInput } from '../io/copy-input';
+import { Members } from '../workload/identity/members';
 
 /** Properties for `Memcached`. */
 export interface MemcachedProps extends StatefulServerProps {

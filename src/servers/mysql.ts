@@ -11,8 +11,8 @@ import { ServerSet } from './private/server-set';
 import { SqlServerProps } from './sql-server-props';
 import { StatefulServer } from './stateful-server';
 import { mysql } from '../facts/mysql';
-import { Members } from '../workload/identity/members';
 import { copyInput } from '../io/copy-input';
+import { Members } from '../workload/identity/members';
 
 /** Properties for `MySql`. */
 export interface MySqlProps extends SqlServerProps {}

@@ -12,9 +12,9 @@ import { StatefulServerProps, StorageProps } from './server-props';
 import { StatefulServer } from './stateful-server';
 import { Tls } from './tls';
 import { nats } from '../facts/nats';
+import { copyInput } from '../io/copy-input';
 import { goDuration } from '../model/corefile/go-duration';
 import { Members } from '../workload/identity/members';
-import { copyInput } from '../io/copy-input';
 
 /** Properties for `Nats`. */
 export interface NatsProps extends StatefulServerProps, StorageProps {

@@ -20,9 +20,9 @@ import { walSizeWarnings } from './private/validation/wal-size';
 import { SqlServerProps } from './sql-server-props';
 import { StatefulServer } from './stateful-server';
 import { SOCKETS, postgres } from '../facts/postgres';
+import { copyInput } from '../io/copy-input';
 import { Members } from '../workload/identity/members';
 import type { DeclarationProblem } from '../workload/stages/problem';
-import { copyInput } from '../io/copy-input';
 
 /** Properties for `Postgres`. */
 export interface PostgresProps extends SqlServerProps {}

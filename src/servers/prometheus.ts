@@ -6,6 +6,7 @@ import type { ServerDefinition } from './private/definition';
 import { dataMountOf } from './private/facts';
 import { ServerSet } from './private/server-set';
 import { prometheus } from '../facts/prometheus';
+import { copyInput } from '../io/copy-input';
 import { blockedEgress } from './private/validation/policy-warnings';
 import { settingWarnings } from './private/validation/setting-warnings';
 import { StatefulServerProps, StorageProps } from './server-props';
@@ -13,7 +14,6 @@ import { StatefulServer } from './stateful-server';
 import { type Json, list, map } from '../model/values/json';
 import { Members } from '../workload/identity/members';
 import type { DeclarationProblem } from '../workload/stages/problem';
-import { copyInput } from '../io/copy-input';
 
 /** Properties for `Prometheus`. */
 export interface PrometheusProps extends StatefulServerProps, StorageProps {

@@ -20,9 +20,9 @@ import { RedisEngine } from './redis-engine';
 import { StatefulServerProps } from './server-props';
 import { StatefulServer } from './stateful-server';
 import { Tls } from './tls';
+import { copyInput } from '../io/copy-input';
 import { Members } from '../workload/identity/members';
 import type { DeclarationProblem } from '../workload/stages/problem';
-import { copyInput } from '../io/copy-input';
 
 /** Properties for `Redis.cache()`. A cache has one pod. */
 export interface RedisCacheProps extends StatefulServerProps {

@@ -25,8 +25,8 @@ import { RedisEngine } from './redis-engine';
 import { DataServerProps, ServerServiceProps } from './server-props';
 import { StatefulServer } from './stateful-server';
 import { redis } from '../facts/redis';
-import { Members } from '../workload/identity/members';
 import { copyInput } from '../io/copy-input';
+import { Members } from '../workload/identity/members';
 
 /** Options for failover with Redis Sentinel. */
 export interface RedisSentinelOptions {

@@ -7,8 +7,8 @@ import { networkOf } from './private/server-network';
 import type { ServerSet } from './private/server-set';
 import { RestrictNetworkOptions } from './restrict-network';
 import { ConnectOptions } from './server-props';
-import { StatefulWorkload } from '../workload/stateful-workload';
 import { copyInput } from '../io/copy-input';
+import { StatefulWorkload } from '../workload/stateful-workload';
 
 // The client of connect() has the type `any`. Different cdk8s-plus packages have no common type, and a union with a
 // structural type would break programs that implement IStatefulServer and pass the client on. connectClient() checks it

@@ -9,8 +9,8 @@ import { ServerSet } from './private/server-set';
 import { DataServerProps } from './server-props';
 import { StatefulServer } from './stateful-server';
 import { zookeeper } from '../facts/zookeeper';
-import { Members } from '../workload/identity/members';
 import { copyInput } from '../io/copy-input';
+import { Members } from '../workload/identity/members';
 
 /** Properties for `ZooKeeper`. */
 export interface ZooKeeperProps extends DataServerProps {}

@@ -2,14 +2,14 @@ import { ApiObjectMetadata, Duration } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 /** @ts-ignore: missing before cdk8s-plus-28 2.5. As a doc comment this reaches the declarations, so that apps with older peers compile. */
 import type { SeccompProfile } from 'cdk8s-plus-28';
-import { ClaimRetentionOptions } from './claims/claim-template';
 import { BudgetOptions, Disruption, UnhealthyPodEviction } from './budget/disruption';
+import { ClaimRetentionOptions } from './claims/claim-template';
 import { Members } from './identity/members';
 import { PodDefaults } from './pod/pod-defaults';
-import { HeadlessServiceOptions } from './services/service-options';
 import { Spread } from './pod/spread';
-import { UpdatePolicy } from './stateful-set/update-policy';
 import type { ServerTraits } from './props/server-traits';
+import { HeadlessServiceOptions } from './services/service-options';
+import { UpdatePolicy } from './stateful-set/update-policy';
 import type { ImageFacts } from '../facts/stated/image-facts';
 
 /** The smallest and the largest number of replicas that an autoscaler may choose. */

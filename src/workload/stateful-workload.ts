@@ -2,30 +2,30 @@ import { ApiObject, ApiObjectMetadataDefinition } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { Construct, IConstruct } from 'constructs';
 import { ClaimOptions, ClaimTemplate, RestoreClaimsOptions } from './claims/claim-template';
-import { JobOptions } from './jobs/job-options';
 import { growClaims } from './claims/grown-claims';
-import { ordinalCases } from './pod/own-name/ordinal-cases';
-import { PodFiles } from './pod/files/pod-files';
-import { acceptedProps } from './props/accepted-props';
 import { restoreClaims } from './claims/restored-claims';
-import { asPlusContext } from './pod/security-context';
-import { WorkloadInternals } from './stateful-set/workload-internals';
 import { PeersOptions } from './identity/peers';
+import { StatefulIdentity } from './identity/stateful-identity';
+import { JobOptions } from './jobs/job-options';
+import { PodFiles } from './pod/files/pod-files';
 import { byOrdinalCommand } from './pod/own-name/by-ordinal-spec';
+import { ordinalCases } from './pod/own-name/ordinal-cases';
+import { ByOrdinalOptions, ContainerExtrasOptions, PodFileOptions } from './pod/pod-options';
+import { asPlusContext } from './pod/security-context';
+import { acceptedProps } from './props/accepted-props';
 import {
   ClientServiceOptions,
   ExternalServicesOptions,
   PeerNetworkPolicyOptions,
   PeerServicesOptions,
 } from './services/service-options';
-import { StatefulIdentity } from './identity/stateful-identity';
+import { Registry } from './stages/registry';
+import { WorkloadInternals } from './stateful-set/workload-internals';
 import { StatefulWorkloadProps } from './stateful-workload-props';
+import { copyInput } from '../io/copy-input';
 import * as labels from '../model/identity/labels';
 import { serviceNames } from '../model/identity/names';
 import { Finding } from '../rules/finding';
-import { copyInput } from '../io/copy-input';
-import { Registry } from './stages/registry';
-import { ByOrdinalOptions, ContainerExtrasOptions, PodFileOptions } from './pod/pod-options';
 
 /**
  * A StatefulSet with its headless Service, volume claim templates and PodDisruptionBudget, whose names, labels,

@@ -4,8 +4,8 @@ import { tmpdir } from 'os';
 import { join } from 'path';
 import { Cron, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
-import { storedWorkload } from './software-0.14.0';
 import { scriptOutsidePod } from './script-text';
+import { storedWorkload } from './software-0.14.0';
 import { rendered, variablesOf, withOpenPeerPort } from './support';
 import {
   Credentials,

@@ -1,6 +1,6 @@
 import { ObjectSet } from '../../src/model/objects/object-set';
-import { budgetText, identityTable } from '../../src/workload/snapshots/blocks/identity-table';
 import { Scalars, yamlText } from '../../src/workload/fast-app/yaml-text';
+import { budgetText, identityTable } from '../../src/workload/snapshots/blocks/identity-table';
 import { validSet } from '../rules/harness';
 
 describe('the identity table of a StatefulSet', () => {

@@ -3,18 +3,18 @@ import * as fc from 'fast-check';
 import { TO_OTHER_DNS_PODS } from './dns-egress';
 import { protectionName } from '../../src/model/identity/names';
 import { shellWord } from '../../src/model/identity/shell-word';
-import { byOrdinalCommand } from '../../src/workload/pod/own-name/by-ordinal-spec';
-import { claimTemplate } from '../../src/workload/claims/claim-spec';
-import { protectionPolicySpec } from '../../src/workload/stateful-set/protection-spec';
 import { disruptionBudgetSpec } from '../../src/workload/budget/budget-spec';
-import { compact, nonEmpty } from '../../src/workload/values/compact';
+import { claimTemplate } from '../../src/workload/claims/claim-spec';
+import { byOrdinalCommand } from '../../src/workload/pod/own-name/by-ordinal-spec';
+import { publishedPorts } from '../../src/workload/pod/ports';
+import { spreadConstraints } from '../../src/workload/pod/spread-spec';
 import { networkPolicySpec } from '../../src/workload/services/network-policy-spec';
 import { clientServiceSpec, headlessServiceSpec, peerServiceSpec } from '../../src/workload/services/service-spec';
-import { spreadConstraints } from '../../src/workload/pod/spread-spec';
+import { protectionPolicySpec } from '../../src/workload/stateful-set/protection-spec';
 import { statefulSetSpec } from '../../src/workload/stateful-set/stateful-set-spec';
-import { sampleSize } from '../sample';
-import { publishedPorts } from '../../src/workload/pod/ports';
+import { compact, nonEmpty } from '../../src/workload/values/compact';
 import { quantity } from '../../src/workload/values/quantity';
+import { sampleSize } from '../sample';
 
 describe('the shell command that byOrdinal() renders', () => {
   const run = (pod: string, args: string[] = []) => {

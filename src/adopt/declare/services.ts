@@ -3,8 +3,8 @@ import { StringLabels, SetContext, labelsBeyond } from './context';
 import { each, ownEnum, plusEnum } from './values';
 import { isSame } from '../../diff/engine/differences';
 import { Json, list } from '../../model/values/json';
-import { compact } from '../../workload/values/compact';
 import { ServicePort, publishedPorts } from '../../workload/pod/ports';
+import { compact } from '../../workload/values/compact';
 
 /** Generates the `headlessService` prop. */
 export function headlessOptions(service: Json, commonLabels: StringLabels, context: SetContext): object | undefined {

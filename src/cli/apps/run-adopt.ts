@@ -2,6 +2,7 @@ import { basename, resolve } from 'path';
 import { installedFrom, library } from './installed-from';
 import { present, writeNew } from './new-files';
 import { forWorkspaceOf, pnpmNote } from './pnpm-workspace';
+import { forRepositoryOf } from './repository';
 import { provideTarball, tarballName } from './tarball';
 import type * as adopting from '../../adopt';
 import { DEFAULT_SETTINGS, Settings } from '../../check/engine';
@@ -18,7 +19,6 @@ import { Exit, Terminal, report } from '../process/output';
 import { UsageError } from '../process/usage-error';
 import { Library, appName } from '../templates';
 import { STEPS_AFTER_ADOPTING, adoptedAppFiles } from '../templates/adopted-app';
-import { forRepositoryOf } from './repository';
 
 export interface AdoptArguments {
   readonly paths: readonly string[];

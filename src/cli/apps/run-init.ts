@@ -3,10 +3,11 @@ import { basename, isAbsolute, join, relative, resolve } from 'path';
 import { installedFrom, library } from './installed-from';
 import { type NewFile, present, writeNew } from './new-files';
 import { forWorkspaceOf, pnpmNote } from './pnpm-workspace';
+import { forRepositoryOf } from './repository';
 import { readText } from '../../io/files';
+import { shellPath } from '../../model/identity/shell-word';
 import { manualPage } from '../../text/manual';
 import { nearest } from '../../text/nearest';
-import { shellPath } from '../../model/identity/shell-word';
 import { attempt } from '../process/attempt';
 import { UsageError } from '../process/usage-error';
 import {
@@ -19,7 +20,6 @@ import {
   nextSteps,
   templateNamed,
 } from '../templates';
-import { forRepositoryOf } from './repository';
 
 const ATTRIBUTES = '.gitattributes';
 /** The places where Renovate looks for its configuration. It reads only the first that exists, which would be ours. */

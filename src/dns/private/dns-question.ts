@@ -1,15 +1,15 @@
 import { IConstruct } from 'constructs';
 import { readText } from '../../io/files';
 import { ClusterContext } from '../../workload/cluster-context';
+import { isWorkload, CheckedWorkload } from '../../workload/identity/checked-workload';
 import type { StatefulIdentity } from '../../workload/identity/stateful-identity';
-import { Registry } from '../../workload/stages/registry';
 import { settings, versionOfApp } from '../../workload/stages/cluster-settings';
+import { Registry } from '../../workload/stages/registry';
 import type { AdviceRefusal, Situation } from '../advice/advice';
 import type { Current } from '../advice/current';
 import { type ServiceName, readService, serviceLines } from '../advice/service-name';
 import type { CoreDnsPatchProps } from '../core-dns-patch-props';
 import type { CurrentCorefile } from '../current-corefile';
-import { isWorkload, CheckedWorkload } from '../../workload/identity/checked-workload';
 
 /** Either the input for `advise`, or the problems found while reading the props. */
 export interface DnsQuestion {

@@ -4,11 +4,11 @@ import { LabelIndex, SharedSelectors } from './selector-index';
 import { SetView, imagesAnnotationOf } from './set-view';
 import type { Server } from '../../facts';
 import { CERTAIN, type Recognition, withStatedFacts } from '../../facts/recognition';
+import { withAnnotatedFacts } from '../../facts/stated/annotated-images';
 import { NO_STATED_IMAGES, type StatedFacts, type StatedImages } from '../../facts/stated/stated-images';
 import { append } from '../values/collections';
 import { type Json, text } from '../values/json';
 import { mapSelects } from '../values/selector';
-import { withAnnotatedFacts } from '../../facts/stated/annotated-images';
 
 /** The number of objects that a message lists, plus one to detect that there are more. */
 const A_FEW = 4;

@@ -1,6 +1,7 @@
 import { labelsAddedTo } from './added-labels';
 import { type Autoscaler, isMadeByKeda } from './autoscalers';
 import type { ObjectSet } from './object-set';
+import type { StatedImages } from '../../facts/stated/stated-images';
 import {
   IMAGES_ANNOTATION,
   BOOTSTRAP_ANNOTATION,
@@ -10,7 +11,6 @@ import {
 } from '../identity/labels';
 import { claimName, podName } from '../identity/names';
 import { type FieldPath, type Json, list, map, text, unquoted } from '../values/json';
-import type { StatedImages } from '../../facts/stated/stated-images';
 
 /** A container of a pod template with its path. */
 export interface ContainerView {

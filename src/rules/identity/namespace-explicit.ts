@@ -1,13 +1,13 @@
 import { DEFAULT_NAMESPACE } from '../../model/identity/names';
 import { isDeclared } from '../../model/objects/declared';
+import { withoutUnusedHosts } from '../../model/objects/hosts/moved-servers';
 import { servicesNamedInDefault } from '../../model/objects/hosts/service-hosts';
 import { serviceViews } from '../../model/objects/network/services';
 import type { SetView } from '../../model/objects/set-view';
+import { groupBy } from '../../model/values/collections';
 import { type Json, shown } from '../../model/values/json';
 import { type Explanation, explained } from '../../text/message';
 import type { Rule } from '../rule';
-import { groupBy } from '../../model/values/collections';
-import { withoutUnusedHosts } from '../../model/objects/hosts/moved-servers';
 
 export const namespaceExplicit: Rule = {
   id: 'namespace-explicit',

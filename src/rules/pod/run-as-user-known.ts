@@ -15,11 +15,11 @@ import type { Recognised } from '../../facts';
 import { softwareWithUser } from '../../facts/catalogs/image-users';
 import type { ImageUser } from '../../facts/software';
 import { assignsUsers } from '../../model/objects/completion/platform';
+import { isDeclared, isOfServerClass } from '../../model/objects/declared';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
 import { type Json, shown, text } from '../../model/values/json';
 import { causing } from '../../text/message';
 import type { Rule, Problem, Severity, Target } from '../rule';
-import { isDeclared, isOfServerClass } from '../../model/objects/declared';
 
 /** A container that the kubelet will not start, because it cannot verify that the image's user is not root. */
 interface RejectedContainer {

@@ -1,9 +1,9 @@
+import { isDeclared, isFromCdk8s } from '../../model/objects/declared';
+import type { ObjectSet } from '../../model/objects/object-set';
 import { type Json, formatPath } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { type UnknownField, unknownFields } from '../fields/known-fields';
 import type { Rule, Problem } from '../rule';
-import { isDeclared, isFromCdk8s } from '../../model/objects/declared';
-import type { ObjectSet } from '../../model/objects/object-set';
 
 /**
  * Fields with their own rule. `template-hostname-override` reports this one in every version, so upgrading is no fix.

@@ -1,11 +1,11 @@
 import { APP_INSTANCE, KEPT_BY_ARGO_CD } from '../../model/identity/labels';
+import { SYNC_OPTIONS } from '../../model/identity/sync-options';
 import type { SetView } from '../../model/objects/set-view';
+import { isKeptByArgoCd } from '../../model/objects/storage/kept-claims';
 import { cleaned } from '../../model/objects/workloads';
 import { type FieldPath, map, shown } from '../../model/values/json';
 import { type Message, explained } from '../../text/message';
 import type { Rule } from '../rule';
-import { isKeptByArgoCd } from '../../model/objects/storage/kept-claims';
-import { SYNC_OPTIONS } from '../../model/identity/sync-options';
 
 export const claimsTrackedByLabel: Rule = {
   id: 'claims-tracked-by-label',

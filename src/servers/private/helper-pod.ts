@@ -5,9 +5,9 @@ import { helperLabels, helperPodLabels } from './helper-labels';
 import { type HelperTask, helperResources, roomFor } from './helper-sizes';
 import type { ServerSet } from './server-set';
 import { TMP_PREFIX, withPlatformDefaults } from '../../workload/defaults/pod';
-import type * as kube from '../../workload/values/kubernetes';
-import { StatefulWorkload } from '../../workload/stateful-workload';
 import type { DeclarationProblem } from '../../workload/stages/problem';
+import { StatefulWorkload } from '../../workload/stateful-workload';
+import type * as kube from '../../workload/values/kubernetes';
 import type { HelperPodOptions } from '../backup';
 
 /** The name of the volume through which the steps of a pod pass information to each other. */

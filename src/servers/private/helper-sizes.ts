@@ -4,8 +4,8 @@ import * as kplus from 'cdk8s-plus-28';
 import type { AnyServerProps } from './definition';
 import { parseQuantity } from '../../model/values/quantity';
 import type { Defaults } from '../../workload/defaults/scopes';
-import { spelledSize, writtenSize } from '../../workload/values/spelled-size';
 import type { StatefulWorkload } from '../../workload/stateful-workload';
+import { spelledSize, writtenSize } from '../../workload/values/spelled-size';
 import { resolvedValue } from '../../workload/values/tokens';
 
 /** The part of a server from which the sizes follow. */

@@ -4,11 +4,11 @@ import type { ServerSet } from './server-set';
 import { egressPolicyName } from '../../model/identity/backups';
 import { PORT_OPTIONS, endpointOf } from '../../model/objects/network/helper-connections';
 import { meshOf, meshProblems } from '../../workload/services/mesh-option';
-import { policyPeer } from '../../workload/services/policy-peer';
-import type * as kube from '../../workload/values/kubernetes';
 import { controlPlaneEgress, tcpPort, withTunnel } from '../../workload/services/mesh-spec';
 import { DNS_EGRESS, OTHER_DNS_EGRESS } from '../../workload/services/network-policy-spec';
+import { policyPeer } from '../../workload/services/policy-peer';
 import type { DeclarationProblem } from '../../workload/stages/problem';
+import type * as kube from '../../workload/values/kubernetes';
 import type { Bucket } from '../bucket';
 import type { RestrictNetworkOptions } from '../restrict-network';
 

@@ -21,14 +21,14 @@ import { fullImageName, inMirror, pinned } from '../../workload/defaults/images'
 import { withDefaultMetadata } from '../../workload/defaults/metadata';
 import { type Defaults, defaultsOf } from '../../workload/defaults/scopes';
 import { serverName } from '../../workload/identity/set-name';
-import { compact } from '../../workload/values/compact';
-import type * as kube from '../../workload/values/kubernetes';
-import { StatefulWorkload } from '../../workload/stateful-workload';
-import type { StatefulWorkloadProps } from '../../workload/stateful-workload-props';
-import { containsToken } from '../../workload/values/tokens';
 import { configMapWarnings } from '../../workload/pod/files/config-map-size';
 import type { DeclarationProblem } from '../../workload/stages/problem';
 import { removedSourceProblems } from '../../workload/stages/removed-objects';
+import { StatefulWorkload } from '../../workload/stateful-workload';
+import type { StatefulWorkloadProps } from '../../workload/stateful-workload-props';
+import { compact } from '../../workload/values/compact';
+import type * as kube from '../../workload/values/kubernetes';
+import { containsToken } from '../../workload/values/tokens';
 import { Endpoint } from '../endpoint';
 
 /**

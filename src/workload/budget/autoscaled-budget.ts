@@ -1,7 +1,7 @@
-import type { DeclarationProblem } from '../stages/problem';
+import { type BudgetIntent, disruptionBudgetSpec } from './budget-spec';
 import { AUTOSCALER_BUDGET } from '../../rules/rule';
 import type { Members } from '../identity/members';
-import { type BudgetIntent, disruptionBudgetSpec } from './budget-spec';
+import type { DeclarationProblem } from '../stages/problem';
 import type { ReplicaRange } from '../stateful-workload-props';
 
 export interface AutoscaledBudget {

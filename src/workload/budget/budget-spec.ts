@@ -1,6 +1,6 @@
+import { majority, scaled } from '../../model/identity/quorum';
 import { withoutUndefined } from '../values/compact';
 import type * as kube from '../values/kubernetes';
-import { majority, scaled } from '../../model/identity/quorum';
 
 /** The availability requirement that a `Disruption` expresses. */
 export interface BudgetIntent {

@@ -1,17 +1,17 @@
-import { Disruption, UnhealthyPodEviction } from './disruption';
-import { Members } from '../identity/members';
-import { type BudgetIntent, disruptionBudgetSpec } from './budget-spec';
-import type * as kube from '../values/kubernetes';
-import type { StatefulWorkloadProps } from '../stateful-workload-props';
-import { DeclarationProblem } from '../stages/problem';
 import type { ApiObject } from 'cdk8s';
+import { autoscaledBudgetProblems } from './autoscaled-budget';
+import { type BudgetIntent, disruptionBudgetSpec } from './budget-spec';
+import { Disruption, UnhealthyPodEviction } from './disruption';
+import type { IdentityUse } from '../identity/identity-use';
+import { Members } from '../identity/members';
 import { fewestReplicas } from '../props/prop-table';
-import type { ObjectFactory } from '../stages/plain-object';
-import { isInApp } from '../stages/in-tree';
 import type { AppView } from '../stages/app-view';
 import type { Declaration } from '../stages/declaration';
-import type { IdentityUse } from '../identity/identity-use';
-import { autoscaledBudgetProblems } from './autoscaled-budget';
+import { isInApp } from '../stages/in-tree';
+import type { ObjectFactory } from '../stages/plain-object';
+import { DeclarationProblem } from '../stages/problem';
+import type { StatefulWorkloadProps } from '../stateful-workload-props';
+import type * as kube from '../values/kubernetes';
 
 /** The input for a PodDisruptionBudget, whether it belongs to a workload or is declared separately. */
 export interface BudgetInput {

@@ -1,20 +1,20 @@
 import { ApiObjectMetadata } from 'cdk8s';
 import { Construct } from 'constructs';
-import { withDefaultMetadata } from '../defaults/metadata';
-import { defaultsOf, missedDefaults } from '../defaults/scopes';
-import { Disruption, UnhealthyPodEviction } from './disruption';
-import { Members } from '../identity/members';
 import { BudgetInput, acknowledgeChoice, budgetSpec } from './budget';
-import { PlainObject } from '../stages/plain-object';
-import { Registry } from '../stages/registry';
-import { DeclarationProblem } from '../stages/problem';
-import { settings } from '../stages/cluster-settings';
+import { Disruption, UnhealthyPodEviction } from './disruption';
+import { copyInput } from '../../io/copy-input';
 import { isDnsSubdomain } from '../../model/identity/dns-names';
 import { MAX_NAME, nameFromId } from '../../model/identity/names';
 import { majority } from '../../model/identity/quorum';
-import { copyInput } from '../../io/copy-input';
-import { Declaration } from '../stages/declaration';
+import { withDefaultMetadata } from '../defaults/metadata';
+import { defaultsOf, missedDefaults } from '../defaults/scopes';
+import { Members } from '../identity/members';
 import { checkedProps } from '../props/prop-table';
+import { settings } from '../stages/cluster-settings';
+import { Declaration } from '../stages/declaration';
+import { PlainObject } from '../stages/plain-object';
+import { DeclarationProblem } from '../stages/problem';
+import { Registry } from '../stages/registry';
 
 /** Properties for `PodDisruptionBudget`. */
 export interface PodDisruptionBudgetProps {

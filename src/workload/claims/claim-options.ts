@@ -1,11 +1,11 @@
 import { Size, SizeRoundingBehavior } from 'cdk8s';
-import { spellingOf } from '../values/spelled-size';
+import type { ClaimOptions } from './claim-template';
 import { hasPlaceholder } from '../../model/identity/template';
 import { SOURCE_PLACEHOLDER } from '../../rules/rule';
-import type { ClaimOptions } from './claim-template';
-import { isToken, resolvedValue } from '../values/tokens';
 import { entriesWithoutValue } from '../props/entries-without-value';
 import { DeclarationProblem } from '../stages/problem';
+import { spellingOf } from '../values/spelled-size';
+import { isToken, resolvedValue } from '../values/tokens';
 
 const KIBI_OF_MEBI = 1024;
 

@@ -1,6 +1,6 @@
+import { annotationsOfKeptClaim } from '../../model/objects/storage/kept-claims';
 import { withoutUndefined } from '../values/compact';
 import type * as kube from '../values/kubernetes';
-import { annotationsOfKeptClaim } from '../../model/objects/storage/kept-claims';
 
 export interface ClaimModel {
   readonly name: string;

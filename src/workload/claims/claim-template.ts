@@ -1,10 +1,10 @@
 import { Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { Construct } from 'constructs';
-import { writtenSize } from '../values/spelled-size';
 import { claimTemplate } from './claim-spec';
 import { compact, withoutUndefined } from '../values/compact';
 import type * as kube from '../values/kubernetes';
+import { writtenSize } from '../values/spelled-size';
 
 /** A VolumeSnapshot or PVC whose data is copied into a new PVC (`dataSource`). */
 export interface ClaimDataSource {

@@ -1,9 +1,9 @@
 import * as kplus from 'cdk8s-plus-28';
-import { DeclarationProblem } from '../stages/problem';
-import { claimPrefix } from '../../model/identity/names';
 import type { ClaimTemplate } from './claim-template';
-import { type CheckedConstruct } from '../stages/checked-construct';
+import { claimPrefix } from '../../model/identity/names';
 import { isWorkload } from '../identity/checked-workload';
+import { type CheckedConstruct } from '../stages/checked-construct';
+import { DeclarationProblem } from '../stages/problem';
 
 type Pod = Pick<kplus.AbstractPod, 'node' | 'name' | 'containers' | 'initContainers'>;
 

@@ -1,12 +1,12 @@
 import { Size, SizeRoundingBehavior } from 'cdk8s';
 import { sizeFault } from './claim-options';
 import type { MemberClaims } from './member-claims';
-import { writtenSize } from '../values/spelled-size';
 import { parseQuantity } from '../../model/values/quantity';
 import { GROWTH_AUTOSCALED } from '../../rules/rule';
-import type * as kube from '../values/kubernetes';
-import { resolvedValue } from '../values/tokens';
 import type { DeclarationProblem } from '../stages/problem';
+import type * as kube from '../values/kubernetes';
+import { writtenSize } from '../values/spelled-size';
+import { resolvedValue } from '../values/tokens';
 
 /**
  * Renders the PVC of every member with the size `growTo`, or none if that size is invalid.

@@ -2,11 +2,11 @@ import type { ApiObject } from 'cdk8s';
 import type { IConstruct } from 'constructs';
 import { GROWN_LABEL, KEPT_BY_ARGO_CD, NEVER_PRUNED, RESTORED_LABEL } from '../../model/identity/labels';
 import { claimName } from '../../model/identity/names';
-import type * as kube from '../values/kubernetes';
 import type { StatefulIdentity } from '../identity/stateful-identity';
 import { guardInHelmChart } from '../stages/helm-chart';
 import type { ObjectFactory } from '../stages/plain-object';
 import type { DeclarationProblem } from '../stages/problem';
+import type * as kube from '../values/kubernetes';
 
 export interface WorkloadWithClaims extends IConstruct {
   readonly identity: StatefulIdentity;

@@ -1,9 +1,9 @@
 import type { ApiObject } from 'cdk8s';
+import type { RestoreClaimsOptions } from './claim-template';
 import type { MemberClaims } from './member-claims';
 import { isDnsSubdomain } from '../../model/identity/dns-names';
-import type { RestoreClaimsOptions } from './claim-template';
-import type * as kube from '../values/kubernetes';
 import type { DeclarationProblem } from '../stages/problem';
+import type * as kube from '../values/kubernetes';
 
 /**
  * Adds PVCs like those of a volume claim template, each with a snapshot as its source. Adds none if an option is

@@ -2,6 +2,7 @@
 import { Size, SizeRoundingBehavior } from 'cdk8s';
 import type * as kplus from 'cdk8s-plus-28';
 import { IMAGE_DIGEST, REGISTRY, TOKEN_AS_REGISTRY } from './images';
+import type { PlatformDefaultsOptions, PodToleration } from './platform-defaults-options';
 import { parseImage } from '../../facts/image';
 import { isDnsSubdomain } from '../../model/identity/dns-names';
 import { APP_INSTANCE } from '../../model/identity/labels';
@@ -9,7 +10,6 @@ import { SYNC_WAVE, integerIn } from '../../model/objects/ordering/sync-waves';
 import { isMap } from '../../model/values/json';
 import { parseQuantity } from '../../model/values/quantity';
 import { nearest } from '../../text/nearest';
-import type { PlatformDefaultsOptions, PodToleration } from './platform-defaults-options';
 import { containsToken, isToken } from '../values/tokens';
 
 type Check = (field: string, value: any) => Iterable<string>;

@@ -1,11 +1,11 @@
 import type { IConstruct } from 'constructs';
 import { nameProblems, optionProblems } from './option-problems';
-import { addLayer } from './scopes';
 import type { PlatformDefaultsOptions } from './platform-defaults-options';
-import { Registry } from '../stages/registry';
+import { addLayer } from './scopes';
+import { copyInput } from '../../io/copy-input';
 import { manualPage } from '../../text/manual';
 import { isChecked } from '../stages/checked-construct';
-import { copyInput } from '../../io/copy-input';
+import { Registry } from '../stages/registry';
 
 /**
  * Sets defaults for every `StatefulWorkload` and server in an app, a chart or another construct.

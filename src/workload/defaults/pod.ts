@@ -2,10 +2,10 @@ import type { IConstruct } from 'constructs';
 import { pinned } from './images';
 import { type Defaults, NO_DEFAULTS, mergedTolerations } from './scopes';
 import { parseQuantity } from '../../model/values/quantity';
-import { writtenSize } from '../values/spelled-size';
 import { compact, nonEmpty } from '../values/compact';
 import type * as kube from '../values/kubernetes';
 import { quantity } from '../values/quantity';
+import { writtenSize } from '../values/spelled-size';
 
 /** The names of the volumes that are added for `/tmp` start with this. */
 export const TMP_PREFIX = 'tmp-';

@@ -1,9 +1,9 @@
 // Default pod labels can put pods under a Service, a PodDisruptionBudget or a NetworkPolicy that is meant for an application.
 import type { IConstruct } from 'constructs';
+import type { Json } from '../../model/values/json';
 import { DEFAULTS_POLICY } from '../../rules/rule';
 import { isNetworkPolicy } from '../stages/app-view';
 import type { DeclarationProblem, SynthCheck } from '../stages/problem';
-import type { Json } from '../../model/values/json';
 
 type Labels = Record<string, string>;
 

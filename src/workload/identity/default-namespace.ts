@@ -1,10 +1,10 @@
 import type { ApiObject } from 'cdk8s';
-import type { AppView } from '../stages/app-view';
 import { dnsZones } from './dns-zones';
-import type { DeclarationProblem } from '../stages/problem';
 import { DEFAULT_NAMESPACE } from '../../model/identity/names';
 import type { Json } from '../../model/values/json';
 import { NamedInDefault, namespaceExplicit } from '../../rules/identity/namespace-explicit';
+import type { AppView } from '../stages/app-view';
+import type { DeclarationProblem } from '../stages/problem';
 
 /**
  * Reports a workload without a namespace if any object of the app names one of its Services in `default`. The rule

@@ -1,9 +1,9 @@
-import type { AppView } from '../stages/app-view';
-import type { DeclarationProblem } from '../stages/problem';
 import { type Names, serviceFqdn } from '../../model/identity/names';
 import { type Json, text } from '../../model/values/json';
 import { DNS_ZONE_MISSED } from '../../rules/rule';
+import type { AppView } from '../stages/app-view';
 import { isDnsPatch } from '../stages/dns-patch';
+import type { DeclarationProblem } from '../stages/problem';
 import { attempt } from '../values/plain';
 
 /** Reports a JSON patch that has moved the pods' names out of the zones of a `CoreDnsPatch`, which reads only the props. */

@@ -1,9 +1,9 @@
-import { DeclarationProblem } from '../stages/problem';
 import type { OtherPeers } from '../../model/identity/other-peers';
 import { IdentityWatch, IdentityProblem } from '../../model/identity/watch';
 import { upToThree } from '../../model/values/up-to-three';
 import { PEER_SERVICES_UNUSED } from '../../rules/rule';
 import type { Declaration } from '../stages/declaration';
+import { DeclarationProblem } from '../stages/problem';
 
 /** A port for which the headless Service has an SRV record. */
 interface RecordPort {

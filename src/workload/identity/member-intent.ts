@@ -1,9 +1,9 @@
-import type { Declaration } from '../stages/declaration';
 import type { IdentityUse } from './identity-use';
-import type { DeclarationProblem } from '../stages/problem';
+import type { Members } from './members';
 import { BOOTSTRAP_ANNOTATION, MEMBERS_ANNOTATION, QUORUM } from '../../model/identity/labels';
 import { RANGE_UNSTATED } from '../../rules/rule';
-import type { Members } from './members';
+import type { Declaration } from '../stages/declaration';
+import type { DeclarationProblem } from '../stages/problem';
 
 /** With this many replicas, the user does not have to set `bootstrapSize`. */
 const USUAL_SIZE = 3;

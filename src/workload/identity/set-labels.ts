@@ -1,7 +1,7 @@
 import * as labels from '../../model/identity/labels';
-import { compact } from '../values/compact';
-import type { StatefulWorkloadProps } from '../stateful-workload-props';
 import type { DeclarationProblem } from '../stages/problem';
+import type { StatefulWorkloadProps } from '../stateful-workload-props';
+import { compact } from '../values/compact';
 
 type Labels = Record<string, string>;
 

@@ -1,5 +1,4 @@
 import { PeerSelection, PeersOptions } from './peers';
-import { resolvedValue } from '../values/tokens';
 import { POD_INDEX_MINOR, POD_NAME_ENV, POD_ORDINAL_ENV } from '../../model/identity/labels';
 import {
   Names,
@@ -27,6 +26,7 @@ import {
   templateProblems,
 } from '../../model/identity/template';
 import { IdentityWatch, IdentityProblem } from '../../model/identity/watch';
+import { resolvedValue } from '../values/tokens';
 
 /** Properties for `StatefulIdentity`. */
 export interface StatefulIdentityProps {

@@ -1,13 +1,13 @@
 import type { ApiObject } from 'cdk8s';
+import type { JobOptions } from './job-options';
+import type { JobPod } from './job-pod-spec';
 import { POD_NAME_ENV, POD_ORDINAL_ENV } from '../../model/identity/labels';
 import { JOB_HASH_LENGTH, MAX_LABEL, jobName } from '../../model/identity/names';
 import { normalPath } from '../../model/objects/storage/mounts';
 import { JOB_BEFORE_SOURCE } from '../../rules/rule';
 import { ClaimTemplate } from '../claims/claim-template';
-import type { JobOptions } from './job-options';
-import type { JobPod } from './job-pod-spec';
-import type * as kube from '../values/kubernetes';
 import type { DeclarationProblem } from '../stages/problem';
+import type * as kube from '../values/kubernetes';
 
 export interface DeclaredJob {
   /** The name of the StatefulSet. */

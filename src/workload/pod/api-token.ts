@@ -1,10 +1,10 @@
-import type { DeclarationProblem } from '../stages/problem';
 import { ObjectSet, namespaceOf } from '../../model/objects/object-set';
 import { accountOf, roleBindingsOf } from '../../model/objects/permissions';
 import { SetView } from '../../model/objects/set-view';
 import { mountsOf } from '../../model/objects/storage/mounts';
 import { type Json, list, map, shown, text } from '../../model/values/json';
 import { TOKEN_NOT_MOUNTED } from '../../rules/rule';
+import type { DeclarationProblem } from '../stages/problem';
 
 /** Warns if a role is bound to the ServiceAccount of a StatefulSet whose pods have no token to use it with. */
 export function unusableRoleProblems(set: SetView): DeclarationProblem[] {

@@ -1,8 +1,8 @@
 import * as kplus from 'cdk8s-plus-28';
-import { inApiSpelling } from '../values/api-spelling';
 import { PLUS_DEFAULTS } from '../../rules/rule';
-import type * as kube from '../values/kubernetes';
 import { DeclarationProblem } from '../stages/problem';
+import { inApiSpelling } from '../values/api-spelling';
+import type * as kube from '../values/kubernetes';
 
 /** Warns about containers from `new kplus.Container()`, which have the cdk8s-plus defaults for a web server. */
 export function attachedProblems(attached: readonly kplus.Container[]): DeclarationProblem[] {

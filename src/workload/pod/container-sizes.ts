@@ -1,10 +1,10 @@
 import { Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
-import { MISSING_SIZE, isMissingSize } from '../claims/claim-options';
-import { spellingOf } from '../values/spelled-size';
 import { describeArgument } from '../../io/describe-argument';
-import { attempt } from '../values/plain';
+import { MISSING_SIZE, isMissingSize } from '../claims/claim-options';
 import { DeclarationProblem } from '../stages/problem';
+import { attempt } from '../values/plain';
+import { spellingOf } from '../values/spelled-size';
 
 type SizeFault = Pick<DeclarationProblem, 'message' | 'fix'>;
 

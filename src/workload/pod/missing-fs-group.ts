@@ -1,4 +1,3 @@
-import type { DeclarationProblem } from '../stages/problem';
 import { assignsUsers } from '../../model/objects/completion/platform';
 import type { SetView } from '../../model/objects/set-view';
 import { securityField } from '../../model/objects/storage/file-access';
@@ -6,6 +5,7 @@ import { mountsOf } from '../../model/objects/storage/mounts';
 import { shown } from '../../model/values/json';
 import type { Target } from '../../rules/rule';
 import { fsGroupSet } from '../../rules/storage/fs-group-set';
+import type { DeclarationProblem } from '../stages/problem';
 
 /**
  * Reports a PVC that a container without root writes to, in a pod without `fsGroup`. The defaults add none for a PVC

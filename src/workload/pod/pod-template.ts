@@ -1,12 +1,12 @@
 import * as kplus from 'cdk8s-plus-28';
 import { containerSecurity } from './security-context';
-import { restoreSpellings } from '../values/spelled-size';
 import { POD_INDEX_LABEL, POD_INDEX_MINOR, POD_NAME_ENV, POD_ORDINAL_ENV } from '../../model/identity/labels';
 import { isMap } from '../../model/values/json';
-import type { DefaultsLevel } from '../values/defaults-level';
 import { compact, nonEmpty } from '../values/compact';
+import type { DefaultsLevel } from '../values/defaults-level';
 import type * as kube from '../values/kubernetes';
 import { quantity } from '../values/quantity';
+import { restoreSpellings } from '../values/spelled-size';
 
 /** The props that the user passed for a container. Fields that they do not set are not rendered. */
 export interface DeclaredContainer {

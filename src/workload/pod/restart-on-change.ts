@@ -2,8 +2,8 @@ import { createHash } from 'crypto';
 import { ApiObject } from 'cdk8s';
 import type { IConstruct } from 'constructs';
 import { describeArgument } from '../../io/describe-argument';
-import type { DeclarationProblem } from '../stages/problem';
 import { currentManifest } from '../stages/current-manifest';
+import type { DeclarationProblem } from '../stages/problem';
 
 const CALL = 'restartOnChange';
 

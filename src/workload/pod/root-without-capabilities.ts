@@ -1,6 +1,4 @@
 // Warns about root containers whose capabilities only our defaults have dropped. A manifest does not show who did that.
-import type { DeclarationProblem } from '../stages/problem';
-import { inCode } from '../stages/remedy-in-code';
 import { assignsUsers } from '../../model/objects/completion/platform';
 import {
   addedCapabilities,
@@ -15,6 +13,8 @@ import { deniedCommand } from '../../rules/pod/rights/denied-commands';
 import { ImageSteps } from '../../rules/pod/rights/image-steps';
 import { forEntryPoint, forbidsRoot } from '../../rules/pod/rights/remedies';
 import { ROOT_WITHOUT_CAPABILITIES, type Target } from '../../rules/rule';
+import type { DeclarationProblem } from '../stages/problem';
+import { inCode } from '../stages/remedy-in-code';
 
 /**
  * @param names the containers whose capabilities the user has not stated

@@ -1,7 +1,7 @@
 // Renders the security contexts of a pod and its containers from the props and the `PodDefaults`.
 import * as kplus from 'cdk8s-plus-28';
-import type { DefaultsLevel } from '../values/defaults-level';
 import { compact } from '../values/compact';
+import type { DefaultsLevel } from '../values/defaults-level';
 import type * as kube from '../values/kubernetes';
 
 /**

@@ -1,8 +1,8 @@
 import * as kplus from 'cdk8s-plus-28';
 import { usableSizes } from './container-sizes';
-import { roundedForPlus } from '../values/spelled-size';
 import { missingProbePorts } from './missing-probe-ports';
 import { DeclarationProblem } from '../stages/problem';
+import { roundedForPlus } from '../values/spelled-size';
 
 type Built = {
   readonly container: kplus.Container;

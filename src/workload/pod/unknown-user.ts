@@ -1,5 +1,3 @@
-import type { DeclarationProblem } from '../stages/problem';
-import { inCode } from '../stages/remedy-in-code';
 import { nonRootUserOf } from '../../facts/catalogs/image-users';
 import { assignsUsers } from '../../model/objects/completion/platform';
 import type { SetView } from '../../model/objects/set-view';
@@ -8,6 +6,8 @@ import { besidesUser, userOrOwn } from '../../rules/pod/rights/remedies';
 import { needsUserOfImage, runAsUserKnown } from '../../rules/pod/run-as-user-known';
 import type { Target } from '../../rules/rule';
 import { manualPage } from '../../text/manual';
+import type { DeclarationProblem } from '../stages/problem';
+import { inCode } from '../stages/remedy-in-code';
 
 /**
  * Warns if our default `runAsNonRoot` relies on the user of an image that we do not know. The rule itself is silent

@@ -1,8 +1,8 @@
 import { checkedProps } from './prop-table';
 import { copyInput } from '../../io/copy-input';
+import type { DeclarationProblem } from '../stages/problem';
 import type { StatefulWorkloadProps } from '../stateful-workload-props';
 import { isToken, resolvedValue } from '../values/tokens';
-import type { DeclarationProblem } from '../stages/problem';
 
 /** The workload's own copy of its props, in which every value can be used. */
 export interface AcceptedProps {

@@ -1,8 +1,8 @@
 import { ApiObject, ApiObjectMetadataDefinition } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
-import { DeclarationProblem } from '../stages/problem';
 import { addNew } from '../../model/values/collections';
 import { ENTRY_WITHOUT_VALUE } from '../../rules/rule';
+import { DeclarationProblem } from '../stages/problem';
 import { declaredEntries } from '../values/plain';
 import { resolvedValue } from '../values/tokens';
 

@@ -2,8 +2,8 @@
 import { Duration } from 'cdk8s';
 import { describeArgument } from '../../io/describe-argument';
 import { MAX_ORDINAL, partitionOffset } from '../../model/identity/ordinals';
-import type { StatefulWorkloadProps as Props } from '../stateful-workload-props';
 import { type DeclarationProblem, PROP_HAS_NO_EFFECT } from '../stages/problem';
+import type { StatefulWorkloadProps as Props } from '../stateful-workload-props';
 
 type Mistake = Pick<DeclarationProblem, 'message' | 'fix'>;
 

@@ -1,8 +1,8 @@
 import type * as kplus from 'cdk8s-plus-28';
+import type { ClientServiceOptions } from './service-options';
 import { APP_COMPONENT, APP_NAME, APP_PART_OF, POD_NAME_LABEL } from '../../model/identity/labels';
 import { mapSelects } from '../../model/values/selector';
 import { CLIENT_SELECTOR_REPLACED } from '../../rules/rule';
-import type { ClientServiceOptions } from './service-options';
 import type { DeclarationProblem } from '../stages/problem';
 
 /** The options that choose the pods of a client Service, and the call that has them. */

@@ -1,12 +1,12 @@
 import { ApiObject } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
-import { inApiSpelling } from '../values/api-spelling';
 import { withDefaultMetadata } from '../defaults/metadata';
 import { defaultsOf } from '../defaults/scopes';
-import type * as kube from '../values/kubernetes';
+import { ServicePort } from '../pod/ports';
 import type { ObjectFactory } from '../stages/plain-object';
 import type { DeclarationProblem } from '../stages/problem';
-import { ServicePort } from '../pod/ports';
+import { inApiSpelling } from '../values/api-spelling';
+import type * as kube from '../values/kubernetes';
 
 /** The options of an `ExposedService`, and its callbacks into the workload. */
 export interface Exposed {

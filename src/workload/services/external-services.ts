@@ -1,13 +1,13 @@
 import { isIP } from 'net';
+import type { ExternalAddressOptions } from './service-options';
+import { clientServiceSpec } from './service-spec';
 import { isDomain } from '../../model/identity/dns-names';
 import { EXTERNAL_HOST_ANNOTATION, POD_NAME_LABEL } from '../../model/identity/labels';
 import { fill, knownMember } from '../../model/identity/template';
-import type * as kube from '../values/kubernetes';
-import { clientServiceSpec } from './service-spec';
-import type { ExternalAddressOptions } from './service-options';
 import type { PodIdentity, StatefulIdentity } from '../identity/stateful-identity';
-import type { DeclarationProblem } from '../stages/problem';
 import { ServicePort } from '../pod/ports';
+import type { DeclarationProblem } from '../stages/problem';
+import type * as kube from '../values/kubernetes';
 
 const CALL = 'addExternalServices';
 const LAST_PORT = 65535;

@@ -1,12 +1,12 @@
 import type { ApiObject } from 'cdk8s';
 import type * as kplus from 'cdk8s-plus-28';
-import type { DeclaredPod } from '../pod/declared-pod';
-import type { Members } from '../identity/members';
-import { headlessServiceSpec } from './service-spec';
 import type { HeadlessServiceOptions } from './service-options';
-import type { ObjectFactory } from '../stages/plain-object';
-import type { Declaration } from '../stages/declaration';
+import { headlessServiceSpec } from './service-spec';
 import { governingServiceExists } from '../../rules/identity/governing-service-exists';
+import type { Members } from '../identity/members';
+import type { DeclaredPod } from '../pod/declared-pod';
+import type { Declaration } from '../stages/declaration';
+import type { ObjectFactory } from '../stages/plain-object';
 
 /** Adds the Service that gives each pod its DNS name, unless the user declares it elsewhere. */
 export function addHeadlessService(

@@ -1,6 +1,6 @@
-import { givenExcept } from '../values/compact';
 import type { ClientServiceOptions, PeerNetworkPolicyOptions } from './service-options';
 import { type DeclarationProblem, PROP_HAS_NO_EFFECT } from '../stages/problem';
+import { givenExcept } from '../values/compact';
 
 /** Warns about the options of a NetworkPolicy that work only together with another one. */
 export function ignoredPolicyOptions(call: string, options: PeerNetworkPolicyOptions): DeclarationProblem[] {

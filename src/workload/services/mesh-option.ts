@@ -1,9 +1,9 @@
 import { type MeshName, isMeshName } from './mesh-spec';
 import type { ServiceMesh } from './service-mesh';
-import type { DeclarationProblem } from '../stages/problem';
 import type { SetView } from '../../model/objects/set-view';
 import type { Json } from '../../model/values/json';
 import { MESH_UNSTATED } from '../../rules/rule';
+import type { DeclarationProblem } from '../stages/problem';
 
 interface MeshOption {
   readonly mesh?: ServiceMesh;

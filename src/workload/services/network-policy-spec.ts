@@ -1,8 +1,8 @@
-import { nonEmpty, withoutUndefined } from '../values/compact';
-import type * as kube from '../values/kubernetes';
 import { type MeshName, controlPlaneEgress, probeIngress, withTunnel } from './mesh-spec';
 import { DNS_PODS_ON_OTHER_PORTS, DNS_PORT } from '../../model/identity/dns-pods';
 import { ServicePort } from '../pod/ports';
+import { nonEmpty, withoutUndefined } from '../values/compact';
+import type * as kube from '../values/kubernetes';
 
 export interface NetworkPolicyModel {
   /** The labels of the StatefulSet's pods. */

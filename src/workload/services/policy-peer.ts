@@ -1,6 +1,6 @@
 import * as kplus from 'cdk8s-plus-28';
-import type * as kube from '../values/kubernetes';
 import { namespaceNamed } from './network-policy-spec';
+import type * as kube from '../values/kubernetes';
 
 /**
  * Converts a cdk8s-plus peer to NetworkPolicy peers, one for each namespace that it names. The result is empty for an

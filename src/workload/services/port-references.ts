@@ -1,8 +1,8 @@
 import * as kplus from 'cdk8s-plus-28';
-import { CLIENT_GROUP_PORTS } from '../../rules/rule';
 import type { ClientGroup, ClientServiceOptions } from './service-options';
-import { DeclarationProblem } from '../stages/problem';
+import { CLIENT_GROUP_PORTS } from '../../rules/rule';
 import { ServicePort } from '../pod/ports';
+import { DeclarationProblem } from '../stages/problem';
 
 /** The container ports that a Service or NetworkPolicy refers to. They are checked once all containers are known. */
 export interface Exposure {

@@ -1,6 +1,6 @@
+import type { ServicePort } from '../pod/ports';
 import { nonEmpty, withoutUndefined } from '../values/compact';
 import type * as kube from '../values/kubernetes';
-import type { ServicePort } from '../pod/ports';
 
 /** A port that is written out for the Service, not taken from a container. */
 export interface ExplicitPort {

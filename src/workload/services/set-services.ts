@@ -1,8 +1,13 @@
 import { ApiObject } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { type ClientSelector, clientSelectorProblems } from './client-selector';
-import type { DeclaredPod } from '../pod/declared-pod';
 import { ExposedService } from './exposed-service';
+import { externalAnnotations, externalProblems, externalSpec } from './external-services';
+import { ignoredPolicyOptions, servicePortProblems } from './ignored-service-options';
+import { asksForLinkerd, meshOf, meshProblems, meshUnstated } from './mesh-option';
+import { type MeshName, probeIngress } from './mesh-spec';
+import { ipv6ProbePolicySpec, jobPolicySpec, networkPolicySpec } from './network-policy-spec';
+import { policyPeer } from './policy-peer';
 import {
   CLIENTS_WITHOUT_PORT,
   Exposure,
@@ -13,9 +18,14 @@ import {
   governingName,
   pick,
 } from './port-references';
-import { externalAnnotations, externalProblems, externalSpec } from './external-services';
-import { asksForLinkerd, meshOf, meshProblems, meshUnstated } from './mesh-option';
-import { policyPeer } from './policy-peer';
+import type {
+  ClientServiceOptions,
+  ExternalServicesOptions,
+  HeadlessServiceOptions,
+  PeerNetworkPolicyOptions,
+  PeerServicesOptions,
+} from './service-options';
+import { clientServiceSpec, peerServiceSpec } from './service-spec';
 import { POD_NAME_LABEL } from '../../model/identity/labels';
 import {
   clientServiceName,
@@ -24,28 +34,18 @@ import {
   jobPolicyName,
   peerServiceName,
 } from '../../model/identity/names';
-import type * as kube from '../values/kubernetes';
-import { type MeshName, probeIngress } from './mesh-spec';
-import { ipv6ProbePolicySpec, jobPolicySpec, networkPolicySpec } from './network-policy-spec';
-import { clientServiceSpec, peerServiceSpec } from './service-spec';
-import type {
-  ClientServiceOptions,
-  ExternalServicesOptions,
-  HeadlessServiceOptions,
-  PeerNetworkPolicyOptions,
-  PeerServicesOptions,
-} from './service-options';
+import { findBeside } from '../../model/objects/permissions';
+import type { SetView } from '../../model/objects/set-view';
+import type { IdentityUse } from '../identity/identity-use';
 import type { StatefulIdentity } from '../identity/stateful-identity';
+import type { DeclaredPod } from '../pod/declared-pod';
+import { ServicePort } from '../pod/ports';
+import type { AppView } from '../stages/app-view';
+import type { Declaration } from '../stages/declaration';
 import { isBelow } from '../stages/in-tree';
 import type { ObjectFactory } from '../stages/plain-object';
-import type { Declaration } from '../stages/declaration';
 import { DeclarationProblem } from '../stages/problem';
-import type { IdentityUse } from '../identity/identity-use';
-import { ServicePort } from '../pod/ports';
-import { ignoredPolicyOptions, servicePortProblems } from './ignored-service-options';
-import type { SetView } from '../../model/objects/set-view';
-import type { AppView } from '../stages/app-view';
-import { findBeside } from '../../model/objects/permissions';
+import type * as kube from '../values/kubernetes';
 
 interface ServicesOwner extends kplus.Workload {
   readonly statefulSet: ApiObject;

@@ -1,8 +1,8 @@
 import { IConstruct } from 'constructs';
 import { blocksText } from './blocks/snapshot-block';
+import { blocksBelow } from './snapshot-scope';
 import { hasInventedName } from '../stages/invented-names';
 import { Registry } from '../stages/registry';
-import { blocksBelow } from './snapshot-scope';
 
 /**
  * A summary of the names, volumes and start order of your StatefulSets, for use in a snapshot test.

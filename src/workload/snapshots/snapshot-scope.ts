@@ -1,10 +1,10 @@
 import { ApiObject, Chart } from 'cdk8s';
 import type { IConstruct } from 'constructs';
+import { groupBy } from '../../model/values/collections';
+import { type Json } from '../../model/values/json';
 import type { CheckedConstruct } from '../stages/checked-construct';
 import { currentManifest, isListKind, objectsIn } from '../stages/current-manifest';
 import { isDnsPatch } from '../stages/dns-patch';
-import { groupBy } from '../../model/values/collections';
-import { type Json } from '../../model/values/json';
 import { DESCRIBED_KINDS, RELATED_KINDS, completeBlocks, dnsPatchBlock } from './blocks/complete-snapshot';
 import type { SnapshotBlock } from './blocks/snapshot-block';
 import { settings } from '../stages/cluster-settings';

@@ -3,9 +3,9 @@ import { acknowledged } from '../../rules/engine';
 import { Finding } from '../../rules/finding';
 import { ClusterContext } from '../cluster-context';
 import type { CheckedConstruct } from './checked-construct';
-import type { Json } from '../../model/values/json';
-import type { RenderedApp } from './rendered-app';
 import { isBelow } from './in-tree';
+import type { RenderedApp } from './rendered-app';
+import type { Json } from '../../model/values/json';
 
 interface RenderedSet {
   readonly construct: CheckedConstruct;

@@ -1,7 +1,9 @@
 import { type ApiObject, Chart } from 'cdk8s';
 import type { IConstruct } from 'constructs';
 import type { StatedImages } from '../../facts/stated/stated-images';
+import { POD_NAME_LABEL } from '../../model/identity/labels';
 import { ObjectSet } from '../../model/objects/object-set';
+import { allReferencesOf } from '../../model/objects/references';
 import { SelectorIndex } from '../../model/objects/selector-index';
 import { SetView } from '../../model/objects/set-view';
 import { append, groupBy } from '../../model/values/collections';
@@ -11,8 +13,6 @@ import { ClusterContext } from '../cluster-context';
 import { nearest } from './declared-objects';
 import type { Rendered, RenderedApp } from './rendered-app';
 import { resolvedValue } from '../values/tokens';
-import { POD_NAME_LABEL } from '../../model/identity/labels';
-import { allReferencesOf } from '../../model/objects/references';
 
 export interface ObjectName {
   readonly namespace?: string;

@@ -1,12 +1,12 @@
 import { IConstruct } from 'constructs';
+import type { DeclarationProblem } from './problem';
+import { versionSettingAbove } from '../../io/version-setting';
 import { DEFAULT_CLUSTER_DOMAIN } from '../../model/identity/names';
 import { PLATFORM_CHOICES, isPlatform } from '../../model/objects/completion/platform';
 import { Target } from '../../rules/rule';
 import { parseDomain, parseMinor, versionsOf } from '../../rules/runner/target';
 import { ClusterContext } from '../cluster-context';
 import { resolvedValue } from '../values/tokens';
-import type { DeclarationProblem } from './problem';
-import { versionSettingAbove } from '../../io/version-setting';
 
 /** The target cluster's version, domain and platform, and any problems with the values that the user gave. */
 export interface ClusterSettings {

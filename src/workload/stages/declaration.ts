@@ -3,15 +3,15 @@ import type { IConstruct } from 'constructs';
 import { acknowledgementProblems, hasReason } from './acknowledgements';
 import type { Declarer } from './advice';
 import type { AppView } from './app-view';
+import type { JudgedObject } from './current-manifest';
+import type { DeclaredObjects } from './declared-objects';
+import { isBelow } from './in-tree';
+import { inventedName } from './invented-names';
 import type { DeclarationProblem, SynthCheck } from './problem';
 import { describeArgument } from '../../io/describe-argument';
 import { IGNORE_ANNOTATION, ignoreLines } from '../../model/identity/labels';
 import { acknowledged } from '../../rules/engine';
 import type { Target } from '../../rules/rule';
-import type { JudgedObject } from './current-manifest';
-import type { DeclaredObjects } from './declared-objects';
-import { isBelow } from './in-tree';
-import { inventedName } from './invented-names';
 import { resolvedValue } from '../values/tokens';
 
 export interface DeclarationProps {

@@ -2,8 +2,11 @@ import type { Chart } from 'cdk8s';
 import type * as kplus from 'cdk8s-plus-28';
 import { acrossCharts } from './across-charts';
 import { AppView } from './app-view';
-import { causesOnly } from './root-causes';
+import type { CheckedConstruct } from './checked-construct';
+import { type JudgedObject, isJudged } from './current-manifest';
 import { AlreadyReported, type DeclarationProblem, declared } from './problem';
+import type { RenderedApp } from './rendered-app';
+import { causesOnly } from './root-causes';
 import { statedImagesOf } from './stated-images';
 import { UsedObjects } from './used-objects';
 import type { StatedImages } from '../../facts/stated/stated-images';
@@ -18,10 +21,7 @@ import type { Finding } from '../../rules/finding';
 import type { Judged } from '../../rules/runner/run';
 import { ofUsedObject } from '../../rules/runner/severity';
 import { withSuffix } from '../../text/message';
-import type { CheckedConstruct } from './checked-construct';
-import { type JudgedObject, isJudged } from './current-manifest';
 import { attempt } from '../values/plain';
-import type { RenderedApp } from './rendered-app';
 
 type Findings = Map<CheckedConstruct, Finding[]>;
 

@@ -1,8 +1,8 @@
 import { ApiObject, ApiObjectMetadata, App, JsonPatch, Lazy } from 'cdk8s';
 import { Construct } from 'constructs';
-import { plain } from '../values/plain';
 import { Registry } from './registry';
 import { maskedPatch } from '../../model/secrets';
+import { plain } from '../values/plain';
 
 /** Creates an API object that belongs to the workload. `body` returns its `spec`, or the `data` of a ConfigMap. */
 export type ObjectFactory = (

@@ -2,8 +2,8 @@ import { ApiObject } from 'cdk8s';
 import type { AppView } from './app-view';
 import type { Subjects } from '../../model/values/subjects';
 import type { DetailedFinding } from '../../rules/details';
-import { resolvedValue } from '../values/tokens';
 import { PROP_IGNORED } from '../../rules/rule';
+import { resolvedValue } from '../values/tokens';
 
 /** A mistake in a declaration, described in terms of props and calls. */
 export interface DeclarationProblem {

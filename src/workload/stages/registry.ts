@@ -1,16 +1,16 @@
 import type { App, Chart } from 'cdk8s';
 import { type IConstruct, RootConstruct } from 'constructs';
+import type { Declarer } from './advice';
 import type { CheckedConstruct } from './checked-construct';
 import type { JudgedObject } from './current-manifest';
 import { isBelow, isInApp } from './in-tree';
 import { announceCopy } from './package-copies';
 import type { RenderedApp } from './rendered-app';
+import { advisedLine, printWarnings } from './report';
 import { type Verdict, verdictOn } from './stages';
 import type { Json } from '../../model/values/json';
 import { publicFinding } from '../../rules/details';
 import type { Finding } from '../../rules/finding';
-import { advisedLine, printWarnings } from './report';
-import type { Declarer } from './advice';
 
 const registries = new WeakMap<IConstruct, Registry>();
 

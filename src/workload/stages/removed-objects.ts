@@ -1,14 +1,14 @@
 import type { ApiObject } from 'cdk8s';
 import type { IConstruct } from 'constructs';
 import type { AppView } from './app-view';
+import { apiObjectsBelow } from './declared-objects';
+import { isBelow } from './in-tree';
 import type { DeclarationProblem } from './problem';
 import { ObjectSet } from '../../model/objects/object-set';
 import { referencesOf } from '../../model/objects/references';
 import { SetView } from '../../model/objects/set-view';
 import { governingServiceExists } from '../../rules/identity/governing-service-exists';
 import { referencedObjectsExist } from '../../rules/pod/referenced-objects-exist';
-import { isBelow } from './in-tree';
-import { apiObjectsBelow } from './declared-objects';
 
 /** Warns if the headless Service was removed and not replaced. For a single pod, the rule itself may give only an info. */
 export function removedServiceProblems(

@@ -1,9 +1,9 @@
 import { ApiObject, Chart } from 'cdk8s';
 import type { IConstruct } from 'constructs';
 import { currentManifest, isJudged, isListKind, objectsIn } from './current-manifest';
-import { attempt } from '../values/plain';
 import { copyInput } from '../../io/copy-input';
 import type { Json } from '../../model/values/json';
+import { attempt } from '../values/plain';
 
 /** A manifest, and the API object that renders it or the list that it is in. */
 export interface Rendered {

@@ -2,10 +2,10 @@ import { Chart } from 'cdk8s';
 import type { IConstruct } from 'constructs';
 import type { CheckedConstruct } from './checked-construct';
 import { DeclaredObjects } from './declared-objects';
+import { judgeApp } from './judge';
 import { RenderedApp } from './rendered-app';
 import { groupBy } from '../../model/values/collections';
 import type { Finding } from '../../rules/finding';
-import { judgeApp } from './judge';
 
 /** The manifests of an app, and what the rules have found in them. */
 export interface Verdict {

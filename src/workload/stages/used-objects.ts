@@ -1,3 +1,4 @@
+import type { CheckedConstruct } from './checked-construct';
 import { splitOrdinal } from '../../model/identity/names';
 import { acknowledged } from '../../model/objects/acknowledged';
 import { closing } from '../../model/objects/network/network-policies';
@@ -9,7 +10,6 @@ import { claimKey, claimOwners } from '../../model/objects/storage/claim-names';
 import { otherPodTemplates } from '../../model/objects/workloads';
 import { type Json, list, map, text, valueAt } from '../../model/values/json';
 import type { Judged } from '../../rules/runner/run';
-import type { CheckedConstruct } from './checked-construct';
 import { isTextWithToken } from '../values/tokens';
 
 /** A workload of ours, with its rendered StatefulSet. */

@@ -1,12 +1,12 @@
-import type { AppView } from '../stages/app-view';
-import type { DeclarationProblem } from '../stages/problem';
 import { DEFAULT_NAMESPACE } from '../../model/identity/names';
 import { autoscalerIn } from '../../model/objects/autoscalers';
 import type { Json } from '../../model/values/json';
 import { AUTOSCALER_DERIVED, AUTOSCALER_MISSING } from '../../rules/rule';
 import { ClusterContext } from '../cluster-context';
-import type { ReplicaRange } from '../stateful-workload-props';
+import type { AppView } from '../stages/app-view';
+import type { DeclarationProblem } from '../stages/problem';
 import type { Rendered } from '../stages/rendered-app';
+import type { ReplicaRange } from '../stateful-workload-props';
 
 /** Warns if `spec.replicas` is left to an autoscaler that the app does not have. */
 export function missingAutoscalerProblems(

@@ -1,16 +1,16 @@
 import { ApiObject, JsonPatch } from 'cdk8s';
+import type { IConstruct } from 'constructs';
 import { neverPrune } from './never-pruned';
+import { PROTECTION_MINOR, type Protected, protectionBindingSpec, protectionPolicySpec } from './protection-spec';
 import { protectionName } from '../../model/identity/names';
 import { SYNC_WAVE } from '../../model/objects/ordering/sync-waves';
-import { protectionSurvivesPrune, prunable } from '../../rules/identity/protection-survives-prune';
-import { PROTECTION_MINOR, type Protected, protectionBindingSpec, protectionPolicySpec } from './protection-spec';
-import type { StatefulWorkloadProps } from '../stateful-workload-props';
-import type { ObjectFactory } from '../stages/plain-object';
-import type { DeclarationProblem } from '../stages/problem';
-import type { IConstruct } from 'constructs';
 import type { Json } from '../../model/values/json';
+import { protectionSurvivesPrune, prunable } from '../../rules/identity/protection-survives-prune';
 import { ClusterContext } from '../cluster-context';
 import type { Declaration } from '../stages/declaration';
+import type { ObjectFactory } from '../stages/plain-object';
+import type { DeclarationProblem } from '../stages/problem';
+import type { StatefulWorkloadProps } from '../stateful-workload-props';
 
 const API = 'admissionregistration.k8s.io/v1';
 const WARNING = { severity: 'warning', acknowledgeable: true } as const;

@@ -1,11 +1,11 @@
 import type { ApiObjectMetadataDefinition } from 'cdk8s';
 import { POD_METADATA_IGNORED } from '../../rules/rule';
-import type { StatefulWorkloadProps } from '../stateful-workload-props';
-import { attempt } from '../values/plain';
+import { servicePortProblems } from '../services/ignored-service-options';
 import type { DeclarationProblem } from '../stages/problem';
 import { PROP_HAS_NO_EFFECT } from '../stages/problem';
+import type { StatefulWorkloadProps } from '../stateful-workload-props';
 import { givenExcept } from '../values/compact';
-import { servicePortProblems } from '../services/ignored-service-options';
+import { attempt } from '../values/plain';
 
 /** Reports props that would not reach a manifest. */
 export function ignoredOptions(props: StatefulWorkloadProps): DeclarationProblem[] {

@@ -1,6 +1,6 @@
-import type * as kube from '../values/kubernetes-beta';
 import { ALLOW_DELETION_ANNOTATION } from '../../model/identity/labels';
 import { PROTECTION_CONDITION, protectionName } from '../../model/identity/names';
+import type * as kube from '../values/kubernetes-beta';
 
 /** The StatefulSet to protect from deletion. */
 export interface Protected {

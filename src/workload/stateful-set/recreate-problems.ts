@@ -1,7 +1,7 @@
-import type { DeclarationProblem } from '../stages/problem';
+import type { UpdatePolicy } from './update-policy';
 import { RECREATE } from '../../model/objects/disruption/update-order';
 import type { Target } from '../../rules/rule';
-import type { UpdatePolicy } from './update-policy';
+import type { DeclarationProblem } from '../stages/problem';
 
 /** Without a stated version, the rules would only warn. With an older one, they report the error themselves. */
 export function recreateProblems(policy: UpdatePolicy | undefined, { older }: Target): DeclarationProblem[] {

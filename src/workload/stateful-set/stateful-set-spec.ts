@@ -1,6 +1,6 @@
+import { partitionOffset } from '../../model/identity/ordinals';
 import { compact, nonEmpty, withoutUndefined } from '../values/compact';
 import type * as kube from '../values/kubernetes';
-import { partitionOffset } from '../../model/identity/ordinals';
 
 export interface UpdateModel {
   /** The default is a rolling update. */

@@ -1,5 +1,5 @@
-import { isMap } from '../../model/values/json';
 import { type InManifest, RENAMED_POD_FIELDS } from './kubernetes';
+import { isMap } from '../../model/values/json';
 
 export const RENAMED: Readonly<Record<string, string>> = RENAMED_POD_FIELDS;
 

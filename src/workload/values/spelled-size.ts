@@ -1,8 +1,8 @@
 import { Size } from 'cdk8s';
 import type * as kplus from 'cdk8s-plus-28';
-import { parseQuantity } from '../../model/values/quantity';
 import type * as kube from './kubernetes';
 import { quantity as inLargestUnit } from './quantity';
+import { parseQuantity } from '../../model/values/quantity';
 
 /** The original string of each `ExactSize`. It is kept in a map because `Size` cannot be subclassed. */
 const spellings = new WeakMap<Size, string>();

@@ -2,11 +2,11 @@ import { readFileSync } from 'fs';
 import { ApiObject, Chart, JsonPatch, Lazy, Size, Testing } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { StatefulWorkload, StatefulWorkloadProps, TerminationMessagePolicy } from '../../../src';
-import { FREE, inApiSpelling, RENAMED } from '../../../src/workload/values/api-spelling';
 import { usableSizes } from '../../../src/workload/pod/container-sizes';
 import { PodInput, podSpec } from '../../../src/workload/pod/pod-template';
 import { podSecurity } from '../../../src/workload/pod/security-context';
 import { buildAndCollectProblems } from '../../../src/workload/pod/tolerant-container';
+import { FREE, inApiSpelling, RENAMED } from '../../../src/workload/values/api-spelling';
 import { chart, db, mistakes, pod, refusal, rendered, set, WorkloadUnderTest } from '../../support';
 
 describe('converting a cdk8s-plus pod spec to the field names of the Kubernetes API', () => {

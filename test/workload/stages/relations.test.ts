@@ -1,8 +1,8 @@
 import { ApiObject, App, Chart, Cron, Size, Testing } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { ClusterContext, Members, PeerSelection, PodDefaults, StatefulWorkload } from '../../../src';
-import { app, chart, db, mistakes, pod, refusal, ruleIds } from '../../support';
 import { RenderedApp } from '../../../src/workload/stages/rendered-app';
+import { app, chart, db, mistakes, pod, refusal, ruleIds } from '../../support';
 
 describe('the same StatefulSet declared twice', () => {
   const inCharts = (namespaces: Array<string | undefined>, props: any[] = []) => {

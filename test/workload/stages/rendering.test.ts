@@ -6,9 +6,9 @@ import { StatefulWorkloadProps } from '../../../src';
 import { viewOf } from '../../../src/workload/fast-app/chart-rendering';
 import { textWriter } from '../../../src/workload/fast-app/chart-text';
 import { fastSynth } from '../../../src/workload/fast-app/fast-synth';
-import { declaredEntries, plain } from '../../../src/workload/values/plain';
-import { isSame } from '../../../src/workload/stages/rendered-app';
 import { PlainObject } from '../../../src/workload/stages/plain-object';
+import { isSame } from '../../../src/workload/stages/rendered-app';
+import { declaredEntries, plain } from '../../../src/workload/values/plain';
 import { resolvedValue } from '../../../src/workload/values/tokens';
 import { db, mistakes, refusal, rendered, ruleIds, set } from '../../support';
 

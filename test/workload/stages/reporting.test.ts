@@ -3,9 +3,9 @@ import * as kplus from 'cdk8s-plus-28';
 import { Disruption, Members, PodDisruptionBudget, StatefulWorkload } from '../../../src';
 import { Finding } from '../../../src/rules/finding';
 import { findingLine } from '../../../src/rules/finding-line';
-import { causesOnly } from '../../../src/workload/stages/root-causes';
 import { declared } from '../../../src/workload/stages/problem';
 import { advisedLine, printWarnings } from '../../../src/workload/stages/report';
+import { causesOnly } from '../../../src/workload/stages/root-causes';
 import { verdictOn } from '../../../src/workload/stages/stages';
 import { chart, db, mistakes, refusal } from '../../support';
 

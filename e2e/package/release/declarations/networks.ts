@@ -1,8 +1,8 @@
 // Declarations with every server class with `restrictNetwork()`, and images with stated facts.
 import { Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
-import { Declaration, Options, ServerClass, declaration, declarationsOf } from './servers';
 import { allClasses } from './recoveries';
+import { Declaration, Options, ServerClass, declaration, declarationsOf } from './servers';
 import type { ImageFacts } from '../../../../src';
 import type { Library } from '../released-sources';
 

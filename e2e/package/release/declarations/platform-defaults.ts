@@ -2,8 +2,8 @@
 import { Chart, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { Construct } from 'constructs';
-import { Declaration, Options, ServerClass, declaration, declarationsOf } from './servers';
 import { allClasses } from './recoveries';
+import { Declaration, Options, ServerClass, declaration, declarationsOf } from './servers';
 import type { PlatformDefaultsOptions } from '../../../../src';
 import type { Library } from '../released-sources';
 

@@ -1,8 +1,8 @@
 // Declarations with automatic restores, rollbacks and MariaDb, in addition to the options of backups.ts.
 import { Cron } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
-import { Declaration, Options, ServerClass, declarationsOf } from './servers';
 import { addBilling, bucketOf, classesWithBackups } from './backups';
+import { Declaration, Options, ServerClass, declarationsOf } from './servers';
 import type { Library } from '../released-sources';
 
 const FILE = 'server-20260101T000000Z-0000aaaa-0000bbbb';

@@ -8,8 +8,8 @@ import { Scenario } from '../../runner/scenario';
 import { showDrain, showKill } from '../../support/columns';
 import { startRendered } from '../../support/example';
 import { LiveSet } from '../../support/live-set';
-import { PageSteps } from '../faults/page-steps';
 import { softwareWorkload } from '../../support/software-workload';
+import { PageSteps } from '../faults/page-steps';
 
 export const VERSION = '1.6.45';
 /** The memory limit in MiB, which leaves 64 MiB for the cache. */

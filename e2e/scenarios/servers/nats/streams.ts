@@ -7,10 +7,10 @@ import { Scenario } from '../../runner/scenario';
 import { showDrain, showKill } from '../../support/columns';
 import { nodeNames } from '../../support/nodes';
 import { lastPodAloneOnItsNode } from '../../support/pod';
+import { softwareWorkload } from '../../support/software-workload';
 import { FAULTS } from '../faults/faults';
 import { migration } from '../faults/migration';
 import { Driver, HARD_PASSWORD, PATIENCE, Trial } from '../faults/trial';
-import { softwareWorkload } from '../../support/software-workload';
 
 const byName: Driver['declare'] = (chart, name, { replicas, storage }) => {
   const workload = softwareWorkload(chart, name, 'nats', {

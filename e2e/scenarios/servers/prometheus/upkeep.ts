@@ -8,8 +8,8 @@ import { Context } from '../../runner/context';
 import { nodeFolder } from '../../runner/our-cluster';
 import { Scenario } from '../../runner/scenario';
 import { startRendered } from '../../support/example';
-import { PageSteps } from '../faults/page-steps';
 import { softwareWorkload } from '../../support/software-workload';
+import { PageSteps } from '../faults/page-steps';
 
 const PODS = ['prometheus-0', 'prometheus-1'];
 const PROPS = {

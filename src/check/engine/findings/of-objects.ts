@@ -1,9 +1,9 @@
 // Runs the rules on the objects, and turns what they report into findings with a position and a final severity.
-import { resolvedByTools } from './server-side';
 import { acknowledgementProblems } from './acknowledgements';
 import type { Alike, CheckedFinding } from './checked-finding';
 import { type FilePosition, made } from './made-finding';
 import { PLACEHOLDER, isPlaceholder, isStarter, placeholderProblem } from './placeholders';
+import { resolvedByTools } from './server-side';
 import { addNew, groupBy } from '../../../model/values/collections';
 import { type FieldPath, type Json, shown } from '../../../model/values/json';
 import type { DetailedFinding } from '../../../rules/details';

@@ -13,8 +13,8 @@ import { Locator } from '../../../model/yaml/locate';
 import { YamlDocument, readDocument } from '../../../model/yaml/read-document';
 import { unexpectedCharacters } from '../../../model/yaml/unexpected-characters';
 import { causing, explained } from '../../../text/message';
-import type { Doubts } from '../kustomize/object-doubts';
 import { isKustomizationFile } from '../kustomize/kustomization';
+import type { Doubts } from '../kustomize/object-doubts';
 
 /** A parsed object and its location in the source. */
 export interface LoadedObject {

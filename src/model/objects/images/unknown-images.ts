@@ -3,12 +3,12 @@ import { isHelperImage } from '../../../facts/helpers';
 import { PRESUMED } from '../../../facts/recognition';
 import type { StatedImages } from '../../../facts/stated/stated-images';
 import { CLASS_ANNOTATION, MEMBERS_ANNOTATION, QUORUM } from '../../identity/labels';
+import { groupBy } from '../../values/collections';
 import { type Json, text } from '../../values/json';
 import { ObjectSet } from '../object-set';
 import { hasNamedMembers } from '../purpose/purpose';
 import { most } from '../scale';
 import type { SetView } from '../set-view';
-import { groupBy } from '../../values/collections';
 
 /** The images in StatefulSets that lack facts, sorted. Init containers and helpers are left out. */
 export interface MissingFacts {

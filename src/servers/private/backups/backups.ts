@@ -10,6 +10,7 @@ import { type TrialMethod, addTrialRestore } from './trial-restore';
 import { DUMP_LIMITS_FILE, backupsName } from '../../../model/identity/backups';
 import { NEVER_PRUNED } from '../../../model/identity/labels';
 import type * as kube from '../../../workload/values/kubernetes';
+import { quantity } from '../../../workload/values/quantity';
 import type { BackupOptions } from '../../backup';
 import { BUSYBOX, TLS, script } from '../containers';
 import { helperLabels, withClaimMetadata } from '../helper-labels';
@@ -17,7 +18,6 @@ import { type HelperStep, helperTemplate } from '../helper-pod';
 import { type Destination, bucketDestination, networkOf } from '../server-network';
 import type { ServerContainer, ServerSet } from '../server-set';
 import { handMadeVolumeCheck } from '../validation/placement-warnings';
-import { quantity } from '../../../workload/values/quantity';
 
 /** The name of the last step of every backup. */
 const PRUNE = 'prune';

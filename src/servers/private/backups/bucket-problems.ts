@@ -1,5 +1,5 @@
-import { isToken } from '../../../workload/values/tokens';
 import type { DeclarationProblem } from '../../../workload/stages/problem';
+import { isToken } from '../../../workload/values/tokens';
 import type { Bucket, BucketRestoreOptions, S3BucketOptions } from '../../bucket';
 
 /** Matches a Flux variable or a token of the AWS CDK, whose value is not known yet. */

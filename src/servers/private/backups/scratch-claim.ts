@@ -1,11 +1,11 @@
 import type { Size } from 'cdk8s';
+import type { DeclarationProblem } from '../../../workload/stages/problem';
 import { compact } from '../../../workload/values/compact';
 import type * as kube from '../../../workload/values/kubernetes';
-import type { DeclarationProblem } from '../../../workload/stages/problem';
+import { quantity } from '../../../workload/values/quantity';
 import type { ScratchClaim } from '../../backup';
 import { defaultClaimLabels } from '../helper-labels';
 import type { ServerSet } from '../server-set';
-import { quantity } from '../../../workload/values/quantity';
 
 /** Replaces an `emptyDir` of a pod spec with a PVC that lasts as long as the pod. cdk8s-plus has no such volumes. */
 export function withScratchClaim(

@@ -1,9 +1,9 @@
 import { EPHEMERAL_STORAGE, podStorageLimitOf, storageLimitOf } from '../../../model/objects/storage/ephemeral-storage';
 import type * as kube from '../../../workload/values/kubernetes';
+import { quantity } from '../../../workload/values/quantity';
 import type { BackupOptions } from '../../backup';
 import { roomFor } from '../helper-sizes';
 import type { ServerSet } from '../server-set';
-import { quantity } from '../../../workload/values/quantity';
 
 /**
  * Adds room for the data to the limit for ephemeral storage that a trial restore inherits from a member, which keeps its

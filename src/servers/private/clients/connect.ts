@@ -8,10 +8,10 @@ import { type LoginFacts, caMountOf, loginFacts } from './login-facts';
 import { objectClient } from './object-client';
 import { isPlusWorkload, plusClient } from './plus-client';
 import { shortHostProblems, suitsShortHosts, withShortHosts } from './short-host';
+import { copyInput } from '../../../io/copy-input';
 import type { ConnectOptions } from '../../server-props';
 import type { Access } from '../definition';
 import type { ServerSet } from '../server-set';
-import { copyInput } from '../../../io/copy-input';
 
 /** Gives a client its variables and the CA certificate, and admits it in the server's NetworkPolicies. */
 export function connectClient(set: ServerSet, access: Access, given: any, options: ConnectOptions): void {

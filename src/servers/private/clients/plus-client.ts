@@ -3,8 +3,8 @@ import type * as kplus from 'cdk8s-plus-28';
 import { type Client, type ClientContainer, type ConnectProblem, hasSearchList, placeOf } from './client';
 import { defaultsOf } from '../../../workload/defaults/scopes';
 import { isChecked } from '../../../workload/stages/checked-construct';
-import type { ServerSet } from '../server-set';
 import type { StatefulWorkload } from '../../../workload/stateful-workload';
+import type { ServerSet } from '../server-set';
 
 /** The init containers that `connect()` has added. */
 const checks = new WeakSet<kplus.Container>();

@@ -1,8 +1,8 @@
 // Checks that run at synth, because they compare a server with the other objects of the app.
 import { warning } from './warning';
 import { NAMESPACE_MISSING, VOLUME_MISSING } from '../../../rules/rule';
-import type { StatefulWorkload } from '../../../workload/stateful-workload';
 import type { SynthCheck } from '../../../workload/stages/problem';
+import type { StatefulWorkload } from '../../../workload/stateful-workload';
 import type { AnyServerProps } from '../definition';
 
 /**

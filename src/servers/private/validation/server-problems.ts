@@ -6,9 +6,9 @@ import { warning } from './warning';
 import { DOCKER_HUB, parseImage, parseImageProp } from '../../../facts/image';
 import { DISRUPTION_TWICE } from '../../../rules/rule';
 import { IMAGE_DIGEST, REGISTRY, TOKEN_AS_REGISTRY } from '../../../workload/defaults/images';
+import type { DeclarationProblem } from '../../../workload/stages/problem';
 import type { StatefulWorkloadProps } from '../../../workload/stateful-workload-props';
 import { containsToken, isToken } from '../../../workload/values/tokens';
-import type { DeclarationProblem } from '../../../workload/stages/problem';
 import type { AnyServerProps, ServerDefinition } from '../definition';
 
 /** Workload props that users of a server class must not set, each with the fix to suggest. */

@@ -3,8 +3,8 @@ import type { ServerClass } from '../../../facts/software';
 import { releaseLineOf } from '../../../facts/upgrades/release-line';
 import { versionOf } from '../../../facts/upgrades/version';
 import { VERSION_UNTESTED } from '../../../rules/rule';
-import { containsToken } from '../../../workload/values/tokens';
 import type { DeclarationProblem } from '../../../workload/stages/problem';
+import { containsToken } from '../../../workload/values/tokens';
 import type { AnyServerProps, ServerDefinition } from '../definition';
 
 const VERSION = /^(\d{1,4}(?:\.\d+)*)(?:-[\w.-]+)?$/;

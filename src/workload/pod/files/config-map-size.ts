@@ -1,5 +1,5 @@
-import type { DeclarationProblem } from '../../stages/problem';
 import { MOST_ANNOTATION_BYTES, annotationBytesAfterApply } from '../../../model/values/applied-size';
+import type { DeclarationProblem } from '../../stages/problem';
 
 /** The maximum total size of the values in a ConfigMap. */
 export const MOST_DATA_BYTES = 1024 * 1024;

@@ -1,5 +1,6 @@
 import type { ApiObject } from 'cdk8s';
 import type * as kplus from 'cdk8s-plus-28';
+import { MOST_DATA_BYTES, configMapWarnings } from './config-map-size';
 import { braceProblems } from './pod-file-braces';
 import { describeArgument } from '../../../io/describe-argument';
 import { POD_NAME_ENV } from '../../../model/identity/labels';
@@ -9,12 +10,11 @@ import { type Placeholders, fillFile, knownMember, peerPlaceholder } from '../..
 import { normalPath } from '../../../model/objects/storage/mounts';
 import { addNew } from '../../../model/values/collections';
 import { POD_FILES_SIZE, POD_FILE_UNUSED } from '../../../rules/rule';
-import type * as kube from '../../values/kubernetes';
 import type { StatefulIdentity } from '../../identity/stateful-identity';
 import type { ObjectFactory } from '../../stages/plain-object';
-import { resolvedValue, withoutTokenNumbers } from '../../values/tokens';
-import { MOST_DATA_BYTES, configMapWarnings } from './config-map-size';
 import { AlreadyReported, type DeclarationProblem } from '../../stages/problem';
+import type * as kube from '../../values/kubernetes';
+import { resolvedValue, withoutTokenNumbers } from '../../values/tokens';
 import type { PodFileOptions } from '../pod-options';
 
 interface WorkloadWithFiles extends Pick<kplus.Workload, 'containers' | 'initContainers'> {

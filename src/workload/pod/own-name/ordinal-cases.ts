@@ -1,8 +1,8 @@
-import { upToThree } from '../../../model/values/up-to-three';
 import { OrdinalCommand } from './by-ordinal-spec';
+import { unexpandedInCommand } from './unexpanded-in-commands';
+import { upToThree } from '../../../model/values/up-to-three';
 import type { StatefulIdentity } from '../../identity/stateful-identity';
 import { DeclarationProblem } from '../../stages/problem';
-import { unexpandedInCommand } from './unexpanded-in-commands';
 import type { ByOrdinalOptions } from '../pod-options';
 
 /** Converts the options of `byOrdinal()` to one command for each listed ordinal, and checks them. */

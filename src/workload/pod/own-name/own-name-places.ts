@@ -1,6 +1,4 @@
 // The scenario own-name-expansion shows what a real kubelet does with the pod's name in each of these places.
-import type { IdentityUse } from '../../identity/identity-use';
-import type { DeclarationProblem } from '../../stages/problem';
 import { IN_ACTION, OWN_NAME, OWN_ORDINAL, otherPeersProblem, unexpandedInScript } from './unexpanded-in-commands';
 import { POD_NAME_ENV, POD_NAME_LABEL, POD_ORDINAL_ENV } from '../../../model/identity/labels';
 import { OTHER_PEERS_START } from '../../../model/identity/other-peers';
@@ -14,6 +12,8 @@ import { ordinalsWithFiles } from '../../../model/objects/storage/pod-files';
 import { addNew } from '../../../model/values/collections';
 import { type Json, isMap, list, map, shown, text } from '../../../model/values/json';
 import { SELF_SHELL_UNEXPANDED, SELF_UNEXPANDED } from '../../../rules/rule';
+import type { IdentityUse } from '../../identity/identity-use';
+import type { DeclarationProblem } from '../../stages/problem';
 
 /** Matches what `self()` writes, unless a second dollar sign escapes it. */
 const OF_SELF = new RegExp(`(?<!\\$)\\$\\((?:${POD_NAME_ENV}|${POD_ORDINAL_ENV})\\)`);

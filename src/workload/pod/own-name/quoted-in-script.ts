@@ -1,7 +1,7 @@
-import { POD_NAME_ENV } from '../../../model/identity/labels';
-import { OTHER_PEERS_START, withBareOtherPeers } from '../../../model/identity/other-peers';
 import { isByOrdinalScript } from './by-ordinal-spec';
 import { literalPartsOf } from './without-braces';
+import { POD_NAME_ENV } from '../../../model/identity/labels';
+import { OTHER_PEERS_START, withBareOtherPeers } from '../../../model/identity/other-peers';
 
 /** The option `-c` of a program that starts a shell. For a server such as Postgres, that option means something else. */
 const SHELL_OPTION = /(?:sh|\bsu|\brunuser|\bflock|SHELL)["'}]*(?: [^\n;&|]*)? -[a-z]*c\s+/.source;

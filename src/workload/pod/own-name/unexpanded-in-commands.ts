@@ -1,12 +1,12 @@
-import type { DeclarationProblem } from '../../stages/problem';
 import { quotedResultIn } from './quoted-in-script';
+import { scriptIndex } from './without-braces';
 import { POD_NAME_ENV } from '../../../model/identity/labels';
 import { OTHER_PEERS_START } from '../../../model/identity/other-peers';
 import { shellForm } from '../../../model/identity/template';
-import { SELF_SHELL_UNEXPANDED } from '../../../rules/rule';
-import type * as kube from '../../values/kubernetes';
-import { scriptIndex } from './without-braces';
 import type { SetView } from '../../../model/objects/set-view';
+import { SELF_SHELL_UNEXPANDED } from '../../../rules/rule';
+import type { DeclarationProblem } from '../../stages/problem';
+import type * as kube from '../../values/kubernetes';
 
 /** What `selfShell()` writes for the pod's name, and for its ordinal. */
 export const OWN_NAME = `\${${POD_NAME_ENV}}`;

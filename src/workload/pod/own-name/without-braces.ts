@@ -1,6 +1,6 @@
 // Flux's postBuild substitution replaces every `${…}` in a manifest, also those of `selfShell()`. A shell can get the same values without braces.
-import type * as kube from '../../values/kubernetes';
 import { POD_INDEX_LABEL, POD_NAME_ENV, POD_ORDINAL_ENV } from '../../../model/identity/labels';
+import type * as kube from '../../values/kubernetes';
 
 const SHELL = /(?:^|\/)(?:a|ba|da|k)?sh$/;
 /** Matches the shell option `-c`, also in a group such as `-ec`. */

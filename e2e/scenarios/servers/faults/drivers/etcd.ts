@@ -6,6 +6,7 @@ import { staticBusybox } from '../../../../harness/images/library';
 import { wordsIn } from '../../../support/ledger';
 import { cordon, uncordon } from '../../../support/nodes';
 import { followProcedure } from '../../../support/printed-procedure';
+import { softwareWorkload } from '../../../support/software-workload';
 import { parseMembers } from '../../etcd/etcd';
 import { EARLIER_VERSION, VERSION, clientImage, earlierImage, serverImage } from '../../etcd/images';
 import { assertMajorityGoesOn, cutOff } from '../cut-off';
@@ -16,7 +17,6 @@ import { loseDisk } from '../faults';
 import { migration } from '../migration';
 import { namespaceCopy } from '../namespace-copy';
 import type { Driver, Fault, Trial } from '../trial';
-import { softwareWorkload } from '../../../support/software-workload';
 
 /**
  * Settings for a busy machine. Each call of etcdctl logs in, which must be cheap, and a slow leader must not be taken

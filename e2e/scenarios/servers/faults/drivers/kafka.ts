@@ -5,6 +5,7 @@ import * as kplus from 'cdk8s-plus-28';
 import { Credentials, KafkaProps, Tls } from '../../../../../src';
 import { cordon, uncordon } from '../../../support/nodes';
 import { followProcedure } from '../../../support/printed-procedure';
+import { softwareWorkload } from '../../../support/software-workload';
 import { PACKAGES, clientImage, curlImage, exporterImage } from '../../kafka/images';
 import { COMMAND, VERSION, kafkaImage, votersIn } from '../../kafka/kafka';
 import { assertMajorityGoesOn } from '../cut-off';
@@ -17,7 +18,6 @@ import { migration, switchSecurity } from '../migration';
 import { namespaceCopy } from '../namespace-copy';
 import { renew } from '../renewal';
 import type { Driver, Fault, Trial } from '../trial';
-import { softwareWorkload } from '../../../support/software-workload';
 
 const EARLIER_VERSION = '4.3.0';
 const LOGS = '/var/lib/kafka/data/logs';

@@ -6,6 +6,7 @@ import { MySql } from '../../../../../src';
 import { staticBusybox } from '../../../../harness/images/library';
 import type { Library } from '../../../../package/release/released-sources';
 import { wordsIn } from '../../../support/ledger';
+import { softwareWorkload } from '../../../support/software-workload';
 import { EARLIER_BUILD, VERSION, mySqlExporterImage, mySqlImage } from '../../mysql/mysql';
 import { ABSENT_COPY_FAULTS, ASKS_ABOUT_OLDER_DISK } from '../absent-copy';
 import { appendZeros, newestFile } from '../disks';
@@ -14,7 +15,6 @@ import { crash } from '../faults';
 import { lostPackets } from '../lost-packets';
 import { Move, migration } from '../migration';
 import { Driver, Fault, Trial } from '../trial';
-import { softwareWorkload } from '../../../support/software-workload';
 
 /** The command with which the client pod connects. */
 const CLI =

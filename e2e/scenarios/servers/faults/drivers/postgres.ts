@@ -7,6 +7,7 @@ import { Credentials, Postgres, PostgresProps, RestoreSource } from '../../../..
 import type { Library } from '../../../../package/release/released-sources';
 import { wordsIn } from '../../../support/ledger';
 import { cordon, uncordon } from '../../../support/nodes';
+import { softwareWorkload } from '../../../support/software-workload';
 import { POSTGRES_PACKAGES, exporterImage, serverImage } from '../../postgres/images';
 import { ABSENT_COPY_FAULTS, ASKS_ABOUT_OLDER_DISK } from '../absent-copy';
 import { moveToSmallDisks } from '../disk-faults';
@@ -17,7 +18,6 @@ import { lostPackets } from '../lost-packets';
 import { migration } from '../migration';
 import { staleNames } from '../stale-names';
 import { Driver, Fault, HARD_PASSWORD, PATIENCE, Trial } from '../trial';
-import { softwareWorkload } from '../../../support/software-workload';
 
 const [EARLIER_VERSION, VERSION, NEXT_VERSION] = ['17.9', '17.10', '18.6'];
 const APP_PASSWORD = `app${HARD_PASSWORD}\n`;

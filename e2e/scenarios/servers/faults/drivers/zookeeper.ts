@@ -16,6 +16,7 @@ import { Credentials, Tls } from '../../../../../src';
 import { JAVA_PACKAGES } from '../../../../harness/build/java-libraries';
 import { cordon, uncordon } from '../../../support/nodes';
 import { followProcedure } from '../../../support/printed-procedure';
+import { softwareWorkload } from '../../../support/software-workload';
 import { VERSION, clientImage, zooKeeperImage } from '../../zookeeper/images';
 import { assertMajorityGoesOn, cutOff } from '../cut-off';
 import { SECONDS_WATCHED, crashAndChangeDisk, moveToSmallDisks } from '../disk-faults';
@@ -24,7 +25,6 @@ import { crash } from '../faults';
 import { migration, switchSecurity } from '../migration';
 import { pageBlock } from '../page-commands';
 import type { Driver, Fault, Trial } from '../trial';
-import { softwareWorkload } from '../../../support/software-workload';
 
 const PAGE = 'zookeeper.md';
 const EARLIER_VERSION = '3.9.4';
