@@ -12,6 +12,8 @@ const SHELL_VARIABLE = /\$\$|\$(\w+)|\$\{(\w+)\}/g;
 /** Programs that expand variables in their arguments, or that pass them to a shell. */
 const EXPANDS =
   /^((ba|a|da|z|k|c|tc|fi)?sh|pwsh|powershell(\.exe)?|su|runuser|ssh|watch|envsubst|perl|php|[gm]?awk|make)$/;
+/** The option before the script of a shell, also in a group such as `-ecx`. */
+const SCRIPT_OPTION = /^-[a-z]*c[a-z]*$/;
 
 export interface UnexpandedVariable {
   readonly name: string;
@@ -39,7 +41,8 @@ export function unexpandedVariablesOf(set: SetView, holder: ContainerView): Unex
 /** Without `command`, the image's entry point may be a shell, so arguments that look like a script are not judged. */
 function argumentsOf(holder: ContainerView): Word[] {
   const words = commandLine(holder);
-  const mayBeScript = list(holder.container.command).length === 0 && words.slice(0, 2).some(looksLikeScript);
+  const candidates = words.filter((_, i) => i < 2 || SCRIPT_OPTION.test(words[i - 1].word));
+  const mayBeScript = list(holder.container.command).length === 0 && candidates.some(looksLikeScript);
   return mayBeScript ? [] : words;
 }
 

@@ -33,6 +33,7 @@ describe('env-reference-defined, for $NAME in a command,', () => {
     ['a shell runs it', { command: ['/bin/bash', '-ec'], args: ['redis-server --requirepass $PASSWORD'] }],
     ['a shell runs it behind another program', { command: ['tini', '--', 'sh', '-c', 'serve $PASSWORD'] }],
     ["the image's entry point may be a shell", { args: ['-c', 'serve --password $PASSWORD'] }],
+    ["the image's entry point starts a shell on request", { args: ['shell', '-ecx', 'exec serve --join=$HOSTNAME'] }],
     ['Kubernetes expands it', { args: ['--requirepass', '$(PASSWORD)'] }],
     ['its dollar sign is escaped', { args: ['--requirepass', '$$PASSWORD'] }],
     ['the container has no such variable', { args: ['--log-format=$remote_addr'] }],
