@@ -11,9 +11,10 @@ test('adopt does not take a checksum or a shell variable for a literal password'
   expect([status, err.includes('literal password')]).toEqual([0, false]);
 });
 
-test('adopt gives a PodDisruptionBudget for a single pod the same severity as check does', async () => {
+test('adopt neither reports nor acknowledges a PodDisruptionBudget that lets a drain evict a single pod', async () => {
   const { out, err } = await adopt('misjudged', 'single-replica-info-or-error.yaml');
-  expect(err).toContain('pdb-single-replica (info;');
+  expect(err).toContain('Generated code for 1 StatefulSet');
+  expect(err).not.toContain('pdb-single-replica');
   expect(out).not.toContain("acknowledge('pdb-single-replica'");
 });
 

@@ -10,9 +10,9 @@ export function manifestsIn(folder: string): string[] {
 }
 
 /** Checks one file of the corpus by itself. */
-export function checkFile(folder: string, file: string) {
+export function checkFile(folder: string, file: string, edit = (text: string) => text) {
   const check = new Check();
-  check.add({ file, text: readFileSync(corpusPath(folder, file), 'utf8') });
+  check.add({ file, text: edit(readFileSync(corpusPath(folder, file), 'utf8')) });
   return check.run();
 }
 

@@ -7,7 +7,10 @@ test('the rules about pod startup report nothing for the published Helm charts i
   expect(startupFindingsIn('charts')).toEqual([]);
 });
 
-const rulesOf = (report: string) => checkFile('reports', `${report}.yaml`).findings.map(({ ruleId }) => ruleId);
+/** One report has a question mark between braces, for which kubectl rejects the whole file. */
+const withQuotedPath = (text: string): string => text.replace(/\/health\?serializable=true/g, '"$&"');
+const rulesOf = (report: string) =>
+  checkFile('reports', `${report}.yaml`, withQuotedPath).findings.map(({ ruleId }) => ruleId);
 
 test.each([
   ['02-argocd-outofsync', 'unknown-field'],
