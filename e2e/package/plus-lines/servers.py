@@ -13,6 +13,7 @@ db = Postgres(chart, "db", version="17.10", storage=Size.gibibytes(1), credentia
 client = kplus.Deployment(chart, "client")
 container = client.add_container(image="example.com/shop:1.0")
 
+db.workload.acknowledge("server-client-administrator", "this client also administers the server")
 db.connect(client, prefix="ADMIN_", containers=[container])
 shop = db.add_database("shop", credentials=credentials, extensions=["citext"])
 shop.connect(client, url="DATABASE_URL")
