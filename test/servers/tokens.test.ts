@@ -7,6 +7,7 @@ import {
   Credentials,
   Metrics,
   PlatformDefaults,
+  type Postgres,
   RestoreSource,
   type StatefulServer,
   Tls,
@@ -155,6 +156,53 @@ describe('an app with a resolver', () => {
     ],
   ])('renders a token as %s like the value itself', (_, value, props) => {
     expect(resolved(props, value)).toEqual(synth(props, { value }));
+  });
+
+  describe('renders a token like the value itself where a JSON patch sets', () => {
+    const identity = (name: string) => bucket({ credentials: BucketCredentials.fromServiceAccountName(name) });
+    const client = (server: StatefulServer) =>
+      new kplus.k8s.KubeDeployment(Chart.of(server), 'app', {
+        spec: {
+          selector: { matchLabels: { app: 'web' } },
+          template: {
+            metadata: { labels: { app: 'web' } },
+            spec: { initContainers: [{ name: 'own', image: 'app:1' }], containers: [{ name: 'web', image: 'app:1' }] },
+          },
+        },
+      });
+    const withSecrets: Props = (name) => ({
+      credentials: Credentials.fromSecretName(name),
+      tls: Tls.fromSecretName(name),
+    });
+
+    test.each<[string, Props, ((server: StatefulServer, name: string) => unknown)?]>([
+      [
+        'the ServiceAccount that whenEmpty gives to the members',
+        (name) => ({
+          backup: { schedule: Cron.daily(), bucket: identity(name), whenEmpty: WhenEmpty.restoreNewest() },
+        }),
+        undefined,
+      ],
+      [
+        'the Secret of an added database',
+        () => ({}),
+        (server, name) => (server as Postgres).addDatabase('shop', { credentials: Credentials.fromSecretName(name) }),
+      ],
+      [
+        'the Secrets of a client that is an ApiObject',
+        withSecrets,
+        (server) => server.connect(client(server), { url: 'DATABASE_URL' }),
+      ],
+    ])('%s', (_, props, use) => {
+      const values: Record<string, string> = {};
+      const declare = (name: string) => (server: StatefulServer) => {
+        use?.(server, name);
+        // An app can declare its outputs after the server.
+        values[TOKEN] = 'acme';
+      };
+      const withToken = synth(props, { value: TOKEN, resolver: outputs(values), afterwards: declare(TOKEN) });
+      expect(withToken).toEqual(synth(props, { value: 'acme', afterwards: declare('acme') }));
+    });
   });
 
   test.each<[string, Props]>([

@@ -1,5 +1,4 @@
 import { createHash } from 'crypto';
-import { JsonPatch } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { bucketProblems } from './bucket-problems';
 import { bucketMounts, bucketPath, placeVariables, rcloneImage } from './bucket-steps';
@@ -18,6 +17,7 @@ import type { Variables } from '../definition';
 import { helperResources } from '../helper-sizes';
 import { networkOf } from '../server-network';
 import type { ServerSet } from '../server-set';
+import { addResolved } from '../token-patches';
 import { blockedEgress } from '../validation/policy-warnings';
 
 /** The folder through which the server's container asks for a backup. See exchange.sh. */
@@ -80,9 +80,7 @@ export function addRecovery(set: ServerSet, loader: readonly string[], source?: 
     ],
     resources: helperResources(set, 'download', requests(10, 32), props.restorePod?.resources),
   });
-  if (identity) {
-    workload.statefulSet.addJsonPatch(JsonPatch.add('/spec/template/spec/serviceAccountName', identity.name));
-  }
+  if (identity) addResolved(workload.statefulSet, '/spec/template/spec/serviceAccountName', identity.name);
   networkOf(set).addBucketOfMembers(bucket);
   const check = blockedEgress('backup.bucket', 'the object store', 'a server without data never starts');
   workload._internals.services.checkPolicies((policies) => (networkOf(set).isRestricted ? [] : check(policies)));

@@ -33,7 +33,7 @@ export function addPasswordCheck(set: ServerSet, client: Client, { url, password
     command: ['/bin/sh', '-c', checkScript(encoded ? 'url-encoded-password' : 'url-password')],
     envVariables: environment({
       URL_VARIABLE: url,
-      SOURCE: `the key ${key} of the Secret ${name}`,
+      SOURCE: set.tokens.derive([key, name], describeSource),
       PASSWORD: password,
       ENCODED: encoded,
     }),
@@ -47,6 +47,10 @@ export function addPasswordCheck(set: ServerSet, client: Client, { url, password
       seccompProfile: { type: kplus.SeccompProfileType.RUNTIME_DEFAULT },
     },
   });
+}
+
+function describeSource([key, name]: string[]): string {
+  return `the key ${key} of the Secret ${name}`;
 }
 
 /**

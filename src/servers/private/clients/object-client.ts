@@ -5,6 +5,7 @@ import type { CaMount } from './login-facts';
 import { type FieldPath, type Json, list, valueAt } from '../../../model/values/json';
 import type * as kube from '../../../workload/values/kubernetes';
 import { attempt } from '../../../workload/values/plain';
+import { addResolved, withUnresolvedPatches } from '../token-patches';
 
 const CONTAINER_LISTS = ['containers', 'initContainers'] as const;
 
@@ -13,7 +14,7 @@ const checks = new WeakMap<ApiObject, string[]>();
 
 /** Adapts an `ApiObject` with a pod template to `Client`, for example a `KubeDeployment` or an object from `Helm`. */
 export function objectClient(object: ApiObject, chosen?: readonly any[]): Client | ConnectProblem {
-  const json = attempt(() => object.toJson());
+  const json = attempt(() => withUnresolvedPatches(object));
   const [path, ...others] = podPaths(json);
   if (path === undefined || others.length > 0) {
     return {
@@ -123,18 +124,14 @@ class PatchedPod {
   private insert(path: FieldPath, items: readonly object[], index?: number): void {
     if (items.length === 0) return;
     const existing = this.read(path);
-    const start = index ?? list(existing).length;
-    // Remove undefined values here, because cdk8s removes them only before it applies patches.
-    const defined: object[] = JSON.parse(JSON.stringify(items));
-    const patches = Array.isArray(existing)
-      ? defined.map((item, i) => JsonPatch.add(this.pointer([...path, start + i]), item))
-      : [JsonPatch.add(this.pointer(path), defined)];
-    this.object.addJsonPatch(...patches);
+    if (!Array.isArray(existing)) return addResolved(this.object, this.pointer(path), items);
+    const start = index ?? existing.length;
+    items.forEach((item, i) => addResolved(this.object, this.pointer([...path, start + i]), item));
   }
 
   /** Reads the current value at a path that is relative to the pod spec. */
   private read(path: FieldPath): any {
-    const json = attempt(() => this.object.toJson());
+    const json = attempt(() => withUnresolvedPatches(this.object));
     return valueAt(json, [...this.path, 'spec', ...path]);
   }
 

@@ -21,6 +21,7 @@ import { helperTemplate } from '../helper-pod';
 import { ServerJob } from '../server-job';
 import { networkOf } from '../server-network';
 import type { ServerSet } from '../server-set';
+import { addResolved } from '../token-patches';
 
 const FOLDER = '/databases';
 const CONTAINER = '/spec/jobTemplate/spec/template/spec/containers/0';
@@ -78,7 +79,7 @@ export class DatabaseJobs {
   public addPassword(user: string, { valueFrom }: kplus.EnvValue): void {
     const { name, key } = valueFrom.secretKeyRef;
     const variable: kube.EnvVar = { name: passwordVariable(user), valueFrom: { secretKeyRef: { key, name } } };
-    this.cronJob.addJsonPatch(JsonPatch.add(`${CONTAINER}/env/-`, variable));
+    addResolved(this.cronJob, `${CONTAINER}/env/-`, variable);
   }
 }
 
