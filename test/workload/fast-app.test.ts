@@ -222,3 +222,31 @@ test('FastApp replaces no property of cdk8s, the app or its charts, even during 
   expect(during.length).toBeGreaterThan(2);
   expect([...during, changedProperties(before, own())].flat()).toEqual([]);
 });
+
+test('FastApp renders an object of others once for the rules, and once to compare and write it', () => {
+  const app = appOf(FastApp);
+  const { chart } = db({}, new Chart(app, 'chart', { namespace: 'prod' }));
+  const produce = jest.fn(() => 'value');
+  configMap(chart, 'config', { key: Lazy.any({ produce }) });
+  app.synth();
+  expect(produce).toHaveBeenCalledTimes(2);
+});
+
+test.each(TYPES)('FastApp fails if a validation makes a budget of others overlap, with the output type %s', (type) => {
+  const app = appOf(FastApp, { yamlOutputType: type });
+  const { chart } = db({}, new Chart(app, 'chart', { namespace: 'prod' }), 'etcd');
+  const select = (name: string) => ({ matchLabels: { 'app.kubernetes.io/name': name } });
+  const budget = new ApiObject(chart, 'late', {
+    apiVersion: 'policy/v1',
+    kind: 'PodDisruptionBudget',
+    spec: { minAvailable: 1, selector: select('other') },
+  });
+  chart.node.addValidation({
+    validate: () => {
+      budget.addJsonPatch(JsonPatch.replace('/spec/selector', select('etcd')));
+      return [];
+    },
+  });
+  expect(() => app.synth()).toThrow('pdb-overlap');
+  expect(files(app)).toEqual({});
+});

@@ -36,7 +36,9 @@ export function textsIn(value: unknown): string[] {
   const texts: string[] = [];
   const collect = (part: unknown): void => {
     if (typeof part === 'string') texts.push(part);
-    else if (part !== null && typeof part === 'object') Object.values(part).forEach(collect);
+    else if (Array.isArray(part)) for (const item of part) collect(item);
+    // This reads whole apps, and `Object.values()` would create a list for each map.
+    else if (isMap(part)) for (const key in part) collect(part[key]);
   };
   collect(value);
   return texts;

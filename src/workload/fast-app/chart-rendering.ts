@@ -1,4 +1,7 @@
 import { ApiObject, Chart, DependencyGraph } from 'cdk8s';
+import type { Json } from '../../model/values/json';
+import { isJudged } from '../stages/current-manifest';
+import { Registry } from '../stages/registry';
 
 /**
  * A view of a chart that only renders its own objects, for an app that is already resolved and validated. The real
@@ -16,11 +19,7 @@ export function viewOf(chart: Chart, write: (json: any) => any): Chart {
       value: Object.create(chart.node, { findAll: { value: () => (objects ??= objectsOf(chart).map(within)) } }),
     },
     toJson: {
-      value: () =>
-        (chart.toJson === Chart.prototype.toJson
-          ? objectsOf(chart).map((object) => object.toJson())
-          : chart.toJson()
-        ).map(write),
+      value: () => (chart.toJson === Chart.prototype.toJson ? manifestsOf(chart) : chart.toJson()).map(write),
     },
   });
   const within = (object: ApiObject): ApiObject =>
@@ -29,6 +28,14 @@ export function viewOf(chart: Chart, write: (json: any) => any): Chart {
       toJson: { value: () => write(object.toJson()) },
     });
   return view;
+}
+
+/** Renders each object of others once, both for the output and for the comparison with what the rules have judged. */
+function manifestsOf(chart: Chart): Json[] {
+  const objects = objectsOf(chart);
+  const ofOthers = new Map(objects.filter((object) => !isJudged(object)).map((object) => [object, object.toJson()]));
+  if (objects.some(isJudged)) Registry.of(chart).compareNeighbours(chart, ofOthers);
+  return objects.map((object) => (isJudged(object) ? object.toJson() : ofOthers.get(object)));
 }
 
 /** The objects of a chart, without those of charts inside it, each after those that it depends on. */

@@ -1,4 +1,4 @@
-import type { App, Chart } from 'cdk8s';
+import type { ApiObject, App, Chart } from 'cdk8s';
 import { type IConstruct, RootConstruct } from 'constructs';
 import type { Declarer } from './advice';
 import type { CheckedConstruct } from './checked-construct';
@@ -101,6 +101,11 @@ export class Registry {
     return this.verdict!.rendered.handOut(object);
   }
 
+  /** For a caller that is about to write a chart, and has rendered the objects that are not ours. That saves a rendering. */
+  public compareNeighbours(chart: Chart, manifests: ReadonlyMap<ApiObject, Json>): void {
+    if (this.verdict && this.haveNeighboursChanged(chart, this.verdict.rendered, manifests)) this.isOutdated = true;
+  }
+
   /** Throws the errors that a synth would report now, if there are any. */
   public throwErrors(): void {
     this.judge();
@@ -145,10 +150,10 @@ export class Registry {
     return rendered.hasChanged(object) || this.haveNeighboursChanged(object.chart, rendered);
   }
 
-  private haveNeighboursChanged(chart: Chart, rendered: RenderedApp): boolean {
+  private haveNeighboursChanged(chart: Chart, rendered: RenderedApp, current?: ReadonlyMap<ApiObject, Json>): boolean {
     if (this.compared.has(chart)) return false;
     this.compared.add(chart);
-    return rendered.haveNeighboursChanged(chart);
+    return rendered.haveNeighboursChanged(chart, current);
   }
 
   /**

@@ -74,10 +74,16 @@ export class RenderedApp {
     return !isSame(known, now) && !isSame(known, now, render());
   }
 
-  /** Whether a chart has gained or lost an object, or one of those that are not ours has changed. */
-  public haveNeighboursChanged(chart: Chart): boolean {
+  /**
+   * Whether a chart has gained or lost an object, or one of those that are not ours has changed.
+   *
+   * @param current the manifests that the caller has just rendered
+   */
+  public haveNeighboursChanged(chart: Chart, current?: ReadonlyMap<ApiObject, Json>): boolean {
     if (this.hasOtherObjects(chart)) return true;
-    return this.objectsOf(chart).some((object) => !isJudged(object) && this.hasChanged(object));
+    const isAsJudged = (object: ApiObject): boolean =>
+      current?.has(object) === true && isSame(this.manifests.get(object), current.get(object));
+    return this.objectsOf(chart).some((object) => !isJudged(object) && !isAsJudged(object) && this.hasChanged(object));
   }
 
   /** Whether any of the charts and manifests that have been read would now be different. */

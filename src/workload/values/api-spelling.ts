@@ -36,7 +36,7 @@ function converted(value: unknown, free = false): unknown {
     const item = value[key];
     if (item === undefined) continue;
     const apiKey = (!free && RENAMED[key]) || key;
-    result[apiKey] = converted(item, !free && FREE.includes(key));
+    result[apiKey] = typeof item === 'object' ? converted(item, !free && FREE.includes(key)) : item;
   }
   return result;
 }
