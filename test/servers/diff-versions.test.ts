@@ -86,6 +86,14 @@ describe('diff for a server class with a custom image whose name reveals neither
     });
   });
 
+  test('asks for no review of a patch release whose tag looks like a major one, although an init container runs that image', () => {
+    const { notes } = compared(
+      today('nats'),
+      today('nats', { version: '2.14.6', image: 'registry.example.com/db:2027.1' }),
+    );
+    expect(notes).toEqual([]);
+  });
+
   test('points to the version annotation and to the upgrade guide in the hazard for Postgres 18', () => {
     const [{ ruleId, path, message }] = compared(postgres('17.10'), postgres('18.6')).hazards;
     expect([ruleId, path]).toEqual(['diff-data-format', 'metadata.annotations["cdk8s-stateful.dev/version"]']);

@@ -9,6 +9,8 @@ import { fieldIn } from '../engine/field';
 
 /** Reviews a changed image. If the data comparison reports the same image, its result replaces this concern. */
 export function reviewImage(old: ContainerSide, next: ContainerSide): Concern[] {
+  // The server's own container gets the review, by its declared version and not by the tag of a custom image.
+  if (old.sharesImageOfServer && next.sharesImageOfServer) return [];
   const [from, to] = [old.config.image, next.config.image];
   const concern = (risk: string): Concern[] => [
     {
@@ -25,8 +27,6 @@ export function reviewImage(old: ContainerSide, next: ContainerSide): Concern[] 
     return concern('its version depends on a variable, so check that the new version can use the existing data');
   }
   const step = imageStep(old.config, next.config);
-  // The tag of a custom image may suggest a minor version, whereas the server is judged by its declared version.
-  if (step === 'minor' && old.sharesImageOfServer && next.sharesImageOfServer) return [];
   const isCompatible = step === 'patch' || ((step === 'minor' || step === 'floating') && isStableHelper(next));
   if (!isCompatible) return concern(step === 'minor' ? riskOfMinor(old, next) : STEP_RISKS[step]);
   if (repositoryOf(from) !== repositoryOf(to)) {
