@@ -255,6 +255,18 @@ describe('recording the results of the fault suite', () => {
     expect(seen).toEqual([['drain'], ['drain', 'update'], ['drain', 'update']]);
   });
 
+  test('a new result drops the results of faults that the suite no longer has', async () => {
+    await records.add('redis', 'deleted', RESULT, () => undefined);
+    await records.add(
+      'redis',
+      'drain',
+      RESULT,
+      () => undefined,
+      (fault) => fault !== 'deleted',
+    );
+    expect(records.of('redis')).toEqual({ drain: RESULT });
+  });
+
   test('a run waits while another process has the lock', async () => {
     mkdirSync(folder.file('.lock'));
     const added = records.add('redis', 'drain', RESULT, () => undefined);

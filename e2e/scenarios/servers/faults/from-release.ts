@@ -1,6 +1,6 @@
 import { ok, strictEqual } from 'assert';
 import { updateProtectedWorkload, updateRootWorkload } from './root-workload';
-import { Driver, Fault, Trial } from './trial';
+import { Fault, Trial } from './trial';
 import { usualProps } from './usual-props';
 import { BackupOptions, ImageFacts, PlatformDefaultsOptions, RestoreSource, WhenEmpty } from '../../../../src';
 import { JOB_OF_LABEL } from '../../../../src/model/identity/labels';
@@ -60,49 +60,45 @@ const RELEASES: readonly Release[] = [
   { version: '0.14.0', withBucket: true },
 ];
 
-export const fromRelease: Fault = {
-  name: 'from-release',
-  title: `a server of each release since ${RELEASES[0].version} gets the current manifests, and its backups are restored`,
-  fresh: true,
-  replacesServer: true,
-  images: ({ hasBackups }) => (hasBackups ? s3Images() : []),
-  run: async (trial) => {
-    for (const release of releasesOf(trial.driver)) {
-      trial.context.step(`from ${release.version}${release.lacksCorrections ? ' without corrections' : ''}`);
-      trial.defaults = release.defaults;
-      trial.restrictsNetwork = release.restrictsNetwork ?? false;
-      trial.imageFacts = release.statesFacts ? factsAbout(trial) : undefined;
-      trial.podFile = release.hasPodFile ? POD_FILE : undefined;
-      trial.peersFile = release.hasPeersFile ? PEERS_FILE : undefined;
-      trial.job = release.hasJob ? { command: trial.driver.jobCommand ?? JOB_COMMAND } : undefined;
-      try {
-        if (release.hasRootWorkload) await updateRootWorkload(trial.context, releasedLibrary(release.version));
-        if (release.hasProtectedWorkload) {
-          await updateProtectedWorkload(trial.context, releasedLibrary(release.version));
-        }
-        if (release.withBucket && trial.driver.hasBackups) await updateWithBucket(trial, release);
-        else await update(trial, release);
-      } finally {
-        trial.defaults = undefined;
-        trial.restrictsNetwork = false;
-        trial.imageFacts = undefined;
-        trial.podFile = undefined;
-        trial.peersFile = undefined;
-        trial.job = undefined;
-      }
-    }
-  },
-};
+/** Each release is a fault of its own, so that an interrupted recording can be resumed. Together they take hours. */
+export const RELEASE_FAULTS: readonly Fault[] = RELEASES.map((release) => {
+  const { version, lacksCorrections } = release;
+  const server = `a server of ${version}${lacksCorrections ? ' without `corrections`' : ''}`;
+  return {
+    name: `from-${version}${lacksCorrections ? '-plain' : ''}`,
+    title: `${server} gets the current manifests, and its backups are restored`,
+    fresh: true,
+    replacesServer: true,
+    appliesTo: ({ firstRelease }) => firstRelease === undefined || positionOf(firstRelease) <= positionOf(version),
+    images: ({ hasBackups }) => (hasBackups ? s3Images() : []),
+    run: (trial) => updateFrom(trial, release),
+  };
+});
 
-/** The releases that have the server's class. `E2E_RELEASE` selects one of them. */
-function releasesOf({ firstRelease = RELEASES[0].version }: Driver): readonly Release[] {
-  const releases = RELEASES.slice(RELEASES.findIndex(({ version }) => version === firstRelease));
-  const wanted = process.env.E2E_RELEASE;
-  if (!wanted) return releases;
-  ok(!process.argv.includes('--record'), 'a recorded run must cover every release: unset E2E_RELEASE');
-  const selected = releases.filter(({ version }) => version === wanted);
-  ok(selected.length > 0, `E2E_RELEASE is ${wanted}, but no such release has this server`);
-  return selected;
+function positionOf(version: string): number {
+  return RELEASES.findIndex((release) => release.version === version);
+}
+
+async function updateFrom(trial: Trial, release: Release): Promise<void> {
+  trial.defaults = release.defaults;
+  trial.restrictsNetwork = release.restrictsNetwork ?? false;
+  trial.imageFacts = release.statesFacts ? factsAbout(trial) : undefined;
+  trial.podFile = release.hasPodFile ? POD_FILE : undefined;
+  trial.peersFile = release.hasPeersFile ? PEERS_FILE : undefined;
+  trial.job = release.hasJob ? { command: trial.driver.jobCommand ?? JOB_COMMAND } : undefined;
+  try {
+    if (release.hasRootWorkload) await updateRootWorkload(trial.context, releasedLibrary(release.version));
+    if (release.hasProtectedWorkload) await updateProtectedWorkload(trial.context, releasedLibrary(release.version));
+    if (release.withBucket && trial.driver.hasBackups) await updateWithBucket(trial, release);
+    else await update(trial, release);
+  } finally {
+    trial.defaults = undefined;
+    trial.restrictsNetwork = false;
+    trial.imageFacts = undefined;
+    trial.podFile = undefined;
+    trial.peersFile = undefined;
+    trial.job = undefined;
+  }
 }
 
 /** States the user that the class runs its image with. */

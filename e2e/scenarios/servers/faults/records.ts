@@ -37,8 +37,15 @@ export class FaultRecords {
    * Stores a result. Several processes may record at once, so they take turns.
    *
    * @param updatePage runs before another process can change a record
+   * @param exists whether the suite still has a fault. The results of the others are dropped.
    */
-  public async add(server: string, fault: string, result: FaultRecord, updatePage: () => void): Promise<void> {
+  public async add(
+    server: string,
+    fault: string,
+    result: FaultRecord,
+    updatePage: () => void,
+    exists: (fault: string) => boolean = () => true,
+  ): Promise<void> {
     const lock = join(this.folder, '.lock');
     mkdirSync(this.folder, { recursive: true });
     // Only one process can create a folder; for the others this throws, and they try again.
@@ -47,7 +54,8 @@ export class FaultRecords {
       return true;
     });
     try {
-      const records = { ...this.of(server), [fault]: result };
+      const kept = Object.entries(this.of(server)).filter(([name]) => exists(name));
+      const records = { ...Object.fromEntries(kept), [fault]: result };
       writeFileSync(this.fileOf(server), `${JSON.stringify(records, undefined, 2)}\n`);
       updatePage();
     } finally {

@@ -134,7 +134,8 @@ async function runFaults(
       if (!recording) return;
       const date = start.toISOString().slice(0, 10);
       const result = { passed, note, writes, seconds, pause, version, kubernetes, date, hash };
-      await new FaultRecords().add(driver.id, fault.name, result, writeFaultsPage);
+      const exists = (name: string) => faultsOf(driver).some((each) => each.name === name);
+      await new FaultRecords().add(driver.id, fault.name, result, writeFaultsPage, exists);
     };
     const expectsLoss = driver.losesWritesIn?.includes(fault.name) ?? false;
     trial.notes.clear();

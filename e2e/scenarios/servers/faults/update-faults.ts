@@ -1,5 +1,5 @@
 import { notStrictEqual, strictEqual } from 'assert';
-import { fromRelease } from './from-release';
+import { RELEASE_FAULTS } from './from-release';
 import { Fault, PATIENCE, Trial } from './trial';
 import { usualProps } from './usual-props';
 
@@ -19,7 +19,7 @@ export const UPDATE_FAULTS: readonly Fault[] = [
     images: ({ earlierPatch }) => earlierPatch!.images(),
     run: updateToNextPatch,
   },
-  fromRelease,
+  ...RELEASE_FAULTS,
 ];
 
 async function rollBackSetting(trial: Trial): Promise<void> {
