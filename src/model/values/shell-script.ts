@@ -438,3 +438,8 @@ function endsWord(char: string, last: string | undefined, next: string | undefin
 export function isShell(word: string): boolean {
   return /(^|\/)(ba|da|a|k|z)?sh$/.test(word);
 }
+
+/** Whether a word is the option before the script of a shell, also in a group such as `-ecx`. */
+export function isScriptOption(word: string): boolean {
+  return /^-[a-z]{0,8}c[a-z]{0,5}$/.test(word);
+}

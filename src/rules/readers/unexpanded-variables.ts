@@ -6,14 +6,15 @@ import { probesOf } from '../../model/objects/containers/probes';
 import { isDeclared } from '../../model/objects/declared';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
 import { type FieldPath, list, text, valueAt } from '../../model/values/json';
+import { isScriptOption } from '../../model/values/shell-script';
 
 /** Matches `$NAME` and `${NAME}`, and also `$$` so that an escaped dollar sign is skipped. */
 const SHELL_VARIABLE = /\$\$|\$(\w+)|\$\{(\w+)\}/g;
 /** Programs that expand variables in their arguments, or that pass them to a shell. */
 const EXPANDS =
   /^((ba|a|da|z|k|c|tc|fi)?sh|pwsh|powershell(\.exe)?|su|runuser|ssh|watch|envsubst|perl|php|[gm]?awk|make)$/;
-/** The option before the script of a shell, also in a group such as `-ecx`. */
-const SCRIPT_OPTION = /^-[a-z]*c[a-z]*$/;
+/** Interpreters whose inline code can pass a variable to a shell. */
+const INTERPRETER = /^(python[\d.]*|node|ruby)$/;
 
 export interface UnexpandedVariable {
   readonly name: string;
@@ -41,7 +42,7 @@ export function unexpandedVariablesOf(set: SetView, holder: ContainerView): Unex
 /** Without `command`, the image's entry point may be a shell, so arguments that look like a script are not judged. */
 function argumentsOf(holder: ContainerView): Word[] {
   const words = commandLine(holder);
-  const candidates = words.filter((_, i) => i < 2 || SCRIPT_OPTION.test(words[i - 1].word));
+  const candidates = words.filter((_, i) => i < 2 || isScriptOption(words[i - 1].word));
   const mayBeScript = list(holder.container.command).length === 0 && candidates.some(looksLikeScript);
   return mayBeScript ? [] : words;
 }
@@ -62,12 +63,17 @@ function firstIn(
   if (!words.some(({ word }) => word.includes('$')) || words.some(({ word }) => EXPANDS.test(baseName(word)))) {
     return undefined;
   }
-  for (const { word, path } of words) {
+  for (const { word, path } of words.filter((_, i) => !isInlineCode(words, i))) {
     for (const [written, bare, name = bare] of word.matchAll(SHELL_VARIABLE)) {
       if (name !== undefined && isMeantForShell(name, set, holder)) return { name, written, path };
     }
   }
   return undefined;
+}
+
+function isInlineCode(words: readonly Word[], at: number): boolean {
+  const followsOption = ['-c', '-e'].includes(words[at - 1]?.word);
+  return followsOption && words.slice(0, at).some(({ word }) => INTERPRETER.test(baseName(word)));
 }
 
 /** Any other name may be a placeholder for the program, or for a tool that renders the manifests. */

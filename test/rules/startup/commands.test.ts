@@ -34,6 +34,8 @@ describe('env-reference-defined, for $NAME in a command,', () => {
     ['a shell runs it behind another program', { command: ['tini', '--', 'sh', '-c', 'serve $PASSWORD'] }],
     ["the image's entry point may be a shell", { args: ['-c', 'serve --password $PASSWORD'] }],
     ["the image's entry point starts a shell on request", { args: ['shell', '-ecx', 'exec serve --join=$HOSTNAME'] }],
+    ['Python may pass it to a shell', { command: ['python3', '-c', 'import os; os.system("serve $PASSWORD")'] }],
+    ['Node may pass it to a shell', { command: ['node', '-e', 'child_process.execSync("serve $PASSWORD")'] }],
     ['Kubernetes expands it', { args: ['--requirepass', '$(PASSWORD)'] }],
     ['its dollar sign is escaped', { args: ['--requirepass', '$$PASSWORD'] }],
     ['the container has no such variable', { args: ['--log-format=$remote_addr'] }],
