@@ -1,6 +1,6 @@
 // Finds the programs that a command or a shell script calls. They are returned as written, with their directories.
 import { isShell } from '../../model/objects/containers/container-commands';
-import { commandsOf } from '../../model/values/shell-script';
+import { isScriptOption, commandsOf } from '../../model/values/shell-script';
 
 /** Words that may precede the program's name in a command: wrappers, options, durations and assignments. */
 const BEFORE_PROGRAM = /^(exec|command|env|nohup|timeout|!|-.*|\d+s?|\w+\+?=[^]*)$/;
@@ -9,8 +9,6 @@ const LAUNCHER = /(^|\/)(docker-entrypoint\.sh|tini|dumb-init|nice)$/;
 /** Like `LAUNCHER`, but the first argument is a user. */
 const USER_SWITCH = /(^|\/)(gosu|su-exec)$/;
 const SUBSTITUTION = /\$\(([^()][^]*)\)/;
-/** The option with which a shell runs its argument, alone or among others, as in `-ec`. */
-const RUNS_ARGUMENT = /^-[a-z]{0,5}c[a-z]{0,5}$/;
 const DEEPEST = 3;
 
 export function programsIn(script: string, depth = 0): string[] {
@@ -23,7 +21,7 @@ export function programsIn(script: string, depth = 0): string[] {
 /** The program of a command in a manifest, followed by those of its script if it has the form `sh -c SCRIPT`. */
 export function programsOfCommand(words: readonly string[]): string[] {
   const programs = launchedBy(words);
-  const option = isShell(programs.at(-1)!) ? words.findIndex((word) => RUNS_ARGUMENT.test(word)) : -1;
+  const option = isShell(programs.at(-1)!) ? words.findIndex(isScriptOption) : -1;
   const script = option < 0 ? undefined : words.slice(option + 1).find((word) => !word.startsWith('-'));
   return [...programs, ...(script === undefined ? [] : programsIn(script))];
 }

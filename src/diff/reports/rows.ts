@@ -12,7 +12,7 @@ import { shortenDigests, summary, summaryOfVolume, valuesOf, withoutCommonItems 
 import { changesSecret } from './without-secrets';
 import { type ManifestField, HIDDEN, type Secrets } from '../../model/secrets';
 import { type Json, isMap, list, valueAt } from '../../model/values/json';
-import { isShell } from '../../model/values/shell-script';
+import { isScriptOption, isShell } from '../../model/values/shell-script';
 import { differences, isSame } from '../engine/differences';
 import type { ChangePlace, Edit } from '../engine/edit';
 import type { Field } from '../engine/field';
@@ -225,7 +225,7 @@ function risksOfCommand({ from, to }: Pick<Edit, 'from' | 'to'>, isCommand: bool
 
 /** What a command line runs, as a script: its program, and the script of `sh -c SCRIPT`. */
 function scriptIn(words: readonly string[], isCommand: boolean): string {
-  const option = words.findIndex((word) => /^-[a-z]*c$/.test(word));
+  const option = words.findIndex(isScriptOption);
   const runsShell = option === 0 || words.slice(0, option).some(isShell);
   // Only a bare name or a standard bin directory implies the image. Other programs may come from a volume.
   const isOfImage = isCommand && /^((\/usr(\/local)?)?\/s?bin\/)?[\w.-]+$/.test(words[0] ?? '');

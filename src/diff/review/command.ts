@@ -3,7 +3,7 @@ import { harmless } from './harmless';
 import type { ContainerSide } from './set-update';
 import { isLogSetting } from './variables';
 import { type Json, list } from '../../model/values/json';
-import { normalScript, significantTokens, isShell } from '../../model/values/shell-script';
+import { isScriptOption, normalScript, significantTokens, isShell } from '../../model/values/shell-script';
 import { dataMounts } from '../data/volumes';
 import { isSame } from '../engine/differences';
 import { fieldIn } from '../engine/field';
@@ -12,8 +12,6 @@ import { fieldIn } from '../engine/field';
 const OPTION = /^(?:--[A-Za-z][\w.-]*(?==|$)|-[A-Za-z][\w.-]*(?==)|-[A-Za-z]$|-[a-z]+(?:[.-][a-z]+)+$)/;
 /** Options whose value is a setting of its own, as in `postgres -c work_mem=8MB`. */
 const CARRIES_SETTING = /^-[cE]$/;
-/** The option of a shell that takes a script, alone or with others, as in `-ec`. */
-const TAKES_SCRIPT = /^-[a-z]*c[a-z]*$/;
 const ONE_WORD = /^(["']?)\w[\w.,:=*-]*\1$/;
 
 /** An element of a command line as the program gets it, or the tokens of a shell script. */
@@ -72,7 +70,7 @@ function indexOfScript(elements: readonly string[]): number {
   const isOperand = (element: string, i: number): boolean =>
     i > shell && !element.startsWith('-') && !/^-[a-z]*o$/.test(elements[i - 1]);
   const operand = elements.findIndex(isOperand);
-  return elements.slice(shell, operand).some((element) => TAKES_SCRIPT.test(element)) ? operand : -1;
+  return elements.slice(shell, operand).some(isScriptOption) ? operand : -1;
 }
 
 /** All words of the command line, in which to look for the names of options. */

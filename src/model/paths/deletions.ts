@@ -16,7 +16,7 @@ import type { Guards } from '../values/guards';
 import { list, text } from '../values/json';
 import { conditionsOf } from '../values/shell-conditions';
 import { type GuardReading, ScriptGuards } from '../values/shell-guards';
-import { type Command, commandsOf } from '../values/shell-script';
+import { isScriptOption, type Command, commandsOf } from '../values/shell-script';
 
 type GuardReader = (reading?: GuardReading) => Guards;
 
@@ -48,7 +48,6 @@ const EXEC_ACTIONS = [
 const DECLARES = /^(export|readonly|local|declare|typeset)$/;
 const ASSIGNMENT = /^([A-Za-z_]\w*)=([^]*)$/;
 const REDIRECTION = /^[\d&]?[<>]/;
-const TAKES_SCRIPT = /^-[a-z]*c[a-z]*$/;
 /** A quoted or escaped part of a word, or the text between such parts. */
 const PART = /'([^']*)'|"((?:\\[^]|[^"\\])*)"|\\([^])|([^'"\\]+)/g;
 const VARIABLE = /\$(?:(\w+)|\{(\w+)(?::?([-=?])([^{}]*)|%\/)?\})/g;
@@ -105,7 +104,7 @@ class Reader {
   commandLine(line: readonly CommandWord[], shell: Shell): void {
     const written = line.map(({ word }) => word);
     // `args: [-c, SCRIPT]` is meant for an image whose entry point is a shell.
-    const program = TAKES_SCRIPT.test(written[0]) ? ['sh'] : [];
+    const program = isScriptOption(written[0]) ? ['sh'] : [];
     const sourceOf = (word: string): CommandWord => line[written.indexOf(word)] ?? line[0];
     this.command([...program, ...written.map(asLiteral)], written, sourceOf, shell);
   }
@@ -152,7 +151,7 @@ class Reader {
     // The options of a shell end at its first operand, while those of `su` may follow the user.
     const operand = args.findIndex((word, i) => isOperand(word) && !/^-[a-z]*o$/.test(args[i - 1]));
     const options = program === 'su' ? args : args.slice(0, operand);
-    const option = options.findIndex((word) => TAKES_SCRIPT.test(word));
+    const option = options.findIndex(isScriptOption);
 
     if (program === 'cd' || program === 'pushd') {
       shell.directory = absolute(args.find(isOperand) ?? '$HOME', shell);

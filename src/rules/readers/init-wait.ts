@@ -5,6 +5,7 @@ import type { ContainerView, SetView } from '../../model/objects/set-view';
 import { type FieldPath, list, map, text } from '../../model/values/json';
 import { ancestors, exits, isCommand, isFatal, isStrict } from '../../model/values/shell-failures';
 import {
+  isScriptOption,
   type Block,
   type Command,
   type ScriptItem,
@@ -152,7 +153,7 @@ function scriptOf(words: readonly string[]): InitScript {
 /** The index of the shell's `-c` option, or -1 if the shell runs a file. */
 function optionOf(words: readonly string[], from: number): number {
   for (let at = from; /^[-+]/.test(words[at] ?? ''); at++) {
-    if (/^-[a-z]*c[a-z]*$/.test(words[at])) return at;
+    if (isScriptOption(words[at])) return at;
     // Skip the value of `-o`, as in `-o errexit`.
     if (/^[-+]o$/.test(words[at])) at++;
   }

@@ -1,7 +1,7 @@
 import { type TextOrigin, commandLine, mountedFiles, placeOf, variablesOf } from './container-inputs';
 import { memoized } from '../../../text/memoized';
 import { OTHER_PEERS_START, withAllPeers } from '../../identity/other-peers';
-import { type Command, type ScriptItem, commandsOf } from '../../values/shell-script';
+import { isScriptOption, type Command, type ScriptItem, commandsOf } from '../../values/shell-script';
 import { oncePerContainer } from '../per-container';
 import type { ContainerView, SetView } from '../set-view';
 
@@ -56,7 +56,7 @@ export const environmentOf = oncePerContainer((set, holder): Environment => {
 /** The shell script that a container runs: that of `sh -c`, or a file of a ConfigMap. */
 export const scriptOf = oncePerContainer((set, holder): CommandWord | undefined => {
   const words = expandedLine(set, holder);
-  const flag = words.findIndex(({ word }) => /^-[a-z]{0,5}c[a-z]{0,5}$/.test(word));
+  const flag = words.findIndex(({ word }) => isScriptOption(word));
   const isInline = flag > 0 && words.slice(0, flag).some(({ word }) => isShell(word));
   const inline = isInline ? words.slice(flag + 1).find(({ word }) => !word.startsWith('-')) : undefined;
   const call = inline ? inline.word.trim().split(/[ \t]+/) : words.map(({ word }) => word);

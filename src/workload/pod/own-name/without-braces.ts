@@ -1,10 +1,9 @@
 // Flux's postBuild substitution replaces every `${…}` in a manifest, also those of `selfShell()`. A shell can get the same values without braces.
 import { POD_INDEX_LABEL, POD_NAME_ENV, POD_ORDINAL_ENV } from '../../../model/identity/labels';
+import { isScriptOption } from '../../../model/values/shell-script';
 import type * as kube from '../../values/kubernetes';
 
 const SHELL = /(?:^|\/)(?:a|ba|da|k)?sh$/;
-/** Matches the shell option `-c`, also in a group such as `-ec`. */
-const RUNS_SCRIPT = /^-[a-z]*c[a-z]*$/;
 /** Matches the shell option `-o`, which takes an argument, as in `-eo pipefail`. */
 const TAKES_NAME = /^-[a-z]*o[a-z]*$/;
 
@@ -77,7 +76,7 @@ export function withoutBraces(words: readonly string[], hasOrdinal = false): str
 /** The index of the word that a shell runs as its script, as in `sh -c SCRIPT`, or -1 if there is none. */
 export function scriptIndex(words: readonly string[]): number {
   const shell = words.findIndex((word) => SHELL.test(word));
-  const option = shell < 0 ? -1 : words.findIndex((word, at) => at > shell && RUNS_SCRIPT.test(word));
+  const option = shell < 0 ? -1 : words.findIndex((word, at) => at > shell && isScriptOption(word));
   const isOption = (at: number) => /^-/.test(words[at]) || TAKES_NAME.test(words[at - 1]);
   return option < 0 ? -1 : words.findIndex((_, at) => at > option && !isOption(at));
 }
