@@ -22,13 +22,13 @@ describe('the guides', () => {
     expect(GUIDES.length).toBeLessThanOrEqual(31);
   });
 
-  test('have at most 33,560 words', () => {
-    expect(totalWordsOf(GUIDES)).toBeLessThanOrEqual(33_560);
+  test('have at most 33,450 words', () => {
+    expect(totalWordsOf(GUIDES)).toBeLessThanOrEqual(33_450);
   });
 });
 
-test('the guides and the reference together have at most 62,690 words', () => {
-  expect(totalWordsOf([...pagesIn('guides'), ...pagesIn('reference')])).toBeLessThanOrEqual(62_690);
+test('the guides and the reference together have at most 62,500 words', () => {
+  expect(totalWordsOf([...pagesIn('guides'), ...pagesIn('reference')])).toBeLessThanOrEqual(62_500);
 });
 
 test('ARCHITECTURE.md has at most 1,300 words', () => {
