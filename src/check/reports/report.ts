@@ -16,6 +16,12 @@ export interface CheckReport extends CheckResult {
    */
   readonly verbose?: boolean;
   /**
+   * Whether the report is printed at every synth, where a note that no change to the app can remove is only noise.
+   *
+   * @default - the report has all notes
+   */
+  readonly isOfSynth?: boolean;
+  /**
    * Width of the terminal, for human-readable formats.
    *
    * @default - lines are not wrapped

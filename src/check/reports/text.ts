@@ -92,7 +92,7 @@ function rankOf({ first }: FindingGroup): number {
 }
 
 /** Names the images that lack facts, so that a report without findings is not taken as a verdict on them. */
-function missingFactsNotes({ summary }: CheckReport): string[] {
+function missingFactsNotes({ summary, isOfSynth }: CheckReport): string[] {
   const { unknownImages, unknownDataDirectories = [], unknownSettings = [], uncheckedClustering = [] } = summary;
   const whose = unknownImages.length === 1 ? 'its user, data directory' : 'their users, data directories';
   const note = (images: readonly string[], about: string, effect: string) =>
@@ -111,7 +111,7 @@ function missingFactsNotes({ summary }: CheckReport): string[] {
   return [
     ...withMissingFacts,
     ...(withMissingFacts.length > 0 ? [remedy] : []),
-    ...note(unknownSettings, 'the settings of ', 'a setting may be wrong'),
+    ...(isOfSynth ? [] : note(unknownSettings, 'the settings of ', 'a setting may be wrong')),
     ...uncheckedClustering.map((server) =>
       logged(`the clustering of ${server} is not checked, so its pods may run as separate servers without a finding`),
     ),

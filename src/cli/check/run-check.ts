@@ -85,6 +85,7 @@ export async function runCheck(args: CheckArguments, out: (text: string) => void
       ...result,
       findings: shown,
       verbose: args.verbose,
+      isOfSynth: args.synth,
       version: packageVersion(),
       ...screenOf(args.synth ? process.stderr : process.stdout, process.env),
       pageOf,

@@ -44,6 +44,13 @@ describe('check --synth', () => {
     expect(await ran('check --synth')).toMatchObject({ status: 0, err: expect.stringContaining('1 StatefulSet') });
   });
 
+  test('leaves it to a plain check to say that the rules do not know the settings of an image', async () => {
+    write({ 'dist/a.yaml': manifest({ 'example.org/db:1.2.3': 'quay.io/prometheus/alertmanager:v0.33.1' }) });
+    const note = 'no facts about the settings of 1 image';
+    expect((await ran('check dist')).out).toContain(note);
+    expect((await ran('check --synth')).err).not.toContain(note);
+  });
+
   test('fits the report to the terminal of stderr, because cdk8s makes stdout a pipe', async () => {
     write({ 'dist/a.yaml': NOT_HEADLESS });
     const terminal = { isTTY: true, columns: 60, hasColors: () => false, write: () => true };
