@@ -112,13 +112,16 @@ async function givesNoSession(run: Run, hasTls: boolean): Promise<void> {
   if (hasTls) addCertificate(run, pods);
   const exporters = await startPods(pods);
   for (const [ordinal, exporter] of exporters.entries()) {
-    const socket = `host=${pods[ordinal].file('var/run/postgresql')} sslmode=disable`;
-    const network = `host=${addressOf(ordinal)} sslmode=${hasTls ? 'require' : 'disable'}`;
+    const socket = { host: pods[ordinal].file('var/run/postgresql'), sslmode: 'disable' };
+    const network = { host: addressOf(ordinal), sslmode: hasTls ? 'require' : 'disable' };
+    // The exporter garbles a target in the form "host=… user=…", which then fails whatever access it has.
+    const probe = (login: Record<string, string>) =>
+      exporter.get('/probe', `postgresql:///postgres?${new URLSearchParams(login)}`);
     for (const target of [socket, network]) {
-      for (const user of ['postgres', 'postgres_exporter']) {
-        match(await exporter.get('/probe', `${target} user=${user} dbname=postgres`), /^pg_up 0$/m);
-      }
+      for (const user of ['postgres', 'postgres_exporter']) match(await probe({ ...target, user }), /^pg_up 0$/m);
     }
+    const withPassword = { ...network, user: 'postgres_exporter', password: metricsPassword(pods[ordinal]) };
+    match(await probe(withPassword), /^pg_up 1$/m);
   }
 }
 
