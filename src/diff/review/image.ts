@@ -9,8 +9,6 @@ import { fieldIn } from '../engine/field';
 
 /** Reviews a changed image. If the data comparison reports the same image, its result replaces this concern. */
 export function reviewImage(old: ContainerSide, next: ContainerSide): Concern[] {
-  // The server's own container gets the review, by its declared version and not by the tag of a custom image.
-  if (old.sharesImageOfServer && next.sharesImageOfServer) return [];
   const [from, to] = [old.config.image, next.config.image];
   const concern = (risk: string): Concern[] => [
     {
@@ -28,6 +26,8 @@ export function reviewImage(old: ContainerSide, next: ContainerSide): Concern[] 
   }
   const step = imageStep(old.config, next.config);
   const isCompatible = step === 'patch' || ((step === 'minor' || step === 'floating') && isStableHelper(next));
+  // The server's own container gets that review, by its declared version and not by the tag of a custom image.
+  if (!isCompatible && old.sharesImageOfServer && next.sharesImageOfServer) return [];
   if (!isCompatible) return concern(step === 'minor' ? riskOfMinor(old, next) : STEP_RISKS[step]);
   if (repositoryOf(from) !== repositoryOf(to)) {
     return concern(
