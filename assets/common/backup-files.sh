@@ -61,6 +61,15 @@ is_last_of_origin() {
   [ -s "$1.origin" ] && [ "$(cat "$1.origin")" != "$(cat "$2.origin" 2> /dev/null)" ]
 }
 
+# is_last_clean_of_origin BACKUP NEWER...: the last backup of a lost database is not enough if a migration has emptied its tables.
+is_last_clean_of_origin() {
+  [ ! -e "$1.empty-tables" ] || return 1
+  candidate=$1
+  shift
+  while [ $# -gt 0 ] && [ -e "$1.empty-tables" ]; do shift; done
+  [ $# -gt 0 ] && is_last_of_origin "$candidate" "$1"
+}
+
 # prune SERVER EXTENSION KEEP: deletes old backups. Files whose names do not match those of this server's backups are never deleted.
 prune() {
   keep=$3
@@ -74,6 +83,8 @@ prune() {
       echo "$1 stays, since the next backup is of another database, as after a lost disk. Delete it if no data was lost."
     elif [ "$1" = "$last_clean" ]; then
       echo "$1 stays, since all newer backups have tables that a migration changed during the dump."
+    elif is_last_clean_of_origin "$@"; then
+      echo "$1 stays, since all newer backups of its database have tables that a migration changed. Delete it if no data was lost."
     elif [ "$1" != "$(readlink latest)" ]; then
       rm -f "$1" "$1.origin" "$1.empty-tables" "$1".dump-[12]
     fi

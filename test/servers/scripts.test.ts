@@ -55,6 +55,22 @@ describe('the backup files on a PVC', () => {
     expect(backUp(1600000002)).toEqual(['db-20200913T122642Z.rdb']);
   });
 
+  test('the last clean backup of a lost database stays beside a later one with empty tables', () => {
+    const origins = ['lost', 'lost', 'lost', 'new', 'new'];
+    const names = origins.map((_, day) => `db-2020010${day + 1}T000000Z.rdb`);
+    names.forEach((name, day) => {
+      writeFileSync(join(folder, name), 'old');
+      writeFileSync(join(folder, `${name}.origin`), origins[day]);
+    });
+    writeFileSync(join(folder, `${names[2]}.empty-tables`), 'app.orders');
+    expect(step('prune', 'db', 'rdb', '1')).toBe(0);
+    expect(readdirSync(folder).filter((name) => /^db-.*\.rdb$/.test(name))).toEqual([
+      'db-20200102T000000Z.rdb',
+      'db-20200103T000000Z.rdb',
+      'db-20200105T000000Z.rdb',
+    ]);
+  });
+
   test('an earlier dump stays beside its backup, and is deleted with it', () => {
     const backUp = (began: number) => {
       writeFileSync(join(folder, '.incomplete-pod'), 'new');
