@@ -19,6 +19,7 @@ export const namespaceExplicit: Rule = {
     const isUnplaced = (set: SetView) => set.namespace === '' && isDeclared(set);
     if (!all.sets.some(isUnplaced)) return;
     const named = new NamedInDefault(all.objects);
+    if (named.isEmpty) return;
     const unplaced = serviceViews(all).filter(
       ({ name, set }) => isUnplaced(set) && !all.find('Service', DEFAULT_NAMESPACE, name),
     );
@@ -37,6 +38,10 @@ export class NamedInDefault {
   constructor(values: readonly Json[]) {
     this.named = servicesNamedInDefault(values);
     this.used = this.named.size === 0 ? this.named : servicesNamedInDefault(values.map(withoutUnusedHosts));
+  }
+
+  get isEmpty(): boolean {
+    return this.named.size === 0;
   }
 
   /** The problem of a workload that has these Services and no namespace. It is an error if a pod uses such a name. */

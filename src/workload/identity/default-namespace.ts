@@ -15,7 +15,7 @@ export function defaultNamespaceProblems(
   objects: readonly ApiObject[],
   view: AppView,
 ): DeclarationProblem[] {
-  if (statefulSet.metadata?.namespace !== undefined) return [];
+  if (statefulSet.metadata?.namespace !== undefined || view.once(namedInDefault).isEmpty) return [];
   const services = objects.filter(({ kind }) => kind === 'Service').map(({ name }) => name);
   const unplaced = [statefulSet.spec?.serviceName, ...services].filter(
     (name) => !view.namespacesOf('Service', name).includes(DEFAULT_NAMESPACE),

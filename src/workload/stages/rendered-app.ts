@@ -155,7 +155,8 @@ export function isSame(known: Json, now: Json, again: Json = now): boolean {
   if (Array.isArray(known) !== Array.isArray(now)) return false;
   const keys = Object.keys(known);
   if (keys.length !== Object.keys(now).length) return false;
-  return keys.every((key) => key in now && isSame(known[key], now[key], again?.[key]));
+  for (const key of keys) if (!(key in now && isSame(known[key], now[key], again?.[key]))) return false;
+  return true;
 }
 
 function isObject(value: unknown): boolean {
