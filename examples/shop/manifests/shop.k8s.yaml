@@ -144,6 +144,13 @@ data:
     is_last_of_origin() {
       [ -s "$1.origin" ] && [ "$(cat "$1.origin")" != "$(cat "$2.origin" 2> /dev/null)" ]
     }
+    is_last_clean_of_origin() {
+      [ ! -e "$1.empty-tables" ] || return 1
+      candidate=$1
+      shift
+      while [ $# -gt 0 ] && [ -e "$1.empty-tables" ]; do shift; done
+      [ $# -gt 0 ] && is_last_of_origin "$candidate" "$1"
+    }
     prune() {
       keep=$3
       set -- "$1"-????????T??????Z."$2"
@@ -155,6 +162,8 @@ data:
           echo "$1 stays, since the next backup is of another database, as after a lost disk. Delete it if no data was lost."
         elif [ "$1" = "$last_clean" ]; then
           echo "$1 stays, since all newer backups have tables that a migration changed during the dump."
+        elif is_last_clean_of_origin "$@"; then
+          echo "$1 stays, since all newer backups of its database have tables that a migration changed. Delete it if no data was lost."
         elif [ "$1" != "$(readlink latest)" ]; then
           rm -f "$1" "$1.origin" "$1.empty-tables" "$1".dump-[12]
         fi
