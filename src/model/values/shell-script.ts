@@ -441,5 +441,5 @@ export function isShell(word: string): boolean {
 
 /** Whether a word is the option before the script of a shell, also in a group such as `-ecx`. */
 export function isScriptOption(word: string): boolean {
-  return /^-[a-z]{0,8}c[a-z]{0,5}$/.test(word);
+  return /^-[abd-z]*c[a-z]*$/.test(word);
 }

@@ -13,6 +13,7 @@ describe('data-deleted-at-start', () => {
     { init: 'cd /data && rm -r pg' },
     { init: 'echo cleaning && find /data -mindepth 1 -delete' },
     { command: ['sh', '-c', 'rm -rf "$PGDATA"; exec docker-entrypoint.sh postgres'] },
+    { command: ['bash', '-ceuxvlm', 'rm -rf "$PGDATA"; exec docker-entrypoint.sh postgres'] },
     { init: '/clean.sh', files: { '/clean.sh': '#!/bin/sh\nrm -rf /data/pg' } },
     { image: 'mongo:7', claim: '/data/db', init: 'rm -rf /data/db/*' },
   ])('warns about %j', (change) => {
