@@ -2,7 +2,7 @@ import { deepStrictEqual, ok } from 'assert';
 import { SECONDS_WATCHED, copyOfRunning, crashAndChangeDisk } from './disk-faults';
 import { spreadOverNodes } from './isolation-faults';
 import type { Fault, Trial } from './trial';
-import { cordon, uncordon } from '../../support/nodes';
+import { uncordon } from '../../support/nodes';
 import { Pod } from '../../support/pod';
 
 /** What the primary of Postgres or MySQL logs while it waits for a person. */
@@ -12,10 +12,7 @@ export const ASKS_ABOUT_OLDER_DISK = /takes no writes, because it lacks writes/;
 type Absence = (trial: Trial, member: Pod) => Promise<() => Promise<void>>;
 
 const stopped: Absence = async (trial, member) => {
-  // The pod's volume is local to this node, so the new pod stays Pending while the node is cordoned.
-  await cordon(trial.context, member.node);
-  await trial.set.remove(member);
-  await trial.until(`${member.name} to be gone`, async () => (await trial.set.pod(member.ordinal)).uid !== member.uid);
+  await trial.keepDown(member);
   return () => uncordon(trial.context, member.node);
 };
 

@@ -64,11 +64,7 @@ export const DISK_FAULTS: readonly Fault[] = [
     appliesTo: waitsWithOlderDisk,
     run: rollBackAll,
   },
-  {
-    name: 'cold-without-replica',
-    title: 'all members restart while one replica stays down',
-    run: startWithoutReplica,
-  },
+  coldWithoutReplica((trial) => trial.stopAll()),
   {
     name: 'zeros',
     title: 'the primary or leader crashes, and its log ends in zeros',
@@ -175,14 +171,21 @@ async function rollBackAll(trial: Trial): Promise<void> {
   trial.notes.add('by the steps of the page');
 }
 
-async function startWithoutReplica(trial: Trial): Promise<void> {
-  await spreadOverNodes(trial);
-  const away = await trial.follower();
-  await trial.stopAll();
-  await cordon(trial.context, away.node);
-  await trial.apply();
-  await trial.writer.whenWriting(PATIENCE);
-  await uncordon(trial.context, away.node);
+/** @param stopAll stops all members, including the one that will stay down */
+export function coldWithoutReplica(stopAll: (trial: Trial, away: Pod) => Promise<void>): Fault {
+  return {
+    name: 'cold-without-replica',
+    title: 'all members restart while one replica stays down',
+    run: async (trial) => {
+      await spreadOverNodes(trial);
+      const away = await trial.follower();
+      await stopAll(trial, away);
+      await cordon(trial.context, away.node);
+      await trial.apply();
+      await trial.writer.whenWriting(PATIENCE);
+      await uncordon(trial.context, away.node);
+    },
+  };
 }
 
 async function returnWithTornLog(trial: Trial): Promise<void> {

@@ -15,7 +15,7 @@ import { RestoreSource } from '../../../../src';
 import { KubernetesObject } from '../../../harness/control-plane/resource-paths';
 import { writtenFiles } from '../../../harness/pod/new-disk';
 import { whenScraped } from '../../support/metrics';
-import { cordon, drain, uncordon } from '../../support/nodes';
+import { drain, uncordon } from '../../support/nodes';
 import { Pod } from '../../support/pod';
 import { restart } from '../../support/rollout';
 
@@ -166,10 +166,7 @@ async function loseDiskWhileStopped(trial: Trial): Promise<void> {
 
 async function outlastLog(trial: Trial): Promise<void> {
   const away = await trial.follower();
-  // The pod's volume is local to this node, so the new pod stays Pending while the node is cordoned.
-  await cordon(trial.context, away.node);
-  await trial.set.remove(away);
-  await trial.until(`${away.name} to be gone`, async () => (await trial.set.pod(away.ordinal)).uid !== away.uid);
+  await trial.keepDown(away);
   await trial.writer.whenWriting(PATIENCE);
   await trial.driver.discardLog(trial);
   await uncordon(trial.context, away.node);
@@ -216,9 +213,7 @@ async function growAndShrink(trial: Trial): Promise<void> {
   if (trial.isSingle) return crash(trial, 'scale', [await trial.leader()]);
   // Stopping one of three members shows that the removed members no longer vote: two of five would be no majority.
   const away = await trial.follower();
-  await cordon(trial.context, away.node);
-  await trial.set.remove(away);
-  await trial.until(`${away.name} to be gone`, async () => (await trial.set.pod(away.ordinal)).uid !== away.uid);
+  await trial.keepDown(away);
   await trial.writer.whenWriting(PATIENCE);
   await uncordon(trial.context, away.node);
 }

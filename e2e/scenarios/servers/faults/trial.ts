@@ -20,6 +20,7 @@ import type { Library } from '../../../package/release/released-sources';
 import { Context, Rendered } from '../../runner/context';
 import { nodeFolder } from '../../runner/our-cluster';
 import { LiveSet } from '../../support/live-set';
+import { cordon } from '../../support/nodes';
 import { Pod } from '../../support/pod';
 
 export type Driver = DriverOf<Trial>;
@@ -179,6 +180,13 @@ export class Trial {
 
   public async scale(replicas: number): Promise<void> {
     await (this.driver.scale?.(this, replicas) ?? this.apply({ replicas }));
+  }
+
+  /** Stops a member until its node is uncordoned. Its volume is local to that node, so the new pod stays Pending. */
+  public async keepDown(pod: Pod): Promise<void> {
+    await cordon(this.context, pod.node);
+    await this.set.remove(pod);
+    await this.until(`${pod.name} to be gone`, async () => (await this.set.pod(pod.ordinal)).uid !== pod.uid);
   }
 
   /** Stops all members at once, and kills those that still run after 3 seconds. `apply()` starts them again. */

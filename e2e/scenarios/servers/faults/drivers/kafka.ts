@@ -4,12 +4,13 @@ import { Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { Credentials, KafkaProps, Tls } from '../../../../../src';
 import { cordon, uncordon } from '../../../support/nodes';
+import type { Pod } from '../../../support/pod';
 import { followProcedure } from '../../../support/printed-procedure';
 import { softwareWorkload } from '../../../support/software-workload';
 import { PACKAGES, clientImage, curlImage, exporterImage } from '../../kafka/images';
 import { COMMAND, VERSION, kafkaImage, votersIn } from '../../kafka/kafka';
 import { assertMajorityGoesOn } from '../cut-off';
-import { copyOfRunning, whenCopyIsOld } from '../disk-faults';
+import { coldWithoutReplica, copyOfRunning, whenCopyIsOld } from '../disk-faults';
 import { appendZeros, newestFile } from '../disks';
 import { everySecond } from '../driver';
 import { loseDisk } from '../faults';
@@ -17,7 +18,7 @@ import { spreadOverNodes } from '../isolation-faults';
 import { migration, switchSecurity } from '../migration';
 import { namespaceCopy } from '../namespace-copy';
 import { renew } from '../renewal';
-import type { Driver, Fault, Trial } from '../trial';
+import { type Driver, type Fault, PATIENCE, type Trial } from '../trial';
 
 const EARLIER_VERSION = '4.3.0';
 const LOGS = '/var/lib/kafka/data/logs';
@@ -341,6 +342,55 @@ const crashWithOlderDisk: Fault = {
   },
 };
 
+/** Stops a broker and cordons its node, and waits until the others have confirmed writes without it. */
+async function leaveBehind(trial: Trial, pod: Pod): Promise<void> {
+  await trial.keepDown(pod);
+  await trial.writer.whenWriting(PATIENCE);
+}
+
+/**
+ * If all brokers stop at once, chance decides whether the partitions wait for the one that stays down. This fault
+ * brings about the case in which they do not, and `crash-without-replica` the other.
+ */
+const restartWithoutBroker = coldWithoutReplica(async (trial, away) => {
+  await leaveBehind(trial, away);
+  await trial.stopAll();
+  trial.notes.add('if that replica has stopped first');
+});
+
+/**
+ * The first broker is out of sync and the second has crashed, so only the third is still eligible to lead.
+ * See https://github.com/apache/kafka/blob/057228f6fa65/docs/operations/eligible-leader-replicas.md
+ */
+const crashWithoutBroker: Fault = {
+  name: 'crash-without-replica',
+  title: 'one member stops, the others are killed, and one of those stays down',
+  run: async (trial) => {
+    const { context, set } = trial;
+    await spreadOverNodes(trial);
+    const [behind, crashed, away] = await Promise.all(trial.ordinals.map((ordinal) => set.pod(ordinal)));
+    const stopped = Date.now();
+    await leaveBehind(trial, behind);
+    await trial.kill(crashed, away);
+    await trial.stopAll();
+
+    await uncordon(context, behind.node);
+    await cordon(context, away.node);
+    await trial.apply();
+    await trial.until('the other members to be ready', async () => {
+      return (await set.pods()).filter(({ ready }) => ready).length === 2;
+    });
+    const partitions = await tool(trial, crashed.name, 'topics', '--describe', '--topic', 'numbers');
+    match(partitions, new RegExp(`\\tLeader: none\\t.*\\tElr: ${away.ordinal}\\t`));
+
+    trial.writer.forgetSince(stopped);
+    await trial.runPage('recover', { WITH_DATA: crashed.name });
+    await trial.writer.whenWriting(PATIENCE);
+    await uncordon(context, away.node);
+    trial.notes.add('by the steps of the page; may lose the writes since the first member stopped');
+  },
+};
+
 /** Asserts that a member does not start as soon as a majority of the controllers has answered. */
 async function assertWaitsForMinority(trial: Trial, ordinal: number): Promise<void> {
   const pod = trial.podName(ordinal);
@@ -459,6 +509,8 @@ export const KAFKA_DRIVER: Driver = {
     outside,
     crashAndLoseDisk,
     crashWithOlderDisk,
+    restartWithoutBroker,
+    crashWithoutBroker,
     olderMajority,
     moved,
     namespaceCopy({ unblockCopy: letCopyReadNodes }),

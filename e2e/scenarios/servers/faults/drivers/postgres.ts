@@ -6,7 +6,7 @@ import { withOneMember } from './single';
 import { Credentials, Postgres, PostgresProps, RestoreSource } from '../../../../../src';
 import type { Library } from '../../../../package/release/released-sources';
 import { wordsIn } from '../../../support/ledger';
-import { cordon, uncordon } from '../../../support/nodes';
+import { uncordon } from '../../../support/nodes';
 import { softwareWorkload } from '../../../support/software-workload';
 import { POSTGRES_PACKAGES, exporterImage, serverImage } from '../../postgres/images';
 import { ABSENT_COPY_FAULTS, ASKS_ABOUT_OLDER_DISK } from '../absent-copy';
@@ -184,12 +184,7 @@ const furthestAhead: Fault = {
   title: 'the primary returns with an empty disk while a lagging replica is down',
   run: async (trial) => {
     const behind = await trial.set.pod(trial.ordinals[1]);
-    await cordon(trial.context, behind.node);
-    await trial.set.remove(behind);
-    await trial.until(
-      `${behind.name} to be gone`,
-      async () => (await trial.set.pod(behind.ordinal)).uid !== behind.uid,
-    );
+    await trial.keepDown(behind);
     await trial.writer.whenWriting(PATIENCE);
     await trial.writer.whenWriting(PATIENCE);
     const waits = async () => (await trial.log(trial.podName())).includes(`${behind.name} silent`);
