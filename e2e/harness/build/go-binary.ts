@@ -37,15 +37,9 @@ export interface GoProgram {
    * @default true
    */
   readonly optimized?: boolean;
-  /**
-   * The Go toolchain that builds it, such as `go1.27.3`, which the `go` command downloads like a module.
-   *
-   * @default - the Go of this machine
-   */
-  readonly toolchain?: string;
 }
 
-type GoModule = Pick<GoProgram, 'module' | 'toolchain'>;
+type GoModule = Pick<GoProgram, 'module'>;
 
 /** Timeout in seconds. The largest build takes a tenth of this on two CPUs, but may have to download modules first. */
 const LIMIT = 3600;
@@ -104,19 +98,19 @@ function key(program: GoProgram, flags: readonly string[]): string {
   return hash.digest('hex').slice(0, 20);
 }
 
-function go(args: readonly string[], { module, toolchain }: GoModule): string {
+function go(args: readonly string[], { module }: GoModule): string {
   const cwd = join(ROOT, module);
   const { status, stdout, stderr, error } = spawnSync('go', args, {
     cwd,
     encoding: 'utf8',
-    env: { ...process.env, ...ENVIRONMENT, ...(toolchain && { GOTOOLCHAIN: toolchain }) },
+    env: { ...process.env, ...ENVIRONMENT },
     maxBuffer: 1 << 28,
     timeout: LIMIT * 1000,
   });
   if ((error as NodeJS.ErrnoException | undefined)?.code === 'ETIMEDOUT') {
     throw new Error(`go ${args.join(' ')} in ${cwd} has not ended after ${LIMIT} s`);
   }
-  if (error) throw new Error(`Go is needed here and cannot be started: ${error.message}; install Go 1.26 or later`);
+  if (error) throw new Error(`Go is needed here and cannot be started: ${error.message}; install Go 1.27 or later`);
   if (status !== 0) throw new Error(`go ${args.join(' ')} in ${cwd} failed:\n${stderr}`);
   return stdout;
 }

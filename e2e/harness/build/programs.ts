@@ -115,12 +115,9 @@ export function kubectl(version: KubernetesVersion): GoProgram {
   return { module: `e2e/harness/go/kubectl-${version}`, package: '.', name: 'kubectl', ...buildOf(version) };
 }
 
-/** The versions whose modules need a newer Go than the other programs. */
-const TOOLCHAINS: Partial<Record<KubernetesVersion, string>> = { 1.38: 'go1.27.3' };
-
 /** The programs of one version are built alike, so that they share compiled packages. No test measures their speed. */
-function buildOf(version: KubernetesVersion): Pick<GoProgram, 'variables' | 'toolchain' | 'optimized'> {
-  return { variables: variables(version), toolchain: TOOLCHAINS[version], optimized: false };
+function buildOf(version: KubernetesVersion): Pick<GoProgram, 'variables' | 'optimized'> {
+  return { variables: variables(version), optimized: false };
 }
 
 /** Without these linker variables, the programs report v0.0.0-master and reject version-dependent settings. */
@@ -150,7 +147,6 @@ export function argoCd(version: '2.14' | '3.2'): GoProgram {
 export const KUSTOMIZE_CONTROLLER: GoProgram = {
   module: 'e2e/harness/go/kustomize-controller',
   package: 'github.com/fluxcd/kustomize-controller',
-  toolchain: 'go1.27.3',
   optimized: false,
   // Leaves Envoy's API out of the client of Google Cloud Storage, which nothing here uses.
   tags: ['disable_grpc_modules'],

@@ -1,7 +1,7 @@
 // Pins the CRDs and the controllers of cert-manager.
 module cdk8s-stateful/e2e/cert-manager
 
-go 1.26.0
+go 1.27.0
 
 require github.com/cert-manager/cert-manager v1.19.6
 

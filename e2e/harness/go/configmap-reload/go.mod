@@ -1,3 +1,3 @@
 module cdk8s-stateful/e2e/configmap-reload
 
-go 1.26.0
+go 1.27.0

@@ -1,6 +1,6 @@
 module cdk8s-stateful/e2e/kube-score
 
-go 1.26.0
+go 1.27.0
 
 require github.com/zegl/kube-score v1.20.0
 

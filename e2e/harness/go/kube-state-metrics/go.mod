@@ -1,6 +1,6 @@
 module cdk8s-stateful/e2e/kube-state-metrics
 
-go 1.26.0
+go 1.27.0
 
 require k8s.io/kube-state-metrics/v2 v2.20.0
 

@@ -1,6 +1,6 @@
 module cdk8s-stateful/e2e/kubectl-yaml
 
-go 1.26.0
+go 1.27.0
 
 require (
 	golang.org/x/text v0.33.0

@@ -1,6 +1,6 @@
 module cdk8s-stateful/e2e/kubernetes
 
-go 1.26.0
+go 1.27.0
 
 require k8s.io/kubernetes v1.36.3
 

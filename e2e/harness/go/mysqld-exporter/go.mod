@@ -1,6 +1,6 @@
 module cdk8s-stateful/e2e/mysqld-exporter
 
-go 1.26.0
+go 1.27.0
 
 require github.com/prometheus/mysqld_exporter v0.18.0
 

@@ -1,6 +1,6 @@
 module cdk8s-stateful/e2e/nats-cli
 
-go 1.26.0
+go 1.27.0
 
 require github.com/nats-io/natscli v0.4.0
 

@@ -1,6 +1,6 @@
 module cdk8s-stateful/e2e/postgres-exporter
 
-go 1.26.0
+go 1.27.0
 
 require github.com/prometheus-community/postgres_exporter v0.19.0
 

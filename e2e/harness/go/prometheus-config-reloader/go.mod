@@ -1,6 +1,6 @@
 module cdk8s-stateful/e2e/prometheus-config-reloader
 
-go 1.26.0
+go 1.27.0
 
 require github.com/prometheus-operator/prometheus-operator v0.93.0
 

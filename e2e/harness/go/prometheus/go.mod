@@ -1,6 +1,6 @@
 module cdk8s-stateful/e2e/prometheus
 
-go 1.26.0
+go 1.27.0
 
 require github.com/prometheus/prometheus v0.313.2
 

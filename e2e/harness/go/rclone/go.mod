@@ -1,6 +1,6 @@
 module cdk8s-stateful/e2e/rclone
 
-go 1.26
+go 1.27.0
 
 require github.com/rclone/rclone v1.73.3
 

@@ -1,6 +1,6 @@
 module cdk8s-stateful/e2e/redis-exporter
 
-go 1.26.0
+go 1.27.0
 
 require github.com/oliver006/redis_exporter v1.99.0
 
